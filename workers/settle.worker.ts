@@ -13,11 +13,14 @@ let turnsLeft = 0
 let waiting: (() => void) | undefined
 
 for (let left = turnsPerEvent - 1; left >= 0; left--)
-  channel.port1.addEventListener('message', () => {
+  channel.port1.addEventListener('message', (event) => {
     turnsLeft = left
     const resume = waiting
     waiting = undefined
-    resume?.()
+    if (resume) return resume()
+    // The cluster is at rest, which it is for most of a frame: turns that nobody takes are not for free.
+    turnsLeft = 0
+    event.stopImmediatePropagation()
   })
 channel.port1.start()
 
