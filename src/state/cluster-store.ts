@@ -1,17 +1,24 @@
-// The read-only mirror of the cluster that the page draws. Frames are its only source.
+// The read-only mirror of the cluster that the page draws. Frames are its only source. What moves is drawn from every
+// frame; words and cards, which cost a layout of the page, some times a second.
 import { create } from 'zustand'
 import type { ComponentView, Frame, MachineView, ObjectView, SandboxView } from '../../workers/contract.ts'
 import { foldFrame } from './follow-cluster.ts'
 import { createMirror, type Mirror } from './mirror.ts'
 import { followPlayback, resetPlayback } from './playback.ts'
+import { onShownTime } from './shown-time.ts'
 
 export type ReadonlyMirror = {
   readonly [K in keyof Mirror]: Mirror[K] extends Map<infer Key, infer Value> ? ReadonlyMap<Key, Value> : Mirror[K]
 }
 
+const manyMessages = 100
+
 let mirror: Mirror = createMirror()
 
 const useStore = create<ReadonlyMirror>(() => ({ ...mirror }))
+const listeners = new Set<(cluster: ReadonlyMirror) => void>()
+/** Ends the showing of what is new together with the clock, which goes on while time passes. */
+let stopShowing: (() => void) | undefined
 
 /** Watches a part of the mirror. The selector must return a value of the mirror or a primitive. */
 export function useCluster<T>(selector: (cluster: ReadonlyMirror) => T): T {
@@ -19,26 +26,50 @@ export function useCluster<T>(selector: (cluster: ReadonlyMirror) => T): T {
 }
 
 export function currentCluster(): ReadonlyMirror {
+  return mirror
+}
+
+/** What the cards show: the cluster as it was up to a fifth of a second ago. */
+export function shownCluster(): ReadonlyMirror {
   return useStore.getState()
 }
 
 /** Calls `listener` after every frame. */
 export function onFrame(listener: (cluster: ReadonlyMirror) => void): () => void {
-  return useStore.subscribe(listener)
+  listeners.add(listener)
+  return () => listeners.delete(listener)
 }
 
 export function followCluster(frame: Frame, wallMs: number = performance.now()): void {
   if (frame.number === 1) resetCluster()
   followPlayback(frame, wallMs)
   foldFrame(mirror, frame)
-  useStore.setState({ ...mirror }, true)
+  if (frame.rate === 0 || frame.isJump) showAtOnce()
+  else stopShowing ??= onShownTime(showInTurn)
+  for (const listener of listeners) listener(mirror)
 }
 
 /** Forgets everything, as when another cluster takes the place of this one. */
 export function resetCluster(): void {
   mirror = createMirror()
   resetPlayback()
-  useStore.setState({ ...mirror }, true)
+  showAtOnce()
+  for (const listener of listeners) listener(mirror)
+}
+
+function showAtOnce(): void {
+  stopShowing?.()
+  stopShowing = undefined
+  show()
+}
+
+/** While much goes on, every other beat is left to the trace. */
+function showInTurn(_nowMs: number, beat: number): void {
+  if (beat % 2 === 0 || mirror.messages.size < manyMessages) show()
+}
+
+function show(): void {
+  if (useStore.getState().frame !== mirror.frame || mirror.frame === 0) useStore.setState({ ...mirror }, true)
 }
 
 export const useObject = (uid: string): ObjectView | undefined => useStore((cluster) => cluster.objects.get(uid))

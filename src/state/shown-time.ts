@@ -4,13 +4,17 @@ import { shownMs } from './playback.ts'
 /** Digits that change faster are a blur. */
 const everyMs = 100
 
-const listeners = new Set<(nowMs: number) => void>()
+const listeners = new Set<(nowMs: number, beat: number) => void>()
 let timer: ReturnType<typeof setInterval> | undefined
 let toldMs = Number.NaN
+let beat = 0
 
-/** Calls `listener` now, and then some times a second while the virtual time that is shown changes. */
-export function onShownTime(listener: (nowMs: number) => void): () => void {
-  listener(shownMs())
+/**
+ * Calls `listener` now, and then some times a second while the virtual time that is shown changes. `beat` counts these times,
+ * so that what is dear to draw can take turns.
+ */
+export function onShownTime(listener: (nowMs: number, beat: number) => void): () => void {
+  listener(shownMs(), beat)
   listeners.add(listener)
   timer ??= setInterval(tell, everyMs)
   return () => {
@@ -25,5 +29,6 @@ function tell(): void {
   const nowMs = shownMs()
   if (nowMs === toldMs) return
   toldMs = nowMs
-  for (const listener of listeners) listener(nowMs)
+  beat += 1
+  for (const listener of listeners) listener(nowMs, beat)
 }

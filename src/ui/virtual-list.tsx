@@ -1,7 +1,8 @@
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import './virtual-list.css'
 
-const spare = 8
+/** Rows beyond the edges, for scrolling. At the end of a list that grows they would all be written for nothing. */
+const spareRows = { atEnd: 2, elsewhere: 8 }
 
 /**
  * A long list of rows of one height, of which only those in sight are drawn. While its end is in sight it stays there,
@@ -35,6 +36,7 @@ export function VirtualList(props: {
     setView(({ height }) => ({ belowPx: -element.scrollTop, height }))
   }, [count, rowHeight, view.belowPx])
   const top = Math.max(0, count * rowHeight - view.height - view.belowPx)
+  const spare = view.belowPx < rowHeight ? spareRows.atEnd : spareRows.elsewhere
   const first = Math.max(0, Math.floor(top / rowHeight) - spare)
   const last = Math.min(count, Math.ceil((top + view.height) / rowHeight) + spare)
   const rows: ReactNode[] = []

@@ -2,8 +2,9 @@ import { CircleHelp } from 'lucide-react'
 import { useDeferredValue, useEffect, useMemo, useState } from 'react'
 import type { TraceLine } from '../../../workers/contract.ts'
 import { useText } from '../../i18n/text.ts'
-import { currentCluster } from '../../state/cluster-store.ts'
+import { currentCluster, onFrame } from '../../state/cluster-store.ts'
 import { askWhy, useSelection } from '../../state/selection.ts'
+import { onShownTime } from '../../state/shown-time.ts'
 import { timeText } from '../../state/time-text.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { RecordRow } from '../../ui/record-row.tsx'
@@ -25,7 +26,6 @@ const kinds: readonly Kind[] = [
   'link',
   'machine',
 ]
-const refreshMs = 300
 const rowHeight = 24
 
 /** What happened, newest last; each line can be asked why. */
@@ -132,8 +132,14 @@ function TraceRow({ line, isSelected }: { readonly line: TraceLine; readonly isS
 function useTrace(): Snapshot {
   const [trace, setTrace] = useState(() => snapshot())
   useEffect(() => {
-    const timer = setInterval(() => setTrace(snapshot), refreshMs)
-    return () => clearInterval(timer)
+    const stops = [
+      // On a beat that the cards leave free.
+      onShownTime((_nowMs, beat) => beat % 4 === 1 && setTrace(snapshot)),
+      onFrame(({ rate }) => rate === 0 && setTrace(snapshot)),
+    ]
+    return () => {
+      for (const stop of stops) stop()
+    }
   }, [])
   return trace
 }
