@@ -2,6 +2,7 @@
 import type { Frame, SandboxView } from '../../workers/contract.ts'
 import type { Flight, Mirror } from './mirror.ts'
 import { isSystemNamespace } from './namespaces.ts'
+import { routeOf } from './route.ts'
 
 /** How long a message is to be seen at least, and a pod to fly, in real ms. */
 const seenForMs = 520
@@ -35,7 +36,7 @@ export function foldFrame(mirror: Mirror, frame: Frame): void {
   if (frame.berths.length > 0 || frame.removedBerths.length > 0) foldBerths(mirror, frame)
   countHolds(mirror, frame)
   foldMessages(mirror, frame)
-  if (frame.trace.length > 0) mirror.trace = lastOf([...mirror.trace, ...frame.trace], maxTrace)
+  if (frame.trace.length > 0) mirror.trace = lastOf(mirror.trace.concat(frame.trace), maxTrace)
   mirror.traceFallenOut = frame.traceFallenOut
   foldFlights(mirror, frame)
 }
@@ -89,7 +90,9 @@ function removeObject(mirror: Mirror, uid: string): void {
   if (!object) return
   mirror.objects.delete(uid)
   remove(mirror.byPlural, object.plural, new Set([uid]))
-  if (mirror.nodes.get(object.name) === uid) mirror.nodes.delete(object.name)
+  if (mirror.nodes.get(object.name) !== uid) return
+  mirror.nodes.delete(object.name)
+  countChange(mirror, object.name)
 }
 
 function addSandbox(mirror: Mirror, sandbox: SandboxView): void {
@@ -106,11 +109,17 @@ function removeSandbox(mirror: Mirror, id: string): void {
   if (mirror.sandboxes.get(key)?.id === id) mirror.sandboxes.delete(key)
 }
 
-/** Tells holds apart that look other than before: a pod came, went, or is in another state, or the power did. */
+/** Tells holds apart that look other than before: a pod came, went, or is in another state, or the machine or its node is. */
 function countHolds(mirror: Mirror, frame: Frame): void {
   const changed = new Set<string>(frame.machines.map(({ name }) => name))
-  for (const { uid, pod } of frame.objects) if (pod) changed.add(mirror.holdOf.get(uid) ?? '')
-  for (const hold of changed) mirror.holdVersions.set(hold, (mirror.holdVersions.get(hold) ?? 0) + 1)
+  for (const { uid, name, pod, node } of frame.objects)
+    if (pod) changed.add(mirror.holdOf.get(uid) ?? '')
+    else if (node) changed.add(name)
+  for (const hold of changed) countChange(mirror, hold)
+}
+
+function countChange({ holdVersions }: Mirror, hold: string): void {
+  holdVersions.set(hold, (holdVersions.get(hold) ?? 0) + 1)
 }
 
 /** Pods leave their places and take others. Each hold that changes is copied once. */
@@ -155,20 +164,19 @@ function foldBerths(mirror: Mirror, frame: Frame): void {
   for (const [hold, places] of changed) {
     while (places.length > 0 && places.at(-1) === '') places.pop()
     mirror.holds.set(hold, places)
-    mirror.holdVersions.set(hold, (mirror.holdVersions.get(hold) ?? 0) + 1)
+    countChange(mirror, hold)
   }
 }
 
 function foldMessages(mirror: Mirror, frame: Frame): void {
   for (const message of frame.messages) {
     const travelMs = message.arrivesAtMs - message.sentAtMs
-    mirror.messages.set(message.id, { ...message, shownForMs: Math.max(travelMs, seenForMs * frame.rate, 1e-6) })
+    const shownForMs = Math.max(travelMs, seenForMs * frame.rate, 1e-6)
+    mirror.messages.set(message.id, { shownForMs, route: routeOf(message), ...message })
   }
-  const goneBefore = frame.nowMs - 2 * seenForMs * Math.max(frame.rate, 0.001)
-  for (const [id, message] of mirror.messages) {
-    const end = message.sentAtMs + message.shownForMs
-    if (end < goneBefore || mirror.messages.size > maxMessages) mirror.messages.delete(id)
-  }
+  const goneBefore = frame.nowMs - 4 * behindMs * Math.max(frame.rate, 0.001)
+  for (const { id, sentAtMs, shownForMs } of mirror.messages.values())
+    if (sentAtMs + shownForMs < goneBefore || mirror.messages.size > maxMessages) mirror.messages.delete(id)
 }
 
 /** Time was jumped over: nothing of what moved then moves now. */

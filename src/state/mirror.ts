@@ -8,6 +8,7 @@ import type {
   SandboxView,
   TraceLine,
 } from '../../workers/contract.ts'
+import type { Route } from './route.ts'
 
 export type Mirror = {
   /** Number of the last frame; 0: none yet. */
@@ -58,7 +59,7 @@ export type Mirror = {
 }
 
 /** A message with the virtual time that it takes on the picture: long enough to be seen. */
-export type ShownMessage = MessageView & { readonly shownForMs: number }
+export type ShownMessage = MessageView & { readonly shownForMs: number; readonly route: Route }
 
 export type Flight = {
   readonly uid: string

@@ -61,8 +61,13 @@ export function useColouring(): string {
 
 export function isMotionReduced(): boolean {
   const { motion } = usePreferences.getState()
-  return motion === 'system' ? matchMedia('(prefers-reduced-motion: reduce)').matches : motion === 'reduced'
+  if (motion !== 'system') return motion === 'reduced'
+  reducedMotion ??= matchMedia('(prefers-reduced-motion: reduce)')
+  return reducedMotion.matches
 }
+
+/** Asked for every picture. */
+let reducedMotion: MediaQueryList | undefined
 
 function systemTheme(): Theme {
   return matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light'

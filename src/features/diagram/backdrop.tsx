@@ -29,6 +29,8 @@ export function Backdrop({
   useEffect(() => {
     const element = canvas.current
     if (!element) return
+    // Nothing shines through the chart: what lies under it need not be drawn.
+    element.getContext('2d', { alpha: false })
     let palette = readPalette(element)
     let frame = 0
     const draw = () => {

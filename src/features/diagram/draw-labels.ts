@@ -45,7 +45,7 @@ export function drawLabels(
   const { selectedMessage } = options
   const alike = new Map<string, ShownMessage[]>()
   for (const message of messages) {
-    const key = message.id === selectedMessage ? '' : `${message.from}>${message.to}>${message.shape}`
+    const key = message.id === selectedMessage ? '' : message.route.stream
     const list = alike.get(key)
     if (list) list.push(message)
     else alike.set(key, [message])
@@ -60,22 +60,11 @@ export function drawLabels(
   }
 }
 
-/** On a pod that flies; squeezed where it is longer than the pod. */
-export function drawName(
-  context: CanvasRenderingContext2D,
-  name: string,
-  at: Point,
-  width: number,
-  { palette, sprites }: DrawOptions,
-): void {
-  const natural = sprites.widthOf(name, labelFont(palette))
-  context.save()
-  context.translate(at.x, at.y)
-  context.scale(Math.min(1, width / natural), 1)
-  sprites.draw(context, `name ${name} ${palette.ink}`, { x: natural / 2 + 1, y: labelHeight / 2 }, (pen) =>
-    writeLabel(pen, name, palette),
-  )
-  context.restore()
+/** Around (0, 0), squeezed where it is longer than the room for it. */
+export function writeName(pen: OffscreenCanvasRenderingContext2D, name: string, room: number, palette: Palette): void {
+  pen.font = labelFont(palette)
+  pen.scale(Math.min(1, room / pen.measureText(name).width), 1)
+  writeLabel(pen, name, palette)
 }
 
 /** Words in the colour of a message, where `placeFor` their width finds room. */
@@ -95,8 +84,8 @@ function drawPill(
   const colour = palette.shapes[shape]
   const reach = (x: number) => ({ x: (x / 2 + 1) * scale, y: (labelHeight / 2 + 1) * scale })
   context.save()
-  context.translate(at.x, at.y)
-  sprites.drawSharp(context, `pill ${width} ${colour} ${palette.panel}`, reach(width), (pen) => {
+  context.resetTransform()
+  sprites.stamp(context, `pill ${width} ${colour} ${palette.panel}`, at, reach(width), (pen) => {
     pen.scale(scale, scale)
     pen.beginPath()
     pen.roundRect(-width / 2, -labelHeight / 2, width, labelHeight, labelHeight / 2)
@@ -106,15 +95,20 @@ function drawPill(
     pen.strokeStyle = colour
     pen.stroke()
   })
-  context.translate((-length / 2) * scale, 0)
+  let x = at.x - (length / 2) * scale
   for (const [index, word] of words.entries()) {
-    const half = ((widths[index] ?? 0) / 2) * scale
-    context.translate(half, 0)
-    sprites.drawSharp(context, `word ${word} ${palette.ink}`, reach(widths[index] ?? 0), (pen) => {
-      pen.scale(scale, scale)
-      writeLabel(pen, word, palette)
-    })
-    context.translate(half, 0)
+    const wide = widths[index] ?? 0
+    sprites.stamp(
+      context,
+      `word ${word} ${palette.ink}`,
+      { x: x + (wide / 2) * scale, y: at.y },
+      reach(wide),
+      (pen) => {
+        pen.scale(scale, scale)
+        writeLabel(pen, word, palette)
+      },
+    )
+    x += wide * scale
   }
   context.restore()
 }

@@ -2,16 +2,17 @@
 // on their flight. The picture is a function of the mirror and that time alone.
 import type { MessageShape } from '../../../workers/contract.ts'
 import type { Flight, ShownMessage } from '../../state/mirror.ts'
-import { drawCount, drawLabels, drawName, labelScale } from './draw-labels.ts'
+import { drawCount, drawLabels, labelScale, writeName } from './draw-labels.ts'
 import type { DrawOptions } from './draw-options.ts'
-import { addWay } from './draw-wires.ts'
 import { endOf, podBox, type SceneSource, waitingBox } from './graph.ts'
 import { colourOf } from './groups.ts'
 import { LabelPlaces } from './label-places.ts'
-import { centre, type Layout, type Point, type Rect } from './layout.ts'
-import { eased, flightBox, progressOf, type Stream, underWay, wireOf } from './motion.ts'
+import { centre, type Layout, overlaps, type Point, type Rect, rect } from './layout.ts'
+import { eased, flightBox, progressOf, type Stream, underWay } from './motion.ts'
+import type { Palette } from './palette.ts'
 import { shapePath } from './shapes.ts'
 import { tileName } from './tile-name.ts'
+import { glowOf } from './wire-glow.ts'
 import { pointAt, type Way, wayBetween } from './wires.ts'
 
 export type MessageScene = SceneSource & {
@@ -27,11 +28,14 @@ export type Drawn = { readonly id: number; readonly at: Point }
 /** A pod on its flight has its name on it from this width on. */
 const leastNamed = 40
 const trail = 0.16
+const trailLength = 90
 const trailSteps = 5
 const dash = 4
 const dashStep = 14
 /** Around a message, so that it stands out from its wire. */
 const halo = 1.75
+/** Farther out a message is less than a pixel: only its wire is seen to glow. */
+const leastZoom = 0.06
 
 /** Draws everything and tells where the messages are; an empty list and no flights: nothing is under way. */
 export function drawMessages(
@@ -50,11 +54,11 @@ export function drawMessages(
       drawStream(context, stream, { place, of: streams.length }, wayOf, options)
   const radius = 6.4 * Math.min(1.5, Math.max(1, 0.85 / options.zoom))
   const placed = singles.flatMap((message) => placeOf(message, wayOf(message), radius, options) ?? [])
-  if (!options.isMotionReduced)
-    for (const each of placed) if (each.message.root !== 0) drawTrail(context, each, options)
+  const seen = placed.filter(({ at }) => isSeen(at, options))
+  if (!options.isMotionReduced) for (const each of seen) if (each.message.root !== 0) drawTrail(context, each, options)
   // After all that follows the wires: it would strike out the numbers.
   for (const streams of wires) drawCount(context, streams, wayOf, places, options)
-  for (const each of placed) drawMessage(context, each, options)
+  for (const each of seen) drawMessage(context, each, options)
   const drawn = placed.map(({ message, at }) => ({ id: message.id, at }))
   if (options.isLabelled) drawLabels(context, singles, new Map(drawn.map(({ id, at }) => [id, at])), places, options)
   for (const flight of scene.flights) drawFlight(context, layout, scene, flight, options)
@@ -67,7 +71,7 @@ function cachedWay(
   ways: Map<string, Way>,
   message: ShownMessage,
 ): Way | undefined {
-  const key = `${message.from}>${message.to}`
+  const key = message.route.way
   const known = ways.get(key)
   if (known) return known
   const [from, to] = [endOf(layout, scene, message.from), endOf(layout, scene, message.to)]
@@ -82,28 +86,42 @@ function lightWires(
   context: CanvasRenderingContext2D,
   messages: readonly ShownMessage[],
   wayOf: (message: ShownMessage) => Way | undefined,
-  { palette, zoom, isMotionReduced, rate }: DrawOptions,
+  options: DrawOptions,
 ): void {
+  const { palette, zoom, isMotionReduced, rate, sight } = options
   const lit = new Map<string, ShownMessage>()
   for (const message of messages) {
-    const wire = wireOf(message)
+    const { wire } = message.route
     if (message.root !== 0 || !lit.has(wire)) lit.set(wire, message)
   }
-  const paths = new Map<MessageShape, Path2D>()
+  const byShape = new Map<MessageShape, Way[]>()
   for (const message of lit.values()) {
     const way = wayOf(message)
     if (!way) continue
-    const path = paths.get(message.shape) ?? new Path2D()
-    paths.set(message.shape, path)
-    addWay(path, way)
+    const ways = byShape.get(message.shape)
+    if (ways) ways.push(way)
+    else byShape.set(message.shape, [way])
   }
   context.globalAlpha = isMotionReduced ? 0.75 : 0.34 * humAlpha(rate)
-  context.lineWidth = Math.max(isMotionReduced ? 3 : 2.6, 1.6 / zoom)
-  for (const [shape, path] of paths) {
-    context.strokeStyle = palette.shapes[shape]
-    context.stroke(path)
+  const width = Math.max(isMotionReduced ? 3 : 2.6, 1.6 / zoom)
+  context.lineWidth = width
+  for (const [shape, ways] of byShape) {
+    context.fillStyle = context.strokeStyle = palette.shapes[shape]
+    const { runs, bends } = glowOf(ways, width)
+    for (const run of runs) if (overlaps(run, sight)) context.fillRect(run.x, run.y, run.width, run.height)
+    for (const bend of bends) {
+      if (!bend.some((point) => isSeen(point, options))) continue
+      context.beginPath()
+      for (const { x, y } of bend) context.lineTo(x, y)
+      context.stroke()
+    }
   }
   context.globalAlpha = 1
+}
+
+/** Whether something as small as a message is seen at a point, or its trail is. */
+function isSeen({ x, y }: Point, { sight, zoom }: DrawOptions): boolean {
+  return zoom >= leastZoom && overlaps(rect(x - trailLength, y - trailLength, 2 * trailLength, 2 * trailLength), sight)
 }
 
 /** A message at a moment: how far it has come, there and in time, and how large it is. */
@@ -173,7 +191,7 @@ function drawTrail(
   { message, way, part, size }: Placed,
   { palette }: DrawOptions,
 ): void {
-  const length = Math.min(trail, 90 / Math.max(1, way.length))
+  const length = Math.min(trail, trailLength / Math.max(1, way.length))
   const points = Array.from({ length: trailSteps + 1 }, (_, i) => pointAt(way, part - (length * i) / trailSteps))
   const side = (sign: 1 | -1) =>
     points.map((point, i) => {
@@ -206,22 +224,26 @@ function drawStream(
   stream: Stream,
   { place, of }: { readonly place: number; readonly of: number },
   wayOf: (message: ShownMessage) => Way | undefined,
-  { palette, nowMs, rate }: DrawOptions,
+  options: DrawOptions,
 ): void {
+  const { palette, nowMs, rate, zoom } = options
   const [first] = stream
   const way = wayOf(first)
-  if (!way) return
-  const path = new Path2D()
-  addWay(path, way)
-  context.save()
-  context.strokeStyle = palette.shapes[first.shape]
-  context.lineWidth = first.root === 0 ? 2.6 : Math.min(7, 3 + 0.6 * Math.log2(stream.length))
+  if (!way || zoom < leastZoom) return
+  context.fillStyle = palette.shapes[first.shape]
   context.globalAlpha = first.root === 0 ? humAlpha(rate) : 1
+  const width = first.root === 0 ? 2.6 : Math.min(7, 3 + 0.6 * Math.log2(stream.length))
   const period = dashStep * of
-  context.setLineDash([dash, period - dash])
-  context.lineDashOffset = -((nowMs / first.shownForMs) * way.length + place * dashStep) % period
-  context.stroke(path)
-  context.restore()
+  const offset = ((nowMs / first.shownForMs) * way.length + place * dashStep) % period
+  // Rectangles, as in wire-glow.ts; in a bend nobody sees that they do not turn.
+  for (let gone = offset; gone + dash < way.length; gone += period) {
+    const a = pointAt(way, gone / way.length)
+    if (!isSeen(a, options)) continue
+    const b = pointAt(way, (gone + dash) / way.length)
+    const [across, down] = Math.abs(b.x - a.x) > Math.abs(b.y - a.y) ? [dash, width] : [width, dash]
+    context.fillRect((a.x + b.x - across) / 2, (a.y + b.y - down) / 2, across, down)
+  }
+  context.globalAlpha = 1
 }
 
 function drawFlight(
@@ -234,36 +256,53 @@ function drawFlight(
   const to = podBox(layout, scene, flight.uid)
   const box = to && flightBox(flight, waitingBox(layout, flight.fromPlace), to, options.nowMs)
   if (!box) return
-  const { palette, isMotionReduced } = options
-  const colour =
-    palette.owners[colourOf(scene, layout.grouping, scene.objects.get(flight.uid)) ?? 'system'] ?? palette.accent
-  const at = isMotionReduced ? { ...box, ...to } : box
-  drawShadow(context, at)
-  context.beginPath()
-  context.roundRect(at.x, at.y, at.width, at.height, 4)
-  context.fillStyle = palette.panel
-  context.fill()
-  context.fillStyle = colour
-  context.globalAlpha = 0.45
-  context.fill()
-  context.globalAlpha = 1
-  context.lineWidth = 2
-  context.strokeStyle = colour
-  context.stroke()
+  const { palette, sprites, isMotionReduced } = options
   const pod = scene.objects.get(flight.uid)
-  if (!pod || at.width < leastNamed) return
-  const [name] = tileName(pod.name, pod.namespace, scene.objects.get(pod.root)?.name ?? '', true)
-  drawName(context, name, centre(at), at.width - 8, options)
+  const colour = palette.owners[colourOf(scene, layout.grouping, pod) ?? 'system'] ?? palette.accent
+  const [name] =
+    pod && to.width >= leastNamed
+      ? tileName(pod.name, pod.namespace, scene.objects.get(pod.root)?.name ?? '', true)
+      : ['']
+  const { x, y } = centre(isMotionReduced ? to : box)
+  context.save()
+  context.translate(x, y)
+  if (!isMotionReduced) context.scale(box.width / to.width, box.height / to.height)
+  // With room for its shadow.
+  const reach = { x: to.width / 2 + 6, y: to.height / 2 + 12 }
+  const key = `pod ${to.width} ${to.height} ${name} ${colour} ${palette.panel}`
+  sprites.draw(context, key, reach, (pen) => paintPod(pen, to, name, colour, palette))
+  context.restore()
 }
 
-/** Soft enough in three steps, which are quicker than a blur where no graphics card draws. */
-function drawShadow(context: CanvasRenderingContext2D, { x, y, width, height }: Rect): void {
-  context.fillStyle = 'rgb(0 0 0 / 11%)'
-  for (const spread of [0, 2.5, 5]) {
-    context.beginPath()
-    context.roundRect(x - spread, y + 5 - spread / 2, width + 2 * spread, height + spread * 1.5, 4 + spread)
-    context.fill()
+/** A pod in the air, around (0, 0). */
+function paintPod(
+  pen: OffscreenCanvasRenderingContext2D,
+  { width, height }: Rect,
+  name: string,
+  colour: string,
+  palette: Palette,
+): void {
+  const [x, y] = [-width / 2, -height / 2]
+  // Three steps are soft enough.
+  pen.fillStyle = 'rgb(0 0 0 / 11%)'
+  const drop = Math.min(5, height / 6)
+  for (const spread of [0, drop / 2, drop]) {
+    pen.beginPath()
+    pen.roundRect(x - spread, y + drop - spread / 2, width + 2 * spread, height + spread * 1.5, 4 + spread)
+    pen.fill()
   }
+  pen.beginPath()
+  pen.roundRect(x, y, width, height, Math.min(4, drop))
+  pen.fillStyle = palette.panel
+  pen.fill()
+  pen.fillStyle = colour
+  pen.globalAlpha = 0.45
+  pen.fill()
+  pen.globalAlpha = 1
+  pen.lineWidth = 2
+  pen.strokeStyle = colour
+  pen.stroke()
+  if (name) writeName(pen, name, width - 8, palette)
 }
 
 function directionAt(way: Way, part: number): number {

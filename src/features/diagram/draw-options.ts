@@ -1,3 +1,4 @@
+import type { Rect } from './layout.ts'
 import type { Palette } from './palette.ts'
 import type { Sprites } from './sprites.ts'
 
@@ -7,6 +8,8 @@ export type DrawOptions = {
   /** Virtual ms a real ms. */
   readonly rate: number
   readonly zoom: number
+  /** The part of the chart that is seen. */
+  readonly sight: Rect
   readonly palette: Palette
   readonly sprites: Sprites
   /** Says the words on each message: when time is slow enough to read them. */

@@ -13,6 +13,7 @@ export function standingWires(
 ): readonly (readonly [string, string])[] {
   const wires: (readonly [string, string])[] = []
   const machines = [...layout.machines.values()]
+  const registries = machines.filter(({ role }) => role === 'registry')
   const hub = machines.find((machine) => machine.role === 'control-plane')
   if (!hub) return wires
   const door = machines.find((machine) => machine.role === 'load-balancer')
@@ -36,8 +37,7 @@ export function standingWires(
         [`${name}/kube-proxy`, apiServer],
         [`${name}/kubelet`, `${name}/containerd`],
       )
-      for (const other of layout.machines.values())
-        if (other.role === 'registry') wires.push([`${name}/containerd`, `${other.name}/registry`])
+      for (const registry of registries) wires.push([`${name}/containerd`, `${registry.name}/registry`])
     }
   }
   return wires
@@ -55,7 +55,7 @@ export function wiresPath(layout: Layout, machines: Iterable<PlacedMachine>): Pa
   return path
 }
 
-export function addWay(path: Path2D, way: Way): void {
+function addWay(path: Path2D, way: Way): void {
   for (const [index, point] of way.points.entries())
     if (index === 0) path.moveTo(point.x, point.y)
     else path.lineTo(point.x, point.y)

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { LabelPlaces, labelHeight, saidTogether } from './label-places.ts'
-import { centre, layOut, type Rect } from './layout.ts'
+import { centre, layOut, overlaps, type Rect } from './layout.ts'
 
 const layout = layOut(
   [
@@ -10,8 +10,6 @@ const layout = layOut(
   ],
   'wide',
 )
-const overlap = (a: Rect, b: Rect) =>
-  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 
 describe('the words of messages', () => {
   test('stand clear of every card and of each other, however many there are', () => {
@@ -26,7 +24,7 @@ describe('the words of messages', () => {
     expect(boxes.length).toBeGreaterThan(2)
     const cards = [...layout.machines.values()].flatMap((machine) => Object.values(machine.cards))
     for (const [index, box] of boxes.entries())
-      for (const other of [...cards, ...boxes.slice(index + 1)]) expect(overlap(box, other)).toBe(false)
+      for (const other of [...cards, ...boxes.slice(index + 1)]) expect(overlaps(box, other)).toBe(false)
   })
 
   test('do not reach over the edge of the chart, where a phone ends', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { MachineRole } from '../../../workers/contract.ts'
 import { fleet } from './fleet.ts'
-import { layOut, type Rect, rect } from './layout.ts'
+import { layOut, overlaps, type Rect, rect } from './layout.ts'
 import { placeIn, stow } from './stowage.ts'
 
 const machine = (name: string, role: MachineRole) => ({ name, role })
@@ -11,8 +11,6 @@ const cluster = (workers: number) => [
   ...Array.from({ length: workers }, (_, i) => machine(`worker-${i + 1}`, 'worker')),
   machine('registry', 'registry'),
 ]
-const overlap = (a: Rect, b: Rect) =>
-  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 const isInside = (box: Rect, area: Rect) =>
   box.x >= area.x - 0.01 &&
   box.y >= area.y - 0.01 &&
@@ -41,7 +39,7 @@ describe('where machines lie', () => {
       for (const more of topologies) {
         const layout = layOut([...cluster(23), ...more], variant)
         const boxes: Rect[] = [...layout.machines.values(), layout.anchorage, layout.services]
-        const clashes = boxes.flatMap((a, i) => boxes.slice(i + 1).filter((b) => overlap(a, b)))
+        const clashes = boxes.flatMap((a, i) => boxes.slice(i + 1).filter((b) => overlaps(a, b)))
         expect(clashes).toEqual([])
       }
     },
@@ -59,7 +57,7 @@ describe('where machines lie', () => {
         ]
         for (const part of parts) expect(isInside(part, placed), placed.name).toBe(true)
         for (const [i, a] of parts.entries())
-          for (const b of parts.slice(i + 1)) expect(overlap(a, b), placed.name).toBe(false)
+          for (const b of parts.slice(i + 1)) expect(overlaps(a, b), placed.name).toBe(false)
       }
     },
   )
@@ -73,7 +71,7 @@ describe('where machines lie', () => {
         const [registry, visitors] = [machines.get('registry'), machines.get('visitors')]
         if (!registry || !visitors) throw new Error('they have no place')
         expect(isInside(visitors.hold, registry)).toBe(true)
-        expect(overlap(visitors.hold, registry.hold)).toBe(false)
+        expect(overlaps(visitors.hold, registry.hold)).toBe(false)
       }
     },
   )
@@ -124,7 +122,7 @@ describe('where pods lie in a hold', () => {
     for (const { cards, hold } of machines.values()) {
       const boxes = [...Object.values(cards), hold]
       for (const [i, a] of boxes.entries())
-        for (const b of boxes.slice(i + 1)) expect(a === b || !overlap(a, b)).toBe(true)
+        for (const b of boxes.slice(i + 1)) expect(a === b || !overlaps(a, b)).toBe(true)
     }
   })
 

@@ -292,3 +292,7 @@ function boundsOf(boxes: readonly Rect[]): Rect {
   const bottom = Math.max(...boxes.map((box) => box.y + box.height))
   return rect(left, top, right - left, bottom - top)
 }
+
+export function overlaps(a: Rect, b: Rect): boolean {
+  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
+}

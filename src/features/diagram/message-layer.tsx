@@ -1,9 +1,9 @@
 import { type RefObject, useEffect, useRef } from 'react'
-import { currentCluster, onFrame } from '../../state/cluster-store.ts'
+import { currentCluster, onFrame, shownCluster } from '../../state/cluster-store.ts'
 import { shownMs, usePlayback } from '../../state/playback.ts'
 import { isMotionReduced, useColouring } from '../../state/preferences.ts'
 import { useSelection } from '../../state/selection.ts'
-import { beginDrawing, pixelRatio } from './canvas-view.ts'
+import { beginDrawing, pixelRatio, sightOf } from './canvas-view.ts'
 import { type Drawn, drawMessages } from './draw-messages.ts'
 import type { Layout } from './layout.ts'
 import { readPalette } from './palette.ts'
@@ -38,7 +38,8 @@ export function MessageLayer({
     let frame = 0
     const draw = () => {
       frame = 0
-      const cluster = currentCluster()
+      // A pod has landed when its card shows it.
+      const cluster = { ...currentCluster(), flights: shownCluster().flights }
       const view = viewport()
       const context = beginDrawing(element, view)
       if (!context) return
@@ -46,13 +47,14 @@ export function MessageLayer({
       if (ways.size > 2000 || holds !== cluster.holds) ways = new Map()
       else for (const key of ways.keys()) if (key.includes('pod:')) ways.delete(key)
       holds = cluster.holds
-      sprites.begin(view.zoom * pixelRatio())
+      sprites.begin(view, pixelRatio())
       const { target } = useSelection.getState()
       const { playing, rate } = usePlayback.getState()
       const result = drawMessages(context, layout, cluster, ways, {
         nowMs: shownMs(),
         rate,
         zoom: view.zoom,
+        sight: sightOf(element, view),
         palette,
         sprites,
         isLabelled: !playing || rate < readableRate,

@@ -1,22 +1,25 @@
 import { describe, expect, test } from 'vitest'
 import type { ShownMessage } from '../../state/mirror.ts'
+import { routeOf } from '../../state/route.ts'
 import { rect } from './layout.ts'
 import { flightBox, progressOf, underWay } from './motion.ts'
 
-const message = (id: number, change: Partial<ShownMessage> = {}): ShownMessage => ({
-  id,
-  exchange: id,
-  shape: 'write',
-  from: 'a/kubelet',
-  to: 'b/kube-apiserver',
-  sentAtMs: 100,
-  arrivesAtMs: 104,
-  label: '',
-  about: '',
-  root: 0,
-  shownForMs: 4,
-  ...change,
-})
+const routed = (shown: Omit<ShownMessage, 'route'>): ShownMessage => ({ ...shown, route: routeOf(shown) })
+const message = (id: number, change: Partial<ShownMessage> = {}): ShownMessage =>
+  routed({
+    id,
+    exchange: id,
+    shape: 'write',
+    from: 'a/kubelet',
+    to: 'b/kube-apiserver',
+    sentAtMs: 100,
+    arrivesAtMs: 104,
+    label: '',
+    about: '',
+    root: 0,
+    shownForMs: 4,
+    ...change,
+  })
 
 describe('a message', () => {
   test('is where virtual time says, and nowhere else', () => {
@@ -70,8 +73,8 @@ describe('a pod that was bound', () => {
     expect(flightBox(flight, from, to, 99)?.x).toBeCloseTo(400, 0)
   })
 
-  test('is not in the air before or after', () => {
+  test('is not in the air before, and waits in its place until its card shows it', () => {
     expect(flightBox(flight, from, to, -1)).toBeUndefined()
-    expect(flightBox(flight, from, to, 100)).toBeUndefined()
+    expect(flightBox(flight, from, to, 130)).toEqual(to)
   })
 })

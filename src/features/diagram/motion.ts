@@ -15,24 +15,19 @@ export function eased(progress: number): number {
   return progress < 0.5 ? 2 * progress * progress : 1 - (-2 * progress + 2) ** 2 / 2
 }
 
-/** Where a pod is on its flight from the anchorage to its machine: along an arc, for a moment larger. */
-export function flightBox(
-  flight: Flight,
-  from: Rect,
-  to: Rect,
-  nowMs: number,
-): (Rect & { readonly progress: number }) | undefined {
-  const progress = (nowMs - flight.startedAtMs) / Math.max(1e-6, flight.endsAtMs - flight.startedAtMs)
-  if (progress < 0 || progress >= 1) return undefined
+/** Where a pod is on its flight from the anchorage to its machine: along an arc, for a moment larger. There it stays. */
+export function flightBox(flight: Flight, from: Rect, to: Rect, nowMs: number): Rect | undefined {
+  const progress = Math.min(1, (nowMs - flight.startedAtMs) / Math.max(1e-6, flight.endsAtMs - flight.startedAtMs))
+  if (progress < 0) return undefined
   const t = eased(progress)
   const arc = Math.sin(Math.PI * t)
   const swell = 1 + 0.18 * arc
-  const [width, height] = [mix(from.width, to.width, t) * swell, mix(from.height, to.height, t) * swell]
+  const [width, height] = [to.width * swell, to.height * swell]
   const middle: Point = {
     x: mix(from.x + from.width / 2, to.x + to.width / 2, t),
     y: mix(from.y + from.height / 2, to.y + to.height / 2, t) - 60 * arc,
   }
-  return { x: middle.x - width / 2, y: middle.y - height / 2, width, height, progress }
+  return { x: middle.x - width / 2, y: middle.y - height / 2, width, height }
 }
 
 /** Messages on the same way and of the same shape, when they are too many to be told apart. */
@@ -53,7 +48,7 @@ export function underWay(
     const progress = progressOf(message, nowMs)
     if (progress < 0 || progress > 1) continue
     if (message.root === 0 && rate > 0 && message.shownForMs > hangsForMs * rate) continue
-    const key = `${message.from}>${message.to}>${message.shape}`
+    const key = message.route.stream
     const list = byWay.get(key)
     if (list) list.push(message)
     else byWay.set(key, [message])
@@ -65,17 +60,12 @@ export function underWay(
       singles.push(...stream)
       continue
     }
-    const wire = wireOf(stream[0])
+    const { wire } = stream[0].route
     const others = wires.get(wire)
     if (others) others.push(stream)
     else wires.set(wire, [stream])
   }
   return { singles, wires: [...wires.values()] }
-}
-
-/** The same for messages to and fro. */
-export function wireOf({ from, to }: ShownMessage): string {
-  return from < to ? `${from}-${to}` : `${to}-${from}`
 }
 
 function mix(from: number, to: number, part: number): number {

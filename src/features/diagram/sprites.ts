@@ -1,5 +1,7 @@
 // Small pictures that many frames have in common, painted once. Words above all: before a canvas of the page writes, the
 // browser works out the styles of the whole page, in the midst of a frame.
+import type { Point } from './layout.ts'
+import type { Viewport } from './viewport.ts'
 
 /** How far a sprite reaches from its middle, on the chart. */
 export type Reach = { readonly x: number; readonly y: number }
@@ -13,10 +15,15 @@ export class Sprites {
   readonly #pen = new OffscreenCanvas(1, 1)
   readonly #pictures = new Map<string, ImageBitmap>()
   readonly #widths = new Map<string, number>()
+  /** Px of the canvas to a length of 1 on the chart. */
   #density = 1
+  /** The chart's point (0, 0), in px of the canvas. */
+  #origin: Point = { x: 0, y: 0 }
 
-  /** For how many px to a length of 1 on the chart they are wanted: those of another density are forgotten. */
-  begin(density: number): void {
+  /** For a frame of a canvas that draws `ratio` px for one of the page. Sprites of another density are forgotten. */
+  begin({ x, y, zoom }: Viewport, ratio: number): void {
+    this.#origin = { x: x * ratio, y: y * ratio }
+    const density = zoom * ratio
     if (density === this.#density && this.#pictures.size < mostKnown) return
     this.#density = density
     this.forget()
@@ -36,14 +43,14 @@ export class Sprites {
     context.drawImage(picture, -width / 2, -height / 2, width, height)
   }
 
-  /** The same, but pixel on pixel, as words have to be to be sharp. */
-  drawSharp(context: CanvasRenderingContext2D, key: string, reach: Reach, paint: Paint): void {
+  /**
+   * Draws around a point of the chart, pixel on pixel as words have to be to be sharp. The context must be in pixels too:
+   * many sprites are then drawn without a change of coordinates.
+   */
+  stamp(context: CanvasRenderingContext2D, key: string, at: Point, reach: Reach, paint: Paint): void {
     const picture = this.#pictures.get(key) ?? this.#paint(key, reach, paint)
-    const { e, f } = context.getTransform()
-    context.save()
-    context.setTransform(1, 0, 0, 1, Math.round(e), Math.round(f))
-    context.drawImage(picture, -picture.width / 2, -picture.height / 2)
-    context.restore()
+    const [x, y] = [at.x * this.#density + this.#origin.x, at.y * this.#density + this.#origin.y]
+    context.drawImage(picture, Math.round(x) - picture.width / 2, Math.round(y) - picture.height / 2)
   }
 
   /** A length on the chart, as near as pixels come. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { layOut, type Rect } from './layout.ts'
+import { layOut, overlaps, type Rect } from './layout.ts'
 
 const layout = (zones: readonly string[], variant: 'wide' | 'narrow') => {
   const workers = zones.map((_, index) => ({ name: `worker-${index + 1}`, role: 'worker' as const }))
@@ -11,8 +11,6 @@ const isInside = (box: Rect, area: Rect) =>
   box.y >= area.y &&
   box.x + box.width <= area.x + area.width &&
   box.y + box.height <= area.y + area.height
-const overlap = (a: Rect, b: Rect) =>
-  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 
 describe.each(['wide', 'narrow'] as const)('machines by zone (%s)', (variant) => {
   test.each([3, 10, 100, 700])('%i machines lie within their own zone, and in no other', (count) => {
@@ -24,7 +22,7 @@ describe.each(['wide', 'narrow'] as const)('machines by zone (%s)', (variant) =>
       if (!ship) throw new Error('no ship')
       for (const water of zones) {
         expect(isInside(ship, water)).toBe(water.name === zone)
-        expect(overlap(ship, water)).toBe(water.name === zone)
+        expect(overlaps(ship, water)).toBe(water.name === zone)
       }
     }
   })
