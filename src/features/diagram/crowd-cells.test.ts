@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { cellColours, cellIndexAt, cellsOf, codeOf, paintCells, stateOf } from './crowd-cells.ts'
-import { layOut } from './layout.ts'
+import { cellColours, cellIndexAt, cellsOf, codeOf, paintCells, pixelsOf, stateOf } from './crowd-cells.ts'
+import { layOut, overlaps, rect } from './layout.ts'
 import { placeIn, stow } from './stowage.ts'
 
 const layout = layOut([{ name: 'worker-1', role: 'worker' }], 'wide')
@@ -13,10 +13,10 @@ const cargo = (count: number) => ({ uids: Array.from({ length: count }, (_, i) =
 function painted(codes: readonly number[], zoom: number) {
   const pixels = { data: new Uint32Array(400 * 400), width: 400, height: 400 }
   const view = { x: -worker.x * zoom, y: -worker.y * zoom, zoom }
-  const box = paintCells(pixels, cellsOf(worker, cargo(codes.length), zoom), Uint8Array.from(codes), colours, view)
+  paintCells(pixels, cellsOf(worker, cargo(codes.length), zoom), Uint8Array.from(codes), colours, view)
   const counts = new Map<number, number>()
   for (const pixel of pixels.data) if (pixel !== 0) counts.set(pixel, (counts.get(pixel) ?? 0) + 1)
-  return { box, counts, pixels }
+  return { counts, pixels }
 }
 
 describe('pods from afar', () => {
@@ -49,10 +49,18 @@ describe('pods from afar', () => {
   })
 
   it('are painted only within their machine', () => {
-    const { box } = painted([codeOf(3, 'fine', false)], 0.05)
-    const { area } = cellsOf(worker, cargo(1), 0.05)
-    expect(box.width).toBeLessThanOrEqual(Math.ceil(area.width * 0.05) + 1)
-    expect(box.height).toBeLessThanOrEqual(Math.ceil(area.height * 0.05) + 1)
+    const { pixels } = painted(Array(110).fill(codeOf(3, 'fine', false)), 0.05)
+    const ship = pixelsOf(worker, { x: -worker.x * 0.05, y: -worker.y * 0.05, zoom: 0.05 })
+    const lit = [...pixels.data.keys()].filter((at) => pixels.data[at] !== 0)
+    expect(lit.length).toBeGreaterThan(50)
+    expect(lit.filter((at) => !overlaps(ship, rect(at % 400, Math.floor(at / 400), 1, 1)))).toEqual([])
+  })
+
+  it('leave nothing at the edge of the picture when they lie beyond it', () => {
+    const pixels = { data: new Uint32Array(400 * 400), width: 400, height: 400 }
+    const view = { x: -(worker.hold.x + 150) * 0.3, y: -worker.y * 0.3, zoom: 0.3 }
+    paintCells(pixels, cellsOf(worker, cargo(1), 0.3), Uint8Array.of(codeOf(3, 'fine', false)), colours, view)
+    expect(pixels.data.some((pixel) => pixel !== 0)).toBe(false)
   })
 
   it('have a code of their own for every owner and state, dimmed or not', () => {

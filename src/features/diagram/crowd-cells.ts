@@ -59,11 +59,14 @@ export function codeOf(owner: number, state: CellState, isDimmed: boolean): numb
 const dimmed = 64
 
 function isBroken(code: number): boolean {
-  return code < dimmed && (code - 1) % states.length === states.indexOf('broken')
+  return brokenCodes[code] === 1
 }
 const system = 11
 
 export const systemOwner = system
+
+const brokenCodes = new Uint8Array(2 * dimmed)
+for (let owner = 0; owner <= system; owner++) brokenCodes[codeOf(owner, 'broken', false)] = 1
 
 /** Opaque pixels for every code, little-endian RGBA. `ghost` is for machines without power. */
 export function cellColours(
@@ -88,50 +91,76 @@ export function cellColours(
 
 export type Pixels = { readonly data: Uint32Array; readonly width: number; readonly height: number }
 
-/** Paints the cells of one machine; returns the pixels' box that it touched. */
+/** The pixels of a box of the chart; equal boxes have equally many, wherever they lie. They may lie beyond the edge. */
+export function pixelsOf({ x, y, width, height }: Rect, view: Viewport): Rect {
+  const { zoom } = view
+  return {
+    x: Math.round(x * zoom) + Math.round(view.x),
+    y: Math.round(y * zoom) + Math.round(view.y),
+    width: Math.max(1, Math.round(width * zoom)),
+    height: Math.max(1, Math.round(height * zoom)),
+  }
+}
+
+/** A ship farthest out: a deck, which is all hold, on a strip of hull. */
+export function paintShip(pixels: Pixels, { x, y, width, height }: Rect, deck: number, hull: number): void {
+  const strip = Math.max(1, Math.round(height / 11))
+  paintBox(pixels, x, y, width, height - strip, deck)
+  paintBox(pixels, x, y + height - strip, width, strip, hull)
+}
+
+/** Paints the cells of one machine, within the pixels of their area. */
 export function paintCells(
   pixels: Pixels,
-  { area, boxes }: Cells,
+  cells: Cells,
   codes: Uint8Array,
   colours: Uint32Array,
   view: Viewport,
-): Rect {
-  const { zoom } = view
-  const left = area.x * zoom + view.x
-  const top = area.y * zoom + view.y
-  const box = clipped(pixels, left, top, left + area.width * zoom, top + area.height * zoom)
-  clear(pixels, box)
-  const { data, width, height } = pixels
+): void {
+  const area = pixelsOf(cells.area, view)
+  const stencil = stencilOf(cells.boxes, area, view.zoom)
   // What is broken comes last: where pods share a pixel, it is what is seen.
-  for (const isLast of [false, true])
+  for (let pass = 0, passes = 1; pass < passes; pass++)
     for (let place = 0; place < codes.length; place++) {
       const code = codes[place] ?? 0
-      const cell = boxes[place]
-      if (code === 0 || !cell || isBroken(code) !== isLast) continue
-      const x0 = Math.max(0, Math.round(left + cell.x * zoom))
-      const y0 = Math.max(0, Math.round(top + cell.y * zoom))
-      // At least one pixel: a pod never vanishes.
-      const x1 = Math.min(width, Math.max(x0 + 1, Math.round(left + (cell.x + cell.width) * zoom)))
-      const y1 = Math.min(height, Math.max(y0 + 1, Math.round(top + (cell.y + cell.height) * zoom)))
-      const colour = colours[code] ?? 0
-      for (let y = y0; y < y1; y++) data.fill(colour, y * width + x0, y * width + x1)
+      const cell = stencil[place]
+      if (code === 0 || !cell) continue
+      if (isBroken(code)) passes = 2
+      else if (pass > 0) continue
+      paintBox(pixels, area.x + cell.x, area.y + cell.y, cell.width, cell.height, colours[code] ?? 0)
     }
-  return box
 }
 
-function clear({ data, width }: Pixels, { x, y, width: across, height: down }: Rect): void {
-  for (let row = y; row < y + down; row++) data.fill(0, row * width + x, row * width + x + across)
+const stencils = new WeakMap<readonly Rect[], { readonly zoom: number; readonly cells: readonly Rect[] }>()
+
+/** Boxes in whole pixels from their area's corner: thousands of ships have the same. A pod never vanishes. */
+function stencilOf(boxes: readonly Rect[], area: Rect, zoom: number): readonly Rect[] {
+  const known = stencils.get(boxes)
+  if (known?.zoom === zoom) return known.cells
+  const cells = boxes.map((box) => {
+    const x = Math.min(area.width - 1, Math.round(box.x * zoom))
+    const y = Math.min(area.height - 1, Math.round(box.y * zoom))
+    const width = Math.max(1, Math.round((box.x + box.width) * zoom) - x)
+    const height = Math.max(1, Math.round((box.y + box.height) * zoom) - y)
+    return { x, y, width, height }
+  })
+  stencils.set(boxes, { zoom, cells })
+  return cells
 }
 
-function clipped({ width, height }: Pixels, left: number, top: number, right: number, bottom: number): Rect {
-  const x = Math.max(0, Math.floor(left))
-  const y = Math.max(0, Math.floor(top))
-  return {
-    x,
-    y,
-    width: Math.max(0, Math.min(width, Math.ceil(right)) - x),
-    height: Math.max(0, Math.min(height, Math.ceil(bottom)) - y),
-  }
+/** Pixel by pixel: most boxes have so few that calling `fill` takes longer. */
+export function paintBox(pixels: Pixels, x: number, y: number, across: number, down: number, colour: number): void {
+  const { data, width, height } = pixels
+  const left = Math.max(0, x | 0)
+  const right = Math.min(width | 0, (x + across) | 0)
+  const bottom = Math.min(height | 0, (y + down) | 0)
+  for (let row = Math.max(0, y | 0); row < bottom; row++)
+    for (let at = row * (width | 0) + left, end = at + right - left; at < end; at++) data[at] = colour
+}
+
+/** An opaque pixel of a colour, which may have faded into another by a part. */
+export function pixelOf(colour: string, into = colour, part = 0): number {
+  return pixel(mixed(rgbOf(colour), rgbOf(into), part))
 }
 
 type Rgb = readonly [red: number, green: number, blue: number]

@@ -4,14 +4,23 @@ import { useColouring } from '../../state/preferences.ts'
 import { useSelection } from '../../state/selection.ts'
 import { sizeOf } from '../../ui/size-of.ts'
 import { beginDrawing, sightOf } from './canvas-view.ts'
-import { cellColours, cellsOf, codeOf, type Pixels, paintCells, stateOf, systemOwner } from './crowd-cells.ts'
-import { drawShip, ringAround } from './draw-fleet.ts'
-import { type Cargo, cargoOf, colourOf, groupOf } from './groups.ts'
-import { type Layout, move, type PlacedMachine, type Rect } from './layout.ts'
+import {
+  cellColours,
+  fleetZoom,
+  type Pixels,
+  paintBox,
+  paintCells,
+  paintShip,
+  pixelOf,
+  pixelsOf,
+} from './crowd-cells.ts'
+import { CrowdShip } from './crowd-ship.ts'
+import { drawShip, markShip, offAlpha, ringAround } from './draw-fleet.ts'
+import { type Layout, move, overlaps, type Rect } from './layout.ts'
 import { type Palette, readPalette } from './palette.ts'
-import { matches } from './search.ts'
+import type { Regard } from './regard.ts'
 import { farZoom } from './use-far.ts'
-import { onViewport, viewport } from './viewport.ts'
+import { onViewport, type Viewport, viewport } from './viewport.ts'
 
 /**
  * Far out, the pods of all machines in sight as coloured cells, painted into pixels; with `hasHulls` the ships too. Near,
@@ -23,18 +32,15 @@ export function CrowdLayer({ layout, hasHulls }: { readonly layout: Layout; read
   const colouring = useColouring()
   // biome-ignore lint/correctness/useExhaustiveDependencies: the theme changes what the palette reads from the page.
   useEffect(() => {
-    const [below, above] = [ships.current, cells.current]
-    if (!below || !above) return
-    const crowd = new Crowd(layout, below, above, hasHulls)
+    if (!ships.current || !cells.current) return
+    const crowd = new Crowd(layout, ships.current, cells.current, hasHulls)
     const stops = [
       onViewport(() => crowd.soon('all')),
-      useSelection.subscribe((now, before) =>
-        crowd.soon(now.search === before.search && now.group === before.group ? 'ships' : 'all'),
-      ),
+      useSelection.subscribe(() => crowd.soon('ships')),
       onFrame(() => crowd.soon('changes')),
     ]
     const resized = new ResizeObserver(() => crowd.soon('all'))
-    resized.observe(above)
+    resized.observe(cells.current)
     // The theme's colours are on the page one frame after the attribute has changed.
     const themed = requestAnimationFrame(() => crowd.readColours())
     return () => {
@@ -46,55 +52,52 @@ export function CrowdLayer({ layout, hasHulls }: { readonly layout: Layout; read
   }, [layout, colouring, hasHulls])
   return (
     <>
-      <canvas ref={ships} className="diagram-canvas is-fleet" />
       <canvas ref={cells} className="diagram-canvas is-crowd" />
+      <canvas ref={ships} className="diagram-canvas is-fleet" />
     </>
   )
 }
 
-type Painted = {
-  readonly version: number
-  readonly search: string
-  readonly group: string | undefined
-  readonly codes: Uint8Array
-}
+/** The pixels that a ship is painted with. */
+type Paints = { readonly cells: Uint32Array; readonly deck: number; readonly hull: number }
+type Colours = { readonly palette: Palette; readonly on: Paints; readonly off: Paints }
 
 class Crowd {
-  readonly #layout: Layout
   readonly #ships: HTMLCanvasElement
   readonly #cells: HTMLCanvasElement
   readonly #hasHulls: boolean
-  readonly #workers: readonly PlacedMachine[]
-  readonly #codes = new Map<string, Painted>()
-  #palette: Palette | undefined
-  #colours: Uint32Array = new Uint32Array(0)
-  #ghosts: Uint32Array = new Uint32Array(0)
+  readonly #fleet: readonly CrowdShip[]
+  readonly #wanted = new Set<'all' | 'ships' | 'changes'>()
+  #inSight: readonly CrowdShip[] = []
+  #regard: Regard
+  #colours: Colours | undefined
   #image: ImageData | undefined
   #pixels: Pixels = { data: new Uint32Array(0), width: 0, height: 0 }
   #frame = 0
-  #wanted: ReadonlySet<'all' | 'ships' | 'changes'> = new Set()
-  /** What of a machine was drawn last. */
-  #shown = new Map<string, number>()
 
   constructor(layout: Layout, ships: HTMLCanvasElement, cells: HTMLCanvasElement, hasHulls: boolean) {
-    this.#layout = layout
     this.#ships = ships
     this.#cells = cells
     this.#hasHulls = hasHulls
-    this.#workers = [...layout.machines.values()].filter(({ role }) => role === 'worker')
+    const workers = [...layout.machines.values()].filter(({ role }) => role === 'worker')
+    this.#fleet = workers.map((placed) => new CrowdShip(placed))
+    this.#regard = { grouping: layout.grouping, search: '', group: undefined }
   }
 
   readColours(): void {
     const palette = readPalette(this.#cells)
-    this.#palette = palette
-    const { owners, shapes } = palette
-    this.#colours = cellColours(owners, shapes.refused, palette.deck, false)
-    this.#ghosts = cellColours(owners, shapes.refused, palette.deck, true)
+    const { owners, shapes, deck, hull } = palette
+    const dark = pixelOf(palette.seaDeep, palette.chartInk, offAlpha)
+    this.#colours = {
+      palette,
+      on: { cells: cellColours(owners, shapes.refused, deck, false), deck: pixelOf(deck), hull: pixelOf(hull) },
+      off: { cells: cellColours(owners, shapes.refused, deck, true), deck: dark, hull: dark },
+    }
     this.soon('all')
   }
 
   soon(what: 'all' | 'ships' | 'changes'): void {
-    this.#wanted = new Set([...this.#wanted, what])
+    this.#wanted.add(what)
     this.#frame ||= requestAnimationFrame(() => this.#draw())
   }
 
@@ -104,109 +107,84 @@ class Crowd {
 
   #draw(): void {
     this.#frame = 0
+    const view = viewport()
+    if (!this.#colours || view.zoom >= farZoom) return
     const wanted = this.#wanted
-    this.#wanted = new Set()
-    if (!this.#palette || viewport().zoom >= farZoom) return
-    const sight = sightOf(this.#cells, viewport())
-    const inSight = this.#workers.filter((machine) => isInSight(machine, sight))
-    if (wanted.has('all')) this.#paintAll(inSight)
-    else if (wanted.has('changes')) this.#paintChanges(inSight)
-    if (wanted.has('all') || wanted.has('ships')) this.#drawShips(inSight, this.#palette)
+    const { search, group } = useSelection.getState()
+    if (search !== this.#regard.search || group !== this.#regard.group) {
+      this.#regard = { ...this.#regard, search, group }
+      wanted.add('all')
+    }
+    if (wanted.has('all')) this.#paintAll(view, this.#colours)
+    else this.#paintChanges(view, this.#colours)
+    if (wanted.has('all') || wanted.has('ships')) this.#drawShips(view, this.#colours.palette)
+    wanted.clear()
   }
 
-  #paintAll(machines: readonly PlacedMachine[]): void {
+  #paintAll(view: Viewport, colours: Colours): void {
     const { width, height } = sizeOf(this.#cells)
-    if (width === 0 || height === 0) return
     const context = this.#cells.getContext('2d')
-    if (!context) return
+    if (!context || width === 0 || height === 0) return
     if (this.#image?.width !== width || this.#image.height !== height) {
       this.#cells.width = width
       this.#cells.height = height
       this.#image = new ImageData(width, height)
       this.#pixels = { data: new Uint32Array(this.#image.data.buffer), width, height }
     } else this.#pixels.data.fill(0)
-    this.#shown.clear()
-    for (const machine of machines) this.#paint(machine)
+    const [cluster, sight] = [currentCluster(), sightOf(this.#cells, view)]
+    this.#inSight = this.#fleet.filter(({ placed }) => overlaps(placed, sight))
+    for (const ship of this.#inSight) {
+      ship.follow(cluster, this.#regard)
+      this.#paint(ship, view, colours)
+    }
     context.putImageData(this.#image, 0, 0)
   }
 
-  #paintChanges(machines: readonly PlacedMachine[]): void {
+  #paintChanges(view: Viewport, colours: Colours): void {
     const context = this.#cells.getContext('2d')
-    const { holdVersions } = currentCluster()
     if (!context || !this.#image) return
-    for (const machine of machines) {
-      if (this.#shown.get(machine.name) === (holdVersions.get(machine.name) ?? 0)) continue
-      const { x, y, width, height } = this.#paint(machine)
-      if (width > 0 && height > 0) context.putImageData(this.#image, 0, 0, x, y, width, height)
+    const cluster = currentCluster()
+    for (const ship of this.#inSight) {
+      const { state } = ship
+      if (!ship.follow(cluster, this.#regard)) continue
+      if (ship.state !== state) this.#wanted.add('ships')
+      const hold = pixelsOf(ship.cellsAt(view.zoom).area, view)
+      paintBox(this.#pixels, hold.x, hold.y, hold.width, hold.height, 0)
+      this.#paint(ship, view, colours)
+      // Rounded by themselves, cells may lie a pixel beyond their ship.
+      const { x, y, width, height } = pixelsOf(ship.placed, view)
+      context.putImageData(this.#image, 0, 0, x, y, width + 1, height + 1)
     }
   }
 
-  #paint(machine: PlacedMachine): Rect {
-    const cluster = currentCluster()
-    this.#shown.set(machine.name, cluster.holdVersions.get(machine.name) ?? 0)
-    const colours = cluster.machines.get(machine.name)?.on === false ? this.#ghosts : this.#colours
-    const [view, cargo] = [viewport(), this.#cargoOf(machine.name)]
-    const codes = this.#codesOf(machine.name, cargo)
-    return paintCells(this.#pixels, cellsOf(machine, cargo, view.zoom), codes, colours, view)
+  #paint(ship: CrowdShip, view: Viewport, { on, off }: Colours): void {
+    const { cells, deck, hull } = ship.state === 'off' ? off : on
+    if (this.#hasHulls && view.zoom < fleetZoom) paintShip(this.#pixels, pixelsOf(ship.placed, view), deck, hull)
+    paintCells(this.#pixels, ship.cellsAt(view.zoom), ship.codes, cells, view)
   }
 
-  #cargoOf(machine: string): Cargo {
-    const cluster = currentCluster()
-    return cargoOf(cluster, this.#layout.grouping, cluster.holds.get(machine) ?? [])
-  }
-
-  /** One byte a place, made anew only when the hold has changed. */
-  #codesOf(machine: string, { uids }: Cargo): Uint8Array {
-    const cluster = currentCluster()
-    const { grouping } = this.#layout
-    const { search, group } = useSelection.getState()
-    const version = cluster.holdVersions.get(machine) ?? 0
-    const known = this.#codes.get(machine)
-    if (known?.version === version && known.search === search && known.group === group) return known.codes
-    const codes = new Uint8Array(uids.length)
-    for (const [place, uid] of uids.entries()) {
-      const object = uid === '' ? undefined : cluster.objects.get(uid)
-      if (!object?.pod) continue
-      const isInShade = group !== undefined && groupOf(cluster, grouping, uid) !== group
-      const isDimmed = isInShade || (search !== '' && !matches(object, search))
-      codes[place] = codeOf(colourOf(cluster, grouping, object) ?? systemOwner, stateOf(object.pod.look), isDimmed)
-    }
-    this.#codes.set(machine, { version, search, group, codes })
-    return codes
-  }
-
-  #drawShips(machines: readonly PlacedMachine[], palette: Palette): void {
-    const view = viewport()
+  #drawShips(view: Viewport, palette: Palette): void {
     const context = beginDrawing(this.#ships, view)
     if (!context) return
-    const { machines: views, nodes, objects } = currentCluster()
+    const { zoom } = view
     if (this.#hasHulls)
-      for (const machine of machines) {
-        const node = objects.get(nodes.get(machine.name) ?? '')?.node
-        drawShip(context, machine, views.get(machine.name), node, view.zoom, palette)
+      for (const { placed, state } of this.#inSight) {
+        if (zoom >= fleetZoom) drawShip(context, placed, state, zoom, palette)
+        markShip(context, placed, state, zoom, palette)
       }
-    const { target } = useSelection.getState()
-    const box = target?.type === 'object' ? this.#boxOf(target.uid, view.zoom) : undefined
-    if (box) ringAround(context, box, view.zoom, palette.accent)
-    const machine = target?.type === 'machine' && this.#hasHulls ? this.#layout.machines.get(target.name) : undefined
-    if (machine?.role === 'worker') ringAround(context, machine, view.zoom, palette.accent)
+    const selected = this.#selectedBox(zoom)
+    if (selected) ringAround(context, selected, zoom, palette.accent)
   }
 
-  #boxOf(uid: string, zoom: number): Rect | undefined {
-    const machine = this.#layout.machines.get(currentCluster().holdOf.get(uid) ?? '')
-    if (machine?.role !== 'worker') return undefined
-    const cargo = this.#cargoOf(machine.name)
-    const { area, boxes } = cellsOf(machine, cargo, zoom)
-    const box = boxes[cargo.uids.indexOf(uid)]
+  #selectedBox(zoom: number): Rect | undefined {
+    const { target } = useSelection.getState()
+    const named = (name: string | undefined) => this.#inSight.find(({ placed }) => placed.name === name)
+    if (target?.type === 'machine' && this.#hasHulls) return named(target.name)?.placed
+    if (target?.type !== 'object') return undefined
+    const ship = named(currentCluster().holdOf.get(target.uid))
+    if (!ship) return undefined
+    const { area, boxes } = ship.cellsAt(zoom)
+    const box = boxes[ship.cargo.uids.indexOf(target.uid)]
     return box && move(box, area)
   }
-}
-
-function isInSight(box: Rect, sight: Rect): boolean {
-  return (
-    box.x < sight.x + sight.width &&
-    box.x + box.width > sight.x &&
-    box.y < sight.y + sight.height &&
-    box.y + box.height > sight.y
-  )
 }
