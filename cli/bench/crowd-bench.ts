@@ -31,12 +31,14 @@ export async function* measureCrowd(only: string | undefined): AsyncGenerator<Me
     await page.waitForTimeout(3000)
     yield await timed(page, 'frame while pods change', async () => undefined)
     yield await timed(page, 'frame while it is panned', () => pan(page))
-    yield await timed(page, 'frame while it is zoomed', () => zoom(page, 60))
+    yield await timed(page, 'frame while it is zoomed', () => zoom(page, 120))
     await page.locator('#diagram').press('g')
     await page.waitForTimeout(1000)
     yield await timed(page, 'frame while pods change, grouped by namespace', async () => undefined)
     yield await timed(page, 'frame while it is panned, grouped by namespace', () => pan(page))
-    await zoom(page, 24, -120)
+    // So near that a dozen ships are in sight, with 360 pods.
+    await zoom(page, 16, -120)
+    await page.locator('.ship .pod-tile').nth(200).waitFor()
     yield await timed(page, 'frame while its cards are panned', () => pan(page))
   } finally {
     await browser.close()
@@ -64,6 +66,7 @@ async function pan(page: Page): Promise<void> {
   await page.mouse.move(500, 300)
   await page.mouse.down()
   for (let i = 0; i < 160; i++) await page.mouse.move(500 + 150 * Math.sin(i / 8), 300 + 100 * Math.cos(i / 9))
+  await page.mouse.move(500, 300)
   await page.mouse.up()
 }
 

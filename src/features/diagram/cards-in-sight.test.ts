@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { machinesIn } from './cards-in-sight.ts'
+import { machinesIn, oneMore } from './cards-in-sight.ts'
 import { layOut } from './layout.ts'
 
 const layout = layOut(
@@ -15,7 +15,7 @@ it('of a small fleet all machines are cards', () => {
 })
 
 it('of a large fleet only the ships in sight are, and the control plane always', () => {
-  const seen = machinesIn(layout, '0 0 4 4')
+  const seen = machinesIn(layout, '0 0 16 16')
   expect(seen.map(({ name }) => name)).toContain('worker-1')
   expect(seen.map(({ name }) => name)).toContain('control-plane')
   expect(seen.length).toBeLessThan(30)
@@ -23,4 +23,15 @@ it('of a large fleet only the ships in sight are, and the control plane always',
 
 it('far out no ship is a card', () => {
   expect(machinesIn(layout, 'far').map(({ name }) => name)).toEqual(['control-plane'])
+})
+
+it('ships that come into sight become cards one after the other', () => {
+  expect(oneMore(['a'], ['a', 'b', 'c'])).toEqual(['a', 'b'])
+  const all = ['a', 'b', 'c']
+  expect(oneMore(all, ['c', 'b', 'a'])).toBe(all)
+})
+
+it('of the ships that are out of sight the last ones stay cards, and far out none', () => {
+  expect(oneMore(['a', 'b', 'c'], ['c'])).toEqual(['b', 'c'])
+  expect(oneMore(['a', 'b', 'c'], [])).toEqual([])
 })

@@ -14,7 +14,7 @@ import { Shore } from './cards/shore.tsx'
 import { Station } from './cards/station.tsx'
 import { Visitors } from './cards/visitors.tsx'
 import { ZoneCard } from './cards/zone-card.tsx'
-import { largeFleet, useMachinesInSight } from './cards-in-sight.ts'
+import { largeFleet, useMachinesInSight, useOneByOne } from './cards-in-sight.ts'
 import { cellIndexAt, cellsOf } from './crowd-cells.ts'
 import { DiagramTools } from './diagram-tools.tsx'
 import type { Drawn } from './draw-messages.ts'
@@ -59,7 +59,8 @@ export function Diagram({ surface: Surface, corner }: { readonly surface: Surfac
   const drawn = useRef<readonly Drawn[]>([])
   const layout = useLayout(root)
   const machines = useMachinesInSight(layout, root)
-  const cards = useMemo(() => cardsOf(layout, machines), [layout, machines])
+  const shown = useOneByOne(layout, machines)
+  const cards = useMemo(() => cardsOf(layout, shown), [layout, shown])
   const steer = useRef<Steer>(null)
   const camera = useCamera(layout, root, steer)
   const [active, setActive] = useState('')
@@ -98,7 +99,7 @@ export function Diagram({ surface: Surface, corner }: { readonly surface: Surfac
       {hasStarted && <Backdrop layout={layout} machines={machines} />}
       <Suspense>{services !== '' && <BandLayer layout={layout} services={services} />}</Suspense>
       <Surface cards={cards} steer={steer} onTakeOver={camera.takeOver} onBareClick={() => select(undefined)}>
-        <FocusRing layout={layout} active={active} boxOf={camera.boxOf} />
+        {active !== '' && <FocusRing active={active} boxOf={camera.boxOf} />}
         <Suspense>{services !== '' && <EndpointMarks layout={layout} services={services} />}</Suspense>
         <Suspense>{hasVerdict && <VerdictLayer layout={layout} />}</Suspense>
       </Surface>
@@ -123,11 +124,7 @@ function Starting() {
 }
 
 /** A ring around what the arrow keys have reached; it is over the cards, so that they need not know. */
-function FocusRing(props: {
-  readonly layout: Layout
-  readonly active: string
-  readonly boxOf: (key: string) => Rect | undefined
-}) {
+function FocusRing(props: { readonly active: string; readonly boxOf: (key: string) => Rect | undefined }) {
   useCluster((cluster) => cluster.holds)
   useSelection((selection) => selection.target)
   const box = props.boxOf(props.active)

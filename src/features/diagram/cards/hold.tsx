@@ -8,6 +8,7 @@ import { cargoOf, colourOf, type Group, stowCargo } from '../groups.ts'
 import type { Rect } from '../layout.ts'
 import { stableBox } from '../stable-box.ts'
 import { PodTile } from './pod-tile.tsx'
+import { ReadyTicks } from './ready-ticks.tsx'
 import './hold.css'
 
 const nothing: readonly string[] = []
@@ -41,10 +42,21 @@ export const Hold = memo(function Hold(props: {
             machine={machine}
             box={stableBox(tile)}
             detail={detail}
+            grouping={grouping}
             isGhost={props.isGhost}
           />
         )
       })}
+      {detail === 'glyph' && (
+        <ReadyTicks
+          machine={machine}
+          hold={box}
+          uids={uids}
+          boxes={boxes}
+          grouping={grouping}
+          isGhost={props.isGhost}
+        />
+      )}
     </div>
   )
 })

@@ -3,11 +3,11 @@ import type { PodLook, SandboxView } from '../../../../workers/contract.ts'
 import { type Messages, useText } from '../../../i18n/text.ts'
 import { currentCluster, useCluster, useObject, useSandbox } from '../../../state/cluster-store.ts'
 import { inspectTarget, targetKey, useSelection } from '../../../state/selection.ts'
-import { useWorkspace } from '../../../state/workspace.ts'
+import type { Grouping } from '../../../state/workspace.ts'
 import { classNames } from '../../../ui/class-names.ts'
-import { colourOf, groupOf, isOutdated } from '../groups.ts'
+import { colourOf, isOutdated } from '../groups.ts'
 import type { Rect } from '../layout.ts'
-import { matches } from '../search.ts'
+import { isDimmed } from '../regard.ts'
 import type { Stowage } from '../stowage.ts'
 import { tileName } from '../tile-name.ts'
 import { useShown } from '../use-shown.ts'
@@ -25,23 +25,19 @@ export const PodTile = memo(function PodTile(props: {
   readonly machine: string
   readonly box: Rect
   readonly detail: Stowage['detail']
+  readonly grouping: Grouping
   /** The machine is off: what is drawn is what the API still says. */
   readonly isGhost: boolean
 }) {
   const text = useText('diagram')
-  const { uid, detail } = props
+  const { uid, detail, grouping } = props
   const pod = useObject(uid)
   const sandbox = useSandbox(props.machine, uid)
-  const grouping = useWorkspace((workspace) => workspace.grouping)
   const colour = useCluster((cluster) => colourOf(cluster, grouping, pod) ?? 'system')
   const rootName = useCluster((cluster) => cluster.objects.get(pod?.root ?? '')?.name ?? '')
   const key = targetKey({ type: 'object', uid })
   const isSelected = useSelection((selection) => targetKey(selection.target) === key)
-  const isDimmed = useSelection(
-    (selection) =>
-      (selection.search !== '' && pod !== undefined && !matches(pod, selection.search)) ||
-      (selection.group !== undefined && selection.group !== groupOf(currentCluster(), grouping, uid)),
-  )
+  const isInShade = useSelection(({ search, group }) => isDimmed(currentCluster(), { grouping, search, group }, uid))
   const isKin = useSelection(({ target }) => {
     if (target?.type !== 'object' || pod === undefined || pod.namespace === 'kube-system') return false
     return !isSelected && currentCluster().objects.get(target.uid)?.root === pod.root
@@ -77,7 +73,7 @@ export const PodTile = memo(function PodTile(props: {
         isOld && 'is-old',
         isSelected && 'is-selected',
         isKin && 'is-kin',
-        isDimmed && 'is-dimmed',
+        isInShade && 'is-dimmed',
         isFlying && 'is-flying',
       )}
       style={{
@@ -95,7 +91,7 @@ export const PodTile = memo(function PodTile(props: {
         inspectTarget({ type: 'object', uid })
       }}
     >
-      {(detail === 'glyph' || detail === 'word') && <PodGlyph look={look} />}
+      {(detail === 'word' || (detail === 'glyph' && look !== 'ready')) && <PodGlyph look={look} />}
       {(detail === 'words' || detail === 'word') && (
         <span className="pod-words">
           <PodName parts={tileName(name, pod?.namespace ?? '', rootName, detail === 'word')} />

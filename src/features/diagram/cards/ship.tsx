@@ -47,6 +47,7 @@ export const Ship = memo(function Ship({ placed }: { readonly placed: PlacedMach
         <path className="ship-windows" d="M18 12h116l6 12H12z" />
         <path className="ship-mast" d="M122 12V2M116 5h12" />
         <circle className="ship-lamp" cx="122" cy="3.5" r="3.5" />
+        <path className="ship-shadow" d={hullPath} />
         <path className="ship-hull" d={hullPath} />
         <clipPath id={`hull-${name}`}>
           <path d={hullPath} />
