@@ -14,17 +14,24 @@ export const alias = [
   },
 ]
 
-type ModuleGraph = {
-  getModuleInfo(id: string): { readonly isEntry: boolean; readonly importers: readonly string[] } | null
+type ModuleGraph = { getModuleInfo(id: string): { readonly importers: readonly string[] } | null }
+
+/** Whether `entry` imports the module, or what imports it, without waiting for a need. */
+function isLoadedWith(entry: RegExp, id: string, graph: ModuleGraph, seen = new Set<string>()): boolean {
+  if (seen.has(id)) return false
+  seen.add(id)
+  const { importers = [] } = graph.getModuleInfo(id) ?? {}
+  return entry.test(id) || importers.some((importer) => isLoadedWith(entry, importer, graph, seen))
 }
 
-/** Whether the worker's entry imports the module, or what imports it, without waiting for a need. */
-function isLoadedFirst(id: string, graph: ModuleGraph, seen = new Set<string>()): boolean {
-  const module = graph.getModuleInfo(id)
-  if (module === null || seen.has(id)) return false
-  seen.add(id)
-  return module.isEntry || module.importers.some((importer) => isLoadedFirst(importer, graph, seen))
+/** One file for what all of these load first, though late parts use pieces of it too: every request takes its time. */
+function oneFile(name: string, ...entries: readonly RegExp[]) {
+  return {
+    name: (id: string, graph: ModuleGraph) => (entries.every((entry) => isLoadedWith(entry, id, graph)) ? name : null),
+  }
 }
+
+const page = /\/src\/main\.tsx$/
 
 export default defineConfig({
   base: './',
@@ -36,8 +43,7 @@ export default defineConfig({
       output: {
         codeSplitting: {
           groups: [
-            // What the cluster loads first is one file, though late parts use pieces of it too.
-            { name: (id, graph) => (isLoadedFirst(id, graph) ? 'first' : null) },
+            oneFile('first', /[./]worker\.[jt]s$/),
             // The types of late kinds are loaded by kubectl all together: one file, not one for each kind.
             { name: 'late-types', test: /types-table\.ts$/ },
           ],
@@ -51,6 +57,18 @@ export default defineConfig({
     target: 'es2022',
     sourcemap: false,
     manifest: true,
-    rolldownOptions: { input: { main: 'index.html', embed: 'embed/index.html' } },
+    modulePreload: { polyfill: false },
+    rolldownOptions: {
+      input: { main: 'index.html', embed: 'embed/index.html' },
+      output: {
+        codeSplitting: {
+          groups: [
+            oneFile('beginning', page, /\/embed\/main\.ts$/),
+            oneFile('chart', page, /\/embed\/run\.tsx$/),
+            oneFile('app', /\/src\/app\/app\.tsx$/),
+          ],
+        },
+      },
+    },
   },
 })

@@ -21,6 +21,9 @@ export async function* measurePage(only: string | undefined): AsyncGenerator<Mea
     await answers()
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
     yield* measureFirstView(page)
+    yield* measureHourAhead(page)
+    await page.reload()
+    await page.locator('.time-track').waitFor()
     yield* measureFrames(page)
   } finally {
     await browser.close()
@@ -40,13 +43,33 @@ async function answers(): Promise<void> {
   throw new Error(`nothing answers at ${address}`)
 }
 
+/** By the page's own clock, which begins with the navigation. */
 async function* measureFirstView(page: Page): AsyncGenerator<Measure> {
+  // A browser that has just been started is busy with itself.
+  await page.waitForTimeout(2000)
+  await page.goto(address, { waitUntil: 'commit' })
+  yield { name: 'page: diagram drawn', value: await secondsUntil(page, '.chart-card .ship'), unit: 's', goal: 1 }
+  const value = await secondsUntil(page, '[aria-label*=" coredns-"][aria-label$=": Running"]')
+  yield { name: 'page: cluster up', value, unit: 's', goal: null }
+}
+
+/** Until the frame after the one that first shows such an element. */
+function secondsUntil(page: Page, selector: string): Promise<number> {
+  return page.evaluate(async (wanted) => {
+    const frame = () => new Promise(requestAnimationFrame)
+    while (!document.querySelector(wanted)) await frame()
+    await frame()
+    return performance.now() / 1000
+  }, selector)
+}
+
+/** The first hour of a fresh cluster, with all that the page keeps and shows of it. */
+async function* measureHourAhead(page: Page): AsyncGenerator<Measure> {
+  const track = page.locator('.time-track')
+  const nowMs = 1000 * Number(await track.getAttribute('aria-valuemax'))
   const beganMs = performance.now()
-  await page.goto(address)
-  await page.locator('.chart-card').nth(5).waitFor()
-  yield { name: 'page: diagram drawn', value: (performance.now() - beganMs) / 1000, unit: 's', goal: 1 }
-  await page.locator('[aria-label*=" coredns-"][aria-label$=": Running"]').first().waitFor({ timeout: 60_000 })
-  yield { name: 'page: cluster up', value: (performance.now() - beganMs) / 1000, unit: 's', goal: null }
+  await page.evaluate((atMs) => window.wheelhouse?.seek(atMs), nowMs + 3_600_000)
+  yield { name: 'page: an hour ahead', value: (performance.now() - beganMs) / 1000, unit: 's', goal: 2 }
 }
 
 /** Has a hundred pods, then three hundred, replaced while frames are timed. */
@@ -95,6 +118,7 @@ declare global {
     wheelhouse?: {
       exec(line: string): Promise<number>
       setSpeed(speed: number): Promise<void>
+      seek(atMs: number): Promise<unknown>
       play(): Promise<void>
     }
   }

@@ -17,7 +17,8 @@ export async function* measureSizes(only: string | undefined): AsyncGenerator<Me
     const files = new Set<string>()
     const load = (key: string): void => {
       const chunk = manifest[key]
-      if (!chunk || files.has(chunk.file)) return
+      if (!chunk) throw new Error(`the build's manifest does not know ${key}`)
+      if (files.has(chunk.file)) return
       files.add(chunk.file)
       for (const imported of chunk.imports ?? []) load(imported)
     }

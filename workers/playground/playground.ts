@@ -64,6 +64,8 @@ export class Playground implements ClusterApi {
     // The laptop's programs are a third of the code: they are loaded while the cluster boots.
     const laptop = import('./laptop.ts')
     cluster.powerOn()
+    // The machines are drawn while they boot.
+    time.sendFrame()
     const replayed = await time.inTurn(async () => {
       await time.runTo(bootLimitMs, () => cluster.booted)
       const { Laptop } = await laptop
