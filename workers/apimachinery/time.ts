@@ -3,12 +3,11 @@
 
 const rfc3339 = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)([.,]\d+)?(Z|[+-]\d\d:\d\d)$/
 const canonicalSeconds = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/
-const canonicalMicros = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z$/
-
-/** Texts that were read before: many objects are written in the same second. */
-const knownTimes = new Map<string, string | undefined>()
-const knownMicroTimes = new Map<string, string | undefined>()
-const maxKnown = 4096
+/** Needs no calendar to be known as a time: every month has 28 days. */
+const plain = String.raw`^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|1\d|2[0-8])T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d`
+const plainSeconds = new RegExp(`${plain}Z$`)
+const plainMicros = new RegExp(String.raw`${plain}\.\d{6}Z$`)
+const longestTime = 64
 
 export function formatTime(unixMs: number): string {
   return `${new Date(unixMs).toISOString().slice(0, 19)}Z`
@@ -16,28 +15,20 @@ export function formatTime(unixMs: number): string {
 
 /** In UTC and whole seconds; undefined when the text is no time. */
 export function canonicalTime(text: string): string | undefined {
-  return remember(knownTimes, text, toSeconds)
-}
-
-/** In UTC and microseconds; undefined when the text is no time. */
-export function canonicalMicroTime(text: string): string | undefined {
-  return remember(knownMicroTimes, text, toMicros)
-}
-
-function toSeconds(text: string): string | undefined {
-  if (!isTime(text)) return undefined
+  if (plainSeconds.test(text)) return text
+  if (text.length > longestTime || !isTime(text)) return undefined
   return canonicalSeconds.test(text) ? text : formatTime(Math.floor(Date.parse(text.replace(',', '.')) / 1000) * 1000)
 }
 
 /** Go's layout takes six digits, no more and no less. */
 const hasMicros = /[.,]\d{6}(?!\d)/
 
-function toMicros(text: string): string | undefined {
-  // Leases are renewed all the time, and several in the same second.
-  if (canonicalMicros.test(text)) return canonicalTime(`${text.slice(0, 19)}Z`) && text
+/** In UTC and microseconds; undefined when the text is no time. */
+export function canonicalMicroTime(text: string): string | undefined {
+  if (plainMicros.test(text)) return text
   if (!isTime(text) || !hasMicros.test(text)) return undefined
   const fraction = rfc3339.exec(text)?.[7]?.slice(1) ?? ''
-  const seconds = toSeconds(text.replace(/[.,]\d+/, '')) ?? ''
+  const seconds = canonicalTime(text.replace(/[.,]\d+/, '')) ?? ''
   return `${seconds.slice(0, -1)}.${fraction.slice(0, 6).padEnd(6, '0')}Z`
 }
 
@@ -101,18 +92,4 @@ function firstMismatch(text: string, isMicro: boolean): { rest: string; expected
     rest = rest.slice(match[0].length)
   }
   return { rest, expected: '' }
-}
-
-function remember(
-  known: Map<string, string | undefined>,
-  text: string,
-  convert: (text: string) => string | undefined,
-): string | undefined {
-  const found = known.get(text)
-  if (found !== undefined) return found
-  if (text.length > 64) return undefined
-  const converted = convert(text)
-  if (known.size >= maxKnown) known.clear()
-  known.set(text, converted)
-  return converted
 }

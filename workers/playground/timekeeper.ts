@@ -22,6 +22,10 @@ export type Surroundings = {
 const sliceMs = 8
 const hasteSliceMs = 24
 const frameMs = 16
+/** In haste the clock is not looked at after each instant, most of which are over sooner than that is. */
+const instantsPerLook = 16
+/** How often it is told how far a run in haste has come. */
+const hasteFrameMs = 200
 /** A step gives up when for this long, in virtual time, no message arrived, or what else it waits for did not come. */
 const stepLimitMs = { message: 60_000, decision: 600_000, change: 600_000 }
 /** Frames that the page has not taken in yet: a page that sleeps is not buried under them. */
@@ -162,9 +166,11 @@ export class Timekeeper {
     let lastFrame = this.#surroundings.nowMs()
     for (;;) {
       const sliceEnd = this.#surroundings.nowMs() + hasteSliceMs
-      const reached = await simulation.run(untilMs, () => isDone() || this.#surroundings.nowMs() > sliceEnd)
+      let instants = 0
+      const isUsedUp = () => ++instants % instantsPerLook === 0 && this.#surroundings.nowMs() > sliceEnd
+      const reached = await simulation.run(untilMs, () => isDone() || isUsedUp())
       if (reached || isDone()) return
-      if (this.#surroundings.nowMs() - lastFrame > 6 * frameMs) {
+      if (this.#surroundings.nowMs() - lastFrame > hasteFrameMs) {
         this.#isJump = true
         this.sendFrame()
         lastFrame = this.#surroundings.nowMs()

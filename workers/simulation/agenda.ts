@@ -103,6 +103,10 @@ export class Agenda {
   async settle(): Promise<void> {
     this.#resumed = false
     await this.#settle()
+    await this.#handOverLoads()
+  }
+
+  async #handOverLoads(): Promise<void> {
     for (let load = this.#loads.shift(); load !== undefined; load = this.#loads.shift()) {
       await load()
       await this.#settle()
@@ -112,18 +116,13 @@ export class Agenda {
   /** Fires what is due until `untilMs`; returns true when it got there, false when `shouldStop` ended it. */
   async run({ untilMs, shouldStop }: RunOptions): Promise<boolean> {
     if (this.#resumed) await this.settle()
-    for (;;) {
-      const atMs = this.nextAtMs
-      if (atMs > untilMs) break
+    for (let atMs = this.nextAtMs; atMs <= untilMs; atMs = this.nextAtMs) {
       this.nowMs = atMs
-      while (this.nextAtMs === atMs) {
-        const entry = this.#pop()
-        this.cause = entry.cause
-        const { task } = entry
-        entry.task = undefined
-        if (typeof task === 'function') task()
-        else task?.fire()
-        if (this.#resumed) await this.settle()
+      while (this.#fireUntilResumed()) {
+        // As `settle`, without a promise of its own.
+        this.#resumed = false
+        await this.#settle()
+        if (this.#loads.length > 0) await this.#handOverLoads()
       }
       this.cause = 0
       if (shouldStop?.()) return false
@@ -131,6 +130,20 @@ export class Agenda {
     this.nowMs = Math.max(this.nowMs, untilMs)
     this.cause = 0
     return true
+  }
+
+  /** Fires what is due now; true when that is not over, since a program was resumed. */
+  #fireUntilResumed(): boolean {
+    while (this.nextAtMs === this.nowMs) {
+      const entry = this.#pop()
+      this.cause = entry.cause
+      const { task } = entry
+      entry.task = undefined
+      if (typeof task === 'function') task()
+      else task?.fire()
+      if (this.#resumed) return true
+    }
+    return false
   }
 
   #dropCancelled(): void {

@@ -2,7 +2,9 @@
 import type { Container, HTTPGetAction, HTTPHeader } from '../../apis/core/types.ts'
 import type { Http } from '../../protocols/http.ts'
 import type { KubeApi } from '../../protocols/kube-api.ts'
-import type { Host } from '../../simulation/host.ts'
+
+/** What a GET of the kubelet may be spoken in. */
+export type Get = Http | KubeApi
 
 export type HttpTarget = { readonly url: string; readonly address: string; readonly path: string }
 
@@ -27,24 +29,15 @@ export function targetOf(container: Container, action: HTTPGetAction, podIp: str
 /** Where servers of the API listen: kube-apiserver, and those that serve a part of it behind a Service. */
 const apiPort = /:(6443|10250)$/
 
-/** Rejects with a NetworkError. Only servers of the API speak its protocol; TLS is not simulated for others. */
-export async function httpGet(
-  host: Host,
+/** Only servers of the API speak its protocol; TLS is not simulated for others. */
+export function getRequest(
   { url, address, path }: HttpTarget,
   headers: readonly HTTPHeader[],
   userAgent: string,
-  timeoutMs: number,
-): Promise<{ status: number; body: string }> {
+): { readonly protocol: Get['name']; readonly request: Get['request'] } {
   const all: Record<string, string> = { 'user-agent': userAgent, accept: '*/*' }
   for (const { name, value } of headers) all[name.toLowerCase()] = value
-  if (url.startsWith('https:') && apiPort.test(address)) {
-    const answer = await host.network.call<KubeApi>(
-      'kube-api',
-      address,
-      { method: 'GET', path, headers: all },
-      { timeoutMs },
-    )
-    return { status: answer.status, body: typeof answer.body === 'string' ? answer.body : '' }
-  }
-  return host.network.call<Http>('http', address, { method: 'GET', path, headers: all, body: '' }, { timeoutMs })
+  const request = { method: 'GET', path, headers: all } as const
+  if (url.startsWith('https:') && apiPort.test(address)) return { protocol: 'kube-api', request }
+  return { protocol: 'http', request: { ...request, body: '' } }
 }

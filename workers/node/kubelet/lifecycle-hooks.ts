@@ -4,7 +4,7 @@ import type { Container as RuntimeContainer } from '../../protocols/cri.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import { type CriClient, CriError } from './cri-client.ts'
-import { httpGet, targetOf } from './http-get.ts'
+import { type Get, getRequest, targetOf } from './http-get.ts'
 import { podText } from './pod-events.ts'
 
 /** Undefined when the hook did its work, or why it did not. */
@@ -44,8 +44,9 @@ async function request(
 ): Promise<string | undefined> {
   const target = targetOf(container, action, podIp)
   if (typeof target === 'string') return target
+  const { protocol, request } = getRequest(target, action.httpHeaders ?? [], 'kube-lifecycle/1.36')
   try {
-    await httpGet(host, target, action.httpHeaders ?? [], 'kube-lifecycle/1.36', 30_000)
+    await host.network.call<Get>(protocol, target.address, request, { timeoutMs: 30_000 })
     return undefined
   } catch (error) {
     if (error instanceof NetworkError) return `Get "${target.url}": ${error.message}`

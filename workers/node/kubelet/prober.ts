@@ -6,8 +6,8 @@ import { containerRuns } from './container-runs.ts'
 import type { CriClient } from './cri-client.ts'
 import type { PodEvents } from './pod-events.ts'
 import type { PodRuntime } from './pod-runtime.ts'
-import { runProbe } from './probe.ts'
-import type { ProbeKind, ProbeTarget } from './probe-outcome.ts'
+import { prepareProbe } from './probe.ts'
+import type { ProbeKind, ProbeOutcome, ProbeTarget } from './probe-outcome.ts'
 
 /** The probes of one run of a container. */
 type Watch = {
@@ -137,23 +137,30 @@ export class Prober {
   ): void {
     const { periodSeconds = 10, initialDelaySeconds = 0 } = probe
     let busy = false
+    const run = prepareProbe(this.#host, this.#options.cri, target, probe, (outcome) => {
+      this.#takeIn(watch, target, kind, probe, streak, outcome)
+      busy = false
+    })
     const tick = () => {
       if (busy || watch.failed || (kind === 'Startup' ? watch.started : !watch.started)) return
       if (watch.isLeaving && kind !== 'Readiness') return
       if (Math.floor((this.#host.clock.unixMs() - watch.startedAtMs) / 1000) < initialDelaySeconds) return
       busy = true
-      this.#host.spawn(async () => {
-        await this.#probe(watch, target, kind, probe, streak)
-        busy = false
-      })
+      run()
     }
     watch.timers.get(kind)?.cancel()
     watch.timers.set(kind, this.#host.clock.every(periodSeconds * 1000, tick, firstMs))
   }
 
-  async #probe(watch: Watch, target: ProbeTarget, kind: ProbeKind, probe: Probe, streak: Streak): Promise<void> {
-    const { cri, events } = this.#options
-    const { result, output } = await runProbe(this.#host, cri, target, probe)
+  #takeIn(
+    watch: Watch,
+    target: ProbeTarget,
+    kind: ProbeKind,
+    probe: Probe,
+    streak: Streak,
+    { result, output }: ProbeOutcome,
+  ): void {
+    const { events } = this.#options
     if (this.#watches.get(target.containerId) !== watch) return
     const { pod, container } = target
     if (result === 'failure') events.warning(pod, container.name, 'Unhealthy', `${kind} probe failed: ${output}`)
@@ -173,14 +180,14 @@ export class Prober {
   }
 
   #settle(watch: Watch, target: ProbeTarget, kind: ProbeKind, passed: boolean, isFirst: boolean): void {
-    const before = `${watch.started} ${watch.ready} ${watch.failed}`
+    const { started, ready, failed } = watch
     if (kind === 'Readiness') watch.ready = passed
     else if (!passed) watch.failed = kind === 'Startup' ? 'startup' : 'liveness'
     else if (kind === 'Startup') {
       watch.started = true
       this.#host.clock.after(isFirst ? this.#options.nextLookMs() : 1, () => this.#afterStartup(watch, target))
     }
-    if (`${watch.started} ${watch.ready} ${watch.failed}` !== before) this.#options.onChange(watch.uid)
+    if (watch.started !== started || watch.ready !== ready || watch.failed !== failed) this.#options.onChange(watch.uid)
   }
 
   /** A container that has started is ready, unless it is to be asked: that is done at once. */
