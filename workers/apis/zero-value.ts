@@ -2,12 +2,18 @@
 import { type FieldSchema, typeSchema } from '../apimachinery/schema.ts'
 import { openapi } from './openapi.ts'
 
+const known = new WeakMap<object, Readonly<Record<string, unknown>>>()
+
 /** `{ metadata: {}, spec: { containers: null }, status: {} }` of `core.v1.Pod`. */
 export function zeroValue(type: string): Readonly<Record<string, unknown>> {
-  const fields = [...(typeSchema(openapi, type)?.fields.values() ?? [])]
-  return Object.fromEntries(
-    fields.filter(({ isAlwaysWritten }) => isAlwaysWritten).map((field) => [field.name, zeroField(field)]),
-  )
+  const schema = typeSchema(openapi, type)
+  if (!schema) return {}
+  const kept = known.get(schema)
+  if (kept) return kept
+  const written = [...schema.fields.values()].filter(({ isAlwaysWritten }) => isAlwaysWritten)
+  const zero = Object.fromEntries(written.map((field) => [field.name, zeroField(field)]))
+  known.set(schema, zero)
+  return zero
 }
 
 function zeroField(field: FieldSchema): unknown {

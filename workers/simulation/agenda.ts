@@ -41,7 +41,9 @@ export type RunOptions = {
 export class Agenda {
   nowMs = 0
   cause = 0
-  #heap: Entry[] = []
+  /** Most entries are messages, due at once: in a heap of their own they need not pass all the timers. */
+  readonly #near: Entry[] = []
+  readonly #far: Entry[] = []
   #order = 0
   #resumed = false
   /** Code that was asked for, in the order of asking; each resumes who asked. */
@@ -54,18 +56,17 @@ export class Agenda {
   }
 
   get size(): number {
-    return this.#heap.length
+    return this.#near.length + this.#far.length
   }
 
   /** When the next entry is due, or Infinity. */
   get nextAtMs(): number {
-    this.#dropCancelled()
-    return this.#heap[0]?.atMs ?? Number.POSITIVE_INFINITY
+    return this.#nextHeap()[0]?.atMs ?? Number.POSITIVE_INFINITY
   }
 
   schedule(atMs: number, task: Task | (() => void), cause: number = this.cause): Timer {
     const entry = new Entry(Math.max(atMs, this.nowMs), this.#order++, cause, task)
-    this.#push(entry)
+    push(atMs - this.nowMs <= nearMs ? this.#near : this.#far, entry)
     return entry
   }
 
@@ -134,8 +135,8 @@ export class Agenda {
 
   /** Fires what is due now; true when that is not over, since a program was resumed. */
   #fireUntilResumed(): boolean {
-    while (this.nextAtMs === this.nowMs) {
-      const entry = this.#pop()
+    for (let heap = this.#nextHeap(); heap[0]?.atMs === this.nowMs; heap = this.#nextHeap()) {
+      const entry = pop(heap)
       this.cause = entry.cause
       const { task } = entry
       entry.task = undefined
@@ -146,31 +147,40 @@ export class Agenda {
     return false
   }
 
-  #dropCancelled(): void {
-    while (this.#heap.length > 0 && this.#heap[0]?.task === undefined) this.#pop()
+  /** The one with the next entry on top, if there is any. */
+  #nextHeap(): Entry[] {
+    const near = firstOf(this.#near)
+    const far = firstOf(this.#far)
+    return near !== undefined && (far === undefined || isBefore(near, far)) ? this.#near : this.#far
   }
+}
 
-  #push(entry: Entry): void {
-    const heap = this.#heap
-    let at = heap.length
-    heap.push(entry)
-    while (at > 0) {
-      const up = (at - 1) >> 2
-      const parent = heap[up] as Entry
-      if (isBefore(parent, entry)) break
-      heap[at] = parent
-      at = up
-    }
-    heap[at] = entry
-  }
+const nearMs = 2
 
-  #pop(): Entry {
-    const heap = this.#heap
-    const top = heap[0] as Entry
-    const last = heap.pop() as Entry
-    if (heap.length > 0) sink(heap, last)
-    return top
+/** Drops what was cancelled before it. */
+function firstOf(heap: Entry[]): Entry | undefined {
+  for (; heap.length > 0; pop(heap)) if (heap[0]?.task !== undefined) return heap[0]
+  return undefined
+}
+
+function push(heap: Entry[], entry: Entry): void {
+  let at = heap.length
+  heap.push(entry)
+  while (at > 0) {
+    const up = (at - 1) >> 2
+    const parent = heap[up] as Entry
+    if (isBefore(parent, entry)) break
+    heap[at] = parent
+    at = up
   }
+  heap[at] = entry
+}
+
+function pop(heap: Entry[]): Entry {
+  const top = heap[0] as Entry
+  const last = heap.pop() as Entry
+  if (heap.length > 0) sink(heap, last)
+  return top
 }
 
 function isBefore(a: Entry, b: Entry): boolean {

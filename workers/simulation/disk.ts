@@ -119,7 +119,7 @@ export class Disk {
       if (file) file.saved = { entries: file.entries, length: file.entries.length }
     }
     this.#unsynced.clear()
-    this.#removed.clear()
+    if (this.#removed.size > 0) this.#removed.clear()
   }
 
   #changed(path: string): void {

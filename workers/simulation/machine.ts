@@ -1,4 +1,5 @@
 // A machine: power, disk, addresses, executables, and systemd, which keeps its units running.
+import { readAddress } from './address.ts'
 import type { Disk } from './disk.ts'
 import type {
   ConnectionFilter,
@@ -204,9 +205,9 @@ export class Machine {
 
   /** Where a connection from `own` to `address` really goes: `drop` for nowhere, undefined when the rules refuse it. */
   translate(address: string, own: string, random: Random): string | undefined {
-    if (address.startsWith('unix:')) return address
-    if (address.startsWith('127.0.0.1:') || address.startsWith('localhost:'))
-      return `${own}:${address.slice(address.indexOf(':') + 1)}`
+    const { ip, port } = readAddress(address)
+    if (ip === 'unix') return address
+    if (ip === '127.0.0.1' || ip === 'localhost') return `${own}:${port}`
     const behind = this.serviceRules.get(address)
     if (behind === undefined) return address
     if (behind === 'drop') return behind
@@ -215,9 +216,9 @@ export class Machine {
 
   /** Where a node port of this machine leads, if `address` is one; `drop` for nowhere. */
   translateArrival(address: string, random: Random): string | undefined {
-    if (!address.startsWith(`${this.spec.address}:`)) return undefined
-    const port = address.slice(this.spec.address.length + 1)
-    const behind = this.serviceRules.get(`*:${port}`)
+    const { ip, port, anywhere } = readAddress(address)
+    if (ip !== this.spec.address) return undefined
+    const behind = this.serviceRules.get(anywhere)
     if (behind === 'drop') return behind
     return behind && behind.length > 0 ? random.pick(behind) : this.#mappedPorts.get(port)
   }

@@ -15,16 +15,18 @@ export class MountedPaths {
 
   /** The path on the machine's disk. */
   outside(path: string): string {
-    const mount = this.#mounts.find(
-      ({ containerPath }) => path === containerPath || path.startsWith(`${containerPath}/`),
-    )
+    const mount = this.#mounts.find(({ containerPath }) => isIn(containerPath, path))
     return mount ? mount.hostPath + path.slice(mount.containerPath.length) : this.#root + path
   }
 
   /** The path as the program knows it. */
   inside(path: string): string {
-    const mount = this.#mounts.find(({ hostPath }) => path === hostPath || path.startsWith(`${hostPath}/`))
+    const mount = this.#mounts.find(({ hostPath }) => isIn(hostPath, path))
     if (mount) return mount.containerPath + path.slice(mount.hostPath.length)
     return path.startsWith(this.#root) ? path.slice(this.#root.length) : path
   }
+}
+
+function isIn(folder: string, path: string): boolean {
+  return (path.length === folder.length || path[folder.length] === '/') && path.startsWith(folder)
 }

@@ -1,6 +1,7 @@
 // The simulated network: exchanges (a request, its response, then perhaps a stream) between programs, over links with
 // latency, jitter, loss and cuts. It behaves as TCP does: in order, held back while a link is cut, reset by a program
 // that died, silent from a machine that is off.
+import { readAddress } from './address.ts'
 import type { Agenda, Task, Timer } from './agenda.ts'
 import type { CallOptions, Protocol, Server, StreamHandlers } from './host.ts'
 import type { Machine } from './machine.ts'
@@ -214,9 +215,8 @@ export class Exchange {
     }
     if (target === 'drop') return this.#startLimit()
     this.#target = target
-    this.#serverMachine = target.startsWith('unix:')
-      ? this.#client.machine
-      : this.#network.machineAt(target.slice(0, target.lastIndexOf(':')))
+    const { ip } = readAddress(target)
+    this.#serverMachine = ip === 'unix' ? this.#client.machine : this.#network.machineAt(ip)
     if (!this.#serverMachine) {
       if (this.#whyStopped(this.#client.machine) !== undefined) return this.#startLimit()
       const at = agenda.nowMs + noRouteMs
@@ -366,7 +366,7 @@ export class Exchange {
     if (refused !== undefined) return this.#stop(message, refused)
     if (this.#redialMs > firstRedialMs) this.#stopLimit()
     if (onward) {
-      const next = this.#network.machineAt(onward.slice(0, onward.lastIndexOf(':')))
+      const next = this.#network.machineAt(readAddress(onward).ip)
       if (next && next !== machine) {
         this.#serverMachine = next
         this.#relay = machine

@@ -41,12 +41,16 @@ export const epochMs = Date.UTC(2026, 0, 1)
 /** The second that was asked for last, as text: many objects are written in the same one and share it. */
 let knownSecond = -1
 let knownText = ''
+const minuteLength = '2026-01-01T00:00:'.length
 
 function wholeSeconds(unixMs: number): string {
   const second = Math.floor(unixMs / 1000)
   if (second !== knownSecond) {
+    // The calendar is asked once a minute.
+    const isSameMinute = Math.floor(second / 60) === Math.floor(knownSecond / 60)
+    const minute = (isSameMinute ? knownText : new Date(second * 1000).toISOString()).slice(0, minuteLength)
     knownSecond = second
-    knownText = new Date(second * 1000).toISOString().replace('.000', '')
+    knownText = `${minute}${String(second % 60).padStart(2, '0')}Z`
   }
   return knownText
 }
@@ -168,27 +172,16 @@ class ProcessClock implements Clock {
   }
 
   every(ms: number, run: () => void, firstMs = ms): Timer {
-    let stopped = false
-    let timer: Timer
-    const next = (delayMs: number): void => {
-      timer = this.#after(
-        delayMs,
-        () => {
-          next(ms)
-          run()
-        },
-        0,
-      )
+    const tick = () => {
+      timer = this.#after(ms, tick, 0)
+      run()
     }
-    next(firstMs)
+    let timer = this.#after(firstMs, tick, 0)
     return {
       get atMs() {
         return timer.atMs
       },
-      cancel() {
-        if (!stopped) timer.cancel()
-        stopped = true
-      },
+      cancel: () => timer.cancel(),
     }
   }
 

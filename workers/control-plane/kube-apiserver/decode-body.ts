@@ -52,7 +52,9 @@ export function decodeBody(
 
 /** In what form the body is; one that the server does not read is refused. */
 export function mediaTypeOfBody(headers: RequestContext['request']['headers'], isCustom: boolean): string {
-  const type = (headers['content-type'] ?? '').split(';', 1)[0]?.trim().toLowerCase() || mediaTypes.json
+  const said = headers['content-type'] ?? mediaTypes.json
+  if (said === mediaTypes.json) return said
+  const type = said.split(';', 1)[0]?.trim().toLowerCase() || mediaTypes.json
   const types = Object.values(mediaTypes)
   if (types.includes(type) && (type !== mediaTypes.protobuf || !isCustom)) return type
   const message = `the body of the request was in an unknown format - accepted media types include: ${types.join(', ')}`

@@ -25,7 +25,7 @@ export function handle(server: Server, securePort: number, exchange: ServerExcha
   let info: RequestInfo | undefined
   const warnings: string[] = []
   let answered = false
-  const respond = (status: number, body: unknown, headers: Readonly<Record<string, string>> = {}) => {
+  const respond = (status: number, body: unknown, headers?: Readonly<Record<string, string>>) => {
     if (answered) return
     answered = true
     server.countAnswer(isRead, info, status, clock.nowMs() - startedMs)
@@ -166,7 +166,7 @@ const plainText = { 'content-type': 'text/plain; charset=utf-8', 'x-content-type
 const jsonHeaders = { 'content-type': mediaTypes.json }
 
 function headersOf(
-  more: Readonly<Record<string, string>>,
+  more: Readonly<Record<string, string>> | undefined,
   warnings: readonly string[],
 ): Readonly<Record<string, string>> {
   if (warnings.length === 0) return more === undefined ? jsonHeaders : { ...jsonHeaders, ...more }

@@ -34,7 +34,7 @@ export class Metrics {
 
   countEtcd(request: EtcdRequest, tookMs: number): void {
     const [operation, key] = operationOf(request)
-    if (key !== undefined) this.#observe(this.etcd, `${operation}|${key.split('/', 3)[2]}`, tookMs)
+    if (key !== undefined) this.#observe(this.etcd, `${operation}|${resourceInKey.exec(key)?.[1]}`, tookMs)
   }
 
   #observe(histograms: Map<string, Histogram>, key: string, tookMs: number): void {
@@ -51,6 +51,9 @@ export class Metrics {
     found.buckets[at] = (found.buckets[at] ?? 0) + 1
   }
 }
+
+/** `pods` of `/registry/pods/default/web`. */
+const resourceInKey = /^\/[^/]*\/([^/]*)/
 
 /** Names of custom resources are anybody's: there may be no end of them. */
 const most = 5_000

@@ -1,0 +1,22 @@
+/** `ip:port`, taken apart. Of a `unix:` path the ip is `unix`. */
+export type Address = {
+  readonly ip: string
+  readonly port: string
+  /** `*:port`, as rules for node ports have it. */
+  readonly anywhere: string
+}
+
+const mostKnown = 10_000
+const known = new Map<string, Address>()
+
+/** The same few are asked about for every request, and texts that are cut anew would have to be hashed anew. */
+export function readAddress(text: string): Address {
+  const kept = known.get(text)
+  if (kept) return kept
+  if (known.size > mostKnown) known.clear()
+  const colon = text.startsWith('unix:') ? 'unix'.length : text.lastIndexOf(':')
+  const port = text.slice(colon + 1)
+  const address = { ip: text.slice(0, colon), port, anywhere: `*:${port}` }
+  known.set(text, address)
+  return address
+}
