@@ -4,7 +4,8 @@ import { chromiumArgs, findChromium } from './scripts/chromium.mjs'
 // The journeys run on the real build, served as a hard static host would: below a sub-path, with a strict
 // Content-Security-Policy. `npm run build` comes first.
 const executablePath = findChromium()
-const port = Number(process.env['E2E_PORT'] ?? 41_870)
+// Below those that the system hands out by itself: one of these may still be taken by the tests that ran before.
+const port = Number(process.env['E2E_PORT'] ?? 4187)
 const directory = process.env['E2E_DIST'] ?? 'dist'
 const baseURL = `http://127.0.0.1:${port}/user/wheelhouse/`
 
