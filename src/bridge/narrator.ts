@@ -19,7 +19,7 @@ const presentMs = 1500
 /** Tells as long as the page lives; returns a function that ends it. */
 export function startNarrator(): () => void {
   let lastId = currentCluster().trace.at(-1)?.id ?? 0
-  let frame = currentCluster().frame
+  let { frame, nowMs } = currentCluster()
   let isAsking = false
   let quietUntilMs = 0
   const look = async () => {
@@ -37,11 +37,12 @@ export function startNarrator(): () => void {
   }
   return onFrame((cluster) => {
     // Another run, or a look back: what was told is no longer what is seen.
-    if (cluster.frame < frame) {
+    if (cluster.frame < frame || cluster.nowMs < nowMs) {
       fallSilent()
       lastId = cluster.trace.at(-1)?.id ?? 0
     }
     frame = cluster.frame
+    nowMs = cluster.nowMs
     const isPaused = !usePlayback.getState().playing
     // Who runs ahead leaves behind what was told.
     if (cluster.goalMs !== undefined && useNarration.getState().steps.length > 0) fallSilent()
