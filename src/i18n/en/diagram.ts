@@ -94,12 +94,12 @@ export const diagram = {
   },
   idle: 'idle',
   state: {
-    etcd: (s: State) => `revision ${count(s['revision'])} · ${count(s['keys'])} keys`,
+    etcd: (s: State) => `revision ${count(s['revision'])}`,
     etcdMore: (s: State) =>
       `${s['role'] === 'StateLeader' ? 'leader' : s['leader'] ? 'follower' : 'no leader'} · term ${count(s['term'])}`,
     apiserver: (s: State) => `${count(s['requestsInFlight'])} in flight · ${count(s['watches'])} watches`,
     apiserverMore: (s: State) => `${count(s['requests'])} requests served`,
-    scheduler: (s: State) => `${count(s['active'])} queued · ${count(s['backoff'])} backing off`,
+    scheduler: (s: State) => `${count(s['active'])} queued${s['backoff'] ? ` · ${count(s['backoff'])} backing off` : ''}`,
     unschedulable: (n: number) => `${count(n)} unschedulable`,
     inHand: (key: string) => key,
     queued: (n: number) => `${count(n)} in the queues`,
@@ -107,7 +107,7 @@ export const diagram = {
     containerd: (s: State) => several(s['containers'], 'container'),
     pulling: (image: string) => `pulling ${image}`,
     proxy: (s: State) => several(s['services'], 'Service'),
-    registry: 'images for pulling',
+    registry: 'serves images',
     cloud: (s: State) =>
       balancersIn(s) > 0 ? several(balancersIn(s), 'load balancer') : several(s['instances'], 'machine'),
     visitors: (s: State) =>

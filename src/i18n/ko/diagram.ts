@@ -92,12 +92,12 @@ export const diagram: Messages['diagram'] = {
   },
   idle: '대기',
   state: {
-    etcd: (s) => `리비전 ${count(s['revision'])} · 키 ${count(s['keys'])}개`,
+    etcd: (s) => `리비전 ${count(s['revision'])}`,
     etcdMore: (s) =>
       `${s['role'] === 'StateLeader' ? '리더' : s['leader'] ? '팔로워' : '리더 없음'} · 텀 ${count(s['term'])}`,
     apiserver: (s) => `처리 중 ${count(s['requestsInFlight'])} · 와치 ${count(s['watches'])}`,
     apiserverMore: (s) => `요청 ${count(s['requests'])}건 처리`,
-    scheduler: (s) => `대기열 ${count(s['active'])} · 백오프 ${count(s['backoff'])}`,
+    scheduler: (s) => `대기열 ${count(s['active'])}${s['backoff'] ? ` · 백오프 ${count(s['backoff'])}` : ''}`,
     unschedulable: (n) => `스케줄 불가 ${count(n)}개`,
     inHand: (key) => key,
     queued: (n) => `큐에 ${count(n)}개`,
