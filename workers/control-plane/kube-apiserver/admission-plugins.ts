@@ -16,6 +16,7 @@ import {
 } from './admission/concerns.ts'
 import { defaultTolerationSeconds } from './admission/default-toleration-seconds.ts'
 import { namespaceLifecycle } from './admission/namespace-lifecycle.ts'
+import { podTopologyLabels } from './admission/pod-topology-labels.ts'
 import { priority } from './admission/priority.ts'
 import { serviceAccount } from './admission/service-account.ts'
 import { taintNodesByCondition } from './admission/taint-nodes-by-condition.ts'
@@ -48,6 +49,7 @@ export const admissionPlugins: readonly AdmissionPlugin[] = [
   latePlugin('DRAAdminAccess', ['validate'], concernsDevices, () => import('./admission/device-admin-access.ts')),
   latePlugin('RuntimeClass', ['admit', 'validate'], concernsRuntime, () => import('./admission/runtime-class.ts')),
   latePlugin('DefaultIngressClass', ['admit'], concernsIngresses, () => import('./admission/default-ingress-class.ts')),
+  podTopologyLabels,
   {
     ...latePlugin(
       'MutatingAdmissionPolicy',

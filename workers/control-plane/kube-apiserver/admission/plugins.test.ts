@@ -344,3 +344,20 @@ describe('admin access to devices', () => {
     })
   })
 })
+
+describe('PodTopologyLabels', () => {
+  it('gives a pod the zone of its node in place of its own, whether it names the node or is bound to it', async () => {
+    const world = await ApiWorld.ready()
+    await world.as('test', async (client) => {
+      const inZone = (zone: string) => ({ 'topology.kubernetes.io/zone': zone })
+      await client.create(nodes, '', { metadata: { name: 'n', labels: { ...inZone('a'), disk: 'ssd' } } })
+      const create = (name: string, spec = {}) =>
+        client.create(pods, 'default', { ...podNamed(name, spec), metadata: { name, labels: inZone('b') } })
+      expect((await create('placed', { nodeName: 'n' })).metadata.labels).toEqual(inZone('a'))
+      await create('bound')
+      const binding = { metadata: { name: 'bound', labels: { x: 'y' } }, target: { kind: 'Node', name: 'n' } }
+      await client.request('POST', '/api/v1/namespaces/default/pods/bound/binding', binding)
+      expect((await client.get(pods, 'default', 'bound')).metadata.labels).toEqual({ ...inZone('a'), x: 'y' })
+    })
+  })
+})

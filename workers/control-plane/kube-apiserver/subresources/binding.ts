@@ -11,6 +11,7 @@ import {
   plainErrorStatus,
 } from '../../../apimachinery/status-error.ts'
 import type { Binding, Node, Pod } from '../../../apis/core/types.ts'
+import { topologyLabelsOf } from '../admission/pod-topology-labels.ts'
 import { decodePart } from '../decode-body.ts'
 import type { Registry } from '../registry.ts'
 import type { RequestContext } from '../request-context.ts'
@@ -22,8 +23,6 @@ import { writeOptionsOf } from '../write-options.ts'
 
 const bindingResource = { group: '', plural: 'pods/binding' }
 const podsResource = { group: '', plural: 'pods' }
-/** Labels that a pod takes over from its node. Like the PodTopologyLabels admission plugin. */
-const topologyLabels = ['topology.kubernetes.io/region', 'topology.kubernetes.io/zone']
 
 export function serveBinding(server: Server, pods: Registry, context: RequestContext): void {
   const { info } = context
@@ -58,14 +57,14 @@ function bind(
   if (!pod) refuse(notFoundStatus(podsResource, name))
   checkCanBind(pod, name, path, binding)
   const { resourceVersion: _resourceVersion, ...metadata } = pod.metadata
-  const labels = takenLabels(metadata.labels, node)
+  const labels = { ...binding.metadata.labels, ...topologyLabelsOf(node) }
   const { annotations } = binding.metadata
   const { nominatedNodeName: _nominatedNodeName, ...status } = pod.status ?? {}
   const object = {
     ...pod,
     metadata: {
       ...metadata,
-      ...(labels === undefined ? {} : { labels }),
+      ...(Object.keys(labels).length === 0 ? {} : { labels: { ...metadata.labels, ...labels } }),
       ...(annotations === undefined ? {} : { annotations: { ...metadata.annotations, ...annotations } }),
     },
     spec: joined(pod.spec ?? {}, { nodeName: binding.target.name }),
@@ -86,17 +85,6 @@ function checkCanBind({ metadata, spec }: Pod, name: string, path: string, bindi
   if (metadata.deletionTimestamp) conflict(`pod ${name} is being deleted, cannot be assigned to a host`)
   if (spec?.nodeName) conflict(`pod ${name} is already assigned to node ${JSON.stringify(spec.nodeName)}`)
   if (spec?.schedulingGates?.length) conflict(`pod ${name} has non-empty .spec.schedulingGates`)
-}
-
-function takenLabels(
-  labels: Readonly<Record<string, string>> | undefined,
-  node: Node | undefined,
-): Readonly<Record<string, string>> | undefined {
-  const found = topologyLabels.flatMap((label) => {
-    const value = node?.metadata.labels?.[label]
-    return value === undefined || labels?.[label] !== undefined ? [] : [[label, value] as const]
-  })
-  return found.length === 0 ? undefined : { ...labels, ...Object.fromEntries(found) }
 }
 
 type Conditions = NonNullable<NonNullable<Pod['status']>['conditions']>
