@@ -2,7 +2,7 @@
 // kubectl/pkg/explain/v2.
 
 import type { Command, Context } from '../command.ts'
-import { type ApiResource, apiVersionOf } from '../discovery.ts'
+import { type ApiResource, apiVersionOf, qualifiedName } from '../discovery.ts'
 import { CommandError, fail } from '../errors.ts'
 import { supportedResources } from '../help.ts'
 import { at, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
@@ -28,8 +28,8 @@ export const explain: Command = {
     if (output === 'plaintext-openapiv2')
       fail('plaintext-openapiv2, the layout of older releases, is not supported by this kubectl: leave out --output')
     if (output !== 'plaintext') fail(`unrecognized format: ${output}`)
-    const [type = '', ...path] = (args[0] ?? '').replace(/\.$/, '').split('.')
     context.client().discovery.attempts = 2
+    const [type = '', ...path] = await typeAndFields(context, (args[0] ?? '').replace(/\.$/, ''))
     const resource = await findResource(context, type)
     const explained = await Document.fetch(context, resource)
     const { group, version, kind } = resource
@@ -40,6 +40,15 @@ export const explain: Command = {
     }
     context.out(`${text}\n`)
   },
+}
+
+/** `deployments.apps.spec`: behind a plural its group may stand. Like SplitAndParseResourceRequestWithMatchingPrefix. */
+async function typeAndFields(context: Context, argument: string): Promise<readonly string[]> {
+  const words = argument.split('.')
+  if (words.length === 1 || context.flags.string('api-version') !== '') return words
+  const names = (await context.client().discovery.resources()).map(qualifiedName)
+  const type = names.find((name) => `${argument}.`.startsWith(`${name}.`))
+  return type === undefined ? words : [type, ...words.slice(type.split('.').length)]
 }
 
 async function findResource(context: Context, type: string): Promise<ApiResource> {
