@@ -169,6 +169,8 @@ export type HostDisk = Pick<
 export type ServiceRules = ReadonlyMap<string, readonly string[] | 'drop'> & {
   /** What they were made of, for whoever lists them. */
   readonly origin?: () => readonly unknown[]
+  /** Which of those behind an address a client gets, where that is not always left to chance. */
+  readonly choose?: (behind: readonly string[], client: string, random: Random) => string
 }
 
 /**

@@ -211,16 +211,20 @@ export class Machine {
     const behind = this.serviceRules.get(address)
     if (behind === undefined) return address
     if (behind === 'drop') return behind
-    return behind.length > 0 ? random.pick(behind) : undefined
+    return behind.length > 0 ? this.#choose(behind, own, random) : undefined
   }
 
   /** Where a node port of this machine leads, if `address` is one; `drop` for nowhere. */
-  translateArrival(address: string, random: Random): string | undefined {
+  translateArrival(address: string, client: string, random: Random): string | undefined {
     const { ip, port, anywhere } = readAddress(address)
     if (ip !== this.spec.address) return undefined
     const behind = this.serviceRules.get(anywhere)
     if (behind === 'drop') return behind
-    return behind && behind.length > 0 ? random.pick(behind) : this.#mappedPorts.get(port)
+    return behind && behind.length > 0 ? this.#choose(behind, client, random) : this.#mappedPorts.get(port)
+  }
+
+  #choose(behind: readonly string[], client: string, random: Random): string {
+    return this.serviceRules.choose?.(behind, client, random) ?? random.pick(behind)
   }
 
   #startUnit(state: UnitState): void {

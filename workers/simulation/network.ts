@@ -359,7 +359,7 @@ export class Exchange {
     const sender = this.#client.machine
     const kept = sender === machine || this.#relay ? undefined : this.#whyStopped(sender)
     if (kept !== undefined) return this.#stop(message, kept)
-    const onward = machine.translateArrival(this.#target, this.#network.random)
+    const onward = machine.translateArrival(this.#target, this.#client.address, this.#network.random)
     if (onward === 'drop') return this.#startLimit()
     if (onward) this.#target = onward
     const refused = this.#whyStopped(machine)

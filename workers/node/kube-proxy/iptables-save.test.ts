@@ -34,6 +34,17 @@ describe('iptables-save on a node', () => {
     ])
   })
 
+  it('shows how endpoints remember their clients', () => {
+    const chain = 'KUBE-SEP-3JOIVZTXZZRGORX4'
+    const list = `--name ${chain} --mask 255.255.255.255 --rsource`
+    const choice = '-A KUBE-SVC-AQI2S6QIMU7PVVRP -m comment --comment "ns1/svc1 -> 10.0.1.1:80"'
+    expect(saved({ sessionAffinityConfig: { clientIP: { timeoutSeconds: 60 } } }, '10.0.1.1').slice(1)).toEqual([
+      `${choice} -m recent --rcheck --seconds 60 --reap ${list} -j ${chain}`,
+      `${choice} -j ${chain}`,
+      `-A ${chain} -p tcp -m comment --comment "ns1/svc1" -m recent --set ${list} -m tcp -j DNAT --to-destination 10.0.1.1:80`,
+    ])
+  })
+
   it('shows that a Service without endpoints refuses', () => {
     expect(saved({})).toEqual([
       '-A KUBE-SERVICES -d 172.30.1.1/32 -p tcp -m comment --comment "ns1/svc1 has no endpoints" -m tcp --dport 80 -j REJECT --reject-with icmp-port-unreachable',

@@ -29,7 +29,7 @@ export function iptablesSave({ spec }: Service, rule: ServicePortRule): readonly
   const protocol = rule.protocol.toLowerCase()
   for (const endpoint of new Set([...internal, ...(isOutside ? external : [])]))
     lines.push(
-      `-A ${endpointChain(rule, endpoint)} -p ${protocol} -m comment --comment "${name}" -m ${protocol} -j DNAT --to-destination ${endpoint}`,
+      `-A ${endpointChain(rule, endpoint)} -p ${protocol} -m comment --comment "${name}"${recent(rule, endpoint, '--set')} -m ${protocol} -j DNAT --to-destination ${endpoint}`,
     )
   return lines
 }
@@ -56,13 +56,23 @@ function entry(
   return `-A ${chain}${destination} -p ${protocol} -m comment --comment "${rule.name}${comment}" -m ${protocol} --dport ${port} -j ${jump}`
 }
 
-/** Each endpoint gets its share of what those before it have left. */
+/** Clients that an endpoint knows go there; of the others each endpoint gets its share of what those before it have left. */
 function choices(rule: ServicePortRule, chain: string, endpoints: readonly string[]): string[] {
-  return endpoints.map((endpoint, i) => {
+  const jump = (endpoint: string, match: string) =>
+    `-A ${chain} -m comment --comment "${rule.name} -> ${endpoint}"${match} -j ${endpointChain(rule, endpoint)}`
+  const known = (rule.affinitySeconds ? endpoints : []).map((endpoint) =>
+    jump(endpoint, recent(rule, endpoint, `--rcheck --seconds ${rule.affinitySeconds} --reap`)),
+  )
+  const drawn = endpoints.map((endpoint, i) => {
     const left = endpoints.length - i
-    const statistic = left > 1 ? ` -m statistic --mode random --probability ${probability(left)}` : ''
-    return `-A ${chain} -m comment --comment "${rule.name} -> ${endpoint}"${statistic} -j ${endpointChain(rule, endpoint)}`
+    return jump(endpoint, left > 1 ? ` -m statistic --mode random --probability ${probability(left)}` : '')
   })
+  return [...known, ...drawn]
+}
+
+function recent(rule: ServicePortRule, endpoint: string, action: string): string {
+  if (!rule.affinitySeconds) return ''
+  return ` -m recent ${action} --name ${endpointChain(rule, endpoint)} --mask 255.255.255.255 --rsource`
 }
 
 function probability(left: number): string {

@@ -109,9 +109,13 @@ function row(rule: string, isNumeric: boolean): string {
   const target = part(/ --to-destination (\S+)/)
   const reason = part(/ --reject-with (\S+)/)
   const comment = part(/ --comment "([^"]*)"/)
+  const list = part(/ --name (\S+)/)
+  const seconds = part(/ --seconds (\d+)/)
+  const action = seconds === undefined ? 'SET' : `CHECK seconds: ${seconds} reap`
   const details = [
     ...(/ctstate NEW/.test(rule) ? ['ctstate NEW'] : []),
     ...(comment === undefined ? [] : [`/* ${comment} */`]),
+    ...(list === undefined ? [] : [`recent: ${action} name: ${list} side: source mask: 255.255.255.255`]),
     ...(/dst-type LOCAL/.test(rule) ? ['ADDRTYPE match dst-type LOCAL'] : []),
     ...(port === undefined ? [] : [`${protocol} dpt:${port}`]),
     ...(probability === undefined ? [] : [`statistic mode random probability ${probability}`]),

@@ -50,6 +50,33 @@ describe('kube-proxy', () => {
     expect(target()).toBeUndefined()
   })
 
+  it('keeps a client with its endpoint until it is silent for too long, or the endpoint goes', async () => {
+    const { simulation, machine, api, setEndpoints } = world()
+    const affinity = { sessionAffinity: 'ClientIP', sessionAffinityConfig: { clientIP: { timeoutSeconds: 10 } } }
+    api.put('/api/v1/services/web', {
+      metadata: { name: 'web', namespace: 'default' },
+      spec: { type: 'NodePort', clusterIP: '10.96.0.50', ports: [{ port: 80, nodePort: 30080 }], ...affinity },
+    })
+    const random = new Random(1)
+    const clients = Array.from({ length: 20 }, (_, i) => `10.244.2.${i}`)
+    const targetsAt = async (ms: number) => {
+      await simulation.run(ms)
+      return clients.map((client) => machine.translate('10.96.0.50:80', client, random))
+    }
+    setEndpoints('10.244.1.1', '10.244.1.2')
+    const first = await targetsAt(2000)
+    expect(new Set(first).size).toBe(2)
+    setEndpoints('10.244.1.1', '10.244.1.2', '10.244.1.3')
+    expect(await targetsAt(10_000)).toEqual(first)
+    expect(await targetsAt(18_000)).toEqual(first)
+    expect(clients.map((client) => machine.translateArrival(`${machine.spec.address}:30080`, client, random))).toEqual(
+      first,
+    )
+    expect(new Set(await targetsAt(29_000)).size).toBe(3)
+    setEndpoints('10.244.1.3')
+    expect(new Set(await targetsAt(31_000))).toEqual(new Set(['10.244.1.3:8080']))
+  })
+
   it('writes rules at most once a second, however much changes', async () => {
     const { simulation, setEndpoints, syncs, target } = world()
     await simulation.run(5000)

@@ -80,6 +80,7 @@ class Proxier {
   /** Services whose load balancers ask which nodes have a pod of theirs. */
   readonly #checked = new Set<string>()
   readonly #serviceHealth: Late<ServiceHealth>
+  readonly #affinity: Late<typeof import('./session-affinity.ts')>
   #node: OwnNode
   #started = false
   #scheduled = false
@@ -93,6 +94,7 @@ class Proxier {
       const { ServiceHealth } = await import('./service-health.ts')
       return new ServiceHealth(host, nodeName, () => this.healthy)
     })
+    this.#affinity = new Late(host, () => import('./session-affinity.ts'))
     this.#services = informers.informer<Service>(services, { labelSelector })
     this.#slices = informers.informer<EndpointSlice>(endpointSlices, {
       labelSelector,
@@ -167,10 +169,14 @@ class Proxier {
 
   #install(): void {
     const table = new Map<string, readonly string[] | 'drop'>()
-    for (const rules of this.#rules.values()) for (const rule of rules) addTranslations(table, rule)
+    const all = [...this.#rules.values()].flat()
+    for (const rule of all) addTranslations(table, rule)
     const origin = () =>
       [...this.#rules].map(([key, rules]): RulesOfService => ({ service: this.#services.get(key), rules }))
-    this.#host.kernel.replaceServiceRules(Object.assign(table, { origin }))
+    const installed = Object.assign(table, { origin })
+    if (all.some((rule) => rule.affinitySeconds))
+      this.#affinity.use((part) => part.installWithAffinity(this.#host, installed, all))
+    else this.#host.kernel.replaceServiceRules(installed)
     this.#synced = true
     this.#host.trace.state({ services: this.#rules.size, rules: table.size })
   }

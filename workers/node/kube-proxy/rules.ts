@@ -25,6 +25,8 @@ export type ServicePortRule = {
   /** Whether there are endpoints, but none that a `Local` policy allows: traffic is dropped, not refused. */
   readonly internalDropped: boolean
   readonly externalDropped: boolean
+  /** For how long a client that is silent keeps its endpoint; undefined: it does not. */
+  readonly affinitySeconds: number | undefined
 }
 
 /** The rules of one Service; none for a Service without cluster IP. */
@@ -53,6 +55,7 @@ export function serviceRules(
       external: external.map(({ address }) => address),
       internalDropped: usable.length > 0 && internal.length === 0,
       externalDropped: usable.length > 0 && external.length === 0,
+      affinitySeconds: spec.sessionAffinityConfig?.clientIP?.timeoutSeconds,
     }
   })
 }
