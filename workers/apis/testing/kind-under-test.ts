@@ -1,6 +1,7 @@
 // Kinds as the API server uses them, for tests: what becomes of a manifest, what is wrong with it, how a table shows it.
 import { formatFieldError } from '../../apimachinery/field-error.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
+import { openRareFieldRules } from '../core/pod/rare-fields.ts'
 import { decode } from '../decode.ts'
 import type { Kind } from '../define-kind.ts'
 import { findKindOf, kinds } from '../kinds.ts'
@@ -11,6 +12,7 @@ export const now = (): string => '2026-01-01T00:00:00Z'
 /** Before all tests of a file that uses kinds: late ones come in. */
 export async function openKinds(): Promise<void> {
   for (const kind of kinds) await kind.open?.()
+  await openRareFieldRules()
 }
 
 export function kindOf(apiVersion: string, kind: string): Kind {

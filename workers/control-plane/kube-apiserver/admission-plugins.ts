@@ -18,6 +18,7 @@ import { defaultTolerationSeconds } from './admission/default-toleration-seconds
 import { namespaceLifecycle } from './admission/namespace-lifecycle.ts'
 import { podTopologyLabels } from './admission/pod-topology-labels.ts'
 import { priority } from './admission/priority.ts'
+import { rarePodFields } from './admission/rare-pod-fields.ts'
 import { serviceAccount } from './admission/service-account.ts'
 import { taintNodesByCondition } from './admission/taint-nodes-by-condition.ts'
 import { type AdmissionPlugin, latePlugin } from './admission.ts'
@@ -65,6 +66,8 @@ export const admissionPlugins: readonly AdmissionPlugin[] = [
     })),
     mayReinvoke: true,
   },
+  // Policies and webhooks may have added such fields.
+  rarePodFields,
   latePlugin(
     'ValidatingAdmissionPolicy',
     ['validate'],

@@ -1,7 +1,6 @@
-// Where a pod may and wants to run: affinity, tolerations, spreading. Like validateAffinity, ValidateTolerations and
-// validateTopologySpreadConstraints in pkg/apis/core/validation.
+// Where a pod may and wants to run. Like validateAffinity and ValidateTolerations in pkg/apis/core/validation.
 import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { duplicate, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
+import { forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
 import type { LabelSelector } from '../../../apimachinery/meta-types.ts'
 import {
   labelValueErrors,
@@ -17,7 +16,6 @@ import type {
   NodeSelectorTerm,
   PodAffinityTerm,
   Toleration,
-  TopologySpreadConstraint,
   WeightedPodAffinityTerm,
 } from '../types.ts'
 
@@ -164,7 +162,11 @@ function validateMatchLabelKeys(term: PodAffinityTerm, path: string): FieldError
 }
 
 /** The selector has the pod's own values of these labels already; it may not ask for anything else of them. */
-function validateOwnKeys(keys: readonly string[], selector: LabelSelector | undefined, path: string): FieldError[] {
+export function validateOwnKeys(
+  keys: readonly string[],
+  selector: LabelSelector | undefined,
+  path: string,
+): FieldError[] {
   const seen = new Set(Object.keys(selector?.matchLabels ?? {}))
   return (selector?.matchExpressions ?? []).flatMap(({ key }) => {
     const isTwice = keys.includes(key) && seen.has(key)
@@ -199,59 +201,4 @@ function validateToleration(toleration: Toleration, path: string): FieldError[] 
   } else errors.push(notSupported(`${path}.operator`, operator, ['Equal', 'Exists']))
   if (effect !== '' && !effects.includes(effect)) errors.push(notSupported(`${path}.effect`, effect, effects))
   return errors
-}
-
-const whenUnsatisfiable = ['DoNotSchedule', 'ScheduleAnyway']
-
-export function validateSpreadConstraints(
-  constraints: readonly TopologySpreadConstraint[],
-  path: string,
-): FieldError[] {
-  const errors: FieldError[] = []
-  const pairOf = ({ topologyKey, whenUnsatisfiable: when }: TopologySpreadConstraint) =>
-    `{${topologyKey}, ${when ?? ''}}`
-  const lastOf = new Map(constraints.map((constraint, i) => [pairOf(constraint), i]))
-  constraints.forEach((constraint, i) => {
-    const at = `${path}[${i}]`
-    const { maxSkew, topologyKey, minDomains } = constraint
-    const when: string = constraint.whenUnsatisfiable ?? ''
-    if (maxSkew <= 0) errors.push(invalid(`${at}.maxSkew`, maxSkew, 'must be greater than zero'))
-    if (!topologyKey) errors.push(required(`${at}.topologyKey`, 'can not be empty'))
-    if (!whenUnsatisfiable.includes(when)) errors.push(notSupported(`${at}.whenUnsatisfiable`, when, whenUnsatisfiable))
-    const pair = pairOf(constraint)
-    // Upstream tells of a duplicate at the first of the two.
-    if (lastOf.get(pair) !== i) errors.push(duplicate(`${at}.{topologyKey, whenUnsatisfiable}`, pair))
-    if (minDomains !== undefined) {
-      if (minDomains <= 0) errors.push(invalid(`${at}.minDomains`, minDomains, 'must be greater than zero'))
-      if (when !== 'DoNotSchedule') {
-        const detail = `can only use minDomains if whenUnsatisfiable=DoNotSchedule, not ${when}`
-        errors.push(invalid(`${at}.minDomains`, minDomains, detail))
-      }
-    }
-    for (const name of ['nodeAffinityPolicy', 'nodeTaintsPolicy'] as const) {
-      const policy: string | undefined = constraint[name]
-      if (policy !== undefined && policy !== 'Honor' && policy !== 'Ignore') {
-        errors.push(notSupported(`${at}.${name}`, policy, ['Honor', 'Ignore']))
-      }
-    }
-    errors.push(...validateSpreadLabelKeys(constraint, at))
-    errors.push(...validateLabelSelector(constraint.labelSelector, `${at}.labelSelector`))
-  })
-  return errors
-}
-
-function validateSpreadLabelKeys(
-  { matchLabelKeys = [], labelSelector }: TopologySpreadConstraint,
-  path: string,
-): FieldError[] {
-  if (matchLabelKeys.length === 0) return []
-  if (!labelSelector) {
-    return [forbidden(`${path}.matchLabelKeys`, 'must not be specified when labelSelector is not set')]
-  }
-  return [
-    ...matchLabelKeys.flatMap((key, i) =>
-      qualifiedNameErrors(key).map((text) => invalid(`${path}.matchLabelKeys[${i}]`, key, text)),
-    ),
-    ...validateOwnKeys(matchLabelKeys, labelSelector, `${path}.matchLabelKeys`),
-  ]
 }

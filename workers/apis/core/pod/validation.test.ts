@@ -4,8 +4,10 @@ import { decode } from '../../decode.ts'
 import { now } from '../../testing/kind-under-test.ts'
 import type { Pod } from '../types.ts'
 import { podKind } from './kind.ts'
+import { openRareFieldRules } from './rare-fields.ts'
 
 beforeAll(() => podKind.openForUpdate?.())
+beforeAll(openRareFieldRules)
 
 const base = {
   apiVersion: 'v1',

@@ -1,13 +1,8 @@
 // What a pod must be like, and what its status may become; what else of it may change is in update-validation.ts.
 // Like ValidatePodCreate and ValidatePodStatusUpdate in pkg/apis/core/validation.
 import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { duplicate, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import {
-  dns1123LabelErrors,
-  nameIsDnsSubdomain,
-  qualifiedNameErrors,
-  searchPathErrors,
-} from '../../../apimachinery/name-validation.ts'
+import { forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
+import { dns1123LabelErrors, nameIsDnsSubdomain, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
 import {
   validateAnnotations,
   validateLabels,
@@ -16,11 +11,11 @@ import {
 } from '../../object-meta-validation.ts'
 import { validateOnce } from '../../valid-once.ts'
 import type { ContainerStatus, Pod, PodSpec, PodTemplateSpec } from '../types.ts'
-import { validateResourceClaims } from './claims-validation.ts'
 import { validateContainers, validateEphemeralContainers, validateInitContainers } from './container-validation.ts'
 import { oldAnnotationRules } from './old-annotations.ts'
+import { rareFieldRules } from './rare-fields.ts'
 import { validateResources } from './resource-validation.ts'
-import { validateAffinity, validateSpreadConstraints, validateTolerations } from './scheduling-validation.ts'
+import { validateAffinity, validateTolerations } from './scheduling-validation.ts'
 import { validatePodSecurityContext } from './security-validation.ts'
 import { unsupportedInPod } from './unsupported.ts'
 import { validateVolumes } from './volume-validation.ts'
@@ -80,6 +75,7 @@ function validateTemplate(template: PodTemplateSpec, path: string): FieldError[]
 
 function validatePodSpec(spec: PodSpec, path: string): FieldError[] {
   const errors: FieldError[] = []
+  const rare = rareFieldRules()
   if (spec.terminationGracePeriodSeconds === undefined) errors.push(required(`${path}.terminationGracePeriodSeconds`))
   const { names: volumes, errors: volumeErrors } = validateVolumes(spec.volumes ?? [], `${path}.volumes`)
   errors.push(...volumeErrors)
@@ -94,20 +90,20 @@ function validatePodSpec(spec: PodSpec, path: string): FieldError[] {
   if (spec.securityContext) {
     errors.push(...validatePodSecurityContext(spec.securityContext, spec, `${path}.securityContext`))
   }
-  errors.push(...validateHostUsers(spec, path))
+  errors.push(...(rare?.validateHostUsers(spec, path) ?? []))
   if (spec.affinity) errors.push(...validateAffinity(spec.affinity, `${path}.affinity`))
-  errors.push(...validateDns(spec, `${path}.dnsConfig`))
+  errors.push(...(rare?.validateDns(spec, `${path}.dnsConfig`) ?? []))
   spec.readinessGates?.forEach((gate, i) => {
     const at = `${path}.readinessGates[${i}].conditionType`
     errors.push(...qualifiedNameErrors(gate.conditionType).map((text) => invalid(at, gate.conditionType, text)))
   })
-  errors.push(...validateGates(spec, `${path}.schedulingGates`))
+  errors.push(...(rare?.validateGates(spec, `${path}.schedulingGates`) ?? []))
   const spread = spec.topologySpreadConstraints
-  if (spread) errors.push(...validateSpreadConstraints(spread, `${path}.topologySpreadConstraints`))
+  if (spread) errors.push(...(rare?.validateSpreadConstraints(spread, `${path}.topologySpreadConstraints`) ?? []))
   errors.push(...validateNames(spec, path))
   if (spec.tolerations) errors.push(...validateTolerations(spec.tolerations, `${path}.tolerations`))
-  errors.push(...validateHostAliases(spec, `${path}.hostAliases`))
-  errors.push(...validateResourceClaims(spec, path))
+  errors.push(...(rare?.validateHostAliases(spec, `${path}.hostAliases`) ?? []))
+  errors.push(...(rare?.validateResourceClaims(spec, path) ?? []))
   if (spec.overhead) errors.push(...validateResources({ limits: spec.overhead }, `${path}.overhead`))
   if (spec.os && !operatingSystems.includes(spec.os.name))
     errors.push(spec.os.name ? notSupported(`${path}.os`, spec.os.name, operatingSystems) : required(`${path}.os.name`))
@@ -115,13 +111,6 @@ function validatePodSpec(spec: PodSpec, path: string): FieldError[] {
 }
 
 const operatingSystems: readonly string[] = ['linux', 'windows']
-
-/** Users of its own are no good to a pod in a namespace of the node's. */
-function validateHostUsers(spec: PodSpec, path: string): FieldError[] {
-  if (spec.hostUsers !== false) return []
-  const shared = [spec.hostNetwork && 'hostNetwork', spec.hostPID && 'HostPID', spec.hostIPC && 'HostIPC']
-  return shared.filter(Boolean).map((name) => forbidden(`${path}.${name}`, 'when `hostUsers` is false'))
-}
 
 function oneOf(value: string | undefined, values: readonly string[], path: string): FieldError[] {
   if (!value) return [required(path)]
@@ -139,45 +128,6 @@ function validateHostPorts(spec: PodSpec, path: string): FieldError[] {
         : [],
     ),
   )
-}
-
-function validateDns(spec: PodSpec, path: string): FieldError[] {
-  const config = spec.dnsConfig
-  if (spec.dnsPolicy === 'None') {
-    if (!config) return [required(path, 'must provide `dnsConfig` when `dnsPolicy` is None')]
-    if (!config.nameservers?.length) {
-      return [required(`${path}.nameservers`, 'must provide at least one DNS nameserver when `dnsPolicy` is None')]
-    }
-  }
-  const { nameservers = [], searches = [], options = [] } = config ?? {}
-  const errors: FieldError[] = []
-  if (nameservers.length > 3) {
-    errors.push(invalid(`${path}.nameservers`, nameservers, 'must not have more than 3 nameservers'))
-  }
-  nameservers.forEach((server, i) => {
-    errors.push(...validateIp(server, `${path}.nameservers[${i}]`))
-  })
-  if (searches.length > 32)
-    errors.push(invalid(`${path}.searches`, searches, 'must not have more than 32 search paths'))
-  searches.forEach((search, i) => {
-    if (search === '.') return
-    const name = search.replace(/\.$/, '')
-    errors.push(...searchPathErrors(name).map((text) => invalid(`${path}.searches[${i}]`, search, text)))
-  })
-  options.forEach((option, i) => {
-    if (!option.name) errors.push(required(`${path}.options[${i}]`, 'must not be empty'))
-  })
-  return errors
-}
-
-function validateGates(spec: PodSpec, path: string): FieldError[] {
-  const seen = new Set<string>()
-  return (spec.schedulingGates ?? []).flatMap((gate, i) => {
-    const errors = qualifiedNameErrors(gate.name).map((text) => invalid(`${path}[${i}]`, gate.name, text))
-    if (seen.has(gate.name)) errors.push(duplicate(`${path}[${i}]`, gate.name))
-    seen.add(gate.name)
-    return errors
-  })
 }
 
 function validateNames(spec: PodSpec, path: string): FieldError[] {
@@ -199,15 +149,6 @@ function validateNames(spec: PodSpec, path: string): FieldError[] {
     errors.push(...oneOf(spec.preemptionPolicy, ['PreemptLowerPriority', 'Never'], `${path}.preemptionPolicy`))
   }
   return errors
-}
-
-function validateHostAliases(spec: PodSpec, path: string): FieldError[] {
-  return (spec.hostAliases ?? []).flatMap((alias, i) => [
-    ...validateIp(alias.ip, `${path}[${i}].ip`),
-    ...(alias.hostnames ?? []).flatMap((name, j) =>
-      nameIsDnsSubdomain(name, false).map((text) => invalid(`${path}[${i}].hostnames[${j}]`, name, text)),
-    ),
-  ])
 }
 
 const ipv4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/

@@ -89,7 +89,7 @@ export const templates: Readonly<Record<string, readonly string[]>> = {
   'batch/cronjobs': ['spec', 'jobTemplate', 'spec', 'template'],
 }
 
-const podMakers: ReadonlySet<string> = new Set(Object.keys(templates).map((name) => name.split('/')[1] ?? ''))
+export const podMakers: ReadonlySet<string> = new Set(Object.keys(templates).map((name) => name.split('/')[1] ?? ''))
 
 const otherPodSubresources: ReadonlySet<string> = new Set(['', 'ephemeralcontainers', 'resize'])
 

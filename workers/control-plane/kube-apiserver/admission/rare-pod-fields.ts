@@ -1,0 +1,19 @@
+// No plugin upstream: brings in the rules of fields that few pods have, before a pod or a template with one is validated.
+import { hasRareFields, openRareFieldRules } from '../../../apis/core/pod/rare-fields.ts'
+import type { PodSpec } from '../../../apis/core/types.ts'
+import type { AdmissionPlugin } from '../admission.ts'
+import { podMakers, templates } from './concerns.ts'
+
+type Part = { readonly [field: string]: Part | undefined }
+
+export const rarePodFields: AdmissionPlugin = {
+  name: 'RarePodFields',
+  admit: ({ kind, subresource }, object, lookup) => {
+    if (subresource === 'status' || !podMakers.has(kind.plural)) return object
+    const path = templates[`${kind.group}/${kind.plural}`]
+    const template = path?.reduce<Part | undefined>((part, field) => part?.[field], object as unknown as Part)
+    const spec = template?.['spec'] as PodSpec | undefined
+    if (spec && hasRareFields(spec)) lookup.late(openRareFieldRules)
+    return object
+  },
+}
