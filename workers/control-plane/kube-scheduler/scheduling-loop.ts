@@ -1,5 +1,7 @@
 // Takes one pod after the other from the queue, has a node chosen for it and binds it; what follows when there is none is
 // in failed-scheduling.ts. Like pkg/scheduler/schedule_one.go ScheduleOne.
+
+import { claimsOf } from '../../apis/core/pod/volume-claims.ts'
 import type { Pod } from '../../apis/core/types.ts'
 import { pods } from '../../apis/resources.ts'
 import type { EventSeriesRecorder } from '../../client-go/event-series-recorder.ts'
@@ -19,7 +21,7 @@ import { type Scheduler, schedulePod } from './schedule-one.ts'
 import type { QueuedPod, SchedulingQueue } from './scheduling-queue.ts'
 import { recordVerdict } from './verdict.ts'
 import type { VolumeBinder } from './volume-binder.ts'
-import { claimsOf, needsVolumes } from './volumes.ts'
+import { needsVolumes } from './volumes.ts'
 
 export type LoopOptions = {
   /** How the pod is scheduled, by its `schedulerName`. */

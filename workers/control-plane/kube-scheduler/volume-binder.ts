@@ -1,5 +1,7 @@
 // Gives pods their volumes on the node that was chosen: those that are there, or new ones.
 // Like PreBind of pkg/scheduler/framework/plugins/volumebinding.
+
+import { claimsOf } from '../../apis/core/pod/volume-claims.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../apis/core/types.ts'
 import { csiNodes, persistentVolumeClaims, persistentVolumes, storageClasses } from '../../apis/resources.ts'
 import type { CSINode, StorageClass } from '../../apis/storage/types.ts'
@@ -10,7 +12,6 @@ import type { Host, Signal } from '../../simulation/host.ts'
 import { PluginError } from './framework.ts'
 import type { NodeInfo } from './node-info.ts'
 import { isBound, selectedNode, VolumeFilter } from './volume-filter.ts'
-import { claimsOf } from './volumes.ts'
 
 const boundByController = 'pv.kubernetes.io/bound-by-controller'
 /** How long a pod waits for its volumes. Like BindTimeoutSeconds. */

@@ -1,12 +1,14 @@
 // Where a pod's disks are taken, in another zone, or one too many for the node. Reads only. Like
 // pkg/scheduler/framework/plugins/volumerestrictions, volumezone and nodevolumelimits/csi.go.
+
+import { claimsOf } from '../../apis/core/pod/volume-claims.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '../../apis/core/types.ts'
 import type { NodeFilter, Rejection } from './framework.ts'
 import type { NodeCache } from './node-cache.ts'
 import type { NodeInfo } from './node-info.ts'
 import type { PodInfo } from './pod-info.ts'
 import type { Storage } from './volume-filter.ts'
-import { claimsOf, isExclusiveDisk } from './volumes.ts'
+import { isExclusiveDisk } from './volumes.ts'
 
 const diskTaken: Rejection = {
   plugin: 'VolumeRestrictions',

@@ -1,4 +1,6 @@
 // Which volumes of a pod matter for where it can run.
+
+import { claimsOf } from '../../apis/core/pod/volume-claims.ts'
 import type { Pod, Volume } from '../../apis/core/types.ts'
 
 /** Whether a pod has volumes that not every node can give it. */
@@ -9,12 +11,4 @@ export function needsVolumes(pod: Pod): boolean {
 /** A disk that is somewhere, and not everybody's at a time. */
 export function isExclusiveDisk({ gcePersistentDisk, awsElasticBlockStore, iscsi, rbd }: Volume): boolean {
   return (gcePersistentDisk ?? awsElasticBlockStore ?? iscsi ?? rbd) !== undefined
-}
-
-/** The names of the claims that a pod mounts. */
-export function claimsOf({ metadata, spec }: Pod): string[] {
-  return (spec.volumes ?? []).flatMap(({ name, persistentVolumeClaim, ephemeral }) => {
-    if (persistentVolumeClaim) return [persistentVolumeClaim.claimName]
-    return ephemeral ? [`${metadata.name}-${name}`] : []
-  })
 }

@@ -1,12 +1,14 @@
 // What kubelets may do: their own Node, Lease and pods, and what those pods refer to. What is in their writes is looked at
 // by the NodeRestriction admission plugin. Like plugin/pkg/auth/authorizer/node, which keeps a graph; here the pods of a
 // node, of which there are about a hundred, are asked. Why something is refused is told by node-denials.ts.
+
+import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
 import type { PersistentVolumeClaim, Pod } from '../../../apis/core/types.ts'
 import type { User } from '../request-context.ts'
 import type { Server } from '../server.ts'
 import type { Attributes } from './attributes.ts'
 import { nodeRules } from './bootstrap-policy.ts'
-import { claimsOf, refersToConfigMap, refersToSecret } from './pod-references.ts'
+import { refersToConfigMap, refersToSecret } from './pod-references.ts'
 import { judge } from './rbac.ts'
 
 /** The node that a user is the kubelet of. Like nodeidentifier. */

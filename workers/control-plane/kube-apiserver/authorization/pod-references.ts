@@ -9,13 +9,6 @@ function volumesOf({ spec }: Pod): readonly Volume[] {
   return spec?.volumes ?? []
 }
 
-export function claimsOf(pod: Pod): string[] {
-  return volumesOf(pod).flatMap(({ name, persistentVolumeClaim, ephemeral }) => {
-    if (persistentVolumeClaim) return [persistentVolumeClaim.claimName]
-    return ephemeral ? [`${pod.metadata.name}-${name}`] : []
-  })
-}
-
 /** Like podutil.VisitPodConfigmapNames. */
 export function refersToConfigMap(pod: Pod, name: string | undefined): boolean {
   const is = (ref: { readonly name?: string | undefined } | undefined) =>

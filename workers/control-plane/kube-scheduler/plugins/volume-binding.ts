@@ -1,7 +1,8 @@
 // Holds pods to the nodes that their volumes can be on. Like plugins/volumebinding; the claims themselves are
 // volume-binder.ts's business.
+
+import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
 import type { NodeFilter, Plugin, Rejection } from '../framework.ts'
-import { claimsOf } from '../volumes.ts'
 
 export const volumeBinding: Plugin = {
   name: 'VolumeBinding',

@@ -1,7 +1,8 @@
 // Keeps pods off disks and claims that another pod has to itself. Like plugins/volumerestrictions; what that takes is
 // volume-conflicts.ts's business.
+
+import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
 import type { Plugin } from '../framework.ts'
-import { claimsOf } from '../volumes.ts'
 
 export const volumeRestrictions: Plugin = {
   name: 'VolumeRestrictions',

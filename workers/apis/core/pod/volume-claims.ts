@@ -1,0 +1,10 @@
+// The claims that a pod mounts: those that it names, and those that are made for its ephemeral volumes.
+import type { Pod, Volume } from '../types.ts'
+
+export function claimsOf(pod: Pod): string[] {
+  return (pod.spec?.volumes ?? []).flatMap((volume) => claimOf(pod, volume) ?? [])
+}
+
+export function claimOf({ metadata }: Pod, { name, persistentVolumeClaim, ephemeral }: Volume): string | undefined {
+  return ephemeral ? `${metadata.name}-${name}` : persistentVolumeClaim?.claimName
+}
