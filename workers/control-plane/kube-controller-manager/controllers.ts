@@ -116,6 +116,12 @@ export const controllers: readonly StartController[] = [
     load: async () => (await import('./controllers/persistent-volume/volume-expand.ts')).startVolumeExpandController,
   }),
   lateController({
+    name: 'ephemeral-volume',
+    wokenBy: [{ resource: pods, concerns: hasEphemeralVolumes }],
+    load: async () =>
+      (await import('./controllers/persistent-volume/ephemeral-volume.ts')).startEphemeralVolumeController,
+  }),
+  lateController({
     name: 'pvc-protection',
     wokenBy: [{ resource: persistentVolumeClaims, concerns: isBeingDeleted }],
     load: async () => (await import('./controllers/persistent-volume/storage-protection.ts')).startClaimProtection,
@@ -183,6 +189,10 @@ function selectsNothing(service: KubeObject): boolean {
 
 function claimsDevices(pod: KubeObject): boolean {
   return (pod as Pod).spec.resourceClaims !== undefined
+}
+
+function hasEphemeralVolumes(pod: KubeObject): boolean {
+  return (pod as Pod).spec.volumes?.some(({ ephemeral }) => ephemeral) === true
 }
 
 function isBeingDeleted({ metadata }: KubeObject): boolean {

@@ -3,6 +3,7 @@
 import { matchesLabelSelector } from '../../apimachinery/label-selector.ts'
 import { integerValue } from '../../apimachinery/quantity.ts'
 import { matchesTerm, nodeTerm } from '../../apis/core/node-selector.ts'
+import { ephemeralClaimsOf, foreignClaimProblem } from '../../apis/core/pod/ephemeral-volumes.ts'
 import { claimsOf } from '../../apis/core/pod/volume-claims.ts'
 import type { PersistentVolume, PersistentVolumeClaim } from '../../apis/core/types.ts'
 import type { CSINode, StorageClass } from '../../apis/storage/types.ts'
@@ -58,6 +59,8 @@ export class VolumeFilter {
     const delayed: PersistentVolumeClaim[] = []
     for (const claimName of claimsOf(pod)) {
       const claim = this.storage.claim(`${pod.metadata.namespace}/${claimName}`)
+      if (claim === undefined && ephemeralClaimsOf(pod).has(claimName))
+        return rejection(`waiting for ephemeral volume controller to create the persistentvolumeclaim "${claimName}"`)
       if (claim === undefined) return rejection(`persistentvolumeclaim ${JSON.stringify(claimName)} not found`)
       if (claim.status?.phase === 'Lost')
         return rejection(
@@ -65,6 +68,8 @@ export class VolumeFilter {
         )
       if (claim.metadata.deletionTimestamp !== undefined)
         return rejection(`persistentvolumeclaim ${JSON.stringify(claimName)} is being deleted`)
+      const problem = foreignClaimProblem(pod, claim)
+      if (problem) return rejection(problem)
       if (isBound(claim)) {
         const volume = this.storage.volume(claim.spec.volumeName ?? '')
         if (volume === undefined)

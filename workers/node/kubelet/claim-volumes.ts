@@ -1,5 +1,8 @@
 // Volumes of a pod that are claims: which folder of the machine each one is. Like the volume manager's desired state of
 // the world populator, and pkg/volume/local and hostpath. Volumes that lie elsewhere than on the node are not simulated.
+
+import { foreignClaimProblem } from '../../apis/core/pod/ephemeral-volumes.ts'
+import { claimOf } from '../../apis/core/pod/volume-claims.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '../../apis/core/types.ts'
 import { persistentVolumeClaims, persistentVolumes } from '../../apis/resources.ts'
 import type { RestClient } from '../../client-go/rest-client.ts'
@@ -17,10 +20,12 @@ export async function claimedFolder(client: RestClient, pod: Pod, volume: Volume
   }
 }
 
-async function find(client: RestClient, pod: Pod, { name, persistentVolumeClaim }: Volume): Promise<Volume> {
-  const claimName = persistentVolumeClaim?.claimName ?? ''
+async function find(client: RestClient, pod: Pod, volume: Volume): Promise<Volume> {
+  const claimName = claimOf(pod, volume) ?? ''
   const namespace = pod.metadata.namespace ?? ''
   const claim = await client.get<PersistentVolumeClaim>(persistentVolumeClaims, namespace, claimName)
+  const problem = foreignClaimProblem(pod, claim)
+  if (problem) throw new MountError(problem)
   const { volumeName } = claim.spec
   if (!volumeName || claim.status?.phase !== 'Bound') throw new MountError('PVC is not bound')
   const { spec } = await client.get<PersistentVolume>(persistentVolumes, '', volumeName)
@@ -28,7 +33,7 @@ async function find(client: RestClient, pod: Pod, { name, persistentVolumeClaim 
   if (claimRef?.uid !== claim.metadata.uid) throw new MountError('PVC is not bound')
   const path = local?.path ?? hostPath?.path
   if (path === undefined) throw new MountError(`persistent volumes of type ${sourceOf(spec)} are not simulated`)
-  return { name, hostPath: { path, type: hostPath?.type ?? 'DirectoryOrCreate' } }
+  return { name: volume.name, hostPath: { path, type: hostPath?.type ?? 'DirectoryOrCreate' } }
 }
 
 const notSources: ReadonlySet<string> = new Set([

@@ -126,7 +126,7 @@ export class VolumeManager {
   async #setUp(pod: Pod, volume: Volume): Promise<void> {
     if (volume.emptyDir) return
     if (volume.hostPath) return this.#checkHostPath(volume.hostPath.path, volume.hostPath.type ?? '')
-    if (volume.persistentVolumeClaim) return this.#setUpClaim(pod, volume)
+    if (volume.persistentVolumeClaim || volume.ephemeral) return this.#setUpClaim(pod, volume)
     if (!volume.configMap && !volume.secret && !volume.downwardAPI && !volume.projected)
       throw new MountError(`volumes of type ${sourceOf(volume)} are not simulated`)
     this.#write(volumeFolder(pod, volume), await volumeContent(this.#sources, pod, volume))

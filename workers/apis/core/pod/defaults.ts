@@ -131,7 +131,8 @@ function defaultEnvVar(variable: EnvVar): EnvVar {
 const defaultMode = 0o644
 
 function defaultVolume(volume: Volume): Volume {
-  const { secret, configMap, downwardAPI, projected, hostPath, image } = volume
+  const { secret, configMap, downwardAPI, projected, hostPath, image, ephemeral } = volume
+  const claim = ephemeral?.volumeClaimTemplate
   if (Object.keys(volume).length < 2) return { ...volume, emptyDir: {} }
   return withFields(volume, {
     ...(secret && { secret: fillIn(secret, { defaultMode }) }),
@@ -143,6 +144,10 @@ function defaultVolume(volume: Volume): Volume {
     }),
     ...(projected && { projected: defaultProjected(projected) }),
     ...(hostPath && { hostPath: fillIn(hostPath, { type: '' as never }) }),
+    ...(claim &&
+      !claim.spec?.volumeMode && {
+        ephemeral: { volumeClaimTemplate: { ...claim, spec: { ...claim.spec, volumeMode: 'Filesystem' } } },
+      }),
     ...(image && {
       image: fillIn(image, { pullPolicy: imageTag(image.reference ?? '') === 'latest' ? 'Always' : 'IfNotPresent' }),
     }),

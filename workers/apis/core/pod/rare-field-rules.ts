@@ -5,6 +5,7 @@ import type { PodSpec } from '../types.ts'
 import { validateIp } from './validation.ts'
 
 export { validateResourceClaims } from './claims-validation.ts'
+export { validateClaimNames, validateEphemeralVolume } from './ephemeral-volumes.ts'
 export { validateSpreadConstraints } from './spread-validation.ts'
 
 /** Users of its own are no good to a pod in a namespace of the node's. */

@@ -29,6 +29,7 @@ export function hasRareFields(spec: PodSpec): boolean {
   return Boolean(
     fields.some((field) => spec[field] !== undefined) ||
       spec.dnsPolicy === 'None' ||
+      spec.volumes?.some(({ ephemeral }) => ephemeral) ||
       spec.containers?.some(hasClaims) ||
       spec.initContainers?.some(hasClaims),
   )

@@ -35,7 +35,6 @@ const containerRules: readonly Rule<Container>[] = [
 ]
 
 const volumeRules: readonly Rule<Volume>[] = [
-  { field: 'ephemeral', what: 'volume claims made for a pod', isUsed: (volume) => volume.ephemeral !== undefined },
   { field: 'image', what: 'images as volumes', isUsed: (volume) => volume.image !== undefined },
   {
     field: 'projected.sources',

@@ -280,3 +280,16 @@ test('a pod with gates says that they keep it from being scheduled', () => {
   const pod = create(withSpec({ schedulingGates: [{ name: 'a.b/c' }] }))
   expect(pod.status?.conditions).toMatchObject([{ type: 'PodScheduled', status: 'False', reason: 'SchedulingGated' }])
 })
+
+test('the claim of an ephemeral volume is a whole one that has no name of its own and is not mounted twice', () => {
+  const volumeClaimTemplate = { metadata: { name: 'x' }, spec: { accessModes: ['ReadWriteOnce'] } }
+  const volumes = [
+    { name: 'v', ephemeral: { volumeClaimTemplate } },
+    { name: 'w', persistentVolumeClaim: { claimName: 'p1-v' } },
+  ]
+  expect(errorsOf(withSpec({ volumes }))).toEqual([
+    'spec.volumes[0].ephemeral.volumeClaimTemplate.metadata.name: Forbidden: cannot be set',
+    'spec.volumes[0].ephemeral.volumeClaimTemplate.spec.resources[storage]: Required value',
+    'spec.volumes[1].persistentVolumeClaim.claimName: Invalid value: "p1-v": must not reference a PVC that gets created for an ephemeral volume',
+  ])
+})

@@ -30,6 +30,7 @@ export function validatePod(pod: Pod): FieldError[] {
   const errors = validateObjectMeta(pod.metadata, true, nameIsDnsSubdomain)
   errors.push(...validatePodAnnotations(pod))
   errors.push(...specOnce(pod.spec, 'spec'))
+  errors.push(...(rareFieldRules()?.validateClaimNames(pod) ?? []))
   errors.push(...validateImageNames(pod.spec))
   errors.push(...(oldAnnotationRules()?.validateSameProfiles(pod) ?? []))
   if (pod.spec.ephemeralContainers?.length)

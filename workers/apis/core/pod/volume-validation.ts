@@ -12,6 +12,7 @@ import type {
   VolumeMount,
 } from '../types.ts'
 import { validateFieldRef, validateResourceFieldRef, volumeFieldPaths } from './env-validation.ts'
+import { rareFieldRules } from './rare-fields.ts'
 import { unsupportedVolume } from './unsupported.ts'
 
 /** In upstream's order, which tells the extra source when there is more than one; with the fields each needs. */
@@ -119,6 +120,7 @@ function validateSourceType(volume: Volume, path: string): FieldError[] {
       ...(downwardAPI.items ?? []).flatMap((item) => validateDownwardItem(item, `${path}.downwardAPI`)),
     ]
   }
+  if (volume.ephemeral) return rareFieldRules()?.validateEphemeralVolume(volume, path) ?? []
   if (projected) return validateProjected(projected, `${path}.projected`)
   if (nfs?.path && !nfs.path.startsWith('/')) return [invalid(`${path}.nfs.path`, nfs.path, 'must be an absolute path')]
   return []

@@ -2,6 +2,7 @@
 // volumes of claims that are gone. Like pkg/controller/volume/persistentvolume/pv_controller.go.
 import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
 import { type KubeObject, keyOf } from '../../../../apimachinery/object.ts'
+import { claimsOf } from '../../../../apis/core/pod/volume-claims.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../../../apis/core/types.ts'
 import { persistentVolumeClaims, persistentVolumes, storageClasses } from '../../../../apis/resources.ts'
 import type { StorageClass } from '../../../../apis/storage/types.ts'
@@ -375,8 +376,8 @@ class PersistentVolumeController {
   }
 }
 
-export function usesClaim({ spec }: Pod, name: string): boolean {
-  return spec.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === name) === true
+function usesClaim(pod: Pod, name: string): boolean {
+  return claimsOf(pod).includes(name)
 }
 
 function annotated<T extends KubeObject>({ metadata }: T, annotation: string): T['metadata'] {

@@ -1,7 +1,9 @@
 // Holds claims back while pods use them, volumes while they are bound, and VolumeAttributesClasses while either names them.
 // Like pkg/controller/volume/pvcprotection, pvprotection and vacprotection.
-import { type KubeObject, keyOf } from '../../../../apimachinery/object.ts'
+import { isControlledBy, type KubeObject, keyOf } from '../../../../apimachinery/object.ts'
 import type { Resource } from '../../../../apimachinery/resource.ts'
+import { ephemeralClaimsOf } from '../../../../apis/core/pod/ephemeral-volumes.ts'
+import { claimsOf } from '../../../../apis/core/pod/volume-claims.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../../../apis/core/types.ts'
 import { persistentVolumeClaims, persistentVolumes, volumeAttributesClasses } from '../../../../apis/resources.ts'
 import type { VolumeAttributesClass } from '../../../../apis/storage/types.ts'
@@ -9,7 +11,6 @@ import { isApiError, type RestClient } from '../../../../client-go/rest-client.t
 import { WorkQueue } from '../../../../client-go/work-queue.ts'
 import type { ControllerContext } from '../../controller-context.ts'
 import { podInformer } from '../../pod-indexes.ts'
-import { usesClaim } from './persistent-volume.ts'
 
 const claimFinalizer = 'kubernetes.io/pvc-protection'
 const volumeFinalizer = 'kubernetes.io/pv-protection'
@@ -25,11 +26,15 @@ export function startClaimProtection(context: ControllerContext): void {
     if (isHeld(claim, claimFinalizer)) queue.add(keyOf(claim))
   }
   claims.addHandler({ onAdd: look, onUpdate: (_, claim) => look(claim) })
-  const lookAtClaimsOf = ({ metadata, spec }: Pod) => {
-    for (const { persistentVolumeClaim } of spec.volumes ?? [])
-      if (persistentVolumeClaim) queue.add(`${metadata.namespace}/${persistentVolumeClaim.claimName}`)
+  const lookAtClaimsOf = (pod: Pod) => {
+    for (const name of claimsOf(pod)) queue.add(`${pod.metadata.namespace}/${name}`)
   }
-  pods.addHandler({ onDelete: lookAtClaimsOf })
+  pods.addHandler({
+    onUpdate: (_, pod) => {
+      if (isShutDown(pod)) lookAtClaimsOf(pod)
+    },
+    onDelete: lookAtClaimsOf,
+  })
   context.run({
     name: 'pvc-protection',
     queue,
@@ -37,12 +42,23 @@ export function startClaimProtection(context: ControllerContext): void {
     reconcile: async (key) => {
       const claim = claims.get(key)
       if (claim === undefined || !isHeld(claim, claimFinalizer)) return
-      const { namespace = '', name } = claim.metadata
+      const { namespace = '' } = claim.metadata
       // A pod that no node knows yet will not be started with a claim on its way out.
-      const users = pods.byIndex('namespace', namespace).filter((pod) => pod.spec.nodeName && usesClaim(pod, name))
+      const users = pods.byIndex('namespace', namespace).filter((pod) => pod.spec.nodeName && holds(pod, claim))
       if (users.length === 0) await letGo(client, persistentVolumeClaims, claim, claimFinalizer)
     },
   })
+}
+
+/** A pod that is deleted in the foreground waits for its own claims, so these cannot wait for it. Like podUsesPVC. */
+function holds(pod: Pod, claim: PersistentVolumeClaim): boolean {
+  const { name } = claim.metadata
+  if (!ephemeralClaimsOf(pod).has(name)) return claimsOf(pod).includes(name)
+  return !isShutDown(pod) && isControlledBy(claim, pod.metadata.uid)
+}
+
+function isShutDown({ metadata }: Pod): boolean {
+  return metadata.deletionGracePeriodSeconds === 0
 }
 
 export function startVolumeProtection(context: ControllerContext): void {
