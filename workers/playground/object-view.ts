@@ -117,7 +117,8 @@ function lookOf(pod: Pod, status: string, ready: number, containers: number): Po
 
 /** Like the scheduler, requests of the containers that run together. */
 function sumOf(pod: Pod, resource: string, read: (quantity: string) => number): number {
-  return pod.spec.containers.reduce((sum, { resources }) => sum + read(resources?.requests?.[resource] ?? '0'), 0)
+  const asking = pod.spec.resources?.requests?.[resource] ? [pod.spec] : pod.spec.containers
+  return asking.reduce((sum, { resources }) => sum + read(resources?.requests?.[resource] ?? '0'), 0)
 }
 
 /** What the API says about why a pod is not running. */

@@ -24,6 +24,7 @@ import { taintNodesByCondition } from './admission/taint-nodes-by-condition.ts'
 import { type AdmissionPlugin, latePlugin } from './admission.ts'
 
 export const admissionPlugins: readonly AdmissionPlugin[] = [
+  rarePodFields,
   latePlugin('RBACEscalation', ['admit'], concernsEscalation, () => import('./authorization/escalation.ts')),
   namespaceLifecycle,
   latePlugin('LimitRanger', ['admit', 'validate'], concernsLimits, () => import('./admission/limit-ranger.ts')),
@@ -66,7 +67,7 @@ export const admissionPlugins: readonly AdmissionPlugin[] = [
     })),
     mayReinvoke: true,
   },
-  // Policies and webhooks may have added such fields.
+  // Once more: policies and webhooks may have added such fields.
   rarePodFields,
   latePlugin(
     'ValidatingAdmissionPolicy',

@@ -38,7 +38,7 @@ export function rejectionOf(
   return undefined
 }
 
-/** What a pod asks for: the sum of its containers and sidecars, or more if an init container wants it. */
+/** What a pod asks for, unless it says so itself: the sum of its containers and sidecars, or more if an init container wants it. */
 export function requestOf({ spec }: Pod, name: string, amountOf: (text: string | undefined) => number): number {
   const of = (container: Container) =>
     amountOf(container.resources?.requests?.[name] ?? container.resources?.limits?.[name])
@@ -49,7 +49,8 @@ export function requestOf({ spec }: Pod, name: string, amountOf: (text: string |
     else most = Math.max(most, sidecars + of(container))
   }
   const sum = spec.containers.reduce((total, container) => total + of(container), sidecars)
-  return Math.max(sum, most) + amountOf(spec.overhead?.[name])
+  const own = spec.resources?.requests?.[name]
+  return (own === undefined ? Math.max(sum, most) : amountOf(own)) + amountOf(spec.overhead?.[name])
 }
 
 function outOf(name: string, requested: number, used: number, capacity: number): Rejection {

@@ -5,6 +5,7 @@ import type { ContainerConfig, Mount, PodSandboxConfig } from '../../protocols/c
 import type { KubeletConfig } from './config.ts'
 import { ConfigError } from './container-environment.ts'
 import { expand } from './expansion.ts'
+import { limitOf } from './pod-resources.ts'
 import { runtimeLabels } from './pod-runtime.ts'
 import type { EnvEntry } from './service-environment.ts'
 import { terminationMessageMount } from './termination-message.ts'
@@ -24,7 +25,6 @@ export function containerConfig(
     const values = valuesOf(env)
     return texts.map((text) => expand(text, values))
   }
-  const { limits } = container.resources ?? {}
   const { name, namespace = '', uid = '' } = pod.metadata
   return {
     metadata: { name: container.name, attempt },
@@ -46,8 +46,8 @@ export function containerConfig(
       [runtimeLabels.gracePeriod]: `${pod.spec.terminationGracePeriodSeconds ?? 30}`,
     },
     ports: (container.ports ?? []).map(({ containerPort, protocol = 'TCP' }) => ({ containerPort, protocol })),
-    memoryLimitBytes: integerValue(limits?.['memory']),
-    cpuLimitMillis: milliValue(limits?.['cpu']),
+    memoryLimitBytes: integerValue(limitOf(pod.spec, container, 'memory')),
+    cpuLimitMillis: milliValue(limitOf(pod.spec, container, 'cpu')),
     stdin: container.stdin ?? false,
     ...(container.stdinOnce ? { stdinOnce: true } : {}),
     tty: container.tty ?? false,

@@ -67,7 +67,7 @@ async function variableValue(
   if (resourceFieldRef) {
     const { containerName = '' } = resourceFieldRef
     const about = pod.spec.containers.find((one) => one.name === containerName) ?? container
-    return resourceValue(about, resourceFieldRef, sources.allocatable())
+    return resourceValue(pod, about, resourceFieldRef, sources.allocatable())
   }
   if (configMapKeyRef) {
     const { key, name: map = '', optional } = configMapKeyRef

@@ -1,6 +1,7 @@
 // What a pod may know of itself, as environment or as files. Like pkg/fieldpath and pkg/api/v1/resource.
 import { integerValue, milliValue } from '../../apimachinery/quantity.ts'
 import type { Container, Pod, ResourceFieldSelector } from '../../apis/core/types.ts'
+import { limitOf } from './pod-resources.ts'
 
 /** The value of a fieldRef; undefined when the path means nothing. */
 export function fieldValue(pod: Pod, path: string, address: { podIp: string; hostIp: string }): string | undefined {
@@ -47,6 +48,7 @@ function formatMap(map: Readonly<Record<string, string>>): string {
 
 /** The value of a resourceFieldRef. A limit that is not set is what the node can give. */
 export function resourceValue(
+  { spec }: Pod,
   container: Container,
   { resource, divisor = '' }: ResourceFieldSelector,
   allocatable: Readonly<Record<string, string>>,
@@ -56,7 +58,9 @@ export function resourceValue(
   const [, kind, name = ''] = match
   const { limits = {}, requests = {} } = container.resources ?? {}
   const amount =
-    kind === 'limits' ? (limits[name] ?? allocatable[name] ?? '0') : (requests[name] ?? limits[name] ?? '0')
+    kind === 'limits'
+      ? (limitOf(spec, container, name) ?? allocatable[name] ?? '0')
+      : (requests[name] ?? limits[name] ?? '0')
   const divided = divisor === '' || divisor === '0' ? '1' : divisor
   if (name === 'cpu') return `${Math.ceil(milliValue(amount) / milliValue(divided))}`
   return `${Math.ceil(integerValue(amount) / integerValue(divided))}`

@@ -708,3 +708,20 @@ describe('a port of the node', () => {
     expect(heard).toEqual([200, 'dial tcp 192.168.1.101:8080: connect: connection refused'])
   })
 })
+
+describe('a pod with resources as a whole', () => {
+  it('is not taken by a node that has less', async () => {
+    const { api, runFor, status } = await world()
+    api.putPod('big', { resources: { requests: { cpu: '100' } }, containers: [sh('true')] })
+    await runFor(5)
+    expect(status('big')?.reason).toBe('OutOfcpu')
+  })
+
+  it('holds a container without a limit to its own', async () => {
+    const { api, runFor, state } = await world()
+    const containers = [{ name: 'c', image: 'polinux/stress', command: ['stress', '--vm', '1', '--vm-bytes', '250M'] }]
+    api.putPod('greedy', { restartPolicy: 'Never', resources: { limits: { memory: '100Mi' } }, containers })
+    await runFor(20)
+    expect(state('greedy')?.terminated?.reason).toBe('OOMKilled')
+  })
+})

@@ -10,6 +10,7 @@ import { isSidecar } from './container-restart.ts'
 import { type CriClient, CriError } from './cri-client.ts'
 import { findContainer } from './find-container.ts'
 import type { PodEvents } from './pod-events.ts'
+import { limitOf } from './pod-resources.ts'
 import { latestRun, type PodRuntime } from './pod-runtime.ts'
 
 export type ResizeProblem = { readonly reason: 'Deferred' | 'Infeasible'; readonly message: string }
@@ -109,15 +110,15 @@ export async function giveResources(
     const run = latestRun(current, name)
     if (!container || run?.state !== 'CONTAINER_RUNNING') continue
     if (resizeNeedsRestart(container, before)) await kill(run, `Container ${name} resize requires restart`)
-    else await update(cri, run.id, container)
+    else await update(cri, run.id, pod, container)
   }
   events.normal(pod, '', 'ResizeCompleted', resizeText('completed', pod))
 }
 
 /** A container that has ended meanwhile gets its limits when it begins again. */
-async function update(cri: CriClient, containerId: string, { resources }: Container): Promise<void> {
-  const memoryLimitBytes = integerValue(resources?.limits?.['memory'])
-  const cpuLimitMillis = milliValue(resources?.limits?.['cpu'])
+async function update(cri: CriClient, containerId: string, { spec }: Pod, container: Container): Promise<void> {
+  const memoryLimitBytes = integerValue(limitOf(spec, container, 'memory'))
+  const cpuLimitMillis = milliValue(limitOf(spec, container, 'cpu'))
   try {
     await cri.act({ type: 'UpdateContainerResources', containerId, memoryLimitBytes, cpuLimitMillis })
   } catch (error) {

@@ -12,7 +12,7 @@ export function podResources(spec: PodSpec): Told {
   const { containers, initContainers, resources } = spec
   // The pods of one owner have containers of their own, for each mounts another token, but share what these ask for.
   const alone = containers.length === 1 && !initContainers && !resources ? containers[0]?.resources : undefined
-  const source = alone ?? containers
+  const source = alone ?? (resources ? spec : containers)
   const found = known.get(source)
   if (found) return found
   const told = compute(spec)
@@ -20,9 +20,14 @@ export function podResources(spec: PodSpec): Told {
   return told
 }
 
+/** A container without a limit of its own has the pod's. */
+export function limitOf(spec: PodSpec, { resources }: Container, name: string): string | undefined {
+  return resources?.limits?.[name] ?? spec.resources?.limits?.[name]
+}
+
 function compute({ containers, initContainers = [], resources }: PodSpec): Told {
-  const requests = resources?.requests ?? aggregate(containers, initContainers, 'requests')
-  const limits = resources?.limits ?? aggregate(containers, initContainers, 'limits')
+  const requests = { ...aggregate(containers, initContainers, 'requests'), ...resources?.requests }
+  const limits = { ...aggregate(containers, initContainers, 'limits'), ...resources?.limits }
   const [hasRequests, hasLimits] = [Object.keys(requests).length > 0, Object.keys(limits).length > 0]
   if (!hasRequests && !hasLimits) return none
   return {

@@ -1,12 +1,12 @@
 // The status of a pod: its phase and conditions, from its spec and what the runtime has of it. Pure.
 // Like pkg/kubelet/kubelet_pods.go generateAPIPodStatus and pkg/kubelet/status/generate.go.
 import { joined } from '../../apimachinery/share.ts'
+import { podQosClass } from '../../apis/core/pod/qos-class.ts'
 import type { Container, ContainerStatus, Pod, PodCondition, PodStatus } from '../../apis/core/types.ts'
 import { isSidecar } from './container-restart.ts'
 import { type ContainerStatusInput, containerStatuses, ephemeralStatuses } from './container-status.ts'
 import { podResources } from './pod-resources.ts'
 import { readySandbox } from './pod-runtime.ts'
-import { qosClassOf } from './qos.ts'
 
 export type PodStatusInput = ContainerStatusInput & {
   /** The status as the kubelet last told it, or as the API has it. */
@@ -40,7 +40,7 @@ export function podStatus(input: PodStatusInput): PodStatus {
     ...(init.length === 0 ? {} : { initContainerStatuses: init }),
     containerStatuses: main,
     ...(ephemeral.length === 0 ? {} : { ephemeralContainerStatuses: ephemeral }),
-    qosClass: old.qosClass ?? qosClassOf(pod),
+    qosClass: old.qosClass ?? podQosClass(pod),
     ...podResources(spec),
   })
 }

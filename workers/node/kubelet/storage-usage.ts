@@ -89,9 +89,10 @@ function isInMemory(volume: Volume): boolean {
   return emptyDir?.medium === 'Memory' || [secret, projected, downwardAPI].some((source) => source !== undefined)
 }
 
-/** A volume in memory may take as much as the pod may, if all its containers have a limit. */
+/** A volume in memory may take as much as the pod may, if it or all its containers have a limit. */
 function memoryOf({ machine }: Host, { spec }: Pod): number {
-  const limits = spec.containers.map(({ resources }) => resources?.limits?.['memory'])
+  const limited = spec.resources?.limits?.['memory'] ? [spec] : spec.containers
+  const limits = limited.map(({ resources }) => resources?.limits?.['memory'])
   return limits.every((limit) => limit !== undefined)
     ? limits.reduce((sum, limit) => sum + integerValue(limit), 0)
     : machine.memoryBytes

@@ -91,7 +91,7 @@ function downwardFiles(sources: ContentSources, pod: Pod, { items = [] }: Downwa
       const { containerName = '' } = resourceFieldRef
       const container = pod.spec.containers.find((one) => one.name === containerName)
       if (!container) throw new MountError(`container ${containerName} not found`)
-      files[path] = resourceValue(container, resourceFieldRef, sources.allocatable()) ?? ''
+      files[path] = resourceValue(pod, container, resourceFieldRef, sources.allocatable()) ?? ''
     }
   }
   return files

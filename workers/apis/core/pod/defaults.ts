@@ -56,6 +56,7 @@ const defaultPodSpec = rememberByReference((spec: PodSpec): PodSpec => {
       ),
     }),
     ...(spec.volumes && { volumes: mapShared(spec.volumes, defaultVolume) }),
+    ...(spec.resources && { resources: defaultResources(spec.resources) }),
     ...(spec.overhead && { overhead: roundUpToMillis(spec.overhead) }),
   })
 })

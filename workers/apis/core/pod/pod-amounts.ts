@@ -6,7 +6,7 @@ export type Amounts = ReadonlyMap<string, Quantity>
 type ResourceList = Readonly<Record<string, string>> | undefined
 type Which = 'requests' | 'limits'
 
-export function podAmounts({ spec }: Pod, which: Which): Amounts {
+export function podAmounts({ spec }: Pick<Pod, 'spec'>, which: Which): Amounts {
   const total = new Map<string, Quantity>()
   for (const container of spec?.containers ?? []) add(total, amountsOf(container.resources?.[which]))
   const sidecars = new Map<string, Quantity>()

@@ -6,7 +6,10 @@ type Amounts = Readonly<Record<string, string>>
 
 /** Who is thrown out first when memory runs out. Like ComputePodQOS. */
 export function podQosClass(pod: Pod): 'Guaranteed' | 'Burstable' | 'BestEffort' {
-  const containers = [...(pod.spec.containers ?? []), ...(pod.spec.initContainers ?? [])]
+  // What the pod says as a whole counts alone.
+  const containers = pod.spec.resources
+    ? [pod.spec]
+    : [...(pod.spec.containers ?? []), ...(pod.spec.initContainers ?? [])]
   const counted = ['cpu', 'memory']
   const has = (amounts: Amounts | undefined, name: string) =>
     amounts !== undefined && Object.hasOwn(amounts, name) && (parseQuantity(amounts[name] ?? '')?.units ?? 0n) > 0n

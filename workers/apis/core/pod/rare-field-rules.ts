@@ -6,6 +6,7 @@ import { validateIp } from './validation.ts'
 
 export { validateResourceClaims } from './claims-validation.ts'
 export { validateClaimNames, validateEphemeralVolume } from './ephemeral-volumes.ts'
+export { validatePodResources, withPodRequests } from './pod-level-resources.ts'
 export { validateSpreadConstraints } from './spread-validation.ts'
 
 /** Users of its own are no good to a pod in a namespace of the node's. */

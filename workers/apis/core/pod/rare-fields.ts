@@ -21,6 +21,7 @@ const fields = [
   'hostAliases',
   'hostUsers',
   'resourceClaims',
+  'resources',
   'schedulingGates',
   'topologySpreadConstraints',
 ] as const

@@ -8,6 +8,7 @@ import type { Strategy } from '../../define-kind.ts'
 import { keepObjectMeta, withGeneration } from '../../strategy.ts'
 import type { Container, Pod, ResourceRequirements } from '../types.ts'
 import { podQosClass } from './qos-class.ts'
+import { refusal } from './unsupported.ts'
 import { mirrorAnnotation, validatePodAsItIs } from './validation.ts'
 
 type Containers = readonly Container[]
@@ -20,6 +21,7 @@ export const resizeStrategy: Strategy<Pod> = {
     if (isOther(containers, old.spec.containers) || isOther(initContainers, old.spec.initContainers ?? []))
       return withGeneration(pod, old, true)
     const spec = withFields(old.spec, {
+      resources: pod.spec.resources,
       containers: resized(containers, old.spec.containers),
       ...(old.spec.initContainers && { initContainers: resized(initContainers, old.spec.initContainers) }),
     })
@@ -42,6 +44,8 @@ function resized(containers: Containers, old: Containers): Containers {
 function validateResize(pod: Pod, old: Pod): FieldError[] {
   if (old.metadata.annotations?.[mirrorAnnotation] !== undefined)
     return [forbidden('', 'static pods cannot be resized')]
+  if (!deepEqual(pod.spec.resources, old.spec.resources))
+    return [refusal('spec.resources', 'resizing a pod as a whole')]
   const errors = validatePodAsItIs(pod, old)
   const { containers, initContainers = [] } = pod.spec
   const before = { containers: old.spec.containers, initContainers: old.spec.initContainers ?? [] }

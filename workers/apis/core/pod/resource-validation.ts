@@ -11,15 +11,19 @@ const negative = 'must be greater than or equal to 0'
 type Amounts = Readonly<Record<string, string>>
 
 /** Requests and limits of a container. Like ValidateContainerResourceRequirements. */
-export function validateResources(resources: ResourceRequirements | undefined, path: string): FieldError[] {
+export function validateResources(
+  resources: ResourceRequirements | undefined,
+  path: string,
+  validateName = validateContainerResourceName,
+): FieldError[] {
   if (resources === undefined) return []
   const { limits = {}, requests = {} } = resources
   const errors: FieldError[] = []
   for (const [name, amount] of Object.entries(limits)) {
-    errors.push(...validateAmount(name, amount, `${path}.limits[${name}]`))
+    errors.push(...validateAmount(name, amount, `${path}.limits[${name}]`, validateName))
   }
   for (const [name, amount] of Object.entries(requests)) {
-    errors.push(...validateAmount(name, amount, `${path}.requests[${name}]`))
+    errors.push(...validateAmount(name, amount, `${path}.requests[${name}]`, validateName))
     errors.push(...requestWithinLimit(name, amount, limits, `${path}.requests`))
   }
   return [...errors, ...hugePagesErrors(limits, requests, path)]
@@ -45,9 +49,14 @@ function requestWithinLimit(name: string, amount: string, limits: Amounts, path:
   return order > 0 ? [invalid(path, amount, `must be less than or equal to ${name} limit of ${limit}`)] : []
 }
 
-function validateAmount(name: string, amount: string, path: string): FieldError[] {
+function validateAmount(
+  name: string,
+  amount: string,
+  path: string,
+  validateName: typeof validateContainerResourceName,
+): FieldError[] {
   return [
-    ...validateContainerResourceName(name, path),
+    ...validateName(name, path),
     ...validateResourceQuantity(name, amount, path),
     ...validateHugePages(name, amount, path),
   ]

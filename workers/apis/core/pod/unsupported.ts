@@ -13,7 +13,6 @@ type Rule<T> = {
 }
 
 const podRules: readonly Rule<PodSpec>[] = [
-  { field: 'resources', what: 'resources of a pod as a whole', isUsed: (spec) => spec.resources !== undefined },
   { field: 'os.name', what: 'nodes that run Windows', isUsed: (spec) => spec.os?.name === 'windows' },
   { field: 'schedulingGroup', what: 'pod groups', isUsed: (spec) => spec.schedulingGroup !== undefined },
   { field: 'hostnameOverride', what: 'overridden host names', isUsed: (spec) => spec.hostnameOverride !== undefined },
@@ -68,6 +67,6 @@ function refusals<T>(rules: readonly Rule<T>[], object: T, path: string): FieldE
   return errors
 }
 
-function refusal(path: string, what: string): FieldError {
+export function refusal(path: string, what: string): FieldError {
   return forbidden(path, `Wheelhouse does not simulate ${what}`)
 }

@@ -293,3 +293,13 @@ test('the claim of an ephemeral volume is a whole one that has no name of its ow
     'spec.volumes[1].persistentVolumeClaim.claimName: Invalid value: "p1-v": must not reference a PVC that gets created for an ephemeral volume',
   ])
 })
+
+test('containers get no more than their pod has as a whole', () => {
+  const of = (cpu: string) => ({ requests: { cpu }, limits: { cpu } })
+  expect(
+    errorsOf(withSpec({ resources: of('1'), containers: [{ name: 'c', image: 'x', resources: of('2') }] })),
+  ).toEqual([
+    'spec.resources.requests[cpu]: Invalid value: "1": must be greater than or equal to aggregate container requests of 2',
+    'spec.resources.containers[0][cpu].limits: Invalid value: "2": must be less than or equal to pod limits of 1',
+  ])
+})

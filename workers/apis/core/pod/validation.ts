@@ -83,6 +83,7 @@ function validatePodSpec(spec: PodSpec, path: string): FieldError[] {
   errors.push(...validateContainers(spec, volumes, `${path}.containers`))
   errors.push(...validateInitContainers(spec, volumes, `${path}.initContainers`))
   errors.push(...validateEphemeralContainers(spec, volumes, `${path}.ephemeralContainers`))
+  errors.push(...(rare?.validatePodResources(spec, `${path}.resources`) ?? []))
   errors.push(...validateHostPorts(spec, path))
   errors.push(...oneOf(spec.restartPolicy, ['Always', 'OnFailure', 'Never'], `${path}.restartPolicy`))
   const dnsPolicies = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None']

@@ -127,6 +127,26 @@ describe('ResourceQuota', () => {
     })
   })
 
+  it('charges a pod what it has as a whole, which gives it its requests and its class, and stays as it is', async () => {
+    const world = await ApiWorld.ready()
+    await world.as('test', async (client) => {
+      await countedQuota(client, { 'requests.cpu': '1' }, {})
+      const limits = { cpu: '1', memory: '1Gi' }
+      const { spec, status } = await client.create<Pod>(pods, 'default', podNamed('p', { resources: { limits } }))
+      expect([spec.resources?.requests, status?.qosClass]).toEqual([limits, 'Guaranteed'])
+      const containers = [{ name: 'c', image: 'x', resources: { requests: { cpu: '500m' } } }]
+      await expect(
+        client.create(pods, 'default', podNamed('q', { resources: { limits }, containers })),
+      ).rejects.toThrow('requested: requests.cpu=500m, used: requests.cpu=1')
+      const resized = podNamed('p', { resources: { limits: { ...limits, cpu: '2' } } })
+      const { body } = await client.request('PUT', '/api/v1/namespaces/default/pods/p/resize', resized)
+      expect(body).toMatchObject({
+        code: 422,
+        message: expect.stringContaining('not simulate resizing a pod as a whole'),
+      })
+    })
+  })
+
   it('lets no more pass when many ask at once', async () => {
     const world = await ApiWorld.ready()
     await world.as('test', async (client, host) => {

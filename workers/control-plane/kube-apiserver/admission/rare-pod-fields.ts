@@ -1,6 +1,7 @@
-// No plugin upstream: brings in the rules of fields that few pods have, before a pod or a template with one is validated.
+// No plugin upstream: brings in the rules of fields that few pods have, before a pod or a template with one is validated,
+// and fills in the defaults that come with these rules.
 import { hasRareFields, openRareFieldRules } from '../../../apis/core/pod/rare-fields.ts'
-import type { PodSpec } from '../../../apis/core/types.ts'
+import type { Pod, PodSpec } from '../../../apis/core/types.ts'
 import type { AdmissionPlugin } from '../admission.ts'
 import { podMakers, templates } from './concerns.ts'
 
@@ -13,7 +14,8 @@ export const rarePodFields: AdmissionPlugin = {
     const path = templates[`${kind.group}/${kind.plural}`]
     const template = path?.reduce<Part | undefined>((part, field) => part?.[field], object as unknown as Part)
     const spec = template?.['spec'] as PodSpec | undefined
-    if (spec && hasRareFields(spec)) lookup.late(openRareFieldRules)
-    return object
+    if (!spec || !hasRareFields(spec)) return object
+    const rules = lookup.late(openRareFieldRules)
+    return kind.plural === 'pods' ? rules.withPodRequests(object as Pod) : object
   },
 }

@@ -97,6 +97,7 @@ const required: ReadonlySet<string> = new Set(
 
 /** `limits.memory for: a,b; requests.cpu for: a`. */
 function missingAmounts({ spec }: Pod, names: readonly string[]): string {
+  if (spec?.resources?.requests) return ''
   const containers = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])]
   const wanted = names.filter((name) => required.has(name)).sort()
   const told = wanted.flatMap((name) => {

@@ -33,6 +33,12 @@ describe('replicas by utilization', () => {
     expect(replicasByUtilization(question([20, 10, 30]), 50).replicas).toBe(2)
   })
 
+  it('go by what a pod requests as a whole, if it does', () => {
+    const plain = pod('p0')
+    const pods = [{ ...plain, spec: { ...plain.spec, resources: { requests: { cpu: '200m' } } } }]
+    expect(replicasByUtilization(question([90], { pods }), 50).utilization).toBe(45)
+  })
+
   it('stay when the difference is within what is tolerated', () => {
     expect(replicasByUtilization(question([54, 54]), 50).replicas).toBe(2)
     expect(replicasByUtilization(question([54, 54], { tolerances: { down: 0.1, up: 0.05 } }), 50).replicas).toBe(3)

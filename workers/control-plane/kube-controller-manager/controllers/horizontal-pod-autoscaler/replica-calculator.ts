@@ -1,5 +1,6 @@
 // How many replicas what pods use asks for. Pure. Like pkg/controller/podautoscaler/replica_calculator.go.
-import { milliValue } from '../../../../apimachinery/quantity.ts'
+import { formatQuantity, milliValue } from '../../../../apimachinery/quantity.ts'
+import { podAmounts } from '../../../../apis/core/pod/pod-amounts.ts'
 import type { Pod } from '../../../../apis/core/types.ts'
 import { podCondition } from '../../pod-state.ts'
 
@@ -122,6 +123,11 @@ function isUnready(pod: Pod, metric: PodMetric, nowMs: number): boolean {
 }
 
 function requestOf({ metadata, spec }: Pod, resource: string, container: string): number {
+  if (container === '' && spec.resources?.requests) {
+    const request = podAmounts({ spec }, 'requests').get(resource)
+    if (!request) throw new CalculationError(`missing pod-level request for ${resource} in Pod ${metadata.name}`)
+    return milliValue(formatQuantity(request))
+  }
   let sum = 0
   const sidecars = (spec.initContainers ?? []).filter((one) => one.restartPolicy === 'Always')
   for (const one of [...spec.containers, ...sidecars]) {
