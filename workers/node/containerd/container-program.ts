@@ -61,6 +61,7 @@ function resolvConf({ dns }: PodSandboxConfig): string {
 
 /** Like the kubelet's nodeHostsFileContent and managedHostsFileContent. */
 function hostsFile({ hosts, hostname, domain }: PodSandboxConfig, ip: string): string {
+  const short = hostname.replace(`.${domain}`, '')
   const own = `# Kubernetes-managed hosts file.
 127.0.0.1\tlocalhost
 ::1\tlocalhost ip6-localhost ip6-loopback
@@ -68,7 +69,7 @@ fe00::0\tip6-localnet
 fe00::0\tip6-mcastprefix
 fe00::1\tip6-allnodes
 fe00::2\tip6-allrouters
-${ip}\t${domain ? `${hostname}.${domain}\t` : ''}${hostname}
+${ip}\t${domain ? `${short}.${domain}\t${short}` : hostname}
 `
   const aliases = hosts.map((alias) => `${alias.ip}\t${alias.hostnames.join('\t')}\n`).join('')
   return aliases === '' ? own : `${own}\n# Entries added by HostAliases.\n${aliases}`

@@ -123,11 +123,13 @@ function valuesOf(env: readonly EnvEntry[]): Record<string, string> {
 /** The sandbox of a pod: its names, its network, how it looks names up. */
 export function sandboxConfig(pod: Pod, attempt: number, config: KubeletConfig): PodSandboxConfig {
   const { name, uid = '', namespace = '', labels = {}, annotations = {} } = pod.metadata
-  const { hostNetwork = false, hostname, subdomain } = pod.spec
+  const { hostNetwork = false, hostname, hostnameOverride, subdomain, setHostnameAsFQDN } = pod.spec
+  const short = (hostnameOverride || hostname || name).slice(0, 63).replace(/[-.]+$/, '')
+  const domain = subdomain && !hostnameOverride ? `${subdomain}.${namespace}.svc.${config.clusterDomain}` : ''
   return {
     metadata: { name, uid, namespace, attempt },
-    hostname: hostNetwork ? config.nodeName : (hostname || name).slice(0, 63).replace(/[-.]+$/, ''),
-    ...(subdomain ? { domain: `${subdomain}.${namespace}.svc.${config.clusterDomain}` } : {}),
+    hostname: hostNetwork ? config.nodeName : domain && setHostnameAsFQDN ? `${short}.${domain}` : short,
+    ...(domain ? { domain } : {}),
     labels,
     annotations,
     hostNetwork,

@@ -725,3 +725,27 @@ describe('a pod with resources as a whole', () => {
     expect(state('greedy')?.terminated?.reason).toBe('OOMKilled')
   })
 })
+
+describe('the host name of a pod', () => {
+  const whole = 'p.web.default.svc.cluster.local'
+
+  it.each([
+    [{ setHostnameAsFQDN: true }, `${whole} ${whole} p ${whole} p`],
+    [{ hostnameOverride: 'a.example' }, 'a.example a.example a a.example'],
+  ])('follows %j', async (spec, names) => {
+    const { api, runFor, state } = await world()
+    const script = 'echo $(hostname; hostname -f; hostname -s; tail -1 /etc/hosts | cut -f2-) > /dev/termination-log'
+    const containers = [{ ...sh(script), terminationMessagePath: '/dev/termination-log' }]
+    api.putPod('p', { restartPolicy: 'Never', subdomain: 'web', ...spec, containers })
+    await runFor(10)
+    expect(state('p')?.terminated?.message).toBe(`${names}\n`)
+  })
+
+  it('keeps it from starting when it is longer than the kernel takes', async () => {
+    const { api, runFor, status } = await world()
+    api.putPod('p', { subdomain: 'a'.repeat(40), setHostnameAsFQDN: true, containers: [sh('true')] })
+    await runFor(10)
+    expect(status('p')?.phase).toBe('Pending')
+    expect(api.events('p').join()).toContain('is too long (64 characters is the max, 68 characters requested)')
+  })
+})

@@ -320,7 +320,13 @@ export class PodWorker {
   }
 
   async #createSandbox(pod: Pod, config: PodSandboxConfig) {
-    const { cri, events } = this.#tools
+    const { cri } = this.#tools
+    const { hostname } = config
+    if (!config.hostNetwork && hostname.length > 64)
+      return this.#failSandbox(
+        pod,
+        `failed to construct FQDN from pod hostname and cluster domain, FQDN ${hostname} is too long (64 characters is the max, ${hostname.length} characters requested)`,
+      )
     const handler = pod.spec.runtimeClassName ? await this.#runtimeHandler(pod) : ''
     if (handler === undefined) return undefined
     try {
@@ -332,8 +338,7 @@ export class PodWorker {
       return { id: sandboxId, config, ip }
     } catch (error) {
       if (!(error instanceof CriError)) throw error
-      events.warning(pod, '', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${error.message}`)
-      return undefined
+      return this.#failSandbox(pod, error.message)
     }
   }
 
@@ -341,10 +346,12 @@ export class PodWorker {
     try {
       return await this.#tools.runtimeHandler(pod)
     } catch (error) {
-      const { message } = error as Error
-      this.#tools.events.warning(pod, '', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${message}`)
-      return undefined
+      return this.#failSandbox(pod, (error as Error).message)
     }
+  }
+
+  #failSandbox(pod: Pod, why: string): undefined {
+    this.#tools.events.warning(pod, '', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${why}`)
   }
 
   /** The one condition that is told before any container has started. */

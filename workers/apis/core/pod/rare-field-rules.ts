@@ -1,5 +1,5 @@
 // The rules of the fields that rare-fields.ts names. Like parts of ValidatePodSpec in pkg/apis/core/validation.
-import { duplicate, type FieldError, forbidden, invalid, required } from '../../../apimachinery/field-error.ts'
+import { duplicate, type FieldError, forbidden, invalid, required, tooLong } from '../../../apimachinery/field-error.ts'
 import { nameIsDnsSubdomain, qualifiedNameErrors, searchPathErrors } from '../../../apimachinery/name-validation.ts'
 import type { PodSpec } from '../types.ts'
 import { validateIp } from './validation.ts'
@@ -62,4 +62,15 @@ export function validateHostAliases(spec: PodSpec, path: string): FieldError[] {
       nameIsDnsSubdomain(name, false).map((text) => invalid(`${path}[${i}].hostnames[${j}]`, name, text)),
     ),
   ])
+}
+
+export function validateHostnameOverride(spec: PodSpec, path: string): FieldError[] {
+  const name = spec.hostnameOverride
+  if (name === undefined) return []
+  const rivals = (['setHostnameAsFQDN', 'hostNetwork'] as const).filter((field) => spec[field])
+  return [
+    ...rivals.map((field) => forbidden(path, `may not be specified when ${field} is true`)),
+    ...(name.length > 64 ? [tooLong(path, 64)] : []),
+    ...nameIsDnsSubdomain(name, false).map((text) => invalid(path, name, text)),
+  ]
 }

@@ -19,6 +19,7 @@ export async function openRareFieldRules(): Promise<Rules> {
 const fields = [
   'dnsConfig',
   'hostAliases',
+  'hostnameOverride',
   'hostUsers',
   'resourceClaims',
   'resources',

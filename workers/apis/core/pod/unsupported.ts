@@ -15,8 +15,6 @@ type Rule<T> = {
 const podRules: readonly Rule<PodSpec>[] = [
   { field: 'os.name', what: 'nodes that run Windows', isUsed: (spec) => spec.os?.name === 'windows' },
   { field: 'schedulingGroup', what: 'pod groups', isUsed: (spec) => spec.schedulingGroup !== undefined },
-  { field: 'hostnameOverride', what: 'overridden host names', isUsed: (spec) => spec.hostnameOverride !== undefined },
-  { field: 'setHostnameAsFQDN', what: 'fully qualified host names', isUsed: (spec) => spec.setHostnameAsFQDN === true },
   {
     field: 'securityContext.windowsOptions',
     what: 'nodes that run Windows',

@@ -173,10 +173,7 @@ describe('a pod is refused in upstream words', () => {
 
 describe('what is not simulated is refused, and says so', () => {
   test.each([
-    [
-      { setHostnameAsFQDN: true },
-      'spec.setHostnameAsFQDN: Forbidden: Wheelhouse does not simulate fully qualified host names',
-    ],
+    [{ os: { name: 'windows' } }, 'spec.os.name: Forbidden: Wheelhouse does not simulate nodes that run Windows'],
     [
       { volumes: [{ name: 'v', image: { reference: 'busybox' } }] },
       'spec.volumes[0].image: Forbidden: Wheelhouse does not simulate images as volumes',

@@ -102,6 +102,7 @@ function validatePodSpec(spec: PodSpec, path: string): FieldError[] {
   errors.push(...(rare?.validateGates(spec, `${path}.schedulingGates`) ?? []))
   const spread = spec.topologySpreadConstraints
   if (spread) errors.push(...(rare?.validateSpreadConstraints(spread, `${path}.topologySpreadConstraints`) ?? []))
+  errors.push(...(rare?.validateHostnameOverride(spec, `${path}.hostnameOverride`) ?? []))
   errors.push(...validateNames(spec, path))
   if (spec.tolerations) errors.push(...validateTolerations(spec.tolerations, `${path}.tolerations`))
   errors.push(...(rare?.validateHostAliases(spec, `${path}.hostAliases`) ?? []))

@@ -16,6 +16,10 @@ it.each([
   [{ initContainers: claiming }, 'initContainers[0].resources.claims[0]: Not found'],
   [{ volumes: [{ name: 'v', ephemeral: {} }] }, 'volumes[0].ephemeral.volumeClaimTemplate: Required value'],
   [{ resources: { limits: { 'ephemeral-storage': '1' } } }, 'resources.limits[ephemeral-storage]: Unsupported value'],
+  [
+    { hostnameOverride: 'a', hostNetwork: true },
+    'hostnameOverride: Forbidden: may not be specified when hostNetwork is true',
+  ],
 ])('the very first template with %j is held to the rules', async (spec, error) => {
   // Rules that an earlier test has brought in would stay.
   vi.resetModules()

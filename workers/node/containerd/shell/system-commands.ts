@@ -114,7 +114,10 @@ export const hostname = says(({ container, host }, args) => {
   const { hostname: name, domain } = container.sandbox
   if (args.includes('-i') || args.includes('-I')) return host.address
   if (args.includes('-d')) return domain ?? ''
-  return domain !== undefined && /^(-f|--fqdn)$/.test(args[0] ?? '') ? `${name}.${domain}` : name
+  if (args.includes('-s')) return name.replace(/\..*/, '')
+  return domain !== undefined && !name.endsWith(domain) && /^(-f|--fqdn)$/.test(args[0] ?? '')
+    ? `${name}.${domain}`
+    : name
 })
 export const whoami: ShellCommand = (_, { container, stdout, stderr }) => {
   const { uid } = container.user
