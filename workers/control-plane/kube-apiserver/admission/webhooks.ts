@@ -10,20 +10,17 @@ import { badRequestStatus, internalErrorStatus } from '../../../apimachinery/sta
 import type {
   MutatingWebhook,
   MutatingWebhookConfiguration,
-  ServiceReference,
   ValidatingWebhook,
   ValidatingWebhookConfiguration,
 } from '../../../apis/admissionregistration/types.ts'
-import type { Service } from '../../../apis/core/types.ts'
-import type { Http } from '../../../protocols/http.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from '../admission.ts'
 import { warn } from '../request-context.ts'
 import { refuse } from '../status-error.ts'
+import { type Answer, callWebhook, readReview } from '../webhook-client.ts'
 import { meets, requestOf, typed, valuesOf } from './cel-conditions.ts'
 import { isExempt, matchesRule, matchesSelectors } from './matching.ts'
 
 type Hook = MutatingWebhook | ValidatingWebhook
-type Answer = { readonly body: string; readonly status: number } | { readonly error: string }
 type Review = {
   readonly response?: {
     readonly uid?: string
@@ -105,10 +102,6 @@ function call(hook: Hook, attributes: Attributes, lookup: Lookup, answered: (ans
   const { dryRun, object, old } = attributes
   if (dryRun && hook.sideEffects !== 'None' && hook.sideEffects !== 'NoneOnDryRun')
     return answered({ status: 200, body: refusal(`admission webhook "${hook.name}" does not support dry run`) })
-  const seconds = hook.timeoutSeconds ?? defaultSeconds
-  const place = placeOf(hook, seconds, lookup)
-  const failed = (why: string) => answered({ error: `failed to call webhook: Post "${place.url}": ${why}` })
-  if (place.problem !== undefined) return failed(place.problem)
   const request = {
     uid: uidOf(attributes),
     ...requestOf(attributes),
@@ -116,59 +109,12 @@ function call(hook: Hook, attributes: Attributes, lookup: Lookup, answered: (ans
     oldObject: typed(old, attributes),
   }
   const review = { kind: 'AdmissionReview', apiVersion: 'admission.k8s.io/v1', request }
-  const headers = {
-    'content-type': 'application/json',
-    accept: 'application/json, */*',
-    'user-agent': 'kube-apiserver-admission',
-  }
-  lookup.host.network.ask<Http>(
-    'http',
-    place.address,
-    { method: 'POST', path: place.path, headers, body: JSON.stringify(review) },
-    ({ status, body }) => answered({ status, body }),
-    (error) =>
-      failed(
-        error.code === 'refused'
-          ? `dial tcp ${place.address}: connect: connection refused`
-          : 'context deadline exceeded',
-      ),
-    { timeoutMs: seconds * 1000 },
-  )
+  callWebhook(hook.clientConfig, hook.timeoutSeconds ?? defaultSeconds, review, lookup, answered)
 }
 
 /** One review of one write has one name. */
 function uidOf({ object, old, operation }: Attributes): string {
   return `${(object ?? old)?.metadata.uid ?? ''}-${operation.toLowerCase()}`
-}
-
-type Place = { readonly url: string; readonly address: string; readonly path: string; readonly problem?: string }
-
-function placeOf({ clientConfig }: Hook, seconds: number, lookup: Lookup): Place {
-  const query = `?timeout=${seconds}s`
-  if (clientConfig.service) return placeOfService(clientConfig.service, query, lookup)
-  const url = clientConfig.url ?? ''
-  const [, authority = '', given = ''] = /^https:\/\/([^/?#]+)([^?#]*)/.exec(url) ?? []
-  const path = given || '/'
-  const address = authority.includes(':') ? authority : `${authority}:443`
-  const isAddress = /^\d+\.\d+\.\d+\.\d+:\d+$/.test(address)
-  const found = { url: `${url}${given === '' ? '/' : ''}${query}`, address, path: `${path}${query}` }
-  const host = address.replace(/:\d+$/, '')
-  return isAddress ? found : { ...found, problem: `dial tcp: lookup ${host}: no such host` }
-}
-
-function placeOfService(
-  { name, namespace, path = '/', port = 443 }: ServiceReference,
-  query: string,
-  lookup: Lookup,
-): Place {
-  const whole = `${path.startsWith('/') ? '' : '/'}${path}${query}`
-  const url = `https://${name}.${namespace}.svc:${port}${whole}`
-  const service = lookup.get('services', '', namespace, name) as Service | undefined
-  const place = { url, address: `${service?.spec?.clusterIP}:${port}`, path: whole }
-  if (!service) return { ...place, problem: `service "${name}" not found` }
-  const hasPort = service.spec?.ports?.some((one) => one.port === port)
-  if (!hasPort) return { ...place, problem: `no service port ${port} found for service "${name}"` }
-  return place
 }
 
 /** What the webhook said, if it lets the write pass; undefined when it may be passed over. */
@@ -177,8 +123,8 @@ function verdictOf(hook: Hook, { context }: Attributes, answer: Answer): Review[
   const failed = (why: string): undefined => {
     if (!ignored) refuse(internalErrorStatus(`failed calling webhook "${hook.name}": ${why}`))
   }
-  if ('error' in answer) return failed(answer.error)
-  const response = readReview(answer.body)?.response
+  if ('error' in answer) return failed(`failed to call webhook: ${answer.error}`)
+  const response = readReview<Review>(answer.body)?.response
   if (answer.status >= 400)
     return failed('failed to call webhook: the server rejected our request for an unknown reason')
   if (!response)
@@ -207,15 +153,6 @@ function denial(name: string, given: Partial<Status>): Status {
 
 function refusal(message: string): string {
   return JSON.stringify({ response: { allowed: false, status: { message } } })
-}
-
-function readReview(body: string): Review | undefined {
-  try {
-    const review: unknown = JSON.parse(body)
-    return typeof review === 'object' && review !== null ? (review as Review) : undefined
-  } catch {
-    return undefined
-  }
 }
 
 function patched(hook: Hook, { kind }: Attributes, object: KubeObject, response: Review['response']): KubeObject {
