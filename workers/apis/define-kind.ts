@@ -4,7 +4,7 @@ import type { FieldError } from '../apimachinery/field-error.ts'
 import type { DeleteOptions, ObjectMeta } from '../apimachinery/meta-types.ts'
 import type { KubeObject } from '../apimachinery/object.ts'
 import type { MergeType } from '../apimachinery/structured-merge/merge-type.ts'
-import type { JSONSchemaProps } from './apiextensions/types.ts'
+import type { JSONSchemaProps, WebhookConversion } from './apiextensions/types.ts'
 import type { Decoded } from './decode.ts'
 import { type GivenNames, withUsualNames } from './kind-names.ts'
 
@@ -147,6 +147,8 @@ export type CustomType = Conversion & {
   readonly isTerminating: boolean
   /** What is told to all who use this version; '' if nothing is. */
   readonly deprecation: string
+  /** Who brings objects from one version into another, before `fromStorage` and `toStorage` fit them to its schema. */
+  readonly webhook: WebhookConversion | undefined
   decode(value: Readonly<Record<string, unknown>>): Decoded
 }
 

@@ -83,6 +83,7 @@ function customType(
     establishedAtMs: established === undefined ? 0 : Date.parse(established),
     isTerminating: status?.conditions?.some((one) => one.type === 'Terminating' && one.status === 'True') === true,
     deprecation,
+    webhook: spec.conversion?.webhook,
     mergeType: mergeTypeOfSchema(schema),
     decode: (value) => decodeCustom(value, schema, apiVersion),
     fromStorage: (object) => {

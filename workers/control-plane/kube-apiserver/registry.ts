@@ -87,6 +87,11 @@ export class Registry {
     this.#admission = admission
   }
 
+  /** The same objects, as another kind has them. */
+  as(kind: Kind): Registry {
+    return new Registry(this.#host, this.storage, this.#admission, this.hooks, kind)
+  }
+
   keyOf(namespace: string, name: string): string {
     return this.kind.namespaced ? `${namespace}/${name}` : name
   }

@@ -21,7 +21,8 @@ const negotiation = () => import('./negotiation.ts')
 export function representationOf(server: Server, kind: Kind, context: RequestContext): Representation {
   const shown = acceptedForm(server, kind, context)
   const conversion = conversionOf(kind)
-  return conversion ? converted(shown, conversion, kind.custom !== undefined) : shown
+  const inVersion = conversion ? converted(shown, conversion, kind.custom !== undefined) : shown
+  return context.shownLater?.(inVersion) ?? inVersion
 }
 
 /** How the client wants objects that are in the version it asked for. */

@@ -1,6 +1,7 @@
 // One request on its way through the handler chain, with what the stages before have found out about it.
 import type { KubeApi, KubeApiRequest } from '../../protocols/kube-api.ts'
 import type { ServerExchange } from '../../simulation/host.ts'
+import type { Representation } from './representation.ts'
 import type { RequestInfo } from './request-info.ts'
 
 export type User = {
@@ -17,6 +18,8 @@ export type RequestContext = {
   /** What goes into Warning headers. */
   readonly warnings: string[]
   readonly exchange: ServerExchange<KubeApi>
+  /** Where objects cannot be shown at once: makes stand-ins, which `respond` and the exchange wait for. */
+  readonly shownLater?: (shown: Representation) => Representation
   /** Answers. Warnings go with it. */
   respond(status: number, body: unknown, headers?: Readonly<Record<string, string>>): void
   /** Answers with what was thrown. */

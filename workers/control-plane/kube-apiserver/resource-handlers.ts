@@ -19,7 +19,8 @@ export function serveResource(server: Server, context: RequestContext): void {
   if (!kind.namespaced && info.namespace !== '' && info.resource !== 'namespaces') refuse(pathNotFoundStatus())
   if (kind.namespaced && info.namespace === '' && info.name !== '') refuse(pathNotFoundStatus())
   if (info.subresource === '' && !kind.custom && !kind.verbs.includes(info.verb)) refuse(methodNotAllowedStatus())
-  const serve = info.subresource === '' ? serveVerb : subresourceOf(kind, info)
+  const handler = info.subresource === '' ? serveVerb : subresourceOf(kind, info)
+  const serve = kind.custom?.webhook ? server.parts.need(webhookConversion).withConversion(handler) : handler
   if (kind.custom) warn(context, kind.custom.deprecation)
   if (kind.custom && info.verb === 'create') return serveNewCustom(server, registry, context, serve)
   if (kind.open && (kind.storedAs || !isPlain(context))) server.parts.need(kind.open)
@@ -28,6 +29,7 @@ export function serveResource(server: Server, context: RequestContext): void {
   serve(server, registry, context)
 }
 
+const webhookConversion = () => import('./custom-resources/webhook-conversion.ts')
 const virtualResources = () => import('./virtual-resources.ts')
 
 /** Another server may not know yet of a kind that was just defined: creations of it wait. Like crdHandler.serveResource. */

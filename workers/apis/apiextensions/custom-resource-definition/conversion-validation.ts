@@ -7,9 +7,10 @@ import {
   required,
 } from '../../../apimachinery/field-error.ts'
 import { nameIsDns1035Label } from '../../../apimachinery/name-validation.ts'
+import { validateWebhookService, validateWebhookUrl } from '../../webhook-client-validation.ts'
 import type { CustomResourceConversion, WebhookClientConfig } from '../types.ts'
 
-/** Like validateCustomResourceConversion. Objects are not converted by webhooks here: a definition that wants it is refused. */
+/** Like validateCustomResourceConversion. */
 export function validateConversion(conversion: CustomResourceConversion | undefined, path: string): FieldError[] {
   if (conversion === undefined) return []
   const { strategy, webhook } = conversion
@@ -20,8 +21,6 @@ export function validateConversion(conversion: CustomResourceConversion | undefi
   if (strategy === 'Webhook') {
     errors.push(...clientErrors(webhook?.clientConfig, `${path}.webhookClientConfig`))
     errors.push(...reviewErrors(webhook?.conversionReviewVersions ?? [], `${path}.conversionReviewVersions`))
-    if (errors.length === 0)
-      errors.push(invalid(`${path}.strategy`, strategy, 'conversion by webhooks is not simulated'))
     return errors
   }
   const detail = 'should not be set when strategy is not set to Webhook'
@@ -34,7 +33,9 @@ function clientErrors(config: WebhookClientConfig | undefined, path: string): Fi
   if (config === undefined) return [required(path, 'required when strategy is set to Webhook')]
   if ((config.url === undefined) === (config.service === undefined))
     return [required(path, 'exactly one of url or service is required')]
-  return []
+  return config.service
+    ? validateWebhookService(config.service, `${path}.service`)
+    : validateWebhookUrl(config.url ?? '', `${path}.url`)
 }
 
 function reviewErrors(versions: readonly string[], path: string): FieldError[] {

@@ -1,0 +1,133 @@
+// Asks the webhook of a CustomResourceDefinition for objects in another version, and checks what it makes of them.
+// Like apiextensions-apiserver/pkg/apiserver/conversion/webhook_converter.go.
+import { formatFieldError } from '../../../apimachinery/field-error.ts'
+import type { KubeObject } from '../../../apimachinery/object.ts'
+import { withFields } from '../../../apimachinery/share.ts'
+import { plainErrorStatus } from '../../../apimachinery/status-error.ts'
+import type { WebhookConversion } from '../../../apis/apiextensions/types.ts'
+import { decode } from '../../../apis/decode.ts'
+import { validateAnnotations, validateLabels } from '../../../apis/object-meta-validation.ts'
+import { StatusError } from '../status-error.ts'
+import { type Answer, type Caller, callWebhook, readReview } from '../webhook-client.ts'
+
+export type Converted = readonly KubeObject[] | StatusError
+/** Calls `done` at once when all objects are in that version as they are. */
+export type Convert = (objects: readonly KubeObject[], apiVersion: string, done: (converted: Converted) => void) => void
+
+type Question = {
+  readonly kind: string
+  readonly apiVersion: string
+  readonly request: {
+    readonly uid: string
+    readonly desiredAPIVersion: string
+    readonly objects: readonly KubeObject[]
+  }
+}
+type Review = Partial<Question> & {
+  readonly response?: {
+    readonly uid?: string
+    readonly result?: { readonly status?: string; readonly message?: string }
+    readonly convertedObjects?: unknown
+  }
+}
+
+const timeoutSeconds = 30
+
+export function converterOf(
+  { clientConfig = {}, conversionReviewVersions }: WebhookConversion,
+  caller: Caller,
+): Convert {
+  const version = conversionReviewVersions.find((one) => one === 'v1' || one === 'v1beta1')
+  return (all, desiredAPIVersion, done) => {
+    // A bookmark has no name, and nothing to convert.
+    const objects = all.filter(({ apiVersion, metadata }) => apiVersion !== desiredAPIVersion && metadata.name)
+    const [first] = objects
+    if (!first) return done(all)
+    const request = { uid: caller.host.random.uuid(), desiredAPIVersion, objects }
+    const question = { kind: 'ConversionReview', apiVersion: `apiextensions.k8s.io/${version}`, request }
+    callWebhook(clientConfig, timeoutSeconds, question, caller, (answer) => {
+      const made = objectsIn(answer, question)
+      if (typeof made !== 'string') return done(all.map((object) => made.get(object) ?? object))
+      const error = new StatusError(plainErrorStatus(`conversion webhook for ${typeOf(first)} ${made}`))
+      // That there is no such Service is known at once, when a watch is not yet ready to be ended.
+      caller.host.clock.after(0, () => done(error))
+    })
+  }
+}
+
+/** What has become of each object, or what went wrong. */
+function objectsIn(answer: Answer, question: Question): ReadonlyMap<KubeObject, KubeObject> | string {
+  if ('error' in answer) return `failed: ${answer.error}`
+  const review = readReview<Review>(answer.body) ?? {}
+  const failure = failureOf(answer.status, review, question)
+  if (failure) return `failed: ${failure}`
+  const { objects, desiredAPIVersion } = question.request
+  const given = review.response?.convertedObjects
+  const returned: readonly KubeObject[] = Array.isArray(given) ? given : []
+  if (returned.length !== objects.length) return `returned ${returned.length} objects, expected ${objects.length}`
+  const made = new Map<KubeObject, KubeObject>()
+  for (const [i, sent] of objects.entries()) {
+    const object = { ...returned[i] }
+    const problem = problemOf(object, { ...sent, apiVersion: desiredAPIVersion }, i)
+    if (problem) return `returned invalid ${problem}`
+    made.set(sent, withMetadataOf(sent, object))
+  }
+  return made
+}
+
+function failureOf(code: number, review: Review, question: Question): string | undefined {
+  if (code === 404) return 'the server could not find the requested resource'
+  if (code >= 500) return 'an error on the server ("unknown") has prevented the request from succeeding'
+  if (code >= 400) return 'the server rejected our request for an unknown reason'
+  // Reviews of v1beta1 need not say what they are, nor what they answer.
+  const isStrict = question.apiVersion.endsWith('/v1')
+  if (isStrict && typeOf(review) !== typeOf(question))
+    return `expected webhook response of ${typeOf(question)}, got ${typeOf(review)}`
+  if (!review.response) return 'no response provided'
+  const { uid = '', result } = review.response
+  if (isStrict && uid !== question.request.uid) return `expected response.uid="${question.request.uid}", got "${uid}"`
+  if (result?.status === 'Success') return undefined
+  return result?.message || `response.result.status was '${result?.status ?? ''}', not 'Success'`
+}
+
+const identity = [
+  ['name', 'name'],
+  ['namespace', 'namespace'],
+  ['uid', 'UID'],
+] as const
+
+function problemOf(
+  { apiVersion = '', kind = '', metadata }: Partial<KubeObject>,
+  wanted: KubeObject,
+  index: number,
+): string | undefined {
+  const at = `object at index ${index}: invalid`
+  if (apiVersion !== wanted.apiVersion)
+    return `${at} groupVersion (expected ${wanted.apiVersion}, received ${apiVersion})`
+  if (kind !== wanted.kind) return `${at} kind (expected ${wanted.kind}, received ${kind})`
+  for (const [field, word] of identity) {
+    const [before, after] = [wanted.metadata[field] ?? '', metadata?.[field] ?? '']
+    if (before !== after) return `object: must have the same ${word}: ${before} != ${after}`
+  }
+  const decoded = decode('meta.v1.ObjectMeta', metadata)
+  if ('error' in decoded) return `metadata: ${decoded.error}`
+  const { labels, annotations } = decoded.value as KubeObject['metadata']
+  const [error] = [
+    ...validateLabels(labels, 'metadata.labels'),
+    ...validateAnnotations(annotations, 'metadata.annotations'),
+  ]
+  return error && `metadata: ${formatFieldError(error)}`
+}
+
+/** Of metadata a webhook can change only labels and annotations. */
+export function withMetadataOf({ metadata }: KubeObject, converted: Partial<KubeObject>): KubeObject {
+  const { labels, annotations } = converted.metadata ?? {}
+  return {
+    ...converted,
+    metadata: withFields(metadata, { labels: labels ?? undefined, annotations: annotations ?? undefined }),
+  }
+}
+
+function typeOf({ apiVersion = '/', kind = '' }: Pick<KubeObject, 'apiVersion' | 'kind'>): string {
+  return `${apiVersion}, Kind=${kind}`
+}

@@ -1,0 +1,148 @@
+// Serves a kind whose versions a webhook converts. Handlers convert in no time, so a write is laid aside until the webhook
+// has answered, and what is shown waits on its way out.
+// Unlike Kubernetes, which has a cache for each version: the webhook is asked anew for every client.
+import type { KubeObject } from '../../../apimachinery/object.ts'
+import { badRequestStatus } from '../../../apimachinery/status-error.ts'
+import { apiVersionOf, type CustomType } from '../../../apis/define-kind.ts'
+import type { WatchEvent } from '../../../protocols/kube-api.ts'
+import { Pause } from '../admission.ts'
+import { admissionLookup } from '../admission-lookup.ts'
+import type { Registry } from '../registry.ts'
+import type { Representation } from '../representation.ts'
+import type { RequestContext } from '../request-context.ts'
+import { refuse, StatusError } from '../status-error.ts'
+import type { SubresourceHandler } from '../subresources.ts'
+import { type Convert, type Converted, converterOf, withMetadataOf } from './conversion-review.ts'
+
+const writingVerbs = ['create', 'update', 'patch']
+/** A watch with more events that wait for the webhook is ended. */
+const mostWaiting = 10_000
+
+export function withConversion(serve: SubresourceHandler): SubresourceHandler {
+  return (server, registry, context) => {
+    const { kind, storage } = registry
+    if (!kind.custom?.webhook) return serve(server, registry, context)
+    if (kind.version !== storage.kind.version) refuseUnconverted(context)
+    const convert = converterOf(kind.custom.webhook, admissionLookup(server))
+    const show: Show = (body, done, failed) => {
+      if (!(body instanceof StandIn)) return done(body)
+      convert(body.objects, apiVersionOf(kind), (made) =>
+        made instanceof StatusError ? failed(made) : done(body.show(made)),
+      )
+    }
+    serve(server, writingVerbs.includes(context.info.verb) ? pausing(registry, kind.custom, convert) : registry, {
+      ...context,
+      shownLater,
+      exchange: inOrder(context.exchange, show),
+      respond: (status, body, headers) => show(body, (shown) => context.respond(status, shown, headers), context.fail),
+    })
+  }
+}
+
+/** These two look into objects as they are stored. */
+function refuseUnconverted({ info }: RequestContext): void {
+  const selectsOwnFields = info.query
+    .get('fieldSelector')
+    ?.split(',')
+    .some((term) => term && !term.startsWith('metadata.'))
+  if (info.subresource === 'scale' || selectsOwnFields)
+    refuse(
+      badRequestStatus(
+        'Wheelhouse does not simulate scale and selectable fields in a version that a webhook converts to',
+      ),
+    )
+}
+
+/** The registry for one write. */
+function pausing(registry: Registry, custom: CustomType, convert: Convert): Registry {
+  const answers = new Map<string, Converted>()
+  const into = (apiVersion: string, object: KubeObject): KubeObject => {
+    if (object.apiVersion === apiVersion) return object
+    // A write that goes on makes its object anew, at a later time.
+    const key = JSON.stringify([apiVersion, { ...object, metadata: { ...object.metadata, managedFields: undefined } }])
+    const answer = answers.get(key)
+    if (answer instanceof StatusError) throw answer
+    if (answer?.[0]) return withMetadataOf(object, answer[0])
+    throw new Pause((resume) =>
+      convert([object], apiVersion, (made) => {
+        answers.set(key, made)
+        resume()
+      }),
+    )
+  }
+  const { kind, storage } = registry
+  const fromStorage = (object: KubeObject) => custom.fromStorage(into(apiVersionOf(kind), object))
+  const toStorage = (object: KubeObject) => custom.toStorage(into(apiVersionOf(storage.kind), object))
+  return registry.as({ ...kind, custom: { ...custom, fromStorage, toStorage } })
+}
+
+/** In the place of a body, until its objects are converted. */
+class StandIn {
+  readonly objects: readonly KubeObject[]
+  readonly show: (converted: readonly KubeObject[]) => unknown
+
+  constructor(objects: readonly KubeObject[], show: StandIn['show']) {
+    this.objects = objects
+    this.show = show
+  }
+}
+
+type Show = (body: unknown, done: (shown: unknown) => void, failed: (error: StatusError) => void) => void
+
+function shownLater(shown: Representation): Representation {
+  return {
+    object: (object) => new StandIn([object], ([made = object]) => shown.object(made)),
+    list: (list) => new StandIn(list.items, (items) => shown.list({ ...list, items })),
+    watched: (object, isFirst) => new StandIn([object], ([made = object]) => shown.watched(made, isFirst)),
+    isPlain: false,
+  }
+}
+
+/** Events go out as they came, however long the webhook takes for each; one that it fails at ends the watch. */
+function inOrder(exchange: RequestContext['exchange'], show: Show): RequestContext['exchange'] {
+  const waiting: { event?: WatchEvent }[] = []
+  let stop = () => {}
+  const end = () => {
+    waiting.length = 0
+    stop()
+    exchange.end()
+  }
+  const flush = () => {
+    for (let event = waiting[0]?.event; event; event = waiting[0]?.event) {
+      waiting.shift()
+      exchange.push(event)
+      if (event.type === 'ERROR') end()
+    }
+  }
+  return {
+    get closed() {
+      return exchange.closed
+    },
+    push: (pushed) => {
+      if (exchange.closed || waiting.length >= mostWaiting) return end()
+      const { type, object } = pushed as WatchEvent
+      const place: (typeof waiting)[number] = {}
+      waiting.push(place)
+      const fill = (event: WatchEvent) => {
+        place.event = event
+        flush()
+      }
+      show(
+        object,
+        (shown) => fill({ type, object: shown } as WatchEvent),
+        ({ status }) => fill({ type: 'ERROR', object: status }),
+      )
+    },
+    end,
+    onClose: (handler) => {
+      stop = handler
+      exchange.onClose(handler)
+    },
+    request: exchange.request,
+    peer: exchange.peer,
+    local: exchange.local,
+    respond: (response) => exchange.respond(response),
+    onAnswered: (handler) => exchange.onAnswered(handler),
+    onUpload: (handler) => exchange.onUpload(handler),
+  }
+}
