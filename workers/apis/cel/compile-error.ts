@@ -96,6 +96,7 @@ function typeMistakes(summary: string, node: ASTNode): readonly Mistake[] {
     const applied = `${typeOf(receiver)}.(${values.map(typeOf).join(', ')})`
     return [{ message: `found no matching overload for '${name}' applied to '${applied}'`, offset: placeOf(node) }]
   }
+  if (summary.startsWith("expected type 'optional<")) return [{ message: goType(summary), offset: placeOf(node) }]
   if (summary === 'has() invalid argument')
     return [{ message: 'invalid argument to has() macro', offset: placeOf(node) }]
   if (summary.endsWith('invalid predicate iteration variable'))

@@ -20,6 +20,8 @@ describe('an expression does not compile', () => {
     ["[1, 2.0, 'a'].size() == 2", "5: expected type 'int' but found 'double'"],
     ["[[1], ['a']].size() == 2", "7: expected type 'list(int)' but found 'list(string)'"],
     ["['a', any.x].size() == 2", "10: expected type 'string' but found 'dyn'"],
+    ['[?1] == []', "3: expected type 'optional_type(int)' but found 'int'"],
+    ['[1, ?optional.of("a")] == []', "17: expected type 'int' but found 'string'"],
     ["s.matches('[')", '11: invalid matches argument'],
     ["m.all(k, k.matches('(a'))", '20: invalid matches argument'],
     ["duration('1d') == duration('1s')", '10: invalid duration argument'],
@@ -142,6 +144,13 @@ it.each([
   "m.?a.optMap(v, v + '!').orValue('none') == 'x!' && m.?b.optMap(v, v + '!').orValue('none') == 'none'",
   "m.?a.optFlatMap(v, m.?c).orValue('none') == 'none'",
   "optional.ofNonZeroValue(s).hasValue() && !optional.ofNonZeroValue('').hasValue()",
+  "[?m.?a, ?m.?b, s] == ['x', 'b']",
+  "'x' in [ ?m[?'a']] && [?(m[?'b'])].size() == 0",
+  "{?'a': m.?a, ?'b': m.?b, 'c': s} == {'a': 'x', 'c': 'b'}",
+  "['a', 'b'].map(k, [?m[?k]].size()) == [1, 0]",
+  "[?optional.of([?m.?a, ',?'])][0].join() == 'x,' + '?'",
+  '[1, ?optional.none()] == [1] && [?optional.none(), 1] == [1]',
+  'has([m][0].a) && !has([m][0].b)',
 ])('what may not be there is made something of: %s', (expression) => {
   const compiled = compileExpression(environment, expression)
   expect('program' in compiled ? compiled.program({ s: 'b', m: { a: 'x' } }) : compiled.error).toBe(true)

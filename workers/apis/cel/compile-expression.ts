@@ -2,6 +2,7 @@
 import type { ASTNode, Environment, ParseError, ParseResult } from '@marcbachmann/cel-js'
 import { describeMistakes, describeSyntaxError, type Mistake, placeOf, typeMistakesOf } from './compile-error.ts'
 import { literalMistakes, preparationError, wrongKey } from './literal-mistakes.ts'
+import { parseExpression } from './parse-expression.ts'
 import { nodesIn } from './syntax-tree.ts'
 import { checkTypes } from './type-check.ts'
 
@@ -14,7 +15,7 @@ export type CompiledExpression =
 export function compileExpression(environment: Environment, expression: string, binds = false): CompiledExpression {
   let program: ParseResult
   try {
-    program = environment.parse(expression)
+    program = parseExpression(environment, expression)
   } catch (error) {
     return { error: describeSyntaxError(expression, error as ParseError) }
   }

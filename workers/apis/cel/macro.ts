@@ -26,3 +26,9 @@ export type Checker = {
 }
 export type Evaluator = { readonly run: (node: ASTNode, context: Context) => unknown }
 export type Call = { readonly receiver: ASTNode; readonly args: readonly [ASTNode, ASTNode, ...ASTNode[]] }
+
+/** What the evaluator's nodes have besides what it declares. */
+export type Checkable = {
+  check: (checker: Checker, node: ASTNode, context: Context) => Type
+  readonly checkedType?: Type
+}

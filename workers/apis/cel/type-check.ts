@@ -1,6 +1,6 @@
 // Looks for all mistakes of types in an expression, as cel-go does: what is wrong has any type, and the search goes on.
 import type { ASTNode, TypeError as CelTypeError, ParseResult } from '@marcbachmann/cel-js'
-import type { Checker, Context, Type } from './macro.ts'
+import type { Checkable, Checker, Context } from './macro.ts'
 import { nodesIn } from './syntax-tree.ts'
 
 export type WrongType = {
@@ -11,9 +11,6 @@ export type WrongType = {
   readonly askedBy: ASTNode | undefined
 }
 export type CheckedTypes = { readonly type: string; readonly wrong: readonly WrongType[] }
-
-/** What the evaluator's nodes have besides what it declares. */
-type Checkable = { check: (checker: Checker, node: ASTNode, context: Context) => Type; readonly checkedType?: Type }
 
 export function checkTypes(program: ParseResult): CheckedTypes {
   const wrong: WrongType[] = []

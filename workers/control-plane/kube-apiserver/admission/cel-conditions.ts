@@ -6,6 +6,7 @@ import type { MatchCondition } from '../../../apis/admissionregistration/types.t
 import { evaluationProblem } from '../../../apis/apiextensions/cel/evaluation-error.ts'
 import { type Answering, CelAuthorizer } from '../../../apis/cel/authorizer-library.ts'
 import { newCelEnvironment } from '../../../apis/cel/environment.ts'
+import { parseExpression } from '../../../apis/cel/parse-expression.ts'
 import { apiVersionOf } from '../../../apis/define-kind.ts'
 import type { Attributes, Lookup } from '../admission.ts'
 
@@ -35,7 +36,7 @@ function compile(expression: string): ParseResult | string {
   )
   let program: ParseResult | string
   try {
-    program = environment.parse(expression)
+    program = parseExpression(environment, expression)
   } catch (error) {
     program = error instanceof Error ? error.message : String(error)
   }

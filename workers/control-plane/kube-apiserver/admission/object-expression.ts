@@ -16,7 +16,8 @@ export function objectExpression(expression: string): string {
     }
     if (isNameNext && name.test(token)) out.push(JSON.stringify(token))
     else out.push(token)
-    if (/^\s+$/.test(token)) continue
+    // The name of an optional field comes behind its mark.
+    if (token === '?' || /^\s+$/.test(token)) continue
     if (token === '{' || token === '(' || token === '[') open.push(false)
     else if (token === '}' || token === ')' || token === ']') open.pop()
     isNameNext = token === ',' && open.at(-1) === true
