@@ -17,6 +17,7 @@ import type {
   PriorityLevelConfigurationSpec,
   Subject,
 } from '../../apis/flowcontrol/types.ts'
+import { keepIpAddresses } from './ip-addresses.ts'
 import { keepConditions } from './own-conditions.ts'
 import type { Server } from './server.ts'
 import { StatusError } from './status-error.ts'
@@ -47,6 +48,7 @@ export function writeBootstrapObjects(server: Server, serviceRange: string, time
   ]
   for (const object of objects) ensure(server, object, time)
   keepConditions(server)
+  keepIpAddresses(server)
 }
 
 function ensure(server: Server, { group, plural, kind, name, spec, status, ...rest }: OwnObject, time: string): void {

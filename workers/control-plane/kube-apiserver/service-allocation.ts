@@ -160,7 +160,7 @@ export function refuseFields(service: Service, errors: readonly FieldError[]): n
   return refuse(invalidStatus({ group: '', kind: 'Service' }, service.metadata.name, errors))
 }
 
-function ipsOf(spec: ServiceSpec | undefined): readonly string[] {
+export function ipsOf(spec: ServiceSpec | undefined): readonly string[] {
   if (!spec || !needsIp(spec)) return []
   return (spec.clusterIPs ?? (spec.clusterIP ? [spec.clusterIP] : [])).filter((ip) => ip !== 'None' && ip !== '')
 }
