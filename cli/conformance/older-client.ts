@@ -26,7 +26,7 @@ const differences: readonly (readonly [RegExp, string])[] = [
   [/^Error from server \(AlreadyExists\): horizontalpodautoscalers\.autoscaling .*$/gm, 'it exists'],
   [/^.*container (\S+) is not valid for pod (\S+).*$/gm, 'no $1 in $2'],
   [/^.*container (\S+) not found in pod (\S+)$/gm, 'no $1 in $2'],
-  [/^ +--(?:as-user-extra|kuberc)=.*\n\s*/gm, ''],
+  [/^ +--(?:as-user-extra|kuberc)=.*\n+/gm, ''],
   [/global timeout reached: \d+s/g, 'global timeout reached'],
   [/^There are pending pods in node .*\n(?:pod\/.*\n)*/gm, ''],
   [/^Namespace: +\S+\n(?=Selector:)/gm, ''],
