@@ -497,3 +497,13 @@ describe('logs', () => {
     )
   })
 })
+
+describe('get --server-print=false', () => {
+  it('asks for no table, and shows names and ages', async () => {
+    const laptop = new Laptop({}, ({ path, headers }): Answer => {
+      const found = headers['accept']?.includes('as=Table') ? { kind: 'Table' } : { items: [pod] }
+      return { status: 200, body: discoveryAnswer(path) ?? found }
+    })
+    expect((await laptop.run('get pods --server-print=false')).stdout).toMatch(/^NAME +AGE\np /)
+  })
+})

@@ -1,12 +1,11 @@
 // kubectl get -w: prints a line for every change of what was listed. Like kubectl/pkg/cmd/get watch.
 import { pathOf } from '../../client-go/rest-client.ts'
-import { tableAccept } from '../client.ts'
 import type { Context } from '../command.ts'
 import type { ApiResource } from '../discovery.ts'
 import { shownName } from '../discovery.ts'
 import { fail } from '../errors.ts'
 import { at, isObject, stringAt } from '../json-value.ts'
-import { ageOf, selectors } from '../list-request.ts'
+import { acceptForTables, ageOf, selectors } from '../list-request.ts'
 import { objectPrinter, outputOf } from '../printers/printer.ts'
 import { printTable, type Table, type TableOptions, tableOf } from '../printers/table-printer.ts'
 import { wantedFromArgs } from '../selection.ts'
@@ -25,7 +24,7 @@ export async function watchTables(context: Context, options: TableOptions): Prom
           if (isObject(object)) context.out(printer(object, shownName(resource, stringAt(object, 'metadata', 'name'))))
       }
     : tableWriter(context, resource, { ...options, withNamespace: options.withNamespace && resource.namespaced })
-  const accept = printer ? {} : { accept: tableAccept }
+  const accept = printer ? {} : { accept: acceptForTables(context) }
   const listed = name
     ? await client.get<unknown>(resource, namespace, name, accept)
     : await client.request<unknown>('GET', path, { ...accept, query: { ...query, limit: 500 } })
@@ -49,7 +48,7 @@ export async function watchTables(context: Context, options: TableOptions): Prom
         ended.notify()
       },
     },
-    printer ? undefined : tableAccept,
+    printer ? undefined : acceptForTables(context),
   )
   // A time limit for requests ends a watch without a complaint.
   const { timeoutMs } = client.config

@@ -1,7 +1,7 @@
 // kubectl get: shows objects, as tables made by the server or in full. Like kubectl/pkg/cmd/get.
 
 import { isApiError, pathOf } from '../../client-go/rest-client.ts'
-import { type Client, tableAccept } from '../client.ts'
+import type { Client } from '../client.ts'
 import type { Command, Context } from '../command.ts'
 import { type ApiResource, shownName } from '../discovery.ts'
 import { CommandError, ErrorList, fail, throwAll } from '../errors.ts'
@@ -10,7 +10,7 @@ import { supportedResources } from '../help.ts'
 import { type JsonObject, stringAt } from '../json-value.ts'
 import { exitWith, FatalLog } from '../klog.ts'
 import { absolutePath } from '../kubeconfig.ts'
-import { ageOf, selectors } from '../list-request.ts'
+import { acceptForTables, ageOf, selectors } from '../list-request.ts'
 import { parseColumnsFile, parseCustomColumns, printCustomColumns } from '../printers/custom-columns.ts'
 import { isFormat, type ObjectPrinter, objectPrinter, outputOf, splitOutput } from '../printers/printer.ts'
 import { printTable, type Table, type TableOptions, tableOf } from '../printers/table-printer.ts'
@@ -208,7 +208,10 @@ async function getTables(context: Context): Promise<void> {
   for (const { resource, namespace, name } of requests.list)
     await gatherFound(context, errors, async () => {
       const table = name
-        ? tableOf(await getOne<unknown>(context, client, resource, namespace, name, tableAccept), ageOf(context))
+        ? tableOf(
+            await getOne<unknown>(context, client, resource, namespace, name, acceptForTables(context)),
+            ageOf(context),
+          )
         : await listTable(context, client, resource, namespace)
       answers.push(resource)
       const last = tables.at(-1)
@@ -266,7 +269,7 @@ async function listTable(context: Context, client: Client, resource: ApiResource
   let from: string | undefined
   do {
     const body = await client.listPage<unknown>(resource, namespace, {
-      accept: tableAccept,
+      accept: acceptForTables(context),
       query: {
         ...selectors(context),
         ...(sorted ? { includeObject: 'Object' } : { limit: context.flags.int('chunk-size') || undefined }),
