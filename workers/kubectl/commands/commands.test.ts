@@ -507,3 +507,21 @@ describe('get --server-print=false', () => {
     expect((await laptop.run('get pods --server-print=false')).stdout).toMatch(/^NAME +AGE\np /)
   })
 })
+
+describe('drain --skip-wait-for-delete-timeout', () => {
+  it('gives up on pods that should have gone long ago', async () => {
+    const stuck = (name: string) => ({
+      ...pod,
+      metadata: { ...pod.metadata, name, deletionTimestamp: '2020-01-01T00:00:00Z' },
+    })
+    const { laptop } = laptopWith({
+      '/api/v1/nodes/n': { apiVersion: 'v1', kind: 'Node', metadata: { name: 'n' }, spec: { unschedulable: true } },
+      '/api/v1/pods': { metadata: {}, items: [pod, stuck('old')] },
+      '/api/v1/namespaces/default/pods/p': stuck('p'),
+    })
+    expect(await laptop.run('drain n --force --timeout=5s --skip-wait-for-delete-timeout=60')).toMatchObject({
+      stdout: 'node/n already cordoned\nevicting pod default/p\nnode/n drained\n',
+      exit: 0,
+    })
+  })
+})

@@ -104,6 +104,7 @@ async function sortOut(
 
 async function judge(context: Context, pod: Pod): Promise<Verdict> {
   const { flags } = context
+  if (isLongDeleted(context, pod)) return { pod, skip: true }
   const done = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed'
   const owner = controllerOf(pod)
   if (owner?.kind === 'DaemonSet' && !done) {
@@ -123,6 +124,13 @@ async function judge(context: Context, pod: Pod): Promise<Verdict> {
   return flags.bool('force')
     ? { pod, warning: 'deleting Pods that declare no controller' }
     : { pod, fatal: 'Pods that declare no controller (use --force to override)' }
+}
+
+/** Pods of a node that is lost never go: who drains it may give up on them. */
+function isLongDeleted({ flags, host }: Context, { metadata: { deletionTimestamp } }: Pod): boolean {
+  const seconds = flags.int('skip-wait-for-delete-timeout')
+  if (seconds <= 0 || !deletionTimestamp) return false
+  return Math.floor((host.clock.unixMs() - Date.parse(deletionTimestamp)) / 1000) > seconds
 }
 
 async function daemonSetExists(context: Context, namespace: string, name: string): Promise<boolean> {
@@ -215,6 +223,7 @@ async function waitGone(context: Context, pod: Pod, deadlineMs: number): Promise
     try {
       const now = await context.client().get<Pod>(pods, namespace, name)
       if (now.metadata.uid !== uid) break
+      if (isLongDeleted(context, now)) return
     } catch (error) {
       if (isApiError(error, 'NotFound')) break
       throw error
