@@ -109,7 +109,7 @@ export const editLastApplied: Command = {
     ...outputFlags,
     ...validateFlags,
     ...managerFlags('kubectl-client-side-apply'),
-    'windows-line-endings': { type: 'bool', value: 'false', help: 'Not supported here' },
+    'windows-line-endings': { type: 'bool', value: 'false', help: 'Not supported here', unsupported: true },
   },
   async run(context) {
     const { args, err, host } = context

@@ -525,3 +525,13 @@ describe('drain --skip-wait-for-delete-timeout', () => {
     })
   })
 })
+
+it.each(['top node --show-swap', 'edit pod p --windows-line-endings'])(
+  '%s is refused, for nothing is behind it',
+  async (line) => {
+    expect(await laptopWith({}).laptop.run(line)).toMatchObject({
+      stderr: expect.stringContaining('not supported'),
+      exit: 1,
+    })
+  },
+)

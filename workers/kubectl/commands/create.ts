@@ -40,7 +40,7 @@ export const create: Command = {
     ...managerFlags('kubectl-create'),
     'save-config': { type: 'bool', value: 'false', help: 'Keep the configuration for a later apply' },
     edit: { type: 'bool', value: 'false', help: 'Edit the API resource before creating' },
-    'windows-line-endings': { type: 'bool', value: 'false', help: 'For --edit' },
+    'windows-line-endings': { type: 'bool', value: 'false', help: 'For --edit', unsupported: true },
     raw: { type: 'string', value: '', help: 'Raw URI to POST to the server' },
   },
   subcommands: [

@@ -29,7 +29,7 @@ export const edit: Command = {
     ...managerFlags('kubectl-edit'),
     'output-patch': { type: 'bool', value: 'false', help: 'Output the patch if the resource is edited' },
     subresource: { type: 'string', value: '', help: 'Edit this subresource: status' },
-    'windows-line-endings': { type: 'bool', value: 'false', help: 'Not supported here' },
+    'windows-line-endings': { type: 'bool', value: 'false', help: 'Not supported here', unsupported: true },
     'save-config': { type: 'bool', value: 'false', help: 'Keep the configuration for a later apply' },
   },
   async run(context) {

@@ -16,7 +16,7 @@ const common = {
   ...selectorFlags,
   'no-headers': { type: 'bool', value: 'false', help: 'Print output without headers' },
   'sort-by': { type: 'string', value: '', help: 'cpu or memory' },
-  'show-swap': { type: 'bool', value: 'false', help: 'Print swap usage' },
+  'show-swap': { type: 'bool', value: 'false', help: 'Print swap usage', unsupported: true },
   'use-protocol-buffers': { type: 'bool', value: 'true', help: 'Use protocol buffers to access the metrics API' },
 } as const
 
