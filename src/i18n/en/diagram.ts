@@ -99,7 +99,8 @@ export const diagram = {
       `${s['role'] === 'StateLeader' ? 'leader' : s['leader'] ? 'follower' : 'no leader'} · term ${count(s['term'])}`,
     apiserver: (s: State) => `${count(s['requestsInFlight'])} in flight · ${count(s['watches'])} watches`,
     apiserverMore: (s: State) => `${count(s['requests'])} requests served`,
-    scheduler: (s: State) => `${count(s['active'])} queued${s['backoff'] ? ` · ${count(s['backoff'])} backing off` : ''}`,
+    scheduler: (s: State) =>
+      `${count(s['active'])} queued${s['backoff'] ? ` · ${count(s['backoff'])} backing off` : ''}`,
     unschedulable: (n: number) => `${count(n)} unschedulable`,
     inHand: (key: string) => key,
     queued: (n: number) => `${count(n)} in the queues`,

@@ -3,6 +3,7 @@
 import { isApiError } from '../../client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { describerFor } from '../describe/describers.ts'
+import { missingControllers } from '../describe/missing-controller.ts'
 import { CommandError, ErrorList, throwAll } from '../errors.ts'
 import { allNamespacesFlags, fileFlags, selectorFlags } from '../flag-sets.ts'
 import { supportedResources } from '../help.ts'
@@ -42,6 +43,8 @@ export const describe: Command = {
         context.out(byPrefix ? `${text}\n` : first ? text : `\n\n${text}`)
         first = false
       })
+    if (context.host.stdio.isTerminal)
+      for (const line of await missingControllers(context.client(), infos)) context.err(line)
     if (infos.length === 0 && errors.length === 0)
       context.err(
         context.flags.bool('all-namespaces')
