@@ -1,6 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import type { ClusterApi, RecordedInput, Recording } from '../../workers/contract.ts'
 import { useConnection } from '../state/connection.ts'
+import { emptyFrame } from '../state/testing/empty-frame.ts'
 import { exec, setConnected } from './commands.ts'
 import { type ClusterLink, type Connected, connect } from './connect.ts'
 import { openFakeCluster } from './testing/fake-cluster.ts'
@@ -53,6 +54,20 @@ test('a worker that hangs is noticed within 2 s and replaced by one that replays
   expect(started).toHaveLength(2)
   expect(started[1]?.inputs).toEqual(kept.inputs)
   expect(started[1]?.untilMs).toBeGreaterThan(40_000)
+})
+
+test('a worker that is busy for seconds with switching machines on is not taken for hung', async () => {
+  const { open, started } = clusters((api) => ({
+    ping: () => new Promise(() => undefined),
+    start: async (run, onFrame) => {
+      onFrame({ ...emptyFrame(), number: 1 })
+      await new Promise((resolve) => setTimeout(resolve, 3000))
+      return api.start(run, onFrame)
+    },
+  }))
+  connected = connect(recording, open, () => undefined)
+  await connected.begun
+  expect(started).toHaveLength(1)
 })
 
 test('a worker that crashes is replaced at once, and given up after the third time', async () => {

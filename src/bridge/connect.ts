@@ -52,7 +52,7 @@ function promisesOf(remote: ReturnType<typeof wrap<ClusterApi>>): Omit<ClusterAp
 /** Pings follow one another; the worker counts as hung when this many checks in a row found one unanswered: at most 1.9 s. */
 const checkEveryMs = 380
 const checksMissed = 4
-/** Booting and replaying may take this long before a worker that says nothing counts as hung. */
+/** While its cluster boots, a worker may say nothing for this long before it counts as hung. */
 const bootMs = 30_000
 const keepEveryMs = 5000
 const maxRestarts = 3
@@ -84,6 +84,7 @@ export function connect(
   let restarts = 0
   let generation = 0
   let startedAtMs = 0
+  let heardAtMs = 0
   let isUp = false
   /** How time is to pass: as it did before a restart. */
   let pace: { playing: boolean; speed: Speed } = { playing: true, speed: firstSpeed }
@@ -96,7 +97,7 @@ export function connect(
     link.onCrash(() => mine === generation && void revive('crashed'))
     unanswered = 0
     isUp = false
-    startedAtMs = performance.now()
+    startedAtMs = heardAtMs = performance.now()
     // Before the start, so that a pace chosen while the cluster boots is kept.
     await link.api.setSpeed(speed)
     if (playing) await link.api.play()
@@ -104,13 +105,15 @@ export function connect(
       if (mine !== generation) return
       headMs = frame.headMs
       unanswered = 0
-      isUp = true
+      heardAtMs = performance.now()
+      // Thousands of machines are switched on in one instant, which takes seconds.
+      isUp = hasStarted || frame.booted
       if (hasStarted) pace = { playing: frame.playing, speed: frame.speed }
       follow(frame)
     })
     if (mine !== generation) return replayed
     kept = recording
-    hasStarted = true
+    hasStarted = isUp = true
     return replayed
   }
   const revive = async (why: 'hung' | 'crashed'): Promise<void> => {
@@ -141,7 +144,7 @@ export function connect(
   const check = () => {
     if (document.hidden) return
     if (!isUp) {
-      if (performance.now() - startedAtMs > bootMs) void revive('hung')
+      if (performance.now() - heardAtMs > bootMs) void revive('hung')
       return
     }
     if (unanswered >= checksMissed) {
