@@ -14,8 +14,8 @@ import { useWidth } from './use-width.ts'
 
 /** How near the pointer must be to a landmark to read it, in px. */
 const nearPx = 7
-/** The playhead is moved by so much at least. */
-const leastMovePx = 0.25
+/** The playhead is moved by so much at least: each move has the browser sort the layers of the page. */
+const leastMovePx = 1.5
 
 /** The run from left to right; dragging over it goes back in time and forth again. */
 export function TimeTrack({ spanMs }: { readonly spanMs: number }) {
