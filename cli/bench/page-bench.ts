@@ -1,11 +1,12 @@
 // The page in headless Chromium, from a real build: how soon the diagram is there, how smoothly it moves with hundreds of
 // pods and their messages, and whether memory stays flat.
 import { spawn } from 'node:child_process'
-import { chromium, type Page } from 'playwright'
+import { type Browser, chromium, type Page } from 'playwright'
 import { chromiumArgs, findChromium } from '../../scripts/chromium.mjs'
 import { frameGaps, percentile } from './frame-gaps.ts'
 import type { Measure } from './measure.ts'
 
+const viewport = { width: 1440, height: 900 }
 const port = 4197
 const address = `http://127.0.0.1:${port}/`
 
@@ -19,12 +20,11 @@ export async function* measurePage(only: string | undefined): AsyncGenerator<Mea
   })
   try {
     await answers()
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
+    const page = await browser.newPage({ viewport })
     yield* measureFirstView(page)
-    yield* measureHourAhead(page)
-    await page.reload()
-    await page.locator('.time-track').waitFor()
     yield* measureFrames(page)
+    await page.close()
+    yield* measureHourAhead(browser)
   } finally {
     await browser.close()
     server.kill()
@@ -63,13 +63,23 @@ function secondsUntil(page: Page, selector: string): Promise<number> {
   }, selector)
 }
 
-/** The first hour of a fresh cluster, with all that the page keeps and shows of it. */
-async function* measureHourAhead(page: Page): AsyncGenerator<Measure> {
-  const track = page.locator('.time-track')
-  const nowMs = 1000 * Number(await track.getAttribute('aria-valuemax'))
-  const beganMs = performance.now()
-  await page.evaluate((atMs) => window.wheelhouse?.seek(atMs), nowMs + 3_600_000)
-  yield { name: 'page: an hour ahead', value: (performance.now() - beganMs) / 1000, unit: 's', goal: 2 }
+/** The first hour of a fresh cluster with all that the page shows of it, but no files being kept meanwhile. */
+async function* measureHourAhead(browser: Browser): AsyncGenerator<Measure> {
+  const seconds: number[] = []
+  for (let run = 0; run < 5; run++) {
+    const page = await browser.newPage({ viewport, serviceWorkers: 'block' })
+    await page.goto(address)
+    const nowMs = 1000 * Number(await page.locator('.time-track').getAttribute('aria-valuemax'))
+    const beganMs = performance.now()
+    await page.evaluate((atMs) => window.wheelhouse?.seek(atMs), nowMs + 3_600_000)
+    seconds.push((performance.now() - beganMs) / 1000)
+    await page.close()
+  }
+  const value = percentile(
+    seconds.sort((a, b) => a - b),
+    0.5,
+  )
+  yield { name: 'page: an hour ahead, median of 5', value, unit: 's', goal: 2 }
 }
 
 /** Has a hundred pods, then three hundred, replaced while frames are timed. */
