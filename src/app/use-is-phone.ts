@@ -1,15 +1,5 @@
-import { useSyncExternalStore } from 'react'
+import { useMedia } from '../state/use-media.ts'
 
-const query = '(max-width: 760px)'
-
-/** Whether there is only room for one panel at a time. */
 export function useIsPhone(): boolean {
-  return useSyncExternalStore(
-    (listener) => {
-      const list = matchMedia(query)
-      list.addEventListener('change', listener)
-      return () => list.removeEventListener('change', listener)
-    },
-    () => matchMedia(query).matches,
-  )
+  return useMedia('(max-width: 760px)')
 }

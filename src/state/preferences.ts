@@ -1,6 +1,8 @@
 // What the reader prefers, kept in localStorage when there is one.
+
 import { create } from 'zustand'
 import { detectLanguage, type Language } from '../i18n/language.ts'
+import { useMedia } from './use-media.ts'
 
 export type Theme = 'light' | 'dark'
 /** How deep explanations go: plain words, every message, or down to the functions of Kubernetes. */
@@ -40,18 +42,18 @@ export function setPreference(change: Partial<Preferences>): void {
 /** The theme in force. */
 export function useTheme(): Theme {
   const theme = usePreferences((preferences) => preferences.theme)
-  return theme === 'system' ? systemTheme() : theme
+  return themeOf(theme, useMedia(darkSystem))
 }
 
 export function currentTheme(): Theme {
-  const { theme } = usePreferences.getState()
-  return theme === 'system' ? systemTheme() : theme
+  return themeOf(usePreferences.getState().theme, matchMedia(darkSystem).matches)
 }
 
 /** Whether lines and letters are to stand out more than they do in a chart room. */
 export function useIsContrastHigh(): boolean {
   const contrast = usePreferences((preferences) => preferences.contrast)
-  return contrast === 'system' ? matchMedia('(prefers-contrast: more)').matches : contrast === 'high'
+  const isWanted = useMedia('(prefers-contrast: more)')
+  return contrast === 'system' ? isWanted : contrast === 'high'
 }
 
 /** Another one whenever the tokens have other colours: for canvases, which have to read them. */
@@ -69,8 +71,11 @@ export function isMotionReduced(): boolean {
 /** Asked for every picture. */
 let reducedMotion: MediaQueryList | undefined
 
-function systemTheme(): Theme {
-  return matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light'
+const darkSystem = '(prefers-color-scheme: dark)'
+
+function themeOf(chosen: Preferences['theme'], isSystemDark: boolean): Theme {
+  if (chosen !== 'system') return chosen
+  return isSystemDark ? 'dark' : 'light'
 }
 
 function read(): Preferences {
