@@ -9,7 +9,7 @@ import './station.css'
 /** Outside the harbour: where pods wait that the scheduler found no node for yet. */
 export function Anchorage({ layout }: { readonly layout: Layout }) {
   const text = useText('diagram')
-  const isEmpty = useCluster((cluster) => (cluster.holds.get('')?.length ?? 0) === 0)
+  const isEmpty = useCluster((cluster) => (cluster.holds.get('')?.length ?? 0) === 0 && cluster.flights.length === 0)
   const { anchorage } = layout
   const box = stableBox(move(inner(anchorage), { x: -anchorage.x, y: -anchorage.y }))
   return (
