@@ -56,7 +56,7 @@ export function drawCanvasesAsSvg() {
     const within = clips.get(pen)?.at(-1)
     shown.get(pen.canvas)?.push(within ? `<g clip-path="url(#${within})">${element}</g>` : element)
   }
-  const wayOf = (pen, path) => ways.get(path instanceof Path2D ? path : pen) ?? ''
+  const wayOf = (pen, path) => (ways.get(path instanceof Path2D ? path : pen) ?? '').replace(/^L/, 'M')
   const anchors = { center: 'middle', right: 'end', end: 'end' }
   const baselines = { middle: 'central', top: 'hanging' }
 
@@ -81,6 +81,15 @@ export function drawCanvasesAsSvg() {
     put(pen, `<path ${placed(pen)} fill="${pen.fillStyle}" d="${box(...sides)}"/>`),
   )
   watch(context, 'strokeRect', (pen, ...sides) => put(pen, `<path ${placed(pen)} ${line(pen)} d="${box(...sides)}"/>`))
+  const { toDataURL } = HTMLCanvasElement.prototype
+  const { drawImage } = context
+  // The shapes of messages, of a few pixels each.
+  watch(context, 'drawImage', (pen, picture, x, y, width = picture.width, height = picture.height) => {
+    const copy = Object.assign(document.createElement('canvas'), { width: picture.width, height: picture.height })
+    drawImage.call(copy.getContext('2d'), picture, 0, 0)
+    const place = `x="${round(x)}" y="${round(y)}" width="${round(width)}" height="${round(height)}"`
+    put(pen, `<image ${placed(pen)} ${place} href="${toDataURL.call(copy)}"/>`)
+  })
   watch(context, 'fillText', (pen, text, x, y) => {
     const said = new Option(text).innerHTML
     const lies = `text-anchor="${anchors[pen.textAlign] ?? 'start'}" dominant-baseline="${baselines[pen.textBaseline] ?? 'auto'}"`
