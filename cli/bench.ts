@@ -11,6 +11,7 @@ import { measureRaft } from './bench/raft-bench.ts'
 import { measureScheduler } from './bench/scheduler-bench.ts'
 import { measureSizes } from './bench/size-bench.ts'
 import { measureWidgets } from './bench/widgets-bench.ts'
+import { measureWorker } from './bench/worker-bench.ts'
 
 const json = process.argv.includes('--json')
 const only = process.argv.includes('--only') ? process.argv[process.argv.indexOf('--only') + 1] : undefined
@@ -26,6 +27,7 @@ for (const source of [
   measureEtcd,
   measureScheduler,
   measureCluster,
+  measureWorker,
   measureSizes,
   measurePage,
   measureCrowd,

@@ -1,14 +1,12 @@
 // The picture of 5,000 nodes and 150,000 pods in headless Chromium, drawn in software: how smoothly it moves while pods
 // change their state. The cluster is made up: this is about the drawing alone.
-import { spawn, spawnSync } from 'node:child_process'
-import { chromium, type Page } from 'playwright'
-import { chromiumArgs, findChromium } from '../../scripts/chromium.mjs'
+import { spawnSync } from 'node:child_process'
+import type { Page } from 'playwright'
 import { frameGaps, percentile } from './frame-gaps.ts'
+import { address, inBrowser, viewport } from './in-browser.ts'
 import type { Measure } from './measure.ts'
 
-const port = 4198
 const outDir = 'node_modules/.cache/bench-crowd'
-const address = `http://127.0.0.1:${port}/?fake=150000&workers=5000`
 const forMs = 5000
 
 export async function* measureCrowd(only: string | undefined): AsyncGenerator<Measure> {
@@ -22,12 +20,9 @@ export async function* measureCrowd(only: string | undefined): AsyncGenerator<Me
     outDir,
   ])
   if (built.status !== 0) throw new Error(`the build failed: ${built.stderr}`)
-  const server = spawn(process.execPath, ['scripts/serve.mjs', outDir, '/', String(port)], { stdio: 'ignore' })
-  const executablePath = findChromium()
-  const browser = await chromium.launch({ ...(executablePath ? { executablePath } : {}), args: chromiumArgs })
-  try {
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
-    await opened(page)
+  yield* inBrowser(outDir, async function* (browser) {
+    const page = await browser.newPage({ viewport })
+    await page.goto(`${address}?fake=150000&workers=5000`)
     await page.waitForTimeout(3000)
     yield await timed(page, 'frame while pods change', async () => undefined)
     yield await timed(page, 'frame while it is panned', () => pan(page))
@@ -40,21 +35,7 @@ export async function* measureCrowd(only: string | undefined): AsyncGenerator<Me
     await zoom(page, 16, -120)
     await page.locator('.ship .pod-tile').nth(200).waitFor()
     yield await timed(page, 'frame while its cards are panned', () => pan(page))
-  } finally {
-    await browser.close()
-    server.kill()
-  }
-}
-
-async function opened(page: Page): Promise<void> {
-  for (let i = 0; ; i++)
-    try {
-      await page.goto(address)
-      return
-    } catch (error) {
-      if (i > 40) throw error
-      await new Promise((resolve) => setTimeout(resolve, 100))
-    }
+  })
 }
 
 async function timed(page: Page, what: string, act: () => Promise<unknown>): Promise<Measure> {

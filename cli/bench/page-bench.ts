@@ -1,46 +1,21 @@
 // The page in headless Chromium, from a real build: how soon the diagram is there, how smoothly it moves with hundreds of
 // pods and their messages, and whether memory stays flat.
-import { spawn } from 'node:child_process'
-import { type Browser, chromium, type Page } from 'playwright'
-import { chromiumArgs, findChromium } from '../../scripts/chromium.mjs'
+import type { Browser, Page } from 'playwright'
 import { frameGaps, percentile } from './frame-gaps.ts'
+import { address, inBrowser, viewport } from './in-browser.ts'
 import type { Measure } from './measure.ts'
-
-const viewport = { width: 1440, height: 900 }
-const port = 4197
-const address = `http://127.0.0.1:${port}/`
 
 export async function* measurePage(only: string | undefined): AsyncGenerator<Measure> {
   if (only !== undefined && !'page'.includes(only)) return
-  const server = spawn(process.execPath, ['scripts/serve.mjs', 'dist', '/', String(port)], { stdio: 'ignore' })
-  const executablePath = findChromium()
-  const browser = await chromium.launch({
-    ...(executablePath ? { executablePath } : {}),
-    args: [...chromiumArgs, '--enable-precise-memory-info', '--js-flags=--expose-gc'],
-  })
-  try {
-    await answers()
-    const page = await browser.newPage({ viewport })
-    yield* measureFirstView(page)
-    yield* measureFrames(page)
-    await page.close()
-    yield* measureHourAhead(browser)
-  } finally {
-    await browser.close()
-    server.kill()
-  }
+  yield* inBrowser('dist', measureVisits, ['--enable-precise-memory-info', '--js-flags=--expose-gc'])
 }
 
-async function answers(): Promise<void> {
-  for (let i = 0; i < 50; i++) {
-    const ok = await fetch(address).then(
-      (response) => response.ok,
-      () => false,
-    )
-    if (ok) return
-    await new Promise((resolve) => setTimeout(resolve, 100))
-  }
-  throw new Error(`nothing answers at ${address}`)
+async function* measureVisits(browser: Browser): AsyncGenerator<Measure> {
+  const page = await browser.newPage({ viewport })
+  yield* measureFirstView(page)
+  yield* measureFrames(page)
+  await page.close()
+  yield* measureHourAhead(browser)
 }
 
 /** By the page's own clock, which begins with the navigation. */
@@ -130,6 +105,7 @@ declare global {
       setSpeed(speed: number): Promise<void>
       seek(atMs: number): Promise<unknown>
       play(): Promise<void>
+      pause(): Promise<void>
     }
   }
 }

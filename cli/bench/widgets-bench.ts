@@ -1,12 +1,11 @@
 // An article with thirty clusters in it, read from its beginning to its end: what memory its processes hold then.
-import { spawn } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
-import { type Browser, chromium, type Page } from 'playwright'
-import { chromiumArgs, findChromium } from '../../scripts/chromium.mjs'
+import type { Browser, Page } from 'playwright'
+import { address, inBrowser } from './in-browser.ts'
 import type { Measure } from './measure.ts'
 
-const [articlePort, widgetPort] = [4199, 4200]
+const articlePort = 4199
 const widgets = 30
 /** So long somebody looks at each. */
 const readMs = 2500
@@ -14,29 +13,26 @@ const readMs = 2500
 /** Only on Linux, which says of each process what its share of the memory is. */
 export async function* measureWidgets(only: string | undefined): AsyncGenerator<Measure> {
   if ((only !== undefined && !'widgets'.includes(only)) || process.platform !== 'linux') return
-  const host = spawn(process.execPath, ['scripts/serve.mjs', 'dist', '/', String(widgetPort)], { stdio: 'ignore' })
   const article = createServer((_, response) =>
     response.writeHead(200, { 'content-type': 'text/html' }).end(text()),
   ).listen(articlePort)
-  const executablePath = findChromium()
   const before = renderers()
-  const browser = await chromium.launch({ ...(executablePath ? { executablePath } : {}), args: chromiumArgs })
   try {
-    await read(browser)
-    const ours = renderers().filter((pid) => !before.includes(pid))
-    const value = ours.reduce((sum, pid) => sum + shareBytes(pid), 0) / 1e6
-    yield { name: `widgets: ${widgets} in an article that was read, memory`, value, unit: 'MB', goal: 600 }
+    yield* inBrowser('dist', async function* (browser) {
+      await read(browser)
+      const ours = renderers().filter((pid) => !before.includes(pid))
+      const value = ours.reduce((sum, pid) => sum + shareBytes(pid), 0) / 1e6
+      yield { name: `widgets: ${widgets} in an article that was read, memory`, value, unit: 'MB', goal: 600 }
+    })
   } finally {
-    await browser.close()
     article.close()
-    host.kill()
   }
 }
 
 function text(): string {
   const element = '<p style="height: 30vh">Words.</p><wheelhouse-cluster height="480"></wheelhouse-cluster>'
   return `<!doctype html><html lang="en"><title>An article</title>
-    <script type="module" src="http://127.0.0.1:${widgetPort}/embed/wheelhouse-cluster.js"></script>${element.repeat(widgets)}`
+    <script type="module" src="${address}embed/wheelhouse-cluster.js"></script>${element.repeat(widgets)}`
 }
 
 async function read(browser: Browser): Promise<void> {
