@@ -24,6 +24,14 @@ describe('the multi-version store', () => {
     expect(store.get('a')).toMatchObject({ createRevision: 6, modRevision: 6, version: 1 })
   })
 
+  it('compacts as many versions at once as 5,000 nodes write in a quarter of an hour', () => {
+    const store = new MvccStore()
+    for (let i = 0; i < 450_000; i++) put(store, `lease-${i % 5000}`, i)
+    store.compact(store.revision)
+    store.forget(Number.POSITIVE_INFINITY)
+    expect(store.versionCount).toBe(5000)
+  })
+
   it('gives all writes of one change the same revision', () => {
     const store = new MvccStore()
     const write = store.write()

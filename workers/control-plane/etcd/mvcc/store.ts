@@ -120,7 +120,7 @@ export class MvccStore {
   /** From now on, nothing before `revision` can be read; `forget` makes room. */
   compact(revision: number): void {
     const end = this.#firstOfLog(revision + 1)
-    this.#replaced.push(...this.#log.slice(0, end))
+    this.#replaced = this.#replaced.concat(this.#log.slice(0, end))
     this.#log = this.#log.slice(end)
     this.#compactRevision = revision
     this.#settled = undefined
