@@ -19,6 +19,19 @@ describe('the agenda', () => {
     )
   })
 
+  it('lets its surroundings in during a long instant, and fires nothing meanwhile', async () => {
+    const happened: string[] = []
+    const agenda = new Agenda(settle, async () => {
+      happened.push('(')
+      await settle()
+      happened.push(')')
+    })
+    agenda.schedule(1, () => happened.push('a'))
+    for (const name of 'bcdef') agenda.schedule(2, () => happened.push(name))
+    await agenda.run({ untilMs: 3 })
+    expect(happened.join('')).toBe('abcde()f()')
+  })
+
   it('gives every entry the cause under which it was scheduled', async () => {
     const agenda = new Agenda(settle)
     const seen: number[] = []

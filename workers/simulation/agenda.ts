@@ -1,5 +1,6 @@
 // The agenda is virtual time: what is due, in order. Two entries due at the same instant fire in the order in which
 // they were scheduled, so a run depends on nothing but its seed and its inputs.
+import { DueHeap, isBefore } from './due-heap.ts'
 
 /** A handle on something scheduled; `cancel` after it fired does nothing. */
 export type Timer = { readonly atMs: number; cancel(): void }
@@ -23,6 +24,12 @@ class Entry implements Timer {
   }
 }
 
+/**
+ * Asked between the entries of an instant that has many: the surrounding JavaScript host may see to other things until the
+ * promise resolves, as long as they only look at the simulation. No program can tell.
+ */
+export type GiveWay = () => Promise<void> | undefined
+
 /** How a stretch of virtual time is run; see {@link Agenda.run}. */
 export type RunOptions = {
   /** Virtual time in ms up to which to run, inclusive. */
@@ -42,31 +49,34 @@ export class Agenda {
   nowMs = 0
   cause = 0
   /** Most entries are messages, due at once: in a heap of their own they need not pass all the timers. */
-  readonly #near: Entry[] = []
-  readonly #far: Entry[] = []
+  readonly #near = new DueHeap<Entry>()
+  readonly #far = new DueHeap<Entry>()
   #order = 0
   #resumed = false
   /** Code that was asked for, in the order of asking; each resumes who asked. */
   readonly #loads: (() => Promise<void>)[] = []
   readonly #settle: () => Promise<void>
+  readonly #giveWay: GiveWay | undefined
 
   /** `settle` resolves after all pending microtasks have run: a macrotask hop of the surrounding JavaScript host. */
-  constructor(settle: () => Promise<void>) {
+  constructor(settle: () => Promise<void>, giveWay?: GiveWay) {
+    this.#giveWay = giveWay
     this.#settle = settle
   }
 
   get size(): number {
-    return this.#near.length + this.#far.length
+    return this.#near.size + this.#far.size
   }
 
   /** When the next entry is due, or Infinity. */
   get nextAtMs(): number {
-    return this.#nextHeap()[0]?.atMs ?? Number.POSITIVE_INFINITY
+    return this.#nextHeap().top?.atMs ?? Number.POSITIVE_INFINITY
   }
 
   schedule(atMs: number, task: Task | (() => void), cause: number = this.cause): Timer {
     const entry = new Entry(Math.max(atMs, this.nowMs), this.#order++, cause, task)
-    push(atMs - this.nowMs <= nearMs ? this.#near : this.#far, entry)
+    const heap = atMs - this.nowMs <= nearMs ? this.#near : this.#far
+    heap.push(entry)
     return entry
   }
 
@@ -119,11 +129,15 @@ export class Agenda {
     if (this.#resumed) await this.settle()
     for (let atMs = this.nextAtMs; atMs <= untilMs; atMs = this.nextAtMs) {
       this.nowMs = atMs
-      while (this.#fireUntilResumed()) {
-        // As `settle`, without a promise of its own.
-        this.#resumed = false
-        await this.#settle()
-        if (this.#loads.length > 0) await this.#handOverLoads()
+      for (let fired = 1; this.#fireNext(); fired++) {
+        if (this.#resumed) {
+          // As `settle`, without a promise of its own.
+          this.#resumed = false
+          await this.#settle()
+          if (this.#loads.length > 0) await this.#handOverLoads()
+        }
+        const others = fired > fewEntries ? this.#giveWay?.() : undefined
+        if (others) await others
       }
       this.cause = 0
       if (shouldStop?.()) return false
@@ -133,22 +147,22 @@ export class Agenda {
     return true
   }
 
-  /** Fires what is due now; true when that is not over, since a program was resumed. */
-  #fireUntilResumed(): boolean {
-    for (let heap = this.#nextHeap(); heap[0]?.atMs === this.nowMs; heap = this.#nextHeap()) {
-      const entry = pop(heap)
-      this.cause = entry.cause
-      const { task } = entry
-      entry.task = undefined
-      if (typeof task === 'function') task()
-      else task?.fire()
-      if (this.#resumed) return true
-    }
-    return false
+  /** False when nothing is due now any more. */
+  #fireNext(): boolean {
+    const heap = this.#nextHeap()
+    const entry = heap.top
+    if (entry?.atMs !== this.nowMs) return false
+    heap.pop()
+    this.cause = entry.cause
+    const { task } = entry
+    entry.task = undefined
+    if (typeof task === 'function') task()
+    else task?.fire()
+    return true
   }
 
   /** The one with the next entry on top, if there is any. */
-  #nextHeap(): Entry[] {
+  #nextHeap(): DueHeap<Entry> {
     const near = firstOf(this.#near)
     const far = firstOf(this.#far)
     return near !== undefined && (far === undefined || isBefore(near, far)) ? this.#near : this.#far
@@ -156,50 +170,14 @@ export class Agenda {
 }
 
 const nearMs = 2
+/** Nearly all instants have no more: they are spared the question whether to give way. */
+const fewEntries = 3
 
 /** Drops what was cancelled before it. */
-function firstOf(heap: Entry[]): Entry | undefined {
-  for (; heap.length > 0; pop(heap)) if (heap[0]?.task !== undefined) return heap[0]
+function firstOf(heap: DueHeap<Entry>): Entry | undefined {
+  for (let top = heap.top; top !== undefined; top = heap.top) {
+    if (top.task !== undefined) return top
+    heap.pop()
+  }
   return undefined
-}
-
-function push(heap: Entry[], entry: Entry): void {
-  let at = heap.length
-  heap.push(entry)
-  while (at > 0) {
-    const up = (at - 1) >> 2
-    const parent = heap[up] as Entry
-    if (isBefore(parent, entry)) break
-    heap[at] = parent
-    at = up
-  }
-  heap[at] = entry
-}
-
-function pop(heap: Entry[]): Entry {
-  const top = heap[0] as Entry
-  const last = heap.pop() as Entry
-  if (heap.length > 0) sink(heap, last)
-  return top
-}
-
-function isBefore(a: Entry, b: Entry): boolean {
-  return a.atMs < b.atMs || (a.atMs === b.atMs && a.order < b.order)
-}
-
-/** Puts `entry` at the top of a 4-ary heap and lets it sink to its place. */
-function sink(heap: Entry[], entry: Entry): void {
-  let at = 0
-  for (;;) {
-    const first = at * 4 + 1
-    if (first >= heap.length) break
-    let least = first
-    for (let child = first + 1; child < Math.min(first + 4, heap.length); child++)
-      if (isBefore(heap[child] as Entry, heap[least] as Entry)) least = child
-    const lower = heap[least] as Entry
-    if (isBefore(entry, lower)) break
-    heap[at] = lower
-    at = least
-  }
-  heap[at] = entry
 }

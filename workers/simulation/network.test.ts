@@ -15,7 +15,7 @@ function world() {
     one.powerOn()
     return one
   }
-  return { simulation, client: machine('client', '10.0.0.1'), server: machine('server', '10.0.0.2') }
+  return { simulation, machine, client: machine('client', '10.0.0.1'), server: machine('server', '10.0.0.2') }
 }
 
 /** Answers a request for n with the numbers up to n, one every 10 ms. */
@@ -348,5 +348,33 @@ describe('a machine with a wrong clock', () => {
     })
     await simulation.run(6000)
     expect(told).toEqual(['2025-12-31T23:58:35Z', 5000])
+  })
+})
+
+describe('a machine that is cut off', () => {
+  it('stays so when another one is slowed or mended', () => {
+    const { simulation, client, server } = world()
+    const { network } = simulation
+    const slow = { cut: false, extraMs: 100, loss: 0 }
+    simulation.isolate('server', 'incoming', cut)
+    simulation.isolate('client', 'both', slow)
+    expect([network.fault('client', 'server'), network.fault('server', 'client')]).toEqual([cut, slow])
+    simulation.isolate('client', 'both', undefined)
+    expect([network.isCut(client, server), network.isCut(server, client)]).toEqual([true, false])
+    simulation.isolate('server', 'both', undefined)
+    expect(network.isCut(client, server)).toBe(false)
+  })
+
+  it('is sent what was held back once when it is mended, however many wait for it', async () => {
+    const { simulation, machine, server } = world()
+    server.start('counter', counting)
+    const clients = Array.from({ length: 20 }, (_, i) => machine(`node-${i}`, `10.0.1.${i}`))
+    simulation.isolate('server', 'both', cut)
+    const watches = clients.map((client) => watch(client, '10.0.0.2:80', 1))
+    await simulation.run(100)
+    simulation.isolate('server', 'both', undefined)
+    await simulation.run(200)
+    for (const { seen } of watches) expect(seen).toEqual(['counting', 1, 'end', 0])
+    expect([...simulation.trace.records()].filter(({ type }) => type === 'lost')).toHaveLength(20)
   })
 })

@@ -11,6 +11,9 @@ import { Random } from './random.ts'
 import { ServerSide } from './server-side.ts'
 import type { End, MessagePart, Trace } from './trace.ts'
 
+/** One direction between two machines, by their names, and what is wrong with it. */
+export type Link = readonly [from: string, to: string, fault: LinkFault | undefined]
+
 /** What is wrong with one direction of a link. */
 export type LinkFault = {
   readonly cut: boolean
@@ -23,7 +26,7 @@ export type LinkFault = {
 }
 
 /** Go's HTTP/2 client declares a silent connection dead after 30 s without a frame and 15 s without a ping's answer. */
-const connectionLostMs = 45_000
+export const connectionLostMs = 45_000
 /** client-go dials with a time-out of 30 s. */
 const dialTimeoutMs = 30_000
 /** The kernel gives up on an address that answers no ARP request. */
@@ -104,19 +107,33 @@ export class Network {
 
   /** Changes one direction of the link between two machines; undefined mends it. */
   setFault(from: string, to: string, fault: LinkFault | undefined): void {
-    const link = `${from}>${to}`
-    const before = this.#faults.get(link)
-    if (!fault && !before) return
-    if (fault) this.#faults.set(link, fault)
-    else this.#faults.delete(link)
-    this.trace.append({ type: 'link', from, to, change: fault ? describe(fault) : 'mended' })
-    if (fault?.cut && !before?.cut) for (const exchange of [...this.#open]) exchange.linkChanged(from, to)
-    if (before?.cut && !fault?.cut) for (const exchange of [...this.#open]) exchange.retransmit()
+    this.setFaults([[from, to, fault]])
+  }
+
+  /** Changes many links at one go, as when a machine is cut off from thousands: each exchange is looked at once. */
+  setFaults(links: readonly Link[]): void {
+    const [cut, mended] = [new Set<string>(), new Set<string>()]
+    for (const [from, to, fault] of links) {
+      const link = linkName(from, to)
+      const before = this.#faults.get(link)
+      if (fault === before) continue
+      if (fault) this.#faults.set(link, fault)
+      else this.#faults.delete(link)
+      this.trace.append({ type: 'link', from, to, change: fault ? describe(fault) : 'mended' })
+      if (fault?.cut && !before?.cut) cut.add(link)
+      if (before?.cut && !fault?.cut) mended.add(link)
+    }
+    for (const exchange of this.#goingOver(cut)) exchange.linkCut()
+    for (const exchange of this.#goingOver(mended)) exchange.retransmit()
+  }
+
+  #goingOver(links: ReadonlySet<string>): Exchange[] {
+    return links.size === 0 ? [] : [...this.#open].filter((exchange) => exchange.goesOver(links))
   }
 
   fault(from: string, to: string): LinkFault | undefined {
     if (this.#faults.size === 0) return undefined
-    return this.#faults.get(`${from}>${to}`)
+    return this.#faults.get(linkName(from, to))
   }
 
   /** Tells the exchanges of a machine that it went off or came back. */
@@ -142,6 +159,10 @@ export class Network {
   isCut(from: Machine, to: Machine): boolean {
     return from !== to && this.fault(from.name, to.name)?.cut === true
   }
+}
+
+function linkName(from: string, to: string): string {
+  return `${from}>${to}`
 }
 
 function describe(fault: LinkFault): string {
@@ -251,9 +272,14 @@ export class Exchange {
     }
   }
 
-  linkChanged(from: string, to: string): void {
-    const ends = [this.#client.machine.name, this.#serverMachine?.name]
-    if (ends.includes(from) && ends.includes(to)) this.#startLimit()
+  /** In either direction. */
+  goesOver(links: ReadonlySet<string>): boolean {
+    const [client, server] = [this.#client.machine.name, this.#serverMachine?.name ?? '']
+    return links.has(linkName(client, server)) || links.has(linkName(server, client))
+  }
+
+  linkCut(): void {
+    this.#startLimit()
   }
 
   powerChanged(machine: Machine): void {

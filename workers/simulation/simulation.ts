@@ -1,15 +1,16 @@
 // One simulated world: its agenda, its trace, its network and its machines, all from one seed.
-import { Agenda } from './agenda.ts'
+import { Agenda, type GiveWay } from './agenda.ts'
 import { Disk } from './disk.ts'
 import type { Program } from './host.ts'
 import { Machine, type MachineSpec } from './machine.ts'
-import { type LinkFault, Network } from './network.ts'
+import { type Link, type LinkFault, Network } from './network.ts'
 import { Trace } from './trace.ts'
 
 export type SimulationOptions = {
   readonly seed: number
   /** Resolves after all pending microtasks have run; see {@link Agenda}. */
   readonly settle: () => Promise<void>
+  readonly giveWay?: GiveWay
   /** How many trace records to keep. */
   readonly traceCapacity?: number
 }
@@ -20,10 +21,13 @@ export class Simulation {
   readonly trace: Trace
   readonly network: Network
   readonly #machines = new Map<string, Machine>()
+  /** What is wrong with all that a machine sends, and with all that it is sent. */
+  readonly #outgoing = new Map<string, LinkFault | undefined>()
+  readonly #incoming = new Map<string, LinkFault | undefined>()
 
-  constructor({ seed, settle, traceCapacity }: SimulationOptions) {
+  constructor({ seed, settle, giveWay, traceCapacity }: SimulationOptions) {
     this.seed = seed
-    this.agenda = new Agenda(settle)
+    this.agenda = new Agenda(settle, giveWay)
     this.trace = new Trace(this.agenda, traceCapacity)
     this.network = new Network(this.agenda, this.trace, seed)
   }
@@ -56,12 +60,24 @@ export class Simulation {
     this.agenda.cause = before
   }
 
-  /** Cuts a machine off from all others, in both directions or only what it sends or receives. */
+  /**
+   * Cuts a machine off from all others or slows it, in both directions or only what it sends or receives. Undefined mends that,
+   * but not what is wrong at the other end of a link.
+   */
   isolate(name: string, direction: 'both' | 'outgoing' | 'incoming', fault: LinkFault | undefined): void {
+    if (direction !== 'incoming') this.#outgoing.set(name, fault)
+    if (direction !== 'outgoing') this.#incoming.set(name, fault)
+    const links: Link[] = []
     for (const other of this.#machines.keys()) {
       if (other === name) continue
-      if (direction !== 'incoming') this.network.setFault(name, other, fault)
-      if (direction !== 'outgoing') this.network.setFault(other, name, fault)
+      if (direction !== 'incoming') links.push([name, other, worseOf(fault, this.#incoming.get(other))])
+      if (direction !== 'outgoing') links.push([other, name, worseOf(fault, this.#outgoing.get(other))])
     }
+    this.network.setFaults(links)
   }
+}
+
+function worseOf(a: LinkFault | undefined, b: LinkFault | undefined): LinkFault | undefined {
+  if (!a || !b) return a ?? b
+  return (Number(a.cut) - Number(b.cut) || a.loss - b.loss || a.extraMs - b.extraMs) > 0 ? a : b
 }
