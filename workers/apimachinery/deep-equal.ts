@@ -42,7 +42,8 @@ function isEmpty(value: unknown): boolean {
   if (value === undefined || value === null) return true
   if (typeof value !== 'object') return false
   if (Array.isArray(value)) return value.length === 0
-  return Object.keys(value).length === 0
+  for (const _ in value) return false
+  return true
 }
 
 /** What Go holds by value is there, whether it was sent or not. */

@@ -5,10 +5,12 @@ import { type KubeObject, keyOf } from '../apimachinery/object.ts'
 export type IndexFunction<T> = (object: T) => readonly string[]
 export type Indexers<T> = Readonly<Record<string, IndexFunction<T>>>
 
-type Index<T> = { readonly valuesOf: IndexFunction<T>; readonly buckets: Map<string, Set<string>> }
+/** Where an object is, whatever its state: indexes lead there, and need not hear of most changes. */
+type Slot<T> = { object: T }
+type Index<T> = { readonly valuesOf: IndexFunction<T>; readonly buckets: Map<string, Set<Slot<T>>> }
 
 export class Indexer<T extends KubeObject> {
-  readonly #objects = new Map<string, T>()
+  readonly #objects = new Map<string, Slot<T>>()
   readonly #indexes = new Map<string, Index<T>>()
 
   get size(): number {
@@ -21,16 +23,16 @@ export class Indexer<T extends KubeObject> {
       if (this.#indexes.has(name)) continue
       const index: Index<T> = { valuesOf, buckets: new Map() }
       this.#indexes.set(name, index)
-      for (const [key, object] of this.#objects) for (const value of valuesOf(object)) put(index, value, key)
+      for (const slot of this.#objects.values()) for (const value of valuesOf(slot.object)) put(index, value, slot)
     }
   }
 
   get(key: string): T | undefined {
-    return this.#objects.get(key)
+    return this.#objects.get(key)?.object
   }
 
   list(): T[] {
-    return [...this.#objects.values()]
+    return objectsIn(this.#objects.values())
   }
 
   keys(): IterableIterator<string> {
@@ -38,9 +40,7 @@ export class Indexer<T extends KubeObject> {
   }
 
   byIndex(name: string, value: string): T[] {
-    const found: T[] = []
-    for (const key of this.#bucket(name, value)) found.push(this.#objects.get(key) as T)
-    return found
+    return objectsIn(this.#bucket(name, value))
   }
 
   countByIndex(name: string, value: string): number {
@@ -50,49 +50,56 @@ export class Indexer<T extends KubeObject> {
   /** Stores the object and returns the one it replaces. */
   set(object: T): T | undefined {
     const key = keyOf(object)
-    const old = this.#objects.get(key)
-    this.#objects.set(key, object)
+    let slot = this.#objects.get(key)
+    const old = slot?.object
+    if (slot) slot.object = object
+    else this.#objects.set(key, (slot = { object }))
     for (const index of this.#indexes.values()) {
       const values = index.valuesOf(object)
       const before = old ? index.valuesOf(old) : noValues
       if (isSame(before, values)) continue
-      for (const value of before) if (!values.includes(value)) drop(index, value, key)
-      for (const value of values) if (!before.includes(value)) put(index, value, key)
+      for (const value of before) if (!values.includes(value)) drop(index, value, slot)
+      for (const value of values) if (!before.includes(value)) put(index, value, slot)
     }
     return old
   }
 
   delete(key: string): T | undefined {
-    const old = this.#objects.get(key)
-    if (!old) return undefined
+    const slot = this.#objects.get(key)
+    if (!slot) return undefined
     this.#objects.delete(key)
-    for (const index of this.#indexes.values()) for (const value of index.valuesOf(old)) drop(index, value, key)
-    return old
+    for (const index of this.#indexes.values())
+      for (const value of index.valuesOf(slot.object)) drop(index, value, slot)
+    return slot.object
   }
 
-  #bucket(name: string, value: string): ReadonlySet<string> {
+  #bucket(name: string, value: string): ReadonlySet<Slot<T>> {
     const index = this.#indexes.get(name)
     if (!index) throw new Error(`Index with name ${name} does not exist`)
-    return index.buckets.get(value) ?? noKeys
+    return index.buckets.get(value) ?? noSlots
   }
 }
 
-const noKeys: ReadonlySet<string> = new Set()
+const noSlots: ReadonlySet<never> = new Set()
 const noValues: readonly string[] = []
+
+function objectsIn<T>(slots: Iterable<Slot<T>>): T[] {
+  return [...slots].map(({ object }) => object)
+}
 
 /** Most changes leave an object where it is in an index. */
 function isSame(a: readonly string[], b: readonly string[]): boolean {
   return a.length === b.length && a.every((value, i) => value === b[i])
 }
 
-function put<T>(index: Index<T>, value: string, key: string): void {
+function put<T>(index: Index<T>, value: string, slot: Slot<T>): void {
   const bucket = index.buckets.get(value)
-  if (bucket) bucket.add(key)
-  else index.buckets.set(value, new Set([key]))
+  if (bucket) bucket.add(slot)
+  else index.buckets.set(value, new Set([slot]))
 }
 
-function drop<T>(index: Index<T>, value: string, key: string): void {
+function drop<T>(index: Index<T>, value: string, slot: Slot<T>): void {
   const bucket = index.buckets.get(value)
-  bucket?.delete(key)
+  bucket?.delete(slot)
   if (bucket?.size === 0) index.buckets.delete(value)
 }

@@ -1,4 +1,6 @@
 // The indexes over pods that controllers share, so that none of them looks at all pods for one event.
+import type { Labels } from '../../apimachinery/label-selector.ts'
+import { memoize } from '../../apimachinery/memoize.ts'
 import { controllerOf } from '../../apimachinery/object.ts'
 import type { Pod } from '../../apis/core/types.ts'
 import { pods } from '../../apis/resources.ts'
@@ -6,17 +8,29 @@ import type { Indexers } from '../../client-go/indexer.ts'
 import type { Informer } from '../../client-go/informer.ts'
 import type { InformerFactory } from '../../client-go/informer-factory.ts'
 
+const pairsOf = memoize((labels: Labels) => Object.entries(labels).map(([key, value]) => `${key}=${value}`))
+
 const indexers: Indexers<Pod> = {
   /** By the uid of the controller that owns it. */
   controller: (pod) => asList(controllerOf(pod)?.uid),
   /** By namespace, those that no controller owns. */
   orphan: (pod) => (controllerOf(pod) ? [] : asList(pod.metadata.namespace)),
   namespace: (pod) => asList(pod.metadata.namespace),
+  label: ({ metadata }) => (metadata.labels ? pairsOf(metadata.labels) : []),
   node: (pod) => asList(pod.spec.nodeName),
 }
 
 export function podInformer(informers: InformerFactory): Informer<Pod> {
   return informers.informer<Pod>(pods, { indexers })
+}
+
+/** Pods of a namespace among which are all that have these labels: those with the rarest of them. */
+export function candidatesFor(informer: Informer<Pod>, namespace: string, labels: Labels = {}): Pod[] {
+  const count = (pair: string) => informer.countByIndex('label', pair)
+  const [rarest] = pairsOf(labels).toSorted((a, b) => count(a) - count(b))
+  if (rarest === undefined || count(rarest) >= informer.countByIndex('namespace', namespace))
+    return informer.byIndex('namespace', namespace)
+  return informer.byIndex('label', rarest).filter(({ metadata }) => metadata.namespace === namespace)
 }
 
 function asList(value: string | undefined): readonly string[] {

@@ -2,11 +2,13 @@
 // k8s.io/endpointslice/util/controller_utils.go.
 import { deepEqual } from '../../apimachinery/deep-equal.ts'
 import { fromLabels, matchesSelector } from '../../apimachinery/label-selector.ts'
+import { memoize } from '../../apimachinery/memoize.ts'
 import { keyOf } from '../../apimachinery/object.ts'
 import type { Pod, Service, ServicePort } from '../../apis/core/types.ts'
 import { services } from '../../apis/resources.ts'
 import type { Informer } from '../../client-go/informer.ts'
 import type { InformerFactory } from '../../client-go/informer-factory.ts'
+import { candidatesFor } from './pod-indexes.ts'
 import { isPodReady, isPodTerminal, podCondition } from './pod-state.ts'
 
 export function serviceInformer(informers: InformerFactory): Informer<Service> {
@@ -15,9 +17,10 @@ export function serviceInformer(informers: InformerFactory): Informer<Service> {
   })
 }
 
+const selectorOf = memoize(({ spec }: Service) => spec.selector && fromLabels(spec.selector))
+
 export function selectsPod(service: Service, pod: Pod): boolean {
-  const selector = service.spec.selector
-  return selector !== undefined && matchesSelector(fromLabels(selector), pod.metadata.labels)
+  return matchesSelector(selectorOf(service), pod.metadata.labels)
 }
 
 /** Keys of the Services that a change of a pod concerns; `old` or `pod` is missing when it is new or gone. */
@@ -75,38 +78,53 @@ export function hostnameBehind(service: Service, pod: Pod): string | undefined {
     : undefined
 }
 
-/** When the pod last became ready or not: what its Services react to. */
-export function podTriggerTime(pod: Pod): string {
-  return podCondition(pod, 'Ready')?.lastTransitionTime ?? ''
-}
-
 const triggerTimeAnnotation = 'endpoints.kubernetes.io/last-change-trigger-time'
 
-/** Tells what moment a Service's endpoints answer to. Like TriggerTimeTracker. Timestamps compare as text. */
-export class TriggerTimes {
-  readonly #known = new Map<string, { service: string; pods: Map<string, string> }>()
+/** A Service at the last look; `times` say when each of its pods had last become ready or not, by name. */
+type Members = { readonly service: Service; readonly selected: WeakSet<Pod>; readonly times: Map<string, string> }
 
-  /** The earliest of the changes since the last call; '' when nothing changed. */
-  since(service: Service, pods: readonly Pod[]): string {
-    const key = keyOf(service)
-    const known = this.#known.get(key)
-    const created = service.metadata.creationTimestamp ?? ''
-    const changed: string[] = []
-    const times = new Map<string, string>()
-    for (const pod of pods) {
-      const time = podTriggerTime(pod)
-      if (time === '') continue
+/**
+ * The pods that each Service selects, and what moment its endpoints answer to. Like TriggerTimeTracker. Timestamps compare as
+ * text. A rollout has this asked for each pod that changes: the others are known again without a look into them.
+ */
+export class SelectedPods {
+  readonly #pods: Informer<Pod>
+  readonly #known = new Map<string, Members>()
+
+  constructor(pods: Informer<Pod>) {
+    this.#pods = pods
+  }
+
+  /** `triggerTime` is that of the earliest of the changes since the last call; '' when nothing changed. */
+  of(service: Service): { readonly pods: readonly Pod[]; readonly triggerTime: string } {
+    const { namespace = '', creationTimestamp: created = '' } = service.metadata
+    const known = this.#known.get(keyOf(service))
+    const isSame = known?.service === service
+    const times = known?.times ?? new Map<string, string>()
+    const selected = isSame ? known.selected : new WeakSet<Pod>()
+    const changed = created > (known?.service.metadata.creationTimestamp ?? '') ? [created] : []
+    const pods = candidatesFor(this.#pods, namespace, service.spec.selector).filter((pod) => {
+      if (selected.has(pod)) return true
+      if (!selectsPod(service, pod)) return false
+      const time = podCondition(pod, 'Ready')?.lastTransitionTime ?? ''
+      if (time > (times.get(pod.metadata.name) ?? '')) changed.push(time)
       times.set(pod.metadata.name, time)
-      if (time > (known?.pods.get(pod.metadata.name) ?? '')) changed.push(time)
-    }
-    if (known && created > known.service) changed.push(created)
-    this.#known.set(key, { service: created, pods: times })
-    return known ? (changed.sort()[0] ?? '') : created
+      selected.add(pod)
+      return true
+    })
+    if (times.size > pods.length) keepOnly(times, pods)
+    this.#known.set(keyOf(service), { service, selected, times })
+    return { pods, triggerTime: known ? (changed.sort()[0] ?? '') : created }
   }
 
   forget(key: string): void {
     this.#known.delete(key)
   }
+}
+
+function keepOnly(times: Map<string, string>, pods: readonly Pod[]): void {
+  const names = new Set(pods.map(({ metadata }) => metadata.name))
+  for (const name of times.keys()) if (!names.has(name)) times.delete(name)
 }
 
 /** Annotations with the trigger time set, or without it. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Endpoints, Event, Service } from '../../../apis/core/types.ts'
 import type { EndpointSlice } from '../../../apis/discovery/types.ts'
-import { deployments, endpointSlices, endpoints, events, services } from '../../../apis/resources.ts'
+import { deployments, endpointSlices, endpoints, events, replicaSets, services } from '../../../apis/resources.ts'
 import { ManagerWorld } from '../testing/manager-world.ts'
 import { deployment, service } from '../testing/workloads.ts'
 import { subsetsOf } from './endpoints.ts'
@@ -62,6 +62,23 @@ describe('a Service', () => {
     expect(await world.get(endpoints, 'web')).toBeUndefined()
     expect((await world.list(endpointSlices)).filter(({ metadata }) => metadata.generateName)).toEqual([])
   })
+
+  it('whose selector changes has only those pods behind it that it selects now', async () => {
+    const world = await new ManagerWorld().boot()
+    await world.create(deployments, deployment('web', { replicas: 2 }))
+    await world.create(deployments, deployment('shop', { replicas: 1 }))
+    await world.create(services, service('web'))
+    const behind = async (selector: object) => {
+      await world.patch(services, 'web', { spec: { selector } })
+      await world.pass(2000)
+      return (await world.get<Endpoints>(endpoints, 'web'))?.subsets?.[0]?.addresses?.length
+    }
+    expect(await behind({ app: 'web' })).toBe(2)
+    expect(await behind({ app: 'shop' })).toBe(1)
+    const [ofWeb] = (await world.list(replicaSets)).filter(({ metadata }) => metadata.name.startsWith('web-'))
+    expect(await behind({ ...ofWeb?.metadata.labels, app: 'shop' })).toBeUndefined()
+  })
+
   it('without a selector has a slice for Endpoints that somebody wrote, which follows them', async () => {
     const world = await new ManagerWorld().boot()
     const { spec } = service('far')

@@ -2,6 +2,7 @@
 // pkg/controller/endpoint/endpoints_controller.go. The newer form are EndpointSlices.
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import { md5 } from '../../../apimachinery/md5.ts'
+import { memoize } from '../../../apimachinery/memoize.ts'
 import { keyOf, splitKey } from '../../../apimachinery/object.ts'
 import type {
   EndpointAddress,
@@ -23,10 +24,9 @@ import { isPodReady } from '../pod-state.ts'
 import {
   hostnameBehind,
   isBehindService,
-  selectsPod,
+  SelectedPods,
   serviceInformer,
   servicesToUpdate,
-  TriggerTimes,
   targetPortOf,
   withTriggerTime,
 } from '../services-of-pods.ts'
@@ -54,7 +54,7 @@ class EndpointsController {
   readonly #services: Informer<Service>
   readonly #pods: Informer<Pod>
   readonly #endpoints: Informer<Endpoints>
-  readonly #triggerTimes = new TriggerTimes()
+  readonly #selected: SelectedPods
   readonly #capacity
 
   constructor(context: ControllerContext) {
@@ -64,6 +64,7 @@ class EndpointsController {
     this.queue = new WorkQueue(context.host, 'endpoint')
     this.#services = serviceInformer(context.informers)
     this.#pods = podInformer(context.informers)
+    this.#selected = new SelectedPods(this.#pods)
     this.#endpoints = context.informers.informer<Endpoints>(endpoints)
     this.#services.addHandler({
       onAdd: (service) => this.queue.add(keyOf(service)),
@@ -82,15 +83,11 @@ class EndpointsController {
     const service = this.#services.get(key)
     if (!service) return this.#serviceGone(key)
     if (service.spec.type === 'ExternalName' || !service.spec.selector) return
-    const behind = this.#pods
-      .byIndex('namespace', service.metadata.namespace ?? '')
-      .filter((pod) => selectsPod(service, pod))
-    const shown = behind.filter((pod) => isBehindService(pod, service.spec.publishNotReadyAddresses ?? false))
-    const all = subsetsOf(service, shown)
-    const subsets = shown.length > maxAddresses ? (await this.#capacity.get()).truncated(all, maxAddresses) : all
+    const { pods, triggerTime } = this.#selected.of(service)
+    const all = subsetsOf(service, pods)
+    const subsets = pods.length > maxAddresses ? (await this.#capacity.get()).truncated(all, maxAddresses) : all
     const isOverCapacity = subsets !== all
     const current = this.#endpoints.get(key)
-    const time = this.#triggerTimes.since(service, behind)
     const labels = labelsOf(service)
     const isCurrent =
       current !== undefined &&
@@ -101,7 +98,7 @@ class EndpointsController {
     const { [overCapacityAnnotation]: _, ...known } = current?.metadata.annotations ?? {}
     const annotations = withTriggerTime(
       isOverCapacity ? { ...known, [overCapacityAnnotation]: 'truncated' } : known,
-      time,
+      triggerTime,
     )
     await this.#write(service, current, {
       kind: 'Endpoints',
@@ -132,7 +129,7 @@ class EndpointsController {
   }
 
   async #serviceGone(key: string): Promise<void> {
-    this.#triggerTimes.forget(key)
+    this.#selected.forget(key)
     if (!this.#endpoints.get(key)) return
     const { namespace, name } = splitKey(key)
     try {
@@ -156,21 +153,14 @@ function labelsOf({ metadata, spec }: Service): Readonly<Record<string, string>>
 /** Addresses by the ports they serve: pods of one Service may differ where a target port is a name. */
 export function subsetsOf(service: Service, pods: readonly Pod[]): EndpointSubset[] {
   const byPorts = new Map<string, { ports: EndpointPort[]; ready: EndpointAddress[]; notReady: EndpointAddress[] }>()
+  const listingOf = listings(service)
   for (const pod of pods) {
-    const ports: EndpointPort[] = []
-    for (const servicePort of service.spec.ports ?? []) {
-      const port = targetPortOf(pod, servicePort)
-      if (port === undefined) continue
-      const { name, protocol = 'TCP', appProtocol } = servicePort
-      ports.push({ ...(name ? { name } : {}), port, protocol, ...(appProtocol ? { appProtocol } : {}) })
-    }
-    const isHeadless = service.spec.clusterIP === 'None' && (service.spec.ports ?? []).length === 0
-    if (ports.length === 0 && !isHeadless) continue
-    const key = ports.map(portText).join(',')
-    const subset = byPorts.get(key) ?? { ports: inOrder(ports), ready: [], notReady: [] }
-    byPorts.set(key, subset)
-    const isReady = service.spec.publishNotReadyAddresses || isPodReady(pod)
-    ;(isReady ? subset.ready : subset.notReady).push(addressOf(service, pod))
+    const listing = listingOf(pod)
+    if (!listing) continue
+    const { key, ports, isReady, address } = listing
+    let subset = byPorts.get(key)
+    if (!subset) byPorts.set(key, (subset = { ports: inOrder(ports), ready: [], notReady: [] }))
+    subset[isReady ? 'ready' : 'notReady'].push(address)
   }
   return [...byPorts.keys()].sort().map((key) => {
     const { ports, ready, notReady } = byPorts.get(key) as {
@@ -184,6 +174,26 @@ export function subsetsOf(service: Service, pods: readonly Pod[]): EndpointSubse
       ...(ports.length > 0 ? { ports } : {}),
     }
   })
+}
+
+/** Of a thousand pods mostly one has changed: the others keep their very address, and comparisons end at the reference. */
+const listings = memoize((service: Service) => memoize((pod: Pod) => listing(service, pod)))
+
+/** How a Service lists a pod, if it does; `key` stands for the ports. */
+function listing(service: Service, pod: Pod) {
+  const { publishNotReadyAddresses = false, clusterIP, ports: servicePorts = [] } = service.spec
+  if (!isBehindService(pod, publishNotReadyAddresses)) return undefined
+  const ports: EndpointPort[] = []
+  for (const servicePort of servicePorts) {
+    const port = targetPortOf(pod, servicePort)
+    if (port === undefined) continue
+    const { name, protocol = 'TCP', appProtocol } = servicePort
+    ports.push({ ...(name ? { name } : {}), port, protocol, ...(appProtocol ? { appProtocol } : {}) })
+  }
+  const isHeadless = clusterIP === 'None' && servicePorts.length === 0
+  if (ports.length === 0 && !isHeadless) return undefined
+  const isReady = publishNotReadyAddresses || isPodReady(pod)
+  return { key: ports.map(portText).join(','), ports, isReady, address: addressOf(service, pod) }
 }
 
 function addressOf(service: Service, pod: Pod): EndpointAddress {

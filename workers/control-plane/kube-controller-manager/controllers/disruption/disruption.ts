@@ -15,7 +15,7 @@ import type { Host } from '../../../../simulation/host.ts'
 import type { ControllerContext } from '../../controller-context.ts'
 import { scaledValue } from '../../int-or-percent.ts'
 import { labelSelectorText } from '../../label-selector-text.ts'
-import { podInformer } from '../../pod-indexes.ts'
+import { candidatesFor, podInformer } from '../../pod-indexes.ts'
 import { isPodReady, parseTime } from '../../pod-state.ts'
 import { WrittenVersions } from '../../written-versions.ts'
 import { ExpectedScale, ScaleError } from './expected-scale.ts'
@@ -93,7 +93,8 @@ class DisruptionController {
   }
 
   async #sync(key: string, budget: PodDisruptionBudget): Promise<void> {
-    const pods = this.#pods.byIndex('namespace', budget.metadata.namespace ?? '').filter((pod) => selects(budget, pod))
+    const candidates = candidatesFor(this.#pods, budget.metadata.namespace ?? '', budget.spec.selector?.matchLabels)
+    const pods = candidates.filter((pod) => selects(budget, pod))
     if (pods.length === 0) this.#recorder.event(budget, 'Normal', 'NoPods', 'No matching pods found')
     const { expected, desired, hasUnmanaged = false } = this.#expectation(budget, pods)
     if (hasUnmanaged) this.#recorder.event(budget, 'Warning', 'UnmanagedPods', unmanagedPodsMessage(budget))

@@ -12,7 +12,7 @@ import type { Host } from '../../../../simulation/host.ts'
 import type { ControllerContext } from '../../controller-context.ts'
 import { isNamespaceTerminating, isRefusal } from '../../pod-control.ts'
 import { podInformer } from '../../pod-indexes.ts'
-import { selectsPod, serviceInformer, servicesToUpdate, TriggerTimes } from '../../services-of-pods.ts'
+import { SelectedPods, serviceInformer, servicesToUpdate } from '../../services-of-pods.ts'
 import { isSharedOut, managedBy, managedByLabel, planSlices, type SlicePlan, serviceNameLabel } from './slice-plan.ts'
 import type { TopologyEvent, TopologyHints } from './topology-hints.ts'
 
@@ -34,7 +34,7 @@ class EndpointSliceController {
   readonly #pods: Informer<Pod>
   readonly #nodes: Informer<Node>
   readonly #slices: Informer<EndpointSlice>
-  readonly #triggerTimes = new TriggerTimes()
+  readonly #selected: SelectedPods
   /** Versions that this controller wrote; older ones in the cache are not acted upon. Like EndpointSliceTracker. */
   readonly #written = new Map<string, Map<string, number>>()
   readonly #host: Host
@@ -48,6 +48,7 @@ class EndpointSliceController {
     this.queue = new WorkQueue(host, 'endpointslice')
     this.#services = serviceInformer(informers)
     this.#pods = podInformer(informers)
+    this.#selected = new SelectedPods(this.#pods)
     this.#nodes = informers.informer<Node>(nodes)
     this.#slices = informers.informer<EndpointSlice>(endpointSlices, {
       indexers: { service: (slice) => keyOfService(slice) },
@@ -75,7 +76,7 @@ class EndpointSliceController {
   async reconcileEndpointSlices(key: string): Promise<void> {
     const service = this.#services.get(key)
     if (!service) {
-      this.#triggerTimes.forget(key)
+      this.#selected.forget(key)
       this.#written.delete(key)
       this.#hints?.forget(key)
       return
@@ -85,11 +86,8 @@ class EndpointSliceController {
       .byIndex('service', key)
       .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
     if (this.#isStale(key, existing)) throw new RetryLater('EndpointSlice informer cache is out of date')
-    const behind = this.#pods
-      .byIndex('namespace', service.metadata.namespace ?? '')
-      .filter((pod) => selectsPod(service, pod))
-    const time = this.#triggerTimes.since(service, behind)
-    const planned = planSlices(service, behind, existing, (name) => this.#nodes.get(name), time)
+    const { pods, triggerTime } = this.#selected.of(service)
+    const planned = planSlices(service, pods, existing, (name) => this.#nodes.get(name), triggerTime)
     const { events, ...plan } =
       this.#hints || isSharedOut(service)
         ? await this.#withHints(service, planned, existing)

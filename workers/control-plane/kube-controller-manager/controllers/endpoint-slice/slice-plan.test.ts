@@ -129,3 +129,12 @@ describe('the Endpoints of a Service', () => {
     expect([sizesOf(all.create), all.skipped]).toEqual([[1], []])
   })
 })
+
+it('an endpoint follows the zone of its node, though pod and Service are the same', () => {
+  const pods = [pod(1)]
+  const zoneOn = (zone: string) => {
+    const node = { metadata: { name: 'worker-1', labels: { 'topology.kubernetes.io/zone': zone } } }
+    return planSlices(web, pods, [], () => node, '').create[0]?.endpoints?.[0]?.zone
+  }
+  expect([zoneOn('a'), zoneOn('b')]).toEqual(['a', 'b'])
+})

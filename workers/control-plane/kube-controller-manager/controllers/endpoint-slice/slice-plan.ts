@@ -1,6 +1,7 @@
 // Which EndpointSlices a Service needs, and the least changes that lead there: a plan without effects. Like
 // k8s.io/endpointslice/reconciler.go.
 import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
+import { memoize } from '../../../../apimachinery/memoize.ts'
 import type { Node, Pod, Service } from '../../../../apis/core/types.ts'
 import type { Endpoint, EndpointHints, EndpointPort, EndpointSlice } from '../../../../apis/discovery/types.ts'
 import { controllerReference } from '../../pod-control.ts'
@@ -31,9 +32,7 @@ export function planSlices(
   triggerTime: string,
 ): SlicePlan {
   const plan = { create: [] as EndpointSlice[], update: [] as EndpointSlice[], delete: [] as EndpointSlice[] }
-  const lost = service.spec.publishNotReadyAddresses ? [] : pods.filter((pod) => isLost(pod, nodeOf))
-  const there = lost.length === 0 ? pods : pods.filter((pod) => !lost.includes(pod))
-  const wanted = wantedEndpoints(service, there, nodeOf)
+  const { wanted, lost } = wantedEndpoints(service, pods, nodeOf)
   const byPorts = new Map<string, EndpointSlice[]>()
   for (const slice of existing) {
     const key = portsKey(slice.ports ?? [])
@@ -51,11 +50,6 @@ export function planSlices(
     (pod) => `skipping Pod ${pod.metadata.name} for Service ${namespace}/${name}: Node ${pod.spec.nodeName} Not Found`,
   )
   return { ...plan, skipped }
-}
-
-/** Its node is gone, and the garbage collector will see to the pod. */
-function isLost(pod: Pod, nodeOf: (name: string) => Node | undefined): boolean {
-  return isBehindService(pod, true) && Boolean(pod.spec.nodeName) && nodeOf(pod.spec.nodeName ?? '') === undefined
 }
 
 /** A slice that is not needed any more becomes one that would have to be made. */
@@ -83,23 +77,50 @@ function keepPlaceholder(
     plan.update.push(changedSlice(service, kept, [], triggerTime))
 }
 
-function wantedEndpoints(
-  service: Service,
-  pods: readonly Pod[],
-  nodeOf: (name: string) => Node | undefined,
-): Map<string, Wanted> {
+/** Endpoints by their ports, and the pods whose node is gone: the garbage collector will see to these. */
+function wantedEndpoints(service: Service, pods: readonly Pod[], nodeOf: (name: string) => Node | undefined) {
   const wanted = new Map<string, Wanted>()
+  const lost: Pod[] = []
+  const listingOf = listings(service)
   for (const pod of pods) {
-    if (!isBehindService(pod, true)) continue
-    const ports = portsOf(service, pod)
-    const isHeadless = service.spec.clusterIP === 'None' && (service.spec.ports ?? []).length === 0
-    if (ports.length === 0 && !isHeadless) continue
-    const key = portsKey(ports)
-    const group = wanted.get(key) ?? { ports, endpoints: new Map<string, Endpoint>() }
-    wanted.set(key, group)
-    group.endpoints.set(pod.metadata.uid ?? pod.metadata.name, endpointOf(service, pod, nodeOf))
+    const listing = listingOf(pod)
+    if (!listing) continue
+    const { nodeName, uid, ports, key } = listing
+    const node = nodeName ? nodeOf(nodeName) : undefined
+    if (nodeName && !node && !service.spec.publishNotReadyAddresses) lost.push(pod)
+    else if (listing.isServed) {
+      let group = wanted.get(key)
+      if (!group) wanted.set(key, (group = { ports, endpoints: new Map() }))
+      group.endpoints.set(uid, listing.endpointIn(node && zoneOf(node)))
+    }
   }
-  return wanted
+  return { wanted, lost }
+}
+
+/** Of a thousand pods mostly one has changed: the others keep their very endpoint, and comparisons end at the reference. */
+const listings = memoize((service: Service) => memoize((pod: Pod) => listing(service, pod)))
+
+/** How a Service lists a pod, if it does; `key` stands for the ports. */
+function listing(service: Service, pod: Pod) {
+  if (!isBehindService(pod, true)) return undefined
+  const ports = portsOf(service, pod)
+  const isHeadless = service.spec.clusterIP === 'None' && (service.spec.ports ?? []).length === 0
+  let last: Endpoint | undefined
+  return {
+    nodeName: pod.spec.nodeName,
+    uid: pod.metadata.uid ?? pod.metadata.name,
+    ports,
+    key: portsKey(ports),
+    isServed: ports.length > 0 || isHeadless,
+    endpointIn(zone: string | undefined): Endpoint {
+      if (!last || last.zone !== zone) last = endpointOf(service, pod, zone)
+      return last
+    },
+  }
+}
+
+function zoneOf({ metadata }: Node): string | undefined {
+  return metadata.labels?.['topology.kubernetes.io/zone']
 }
 
 function portsOf(service: Service, pod: Pod): EndpointPort[] {
@@ -120,13 +141,12 @@ function portsKey(ports: readonly EndpointPort[]): string {
     .join(',')
 }
 
-function endpointOf(service: Service, pod: Pod, nodeOf: (name: string) => Node | undefined): Endpoint {
+function endpointOf(service: Service, pod: Pod, zone: string | undefined): Endpoint {
   const { namespace, name, uid, deletionTimestamp } = pod.metadata
   const serving = isPodReady(pod)
   const terminating = deletionTimestamp !== undefined
   const ready = service.spec.publishNotReadyAddresses || (serving && !terminating)
   const { nodeName } = pod.spec
-  const zone = nodeName ? nodeOf(nodeName)?.metadata.labels?.['topology.kubernetes.io/zone'] : undefined
   const hostname = hostnameBehind(service, pod)
   const hints = ready ? hintsOf(service, nodeName, zone) : undefined
   return {
@@ -156,17 +176,16 @@ function hintsOf(service: Service, nodeName: string | undefined, zone: string | 
 
 /**
  * First brings each slice up to date and drops from it what has gone; then puts what is new into slices that are
- * written anyway; then fills up one slice more, or makes new ones. Like reconcileByPortMapping.
+ * written anyway; then fills up one slice more, or makes new ones. Uses up `left`. Like reconcileByPortMapping.
  */
 function planPorts(
   plan: { create: EndpointSlice[]; update: EndpointSlice[]; delete: EndpointSlice[] },
   service: Service,
   ports: readonly EndpointPort[],
-  wanted: Map<string, Endpoint>,
+  left: Map<string, Endpoint>,
   existing: readonly EndpointSlice[],
   triggerTime: string,
 ): void {
-  const left = new Map(wanted)
   const labels = labelsOf(service)
   const changed: { slice: EndpointSlice; endpoints: Endpoint[] }[] = []
   const unchanged: EndpointSlice[] = []

@@ -15,23 +15,41 @@ export function podsToDelete(pods: readonly Pod[], related: readonly Pod[], coun
   const onNode = new Map<string, number>()
   for (const pod of related)
     if (isPodActive(pod)) onNode.set(pod.spec.nodeName ?? '', (onNode.get(pod.spec.nodeName ?? '') ?? 0) + 1)
-  const ranked = pods.map((pod) => ({ pod, rank: onNode.get(pod.spec.nodeName ?? '') ?? 0 }))
-  ranked.sort((a, b) => compare(a.pod, b.pod, a.rank, b.rank, nowMs))
+  const ranked = pods.map((pod) => standingOf(pod, onNode.get(pod.spec.nodeName ?? '') ?? 0))
+  ranked.sort((a, b) => compare(a, b, nowMs))
   return ranked.slice(0, count).map(({ pod }) => pod)
 }
 
+type Standing = ReturnType<typeof standingOf>
+
+/** All that is compared, read once: a sort looks at each of thousands of pods many times. */
+function standingOf(pod: Pod, neighbours: number) {
+  return {
+    pod,
+    neighbours,
+    uid: pod.metadata.uid ?? '',
+    isScheduled: Boolean(pod.spec.nodeName),
+    phase: phaseOrder[pod.status?.phase ?? ''] ?? 0,
+    isReady: isPodReady(pod),
+    cost: Number.parseInt(pod.metadata.annotations?.[deletionCost] ?? '0', 10) || 0,
+    readySinceMs: readySinceMs(pod),
+    restarts: maxRestarts(pod),
+    createdMs: parseTime(pod.metadata.creationTimestamp),
+  }
+}
+
 /** Negative when `a` is to be deleted before `b`. */
-function compare(a: Pod, b: Pod, rankA: number, rankB: number, nowMs: number): number {
+function compare(a: Standing, b: Standing, nowMs: number): number {
   return (
-    Number(Boolean(a.spec.nodeName)) - Number(Boolean(b.spec.nodeName)) ||
-    phase(a) - phase(b) ||
-    Number(isPodReady(a)) - Number(isPodReady(b)) ||
-    cost(a) - cost(b) ||
-    rankB - rankA ||
-    compareAges(readySinceMs(a), readySinceMs(b), a, b, nowMs) ||
-    maxRestarts(b).regular - maxRestarts(a).regular ||
-    maxRestarts(b).sidecar - maxRestarts(a).sidecar ||
-    compareAges(parseTime(a.metadata.creationTimestamp), parseTime(b.metadata.creationTimestamp), a, b, nowMs)
+    Number(a.isScheduled) - Number(b.isScheduled) ||
+    a.phase - b.phase ||
+    Number(a.isReady) - Number(b.isReady) ||
+    a.cost - b.cost ||
+    b.neighbours - a.neighbours ||
+    compareAges(a.readySinceMs, b.readySinceMs, a, b, nowMs) ||
+    b.restarts.regular - a.restarts.regular ||
+    b.restarts.sidecar - a.restarts.sidecar ||
+    compareAges(a.createdMs, b.createdMs, a, b, nowMs)
   )
 }
 
@@ -39,24 +57,17 @@ function compare(a: Pod, b: Pod, rankA: number, rankB: number, nowMs: number): n
  * Ages are compared by their order of magnitude (powers of two of nanoseconds), so that scaling down does not always hit
  * the newest ones of a rollout; within one order of magnitude the uid decides, which is as good as chance.
  */
-function compareAges(a: number | undefined, b: number | undefined, podA: Pod, podB: Pod, nowMs: number): number {
+function compareAges(
+  a: number | undefined,
+  b: number | undefined,
+  podA: Standing,
+  podB: Standing,
+  nowMs: number,
+): number {
   if (a === undefined || b === undefined || a === b) return 0
-  return magnitude(nowMs - a) - magnitude(nowMs - b) || (uid(podA) < uid(podB) ? -1 : 1)
+  return magnitude(nowMs - a) - magnitude(nowMs - b) || (podA.uid < podB.uid ? -1 : 1)
 }
 
 function magnitude(ageMs: number): number {
   return ageMs > 0 ? Math.floor(Math.log2(ageMs * 1e6)) : -1
-}
-
-function phase(pod: Pod): number {
-  return phaseOrder[pod.status?.phase ?? ''] ?? 0
-}
-
-function cost(pod: Pod): number {
-  const cost = Number.parseInt(pod.metadata.annotations?.[deletionCost] ?? '0', 10)
-  return Number.isNaN(cost) ? 0 : cost
-}
-
-function uid(pod: Pod): string {
-  return pod.metadata.uid ?? ''
 }
