@@ -166,7 +166,8 @@ export type HostDisk = Pick<
 }
 
 /** Where traffic to a Service goes: `ip:port` (or `*:port` for node ports) to the addresses behind it. */
-export type ServiceRules = ReadonlyMap<string, readonly string[] | 'drop'> & {
+export type ServiceRules = {
+  get(address: string): readonly string[] | 'drop' | undefined
   /** What they were made of, for whoever lists them. */
   readonly origin?: () => readonly unknown[]
   /** Which of those behind an address a client gets, where that is not always left to chance. */

@@ -12,16 +12,17 @@ export type RulesOfService = { readonly service: Service | undefined; readonly r
 const probabilityScale = 2 ** 31
 
 export function iptablesSave({ spec }: Service, rule: ServicePortRule): readonly string[] {
-  const { name, clusterIP, port, nodePort, externalIPs, internal, external } = rule
+  const { name, clusterIP, port, nodePort, externalIPs } = rule
+  const { internal, external, internalDropped, externalDropped } = rule.targets()
   const inner = `KUBE-${spec.internalTrafficPolicy === 'Local' ? 'SVL' : 'SVC'}-${chainHash(rule)}`
   const outer = `KUBE-${spec.externalTrafficPolicy === 'Local' ? 'SVL' : 'SVC'}-${chainHash(rule)}`
   const outside = `KUBE-EXT-${chainHash(rule)}`
-  const lines = [entry(rule, 'KUBE-SERVICES', clusterIP, port, ' cluster IP', inner, internal, rule.internalDropped)]
+  const lines = [entry(rule, 'KUBE-SERVICES', clusterIP, port, ' cluster IP', inner, internal, internalDropped)]
   const isOutside = nodePort > 0 || externalIPs.length > 0
-  if (nodePort > 0) lines.push(entry(rule, 'KUBE-NODEPORTS', '', nodePort, '', outside, external, rule.externalDropped))
+  if (nodePort > 0) lines.push(entry(rule, 'KUBE-NODEPORTS', '', nodePort, '', outside, external, externalDropped))
   for (const ip of externalIPs) {
     const what = spec.externalIPs?.includes(ip) ? ' external IP' : ' loadbalancer IP'
-    lines.push(entry(rule, 'KUBE-SERVICES', ip, port, what, outside, external, rule.externalDropped))
+    lines.push(entry(rule, 'KUBE-SERVICES', ip, port, what, outside, external, externalDropped))
   }
   if (isOutside && external.length > 0) lines.push(`-A ${outside} -j ${outer}`)
   lines.push(...choices(rule, inner, internal))

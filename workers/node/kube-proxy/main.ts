@@ -16,8 +16,9 @@ import type { Http } from '../../protocols/http.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
 import type { RulesOfService } from './iptables-save.ts'
-import { addTranslations, type OwnNode, type ServicePortRule, serviceRules } from './rules.ts'
+import { type OwnNode, type ServicePortRule, serviceRules } from './rules.ts'
 import type { ServiceHealth } from './service-health.ts'
+import { Translations } from './translations.ts'
 
 const healthPort = 10256
 const metricsPort = 10249
@@ -76,6 +77,8 @@ class Proxier {
   readonly #services
   readonly #slices
   readonly #rules = new Map<string, readonly ServicePortRule[]>()
+  readonly #table = new Translations()
+  readonly #withAffinity = new Set<ServicePortRule>()
   readonly #changed = new Set<string>()
   /** Services whose load balancers ask which nodes have a pod of theirs. */
   readonly #checked = new Set<string>()
@@ -152,13 +155,24 @@ class Proxier {
     this.lastSyncMs = this.#host.clock.nowMs()
     for (const key of this.#changed) {
       const service = this.#services.get(key)
-      const rules = service ? serviceRules(service, this.#slices.byIndex('service', key), this.#node) : []
-      if (rules.length > 0) this.#rules.set(key, rules)
-      else this.#rules.delete(key)
+      this.#replaceRules(key, service ? serviceRules(service, this.#slices.byIndex('service', key), this.#node) : [])
       this.#serveServiceHealth(key, service)
     }
     this.#changed.clear()
     this.#install()
+  }
+
+  #replaceRules(key: string, rules: readonly ServicePortRule[]): void {
+    for (const old of this.#rules.get(key) ?? []) {
+      this.#table.remove(old)
+      this.#withAffinity.delete(old)
+    }
+    for (const rule of rules) {
+      this.#table.add(rule)
+      if (rule.affinitySeconds) this.#withAffinity.add(rule)
+    }
+    if (rules.length > 0) this.#rules.set(key, rules)
+    else this.#rules.delete(key)
   }
 
   #serveServiceHealth(key: string, service: Service | undefined): void {
@@ -168,14 +182,12 @@ class Proxier {
   }
 
   #install(): void {
-    const table = new Map<string, readonly string[] | 'drop'>()
-    const all = [...this.#rules.values()].flat()
-    for (const rule of all) addTranslations(table, rule)
+    const table = this.#table
     const origin = () =>
       [...this.#rules].map(([key, rules]): RulesOfService => ({ service: this.#services.get(key), rules }))
-    const installed = Object.assign(table, { origin })
-    if (all.some((rule) => rule.affinitySeconds))
-      this.#affinity.use((part) => part.installWithAffinity(this.#host, installed, all))
+    const installed = { get: (address: string) => table.get(address), origin }
+    if (this.#withAffinity.size > 0)
+      this.#affinity.use((part) => part.installWithAffinity(this.#host, installed, this.#withAffinity))
     else this.#host.kernel.replaceServiceRules(installed)
     this.#synced = true
     this.#host.trace.state({ services: this.#rules.size, rules: table.size })

@@ -1,5 +1,5 @@
 // What a node does with traffic to Services: pure. From Services and their EndpointSlices to rules by service port, in the
-// shape of the iptables chains that kube-proxy would write, and from those to the kernel's translation table.
+// shape of the iptables chains that kube-proxy would write.
 // Like pkg/proxy/serviceport.go, topology.go and iptables/proxier.go.
 
 import type { Service, ServicePort } from '../../apis/core/types.ts'
@@ -18,6 +18,16 @@ export type ServicePortRule = {
   /** 0: none. */
   readonly nodePort: number
   readonly externalIPs: readonly string[]
+  /** For how long a client that is silent keeps its endpoint; undefined: it does not. */
+  readonly affinitySeconds: number | undefined
+  /**
+   * As they were when the rule was made, but worked out when first asked for: every node hears of every change, and through
+   * most of them no request goes.
+   */
+  targets(): Targets
+}
+
+type Targets = {
   /** Behind the cluster IP. */
   readonly internal: readonly string[]
   /** Behind node port and external addresses. */
@@ -25,8 +35,6 @@ export type ServicePortRule = {
   /** Whether there are endpoints, but none that a `Local` policy allows: traffic is dropped, not refused. */
   readonly internalDropped: boolean
   readonly externalDropped: boolean
-  /** For how long a client that is silent keeps its endpoint; undefined: it does not. */
-  readonly affinitySeconds: number | undefined
 }
 
 /** The rules of one Service; none for a Service without cluster IP. */
@@ -38,12 +46,7 @@ export function serviceRules(
   const { spec, metadata } = service
   if (!spec.clusterIP || spec.clusterIP === 'None' || spec.type === 'ExternalName') return []
   return (spec.ports ?? []).map((port) => {
-    const all = endpointsOf(port, slices)
-    const usable = usableEndpoints(all)
-    const near = nearEndpoints(usable, node)
-    const local = usableEndpoints(all.filter(({ endpoint }) => endpoint.nodeName === node.name))
-    const internal = spec.internalTrafficPolicy === 'Local' ? local : near
-    const external = spec.externalTrafficPolicy === 'Local' ? local : near
+    let targets: Targets | undefined
     return {
       name: `${metadata.namespace}/${metadata.name}${port.name ? `:${port.name}` : ''}`,
       protocol: port.protocol ?? 'TCP',
@@ -51,25 +54,24 @@ export function serviceRules(
       port: port.port,
       nodePort: spec.type === 'NodePort' || spec.type === 'LoadBalancer' ? (port.nodePort ?? 0) : 0,
       externalIPs: [...(spec.externalIPs ?? []), ...loadBalancerIPs(service)],
-      internal: internal.map(({ address }) => address),
-      external: external.map(({ address }) => address),
-      internalDropped: usable.length > 0 && internal.length === 0,
-      externalDropped: usable.length > 0 && external.length === 0,
+      targets: () => (targets ??= targetsOf(service, endpointsOf(port, slices), node)),
       affinitySeconds: spec.sessionAffinityConfig?.clientIP?.timeoutSeconds,
     }
   })
 }
 
-/** The kernel's table: for each address of a Service, who is behind it. */
-export function addTranslations(table: Map<string, readonly string[] | 'drop'>, rule: ServicePortRule): void {
-  // The simulated network knows no UDP: where a port has both protocols, TCP's endpoints count.
-  const set = (address: string, endpoints: readonly string[] | 'drop'): void => {
-    if (rule.protocol === 'TCP' || !table.has(address)) table.set(address, endpoints)
+function targetsOf({ spec }: Service, all: readonly Candidate[], node: OwnNode): Targets {
+  const usable = usableEndpoints(all)
+  const near = nearEndpoints(usable, node)
+  const local = usableEndpoints(all.filter(({ endpoint }) => endpoint.nodeName === node.name))
+  const internal = spec.internalTrafficPolicy === 'Local' ? local : near
+  const external = spec.externalTrafficPolicy === 'Local' ? local : near
+  return {
+    internal: internal.map(({ address }) => address),
+    external: external.map(({ address }) => address),
+    internalDropped: usable.length > 0 && internal.length === 0,
+    externalDropped: usable.length > 0 && external.length === 0,
   }
-  const external = rule.externalDropped ? 'drop' : rule.external
-  set(`${rule.clusterIP}:${rule.port}`, rule.internalDropped ? 'drop' : rule.internal)
-  if (rule.nodePort > 0) set(`*:${rule.nodePort}`, external)
-  for (const ip of rule.externalIPs) set(`${ip}:${rule.port}`, external)
 }
 
 type Candidate = { readonly address: string; readonly endpoint: Endpoint }

@@ -12,18 +12,19 @@ const mostClients = 100
 /** The lists belong to the kernel's rules: they outlast kube-proxy, but neither the machine's power nor their endpoint. */
 const listsOf = new WeakMap<ServiceRules, ReadonlyMap<string, Recent>>()
 
-/** Installs the table that was made of `rules`. */
+/** Installs the table; `rules` are those of it that have an affinity. */
 export function installWithAffinity(
   { kernel, clock }: Host,
   table: ServiceRules,
-  rules: readonly ServicePortRule[],
+  rules: Iterable<ServicePortRule>,
 ): void {
   const before = listsOf.get(kernel.machine.serviceRules)
   const lists = new Map<string, Recent>()
   const ruleOf = new Map<readonly string[], ServicePortRule>()
-  for (const rule of rules.filter(({ affinitySeconds }) => affinitySeconds)) {
-    ruleOf.set(rule.internal, rule).set(rule.external, rule)
-    for (const endpoint of [...rule.internal, ...rule.external]) {
+  for (const rule of rules) {
+    const { internal, external } = rule.targets()
+    ruleOf.set(internal, rule).set(external, rule)
+    for (const endpoint of [...internal, ...external]) {
       const name = listName(rule, endpoint)
       lists.set(name, before?.get(name) ?? new Map())
     }
