@@ -176,7 +176,7 @@ export class FailedScheduling {
 
 function couldPreempt({ pod, priority }: PodInfo, cache: NodeCache): boolean {
   if (pod.spec.preemptionPolicy === 'Never') return false
-  return cache.list.some((node) => [...node.pods.values()].some((other) => other.priority < priority))
+  return cache.list.some((node) => node.lowestPriority < priority)
 }
 
 /** The change to the pod's status, or undefined when it says so already. */

@@ -31,6 +31,8 @@ export class NodeInfo {
   readonly scalars = new Map<string, number>()
   nonZeroMilliCpu = 0
   nonZeroMemory = 0
+  /** Of its pods: only who is more important can preempt here. */
+  lowestPriority = Number.POSITIVE_INFINITY
   /** Rises with every change of the node or its pods. */
   generation = ++lastGeneration
   /** Where changes are noted. */
@@ -62,6 +64,7 @@ export class NodeInfo {
     if (hasPodAffinity(pod)) this.podsWithAffinity.add(pod)
     if (pod.requiredAntiAffinity.length > 0) this.podsWithRequiredAntiAffinity.add(pod)
     if (pod.hostPorts.length > 0) this.podsWithHostPorts.add(pod)
+    this.lowestPriority = Math.min(this.lowestPriority, pod.priority)
     this.#sum(pod, 1)
   }
 
@@ -72,7 +75,17 @@ export class NodeInfo {
     this.podsWithAffinity.delete(pod)
     this.podsWithRequiredAntiAffinity.delete(pod)
     this.podsWithHostPorts.delete(pod)
+    if (pod.priority === this.lowestPriority) this.lowestPriority = this.#nextLowestPriority()
     this.#sum(pod, -1)
+  }
+
+  #nextLowestPriority(): number {
+    let lowest = Number.POSITIVE_INFINITY
+    for (const { priority } of this.pods.values()) {
+      if (priority === this.lowestPriority) return priority
+      lowest = Math.min(lowest, priority)
+    }
+    return lowest
   }
 
   /** Makes what was found out about the node count no more. */

@@ -98,6 +98,7 @@ function selectVictims(
   original: NodeInfo,
   budgets: readonly PodDisruptionBudget[],
 ): Preemption | Rejection {
+  if (original.lowestPriority >= pod.priority) return noVictims
   const node = original.clone()
   const removed = new Set<PodInfo>()
   const remove = (other: PodInfo): void => {
@@ -112,7 +113,6 @@ function selectVictims(
   }
   const fits = (): Rejection | undefined => checkWithNominated(scheduler, pod, filters, node)
   const lower = [...node.pods.values()].filter((other) => other.priority < pod.priority)
-  if (lower.length === 0) return noVictims
   for (const other of lower) remove(other)
   const rejection = fits()
   const ordered = byImportance(lower)

@@ -1,5 +1,6 @@
 // What a scheduling cycle found out, as the trace shows it: every node with its rejection or its scores.
 import type { Host } from '../../simulation/host.ts'
+import type { Rejection } from './framework.ts'
 import type { NodeCache } from './node-cache.ts'
 import type { PodInfo } from './pod-info.ts'
 import type { Outcome } from './schedule-one.ts'
@@ -47,10 +48,10 @@ export function recordVerdict(
 export function verdictOf(outcome: Outcome, cache: NodeCache): Verdict {
   const { node, message, feasible, diagnosis, preemption } = outcome
   const told = toldIndexes(outcome)
-  const names = told.map((i) => feasible[i]?.name ?? '')
+  const names = namesOf(outcome, told)
   const plugins = outcome.scores.map(({ plugin, weight }) => ({ plugin, weight }))
   const numbers = packed(outcome, told)
-  const rejected = [...diagnosis.rejections].slice(0, mostRejected)
+  const rejected = firstRejections(outcome)
   const unseen = diagnosis.preFilter ?? diagnosis.absent
   const others = unseen ? unseenNames(outcome, cache, mostRejected - rejected.length) : []
   return {
@@ -99,15 +100,29 @@ function refusal(name: string, rejectedBy: string, reasons: readonly string[]): 
 
 /** Indexes of the feasible nodes to tell of, the best first; the chosen one is always among them. */
 function toldIndexes({ feasible, totals, node }: Outcome): number[] {
-  const all = [...feasible.keys()]
-  if (all.length <= mostPassed) return all
-  const least = Int32Array.from(totals).sort().at(-mostPassed) ?? 0
-  const better = all.filter((i) => (totals[i] ?? 0) > least)
-  const equal = all.filter((i) => totals[i] === least)
-  const told = [...better.sort((a, b) => (totals[b] ?? 0) - (totals[a] ?? 0) || a - b), ...equal].slice(0, mostPassed)
+  if (feasible.length <= mostPassed) return [...feasible.keys()]
+  const told: number[] = []
+  for (let i = 0; i < totals.length; i++) {
+    let place = told.length
+    while (place > 0 && (totals[told[place - 1] as number] as number) < (totals[i] as number)) place--
+    if (place === mostPassed) continue
+    told.splice(place, 0, i)
+    if (told.length > mostPassed) told.pop()
+  }
   const chosen = feasible.findIndex(({ name }) => name === node)
   if (!told.includes(chosen)) told[told.length - 1] = chosen
   return told
+}
+
+/** Apart from the verdict, which would otherwise keep the list of all feasible nodes alive. */
+function namesOf({ feasible }: Outcome, told: readonly number[]): string[] {
+  return told.map((i) => feasible[i]?.name ?? '')
+}
+
+function firstRejections({ diagnosis }: Outcome): (readonly [string, Rejection])[] {
+  const first: (readonly [string, Rejection])[] = []
+  for (const entry of diagnosis.rejections) if (first.push(entry) === mostRejected) break
+  return first
 }
 
 function unseenNames({ feasible, diagnosis }: Outcome, cache: NodeCache, most: number): string[] {
