@@ -4,6 +4,8 @@
 import { momentOf } from './yaml-time.ts'
 
 const bestWidth = 80
+/** Most keys and many values: none of the rules about digits, signs and spaces concerns them. */
+const onlyLetters = /^[A-Za-z]+$/
 
 export function printYaml(value: unknown): string {
   const out: string[] = []
@@ -53,6 +55,7 @@ function scalarOf(value: unknown, indent: number, column: number): string {
 
 /** Natural order: numbers in names by their value, letters after other signs. Like yaml.v2's keyList. */
 export function compareKeys(a: string, b: string): number {
+  if (onlyLetters.test(a) && onlyLetters.test(b)) return a < b ? -1 : Number(a > b)
   const [left, right] = [[...a], [...b]]
   for (let i = 0; i < left.length && i < right.length; i++) {
     const [l, r] = [left[i] ?? '', right[i] ?? '']
@@ -79,6 +82,7 @@ function digitsFrom(chars: readonly string[], start: number): string {
 type Analysis = { readonly plain: boolean; readonly single: boolean; readonly literal: boolean }
 
 function scalar(text: string, indent: number, column: number, isKey: boolean): string {
+  if (onlyLetters.test(text) && !words.test(text)) return text
   const { plain, single, literal } = analyze(text)
   if (text.includes('\n')) {
     if (literal && !isKey) return literalBlock(text, indent)
@@ -134,6 +138,7 @@ function literalBlock(text: string, indent: number): string {
 
 /** Breaks a scalar at single spaces once it passes the best width. */
 function folded(text: string, indent: number, column: number): string {
+  if (!text.includes(' ')) return text
   let out = ''
   let at = column
   for (let i = 0; i < text.length; i++) {

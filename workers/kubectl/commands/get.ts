@@ -12,6 +12,7 @@ import { exitWith, FatalLog } from '../klog.ts'
 import { absolutePath } from '../kubeconfig.ts'
 import { acceptForTables, ageOf, selectors } from '../list-request.ts'
 import { parseColumnsFile, parseCustomColumns, printCustomColumns } from '../printers/custom-columns.ts'
+import { printList } from '../printers/list-printer.ts'
 import { isFormat, type ObjectPrinter, objectPrinter, outputOf, splitOutput } from '../printers/printer.ts'
 import { printTable, type Table, type TableOptions, tableOf } from '../printers/table-printer.ts'
 import { getRaw } from '../raw-request.ts'
@@ -96,7 +97,10 @@ export const get: Command = {
     else if (print && (objects.length > 0 || errors.length === 0)) {
       const [first] = objects
       if (single && first && objects.length === 1) context.out(print(first.object, ''))
-      else if (!single || objects.length > 1) context.out(print(listOf(objects.map(({ object }) => object)), ''))
+      else if (!single || objects.length > 1) {
+        const items = objects.map(({ object }) => object)
+        context.out(await printList(items, format, print, () => context.host.clock.sleep(0)))
+      }
     }
     throwAll(errors)
   },
@@ -135,7 +139,7 @@ async function getObjects(
       const found = name
         ? [await getOne<JsonObject>(context, client, resource, namespace, name)]
         : await client.list<JsonObject>(resource, namespace, selectors(context))
-      objects.push(...found.map((object) => ({ resource, object: withType(resource, object) })))
+      for (const object of found) objects.push({ resource, object: withType(resource, object) })
     })
   const sortBy = context.flags.string('sort-by')
   return {
@@ -150,10 +154,6 @@ async function getObjects(
     single: requests.single,
     errors,
   }
-}
-
-function listOf(items: readonly JsonObject[]): JsonObject {
-  return { apiVersion: 'v1', items, kind: 'List', metadata: { resourceVersion: '' } }
 }
 
 type Requests = {
@@ -278,7 +278,7 @@ async function listTable(context: Context, client: Client, resource: ApiResource
     })
     const page = tableOf(body, ageOf(context))
     columns = page.columns
-    rows.push(...page.rows)
+    for (const row of page.rows) rows.push(row)
     from = stringAt(body, 'metadata', 'continue') || undefined
   } while (from)
   return { columns, rows }
