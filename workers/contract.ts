@@ -334,6 +334,8 @@ export type MessageView = {
   readonly sentAtMs: number
   /** Infinity: held back by a cut link. */
   readonly arrivesAtMs: number
+  /** Of one that is held back: between which machines, and when its connection is given up at the latest. */
+  readonly held?: { readonly between: readonly string[]; readonly untilMs: number }
   /** `POST pods`, `watch MODIFIED Pod default/web-1`. */
   readonly label: string
   /** uid of the object that it is about, or ''. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Frame, MessageView, ObjectView, PodView, SandboxView } from '../../workers/contract.ts'
+import type { Frame, MachineView, MessageView, ObjectView, PodView, SandboxView } from '../../workers/contract.ts'
 import { foldFrame } from './follow-cluster.ts'
 import { createMirror } from './mirror.ts'
 import { emptyFrame } from './testing/empty-frame.ts'
@@ -102,6 +102,20 @@ describe('folding frames', () => {
     expect([...mirror.messages.keys()]).toEqual([1, 2])
     foldFrame(mirror, frame({ rate: 0, playing: false }))
     expect([...mirror.messages.values()].map(({ id, shownForMs }) => [id, shownForMs])).toEqual([[2, 90]])
+  })
+
+  test('a message waits at a cut link until that is mended, or its connection is given up', () => {
+    const mirror = createMirror()
+    const machine = (name: string, partition: MachineView['partition']) => ({ name, partition }) as MachineView
+    const heldFor = (id: number, between: readonly string[]) =>
+      ({ id, sentAtMs: 0, arrivesAtMs: Infinity, held: { between, untilMs: 45_000 } }) as MessageView
+    const machines = [machine('a', 'none'), machine('b', 'both'), machine('c', 'incoming')]
+    foldFrame(mirror, frame({ nowMs: 9000, machines, messages: [heldFor(1, ['a', 'b']), heldFor(2, ['a', 'c'])] }))
+    expect([...mirror.messages.keys()]).toEqual([1, 2])
+    foldFrame(mirror, frame({ nowMs: 10_000, machines: [machine('b', 'none')] }))
+    expect([...mirror.messages.keys()]).toEqual([2])
+    foldFrame(mirror, frame({ nowMs: 46_000 }))
+    expect(mirror.messages.size).toBe(0)
   })
 
   test('a message is shown long enough to be seen, and let go of afterwards', () => {

@@ -175,8 +175,14 @@ function foldMessages(mirror: Mirror, frame: Frame): void {
     mirror.messages.set(message.id, { shownForMs, route: routeOf(message), ...message })
   }
   const goneBefore = frame.nowMs - 4 * behindMs * Math.max(frame.rate, 0.001)
-  for (const { id, sentAtMs, shownForMs } of mirror.messages.values())
-    if (sentAtMs + shownForMs < goneBefore || mirror.messages.size > maxMessages) mirror.messages.delete(id)
+  const isLinked = (machine: string) => mirror.machines.get(machine)?.partition === 'none'
+  for (const { id, sentAtMs, shownForMs, held } of mirror.messages.values()) {
+    // Over a link that is mended, what was held back goes as a new message.
+    const isOver = held
+      ? held.untilMs < frame.nowMs || held.between.every(isLinked)
+      : sentAtMs + shownForMs < goneBefore
+    if (isOver || mirror.messages.size > maxMessages) mirror.messages.delete(id)
+  }
 }
 
 /** Time was jumped over: nothing of what moved then moves now. */

@@ -6,6 +6,7 @@ import type { EtcdRequest } from '../protocols/etcd.ts'
 import type { HttpRequest, HttpResponse } from '../protocols/http.ts'
 import type { KubeApiRequest, KubeApiResponse, WatchEvent } from '../protocols/kube-api.ts'
 import type { RaftMessage, RaftRequest, RaftResponse } from '../protocols/raft.ts'
+import { connectionLostMs } from '../simulation/network.ts'
 import type { MessageRecord, TraceRecord } from '../simulation/trace.ts'
 import type { EndNames } from './end-names.ts'
 
@@ -21,7 +22,12 @@ export function messageView(record: TraceRecord & MessageRecord, root: number, n
     label: labelOf(record),
     about: aboutOf(record),
     root,
+    ...(Number.isFinite(record.arrivesAtMs) ? {} : { held: holdOf(record) }),
   }
+}
+
+function holdOf({ from, to, sentAtMs }: MessageRecord): NonNullable<MessageView['held']> {
+  return { between: [from.machine, to.machine], untilMs: sentAtMs + connectionLostMs }
 }
 
 /** How long a message of a story should be seen, in ms: what changes something long, questions and answers briefly. */
