@@ -200,6 +200,21 @@ describe('time', () => {
     expect(await again({ ...recording, inputs: inputsBy(upMs + 20_000), untilMs: upMs + 20_000 })).toBe('unknown')
   })
 
+  it('is told in fewer frames while the cluster only hums, and in all of them once somebody acts', async () => {
+    const { playground, page } = await open({ ...recording, inputs: [], untilMs: upMs })
+    const framesWithin = async (ms: number) => {
+      const { frames, nowMs } = page
+      while (page.nowMs < nowMs + ms) await settle()
+      return page.frames - frames
+    }
+    await playground.play()
+    await framesWithin(12_000)
+    expect(await framesWithin(1000)).toBeLessThan(18)
+    await playground.exec('kubectl create deployment web --image=nginx')
+    expect(await framesWithin(500)).toBeGreaterThan(24)
+    await playground.pause()
+  })
+
   it('does not bury a page that sleeps under frames, and passes nevertheless', async () => {
     const frames: Frame[] = []
     let wallMs = 0

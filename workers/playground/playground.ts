@@ -52,6 +52,7 @@ export class Playground implements ClusterApi {
       seed: recording.seed,
       topology: recording.topology,
       settle: () => this.#surroundings.settle(),
+      giveWay: () => this.#time?.giveWay(),
     })
     this.#cluster = cluster
     const projector = new Projector(cluster.simulation.trace, recording.topology)

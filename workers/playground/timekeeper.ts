@@ -18,10 +18,15 @@ export type Surroundings = {
   fail(error: unknown): void
 }
 
-/** A slice of work ends after this much real time, so that the worker stays answerable; a longer one when it is in haste. */
+/** A slice of work ends after this much real time, so that the worker stays answerable. */
 const sliceMs = 8
-const hasteSliceMs = 24
 const frameMs = 16
+/**
+ * While a cluster only hums at the speed of life, frames come this far apart: waking up costs more than its work, and the page
+ * moves messages on by itself. They get there little by little, since the page expects each gap to be as the last one.
+ */
+const quietFrameMs = 64
+const slowerByMs = 0.25
 /** In haste the clock is not looked at after each instant, most of which are over sooner than that is. */
 const instantsPerLook = 16
 /** How often it is told how far a run in haste has come. */
@@ -46,6 +51,10 @@ export class Timekeeper {
   #isJump = false
   #frameNumber = 0
   #unseen = 0
+  #gapMs = frameMs
+  #wake: (() => void) | undefined
+  /** In real time. */
+  #gaveWayAtMs = 0
   /** Everything that moves virtual time or acts on the cluster goes through here, one after the other. */
   #turn: Promise<unknown> = Promise.resolve()
 
@@ -89,6 +98,7 @@ export class Timekeeper {
   play(): Promise<void> {
     if (!this.#playing) this.pacer.reset(this.#surroundings.nowMs())
     this.#playing = true
+    this.#wake?.()
     return this.inTurn(async () => this.sendFrame())
   }
 
@@ -165,7 +175,7 @@ export class Timekeeper {
     const { simulation } = this.#cluster
     let lastFrame = this.#surroundings.nowMs()
     for (;;) {
-      const sliceEnd = this.#surroundings.nowMs() + hasteSliceMs
+      const sliceEnd = this.#surroundings.nowMs() + sliceMs
       let instants = 0
       const isUsedUp = () => ++instants % instantsPerLook === 0 && this.#surroundings.nowMs() > sliceEnd
       const reached = await simulation.run(untilMs, () => isDone() || isUsedUp())
@@ -179,14 +189,24 @@ export class Timekeeper {
     }
   }
 
+  /** Slices end between instants; one that is long, as when a thousand machines are switched on, lets the page's questions in. */
+  giveWay(): Promise<void> | undefined {
+    const nowMs = this.#surroundings.nowMs()
+    if (nowMs - this.#gaveWayAtMs < sliceMs) return undefined
+    this.#gaveWayAtMs = nowMs
+    return this.#surroundings.pause(0)
+  }
+
   /** Plays for ever, whenever it is to be played. */
   async loop(): Promise<void> {
     this.pacer.reset(this.#surroundings.nowMs())
     for (;;) {
+      if (!this.#playing) await new Promise<void>((resolve) => (this.#wake = resolve))
       const beganMs = this.#surroundings.nowMs()
-      if (this.#playing) await this.inTurn(() => this.#slice())
+      await this.inTurn(() => this.#slice())
       const usedMs = this.#surroundings.nowMs() - beganMs
-      await this.#surroundings.pause(this.#playing ? Math.max(0, frameMs - usedMs) : frameMs)
+      if (usedMs > sliceMs) this.#gapMs = Math.max(frameMs, this.#gapMs - sliceMs)
+      await this.#surroundings.pause(Math.max(0, this.#gapMs - usedMs))
     }
   }
 
@@ -254,7 +274,7 @@ export class Timekeeper {
     const nowMs = this.shownMs
     if (this.#goalMs !== undefined) this.#projector.tellNoMessages()
     else if (this.#isJump) this.#projector.tellUnderWay(nowMs)
-    const seen = this.#onFrame({
+    const frame: Frame = {
       number: this.#frameNumber,
       nowMs,
       headMs: this.headMs,
@@ -268,14 +288,19 @@ export class Timekeeper {
       booted,
       ...this.#projector.takeChanges(),
       terminal: this.#terminal.splice(0),
-    })
+    }
+    this.#gapMs = isQuiet(frame) ? Math.min(quietFrameMs, this.#gapMs + slowerByMs) : frameMs
     this.#isJump = false
     // The page answers each frame when it has taken it in.
-    Promise.resolve(seen).then(
+    Promise.resolve(this.#onFrame(frame)).then(
       () => {
         this.#unseen -= 1
       },
       () => undefined,
     )
   }
+}
+
+function isQuiet({ rate, objects, terminal, messages }: Frame): boolean {
+  return rate === 1 && objects.length === 0 && terminal.length === 0 && messages.every(({ root }) => root === 0)
 }
