@@ -1,4 +1,5 @@
 // The files that `kubeadm init` and `kubeadm join` leave on the disks of machines before anything runs.
+import { memoize } from '../apimachinery/memoize.ts'
 import type { Topology, TopologyMachine } from '../contract.ts'
 import {
   apiServerCertificates,
@@ -50,9 +51,7 @@ export function isNode({ role }: TopologyMachine): boolean {
 }
 
 /** Whether nodes are machines of a provider: what runs on them is told so. */
-export function isInCloud({ machines }: Topology): boolean {
-  return machines.some(({ role }) => role === 'cloud')
-}
+export const isInCloud = memoize(({ machines }: Topology) => machines.some(({ role }) => role === 'cloud'))
 
 /** The laptop knows the machines by their names. */
 function hostsFile({ machines }: Topology): string {
@@ -60,12 +59,12 @@ function hostsFile({ machines }: Topology): string {
 }
 
 /** Where clients find an API server: at the load balancer, if there is one. `192.168.1.10:6443`. */
-export function apiServerAddress({ machines }: Topology): string {
+export const apiServerAddress = memoize(({ machines }: Topology): string => {
   const door =
     machines.find(({ role }) => role === 'load-balancer') ?? machines.find(({ role }) => role === 'control-plane')
   if (!door) throw new Error('the topology has no control-plane machine')
   return localServer(door)
-}
+})
 
 /** What runs on a control-plane machine speaks to the API server beside it. */
 function localServer({ address }: TopologyMachine): string {

@@ -4,30 +4,43 @@ import type { Trace, TraceRecord } from '../simulation/trace.ts'
 
 export class CauseArchive {
   readonly #trace: Pick<Trace, 'find'>
-  readonly #kept = new Map<number, TraceRecord>()
-  readonly #ring: number[]
-  #next = 0
+  /** Ids rise, so that a record is found by halving: nearly all are kept and never asked for. */
+  readonly #ring: TraceRecord[] = []
+  readonly #most: number
+  #count = 0
 
-  /** Keeps the newest 2^`bits`. */
-  constructor(trace: Pick<Trace, 'find'>, bits = 15) {
+  constructor(trace: Pick<Trace, 'find'>, most = 2 ** 15) {
     this.#trace = trace
-    this.#ring = new Array<number>(1 << bits).fill(0)
+    this.#most = most
   }
 
   /** Takes in a record that a person's action, or something broken, led to. */
   keep(record: TraceRecord): void {
-    const place = this.#next++ % this.#ring.length
-    this.#kept.delete(this.#ring[place] ?? 0)
-    this.#ring[place] = record.id
-    this.#kept.set(record.id, record)
+    this.#ring[this.#count++ % this.#most] = record
   }
 
   find(id: number): TraceRecord | undefined {
-    return this.#trace.find(id) ?? this.#kept.get(id)
+    return this.#trace.find(id) ?? this.#findKept(id)
   }
 
   /** What is kept, oldest first. */
-  records(): Iterable<TraceRecord> {
-    return this.#kept.values()
+  *records(): Generator<TraceRecord> {
+    for (let at = this.#count - this.#ring.length; at < this.#count; at++) yield this.#at(at)
+  }
+
+  #findKept(id: number): TraceRecord | undefined {
+    let [low, high] = [this.#count - this.#ring.length, this.#count]
+    while (low < high) {
+      const middle = Math.floor((low + high) / 2)
+      const record = this.#at(middle)
+      if (record.id === id) return record
+      if (record.id > id) high = middle
+      else low = middle + 1
+    }
+    return undefined
+  }
+
+  #at(count: number): TraceRecord {
+    return this.#ring[count % this.#most] as TraceRecord
   }
 }

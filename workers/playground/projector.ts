@@ -61,8 +61,9 @@ export class Projector {
   /** What the page looks at: the live picture, or one of the past. */
   #shown: Picture
   readonly #changes = new Changes()
-  /** When the newest messages arrive; pruned when it grows. */
+  /** When the newest messages arrive; pruned whenever it has doubled. */
   #arrivals: number[] = []
+  #mostArrivals = maxMessages
   /** The newest message that a person set off. */
   #tale: Tale = noTale
 
@@ -84,8 +85,7 @@ export class Projector {
 
   /** When the messages now under way arrive. */
   arrivalsAfter(nowMs: number): number[] {
-    this.#arrivals = this.#arrivals.filter((atMs) => atMs > nowMs)
-    return [...this.#arrivals]
+    return this.#arrivals.filter((atMs) => atMs > nowMs)
   }
 
   get objects(): ReadonlyMap<string, KnownObject> {
@@ -243,11 +243,17 @@ export class Projector {
     changes.messages.push(record)
     // Faster than a page can show: let go of the older half at once, so that nothing piles up between two frames.
     if (changes.messages.length > 2 * maxMessages) changes.messages = changes.messages.slice(-maxMessages)
-    this.#arrivals.push(record.arrivesAtMs)
-    if (this.#arrivals.length > 4 * maxMessages) this.#arrivals = this.arrivalsAfter(record.sentAtMs)
+    if (!Number.isFinite(record.arrivesAtMs)) return
+    this.#addArrival(record)
     const screenMs = root === 0 ? 0 : screenMsOf(record)
-    if (screenMs > 0 && Number.isFinite(record.arrivesAtMs))
+    if (screenMs > 0)
       this.#tale = { arrivesAtMs: record.arrivesAtMs, tookMs: record.arrivesAtMs - record.sentAtMs, screenMs }
+  }
+
+  #addArrival({ sentAtMs, arrivesAtMs }: MessageRecord): void {
+    if (this.#arrivals.push(arrivesAtMs) <= this.#mostArrivals) return
+    this.#arrivals = this.arrivalsAfter(sentAtMs)
+    this.#mostArrivals = maxMessages + 2 * this.#arrivals.length
   }
 
   #addLine(record: TraceRecord): void {

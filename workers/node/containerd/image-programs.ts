@@ -74,12 +74,14 @@ function looksMistyped(command: string): boolean {
 /** What a program of the image sees of its container. */
 export function contextOf(
   container: RunningContainer,
-  how: Pick<ContainerContext, 'isInit' | 'stdin' | 'tty'>,
+  { isInit, stdin, tty }: Pick<ContainerContext, 'isInit' | 'stdin' | 'tty'>,
 ): ContainerContext {
   const { image, sandbox } = container
   const { config } = container.value
   return {
-    ...how,
+    isInit,
+    stdin,
+    tty,
     sandbox: sandbox.config,
     image: image.repoTags[0] ?? image.repository,
     ports: config.ports.filter((port) => port.protocol === 'TCP').map((port) => port.containerPort),
