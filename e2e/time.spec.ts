@@ -33,3 +33,17 @@ test('time stands while paused, and a step lets one message arrive', async ({ pa
   await time.getByRole('button', { name: 'Play' }).click()
   await expect(pods(page, 'hello-web-')).toHaveCount(3, { timeout: 30_000 })
 })
+
+test('a paused page draws nothing, though messages stand on its wires', async ({ page, troubles: _ }) => {
+  await visit(page)
+  await page.getByRole('button', { name: 'Pause' }).click()
+  await page.getByRole('button', { name: 'Step forward' }).click()
+  const framesAskedFor = () =>
+    page.evaluate(async () => {
+      // The browser numbers all that are asked for.
+      const before = requestAnimationFrame(() => {})
+      await new Promise((resolve) => setTimeout(resolve, 1000))
+      return requestAnimationFrame(() => {}) - before - 1
+    })
+  await expect.poll(framesAskedFor).toBe(0)
+})

@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useRef } from 'react'
 import { currentCluster, onFrame, shownCluster } from '../../state/cluster-store.ts'
 import { shownMs, usePlayback } from '../../state/playback.ts'
-import { isMotionReduced, useColouring } from '../../state/preferences.ts'
+import { isMotionReduced, useColouring, usePreferences } from '../../state/preferences.ts'
 import { useSelection } from '../../state/selection.ts'
 import { beginDrawing, pixelRatio, sightOf } from './canvas-view.ts'
 import { type Drawn, drawMessages } from './draw-messages.ts'
@@ -15,7 +15,7 @@ import type { Way } from './wires.ts'
 const readableRate = 0.12
 
 /**
- * The canvas over the cards on which messages move and pods fly. It draws only while something is under way.
+ * The canvas over the cards on which messages move and pods fly. It draws only while something is under way and time passes.
  * `drawn` tells where the messages are, to find one under the pointer.
  */
 export function MessageLayer({
@@ -36,6 +36,7 @@ export function MessageLayer({
     let ways = new Map<string, Way>()
     const sprites = new Sprites()
     let frame = 0
+    let isBlank = true
     const draw = () => {
       frame = 0
       // A pod has landed when its card shows it.
@@ -50,8 +51,9 @@ export function MessageLayer({
       sprites.begin(view, pixelRatio())
       const { target } = useSelection.getState()
       const { playing, rate } = usePlayback.getState()
+      const nowMs = shownMs()
       const result = drawMessages(context, layout, cluster, ways, {
-        nowMs: shownMs(),
+        nowMs,
         rate,
         zoom: view.zoom,
         sight: sightOf(element, view),
@@ -62,19 +64,23 @@ export function MessageLayer({
         selectedMessage: target?.type === 'message' ? target.id : -1,
       })
       drawn.current = result.drawn
-      if (result.isMoving) soon()
+      isBlank = !result.isMoving
+      if (result.isMoving && (playing || nowMs !== cluster.nowMs)) soon()
     }
     const soon = () => {
       frame ||= requestAnimationFrame(draw)
     }
     const stops = [
       onFrame((cluster) => {
-        if (cluster.messages.size > 0 || cluster.flights.length > 0) soon()
+        if (!isBlank || cluster.messages.size > 0 || cluster.flights.length > 0) soon()
       }),
       onViewport(soon),
       useSelection.subscribe(soon),
       usePlayback.subscribe(soon),
+      usePreferences.subscribe(soon),
     ]
+    const resized = new ResizeObserver(soon)
+    resized.observe(element)
     const themed = requestAnimationFrame(() => {
       palette = readPalette(element)
       soon()
@@ -87,6 +93,7 @@ export function MessageLayer({
     return () => {
       document.fonts.removeEventListener('loadingdone', onTypeface)
       for (const stop of stops) stop()
+      resized.disconnect()
       cancelAnimationFrame(frame)
       cancelAnimationFrame(themed)
       sprites.forget()
