@@ -8,15 +8,18 @@ const current = prefix + build
 /** Names with a hash of the content in them never change what they hold. */
 const hashed = /\/assets\/.+-[\w-]{8}\.\w+$/
 /**
- * Between two files. The browser compiles each script that is kept, which takes seconds for all of them: little by little,
- * nobody who looks at the page notices.
+ * Between two files. Keeping all of them takes seconds of the processor: little by little, and slower still while the page says
+ * that it has much to draw. It never stops, since a browser allows an installation five minutes.
  */
-const pauseMs = 25
+const pauseMs = { quiet: 25, busy: 300 }
+const busyForMs = 2000
+let busyUntilMs = 0
 
 self.addEventListener('install', (event) => event.waitUntil(fill()))
 self.addEventListener('activate', (event) => event.waitUntil(forgetOldBuilds()))
 self.addEventListener('message', (event) => {
   if (event.data === 'take over') self.skipWaiting()
+  if (event.data === 'busy') busyUntilMs = Date.now() + busyForMs
 })
 self.addEventListener('fetch', (event) => {
   const { request } = event
@@ -61,7 +64,7 @@ async function fill() {
     const response = kept ?? (await fetch(href, { cache: hashed.test(href) ? 'default' : 'no-cache' }))
     if (!response.ok) throw new Error(`${response.status} ${href}`)
     await cache.put(href, response)
-    await new Promise((resolve) => setTimeout(resolve, pauseMs))
+    await new Promise((resolve) => setTimeout(resolve, Date.now() < busyUntilMs ? pauseMs.busy : pauseMs.quiet))
   }
 }
 

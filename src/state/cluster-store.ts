@@ -34,6 +34,11 @@ export function shownCluster(): ReadonlyMirror {
   return useStore.getState()
 }
 
+/** Whether there is much to draw. */
+export function isBusy(): boolean {
+  return mirror.messages.size >= manyMessages
+}
+
 /** Calls `listener` after every frame. */
 export function onFrame(listener: (cluster: ReadonlyMirror) => void): () => void {
   listeners.add(listener)
@@ -65,7 +70,7 @@ function showAtOnce(): void {
 
 /** While much goes on, every other beat is left to the trace. */
 function showInTurn(_nowMs: number, beat: number): void {
-  if (beat % 2 === 0 || mirror.messages.size < manyMessages) show()
+  if (beat % 2 === 0 || !isBusy()) show()
 }
 
 function show(): void {
