@@ -1,6 +1,6 @@
-// The cluster where people meet it: in the page's Web Worker, playing at 100×, with the past that it keeps and the frames that
+// The cluster where people meet it: in the page's Web Worker, with the past that it keeps and the frames that
 // it sends. Chromium's own trace says what each task of the worker's thread took; the engine's helper threads are not in that.
-import type { Browser } from 'playwright'
+import type { Browser, Page } from 'playwright'
 import { percentile } from './frame-gaps.ts'
 import { address, inBrowser, viewport } from './in-browser.ts'
 import type { Measure } from './measure.ts'
@@ -14,42 +14,69 @@ type TraceEvent = {
   readonly args?: { readonly name?: string }
 }
 
+const create = 'kubectl create deployment bench --image=nginx:1.27'
+
 export async function* measureWorker(only: string | undefined): AsyncGenerator<Measure> {
-  for (const [nodes, pods, goalSeconds] of [
-    [100, 1000, 1.5],
-    [1000, 10_000, 30],
-  ] as const) {
-    const name = `worker: ${pods} on ${nodes} nodes`
-    if (only !== undefined && !name.includes(only)) continue
-    yield* inBrowser('dist', async function* (browser) {
-      const { bootSeconds, slices } = await startPods(browser, nodes, pods)
-      const seconds = slices.reduce((sum, ms) => sum + ms, 0) / 1000
-      yield { name: `${name}: nodes up after`, value: bootSeconds, unit: 's', goal: null }
-      yield { name: `${name}: processor time`, value: seconds, unit: 's', goal: goalSeconds }
-      yield { name: `${name}: slice, p99`, value: percentile(slices, 0.99), unit: 'ms', goal: null }
-      yield { name: `${name}: longest slice`, value: slices.at(-1) ?? 0, unit: 'ms', goal: 12 }
-    })
+  const benches: Record<string, (browser: Browser, name: string) => AsyncGenerator<Measure>> = {
+    'worker: at rest': measureRest,
+    'worker: 1000 on 100 nodes': (browser, name) => measurePods(browser, name, 100, 1.5),
+    'worker: 10000 on 1000 nodes': (browser, name) => measurePods(browser, name, 1000, 30),
+    'worker: rollout of 1000 behind a Service': measureRollout,
   }
+  for (const [name, measure] of Object.entries(benches))
+    if (name.includes(only ?? '')) yield* inBrowser('dist', (browser) => measure(browser, name))
 }
 
-async function startPods(browser: Browser, nodes: number, pods: number) {
+async function* measureRest(browser: Browser, name: string): AsyncGenerator<Measure> {
+  const seconds = 20
+  const page = await opened(browser, 3, 1)
+  // The last of the addons are still coming up.
+  await page.waitForTimeout(15_000)
+  const slices = await slicesDuring(browser, page, () => page.waitForTimeout(1000 * seconds))
+  yield { name: `${name}: share of a core at 1×`, value: (100 * secondsOf(slices)) / seconds, unit: '%', goal: 2 }
+}
+
+async function* measurePods(browser: Browser, name: string, nodes: number, goal: number): AsyncGenerator<Measure> {
+  const page = await opened(browser, nodes, 100)
+  const bootSeconds = await page.evaluate(() => performance.now() / 1000)
+  const slices = await slicesDuring(browser, page, () => rollOut(page, `${create} --replicas=${10 * nodes}`))
+  yield { name: `${name}: nodes up after`, value: bootSeconds, unit: 's', goal: null }
+  yield { name: `${name}: processor time`, value: secondsOf(slices), unit: 's', goal }
+  yield { name: `${name}: slice, p99`, value: percentile(slices, 0.99), unit: 'ms', goal: null }
+  yield { name: `${name}: longest slice`, value: slices.at(-1) ?? 0, unit: 'ms', goal: 12 }
+}
+
+async function* measureRollout(browser: Browser, name: string): AsyncGenerator<Measure> {
+  const page = await opened(browser, 100, 100)
+  await rollOut(page, `${create} --replicas=1000 && kubectl expose deployment bench --port=80`)
+  const slices = await slicesDuring(browser, page, () => rollOut(page, 'kubectl rollout restart deployment/bench'))
+  yield { name, value: secondsOf(slices), unit: 's', goal: null }
+}
+
+async function opened(browser: Browser, nodes: number, speed: number): Promise<Page> {
   const page = await browser.newPage({ viewport, serviceWorkers: 'block' })
-  const exec = async (line: string) => {
-    if ((await page.evaluate((text) => window.wheelhouse?.exec(text), line)) !== 0) throw new Error(`failed: ${line}`)
-  }
   await page.goto(`${address}?seed=1&workers=${nodes}`)
   await page.locator('.time-track').waitFor({ timeout: 300_000 })
-  const bootSeconds = await page.evaluate(() => performance.now() / 1000)
-  await page.evaluate(() => window.wheelhouse?.setSpeed(100))
-  await browser.startTracing(page, { categories: ['-*', 'toplevel'] })
-  await exec(`kubectl create deployment bench --image=nginx:1.27 --replicas=${pods}`)
-  await exec('kubectl rollout status deployment/bench')
-  await page.evaluate(() => window.wheelhouse?.pause())
-  return { bootSeconds, slices: slicesOfWorker(JSON.parse(String(await browser.stopTracing())).traceEvents) }
+  await page.evaluate((value) => window.wheelhouse?.setSpeed(value), speed)
+  return page
+}
+
+/** Types a line, and waits for the Deployment. */
+async function rollOut(page: Page, line: string): Promise<void> {
+  const whole = `${line} && kubectl rollout status deployment/bench`
+  if ((await page.evaluate((text) => window.wheelhouse?.exec(text), whole)) !== 0) throw new Error(`failed: ${whole}`)
+}
+
+function secondsOf(slices: readonly number[]): number {
+  return slices.reduce((sum, ms) => sum + ms, 0) / 1000
 }
 
 /** Processor time in ms of each task, the shortest first. */
-function slicesOfWorker(events: readonly TraceEvent[]): readonly number[] {
+async function slicesDuring(browser: Browser, page: Page, act: () => Promise<void>): Promise<readonly number[]> {
+  await browser.startTracing(page, { categories: ['-*', 'toplevel'] })
+  await act()
+  await page.evaluate(() => window.wheelhouse?.pause())
+  const events: readonly TraceEvent[] = JSON.parse(String(await browser.stopTracing())).traceEvents
   const thread = events.find(({ name, args }) => name === 'thread_name' && args?.name === 'DedicatedWorker thread')
   const tasks = events.filter(
     ({ name, pid, tid }) => name === 'ThreadControllerImpl::RunTask' && pid === thread?.pid && tid === thread.tid,
