@@ -71,19 +71,3 @@ export function mattersToOwner(old: Pod, pod: Pod): boolean {
 export function parseTime(timestamp: string | undefined): number {
   return timestamp ? Date.parse(timestamp) : 0
 }
-
-/** The most restarts of any of a pod's containers: of regular ones, and of sidecars. */
-export function maxRestarts(pod: Pod): { regular: number; sidecar: number } {
-  const most = (counts: readonly number[]) => counts.reduce((max, count) => Math.max(max, count), 0)
-  const sidecars = new Set(
-    (pod.spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always').map(({ name }) => name),
-  )
-  return {
-    regular: most((pod.status?.containerStatuses ?? []).map(({ restartCount }) => restartCount)),
-    sidecar: most(
-      (pod.status?.initContainerStatuses ?? [])
-        .filter(({ name }) => sidecars.has(name))
-        .map(({ restartCount }) => restartCount),
-    ),
-  }
-}

@@ -9,8 +9,8 @@ import {
   nameIsDnsSubdomain,
 } from '../../../apimachinery/name-validation.ts'
 import { isValidSelector } from '../../apps/template-validation.ts'
+import { internalPodTemplate } from '../../core/pod/internal-pod.ts'
 import { validatePodTemplate } from '../../core/pod/validation.ts'
-import { internalPodTemplate } from '../../internal-json.ts'
 import {
   fieldIsImmutable,
   validateImmutable,

@@ -6,8 +6,10 @@ import { validateIp } from './validation.ts'
 
 export { validateResourceClaims } from './claims-validation.ts'
 export { validateClaimNames, validateEphemeralVolume } from './ephemeral-volumes.ts'
+export { validatePodAffinities } from './pod-affinity-validation.ts'
 export { validatePodResources, withPodRequests } from './pod-level-resources.ts'
 export { validateSpreadConstraints } from './spread-validation.ts'
+export { validateSysctls } from './sysctl-validation.ts'
 
 /** Users of its own are no good to a pod in a namespace of the node's. */
 export function validateHostUsers(spec: PodSpec, path: string): FieldError[] {

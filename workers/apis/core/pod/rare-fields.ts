@@ -31,6 +31,9 @@ export function hasRareFields(spec: PodSpec): boolean {
   return Boolean(
     fields.some((field) => spec[field] !== undefined) ||
       spec.dnsPolicy === 'None' ||
+      spec.affinity?.podAffinity ||
+      spec.affinity?.podAntiAffinity ||
+      spec.securityContext?.sysctls ||
       spec.volumes?.some(({ ephemeral }) => ephemeral) ||
       spec.containers?.some(hasClaims) ||
       spec.initContainers?.some(hasClaims),

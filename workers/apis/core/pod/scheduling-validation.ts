@@ -1,30 +1,16 @@
 // Where a pod may and wants to run. Like validateAffinity and ValidateTolerations in pkg/apis/core/validation.
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import type { LabelSelector } from '../../../apimachinery/meta-types.ts'
-import {
-  labelValueErrors,
-  nameIsDnsLabel,
-  nameIsDnsSubdomain,
-  qualifiedNameErrors,
-} from '../../../apimachinery/name-validation.ts'
-import { validateLabelSelector } from '../../object-meta-validation.ts'
-import type {
-  Affinity,
-  NodeSelector,
-  NodeSelectorRequirement,
-  NodeSelectorTerm,
-  PodAffinityTerm,
-  Toleration,
-  WeightedPodAffinityTerm,
-} from '../types.ts'
+import { labelValueErrors, nameIsDnsSubdomain, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
+import type { Affinity, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, Toleration } from '../types.ts'
+import { rareFieldRules } from './rare-fields.ts'
 
-const requiredTerms = 'requiredDuringSchedulingIgnoredDuringExecution'
-const preferredTerms = 'preferredDuringSchedulingIgnoredDuringExecution'
+export const requiredTerms = 'requiredDuringSchedulingIgnoredDuringExecution'
+export const preferredTerms = 'preferredDuringSchedulingIgnoredDuringExecution'
 
 export function validateAffinity(affinity: Affinity, path: string): FieldError[] {
   const errors: FieldError[] = []
-  const { nodeAffinity, podAffinity, podAntiAffinity } = affinity
+  const { nodeAffinity } = affinity
   if (nodeAffinity?.[requiredTerms]) {
     errors.push(...validateNodeSelector(nodeAffinity[requiredTerms], `${path}.nodeAffinity.${requiredTerms}`))
   }
@@ -33,20 +19,7 @@ export function validateAffinity(affinity: Affinity, path: string): FieldError[]
     errors.push(...validateWeight(term.weight, `${at}.weight`))
     errors.push(...validateNodeSelectorTerm(term.preference, true, `${at}.preference`))
   })
-  for (const [name, pods] of [
-    ['podAffinity', podAffinity],
-    ['podAntiAffinity', podAntiAffinity],
-  ] as const) {
-    pods?.[requiredTerms]?.forEach((term, i) => {
-      errors.push(...validatePodAffinityTerm(term, `${path}.${name}.${requiredTerms}[${i}]`))
-    })
-    pods?.[preferredTerms]?.forEach((term: WeightedPodAffinityTerm, i: number) => {
-      const at = `${path}.${name}.${preferredTerms}[${i}]`
-      errors.push(...validateWeight(term.weight, `${at}.weight`))
-      errors.push(...validatePodAffinityTerm(term.podAffinityTerm, `${at}.podAffinityTerm`))
-    })
-  }
-  return errors
+  return [...errors, ...(rareFieldRules()?.validatePodAffinities(affinity, path) ?? [])]
 }
 
 /** Which nodes will do: one of the terms must match. */
@@ -57,7 +30,7 @@ export function validateNodeSelector(selector: NodeSelector, path: string): Fiel
   return terms.flatMap((term, i) => validateNodeSelectorTerm(term, false, `${at}[${i}]`))
 }
 
-function validateWeight(weight: number, path: string): FieldError[] {
+export function validateWeight(weight: number, path: string): FieldError[] {
   return weight <= 0 || weight > 100 ? [invalid(path, weight, 'must be in the range 1-100')] : []
 }
 
@@ -119,62 +92,6 @@ function validateField(requirement: NodeSelectorRequirement, path: string): Fiel
     for (const text of nameIsDnsSubdomain(value, false)) errors.push(invalid(`${path}.values[${i}]`, value, text))
   })
   return errors
-}
-
-function validatePodAffinityTerm(term: PodAffinityTerm, path: string): FieldError[] {
-  const errors = validateLabelSelector(term.labelSelector, `${path}.labelSelector`)
-  errors.push(...validateLabelSelector(term.namespaceSelector, `${path}.namespaceSelector`))
-  for (const name of term.namespaces ?? []) {
-    for (const text of nameIsDnsLabel(name, false)) errors.push(invalid(`${path}.namespace`, name, text))
-  }
-  errors.push(...validateMatchLabelKeys(term, path))
-  if (!term.topologyKey) errors.push(required(`${path}.topologyKey`, 'can not be empty'))
-  for (const text of qualifiedNameErrors(term.topologyKey))
-    errors.push(invalid(`${path}.topologyKey`, term.topologyKey, text))
-  return errors
-}
-
-/** Like validateMatchLabelKeysAndMismatchLabelKeys. */
-function validateMatchLabelKeys(term: PodAffinityTerm, path: string): FieldError[] {
-  const errors: FieldError[] = []
-  const { matchLabelKeys = [], mismatchLabelKeys = [], labelSelector } = term
-  if (matchLabelKeys.length > 0 && !labelSelector) {
-    errors.push(forbidden(`${path}.matchLabelKeys`, 'must not be specified when labelSelector is not set'))
-  }
-  if (mismatchLabelKeys.length > 0 && !labelSelector) {
-    errors.push(forbidden(`${path}.mismatchLabelKeys`, 'must not be specified when labelSelector is not set'))
-  }
-  for (const [name, keys] of [
-    ['matchLabelKeys', matchLabelKeys],
-    ['mismatchLabelKeys', mismatchLabelKeys],
-  ] as const) {
-    keys.forEach((key, i) => {
-      for (const text of qualifiedNameErrors(key)) errors.push(invalid(`${path}.${name}[${i}]`, key, text))
-    })
-  }
-  errors.push(...validateOwnKeys(matchLabelKeys, labelSelector, path))
-  matchLabelKeys.forEach((key, i) => {
-    if (mismatchLabelKeys.includes(key)) {
-      errors.push(invalid(`${path}.matchLabelKeys[${i}]`, key, 'exists in both matchLabelKeys and mismatchLabelKeys'))
-    }
-  })
-  return errors
-}
-
-/** The selector has the pod's own values of these labels already; it may not ask for anything else of them. */
-export function validateOwnKeys(
-  keys: readonly string[],
-  selector: LabelSelector | undefined,
-  path: string,
-): FieldError[] {
-  const seen = new Set(Object.keys(selector?.matchLabels ?? {}))
-  return (selector?.matchExpressions ?? []).flatMap(({ key }) => {
-    const isTwice = keys.includes(key) && seen.has(key)
-    seen.add(key)
-    return isTwice
-      ? [invalid(`${path}[${keys.lastIndexOf(key)}]`, key, 'exists in both matchLabelKeys and labelSelector')]
-      : []
-  })
 }
 
 const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute']

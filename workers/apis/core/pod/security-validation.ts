@@ -1,9 +1,11 @@
 // Security contexts. They make no difference here beyond being checked. Like ValidateSecurityContext and
 // validatePodSpecSecurityContext in pkg/apis/core/validation.
 import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { duplicate, invalid, notSupported, required, tooLong } from '../../../apimachinery/field-error.ts'
+import { invalid, notSupported, required, tooLong } from '../../../apimachinery/field-error.ts'
 import { internalObject } from '../../internal-json.ts'
-import type { AppArmorProfile, PodSecurityContext, PodSpec, SeccompProfile, SecurityContext } from '../types.ts'
+import type { AppArmorProfile, PodSecurityContext, SeccompProfile, SecurityContext } from '../types.ts'
+import { rareFieldRules } from './rare-fields.ts'
+import type { SharedNamespaces } from './sysctl-validation.ts'
 import { validateLocalPath } from './volume-validation.ts'
 
 const maxId = 2 ** 31 - 1
@@ -24,7 +26,7 @@ export function validatePodSecurityContext(
     const detail = 'ShareProcessNamespace and HostPID cannot both be enabled'
     errors.push(invalid(`${path}.shareProcessNamespace`, true, detail))
   }
-  errors.push(...validateSysctls(context, shared, `${path}.sysctls`))
+  errors.push(...(rareFieldRules()?.validateSysctls(context, shared, `${path}.sysctls`) ?? []))
   const fsPolicy: string | undefined = context.fsGroupChangePolicy
   if (fsPolicy !== undefined && fsPolicy !== 'Always' && fsPolicy !== 'OnRootMismatch') {
     errors.push(notSupported(`${path}.fsGroupChangePolicy`, fsPolicy, ['Always', 'OnRootMismatch']))
@@ -40,35 +42,6 @@ export function validatePodSecurityContext(
     errors.push(notSupported(`${path}.seLinuxChangePolicy`, relabelling, ['MountOption', 'Recursive']))
   }
   return errors
-}
-
-const sysctlPattern = /^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$/
-const sysctlRule = String.raw`^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$`
-const maxSysctl = 253
-
-/** Settings that belong to the node when the pod has no namespace of its own for them. Like pkg/apis/core/validation. */
-type SharedNamespaces = Pick<PodSpec, 'hostIPC' | 'hostNetwork' | 'hostPID' | 'shareProcessNamespace'>
-const ownedBy = { hostIPC: /^(?:kernel\.sem$|kernel\.shm|kernel\.msg|fs\.mqueue\.)/, hostNetwork: /^net\./ } as const
-
-function validateSysctls({ sysctls = [] }: PodSecurityContext, shared: SharedNamespaces, path: string): FieldError[] {
-  const names = new Set<string>()
-  return sysctls.flatMap(({ name }, i) => {
-    const at = `${path}[${i}].name`
-    const known = name.replaceAll('/', '.')
-    if (!name) return [required(at)]
-    const errors: FieldError[] = []
-    if (name.length > maxSysctl || !sysctlPattern.test(name)) {
-      const detail = `must have at most ${maxSysctl} characters and match regex ${sysctlRule}`
-      errors.push(invalid(at, name, detail))
-    } else if (names.has(known)) errors.push(duplicate(at, name))
-    names.add(known)
-    for (const host of ['hostIPC', 'hostNetwork'] as const) {
-      if (shared[host] && ownedBy[host].test(known)) {
-        errors.push(invalid(at, name, `may not be specified when '${host}' is true`))
-      }
-    }
-    return errors
-  })
 }
 
 export function validateSecurityContext(context: SecurityContext, path: string): FieldError[] {

@@ -1,7 +1,7 @@
 // What was changed in a pod's spec, as the API server tells it: a unified diff of the inner form's JSON.
 
-import { internalPodSpec } from '../../internal-json.ts'
 import type { PodSpec } from '../types.ts'
+import { internalPodSpec } from './internal-pod.ts'
 
 const contextLines = 3
 const maxLines = 3000

@@ -4,7 +4,7 @@ import { duplicate, forbidden, invalid, notSupported, required } from '../../../
 import { qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
 import { validateLabelSelector } from '../../object-meta-validation.ts'
 import type { TopologySpreadConstraint } from '../types.ts'
-import { validateOwnKeys } from './scheduling-validation.ts'
+import { validateOwnKeys } from './pod-affinity-validation.ts'
 
 const whenUnsatisfiable = ['DoNotSchedule', 'ScheduleAnyway']
 

@@ -1,6 +1,6 @@
 // Which pods of a ReplicaSet go first when there are too many. Like ActivePodsWithRanks in pkg/controller/controller_utils.go.
 import type { Pod } from '../../../../apis/core/types.ts'
-import { isPodActive, isPodReady, maxRestarts, parseTime, readySinceMs } from '../../pod-state.ts'
+import { isPodActive, isPodReady, parseTime, readySinceMs } from '../../pod-state.ts'
 
 const deletionCost = 'controller.kubernetes.io/pod-deletion-cost'
 const phaseOrder: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Running: 2 }
@@ -70,4 +70,20 @@ function compareAges(
 
 function magnitude(ageMs: number): number {
   return ageMs > 0 ? Math.floor(Math.log2(ageMs * 1e6)) : -1
+}
+
+/** The most restarts of any of a pod's containers: of regular ones, and of sidecars. */
+function maxRestarts(pod: Pod): { regular: number; sidecar: number } {
+  const most = (counts: readonly number[]) => counts.reduce((max, count) => Math.max(max, count), 0)
+  const sidecars = new Set(
+    (pod.spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always').map(({ name }) => name),
+  )
+  return {
+    regular: most((pod.status?.containerStatuses ?? []).map(({ restartCount }) => restartCount)),
+    sidecar: most(
+      (pod.status?.initContainerStatuses ?? [])
+        .filter(({ name }) => sidecars.has(name))
+        .map(({ restartCount }) => restartCount),
+    ),
+  }
 }
