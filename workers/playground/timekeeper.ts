@@ -27,7 +27,9 @@ const frameMs = 16
  */
 const quietFrameMs = 64
 const slowerByMs = 0.25
-/** In haste the clock is not looked at after each instant, most of which are over sooner than that is. */
+/** A cluster that cannot keep its pace works for so many slices before it tells a frame, and does not rest. */
+const mostSlicesPerFrame = 4
+/** The clock is not looked at after each instant, most of which are over sooner than that is. */
 const instantsPerLook = 16
 /** How often it is told how far a run in haste has come. */
 const hasteFrameMs = 200
@@ -172,14 +174,8 @@ export class Timekeeper {
 
   /** Runs in slices, with a frame now and then, until `untilMs` or until `isDone`. */
   async runTo(untilMs: number, isDone: () => boolean = () => false): Promise<void> {
-    const { simulation } = this.#cluster
     let lastFrame = this.#surroundings.nowMs()
-    for (;;) {
-      const sliceEnd = this.#surroundings.nowMs() + sliceMs
-      let instants = 0
-      const isUsedUp = () => ++instants % instantsPerLook === 0 && this.#surroundings.nowMs() > sliceEnd
-      const reached = await simulation.run(untilMs, () => isDone() || isUsedUp())
-      if (reached || isDone()) return
+    while (!(await this.#slice(untilMs, isDone))) {
       if (this.#surroundings.nowMs() - lastFrame > hasteFrameMs) {
         this.#isJump = true
         this.sendFrame()
@@ -187,6 +183,14 @@ export class Timekeeper {
       }
       await this.#surroundings.pause(0)
     }
+  }
+
+  /** False: it was used up before `untilMs`, or before `isDone`. */
+  async #slice(untilMs: number, isDone: () => boolean): Promise<boolean> {
+    const endMs = this.#surroundings.nowMs() + sliceMs
+    let instants = 0
+    const isUsedUp = () => ++instants % instantsPerLook === 0 && this.#surroundings.nowMs() > endMs
+    return (await this.#cluster.simulation.run(untilMs, () => isDone() || isUsedUp())) || isDone()
   }
 
   /** Slices end between instants; one that is long, as when a thousand machines are switched on, lets the page's questions in. */
@@ -203,25 +207,30 @@ export class Timekeeper {
     for (;;) {
       if (!this.#playing) await new Promise<void>((resolve) => (this.#wake = resolve))
       const beganMs = this.#surroundings.nowMs()
-      await this.inTurn(() => this.#slice())
+      await this.inTurn(() => this.#playFrame())
       const usedMs = this.#surroundings.nowMs() - beganMs
-      if (usedMs > sliceMs) this.#gapMs = Math.max(frameMs, this.#gapMs - sliceMs)
+      if (usedMs > frameMs) this.#gapMs = frameMs
       await this.#surroundings.pause(Math.max(0, this.#gapMs - usedMs))
     }
   }
 
-  async #slice(): Promise<void> {
+  async #playFrame(): Promise<void> {
     if (!this.#playing) return
     const projector = this.#projector
-    const beganMs = this.#surroundings.nowMs()
-    const targetMs = this.pacer.target(this.shownMs, beganMs, projector.tale)
+    const targetMs = this.pacer.target(this.shownMs, this.#surroundings.nowMs(), projector.tale)
     const before = projector.tale
     // A story stops where a new message sets out, to be slow from there on.
     const isTold = () => this.pacer.speed === 'story' && projector.tale !== before
-    if (this.#pastMs === undefined)
-      await this.#cluster.simulation.run(targetMs, () => this.#surroundings.nowMs() - beganMs > sliceMs || isTold())
+    if (this.#pastMs === undefined) await this.#keepUp(targetMs, isTold)
     else this.#goOn(this.#pastMs, Math.min(targetMs, this.headMs), isTold)
     if (this.#unseen < mostUnseen) this.sendFrame()
+  }
+
+  async #keepUp(targetMs: number, isDone: () => boolean): Promise<void> {
+    for (let slices = 0; slices < mostSlicesPerFrame; slices++) {
+      if (await this.#slice(targetMs, isDone)) return
+      await this.#surroundings.pause(0)
+    }
   }
 
   /** Lets the past go on; where it reaches the present, the present is shown. */
