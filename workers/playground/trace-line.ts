@@ -66,9 +66,10 @@ function describe(record: Exclude<TraceRecord, { type: 'state' }>, names: EndNam
 function summary(detail: unknown): string {
   if (typeof detail === 'string') return detail === '' ? '' : `: ${detail}`
   if (typeof detail !== 'object' || detail === null) return ''
-  const parts = Object.entries(detail)
-    .filter(([, value]) => (typeof value === 'string' && value !== '') || typeof value === 'number')
+  // What is worked out when it is read, as a verdict's nodes are, is left alone.
+  const parts = Object.entries(Object.getOwnPropertyDescriptors(detail))
+    .filter(([, { value }]) => (typeof value === 'string' && value !== '') || typeof value === 'number')
     .slice(0, 5)
-    .map(([key, value]) => `${key}=${value}`)
+    .map(([key, { value }]) => `${key}=${value}`)
   return parts.length === 0 ? '' : ` (${parts.join(', ')})`
 }

@@ -41,7 +41,7 @@ export function startNodeIpamController(context: ControllerContext): void {
     }
     host.cause = host.trace.decision('podCIDR', traceRef(node), { podCIDR: cidr })
     try {
-      const annotations = { 'node.alpha.kubernetes.io/ttl': `${ttlSeconds(informer.list().length)}` }
+      const annotations = { 'node.alpha.kubernetes.io/ttl': `${ttlSeconds(informer.size)}` }
       const patch = { metadata: { annotations }, spec: { podCIDR: cidr, podCIDRs: [cidr] } }
       await client.patch(nodes, '', name, 'strategic-merge', patch)
     } catch (error) {
