@@ -34,6 +34,9 @@ const returnDeleted: ReadonlySet<string> = new Set([
   'volumeattributesclasses',
 ])
 
+/** Like deleteCollectionPageSize, but smaller: a page is deleted in one instant. */
+const pageSize = 500
+
 export function serveDeletion(
   server: Server,
   registry: Registry,
@@ -56,7 +59,7 @@ function serveDelete(server: Server, registry: Registry, context: RequestContext
   deleteObject(registry, write, options, server.host.clock.unixMs(), answer, context.fail)
 }
 
-/** Deletes what matches, one object at a time, and answers with what there was. Like Store.DeleteCollection. */
+/** Deletes what matches, a page after the other, and answers with what there was. Like Store.DeleteCollection. */
 function serveDeleteCollection(
   server: Server,
   registry: Registry,
@@ -68,14 +71,14 @@ function serveDeleteCollection(
   for (const text of registry.kind.strategy.deletionWarnings?.(options) ?? []) warn(context, text)
   readList(server, registry, context, (list) => {
     const { kind } = registry
-    let left = list.items.length
-    const finish = () => {
-      left--
-      if (left <= 0) context.respond(200, shown.list(list))
-    }
-    if (left === 0) return finish()
-    const deleteAll = () => {
-      for (const { metadata } of list.items) {
+    const deleteFrom = (first: number) => {
+      const page = list.items.slice(first, first + pageSize)
+      let left = page.length
+      if (left === 0) return context.respond(200, shown.list(list))
+      const finish = () => {
+        if (--left === 0) deleteFrom(first + pageSize)
+      }
+      for (const { metadata } of page) {
         const { namespace = '', name } = metadata
         const write = { ...deletionRequest(context, options), namespace, name }
         // What is gone already is as good as deleted.
@@ -83,8 +86,8 @@ function serveDeleteCollection(
         deleteObject(registry, write, options, server.host.clock.unixMs(), finish, onFailure)
       }
     }
-    if (kind.open) server.parts.use(kind.open, deleteAll)
-    else deleteAll()
+    if (kind.open && list.items.length > 0) server.parts.use(kind.open, () => deleteFrom(0))
+    else deleteFrom(0)
   })
 }
 

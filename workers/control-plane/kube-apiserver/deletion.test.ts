@@ -50,6 +50,16 @@ describe('a deletion', () => {
     })
   })
 
+  it('of a collection of several pages is answered when all of it is gone', async () => {
+    const world = await ApiWorld.ready()
+    await world.as('test', async (client) => {
+      for (let i = 0; i < 501; i++) await client.create(configMaps, 'default', configMap(`c${i}`))
+      const answer = await client.request('DELETE', '/api/v1/namespaces/default/configmaps')
+      expect(answer.body).toHaveProperty('items.length', 501)
+      expect((await client.list(configMaps, 'default')).items).toEqual([])
+    })
+  })
+
   it('of a running Pod gives it its grace period, which can only be shortened', async () => {
     const world = await ApiWorld.ready()
     await world.as('test', async (client) => {
