@@ -30,7 +30,7 @@ export async function* measureWorker(only: string | undefined): AsyncGenerator<M
 async function* measureRest(browser: Browser, name: string): AsyncGenerator<Measure> {
   const seconds = 20
   const page = await opened(browser, 3, 1)
-  // The last of the addons are still coming up.
+  // The last of the addons are still coming up, and frames take some seconds to reach their quiet pace.
   await page.waitForTimeout(15_000)
   const slices = await slicesDuring(browser, page, () => page.waitForTimeout(1000 * seconds))
   yield { name: `${name}: share of a core at 1×`, value: (100 * secondsOf(slices)) / seconds, unit: '%', goal: 2 }

@@ -58,8 +58,9 @@ export class Indexer<T extends KubeObject> {
       const values = index.valuesOf(object)
       const before = old ? index.valuesOf(old) : noValues
       if (isSame(before, values)) continue
-      for (const value of before) if (!values.includes(value)) drop(index, value, slot)
-      for (const value of values) if (!before.includes(value)) put(index, value, slot)
+      const kept = new Set(values)
+      for (const value of before) if (!kept.has(value)) drop(index, value, slot)
+      for (const value of values) put(index, value, slot)
     }
     return old
   }

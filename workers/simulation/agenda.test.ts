@@ -32,6 +32,17 @@ describe('the agenda', () => {
     expect(happened.join('')).toBe('abcde()f()')
   })
 
+  it('does not go on giving way in an instant that has no end', async () => {
+    let [fired, gaveWayAt] = [0, 0]
+    const agenda = new Agenda(settle, () => void (gaveWayAt = fired))
+    const again = (): void => {
+      if (++fired < 200_000) agenda.soon(again)
+    }
+    agenda.soon(again)
+    await agenda.run({ untilMs: 0 })
+    expect([gaveWayAt, fired]).toEqual([99_999, 200_000])
+  })
+
   it('gives every entry the cause under which it was scheduled', async () => {
     const agenda = new Agenda(settle)
     const seen: number[] = []

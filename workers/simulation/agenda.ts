@@ -136,7 +136,7 @@ export class Agenda {
           await this.#settle()
           if (this.#loads.length > 0) await this.#handOverLoads()
         }
-        const others = fired > fewEntries ? this.#giveWay?.() : undefined
+        const others = fired > fewEntries && fired < endlessEntries ? this.#giveWay?.() : undefined
         if (others) await others
       }
       this.cause = 0
@@ -172,6 +172,8 @@ export class Agenda {
 const nearMs = 2
 /** Nearly all instants have no more: they are spared the question whether to give way. */
 const fewEntries = 3
+/** An instant with so many goes round in circles. It no longer gives way, so that its silence shows that it hangs. */
+const endlessEntries = 100_000
 
 /** Drops what was cancelled before it. */
 function firstOf(heap: DueHeap<Entry>): Entry | undefined {

@@ -1,5 +1,6 @@
 // What is in an image: its programs, its files, the memory that it takes. containerd fetches this when it first runs a
 // container that is no part of the cluster itself.
+import { memoize } from '../../apimachinery/memoize.ts'
 import { writeProblem } from './confinement.ts'
 import type { RunningContainer } from './container.ts'
 import { lastSegment } from './container-program.ts'
@@ -45,14 +46,11 @@ export function needsOf(image: StoredImage): { memoryBytes: number; idleCpuMilli
 export { withMachineParts } from './confinement.ts'
 export { CpuAccount } from './cpu-account.ts'
 
-const known = new WeakMap<object, readonly string[]>()
+const pathsIn = memoize(({ files = {} }: ReturnType<typeof behaviourOf>) => Object.keys(files))
 
 /** The paths of all files that the image brings. */
 export function pathsOf(image: StoredImage): readonly string[] {
-  const behaviour = behaviourOf(image.repository)
-  const paths = known.get(behaviour) ?? Object.keys(behaviour.files ?? {})
-  known.set(behaviour, paths)
-  return paths
+  return pathsIn(behaviourOf(image.repository))
 }
 
 /** A file that the image brings. */

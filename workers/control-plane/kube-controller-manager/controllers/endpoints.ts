@@ -52,7 +52,6 @@ class EndpointsController {
   readonly #client: RestClient
   readonly #recorder
   readonly #services: Informer<Service>
-  readonly #pods: Informer<Pod>
   readonly #endpoints: Informer<Endpoints>
   readonly #selected: SelectedPods
   readonly #capacity
@@ -63,15 +62,15 @@ class EndpointsController {
     this.#recorder = context.recorder('endpoint-controller', this.#client)
     this.queue = new WorkQueue(context.host, 'endpoint')
     this.#services = serviceInformer(context.informers)
-    this.#pods = podInformer(context.informers)
-    this.#selected = new SelectedPods(this.#pods)
+    const pods = podInformer(context.informers)
+    this.#selected = new SelectedPods(pods)
     this.#endpoints = context.informers.informer<Endpoints>(endpoints)
     this.#services.addHandler({
       onAdd: (service) => this.queue.add(keyOf(service)),
       onUpdate: (_, service) => this.queue.add(keyOf(service)),
       onDelete: (service) => this.queue.add(keyOf(service)),
     })
-    this.#pods.addHandler({
+    pods.addHandler({
       onAdd: (pod) => this.#queueServices(undefined, pod),
       onUpdate: (old, pod) => this.#queueServices(old, pod),
       onDelete: (pod) => this.#queueServices(pod, undefined),
@@ -177,10 +176,10 @@ export function subsetsOf(service: Service, pods: readonly Pod[]): EndpointSubse
 }
 
 /** Of a thousand pods mostly one has changed: the others keep their very address, and comparisons end at the reference. */
-const listings = memoize((service: Service) => memoize((pod: Pod) => listing(service, pod)))
+const listings = memoize((service: Service) => memoize((pod: Pod) => newListing(service, pod)))
 
 /** How a Service lists a pod, if it does; `key` stands for the ports. */
-function listing(service: Service, pod: Pod) {
+function newListing(service: Service, pod: Pod) {
   const { publishNotReadyAddresses = false, clusterIP, ports: servicePorts = [] } = service.spec
   if (!isBehindService(pod, publishNotReadyAddresses)) return undefined
   const ports: EndpointPort[] = []

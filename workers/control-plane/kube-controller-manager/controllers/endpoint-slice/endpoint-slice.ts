@@ -31,7 +31,6 @@ class EndpointSliceController {
   readonly #client: RestClient
   readonly #recorder
   readonly #services: Informer<Service>
-  readonly #pods: Informer<Pod>
   readonly #nodes: Informer<Node>
   readonly #slices: Informer<EndpointSlice>
   readonly #selected: SelectedPods
@@ -47,8 +46,8 @@ class EndpointSliceController {
     this.#recorder = context.recorder('endpoint-slice-controller', this.#client)
     this.queue = new WorkQueue(host, 'endpointslice')
     this.#services = serviceInformer(informers)
-    this.#pods = podInformer(informers)
-    this.#selected = new SelectedPods(this.#pods)
+    const pods = podInformer(informers)
+    this.#selected = new SelectedPods(pods)
     this.#nodes = informers.informer<Node>(nodes)
     this.#slices = informers.informer<EndpointSlice>(endpointSlices, {
       indexers: { service: (slice) => keyOfService(slice) },
@@ -58,7 +57,7 @@ class EndpointSliceController {
       onUpdate: (_, service) => this.queue.add(keyOf(service)),
       onDelete: (service) => this.queue.add(keyOf(service)),
     })
-    this.#pods.addHandler({
+    pods.addHandler({
       onAdd: (pod) => this.#queueServices(undefined, pod),
       onUpdate: (old, pod) => this.#queueServices(old, pod),
       onDelete: (pod) => this.#queueServices(pod, undefined),

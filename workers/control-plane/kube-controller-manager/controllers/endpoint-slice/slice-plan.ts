@@ -98,10 +98,10 @@ function wantedEndpoints(service: Service, pods: readonly Pod[], nodeOf: (name: 
 }
 
 /** Of a thousand pods mostly one has changed: the others keep their very endpoint, and comparisons end at the reference. */
-const listings = memoize((service: Service) => memoize((pod: Pod) => listing(service, pod)))
+const listings = memoize((service: Service) => memoize((pod: Pod) => newListing(service, pod)))
 
 /** How a Service lists a pod, if it does; `key` stands for the ports. */
-function listing(service: Service, pod: Pod) {
+function newListing(service: Service, pod: Pod) {
   if (!isBehindService(pod, true)) return undefined
   const ports = portsOf(service, pod)
   const isHeadless = service.spec.clusterIP === 'None' && (service.spec.ports ?? []).length === 0
