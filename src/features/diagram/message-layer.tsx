@@ -65,7 +65,9 @@ export function MessageLayer({
       })
       drawn.current = result.drawn
       isBlank = !result.isMoving
-      if (result.isMoving && (playing || nowMs !== cluster.nowMs)) soon()
+      // The picture is a frame behind: a message that is known may not have set out in it yet.
+      const hasMore = result.isMoving || cluster.messages.size > 0
+      if (nowMs === cluster.nowMs ? playing && result.isMoving : hasMore) soon()
     }
     const soon = () => {
       frame ||= requestAnimationFrame(draw)
