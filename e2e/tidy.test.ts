@@ -43,6 +43,7 @@ const programs = [
   'workers/ssh',
 ]
 const floors = [
+  'workers/lib',
   'workers/simulation',
   'workers/posix',
   'workers/apimachinery',
@@ -54,6 +55,7 @@ const floors = [
 /** What each room may import beside itself. Files directly under workers/ are `contract` (types) and the doors. */
 const allowed: Readonly<Record<string, readonly string[]>> = {
   'workers/simulation': [],
+  'workers/lib': [],
   'workers/apimachinery': [],
   'workers/posix': ['workers/apimachinery'],
   'workers/protocols': ['workers/apimachinery'],

@@ -2,9 +2,9 @@
 // Like cli-runtime's genericclioptions.RecordFlags.
 import type { Resource } from '../apimachinery/resource.ts'
 import { pathOf } from '../client-go/rest-client.ts'
+import type { FlagTable } from '../lib/flags/pflag.ts'
 import { patchTypes } from './client.ts'
 import type { Context } from './command.ts'
-import type { FlagTable } from './flags.ts'
 import { type JsonObject, withAt } from './json-value.ts'
 
 export const changeCause = 'kubernetes.io/change-cause'

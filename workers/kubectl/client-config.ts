@@ -1,9 +1,9 @@
 // Which server this command talks to, as whom, and in which namespace: from the kubeconfig and the global flags.
 // Like clientcmd.DeferredLoadingClientConfig.
 import { decodeBase64 } from '../apimachinery/base64.ts'
+import { type Flags, parseDuration } from '../lib/flags/pflag.ts'
 import type { Host } from '../simulation/host.ts'
 import { CommandError, fail } from './errors.ts'
-import { type Flags, parseDuration } from './flags.ts'
 import { type JsonObject, stringAt } from './json-value.ts'
 import { absolutePath, type Kubeconfig, usableKubeconfig } from './kubeconfig.ts'
 

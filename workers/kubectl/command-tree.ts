@@ -1,8 +1,9 @@
 // The commands as a tree, and the way that a line's words lead through it. Like cobra's Find.
+
+import type { FlagTable } from '../lib/flags/pflag.ts'
 import type { Command } from './command.ts'
 import { commands, suggestible } from './commands.ts'
 import { CommandError } from './errors.ts'
-import type { FlagTable } from './flags.ts'
 import { globalFlags } from './global-flags.ts'
 import { suggestionsFor } from './suggestions.ts'
 

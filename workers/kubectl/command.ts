@@ -1,9 +1,9 @@
 // What a command of kubectl is: a name, its flags, and what it does. One file a command, one line in `commands.ts`.
 
+import type { Flags, FlagTable } from '../lib/flags/pflag.ts'
 import type { Host } from '../simulation/host.ts'
 import type { Client } from './client.ts'
 import type { CommandError } from './errors.ts'
-import type { Flags, FlagTable } from './flags.ts'
 
 export type Command = {
   readonly name: string

@@ -1,8 +1,8 @@
 // Completion of kubectl's commands, flags, kinds and names. Pure: names of objects come from whoever asks.
 import * as resources from '../apis/resources.ts'
+import type { FlagTable } from '../lib/flags/pflag.ts'
 import type { Command } from './command.ts'
 import { commands } from './commands.ts'
-import type { FlagTable } from './flags.ts'
 import { globalFlags } from './global-flags.ts'
 
 export type Candidate = { readonly text: string; readonly hint: string }

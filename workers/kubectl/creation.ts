@@ -1,6 +1,7 @@
 // How the commands that make objects from flags work: build, then create or only show. Like kubectl/pkg/cmd/create.
 
 import { pathOf } from '../client-go/rest-client.ts'
+import type { FlagTable } from '../lib/flags/pflag.ts'
 import type { Host } from '../simulation/host.ts'
 import { lastAppliedAnnotation } from './apply/last-applied.ts'
 import { recorded } from './change-cause.ts'
@@ -8,7 +9,6 @@ import type { Command, Context } from './command.ts'
 import type { Named } from './discovery.ts'
 import { CommandError, fail, failUsage, plainMessage } from './errors.ts'
 import { dryRunFlags, managerFlags, outputFlags, validateFlags } from './flag-sets.ts'
-import type { FlagTable } from './flags.ts'
 import { byBytes, goEscapes, isObject, type JsonObject, stringAt, withAt } from './json-value.ts'
 import { DonePrinter, type DryRun, dryRunOf } from './printers/printer.ts'
 import { randomSuffix } from './random-suffix.ts'

@@ -5,9 +5,9 @@ import { isUtf8, joinedBytes, shownText } from '../apimachinery/bytes-in-text.ts
 import { strictEnvVarNameErrors } from '../apimachinery/name-validation.ts'
 import { shortHash } from '../apimachinery/sha256.ts'
 import { utf8Bytes } from '../apimachinery/utf8.ts'
+import type { FlagTable } from '../lib/flags/pflag.ts'
 import type { Context } from './command.ts'
 import { fail } from './errors.ts'
-import type { FlagTable } from './flags.ts'
 import { canonicalJson, type JsonObject, stringAt, withAt } from './json-value.ts'
 import { absolutePath } from './kubeconfig.ts'
 

@@ -1,5 +1,5 @@
 // Flags that several commands share.
-import type { FlagTable } from './flags.ts'
+import type { FlagTable } from '../lib/flags/pflag.ts'
 
 export const outputFlags: FlagTable = {
   output: { type: 'string', short: 'o', value: '', help: 'Output format, such as json, yaml, name or jsonpath=…' },

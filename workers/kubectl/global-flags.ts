@@ -1,5 +1,5 @@
 // Flags that every command takes. Like kubectl options.
-import type { FlagTable } from './flags.ts'
+import type { FlagTable } from '../lib/flags/pflag.ts'
 
 export const globalFlags: FlagTable = {
   as: { type: 'string', value: '', help: 'Username to impersonate for the operation.' },

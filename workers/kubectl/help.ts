@@ -1,8 +1,8 @@
 // What `-h` prints: a command's purpose, its subcommands or flags, and its usage line, in the shape of kubectl's help.
 
 import { alignRows } from '../apimachinery/tab-writer.ts'
+import type { FlagSpec, FlagTable } from '../lib/flags/pflag.ts'
 import type { Command } from './command.ts'
-import type { FlagSpec, FlagTable } from './flags.ts'
 import { globalFlags } from './global-flags.ts'
 
 /** The last paragraph of what commands are for that take any kind. */

@@ -1,5 +1,6 @@
 // kubectl: the user's tool on the laptop. Finds the command, parses its flags, runs it, and ends with its exit code.
 
+import { type Flags, type FlagTable, missingFlags, parseLine } from '../lib/flags/pflag.ts'
 import type { Host, Program } from '../simulation/host.ts'
 import { Client, failOnWarnings } from './client.ts'
 import { clientConfig } from './client-config.ts'
@@ -7,7 +8,6 @@ import { type Command, type Context, kustomizedFile } from './command.ts'
 import { type Found, findCommand, root, tableOf } from './command-tree.ts'
 import { commandGroups } from './commands.ts'
 import { CommandError, describeError, fail } from './errors.ts'
-import { type Flags, type FlagTable, missingFlags, parseLine } from './flags.ts'
 import { globalFlags } from './global-flags.ts'
 import { helpOf } from './help.ts'
 import { homeFolder } from './kubeconfig.ts'

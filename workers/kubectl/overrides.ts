@@ -1,7 +1,8 @@
 // `--overrides`: a patch over an object that kubectl made itself. Like cmdutil.OverrideOptions.
+
+import type { FlagTable } from '../lib/flags/pflag.ts'
 import type { Context } from './command.ts'
 import { fail } from './errors.ts'
-import type { FlagTable } from './flags.ts'
 import { isObject, type JsonObject } from './json-value.ts'
 import { applyJsonPatch, applyMergePatch } from './patch-objects.ts'
 import { asTyped } from './typed-object.ts'

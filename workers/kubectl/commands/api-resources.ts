@@ -1,11 +1,11 @@
 // kubectl api-resources and api-versions: what the server serves. Like kubectl/pkg/cmd/apiresources.
 
 import { alignRows, tableColumns } from '../../apimachinery/tab-writer.ts'
+import type { FlagSpec } from '../../lib/flags/pflag.ts'
 import type { Command } from '../command.ts'
 import { type ApiResource, apiVersionOf, preferred, qualifiedName } from '../discovery.ts'
 import { ConnectionError, fail, failUsage } from '../errors.ts'
 import { outputFlags } from '../flag-sets.ts'
-import type { FlagSpec } from '../flags.ts'
 import type { JsonObject } from '../json-value.ts'
 import { objectPrinter } from '../printers/printer.ts'
 

@@ -1,9 +1,9 @@
 // kubectl config set and unset: one value of the kubeconfig by its path, such as `clusters.c1.server`.
 // Like kubectl/pkg/cmd/config/navigation_step_parser.go and set.go.
 import { decodeBase64, encodeBase64 } from '../../apimachinery/base64.ts'
+import { parseBool } from '../../lib/flags/pflag.ts'
 import type { Command, Context } from '../command.ts'
 import { fail } from '../errors.ts'
-import { parseBool } from '../flags.ts'
 import { withAt } from '../json-value.ts'
 import { type Kubeconfig, readKubeconfig, withEntry, writeKubeconfig } from '../kubeconfig.ts'
 import { entryFields, type Section, sections } from '../kubeconfig-entry.ts'

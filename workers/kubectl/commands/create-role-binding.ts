@@ -1,7 +1,8 @@
 // kubectl create rolebinding and clusterrolebinding. Like kubectl/pkg/cmd/create/create_rolebinding.go.
+
+import type { Flags } from '../../lib/flags/pflag.ts'
 import { generator } from '../creation.ts'
 import { fail } from '../errors.ts'
-import type { Flags } from '../flags.ts'
 import type { JsonObject } from '../json-value.ts'
 
 const rbac = 'rbac.authorization.k8s.io'

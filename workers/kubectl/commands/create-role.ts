@@ -1,9 +1,10 @@
 // kubectl create role and clusterrole: rules from verbs and resources that the server knows.
 // Like kubectl/pkg/cmd/create/create_role.go and create_clusterrole.go.
+
+import { parsePairs } from '../../lib/flags/pflag.ts'
 import type { Context } from '../command.ts'
 import { generator } from '../creation.ts'
 import { CommandError, fail } from '../errors.ts'
-import { parsePairs } from '../flags.ts'
 import type { JsonObject } from '../json-value.ts'
 
 const rbac = 'rbac.authorization.k8s.io'

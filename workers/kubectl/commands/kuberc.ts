@@ -1,10 +1,10 @@
 // kubectl kuberc: shows and changes the file of preferences. Like kubectl/pkg/cmd/kuberc.
 
 import { printYaml } from '../../apimachinery/yaml-printer.ts'
+import type { Flags, FlagTable } from '../../lib/flags/pflag.ts'
 import type { Command, Context } from '../command.ts'
 import { CommandError, fail } from '../errors.ts'
 import { outputFlags } from '../flag-sets.ts'
-import type { Flags, FlagTable } from '../flags.ts'
 import { absolutePath } from '../kubeconfig.ts'
 import {
   type Alias,

@@ -1,8 +1,8 @@
 // kubectl kustomize: prints what a kustomization builds. Brought in when first used.
 
+import type { FlagTable } from '../../lib/flags/pflag.ts'
 import type { Command } from '../command.ts'
 import { fail } from '../errors.ts'
-import type { FlagTable } from '../flags.ts'
 import { absolutePath } from '../kubeconfig.ts'
 
 /** Generators and functions that run programs, and helm charts: nothing of the kind is built here. */

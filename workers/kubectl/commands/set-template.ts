@@ -1,6 +1,7 @@
 // What `kubectl set` does to everything with a pod template: fetches the objects, changes each, and sends what differs.
 // Like kubectl/pkg/cmd/set/helper.go.
 import { pathOf } from '../../client-go/rest-client.ts'
+import type { FlagTable } from '../../lib/flags/pflag.ts'
 import { patchTypeOf } from '../apply/patch-schema.ts'
 import { twoWayPatch } from '../apply/strategic-diff.ts'
 import { recorded } from '../change-cause.ts'
@@ -9,7 +10,6 @@ import type { Context } from '../command.ts'
 import { apiVersionOf } from '../discovery.ts'
 import { ConnectionError, fail, plainMessage, throwAll, VerbatimError } from '../errors.ts'
 import { dryRunFlags, fileFlags, managerFlags, outputFlags } from '../flag-sets.ts'
-import type { FlagTable } from '../flags.ts'
 import { type JsonObject, jsonEqual } from '../json-value.ts'
 import { checkOutput, DonePrinter, dryRunOf } from '../printers/printer.ts'
 import { gather, type Info, selectObjects } from '../selection.ts'

@@ -1,9 +1,10 @@
 // What arguments and values of flags can be: kinds, and names that the server or the kubeconfig tells.
 // Like kubectl/pkg/util/completion.
+
+import type { Flags, FlagTable } from '../../lib/flags/pflag.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Client } from '../client.ts'
 import { preferred, qualifiedName } from '../discovery.ts'
-import type { Flags, FlagTable } from '../flags.ts'
 import { type JsonObject, listAt, stringAt } from '../json-value.ts'
 import { readKubeconfig } from '../kubeconfig.ts'
 import { podsBehind } from '../pod-target.ts'

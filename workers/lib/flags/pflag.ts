@@ -1,12 +1,11 @@
-// Command-line flags as kubectl takes them: a table for each command and pflag's rules and words.
-import type { CommandError } from './errors.ts'
+// The flag parser of every simulated Go program. Like github.com/spf13/pflag, including its error messages.
 
-export type FlagType = 'map' | 'bool' | 'string' | 'int' | 'duration' | 'list' | 'array'
+export type FlagType = 'map' | 'bool' | 'string' | 'int' | 'uint' | 'float' | 'duration' | 'list' | 'array'
 
 export type FlagSpec = {
   readonly type: FlagType
   readonly short?: string
-  /** Of a number; 64 if nothing is said. */
+  /** Width of an integer. Defaults to 64. */
   readonly bits?: 32
   /** As the help shows it: `''`, `false`, `0s`. Also the value when the flag is not given. */
   readonly value?: string
@@ -16,9 +15,9 @@ export type FlagSpec = {
   readonly bare?: string
   readonly required?: boolean
   readonly help?: string
-  /** What to use instead; help does not tell of such a flag. */
+  /** What to use instead; help omits deprecated flags. */
   readonly deprecated?: string
-  /** Nothing is behind the flag here: only its own value is taken. */
+  /** Not simulated: the caller rejects any value but the default. */
   readonly unsupported?: boolean
 }
 
@@ -95,17 +94,25 @@ export type ParsedLine = {
   readonly dashAt: number
 }
 
+export type ParseSettings = {
+  /** If false, the first argument ends the flags. */
+  readonly interspersed?: boolean
+  /** Accept `-name` for `--name`, like Go's flag package. */
+  readonly singleDash?: boolean
+}
+
 /** Parses flags and arguments, which may be mixed. Throws pflag's errors. Like pflag.FlagSet.Parse. */
 export function parseLine(
   words: readonly string[],
   table: FlagTable,
-  problem: (message: string) => CommandError,
+  problem: (message: string) => Error,
+  { interspersed = true, singleDash = false }: ParseSettings = {},
 ): ParsedLine {
   const given = new Map<string, string[]>()
   const order: [string, string][] = []
   const args: string[] = []
   let dashAt = -1
-  const refuse = (message: string): never => {
+  const reject = (message: string): never => {
     throw problem(message)
   }
   const put = (name: string, value: string): void => {
@@ -113,7 +120,7 @@ export function parseLine(
     const wrong = valueProblem(spec, value)
     if (wrong) {
       const shown = spec.short ? `-${spec.short}, --${name}` : `--${name}`
-      refuse(`invalid argument ${JSON.stringify(value)} for "${shown}" flag: ${wrong}`)
+      reject(`invalid argument ${JSON.stringify(value)} for "${shown}" flag: ${wrong}`)
     }
     order.push([name, value])
     const values = given.get(name)
@@ -128,44 +135,50 @@ export function parseLine(
       break
     }
     if (!word.startsWith('-') || word === '-') {
+      if (!interspersed) {
+        args.push(...words.slice(i))
+        break
+      }
       args.push(word)
       continue
     }
     const next = (): string | undefined => (i + 1 < words.length ? words[++i] : undefined)
-    if (word.startsWith('--')) readLong(word, table, next, put, refuse)
-    else readShort(word, table, next, put, refuse)
+    if (word.startsWith('--')) readLong(word, table, next, put, reject)
+    else if (singleDash && Object.hasOwn(table, word.slice(1).split('=')[0] ?? ''))
+      readLong(`-${word}`, table, next, put, reject)
+    else readShort(word, table, next, put, reject)
   }
   return { flags: new Flags(table, given, order), args, dashAt }
 }
 
 type Next = () => string | undefined
 type Put = (name: string, value: string) => void
-type Refuse = (message: string) => never
+type Reject = (message: string) => never
 
-function readLong(word: string, table: FlagTable, next: Next, put: Put, refuse: Refuse): void {
+function readLong(word: string, table: FlagTable, next: Next, put: Put, reject: Reject): void {
   const text = word.slice(2)
-  if (text === '' || text.startsWith('-') || text.startsWith('=')) refuse(`bad flag syntax: ${word}`)
+  if (text === '' || text.startsWith('-') || text.startsWith('=')) reject(`bad flag syntax: ${word}`)
   const equals = text.indexOf('=')
   const name = equals < 0 ? text : text.slice(0, equals)
-  if (!Object.hasOwn(table, name)) refuse(`unknown flag: --${name}`)
+  if (!Object.hasOwn(table, name)) reject(`unknown flag: --${name}`)
   const spec = table[name] as FlagSpec
   if (equals >= 0) put(name, text.slice(equals + 1))
   else if (spec.type === 'bool') put(name, 'true')
   else if (spec.bare !== undefined) put(name, spec.bare)
-  else put(name, next() ?? refuse(`flag needs an argument: --${name}`))
+  else put(name, next() ?? reject(`flag needs an argument: --${name}`))
 }
 
-function readShort(word: string, table: FlagTable, next: Next, put: Put, refuse: Refuse): void {
+function readShort(word: string, table: FlagTable, next: Next, put: Put, reject: Reject): void {
   for (let i = 1; i < word.length; i++) {
     const letter = word[i] ?? ''
     const found = Object.entries(table).find(([, spec]) => spec.short === letter)
-    if (!found) return refuse(`unknown shorthand flag: '${letter}' in ${word}`)
+    if (!found) return reject(`unknown shorthand flag: '${letter}' in ${word}`)
     const [name, spec] = found
     const rest = word.slice(i + 1)
     if (rest.startsWith('=')) return put(name, rest.slice(1))
     if (spec.type === 'bool') put(name, 'true')
     else if (spec.bare !== undefined) put(name, spec.bare)
-    else return put(name, rest !== '' ? rest : (next() ?? refuse(`flag needs an argument: '${letter}' in ${word}`)))
+    else return put(name, rest !== '' ? rest : (next() ?? reject(`flag needs an argument: '${letter}' in ${word}`)))
   }
 }
 
@@ -179,6 +192,15 @@ function valueProblem(spec: FlagSpec, value: string): string | undefined {
       return fits(BigInt(value), spec.bits ?? 64)
         ? undefined
         : `strconv.ParseInt: parsing ${quoted}: value out of range`
+    case 'uint':
+      if (!/^\d+$/.test(value)) return `strconv.ParseUint: parsing ${quoted}: invalid syntax`
+      return BigInt(value) >> BigInt(spec.bits ?? 64)
+        ? `strconv.ParseUint: parsing ${quoted}: value out of range`
+        : undefined
+    case 'float':
+      return /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(value)
+        ? undefined
+        : `strconv.ParseFloat: parsing ${quoted}: invalid syntax`
     case 'duration':
       if (parseDuration(value) !== undefined) return undefined
       return `time: ${durationProblem(value)} duration ${quoted}`
