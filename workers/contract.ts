@@ -797,6 +797,17 @@ export type NodeWorkings = {
   }[]
 }
 
+/** A node whose kubelet no longer reaches the API server. */
+export type NodeOutage = {
+  readonly node: string
+  /** The real state of the machine. Its containers keep running unless it is `off`. */
+  readonly actual: 'off' | 'partitioned' | 'kubelet-down'
+  /** The STATUS that `kubectl get nodes` prints. */
+  readonly reported: 'Ready' | 'NotReady'
+  /** The control plane's next reaction, due by `atMs`. Absent when none is scheduled. */
+  readonly next?: { readonly type: 'not-ready' | 'eviction'; readonly atMs: number }
+}
+
 export type PodFate =
   | { readonly type: 'stays'; readonly why: 'daemon' | 'static' | 'tolerates' }
   /** So long after the taint that has pods leave; `atMs` once the node has it. */
