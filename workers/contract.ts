@@ -26,14 +26,16 @@ export type ClusterApi = {
   apply(text: string, file: string, dryRun: boolean): Promise<readonly DocumentResult[]>
   /** Puts a file of any bytes into the home folder of the laptop. */
   putFile(name: string, base64: string): Promise<void>
-  /** Runs a line in the terminal's shell; output comes through frames' `terminal`. Resolves with the exit code. */
-  exec(line: string): Promise<number>
+  /** Runs a line in a terminal's shell; output comes through frames' `terminal`. Resolves with the exit code. */
+  exec(line: string, terminal?: TerminalId): Promise<number>
   /** Ctrl-C: interrupts what `exec` runs. */
-  interrupt(): Promise<void>
+  interrupt(terminal?: TerminalId): Promise<void>
   /** Sends a line of standard input to what `exec` runs. */
-  input(text: string): Promise<void>
+  input(text: string, terminal?: TerminalId): Promise<void>
+  /** Ends a terminal's shell and everything that runs in it. */
+  closeTerminal(terminal: TerminalId): Promise<void>
   /** What could stand at the cursor, as the shell's completion offers it. */
-  complete(line: string, cursor: number): Promise<Completion>
+  complete(line: string, cursor: number, terminal?: TerminalId): Promise<Completion>
   chaos(fault: Fault): Promise<void>
   /** The columns that an object's `cells` belong to. */
   columnsOf(
@@ -94,9 +96,10 @@ export type Topology = { readonly machines: readonly TopologyMachine[] }
 export type RecordedInput = { readonly atMs: number } & (
   | { readonly type: 'apply'; readonly text: string; readonly file: string; readonly dryRun: boolean }
   | { readonly type: 'file'; readonly name: string; readonly base64: string }
-  | { readonly type: 'exec'; readonly line: string }
-  | { readonly type: 'interrupt' }
-  | { readonly type: 'stdin'; readonly text: string }
+  | { readonly type: 'exec'; readonly line: string; readonly terminal?: TerminalId }
+  | { readonly type: 'interrupt'; readonly terminal?: TerminalId }
+  | { readonly type: 'stdin'; readonly text: string; readonly terminal?: TerminalId }
+  | { readonly type: 'close-terminal'; readonly terminal?: TerminalId }
   | { readonly type: 'chaos'; readonly fault: Fault }
   /** A client outside of the simulation, over `npm run serve`: its requests leave from the laptop. */
   | { readonly type: 'request'; readonly id: number; readonly request: OutsideRequest }
@@ -359,7 +362,22 @@ export type TraceLine = {
   readonly about: string
 }
 
-export type TerminalOutput = { readonly stream: 'stdout' | 'stderr'; readonly text: string }
+/** A terminal tab, 0 to 99. Each has its own shell, which starts with its first command. Omitted means 0. */
+export type TerminalId = number
+
+export type TerminalOutput = {
+  readonly stream: 'stdout' | 'stderr'
+  readonly text: string
+  readonly terminal?: TerminalId
+  /** Comes with empty text. Lets the page rebuild its tabs, and what runs in them, from a replay. */
+  readonly event?: TerminalEvent
+}
+
+export type TerminalEvent =
+  | { readonly type: 'exec'; readonly line: string }
+  | { readonly type: 'stdin'; readonly text: string }
+  | { readonly type: 'exit'; readonly code: number }
+  | { readonly type: 'close' }
 
 // ------------------------------------------------------------------------------------------------------- the timeline
 

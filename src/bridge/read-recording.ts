@@ -82,6 +82,8 @@ function readInput(value: unknown, at: string, machines: ReadonlySet<string>): R
   const atMs = numberAt(input, 'atMs', `${at}.atMs`, 0, most.untilMs)
   const { type } = input
   const id = () => numberAt(input, 'id', `${at}.id`, 0, Number.MAX_SAFE_INTEGER)
+  const terminal =
+    own(input, 'terminal') === undefined ? {} : { terminal: numberAt(input, 'terminal', `${at}.terminal`, 0, 99) }
   switch (type) {
     case 'apply':
       return {
@@ -94,11 +96,12 @@ function readInput(value: unknown, at: string, machines: ReadonlySet<string>): R
     case 'file':
       return { atMs, type, name: textAt(input, 'name', at, 300), base64: base64At(input, 'base64', at) }
     case 'exec':
-      return { atMs, type, line: textAt(input, 'line', at, most.line) }
+      return { atMs, type, line: textAt(input, 'line', at, most.line), ...terminal }
     case 'interrupt':
-      return { atMs, type }
+    case 'close-terminal':
+      return { atMs, type, ...terminal }
     case 'stdin':
-      return { atMs, type, text: textAt(input, 'text', at, most.line) }
+      return { atMs, type, text: textAt(input, 'text', at, most.line), ...terminal }
     case 'chaos':
       return { atMs, type, fault: readFault(input['fault'], `${at}.fault`, machines) }
     case 'request':

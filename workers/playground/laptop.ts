@@ -3,7 +3,7 @@
 import { clients } from '../cluster/clients.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { apiServerAddress } from '../cluster/kubeadm-files.ts'
-import type { TerminalOutput } from '../contract.ts'
+import type { Completion, TerminalId, TerminalOutput } from '../contract.ts'
 import type { CompletionSource } from '../shell/completion.ts'
 import { applyText } from './apply-text.ts'
 import { inject } from './inject.ts'
@@ -17,17 +17,30 @@ import { Terminal } from './terminal.ts'
 const atOnce: Outcome<void> = { result: Promise.resolve() }
 
 export class Laptop {
-  readonly terminal: Terminal
   readonly outside: OutsideClient
   readonly #cluster: Cluster
+  readonly #terminals = new Map<TerminalId, Terminal>()
+  readonly #createTerminal: (id: TerminalId) => Terminal
 
   /** Installs what it runs and switches its terminal on. */
   constructor(cluster: Cluster, names: CompletionSource, onOutput: (output: TerminalOutput) => void) {
     cluster.installClients(clients)
     this.#cluster = cluster
     this.outside = new OutsideClient(cluster.simulation, apiServerAddress(cluster.topology))
-    this.terminal = new Terminal(cluster, names, onOutput)
-    this.terminal.powerOn()
+    this.#createTerminal = (terminal) =>
+      new Terminal(cluster, names, (output) => onOutput(terminal === 0 ? output : { ...output, terminal }))
+    this.#terminal().powerOn()
+  }
+
+  /** Completion is not an input and must not start a shell, so a tab that has none yet borrows the first one's. */
+  complete(line: string, cursor: number, id: TerminalId = 0): Completion {
+    return (this.#terminals.get(id) ?? this.#terminal()).complete(line, cursor)
+  }
+
+  #terminal(id: TerminalId = 0): Terminal {
+    const terminal = this.#terminals.get(id) ?? this.#createTerminal(id)
+    this.#terminals.set(id, terminal)
+    return terminal
   }
 
   /** Does what was asked for, now or again in a replay. */
@@ -38,11 +51,13 @@ export class Laptop {
       case 'file':
         return putFile(this.#cluster, input)
       case 'exec':
-        return this.terminal.exec(input.line)
+        return this.#terminal(input.terminal).exec(input.line)
       case 'interrupt':
-        return this.terminal.interrupt()
+        return this.#terminal(input.terminal).interrupt()
       case 'stdin':
-        return this.terminal.input(input.text)
+        return this.#terminal(input.terminal).input(input.text)
+      case 'close-terminal':
+        return this.#terminal(input.terminal).close()
       case 'chaos':
         return inject(this.#cluster, input.fault)
       case 'request':

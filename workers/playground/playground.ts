@@ -17,6 +17,7 @@ import type {
   Speed,
   StepGoal,
   Target,
+  TerminalId,
   TimelineView,
   Why,
 } from '../contract.ts'
@@ -129,24 +130,28 @@ export class Playground implements ClusterApi {
     await this.#act({ type: 'file', name, base64 })
   }
 
-  exec(line: string): Promise<number> {
-    return this.#act({ type: 'exec', line }) as Promise<number>
+  exec(line: string, terminal?: TerminalId): Promise<number> {
+    return this.#act({ type: 'exec', line, ...(terminal ? { terminal } : {}) }) as Promise<number>
   }
 
-  async interrupt(): Promise<void> {
-    await this.#act({ type: 'interrupt' })
+  async interrupt(terminal?: TerminalId): Promise<void> {
+    await this.#act({ type: 'interrupt', ...(terminal ? { terminal } : {}) })
   }
 
-  async input(text: string): Promise<void> {
-    await this.#act({ type: 'stdin', text })
+  async input(text: string, terminal?: TerminalId): Promise<void> {
+    await this.#act({ type: 'stdin', text, ...(terminal ? { terminal } : {}) })
+  }
+
+  async closeTerminal(terminal: TerminalId): Promise<void> {
+    await this.#act({ type: 'close-terminal', ...(terminal ? { terminal } : {}) })
   }
 
   async chaos(fault: Fault): Promise<void> {
     await this.#act({ type: 'chaos', fault })
   }
 
-  async complete(line: string, cursor: number): Promise<Completion> {
-    return this.#laptop?.terminal.complete(line, cursor) ?? { from: cursor, candidates: [] }
+  async complete(line: string, cursor: number, terminal?: TerminalId): Promise<Completion> {
+    return this.#laptop?.complete(line, cursor, terminal) ?? { from: cursor, candidates: [] }
   }
 
   columnsOf(plural: string) {

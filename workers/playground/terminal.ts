@@ -1,16 +1,22 @@
-// The terminal's other end: a shell that runs on the laptop, and what a person types into it.
+// One terminal tab: a shell process on the laptop, and the user's input to it.
 import type { Cluster } from '../cluster/cluster.ts'
-import type { Completion, TerminalOutput } from '../contract.ts'
+import type { Completion, TerminalEvent, TerminalOutput } from '../contract.ts'
 import { completeKubectl } from '../kubectl/completion.ts'
 import type { CompletionSource } from '../shell/completion.ts'
 import { type ShellSession, shell } from '../shell/main.ts'
 import type { Process } from '../simulation/process.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
 
+const done: Outcome<void> = { result: Promise.resolve() }
+
 export class Terminal {
   readonly #cluster: Cluster
   readonly #write: (output: TerminalOutput) => void
   readonly #names: CompletionSource
+  /** Reports the exit code of each line that is queued or running. */
+  readonly #unfinished = new Set<(code: number) => void>()
+  /** Input that arrived between the start of the process and its first instruction. */
+  #queued: ((session: ShellSession) => void)[] = []
   #session: ShellSession | undefined
   #process: Process | undefined
 
@@ -20,49 +26,77 @@ export class Terminal {
     this.#write = write
   }
 
-  /** Starts the shell; it answers from the next instant on. */
+  /** Starts the shell, unless it is running or the laptop is off. */
   powerOn(): void {
+    const laptop = this.#cluster.simulation.machine('laptop')
+    if (this.#process?.alive || !laptop?.on) return
     const io = {
       write: (stream: TerminalOutput['stream'], text: string) => this.#write({ stream, text }),
       hasPane: true,
       completers: new Map([['kubectl', completeKubectl]]),
     }
-    this.#process = this.#cluster.simulation.machine('laptop')?.start(
+    this.#session = undefined
+    this.#queued = []
+    this.#process = laptop.start(
       'bash',
       shell((session) => {
         this.#session = session
+        for (const act of this.#queued.splice(0)) act(session)
       }, io),
     )
+    this.#process.onExit(({ code }) => {
+      for (const finish of this.#unfinished) finish(code)
+    })
   }
 
-  /** Runs a line; its outcome is the exit code. */
+  /** Runs a line, in a new shell if the last one has ended. The outcome is the exit code. */
   exec(line: string): Outcome<number> {
     const { outcome, settle } = pendingOutcome<number>()
-    this.#input(
-      'exec',
-      line,
-      (session) => session.run(line, settle),
-      () => settle(255),
-    )
+    const finish = (code: number): void => {
+      if (!this.#unfinished.delete(finish)) return
+      this.#emit({ type: 'exit', code })
+      settle(code)
+    }
+    this.#unfinished.add(finish)
+    this.#emit({ type: 'exec', line })
+    this.#send('exec', line, (session) => session.run(line, finish))
+    if (!this.#process?.alive) finish(255)
     return outcome
   }
 
   input(text: string): Outcome<void> {
-    this.#input('stdin', text, (session) => session.stdin(text))
-    return { result: Promise.resolve() }
+    this.#emit({ type: 'stdin', text })
+    this.#send('stdin', text, (session) => session.stdin(text))
+    return done
   }
 
   interrupt(): Outcome<void> {
-    this.#input('interrupt', '', (session) => session.interrupt())
-    return { result: Promise.resolve() }
+    this.#send('interrupt', '', (session) => session.interrupt())
+    return done
+  }
+
+  /** Ends the shell and everything that runs in it. */
+  close(): Outcome<void> {
+    this.#cluster.simulation.input('interrupt', '', () => this.#process?.kill())
+    this.#emit({ type: 'close' })
+    return done
   }
 
   complete(line: string, cursor: number): Completion {
     return this.#session?.complete(line, cursor, this.#names) ?? { from: cursor, candidates: [] }
   }
 
-  #input(input: string, detail: string, act: (session: ShellSession) => void, otherwise: () => void = () => {}): void {
-    const session = this.#process?.alive ? this.#session : undefined
-    this.#cluster.simulation.input(input, detail, () => (session ? act(session) : otherwise()))
+  #emit(event: TerminalEvent): void {
+    this.#write({ stream: 'stdout', text: '', event })
+  }
+
+  #send(input: string, detail: string, act: (session: ShellSession) => void): void {
+    this.#cluster.simulation.input(input, detail, () => {
+      // Inside the input, so that the trace names the line as the cause of what a new shell does first.
+      if (input === 'exec') this.powerOn()
+      if (!this.#process?.alive) return
+      if (this.#session) act(this.#session)
+      else this.#queued.push(act)
+    })
   }
 }

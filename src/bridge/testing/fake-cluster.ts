@@ -87,6 +87,7 @@ function fakeApi(kind: string): ClusterApi {
     apply: async () => [],
     putFile: async () => undefined,
     exec: async () => 0,
+    closeTerminal: async () => undefined,
     interrupt: async () => undefined,
     input: async () => undefined,
     complete: async () => ({ from: 0, candidates: [] }),
