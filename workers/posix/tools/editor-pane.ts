@@ -1,36 +1,50 @@
-// vi and nano where the terminal has a pane for texts: the file is handed to it whole, in a sequence that only such a
-// terminal understands, and what the person does there comes back as lines of input.
+// vi and nano in a terminal that has an editor pane. The file goes to the pane in a private escape sequence; the pane's
+// commands come back as lines of JSON on standard input.
 import { LineReader, type ToolIo, ToolProblem } from './tool.ts'
 
-/** What comes back, a line each. */
-type Reply = { readonly save?: string; readonly quit?: boolean }
+/** Write `save` to `path` (default: the opened file), then exit with `code` if `quit` is set and the write succeeded. */
+type PaneCommand = {
+  readonly save: string | undefined
+  readonly path: string | undefined
+  readonly quit: boolean
+  readonly code: number
+}
 
 export async function editInPane(io: ToolIo, name: string, path: string, word: string): Promise<number> {
+  // JSON leaves DEL unescaped, and the terminal would turn it into ^?.
+  const send = (message: object): void =>
+    io.out(`\x1b]777;edit;${word};${JSON.stringify(message).replaceAll('\x7f', '\\u007f')}\x07`)
   const text = io.readFile(path)
-  const request = JSON.stringify({ editor: name, path, text: text ?? '', isNew: text === undefined })
-  io.out(`\x1b]777;edit;${word};${request}\x07`)
+  send({ editor: name, path, text: text ?? '', isNew: text === undefined })
   const input = new LineReader(io, name, [])
   for (;;) {
     const line = await input.next()
     if (line === undefined) return 1
-    const { save, quit } = readReply(line)
-    if (save !== undefined) {
-      const reason = io.writeFile(path, save)
-      if (reason) throw new ToolProblem(`${path}: ${reason}`)
-      io.out(`"${path}" ${save.split('\n').length - 1}L, ${save.length}B written\n`)
+    const command = parseCommand(line)
+    if (command?.save !== undefined) {
+      const { save } = command
+      const error = io.writeFile(command.path ?? path, save)
+      if (command.path !== undefined) send({ written: command.path, error })
+      // Commands without a path come from format 1 recordings, in which a failed write ends the editor.
+      else if (error) throw new ToolProblem(`${path}: ${error}`)
+      else io.out(`"${path}" ${save.split('\n').length - 1}L, ${save.length}B written\n`)
+      if (error) continue
     }
-    if (quit) return 0
+    if (command?.quit) return command.code
   }
 }
 
-function readReply(line: string): Reply {
+/** Undefined for a line that was typed into the terminal behind the pane. */
+function parseCommand(line: string): PaneCommand | undefined {
   try {
-    const value: unknown = JSON.parse(line)
-    if (typeof value !== 'object' || value === null) return {}
-    const { save, quit } = value as Record<string, unknown>
-    return { ...(typeof save === 'string' ? { save } : {}), ...(quit === true ? { quit } : {}) }
+    const { save, path, quit, code } = JSON.parse(line) as Record<string, unknown>
+    return {
+      save: typeof save === 'string' ? save : undefined,
+      path: typeof path === 'string' ? path : undefined,
+      quit: quit === true,
+      code: code === 1 ? 1 : 0,
+    }
   } catch {
-    // Somebody typed behind the pane.
-    return {}
+    return undefined
   }
 }
