@@ -1,4 +1,5 @@
 // The building blocks of all inspections: head, tabs, facts, records, code.
+
 import { Check, CircleHelp, Copy } from 'lucide-react'
 import { Fragment, type ReactNode, useState } from 'react'
 import type { TraceLine } from '../../../workers/contract.ts'
@@ -6,6 +7,7 @@ import { useText } from '../../i18n/text.ts'
 import { askWhy, inspectTarget, openPage, useSelection } from '../../state/selection.ts'
 import { timeText } from '../../state/time-text.ts'
 import { Button } from '../../ui/button.tsx'
+import { copyText } from '../../ui/copy-text.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { RecordRow } from '../../ui/record-row.tsx'
 import { Tabs } from '../../ui/tabs.tsx'
@@ -112,7 +114,7 @@ export function Code({ code }: { readonly code: string }) {
         label={isCopied ? text.copied : text.copy}
         icon={isCopied ? <Check /> : <Copy />}
         onClick={() => {
-          void navigator.clipboard?.writeText(code).then(() => {
+          void copyText(code).then(() => {
             setIsCopied(true)
             setTimeout(() => setIsCopied(false), 1500)
           })

@@ -12,7 +12,8 @@ const tellEveryMs = 250
 const mostTold = 6
 
 let channel: BroadcastChannel | undefined
-const id = crypto.randomUUID()
+// crypto.randomUUID does not exist on plain http.
+const id = crypto.getRandomValues(new Uint32Array(4)).join('-')
 
 /** False: the browser lets no window be opened. */
 export function openPresenter(): boolean {

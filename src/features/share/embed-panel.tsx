@@ -5,6 +5,7 @@ import { useLateText } from '../../i18n/late-text.ts'
 import { useText } from '../../i18n/text.ts'
 import { currentPageView } from '../../state/page-view.ts'
 import { Button } from '../../ui/button.tsx'
+import { copyText } from '../../ui/copy-text.ts'
 import { Segmented } from '../../ui/segmented.tsx'
 import { Toggle } from '../../ui/toggle.tsx'
 import { longestLink, packRun } from './run-link.ts'
@@ -144,7 +145,7 @@ function CopyButton({
   const isDone = copied?.snippet === snippet && copied.isDone
   const hasFailed = copied?.snippet === snippet && !copied.isDone
   const copy = () =>
-    navigator.clipboard.writeText(snippet).then(
+    copyText(snippet).then(
       () => setCopied({ snippet, isDone: true }),
       () => setCopied({ snippet, isDone: false }),
     )

@@ -7,6 +7,7 @@ import { currentPageView } from '../../state/page-view.ts'
 import { useSession } from '../../state/session.ts'
 import { timeText } from '../../state/time-text.ts'
 import { Button } from '../../ui/button.tsx'
+import { copyText } from '../../ui/copy-text.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Tabs } from '../../ui/tabs.tsx'
 import { Toggle } from '../../ui/toggle.tsx'
@@ -117,7 +118,7 @@ function CopyButton({
   if (!text) return null
   const copy = async () => {
     try {
-      await navigator.clipboard.writeText(link)
+      await copyText(link)
       setState('copied')
       setTimeout(() => setState('ready'), 2500)
     } catch {
