@@ -11,10 +11,10 @@ test('a worker loses its power: its pods are replaced elsewhere, and it comes ba
   await openPanel(page, 'Chaos')
   await page.getByRole('switch', { name: 'Power: worker-2' }).press('Space')
   const question = page.getByRole('dialog', { name: 'Power off worker-2' })
-  await expect(question).toContainText('stop at once')
+  await expect(question).toContainText('stop immediately')
   await question.getByRole('button', { name: 'Power off worker-2' }).click()
   await expect(page.getByText('worker-2 is powered off')).toBeVisible()
-  await expect(page.getByText('1 thing is broken')).toBeVisible()
+  await expect(page.getByText('1 active fault')).toBeVisible()
   await setSpeed(page, 100)
   await expect(
     diagram(page)
@@ -26,8 +26,8 @@ test('a worker loses its power: its pods are replaced elsewhere, and it comes ba
     timeout: 45_000,
   })
 
-  await page.getByRole('button', { name: 'Mend everything' }).click()
-  await expect(page.getByText('Nothing is broken.')).toBeVisible()
+  await page.getByRole('button', { name: 'Restore all' }).click()
+  await expect(page.getByText('No active faults.')).toBeVisible()
   await expect(diagram(page).locator('[aria-label*="worker-2. Ready"]')).toBeVisible({ timeout: 30_000 })
 })
 

@@ -12,9 +12,9 @@ test('at a cloud provider a Service gets a load balancer, and people come throug
     'not running',
   )
   await inspectNewService(page)
-  await page.getByRole('button', { name: 'Give it a load balancer' }).click()
+  await page.getByRole('button', { name: 'Expose as LoadBalancer' }).click()
   await expect(provider).toContainText('1 load balancer')
-  await page.getByRole('button', { name: 'Send visitors to web' }).click()
+  await page.getByRole('button', { name: 'Send traffic to web' }).click()
   const visitors = diagram(page).getByRole('button', { name: /^Visitors/ })
   await expect(visitors).toContainText(/\d+ had an answer/)
   await exec(page, 'kubectl delete service web')

@@ -33,5 +33,5 @@ test('a message opened while time stands: the request, who may send it by which 
 
   // What happened is told in sentences, on the diagram and to those who listen.
   await expect(diagram(page).locator('.narration')).toBeVisible()
-  await expect(page.getByRole('log', { name: 'What just happened' })).toContainText(/Pod web-|ReplicaSet web-/)
+  await expect(page.getByRole('log', { name: 'Recent activity' })).toContainText(/Pod web-|ReplicaSet web-/)
 })

@@ -54,7 +54,7 @@ test('a class: a link opens the scenario, the teacher steps back and forth, and 
   const before = await clock.textContent()
   for (let i = 0; i < 10; i++) await desk.keyboard.press(',')
   await expect(clock).not.toHaveText(before ?? '')
-  await expect(projector.getByRole('slider', { name: 'Moment that is shown' })).toHaveAttribute(
+  await expect(projector.getByRole('slider', { name: 'Playback position' })).toHaveAttribute(
     'aria-valuetext',
     /^in the past/,
   )
@@ -62,7 +62,7 @@ test('a class: a link opens the scenario, the teacher steps back and forth, and 
 
   // What if we had deleted it? The way it went is kept.
   await projector.getByRole('button', { name: 'Continue from here' }).click()
-  await expect(projector.getByText('What came after is kept as future A.')).toBeVisible({ timeout: 60_000 })
+  await expect(projector.getByText('Later history is saved as branch A.')).toBeVisible({ timeout: 60_000 })
   await desk.keyboard.press('Space')
   await setSpeed(projector, 10)
   await projector.evaluate(() => window.wheelhouse.exec('kubectl delete deployment web'))

@@ -11,7 +11,7 @@ test('the owners of a pod, what they own, and the Service that leads there, as a
   await page.keyboard.press('ControlOrMeta+k')
   await page.getByRole('dialog').getByRole('combobox').fill('show relations')
   await page.keyboard.press('Enter')
-  await expect(page.locator('.relations-empty')).toContainText('Select an object')
+  await expect(page.locator('.relations-empty')).toContainText('Select a pod')
 
   await openExample(page, 'Hello, web')
   await apply(page)

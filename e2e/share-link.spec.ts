@@ -16,7 +16,7 @@ test('a link opens the very same run in another browser, with the file and the v
   await page.getByRole('button', { name: 'Share this run' }).click()
   const dialog = page.getByRole('dialog', { name: 'Share this run' })
   await expect(dialog.getByRole('img', { name: 'QR code of this run' })).toBeVisible()
-  await expect(dialog).toContainText(/1 action, up to .* of at most 32.0 KB/)
+  await expect(dialog).toContainText(/1 action, up to .* of 32.0 KB/)
   await dialog.getByRole('button', { name: 'Copy link' }).click()
   await expect(dialog.getByRole('button', { name: 'Copied' })).toBeVisible()
   const link = await page.evaluate(() => navigator.clipboard.readText())

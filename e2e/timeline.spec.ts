@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { apply, clusterIsUp, expect, openExample, openPanel, pods, test, visit } from './visit.ts'
 
-const track = (page: Page) => page.getByRole('slider', { name: 'Moment that is shown' })
+const track = (page: Page) => page.getByRole('slider', { name: 'Playback position' })
 const shown = (page: Page) => track(page).getAttribute('aria-valuetext')
 
 /** Moves in the past, and waits until that moment is shown: who presses on before has gone too far. */
@@ -64,17 +64,17 @@ test('a run is looked back at, gone on from in another way, compared and returne
   while ((await second()) >= beforeApply) await go(page, 'PageDown')
   await expect(pods(page, 'hello-web-', '')).toHaveCount(0)
   await page.getByRole('button', { name: 'Continue from here' }).click()
-  await expect(page.getByText('What came after is kept as future A.')).toBeVisible({ timeout: 30_000 })
+  await expect(page.getByText('Later history is saved as branch A.')).toBeVisible({ timeout: 30_000 })
   await clusterIsUp(page)
   await expect.poll(() => shown(page)).toMatch(/^now, /)
   await page.getByRole('button', { name: 'Compare' }).click()
   const comparison = page.getByRole('dialog')
-  await expect(comparison.getByRole('heading', { name: 'Only in future A' })).toBeVisible()
+  await expect(comparison.getByRole('heading', { name: 'Only in branch A' })).toBeVisible()
   await expect(comparison).toContainText('Deployment default/hello-web')
   await page.keyboard.press('Escape')
 
-  await page.getByRole('button', { name: 'Return to it' }).click()
-  await expect(page.getByText('You are back in future A.')).toBeVisible({ timeout: 30_000 })
+  await page.getByRole('button', { name: 'Switch back' }).click()
+  await expect(page.getByText('Switched to branch A.')).toBeVisible({ timeout: 30_000 })
   await expect(pods(page, 'hello-web-')).toHaveCount(3, { timeout: 30_000 })
 })
 
@@ -99,19 +99,19 @@ test('what was done last is undone, and what is done in the past goes on from th
   await expect.poll(() => shown(page)).toMatch(/^in the past/)
   await openPanel(page, 'Manifests')
   await apply(page)
-  await expect(page.getByText(/You went on from .* in another way/)).toBeVisible({ timeout: 30_000 })
+  await expect(page.getByText(/Started a new branch at/)).toBeVisible({ timeout: 30_000 })
   await page.getByRole('region', { name: 'Time', exact: true }).getByRole('button', { name: 'Play' }).click()
   await expect(pods(page, 'hello-web-')).toHaveCount(3, { timeout: 30_000 })
 })
 
 test('an hour is run ahead, and running ahead is called off', async ({ page, troubles: _ }) => {
   await visit(page)
-  await page.getByRole('button', { name: 'Run ahead' }).click()
+  await page.getByRole('button', { name: 'Fast-forward' }).click()
   await page.getByRole('menuitem', { name: '1 hour' }).click()
-  await expect(page.getByRole('progressbar', { name: /Running ahead/ })).toBeVisible()
+  await expect(page.getByRole('progressbar', { name: /Fast-forwarding/ })).toBeVisible()
   await arrives(page)
   await expect.poll(() => shown(page)).toMatch(/^now, 1:\d\d:\d\d/)
-  await page.getByRole('button', { name: 'Run ahead' }).click()
+  await page.getByRole('button', { name: 'Fast-forward' }).click()
   await page.getByRole('menuitem', { name: '1 hour' }).click()
   await page.getByRole('button', { name: 'Stop here' }).click()
   await expect(page.getByRole('progressbar')).toHaveCount(0)
@@ -123,7 +123,7 @@ test('each mark of a lane leads to its moment', async ({ page, troubles: _ }) =>
   await openExample(page, 'Hello, web')
   await apply(page)
   await expect(pods(page, 'hello-web-')).toHaveCount(3, { timeout: 30_000 })
-  await page.getByRole('button', { name: 'Show the lanes' }).click()
+  await page.getByRole('button', { name: 'Show event lanes' }).click()
   const mine = page.getByRole('group', { name: 'You' }).getByRole('button', { name: /Applied hello-web\.yaml/ })
   await expect(mine).toBeVisible()
   await expect(page.getByRole('group', { name: 'Rollouts' }).getByRole('button', { name: /hello-web/ })).toBeVisible()

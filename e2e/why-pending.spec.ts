@@ -33,15 +33,15 @@ test('a pod that asks for too much: why it waits, what would help, and the help 
 
   // The verdict, node by node, on the machines themselves too.
   await waiting.click()
-  await page.getByRole('region', { name: 'Lower panels' }).getByRole('tab', { name: 'Scheduling' }).click()
-  const matrix = page.getByRole('table', { name: 'Verdict of each plugin about each node' })
+  await page.getByRole('region', { name: 'Bottom panels' }).getByRole('tab', { name: 'Scheduling' }).click()
+  const matrix = page.getByRole('table', { name: 'Plugin results for each node' })
   await expect(matrix.getByRole('row', { name: /NodeResourcesFit/ })).toContainText('Insufficient cpu')
-  await page.getByRole('button', { name: 'Play it on the machines' }).click()
+  await page.getByRole('button', { name: 'Play in the diagram' }).click()
   await expect(diagram(page).locator('.verdict-mark-box.is-out')).toHaveCount(4, { timeout: 15_000 })
 
   // What would help was tried; doing it brings the pod to Running.
-  const fixes = page.getByRole('complementary', { name: 'What would let it fit' })
-  await fixes.getByRole('listitem').filter({ hasText: 'Ask for less cpu' }).getByRole('button').click()
+  const fixes = page.getByRole('complementary', { name: 'How to make it schedulable' })
+  await fixes.getByRole('listitem').filter({ hasText: 'Request less cpu' }).getByRole('button').click()
   await expect(pods(page, 'big', 'Pending')).toHaveCount(0, { timeout: 60_000 })
   await expect(pods(page, 'big')).toHaveCount(1, { timeout: 60_000 })
 })

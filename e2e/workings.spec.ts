@@ -82,12 +82,12 @@ test('what Apply makes of each field: tried first, then done, and what was chang
   await exec(page, 'kubectl label deployment hello-web tier=front')
   await page.getByRole('button', { name: 'Dry run', exact: true }).click()
   await results(page).getByRole('button', { name: 'What Apply makes of hello-web, field by field' }).first().click()
-  const merge = page.getByRole('region', { name: 'What Apply makes of it' })
+  const merge = page.getByRole('region', { name: 'How Apply merges your changes' })
   await expect(merge).toContainText('Dry run: nothing was stored')
   const replicas = merge.getByRole('row', { name: /^spec\.replicas/ })
-  await expect(replicas).toContainText('changed; kubectl (scale) had set it')
+  await expect(replicas).toContainText('changed; previously set by kubectl (scale)')
   await expect(merge.getByRole('row', { name: /^metadata\.labels\.tier/ })).toContainText(
-    'kept: it belongs to kubectl-label',
+    'kept: managed by kubectl-label',
   )
 
   // Without the number in the file it is taken out, and the default comes back.
@@ -95,7 +95,7 @@ test('what Apply makes of each field: tried first, then done, and what was chang
   await apply(page)
   await results(page).getByRole('button', { name: 'What Apply makes of hello-web, field by field' }).first().click()
   await expect(merge).toContainText('Applied')
-  await expect(replicas).toContainText('taken out of the file: back to the default, 1')
+  await expect(replicas).toContainText('removed from the file: reset to the default, 1')
 })
 
 const withoutReplicas = `apiVersion: apps/v1

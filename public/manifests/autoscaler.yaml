@@ -1,5 +1,8 @@
-# An autoscaler keeps the processors of its pods half busy. It needs metrics-server (the example before this one). The load
-# comes from a loop that asks the Service without end: scale `load` to 0 and watch the pods go again, five minutes later.
+# A HorizontalPodAutoscaler that targets 50% CPU
+# utilization. Apply metrics-server.yaml first.
+# The `load` Deployment sends requests in a
+# loop: scale it to 0, and the pods scale down
+# five minutes later.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,5 +1,5 @@
-# Settings and a password, handed to a container
-# as environment variables and as files.
+# A ConfigMap and a Secret, passed to a
+# container as environment variables and files.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,6 +1,6 @@
-# A program that gives up after three seconds.
-# The kubelet starts it again, each time after a
-# longer wait.
+# A container that exits after three seconds.
+# The kubelet restarts it with an increasing
+# delay (CrashLoopBackOff).
 apiVersion: v1
 kind: Pod
 metadata:

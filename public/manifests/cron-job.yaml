@@ -1,5 +1,6 @@
-# Every minute a Job, and of each Job a pod. The last three
-# that went well are kept. Turn up the speed and watch.
+# Creates a Job every minute and keeps the last
+# three successful ones. Increase the speed to
+# watch it.
 apiVersion: batch/v1
 kind: CronJob
 metadata:

@@ -1,5 +1,6 @@
-# A kind of your own: what a Ship is, and what it must be.
-# Apply this one first, then the second.
+# Defines the custom resource Ship and its
+# schema. Apply it before
+# custom-resource-2.yaml.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

@@ -1,4 +1,5 @@
-# Two Ships, once the cluster knows what that is. See them with
+# Two Ships. Apply custom-resource-1.yaml first,
+# then list them:
 #   kubectl get ships
 apiVersion: harbour.example.com/v1
 kind: Ship

@@ -1,5 +1,5 @@
-# One pod on each machine, the control plane's
-# included: it tolerates that taint.
+# One pod on every node. A toleration lets it
+# run on the control plane node too.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:

@@ -1,5 +1,6 @@
-# A database in three pods. Each has a name and a volume of its
-# own, and gets both back when it is made anew: delete db-1 and see.
+# A StatefulSet of three pods. Each keeps its
+# name and volume when it is recreated. Delete
+# db-1 to try it.
 apiVersion: v1
 kind: Service
 metadata:

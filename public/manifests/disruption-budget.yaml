@@ -1,4 +1,5 @@
-# Two of three must stay up while nodes are emptied. Then try
+# Keeps two of three pods available while nodes
+# are drained. Try:
 #   kubectl drain worker-1 --ignore-daemonsets
 apiVersion: apps/v1
 kind: Deployment

@@ -1,6 +1,6 @@
-# More than fits. Some pods find no node with
-# room and stay Pending; the scheduler says why
-# at each node. Make room again:
+# Requests more than the nodes can provide. Some
+# pods stay Pending, and the scheduler reports
+# why for each node. To free capacity:
 #   kubectl scale deployment/crowd --replicas=12
 apiVersion: apps/v1
 kind: Deployment

@@ -1,5 +1,8 @@
-# A driver for make-believe GPUs, like the example driver of Kubernetes. worker-1 gets two: a ResourceSlice lists them
-# (`kubectl get resourceslices -o yaml`), and the DeviceClass is what pods ask for.
+# A driver for simulated GPUs, like the
+# Kubernetes DRA example driver. Pods request
+# them by DeviceClass. worker-1 has two, listed
+# in a ResourceSlice
+# (`kubectl get resourceslices -o yaml`).
 apiVersion: v1
 kind: ServiceAccount
 metadata:

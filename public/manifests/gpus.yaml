@@ -1,5 +1,8 @@
-# Three pods want a GPU each, and there are two (apply gpu-driver.yaml first). The third waits until one of the others is
-# deleted. A ResourceClaim is made for every pod from the template; `kubectl logs render-1` shows what the container got.
+# Three pods request one GPU each, but only two
+# exist (apply gpu-driver.yaml first). The third
+# stays Pending until another is deleted. Each
+# pod gets a ResourceClaim from the template;
+# `kubectl logs render-1` shows its device.
 apiVersion: resource.k8s.io/v1
 kind: ResourceClaimTemplate
 metadata:

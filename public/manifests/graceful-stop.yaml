@@ -1,5 +1,5 @@
-# Pods that finish their work before they go.
-# Delete one and watch its countdown:
+# Pods that shut down gracefully. Delete them
+# and watch the grace period count down:
 #   kubectl delete pod -l app=polite
 apiVersion: apps/v1
 kind: Deployment

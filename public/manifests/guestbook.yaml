@@ -1,5 +1,5 @@
-# A guestbook: a front end, a store that takes
-# the writes, and followers that copy it.
+# A guestbook: a frontend, a database leader for
+# writes, and followers that replicate it.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,4 +1,4 @@
-# Three web servers and one address for them.
+# Three web servers behind one Service.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,5 @@
-# One door for many Services. Whatever comes to port 30080 of a node is led on by the host and path that it asks for:
+# An Ingress that routes requests on node port
+# 30080 to Services by host and path:
 #   curl -H 'Host: hello.example' worker-1:30080
 #   curl -H 'Host: hello.example' worker-1:30080/v2
 apiVersion: networking.k8s.io/v1
@@ -82,8 +83,9 @@ spec:
   ports:
     - port: 8080
 ---
-# An Ingress alone does nothing. What follows is the controller that acts on it: who it is, what it may
-# read, the program, the door to it, and the class of Ingresses that are its own.
+# An Ingress needs a controller. Below are its
+# ServiceAccount, RBAC rules, workload, Service
+# and IngressClass.
 apiVersion: v1
 kind: Namespace
 metadata:

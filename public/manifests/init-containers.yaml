@@ -1,5 +1,5 @@
-# Two steps before the real program starts, one
-# after the other.
+# Two init containers run in order before the
+# app container starts.
 apiVersion: v1
 kind: Pod
 metadata:

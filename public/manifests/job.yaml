@@ -1,5 +1,5 @@
-# Six pieces of work, two at a time. The pods
-# run to their end and are not started again.
+# A Job with six completions, two at a time.
+# Completed pods are not restarted.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,5 +1,7 @@
-# metrics-server asks every kubelet what its pods use, every 15 seconds. With it, `kubectl top pods` answers and
-# HorizontalPodAutoscalers know what to go by. It serves a part of the API itself: the APIService says which.
+# metrics-server collects resource usage from
+# every kubelet every 15 seconds. `kubectl top`
+# and HorizontalPodAutoscalers need it. The
+# APIService registers its Metrics API.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -1,5 +1,5 @@
-# It asks for a ConfigMap that nobody made, so
-# its container is not created. To heal it:
+# References a ConfigMap that does not exist, so
+# the container cannot be created. To fix it:
 #   kubectl create configmap shop-settings --from-literal=CURRENCY=KRW
 apiVersion: v1
 kind: Pod

@@ -1,5 +1,5 @@
-# A namespace with things in it. All of them go
-# away together:
+# A namespace with several objects. Deleting the
+# namespace deletes all of them:
 #   kubectl delete namespace playground
 apiVersion: v1
 kind: Namespace

@@ -1,5 +1,8 @@
-# A database that only the web servers may reach. A policy holds only where something on the nodes enforces it: here the
-# DaemonSet at the end does. Once it runs, knock as a web server, and as somebody else:
+# Only the web servers may reach the database. A
+# NetworkPolicy needs a plugin to enforce it:
+# here, the DaemonSet below. Once that is
+# running, connect from a web server and from
+# another pod:
 #   kubectl exec deploy/web -- nc -zvw 2 db 6379
 #   kubectl run stranger --image=busybox --rm -i --restart=Never -- nc -zvw 2 db 6379
 apiVersion: networking.k8s.io/v1
@@ -67,7 +70,8 @@ spec:
           image: registry.k8s.io/e2e-test-images/agnhost:2.53
           args: [netexec, --http-port=80]
 ---
-# From here on: kube-network-policies. On every node it looks at the first packet of each connection.
+# kube-network-policies runs on every node and
+# checks the first packet of each connection.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -1,8 +1,8 @@
-# Where may a pod run? The first wants one node
-# by its label, the second avoids that node, the
-# third tolerates the control plane's taint and
-# asks for it. The last asks for a label that no
-# node has, and waits:
+# Four placement rules. The first pod selects a
+# node by label, the second avoids that node,
+# and the third selects the control plane and
+# tolerates its taint. The last stays Pending
+# until a node has its label:
 #   kubectl label node worker-3 disk=ssd
 apiVersion: v1
 kind: Pod

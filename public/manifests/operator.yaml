@@ -1,4 +1,6 @@
-# What an operator brings along: the kind that it looks after, an account, what the account may do, and its own program.
+# The parts of an operator: a
+# CustomResourceDefinition, a ServiceAccount,
+# RBAC rules and the controller.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

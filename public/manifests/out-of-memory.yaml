@@ -1,5 +1,5 @@
-# It takes 250 MB where 100 MiB are allowed: the
-# kernel kills it (OOMKilled), again and again.
+# Allocates 250 MB with a limit of 100 MiB, so
+# the kernel repeatedly kills it (OOMKilled).
 apiVersion: v1
 kind: Pod
 metadata:

@@ -1,7 +1,6 @@
-# Who gets the room? First the patient pods fill
-# the workers. The urgent ones then find none: the
-# scheduler takes the place of lesser pods
-# (preemption), and those wait.
+# Low-priority pods fill the worker nodes. The
+# scheduler then preempts some of them to make
+# room for high-priority pods.
 apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
 metadata:

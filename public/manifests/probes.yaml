@@ -1,8 +1,7 @@
-# Three questions that the kubelet asks: has it
-# started, may it get requests, is it still
-# alive? The second pod takes its own file away
-# after 30 s: it stops being alive, and its
-# container is started again.
+# Startup, readiness and liveness probes. The
+# second pod deletes its health file after 30 s,
+# so its liveness probe fails and the kubelet
+# restarts the container.
 apiVersion: v1
 kind: Pod
 metadata:

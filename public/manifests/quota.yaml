@@ -1,6 +1,7 @@
-# A namespace with a limit: four pods, and half a CPU unless a
-# container says otherwise. Of six replicas two are refused:
-# see the events of the ReplicaSet.
+# A namespace with a quota of four pods and a
+# default of half a CPU per container. Two of
+# six replicas are rejected: see the
+# ReplicaSet's events.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,5 @@
-# A robot that may look at pods and nothing else. Then ask:
+# A ServiceAccount that can only read pods.
+# Check its permissions:
 #   kubectl auth can-i list pods --as=system:serviceaccount:default:lookout
 #   kubectl auth can-i delete pods --as=system:serviceaccount:default:lookout
 apiVersion: v1

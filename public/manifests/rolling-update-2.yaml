@@ -1,7 +1,7 @@
 # The second version: only the image differs.
-# Apply it after rolling-update-1.yaml and watch
-# the pods change places, never fewer than three
-# at work. Back again:
+# Apply it after rolling-update-1.yaml. At least
+# three pods stay available during the rolling
+# update. To roll back:
 #   kubectl rollout undo deployment/shop
 apiVersion: apps/v1
 kind: Deployment

@@ -1,5 +1,6 @@
-# A shop of a dozen small services. Each is a Deployment of its own
-# behind a Service of its own, and finds the others by their names.
+# An online shop of a dozen microservices. Each
+# has a Deployment and a Service, and finds the
+# others through DNS.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -730,7 +731,7 @@ spec:
         - name: data
           emptyDir: {}
 ---
-# Nobody but the cart may talk to what the carts are kept in.
+# Only the cart service may reach its database.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

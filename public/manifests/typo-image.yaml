@@ -1,4 +1,4 @@
-# Two letters changed places. To heal it:
+# The image name has a typo. To fix it:
 #   kubectl set image deployment/typo web=nginx:1.29
 apiVersion: apps/v1
 kind: Deployment

@@ -21,7 +21,7 @@ function describe(record: Exclude<TraceRecord, { type: 'state' }>, names: EndNam
       return { source, text: `${source} → ${names.said(record.to)}: ${labelOf(record)}`, about: '' }
     }
     case 'lost':
-      return { source: 'network', text: `message ${record.message} held back: ${record.reason}`, about: '' }
+      return { source: 'network', text: `message ${record.message} blocked: ${record.reason}`, about: '' }
     case 'write': {
       const { kind, namespace, name, uid } = record.ref
       const what = [namespace, name].filter(Boolean).join('/')

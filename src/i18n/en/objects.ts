@@ -4,8 +4,8 @@ export const objects = {
   filterPlaceholder: 'Filter by name, label, status…',
   allNamespaces: 'All namespaces',
   namespace: 'Namespace',
-  none: 'There are none.',
-  noMatch: 'None answers to the filter.',
+  none: 'No objects found.',
+  noMatch: 'No objects match the filter.',
   table: (kind: string) => `Table of ${kind}`,
   count: (n: number) => (n === 1 ? '1 object' : `${n} objects`),
 }

@@ -4,5 +4,5 @@ export const picture = {
   savePng: 'Save the diagram as PNG',
   print: 'Print the diagram',
   noDiagram: 'There is no diagram to save.',
-  tooLarge: 'The picture is too large for this browser.',
+  tooLarge: 'The image is too large for this browser.',
 }

@@ -1,18 +1,18 @@
 export const raft = {
   title: 'Raft',
-  quorum: (up: number, of: number, need: number) => `${up} of ${of} members are up: ${need} make a quorum.`,
+  quorum: (up: number, of: number, need: number) => `${up} of ${of} members are up. Quorum is ${need}.`,
   noQuorum: (up: number, of: number, need: number) =>
-    `Only ${up} of ${of} members ${up === 1 ? 'is' : 'are'} up, and ${need} are needed: nothing can be written.`,
-  leads: (name: string, term: number) => `${name} leads in term ${term}.`,
-  nobodyLeads: (term: number) => `Nobody leads. The newest term is ${term}.`,
-  alone: 'It is the only member: what it has on its disk is agreed on.',
+    `Only ${up} of ${of} members ${up === 1 ? 'is' : 'are'} up. Quorum is ${need}, so writes fail.`,
+  leads: (name: string, term: number) => `${name} is the leader in term ${term}.`,
+  nobodyLeads: (term: number) => `There is no leader. The latest term is ${term}.`,
+  alone: 'This is the only member, so an entry is committed once it is on disk.',
   isUp: (name: string) => `${name} is up`,
   isDown: (name: string) => `${name} is down`,
   roles: {
     StateLeader: 'leader',
     StateFollower: 'follower',
-    StateCandidate: 'candidate: asks for votes',
-    StatePreCandidate: 'asks whether it could win',
+    StateCandidate: 'candidate',
+    StatePreCandidate: 'pre-candidate',
     down: 'down',
   },
   voted: (name: string) => `voted for ${name}`,
@@ -22,5 +22,5 @@ export const raft = {
   entry: (index: number, term: number) => `Entry ${index} of term ${term}`,
   committed: 'committed',
   waiting: 'not yet committed',
-  numbers: 'Numbers are the terms of entries.',
+  numbers: 'Each number is the term of a log entry.',
 }

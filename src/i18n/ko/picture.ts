@@ -6,5 +6,5 @@ export const picture: Messages['picture'] = {
   savePng: '다이어그램을 PNG로 저장',
   print: '다이어그램 인쇄',
   noDiagram: '저장할 다이어그램이 없습니다.',
-  tooLarge: '이 브라우저에서 만들기에는 그림이 너무 큽니다.',
+  tooLarge: '이 브라우저에서 만들기에는 이미지가 너무 큽니다.',
 }
