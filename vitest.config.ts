@@ -7,6 +7,18 @@ import { alias } from './vite.config.ts'
 
 const executablePath = findChromium()
 
+const inNode = {
+  environment: 'node',
+  testTimeout: 180_000,
+  // The tests are CPU-bound and none depends on timing.
+  maxWorkers: '100%',
+  // Test files share modules: importing the engine and warming the JIT costs seconds per file otherwise.
+  // A test that needs fresh module state calls vi.resetModules().
+  isolate: false,
+  unstubGlobals: true,
+  experimental: { fsModuleCache: true },
+}
+
 export default defineConfig({
   resolve: { alias },
   test: {
@@ -14,13 +26,19 @@ export default defineConfig({
       {
         extends: true,
         test: {
+          ...inNode,
           name: 'node',
           include: ['{workers,src,embed,cli,scripts,e2e}/**/*.test.ts'],
-          exclude: ['**/*.browser.test.{ts,tsx}'],
-          environment: 'node',
-          testTimeout: 180_000,
-          // All cores: the tests are long sums, and none of them looks at a clock.
-          maxWorkers: '100%',
+          exclude: ['**/*.{browser,soak}.test.{ts,tsx}'],
+        },
+      },
+      {
+        extends: true,
+        test: {
+          ...inNode,
+          name: 'soak',
+          include: ['{workers,src,cli}/**/*.{soak,property}.test.ts'],
+          env: { WHEELHOUSE_SOAK: '1' },
         },
       },
       {

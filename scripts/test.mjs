@@ -1,84 +1,75 @@
-// `npm test`: everything that can tell whether the project is whole, in the order in which it is quickest to learn.
-// Ends with a plain line: `N passed, N failed`.
-import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+// `npm test [-- STEP…]`: static checks and all tests except the soak tests, fastest first.
+// The last line is `N passed, N failed`, followed by `, N flaky` when a test needed a retry.
+import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { playwrightResults, summary, vitestResults } from './test-reports.mjs'
+import { checkTypes, root, run } from './tools.mjs'
 
-const scratch = mkdtempSync(join(tmpdir(), 'wheelhouse-test-'))
-let passed = 0
-let failed = 0
-/** What failed and why, told again at the end: the end of a long log is what is read, or kept. */
-const failures = []
+/** The runners' JSON reports, with the duration of every test, stay here until the next run. */
+const reports = join(root, 'node_modules', '.cache', 'test-reports')
 
-/** A step that passes or fails as a whole. */
-function check(name, command) {
-  const began = Date.now()
-  console.log(`\n— ${name}`)
-  const ok = spawnSync(command, { stdio: 'inherit', shell: true }).status === 0
-  console.log(`${ok ? '✓' : '✗'} ${name} (${((Date.now() - began) / 1000).toFixed(1)} s)`)
-  if (ok) passed += 1
-  else {
-    failed += 1
-    failures.push(name)
-  }
-  return ok
+const vitest = (project, ...flags) => ({
+  start: (report) =>
+    run([
+      ...`vitest run --project ${project} --reporter default --reporter json`.split(' '),
+      '--outputFile',
+      report,
+      ...flags,
+    ]),
+  read: vitestResults,
+})
+
+const steps = {
+  lockfile: { start: () => run(['node', 'scripts/check-lock.mjs']) },
+  types: { start: () => checkTypes(['workers', 'src', 'cli', 'e2e']) },
+  lint: { start: () => [run(['biome', 'ci', '.']), run(['oxlint', '--type-aware'])].every(Boolean) },
+  knip: { start: () => run(['knip']) },
+  // No retry: a property test that fails once has found a bug.
+  unit: vitest('node'),
+  browser: vitest('browser', '--retry', '1'),
+  build: { start: () => run(['node', 'scripts/build.mjs']) },
+  e2e: {
+    needs: 'build',
+    start: (report) => run(['playwright', 'test', '--reporter', 'list,json'], { PLAYWRIGHT_JSON_OUTPUT_NAME: report }),
+    read: playwrightResults,
+  },
 }
 
-/** A test runner whose own counts are added up from its JSON report. */
-function tests(name, command, read) {
+const requested = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(steps)
+const unknown = requested.find((name) => !Object.hasOwn(steps, name))
+if (unknown !== undefined) {
+  console.error(`error: unknown step "${unknown}". Steps: ${Object.keys(steps).join(', ')}`)
+  process.exit(1)
+}
+const selected = new Set(requested.flatMap((name) => [name, steps[name].needs]))
+const total = { passed: 0, flaky: [], failed: [] }
+const timings = []
+
+mkdirSync(reports, { recursive: true })
+for (const [name, step] of Object.entries(steps)) {
+  if (!selected.has(name) || total.failed.includes(step.needs)) continue
   console.log(`\n— ${name}`)
-  const report = join(scratch, `${name.replace(/\W+/g, '-')}.json`)
-  const status = spawnSync(command, { stdio: 'inherit', shell: true, env: { ...process.env, REPORT: report } }).status
+  const startMs = Date.now()
+  const { passed, flaky, failed } = runStep(name, step)
+  total.passed += passed
+  total.flaky.push(...flaky)
+  total.failed.push(...failed)
+  timings.push(`${failed.length === 0 ? '✓' : '✗'} ${name} (${((Date.now() - startMs) / 1000).toFixed(1)} s)`)
+}
+console.log(`\n${timings.join('\n')}\n\n${summary(total)}`)
+process.exitCode = total.failed.length === 0 ? 0 : 1
+
+/** @returns {import('./test-reports.mjs').Results} */
+function runStep(name, { start, read }) {
+  const report = join(reports, `${name}.json`)
+  rmSync(report, { force: true })
+  const succeeded = start(report)
+  if (!read) return { passed: succeeded ? 1 : 0, flaky: [], failed: succeeded ? [] : [name] }
   try {
-    const result = read(JSON.parse(readFileSync(report, 'utf8')))
-    passed += result.passed
-    failed += result.failed
-    failures.push(...result.failures)
-    if (status !== 0 && result.failed === 0) {
-      failed += 1
-      failures.push(`${name}: ended with status ${status}, though no test failed`)
-    }
+    const results = read(JSON.parse(readFileSync(report, 'utf8')))
+    if (!succeeded && results.failed.length === 0) results.failed.push(`${name}: an error occurred outside the tests`)
+    return results
   } catch (error) {
-    failed += 1
-    failures.push(`${name}: no report (${error.message})`)
+    return { passed: 0, flaky: [], failed: [`${name}: no report (${error.message})`] }
   }
 }
-
-const vitest = ({ numPassedTests, numFailedTests, testResults }) => ({
-  passed: numPassedTests,
-  failed: numFailedTests,
-  failures: testResults.flatMap((file) => {
-    const tests = file.assertionResults.filter((test) => test.status === 'failed')
-    // A file that cannot even be loaded has no tests, only a message.
-    if (tests.length === 0 && file.status === 'failed') return [`${file.name}\n${file.message}`]
-    return tests.map((test) => `${file.name} › ${test.fullName}\n${test.failureMessages.join('\n')}`)
-  }),
-})
-
-const specs = (suite) => [...(suite.specs ?? []), ...(suite.suites ?? []).flatMap(specs)]
-const playwright = ({ stats, suites }) => ({
-  passed: stats.expected + stats.flaky,
-  failed: stats.unexpected,
-  failures: suites
-    .flatMap(specs)
-    .filter((spec) => !spec.ok)
-    .map((spec) => {
-      const messages = spec.tests.flatMap((test) => test.results.flatMap((result) => result.errors))
-      return `${spec.file} › ${spec.title}\n${messages.map((error) => error.message).join('\n')}`
-    }),
-})
-
-check('lock file', 'node scripts/check-lock.mjs')
-check('types', 'npm run --silent types')
-check('lint', 'npm run --silent lint')
-check('dead code', 'npx knip')
-tests('unit', 'npx vitest run --project node --reporter default --reporter json --outputFile "$REPORT"', vitest)
-tests('browser', 'npx vitest run --project browser --reporter default --reporter json --outputFile "$REPORT"', vitest)
-if (check('build', 'npm run --silent build'))
-  tests('journeys', 'PLAYWRIGHT_JSON_OUTPUT_NAME="$REPORT" npx playwright test --reporter list,json', playwright)
-
-rmSync(scratch, { recursive: true })
-for (const failure of failures) console.log(`\n✗ ${failure.slice(0, 2000)}`)
-console.log(`\n${passed} passed, ${failed} failed`)
-process.exit(failed === 0 ? 0 : 1)

@@ -4,6 +4,9 @@ import { settle } from '../simulation/testing/settle.ts'
 import { Cluster } from './cluster.ts'
 import { defaultTopology } from './topology.ts'
 
+// Lazy modules that another test file loaded must not count as present.
+vi.hoisted(() => vi.resetModules())
+
 it('a cluster boots with what is loaded first: nothing late is fetched', { timeout: 60_000 }, async () => {
   const fetched: string[] = []
   vi.spyOn(Agenda.prototype, 'load').mockImplementation((code) => {

@@ -7,10 +7,11 @@ import { ApiWorld } from '../control-plane/kube-apiserver/testing/api-world.ts'
 import { Collection } from '../control-plane/kube-apiserver/testing/collection.ts'
 import { kubectl } from '../kubectl/main.ts'
 import { Random } from '../simulation/random.ts'
+import { caseCount } from '../simulation/testing/soak.ts'
 
 /** Events are not what one applies. */
 const applied = kinds.filter(({ isVirtual, kind }) => !isVirtual && kind !== 'Event')
-const objectsOfAKind = 3
+const objectsOfAKind = caseCount({ normal: 1, soak: 3 })
 
 const kubeconfig = `apiVersion: v1
 kind: Config

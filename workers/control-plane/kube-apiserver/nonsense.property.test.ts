@@ -4,10 +4,11 @@ import { kinds } from '../../apis/kinds.ts'
 import { plainObject } from '../../apis/testing/plain-objects.ts'
 import { randomObject } from '../../apis/testing/random-object.ts'
 import { Random } from '../../simulation/random.ts'
+import { caseCount } from '../../simulation/testing/soak.ts'
 import { ApiWorld } from './testing/api-world.ts'
 import { Collection } from './testing/collection.ts'
 
-const objectsOfAKind = 40
+const objectsOfAKind = caseCount({ normal: 8, soak: 40 })
 const wrong = [
   null,
   {},

@@ -11,13 +11,14 @@ import type { NamedObject } from '../../apis/testing/random-object.ts'
 import type { RestClient } from '../../client-go/rest-client.ts'
 import type { WatchEvent } from '../../protocols/kube-api.ts'
 import { Random } from '../../simulation/random.ts'
+import { caseCount } from '../../simulation/testing/soak.ts'
 import { ApiWorld } from './testing/api-world.ts'
 import { asJson, Collection, isNoFault, wished } from './testing/collection.ts'
 
 type Json = Readonly<Record<string, unknown>>
 
 const stored = kinds.filter(({ isVirtual }) => !isVirtual)
-const objectsOfAKind = 8
+const objectsOfAKind = caseCount({ normal: 1, soak: 8 })
 const json = 'application/json'
 const patchType = (name: string) => `application/${name}+json`
 

@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { type EtcdClient, EtcdGroup } from '../../control-plane/etcd/testing/etcd-group.ts'
 import { Random } from '../../simulation/random.ts'
+import { caseCount } from '../../simulation/testing/soak.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import { raftKeepsItsPromises } from './raft-keeps-its-promises.ts'
 
+const seeds = caseCount({ normal: 3, soak: 12 })
 const runMs = 40_000
 const healMs = 30_000
 
@@ -11,7 +13,7 @@ describe('etcd in any weather', () => {
   for (const size of [3, 5])
     it(`of ${size} members keeps what it acknowledged and all that Raft promises`, { timeout: 120_000 }, async () => {
       let [acknowledged, faults, leaders] = [0, 0, 0]
-      for (let seed = 1; seed <= 12; seed++) {
+      for (let seed = 1; seed <= seeds; seed++) {
         const story = new Story(size, seed)
         await story.tell()
         expect(story.violations, `seed ${seed}`).toEqual([])
@@ -20,9 +22,9 @@ describe('etcd in any weather', () => {
         faults += story.faults
         leaders += story.leaders.size
       }
-      expect(acknowledged).toBeGreaterThan(1000)
-      expect(faults).toBeGreaterThan(60)
-      expect(leaders).toBeGreaterThan(30)
+      expect(acknowledged).toBeGreaterThan((1000 * seeds) / 12)
+      expect(faults).toBeGreaterThan(5 * seeds)
+      expect(leaders).toBeGreaterThan(2.5 * seeds)
     })
 
   it('is the same again with the same seed', async () => {

@@ -1,0 +1,47 @@
+// Reads the JSON reports of Vitest and Playwright. A test that passes only on a retry is flaky, not passed.
+
+/** @typedef {{ passed: number, flaky: string[], failed: string[] }} Results */
+
+/** @returns {Results} */
+export function vitestResults({ testResults }) {
+  const results = { passed: 0, flaky: [], failed: [] }
+  for (const file of testResults) {
+    for (const { status, fullName, failureMessages } of file.assertionResults) {
+      const text = [`${file.name} › ${fullName}`, ...failureMessages].join('\n')
+      if (status === 'failed') results.failed.push(text)
+      else if (status === 'passed' && failureMessages.length > 0) results.flaky.push(text)
+      else if (status === 'passed') results.passed++
+    }
+    // An import or a hook failed.
+    if (file.status === 'failed' && !file.assertionResults.some(({ status }) => status === 'failed'))
+      results.failed.push(`${file.name}\n${file.message}`)
+  }
+  return results
+}
+
+/** @returns {Results} */
+export function playwrightResults({ suites }) {
+  const specsOf = (suite) => [...(suite.specs ?? []), ...(suite.suites ?? []).flatMap(specsOf)]
+  const results = { passed: 0, flaky: [], failed: [] }
+  for (const spec of suites.flatMap(specsOf))
+    for (const test of spec.tests) {
+      const messages = test.results.flatMap(({ errors }) => errors.map(({ message }) => message))
+      const text = [`${spec.file} › ${spec.title}`, ...messages].join('\n')
+      if (test.status === 'unexpected') results.failed.push(text)
+      else if (test.status === 'flaky') results.flaky.push(text)
+      else if (test.status === 'expected') results.passed++
+    }
+  return results
+}
+
+/**
+ * The end of the log: each flaky or failed test with its error, then the counts.
+ * @param {Results} results
+ */
+export function summary({ passed, flaky, failed }) {
+  return [
+    ...flaky.map((text) => `FLAKY ${text.slice(0, 2000)}`),
+    ...failed.map((text) => `FAILED ${text.slice(0, 2000)}`),
+    `${passed} passed, ${failed.length} failed${flaky.length > 0 ? `, ${flaky.length} flaky` : ''}`,
+  ].join('\n\n')
+}
