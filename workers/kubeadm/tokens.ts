@@ -43,10 +43,10 @@ export async function runToken(host: Host, release: string): Promise<void> {
   host.stdio.stdout(`bootstrap token "${id}" deleted\n`)
 }
 
-function drawToken({ random }: Host): string {
+function drawToken({ random, choices }: Host): string {
   const letters = 'abcdefghijklmnopqrstuvwxyz0123456789'
   const draw = (length: number) => Array.from({ length }, () => letters[random.below(letters.length)]).join('')
-  return `${draw(6)}.${draw(16)}`
+  return choices.choose('token', 'bootstrap', `${draw(6)}.${draw(16)}`)
 }
 
 async function create(host: Host, client: RestClient, token: string, server: string): Promise<void> {

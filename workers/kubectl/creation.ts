@@ -126,9 +126,9 @@ export async function create(
 }
 
 /** The same for a deployment's containers: characters that no name may have make way, and a random end keeps it apart. */
-export function uniqueContainerNameFor(image: string, { random }: Host): string {
+export function uniqueContainerNameFor(image: string, host: Host): string {
   const name = containerNameFor(image)
-  return /[._]/.test(name) ? `${name.replaceAll(/[._]/g, '-')}-${randomSuffix(random)}` : name
+  return /[._]/.test(name) ? `${name.replaceAll(/[._]/g, '-')}-${randomSuffix(host)}` : name
 }
 
 /** A name of a container for an image: `registry/nginx:1.27` is `nginx`. */

@@ -1,5 +1,6 @@
 // What a program gets, and all it may touch: its clock, network, disk, dice, kernel and trace.
 import type { Timer } from './agenda.ts'
+import type { Choices } from './choices.ts'
 import type { Disk } from './disk.ts'
 import type { NetworkError } from './network-error.ts'
 import type { Random } from './random.ts'
@@ -31,6 +32,8 @@ export type Host = {
   readonly network: HostNetwork
   readonly disk: HostDisk
   readonly random: Random
+  /** For decisions that a user may see and refer to later: a saved run keeps them. */
+  readonly choices: Pick<Choices, 'choose' | 'random'>
   readonly kernel: Kernel
   readonly processes: Processes
   readonly stdio: Stdio

@@ -1,5 +1,6 @@
 // A machine: power, disk, addresses, executables, and systemd, which keeps its units running.
 import { readAddress } from './address.ts'
+import type { Choices } from './choices.ts'
 import type { Disk } from './disk.ts'
 import type {
   ConnectionFilter,
@@ -52,6 +53,7 @@ export class Machine {
   readonly network: Network
   readonly trace: Trace
   readonly seed: number
+  readonly choices: Choices
   readonly #executables: ReadonlyMap<string, Program>
   readonly units = new Map<string, UnitState>()
   readonly #processes = new Set<Process>()
@@ -74,6 +76,7 @@ export class Machine {
     trace: Trace,
     seed: number,
     executables: ReadonlyMap<string, Program>,
+    choices: Choices,
   ) {
     this.spec = spec
     this.#facts = { ...spec, bootedAtMs: 0 }
@@ -81,6 +84,7 @@ export class Machine {
     this.network = network
     this.trace = trace
     this.seed = seed
+    this.choices = choices
     this.#executables = executables
     network.addAddress(spec.address, this)
   }

@@ -92,6 +92,9 @@ export class ProcessHost implements Host {
     const { machine, name, pid } = this.process
     return (this.made.random ??= new Random(machine.seed, `${machine.name}/${name}/${pid}`))
   }
+  get choices(): Host['choices'] {
+    return this.process.machine.choices
+  }
   get kernel(): Kernel {
     return (this.made.kernel ??= new ProcessKernel(this.process))
   }

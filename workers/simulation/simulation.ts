@@ -1,5 +1,6 @@
 // One simulated world: its agenda, its trace, its network and its machines, all from one seed.
 import { Agenda, type GiveWay } from './agenda.ts'
+import { Choices } from './choices.ts'
 import { Disk } from './disk.ts'
 import type { Program } from './host.ts'
 import { Machine, type MachineSpec } from './machine.ts'
@@ -20,6 +21,7 @@ export class Simulation {
   readonly agenda: Agenda
   readonly trace: Trace
   readonly network: Network
+  readonly choices: Choices
   readonly #machines = new Map<string, Machine>()
   /** What is wrong with all that a machine sends, and with all that it is sent. */
   readonly #outgoing = new Map<string, LinkFault | undefined>()
@@ -30,11 +32,20 @@ export class Simulation {
     this.agenda = new Agenda(settle, giveWay)
     this.trace = new Trace(this.agenda, traceCapacity)
     this.network = new Network(this.agenda, this.trace, seed)
+    this.choices = new Choices(this.agenda, seed)
   }
 
   /** Adds a machine, switched off, that can run `executables`. */
   addMachine(spec: MachineSpec, executables: ReadonlyMap<string, Program>): Machine {
-    const machine = new Machine(spec, new Disk(this.agenda), this.network, this.trace, this.seed, executables)
+    const machine = new Machine(
+      spec,
+      new Disk(this.agenda),
+      this.network,
+      this.trace,
+      this.seed,
+      executables,
+      this.choices,
+    )
     this.#machines.set(spec.name, machine)
     return machine
   }

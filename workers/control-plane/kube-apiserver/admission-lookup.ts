@@ -28,7 +28,7 @@ export function admissionLookup(server: Server): Omit<Lookup, 'answer'> {
     },
     kindOf: (apiVersion, kind) =>
       server.kinds.find((one) => one.kind === kind && apiVersionOf(one) === apiVersion && !one.isVirtual),
-    suffix: () => host.random.suffix(),
+    suffix: (subject) => host.choices.choose('name', subject, host.random.suffix()),
     may: (context, request) => may(server, context, request),
     rulesFor: ({ user }, namespace) => server.authorizer.rbac.rulesFor(user, namespace).rules,
     late: (code) => server.parts.need(code),

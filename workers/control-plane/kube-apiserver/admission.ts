@@ -36,7 +36,7 @@ export type Lookup = {
   /** A kind as objects name it: (`apps/v1`, `Deployment`). */
   kindOf(apiVersion: string, kind: string): Kind | undefined
   /** Five random letters for a generated name. */
-  suffix(): string
+  suffix(subject: string): string
   /** Whether the user may do something beside what is being done. */
   may(context: Attributes['context'], request: AccessRequest): boolean
   /** The rules of roles that apply to the user in a namespace. */

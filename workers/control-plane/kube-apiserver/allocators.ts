@@ -1,5 +1,6 @@
 // Who has which cluster IP and which node port. Known from the Services there are; nothing else is stored.
 // Like pkg/registry/core/service/ipallocator and portallocator.
+import type { Host } from '../../simulation/host.ts'
 import type { Random } from '../../simulation/random.ts'
 
 /** Numbers of a range, each given out once. The lower part is left to those who ask for a certain one, while it lasts. */
@@ -28,37 +29,43 @@ class NumberAllocator {
     return true
   }
 
+  isFree(number: number): boolean {
+    return this.has(number) && !this.#taken.has(number)
+  }
+
   /** Any free number, or undefined when all are taken. */
-  takeAny(): number | undefined {
-    return this.#takeFrom(this.#dynamicFrom, this.size) ?? this.#takeFrom(0, this.#dynamicFrom)
+  findFree(): number | undefined {
+    return this.#findIn(this.#dynamicFrom, this.size) ?? this.#findIn(0, this.#dynamicFrom)
   }
 
   release(number: number): void {
     this.#taken.delete(number)
   }
 
-  #takeFrom(from: number, to: number): number | undefined {
+  #findIn(from: number, to: number): number | undefined {
     const count = to - from
     const start = this.#random.below(count)
     for (let i = 0; i < count; i++) {
       const number = this.first + from + ((start + i) % count)
-      if (this.take(number)) return number
+      if (!this.#taken.has(number)) return number
     }
     return undefined
   }
 }
 
 export class ClusterIpAllocator {
+  readonly #choices: Host['choices']
   readonly #numbers: NumberAllocator
 
   /** `cidr` as in --service-cluster-ip-range. */
-  constructor(cidr: string, random: Random) {
+  constructor(cidr: string, choices: Host['choices']) {
+    this.#choices = choices
     const [address = '', bits = '32'] = cidr.split('/')
     const size = 2 ** (32 - Number(bits))
     // The network's own address is never given out, nor its broadcast address.
     const usable = Math.max(1, size - 2)
     const dynamicFrom = Math.min(Math.max(16, Math.floor(size / 16)), 256)
-    this.#numbers = new NumberAllocator(toNumber(address) + 1, usable, Math.min(dynamicFrom, usable) - 1, random)
+    this.#numbers = new NumberAllocator(toNumber(address) + 1, usable, Math.min(dynamicFrom, usable) - 1, choices.random('cluster-ip'))
   }
 
   /** The API server's own Service has the first address. */
@@ -74,9 +81,14 @@ export class ClusterIpAllocator {
     return this.#numbers.take(toNumber(address))
   }
 
-  takeAny(): string | undefined {
-    const number = this.#numbers.takeAny()
-    return number === undefined ? undefined : toAddress(number)
+  takeAny(service: string): string | undefined {
+    const free = this.#numbers.findFree()
+    if (free === undefined) return undefined
+    const address = this.#choices.choose('cluster-ip', service, toAddress(free), (ip) =>
+      this.#numbers.isFree(toNumber(ip)),
+    )
+    this.take(address)
+    return address
   }
 
   release(address: string): void {
@@ -85,15 +97,17 @@ export class ClusterIpAllocator {
 }
 
 export class NodePortAllocator {
+  readonly #choices: Host['choices']
   readonly #numbers: NumberAllocator
   readonly range: string
 
   /** `range` as in --service-node-port-range. */
-  constructor(range: string, random: Random) {
+  constructor(range: string, choices: Host['choices']) {
+    this.#choices = choices
     this.range = range
     const [first = 30_000, last = 32_767] = range.split('-').map(Number)
     const size = last - first + 1
-    this.#numbers = new NumberAllocator(first, size, Math.min(Math.max(16, Math.floor(size / 32)), 128), random)
+    this.#numbers = new NumberAllocator(first, size, Math.min(Math.max(16, Math.floor(size / 32)), 128), choices.random('node-port'))
   }
 
   has(port: number): boolean {
@@ -104,8 +118,14 @@ export class NodePortAllocator {
     return this.#numbers.take(port)
   }
 
-  takeAny(): number | undefined {
-    return this.#numbers.takeAny()
+  takeAny(service: string): number | undefined {
+    const free = this.#numbers.findFree()
+    if (free === undefined) return undefined
+    const port = Number(
+      this.#choices.choose('node-port', service, `${free}`, (one) => this.#numbers.isFree(Number(one))),
+    )
+    this.take(port)
+    return port
   }
 
   release(port: number): void {

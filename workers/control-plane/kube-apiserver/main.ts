@@ -35,8 +35,8 @@ export const kubeApiserver: Program = async (host) => {
   const flags = parseFlags(host.args)
   const securePort = Number(flags['secure-port'] ?? 6443)
   const range = flags['service-cluster-ip-range'] ?? '10.96.0.0/16'
-  const ips = new ClusterIpAllocator(range, host.random)
-  const ports = new NodePortAllocator(flags['service-node-port-range'] ?? '30000-32767', host.random)
+  const ips = new ClusterIpAllocator(range, host.choices)
+  const ports = new NodePortAllocator(flags['service-node-port-range'] ?? '30000-32767', host.choices)
   const hooks = new Map([
     ['services', serviceHooks(ips, ports, (code) => server.parts.need(code))],
     ['namespaces', namespaceHooks],

@@ -26,6 +26,7 @@ import {
   sameOwners,
   updatedManagedFields,
 } from './managed-fields.ts'
+import { chooseSuffix, chooseUid, isCurrentVersion } from './object-choices.ts'
 import { type RequestContext, warn } from './request-context.ts'
 import { refuse, StatusError } from './status-error.ts'
 import { type Change, type Failed, preconditionConflict, type Storage, type Updated } from './storage.ts'
@@ -98,7 +99,7 @@ export class Registry {
 
   /** Stores a new object, which has been decoded and defaulted. Like Store.Create and rest.BeforeCreate. */
   create(write: WriteRequest, sent: KubeObject, done: (object: KubeObject) => void, failed: Failed, attempt = 1): void {
-    const named = { ...sent, metadata: this.#newMeta(write, sent.metadata) }
+    const named = { ...sent, metadata: this.#newMeta(write, sent) }
     this.#createAs(named, write, sent, done, failed, attempt)
   }
 
@@ -178,16 +179,19 @@ export class Registry {
   }
 
   /** What only the server sets: a new object has a uid and a birthday. Like rest.FillObjectMetaSystemFields. */
-  #newMeta({ namespace }: WriteRequest, metadata: ObjectMeta): ObjectMeta {
+  #newMeta({ namespace }: WriteRequest, sent: KubeObject): ObjectMeta {
+    const { metadata } = sent
+    const { plural } = this.kind
     const { name, generateName } = metadata
-    const generated = !name && generateName ? generatedName(generateName, this.#host.random.suffix()) : name
+    const generated =
+      !name && generateName ? generatedName(generateName, chooseSuffix(this.#host, plural, namespace, sent)) : name
     return {
       ...(hasServerFields(metadata) ? withoutServerFields(metadata) : metadata),
       name: generated ?? '',
       ...(this.kind.namespaced || metadata.namespace !== undefined
         ? { namespace: this.kind.namespaced ? namespace : undefined }
         : undefined),
-      uid: this.#host.random.uuid(),
+      uid: chooseUid(this.#host, plural, this.keyOf(namespace, generated ?? '')),
       creationTimestamp: this.#host.clock.timestamp(),
     }
   }
@@ -302,7 +306,7 @@ export class Registry {
     }
     const wrong = versionError(resourceVersion)
     if (wrong !== undefined) refuse(plainErrorStatus(wrong))
-    if (resourceVersion !== existing.metadata.resourceVersion)
+    if (!isCurrentVersion(this.#host, write.context.user.name, existing, resourceVersion))
       refuse(conflictStatus(this.kind, write.name, optimisticLockMessage))
   }
 

@@ -1,7 +1,7 @@
 // Gives Services their cluster IPs and node ports when they are stored, and takes them back when they go.
 // Like pkg/registry/core/service/storage alloc.go.
 import { type FieldError, invalid } from '../../apimachinery/field-error.ts'
-import type { KubeObject } from '../../apimachinery/object.ts'
+import { type KubeObject, keyOf } from '../../apimachinery/object.ts'
 import { internalErrorStatus, invalidStatus } from '../../apimachinery/status-error.ts'
 import { validateClusterIps } from '../../apis/core/service/validation.ts'
 import type { Service, ServiceSpec } from '../../apis/core/types.ts'
@@ -123,7 +123,7 @@ function allocateIp(
   // An address can't be exchanged for another one: that is for validation to refuse.
   if (wanted !== '' && before.length > 0)
     return { ...spec, clusterIPs: spec.clusterIPs?.length ? spec.clusterIPs : [wanted], ...families }
-  const ip = wanted === '' ? takeAnyIp(ips) : takeIp(service, wanted, ips)
+  const ip = wanted === '' ? takeAnyIp(service, ips) : takeIp(service, wanted, ips)
   ledger.undo.push(() => ips.release(ip))
   return { ...spec, clusterIP: ip, clusterIPs: [ip], ...families }
 }
@@ -132,8 +132,8 @@ function given(address: string | undefined): readonly string[] {
   return address ? [address] : []
 }
 
-function takeAnyIp(ips: ClusterIpAllocator): string {
-  return ips.takeAny() ?? refuse(internalErrorStatus('failed to allocate a serviceIP: range is full'))
+function takeAnyIp(service: Service, ips: ClusterIpAllocator): string {
+  return ips.takeAny(keyOf(service)) ?? refuse(internalErrorStatus('failed to allocate a serviceIP: range is full'))
 }
 
 function takeIp(service: Service, ip: string, ips: ClusterIpAllocator): string {

@@ -1,7 +1,9 @@
 // What a Service keeps and loses when it changes, and its node ports. Fetched for the first Service that has such.
 // Like pkg/registry/core/service/storage alloc.go and pkg/registry/core/service/strategy.go.
+
 import { deepEqual } from '../../apimachinery/deep-equal.ts'
 import { invalid } from '../../apimachinery/field-error.ts'
+import { keyOf } from '../../apimachinery/object.ts'
 import { internalErrorStatus } from '../../apimachinery/status-error.ts'
 import type { Service, ServicePort, ServiceSpec } from '../../apis/core/types.ts'
 import type { NodePortAllocator } from './allocators.ts'
@@ -107,7 +109,7 @@ export function allocatePorts(
   const before = new Set(nodePortsOf(old))
   const kept = new Set<number>()
   const take = (port: number | undefined, field: string): number => {
-    const number = port || allocator.takeAny()
+    const number = port || allocator.takeAny(keyOf(service))
     if (number === undefined) return refuse(internalErrorStatus('failed to allocate a nodePort: range is full'))
     const isOwn = before.has(number) || kept.has(number)
     kept.add(number)

@@ -156,6 +156,7 @@ function waysOf(
       ...(profile === defaultProfile ? {} : { profile }),
       plugins: profile.plugins,
       random,
+      choices: host.choices,
       get nextStartNode() {
         return nextStartNode
       },

@@ -1,6 +1,7 @@
 // One scheduling cycle: which node shall this pod run on? Synchronous and pure, but for the dice and the place where the
 // last search ended. Binding, events and queues are the caller's. Like pkg/scheduler/schedule_one.go schedulingCycle.
 import type { PodDisruptionBudget } from '../../apis/policy/types.ts'
+import type { Host } from '../../simulation/host.ts'
 import type { Random } from '../../simulation/random.ts'
 import { Diagnosis } from './diagnosis.ts'
 import { isRejection, type NodeFilter, type NodeScorer, type Plugin, type Rejection, runFilters } from './framework.ts'
@@ -19,6 +20,8 @@ export type Scheduler = {
   readonly cache: NodeCache
   readonly nominator: Nominator
   readonly random: Random
+  /** Absent in a dry run. */
+  readonly choices?: Host['choices']
   /** What preemption must heed, as far as it can; absent: there are none. */
   readonly budgets?: () => readonly PodDisruptionBudget[]
   /** Where the next search begins, so that all nodes have their turn. */
@@ -68,7 +71,20 @@ export function schedulePod(scheduler: Scheduler, pod: PodInfo): Outcome {
   const totals = new Array<number>(feasible.length).fill(0)
   for (const { weight, normalized } of scores)
     for (let i = 0; i < totals.length; i++) totals[i] = (totals[i] as number) + weight * (normalized[i] as number)
-  return chosen(feasible, scores, totals, feasible[pickHighest(totals, scheduler.random)] as NodeInfo, diagnosis)
+  const best = feasible[pickHighest(totals, scheduler.random)] as NodeInfo
+  return chosen(feasible, scores, totals, recordedNode(scheduler, pod, feasible, best), diagnosis)
+}
+
+/** A replay keeps the pod on the node that it had, provided that the node passes the filters. */
+function recordedNode(
+  { choices }: Scheduler,
+  { pod }: PodInfo,
+  feasible: readonly NodeInfo[],
+  best: NodeInfo,
+): NodeInfo {
+  const find = (name: string | undefined) => feasible.find((node) => node.name === name)
+  const subject = `${pod.metadata.namespace}/${pod.metadata.name}`
+  return find(choices?.choose('node', subject, best.name, (name) => find(name) !== undefined)) ?? best
 }
 
 /** Asks every plugin once about the pod; undefined when one says that no node will do. */

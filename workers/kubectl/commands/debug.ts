@@ -239,7 +239,7 @@ async function debugNode(context: Context, info: Info, command: readonly string[
   const { flags } = context
   const client = context.client()
   const container = flags.string('container') || 'debugger'
-  const name = `node-debugger-${info.name}-${randomSuffix(context.host.random)}`
+  const name = `node-debugger-${info.name}-${randomSuffix(context.host)}`
   if (!flags.bool('quiet'))
     context.out(`Creating debugging pod ${name} with container ${container} on node ${info.name}.\n`)
   const base = {
@@ -271,7 +271,7 @@ function containerName(context: Context, pod: JsonObject): string {
   if (asked !== '') return asked
   const taken = new Set(allContainers(pod as unknown as Pod).map(({ name }) => name))
   let name = ''
-  while (name === '' || taken.has(name)) name = `debugger-${randomSuffix(context.host.random)}`
+  while (name === '' || taken.has(name)) name = `debugger-${randomSuffix(context.host)}`
   if (!context.flags.bool('quiet')) context.out(`Defaulting debug container name to ${name}.\n`)
   return name
 }

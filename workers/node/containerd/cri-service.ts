@@ -168,7 +168,7 @@ export class CriService {
   }
 
   #runPodSandbox(exchange: Exchange, config: PodSandboxConfig, runtimeHandler = onlyRuntime): void {
-    const id = this.#host.random.hex(64)
+    const id = this.#newId(config, '')
     const { name, namespace, uid, attempt } = config.metadata
     if (runtimeHandler !== onlyRuntime) {
       const detail = `no runtime for ${JSON.stringify(runtimeHandler)} is configured`
@@ -185,7 +185,7 @@ export class CriService {
           `failed to reserve sandbox name "${name}_${namespace}_${uid}_${attempt}": name is reserved for "${value.id}"`,
         )
     }
-    const ip = config.hostNetwork ? '' : this.#network.add()
+    const ip = config.hostNetwork ? '' : this.#network.add(`${namespace}/${name}`)
     if (ip === undefined)
       return refuse(
         exchange,
@@ -210,6 +210,11 @@ export class CriService {
       this.#publish(sandbox, id, 'started')
       exchange.respond({ type: 'RunPodSandbox', sandboxId: id, ip })
     })
+  }
+
+  #newId({ metadata: { namespace, name } }: PodSandboxConfig, container: string): string {
+    const { choices, random } = this.#host
+    return choices.choose('container-id', `${namespace}/${name}/${container}`, random.hex(64))
   }
 
   #stopPodSandbox(exchange: Exchange, id: string): void {
@@ -265,7 +270,7 @@ export class CriService {
     if (!sandbox) return refuse(exchange, 'NotFound', `failed to find sandbox id "${sandboxId}": not found`)
     const image = this.#images.find(config.image)
     if (!image) return refuse(exchange, 'NotFound', `failed to resolve image "${config.image}": not found`)
-    const id = this.#host.random.hex(64)
+    const id = this.#newId(sandbox.value.config, config.metadata.name)
     if (argvOf(config, image).length === 0)
       return refuse(
         exchange,

@@ -31,17 +31,23 @@ export class PodNetwork {
   }
 
   /** Takes the next free address, or undefined when the range is used up. .0 is the network, .1 the gateway. */
-  add(): string | undefined {
+  add(pod: string): string | undefined {
     for (let step = 1; step <= this.#size; step++) {
       const at = 2 + ((this.#last - 1 + step - 1) % (this.#size - 3))
-      const address = dotted(this.#base + at)
-      if (this.#used.has(address)) continue
+      const next = dotted(this.#base + at)
+      if (this.#used.has(next)) continue
+      const address = this.#host.choices.choose('pod-ip', pod, next, (recorded) => this.#isFree(recorded))
       this.#last = at
       this.#host.disk.write(lastFile, address)
       this.keep(address)
       return address
     }
     return undefined
+  }
+
+  #isFree(address: string): boolean {
+    const at = (numberOf(address) ?? 0) - this.#base
+    return at > 1 && at < this.#size - 1 && !this.#used.has(address)
   }
 
   /** Notes an address that a pod already has, as after a restart. */

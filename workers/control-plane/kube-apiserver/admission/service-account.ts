@@ -25,7 +25,9 @@ export const serviceAccount: AdmissionPlugin = {
     const name = pod.spec?.serviceAccountName || 'default'
     const account = accountOf(attributes, name, lookup)
     const named = joined(pod.spec ?? {}, { serviceAccountName: name, serviceAccount: name }) as PodSpec
-    const spec = mounts(pod, account) ? withToken(named, `kube-api-access-${lookup.suffix()}`) : named
+    const spec = mounts(pod, account)
+      ? withToken(named, `kube-api-access-${lookup.suffix(`volumes/${pod.metadata.namespace}/${pod.metadata.name}`)}`)
+      : named
     const pulls = spec.imagePullSecrets?.length ? spec.imagePullSecrets : account.imagePullSecrets
     return { ...pod, spec: pulls?.length ? { ...spec, imagePullSecrets: pulls } : spec } as KubeObject
   },

@@ -32,13 +32,16 @@ export function startNodeIpamController(context: ControllerContext): void {
   async function allocateCidr(name: string): Promise<void> {
     const node = informer.get(name)
     if (!node || node.spec?.podCIDR) return
-    const cidr = ranges.allocate()
-    if (cidr === undefined) {
+    const next = ranges.allocate()
+    if (next === undefined) {
       recorder.event(node, 'Normal', 'CIDRNotAvailable', `Node ${name} status is now: CIDRNotAvailable`)
       throw new RetryLater(
         'CIDR allocation failed; there are no remaining CIDRs left to allocate in the accepted range',
       )
     }
+    ranges.release(next)
+    const cidr = host.choices.choose('pod-cidr', name, next, (recorded) => ranges.isFree(recorded))
+    ranges.occupy(cidr)
     host.cause = host.trace.decision('podCIDR', traceRef(node), { podCIDR: cidr })
     try {
       const annotations = { 'node.alpha.kubernetes.io/ttl': `${ttlSeconds(informer.size)}` }
@@ -90,6 +93,11 @@ export class CidrSet {
     this.#next = (index + 1) % this.#count
     const start = this.#base + index * this.#size
     return `${[24, 16, 8, 0].map((shift) => Math.floor(start / 2 ** shift) % 256).join('.')}/${this.#mask}`
+  }
+
+  isFree(cidr: string): boolean {
+    const index = this.#indexOf(cidr)
+    return index >= 0 && index < this.#count && !this.#used.has(index)
   }
 
   occupy(cidr: string): void {

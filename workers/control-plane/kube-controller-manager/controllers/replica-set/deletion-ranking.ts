@@ -1,5 +1,7 @@
 // Which pods of a ReplicaSet go first when there are too many. Like ActivePodsWithRanks in pkg/controller/controller_utils.go.
+
 import type { Pod } from '../../../../apis/core/types.ts'
+import type { Host } from '../../../../simulation/host.ts'
 import { isPodActive, isPodReady, parseTime, readySinceMs } from '../../pod-state.ts'
 
 const deletionCost = 'controller.kubernetes.io/pod-deletion-cost'
@@ -18,6 +20,18 @@ export function podsToDelete(pods: readonly Pod[], related: readonly Pod[], coun
   const ranked = pods.map((pod) => standingOf(pod, onNode.get(pod.spec.nodeName ?? '') ?? 0))
   ranked.sort((a, b) => compare(a, b, nowMs))
   return ranked.slice(0, count).map(({ pod }) => pod)
+}
+
+/** The ranking depends on timing, so a replay deletes the pods that were deleted in the original run. */
+export function recordedVictims({ choices }: Host, owner: string, pods: readonly Pod[], ranked: readonly Pod[]): Pod[] {
+  const remaining = new Map([...ranked, ...pods].map((pod) => [pod.metadata.name, pod]))
+  return ranked.map((fallback) => {
+    const [next = ''] = remaining.keys()
+    const name = choices.choose('scale-down', owner, next, (recorded) => remaining.has(recorded))
+    const victim = remaining.get(name) ?? fallback
+    remaining.delete(name)
+    return victim
+  })
 }
 
 type Standing = ReturnType<typeof standingOf>

@@ -160,8 +160,9 @@ class ReplicaSetController {
     active: readonly Pod[],
     count: number,
   ): Promise<Error | undefined> {
-    const { podsToDelete } = await this.#host.load(() => import('./deletion-ranking.ts'))
-    const doomed = podsToDelete(active, this.#relatedPods(replicaSet), count, this.#host.clock.unixMs())
+    const { podsToDelete, recordedVictims } = await this.#host.load(() => import('./deletion-ranking.ts'))
+    const ranked = podsToDelete(active, this.#relatedPods(replicaSet), count, this.#host.clock.unixMs())
+    const doomed = recordedVictims(this.#host, key, active, ranked)
     this.#expectations.expectDeletions(
       key,
       doomed.map((pod) => pod.metadata.uid ?? ''),

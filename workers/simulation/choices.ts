@@ -1,0 +1,70 @@
+// The arbitrary decisions of a run that a user's later input may depend on, such as a generated pod name. They are stored
+// with the run and reused by a replay, so that it does not matter how another release would have decided.
+import type { Agenda } from './agenda.ts'
+import { Random } from './random.ts'
+
+/** These names, and the subjects used with them, are part of the recording format. */
+type Purpose =
+  | 'name'
+  | 'uid'
+  | 'node'
+  | 'scale-down'
+  | 'cluster-ip'
+  | 'node-port'
+  | 'pod-cidr'
+  | 'pod-ip'
+  | 'container-id'
+  | 'token'
+  | 'resource-version'
+
+/** `key` is `purpose subject`; `atMs` is rounded down. */
+export type Choice = readonly [atMs: number, key: string, value: string]
+
+/** A run with more choices is too large to replay, and opens from its checkpoint. */
+const maxChoices = 20_000
+
+export class Choices {
+  readonly #agenda: Agenda
+  readonly #seed: number
+  readonly #made: Choice[] = []
+  readonly #recorded = new Map<string, string[]>()
+  readonly #streams = new Map<Purpose, Random>()
+
+  constructor(agenda: Agenda, seed: number) {
+    this.#agenda = agenda
+    this.#seed = seed
+  }
+
+  get made(): readonly Choice[] {
+    return this.#made
+  }
+
+  /** The random stream of one purpose: draws for timing or for other purposes do not shift it. */
+  random(purpose: Purpose): Random {
+    const stream = this.#streams.get(purpose) ?? new Random(this.#seed, purpose)
+    this.#streams.set(purpose, stream)
+    return stream
+  }
+
+  /**
+   * The next recorded value for this purpose and subject, or else `fresh`. The caller computes `fresh` either way, so a
+   * replay makes the same random draws as the original run.
+   */
+  choose(purpose: Purpose, subject: string, fresh: string, isUsable?: (recorded: string) => boolean): string {
+    const key = `${purpose} ${subject}`
+    const recorded = this.#recorded.size > 0 ? this.#recorded.get(key)?.pop() : undefined
+    const value = recorded !== undefined && (isUsable?.(recorded) ?? true) ? recorded : fresh
+    if (this.#made.length < maxChoices) this.#made.push([Math.floor(this.#agenda.nowMs), key, value])
+    return value
+  }
+
+  /** Sets the choices to reuse, in place of any that are left. */
+  reuse(choices: readonly Choice[]): void {
+    this.#recorded.clear()
+    for (const [, key, value] of choices.toReversed()) {
+      const values = this.#recorded.get(key)
+      if (values) values.push(value)
+      else this.#recorded.set(key, [value])
+    }
+  }
+}
