@@ -29,6 +29,7 @@ export class Choices {
   readonly #made: Choice[] = []
   readonly #recorded = new Map<string, string[]>()
   readonly #streams = new Map<Purpose, Random>()
+  readonly #programRuns = new Map<string, number>()
 
   constructor(agenda: Agenda, seed: number) {
     this.#agenda = agenda
@@ -44,6 +45,13 @@ export class Choices {
     const stream = this.#streams.get(purpose) ?? new Random(this.#seed, purpose)
     this.#streams.set(purpose, stream)
     return stream
+  }
+
+  /** A new stream for one run of a program, keyed by its name and not its PID: starting other programs does not shift it. */
+  programRandom(program: string): Random {
+    const run = (this.#programRuns.get(program) ?? 0) + 1
+    this.#programRuns.set(program, run)
+    return new Random(this.#seed, `${program}/${run}`)
   }
 
   /**

@@ -31,7 +31,7 @@ import type { Machine } from './machine.ts'
 import { MountedPaths } from './mounted-paths.ts'
 import { NetworkError } from './network-error.ts'
 import type { Process } from './process.ts'
-import { Random } from './random.ts'
+import type { Random } from './random.ts'
 import type { ObjectList } from './told-objects.ts'
 import type { ObjectRef, Trace } from './trace.ts'
 
@@ -89,8 +89,8 @@ export class ProcessHost implements Host {
     return (this.made.disk ??= new ProcessDisk(this.process))
   }
   get random(): Random {
-    const { machine, name, pid } = this.process
-    return (this.made.random ??= new Random(machine.seed, `${machine.name}/${name}/${pid}`))
+    const { machine, name } = this.process
+    return (this.made.random ??= machine.choices.programRandom(`${machine.name}/${name}`))
   }
   get choices(): Host['choices'] {
     return this.process.machine.choices

@@ -14,6 +14,8 @@ export type SimulationOptions = {
   readonly giveWay?: GiveWay
   /** How many trace records to keep. */
   readonly traceCapacity?: number
+  /** The virtual time to start at, for a run that continues from a checkpoint. Default: 0. */
+  readonly startMs?: number
 }
 
 export class Simulation {
@@ -27,12 +29,14 @@ export class Simulation {
   readonly #outgoing = new Map<string, LinkFault | undefined>()
   readonly #incoming = new Map<string, LinkFault | undefined>()
 
-  constructor({ seed, settle, giveWay, traceCapacity }: SimulationOptions) {
+  constructor({ seed, settle, giveWay, traceCapacity, startMs = 0 }: SimulationOptions) {
     this.seed = seed
     this.agenda = new Agenda(settle, giveWay)
+    this.agenda.nowMs = startMs
     this.trace = new Trace(this.agenda, traceCapacity)
     this.network = new Network(this.agenda, this.trace, seed)
-    this.choices = new Choices(this.agenda, seed)
+    // A continued run must not draw the names and UIDs of its earlier part again.
+    this.choices = new Choices(this.agenda, seed - startMs)
   }
 
   /** Adds a machine, switched off, that can run `executables`. */

@@ -65,7 +65,12 @@ export class ClusterIpAllocator {
     // The network's own address is never given out, nor its broadcast address.
     const usable = Math.max(1, size - 2)
     const dynamicFrom = Math.min(Math.max(16, Math.floor(size / 16)), 256)
-    this.#numbers = new NumberAllocator(toNumber(address) + 1, usable, Math.min(dynamicFrom, usable) - 1, choices.random('cluster-ip'))
+    this.#numbers = new NumberAllocator(
+      toNumber(address) + 1,
+      usable,
+      Math.min(dynamicFrom, usable) - 1,
+      choices.random('cluster-ip'),
+    )
   }
 
   /** The API server's own Service has the first address. */
@@ -107,7 +112,12 @@ export class NodePortAllocator {
     this.range = range
     const [first = 30_000, last = 32_767] = range.split('-').map(Number)
     const size = last - first + 1
-    this.#numbers = new NumberAllocator(first, size, Math.min(Math.max(16, Math.floor(size / 32)), 128), choices.random('node-port'))
+    this.#numbers = new NumberAllocator(
+      first,
+      size,
+      Math.min(Math.max(16, Math.floor(size / 32)), 128),
+      choices.random('node-port'),
+    )
   }
 
   has(port: number): boolean {
