@@ -1,6 +1,6 @@
 import { ScanSearch, ShipWheel } from 'lucide-react'
-import { ChartSurface } from '../features/diagram/chart-surface.tsx'
 import { Diagram } from '../features/diagram/diagram.tsx'
+import { ChartSurface } from '../features/diagram/viewport/light-surface.tsx'
 import { currentText, useLanguage, useText } from '../i18n/text.ts'
 import { useCluster } from '../state/cluster-store.ts'
 import { useSelection } from '../state/selection.ts'

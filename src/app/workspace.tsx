@@ -1,6 +1,6 @@
 import { PanelBottomClose, PanelBottomOpen, PanelRightClose, PanelRightOpen } from 'lucide-react'
-import { ChartSurface } from '../features/diagram/chart-surface.tsx'
 import { Diagram } from '../features/diagram/diagram.tsx'
+import { ChartSurface } from '../features/diagram/viewport/light-surface.tsx'
 import { useText } from '../i18n/text.ts'
 import { useIsContrastHigh, usePreferences } from '../state/preferences.ts'
 import { changeWorkspace, type Dock, useWorkspace } from '../state/workspace.ts'

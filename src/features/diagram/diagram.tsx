@@ -7,6 +7,8 @@ import { usePlayback } from '../../state/playback.ts'
 import { inspectTarget, select, useSelection } from '../../state/selection.ts'
 import { usePlayedVerdict } from '../../state/verdict.ts'
 import { Backdrop } from './backdrop.tsx'
+import type { Drawn } from './canvas/messages/draw-messages.ts'
+import { MessageLayer } from './canvas/messages/message-layer.tsx'
 import { Anchorage } from './cards/anchorage.tsx'
 import { ServicesQuay } from './cards/services-quay.tsx'
 import { Ship } from './cards/ship.tsx'
@@ -17,17 +19,15 @@ import { ZoneCard } from './cards/zone-card.tsx'
 import { largeFleet, useMachinesInSight, useOneByOne } from './cards-in-sight.ts'
 import { cellIndexAt, cellsOf } from './crowd-cells.ts'
 import { DiagramTools } from './diagram-tools.tsx'
-import type { Drawn } from './draw-messages.ts'
-import { thingsOf } from './graph.ts'
-import { cargoOf } from './groups.ts'
-import type { Layout, PlacedMachine, Rect } from './layout.ts'
-import { MessageLayer } from './message-layer.tsx'
-import type { Card, Steer, Surface } from './surface.ts'
-import { useCamera } from './use-camera.ts'
-import { farZoom, useIsFar } from './use-far.ts'
-import { targetOf, useKeyboard } from './use-keyboard.ts'
-import { useLayout } from './use-layout.ts'
-import { useLitServices, usePointed } from './use-lit-services.ts'
+import { cargoOf } from './layout/groups.ts'
+import type { Layout, PlacedMachine, Rect } from './layout/layout.ts'
+import { thingsOf } from './layout/scene.ts'
+import { useLayout } from './layout/use-layout.ts'
+import { useLitServices, usePointed } from './overlays/use-highlighted-services.ts'
+import { farZoom, useIsFar } from './viewport/detail.ts'
+import type { Card, Steer, Surface } from './viewport/surface.ts'
+import { useCamera } from './viewport/use-camera.ts'
+import { targetOf, useKeyboard } from './viewport/use-keyboard.ts'
 import './diagram.css'
 
 const machineCards: Readonly<Record<MachineRole, ComponentType<{ readonly placed: PlacedMachine }>>> = {
@@ -46,10 +46,10 @@ const hitPx = 16
 const slowRate = 0.2
 
 const Narration = lazy(async () => ({ default: (await import('./narration.tsx')).Narration }))
-const VerdictLayer = lazy(async () => ({ default: (await import('./verdict-layer.tsx')).VerdictLayer }))
-const GroupKey = lazy(async () => ({ default: (await import('./group-key.tsx')).GroupKey }))
+const VerdictLayer = lazy(async () => ({ default: (await import('./overlays/verdict-layer.tsx')).VerdictLayer }))
+const GroupKey = lazy(async () => ({ default: (await import('./overlays/group-key.tsx')).GroupKey }))
 const BandLayer = lazy(async () => ({ default: (await import('./band-layer.tsx')).BandLayer }))
-const EndpointMarks = lazy(async () => ({ default: (await import('./endpoint-marks.tsx')).EndpointMarks }))
+const EndpointMarks = lazy(async () => ({ default: (await import('./overlays/endpoint-marks.tsx')).EndpointMarks }))
 const CrowdLayer = lazy(async () => ({ default: (await import('./crowd-layer.tsx')).CrowdLayer }))
 
 /** The cluster as a chart: machines with their programs and pods, and the messages between them. */

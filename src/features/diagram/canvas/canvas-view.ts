@@ -1,0 +1,39 @@
+// A canvas over the whole diagram, drawn in the chart's coordinates.
+
+import { sizeOf } from '../../../ui/size-of.ts'
+import type { Rect } from '../layout/layout.ts'
+import type { Viewport } from '../viewport/viewport.ts'
+
+/** How many px of a canvas are drawn for one of the page. */
+export function pixelRatio(): number {
+  return Math.min(devicePixelRatio || 1, 2)
+}
+
+/** Clears the canvas, sizes it to its box and sets the chart's coordinates; undefined when it has no size. */
+export function beginDrawing(canvas: HTMLCanvasElement, viewport: Viewport): CanvasRenderingContext2D | undefined {
+  const size = sizeOf(canvas)
+  const context = canvas.getContext('2d')
+  if (!context || size.width === 0 || size.height === 0) return undefined
+  const ratio = pixelRatio()
+  const [width, height] = [Math.round(size.width * ratio), Math.round(size.height * ratio)]
+  if (canvas.width !== width || canvas.height !== height) {
+    canvas.width = width
+    canvas.height = height
+  }
+  context.setTransform(1, 0, 0, 1, 0, 0)
+  context.clearRect(0, 0, width, height)
+  const scale = ratio * viewport.zoom
+  context.setTransform(scale, 0, 0, scale, viewport.x * ratio, viewport.y * ratio)
+  return context
+}
+
+/** The part of the chart that is in sight. */
+export function sightOf(canvas: HTMLCanvasElement, viewport: Viewport): Rect {
+  const { width, height } = sizeOf(canvas)
+  return {
+    x: -viewport.x / viewport.zoom,
+    y: -viewport.y / viewport.zoom,
+    width: width / viewport.zoom,
+    height: height / viewport.zoom,
+  }
+}

@@ -1,0 +1,311 @@
+// Draws what is under way at a virtual time: messages as typed shapes on their wires, streams where they are many, pods
+// on their flight. The picture is a function of the mirror and that time alone.
+import type { MessageShape } from '../../../../../workers/contract.ts'
+import type { Flight, ShownMessage } from '../../../../state/mirror.ts'
+import { colourOf } from '../../layout/groups.ts'
+import { centre, type Layout, overlaps, type Point, type Rect, rect } from '../../layout/layout.ts'
+import { endOf, podBox, type SceneSource, waitingBox } from '../../layout/scene.ts'
+import { tileName } from '../../layout/tile-name.ts'
+import { pointAt, type Way, wayBetween } from '../../layout/wires.ts'
+import type { Palette } from '../palette.ts'
+import { drawCount, drawLabels, labelScale, writeName } from './draw-labels.ts'
+import type { DrawOptions } from './draw-options.ts'
+import { LabelPlaces } from './label-places.ts'
+import { eased, flightBox, progressOf, type Stream, underWay } from './motion.ts'
+import { shapePath } from './shapes.ts'
+import { glowOf } from './wire-glow.ts'
+
+export type MessageScene = SceneSource & {
+  readonly messages: ReadonlyMap<number, ShownMessage>
+  readonly flights: readonly Flight[]
+  readonly colours: ReadonlyMap<string, number>
+  readonly namespaceColours: ReadonlyMap<string, number>
+}
+
+/** A message and where it was drawn, to find it under the pointer. */
+export type Drawn = { readonly id: number; readonly at: Point }
+
+/** A pod on its flight has its name on it from this width on. */
+const leastNamed = 40
+const trail = 0.16
+const trailLength = 90
+const trailSteps = 5
+const dash = 4
+const dashStep = 14
+/** Around a message, so that it stands out from its wire. */
+const halo = 1.75
+/** Farther out a message is less than a pixel: only its wire is seen to glow. */
+const leastZoom = 0.06
+
+/** Draws everything and tells where the messages are; an empty list and no flights: nothing is under way. */
+export function drawMessages(
+  context: CanvasRenderingContext2D,
+  layout: Layout,
+  scene: MessageScene,
+  ways: Map<string, Way>,
+  options: DrawOptions,
+): { readonly drawn: readonly Drawn[]; readonly isMoving: boolean } {
+  const { singles, wires } = underWay(scene.messages.values(), options.nowMs, options.rate)
+  const wayOf = (message: ShownMessage) => cachedWay(layout, scene, ways, message)
+  lightWires(context, [...singles, ...wires.flatMap(([stream]) => stream?.[0] ?? [])], wayOf, options)
+  const places = new LabelPlaces(layout, labelScale(options.zoom))
+  for (const streams of wires)
+    for (const [place, stream] of streams.entries())
+      drawStream(context, stream, { place, of: streams.length }, wayOf, options)
+  const radius = 6.4 * Math.min(1.5, Math.max(1, 0.85 / options.zoom))
+  const placed = singles.flatMap((message) => placeOf(message, wayOf(message), radius, options) ?? [])
+  const seen = placed.filter(({ at }) => isSeen(at, options))
+  if (!options.isMotionReduced) for (const each of seen) if (each.message.root !== 0) drawTrail(context, each, options)
+  // After all that follows the wires: it would strike out the numbers.
+  for (const streams of wires) drawCount(context, streams, wayOf, places, options)
+  for (const each of seen) drawMessage(context, each, options)
+  const drawn = placed.map(({ message, at }) => ({ id: message.id, at }))
+  if (options.isLabelled) drawLabels(context, singles, new Map(drawn.map(({ id, at }) => [id, at])), places, options)
+  for (const flight of scene.flights) drawFlight(context, layout, scene, flight, options)
+  return { drawn, isMoving: drawn.length > 0 || wires.length > 0 || scene.flights.length > 0 }
+}
+
+function cachedWay(
+  layout: Layout,
+  scene: MessageScene,
+  ways: Map<string, Way>,
+  message: ShownMessage,
+): Way | undefined {
+  const key = message.route.way
+  const known = ways.get(key)
+  if (known) return known
+  const [from, to] = [endOf(layout, scene, message.from), endOf(layout, scene, message.to)]
+  if (!from || !to || from === to) return undefined
+  const way = wayBetween(layout, from, to)
+  ways.set(key, way)
+  return way
+}
+
+/** The wires in use glow a little in the colour of what they carry, of what a person set off above all. */
+function lightWires(
+  context: CanvasRenderingContext2D,
+  messages: readonly ShownMessage[],
+  wayOf: (message: ShownMessage) => Way | undefined,
+  options: DrawOptions,
+): void {
+  const { palette, zoom, isMotionReduced, rate, sight } = options
+  const lit = new Map<string, ShownMessage>()
+  for (const message of messages) {
+    const { wire } = message.route
+    if (message.root !== 0 || !lit.has(wire)) lit.set(wire, message)
+  }
+  const byShape = new Map<MessageShape, Way[]>()
+  for (const message of lit.values()) {
+    const way = wayOf(message)
+    if (!way) continue
+    const ways = byShape.get(message.shape)
+    if (ways) ways.push(way)
+    else byShape.set(message.shape, [way])
+  }
+  context.globalAlpha = isMotionReduced ? 0.75 : 0.34 * humAlpha(rate)
+  const width = Math.max(isMotionReduced ? 3 : 2.6, 1.6 / zoom)
+  context.lineWidth = width
+  for (const [shape, ways] of byShape) {
+    context.fillStyle = context.strokeStyle = palette.shapes[shape]
+    const { runs, bends } = glowOf(ways, width)
+    for (const run of runs) if (overlaps(run, sight)) context.fillRect(run.x, run.y, run.width, run.height)
+    for (const bend of bends) {
+      if (!bend.some((point) => isSeen(point, options))) continue
+      context.beginPath()
+      for (const { x, y } of bend) context.lineTo(x, y)
+      context.stroke()
+    }
+  }
+  context.globalAlpha = 1
+}
+
+/** Whether something as small as a message is seen at a point, or its trail is. */
+function isSeen({ x, y }: Point, { sight, zoom }: DrawOptions): boolean {
+  return zoom >= leastZoom && overlaps(rect(x - trailLength, y - trailLength, 2 * trailLength, 2 * trailLength), sight)
+}
+
+/** A message at a moment: how far it has come, there and in time, and how large it is. */
+type Placed = {
+  readonly message: ShownMessage
+  readonly way: Way
+  readonly progress: number
+  /** Of the way. */
+  readonly part: number
+  readonly at: Point
+  readonly size: number
+}
+
+function placeOf(
+  message: ShownMessage,
+  way: Way | undefined,
+  radius: number,
+  { nowMs, isMotionReduced }: DrawOptions,
+): Placed | undefined {
+  if (!way) return undefined
+  const progress = Math.max(0, Math.min(1, progressOf(message, nowMs)))
+  const part = isMotionReduced ? (progress < 0.5 ? 0.08 : 0.92) : eased(progress)
+  return { message, way, progress, part, at: pointAt(way, part), size: radius * (message.root === 0 ? 0.8 : 1.12) }
+}
+
+function drawMessage(context: CanvasRenderingContext2D, placed: Placed, options: DrawOptions): void {
+  const { message, way, progress, part, at, size } = placed
+  const { palette, sprites, isMotionReduced, selectedMessage } = options
+  const colour = palette.shapes[message.shape]
+  context.save()
+  context.translate(at.x, at.y)
+  if (message.shape === 'watch' || message.shape === 'packet') context.rotate(directionAt(way, part))
+  // The hum of the cluster stays behind what a person set off.
+  // Standing still, what has just arrived is still to be seen.
+  const fade = options.rate === 0 ? 1 : Math.min(progress * 12, (1 - progress) * 12 + 0.25)
+  context.globalAlpha = Math.min(message.root !== 0 || options.rate === 0 ? 1 : humAlpha(options.rate), fade)
+  const reach = size * 1.3 + halo
+  sprites.draw(context, `${message.shape} ${size} ${colour} ${palette.panel}`, { x: reach, y: reach }, (pen) => {
+    const path = shapePath(message.shape, size)
+    pen.lineWidth = 2 * halo
+    pen.lineJoin = 'round'
+    pen.strokeStyle = palette.panel
+    pen.stroke(path)
+    pen.fillStyle = colour
+    pen.fill(path, 'evenodd')
+  })
+  if (message.id === selectedMessage) {
+    context.globalAlpha = 1
+    context.beginPath()
+    context.arc(0, 0, size * 2.1, 0, Math.PI * 2)
+    context.lineWidth = 2.5
+    context.strokeStyle = palette.accent
+    context.stroke()
+  }
+  context.restore()
+  if (progress > 0.86 && !isMotionReduced) drawArrival(context, pointAt(way, 1), size, (progress - 0.86) / 0.14, colour)
+}
+
+/** The faster time passes, the more goes on at once, and the fainter it is. */
+function humAlpha(rate: number): number {
+  return 0.75 / (1 + Math.log2(Math.max(1, rate)) / 3.5)
+}
+
+/** Behind a message, narrower with every step back. */
+function drawTrail(
+  context: CanvasRenderingContext2D,
+  { message, way, part, size }: Placed,
+  { palette }: DrawOptions,
+): void {
+  const length = Math.min(trail, trailLength / Math.max(1, way.length))
+  const points = Array.from({ length: trailSteps + 1 }, (_, i) => pointAt(way, part - (length * i) / trailSteps))
+  const side = (sign: 1 | -1) =>
+    points.map((point, i) => {
+      const [ahead, behind] = [points[i - 1] ?? point, points[i + 1] ?? point]
+      const [x, y] = [ahead.x - behind.x, ahead.y - behind.y]
+      const out = (sign * size * 0.5 * (1 - i / trailSteps)) / (Math.hypot(x, y) || 1)
+      return { x: point.x - y * out, y: point.y + x * out }
+    })
+  context.beginPath()
+  for (const { x, y } of [...side(1), ...side(-1).reverse()]) context.lineTo(x, y)
+  context.globalAlpha = 0.34
+  context.fillStyle = palette.shapes[message.shape]
+  context.fill()
+  context.globalAlpha = 1
+}
+
+function drawArrival(context: CanvasRenderingContext2D, at: Point, size: number, part: number, colour: string): void {
+  context.globalAlpha = 0.6 * (1 - part)
+  context.strokeStyle = colour
+  context.lineWidth = 2
+  context.beginPath()
+  context.arc(at.x, at.y, size * (0.9 + 1.6 * part), 0, Math.PI * 2)
+  context.stroke()
+  context.globalAlpha = 1
+}
+
+/** Too many to tell apart: a flow of dashes. Those on the same wire leave room for each other's. */
+function drawStream(
+  context: CanvasRenderingContext2D,
+  stream: Stream,
+  { place, of }: { readonly place: number; readonly of: number },
+  wayOf: (message: ShownMessage) => Way | undefined,
+  options: DrawOptions,
+): void {
+  const { palette, nowMs, rate, zoom } = options
+  const [first] = stream
+  const way = wayOf(first)
+  if (!way || zoom < leastZoom) return
+  context.fillStyle = palette.shapes[first.shape]
+  context.globalAlpha = first.root === 0 ? humAlpha(rate) : 1
+  const width = first.root === 0 ? 2.6 : Math.min(7, 3 + 0.6 * Math.log2(stream.length))
+  const period = dashStep * of
+  const offset = ((nowMs / first.shownForMs) * way.length + place * dashStep) % period
+  // Rectangles, as in wire-glow.ts; in a bend nobody sees that they do not turn.
+  for (let gone = offset; gone + dash < way.length; gone += period) {
+    const a = pointAt(way, gone / way.length)
+    if (!isSeen(a, options)) continue
+    const b = pointAt(way, (gone + dash) / way.length)
+    const [across, down] = Math.abs(b.x - a.x) > Math.abs(b.y - a.y) ? [dash, width] : [width, dash]
+    context.fillRect((a.x + b.x - across) / 2, (a.y + b.y - down) / 2, across, down)
+  }
+  context.globalAlpha = 1
+}
+
+function drawFlight(
+  context: CanvasRenderingContext2D,
+  layout: Layout,
+  scene: MessageScene,
+  flight: Flight,
+  options: DrawOptions,
+): void {
+  const to = podBox(layout, scene, flight.uid)
+  const box = to && flightBox(flight, waitingBox(layout, flight.fromPlace), to, options.nowMs)
+  if (!box) return
+  const { palette, sprites, isMotionReduced } = options
+  const pod = scene.objects.get(flight.uid)
+  const colour = palette.owners[colourOf(scene, layout.grouping, pod) ?? 'system'] ?? palette.accent
+  const [name] =
+    pod && to.width >= leastNamed
+      ? tileName(pod.name, pod.namespace, scene.objects.get(pod.root)?.name ?? '', true)
+      : ['']
+  const { x, y } = centre(isMotionReduced ? to : box)
+  context.save()
+  context.translate(x, y)
+  if (!isMotionReduced) context.scale(box.width / to.width, box.height / to.height)
+  // With room for its shadow.
+  const reach = { x: to.width / 2 + 6, y: to.height / 2 + 12 }
+  const key = `pod ${to.width} ${to.height} ${name} ${colour} ${palette.panel}`
+  sprites.draw(context, key, reach, (pen) => paintPod(pen, to, name, colour, palette))
+  context.restore()
+}
+
+/** A pod in the air, around (0, 0). */
+function paintPod(
+  pen: OffscreenCanvasRenderingContext2D,
+  { width, height }: Rect,
+  name: string,
+  colour: string,
+  palette: Palette,
+): void {
+  const [x, y] = [-width / 2, -height / 2]
+  // Three steps are soft enough.
+  pen.fillStyle = 'rgb(0 0 0 / 11%)'
+  const drop = Math.min(5, height / 6)
+  for (const spread of [0, drop / 2, drop]) {
+    pen.beginPath()
+    pen.roundRect(x - spread, y + drop - spread / 2, width + 2 * spread, height + spread * 1.5, 4 + spread)
+    pen.fill()
+  }
+  pen.beginPath()
+  pen.roundRect(x, y, width, height, Math.min(4, drop))
+  pen.fillStyle = palette.panel
+  pen.fill()
+  pen.fillStyle = colour
+  pen.globalAlpha = 0.45
+  pen.fill()
+  pen.globalAlpha = 1
+  pen.lineWidth = 2
+  pen.strokeStyle = colour
+  pen.stroke()
+  if (name) writeName(pen, name, width - 8, palette)
+}
+
+function directionAt(way: Way, part: number): number {
+  const [a, b] = [pointAt(way, part - 0.008), pointAt(way, part + 0.008)]
+  return Math.atan2(b.y - a.y, b.x - a.x)
+}

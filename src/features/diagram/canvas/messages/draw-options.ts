@@ -1,0 +1,19 @@
+import type { Rect } from '../../layout/layout.ts'
+import type { Palette } from '../palette.ts'
+import type { Sprites } from './sprites.ts'
+
+/** How what is under way is drawn. */
+export type DrawOptions = {
+  readonly nowMs: number
+  /** Virtual ms a real ms. */
+  readonly rate: number
+  readonly zoom: number
+  /** The part of the chart that is seen. */
+  readonly sight: Rect
+  readonly palette: Palette
+  readonly sprites: Sprites
+  /** Says the words on each message: when time is slow enough to read them. */
+  readonly isLabelled: boolean
+  readonly isMotionReduced: boolean
+  readonly selectedMessage: number
+}

@@ -1,0 +1,49 @@
+import { describe, expect, test } from 'vitest'
+import { centre, layOut, overlaps, type Rect } from '../../layout/layout.ts'
+import { LabelPlaces, labelHeight, saidTogether } from './label-places.ts'
+
+const layout = layOut(
+  [
+    { name: 'laptop', role: 'laptop' },
+    { name: 'control-plane', role: 'control-plane' },
+    { name: 'worker-1', role: 'worker' },
+  ],
+  'wide',
+)
+
+describe('the words of messages', () => {
+  test('stand clear of every card and of each other, however many there are', () => {
+    const etcd = layout.machines.get('control-plane')?.cards['etcd']
+    if (!etcd) throw new Error('no etcd')
+    const places = new LabelPlaces(layout, 1)
+    const boxes: Rect[] = []
+    for (let i = 0; i < 12; i++) {
+      const at = places.take({ x: centre(etcd).x, y: etcd.y + etcd.height + 20 }, 150)
+      if (at) boxes.push({ x: at.x - 75, y: at.y - labelHeight / 2, width: 150, height: labelHeight })
+    }
+    expect(boxes.length).toBeGreaterThan(2)
+    const cards = [...layout.machines.values()].flatMap((machine) => Object.values(machine.cards))
+    for (const [index, box] of boxes.entries())
+      for (const other of [...cards, ...boxes.slice(index + 1)]) expect(overlaps(box, other)).toBe(false)
+  })
+
+  test('do not reach over the edge of the chart, where a phone ends', () => {
+    const { bounds } = layout
+    const right = bounds.x + bounds.width
+    const at = new LabelPlaces(layout, 1).take({ x: right - 20, y: bounds.y + bounds.height - 20 }, 150)
+    expect(at && at.x + 75).toBeLessThanOrEqual(right)
+  })
+
+  test('are said once when they are much the same', () => {
+    expect(saidTogether(['txn ok, revision 551', 'txn ok, revision 552'])).toBe('txn ok, revision ×2')
+    expect(saidTogether(['OK', 'OK', 'OK'])).toBe('OK ×3')
+    expect(saidTogether(['GET /api/v1/nodes', 'PUT /api/v1/nodes'])).toBe('×2')
+  })
+
+  test('leave out where every path begins', () => {
+    expect(saidTogether(['POST /api/v1/namespaces/default/pods'])).toBe('POST …/default/pods')
+    expect(saidTogether(['txn /registry/pods/default/web-1', 'txn /registry/pods/default/web-2'])).toBe(
+      'txn …/pods/default/ ×2',
+    )
+  })
+})

@@ -1,0 +1,120 @@
+// Where the words of messages stand: beside their message, clear of cards, pods and each other; those that say much the same
+// are said once. Pure.
+import { type Layout, type PlacedMachine, type Point, type Rect, rect } from '../../layout/layout.ts'
+
+/** Height of a label on the chart. */
+export const labelHeight = 18
+/** From a message to the label beside it. */
+const aside = 13
+const step = 7
+const apart = 1
+
+/** From so far off the words on cards can't be read, and need no care. */
+const illegible = 1.9
+
+const known = new WeakMap<Layout, readonly Rect[]>()
+
+/** Hands out room for labels, first come first served. */
+export class LabelPlaces {
+  readonly #taken: Rect[] = []
+  readonly #obstacles: readonly Rect[]
+  readonly #scale: number
+  readonly #chart: Rect
+
+  /** `scale`: how much larger labels are than the chart, when it is seen from afar. */
+  constructor(layout: Layout, scale: number) {
+    const obstacles = known.get(layout) ?? obstaclesOf(layout)
+    known.set(layout, obstacles)
+    this.#obstacles = scale > illegible ? [] : obstacles
+    this.#scale = scale
+    this.#chart = layout.bounds
+  }
+
+  /** The middle of the nearest free room for a label of that width; undefined: there is none near enough. */
+  take(at: Point, width: number, isOnWire = false): Point | undefined {
+    const size = { width: width * this.#scale, height: labelHeight * this.#scale }
+    const reach = size.width / 2 + aside * this.#scale
+    const span = 2 * reach + size.width
+    const near = this.#obstacles.filter((box) => isNear(rect(at.x - span, at.y - span, 2 * span, 2 * span), box))
+    for (const { x, y } of around(reach, size.width, step * this.#scale, isOnWire)) {
+      const middle = { x: at.x + x, y: at.y + y }
+      const box = rect(middle.x - size.width / 2, middle.y - size.height / 2, size.width, size.height)
+      if (this.#isCut(box)) continue
+      if (this.#taken.some((other) => isNear(box, other)) || near.some((other) => isNear(box, other))) continue
+      this.#taken.push(box)
+      return middle
+    }
+    return undefined
+  }
+
+  /** On a phone the chart reaches from edge to edge. */
+  #isCut({ x, width }: Rect): boolean {
+    return x < this.#chart.x || x + width > this.#chart.x + this.#chart.width
+  }
+}
+
+/** Right and left of a point, level with it first, then higher and lower; at last beyond another label. */
+function* around(reach: number, width: number, rowStep: number, isOnWire: boolean): Generator<Point> {
+  if (isOnWire) yield { x: 0, y: 0 }
+  yield* beside(reach, rowStep)
+  for (const row of rows) if (Math.abs(row) > 2) yield { x: 0, y: row * rowStep }
+  yield* beside(reach + width + 4 * apart, rowStep)
+}
+
+/** 0, 1, -1, 2, -2 … */
+const rows = Array.from({ length: 17 }, (_, index) => (index % 2 === 0 ? -index / 2 : (index + 1) / 2))
+
+function* beside(x: number, rowStep: number): Generator<Point> {
+  for (const row of rows) {
+    yield { x, y: row * rowStep }
+    yield { x: -x, y: row * rowStep }
+  }
+}
+
+function isNear(a: Rect, b: Rect): boolean {
+  return (
+    a.x < b.x + b.width + apart &&
+    b.x < a.x + a.width + apart &&
+    a.y < b.y + b.height + apart &&
+    b.y < a.y + a.height + apart
+  )
+}
+
+/** Everything with words on it. */
+function obstaclesOf(layout: Layout): readonly Rect[] {
+  return [layout.anchorage, layout.services, ...[...layout.machines.values()].flatMap(wordsOf)]
+}
+
+function wordsOf(machine: PlacedMachine): readonly Rect[] {
+  const { x, y, width, height, cards, hold } = machine
+  switch (machine.role) {
+    case 'worker':
+      return [...Object.values(cards), hold, rect(x, y + 146, width, 80)]
+    case 'control-plane':
+      return [...Object.values(cards), hold, rect(x, y + 6, width, 30)]
+    default:
+      return [rect(x, y, width, height)]
+  }
+}
+
+const longest = 40
+
+/** What messages that are alike say together: what they begin with in common, and how many they are. */
+export function saidTogether(labels: readonly string[]): string {
+  const [first = '', ...others] = labels.map(shortened)
+  if (others.length === 0) return cut(first)
+  let length = first.length
+  for (const other of others) while (!other.startsWith(first.slice(0, length))) length--
+  // Half a word says nothing.
+  const common = length === first.length ? first : first.slice(0, length).replace(/[^\s/,:]*$/, '')
+  return `${cut(common.replace(/[\s,:]+$/, ''))} ×${labels.length}`.trim()
+}
+
+/** Where paths begin they are all the same. */
+function shortened(label: string): string {
+  return label.replace(/\/(api\/v1|apis\/[^/ ]+\/[^/ ]+|registry)\/(namespaces\/)?/, '…/')
+}
+
+function cut(label: string): string {
+  return label.length > longest ? `${label.slice(0, longest - 1)}…` : label
+}

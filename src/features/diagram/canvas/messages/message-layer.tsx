@@ -1,0 +1,105 @@
+import { type RefObject, useEffect, useRef } from 'react'
+import { currentCluster, onFrame, shownCluster } from '../../../../state/cluster-store.ts'
+import { shownMs, usePlayback } from '../../../../state/playback.ts'
+import { isMotionReduced, useColouring, usePreferences } from '../../../../state/preferences.ts'
+import { useSelection } from '../../../../state/selection.ts'
+import type { Way } from '../../layout/wires.ts'
+import { onViewport, viewport } from '../../viewport/viewport.ts'
+import { readPalette } from '../palette.ts'
+import { beginDrawing, pixelRatio, sightOf } from './canvas-view.ts'
+import { type Drawn, drawMessages } from './draw-messages.ts'
+import type { Layout } from './layout.ts'
+import { Sprites } from './sprites.ts'
+
+/** Below this many virtual ms a real ms, there is time to read what a message says. */
+const readableRate = 0.12
+
+/**
+ * The canvas over the cards on which messages move and pods fly. It draws only while something is under way and time passes.
+ * `drawn` tells where the messages are, to find one under the pointer.
+ */
+export function MessageLayer({
+  layout,
+  drawn,
+}: {
+  readonly layout: Layout
+  readonly drawn: RefObject<readonly Drawn[]>
+}) {
+  const canvas = useRef<HTMLCanvasElement>(null)
+  const colouring = useColouring()
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the theme changes what the palette reads from the page.
+  useEffect(() => {
+    const element = canvas.current
+    if (!element) return
+    let palette = readPalette(element)
+    let holds: ReadonlyMap<string, readonly string[]> | undefined
+    let ways = new Map<string, Way>()
+    const sprites = new Sprites()
+    let frame = 0
+    let isBlank = true
+    const draw = () => {
+      frame = 0
+      // A pod has landed when its card shows it.
+      const cluster = { ...currentCluster(), flights: shownCluster().flights }
+      const view = viewport()
+      const context = beginDrawing(element, view)
+      if (!context) return
+      // Ways to pods change with the holds; there are few of them, so that all are found anew.
+      if (ways.size > 2000 || holds !== cluster.holds) ways = new Map()
+      else for (const key of ways.keys()) if (key.includes('pod:')) ways.delete(key)
+      holds = cluster.holds
+      sprites.begin(view, pixelRatio())
+      const { target } = useSelection.getState()
+      const { playing, rate } = usePlayback.getState()
+      const nowMs = shownMs()
+      const result = drawMessages(context, layout, cluster, ways, {
+        nowMs,
+        rate,
+        zoom: view.zoom,
+        sight: sightOf(element, view),
+        palette,
+        sprites,
+        isLabelled: !playing || rate < readableRate,
+        isMotionReduced: isMotionReduced(),
+        selectedMessage: target?.type === 'message' ? target.id : -1,
+      })
+      drawn.current = result.drawn
+      isBlank = !result.isMoving
+      // The picture is a frame behind: a message that is known may not have set out in it yet.
+      const hasMore = result.isMoving || cluster.messages.size > 0
+      if (nowMs === cluster.nowMs ? playing && result.isMoving : hasMore) soon()
+    }
+    const soon = () => {
+      frame ||= requestAnimationFrame(draw)
+    }
+    const stops = [
+      onFrame((cluster) => {
+        if (!isBlank || cluster.messages.size > 0 || cluster.flights.length > 0) soon()
+      }),
+      onViewport(soon),
+      useSelection.subscribe(soon),
+      usePlayback.subscribe(soon),
+      usePreferences.subscribe(soon),
+    ]
+    const resized = new ResizeObserver(soon)
+    resized.observe(element)
+    const themed = requestAnimationFrame(() => {
+      palette = readPalette(element)
+      soon()
+    })
+    const onTypeface = () => {
+      sprites.forget()
+      soon()
+    }
+    document.fonts.addEventListener('loadingdone', onTypeface)
+    return () => {
+      document.fonts.removeEventListener('loadingdone', onTypeface)
+      for (const stop of stops) stop()
+      resized.disconnect()
+      cancelAnimationFrame(frame)
+      cancelAnimationFrame(themed)
+      sprites.forget()
+    }
+  }, [layout, colouring, drawn])
+  return <canvas ref={canvas} className="diagram-canvas is-messages" />
+}

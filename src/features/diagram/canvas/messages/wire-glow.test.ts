@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest'
+import { toWay } from '../../layout/wires.ts'
+import { rect } from './layout.ts'
+import { glowOf } from './wire-glow.ts'
+
+const rightAndDown = (x: number) => [
+  { x: 0, y: 0 },
+  { x, y: 0 },
+  { x, y: 100 },
+]
+
+test('the wires of two kubelets glow once where they run together', () => {
+  const { runs, bends } = glowOf([toWay(rightAndDown(100)), toWay(rightAndDown(200))], 2)
+  expect(runs).toEqual([rect(0, -1, 189, 2), rect(99, 11, 2, 89), rect(199, 11, 2, 89)])
+  expect(bends.map(([first]) => first?.x)).toEqual([89, 189])
+})
+
+test('a wire glows no brighter for being used in both directions', () => {
+  const { runs, bends } = glowOf([toWay(rightAndDown(100)), toWay(rightAndDown(100).reverse())], 2)
+  expect([runs.length, bends.length]).toEqual([2, 1])
+})

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest'
+import type { Frame, MachineView, ObjectView } from '../../../../workers/contract.ts'
+import { foldFrame } from '../../../state/follow-cluster.ts'
+import { createMirror } from '../../../state/mirror.ts'
+import { emptyFrame } from '../../../state/testing/empty-frame.ts'
+import { layOut, type PlacedMachine } from '../layout/layout.ts'
+import { CrowdShip } from './overview-worker.ts'
+
+const machine = { name: 'worker-1', role: 'worker', on: true, partition: 'none' } as MachineView
+const node = (ready: string) => ({ uid: 'n', plural: 'nodes', name: 'worker-1', node: { ready } }) as ObjectView
+
+test('from afar a ship is painted anew when its node is no longer Ready or is gone, and not when nothing changed', () => {
+  const mirror = createMirror()
+  const ship = new CrowdShip(layOut([machine], 'wide').machines.get('worker-1') as PlacedMachine)
+  const regard = { grouping: 'machine', search: '', group: undefined } as const
+  const after = (change: Partial<Frame>) => {
+    foldFrame(mirror, { ...emptyFrame(), ...change })
+    return ship.follow(mirror, regard) && ship.state
+  }
+  expect(after({ machines: [machine], objects: [node('True')] })).toBe('fine')
+  expect(after({})).toBe(false)
+  expect(after({ objects: [node('Unknown')] })).toBe('bad')
+  expect(after({ objects: [node('True')] })).toBe('fine')
+  expect(after({ removedObjects: ['n'] })).toBe('bad')
+})

@@ -1,0 +1,182 @@
+// Pods as bare cells of colour, painted straight into pixels: a hundred thousand of them in a frame. The same places as the
+// cards have; only what is drawn there is less. Pure.
+import type { PodLook } from '../../../../workers/contract.ts'
+import { type Cargo, stowCargo } from '../layout/groups.ts'
+import type { PlacedMachine, Rect } from '../layout/layout.ts'
+import type { Viewport } from '../viewport/viewport.ts'
+
+/** Farther out than this a hold is but a few pixels: the whole ship is its hold. */
+export const fleetZoom = 0.15
+/** So many places at least are kept apart far out, so that few pods are still small cells, all of one size. */
+const leastPlaces = 48
+
+/** Where a machine's pods lie at a zoom: the area, and the box of each from its corner. */
+export type Cells = { readonly area: Rect; readonly boxes: readonly Rect[] }
+
+export function cellsOf(machine: PlacedMachine, cargo: Cargo, zoom: number): Cells {
+  if (machine.role !== 'worker' || zoom >= fleetZoom)
+    return { area: machine.hold, boxes: stowCargo(machine.hold, cargo).boxes }
+  const { x, y, width, height } = machine
+  const area = { x: x + 12, y: y + 12, width: width - 24, height: height - 40 }
+  // There is no room to part groups: their colours lie beside each other.
+  return { area, boxes: stowCargo(area, { uids: cargo.uids, groups: [] }, leastPlaces).boxes }
+}
+
+/** Which of the cells is at a point of the chart, or -1. */
+export function cellIndexAt({ area, boxes }: Cells, x: number, y: number): number {
+  const [left, top] = [x - area.x, y - area.y]
+  const isAt = (box: Rect) =>
+    left >= box.x && top >= box.y && left <= box.x + box.width + 3 && top <= box.y + box.height + 3
+  return boxes.findIndex(isAt)
+}
+
+/** What of a pod's state is to be told from afar. */
+export type CellState = 'fine' | 'moving' | 'broken' | 'done'
+const states: readonly CellState[] = ['fine', 'moving', 'broken', 'done']
+
+export function stateOf(look: PodLook): CellState {
+  switch (look) {
+    case 'ready':
+    case 'running':
+      return 'fine'
+    case 'backoff':
+    case 'failed':
+      return 'broken'
+    case 'completed':
+      return 'done'
+    case 'pending':
+    case 'creating':
+    case 'terminating':
+    case 'unknown':
+      return 'moving'
+  }
+}
+
+/** One byte a pod: 0 is a free place. `owner` 0 to 10, or 11 for what belongs to the system. */
+export function codeOf(owner: number, state: CellState, isDimmed: boolean): number {
+  return 1 + owner * states.length + states.indexOf(state) + (isDimmed ? dimmed : 0)
+}
+const dimmed = 64
+
+function isBroken(code: number): boolean {
+  return brokenCodes[code] === 1
+}
+const system = 11
+
+export const systemOwner = system
+
+const brokenCodes = new Uint8Array(2 * dimmed)
+for (let owner = 0; owner <= system; owner++) brokenCodes[codeOf(owner, 'broken', false)] = 1
+
+/** Opaque pixels for every code, little-endian RGBA. `ghost` is for machines without power. */
+export function cellColours(
+  owners: Readonly<Record<string, string>>,
+  broken: string,
+  ground: string,
+  isGhost: boolean,
+): Uint32Array {
+  const table = new Uint32Array(2 * dimmed)
+  const back = rgbOf(ground)
+  for (let owner = 0; owner <= system; owner++) {
+    const own = rgbOf(owners[owner === system ? 'system' : String(owner)] ?? '#888888')
+    for (const state of states) {
+      const parts = { fine: own, moving: mixed(own, back, 0.5), broken: rgbOf(broken), done: mixed(own, back, 0.72) }
+      const colour = isGhost ? mixed(parts[state], back, 0.6) : parts[state]
+      table[codeOf(owner, state, false)] = pixel(colour)
+      table[codeOf(owner, state, true)] = pixel(mixed(colour, back, 0.85))
+    }
+  }
+  return table
+}
+
+export type Pixels = { readonly data: Uint32Array; readonly width: number; readonly height: number }
+
+/** The pixels of a box of the chart; equal boxes have equally many, wherever they lie. They may lie beyond the edge. */
+export function pixelsOf({ x, y, width, height }: Rect, view: Viewport): Rect {
+  const { zoom } = view
+  return {
+    x: Math.round(x * zoom) + Math.round(view.x),
+    y: Math.round(y * zoom) + Math.round(view.y),
+    width: Math.max(1, Math.round(width * zoom)),
+    height: Math.max(1, Math.round(height * zoom)),
+  }
+}
+
+/** A ship farthest out: a deck, which is all hold, on a strip of hull. */
+export function paintShip(pixels: Pixels, { x, y, width, height }: Rect, deck: number, hull: number): void {
+  const strip = Math.max(1, Math.round(height / 11))
+  paintBox(pixels, x, y, width, height - strip, deck)
+  paintBox(pixels, x, y + height - strip, width, strip, hull)
+}
+
+/** Paints the cells of one machine, within the pixels of their area. */
+export function paintCells(
+  pixels: Pixels,
+  cells: Cells,
+  codes: Uint8Array,
+  colours: Uint32Array,
+  view: Viewport,
+): void {
+  const area = pixelsOf(cells.area, view)
+  const stencil = stencilOf(cells.boxes, area, view.zoom)
+  // What is broken comes last: where pods share a pixel, it is what is seen.
+  for (let pass = 0, passes = 1; pass < passes; pass++)
+    for (let place = 0; place < codes.length; place++) {
+      const code = codes[place] ?? 0
+      const cell = stencil[place]
+      if (code === 0 || !cell) continue
+      if (isBroken(code)) passes = 2
+      else if (pass > 0) continue
+      paintBox(pixels, area.x + cell.x, area.y + cell.y, cell.width, cell.height, colours[code] ?? 0)
+    }
+}
+
+const stencils = new WeakMap<readonly Rect[], { readonly zoom: number; readonly cells: readonly Rect[] }>()
+
+/** Boxes in whole pixels from their area's corner: thousands of ships have the same. A pod never vanishes. */
+function stencilOf(boxes: readonly Rect[], area: Rect, zoom: number): readonly Rect[] {
+  const known = stencils.get(boxes)
+  if (known?.zoom === zoom) return known.cells
+  const cells = boxes.map((box) => {
+    const x = Math.min(area.width - 1, Math.round(box.x * zoom))
+    const y = Math.min(area.height - 1, Math.round(box.y * zoom))
+    const width = Math.max(1, Math.round((box.x + box.width) * zoom) - x)
+    const height = Math.max(1, Math.round((box.y + box.height) * zoom) - y)
+    return { x, y, width, height }
+  })
+  stencils.set(boxes, { zoom, cells })
+  return cells
+}
+
+/** Pixel by pixel: most boxes have so few that calling `fill` takes longer. */
+export function paintBox(pixels: Pixels, x: number, y: number, across: number, down: number, colour: number): void {
+  const { data, width, height } = pixels
+  const left = Math.max(0, x | 0)
+  const right = Math.min(width | 0, (x + across) | 0)
+  const bottom = Math.min(height | 0, (y + down) | 0)
+  for (let row = Math.max(0, y | 0); row < bottom; row++)
+    for (let at = row * (width | 0) + left, end = at + right - left; at < end; at++) data[at] = colour
+}
+
+/** An opaque pixel of a colour, which may have faded into another by a part. */
+export function pixelOf(colour: string, into = colour, part = 0): number {
+  return pixel(mixed(rgbOf(colour), rgbOf(into), part))
+}
+
+type Rgb = readonly [red: number, green: number, blue: number]
+
+function rgbOf(colour: string): Rgb {
+  const hex = colour.replace('#', '')
+  const full = hex.length === 3 ? [...hex].map((digit) => digit + digit).join('') : hex
+  const value = Number.parseInt(full, 16)
+  return Number.isNaN(value) ? [128, 128, 128] : [(value >> 16) & 255, (value >> 8) & 255, value & 255]
+}
+
+function mixed(a: Rgb, b: Rgb, part: number): Rgb {
+  const mix = (from: number, to: number) => Math.round(from + (to - from) * part)
+  return [mix(a[0], b[0]), mix(a[1], b[1]), mix(a[2], b[2])]
+}
+
+function pixel([red, green, blue]: Rgb): number {
+  return ((255 << 24) | (blue << 16) | (green << 8) | red) >>> 0
+}

@@ -1,0 +1,50 @@
+import { currentCluster, useCluster } from '../../../../state/cluster-store.ts'
+import { podSigns } from '../../../../state/pod-signs.ts'
+import { useSelection } from '../../../../state/selection.ts'
+import type { Grouping } from '../../../../state/workspace.ts'
+import { classNames } from '../../../../ui/class-names.ts'
+import { centre, type Rect } from '../../layout/layout.ts'
+import { isDimmed } from '../../layout/pod-filter.ts'
+
+/** Of the square that signs are drawn in. */
+const side = 16
+
+/**
+ * The ticks of all ready pods of a full hold, over their tiles, as one drawing: a browser goes through each drawing of the
+ * chart whenever anything on it changes.
+ */
+export function ReadyTicks(props: {
+  readonly machine: string
+  readonly hold: Rect
+  readonly uids: readonly string[]
+  readonly boxes: readonly Rect[]
+  readonly grouping: Grouping
+  readonly isGhost: boolean
+}) {
+  const { hold, boxes, grouping } = props
+  useCluster((cluster) => cluster.holdVersions.get(props.machine))
+  const flights = useCluster((cluster) => cluster.flights)
+  const search = useSelection((selection) => selection.search)
+  const group = useSelection((selection) => selection.group)
+  const cluster = currentCluster()
+  const scale = Math.min(13, (boxes[0]?.width ?? side) / 2) / side
+  const ticks = { bright: '', dimmed: '' }
+  for (const [place, uid] of props.uids.entries()) {
+    const box = boxes[place]
+    if (!box || cluster.objects.get(uid)?.pod?.look !== 'ready' || flights.some((flight) => flight.uid === uid))
+      continue
+    const { x, y } = centre(box)
+    const light = isDimmed(cluster, { grouping, search, group }, uid) ? 'dimmed' : 'bright'
+    ticks[light] += `M${x / scale - side / 2} ${y / scale - side / 2}${podSigns.ready}`
+  }
+  return (
+    <svg
+      className={classNames('ui-glyph ready-ticks', props.isGhost && 'is-ghost')}
+      viewBox={`0 0 ${hold.width / scale} ${hold.height / scale}`}
+      aria-hidden="true"
+    >
+      <path d={ticks.bright} />
+      <path d={ticks.dimmed} className="is-dimmed" />
+    </svg>
+  )
+}

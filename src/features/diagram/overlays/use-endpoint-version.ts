@@ -1,0 +1,29 @@
+import { useEffect, useMemo, useState } from 'react'
+import { currentCluster, onFrame } from '../../../state/cluster-store.ts'
+
+/** A number that is another whenever the Services changed, or where the pods behind them lie. */
+export function useTies(services: string): { readonly uids: readonly string[]; readonly version: number } {
+  const uids = useMemo(() => services.split(','), [services])
+  const [version, setVersion] = useState(0)
+  useEffect(() => {
+    let seen = partsOf(uids)
+    return onFrame(() => {
+      const parts = partsOf(uids)
+      if (parts.size !== seen.size || ![...parts].every((part) => seen.has(part))) setVersion((count) => count + 1)
+      seen = parts
+    })
+  }, [uids])
+  return { uids, version }
+}
+
+function partsOf(uids: readonly string[]): ReadonlySet<unknown> {
+  const { objects, holds, holdOf } = currentCluster()
+  const parts = new Set<unknown>()
+  for (const uid of uids) {
+    const object = objects.get(uid)
+    parts.add(object)
+    for (const pod of [...(object?.service?.endpoints ?? []), ...(object?.service?.unready ?? [])])
+      parts.add(holds.get(holdOf.get(pod) ?? ''))
+  }
+  return parts
+}

@@ -1,0 +1,37 @@
+import { type PointerEvent, useCallback, useEffect, useRef } from 'react'
+import { useCluster } from '../../../state/cluster-store.ts'
+import { point, useSelection } from '../../../state/selection.ts'
+import { servicesOf } from './graph.ts'
+
+/** A pointer that only passes over a pod sets nothing off. */
+const restMs = 130
+
+/** uids, with commas between them, of the Services that what is pointed at, or else what is selected, is about. */
+export function useLitServices(): string {
+  const pointed = useSelection((selection) => selection.pointed)
+  const selected = useSelection(({ target }) => (target?.type === 'object' ? target.uid : ''))
+  return useCluster((cluster) => {
+    const services = servicesOf(cluster, pointed)
+    return (services.length > 0 ? services : servicesOf(cluster, selected)).join()
+  })
+}
+
+/** Keeps what is pointed at: what the arrow keys have reached, and whatever the pointer comes to rest on. */
+export function usePointed(active: string): (event: PointerEvent) => void {
+  const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
+  useEffect(() => {
+    point(uidOf(active))
+    return () => clearTimeout(timer.current)
+  }, [active])
+  return useCallback((event) => {
+    if (event.pointerType === 'touch') return
+    const over = event.type === 'pointerleave' || !(event.target instanceof Element) ? null : event.target
+    const uid = uidOf(over?.closest('button')?.id ?? '')
+    clearTimeout(timer.current)
+    timer.current = setTimeout(() => point(uid), restMs)
+  }, [])
+}
+
+function uidOf(key: string): string {
+  return key.startsWith('object:') ? key.slice('object:'.length) : ''
+}
