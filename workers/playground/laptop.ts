@@ -8,7 +8,7 @@ import type { CompletionSource } from '../shell/completion.ts'
 import { applyText } from './apply-text.ts'
 import { inject } from './inject.ts'
 import type { Outcome } from './outcome.ts'
-import { OutsideClient } from './outside-client.ts'
+import { OutsideClient, type OutsideHandlers } from './outside-client.ts'
 import { putFile } from './put-file.ts'
 import type { Input } from './recorder.ts'
 import { Terminal } from './terminal.ts'
@@ -44,7 +44,7 @@ export class Laptop {
   }
 
   /** Does what was asked for, now or again in a replay. */
-  perform(input: Input): Outcome<unknown> {
+  perform(input: Input, handlers?: OutsideHandlers): Outcome<unknown> {
     switch (input.type) {
       case 'apply':
         return applyText(this.#cluster, input)
@@ -61,7 +61,7 @@ export class Laptop {
       case 'chaos':
         return inject(this.#cluster, input.fault)
       case 'request':
-        this.outside.send(input.id, input.request)
+        this.outside.send(input.id, input.request, handlers)
         return atOnce
       case 'upload':
         this.outside.upload(input.id, input.channel, input.text)

@@ -25,6 +25,7 @@ import type { CompletionSource } from '../shell/completion.ts'
 import { columnsOf } from './columns-of.ts'
 import type { Laptop } from './laptop.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
+import type { OutsideHandlers } from './outside-client.ts'
 import { Projector } from './projector.ts'
 import { type Input, Recorder } from './recorder.ts'
 import { type Surroundings, Timekeeper } from './timekeeper.ts'
@@ -56,6 +57,7 @@ export class Playground implements ClusterApi {
       giveWay: () => this.#time?.giveWay(),
     })
     this.#cluster = cluster
+    this.#surroundings.onCluster?.(cluster)
     const projector = new Projector(cluster.simulation.trace, recording.topology)
     this.#projector = projector
     this.#recorder = new Recorder(recording.seed, recording.topology)
@@ -219,11 +221,25 @@ export class Playground implements ClusterApi {
 
   /** Does what a person did, between two instants, and resolves with what came of it. */
   async #act(input: Input): Promise<unknown> {
+    return (await this.submit(input)).result
+  }
+
+  /** Runs as fast as possible until `untilMs`, or until `isDone` is true after an instant. Ends with a frame. */
+  runUntil(untilMs: number, isDone?: () => boolean): Promise<void> {
+    const { time } = this.#running()
+    return time.inTurn(async () => {
+      await time.runTo(untilMs, isDone)
+      time.sendFrame()
+    })
+  }
+
+  /** Records and starts an input without waiting for its result. `handlers` receive the responses to a `request`. */
+  async submit(input: Input, handlers?: OutsideHandlers): Promise<Outcome<unknown>> {
     const { cluster, recorder, time } = this.#running()
-    const outcome = await time.inTurn(async () => {
+    return time.inTurn(async () => {
       if (time.isInPast) throw new Error('the past cannot be changed: continue from here first')
       recorder.add(input, cluster.simulation.agenda.nowMs)
-      const handle = this.#perform(input)
+      const handle = this.#perform(input, handlers)
       try {
         // All that is due at this instant belongs to it, as in a replay.
         await cluster.simulation.agenda.settle()
@@ -236,12 +252,11 @@ export class Playground implements ClusterApi {
       time.sendFrame()
       return handle
     })
-    return outcome.result
   }
 
-  #perform(input: Input): Outcome<unknown> {
+  #perform(input: Input, handlers?: OutsideHandlers): Outcome<unknown> {
     if (!this.#laptop) throw new Error('the cluster is still booting')
-    return this.#laptop.perform(input)
+    return this.#laptop.perform(input, handlers)
   }
 
   async #replay({ inputs, untilMs, hash }: Recording, time: Timekeeper): Promise<Replayed> {

@@ -16,6 +16,8 @@ export type Surroundings = {
   pause(ms: number): Promise<void>
   /** The cluster cannot go on: whoever has it open is to be told. */
   fail(error: unknown): void
+  /** Called with each new cluster before it is powered on, for hosts that read its trace or clock. */
+  onCluster?(cluster: Cluster): void
 }
 
 /** A slice of work ends after this much real time, so that the worker stays answerable. */
