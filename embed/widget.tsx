@@ -4,7 +4,7 @@ import { PanelBoundary } from '../src/app/panel-boundary.tsx'
 import { panels } from '../src/app/panels.tsx'
 import * as commands from '../src/bridge/commands.ts'
 import { Diagram } from '../src/features/diagram/diagram.tsx'
-import { GuestSurface } from '../src/features/diagram/viewport/light-surface.tsx'
+import { LightSurface } from '../src/features/diagram/viewport/light-surface.tsx'
 import { packRun } from '../src/features/share/run-link.ts'
 import { Transport } from '../src/features/timeline/transport.tsx'
 import { embedText } from '../src/i18n/embed-text.ts'
@@ -66,7 +66,7 @@ function openThisRun(event: MouseEvent): void {
 }
 
 function View({ name }: { readonly name: Viewable }) {
-  if (name === 'diagram') return <Diagram surface={GuestSurface} />
+  if (name === 'diagram') return <Diagram surface={LightSurface} />
   const panel = panels.find((each) => each.name === name)
   return (
     <PanelBoundary key={name}>

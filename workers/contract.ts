@@ -237,6 +237,8 @@ export type ObjectView = {
   readonly revision?: string
   /** The cells of `kubectl get -o wide`; names of the columns come from `columnsOf`. */
   readonly cells: readonly (string | number | boolean | null)[]
+  /** Pod counts of a Deployment, ReplicaSet, ReplicationController, StatefulSet or DaemonSet. */
+  readonly replicas?: { readonly desired: number; readonly current: number; readonly ready: number }
   readonly pod?: PodView
   readonly node?: NodeView
   readonly service?: ServiceView

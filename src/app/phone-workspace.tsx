@@ -6,6 +6,7 @@ import { useCluster } from '../state/cluster-store.ts'
 import { useSelection } from '../state/selection.ts'
 import { changeWorkspace, useWorkspace } from '../state/workspace.ts'
 import { Tabs } from '../ui/tabs.tsx'
+import { DiagramCaption } from './diagram-caption.tsx'
 import { PanelBoundary } from './panel-boundary.tsx'
 import { panels } from './panels.tsx'
 
@@ -34,7 +35,7 @@ export function PhoneWorkspace() {
           <panel.Panel />
         ) : (
           <>
-            <Diagram surface={ChartSurface} />
+            <Diagram surface={ChartSurface} caption={<DiagramCaption />} />
             <Selected />
           </>
         )}

@@ -6,6 +6,7 @@ import { useIsContrastHigh, usePreferences } from '../state/preferences.ts'
 import { changeWorkspace, type Dock, useWorkspace } from '../state/workspace.ts'
 import { IconButton } from '../ui/icon-button.tsx'
 import { SplitView } from '../ui/split-view.tsx'
+import { DiagramCaption } from './diagram-caption.tsx'
 import { PanelBoundary } from './panel-boundary.tsx'
 import { PanelTabs } from './panel-tabs.tsx'
 
@@ -39,6 +40,7 @@ export function Workspace() {
                 // Canvases read their colours when they are made.
                 key={String(isContrastHigh)}
                 surface={ChartSurface}
+                caption={<DiagramCaption />}
                 corner={isRightOpen ? undefined : <Collapse dock="right" isOpen={false} />}
               />
             </PanelBoundary>

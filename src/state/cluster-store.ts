@@ -1,11 +1,14 @@
 // The read-only mirror of the cluster that the page draws. Frames are its only source. What moves is drawn from every
 // frame; words and cards, which cost a layout of the page, some times a second.
+
 import { create } from 'zustand'
 import type { ComponentView, Frame, MachineView, ObjectView, SandboxView } from '../../workers/contract.ts'
+import { isBackgroundTraffic } from './background-traffic.ts'
 import { foldFrame } from './follow-cluster.ts'
 import { createMirror, type Mirror } from './mirror.ts'
 import { followPlayback, resetPlayback } from './playback.ts'
 import { onShownTime } from './shown-time.ts'
+import { useWorkspace } from './workspace.ts'
 
 export type ReadonlyMirror = {
   readonly [K in keyof Mirror]: Mirror[K] extends Map<infer Key, infer Value> ? ReadonlyMap<Key, Value> : Mirror[K]
@@ -48,10 +51,16 @@ export function onFrame(listener: (cluster: ReadonlyMirror) => void): () => void
 export function followCluster(frame: Frame, wallMs: number = performance.now()): void {
   if (frame.number === 1) resetCluster()
   followPlayback(frame, wallMs)
-  foldFrame(mirror, frame)
+  foldFrame(mirror, withoutMutedMessages(frame))
   if (frame.rate === 0 || frame.isJump) showAtOnce()
   else stopShowing ??= onShownTime(showInTurn)
   for (const listener of listeners) listener(mirror)
+}
+
+/** Stepping shows every message, because a step may consist of nothing else. */
+function withoutMutedMessages(frame: Frame): Frame {
+  if (frame.rate === 0 || useWorkspace.getState().showsSystem) return frame
+  return { ...frame, messages: frame.messages.filter((message) => !isBackgroundTraffic(message)) }
 }
 
 /** Forgets everything, as when another cluster takes the place of this one. */

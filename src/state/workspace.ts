@@ -16,6 +16,8 @@ export type Workspace = {
   readonly rightSize: number
   readonly bottomSize: number
   readonly grouping: Grouping
+  /** Whether the diagram shows health checks, leases, system pods and component counters. */
+  readonly showsSystem: boolean
   /** The tab of the phone layout; `diagram` or a panel's name. */
   readonly phone: string
   /** The dialog that is open, by name: `palette`, `help`, `share`…; undefined: none. */
@@ -26,12 +28,13 @@ const key = 'wheelhouse.workspace'
 
 export const useWorkspace = create<Workspace>(() => ({
   right: 'editor',
-  bottom: 'trace',
+  bottom: 'terminal',
   isRightOpen: true,
-  isBottomOpen: true,
-  rightSize: 440,
+  isBottomOpen: false,
+  rightSize: 400,
   bottomSize: 196,
   grouping: 'machine',
+  showsSystem: false,
   phone: 'diagram',
   ...read(),
   overlay: undefined,
@@ -77,6 +80,7 @@ function read(): Partial<Workspace> {
       ...(typeof isRightOpen === 'boolean' && { isRightOpen }),
       ...(typeof isBottomOpen === 'boolean' && { isBottomOpen }),
       ...(typeof rightSize === 'number' && { rightSize: Math.min(Math.max(rightSize, 240), 1400) }),
+      showsSystem: stored['showsSystem'] === true,
       ...(isGrouping(grouping) && { grouping }),
       ...(typeof bottomSize === 'number' && { bottomSize: Math.min(Math.max(bottomSize, 100), 1000) }),
     }

@@ -2,7 +2,7 @@
 import type { KubeObject } from '../apimachinery/object.ts'
 import { controllerOf } from '../apimachinery/object.ts'
 import { integerValue, milliValue } from '../apimachinery/quantity.ts'
-import type { StatefulSet } from '../apis/apps/types.ts'
+import type { DaemonSet, StatefulSet } from '../apis/apps/types.ts'
 import type { Node, Pod, Service, ServicePort } from '../apis/core/types.ts'
 import type { NodeView, ObjectView, PodLook, PodView, ServiceView } from '../contract.ts'
 import { epochMs } from '../simulation/process-host.ts'
@@ -35,6 +35,7 @@ export function viewObject(known: KnownObject, kinds: ShownKinds, endpoints: Ser
     ...deletion(object),
     record: known.record,
     ...revision(object),
+    ...replicas(object),
     cells: [...row.values()],
     ...(object.kind === 'Pod' ? { pod: viewPod(object as Pod, row) } : {}),
     ...(object.kind === 'Node' ? { node: viewNode(object as Node) } : {}),
@@ -66,6 +67,25 @@ function revision({ kind, metadata, ...object }: KubeObject): { revision?: strin
     Pod: labels?.['pod-template-generation'] ?? labels?.['controller-revision-hash'],
   }[kind ?? '']
   return found === undefined ? {} : { revision: found }
+}
+
+const replicatedKinds = new Set(['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet'])
+
+/** The DESIRED, CURRENT and READY columns of `kubectl get`. */
+function replicas(object: KubeObject): Pick<ObjectView, 'replicas'> {
+  if (object.kind === 'DaemonSet') {
+    const {
+      desiredNumberScheduled = 0,
+      currentNumberScheduled = 0,
+      numberReady = 0,
+    } = (object as DaemonSet).status ?? {}
+    return { replicas: { desired: desiredNumberScheduled, current: currentNumberScheduled, ready: numberReady } }
+  }
+  if (!replicatedKinds.has(object.kind ?? '')) return {}
+  const { spec, status } = object as Partial<StatefulSet>
+  return {
+    replicas: { desired: spec?.replicas ?? 1, current: status?.replicas ?? 0, ready: status?.readyReplicas ?? 0 },
+  }
 }
 
 function virtualMs(timestamp: string | undefined): number | undefined {

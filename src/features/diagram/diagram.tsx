@@ -2,7 +2,6 @@ import { type ComponentType, lazy, type MouseEvent, type ReactNode, Suspense, us
 import type { MachineRole } from '../../../workers/contract.ts'
 import { useText } from '../../i18n/text.ts'
 import { currentCluster, useCluster } from '../../state/cluster-store.ts'
-import { useNarration } from '../../state/narration.ts'
 import { usePlayback } from '../../state/playback.ts'
 import { inspectTarget, select, useSelection } from '../../state/selection.ts'
 import { usePlayedVerdict } from '../../state/verdict.ts'
@@ -45,7 +44,6 @@ const machineCards: Readonly<Record<MachineRole, ComponentType<{ readonly placed
 const hitPx = 16
 const slowRate = 0.2
 
-const Narration = lazy(async () => ({ default: (await import('./narration.tsx')).Narration }))
 const VerdictLayer = lazy(async () => ({ default: (await import('./overlays/verdict-layer.tsx')).VerdictLayer }))
 const GroupKey = lazy(async () => ({ default: (await import('./overlays/group-key.tsx')).GroupKey }))
 const BandLayer = lazy(async () => ({ default: (await import('./band-layer.tsx')).BandLayer }))
@@ -53,7 +51,17 @@ const EndpointMarks = lazy(async () => ({ default: (await import('./overlays/end
 const CrowdLayer = lazy(async () => ({ default: (await import('./crowd-layer.tsx')).CrowdLayer }))
 
 /** The cluster as a chart: machines with their programs and pods, and the messages between them. */
-export function Diagram({ surface: Surface, corner }: { readonly surface: Surface; readonly corner?: ReactNode }) {
+export function Diagram({
+  surface: Surface,
+  corner,
+  caption,
+  view = 'cluster',
+}: {
+  readonly surface: Surface
+  readonly view?: 'cluster' | 'architecture'
+  readonly caption?: ReactNode
+  readonly corner?: ReactNode
+}) {
   const text = useText('diagram')
   const root = useRef<HTMLDivElement>(null)
   const drawn = useRef<readonly Drawn[]>([])
@@ -69,7 +77,6 @@ export function Diagram({ surface: Surface, corner }: { readonly surface: Surfac
   const isFar = useIsFar()
   const services = useLitServices()
   const onPointerOver = usePointed(active)
-  const isNarrated = useNarration(({ steps }) => steps.length > 0)
   const hasVerdict = usePlayedVerdict((state) => state.played !== undefined)
   const onClickCapture = (event: MouseEvent) => {
     const box = root.current?.getBoundingClientRect()
@@ -105,9 +112,9 @@ export function Diagram({ surface: Surface, corner }: { readonly surface: Surfac
       </Surface>
       <Suspense>{isFar && <CrowdLayer layout={layout} hasHulls={layout.machines.size > largeFleet} />}</Suspense>
       {hasStarted && <MessageLayer layout={layout} drawn={drawn} />}
-      <Suspense>{isNarrated && <Narration />}</Suspense>
+      <div className="diagram-caption">{caption}</div>
       <Suspense>{hasStarted && layout.grouping !== 'machine' && <GroupKey layout={layout} />}</Suspense>
-      <DiagramTools camera={camera} corner={corner} />
+      {view === 'cluster' && <DiagramTools camera={camera} corner={corner} />}
       {!hasStarted && <Starting />}
     </div>
   )

@@ -18,7 +18,7 @@ export function ChartSurface(props: SurfaceProps) {
 }
 
 /** A guest's in somebody else's page: the wheel and one finger are the page's, but with Ctrl or ⌘, and with a second finger. */
-export function GuestSurface(props: SurfaceProps) {
+export function LightSurface(props: SurfaceProps) {
   return <Plane {...props} isGuest />
 }
 
