@@ -5,28 +5,28 @@ import { currentCluster, useCluster } from '../../state/cluster-store.ts'
 import { usePlayback } from '../../state/playback.ts'
 import { inspectTarget, select, useSelection } from '../../state/selection.ts'
 import { usePlayedVerdict } from '../../state/verdict.ts'
-import { Backdrop } from './backdrop.tsx'
+import { Backdrop } from './canvas/backdrop.tsx'
 import type { Drawn } from './canvas/messages/draw-messages.ts'
 import { MessageLayer } from './canvas/messages/message-layer.tsx'
-import { Anchorage } from './cards/anchorage.tsx'
-import { ServicesQuay } from './cards/services-quay.tsx'
-import { Ship } from './cards/ship.tsx'
-import { Shore } from './cards/shore.tsx'
-import { Station } from './cards/station.tsx'
-import { Visitors } from './cards/visitors.tsx'
-import { ZoneCard } from './cards/zone-card.tsx'
-import { largeFleet, useMachinesInSight, useOneByOne } from './cards-in-sight.ts'
-import { cellIndexAt, cellsOf } from './crowd-cells.ts'
-import { DiagramTools } from './diagram-tools.tsx'
+import { cellIndexAt, cellsOf } from './canvas/pod-cells.ts'
 import { cargoOf } from './layout/groups.ts'
 import type { Layout, PlacedMachine, Rect } from './layout/layout.ts'
 import { thingsOf } from './layout/scene.ts'
 import { useLayout } from './layout/use-layout.ts'
+import { Station } from './nodes/control-plane-card.tsx'
+import { Shore } from './nodes/external-card.tsx'
+import { ServicesQuay } from './nodes/objects/service-list.tsx'
+import { Anchorage } from './nodes/unscheduled-card.tsx'
+import { Visitors } from './nodes/visitors.tsx'
+import { Ship } from './nodes/worker-card.tsx'
+import { ZoneCard } from './nodes/zone-card.tsx'
+import { DiagramTools } from './overlays/diagram-tools.tsx'
 import { useLitServices, usePointed } from './overlays/use-highlighted-services.ts'
 import { farZoom, useIsFar } from './viewport/detail.ts'
 import type { Card, Steer, Surface } from './viewport/surface.ts'
 import { useCamera } from './viewport/use-camera.ts'
 import { targetOf, useKeyboard } from './viewport/use-keyboard.ts'
+import { largeFleet, useMachinesInSight, useOneByOne } from './viewport/visible-machines.ts'
 import './diagram.css'
 
 const machineCards: Readonly<Record<MachineRole, ComponentType<{ readonly placed: PlacedMachine }>>> = {
@@ -46,9 +46,9 @@ const slowRate = 0.2
 
 const VerdictLayer = lazy(async () => ({ default: (await import('./overlays/verdict-layer.tsx')).VerdictLayer }))
 const GroupKey = lazy(async () => ({ default: (await import('./overlays/group-key.tsx')).GroupKey }))
-const BandLayer = lazy(async () => ({ default: (await import('./band-layer.tsx')).BandLayer }))
+const BandLayer = lazy(async () => ({ default: (await import('./canvas/band-layer.tsx')).BandLayer }))
 const EndpointMarks = lazy(async () => ({ default: (await import('./overlays/endpoint-marks.tsx')).EndpointMarks }))
-const CrowdLayer = lazy(async () => ({ default: (await import('./crowd-layer.tsx')).CrowdLayer }))
+const CrowdLayer = lazy(async () => ({ default: (await import('./canvas/overview-layer.tsx')).CrowdLayer }))
 
 /** The cluster as a chart: machines with their programs and pods, and the messages between them. */
 export function Diagram({

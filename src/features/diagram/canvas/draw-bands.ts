@@ -1,5 +1,5 @@
 // Draws the bands of the Services that are looked at, under the cards.
-import type { Band, Line } from './bands.ts'
+import type { Band, Line } from '../layout/bands.ts'
 
 /** `colour` is that of the Service. */
 export type DrawnBand = { readonly ready: Path2D; readonly unready: Path2D; readonly colour: string }

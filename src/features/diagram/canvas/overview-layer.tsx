@@ -8,19 +8,10 @@ import type { Regard } from '../layout/pod-filter.ts'
 import { farZoom } from '../viewport/detail.ts'
 import { onViewport, type Viewport, viewport } from '../viewport/viewport.ts'
 import { beginDrawing, sightOf } from './canvas-view.ts'
-import {
-  cellColours,
-  fleetZoom,
-  type Pixels,
-  paintBox,
-  paintCells,
-  paintShip,
-  pixelOf,
-  pixelsOf,
-} from './crowd-cells.ts'
 import { drawShip, markShip, offAlpha, ringAround } from './draw-workers.ts'
 import { CrowdShip } from './overview-worker.ts'
 import { type Palette, readPalette } from './palette.ts'
+import { cellColours, fleetZoom, type Pixels, paintBox, paintCells, paintShip, pixelOf, pixelsOf } from './pod-cells.ts'
 
 /**
  * Far out, the pods of all machines in sight as coloured cells, painted into pixels; with `hasHulls` the ships too. Near,

@@ -2,8 +2,8 @@ import type { ReadonlyMirror } from '../../../state/cluster-store.ts'
 import { type Cargo, cargoOf, colourOf } from '../layout/groups.ts'
 import type { PlacedMachine } from '../layout/layout.ts'
 import { isDimmed, type Regard } from '../layout/pod-filter.ts'
-import { type Cells, cellsOf, codeOf, fleetZoom, stateOf, systemOwner } from './crowd-cells.ts'
 import { type ShipState, shipStateOf } from './draw-workers.ts'
+import { type Cells, cellsOf, codeOf, fleetZoom, stateOf, systemOwner } from './pod-cells.ts'
 
 /** What is painted of a ship from afar, kept ready: to move the chart, nothing has to be looked up. */
 export class CrowdShip {

@@ -3,9 +3,9 @@ import type { ObjectView, ServiceView } from '../../../../workers/contract.ts'
 import type { ReadonlyMirror } from '../../../state/cluster-store.ts'
 import { isSystemNamespace } from '../../../state/namespaces.ts'
 import type { Grouping } from '../../../state/workspace.ts'
-import { type Bays, divide, undivided } from './bays.ts'
-import type { SceneSource } from './graph.ts'
 import type { Rect } from './layout.ts'
+import { type Bays, divide, undivided } from './pod-sections.ts'
+import type { SceneSource } from './scene.ts'
 
 /** `key` is the namespace, or the topmost owner's uid. */
 export type Group = { readonly key: string; readonly name: string; readonly isSystem: boolean; readonly count: number }

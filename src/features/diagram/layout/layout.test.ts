@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { MachineRole } from '../../../../workers/contract.ts'
-import { fleet } from './fleet.ts'
 import { layOut, overlaps, type Rect, rect } from './layout.ts'
 import { placeIn, stow } from './pod-grid.ts'
+import { fleet } from './worker-grid.ts'
 
 const machine = (name: string, role: MachineRole) => ({ name, role })
 const cluster = (workers: number) => [

@@ -2,7 +2,7 @@
 // there already. Positions of pods follow from their place in the hold and from how many there are.
 import type { MachineRole } from '../../../../workers/contract.ts'
 import type { Grouping } from '../../../state/workspace.ts'
-import { type Berth, columnStep, fleet, rowStep, shipHeight, shipWidth } from './fleet.ts'
+import { type Berth, columnStep, fleet, rowStep, shipHeight, shipWidth } from './worker-grid.ts'
 import { type Mooring, moorBelow, moorBeside, type Zone } from './zones.ts'
 
 export type Rect = { readonly x: number; readonly y: number; readonly width: number; readonly height: number }

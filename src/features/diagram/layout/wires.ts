@@ -1,8 +1,9 @@
 // The ways that messages take between two things on the chart: out of a card, along a bus above the row of ships, and
 // into the other card. Pure geometry.
-import { rowStep } from './fleet.ts'
+
 import { centre, type End, type Layout, type PlacedMachine, type Point, type Rect } from './layout.ts'
 import { asideLane, insideStation, isAside } from './station-wires.ts'
+import { rowStep } from './worker-grid.ts'
 
 /** A way with rounded corners, as points close enough together to move along. */
 export type Way = {

@@ -1,7 +1,8 @@
 // Ships moored by zone: each zone is a stretch of water with its name over it. Within a zone no ship moves when others join;
 // the zones beyond move aside when one grows. Pure.
-import { type Berth, columnStep, fleet, rowStep, shipHeight, shipWidth } from './fleet.ts'
+
 import type { Point, Rect } from './layout.ts'
+import { type Berth, columnStep, fleet, rowStep, shipHeight, shipWidth } from './worker-grid.ts'
 
 export type Zone = Rect & {
   /** '' for nodes that are in none. */

@@ -8,13 +8,13 @@ import { nameplate } from '../layout/scene.ts'
 import { stableBox } from '../layout/stable-box.ts'
 import { CapacityGauge } from './capacity-gauge.tsx'
 import { ComponentCard } from './component-card.tsx'
-import { Hold } from './hold.tsx'
 import { useMachineState } from './machine-state.ts'
-import './station.css'
+import { Hold } from './pods/pod-area.tsx'
+import './control-plane-card.css'
 
 const small = new Set(['kubelet', 'containerd', 'kube-proxy'])
 
-const ControllersFold = lazy(async () => ({ default: (await import('./controllers-fold.tsx')).ControllersFold }))
+const ControllersFold = lazy(async () => ({ default: (await import('./controller-list.tsx')).ControllersFold }))
 
 /** A control-plane machine: the harbour master's chart table, with a card for each program. */
 export const Station = memo(function Station({ placed }: { readonly placed: PlacedMachine }) {

@@ -1,7 +1,7 @@
 import { useText } from '../../../i18n/text.ts'
 import { useComponent } from '../../../state/cluster-store.ts'
 import type { Rect } from '../layout/layout.ts'
-import './controllers-fold.css'
+import './controller-list.css'
 
 const mostShown = 7
 

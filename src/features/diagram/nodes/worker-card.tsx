@@ -9,9 +9,9 @@ import { stableBox } from '../layout/stable-box.ts'
 import { useIsFar } from '../viewport/detail.ts'
 import { CapacityGauge } from './capacity-gauge.tsx'
 import { ComponentCard } from './component-card.tsx'
-import { Hold } from './hold.tsx'
 import { useMachineState } from './machine-state.ts'
-import './ship.css'
+import { Hold } from './pods/pod-area.tsx'
+import './worker-card.css'
 
 const hullPath =
   'M4 149 C60 152 250 153 318 147 C340 145 356 140 369 131 C366 158 353 196 339 224 L30 224 C18 224 13 216 11 204 Z'

@@ -1,9 +1,9 @@
 import { useText } from '../../../i18n/text.ts'
 import { currentCluster } from '../../../state/cluster-store.ts'
 import { classNames } from '../../../ui/class-names.ts'
+import { tiesOf } from '../layout/bands.ts'
 import { serviceColour } from '../layout/groups.ts'
 import type { Layout } from '../layout/layout.ts'
-import { tiesOf } from './bands.ts'
 import { useTies } from './use-endpoint-version.ts'
 import './endpoint-marks.css'
 

@@ -4,7 +4,7 @@ import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
 import { messageShapes, shapeSvg } from '../canvas/messages/shapes.ts'
-import { PodGlyph } from './cards/pod-glyph.tsx'
+import { PodGlyph } from '../nodes/pods/pod-glyph.tsx'
 
 const looks: readonly PodLook[] = [
   'pending',

@@ -1,7 +1,7 @@
 import { type PointerEvent, useCallback, useEffect, useRef } from 'react'
 import { useCluster } from '../../../state/cluster-store.ts'
 import { point, useSelection } from '../../../state/selection.ts'
-import { servicesOf } from './graph.ts'
+import { servicesOf } from '../layout/scene.ts'
 
 /** A pointer that only passes over a pod sets nothing off. */
 const restMs = 130

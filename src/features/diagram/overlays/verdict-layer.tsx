@@ -2,7 +2,7 @@ import { Check, Crown, X } from 'lucide-react'
 import { useLateText } from '../../../i18n/late-text.ts'
 import { type Mark, markAt, usePlayedVerdict } from '../../../state/verdict.ts'
 import { classNames } from '../../../ui/class-names.ts'
-import type { Layout, PlacedMachine } from './layout.ts'
+import type { Layout, PlacedMachine } from '../layout/layout.ts'
 import './verdict-layer.css'
 
 /** A verdict of the scheduler on the machines themselves: who is out and why, who scores what, who wins. */

@@ -2,7 +2,7 @@ import { type PointerEvent, useEffect, useImperativeHandle, useRef } from 'react
 import { isMotionReduced } from '../../../state/preferences.ts'
 import { type SurfaceProps, zoomRange } from './surface.ts'
 import { useViewport, type Viewport, viewport } from './viewport.ts'
-import './chart-surface.css'
+import './light-surface.css'
 
 const wheelStep = 0.0018
 /** A wheel that tells lines instead of pixels: so many px a line. */

@@ -1,6 +1,6 @@
 // What the cards of the chart lie on, and what moves them: a plane that the reader moves, in the application; a politer one in a widget.
 import type { ComponentType, ReactNode, Ref } from 'react'
-import type { Rect } from './layout.ts'
+import type { Rect } from '../layout/layout.ts'
 import type { Viewport } from './viewport.ts'
 
 export type Card = { readonly id: string; readonly box: Rect; readonly draw: () => ReactNode }

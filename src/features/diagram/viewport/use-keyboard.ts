@@ -2,8 +2,8 @@ import type { KeyboardEvent } from 'react'
 import type { Target } from '../../../../workers/contract.ts'
 import { currentCluster } from '../../../state/cluster-store.ts'
 import { inspectTarget, targetKey, useSelection } from '../../../state/selection.ts'
-import { type Direction, neighbour, thingsOf } from './graph.ts'
-import type { Layout } from './layout.ts'
+import type { Layout } from '../layout/layout.ts'
+import { type Direction, neighbour, thingsOf } from '../layout/scene.ts'
 import type { Camera } from './use-camera.ts'
 
 const directions: Readonly<Record<string, Direction>> = {

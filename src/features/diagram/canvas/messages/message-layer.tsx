@@ -3,12 +3,12 @@ import { currentCluster, onFrame, shownCluster } from '../../../../state/cluster
 import { shownMs, usePlayback } from '../../../../state/playback.ts'
 import { isMotionReduced, useColouring, usePreferences } from '../../../../state/preferences.ts'
 import { useSelection } from '../../../../state/selection.ts'
+import type { Layout } from '../../layout/layout.ts'
 import type { Way } from '../../layout/wires.ts'
 import { onViewport, viewport } from '../../viewport/viewport.ts'
+import { beginDrawing, pixelRatio, sightOf } from '../canvas-view.ts'
 import { readPalette } from '../palette.ts'
-import { beginDrawing, pixelRatio, sightOf } from './canvas-view.ts'
 import { type Drawn, drawMessages } from './draw-messages.ts'
-import type { Layout } from './layout.ts'
 import { Sprites } from './sprites.ts'
 
 /** Below this many virtual ms a real ms, there is time to read what a message says. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { ShownMessage } from '../../../../state/mirror.ts'
 import { routeOf } from '../../../../state/route.ts'
-import { rect } from './layout.ts'
+import { rect } from '../../layout/layout.ts'
 import { flightBox, progressOf, underWay } from './motion.ts'
 
 const routed = (shown: Omit<ShownMessage, 'route'>): ShownMessage => ({ ...shown, route: routeOf(shown) })

@@ -1,7 +1,7 @@
 // Where messages and flying pods are at a virtual time: pure functions of what they are and of that time, so that
 // pausing, slow motion and going back need nothing more.
 import type { Flight, ShownMessage } from '../../../../state/mirror.ts'
-import type { Point, Rect } from './layout.ts'
+import type { Point, Rect } from '../../layout/layout.ts'
 
 /** The part of its way that a message has gone: below 0 not sent yet, above 1 arrived. */
 export function progressOf(message: ShownMessage, nowMs: number): number {

@@ -1,8 +1,8 @@
 // Small pictures that many frames have in common, painted once. Words above all: before a canvas of the page writes, the
 // browser works out the styles of the whole page, in the midst of a frame.
 
+import type { Point } from '../../layout/layout.ts'
 import type { Viewport } from '../../viewport/viewport.ts'
-import type { Point } from './layout.ts'
 
 /** How far a sprite reaches from its middle, on the chart. */
 export type Reach = { readonly x: number; readonly y: number }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { rect } from '../../layout/layout.ts'
 import { toWay } from '../../layout/wires.ts'
-import { rect } from './layout.ts'
 import { glowOf } from './wire-glow.ts'
 
 const rightAndDown = (x: number) => [

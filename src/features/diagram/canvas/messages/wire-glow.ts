@@ -1,8 +1,8 @@
 // The ways that glow in one colour. Without a graphics card a path costs by the area that it spans, however thin it is,
 // and a rectangle only by its own: so the straight runs are told from the bends. Pure.
 
+import { type Point, type Rect, rect } from '../../layout/layout.ts'
 import type { Way } from '../../layout/wires.ts'
-import { type Point, type Rect, rect } from './layout.ts'
 
 /** Along one axis, `at` a place on the other. */
 type Run = { readonly at: number; readonly from: number; readonly to: number }

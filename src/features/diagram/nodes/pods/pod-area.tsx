@@ -9,7 +9,7 @@ import type { Rect } from '../../layout/layout.ts'
 import { stableBox } from '../../layout/stable-box.ts'
 import { PodTile } from './pod-tile.tsx'
 import { ReadyTicks } from './ready-ticks.tsx'
-import './hold.css'
+import './pod-area.css'
 
 const nothing: readonly string[] = []
 
