@@ -43,6 +43,7 @@ const programs = [
   'workers/ssh',
 ]
 const floors = [
+  'workers/os',
   'workers/lib',
   'workers/simulation',
   'workers/posix',
@@ -54,7 +55,9 @@ const floors = [
 
 /** What each room may import beside itself. Files directly under workers/ are `contract` (types) and the doors. */
 const allowed: Readonly<Record<string, readonly string[]>> = {
-  'workers/simulation': [],
+  'workers/os/fs': [],
+  'workers/os': floors,
+  'workers/simulation': ['workers/os/fs'],
   'workers/lib': [],
   'workers/apimachinery': [],
   'workers/posix': ['workers/apimachinery'],

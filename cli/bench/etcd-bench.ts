@@ -26,7 +26,7 @@ export async function* measureEtcd(only: string | undefined): AsyncGenerator<Mea
 async function checkPerf(): Promise<string> {
   const simulation = new Simulation({ seed: 1, settle, traceCapacity: 1000 })
   const programs = new Map<string, Program>([...clients, ['etcd', etcdOf(version)], ['etcdctl', etcdctlOf(version)]])
-  const spec = { name: 'vm', address: '192.0.2.10', cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 0 }
+  const spec = { name: 'vm', address: '192.0.2.10', cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 2 ** 30 }
   const machine = simulation.addMachine(spec, programs)
   machine.addUnit({ name: 'etcd', executable: 'etcd', args: ['--data-dir=/var/lib/etcd'], restartMs: 5000 })
   machine.powerOn()

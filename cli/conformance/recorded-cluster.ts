@@ -52,7 +52,7 @@ export class RecordedCluster {
   }
 
   #machine(name: string, address: string, executables: ReadonlyMap<string, Program>): Machine {
-    const spec = { name, address, cpuMillis: 4000, memoryBytes: 8 * GiB, diskBytes: 0 }
+    const spec = { name, address, cpuMillis: 4000, memoryBytes: 8 * GiB, diskBytes: 2 ** 30 }
     return this.simulation.addMachine(spec, executables)
   }
 

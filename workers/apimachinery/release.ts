@@ -8,7 +8,7 @@ export const newestRelease = 'v1.36.4'
 type Files = { readText(path: string): string | undefined }
 
 export function releaseOf(disk: Files, binary: string): string {
-  return disk.readText(binaryPath(binary)) ?? firstRelease
+  return /v\d+\.\d+\.\d+\S*/.exec(disk.readText(binaryPath(binary)) ?? '')?.[0] ?? firstRelease
 }
 
 export function binaryPath(binary: string): string {

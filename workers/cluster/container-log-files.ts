@@ -17,6 +17,7 @@ export function withContainerLogs(host: Host): HostDisk {
     return id === undefined ? undefined : textOfLog(host, id)
   }
   return {
+    fs: disk.fs,
     has: (path) => logOf(path) !== undefined || disk.has(path),
     read: (path) => textOf(path) ?? disk.read(path),
     readText: (path) => textOf(path) ?? disk.readText(path),

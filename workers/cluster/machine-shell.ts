@@ -65,6 +65,10 @@ function withTools({ processes }: Host): Processes {
       return tool ? processes.run(name, tool, options) : processes.start(name, options)
     },
     run: (name, program, options) => processes.run(name, program, options),
+    exec: (argv, options) => processes.exec(argv, options),
+    replace: (argv, options) => processes.replace(argv, options),
+    list: () => processes.list(),
+    kill: (pid, signal) => processes.kill(pid, signal),
     find: (pid) => processes.find(pid),
     control: (unit, action) => processes.control(unit, action),
     isActive: (unit) => processes.isActive(unit),

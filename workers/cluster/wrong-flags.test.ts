@@ -11,7 +11,7 @@ import { settle } from '../simulation/testing/settle.ts'
 
 async function startWith(program: Program, args: readonly string[]) {
   const simulation = new Simulation({ seed: 1, settle })
-  const spec = { name: 'vm', address: '192.0.2.10', cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 0 }
+  const spec = { name: 'vm', address: '192.0.2.10', cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 2 ** 30 }
   const machine = simulation.addMachine(spec, new Map())
   machine.powerOn()
   let [said, code] = ['', undefined as number | undefined]

@@ -5,7 +5,13 @@ import { Simulation } from '../simulation/simulation.ts'
 import { settle } from '../simulation/testing/settle.ts'
 import { checkExpiration, layOutCertificates, renew } from './certificates.ts'
 
-const machine = { name: 'control-plane', address: '192.168.1.10', cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 0 }
+const machine = {
+  name: 'control-plane',
+  address: '192.168.1.10',
+  cpuMillis: 4000,
+  memoryBytes: 8e9,
+  diskBytes: 2 ** 30,
+}
 
 /** Runs each in turn, an hour apart, and gives what they said. */
 async function said(...pieces: readonly ((host: Host) => unknown)[]): Promise<readonly string[]> {

@@ -62,7 +62,7 @@ export class FileSystem {
   isFolder(path: string): boolean {
     const absolute = this.resolve(path)
     if (absolute === '/' || absolute === this.home || standardFolders.includes(absolute)) return true
-    return this.#disk.list(`${absolute}/`).length > 0
+    return this.#disk.fs.tryStat(absolute)?.type === 'directory' || this.#disk.list(`${absolute}/`).length > 0
   }
 
   /** Writes a file; the reason when that is impossible. */
@@ -117,7 +117,7 @@ export class FileSystem {
   }
 
   removeFolder(path: string): void {
-    for (const file of this.#disk.list(`${this.resolve(path)}/`)) this.#disk.remove(file)
+    this.#disk.remove(this.resolve(path))
   }
 
   /** Names in a directory, sorted; directories end with a slash. */
@@ -129,6 +129,7 @@ export class FileSystem {
       const slash = rest.indexOf('/')
       if (rest !== '') names.add(slash < 0 ? rest : rest.slice(0, slash + 1))
     }
+    for (const name of this.#disk.fs.tryReaddir(prefix)) if (this.isFolder(prefix + name)) names.add(`${name}/`)
     for (const folder of standardFolders)
       if (folder.startsWith(prefix) && !folder.includes('/', prefix.length))
         names.add(`${folder.slice(prefix.length)}/`)

@@ -379,7 +379,7 @@ describe('the shell', () => {
     expect(await shell.type("source <(echo 'there=yes'); echo $there; complete -o default -F __start_kubectl k")).toBe(
       'yes\n',
     )
-    expect(await shell.type('ls /dev/fd; cat <(echo "a b" | (read x y; echo $y))')).toMatch(/No such file.*\nb\n$/)
+    expect(await shell.type('ls /dev/fd; cat <(echo "a b" | (read x y; echo $y))')).toBe('b\n')
   })
 
   it('keeps bytes that are no text in files and pipes, and shows them as such', async () => {

@@ -1,5 +1,5 @@
 // What files take on a machine's disk: whole blocks, and an inode for each file and folder. Only worked out for who asks.
-import type { Disk } from './disk.ts'
+import type { Disk } from '../os/fs/disk.ts'
 
 export type DiskUsage = { readonly usedBytes: number; readonly inodesUsed: number }
 

@@ -1,7 +1,9 @@
-// What a program gets, and all it may touch: its clock, network, disk, dice, kernel and trace.
+// The system interface of a program: clock, network, files, RNG, kernel, processes and trace.
+
+import type { FileSystem } from '../os/fs/file-system.ts'
+import type { RecordFiles } from '../os/fs/record-files.ts'
 import type { Timer } from './agenda.ts'
 import type { Choices } from './choices.ts'
-import type { Disk } from './disk.ts'
 import type { NetworkError } from './network-error.ts'
 import type { Random } from './random.ts'
 import type { ObjectList } from './told-objects.ts'
@@ -23,6 +25,14 @@ export type Protocol = {
 export type Program = (host: Host) => Promise<unknown>
 
 export type Host = {
+  /** `argv[0]`. */
+  readonly calledAs: string
+  /** Process IDs in the program's own PID namespace. */
+  readonly pid: number
+  readonly ppid: number
+  readonly hostname: string
+  /** Files, user, working directory and umask. */
+  readonly fs: FileSystem
   readonly args: readonly string[]
   readonly env: Readonly<Record<string, string>>
   readonly machine: MachineFacts
@@ -53,6 +63,10 @@ export type Host = {
   exit(code: number): never
   /** Calls `handler` when the program is asked to stop (SIGTERM); without a handler it ends at once with 143. */
   onTerminate(handler: () => void): void
+  /** Handles a signal such as `HUP`; undefined restores the default action. */
+  onSignal(signal: string, handler: (() => void) | undefined): void
+  /** Sets the command line that `ps` shows, like setproctitle(3). */
+  setTitle(title: string): void
 }
 
 export type MachineFacts = {
@@ -160,8 +174,8 @@ export type ClientStream<P extends Protocol> = {
 
 /** The disk, with a sync that can be awaited. */
 export type HostDisk = Pick<
-  Disk,
-  'read' | 'readText' | 'readLog' | 'has' | 'list' | 'write' | 'writeLog' | 'append' | 'remove' | 'watch'
+  RecordFiles,
+  'fs' | 'read' | 'readText' | 'readLog' | 'has' | 'list' | 'write' | 'writeLog' | 'append' | 'remove' | 'watch'
 > & {
   sync(): Promise<void>
   /** Like `sync`, with a callback in place of a promise. */
@@ -183,7 +197,22 @@ export type ServiceRules = {
  */
 export type ConnectionFilter = (source: string, target: string, transport: 'TCP' | 'UDP') => string | undefined
 
+/** Kernel settings. A reboot resets them, and systemd then applies those configured in /etc. */
+export type KernelState = {
+  hostname: string
+  modules: readonly string[]
+  /** The parameters that were set, by dotted name; see os/kernel/parameters.ts for defaults. */
+  sysctl: Readonly<Record<string, string>>
+  swaps: readonly { readonly path: string; readonly bytes: number }[]
+  selinux: 'enforcing' | 'permissive' | 'disabled'
+}
+
 export type Kernel = {
+  readonly state: KernelState
+  /** Sets the machine's clock. Throws EPERM without CAP_SYS_TIME. */
+  setTime(unixMs: number): void
+  /** Throws EPERM without CAP_SYS_ADMIN. */
+  setHostname(name: string): void
   /** Gives the machine one more address, as a network plugin does for a pod. */
   addAddress(address: string): void
   removeAddress(address: string): void
@@ -214,8 +243,41 @@ export type RunningProgram = {
   readonly pid: number
   readonly name: string
   readonly startedAtMs: number
-  readonly options: Pick<StartOptions, 'args' | 'calledAs' | 'root'>
+  readonly alive: boolean
+  readonly isStopped: boolean
+  readonly namespacePid: number
+  readonly parent: RunningProgram | undefined
+  readonly title: string | undefined
+  readonly container: ContainerScope | undefined
+  readonly fs: FileSystem
+  readonly env: Host['env']
+  readonly options: Pick<StartOptions, 'args' | 'calledAs' | 'isTerminal'>
   readonly machine: { readonly name: string }
+}
+
+/** A process as seen from one PID namespace. */
+export type ProcessInfo = {
+  readonly pid: number
+  readonly ppid: number
+  readonly uid: number
+  readonly argv: readonly string[]
+  /** Undefined for systemd and a pod's pause process. */
+  readonly process?: RunningProgram
+}
+
+export type PidNamespace = {
+  lastPid: number
+  /** A PID 1 that runs no program: the pause process of a pod that shares its namespace. */
+  readonly first?: Pick<ProcessInfo, 'uid' | 'argv'>
+}
+
+/** What the processes of one container share besides their files. */
+export type ContainerScope = {
+  /** Undefined: the machine's namespace. */
+  readonly pids: PidNamespace | undefined
+  hostname: string
+  /** A program of the container's image. It takes precedence over the catalog. */
+  program(name: string): Program | undefined
 }
 
 export type UnitView = {
@@ -238,12 +300,22 @@ export type JournalEntry = {
   readonly what: number | string | undefined | ExitStatus
 }
 
-export type ExitStatus = { readonly code: number; readonly signal?: 'SIGTERM' | 'SIGKILL'; readonly message: string }
+export type ExitStatus = { readonly code: number; readonly signal?: `SIG${string}`; readonly message: string }
 
 export type Processes = {
-  /** Whether the machine has an executable of that name. */
+  /**
+   * Starts the executable file or script that `argv[0]` names, searching `PATH`. The child inherits `env` and `fs` unless
+   * they are given. Throws an ErrnoError as `resolveCommand` does.
+   */
+  exec(argv: readonly string[], options?: StartOptions): ChildProcess
+  /** Like `exec`, but in this process, with its PID and streams (execve). The caller must return the exit code at once. */
+  replace(argv: readonly string[], options?: StartOptions): Promise<number>
+  list(): ProcessInfo[]
+  /** Sends a signal such as `TERM` to a process of `list`. Throws ESRCH or EPERM. */
+  kill(pid: number, signal: string): void
+  /** Whether the catalog has a program of that name, installed or not. */
   has(executable: string): boolean
-  /** Starts a program of this machine; throws when there is none of that name. */
+  /** Starts a program of the catalog; throws when there is none of that name. */
   start(executable: string, options?: StartOptions): ChildProcess
   /** Starts a program given as a function, under `name`. */
   run(name: string, program: Program, options?: StartOptions): ChildProcess
@@ -287,10 +359,10 @@ export type StartOptions = {
   readonly address?: string
   /** A name for the trace; default: the executable's. */
   readonly name?: string
-  /** The program's root directory on the machine's disk, for a program in a container; default: the disk's own. */
-  readonly root?: string
-  /** Directories (or files) that lie elsewhere on the disk than under `root`. */
-  readonly mounts?: readonly { readonly containerPath: string; readonly hostPath: string; readonly readonly: boolean }[]
+  /** Files, user, working directory and umask; default: the parent's. A function is called on first use. */
+  readonly fs?: FileSystem | (() => FileSystem)
+  /** Default: the parent's. */
+  readonly container?: ContainerScope
   /** Where standard output and error go; default: nowhere. */
   readonly stdout?: (text: string) => void
   readonly stderr?: (text: string) => void
@@ -306,6 +378,8 @@ export type StartOptions = {
 
 export type ChildProcess = {
   readonly pid: number
+  /** The ID inside its container; the same as `pid` outside of one. */
+  readonly namespacePid: number
   readonly alive: boolean
   /** Calls `handler` when the process has ended. */
   onExit(handler: (status: ExitStatus) => void): void
@@ -314,6 +388,7 @@ export type ChildProcess = {
   /** Asks it to stop. */
   terminate(): void
   kill(): void
+  signal(name: string): void
 }
 
 export type HostTrace = {

@@ -1,10 +1,14 @@
 // A machine: power, disk, addresses, executables, and systemd, which keeps its units running.
+
+import type { Disk } from '../os/fs/disk.ts'
+import { mount, tmpfs } from '../os/fs/mounts.ts'
+import { devices } from '../os/fs/skeleton.ts'
 import { readAddress } from './address.ts'
 import type { Choices } from './choices.ts'
-import type { Disk } from './disk.ts'
 import type {
   ConnectionFilter,
   JournalEntry,
+  KernelState,
   MachineFacts,
   Program,
   ServiceRules,
@@ -64,6 +68,7 @@ export class Machine {
   #nextPid = 100
   #facts: MachineFacts
   on = false
+  kernel: KernelState
   /** What may pass; undefined: everything. */
   filter: ConnectionFilter | undefined
   /** How far its clock is ahead of the true time, or (less than 0) behind. Whole ms. */
@@ -81,6 +86,7 @@ export class Machine {
     this.spec = spec
     this.#facts = { ...spec, bootedAtMs: 0 }
     this.disk = disk
+    this.kernel = { hostname: spec.name, modules: [], sysctl: {}, swaps: [], selinux: 'disabled' }
     this.network = network
     this.trace = trace
     this.seed = seed
@@ -118,6 +124,7 @@ export class Machine {
   powerOn(): void {
     if (this.on) return
     this.on = true
+    mount(this.disk.fs, '/dev', tmpfs(2 ** 26, devices.overlay()))
     this.#facts = { ...this.spec, bootedAtMs: this.network.agenda.nowMs }
     this.trace.append({ type: 'machine', machine: this.name, change: 'on' })
     this.network.powerChanged(this)
@@ -180,8 +187,8 @@ export class Machine {
     return found.length
   }
 
-  start(name: string, program: Program, options: StartOptions = {}, pid = this.#nextPid++): Process {
-    const process = new Process(this, pid, name, options)
+  start(name: string, program: Program, options: StartOptions = {}, parent?: Process): Process {
+    const process = new Process(this, this.#nextPid++, name, options, parent)
     this.#processes.add(process)
     process.onExit(() => this.#processes.delete(process))
     process.start(program)
@@ -238,7 +245,7 @@ export class Machine {
     if (!program) throw new Error(`${this.name} has no executable ${unit.executable}`)
     const say = (text: string) => this.#note(state, text)
     const options = { args: command?.args ?? unit.args, stdout: say, stderr: say }
-    const process = this.start(unit.name, program, options, unit.pid)
+    const process = this.start(unit.name, program, options)
     state.process = process
     this.#note(state, state.restarts)
     process.onExit((status) => {

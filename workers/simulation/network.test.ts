@@ -11,7 +11,7 @@ const cut = { cut: true, extraMs: 0, loss: 0 }
 function world() {
   const simulation = new Simulation({ seed: 1, settle })
   const machine = (name: string, address: string) => {
-    const one = simulation.addMachine({ name, address, cpuMillis: 1, memoryBytes: 1, diskBytes: 1 }, new Map())
+    const one = simulation.addMachine({ name, address, cpuMillis: 1, memoryBytes: 1, diskBytes: 2 ** 30 }, new Map())
     one.powerOn()
     return one
   }
@@ -160,7 +160,7 @@ describe('service rules in the kernel', () => {
   it('take a node port on any machine that has the rule', async () => {
     const { simulation, client, server } = world()
     const third = simulation.addMachine(
-      { name: 'third', address: '10.0.0.3', cpuMillis: 1, memoryBytes: 1, diskBytes: 1 },
+      { name: 'third', address: '10.0.0.3', cpuMillis: 1, memoryBytes: 1, diskBytes: 2 ** 30 },
       new Map(),
     )
     third.powerOn()
@@ -252,7 +252,7 @@ describe('a filter in the kernel', () => {
   it('sees the machine that led a connection on to another one in the place of the client', async () => {
     const { simulation, client, server } = world()
     const door = simulation.addMachine(
-      { name: 'door', address: '10.0.0.3', cpuMillis: 1, memoryBytes: 1, diskBytes: 1 },
+      { name: 'door', address: '10.0.0.3', cpuMillis: 1, memoryBytes: 1, diskBytes: 2 ** 30 },
       new Map(),
     )
     door.powerOn()

@@ -1,10 +1,12 @@
 // What a program sees of its process: the parts of its host. They are made when they are first used, since there is a
 // host for every container and most programs in containers use few of them.
+
+import { ErrnoError } from '../os/fs/errno.ts'
+import { epochMs, type FileSystem } from '../os/fs/file-system.ts'
+import { RecordFiles } from '../os/fs/record-files.ts'
 import type { Agenda, Timer } from './agenda.ts'
-import type { Disk } from './disk.ts'
 import type {
   CallOptions,
-  ChildProcess,
   ClientStream,
   Clock,
   ConnectionFilter,
@@ -13,30 +15,27 @@ import type {
   HostNetwork,
   HostTrace,
   Kernel,
+  KernelState,
   Listener,
   MachineFacts,
   MachineView,
   Processes,
-  Program,
   Protocol,
   Server,
   ServiceRules,
   Signal,
-  StartOptions,
   Stdio,
   StreamHandlers,
-  UnitAction,
 } from './host.ts'
 import type { Machine } from './machine.ts'
-import { MountedPaths } from './mounted-paths.ts'
 import { NetworkError } from './network-error.ts'
 import type { Process } from './process.ts'
+import { ProcessTable } from './process-table.ts'
 import type { Random } from './random.ts'
 import type { ObjectList } from './told-objects.ts'
 import type { ObjectRef, Trace } from './trace.ts'
 
-/** Unix time of virtual time 0: 2026-01-01T00:00:00Z. */
-export const epochMs = Date.UTC(2026, 0, 1)
+export { epochMs }
 
 /** The second that was asked for last, as text: many objects are written in the same one and share it. */
 let knownSecond = -1
@@ -70,8 +69,24 @@ export class ProcessHost implements Host {
     return this.process.options.args ?? []
   }
   get env(): Readonly<Record<string, string>> {
-    const { env = {} } = this.process.options
-    return typeof env === 'function' ? env() : env
+    return this.process.env
+  }
+  get calledAs(): string {
+    return this.process.options.calledAs ?? this.process.name
+  }
+  get pid(): number {
+    return this.process.namespacePid
+  }
+  get ppid(): number {
+    const { parent, container } = this.process
+    if (parent?.container?.pids !== container?.pids) return 0
+    return parent?.alive ? parent.namespacePid : 1
+  }
+  get hostname(): string {
+    return (this.process.container ?? this.process.machine.kernel).hostname
+  }
+  get fs(): FileSystem {
+    return this.process.fs
   }
   get machine(): MachineFacts {
     return this.process.machine.facts
@@ -99,7 +114,7 @@ export class ProcessHost implements Host {
     return (this.made.kernel ??= new ProcessKernel(this.process))
   }
   get processes(): Processes {
-    return (this.made.processes ??= new ProcessChildren(this.process))
+    return (this.made.processes ??= new ProcessTable(this.process))
   }
   get stdio(): Stdio {
     return (this.made.stdio ??= stdioOf(this.process))
@@ -133,7 +148,15 @@ export class ProcessHost implements Host {
   }
 
   onTerminate(handler: () => void): void {
-    this.process.onTerminate(handler)
+    this.process.onSignal('TERM', handler)
+  }
+
+  onSignal(signal: string, handler: (() => void) | undefined): void {
+    this.process.onSignal(signal, handler)
+  }
+
+  setTitle(title: string): void {
+    this.process.title = title
   }
 }
 
@@ -291,64 +314,29 @@ const noOptions: CallOptions = {}
 /** Below this nobody notices that an answer takes its time. */
 const noticeableMs = 1
 
-class ProcessDisk implements HostDisk {
+class ProcessDisk extends RecordFiles implements HostDisk {
   readonly #process: Process
-  readonly #disk: Disk
-  readonly #view: MountedPaths
+  readonly fs: FileSystem
 
   constructor(process: Process) {
+    super()
     this.#process = process
-    this.#disk = process.machine.disk
-    this.#view = new MountedPaths(process.options)
+    this.fs = process.fs
   }
 
-  read(path: string): unknown {
-    return this.#disk.read(this.#view.outside(path))
-  }
-
-  readText(path: string): string | undefined {
-    return this.#disk.readText(this.#view.outside(path))
-  }
-
-  readLog(path: string): readonly unknown[] {
-    return this.#disk.readLog(this.#view.outside(path))
-  }
-
-  has(path: string): boolean {
-    return this.#disk.has(this.#view.outside(path))
-  }
-
-  list(prefix: string): string[] {
-    return this.#disk.list(this.#view.outside(prefix)).map((path) => this.#view.inside(path))
-  }
-
-  write(path: string, content: unknown): void {
-    this.#disk.write(this.#view.outside(path), content)
-  }
-
-  writeLog(path: string, entries: readonly unknown[]): void {
-    this.#disk.writeLog(this.#view.outside(path), entries)
-  }
-
-  append(path: string, entry: unknown): void {
-    this.#disk.append(this.#view.outside(path), entry)
-  }
-
-  remove(path: string): void {
-    this.#disk.remove(this.#view.outside(path))
-  }
-
-  watch(prefix: string, changed: (path: string) => void): () => void {
-    const tell = (path: string) => this.#process.enter(changed, this.#view.inside(path))
-    return this.#disk.watch(this.#view.outside(prefix), tell)
+  override watch(prefix: string, changed: (path: string) => void): () => void {
+    const close = super.watch(prefix, (path) => this.#process.enter(changed, path))
+    const listener = { close }
+    this.#process.addListener(listener)
+    return () => this.#process.closeListener(listener)
   }
 
   sync(): Promise<void> {
-    return new Promise((resolve) => this.#disk.sync(() => this.#process.resume(resolve, undefined)))
+    return new Promise((resolve) => this.#process.machine.disk.sync(() => this.#process.resume(resolve, undefined)))
   }
 
   whenSynced(done: () => void): void {
-    this.#disk.sync(() => this.#process.enter(done))
+    this.#process.machine.disk.sync(() => this.#process.enter(done))
   }
 }
 
@@ -359,6 +347,21 @@ class ProcessKernel implements Kernel {
   constructor(process: Process) {
     this.#process = process
     this.#machine = process.machine
+  }
+
+  get state(): KernelState {
+    return this.#machine.kernel
+  }
+
+  setTime(unixMs: number): void {
+    if (!this.#process.fs.can('SYS_TIME')) throw new ErrnoError('EPERM')
+    this.#machine.clockOffsetMs = Math.ceil(unixMs - epochMs - this.#machine.network.agenda.nowMs)
+  }
+
+  setHostname(name: string): void {
+    if (!this.#process.fs.can('SYS_ADMIN')) throw new ErrnoError('EPERM')
+    const namespace = this.#process.container ?? this.state
+    namespace.hostname = name
   }
 
   addAddress(address: string): void {
@@ -387,46 +390,6 @@ class ProcessKernel implements Kernel {
     this.#process.onExit(() => {
       if (machine.filter === filter) machine.filter = undefined
     })
-  }
-}
-
-class ProcessChildren implements Processes {
-  readonly #process: Process
-
-  constructor(process: Process) {
-    this.#process = process
-  }
-
-  has(executable: string): boolean {
-    return this.#process.machine.executable(executable) !== undefined
-  }
-
-  start(executable: string, options?: StartOptions): ChildProcess {
-    const { machine } = this.#process
-    const program = machine.executable(executable)
-    if (!program) throw new Error(`${machine.name} has no executable ${executable}`)
-    return this.#process.startChild(options?.name ?? executable, program, options)
-  }
-
-  run(name: string, program: Program, options?: StartOptions): ChildProcess {
-    return this.#process.startChild(name, program, options)
-  }
-
-  find(pid: number): ChildProcess | undefined {
-    return this.#process.machine.process(pid)
-  }
-
-  control(unit: string, action: UnitAction): boolean {
-    const { machine } = this.#process
-    if (!machine.hasUnit(unit)) return false
-    if (action === 'start') machine.startUnit(unit)
-    else if (action === 'stop') machine.stopUnit(unit)
-    else machine.restartUnit(unit)
-    return true
-  }
-
-  isActive(unit: string): boolean {
-    return this.#process.machine.isUnitActive(unit)
   }
 }
 

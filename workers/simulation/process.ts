@@ -1,8 +1,10 @@
 // A running program: from its start to its end, with what it holds meanwhile. A dead program never goes on.
-import type { ChildProcess, ExitStatus, Program, StartOptions } from './host.ts'
+import type { FileSystem } from '../os/fs/file-system.ts'
+import type { ChildProcess, ContainerScope, ExitStatus, Host, Program, StartOptions } from './host.ts'
 import type { Machine } from './machine.ts'
 import type { Exchange } from './network.ts'
 import { ProcessHost } from './process-host.ts'
+import { defaultAction, signalNames } from './signals.ts'
 import type { End } from './trace.ts'
 
 /** Unwinds the stack of a program that called `host.exit`. */
@@ -13,7 +15,12 @@ export class Process implements ChildProcess {
   readonly pid: number
   readonly name: string
   readonly address: string
-  readonly options: StartOptions
+  readonly parent: Process | undefined
+  readonly container: ContainerScope | undefined
+  readonly namespacePid: number
+  options: StartOptions
+  title: string | undefined
+  #fs: FileSystem | undefined
   readonly startedAtMs: number
   // Many processes are the one program of a container, with one of each at most: grown by concat, which keeps no room.
   #exitHandlers: ((status: ExitStatus) => void)[] = []
@@ -23,18 +30,39 @@ export class Process implements ChildProcess {
   #exchanges: Set<Exchange> | undefined
   #ends: Map<string, End> | undefined
   #lastEnd: End | undefined
-  #terminateHandler: (() => void) | undefined
+  #signalHandlers: Record<string, (() => void) | undefined> | undefined
+  /** While the process is stopped: what it will do on SIGCONT. */
+  #deferred: (() => void)[] | undefined
   #stdinHandler: ((text: string | undefined) => void) | undefined
   #stdinWaiting: (string | undefined)[] = []
   alive = true
 
-  constructor(machine: Machine, pid: number, name: string, options: StartOptions) {
+  constructor(machine: Machine, pid: number, name: string, options: StartOptions, parent?: Process) {
     this.machine = machine
     this.pid = pid
     this.name = name
-    this.address = options.address ?? machine.spec.address
+    this.parent = parent
+    this.container = options.container ?? parent?.container
+    this.namespacePid = this.container?.pids ? ++this.container.pids.lastPid : pid
+    this.address = options.address ?? (parent?.container ? parent.address : machine.spec.address)
     this.options = options
     this.startedAtMs = machine.network.agenda.nowMs
+  }
+
+  get fs(): FileSystem {
+    if (this.#fs) return this.#fs
+    const { fs = this.parent?.fs ?? this.machine.disk.fs } = this.options
+    this.#fs = (typeof fs === 'function' ? fs() : fs).with({ pid: this.pid })
+    return this.#fs
+  }
+
+  get env(): Host['env'] {
+    const { env = {} } = this.options
+    return typeof env === 'function' ? env() : env
+  }
+
+  get isStopped(): boolean {
+    return this.#deferred !== undefined
   }
 
   /** This program as one end of a message; the same object for the same address. */
@@ -75,11 +103,20 @@ export class Process implements ChildProcess {
     })
   }
 
+  /** Runs another program in this process, as execve(2) does. */
+  async replace(program: Program, options: StartOptions): Promise<number> {
+    this.options = { ...this.options, ...options }
+    this.#fs = this.#signalHandlers = this.#stdinHandler = this.title = undefined
+    const code = await program(new ProcessHost(this))
+    return typeof code === 'number' ? code : 0
+  }
+
   /** Runs a piece of the program that is no wait of its own: a handler. */
   enter(piece: () => unknown): void
   enter<T>(piece: (argument: T) => unknown, argument: T): void
   enter(piece: (argument: unknown) => unknown, argument?: unknown): void {
     if (!this.alive) return
+    if (this.#deferred) return this.#defer(this.enter, piece, argument)
     try {
       const running = piece(argument)
       if (running instanceof Promise) {
@@ -102,9 +139,21 @@ export class Process implements ChildProcess {
   }
 
   terminate(): void {
-    if (!this.alive) return
-    if (this.#terminateHandler) this.enter(this.#terminateHandler)
-    else this.#end('killed', { code: 143, signal: 'SIGTERM', message: '' })
+    this.signal('TERM')
+  }
+
+  signal(name: string): void {
+    if (name === 'KILL') return this.kill()
+    if (name === 'CONT') {
+      for (const piece of this.#deferred ?? []) this.machine.network.agenda.soon(piece)
+      this.#deferred = undefined
+    }
+    const handler = name === 'STOP' ? undefined : this.#signalHandlers?.[name]
+    if (handler) return this.enter(handler)
+    const action = defaultAction(name)
+    if (action === 'stop') this.#deferred ??= []
+    if (action === 'terminate')
+      this.#end('killed', { code: 129 + signalNames.indexOf(name), signal: `SIG${name}`, message: '' })
   }
 
   kill(): void {
@@ -144,8 +193,14 @@ export class Process implements ChildProcess {
   /** Resolves a wait of the program, unless it has died meanwhile. */
   resume<T>(resolve: (value: T) => void, value: T): void {
     if (!this.alive) return
+    if (this.#deferred) return this.#defer(this.resume, resolve, value)
     this.machine.network.agenda.noteResumed()
     resolve(value)
+  }
+
+  // A method of its own, so that the hot callers allocate no closure.
+  #defer<T>(method: (piece: (value: T) => void, value: T) => void, piece: (value: T) => void, value: T): void {
+    this.#deferred?.push(() => method.call(this, piece, value))
   }
 
   /** What is closed when the program ends. */
@@ -153,8 +208,13 @@ export class Process implements ChildProcess {
     this.#listeners = this.#listeners.concat(listener)
   }
 
+  closeListener(listener: { close(): void }): void {
+    listener.close()
+    this.#listeners = this.#listeners.filter((one) => one !== listener)
+  }
+
   startChild(name: string, program: Program, options: StartOptions | undefined): Process {
-    const child = this.machine.start(name, program, this.#inherited(options))
+    const child = this.machine.start(name, program, options, this)
     if (options?.detached) return child
     this.#children = this.#children.concat(child)
     child.onExit(() => {
@@ -163,20 +223,13 @@ export class Process implements ChildProcess {
     return child
   }
 
-  /** A program in a container starts others in that container. */
-  #inherited(options: StartOptions | undefined): StartOptions | undefined {
-    const { root, mounts, address } = this.options
-    if (root === undefined || options?.root !== undefined) return options
-    return { root, ...(mounts ? { mounts } : {}), ...(address === undefined ? {} : { address }), ...options }
-  }
-
   exit(code: number): never {
     this.#end('exited', { code, message: '' })
     throw new ProcessExit()
   }
 
-  onTerminate(handler: () => void): void {
-    this.#terminateHandler = handler
+  onSignal(name: string, handler: (() => void) | undefined): void {
+    this.#signalHandlers = { ...this.#signalHandlers, [name]: handler }
   }
 
   onStdin(handler: (text: string | undefined) => void, isRaw = false): void {

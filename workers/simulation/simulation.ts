@@ -1,7 +1,12 @@
 // One simulated world: its agenda, its trace, its network and its machines, all from one seed.
+
+import { Disk } from '../os/fs/disk.ts'
+import { binaries } from '../os/fs/executable.ts'
+import { buildImage } from '../os/fs/image.ts'
+import type { Inode } from '../os/fs/inode.ts'
+import { skeleton } from '../os/fs/skeleton.ts'
 import { Agenda, type GiveWay } from './agenda.ts'
 import { Choices } from './choices.ts'
-import { Disk } from './disk.ts'
 import type { Program } from './host.ts'
 import { Machine, type MachineSpec } from './machine.ts'
 import { type Link, type LinkFault, Network } from './network.ts'
@@ -39,11 +44,15 @@ export class Simulation {
     this.choices = new Choices(this.agenda, seed - startMs)
   }
 
-  /** Adds a machine, switched off, that can run `executables`. */
-  addMachine(spec: MachineSpec, executables: ReadonlyMap<string, Program>): Machine {
+  /** Adds a machine, switched off, with `executables` as its program catalog. The default image installs all of them. */
+  addMachine(
+    spec: MachineSpec,
+    executables: ReadonlyMap<string, Program>,
+    image: Inode = buildImage(binaries('/usr/bin', executables.keys()), skeleton),
+  ): Machine {
     const machine = new Machine(
       spec,
-      new Disk(this.agenda),
+      new Disk(this.agenda, spec.diskBytes, image),
       this.network,
       this.trace,
       this.seed,

@@ -83,7 +83,7 @@ class EtcdMachine {
       ['etcdctl', etcdctlOf(version)],
       ['etcdutl', etcdutlOf(version)],
     ])
-    const spec = { name: 'vm', address: '192.0.2.10', cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 0 }
+    const spec = { name: 'vm', address: '192.0.2.10', cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 2 ** 30 }
     const machine = this.#simulation.addMachine(spec, programs)
     const flags = [...setup.matchAll(/--[\w-]+(?:=\S+)?/g)].map(([flag]) => flag)
     const folder = /--enable-v2/.test(setup) ? 'v2.etcd' : 'default.etcd'

@@ -92,7 +92,7 @@ describe('the checkers', () => {
   it('notice a program that panics, and not one that is killed', async () => {
     const { simulation, violations } = world()
     const machine = simulation.addMachine(
-      { name: 'm', address: '10.0.0.1', cpuMillis: 1, memoryBytes: 1, diskBytes: 1 },
+      { name: 'm', address: '10.0.0.1', cpuMillis: 1, memoryBytes: 1, diskBytes: 2 ** 30 },
       new Map(),
     )
     machine.powerOn()

@@ -21,7 +21,7 @@ export async function etcdMachine(version: string, flags: readonly string[] = []
     ['etcdctl', etcdctlOf(version)],
     ['etcdutl', etcdutlOf(version)],
   ])
-  const spec = { name: 'vm', address: '192.0.2.10', cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 0 }
+  const spec = { name: 'vm', address: '192.0.2.10', cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 2 ** 30 }
   const machine = simulation.addMachine(spec, programs)
   const args = ['--data-dir=/home/user/default.etcd', ...flags]
   machine.addUnit({ name: 'etcd', executable: 'etcd', args, restartMs: 5000 })

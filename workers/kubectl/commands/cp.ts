@@ -89,14 +89,14 @@ function unpack({ host, err }: Context, { path, isFolder, text }: TarEntry, pref
     if (host.disk.list(`${target}/`).length === 0) host.disk.write(`${target}/`, '')
     return
   }
-  if (rest === '' && host.disk.list(`${target}/`).length > 0) fail(`open ${to}: is a directory`)
+  if (rest === '' && host.fs.tryStat(target)?.type === 'directory') fail(`open ${to}: is a directory`)
   host.disk.write(target, text)
 }
 
 async function copyTo(context: Context, from: string, to: Spec): Promise<void> {
   const source = absolutePath(context.host, from).replace(/(?!^)\/+$/, '')
   const { disk } = context.host
-  const isFolder = disk.list(`${source}/`).length > 0
+  const isFolder = disk.fs.tryStat(source)?.type === 'directory'
   if (!isFolder && disk.readText(source) === undefined) fail(`${from} doesn't exist in local filesystem`)
   const target = await targetOf(context, to)
   const remote = cleaned(to.path)

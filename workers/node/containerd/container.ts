@@ -1,5 +1,9 @@
 // One container: its process, its record on disk, and those who wait for its end.
+
 import { binaryPath } from '../../apimachinery/release.ts'
+import type { FileSystem } from '../../os/fs/file-system.ts'
+import { bindOf, mount, newMountNamespace } from '../../os/fs/mounts.ts'
+import { dirname } from '../../os/fs/path.ts'
 import type { Container, PodSandbox } from '../../protocols/cri.ts'
 import type { ChildProcess, ExitStatus, Host, Program, StartOptions } from '../../simulation/host.ts'
 import { ContainerLog } from './container-log.ts'
@@ -47,6 +51,7 @@ export class RunningContainer {
   #process: ChildProcess | undefined
   #endWaiters: (() => void)[] = []
   #oomKilled = false
+  #fs: FileSystem | undefined
   memoryBytes = 0
   #cpu: CpuAccount | undefined
 
@@ -277,7 +282,7 @@ export class RunningContainer {
     const { disk } = this.#host
     this.log.remove()
     disk.remove(folder + this.#value.id)
-    for (const path of disk.list(`${this.root}/`)) disk.remove(path)
+    disk.remove(this.root)
   }
 
   /** Its file system, as a folder of the machine. */
@@ -297,11 +302,25 @@ export class RunningContainer {
       ...(detached && this.#cpu ? { meter: this.#cpu } : {}),
       env: () => this.#env(),
       ...(this.sandbox.ip === '' ? {} : { address: this.sandbox.ip }),
-      root: this.root,
-      mounts: this.#value.config.mounts,
+      fs: () => (this.#fs ??= this.#mountAll()),
+      container: { pids: { lastPid: 0 }, hostname: this.sandbox.config.hostname, program: () => undefined },
       stdout: (text) => output('stdout', text),
       stderr: (text) => output('stderr', text),
     }
+  }
+
+  #mountAll(): FileSystem {
+    const { disk, fs: node } = this.#host
+    disk.write(`${this.root}/`, '')
+    const fs = newMountNamespace(node, node.locate(this.root).inode)
+    const mounts = this.#value.config.mounts.toSorted((a, b) => a.containerPath.length - b.containerPath.length)
+    for (const { hostPath, containerPath } of mounts) {
+      if (!node.access(hostPath)) disk.write(`${hostPath}/`, '')
+      fs.mkdir(disk.has(hostPath) ? dirname(containerPath) : containerPath, { recursive: true })
+      if (!fs.access(containerPath)) fs.writeFile(containerPath, '')
+      mount(fs, containerPath, bindOf(node.locate(hostPath), false))
+    }
+    return fs
   }
 
   #env(): Record<string, string> {

@@ -9,8 +9,8 @@ function processesOf({ kernel, machine }: Host): readonly Shown[] {
   return [{ pid: 1, name: 'systemd', command: '/sbin/init', startedAtMs: machine.bootedAtMs }, ...all]
 }
 
-function shownOf({ pid, name, startedAtMs, options }: RunningProgram): Shown {
-  const { args = [], root, calledAs = root === undefined ? `/usr/bin/${name}` : name } = options
+function shownOf({ pid, name, startedAtMs, options, container }: RunningProgram): Shown {
+  const { args = [], calledAs = container === undefined ? `/usr/bin/${name}` : name } = options
   // Such a script runs what follows it in its own place.
   const words = /docker-entrypoint\.sh$/.test(calledAs) && args.length > 0 ? args : [calledAs, ...args]
   const [first = ''] = words

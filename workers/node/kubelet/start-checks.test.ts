@@ -22,7 +22,7 @@ const flags = [`--config=${configFile}`, '--bootstrap-kubeconfig=/bootstrap.conf
 
 async function start(args: readonly string[], files: Readonly<Record<string, string>> = {}, hasRuntime = true) {
   const simulation = new Simulation({ seed: 1, settle })
-  const spec = { name: 'vm', address: '192.0.2.10', cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 0 }
+  const spec = { name: 'vm', address: '192.0.2.10', cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 2 ** 30 }
   const idle = new Map([['containerd', async (host: Parameters<typeof kubelet>[0]) => host.signal().wait()]])
   const machine = simulation.addMachine(spec, idle)
   if (hasRuntime) machine.addUnit({ name: 'containerd', executable: 'containerd', args: [], restartMs: 1 })

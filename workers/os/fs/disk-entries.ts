@@ -1,0 +1,62 @@
+// The difference between a disk and its base image as plain data, for checkpoints. Hard links become separate files.
+import type { FileSystem } from './file-system.ts'
+import { applyAttributes } from './image.ts'
+import type { Inode } from './inode.ts'
+import type { Missing } from './walk.ts'
+
+export type DiskEntry =
+  | { readonly type: 'deleted'; readonly path: string }
+  | {
+      readonly type: 'file' | 'directory' | 'symlink'
+      readonly path: string
+      readonly mode: number
+      readonly uid: number
+      readonly gid: number
+      /** Virtual time. */
+      readonly modifiedAtMs: number
+      /** A file's text or records, or a symlink's target. */
+      readonly data?: string | readonly unknown[]
+      /** Trailing zero bytes. */
+      readonly paddingBytes?: number
+    }
+
+export function* diffTree(
+  directory: Inode,
+  base: Inode | undefined,
+  prefix: string,
+  skip: (path: string) => boolean,
+): Generator<DiskEntry> {
+  // A directory that still overlays its base can differ only in the children that were looked up.
+  const names = directory.lower === base ? directory.children?.keys() : [...directory.names(), ...(base?.names() ?? [])]
+  for (const name of [...new Set(names)].sort()) {
+    const path = `${prefix}/${name}`
+    if (skip(path)) continue
+    const [inode, original] = [directory.peek(name), base?.peek(name)]
+    if (!inode) yield { type: 'deleted', path }
+    if (!inode || inode.type === 'device') continue
+    const { type, mode, uid, gid, modifiedAtMs, data, paddingBytes } = inode
+    const isSame = type === original?.type && mode === original.mode && uid === original.uid && gid === original.gid
+    const entry = { type, path, mode, uid, gid, modifiedAtMs }
+    if (type === 'directory') {
+      if (!isSame) yield entry
+      yield* diffTree(inode, original, path, skip)
+    } else if (!isSame || data !== original.data || paddingBytes > 0)
+      yield { ...entry, data: data.slice(), ...(paddingBytes > 0 && { paddingBytes }) }
+  }
+}
+
+export function restoreEntry(fs: FileSystem, entry: DiskEntry): void {
+  const { storage, credentials } = fs
+  const createParent = ({ parent, name }: Missing) =>
+    storage.create(parent.inode, name, 'directory', 0o755, credentials)
+  const found = fs.walk(entry.path, { noFollow: true, ...(entry.type !== 'deleted' && { createParent }) })
+  if (typeof found === 'string' || !found.parent) return
+  const kept = found.inode?.type === entry.type ? found.inode : undefined
+  if (!kept) storage.remove(found.parent.inode, found.name)
+  if (entry.type === 'deleted') return
+  const inode = kept ?? storage.create(found.parent.inode, found.name, entry.type, entry.mode, entry)
+  if (entry.type === 'file') storage.setData(inode, found.parent.mount, entry.data?.slice() ?? '', entry.paddingBytes)
+  if (entry.type === 'symlink') inode.data = entry.data ?? ''
+  applyAttributes(inode, entry)
+  inode.modifiedAtMs = entry.modifiedAtMs
+}
