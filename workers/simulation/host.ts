@@ -31,6 +31,7 @@ export type Host = {
   readonly pid: number
   readonly ppid: number
   readonly hostname: string
+  readonly alive: boolean
   /** Files, user, working directory and umask. */
   readonly fs: FileSystem
   readonly args: readonly string[]
@@ -67,6 +68,8 @@ export type Host = {
   onSignal(signal: string, handler: (() => void) | undefined): void
   /** Sets the command line that `ps` shows, like setproctitle(3). */
   setTitle(title: string): void
+  /** Reports the CPU that the process now uses (1000 is one core) to its container, if it has one. */
+  chargeCpu(millis: number): void
 }
 
 export type MachineFacts = {
@@ -248,6 +251,8 @@ export type RunningProgram = {
   readonly namespacePid: number
   readonly parent: RunningProgram | undefined
   readonly title: string | undefined
+  readonly unit: string | undefined
+  readonly address: string
   readonly container: ContainerScope | undefined
   readonly fs: FileSystem
   readonly env: Host['env']
@@ -278,6 +283,7 @@ export type ContainerScope = {
   hostname: string
   /** A program of the container's image. It takes precedence over the catalog. */
   program(name: string): Program | undefined
+  chargeCpu?(millis: number): void
 }
 
 export type UnitView = {
@@ -331,6 +337,8 @@ export type UnitAction = 'start' | 'stop' | 'restart'
 
 /** Standard streams of a program: text as it comes, not lines. */
 export type Stdio = {
+  /** See {@link StartOptions.inherited}. */
+  readonly inherited?: unknown
   stdout(text: string): void
   stderr(text: string): void
   /** Whether a person types the input, rather than a pipe or a file bringing it. */
@@ -372,7 +380,13 @@ export type StartOptions = {
   readonly onReadStdin?: (isRaw: boolean) => void
   /** Counts what the program's servers are asked; default: nobody does. */
   readonly meter?: Meter
-  /** Lives on when the program that started it ends, as a container under its shim does. */
+  /** Leaves no start or exit record in the trace. A panic is still recorded. */
+  readonly quiet?: boolean
+  /** The shell's table of open file descriptors. `replace` keeps it. */
+  readonly inherited?: unknown
+  /** The systemd unit that the process belongs to; default: the parent's, unless it starts a container. */
+  readonly unit?: string
+  /** Outlives its parent. It still ends with its container or unit. */
   readonly detached?: boolean
 }
 

@@ -74,6 +74,9 @@ export class ProcessHost implements Host {
   get calledAs(): string {
     return this.process.options.calledAs ?? this.process.name
   }
+  get alive(): boolean {
+    return this.process.alive
+  }
   get pid(): number {
     return this.process.namespacePid
   }
@@ -136,7 +139,14 @@ export class ProcessHost implements Host {
   }
 
   load<T>(code: () => Promise<T>): Promise<T> {
-    return this.process.machine.network.agenda.load(code)
+    const { process } = this
+    return new Promise((resolve, reject) => {
+      process.machine.network.agenda.load(code).then((loaded) => process.alive && resolve(loaded), reject)
+    })
+  }
+
+  chargeCpu(millis: number): void {
+    this.process.container?.chargeCpu?.(millis)
   }
 
   signal(): Signal {
@@ -397,8 +407,8 @@ const nowhere = () => {}
 
 /** Its functions are handed on alone. */
 function stdioOf(process: Process): Stdio {
-  const { stdout = nowhere, stderr = nowhere, isTerminal = false } = process.options
-  return { stdout, stderr, isTerminal, onStdin: (handler, isRaw) => process.onStdin(handler, isRaw) }
+  const { stdout = nowhere, stderr = nowhere, isTerminal = false, inherited } = process.options
+  return { stdout, stderr, isTerminal, inherited, onStdin: (handler, isRaw) => process.onStdin(handler, isRaw) }
 }
 
 /** Waits are resumed by entries of their own, so that each goes on under the cause of its notification. */

@@ -18,6 +18,7 @@ export class Process implements ChildProcess {
   readonly parent: Process | undefined
   readonly container: ContainerScope | undefined
   readonly namespacePid: number
+  readonly unit: string | undefined
   options: StartOptions
   title: string | undefined
   #fs: FileSystem | undefined
@@ -42,6 +43,7 @@ export class Process implements ChildProcess {
     this.pid = pid
     this.name = name
     this.parent = parent
+    this.unit = options.unit ?? (options.container ? undefined : parent?.unit)
     this.container = options.container ?? parent?.container
     this.namespacePid = this.container?.pids ? ++this.container.pids.lastPid : pid
     this.address = options.address ?? (parent?.container ? parent.address : machine.spec.address)
@@ -187,6 +189,7 @@ export class Process implements ChildProcess {
   }
 
   #record(change: 'started' | 'exited' | 'killed' | 'panicked', detail: string): void {
+    if (this.options.quiet && change !== 'panicked') return
     this.machine.trace.append({ type: 'process', machine: this.machine.name, program: this.name, change, detail })
   }
 
