@@ -52,39 +52,30 @@ it.each(kinds.map((kind) => [`${apiVersionOf(kind)} ${kind.kind}`, kind] as cons
   'objects that make no sense are answered, and never by a fault of the server: %s',
   async (id, kind) => {
     const world = await ApiWorld.ready()
-    await world.as(
-      'mallory',
-      async (client) => {
-        const collection = new Collection(client, kind)
-        const random = new Random(7, id)
-        const plain = plainObject(kind, 1)
-        if (!kind.isVirtual) await collection.send('POST', '', plain)
-        const at = `/${plain.metadata.name}`
-        const faults: string[] = []
-        // A fault of the server is an error of Collection's.
-        const send = (...request: Parameters<Collection['send']>) =>
-          collection.send(...request).catch((error: Error) => faults.push(error.message.slice(0, 1000)))
-        for (let i = 0; i < objectsOfAKind; i++) {
-          let object: unknown = random.chance(0.5) ? randomObject(kind, 1, random) : plain
-          for (let times = 1 + random.below(3); times > 0; times--) object = mutated(object, random)
-          await send('POST', '?dryRun=All', object)
-          if (kind.isVirtual) continue
-          await send('PUT', `${at}?dryRun=All`, object)
-          await send('PATCH', `${at}?dryRun=All`, object, 'application/merge-patch+json')
-          await send('PATCH', `${at}?dryRun=All`, object, 'application/strategic-merge-patch+json')
-          await send(
-            'PATCH',
-            `${at}?dryRun=All`,
-            [{ op: 'add', path: '', value: object }],
-            'application/json-patch+json',
-          )
-          await send('PATCH', `${at}?dryRun=All&fieldManager=m&force=true`, object, 'application/apply-patch+yaml')
-          await send('PATCH', `${at}/status?dryRun=All`, object, 'application/merge-patch+json')
-        }
-        expect(faults).toEqual([])
-        expect((await collection.send('GET', '')).status).toBeLessThan(406)
-      },
-      600_000,
-    )
+    await world.untilDone('mallory', async (client) => {
+      const collection = new Collection(client, kind)
+      const random = new Random(7, id)
+      const plain = plainObject(kind, 1)
+      if (!kind.isVirtual) await collection.send('POST', '', plain)
+      const at = `/${plain.metadata.name}`
+      const faults: string[] = []
+      // A fault of the server is an error of Collection's.
+      const send = (...request: Parameters<Collection['send']>) =>
+        collection.send(...request).catch((error: Error) => faults.push(error.message.slice(0, 1000)))
+      for (let i = 0; i < objectsOfAKind; i++) {
+        let object: unknown = random.chance(0.5) ? randomObject(kind, 1, random) : plain
+        for (let times = 1 + random.below(3); times > 0; times--) object = mutated(object, random)
+        await send('POST', '?dryRun=All', object)
+        if (kind.isVirtual) continue
+        await send('PUT', `${at}?dryRun=All`, object)
+        await send('PATCH', `${at}?dryRun=All`, object, 'application/merge-patch+json')
+        await send('PATCH', `${at}?dryRun=All`, object, 'application/strategic-merge-patch+json')
+        await send('PATCH', `${at}?dryRun=All`, [{ op: 'add', path: '', value: object }], 'application/json-patch+json')
+        await send('PATCH', `${at}?dryRun=All&fieldManager=m&force=true`, object, 'application/apply-patch+yaml')
+        await send('PATCH', `${at}/status?dryRun=All`, object, 'application/merge-patch+json')
+      }
+      expect(faults).toEqual([])
+      expect((await collection.send('GET', '')).status).toBeLessThan(406)
+    })
   },
 )

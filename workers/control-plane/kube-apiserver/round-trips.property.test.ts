@@ -126,7 +126,7 @@ describe.each(stored.map((kind) => [`${apiVersionOf(kind)} ${kind.kind}`, kind] 
 
 async function withCollection(kind: Kind, body: (collection: Collection, client: RestClient) => Promise<void>) {
   const world = await ApiWorld.ready()
-  await world.as('vec', (client) => body(new Collection(client, kind), client), 600_000)
+  await world.untilDone('vec', (client) => body(new Collection(client, kind), client))
 }
 
 function plainJson<T>(value: T): T {

@@ -141,6 +141,8 @@ class Watch {
   /** An object that comes to match is added for this client, one that no longer does is deleted. */
   #onEvent(event: CacheEvent): void {
     if (this.#selection.isEverything) {
+      // Past events come from all namespaces; only live ones are routed by namespace.
+      if (!this.#selection.matches(event.object)) return
       if (this.#shown.isPlain) this.#push(event.wire)
       else this.#send(event.type, event.object)
       return

@@ -48,12 +48,18 @@ export class ApiWorld {
     return this.asUser({ 'x-client-cert': 'kubernetes-admin;O=system:masters' }, body, ms, name)
   }
 
+  /** Like `as`, but stops when `body` is done: idle minutes cost more than most tests. */
+  async untilDone(name: string, body: (client: RestClient, host: Host) => Promise<void>): Promise<void> {
+    await this.asUser({ 'x-client-cert': 'kubernetes-admin;O=system:masters' }, body, 600_000, name, true)
+  }
+
   /** Runs `body` as a client with these credentials, and lets `ms` pass meanwhile. */
   async asUser(
     identity: Readonly<Record<string, string>>,
     body: (client: RestClient, host: Host) => Promise<void>,
     ms = 5_000,
     name = 'client',
+    stopsWhenDone = false,
   ): Promise<void> {
     let failure: unknown
     let finished = false
@@ -66,7 +72,7 @@ export class ApiWorld {
       }
       finished = true
     })
-    await this.pass(ms)
+    await this.simulation.run(this.simulation.agenda.nowMs + ms, () => stopsWhenDone && finished)
     if (failure) throw failure
     if (!finished) throw new Error(`${name} has not finished within ${ms} ms`)
   }
