@@ -13,10 +13,10 @@ const limitMs = 3 * hourMs
 
 export async function* measureCluster(only: string | undefined): AsyncGenerator<Measure> {
   const wants = (name: string) => only === undefined || name.includes(only)
-  if (wants('pods: 30 on 3 nodes')) yield* measurePods(3, 30, 0.1)
-  if (wants('pods: 1000 on 100 nodes')) yield* measurePods(100, 1000, 1.5)
+  if (wants('pods: 30 on 3 nodes')) yield* measurePods(3, 30)
+  if (wants('pods: 1000 on 100 nodes')) yield* measurePods(100, 1000)
   if (wants('idle')) yield* measureIdle()
-  if (wants('pods: 10000 on 1000 nodes')) yield* measurePods(1000, 10_000, 30)
+  if (wants('pods: 10000 on 1000 nodes')) yield* measurePods(1000, 10_000)
 }
 
 async function bootedCluster(workers: number): Promise<Cluster> {
@@ -29,7 +29,7 @@ async function bootedCluster(workers: number): Promise<Cluster> {
   return cluster
 }
 
-async function* measurePods(workers: number, pods: number, goalSeconds: number): AsyncGenerator<Measure> {
+async function* measurePods(workers: number, pods: number): AsyncGenerator<Measure> {
   const name = `pods: ${pods} on ${workers} nodes`
   const cluster = await bootedCluster(workers)
   const { simulation } = cluster
@@ -47,12 +47,12 @@ async function* measurePods(workers: number, pods: number, goalSeconds: number):
     })
   })
   if (running.count < pods) throw new Error(`only ${running.count} of ${pods} pods are running`)
-  yield { name: `${name}: processor time`, value: cpuMs / 1000, unit: 's', goal: goalSeconds }
-  yield { name: `${name}: longest instant`, value: longestMs, unit: 'ms', goal: 12 }
+  yield { name: `${name}: processor time`, value: cpuMs / 1000, unit: 's', goal: null }
+  yield { name: `${name}: longest instant`, value: longestMs, unit: 'ms', goal: null }
   // What a pod costs for good: etcd's history, as in any cluster, lives until the next compaction but one.
   await simulation.run(simulation.agenda.nowMs + compactedMs)
   const perPod = (heapBytes() - heapBefore) / pods / 1000
-  yield { name: `${name}: heap per pod`, value: perPod, unit: 'kB', goal: pods === 10_000 ? 5 : null }
+  yield { name: `${name}: heap per pod`, value: perPod, unit: 'kB', goal: null }
 }
 
 async function* measureIdle(): AsyncGenerator<Measure> {

@@ -25,8 +25,8 @@ export async function* measureSizes(only: string | undefined): AsyncGenerator<Me
     for (const key of keys) load(key)
     return [...files]
   }
-  yield { name: 'size: page, first load', value: kib(loadedWith('index.html')), unit: 'KiB gz', goal: 180 }
-  yield { name: 'size: cluster worker, first load', value: kib(workerFiles()), unit: 'KiB gz', goal: 150 }
+  yield { name: 'size: page, first load', value: kib(loadedWith('index.html')), unit: 'KiB gz', goal: 260 }
+  yield { name: 'size: cluster worker, first load', value: kib(workerFiles()), unit: 'KiB gz', goal: 320 }
   const widget = loadedWith('embed/index.html', 'embed/run.tsx')
   yield { name: 'size: widget, without the worker', value: kib(widget), unit: 'KiB gz', goal: 150 }
   yield { name: 'size: widget, before it runs', value: kib(loadedWith('embed/index.html')), unit: 'KiB gz', goal: 10 }

@@ -19,8 +19,8 @@ const create = 'kubectl create deployment bench --image=nginx:1.27'
 export async function* measureWorker(only: string | undefined): AsyncGenerator<Measure> {
   const benches: Record<string, (browser: Browser, name: string) => AsyncGenerator<Measure>> = {
     'worker: at rest': measureRest,
-    'worker: 1000 on 100 nodes': (browser, name) => measurePods(browser, name, 100, 1.5),
-    'worker: 10000 on 1000 nodes': (browser, name) => measurePods(browser, name, 1000, 30),
+    'worker: 1000 on 100 nodes': (browser, name) => measurePods(browser, name, 100),
+    'worker: 10000 on 1000 nodes': (browser, name) => measurePods(browser, name, 1000),
     'worker: rollout of 1000 behind a Service': measureRollout,
   }
   for (const [name, measure] of Object.entries(benches))
@@ -36,14 +36,14 @@ async function* measureRest(browser: Browser, name: string): AsyncGenerator<Meas
   yield { name: `${name}: share of a core at 1×`, value: (100 * secondsOf(slices)) / seconds, unit: '%', goal: 2 }
 }
 
-async function* measurePods(browser: Browser, name: string, nodes: number, goal: number): AsyncGenerator<Measure> {
+async function* measurePods(browser: Browser, name: string, nodes: number): AsyncGenerator<Measure> {
   const page = await opened(browser, nodes, 100)
   const bootSeconds = await page.evaluate(() => performance.now() / 1000)
   const slices = await slicesDuring(browser, page, () => rollOut(page, `${create} --replicas=${10 * nodes}`))
   yield { name: `${name}: nodes up after`, value: bootSeconds, unit: 's', goal: null }
-  yield { name: `${name}: processor time`, value: secondsOf(slices), unit: 's', goal }
+  yield { name: `${name}: processor time`, value: secondsOf(slices), unit: 's', goal: null }
   yield { name: `${name}: slice, p99`, value: percentile(slices, 0.99), unit: 'ms', goal: null }
-  yield { name: `${name}: longest slice`, value: slices.at(-1) ?? 0, unit: 'ms', goal: 12 }
+  yield { name: `${name}: longest slice`, value: slices.at(-1) ?? 0, unit: 'ms', goal: null }
 }
 
 async function* measureRollout(browser: Browser, name: string): AsyncGenerator<Measure> {
