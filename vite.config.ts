@@ -3,6 +3,7 @@ import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
 import { embedElement } from './embed/build-element.ts'
 import { serviceWorker } from './offline/build-service-worker.ts'
+import { licenses } from './scripts/licenses.ts'
 
 export const alias = [
   // monaco-worker-manager imports the path that monaco-editor had before 0.56's exports map.
@@ -33,12 +34,21 @@ function oneFile(name: string, ...entries: readonly RegExp[]) {
 
 const page = /\/src\/main\.tsx$/
 
+const licensePlugins = licenses()
+
 export default defineConfig({
   base: './',
-  plugins: [react(), embedElement(process.env['WHEELHOUSE_URL']), serviceWorker()],
+  plugins: [
+    react(),
+    embedElement(process.env['WHEELHOUSE_URL']),
+    licensePlugins.collect(),
+    licensePlugins.emit,
+    serviceWorker(),
+  ],
   resolve: { alias },
   worker: {
     format: 'es',
+    plugins: () => [licensePlugins.collect()],
     rolldownOptions: {
       output: {
         codeSplitting: {

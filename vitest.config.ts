@@ -10,8 +10,6 @@ const executablePath = findChromium()
 const inNode = {
   environment: 'node',
   testTimeout: 180_000,
-  // The tests are CPU-bound and none depends on timing.
-  maxWorkers: '100%',
   // Test files share modules: importing the engine and warming the JIT costs seconds per file otherwise.
   // A test that needs fresh module state calls vi.resetModules().
   isolate: false,
@@ -22,6 +20,8 @@ const inNode = {
 export default defineConfig({
   resolve: { alias },
   test: {
+    // The tests are CPU-bound and none depends on timing.
+    maxWorkers: '100%',
     projects: [
       {
         extends: true,
@@ -29,7 +29,7 @@ export default defineConfig({
           ...inNode,
           name: 'node',
           include: ['{workers,src,embed,cli,scripts,e2e}/**/*.test.ts'],
-          exclude: ['**/*.{browser,soak}.test.{ts,tsx}'],
+          exclude: ['**/*.{browser,soak,package}.test.{ts,tsx}'],
         },
       },
       {
@@ -37,10 +37,11 @@ export default defineConfig({
         test: {
           ...inNode,
           name: 'soak',
-          include: ['{workers,src,cli}/**/*.{soak,property}.test.ts'],
+          include: ['{workers,src,cli,e2e}/**/*.{soak,property}.test.ts'],
           env: { WHEELHOUSE_SOAK: '1' },
         },
       },
+      { test: { ...inNode, name: 'package', include: ['e2e/**/*.package.test.ts'], hookTimeout: 300_000 } },
       {
         extends: true,
         plugins: [react()],

@@ -1,5 +1,4 @@
-// `npm run bench [-- --json] [-- --only NAME]`: what the project promises to be quick at, measured. With --json one line
-// a measure: {"name","value","unit","goal"}. Without, also the machine and whether each goal is met.
+// `npm run bench`
 import { cpus, totalmem } from 'node:os'
 import { measureApi } from './bench/api-bench.ts'
 import { measureCluster } from './bench/cluster-bench.ts'
@@ -12,16 +11,9 @@ import { measureScheduler } from './bench/scheduler-bench.ts'
 import { measureSizes } from './bench/size-bench.ts'
 import { measureWidgets } from './bench/widgets-bench.ts'
 import { measureWorker } from './bench/worker-bench.ts'
+import { type Command, runCommand, runProcess } from './command.ts'
 
-const json = process.argv.includes('--json')
-const only = process.argv.includes('--only') ? process.argv[process.argv.indexOf('--only') + 1] : undefined
-
-if (!json)
-  console.log(
-    `${cpus()[0]?.model ?? 'unknown processor'}, ${cpus().length} cores, ${Math.round(totalmem() / 2 ** 30)} GiB, Node ${process.version}`,
-  )
-
-for (const source of [
+const sources = [
   measureApi,
   measureRaft,
   measureEtcd,
@@ -32,16 +24,38 @@ for (const source of [
   measurePage,
   measureCrowd,
   measureWidgets,
-])
-  for await (const measure of source(only)) print(measure)
-process.exit(0)
+]
 
-function print({ name, value, unit, goal, isAtLeast = false }: Measure): void {
-  const rounded = Number(value.toPrecision(4))
-  if (json) console.log(JSON.stringify({ name, value: rounded, unit, goal, ...(isAtLeast ? { isAtLeast } : {}) }))
-  else {
-    const isMet = goal !== null && (isAtLeast ? value >= goal : value <= goal)
-    const verdict = goal === null ? '' : `  goal ${goal}: ${isMet ? 'met' : 'MISSED'}`
-    console.log(`${name.padEnd(52)} ${String(rounded).padStart(10)} ${unit.padEnd(8)}${verdict}`)
-  }
+const benchCommand: Command = {
+  usage: `Measure speed, memory and bundle sizes.
+
+Usage: npm run bench -- [flags]
+
+Flags:
+  --only NAME    Run one group of measurements, such as size, api or page
+  --json         Print one JSON line per measurement: name, value, unit, goal`,
+  flags: { only: '', json: false },
+  async run(flags, io) {
+    const cpu = cpus()[0]?.model ?? 'unknown CPU'
+    if (!flags.has('json'))
+      io.stdout(`${cpu}, ${cpus().length} cores, ${Math.round(totalmem() / 2 ** 30)} GiB, Node ${process.version}\n`)
+    let count = 0
+    for (const source of sources)
+      for await (const measure of source(flags.text('only') || undefined)) {
+        io.stdout(`${format(measure, flags.has('json'))}\n`)
+        count++
+      }
+    return count > 0 ? 0 : flags.reject('only', 'the name of a group of measurements')
+  },
 }
+
+function format({ name, value, unit, goal, isAtLeast = false }: Measure, asJson: boolean): string {
+  const rounded = Number(value.toPrecision(4))
+  if (asJson) return JSON.stringify({ name, value: rounded, unit, goal, ...(isAtLeast ? { isAtLeast } : {}) })
+  const isMet = goal !== null && (isAtLeast ? value >= goal : value <= goal)
+  const result = goal === null ? '' : `  goal ${goal}: ${isMet ? 'met' : 'MISSED'}`
+  return `${name.padEnd(52)} ${String(rounded).padStart(10)} ${unit.padEnd(8)}${result}`
+}
+
+// Not awaited: in the bundle, lazily loaded chunks import this module.
+void runProcess((args, io) => runCommand(benchCommand, args, io))

@@ -1,35 +1,80 @@
-// Flags of the command-line tools: `--name value`, `--name=value`, or `--name` alone where the default is false.
+// Command-line flags on top of util.parseArgs, with checked numbers and errors that name the flag.
+import { parseArgs } from 'node:util'
 
-export type Flags = {
-  text(name: string): string
-  number(name: string): number
-  has(name: string): boolean
-  /** What is no flag. */
-  readonly rest: readonly string[]
-  fail(why: string): never
+/** A mistake on the command line: exit code 2. */
+export class UsageError extends Error {}
+
+/** `false` declares a switch. A string declares a flag with a value and is its default. One letter is a short flag. */
+export type FlagDefaults = Readonly<Record<string, string | false>>
+
+export class Flags {
+  readonly operands: string[] = []
+  readonly #defaults: FlagDefaults
+  readonly #values = new Map<string, string[]>()
+
+  constructor(args: readonly string[], defaults: FlagDefaults) {
+    this.#defaults = defaults
+    const options = Object.fromEntries(
+      Object.entries(defaults).map(([name, value]) => [
+        name,
+        { type: value === false ? 'boolean' : 'string' } as const,
+      ]),
+    )
+    // Strict mode would reject `--seed -1`.
+    for (const token of parseArgs({ args: [...args], options, strict: false, tokens: true }).tokens) {
+      if (token.kind === 'positional') this.operands.push(token.value)
+      if (token.kind !== 'option') continue
+      const { name, rawName, value, inlineValue } = token
+      if (!Object.hasOwn(defaults, name)) throw new UsageError(`unknown flag ${rawName}`)
+      if (defaults[name] === false) {
+        if (value !== undefined && value !== 'true') throw new UsageError(`${rawName} takes no value`)
+      } else if (value === undefined || (!inlineValue && value.startsWith('--')))
+        throw new UsageError(`${rawName} needs a value`)
+      // parseArgs keeps the equals sign of `-o=json`.
+      const text = name.length === 1 ? value?.replace(/^=/, '') : value
+      this.#values.set(name, [...(this.#values.get(name) ?? []), text ?? ''])
+    }
+  }
+
+  has(name: string): boolean {
+    return this.#values.has(name)
+  }
+
+  text(name: string): string {
+    return this.#values.get(name)?.at(-1) ?? (this.#defaults[name] || '')
+  }
+
+  /** The values of a flag that may be repeated or separated by commas. */
+  list(name: string): string[] {
+    return (this.#values.get(name) ?? []).flatMap((value) => value.split(','))
+  }
+
+  /** NaN unless the value is a number. */
+  number(name: string): number {
+    return this.text(name).trim() === '' ? Number.NaN : Number(this.text(name))
+  }
+
+  integer(name: string, min?: number, max?: number): number {
+    const value = this.number(name)
+    if (Number.isSafeInteger(value) && value >= (min ?? value) && value <= (max ?? value)) return value
+    const range = min === undefined ? '' : max === undefined ? ` of at least ${min}` : ` from ${min} to ${max}`
+    return this.reject(name, `an integer${range}`)
+  }
+
+  choice<const T extends string>(name: string, choices: readonly T[]): T {
+    return choices.find((choice) => choice === this.text(name)) ?? this.reject(name, `one of ${choices.join(', ')}`)
+  }
+
+  reject(name: string, expected: string): never {
+    throw new UsageError(`${name.length === 1 ? '-' : '--'}${name} must be ${expected}, got "${this.text(name)}"`)
+  }
 }
 
-export function readFlags(
-  args: readonly string[],
-  usage: string,
-  defaults: Readonly<Record<string, string | false>>,
-): Flags {
-  const values = new Map<string, string>()
-  const rest: string[] = []
-  const fail = (why: string): never => {
-    console.error(`${why}\n${usage}`)
-    process.exit(2)
+/** Runs a check of flag values and turns its error into a usage error. */
+export function asUsage<T>(check: () => T): T {
+  try {
+    return check()
+  } catch (error) {
+    throw new UsageError(error instanceof Error ? error.message : String(error))
   }
-  for (let i = 0; i < args.length; i++) {
-    const arg = args[i] ?? ''
-    const [, short, long = short ?? '', value] = /^(?:-(\w)|--([^=]+))(?:=(.*))?$/s.exec(arg) ?? []
-    if (long === '') rest.push(arg)
-    else if (!Object.hasOwn(defaults, long)) fail(`there is no flag ${arg}`)
-    else if (defaults[long] === false) values.set(long, 'true')
-    else if (value !== undefined) values.set(long, value)
-    else if (i + 1 < args.length) values.set(long, args[++i] ?? '')
-    else fail(`${arg} needs a value`)
-  }
-  const text = (name: string) => values.get(name) ?? String(defaults[name] || '')
-  return { text, number: (name) => Number(text(name)), has: (name) => values.has(name), rest, fail }
 }

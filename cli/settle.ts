@@ -1,3 +1,5 @@
+import { setImmediate } from 'node:timers'
+
 /** So often the event loop gets its turn, for sockets, signals and timers: a few ms of work lie between. */
 const turnEvery = 256
 let count = 0

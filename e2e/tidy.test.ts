@@ -74,6 +74,8 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     ...floors,
     'workers/contract.ts',
   ],
+  'workers/sdk': ['workers/playground', 'workers/cluster', ...floors, 'workers/contract.ts'],
+  'workers/browser-sdk.ts': ['workers/sdk'],
   'workers/contract.ts': [],
   'workers/cluster.worker.ts': ['workers/playground', 'workers/contract.ts', 'workers/settle.worker.ts'],
   'workers/settle.worker.ts': [],
@@ -140,7 +142,10 @@ describe('the house', () => {
     const banned =
       /\b(Date\.now|new Date\(\)|Math\.random|setTimeout|setInterval|performance\.now|queueMicrotask|crypto)\b/
     const breaches = sources.filter(
-      ({ path, code }) => path.startsWith('workers/') && path !== 'workers/cluster.worker.ts' && banned.test(code),
+      ({ path, code }) =>
+        path.startsWith('workers/') &&
+        !['workers/cluster.worker.ts', 'workers/browser-sdk.ts'].includes(path) &&
+        banned.test(code),
     )
     expect(breaches.map(({ path }) => path)).toEqual([])
   })
@@ -150,6 +155,7 @@ describe('the house', () => {
     const outside = [
       'workers/simulation/',
       'workers/playground/',
+      'workers/browser-sdk.ts',
       'workers/cluster.worker.ts',
       'workers/settle.worker.ts',
     ]

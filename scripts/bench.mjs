@@ -2,12 +2,11 @@
 // runs them with the collector at hand.
 import { spawnSync } from 'node:child_process'
 import { build } from 'vite'
+import { isSiteCurrent } from './build-stamp.mjs'
 
 // The page's figures are those of the real build.
-if (
-  spawnSync('npm', ['run', '--silent', 'build'], { stdio: 'ignore', shell: process.platform === 'win32' }).status !== 0
-)
-  throw new Error('the build failed: npm run build tells why')
+if (!isSiteCurrent() && spawnSync(process.execPath, ['scripts/build.mjs'], { stdio: 'ignore' }).status !== 0)
+  throw new Error('the build failed: run npm run build to see why')
 
 const outDir = 'node_modules/.cache/bench'
 await build({

@@ -1,4 +1,5 @@
 // `npm run build`: generates the API schemas and builds the static site into dist/. Arguments go to `vite build`.
+import { stampSite } from './build-stamp.mjs'
 import { run } from './tools.mjs'
 
 const commands = [
@@ -6,4 +7,5 @@ const commands = [
   ['node', 'scripts/gen-descriptions.mjs'],
   ['vite', 'build', ...process.argv.slice(2)],
 ]
-process.exitCode = commands.every((command) => run(command)) ? 0 : 1
+if (!commands.every((command) => run(command))) process.exit(1)
+if (process.argv.length === 2) stampSite()

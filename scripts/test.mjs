@@ -28,6 +28,7 @@ const steps = {
   unit: vitest('node'),
   browser: vitest('browser', '--retry', '1'),
   build: { start: () => run(['node', 'scripts/build.mjs']) },
+  package: { needs: 'build', ...vitest('package') },
   e2e: {
     needs: 'build',
     start: (report) => run(['playwright', 'test', '--reporter', 'list,json'], { PLAYWRIGHT_JSON_OUTPUT_NAME: report }),

@@ -2,8 +2,8 @@
 // input, output and errors, and when all are there the command is heard. Like apimachinery/pkg/util/remotecommand, version 4.
 import type { StreamChunk } from '../../workers/protocols/kube-api.ts'
 import { bytesOfText } from './bytes-as-text.ts'
+import type { Gateway } from './gateway.ts'
 import { isAskedFor, RemoteCommand } from './remote-command.ts'
-import type { ServedWorld } from './served-world.ts'
 import { type Carrier, SpdyConnection } from './spdy.ts'
 
 /** `end` closes the connection when all has been sent. */
@@ -19,7 +19,7 @@ export class CommandStreams {
   #waiting: StreamChunk[] = []
   #isOver = false
 
-  constructor(world: ServedWorld, id: number, path: string, client: Client) {
+  constructor(world: Gateway, id: number, path: string, client: Client) {
     this.#client = client
     const hasTerminal = isAskedFor('tty', path)
     const wanted = ['stdin', 'stdout', hasTerminal ? 'tty' : 'stderr'].filter((name) => isAskedFor(name, path))

@@ -1,15 +1,17 @@
 // Plain HTTP for clients outside of the simulation: a request becomes a message from the laptop to the API server, and what
 // comes back is written out. Nothing is answered here that the API server could answer.
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
+import { unescape as percentDecode } from 'node:querystring'
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire'
 import type { OutsideRequest } from '../../workers/contract.ts'
 import { isStream } from '../../workers/playground/outside-client.ts'
 import type { KubeApiResponse } from '../../workers/protocols/kube-api.ts'
+import { AccessPolicy } from './access-policy.ts'
 import { bytesOfEvent, outgoingHeaders, wishesOf, writeAnswer } from './answers.ts'
+import type { Gateway } from './gateway.ts'
 import { decodeProtobuf, ProtobufError, UnknownKindError } from './protobuf.ts'
 import { protobufType } from './protobuf-types.ts'
 import { refusal, type Status } from './refusal.ts'
-import type { ServedWorld } from './served-world.ts'
 import { maxUnreadBytes } from './upgrade.ts'
 import { acceptUpgrades } from './web-sockets.ts'
 
@@ -39,19 +41,33 @@ const ownHeaders = new Set([
   'x-client-cert',
 ])
 
-export function httpBridge(world: ServedWorld, identify: Identify): Server {
+export function httpBridge(world: Gateway, identify: Identify, policy: AccessPolicy = new AccessPolicy()): Server {
   const server = createServer({ keepAlive: true }, (incoming, outgoing) => {
-    void serve(world, identify, incoming, outgoing)
+    const denial = policy.denial(incoming.headers)
+    if (denial !== undefined) refuse(outgoing, refusal(403, 'Forbidden', denial))
+    else if (!handleCors(incoming, outgoing)) void serve(world, identify, incoming, outgoing)
   })
   server.on('clientError', (_error, socket) => {
     if (socket.writable) socket.end('HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n')
   })
-  acceptUpgrades(server, world, (incoming) => headersOf(incoming, identify))
+  acceptUpgrades(server, world, policy, (incoming) => headersOf(incoming, identify))
   return server
 }
 
+/** Lets a page of an allowed origin read the response. Returns true if the request was a preflight, which it answers. */
+function handleCors({ method, headers }: IncomingMessage, outgoing: ServerResponse): boolean {
+  if (headers.origin === undefined) return false
+  outgoing.setHeader('access-control-allow-origin', headers.origin)
+  outgoing.setHeader('access-control-expose-headers', '*')
+  if (method !== 'OPTIONS' || headers['access-control-request-method'] === undefined) return false
+  outgoing.setHeader('access-control-allow-methods', 'GET, POST, PUT, PATCH, DELETE')
+  outgoing.setHeader('access-control-allow-headers', '*, authorization')
+  outgoing.writeHead(204).end()
+  return true
+}
+
 async function serve(
-  world: ServedWorld,
+  world: Gateway,
   identify: Identify,
   incoming: IncomingMessage,
   outgoing: ServerResponse,
@@ -83,6 +99,8 @@ function requestOf(incoming: IncomingMessage, identify: Identify, bytes: Buffer 
   if (!bytes) return refusal(413, 'RequestEntityTooLarge', `Request entity too large: limit is ${maxBodyBytes}`)
   const headers = headersOf(incoming, identify)
   const { method = 'GET', url: path = '/' } = incoming
+  // Over plain HTTP an image in a foreign page sends no header that names the page, so a mere GET must not run a command.
+  if (isSessionPath(path)) return refusal(400, 'BadRequest', 'Upgrade request required')
   if (bytes.length === 0) return { method, path, headers }
   if (!(headers['content-type'] ?? '').startsWith(protobufType)) {
     const body = bytes.toString('utf8')
@@ -98,6 +116,13 @@ function requestOf(incoming: IncomingMessage, identify: Identify, bytes: Buffer 
     if (error instanceof UnknownKindError) return { method, path, headers }
     return refusal(400, 'BadRequest', error.message)
   }
+}
+
+function isSessionPath(path: string): boolean {
+  const segments = percentDecode(path.split('?', 1)[0] ?? '')
+    .split('/')
+    .filter(Boolean)
+  return /^api\/v1\/(watch\/)?namespaces\/[^/]+\/pods\/[^/]+\/(exec|attach|portforward)(\/|$)/.test(segments.join('/'))
 }
 
 function headersOf(incoming: IncomingMessage, identify: Identify): Record<string, string> {
@@ -126,7 +151,7 @@ function isTooDeep(text: string): boolean {
   return false
 }
 
-function forward(world: ServedWorld, request: OutsideRequest, encodings: string, outgoing: ServerResponse): void {
+function forward(world: Gateway, request: OutsideRequest, encodings: string, outgoing: ServerResponse): void {
   const { path } = request
   if (path.startsWith('/openapi/v2') && (request.headers['accept'] ?? '').startsWith(openapiV2Type))
     return answerOpenapiV2(outgoing)

@@ -18,3 +18,8 @@ users:
   user: {}
 `
 }
+
+/** Whether a file may be overwritten: it is empty, or its only cluster is the one that `kubeconfigFor` writes. */
+export function isOwnKubeconfig(text: string): boolean {
+  return text.trim() === '' || (text.match(/^ +server: /gm)?.length === 1 && /^ {2}name: wheelhouse\r?$/m.test(text))
+}

@@ -1,7 +1,7 @@
 // kubectl port-forward: SPDY frames, in a WebSocket's binary messages or on the bare connection. For each connection kubectl
 // opens a pair of streams, one for errors and one for data; here each pair becomes one stream to the API server.
 import { BytesAsText, bytesOfText } from './bytes-as-text.ts'
-import type { ServedWorld } from './served-world.ts'
+import type { Gateway } from './gateway.ts'
 import { type Carrier, SpdyConnection } from './spdy.ts'
 
 export const portForwardProtocol = 'SPDY/3.1+portforward.k8s.io'
@@ -16,7 +16,7 @@ type Pair = {
 }
 
 /** `path` is that of the pod's portforward endpoint. */
-export function servePortForward(world: ServedWorld, client: Carrier, path: string, headers: Headers) {
+export function servePortForward(world: Gateway, client: Carrier, path: string, headers: Headers) {
   const pairs = new Map<string, Pair>()
   const byData = new Map<number, Pair>()
   const spdy = new SpdyConnection(

@@ -1,5 +1,5 @@
 // Which fields the types of Kubernetes have in protobuf, and how their JSON looks: a table of facts, parsed when needed.
-import { readFileSync } from 'node:fs'
+import protobufTable from './protobuf-table.json' with { type: 'json' }
 
 export type Field = {
   readonly number: number
@@ -19,10 +19,7 @@ export const protobufType = 'application/vnd.kubernetes.protobuf'
 /** What every message of Kubernetes begins with: `k8s\0`. */
 export const magic = [0x6b, 0x38, 0x73, 0]
 export const maxDepth = 100
-const table = JSON.parse(readFileSync(new URL('./protobuf-table.json', import.meta.url), 'utf8')) as Record<
-  string,
-  readonly string[]
->
+const table: Readonly<Record<string, readonly string[]>> = protobufTable
 const parsed = new Map<string, ReadonlyMap<number, Field>>()
 
 /** Groups whose Go package is not their first word. */

@@ -1,7 +1,7 @@
 // A command in a container, or its main process, as a client outside has it: what goes in and out, whatever carries it.
 import type { StreamChunk } from '../../workers/protocols/kube-api.ts'
 import { BytesAsText } from './bytes-as-text.ts'
-import type { ServedWorld } from './served-world.ts'
+import type { Gateway } from './gateway.ts'
 import { Terminal } from './terminal.ts'
 
 type CommandClient = { send(chunk: StreamChunk): void; close(): void }
@@ -13,7 +13,7 @@ export class RemoteCommand {
   readonly #terminal: Terminal | undefined
 
   /** `id` is the number of the request, `path` what it asked for. */
-  constructor(world: ServedWorld, id: number, path: string, client: CommandClient) {
+  constructor(world: Gateway, id: number, path: string, client: CommandClient) {
     this.#client = client
     this.#upload = (text) => world.upload(id, 'stdin', text)
     if (isAskedFor('stdin', path) && isAskedFor('tty', path))

@@ -2,12 +2,12 @@
 import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import type { KubeApiResponse } from '../../workers/protocols/kube-api.ts'
-import type { ServedWorld } from './served-world.ts'
+import type { Gateway } from './gateway.ts'
 
 export type PlainAnswer = Pick<KubeApiResponse, 'status' | 'body'>
 
 export type Upgrade = {
-  readonly world: ServedWorld
+  readonly world: Gateway
   readonly incoming: IncomingMessage
   readonly socket: Duplex
   readonly head: Buffer

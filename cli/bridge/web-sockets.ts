@@ -1,15 +1,16 @@
 // exec, attach and cp over WebSockets: the subprotocol v5.channel.k8s.io, whose messages begin with the number of a channel;
 // and port-forward, which has one of its own. Like apimachinery/pkg/util/remotecommand.
-import type { IncomingMessage, Server } from 'node:http'
+import { type IncomingMessage, type Server, STATUS_CODES } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { type RawData, type WebSocket, WebSocketServer } from 'ws'
 import type { OutsideRequest } from '../../workers/contract.ts'
 import type { StreamChunk, WatchEvent } from '../../workers/protocols/kube-api.ts'
+import type { AccessPolicy } from './access-policy.ts'
 import { bytesOfText } from './bytes-as-text.ts'
+import type { Gateway } from './gateway.ts'
 import { portForwardProtocol, servePortForward } from './port-forward.ts'
 import { refusal } from './refusal.ts'
 import { RemoteCommand } from './remote-command.ts'
-import type { ServedWorld } from './served-world.ts'
 import { openSpdy, spdyVersion } from './spdy-upgrade.ts'
 import { maxUnreadBytes, type PlainAnswer, type Upgrade } from './upgrade.ts'
 import { canBeFollowed, follow } from './watch-sockets.ts'
@@ -23,7 +24,8 @@ type Headers = Readonly<Record<string, string>>
 
 export function acceptUpgrades(
   server: Server,
-  world: ServedWorld,
+  world: Gateway,
+  policy: AccessPolicy,
   headersOf: (incoming: IncomingMessage) => Headers,
 ): void {
   const sockets = new WebSocketServer({ noServer: true, maxPayload: maxMessageBytes })
@@ -34,6 +36,8 @@ export function acceptUpgrades(
   })
   server.on('upgrade', (incoming: IncomingMessage, socket: Duplex, head: Buffer) => {
     socket.on('error', () => socket.destroy())
+    const denial = policy.denial(incoming.headers)
+    if (denial !== undefined) return answer(socket, { status: 403, body: refusal(403, 'Forbidden', denial) })
     const offered = String(incoming.headers['sec-websocket-protocol'] ?? '').split(/, */)
     const protocol = protocols.find((one) => offered.includes(one))
     const isWebSocket = String(incoming.headers.upgrade).toLowerCase() === 'websocket'
@@ -115,11 +119,7 @@ function openSession({ world, sockets, incoming, socket, head, headers, refuse }
   socket.on('close', () => world.hangUp(id))
 }
 
-function tunnel(
-  world: ServedWorld,
-  client: WebSocket,
-  { path, headers }: Pick<OutsideRequest, 'path' | 'headers'>,
-): void {
+function tunnel(world: Gateway, client: WebSocket, { path, headers }: Pick<OutsideRequest, 'path' | 'headers'>): void {
   const carrier = { send: (frame: Buffer) => client.send(frame, { binary: true }), close: () => client.close(1003) }
   const forwarding = servePortForward(world, carrier, path.split('?', 1)[0] ?? path, headers)
   client.on('message', (data) => forwarding.receive(bytesOf(data)))
@@ -147,6 +147,6 @@ function bytesOf(data: RawData): Buffer {
 function answer(socket: Duplex, { status, body }: PlainAnswer): void {
   const text = typeof body === 'string' ? body : JSON.stringify(body)
   const length = Buffer.byteLength(text)
-  const head = `HTTP/1.1 ${status} Refused\r\nContent-Type: application/json\r\nContent-Length: ${length}\r\nConnection: close`
+  const head = `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nContent-Type: application/json\r\nContent-Length: ${length}\r\nConnection: close`
   socket.end(`${head}\r\n\r\n${text}`)
 }

@@ -37,10 +37,7 @@ export async function replayWithKubectl(
   const sessions = recordedFiles(folder, 'kubectl-server').filter(({ name }) => only === undefined || name === only)
   const against = { recorded: [] as FileResult[], ours: [] as FileResult[] }
   const version = spawnSync(kubectl, ['version', '--client'], { encoding: 'utf8' })
-  if (version.status !== 0) {
-    console.error(`${path} is no kubectl that runs here: ${sessions.length} scenarios were not run`)
-    return []
-  }
+  if (version.status !== 0) throw new Error(`cannot run ${path} as kubectl`)
   const minor = Number(/Client Version: v1\.(\d+)/.exec(version.stdout)?.[1] ?? 0)
   const adapt = minor < 36 ? asOlderClient : (output: string) => output
   for (const { name, text } of sessions) {

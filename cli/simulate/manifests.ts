@@ -1,6 +1,7 @@
 // Manifests of the work that simulated clusters are given. What they ask for fits on one worker.
 import { readFileSync } from 'node:fs'
 import type { Random } from '../../workers/simulation/random.ts'
+import { isBundled, packagePath } from '../package-path.ts'
 import { withTraits } from './pod-traits.ts'
 
 export const workloadKinds = ['deployment', 'statefulset', 'daemonset', 'job', 'cronjob'] as const
@@ -115,7 +116,7 @@ export function devicesManifest(): string {
     metadata: { name: claimTemplateName },
     spec: { spec: { devices: { requests: [{ name: 'gpu', exactly: { deviceClassName: 'gpu.example.com' } }] } } },
   }
-  const driver = readFileSync(new URL('../../public/manifests/gpu-driver.yaml', import.meta.url), 'utf8')
+  const driver = readFileSync(packagePath(`${isBundled ? 'dist' : 'public'}/manifests/gpu-driver.yaml`), 'utf8')
   return `${driver}\n---\n${JSON.stringify(claims)}`
 }
 

@@ -3,7 +3,7 @@ import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
 
 it('a planted bug ends the search of several processes, and is shrunk in peace', async () => {
-  const line = '--import tsx cli/simulate.ts --seeds 20 --jobs 2 --canary etcd-answers-before-sync'
+  const line = '--import tsx cli/wheelhouse.ts simulate --seeds 20 --jobs 2 --canary etcd-answers-before-sync'
   const { stdout, stderr } = await promisify(execFile)(process.execPath, line.split(' '))
   expect(stdout).toMatch(/^the planted bug was found by seed \d+$/m)
   expect(stderr).toBe('')

@@ -1,6 +1,6 @@
 // Runs many seeds, as many at a time as asked for, and tells the results in the order of the seeds.
 import { type ChildProcess, fork } from 'node:child_process'
-import { fileURLToPath } from 'node:url'
+import { isBundled, packagePath } from '../package-path.ts'
 import { runSeed, type SeedOptions, type SeedResult } from './seed-runner.ts'
 
 export async function* runSeeds(
@@ -51,7 +51,7 @@ export async function* runSeeds(
   }
 }
 
-const program = fileURLToPath(new URL('./seed-process.ts', import.meta.url))
+const program = packagePath(isBundled ? 'lib/seed-process.js' : 'cli/simulate/seed-process.ts')
 
 function ask(process: ChildProcess, seed: number, options: SeedOptions): Promise<SeedResult> {
   return new Promise((resolve) => {

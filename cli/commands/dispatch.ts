@@ -1,0 +1,22 @@
+// Picks the subcommand. Each is loaded on demand, so serving the page and --help do not load the simulation.
+import { type Command, type Io, runCommand } from '../command.ts'
+import { pageCommand } from './page.ts'
+
+const commands = new Map<string, () => Promise<Command>>([
+  ['serve', async () => (await import('./serve.ts')).serveCommand],
+  ['run', async () => (await import('./run.ts')).runManifestsCommand],
+  ['simulate', async () => (await import('./simulate.ts')).simulateCommand],
+  ['export', async () => (await import('./export.ts')).exportCommand],
+])
+
+export async function dispatch(args: readonly string[], io: Io): Promise<number> {
+  if (args[0] === 'help') return dispatch([...args.slice(1), '--help'], io)
+  // Flags may come before the subcommand.
+  const index = args.findIndex((arg) => commands.has(arg))
+  const command = (await commands.get(args[index] ?? '')?.()) ?? pageCommand
+  return runCommand(
+    command,
+    args.filter((_, at) => at !== index),
+    io,
+  )
+}

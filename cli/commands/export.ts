@@ -1,0 +1,28 @@
+import { cpSync, existsSync, readdirSync, statSync } from 'node:fs'
+import { basename, resolve } from 'node:path'
+import type { Command } from '../command.ts'
+import { UsageError } from '../flags.ts'
+import { builtSite } from '../site.ts'
+
+export const exportCommand: Command = {
+  usage: `Write the page and the widget as a static site that works under any path.
+
+Usage: wheelhouse export DIR [flags]
+
+Flags:
+  --force    Write into a directory that is not empty. Files of the same name are replaced; none is deleted.`,
+  flags: { force: false },
+  takesOperands: true,
+  async run(flags, io) {
+    const [directory, ...others] = flags.operands
+    if (!directory || others.length > 0) throw new UsageError('export needs exactly one directory')
+    if (existsSync(directory)) {
+      if (!statSync(directory).isDirectory()) throw new Error(`${directory} is not a directory`)
+      if (readdirSync(directory).length > 0 && !flags.has('force'))
+        throw new Error(`${directory} is not empty. Use --force to write into it`)
+    }
+    cpSync(builtSite(), directory, { recursive: true, filter: (path) => !basename(path).startsWith('.') })
+    io.stdout(`Exported the site to ${resolve(directory)}\n`)
+    return 0
+  },
+}

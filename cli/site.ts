@@ -1,0 +1,66 @@
+// Serves the built page as a strict static host would. The end-to-end tests run under the same Content-Security-Policy.
+import { existsSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
+import { basename, extname, join, resolve, sep } from 'node:path'
+import { packagePath } from './package-path.ts'
+
+const text = 'text/plain; charset=utf-8'
+const contentTypes: Readonly<Record<string, string>> = {
+  '': text,
+  '.txt': text,
+  '.yaml': text,
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+  '.json': 'application/json',
+  '.svg': 'image/svg+xml',
+  '.png': 'image/png',
+  '.woff2': 'font/woff2',
+  '.ttf': 'font/ttf',
+  '.wasm': 'application/wasm',
+  '.webmanifest': 'application/manifest+json',
+}
+const headers = {
+  'content-security-policy':
+    "default-src 'none'; script-src 'self'; worker-src 'self' blob:; style-src 'self' 'unsafe-inline'; font-src 'self' data:; img-src 'self' data: blob:; connect-src 'self'; frame-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'",
+  'x-content-type-options': 'nosniff',
+  // The files are public, and a widget in a sandboxed frame has no origin but must fetch its scripts.
+  'access-control-allow-origin': '*',
+}
+
+/** The directory of the built page. */
+export function builtSite(): string {
+  if (!existsSync(packagePath('dist/index.html'))) throw new Error('the page is not built. Run: npm run build')
+  return packagePath('dist')
+}
+
+/** Serves `directory` under the URL path `prefix`, uncompressed: on a local network that is faster. */
+export function siteServer(directory: string, prefix: string): Server {
+  return createServer((request, response) => void respond(resolve(directory), prefix, request, response))
+}
+
+async function respond(
+  root: string,
+  prefix: string,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  if (request.method !== 'GET' && request.method !== 'HEAD')
+    return void response.writeHead(405, { allow: 'GET, HEAD' }).end()
+  const [path = '', query] = (request.url ?? '').split('?')
+  try {
+    const decoded = decodeURIComponent(path)
+    const file = join(root, decoded.slice(prefix.length), decoded.endsWith('/') ? 'index.html' : '')
+    if (!decoded.startsWith(prefix) || !`${file}${sep}`.startsWith(root + sep))
+      return void response.writeHead(404).end()
+    const body = await readFile(file)
+    const type = contentTypes[extname(file)] ?? 'application/octet-stream'
+    response.writeHead(200, { ...headers, 'content-type': type, 'content-length': body.length }).end(body)
+  } catch (error) {
+    // Relative URLs in a directory's page need the trailing slash.
+    if ((error as NodeJS.ErrnoException).code === 'EISDIR')
+      response.writeHead(302, { location: `./${basename(path)}/${query ? `?${query}` : ''}` }).end()
+    else response.writeHead(404).end()
+  }
+}

@@ -1,0 +1,18 @@
+// npm clones the last commit, downloads its build tools and builds it, which takes too long for `npm test`.
+import { readdirSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { expect, it } from 'vitest'
+import { temporaryDirectory } from '../../cli/testing/invoke.ts'
+import { node, npm, serve } from './processes.ts'
+
+it('installs from a git URL, serves the page and runs a manifest', { timeout: 600_000 }, async () => {
+  const cwd = temporaryDirectory({ 'package.json': '{}' })
+  await npm(['install', '--omit=dev', `git+${pathToFileURL(process.cwd())}`], { cwd })
+  expect(readdirSync(join(cwd, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['wheelhouse'])
+  const bin = 'node_modules/wheelhouse/lib/wheelhouse.js'
+  expect(await (await fetch(await serve([bin, '--port', '0'], { cwd }))).text()).toContain('<title>Wheelhouse')
+  expect(await node([bin, 'run', resolve('public/manifests/hello-web.yaml')], { cwd })).toMatch(
+    /^default +pod.* Running/m,
+  )
+})

@@ -1,0 +1,148 @@
+// Packs the checkout, installs the archive in a directory outside it, and uses it as the README says.
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
+import { chromium } from 'playwright'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import manifest from '../../package.json' with { type: 'json' }
+import { chromiumArgs, findChromium } from '../../scripts/chromium.mjs'
+import { codeBlocks, commandLines } from './code-blocks.ts'
+import { node, npm, serve } from './processes.ts'
+
+const cwd = mkdtempSync(join(tmpdir(), 'wheelhouse project '))
+const bin = join('node_modules/wheelhouse', manifest.bin.wheelhouse)
+const read = (path: string) => readFileSync(join(cwd, path), 'utf8')
+const write = (path: string, text: string) => writeFileSync(join(cwd, path), text)
+const tool = (path: string, ...args: string[]) => node([resolve('node_modules', path), ...args], { cwd })
+const textAt = async (url: string) => (await fetch(url)).text()
+
+const readme = commandLines('README.md', 'sh')
+const [readmeScript = ''] = codeBlocks('README.md', 'js')
+
+beforeAll(async () => {
+  const archive = (await npm(['pack', '--pack-destination', cwd])).trim().split('\n').at(-1)
+  write('package.json', '{"type":"module"}')
+  await npm(['install', '--offline', '--omit=dev', `./${archive}`], { cwd })
+  cpSync('public/manifests', join(cwd, 'public/manifests'), { recursive: true })
+})
+afterAll(() => rmSync(cwd, { recursive: true }))
+
+it('installs an executable and no other package', async () => {
+  expect(readdirSync(join(cwd, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['wheelhouse'])
+  expect(await npm(['exec', '--offline', '--', 'wheelhouse', '--version'], { cwd })).toBe(`${manifest.version}\n`)
+})
+
+it.each([
+  [
+    'dist',
+    ['react', 'monaco-editor', 'pure-rand', '@marcbachmann/cel-js', '@fontsource-variable/atkinson-hyperlegible-next'],
+  ],
+  ['lib', ['ws', 'yaml', '@bufbuild/protobuf', '@kubernetes/client-node']],
+])('ships the licenses of what %s bundles', (directory, names) => {
+  const licenses = read(`node_modules/wheelhouse/${directory}/THIRD-PARTY-LICENSES.txt`)
+  for (const name of names) expect(licenses).toContain(`=\n${name} `)
+  expect(licenses).toContain('Permission is hereby granted')
+  expect(read(`node_modules/wheelhouse/${directory}/NOTICE`)).toContain('The Kubernetes Authors')
+})
+
+describe('the README', () => {
+  /** By the first two words of a command. A new command in the README needs an entry. */
+  const checks: Record<string, (args: string[]) => Promise<void>> = {
+    async 'npm start'() {
+      const url = await serve([...manifest.scripts.start.split(' ').slice(1), '--port', '0'])
+      expect(await textAt(url)).toBe(readFileSync('dist/index.html', 'utf8'))
+    },
+    async 'npm test'(args) {
+      expect(await npm([...args, '--', 'lockfile'])).toMatch(/\n1 passed, 0 failed\n$/)
+    },
+    async 'npm pack'() {
+      expect(readdirSync(cwd)).toContain(`wheelhouse-${manifest.version}.tgz`)
+    },
+    async 'npm install'(args) {
+      await npm([...args, '--offline', '--prefix', join(cwd, 'global')], { cwd })
+      expect(existsSync(join(cwd, 'global', process.platform === 'win32' ? '' : 'bin', 'wheelhouse'))).toBe(true)
+    },
+    async 'wheelhouse --port'(args) {
+      const url = await serve([bin, ...args, '--port', '0'], { cwd })
+      const [, script = 'no script'] = /src="(\S+\.js)"/.exec(await textAt(url)) ?? []
+      for (const path of [script, 'embed/', 'embed/wheelhouse-cluster.js', 'k8s/schema.json', 'service-worker.js'])
+        expect((await fetch(url + path, { method: 'HEAD' })).status, path).toBe(200)
+    },
+    async 'wheelhouse run'(args) {
+      expect(await node([bin, ...args], { cwd })).toMatch(/deployment.apps\/frontend +([1-9])\/\1 /)
+    },
+    async 'wheelhouse serve'(args) {
+      const url = await serve([bin, ...args, '--port', '0'], { cwd })
+      expect(read('kc')).toContain(url)
+      const response = await fetch(`${url}/api/v1/nodes`, {
+        headers: { accept: 'application/vnd.kubernetes.protobuf' },
+      })
+      expect(await response.text()).toMatch(/^k8s.*worker-3/s)
+    },
+    async 'wheelhouse export'(args) {
+      await node([bin, ...args], { cwd })
+      const files = (path: string) => readdirSync(path, { recursive: true, encoding: 'utf8' }).sort()
+      expect(files(join(cwd, 'site'))).toEqual(files('dist').filter((name) => !name.startsWith('.')))
+      write('site/CNAME', 'mine')
+      await expect(node([bin, ...args], { cwd })).rejects.toThrow('site is not empty')
+      await node([bin, ...args, '--force'], { cwd })
+      expect(read('site/CNAME')).toBe('mine')
+    },
+  }
+
+  it.each(readme)('runs: %s', async (line) => {
+    const [program, ...args] = line.split(' ')
+    expect(Object.keys(checks)).toContain(`${program} ${args[0]}`)
+    await checks[`${program} ${args[0]}`]?.(args)
+  })
+
+  it('has a script that runs in Node and then exits', async () => {
+    write('script.js', readmeScript)
+    expect(await node(['script.js'], { cwd })).toMatch(/^web +2\/2/m)
+  })
+
+  it('has a script that a bundler builds for the browser', async () => {
+    write('page.js', readmeScript)
+    write('index.html', '<script type="module" src="page.js"></script>')
+    await tool('vite/bin/vite.js', 'build', '--base', './', '--minify', 'false')
+    const url = await serve(['scripts/serve.mjs', join(cwd, 'dist'), '/some/path/', '0'])
+    expect(url).toMatch(/\/some\/path\/$/)
+    const executablePath = findChromium()
+    const browser = await chromium.launch({ ...(executablePath ? { executablePath } : {}), args: chromiumArgs })
+    onTestFinished(() => browser.close())
+    const page = await browser.newPage()
+    const logged = new Promise((resolve) => {
+      page.on('pageerror', ({ message }) => resolve(message))
+      page.on('console', (message) => message.type() === 'log' && resolve(message.text()))
+    })
+    await page.goto(url)
+    expect(await logged).toMatch(/^web +2\/2/m)
+  }, 60_000)
+})
+
+it('has a browser entry that imports nothing from Node', () => {
+  const files = new Set(['./browser.js'])
+  for (const file of files)
+    for (const [, fixed, lazy] of read(join('node_modules/wheelhouse/lib', file)).matchAll(
+      /^import (?:.* from )?"(.+)";$|\bimport\("([^"]+)"\)/gm,
+    )) {
+      expect(fixed ?? lazy, file).toMatch(/^\.\//)
+      files.add(fixed ?? lazy ?? '')
+    }
+  expect(files.size).toBeGreaterThan(10)
+})
+
+it.each(['nodenext', 'preserve'])('has types for "module": "%s"', async (module) => {
+  write('typed.ts', `${readmeScript}\n// @ts-expect-error\nawait createCluster({ topology: 'ring' })\n`)
+  expect(await tool('typescript/bin/tsc', 'typed.ts', '--noEmit', '--strict', '--module', module)).toBe('')
+})
+
+it('passes the example test', async () => {
+  write('example.test.ts', read('node_modules/wheelhouse/examples/node-failure.test.ts'))
+  expect(await tool('vitest/vitest.mjs', 'run')).toMatch(/Tests +1 passed/)
+})
+
+it('simulates in several processes', async () => {
+  const args = 'simulate --seeds 2 --jobs 2 --events 100 --topology 1x1,1'.split(' ')
+  expect(await node([bin, ...args], { cwd })).toMatch(/^seed 1: .*\nseed 2: .*\nevery invariant held/)
+})

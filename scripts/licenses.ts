@@ -1,0 +1,55 @@
+// Adds LICENSE, NOTICE and THIRD-PARTY-LICENSES.txt to a build. Vite's own `build.license` misses workers and fonts.
+import { readdirSync, readFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import type { Plugin } from 'vite'
+
+const root = fileURLToPath(new URL('..', import.meta.url))
+/** No code of these is bundled, but the API descriptions are extracted from them. */
+const descriptionSources = ['@kubernetes/client-node', 'cdk8s-plus-34', 'kubernetes-types']
+const licenseFile = /^(licen[cs]e|copying|notice|third-?party-?notices)/i
+
+/** `collect()` goes into the main build and each worker build; `emit` follows it in the main build. */
+export function licenses(): { collect(): Plugin; readonly emit: Plugin } {
+  const directories = new Set(descriptionSources.map((name) => join(root, 'node_modules', name)))
+  const collect = (): Plugin => ({
+    name: 'wheelhouse-collect-licenses',
+    generateBundle(_, bundle) {
+      for (const output of Object.values(bundle))
+        for (const path of output.type === 'chunk' ? output.moduleIds : output.originalFileNames) {
+          const [directory] = /^.*node_modules\/(?:@[^/]+\/)?[^/.][^/]*/.exec(path.replaceAll('\\', '/')) ?? []
+          if (directory && !directory.startsWith('\0')) directories.add(resolve(root, directory))
+        }
+    },
+  })
+  const emit: Plugin = {
+    name: 'wheelhouse-emit-licenses',
+    generateBundle() {
+      for (const fileName of ['LICENSE', 'NOTICE'])
+        this.emitFile({ type: 'asset', fileName, source: readFileSync(join(root, fileName)) })
+      const entries = [...new Set([...directories].map(licenseEntry))].sort()
+      const source = ['This build of Wheelhouse includes the following packages.', ...entries].join(
+        `\n\n${'='.repeat(80)}\n`,
+      )
+      this.emitFile({ type: 'asset', fileName: 'THIRD-PARTY-LICENSES.txt', source: `${source}\n` })
+    },
+  }
+  return { collect, emit }
+}
+
+function licenseEntry(directory: string): string {
+  const read = (file: string): string => readFileSync(join(directory, file), 'utf8').trim()
+  const { name, version, license, author, repository } = JSON.parse(read('package.json'))
+  const texts = readdirSync(directory)
+    .filter((file) => licenseFile.test(file))
+    .sort()
+    .map(read)
+  if (license === undefined && texts.length === 0) throw new Error(`${name} is bundled but states no license`)
+  const head = [
+    `${name} ${version}`,
+    license && `License: ${license}`,
+    author && `Author: ${author.name ?? author}`,
+    repository && `Source: ${repository.url ?? repository}`,
+  ]
+  return [head.filter(Boolean).join('\n'), ...texts].join('\n\n')
+}

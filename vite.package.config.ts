@@ -1,0 +1,48 @@
+// Bundles the CLI and the SDK into lib/. All libraries are bundled, so the package has no dependencies.
+import { readFileSync } from 'node:fs'
+import { builtinModules } from 'node:module'
+import { resolve } from 'node:path'
+import { defineConfig, esmExternalRequirePlugin, type Plugin } from 'vite'
+import { licenses } from './scripts/licenses.ts'
+
+const { collect, emit } = licenses()
+const declarations: Plugin = {
+  name: 'wheelhouse-declarations',
+  generateBundle() {
+    this.emitFile({ type: 'asset', fileName: 'index.d.ts', source: readFileSync('workers/sdk/api.ts') })
+  },
+}
+
+export default defineConfig({
+  publicDir: false,
+  logLevel: 'warn',
+  plugins: [esmExternalRequirePlugin({ external: [...builtinModules] }), collect(), emit, declarations],
+  // The simulation's chunks serve both entry points, so they take the builds of libraries that import nothing from Node.
+  resolve: {
+    alias: [
+      { find: /^yaml$/, replacement: resolve('node_modules/yaml/browser/index.js') },
+      { find: /^fflate$/, replacement: 'fflate/browser' },
+    ],
+  },
+  ssr: { noExternal: true },
+  // ws would look for its optional native add-ons.
+  define: { 'process.env.WS_NO_BUFFER_UTIL': 'true', 'process.env.WS_NO_UTF_8_VALIDATE': 'true' },
+  build: {
+    ssr: true,
+    ssrEmitAssets: true,
+    outDir: 'lib',
+    target: 'node20',
+    rolldownOptions: {
+      // ws is CommonJS. Its require() calls would put createRequire into the runtime chunk, which the browser entry shares.
+      platform: 'neutral',
+      input: {
+        wheelhouse: 'cli/wheelhouse.ts',
+        node: 'cli/node-sdk.ts',
+        browser: 'workers/browser-sdk.ts',
+        'seed-process': 'cli/simulate/seed-process.ts',
+      },
+      // One flat directory: cli/package-path.ts relies on it.
+      output: { chunkFileNames: '[name]-[hash].js' },
+    },
+  },
+})

@@ -1,0 +1,135 @@
+// The public API of the `wheelhouse` package. This file ships as its type declarations, so it has no imports and no code.
+
+/**
+ * Boots a simulated cluster and resolves when its nodes are Ready. Virtual time then stands still between calls.
+ *
+ * @example
+ * const cluster = await createCluster({ nodes: 2 })
+ * await cluster.exec('kubectl create deployment web --image=nginx')
+ * await cluster.advance('30s')
+ * console.log((await cluster.exec('kubectl get pods')).stdout)
+ * await cluster.close()
+ */
+export declare function createCluster(options?: ClusterOptions): Promise<Cluster>
+
+export type ClusterOptions = {
+  /** Worker nodes, 0 to 1000. Default: 3. */
+  readonly nodes?: number
+  /** The same seed and calls give the same run. Default: 1. */
+  readonly seed?: number
+  /** Layout of the control plane. Default: `single`. */
+  readonly topology?: 'single' | 'stacked' | 'external' | 'cloud'
+  /** A saved run to continue: the result of `save()`, or the text of a session file. Excludes the three options above. */
+  readonly restore?: string
+  /** Receives every message, write and decision, from power-on. */
+  readonly onTrace?: (entry: TraceEntry) => void
+}
+
+/** Calls run one after another, in the order in which they were made. */
+export type Cluster = {
+  /** Virtual milliseconds since power-on. */
+  readonly nowMs: number
+  /**
+   * Applies YAML or JSON documents like `kubectl apply`. Rejects with kubectl's messages if any document fails.
+   *
+   * @example
+   * await cluster.apply(await readFile('deployment.yaml', 'utf8'))
+   */
+  apply(manifest: string): Promise<AppliedObject[]>
+  /**
+   * Runs a bash command or script on the simulated laptop. Virtual time passes until it exits.
+   * A nonzero exit code does not reject. Variables and the working directory persist between calls.
+   *
+   * @example
+   * const { stdout, exitCode } = await cluster.exec('kubectl rollout status deployment/web')
+   */
+  exec(command: string, options?: ExecOptions): Promise<ExecResult>
+  /** Runs the cluster for a span of virtual time, as fast as possible. */
+  advance(duration: Duration): Promise<void>
+  /**
+   * Injects or removes a fault.
+   *
+   * @example
+   * await cluster.chaos({ type: 'power', machine: 'worker-1', on: false })
+   */
+  chaos(fault: Fault): Promise<void>
+  /** Creates or replaces a file in the laptop's home directory. */
+  writeFile(name: string, content: string | Uint8Array): Promise<void>
+  /** A copy of every stored API object. Makes no request, so it also works while the control plane is down. */
+  objects(): Promise<ApiObject[]>
+  /** The run as JSON text, which the page and `createCluster({ restore })` open. */
+  save(): Promise<string>
+  /**
+   * Serves the Kubernetes API over HTTP. Virtual time follows the wall clock until the listener is closed. Node only.
+   *
+   * @example
+   * const { url } = await cluster.listen()
+   * await fetch(`${url}/api/v1/nodes`)
+   */
+  listen(options?: ListenOptions): Promise<Listener>
+  /** Stops the cluster and its listener. Pending and later calls reject. */
+  close(): Promise<void>
+}
+
+/** Virtual time: milliseconds, or text such as `500ms`, `90s` or `1h30m`. */
+export type Duration = number | string
+
+export type ExecOptions = {
+  /** After this much virtual time the command is interrupted and its exit code is 124. Default: `1h`. */
+  readonly timeout?: Duration
+}
+
+export type ExecResult = { stdout: string; stderr: string; exitCode: number }
+
+export type AppliedObject = {
+  kind: string
+  name: string
+  namespace: string
+  outcome: 'created' | 'configured' | 'unchanged'
+}
+
+export type ApiObject = {
+  apiVersion: string
+  kind: string
+  metadata: { name: string; namespace?: string; [field: string]: unknown }
+  [field: string]: unknown
+}
+
+export type TraceEntry = { atMs: number; source: string; text: string }
+
+export type Fault =
+  | { readonly type: 'power'; readonly machine: string; readonly on: boolean }
+  | { readonly type: 'crash'; readonly machine: string; readonly program: string }
+  | { readonly type: 'unit'; readonly machine: string; readonly unit: string; readonly running: boolean }
+  | {
+      readonly type: 'partition'
+      readonly machine: string
+      readonly direction: 'both' | 'outgoing' | 'incoming'
+      readonly cut: boolean
+    }
+  /** `loss` is a probability from 0 to 1. Zero for both numbers restores the link. */
+  | { readonly type: 'slow-link'; readonly machine: string; readonly extraMs: number; readonly loss: number }
+
+export type ListenOptions = {
+  /** Default: 0, which picks a free port. */
+  readonly port?: number
+  /** Default: `127.0.0.1`. Any address but a loopback one needs `allowRemote`. */
+  readonly address?: string
+  /** Virtual seconds per second, 0.001 to 1000. Default: 1. */
+  readonly speed?: number
+  /** Accepts other machines. Every client that reaches the port is a cluster administrator. */
+  readonly allowRemote?: boolean
+  /** Additional names that clients may send in the Host header. */
+  readonly allowHosts?: readonly string[]
+  /** Origins of web pages that may use the API, such as `http://localhost:3000`. */
+  readonly allowOrigins?: readonly string[]
+}
+
+export type Listener = {
+  readonly url: string
+  readonly port: number
+  /** The text of a kubeconfig file for `url`. */
+  readonly kubeconfig: string
+  /** Drops all connections and stops virtual time again. The cluster stays usable. */
+  close(): Promise<void>
+}

@@ -1,0 +1,86 @@
+// Checks the SDK's arguments, which may come from untyped JavaScript or from command-line flags.
+import { topologyKind, topologyOf } from '../cluster/topology.ts'
+import type { Recording } from '../contract.ts'
+import type { ClusterOptions, Duration, Fault } from './api.ts'
+
+export const maxNodes = 1000
+const unitMs: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 }
+
+export function invalid(name: string, expected: string, value: unknown): never {
+  throw new TypeError(`${name} must be ${expected}, got ${typeof value === 'string' ? `"${value}"` : String(value)}`)
+}
+
+export function checkKeys(options: object, supported: readonly string[]): void {
+  if (typeof options !== 'object' || options === null) invalid('options', 'an object', options)
+  const unknown = Object.keys(options).find((key) => !supported.includes(key))
+  if (unknown !== undefined)
+    throw new TypeError(`unknown option "${unknown}". Supported options: ${supported.join(', ')}`)
+}
+
+export function durationMs(name: string, duration: Duration): number {
+  const parts = typeof duration === 'string' ? [...duration.matchAll(/(\d+(?:\.\d+)?)(ms|s|m|h)/gy)] : []
+  const isText = parts.length > 0 && parts.map(([text]) => text).join('') === duration
+  const ms = isText
+    ? parts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * (unitMs[unit] ?? 0), 0)
+    : duration
+  if (typeof ms === 'number' && Number.isFinite(ms) && ms >= 0) return ms
+  return invalid(name, 'a duration such as 90s, 10m or 1h30m', duration)
+}
+
+export function initialRecording(options: ClusterOptions): Recording {
+  checkKeys(options, ['nodes', 'seed', 'topology', 'restore', 'onTrace'])
+  const { nodes = 3, seed = 1, topology = 'single', restore, onTrace } = options
+  if (onTrace !== undefined && typeof onTrace !== 'function') invalid('onTrace', 'a function', onTrace)
+  if (restore !== undefined) {
+    if ((options.nodes ?? options.seed ?? options.topology) !== undefined)
+      throw new TypeError('restore cannot be combined with nodes, seed or topology: the saved run has its own')
+    return parseSavedRun(restore)
+  }
+  if (!Number.isInteger(nodes) || nodes < 0 || nodes > maxNodes)
+    invalid('nodes', `an integer from 0 to ${maxNodes}`, nodes)
+  if (!Number.isSafeInteger(seed)) invalid('seed', 'an integer', seed)
+  const kind = topologyKind(topology) ?? invalid('topology', 'single, stacked, external or cloud', topology)
+  return { version: 1, seed, topology: topologyOf(nodes, kind), inputs: [], untilMs: 0 }
+}
+
+function parseSavedRun(text: string): Recording {
+  try {
+    const file = JSON.parse(text.trimStart())
+    const recording: Recording = file.recording ?? file
+    if (!Array.isArray(recording.inputs) || !recording.topology) throw new Error('it has no inputs or no topology')
+    return recording
+  } catch (error) {
+    throw new TypeError(`restore is not a saved run: ${error instanceof Error ? error.message : error}`)
+  }
+}
+
+export function checkFault(fault: Fault, machines: readonly string[]): void {
+  const checkType = (name: string, type: string, value: unknown): void => {
+    if (typeof value !== type) invalid(`fault.${name}`, `a ${type}`, value)
+  }
+  switch (fault?.type) {
+    case 'power':
+      checkType('on', 'boolean', fault.on)
+      break
+    case 'crash':
+      checkType('program', 'string', fault.program)
+      break
+    case 'unit':
+      checkType('unit', 'string', fault.unit)
+      checkType('running', 'boolean', fault.running)
+      break
+    case 'partition':
+      checkType('cut', 'boolean', fault.cut)
+      if (!['both', 'outgoing', 'incoming'].includes(fault.direction))
+        invalid('fault.direction', 'both, outgoing or incoming', fault.direction)
+      break
+    case 'slow-link':
+      if (!Number.isFinite(fault.extraMs) || fault.extraMs < 0) invalid('fault.extraMs', 'at least 0', fault.extraMs)
+      if (!Number.isFinite(fault.loss) || fault.loss < 0 || fault.loss > 1) invalid('fault.loss', '0 to 1', fault.loss)
+      break
+    default:
+      invalid('fault.type', 'power, crash, unit, partition or slow-link', (fault as Fault | undefined)?.type)
+  }
+  const names = `${machines.slice(0, 12).join(', ')}${machines.length > 12 ? ', …' : ''}`
+  if (!machines.includes(fault.machine)) invalid('fault.machine', `one of ${names}`, fault.machine)
+}

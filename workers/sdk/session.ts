@@ -1,0 +1,246 @@
+// The SDK's cluster: a Playground, as the page has one, whose virtual time moves only as far as each call needs.
+import { encodeBase64 } from '../apimachinery/base64.ts'
+import type { DocumentResult, TerminalOutput } from '../contract.ts'
+import { EndNames } from '../playground/end-names.ts'
+import { Playground } from '../playground/playground.ts'
+import type { Input } from '../playground/recorder.ts'
+import type { Surroundings } from '../playground/timekeeper.ts'
+import { traceLine } from '../playground/trace-line.ts'
+import type { Simulation } from '../simulation/simulation.ts'
+import type {
+  ApiObject,
+  AppliedObject,
+  Cluster,
+  ClusterOptions,
+  Duration,
+  ExecOptions,
+  ExecResult,
+  Fault,
+  Listener,
+  ListenOptions,
+} from './api.ts'
+import { checkFault, checkKeys, durationMs, initialRecording, invalid } from './arguments.ts'
+
+/** What differs between Node and a browser. */
+export type Platform = Pick<Surroundings, 'settle' | 'nowMs' | 'pause'> & {
+  /** Serves the API and runs the playground against the wall clock. */
+  listen(target: ListenTarget, options: ListenOptions): Promise<Listener>
+}
+export type ListenTarget = {
+  readonly playground: Playground
+  readonly simulation: Simulation
+  fail(error: unknown): void
+}
+/** An input that has started. */
+type Running<T> = { isDone: boolean; readonly result: Promise<T> }
+
+const defaultTimeoutMs = 3_600_000
+/** How long a command that timed out may take to handle Ctrl-C before its shell is closed. */
+const interruptGraceMs = 5000
+/** The exit code of timeout(1). */
+const timedOutCode = 124
+const pollMs = 2
+
+export class Session implements Cluster {
+  readonly #platform: Platform
+  readonly #playground: Playground
+  readonly #objects = new Map<string, unknown>()
+  #simulation!: Simulation
+  #output: TerminalOutput[] | undefined
+  #listener: Listener | undefined
+  #queue: Promise<unknown> = Promise.resolve()
+  /** Why no call can succeed any more. */
+  #stopReason: unknown
+
+  private constructor(platform: Platform, onTrace: ClusterOptions['onTrace']) {
+    this.#platform = platform
+    this.#playground = new Playground({
+      ...platform,
+      fail: (error) => this.#stop(error),
+      onCluster: ({ simulation }) => this.#observe(simulation, onTrace),
+    })
+  }
+
+  static async start(platform: Platform, options: ClusterOptions): Promise<Session> {
+    const recording = initialRecording(options)
+    const session = new Session(platform, options.onTrace)
+    await session.#playground.start(recording, ({ terminal }) => {
+      for (const output of terminal) session.#output?.push(output)
+    })
+    session.#checkRunning()
+    return session
+  }
+
+  get nowMs(): number {
+    return this.#simulation.agenda.nowMs
+  }
+
+  apply(manifest: string): Promise<AppliedObject[]> {
+    return this.#enqueue(async () => {
+      if (typeof manifest !== 'string') invalid('manifest', 'a string', manifest)
+      const input = { type: 'apply', text: manifest, file: 'manifest.yaml', dryRun: false } as const
+      const running = await this.#submit<readonly DocumentResult[]>(input)
+      if (!(await this.#waitFor(running, defaultTimeoutMs))) throw new Error('apply timed out after 1h of virtual time')
+      const applied: AppliedObject[] = []
+      const errors: string[] = []
+      for (const { kind, name, namespace, outcome, line, message } of await running.result)
+        if (outcome === 'invalid' || outcome === 'failed') errors.push(`document at line ${line}: ${message}`)
+        else applied.push({ kind, name, namespace, outcome })
+      if (errors.length > 0) throw new Error(errors.join('\n'))
+      if (applied.length === 0) throw new Error('no objects passed to apply')
+      return applied
+    })
+  }
+
+  exec(command: string, options: ExecOptions = {}): Promise<ExecResult> {
+    return this.#enqueue(async () => {
+      if (typeof command !== 'string') invalid('command', 'a string', command)
+      checkKeys(options, ['timeout'])
+      const timeoutMs = durationMs('timeout', options.timeout ?? defaultTimeoutMs)
+      const output: TerminalOutput[] = []
+      this.#output = output
+      try {
+        // The shell is interactive. Through eval, an open quote is a syntax error and a read of stdin gets EOF.
+        const line = `eval '${command.replaceAll("'", "'\\''")}' </dev/null`
+        const running = await this.#submit<number>({ type: 'exec', line })
+        if (await this.#waitFor(running, timeoutMs)) return execResult(output, await running.result)
+        await this.#playground.interrupt()
+        if (!(await this.#waitFor(running, interruptGraceMs))) await this.#playground.closeTerminal(0)
+        output.push({ stream: 'stderr', text: `command timed out after ${timeoutMs / 1000}s of virtual time\n` })
+        return execResult(output, timedOutCode)
+      } finally {
+        this.#output = undefined
+      }
+    })
+  }
+
+  advance(duration: Duration): Promise<void> {
+    return this.#enqueue(() => this.#run(this.nowMs + durationMs('duration', duration), () => false))
+  }
+
+  chaos(fault: Fault): Promise<void> {
+    return this.#enqueue(() => {
+      checkFault(
+        fault,
+        [...this.#simulation.machines].map(({ name }) => name),
+      )
+      return this.#playground.chaos({ ...fault })
+    })
+  }
+
+  writeFile(name: string, content: string | Uint8Array): Promise<void> {
+    return this.#enqueue(() => {
+      if (typeof name !== 'string' || /^\.*$|[/\p{Cc}]/u.test(name))
+        invalid('name', 'a file name without a directory', name)
+      if (typeof content !== 'string' && !ArrayBuffer.isView(content)) invalid('content', 'text or bytes', content)
+      return this.#playground.putFile(name, encodeBase64(typeof content === 'string' ? content : escapeBytes(content)))
+    })
+  }
+
+  objects(): Promise<ApiObject[]> {
+    // Components share these objects by reference, so the caller gets copies.
+    return this.#enqueue(async () => [...this.#objects.values()].map((object) => JSON.parse(JSON.stringify(object))))
+  }
+
+  save(): Promise<string> {
+    return this.#enqueue(async () => `${JSON.stringify(await this.#playground.recording())}\n`)
+  }
+
+  listen(options: ListenOptions = {}): Promise<Listener> {
+    return this.#enqueue(async () => {
+      if (this.#listener) throw new Error(`the cluster is already listening at ${this.#listener.url}`)
+      const fail = (error: unknown): void => this.#stop(error)
+      const target = { playground: this.#playground, simulation: this.#simulation, fail }
+      const listener = await this.#platform.listen(target, options)
+      this.#listener = listener
+      const close = async (): Promise<void> => {
+        await listener.close()
+        if (this.#listener === listener) this.#listener = undefined
+      }
+      return { ...listener, close }
+    })
+  }
+
+  async close(): Promise<void> {
+    this.#stop(new Error('the cluster is closed'))
+    await this.#queue
+    await this.#listener?.close()
+    this.#listener = undefined
+  }
+
+  #observe(simulation: Simulation, onTrace: ClusterOptions['onTrace']): void {
+    this.#simulation = simulation
+    this.#objects.clear()
+    const names = new EndNames()
+    simulation.trace.subscribe((record) => {
+      if (record.type === 'write' && record.verb === 'deleted') this.#objects.delete(record.ref.uid)
+      else if (record.type === 'write') this.#objects.set(record.ref.uid, record.object)
+      if (!onTrace || record.type === 'state') return
+      const { atMs, source, text } = traceLine(record, 0, names)
+      try {
+        onTrace({ atMs, source, text })
+      } catch (error) {
+        // Thrown here, it would crash the component that wrote the record.
+        this.#stop(error)
+      }
+    })
+  }
+
+  async #submit<T>(input: Input): Promise<Running<T>> {
+    const { result } = await this.#playground.submit(input)
+    const running = { isDone: false, result: result as Promise<T> }
+    const finish = (): void => {
+      running.isDone = true
+    }
+    result.then(finish, finish)
+    return running
+  }
+
+  /** Returns whether the input finished in time. */
+  async #waitFor(running: Running<unknown>, timeoutMs: number): Promise<boolean> {
+    const deadlineMs = this.nowMs + timeoutMs
+    // The command may be waiting for an outside client, so a listener keeps its pace.
+    while (this.#listener && !running.isDone && this.nowMs < deadlineMs) {
+      await this.#platform.pause(pollMs)
+      this.#checkRunning()
+    }
+    // Even a run of no length delivers the remaining output.
+    await this.#run(running.isDone ? this.nowMs : deadlineMs, () => running.isDone)
+    return running.isDone
+  }
+
+  async #run(untilMs: number, isDone: () => boolean): Promise<void> {
+    await this.#playground.runUntil(untilMs, () => isDone() || this.#stopReason !== undefined)
+    this.#checkRunning()
+  }
+
+  #enqueue<T>(call: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(() => {
+      this.#checkRunning()
+      return call()
+    })
+    this.#queue = result.catch(() => undefined)
+    return result
+  }
+
+  #stop(reason: unknown): void {
+    this.#stopReason ??= reason
+  }
+
+  #checkRunning(): void {
+    if (this.#stopReason !== undefined) throw this.#stopReason
+  }
+}
+
+/** The simulation's files are strings in which U+DC80 to U+DCFF stand for single bytes. */
+function escapeBytes(bytes: Uint8Array): string {
+  return Array.from(bytes, (byte) => String.fromCharCode(byte < 0x80 ? byte : 0xdc00 + byte)).join('')
+}
+
+function execResult(output: readonly TerminalOutput[], exitCode: number): ExecResult {
+  const result = { stdout: '', stderr: '', exitCode }
+  // OSC 777 sequences are messages from the shell to the page's terminal.
+  for (const { stream, text, terminal } of output)
+    if (!terminal && !text.startsWith('\x1b]777;')) result[stream] += text
+  return result
+}
