@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { makeCertificate, readCertificate, readCertificateRequest } from '../apimachinery/x509/certificate.ts'
+import { makeCertificate, readCertificate, readCertificateRequest } from '../lib/x509/certificate.ts'
 import { epochMs } from '../simulation/process-host.ts'
 import { rootCertificate } from './root-certificate.ts'
 
@@ -26,7 +26,7 @@ it('the cluster’s authority has a certificate of its own, for ten years', () =
 
 it('certificates that the cluster issues name that authority, and its key', () => {
   const request = readCertificateRequest(
-    readFileSync(new URL('../apimachinery/x509/testdata/dave.csr', import.meta.url), 'utf8'),
+    readFileSync(new URL('../lib/x509/testdata/dave.csr', import.meta.url), 'utf8'),
   )
   if (!request) throw new Error('no request')
   const issue = { serial: [1], notBeforeMs: epochMs, notAfterMs: epochMs + dayMs, usages: ['client auth'] }

@@ -3,9 +3,9 @@
 // the cluster.
 import { decodeBase64, encodeBase64 } from '../apimachinery/base64.ts'
 import { alignRows } from '../apimachinery/tab-writer.ts'
-import { readCertificate } from '../apimachinery/x509/certificate.ts'
-import { ascii, toPem } from '../apimachinery/x509/der.ts'
-import { writtenOut } from '../apimachinery/x509/written-out.ts'
+import { readCertificate } from '../lib/x509/certificate.ts'
+import { ascii, toPem } from '../lib/x509/der.ts'
+import { writtenOut } from '../lib/x509/written-out.ts'
 import type { Host } from '../simulation/host.ts'
 import { KubeadmError } from './kubeadm-error.ts'
 

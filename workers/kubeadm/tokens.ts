@@ -1,9 +1,9 @@
 // kubeadm token: tokens with which machines may join, as Secrets that the API server knows callers by. Like
 // cmd/kubeadm/app/cmd/token.go.
 import { decodeBase64, encodeBase64 } from '../apimachinery/base64.ts'
-import { sha256 } from '../apimachinery/sha256.ts'
+import { sha256 } from '../lib/hash.ts'
 import { alignRows } from '../apimachinery/tab-writer.ts'
-import { fromPem, partsOf, readAll } from '../apimachinery/x509/der.ts'
+import { fromPem, partsOf, readAll } from '../lib/x509/der.ts'
 import type { Secret } from '../apis/core/types.ts'
 import { secrets } from '../apis/resources.ts'
 import { loadKubeconfig } from '../client-go/kubeconfig.ts'

@@ -3,7 +3,7 @@
 import { encodeBase64 } from '../apimachinery/base64.ts'
 import { isUtf8, joinedBytes, shownText } from '../apimachinery/bytes-in-text.ts'
 import { strictEnvVarNameErrors } from '../apimachinery/name-validation.ts'
-import { shortHash } from '../apimachinery/sha256.ts'
+import { shortHash } from '../lib/hash.ts'
 import { utf8Bytes } from '../apimachinery/utf8.ts'
 import type { FlagTable } from '../lib/flags/pflag.ts'
 import type { Context } from './command.ts'

@@ -1,5 +1,5 @@
 // The devices that people read from, for a value of some length: `head -c 32 /dev/urandom`.
-import { drawnBytes } from '../apimachinery/drawn-bytes.ts'
+import { drawnBytes } from '../lib/drawn-bytes.ts'
 import { fromUtf8 } from '../apimachinery/utf8.ts'
 
 const most = 10_000_000

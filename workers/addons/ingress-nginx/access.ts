@@ -1,10 +1,10 @@
 // Who may come in, and whom a canary gets. Like the access rules in nginx.tmpl and rootfs/etc/nginx/lua/balancer.lua.
-import { apr1 } from '../../apimachinery/apr1.ts'
+import { apr1 } from '../../lib/apr1.ts'
 import { decodeBase64 } from '../../apimachinery/base64.ts'
 import { byteLength } from '../../apimachinery/bytes-in-text.ts'
 import { sha1 } from '../../apimachinery/sha1.ts'
 import { utf8Bytes } from '../../apimachinery/utf8.ts'
-import { goRegExp } from '../../apis/go-regexp.ts'
+import { goRegExp } from '../../lib/go-regexp.ts'
 import type { HttpRequest } from '../../protocols/http.ts'
 import type { Canary, LocationRules } from './annotations.ts'
 

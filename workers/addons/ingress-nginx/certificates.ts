@@ -1,9 +1,9 @@
 // What the controller reads in Secrets: certificates for hosts, and passwords. Like createServers in controller.go, and store.
 import { decodeBase64 } from '../../apimachinery/base64.ts'
-import { makeCertificate, readCertificateRequest } from '../../apimachinery/x509/certificate.ts'
-import { toPem } from '../../apimachinery/x509/der.ts'
-import { drawn, makePrivateKey, makeRequest, modulusOf } from '../../apimachinery/x509/keys.ts'
-import { isCertificateFor, readServerCertificate } from '../../apimachinery/x509/server-certificate.ts'
+import { makeCertificate, readCertificateRequest } from '../../lib/x509/certificate.ts'
+import { toPem } from '../../lib/x509/der.ts'
+import { drawn, makePrivateKey, makeRequest, modulusOf } from '../../lib/x509/keys.ts'
+import { isCertificateFor, readServerCertificate } from '../../lib/x509/server-certificate.ts'
 import type { Secret } from '../../apis/core/types.ts'
 import type { Ingress } from '../../apis/networking/types.ts'
 

@@ -1,7 +1,7 @@
 // nginx' part: answers requests from outside with what a Service's pods say, or with a page of its own. Like nginx.tmpl and the
 // Lua balancer of ingress-nginx. Unlike upstream: a port is secure by its number.
 import { accessLogDate } from '../../apimachinery/log-dates.ts'
-import { certificateProblem } from '../../apimachinery/x509/server-certificate.ts'
+import { certificateProblem } from '../../lib/x509/server-certificate.ts'
 import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import type { Host, ServerExchange } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'

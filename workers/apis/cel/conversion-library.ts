@@ -1,7 +1,7 @@
 // Conversions of cel-go's standard library that cel-js lacks. Like cel-go/common/stdlib.
 import { type Environment, EvaluationError } from '@marcbachmann/cel-js'
 import { Duration, type UnsignedInt } from '@marcbachmann/cel-js/evaluator'
-import { goRegExp } from '../go-regexp.ts'
+import { goRegExp } from '../../lib/go-regexp.ts'
 import { addOnce } from './string-library.ts'
 
 const [duration, timestamp] = ['google.protobuf.Duration', 'google.protobuf.Timestamp']

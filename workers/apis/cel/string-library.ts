@@ -1,7 +1,7 @@
 // cel-go's string extension that cel-js lacks, and Kubernetes' find and findAll.
 // Like cel-go/ext/strings.go and apiserver/pkg/cel/library/regex.go.
 import type { Environment } from '@marcbachmann/cel-js'
-import { goRegExp } from '../go-regexp.ts'
+import { goRegExp } from '../../lib/go-regexp.ts'
 
 export function addStrings(environment: Environment): void {
   const add = (signature: string, handler: (...values: never[]) => unknown) => addOnce(environment, signature, handler)

@@ -4,7 +4,7 @@
 
 import { base32 } from '../../apimachinery/base32.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
-import { sha256 } from '../../apimachinery/sha256.ts'
+import { sha256 } from '../../lib/hash.ts'
 import { formatTime } from '../../apimachinery/time.ts'
 import type { Lease } from '../../apis/coordination/types.ts'
 import type { Host } from '../../simulation/host.ts'

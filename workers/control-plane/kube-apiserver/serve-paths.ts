@@ -1,7 +1,7 @@
 // What is served beside resources and health: the list of all paths, what is counted, and with which key tokens are signed.
 // Fetched when somebody first asks. Like apiserver/pkg/server/routes and pkg/routes/openidmetadata.go.
 import { parseFlags } from '../../apimachinery/flags.ts'
-import { sha256 } from '../../apimachinery/sha256.ts'
+import { sha256 } from '../../lib/hash.ts'
 import { type GroupVersion, groupVersionsOf } from './discovery.ts'
 import { checksOf } from './health-checks.ts'
 import type { RequestContext } from './request-context.ts'

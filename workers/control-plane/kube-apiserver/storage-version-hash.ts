@@ -1,5 +1,5 @@
 // What discovery tells of how a resource is stored: when it changes, so has the version. Like discovery.StorageVersionHash.
-import { sha256 } from '../../apimachinery/sha256.ts'
+import { sha256 } from '../../lib/hash.ts'
 import type { Kind } from '../../apis/define-kind.ts'
 
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'

@@ -1,6 +1,6 @@
 // The client's side of TLS: its certificate, and whom it trusts. Like client/pkg/transport.
 // Unlike etcd: a certificate here is its subject and issuer as text, so that a handshake is a comparison.
-import { certificateText, isKeyOf } from '../../apimachinery/x509/read-certificate.ts'
+import { certificateText, isKeyOf } from '../../lib/x509/read-certificate.ts'
 import type { Host } from '../../simulation/host.ts'
 import { exitCodes, Failure } from '../cobra/command.ts'
 

@@ -15,7 +15,7 @@ import { logWarning } from '../klog.ts'
 import { matchesLabels } from '../label-match.ts'
 import { withoutManagedFields } from '../printers/printer.ts'
 import { getObject, type Info, infosFromFiles, requireFiles } from '../selection.ts'
-import { unifiedDiff } from '../unified-diff.ts'
+import { unifiedDiff } from '../../lib/diff.ts'
 import { fieldManagerOf, pruneFlags, serverSideFlags, warnOfDefaults } from './apply.ts'
 
 /** How often an object is looked at that changes meanwhile. */

@@ -1,6 +1,6 @@
 // The hash that follows the name of a generated ConfigMap or Secret. Like kustomize/api/hasher.
 
-import { shortHash } from '../../apimachinery/sha256.ts'
+import { shortHash } from '../../lib/hash.ts'
 import { at, canonicalJson, isObject, type JsonObject, stringAt } from '../json-value.ts'
 
 export function hashOf(object: JsonObject): string {

@@ -1,7 +1,7 @@
 // A port of a Service in the words of `iptables-save`: the way that a packet takes on a node, chain by chain. Rules that only
 // mark packets for masquerading are left out. Like pkg/proxy/iptables/proxier.go.
 import { base32 } from '../../apimachinery/base32.ts'
-import { sha256 } from '../../apimachinery/sha256.ts'
+import { sha256 } from '../../lib/hash.ts'
 import type { Service } from '../../apis/core/types.ts'
 import type { ServicePortRule } from './rules.ts'
 

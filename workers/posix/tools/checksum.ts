@@ -1,7 +1,7 @@
 // sha256sum, sha1sum and md5sum: digests of files, and whether files still have those that a list says.
 import { md5 } from '../../apimachinery/md5.ts'
 import { sha1 } from '../../apimachinery/sha1.ts'
-import { sha256 } from '../../apimachinery/sha256.ts'
+import { sha256 } from '../../lib/hash.ts'
 import { utf8Bytes } from '../../apimachinery/utf8.ts'
 import { allText, guarded, readOptions, type Tool, type ToolIo, ToolProblem } from './tool.ts'
 

@@ -1,6 +1,6 @@
 // htpasswd: the file of users and passwords that `auth-type: basic` of an Ingress reads.
-import { apr1 } from '../../apimachinery/apr1.ts'
-import { drawnBytes } from '../../apimachinery/drawn-bytes.ts'
+import { apr1 } from '../../lib/apr1.ts'
+import { drawnBytes } from '../../lib/drawn-bytes.ts'
 import { guarded, readOptions, type ToolIo, ToolProblem } from './tool.ts'
 
 const usage =

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { makeCertificate, readCertificate, readCertificateRequest } from '../../apimachinery/x509/certificate.ts'
+import { makeCertificate, readCertificate, readCertificateRequest } from '../../lib/x509/certificate.ts'
 import { openssl } from './openssl.ts'
 
-const dave = readFileSync(new URL('../../apimachinery/x509/testdata/dave.csr', import.meta.url), 'utf8')
+const dave = readFileSync(new URL('../../lib/x509/testdata/dave.csr', import.meta.url), 'utf8')
 
 function laptop(files: Record<string, string> = {}) {
   const run = async (...args: string[]) => {

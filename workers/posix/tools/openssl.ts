@@ -1,9 +1,9 @@
 // openssl, as far as somebody needs it who asks the cluster for a certificate: keys, requests, and what is in certificates.
 // Like OpenSSL 3.0. It signs nothing but what signs itself (`req -x509`): the rest is the cluster's, by CertificateSigningRequests.
-import { apr1 } from '../../apimachinery/apr1.ts'
+import { apr1 } from '../../lib/apr1.ts'
 import { fromUtf8 } from '../../apimachinery/utf8.ts'
-import { makeCertificate, readCertificate, readCertificateRequest } from '../../apimachinery/x509/certificate.ts'
-import { toPem } from '../../apimachinery/x509/der.ts'
+import { makeCertificate, readCertificate, readCertificateRequest } from '../../lib/x509/certificate.ts'
+import { toPem } from '../../lib/x509/der.ts'
 import {
   type AlternativeName,
   drawn,
@@ -11,9 +11,9 @@ import {
   makeRequest,
   modulusOf,
   type NamePart,
-} from '../../apimachinery/x509/keys.ts'
-import { oidOf, type Parsed, parse } from '../../apimachinery/x509/parse.ts'
-import { writtenOut } from '../../apimachinery/x509/written-out.ts'
+} from '../../lib/x509/keys.ts'
+import { oidOf, type Parsed, parse } from '../../lib/x509/parse.ts'
+import { writtenOut } from '../../lib/x509/written-out.ts'
 import { saltOf } from './htpasswd.ts'
 import { hexOf, wholeText } from './openssl-text.ts'
 import { allText, guarded, type Tool, type ToolIo, ToolProblem } from './tool.ts'

@@ -1,5 +1,5 @@
 // openssl s_client: the certificate that a server shows, as `openssl x509` reads it on. Nothing is sent after the handshake.
-import { certificateProblem, readServerCertificate } from '../../apimachinery/x509/server-certificate.ts'
+import { certificateProblem, readServerCertificate } from '../../lib/x509/server-certificate.ts'
 import type { Http } from '../../protocols/http.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import type { Builtin } from '../builtin.ts'

@@ -2,7 +2,7 @@
 // and default by it. Like apiextensions-apiserver/pkg/apiserver/schema/validation.go and complete.go.
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import { type FieldError, forbidden, formatFieldError, invalid, required } from '../../../apimachinery/field-error.ts'
-import { goRegExp } from '../../go-regexp.ts'
+import { goRegExp } from '../../../lib/go-regexp.ts'
 import { goRegExpError } from '../../go-regexp-error.ts'
 import type { Schema } from './json.ts'
 

@@ -4,7 +4,7 @@
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { invalid, notSupported, required, tooLong, tooMany } from '../../../apimachinery/field-error.ts'
-import { goRegExp } from '../../go-regexp.ts'
+import { goRegExp } from '../../../lib/go-regexp.ts'
 import { isKnownFormat, matchesFormat } from '../../string-formats.ts'
 import { isJsonObject, type Schema } from './json.ts'
 import { oldItemOf } from './list-map.ts'

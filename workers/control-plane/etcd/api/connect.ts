@@ -1,5 +1,5 @@
 // The handshake of a connection: TLS where --listen-client-urls says https, and a client's certificate where it is asked for.
-import { certificateText, isSignedByOneOf } from '../../../apimachinery/x509/read-certificate.ts'
+import { certificateText, isSignedByOneOf } from '../../../lib/x509/read-certificate.ts'
 import type { EtcdCaller, EtcdError } from '../../../protocols/etcd.ts'
 import type { EtcdServer } from '../server.ts'
 

@@ -1,6 +1,6 @@
 // Who may ask what, once users have to log in: a request is refused before it is looked at. Like
 // server/etcdserver/apply/apply_auth.go and server/etcdserver/api/v3rpc/maintenance.go.
-import { certificateText, commonNameOf } from '../../../apimachinery/x509/read-certificate.ts'
+import { certificateText, commonNameOf } from '../../../lib/x509/read-certificate.ts'
 import type { EtcdCaller, EtcdError, EtcdRequest, RequestOp } from '../../../protocols/etcd.ts'
 import type { StateMachine } from '../state-machine.ts'
 import { apiError } from './api-error.ts'

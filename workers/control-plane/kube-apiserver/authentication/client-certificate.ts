@@ -1,7 +1,7 @@
 // Client certificates that the cluster's own authority has signed: their subject is the user.
 // Like apiserver/pkg/authentication/request/x509.
-import { readCertificate } from '../../../apimachinery/x509/certificate.ts'
-import { fromPem } from '../../../apimachinery/x509/der.ts'
+import { readCertificate } from '../../../lib/x509/certificate.ts'
+import { fromPem } from '../../../lib/x509/der.ts'
 import { certificateId } from '../authentication.ts'
 import type { User } from '../request-context.ts'
 import type { Server } from '../server.ts'

@@ -9,8 +9,8 @@ import { certificateSigningRequests, clusterRoles } from '../../../apis/resource
 import { RestClient } from '../../../client-go/rest-client.ts'
 import { ManagerWorld } from '../testing/manager-world.ts'
 
-const dave = readFileSync(new URL('../../../apimachinery/x509/testdata/dave.csr', import.meta.url), 'utf8')
-const ofWorker = readFileSync(new URL('../../../apimachinery/x509/testdata/worker.csr', import.meta.url), 'utf8')
+const dave = readFileSync(new URL('../../../lib/x509/testdata/dave.csr', import.meta.url), 'utf8')
+const ofWorker = readFileSync(new URL('../../../lib/x509/testdata/worker.csr', import.meta.url), 'utf8')
 
 function requestNamed(name: string, more: Partial<CertificateSigningRequest['spec']> = {}): KubeObject {
   const spec = {

@@ -6,7 +6,7 @@ import {
   type CertificateRequest,
   makeCertificate,
   readCertificateRequest,
-} from '../../../apimachinery/x509/certificate.ts'
+} from '../../../lib/x509/certificate.ts'
 import type { CertificateSigningRequest } from '../../../apis/certificates/types.ts'
 import { certificateSigningRequests } from '../../../apis/resources.ts'
 import { WorkQueue } from '../../../client-go/work-queue.ts'

@@ -1,5 +1,5 @@
 // Bytes that look like chance, and are the same for the same seed: of keys, and of what draws without a machine's dice.
-import { sha256 } from './sha256.ts'
+import { sha256 } from './hash.ts'
 
 export function drawnBytes(seed: string, length: number): Uint8Array {
   const pieces: string[] = []

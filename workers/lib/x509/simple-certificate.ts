@@ -1,7 +1,7 @@
 // Certificates as the files of a cluster's machines hold them: PEM around a line of text, `CN=…;issuer=CN=…;names=a,b`. A
 // handshake compares them.
 // Unlike X.509: there is no signature. Nobody in this simulation could make a false one.
-import { encodeBase64 } from '../base64.ts'
+import { encodeBase64 } from '../../apimachinery/base64.ts'
 
 export type SimpleCertificate = {
   /** `CN=etcd-ca`, or `CN=apiserver-etcd-client,O=…`. */

@@ -1,6 +1,6 @@
 // Passwords as `htpasswd` and `openssl passwd -apr1` keep them: MD5, a thousand times. Like Apache's apr_md5_encode.
-import { md5 } from './md5.ts'
-import { utf8Bytes } from './utf8.ts'
+import { md5 } from '../apimachinery/md5.ts'
+import { utf8Bytes } from '../apimachinery/utf8.ts'
 
 const alphabet = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
 /** Which bytes of the digest are written together, as three are four letters. */

@@ -1,6 +1,6 @@
 // X.509 certificates of the cluster's authority: read for who they are about, and made from requests.
 // Unlike Kubernetes: the signature is a checksum that only this simulation makes. It has no secret to keep.
-import { fnv32aBytes } from '../fnv.ts'
+import { fnv32aBytes } from '../../apimachinery/fnv.ts'
 import { ascii, type Der, fromPem, join, oid, partsOf, readAll, tags, textOf, toPem, write } from './der.ts'
 
 export type Subject = { readonly commonName: string; readonly organizations: readonly string[] }

@@ -1,7 +1,7 @@
 // The certificates of simple-certificate.ts, and those in the kubeconfigs of machines, written out as X.509: for whoever looks at
 // them. Fetched when somebody does. `since=` in their text is when they were made, in ms since 1970; without it kubeadm made them when
 // virtual time began.
-import { decodeBase64 } from '../base64.ts'
+import { decodeBase64 } from '../../apimachinery/base64.ts'
 import { makeCertificate, readCertificateRequest } from './certificate.ts'
 import { toPem } from './der.ts'
 import { type AlternativeName, drawn, makePrivateKey, makeRequest, modulusOf, type NamePart } from './keys.ts'

@@ -1,5 +1,5 @@
 // What both sides of a handshake read in the certificates of simple-certificate.ts.
-import { decodeBase64 } from '../base64.ts'
+import { decodeBase64 } from '../../apimachinery/base64.ts'
 import type { SimpleCertificate } from './simple-certificate.ts'
 
 /** The first certificate of a text; undefined when there is none. */

@@ -1,5 +1,5 @@
 // SHA-256, for hashes that end up in names and in discovery. FIPS 180-4.
-import { utf8Bytes } from './utf8.ts'
+import { utf8Bytes } from '../apimachinery/utf8.ts'
 
 const constants = roundConstants()
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { unifiedDiff } from './unified-diff.ts'
+import { unifiedDiff } from './diff.ts'
 
 const lines = (text: string) => `${text.split(' ').join('\n')}\n`
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { goRegExpError } from './go-regexp-error.ts'
+import { goRegExpError } from '../apis/go-regexp-error.ts'
 
 /** As a real API server refuses them as patterns. */
 const refused: Readonly<Record<string, string>> = {
