@@ -51,6 +51,7 @@ const floors = [
   'workers/protocols',
   'workers/apis',
   'workers/client-go',
+  'workers/component-base',
 ]
 
 /** What each room may import beside itself. Files directly under workers/ are `contract` (types) and the doors. */
@@ -58,12 +59,26 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   'workers/os/fs': [],
   'workers/os': floors,
   'workers/simulation': ['workers/os/fs'],
-  'workers/lib': [],
+  'workers/lib': ['workers/apimachinery'],
   'workers/apimachinery': [],
-  'workers/posix': ['workers/apimachinery'],
+  'workers/posix': ['workers/lib', 'workers/apimachinery'],
   'workers/protocols': ['workers/apimachinery'],
-  'workers/apis': ['workers/apimachinery'],
-  'workers/client-go': ['workers/simulation', 'workers/protocols', 'workers/apis', 'workers/apimachinery'],
+  'workers/apis': ['workers/lib', 'workers/apimachinery'],
+  'workers/component-base': [
+    'workers/os/fs',
+    'workers/protocols',
+    'workers/simulation',
+    'workers/lib',
+    'workers/apimachinery',
+  ],
+  'workers/client-go': [
+    'workers/component-base',
+    'workers/lib',
+    'workers/simulation',
+    'workers/protocols',
+    'workers/apis',
+    'workers/apimachinery',
+  ],
   'workers/cluster': [...programs, ...floors, 'workers/contract.ts'],
   'workers/playground': [
     'workers/cluster',
@@ -140,7 +155,7 @@ describe('the house', () => {
 
   it('knows no wall clock and no unseeded dice in the simulation', () => {
     const banned =
-      /\b(Date\.now|new Date\(\)|Math\.random|setTimeout|setInterval|performance\.now|queueMicrotask|crypto)\b/
+      /\b(Date\.now|new Date\(\)|Math\.random|setTimeout|setInterval|performance\.now|queueMicrotask|crypto(?!\/))\b/
     const breaches = sources.filter(
       ({ path, code }) =>
         path.startsWith('workers/') &&

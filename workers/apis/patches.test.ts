@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest'
 import { applyJsonPatch, readJsonPatch } from '../apimachinery/json-patch.ts'
 import { applyMergePatch, createMergePatch } from '../apimachinery/merge-patch.ts'
 import { PatchError } from '../apimachinery/patch-error.ts'
-import { createThreeWayMergePatch, createTwoWayMergePatch } from '../apimachinery/strategic-merge-diff.ts'
 import { applyStrategicMergePatch, type Plain } from '../apimachinery/strategic-merge-patch.ts'
+import { threeWayPatch, twoWayPatch } from '../kubectl/apply/strategic-diff.ts'
 import { deploymentKind } from './apps/deployment/kind.ts'
 import type { Deployment } from './apps/types.ts'
 import { completeOpenapi } from './complete-openapi.ts'
@@ -74,7 +74,7 @@ describe('kubectl apply', () => {
       5,
     )
     const manifest = deployment([container('a', '2')])
-    const patch = createThreeWayMergePatch(applied, manifest, live, openapi, 'apps.v1.Deployment')
+    const patch = threeWayPatch(applied, manifest, live, openapi['apps.v1.Deployment'])
     expect(patch).toEqual({
       spec: {
         replicas: null,
@@ -97,13 +97,13 @@ describe('kubectl apply', () => {
   test('an unchanged manifest needs no patch', () => {
     const manifest = deployment([container('a', '1')], 2)
     const live = deployment([container('a', '1', { resources: {} })], 2)
-    expect(createThreeWayMergePatch(manifest, manifest, live, openapi, 'apps.v1.Deployment')).toEqual({})
+    expect(threeWayPatch(manifest, manifest, live, openapi['apps.v1.Deployment'])).toEqual({})
   })
 
   test('a change of the strategy keeps only the keys of the new one', () => {
     const before = { spec: { strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1 } } } }
     const after = { spec: { strategy: { type: 'Recreate' } } }
-    const patch = createThreeWayMergePatch(before, after, before, openapi, 'apps.v1.Deployment')
+    const patch = threeWayPatch(before, after, before, openapi['apps.v1.Deployment'])
     expect(patch).toEqual({
       spec: { strategy: { $retainKeys: ['type'], rollingUpdate: null, type: 'Recreate' } },
     })
@@ -113,7 +113,7 @@ describe('kubectl apply', () => {
   test('finalizers are merged as a set', () => {
     const before = { metadata: { finalizers: ['a/b', 'c/d'] } }
     const after = { metadata: { finalizers: ['c/d', 'e/f'] } }
-    const patch = createTwoWayMergePatch(before, after, openapi, 'apps.v1.Deployment')
+    const patch = twoWayPatch(before, after, openapi['apps.v1.Deployment'])
     expect(patch).toEqual({
       metadata: {
         '$setElementOrder/finalizers': ['c/d', 'e/f'],
@@ -147,7 +147,7 @@ const anyDeployment = fc.record({
 test('the patch between two Deployments, applied, makes the second of the first', () => {
   fc.assert(
     fc.property(anyDeployment, anyDeployment, (before, after) => {
-      const patch = createTwoWayMergePatch(before, after, openapi, 'apps.v1.Deployment')
+      const patch = twoWayPatch(before, after, openapi['apps.v1.Deployment'])
       const result = applyStrategicMergePatch(before, patch, openapi, 'apps.v1.Deployment')
       expect(result).toEqual(after)
     }),
@@ -172,5 +172,5 @@ test('the selector of a PodDisruptionBudget is replaced, not merged', () => {
   const [before, after] = [budget({ app: 'web', tier: 'front' }), budget({ app: 'web' })]
   const patch = { spec: { selector: after.spec.selector } }
   expect(applyStrategicMergePatch(before, patch, completeOpenapi, type)).toEqual(after)
-  expect(createTwoWayMergePatch(before, after, completeOpenapi, type)).toEqual(patch)
+  expect(twoWayPatch(before, after, completeOpenapi[type])).toEqual(patch)
 })

@@ -1,5 +1,6 @@
 // Formats of strings that custom resources are checked against. Like kube-openapi/pkg/validation/strfmt; formats that a
 // server of this version does not know are ignored.
+import { parseCidr, parseIp } from '../lib/ip.ts'
 
 type Check = (value: string) => boolean
 
@@ -19,9 +20,9 @@ const checks: Readonly<Record<string, Check>> = {
   email: matching(/^[^\s@<>"(),:;[\]\\]+@[^\s@<>"(),:;[\]\\]+$/),
   hostname: (value) =>
     value.length <= 255 && hostName.test(value) && value.split('.').every((part) => part.length <= 63),
-  ipv4: isIpv4,
-  ipv6: isIpv6,
-  cidr: isCidr,
+  ipv4: (value) => parseIp(value)?.bits === 32,
+  ipv6: (value) => parseIp(value)?.bits === 128,
+  cidr: (value) => parseCidr(value) !== undefined,
   mac: matching(/^([0-9a-fA-F]{2}([:-]))([0-9a-fA-F]{2}\2){4}([0-9a-fA-F]{2}|([0-9a-fA-F]{2}\2)+[0-9a-fA-F]{2})$/),
   uuid: matching(/^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$/i),
   uuid3: matching(/^[0-9a-f]{8}-?[0-9a-f]{4}-?3[0-9a-f]{3}-?[0-9a-f]{4}-?[0-9a-f]{12}$/i),
@@ -66,30 +67,6 @@ export function matchesFormat(format: string, value: string): boolean {
 function isRequestUri(value: string): boolean {
   if (value === '' || /[\s\p{Cc}]/u.test(value)) return false
   return value.startsWith('/') || /^[a-zA-Z][a-zA-Z0-9+.-]*:(\/\/)?[^\s]*$/.test(value)
-}
-
-export function isIpv4(value: string): boolean {
-  const parts = value.split('.')
-  return parts.length === 4 && parts.every((part) => /^\d{1,3}$/.test(part) && Number(part) <= 255)
-}
-
-export function isIpv6(value: string): boolean {
-  if (!/^[0-9a-fA-F:.]+$/.test(value) || !value.includes(':')) return false
-  const halves = value.split('::')
-  if (halves.length > 2) return false
-  const groups = halves.flatMap((half) => (half === '' ? [] : half.split(':')))
-  const last = groups.at(-1) ?? ''
-  const tail = last.includes('.')
-  if (tail && !isIpv4(last)) return false
-  const hex = tail ? groups.slice(0, -1) : groups
-  const count = hex.length + (tail ? 2 : 0)
-  return hex.every((group) => /^[0-9a-fA-F]{1,4}$/.test(group)) && (halves.length === 2 ? count < 8 : count === 8)
-}
-
-export function isCidr(value: string): boolean {
-  const [address = '', prefix = '', more] = value.split('/')
-  if (more !== undefined || !/^\d{1,3}$/.test(prefix)) return false
-  return (isIpv4(address) && Number(prefix) <= 32) || (isIpv6(address) && Number(prefix) <= 128)
 }
 
 function isIsbn10(value: string): boolean {

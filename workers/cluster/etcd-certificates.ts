@@ -1,6 +1,7 @@
 // The certificates that kubeadm makes for etcd: an authority of its own, one for each member, and those of its clients.
-import { certificatePem, privateKeyPem } from '../lib/x509/simple-certificate.ts'
+
 import type { TopologyMachine } from '../contract.ts'
+import { certificatePem, privateKeyPem } from '../lib/x509/simple-certificate.ts'
 
 export const etcdPkiFolder = '/etc/kubernetes/pki/etcd'
 const authority = 'CN=etcd-ca'

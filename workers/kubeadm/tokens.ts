@@ -1,13 +1,13 @@
 // kubeadm token: tokens with which machines may join, as Secrets that the API server knows callers by. Like
 // cmd/kubeadm/app/cmd/token.go.
 import { decodeBase64, encodeBase64 } from '../apimachinery/base64.ts'
-import { sha256 } from '../lib/hash.ts'
 import { alignRows } from '../apimachinery/tab-writer.ts'
-import { fromPem, partsOf, readAll } from '../lib/x509/der.ts'
 import type { Secret } from '../apis/core/types.ts'
 import { secrets } from '../apis/resources.ts'
 import { loadKubeconfig } from '../client-go/kubeconfig.ts'
 import { RestClient } from '../client-go/rest-client.ts'
+import { sha256 } from '../lib/hash.ts'
+import { fromPem, partsOf, readAll } from '../lib/x509/der.ts'
 import type { Host } from '../simulation/host.ts'
 import { KubeadmError } from './kubeadm-error.ts'
 

@@ -1,6 +1,7 @@
 // Passwords as `htpasswd` and `openssl passwd -apr1` keep them: MD5, a thousand times. Like Apache's apr_md5_encode.
-import { md5 } from '../apimachinery/md5.ts'
+
 import { utf8Bytes } from '../apimachinery/utf8.ts'
+import { md5 } from './hash.ts'
 
 const alphabet = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
 /** Which bytes of the digest are written together, as three are four letters. */
@@ -31,7 +32,9 @@ export function apr1(password: string, salt: string): string {
 }
 
 function digest(text: string): string {
-  return (md5(text).match(/../g) ?? []).map((hex) => String.fromCharCode(Number.parseInt(hex, 16))).join('')
+  return (md5(Uint8Array.from(text, (char) => char.charCodeAt(0))).match(/../g) ?? [])
+    .map((hex) => String.fromCharCode(Number.parseInt(hex, 16)))
+    .join('')
 }
 
 function written(value: number, letters: number): string {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { goRegExpError } from '../apis/go-regexp-error.ts'
+import { goRegExpError } from './go-regexp.ts'
 
 /** As a real API server refuses them as patterns. */
 const refused: Readonly<Record<string, string>> = {

@@ -1,63 +1,34 @@
-// Regular expressions as Go writes them, made into JavaScript's. What only Go has is translated; what cannot be said here
-// is undefined, like an expression that is none.
+// Go's regular expressions: RE2 syntax, linear matching time. The engine is large, so import this from lazy modules only.
+import { RE2JS, RE2JSSyntaxException } from 're2js'
 
-const classes: Readonly<Record<string, string>> = {
-  alnum: '0-9A-Za-z',
-  alpha: 'A-Za-z',
-  ascii: '\\x00-\\x7F',
-  blank: '\\t ',
-  digit: '0-9',
-  lower: 'a-z',
-  punct: '!-\\/:-@\\[-`{-~',
-  space: '\\t\\n\\v\\f\\r ',
-  upper: 'A-Z',
-  word: '0-9A-Za-z_',
-  xdigit: '0-9A-Fa-f',
+export type GoRegExp = RE2JS
+
+/** A compiled pattern, or its syntax error. */
+const cache = new Map<string, GoRegExp | string>()
+const maxCached = 1000
+
+/** Undefined if the pattern is invalid. */
+export function goRegExp(pattern: string): GoRegExp | undefined {
+  const result = compile(pattern)
+  return typeof result === 'string' ? undefined : result
 }
 
-const known = new Map<string, RegExp | undefined>()
-const mostKnown = 1_000
-
-export function goRegExp(pattern: string): RegExp | undefined {
-  if (known.has(pattern)) return known.get(pattern)
-  const expression = compile(pattern)
-  if (known.size < mostKnown) known.set(pattern, expression)
-  return expression
+/** The error of regexp.Compile, or undefined if the pattern is valid. */
+export function goRegExpError(pattern: string): string | undefined {
+  const result = compile(pattern)
+  return typeof result === 'string' ? result : undefined
 }
 
-function compile(pattern: string): RegExp | undefined {
-  // Flags at the very start hold for all of it; elsewhere they cannot be had.
-  const flags = /^\(\?([imsU]+)\)/.exec(pattern)
-  const rest = pattern
-    .slice(flags?.[0].length ?? 0)
-    .replaceAll('\\A', '^')
-    .replaceAll('\\z', '$')
-    .replaceAll('(?P<', '(?<')
-    .replace(/\[:(\^?)([a-z]+):\]/g, (whole, not, name) => (not === '' ? (classes[name] ?? whole) : whole))
-  // Go forbids what looks around or back; an expression must not run for ever either.
-  if (/\(\?<?[=!]|\\[1-9]/.test(rest) || repeatsRepetition(rest)) return undefined
-  const letters = (flags?.[1] ?? '').replace('U', '')
+function compile(pattern: string): GoRegExp | string {
+  let result = cache.get(pattern)
+  if (result !== undefined) return result
   try {
-    return new RegExp(rest, `${letters}u`)
-  } catch {
-    return withoutUnicode(rest, letters)
+    result = RE2JS.compile(pattern)
+  } catch (error) {
+    if (!(error instanceof RE2JSSyntaxException)) throw error
+    result = `error parsing regexp: ${error.getDescription()}: \`${error.getPattern() ?? ''}\``
   }
-}
-
-/** The unicode flag forbids escapes that Go allows: `\-`, `\_`. */
-function withoutUnicode(source: string, flags: string): RegExp | undefined {
-  try {
-    return new RegExp(
-      source.replace(/\\([-_"'`,:;<>=@#%&~ !])/g, (_, char) => (char === '-' ? '\\x2d' : char)),
-      `${flags}u`,
-    )
-  } catch {
-    return undefined
-  }
-}
-
-/** `(a+)+` takes for ever here on a long string that does not match; Go's matcher does not. */
-function repeatsRepetition(source: string): boolean {
-  const plain = source.replace(/\\./g, '_').replace(/\[[^\]]*\]/g, '_')
-  return /\((?:\?:|\?<\w+>)?[^()]*[*+][^()|]*\)[*+]/.test(plain) && /\((?:\?:|\?<\w+>)?_?[*+]\)[*+]/.test(plain)
+  if (cache.size >= maxCached) cache.clear()
+  cache.set(pattern, result)
+  return result
 }

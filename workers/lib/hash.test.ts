@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
-import { md5 } from '../apimachinery/md5.ts'
+import { md5 } from './hash.ts'
 
 test('MD5 is what everybody else makes of the same text, whatever its length', () => {
   for (const length of [0, 1, 55, 56, 63, 64, 200]) {

@@ -1,6 +1,7 @@
 // The devices that people read from, for a value of some length: `head -c 32 /dev/urandom`.
-import { drawnBytes } from '../lib/drawn-bytes.ts'
+
 import { fromUtf8 } from '../apimachinery/utf8.ts'
+import { drawnBytes } from '../lib/drawn-bytes.ts'
 
 const most = 10_000_000
 

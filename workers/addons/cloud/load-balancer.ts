@@ -1,10 +1,11 @@
 // One load balancer: leads connections to its address on to a port of the instances behind it, as long as they say that they
 // are well. It knows nothing of Kubernetes; who is behind that port is for kube-proxy to know.
+
+import { isWithin } from '../../lib/ip.ts'
 import type { CloudLoadBalancer } from '../../protocols/cloud.ts'
 import type { Http, Tcp } from '../../protocols/http.ts'
 import type { Timer } from '../../simulation/agenda.ts'
 import type { Host, Listener, ServerExchange } from '../../simulation/host.ts'
-import { isWithin } from './address-range.ts'
 
 const checkMs = 5_000
 const checkTimeoutMs = 2_000

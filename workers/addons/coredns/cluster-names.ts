@@ -1,6 +1,8 @@
 // The names of a cluster and their answers: pure. Like coredns/plugin/kubernetes, and the DNS specification of Kubernetes.
+
 import type { Service } from '../../apis/core/types.ts'
 import type { Endpoint, EndpointPort, EndpointSlice } from '../../apis/discovery/types.ts'
+import { parseIp } from '../../lib/ip.ts'
 import type { DnsAnswer, DnsRequest, DnsResponse } from '../../protocols/dns.ts'
 
 export type ClusterNames = {
@@ -156,6 +158,5 @@ function answerAddress(name: string, type: DnsRequest['type'], names: ClusterNam
 }
 
 function isIPv4(text: string): boolean {
-  const parts = text.split('.')
-  return parts.length === 4 && parts.every((part) => /^\d{1,3}$/.test(part) && Number(part) <= 255)
+  return parseIp(text)?.bits === 32
 }

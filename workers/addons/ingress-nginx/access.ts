@@ -1,10 +1,12 @@
 // Who may come in, and whom a canary gets. Like the access rules in nginx.tmpl and rootfs/etc/nginx/lua/balancer.lua.
-import { apr1 } from '../../lib/apr1.ts'
+
 import { decodeBase64 } from '../../apimachinery/base64.ts'
 import { byteLength } from '../../apimachinery/bytes-in-text.ts'
-import { sha1 } from '../../apimachinery/sha1.ts'
 import { utf8Bytes } from '../../apimachinery/utf8.ts'
+import { apr1 } from '../../lib/apr1.ts'
 import { goRegExp } from '../../lib/go-regexp.ts'
+import { sha1 } from '../../lib/hash.ts'
+import { isWithin } from '../../lib/ip.ts'
 import type { HttpRequest } from '../../protocols/http.ts'
 import type { Canary, LocationRules } from './annotations.ts'
 
@@ -25,14 +27,6 @@ export function refusalOf(
   return mayLogIn(list, request.headers['authorization'] ?? '') ? undefined : 401
 }
 
-/** `10.0.0.0/8`, or an address. */
-function isWithin(address: string, range: string): boolean {
-  const [base = '', bits = '32'] = range.split('/')
-  const whole = (text: string) => text.split('.').reduce((sum, part) => sum * 256 + Number(part), 0)
-  const size = 2 ** (32 - Number(bits))
-  return Math.floor(whole(address) / size) === Math.floor(whole(base) / size)
-}
-
 /** `list`: lines as htpasswd writes them. */
 function mayLogIn(list: string, authorization: string): boolean {
   const given = decodeBase64(/^Basic (.+)$/i.exec(authorization)?.[1] ?? '') ?? ''
@@ -45,9 +39,7 @@ function mayLogIn(list: string, authorization: string): boolean {
   if (hash.startsWith('{PLAIN}')) return hash === `{PLAIN}${password}`
   const digest = utf8Bytes(decodeBase64(hash.replace(/^\{SHA\}/, '')) ?? '')
   return (
-    hash.startsWith('{SHA}') &&
-    digest.map((byte) => byte.toString(16).padStart(2, '0')).join('') ===
-      sha1(String.fromCharCode(...utf8Bytes(password)))
+    hash.startsWith('{SHA}') && digest.map((byte) => byte.toString(16).padStart(2, '0')).join('') === sha1(password)
   )
 }
 

@@ -1,11 +1,11 @@
 // What the controller reads in Secrets: certificates for hosts, and passwords. Like createServers in controller.go, and store.
 import { decodeBase64 } from '../../apimachinery/base64.ts'
+import type { Secret } from '../../apis/core/types.ts'
+import type { Ingress } from '../../apis/networking/types.ts'
 import { makeCertificate, readCertificateRequest } from '../../lib/x509/certificate.ts'
 import { toPem } from '../../lib/x509/der.ts'
 import { drawn, makePrivateKey, makeRequest, modulusOf } from '../../lib/x509/keys.ts'
 import { isCertificateFor, readServerCertificate } from '../../lib/x509/server-certificate.ts'
-import type { Secret } from '../../apis/core/types.ts'
-import type { Ingress } from '../../apis/networking/types.ts'
 
 /** As PEM, by host, and what is wrong with those that are not there. */
 export function certificatesOf(

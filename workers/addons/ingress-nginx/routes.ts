@@ -1,7 +1,8 @@
 // Which Service a request is for: what ingress-nginx makes of its Ingresses, as plain functions of them.
 // Like controller.go's getBackendServers and the locations of nginx that its template writes.
-import { goRegExp } from '../../lib/go-regexp.ts'
+
 import type { Ingress, IngressServiceBackend } from '../../apis/networking/types.ts'
+import { goRegExp } from '../../lib/go-regexp.ts'
 import {
   annotationOf,
   type Canary,

@@ -1,10 +1,7 @@
-// Whether NetworkPolicies let a connection pass: what leaves a pod is asked of the policies that select it for egress, what
-// reaches one of those that select it for ingress, and both have to allow it. Like pkg/networkpolicy/networkpolicy.go of
-// sigs.k8s.io/kube-network-policies.
 import { fromLabelSelector, type Labels, matchesSelector } from '../../apimachinery/label-selector.ts'
 import type { Pod } from '../../apis/core/types.ts'
-import { containsRange, parseCidr } from '../../apis/networking/cidr.ts'
 import type { IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../../apis/networking/types.ts'
+import { containsIp, parseCidr } from '../../lib/ip.ts'
 
 /** The first packet of a connection. The destination is behind all Services: policies are about pods. */
 export type Packet = {
@@ -114,5 +111,5 @@ function isInBlock(address: string, { cidr, except = [] }: IPBlock): boolean {
 
 function isInRange(address: string, range: string): boolean {
   const [outer, inner] = [parseCidr(range), parseCidr(`${address}/32`)]
-  return outer !== undefined && inner !== undefined && containsRange(outer, inner)
+  return outer !== undefined && inner !== undefined && containsIp(outer, inner)
 }

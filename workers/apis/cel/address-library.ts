@@ -1,5 +1,7 @@
 // Like apiserver/pkg/cel/library/ip.go and cidr.go.
+
 import type { Environment } from '@marcbachmann/cel-js'
+import { containsIp, formatIp, type Ip, networkOf, parseStrictIp } from '../../lib/ip.ts'
 import { addOnce } from './string-library.ts'
 import { CelCidr, CelIp } from './value-types.ts'
 
@@ -46,48 +48,25 @@ function cidrOf(text: string): CelCidr {
   return cidr
 }
 
+/** Kubernetes rejects IPv4-mapped IPv6 addresses. */
 function parseIp(text: string): CelIp | undefined {
-  if (text.includes(':')) return parseIpv6(text)
-  const parts = text.split('.')
-  const isByte = (part: string) => /^(0|[1-9]\d{0,2})$/.test(part) && Number(part) < 256
-  if (parts.length !== 4 || !parts.every(isByte)) return undefined
-  return new CelIp(
-    text,
-    parts.reduce((bits, part) => bits * 256n + BigInt(part), 0n),
-    4,
-  )
-}
-
-/** Without zones and without IPv4 in it, which Kubernetes does not take either. */
-function parseIpv6(text: string): CelIp | undefined {
-  const halves = text.split('::')
-  if (halves.length > 2 || !/^[0-9a-fA-F:]+$/.test(text)) return undefined
-  const [head = [], tail = []] = halves.map((half) => (half === '' ? [] : half.split(':')))
-  const missing = 8 - head.length - tail.length
-  if (halves.length === 2 ? missing < 1 : missing !== 0) return undefined
-  const groups = [...head, ...Array.from({ length: missing }, () => '0'), ...tail]
-  if (!groups.every((group) => /^[0-9a-fA-F]{1,4}$/.test(group))) return undefined
-  const bits = groups.reduce((all, group) => (all << 16n) + BigInt(`0x${group}`), 0n)
-  return bits >> 32n === 0xffffn ? undefined : new CelIp(text, bits, 6)
+  const ip = parseStrictIp(text)
+  return ip && ip.address >> 32n !== 0xffffn ? new CelIp(text, ip.address, ip.bits === 32 ? 4 : 6) : undefined
 }
 
 function parseCidr(text: string): CelCidr | undefined {
   const [address = '', prefix = '', more] = text.split('/')
   const ip = parseIp(address)
   if (ip === undefined || more !== undefined || !/^(0|[1-9]\d{0,2})$/.test(prefix)) return undefined
-  return Number(prefix) <= widthOf(ip) ? new CelCidr(ip, Number(prefix)) : undefined
+  return Number(prefix) <= plainIp(ip).bits ? new CelCidr(ip, Number(prefix)) : undefined
 }
 
-function widthOf({ family }: CelIp): number {
-  return family === 4 ? 32 : 128
-}
-
-function networkOf(ip: CelIp, prefix: number): bigint {
-  return ip.bits >> BigInt(widthOf(ip) - prefix)
+function plainIp({ family, bits }: CelIp): Ip {
+  return { bits: family === 4 ? 32 : 128, address: bits }
 }
 
 function contains({ ip, prefix }: CelCidr, other: CelIp): boolean {
-  return ip.family === other.family && networkOf(ip, prefix) === networkOf(other, prefix)
+  return containsIp({ ...plainIp(ip), prefix }, plainIp(other))
 }
 
 function containsCidr(cidr: CelCidr, other: CelCidr): boolean {
@@ -95,18 +74,8 @@ function containsCidr(cidr: CelCidr, other: CelCidr): boolean {
 }
 
 function masked({ ip, prefix }: CelCidr): CelCidr {
-  const bits = networkOf(ip, prefix) << BigInt(widthOf(ip) - prefix)
-  return new CelCidr(new CelIp(formatIp(bits, ip.family), bits, ip.family), prefix)
-}
-
-function formatIp(bits: bigint, family: 4 | 6): string {
-  if (family === 4) return [24n, 16n, 8n, 0n].map((shift) => (bits >> shift) & 255n).join('.')
-  const groups = Array.from({ length: 8 }, (_, i) => ((bits >> BigInt(112 - 16 * i)) & 0xffffn).toString(16)).join(':')
-  const zeros = [...`:${groups}:`.matchAll(/(?::0(?=:))+/g)]
-    .map(([found]) => found)
-    .sort((a, b) => b.length - a.length)[0]
-  if (zeros === undefined || zeros.length < 4) return groups
-  return `:${groups}:`.replace(zeros, ':').replace(/^:(?!:)|(?<!:):$/g, '')
+  const network = networkOf({ ...plainIp(ip), prefix })
+  return new CelCidr(new CelIp(formatIp(network), network.address, ip.family), prefix)
 }
 
 function textOf({ ip, prefix }: CelCidr): string {

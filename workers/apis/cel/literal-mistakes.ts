@@ -1,7 +1,7 @@
 // What is wrong with an expression although its types fit, as cel-go finds it out before anything runs: lists and maps of
 // mixed types, keys that a map cannot have, and constants that a function does not take. Like cel-go/cel/validator.go.
 import type { ASTNode } from '@marcbachmann/cel-js'
-import { goRegExpError } from '../go-regexp-error.ts'
+import { goRegExpError } from '../../lib/go-regexp.ts'
 import { type Mistake, placeOf, typeOf } from './compile-error.ts'
 import { formatMistake } from './format-mistake.ts'
 import { childrenOf, nodesIn } from './syntax-tree.ts'

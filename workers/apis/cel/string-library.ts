@@ -1,7 +1,7 @@
 // cel-go's string extension that cel-js lacks, and Kubernetes' find and findAll.
 // Like cel-go/ext/strings.go and apiserver/pkg/cel/library/regex.go.
 import type { Environment } from '@marcbachmann/cel-js'
-import { goRegExp } from '../../lib/go-regexp.ts'
+import { type GoRegExp, goRegExp } from '../../lib/go-regexp.ts'
 
 export function addStrings(environment: Environment): void {
   const add = (signature: string, handler: (...values: never[]) => unknown) => addOnce(environment, signature, handler)
@@ -98,16 +98,14 @@ function substring(text: string, from: number, to: number): string {
   return chars.slice(from, to).join('')
 }
 
-function expressionOf(pattern: string): RegExp {
+function expressionOf(pattern: string): GoRegExp {
   const expression = goRegExp(pattern)
   if (expression === undefined) throw new Error(`Illegal regex: error parsing regexp: \`${pattern}\``)
   return expression
 }
 
 function findAll(text: string, pattern: string, most: number): string[] {
-  const found = [...text.matchAll(new RegExp(expressionOf(pattern), `${expressionOf(pattern).flags}g`))].map(
-    ([one]) => one,
-  )
+  const found = [...expressionOf(pattern).matchAll(text)].map(([one]) => one)
   return most < 0 ? found : found.slice(0, most)
 }
 

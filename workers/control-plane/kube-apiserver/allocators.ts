@@ -1,5 +1,7 @@
 // Who has which cluster IP and which node port. Known from the Services there are; nothing else is stored.
 // Like pkg/registry/core/service/ipallocator and portallocator.
+
+import { ipv4Range, ipv4ToNumber, numberToIpv4 } from '../../lib/ip.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Random } from '../../simulation/random.ts'
 
@@ -60,13 +62,14 @@ export class ClusterIpAllocator {
   /** `cidr` as in --service-cluster-ip-range. */
   constructor(cidr: string, choices: Host['choices']) {
     this.#choices = choices
-    const [address = '', bits = '32'] = cidr.split('/')
-    const size = 2 ** (32 - Number(bits))
+    const range = ipv4Range(cidr)
+    if (!range) throw new Error(`invalid CIDR address: ${cidr}`)
+    const { base, size } = range
     // The network's own address is never given out, nor its broadcast address.
     const usable = Math.max(1, size - 2)
     const dynamicFrom = Math.min(Math.max(16, Math.floor(size / 16)), 256)
     this.#numbers = new NumberAllocator(
-      toNumber(address) + 1,
+      base + 1,
       usable,
       Math.min(dynamicFrom, usable) - 1,
       choices.random('cluster-ip'),
@@ -75,29 +78,29 @@ export class ClusterIpAllocator {
 
   /** The API server's own Service has the first address. */
   get first(): string {
-    return toAddress(this.#numbers.first)
+    return numberToIpv4(this.#numbers.first)
   }
 
   has(address: string): boolean {
-    return this.#numbers.has(toNumber(address))
+    return this.#numbers.has(ipv4ToNumber(address))
   }
 
   take(address: string): boolean {
-    return this.#numbers.take(toNumber(address))
+    return this.#numbers.take(ipv4ToNumber(address))
   }
 
   takeAny(service: string): string | undefined {
     const free = this.#numbers.findFree()
     if (free === undefined) return undefined
-    const address = this.#choices.choose('cluster-ip', service, toAddress(free), (ip) =>
-      this.#numbers.isFree(toNumber(ip)),
+    const address = this.#choices.choose('cluster-ip', service, numberToIpv4(free), (ip) =>
+      this.#numbers.isFree(ipv4ToNumber(ip)),
     )
     this.take(address)
     return address
   }
 
   release(address: string): void {
-    this.#numbers.release(toNumber(address))
+    this.#numbers.release(ipv4ToNumber(address))
   }
 }
 
@@ -141,12 +144,4 @@ export class NodePortAllocator {
   release(port: number): void {
     this.#numbers.release(port)
   }
-}
-
-function toNumber(address: string): number {
-  return address.split('.').reduce((number, part) => number * 256 + Number(part), 0)
-}
-
-function toAddress(number: number): string {
-  return [24, 16, 8, 0].map((shift) => Math.floor(number / 2 ** shift) % 256).join('.')
 }

@@ -1,7 +1,8 @@
 // Who is asking: a client certificate's subject, the bearer of a token, or nobody we know; and for whom, if the one who
 // asks may speak for others. Like apiserver/pkg/authentication/request. Users are kept: the same one is the same value.
-import { sha256 } from '../../lib/hash.ts'
+
 import { unauthorizedStatus } from '../../apimachinery/status-error.ts'
+import { sha256 } from '../../lib/hash.ts'
 import type { KubeApiRequest } from '../../protocols/kube-api.ts'
 import type { User } from './request-context.ts'
 import type { Server } from './server.ts'

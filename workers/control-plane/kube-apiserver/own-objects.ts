@@ -4,9 +4,9 @@
 
 import { base32 } from '../../apimachinery/base32.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
-import { sha256 } from '../../lib/hash.ts'
 import { formatTime } from '../../apimachinery/time.ts'
 import type { Lease } from '../../apis/coordination/types.ts'
+import { sha256 } from '../../lib/hash.ts'
 import type { Host } from '../../simulation/host.ts'
 import { ownWrite } from './own-write.ts'
 import type { Server } from './server.ts'

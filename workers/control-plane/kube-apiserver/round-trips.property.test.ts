@@ -1,7 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { createMergePatch } from '../../apimachinery/merge-patch.ts'
 import { PatchError } from '../../apimachinery/patch-error.ts'
-import { createTwoWayMergePatch } from '../../apimachinery/strategic-merge-diff.ts'
 import { printYaml } from '../../apimachinery/yaml-printer.ts'
 import { readYamlDocuments } from '../../apimachinery/yaml-reader.ts'
 import { completeOpenapi } from '../../apis/complete-openapi.ts'
@@ -9,6 +8,7 @@ import { apiVersionOf, type Kind } from '../../apis/define-kind.ts'
 import { kinds } from '../../apis/kinds.ts'
 import type { NamedObject } from '../../apis/testing/random-object.ts'
 import type { RestClient } from '../../client-go/rest-client.ts'
+import { twoWayPatch } from '../../kubectl/apply/strategic-diff.ts'
 import type { WatchEvent } from '../../protocols/kube-api.ts'
 import { Random } from '../../simulation/random.ts'
 import { caseCount } from '../../simulation/testing/soak.ts'
@@ -162,7 +162,7 @@ async function reachable(collection: Collection, at: string, created: NamedObjec
 /** Lists' elements that have not got what tells them apart are no more to be told apart here than by the server. */
 function strategicPatch(created: NamedObject, wish: NamedObject, { schema }: Kind): Json {
   try {
-    return createTwoWayMergePatch(created, wish, completeOpenapi, schema)
+    return twoWayPatch(created, wish, completeOpenapi[schema])
   } catch (error) {
     if (error instanceof PatchError) return createMergePatch({}, { $patch: 'replace', ...wish })
     throw error

@@ -1,6 +1,7 @@
 // What discovery tells of how a resource is stored: when it changes, so has the version. Like discovery.StorageVersionHash.
-import { sha256 } from '../../lib/hash.ts'
+
 import type { Kind } from '../../apis/define-kind.ts'
+import { sha256 } from '../../lib/hash.ts'
 
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 const known = new Map<string, string>()

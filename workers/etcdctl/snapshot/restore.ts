@@ -1,6 +1,6 @@
 // Makes a data directory of a snapshot, for a member of a new group: the keys are those of the snapshot, the members those
 // that the flags name. Like etcdutl/snapshot/v3_snapshot.go Restore.
-import { sha1 } from '../../apimachinery/sha1.ts'
+import { sha1 } from '../../lib/hash.ts'
 import type { EtcdDatabase, EtcdMember } from '../../protocols/etcd.ts'
 import { type Context, exitCodes, Failure } from '../cobra/command.ts'
 import type { Fields } from './console-log.ts'
@@ -112,7 +112,7 @@ function clusterIdOf(members: readonly EtcdMember[]): string {
       .map(({ id }) => id)
       .join('')
       .match(/../g) ?? []
-  return sha1(String.fromCharCode(...bytes.map((byte) => Number.parseInt(byte, 16)))).slice(0, 16)
+  return sha1(Uint8Array.from(bytes, (byte) => Number.parseInt(byte, 16))).slice(0, 16)
 }
 
 /** The files of a member that has just begun, with the snapshot's state. */

@@ -36,8 +36,8 @@ describe('the patch that apply sends', () => {
     expect(plain(patch)).toEqual(
       pod(
         [
-          { $patch: 'delete', name: 'b' },
           { name: 'a', image: 'z' },
+          { $patch: 'delete', name: 'b' },
         ],
         { '$setElementOrder/containers': [{ name: 'a' }] },
       ),

@@ -172,5 +172,8 @@ function mergeLists(
     const other = second.find((one) => matches(item, one))
     return isObject(item) && isObject(other) ? mergePatches(item, other, type) : item
   })
-  return [...merged, ...second.filter((item) => !first.some((one) => matches(one, item)))]
+  const all = [...merged, ...second.filter((item) => !first.some((one) => matches(one, item)))]
+  // Deletions come last, like normalizeSliceOrder.
+  const isDeletion = (item: unknown): boolean => isObject(item) && item['$patch'] === 'delete'
+  return [...all.filter((item) => !isDeletion(item)), ...all.filter(isDeletion)]
 }

@@ -2,6 +2,7 @@
 
 import { printYaml } from '../../apimachinery/yaml-printer.ts'
 import { isApiError, pathOf } from '../../client-go/rest-client.ts'
+import { unifiedHunks } from '../../lib/diff.ts'
 import { patchFor } from '../apply/apply-object.ts'
 import { sendApply } from '../apply/apply-on-server.ts'
 import { warnIfDeleting } from '../apply/apply-options.ts'
@@ -15,7 +16,6 @@ import { logWarning } from '../klog.ts'
 import { matchesLabels } from '../label-match.ts'
 import { withoutManagedFields } from '../printers/printer.ts'
 import { getObject, type Info, infosFromFiles, requireFiles } from '../selection.ts'
-import { unifiedDiff } from '../../lib/diff.ts'
 import { fieldManagerOf, pruneFlags, serverSideFlags, warnOfDefaults } from './apply.ts'
 
 /** How often an object is looked at that changes meanwhile. */
@@ -183,7 +183,7 @@ function writeDiff({ host, out }: Context, pairs: readonly Pair[]): boolean {
   const timeOf = (text: string | undefined) => (text === undefined ? '1970-01-01 00:00:00.000000000 +0000' : now)
   let differs = false
   for (const { name, live, merged } of [...pairs].sort((a, b) => (a.name < b.name ? -1 : 1))) {
-    const hunks = unifiedDiff(live ?? '', merged ?? '')
+    const hunks = unifiedHunks(live ?? '', merged ?? '')
     if (hunks === '') continue
     differs = true
     out(`diff -u -N ${from}/${name} ${to}/${name}\n`)

@@ -1,6 +1,8 @@
 // Which objects a patch or a replacement is for. Names, namespaces and kinds are patterns that have to match as a whole.
 // Like kustomize/api/types/selector.go.
+
 import { matchesSelector, parseSelector } from '../../apimachinery/label-selector.ts'
+import { type GoRegExp, goRegExp, goRegExpError } from '../../lib/go-regexp.ts'
 import { fail } from '../errors.ts'
 import { at, type JsonObject, stringAt } from '../json-value.ts'
 import { type Built, currentId, effectiveNamespace, type Id, originalId } from './built.ts'
@@ -40,15 +42,6 @@ function matches(pattern: string, text: string): boolean {
   return pattern === '' || patternOf(`^(?:${pattern})$`).test(text)
 }
 
-const maxPatternLength = 500
-
-/** Patterns that could take for ever are refused: Go's cannot. */
-export function patternOf(pattern: string): RegExp {
-  if (pattern.length > maxPatternLength || /[+*][^)]*\)[+*{]/.test(pattern))
-    fail(`kustomize: the pattern ${pattern} is too involved for this kubectl`)
-  try {
-    return new RegExp(pattern)
-  } catch {
-    return fail(`error parsing regexp: ${pattern}`)
-  }
+export function patternOf(pattern: string): GoRegExp {
+  return goRegExp(pattern) ?? fail(goRegExpError(pattern) ?? pattern)
 }

@@ -1,5 +1,6 @@
 // The CNI plugin's work: gives each pod an address from the node's pod CIDR and takes it back. Like host-local IPAM,
 // which hands out the next address after the last one and only then those that came back.
+import { ipv4Range, ipv4ToNumber, numberToIpv4 } from '../../lib/ip.ts'
 import type { Host } from '../../simulation/host.ts'
 
 /** Stays over a reboot, so that addresses which the API still shows for pods of before are not given to others. */
@@ -21,12 +22,11 @@ export class PodNetwork {
   }
 
   configure(podCidr: string): void {
-    const [address = '', bits = ''] = podCidr.split('/')
-    const base = numberOf(address)
-    if (base === undefined) return
-    this.#base = base
-    this.#size = 2 ** (32 - Number(bits))
-    const last = (numberOf(this.#host.disk.readText(lastFile) ?? '') ?? 0) - base
+    const range = ipv4Range(podCidr)
+    if (!range) return
+    this.#base = range.base
+    this.#size = range.size
+    const last = ipv4ToNumber(this.#host.disk.readText(lastFile) ?? '') - range.base
     if (last > 1 && last < this.#size) this.#last = last
   }
 
@@ -34,7 +34,7 @@ export class PodNetwork {
   add(pod: string): string | undefined {
     for (let step = 1; step <= this.#size; step++) {
       const at = 2 + ((this.#last - 1 + step - 1) % (this.#size - 3))
-      const next = dotted(this.#base + at)
+      const next = numberToIpv4(this.#base + at)
       if (this.#used.has(next)) continue
       const address = this.#host.choices.choose('pod-ip', pod, next, (recorded) => this.#isFree(recorded))
       this.#last = at
@@ -46,7 +46,7 @@ export class PodNetwork {
   }
 
   #isFree(address: string): boolean {
-    const at = (numberOf(address) ?? 0) - this.#base
+    const at = ipv4ToNumber(address) - this.#base
     return at > 1 && at < this.#size - 1 && !this.#used.has(address)
   }
 
@@ -60,14 +60,4 @@ export class PodNetwork {
     if (!this.#used.delete(address)) return
     this.#host.kernel.removeAddress(address)
   }
-}
-
-function numberOf(address: string): number | undefined {
-  const parts = address.split('.').map(Number)
-  if (parts.length !== 4 || parts.some((part) => !(part >= 0 && part <= 255))) return undefined
-  return parts.reduce((sum, part) => sum * 256 + part, 0)
-}
-
-function dotted(value: number): string {
-  return [24, 16, 8, 0].map((shift) => Math.floor(value / 2 ** shift) % 256).join('.')
 }

@@ -1,8 +1,8 @@
 // A port of a Service in the words of `iptables-save`: the way that a packet takes on a node, chain by chain. Rules that only
 // mark packets for masquerading are left out. Like pkg/proxy/iptables/proxier.go.
 import { base32 } from '../../apimachinery/base32.ts'
-import { sha256 } from '../../lib/hash.ts'
 import type { Service } from '../../apis/core/types.ts'
+import { sha256 } from '../../lib/hash.ts'
 import type { ServicePortRule } from './rules.ts'
 
 /** What the kernel's rules were made of. */

@@ -1,13 +1,10 @@
 // sha256sum, sha1sum and md5sum: digests of files, and whether files still have those that a list says.
-import { md5 } from '../../apimachinery/md5.ts'
-import { sha1 } from '../../apimachinery/sha1.ts'
-import { sha256 } from '../../lib/hash.ts'
-import { utf8Bytes } from '../../apimachinery/utf8.ts'
+import { md5, sha1, sha256 } from '../../lib/hash.ts'
 import { allText, guarded, readOptions, type Tool, type ToolIo, ToolProblem } from './tool.ts'
 
 export const sha256sum = checksum('sha256sum', sha256)
-export const sha1sum = checksum('sha1sum', (text) => sha1(oneByteEach(text)))
-export const md5sum = checksum('md5sum', (text) => md5(oneByteEach(text)))
+export const sha1sum = checksum('sha1sum', sha1)
+export const md5sum = checksum('md5sum', md5)
 
 function checksum(name: string, digest: (text: string) => string): Tool {
   return guarded(name, async (io) => {
@@ -62,8 +59,4 @@ async function check(
   warn(unread, 'listed file could not be read', 'listed files could not be read')
   warn(unlike, 'computed checksum did NOT match', 'computed checksums did NOT match')
   return unlike + unread > 0 ? 1 : 0
-}
-
-function oneByteEach(text: string): string {
-  return Array.from(utf8Bytes(text), (byte) => String.fromCharCode(byte)).join('')
 }

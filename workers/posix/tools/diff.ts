@@ -1,5 +1,5 @@
 // diff: compares two files, always in the unified format.
-import { unifiedHunks } from '../unified-diff.ts'
+import { unifiedHunks } from '../../lib/diff.ts'
 import { allText, guarded, readOptions, ToolProblem } from './tool.ts'
 
 export const diff = guarded('diff', async (io) => {

@@ -1,7 +1,8 @@
 // openssl, as far as somebody needs it who asks the cluster for a certificate: keys, requests, and what is in certificates.
 // Like OpenSSL 3.0. It signs nothing but what signs itself (`req -x509`): the rest is the cluster's, by CertificateSigningRequests.
-import { apr1 } from '../../lib/apr1.ts'
+
 import { fromUtf8 } from '../../apimachinery/utf8.ts'
+import { apr1 } from '../../lib/apr1.ts'
 import { makeCertificate, readCertificate, readCertificateRequest } from '../../lib/x509/certificate.ts'
 import { toPem } from '../../lib/x509/der.ts'
 import {

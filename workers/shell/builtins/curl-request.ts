@@ -1,8 +1,8 @@
 // What curl does: a request, its answer written out. Options are those that people type: -s -S -f -i -I -L -k -v -u -o -X -H -d -m -w,
 // --resolve, --cacert, --cert and --key.
 import { encodeBase64 } from '../../apimachinery/base64.ts'
-import { certificateProblem, readServerCertificate } from '../../lib/x509/server-certificate.ts'
 import { askOverHttps } from '../../client-go/https-text.ts'
+import { certificateProblem, readServerCertificate } from '../../lib/x509/server-certificate.ts'
 import { addressIn } from '../../posix/hosts-file.ts'
 import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import { nginxStatusText } from '../../protocols/http-status.ts'

@@ -2,8 +2,7 @@
 // and default by it. Like apiextensions-apiserver/pkg/apiserver/schema/validation.go and complete.go.
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import { type FieldError, forbidden, formatFieldError, invalid, required } from '../../../apimachinery/field-error.ts'
-import { goRegExp } from '../../../lib/go-regexp.ts'
-import { goRegExpError } from '../../go-regexp-error.ts'
+import { goRegExpError } from '../../../lib/go-regexp.ts'
 import type { Schema } from './json.ts'
 
 type Level = 'root' | 'item' | 'field'
@@ -102,9 +101,8 @@ function valueValidation(schema: Schema, skipAnyOf: boolean, skipFirstAllOf: boo
   errors.push(...each(schema.allOf, (one, i) => nested(one, skipFirstAllOf && i === 0, `${path}.allOf[${i}]`)))
   errors.push(...each(schema.oneOf, (one, i) => nested(one, false, `${path}.oneOf[${i}]`)))
   if (schema.not) errors.push(...nested(schema.not, false, `${path}.not`))
-  if (schema.pattern && goRegExp(schema.pattern) === undefined) {
-    // Some that Go takes cannot be had here.
-    const why = goRegExpError(schema.pattern) ?? `error parsing regexp: \`${schema.pattern}\``
+  const why = schema.pattern ? goRegExpError(schema.pattern) : undefined
+  if (why !== undefined) {
     const detail = `must be a valid regular expression, but isn't: ${why}`
     errors.push(invalid(`${path}.pattern`, schema.pattern, detail))
   }

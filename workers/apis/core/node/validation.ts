@@ -1,8 +1,10 @@
 // Like ValidateNode and ValidateNodeUpdate in pkg/apis/core/validation.
+
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { duplicate, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
 import { labelValueErrors, nameIsDnsSubdomain, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
+import { parseCidr } from '../../../lib/ip.ts'
 import { internalObject } from '../../internal-json.ts'
 import { validateWholeMetaUpdate } from '../../object-meta-validation.ts'
 import { validateResourceQuantity } from '../pod/resource-validation.ts'
@@ -12,7 +14,7 @@ export function validateNode(node: Node): FieldError[] {
   const errors = validateTaints(node.spec?.taints ?? [])
   const cidrs = node.spec?.podCIDRs ?? []
   cidrs.forEach((cidr, i) => {
-    if (!isCidr(cidr)) {
+    if (!parseCidr(cidr)) {
       errors.push(
         invalid(`spec.podCIDRs[${i}]`, cidr, 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)'),
       )
@@ -97,10 +99,4 @@ function validateTaints(taints: readonly Taint[]): FieldError[] {
     seen.add(key)
   })
   return errors
-}
-
-function isCidr(text: string): boolean {
-  const match = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})\/(\d{1,2})$/.exec(text)
-  if (match === null) return /^[0-9a-fA-F:]+\/\d{1,3}$/.test(text)
-  return match.slice(1, 5).every((part) => Number(part) < 256) && Number(match[5]) <= 32
 }

@@ -1,8 +1,10 @@
 // What a pod must be like, and what its status may become; what else of it may change is in update-validation.ts.
 // Like ValidatePodCreate and ValidatePodStatusUpdate in pkg/apis/core/validation.
+
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
 import { dns1123LabelErrors, nameIsDnsSubdomain, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
+import { parseStrictIp } from '../../../lib/ip.ts'
 import {
   validateAnnotations,
   validateLabels,
@@ -154,10 +156,8 @@ function validateNames(spec: PodSpec, path: string): FieldError[] {
   return errors
 }
 
-const ipv4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/
-
 export function validateIp(text: string, path: string): FieldError[] {
-  if (ipv4.test(text) || (/^[0-9a-fA-F:.]+$/.test(text) && text.includes(':'))) return []
+  if (parseStrictIp(text)) return []
   return [invalid(path, text, 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)')]
 }
 

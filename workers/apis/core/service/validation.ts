@@ -1,4 +1,5 @@
 // Like ValidateService and ValidateServiceStatusUpdate in pkg/apis/core/validation.
+
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { duplicate, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
 import {
@@ -7,6 +8,7 @@ import {
   portNumberErrors,
   qualifiedNameErrors,
 } from '../../../apimachinery/name-validation.ts'
+import { parseCidr } from '../../../lib/ip.ts'
 import { validateLabels, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { validatePort } from '../pod/handler-validation.ts'
 import { validateIp } from '../pod/validation.ts'
@@ -191,7 +193,7 @@ function validateBalancer(spec: ServiceSpec): FieldError[] {
     errors.push(forbidden('spec.LoadBalancerSourceRanges', onlyBalanced))
   }
   spec.loadBalancerSourceRanges?.forEach((range, i) => {
-    if (/^[0-9a-fA-F:.]+\/\d{1,3}$/.test(range.trim())) return
+    if (parseCidr(range.trim())) return
     const detail = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)'
     errors.push(invalid(`spec.LoadBalancerSourceRanges[${i}]`, range, detail))
   })

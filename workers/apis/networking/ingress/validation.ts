@@ -1,4 +1,3 @@
-// Like ValidateIngressCreate and ValidateIngressUpdate in pkg/apis/networking/validation.
 import { type FieldError, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
 import {
   dns1123SubdomainErrors,
@@ -9,10 +8,10 @@ import {
   portNumberErrors,
   regexError,
 } from '../../../apimachinery/name-validation.ts'
+import { parseIp } from '../../../lib/ip.ts'
 import { validateIp } from '../../core/pod/validation.ts'
 import type { TypedLocalObjectReference } from '../../core/types.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
-import { parseIp } from '../cidr.ts'
 import type { HTTPIngressPath, Ingress, IngressBackend, IngressRule, IngressSpec, IngressTLS } from '../types.ts'
 
 const classAnnotation = 'kubernetes.io/ingress.class'

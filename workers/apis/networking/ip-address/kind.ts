@@ -1,10 +1,10 @@
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import { type FieldError, invalid, required } from '../../../apimachinery/field-error.ts'
 import { dns1123SubdomainErrors, nameIsPathSegment } from '../../../apimachinery/name-validation.ts'
+import { parseIp } from '../../../lib/ip.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineDoor } from '../../late-kind.ts'
 import { fieldIsImmutable, validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
-import { parseIp } from '../cidr.ts'
 import type { IPAddress, ParentReference } from '../types.ts'
 import { networkingIpAddressTypes } from './types-table.ts'
 

@@ -1,8 +1,10 @@
 // Like ValidateNetworkPolicy in pkg/apis/networking/validation.
+
 import { type FieldError, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
 import { nameIsDnsSubdomain, portNameErrors, portNumberErrors } from '../../../apimachinery/name-validation.ts'
+import { containsIp, parseCidr } from '../../../lib/ip.ts'
 import { validateLabelSelector, validateObjectMeta, validateWholeMetaUpdate } from '../../object-meta-validation.ts'
-import { containsRange, parseCidr, validateCidr } from '../cidr.ts'
+import { validateCidr } from '../cidr.ts'
 import type { IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, NetworkPolicySpec } from '../types.ts'
 
 export function validateNetworkPolicy({ metadata, spec }: NetworkPolicy): FieldError[] {
@@ -84,7 +86,7 @@ function validateBlock({ cidr, except = [] }: IPBlock, path: string): FieldError
     const at = `${path}.except[${i}]`
     errors.push(...validateCidr(one, at))
     const inner = parseCidr(one)
-    if (inner && !(containsRange(range, inner) && range.prefix < inner.prefix)) {
+    if (inner && !(containsIp(range, inner) && range.prefix < inner.prefix)) {
       errors.push(invalid(at, one, 'must be a strict subset of `cidr`'))
     }
   })

@@ -1,10 +1,11 @@
 import { type FieldError, invalid, required } from '../../../apimachinery/field-error.ts'
 import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import { parseCidr } from '../../../lib/ip.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineDoor } from '../../late-kind.ts'
 import { fieldIsImmutable, validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { keepSpec, keepStatus } from '../../strategy.ts'
-import { parseCidr, validateCidr } from '../cidr.ts'
+import { validateCidr } from '../cidr.ts'
 import type { ServiceCIDR } from '../types.ts'
 import { networkingServiceCidrTypes } from './types-table.ts'
 

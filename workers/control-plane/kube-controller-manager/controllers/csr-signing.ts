@@ -2,14 +2,10 @@
 // Like pkg/controller/certificates/signer.
 import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
 import { formatTime } from '../../../apimachinery/time.ts'
-import {
-  type CertificateRequest,
-  makeCertificate,
-  readCertificateRequest,
-} from '../../../lib/x509/certificate.ts'
 import type { CertificateSigningRequest } from '../../../apis/certificates/types.ts'
 import { certificateSigningRequests } from '../../../apis/resources.ts'
 import { WorkQueue } from '../../../client-go/work-queue.ts'
+import { type CertificateRequest, makeCertificate, readCertificateRequest } from '../../../lib/x509/certificate.ts'
 import type { ControllerContext } from '../controller-context.ts'
 import { clientAuth, keyUsages, problemOfKubeletClient, problemOfKubeletServing } from './kubelet-requests.ts'
 

@@ -1,7 +1,6 @@
 // The endpoints controller: lists the addresses behind each Service in an Endpoints object of the same name. Like
 // pkg/controller/endpoint/endpoints_controller.go. The newer form are EndpointSlices.
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { md5 } from '../../../apimachinery/md5.ts'
 import { memoize } from '../../../apimachinery/memoize.ts'
 import { keyOf, splitKey } from '../../../apimachinery/object.ts'
 import type {
@@ -16,6 +15,7 @@ import { endpoints } from '../../../apis/resources.ts'
 import type { Informer } from '../../../client-go/informer.ts'
 import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
 import { WorkQueue } from '../../../client-go/work-queue.ts'
+import { md5 } from '../../../lib/hash.ts'
 import { Late } from '../../../simulation/late.ts'
 import type { ControllerContext } from '../controller-context.ts'
 import { isNamespaceTerminating, isRefusal } from '../pod-control.ts'

@@ -1,11 +1,13 @@
 // Node IPAM: gives every node a range of pod addresses out of the cluster's. Like
 // pkg/controller/nodeipam/ipam/range_allocator.go. IPv4 only. In the same write it tells the node for how long kubelets may
 // keep what they have read; unlike Kubernetes, where pkg/controller/ttl does so, not again when the cluster has grown.
+
 import { keyOf } from '../../../apimachinery/object.ts'
 import type { Node } from '../../../apis/core/types.ts'
 import { nodes } from '../../../apis/resources.ts'
 import { RetryLater } from '../../../client-go/controller.ts'
 import { WorkQueue } from '../../../client-go/work-queue.ts'
+import { ipv4Range, ipv4ToNumber, numberToIpv4 } from '../../../lib/ip.ts'
 import { type ControllerContext, traceRef } from '../controller-context.ts'
 
 export function startNodeIpamController(context: ControllerContext): void {
@@ -74,15 +76,12 @@ export class CidrSet {
   #next = 0
 
   constructor(clusterCidr: string, nodeMask: number) {
-    const [address = '', bits = ''] = clusterCidr.split('/')
-    const parts = address.split('.').map(Number)
-    if (parts.length !== 4 || parts.some((part) => !(part >= 0 && part < 256)) || !(Number(bits) <= nodeMask))
-      throw new Error(`invalid CIDR address: ${clusterCidr}`)
+    const range = ipv4Range(clusterCidr)
+    if (!range || range.size < 2 ** (32 - nodeMask)) throw new Error(`invalid CIDR address: ${clusterCidr}`)
     this.#mask = nodeMask
     this.#size = 2 ** (32 - nodeMask)
-    this.#count = 2 ** (nodeMask - Number(bits))
-    const exact = parts.reduce((sum, part) => sum * 256 + part, 0)
-    this.#base = exact - (exact % 2 ** (32 - Number(bits)))
+    this.#count = range.size / this.#size
+    this.#base = range.base
   }
 
   allocate(): string | undefined {
@@ -92,7 +91,7 @@ export class CidrSet {
     this.#used.add(index)
     this.#next = (index + 1) % this.#count
     const start = this.#base + index * this.#size
-    return `${[24, 16, 8, 0].map((shift) => Math.floor(start / 2 ** shift) % 256).join('.')}/${this.#mask}`
+    return `${numberToIpv4(start)}/${this.#mask}`
   }
 
   isFree(cidr: string): boolean {
@@ -109,7 +108,7 @@ export class CidrSet {
   }
 
   #indexOf(cidr: string): number {
-    const start = (cidr.split('/')[0] ?? '').split('.').reduce((sum, part) => sum * 256 + Number(part), 0)
+    const start = ipv4ToNumber(cidr.split('/')[0] ?? '')
     return Math.floor((start - this.#base) / this.#size)
   }
 }
