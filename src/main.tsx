@@ -9,17 +9,26 @@ import { type ClusterLink, type Connected, connect, openWorker } from './bridge/
 import { continueFromHere } from './bridge/fork.ts'
 import { offerScripting } from './bridge/scripting.ts'
 import { followTerminal } from './bridge/terminal-output.ts'
+import { syncFiles } from './features/manifest-editor/sync-files.ts'
+import { didCrashWhileOpening, markWhileOpening } from './features/sessions/crash-marker.ts'
+import { PageFailure } from './features/sessions/problem-notices.tsx'
 import { followCluster } from './state/cluster-store.ts'
+import { usePageProblems } from './state/page-problems.ts'
 import { speak } from './state/wording.ts'
+import { LazyBoundary } from './ui/lazy-boundary.tsx'
 import './ui/fonts.css'
 import './ui/tokens.css'
 import './ui/base.css'
 
-void open()
+const root = document.getElementById('root')
+if (!root) throw new Error('no #root')
+addEventListener('vite:preloadError', () => usePageProblems.setState({ isChunkMissing: true }))
+open(root).catch((error: unknown) => {
+  reportError(error)
+  createRoot(root).render(<PageFailure hasRun={false} />)
+})
 
-async function open(): Promise<void> {
-  const root = document.getElementById('root')
-  if (!root) throw new Error('no #root')
+async function open(root: HTMLElement): Promise<void> {
   const presenting = new URLSearchParams(location.search).get('presenter')
   if (presenting !== null) {
     await speak()
@@ -28,7 +37,10 @@ async function open(): Promise<void> {
   }
   const link = await clusterLink()
   const { recording, settle } = await firstRun()
+  const wouldCrashAgain = recording.untilMs > 0 && didCrashWhileOpening()
+  markWhileOpening()
   const connected = begin(recording, link)
+  if (wouldCrashAgain) connected.stop('crashed')
   onActing(() => continueFromHere())
   void connected.begun.then(async (replayed) => {
     if (!replayed) return
@@ -39,8 +51,14 @@ async function open(): Promise<void> {
   listenToDrops()
   offerFile()
   offerScripting()
-  await speak()
-  createRoot(root).render(<App />)
+  syncFiles()
+  // If the catalog cannot be loaded, the page is in English.
+  await speak().catch(() => undefined)
+  createRoot(root).render(
+    <LazyBoundary failed={<PageFailure hasRun />}>
+      <App />
+    </LazyBoundary>,
+  )
   void connected.begun.then(() => setTimeout(atRest, restMs))
 }
 

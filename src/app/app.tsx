@@ -1,9 +1,11 @@
-import { lazy, Suspense, useEffect, useState } from 'react'
+import { lazy, useEffect, useState } from 'react'
+import { ProblemNotices } from '../features/sessions/problem-notices.tsx'
 import { useText } from '../i18n/text.ts'
 import { usePlayback } from '../state/playback.ts'
 import { useIsContrastHigh, usePreferences, useTheme } from '../state/preferences.ts'
 import { useRunNotice } from '../state/session.ts'
 import { useSpotlight } from '../state/spotlight.ts'
+import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { TooltipLayer } from '../ui/tooltip-layer.tsx'
 import { actions } from './actions.ts'
 import { ConnectionNotice } from './connection-notice.tsx'
@@ -50,18 +52,19 @@ export function App() {
       {isPhone && <TimeStrip isCompact />}
       <main className="app-main">
         <ConnectionNotice />
-        <Suspense>{isPhone ? <PhoneWorkspace /> : <Workspace />}</Suspense>
+        <LazyBoundary failed={<Workspace />}>{isPhone ? <PhoneWorkspace /> : <Workspace />}</LazyBoundary>
       </main>
       <UpdateNotice />
+      <ProblemNotices />
       {hasNotice && (
-        <Suspense>
+        <LazyBoundary>
           <SessionNotice />
-        </Suspense>
+        </LazyBoundary>
       )}
       {!isPhone && <TimeStrip />}
       <LiveLog />
       <Overlays />
-      <Suspense>{isSpotlit && <Spotlight />}</Suspense>
+      <LazyBoundary>{isSpotlit && <Spotlight />}</LazyBoundary>
       <FirstMinute />
       <TooltipLayer />
     </div>
@@ -79,9 +82,9 @@ function TimeStrip({ isCompact = false }: { readonly isCompact?: boolean }) {
   }, [booted])
   const room = <div className="time-strip" />
   return isDue ? (
-    <Suspense fallback={room}>
+    <LazyBoundary fallback={room}>
       <TimeBar isCompact={isCompact} />
-    </Suspense>
+    </LazyBoundary>
   ) : (
     room
   )

@@ -1,43 +1,89 @@
-import { LoaderCircle, X } from 'lucide-react'
-import { startOver } from '../bridge/commands.ts'
+import { X } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { snapshot, startOver, stopWorker } from '../bridge/commands.ts'
+import { describeInput } from '../features/sessions/describe-input.ts'
+import { dropLastInput, lastInputOf } from '../features/sessions/drop-last-input.ts'
+import { openFresh } from '../features/sessions/open-run.ts'
+import { ReloadButton, SaveButton } from '../features/sessions/problem-notices.tsx'
 import { useText } from '../i18n/text.ts'
-import { setConnection, useConnection } from '../state/connection.ts'
+import { type StopReason, setConnection, useConnection } from '../state/connection.ts'
+import { isLoadFailure } from '../state/page-problems.ts'
 import { Button } from '../ui/button.tsx'
 import { IconButton } from '../ui/icon-button.tsx'
 import { defaultRecording } from './default-recording.ts'
 
-/** Says when the cluster is not there: hung, crashed, being brought back. */
-export function ConnectionNotice() {
+/** Shows that the cluster is opening, restarting or stopped, and what the user can do about it. */
+export function ConnectionNotice(): ReactNode {
   const text = useText('app')
-  const connection = useConnection((state) => state.connection)
+  const recovery = useText('recovery')
+  const { connection, progress } = useConnection()
+  const progressBar = (why: StopReason): ReactNode => (
+    <>
+      <progress aria-label={recovery.opening} value={progress || undefined} />
+      <Button size="small" onClick={() => stopWorker(why)}>
+        {recovery.cancel}
+      </Button>
+    </>
+  )
   switch (connection.phase) {
-    case 'starting':
     case 'live':
       return null
+    case 'starting':
+      return (
+        progress !== undefined && (
+          <div className="notice recovery is-opening">
+            <span role="status">{recovery.opening}</span>
+            {progressBar('canceled')}
+          </div>
+        )
+      )
     case 'restarting':
       return (
-        <div className="notice is-warning" role="alert">
-          <LoaderCircle className="spin" aria-hidden="true" />
-          <span>{connection.why === 'hung' ? text.hung : text.crashed}</span>
+        <div className="notice recovery is-warning">
+          <p role="alert">{connection.why === 'hung' ? text.hung : text.crashed}</p>
+          {progressBar(connection.why)}
         </div>
       )
     case 'restored':
       return (
-        <div className="notice is-success" role="status">
+        <div className="notice recovery is-success" role="status">
           <span>{text.restored}</span>
           <IconButton label={text.close} size="small" icon={<X />} onClick={() => setConnection({ phase: 'live' })} />
         </div>
       )
     case 'failed':
-      return (
-        <div className="notice is-danger" role="alert">
-          <span>
-            {text.failed} {connection.message}
-          </span>
-          <Button size="small" onClick={() => void startOver(defaultRecording(location.search))}>
-            {text.fresh}
-          </Button>
-        </div>
-      )
+      return <Stopped why={connection.why} message={connection.message} />
   }
+}
+
+function Stopped({ why, message }: { readonly why: StopReason | undefined; readonly message: string }): ReactNode {
+  const app = useText('app')
+  const text = useText('recovery')
+  const isChunkMissing = isLoadFailure(message)
+  const last = isChunkMissing ? undefined : lastInputOf(snapshot())
+  return (
+    <div className={`notice recovery ${why === 'canceled' ? 'is-warning' : 'is-danger'}`} role="alert">
+      <p>{isChunkMissing ? text.chunkMissing : `${why ? text.stopped[why] : app.failed} ${message}`}</p>
+      {last && (
+        <p>
+          {text.lastInput} <code>{describeInput(last) || last.type}</code>
+        </p>
+      )}
+      <div className="recovery-buttons">
+        {isChunkMissing && <ReloadButton />}
+        {last && (
+          <Button size="small" variant={why === 'canceled' ? 'normal' : 'primary'} onClick={() => void dropLastInput()}>
+            {text.dropLastInput}
+          </Button>
+        )}
+        <Button size="small" onClick={() => void startOver(snapshot())}>
+          {text.retry}
+        </Button>
+        <SaveButton />
+        <Button size="small" onClick={() => void openFresh(defaultRecording(location.search))}>
+          {app.fresh}
+        </Button>
+      </div>
+    </div>
+  )
 }

@@ -1,3 +1,6 @@
+import { NotARecording } from '../bridge/read-recording.ts'
+import { openRun } from '../features/sessions/open-run.ts'
+import { readSessionFile } from '../features/sessions/session-file.ts'
 import { setRunNotice } from '../state/session.ts'
 
 /** A run that is dropped anywhere on the page is opened: a session's file, or a saved picture of the diagram. */
@@ -15,11 +18,6 @@ export function listenToDrops(): void {
 }
 
 async function openFile(file: File): Promise<void> {
-  const [{ readSessionFile }, { openRun }, { NotARecording }] = await Promise.all([
-    import('../features/sessions/session-file.ts'),
-    import('../features/sessions/open-run.ts'),
-    import('../bridge/read-recording.ts'),
-  ])
   try {
     await openRun(readSessionFile(await file.text(), file.name), 'file')
   } catch (error) {

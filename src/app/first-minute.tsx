@@ -1,6 +1,7 @@
-import { lazy, Suspense, useState } from 'react'
+import { lazy, useState } from 'react'
 import { usePlayback } from '../state/playback.ts'
 import { isTourKnown, useTour } from '../state/tour.ts'
+import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 
 const Tour = lazy(async () => ({ default: (await import('../features/tour/tour.tsx')).Tour }))
 const Invitation = lazy(async () => ({ default: (await import('../features/tour/invitation.tsx')).Invitation }))
@@ -10,5 +11,5 @@ export function FirstMinute() {
   const isOpen = useTour((tour) => tour.isOpen)
   const booted = usePlayback((playback) => playback.booted)
   const [isInvited] = useState(() => !isTourKnown())
-  return <Suspense>{isOpen ? <Tour /> : isInvited && booted && !isTourKnown() && <Invitation />}</Suspense>
+  return <LazyBoundary>{isOpen ? <Tour /> : isInvited && booted && !isTourKnown() && <Invitation />}</LazyBoundary>
 }

@@ -1,8 +1,8 @@
 // Which run a visitor finds: what the address holds, what was open in this tab before it was loaded again, or a fresh
 // cluster. What it takes to read the first two is loaded only when it is needed.
 import type { Recording, Replayed } from '../../workers/contract.ts'
-import { currentCluster } from '../state/cluster-store.ts'
-import { useFutures } from '../state/futures.ts'
+import { snapshot } from '../bridge/commands.ts'
+import { keepSession, lastWrites } from '../features/sessions/keep-session.ts'
 import { currentPageView } from '../state/page-view.ts'
 import { forgetTab, lastSession, rememberTab, sessionOfTab, setRunNotice, useSession } from '../state/session.ts'
 import { defaultRecording } from './default-recording.ts'
@@ -30,26 +30,27 @@ export function listenToLinks(): void {
   })
 }
 
-/** The newest that is known of the run in hand. */
-let inHand: Recording | undefined
+/** The last session that opened successfully. */
+let openedId: string | undefined
 
-/** Keeps the run in hand as a session, once somebody has done something in it. */
+/** Autosaves the current run. */
 export function keepRun(recording: Recording): void {
-  inHand = recording
-  if (recording.inputs.length === 0 && useFutures.getState().others.length === 0) return
-  void import('../features/sessions/keep-session.ts').then(({ keepSession }) => keepSession(recording))
+  openedId = useSession.getState().id
+  void keepSession(recording)
 }
 
-/** A reload brings the run back as it is now, with what the browser's storage had no time to take. */
+/** Hands the run to the next page load, including what IndexedDB had no time to store. */
 function leaveRun(): void {
-  if (!inHand) return
   const { id, kept } = useSession.getState()
-  // A fresh cluster is not worth coming back to, nor is what was there before it.
-  if (inHand.inputs.length === 0 && kept !== 'kept') return forgetTab()
-  const { headMs } = currentCluster()
-  // The editor keeps its files itself.
+  // A run that is still opening is opened from its source again.
+  if (openedId !== id && kept === 'not-yet') return
+  const recording = snapshot()
+  // An untouched cluster is not worth reopening, nor is the run before it.
+  if (recording.inputs.length === 0 && kept !== 'kept') return forgetTab()
+  // The editor stores its files itself.
   const { file: _, ...view } = currentPageView()
-  if (!rememberTab(id, { headMs, recording: inHand, view })) rememberTab(id, { headMs })
+  const left = { headMs: recording.untilMs, writtenAt: lastWrites() }
+  if (!rememberTab(id, { ...left, recording, view })) rememberTab(id, left)
 }
 
 /** Offers to go on with what the reader did last time. */

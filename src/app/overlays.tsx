@@ -1,7 +1,8 @@
 // The dialogs that lie over the page, as data: opened by name through the workspace, loaded when first opened.
-import { type ComponentType, lazy, Suspense } from 'react'
+import { type ComponentType, lazy } from 'react'
 import type { Action } from '../state/action.ts'
 import { closeOverlay, useWorkspace } from '../state/workspace.ts'
+import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { actions } from './actions.ts'
 
 export type OverlayProps = { readonly actions: readonly Action[]; readonly onClose: () => void }
@@ -46,8 +47,8 @@ export function Overlays() {
   const spec = overlays.find((overlay) => overlay.name === name)
   if (!spec) return null
   return (
-    <Suspense>
+    <LazyBoundary key={name} onError={closeOverlay}>
       <spec.Overlay actions={actions} onClose={closeOverlay} />
-    </Suspense>
+    </LazyBoundary>
   )
 }

@@ -1,5 +1,6 @@
 import { Component, type ReactNode, Suspense } from 'react'
 import { currentText, useText } from '../i18n/text.ts'
+import { isLoadFailure } from '../state/page-problems.ts'
 import { Button } from '../ui/button.tsx'
 
 /** Holds a panel that loads when it is first opened, and an error in one panel away from the others. */
@@ -30,7 +31,15 @@ class Boundary extends Component<{ readonly children: ReactNode }, { readonly er
   override render() {
     const { error } = this.state
     if (error === undefined) return this.props.children
-    const text = currentText().app
+    const { app: text, recovery } = currentText()
+    // Browsers cache a failed import, so only a reload can fetch it again.
+    if (isLoadFailure(String(error)))
+      return (
+        <div className="panel-note">
+          <p>{text.panelFailed}</p>
+          <Button onClick={() => location.reload()}>{recovery.reload}</Button>
+        </div>
+      )
     return (
       <div className="panel-note" role="alert">
         <p>{text.panelFailed}</p>

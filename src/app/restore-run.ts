@@ -16,7 +16,9 @@ export async function runOfSession(id: string, left: LeftRun): Promise<FirstRun 
   const recording = recordingOf(left) ?? session?.recording
   if (!recording) return undefined
   const name = session?.head.name ?? ''
-  takeSession(id, name)
+  const savedAt = session?.head.savedAt
+  const isTakenByOtherTab = savedAt !== undefined && Array.isArray(left.writtenAt) && !left.writtenAt.includes(savedAt)
+  takeSession(isTakenByOtherTab ? newSessionId() : id, name, savedAt)
   if (session) restoreFutures(session.futures)
   const { hash: _, ...run } = recording
   return {

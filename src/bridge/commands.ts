@@ -14,11 +14,15 @@ import type {
   Speed,
   StepGoal,
   Target,
+  TerminalId,
   TimelineView,
   Why,
 } from '../../workers/contract.ts'
+import { type StopReason, useConnection } from '../state/connection.ts'
+import { usePageProblems } from '../state/page-problems.ts'
 import { usePlayback } from '../state/playback.ts'
-import type { Connected } from './connect.ts'
+import type { Connected, Input } from './connect.ts'
+import { WorkerStoppedError } from './guarded-link.ts'
 
 let connected: Connected | undefined
 /** What must happen before a person can change anything: the past is left by going on from it. */
@@ -35,13 +39,17 @@ export function onActing(prepare: () => Promise<void>): void {
   beforeActing = prepare
 }
 
-function api(): ClusterApi {
+function connection(): Connected {
   if (!connected) throw new Error('not connected')
-  return connected.api()
+  return connected
+}
+
+function api(): ClusterApi {
+  return connection().api()
 }
 
 /** The run is remembered with the input that was just sent, which may take its time, so that a restart brings it back. */
-async function act<T>(send: (cluster: ClusterApi) => Promise<T>): Promise<T> {
+async function act<T>(sent: Input, send: (cluster: ClusterApi) => Promise<T>): Promise<T> {
   if (preparing || usePlayback.getState().isPast) {
     preparing ??= beforeActing?.().finally(() => {
       preparing = undefined
@@ -49,8 +57,15 @@ async function act<T>(send: (cluster: ClusterApi) => Promise<T>): Promise<T> {
     await preparing
   }
   const answer = send(api())
-  void connected?.keep().catch(() => undefined)
+  void connected?.keep(sent).catch(() => undefined)
   return answer
+}
+
+/** For inputs whose callers have no place to show an error. */
+function reportRejection(error: unknown): never {
+  if (error instanceof Error && !(error instanceof WorkerStoppedError))
+    usePageProblems.setState({ rejection: error.message })
+  throw error
 }
 
 export const play = (): Promise<void> => api().play()
@@ -64,13 +79,24 @@ export const timeline = (fromMs: number, toMs: number, parts: number): Promise<T
 export const setSpeed = (speed: Speed): Promise<void> => api().setSpeed(speed)
 
 export const apply = (text: string, file: string, dryRun: boolean): Promise<readonly DocumentResult[]> =>
-  act((cluster) => cluster.apply(text, file, dryRun))
-export const putFile = (name: string, base64: string): Promise<void> => act((cluster) => cluster.putFile(name, base64))
-export const exec = (line: string): Promise<number> => act((cluster) => cluster.exec(line))
-export const interrupt = (): Promise<void> => api().interrupt()
-export const input = (text: string): Promise<void> => act((cluster) => cluster.input(text))
-export const complete = (line: string, cursor: number): Promise<Completion> => api().complete(line, cursor)
-export const chaos = (fault: Fault): Promise<void> => act((cluster) => cluster.chaos(fault))
+  act({ type: 'apply', text, file, dryRun }, (cluster) => cluster.apply(text, file, dryRun))
+export const putFile = (name: string, base64: string): Promise<void> =>
+  act({ type: 'file', name, base64 }, (cluster) => cluster.putFile(name, base64)).catch(reportRejection)
+export const exec = (line: string, terminal?: TerminalId): Promise<number> =>
+  act({ type: 'exec', line, ...inTab(terminal) }, (cluster) => cluster.exec(line, terminal))
+export const interrupt = (terminal?: TerminalId): Promise<void> => api().interrupt(terminal)
+export const input = (text: string, terminal?: TerminalId): Promise<void> =>
+  act({ type: 'stdin', text, ...inTab(terminal) }, (cluster) => cluster.input(text, terminal))
+export const closeTerminal = (terminal: TerminalId): Promise<void> =>
+  act({ type: 'close-terminal', ...inTab(terminal) }, (cluster) => cluster.closeTerminal(terminal)).catch(
+    reportRejection,
+  )
+export const complete = (line: string, cursor: number, terminal?: TerminalId): Promise<Completion> =>
+  api().complete(line, cursor, terminal)
+export const chaos = (fault: Fault): Promise<void> =>
+  act({ type: 'chaos', fault }, (cluster) => cluster.chaos(fault)).catch(reportRejection)
+
+const inTab = (terminal: TerminalId | undefined): { terminal?: TerminalId } => (terminal ? { terminal } : {})
 
 export const columnsOf = (plural: string): ReturnType<ClusterApi['columnsOf']> => api().columnsOf(plural)
 export const inspect = (target: Target): Promise<Inspection | undefined> => api().inspect(target)
@@ -79,7 +105,20 @@ export const tell = (record: number): Promise<CauseStep | undefined> => api().te
 export const schedulingFixes = (podUid: string): Promise<readonly SchedulingFix[] | undefined> =>
   api().schedulingFixes(podUid)
 
-export const recording = (untilMs?: number): Promise<Recording> => api().recording(untilMs)
+/** The run so far, or up to a moment. The whole run is available even when the worker is not. */
+export async function recording(untilMs?: number): Promise<Recording> {
+  if (untilMs !== undefined) return api().recording(untilMs)
+  const { phase } = useConnection.getState().connection
+  if (phase !== 'live' && phase !== 'restored') return snapshot()
+  try {
+    return await api().recording()
+  } catch {
+    return snapshot()
+  }
+}
+
+export const snapshot = (): Recording => connection().snapshot()
+export const stopWorker = (why: StopReason): void => connection().stop(why)
 export const outcome = (): Promise<RunOutcome> => api().outcome()
 
 /** Leaves this run and starts another, as when a link or a file is opened. Says how its replay came out. */

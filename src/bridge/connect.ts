@@ -1,73 +1,57 @@
-// The page's end of the wire to the cluster's Web Worker, and the only comlink on the page. Watches over the worker:
-// one that hangs or crashes is noticed within 2 s and replaced by another that replays the recorded run.
+// The page's connection to the cluster's Web Worker, and the only comlink on the page. It keeps a copy of the run, so that
+// a worker that hangs or crashes can be replaced, and the run can be saved without one.
 import { proxy, wrap } from 'comlink'
 import clusterWorker from '../../workers/cluster.worker.ts?worker&url'
-import type { ClusterApi, Frame, Recording, Replayed, Speed } from '../../workers/contract.ts'
-import { setConnection } from '../state/connection.ts'
+import type { ClusterApi, Frame, RecordedInput, Recording, Replayed, Speed } from '../../workers/contract.ts'
+import { type StopReason, setConnection, useConnection } from '../state/connection.ts'
+import { type GuardedLink, guardLink, WorkerStoppedError } from './guarded-link.ts'
 import { moduleWorker } from './module-worker.ts'
+import { startWatchdog, type Watchdog } from './watchdog.ts'
 
-export type ClusterLink = { readonly api: ClusterApi; terminate(): void; onCrash(handler: () => void): void }
+export type ClusterLink = {
+  readonly api: ClusterApi
+  terminate(): void
+  onCrash(handler: (message?: string) => void): void
+}
 
 /** Starts a Web Worker with a cluster in it. */
 export function openWorker(): ClusterLink {
   const worker = moduleWorker(clusterWorker)
   const remote = wrap<ClusterApi>(worker)
+  const start: ClusterApi['start'] = (recording, onFrame) => remote.start(recording, proxy(onFrame))
   return {
-    api: { ...promisesOf(remote), start: (recording, onFrame) => remote.start(recording, proxy(onFrame)) },
+    api: new Proxy({} as ClusterApi, {
+      get: (_, name) => (name === 'start' ? start : remote[name as keyof ClusterApi]),
+    }),
     terminate: () => worker.terminate(),
-    onCrash: (handler) => worker.addEventListener('error', handler),
+    // The event has no message when the script itself could not be fetched.
+    onCrash: (handler) =>
+      worker.addEventListener('error', ({ message }) => handler(message ?? 'Failed to fetch the worker script')),
   }
 }
 
-/** The remote's methods as plain ones: comlink's proxy answers any name, which a spread would lose. */
-function promisesOf(remote: ReturnType<typeof wrap<ClusterApi>>): Omit<ClusterApi, 'start'> {
-  return {
-    play: () => remote.play(),
-    pause: () => remote.pause(),
-    setSpeed: (speed) => remote.setSpeed(speed),
-    step: (goal) => remote.step(goal),
-    stepBack: (goal) => remote.stepBack(goal),
-    seek: (atMs) => remote.seek(atMs),
-    cancel: () => remote.cancel(),
-    timeline: (fromMs, toMs, parts) => remote.timeline(fromMs, toMs, parts),
-    apply: (text, file, dryRun) => remote.apply(text, file, dryRun),
-    putFile: (name, base64) => remote.putFile(name, base64),
-    exec: (line, terminal) => remote.exec(line, terminal),
-    interrupt: (terminal) => remote.interrupt(terminal),
-    input: (text, terminal) => remote.input(text, terminal),
-    closeTerminal: (terminal) => remote.closeTerminal(terminal),
-    complete: (line, cursor, terminal) => remote.complete(line, cursor, terminal),
-    chaos: (fault) => remote.chaos(fault),
-    columnsOf: (plural) => remote.columnsOf(plural),
-    inspect: (target) => remote.inspect(target),
-    why: (record) => remote.why(record),
-    tell: (record) => remote.tell(record),
-    schedulingFixes: (podUid) => remote.schedulingFixes(podUid),
-    recording: (untilMs) => remote.recording(untilMs),
-    outcome: () => remote.outcome(),
-    fingerprint: () => remote.fingerprint(),
-    ping: () => remote.ping(),
-  }
-}
-
-/** Pings follow one another; the worker counts as hung when this many checks in a row found one unanswered: at most 1.9 s. */
-const checkEveryMs = 380
-const checksMissed = 4
-/** While its cluster boots, a worker may say nothing for this long before it counts as hung. */
-const bootMs = 30_000
 const keepEveryMs = 5000
 const maxRestarts = 3
-/** A visitor meets the cluster at a pace at which what they do can be followed. */
+/** A worker that ran this long resets the count of restarts. */
+const stableAfterMs = 60_000
+/** Slow enough for a first-time user to follow. */
 const firstSpeed: Speed = 'story'
+
+/** An input before the worker has given it a time. */
+export type Input = RecordedInput extends infer I ? (I extends unknown ? Omit<I, 'atMs'> : never) : never
 
 export type Connected = {
   readonly api: () => ClusterApi
-  /** How the first run came out; undefined: it could not be started. */
+  /** The result of opening the first run; undefined if that failed or was canceled. */
   readonly begun: Promise<Replayed | undefined>
-  /** Remembers the run as it is now, to come back to. Called after everything a person does. */
-  readonly keep: () => Promise<void>
-  /** Leaves this run for another; undefined: it could not be started. */
+  /** Refreshes the page's copy of the run. `sent` is an input that was just sent, which the worker may never confirm. */
+  readonly keep: (sent?: Input) => Promise<void>
+  /** The page's copy of the run, with unconfirmed inputs. Needs no worker. */
+  readonly snapshot: () => Recording
+  /** Replaces the run; undefined if that failed or was canceled. */
   readonly restart: (recording: Recording) => Promise<Replayed | undefined>
+  /** Terminates the worker and leaves the next step to the user. */
+  readonly stop: (why: StopReason) => void
   readonly close: () => void
 }
 
@@ -78,123 +62,116 @@ export function connect(
   follow: (frame: Frame) => void,
   onKept: (recording: Recording) => void = () => undefined,
 ): Connected {
-  let link: ClusterLink
+  let link: GuardedLink
+  let watchdog: Watchdog
   let kept = first
+  let unconfirmed: readonly RecordedInput[] = []
   let headMs = 0
-  let unanswered = 0
   let restarts = 0
-  let generation = 0
-  let startedAtMs = 0
-  let heardAtMs = 0
-  let isUp = false
-  /** How time is to pass: as it did before a restart. */
+  let isLive = false
+  /** Carried over to the next worker. */
   let pace: { playing: boolean; speed: Speed } = { playing: true, speed: firstSpeed }
 
-  const start = async (recording: Recording): Promise<Replayed> => {
-    const mine = ++generation
-    const { playing, speed } = pace
-    let hasStarted = false
-    link = open()
-    link.onCrash(() => mine === generation && void revive('crashed'))
-    unanswered = 0
-    isUp = false
-    startedAtMs = heardAtMs = performance.now()
-    // Before the start, so that a pace chosen while the cluster boots is kept.
-    await link.api.setSpeed(speed)
-    if (playing) await link.api.play()
-    const replayed = await link.api.start(recording, (frame) => {
-      if (mine !== generation) return
-      headMs = frame.headMs
-      unanswered = 0
-      heardAtMs = performance.now()
-      // Thousands of machines are switched on in one instant, which takes seconds.
-      isUp = hasStarted || frame.booted
-      if (hasStarted) pace = { playing: frame.playing, speed: frame.speed }
-      follow(frame)
-    })
-    if (mine !== generation) return replayed
-    kept = recording
-    hasStarted = isUp = true
-    return replayed
+  const snapshot = (): Recording => {
+    if (unconfirmed.length === 0 && headMs <= kept.untilMs) return kept
+    const { hash: _, ...run } = kept
+    const lastMs = run.inputs.at(-1)?.atMs ?? 0
+    const sent = unconfirmed.map((input) => ({ ...input, atMs: Math.max(input.atMs, lastMs, run.untilMs) }))
+    return { ...run, inputs: [...run.inputs, ...sent], untilMs: Math.max(run.untilMs, headMs) }
   }
-  const revive = async (why: 'hung' | 'crashed'): Promise<void> => {
-    link.terminate()
-    if (performance.now() - startedAtMs > 60_000) restarts = 0
-    if (++restarts > maxRestarts) {
-      generation++
-      setConnection({ phase: 'failed', message: '' })
-      return
-    }
+  const terminate = (): void => {
+    isLive = false
+    watchdog.stop()
+    link.stop()
+  }
+  const stop = (why: StopReason | undefined, message = ''): undefined => {
+    terminate()
+    setConnection({ phase: 'failed', message, ...(why && { why }) })
+  }
+  const recover = async (why: 'hung' | 'crashed', message = ''): Promise<Replayed | undefined> => {
+    if (isLive) onKept(snapshot())
+    // A replay is deterministic: one that hangs will hang again. A crash may be a failed download.
+    if (++restarts > maxRestarts || (why === 'hung' && !isLive)) return stop(why, message)
+    terminate()
     setConnection({ phase: 'restarting', why })
-    const mine = generation + 1
-    try {
-      const { hash: _, ...run } = kept
-      await start({ ...run, untilMs: Math.max(kept.untilMs, headMs) })
-      if (mine === generation) setConnection({ phase: 'restored' })
-    } catch (error) {
-      if (mine === generation) setConnection({ phase: 'failed', message: messageOf(error) })
-    }
+    return start(snapshot(), 'restored')
   }
-  const keep = async (): Promise<void> => {
-    const mine = generation
-    const recording = await link.api.recording()
-    if (mine !== generation) return
+  const start = async (recording: Recording, phase: 'live' | 'restored'): Promise<Replayed | undefined> => {
+    const { playing, speed } = pace
+    const worker = open()
+    const own = guardLink(worker)
+    let liveSinceMs = Number.POSITIVE_INFINITY
+    let recovery: Promise<Replayed | undefined> | undefined
+    const onFailure = (why: 'hung' | 'crashed', message?: string): void => {
+      if (own.isStopped()) return
+      if (performance.now() - liveSinceMs > stableAfterMs) restarts = 0
+      recovery = recover(why, message)
+    }
+    const onFrame = (frame: Frame): void => {
+      if (own.isStopped()) return
+      watchdog.feed(isLive ? 'live' : frame.booted ? 'replaying' : 'booting')
+      headMs = frame.headMs
+      if (isLive) pace = { playing: frame.playing, speed: frame.speed }
+      else if (recording.untilMs > 0)
+        useConnection.setState({ progress: Math.min(1, frame.headMs / (frame.goalMs || recording.untilMs)) })
+      follow(frame)
+    }
+    link = own
     kept = recording
-    onKept(recording)
-  }
-  const check = () => {
-    if (document.hidden) return
-    if (!isUp) {
-      if (performance.now() - heardAtMs > bootMs) void revive('hung')
-      return
-    }
-    if (unanswered >= checksMissed) {
-      void revive('hung')
-      return
-    }
-    const mine = generation
-    if (unanswered++ === 0)
-      link.api.ping().then(
-        () => {
-          if (mine === generation) unanswered = 0
-        },
-        () => undefined,
-      )
-  }
-  const begin = async (recording: Recording): Promise<Replayed | undefined> => {
+    unconfirmed = []
+    headMs = 0
+    worker.onCrash((message) => onFailure('crashed', message))
+    watchdog = startWatchdog(
+      () => own.api.ping(),
+      () => onFailure('hung'),
+    )
+    useConnection.setState({ progress: recording.untilMs > 0 ? 0 : undefined })
     try {
-      const replayed = await start(recording)
-      setConnection({ phase: 'live' })
+      // Before the start, so that a pace chosen while the cluster boots is kept.
+      await own.api.setSpeed(speed)
+      if (playing) await own.api.play()
+      const replayed = await own.api.start(recording, onFrame)
+      isLive = true
+      liveSinceMs = performance.now()
+      watchdog.feed('live')
+      setConnection({ phase })
       return replayed
     } catch (error) {
-      setConnection({ phase: 'failed', message: messageOf(error) })
-      return undefined
+      return own.isStopped() ? recovery : stop(undefined, error instanceof Error ? error.message : String(error))
     }
   }
-  const restart = (recording: Recording): Promise<Replayed | undefined> => {
-    link.terminate()
-    restarts = 0
-    setConnection({ phase: 'starting' })
-    return begin(recording)
+  const keep = async (sent?: Input): Promise<void> => {
+    if (link.isStopped()) return
+    if (sent) unconfirmed = [...unconfirmed, { ...sent, atMs: headMs }]
+    const covered = new Set(unconfirmed)
+    kept = await link.api.recording()
+    unconfirmed = unconfirmed.filter((input) => !covered.has(input))
+    onKept(kept)
   }
 
-  const checking = setInterval(check, checkEveryMs)
-  const keeping = setInterval(() => void keep().catch(() => undefined), keepEveryMs)
-  const begun = begin(first)
+  addEventListener('unhandledrejection', ignoreStoppedWorker)
+  const keeping = setInterval(() => isLive && void keep().catch(() => undefined), keepEveryMs)
+  setConnection({ phase: 'starting' })
   return {
     api: () => link.api,
-    begun,
+    begun: start(first, 'live'),
     keep,
-    restart,
+    snapshot,
+    restart: (recording) => {
+      terminate()
+      restarts = 0
+      setConnection({ phase: 'starting' })
+      return start(recording, 'live')
+    },
+    stop,
     close: () => {
-      clearInterval(checking)
       clearInterval(keeping)
-      generation++
-      link.terminate()
+      terminate()
     },
   }
 }
 
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error)
+/** The connection notice reports a stopped worker once, so callers that do not wait for a result need no handler. */
+function ignoreStoppedWorker(event: PromiseRejectionEvent): void {
+  if (event.reason instanceof WorkerStoppedError) event.preventDefault()
 }

@@ -9,6 +9,7 @@ import { objects } from './en/objects.ts'
 import { palette } from './en/palette.ts'
 import { picture } from './en/picture.ts'
 import { preferences } from './en/preferences.ts'
+import { recovery } from './en/recovery.ts'
 import { terminal } from './en/terminal.ts'
 import { timeline } from './en/timeline.ts'
 
@@ -23,6 +24,7 @@ export const en = {
   palette,
   picture,
   preferences,
+  recovery,
   terminal,
   timeline,
 }

@@ -11,12 +11,14 @@ import { objects } from './ko/objects.ts'
 import { palette } from './ko/palette.ts'
 import { picture } from './ko/picture.ts'
 import { preferences } from './ko/preferences.ts'
+import { recovery } from './ko/recovery.ts'
 import { terminal } from './ko/terminal.ts'
 import { timeline } from './ko/timeline.ts'
 import type { Messages } from './text.ts'
 
 export const ko: Messages = {
   app,
+  recovery,
   terminal,
   preferences,
   palette,

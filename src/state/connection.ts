@@ -1,6 +1,8 @@
 // How the page stands with the Web Worker in which the cluster lives.
 import { create } from 'zustand'
 
+export type StopReason = 'hung' | 'crashed' | 'canceled'
+
 export type Connection =
   | { readonly phase: 'starting' }
   | { readonly phase: 'live' }
@@ -8,9 +10,14 @@ export type Connection =
   | { readonly phase: 'restarting'; readonly why: 'hung' | 'crashed' }
   /** It is back; told until the reader has seen it. */
   | { readonly phase: 'restored' }
-  | { readonly phase: 'failed'; readonly message: string }
+  /** There is no worker until the user decides how to continue. */
+  | { readonly phase: 'failed'; readonly message: string; readonly why?: StopReason }
 
-export const useConnection = create<{ readonly connection: Connection }>(() => ({ connection: { phase: 'starting' } }))
+export const useConnection = create<{
+  readonly connection: Connection
+  /** How much of a saved run has been opened, 0 to 1; undefined for a new cluster. */
+  readonly progress: number | undefined
+}>(() => ({ connection: { phase: 'starting' }, progress: undefined }))
 
 export function setConnection(connection: Connection): void {
   useConnection.setState({ connection })

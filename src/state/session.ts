@@ -94,6 +94,8 @@ export type LeftRun = {
   readonly headMs: number
   readonly recording?: unknown
   readonly view?: unknown
+  /** `savedAt` of this tab's last writes. */
+  readonly writtenAt?: unknown
 }
 /** What a tab was opened with, so that a reload brings its session back and another address does not. */
 type Tab = { readonly id: string; readonly search: string; readonly hash: string; readonly left?: LeftRun }

@@ -25,7 +25,6 @@ export function EditorPanel() {
   const editor = useRef<CodeEditor | undefined>(undefined)
   useFirstFile()
   useSourceRequests(editor)
-  useStorageEvents()
 
   const goTo = (line: number, column: number) => editor.current?.goTo(line, column)
   const onDrop = async (event: DragEvent) => {
@@ -86,19 +85,4 @@ function useSourceRequests(editor: RefObject<CodeEditor | undefined>): void {
     manifestFiles.select(file.id)
     editor.current?.goTo(request.line, 1)
   }, [request, editor])
-}
-
-function useStorageEvents(): void {
-  useEffect(() => {
-    const onStorage = (event: StorageEvent) => manifestFiles.onStorage(event.key)
-    const onLeave = () => manifestFiles.save()
-    window.addEventListener('storage', onStorage)
-    window.addEventListener('pagehide', onLeave)
-    document.addEventListener('visibilitychange', onLeave)
-    return () => {
-      window.removeEventListener('storage', onStorage)
-      window.removeEventListener('pagehide', onLeave)
-      document.removeEventListener('visibilitychange', onLeave)
-    }
-  }, [])
 }

@@ -89,11 +89,55 @@ describe('files of the editor', () => {
     there.edit(id, 'v3 from there')
     there.save()
     here.onStorage(`wheelhouse.file.${id}`)
-    expect(textsOf(here)).toEqual(['shared-2.yaml: v3 from here'])
+    expect(textsOf(here)).toEqual(['shared.yaml: v3 from there', 'shared-2.yaml: v3 from here'])
     expect(textsOf(there)).toEqual(['shared.yaml: v3 from there'])
     expect(textsOf(open())).toContain('shared-2.yaml: v3 from here')
     expect(loadFiles(storage).files.length + loadFiles(storage).closed.length).toBeGreaterThan(0)
     expect(storage.items.get(`wheelhouse.file.${id}`)).toContain('v3 from there')
+  })
+
+  it('files added in two tabs all survive, even if neither tab gets a storage event', () => {
+    const [here, there] = [open(), open()]
+    here.add('a.yaml', 'from here')
+    there.add('b.yaml', 'from there')
+    here.save()
+    expect(textsOf(open())).toEqual(['a.yaml: from here', 'b.yaml: from there'])
+  })
+
+  it.each([
+    ['moves the cursor', (tab, id) => tab.moveCursor(id, 2, 2)],
+    ['closes the example', (tab, id) => tab.close(id)],
+    ['replaces the example', (tab) => tab.openExample('pod.yaml', 'pod')],
+    ['renames the file', (tab, id) => tab.rename(id, 'other.yaml')],
+    ['edits the file', (tab, id) => tab.edit(id, 'other')],
+  ] satisfies [string, (tab: ReturnType<typeof open>, id: string) => unknown][])(
+    'an edit survives when a stale tab %s',
+    (_, act) => {
+      const here = open()
+      const id = here.openExample('job.yaml', 'job')
+      const stale = open()
+      here.edit(id, 'precious')
+      here.save()
+      act(stale, id)
+      stale.save()
+      expect(loadFiles(storage).files.map(({ text }) => text)).toContain('precious')
+    },
+  )
+
+  it('a file closed in one tab is closed in the other, and can be reopened there', () => {
+    const here = open()
+    const id = here.add('a.yaml', 'text')
+    open().close(id)
+    here.onStorage('wheelhouse.files')
+    expect(textsOf(here)).toEqual([])
+    here.reopen(id)
+    expect(textsOf(open())).toEqual(['a.yaml: text'])
+  })
+
+  it('reopens every file, however many there are', () => {
+    const files = open()
+    for (let i = 0; i < 70; i++) files.add('a.yaml', 'text')
+    expect(textsOf(open())).toHaveLength(70)
   })
 
   it('says when there is no room to keep what was typed', () => {

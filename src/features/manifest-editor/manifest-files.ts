@@ -2,11 +2,12 @@
 // again, an example never takes the place of text that a person has changed, and two tabs of a browser don't overwrite
 // each other's work.
 import { createStore } from 'zustand/vanilla'
+import { freeName, isWorthKeeping, mergeFiles } from './merge-files.ts'
 import {
   browserStorage,
-  changedElsewhere,
   type FileStorage,
   fileName,
+  isFileKey,
   loadFiles,
   type ManifestFile,
   type SavedFiles,
@@ -22,15 +23,21 @@ const closedLimit = 10
 
 export function createManifestFiles(storage: FileStorage | undefined, newId: () => string) {
   const store = createStore<FilesState>(() => ({ ...loadFiles(storage), saved: true }))
-  /** What storage holds, and each file's text as last agreed with other tabs. */
-  let written: SavedFiles = store.getState()
+  /** What storage held when this tab last looked. */
+  let stored: SavedFiles = store.getState()
 
   const set = (next: Partial<SavedFiles>) => store.setState(next)
-  const save = () => {
+  const pull = (): void => {
+    const base = stored
+    stored = loadFiles(storage)
+    set(mergeFiles(base, store.getState(), stored, newId))
+  }
+  const save = (): void => {
+    pull()
     const state = store.getState()
-    const saved = saveFiles(storage, written, state)
+    const saved = saveFiles(storage, stored, state)
     // What could not be written is tried again with the next change.
-    if (saved) written = state
+    stored = saved ? state : loadFiles(storage)
     if (saved !== state.saved) store.setState({ saved })
   }
   const update = (id: string, change: Partial<Omit<ManifestFile, 'id'>>) =>
@@ -93,7 +100,7 @@ export function createManifestFiles(storage: FileStorage | undefined, newId: () 
       if (file === undefined) return
       const rest = files.filter((other) => other !== file)
       const next = id === active ? (rest[Math.min(index, rest.length - 1)]?.id ?? '') : active
-      const again = file.kept && file.text.trim() !== '' ? [file, ...closed].slice(0, closedLimit) : closed
+      const again = isWorthKeeping(file) ? [file, ...closed].slice(0, closedLimit) : closed
       set({ files: rest, active: next, closed: again })
       save()
     },
@@ -105,35 +112,14 @@ export function createManifestFiles(storage: FileStorage | undefined, newId: () 
       set({ files: [...files, again], active: id, closed: closed.filter((other) => other !== file) })
       save()
     },
-    /** Another tab wrote a file: take it over, unless it was changed here as well; then ours goes on under its own name. */
+    /** Takes in what another tab wrote. Writes back only files that storage lacks, or two tabs would trigger each other forever. */
     onStorage(key: string | null) {
-      const theirs = changedElsewhere(key, storage)
-      const { files, active } = store.getState()
-      const ours = files.find((file) => file.id === theirs?.id)
-      if (theirs === undefined || ours === undefined || ours.text === theirs.text) return
-      const agreed = written.files.find((file) => file.id === ours.id)?.text
-      if (agreed === ours.text) {
-        const next = { ...ours, text: theirs.text, kept: theirs.kept }
-        set({ files: files.map((file) => (file === ours ? next : file)) })
-        written = { ...written, files: written.files.map((file) => (file.id === ours.id ? next : file)) }
-        return
-      }
-      const fork = { ...ours, id: newId(), name: freeName(ours.name, files) }
-      set({ files: files.map((file) => (file === ours ? fork : file)), active: active === ours.id ? fork.id : active })
-      // The other tab's entry is its own from here on: forget it without taking it away.
-      written = { ...written, files: written.files.filter((file) => file.id !== ours.id) }
-      save()
+      if (key !== null && !isFileKey(key)) return
+      pull()
+      const { files, saved } = store.getState()
+      if (saved && files.some(({ id }) => !stored.files.some((file) => file.id === id))) save()
     },
   }
-}
-
-/** `web.yaml`, or `web-2.yaml` when there is one already. */
-function freeName(name: string, files: readonly ManifestFile[]): string {
-  const taken = new Set(files.map((file) => file.name))
-  const [, stem = name, extension = ''] = /^(.+?)(\.[\w]+)?$/.exec(name) ?? []
-  let free = name
-  for (let n = 2; taken.has(free); n++) free = `${stem}-${n}${extension}`
-  return free
 }
 
 export const manifestFiles = createManifestFiles(

@@ -1,5 +1,6 @@
 // Keeps the editor's files across reloads, in localStorage: one entry a file, so that an edit writes only its own, at
 // once. What is read back is checked like any input; without storage (a sandboxed frame) nothing is kept and nothing fails.
+import { shallow } from 'zustand/shallow'
 
 export type ManifestFile = {
   readonly id: string
@@ -25,9 +26,7 @@ export type FileStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>
 
 const indexKey = 'wheelhouse.files'
 const fileKey = (id: string): string => `wheelhouse.file.${id}`
-const idOfKey = (key: string): string | undefined => /^wheelhouse\.file\.([\w-]{1,64})$/.exec(key)?.[1]
-const fileLimit = 60
-const closedLimit = 10
+export const isFileKey = (key: string): boolean => key === indexKey || key.startsWith(fileKey(''))
 export const longestText = 1_000_000
 
 export function loadFiles(storage: FileStorage | undefined): SavedFiles {
@@ -35,7 +34,7 @@ export function loadFiles(storage: FileStorage | undefined): SavedFiles {
   const files = idsOf(index['open']).flatMap((id) => loadFile(storage, id) ?? [])
   const closed = idsOf(index['closed']).flatMap((id) => loadFile(storage, id) ?? [])
   const active = files.find((file) => file.id === index['active'])?.id ?? files[0]?.id ?? ''
-  return { files, active, closed: closed.slice(0, closedLimit) }
+  return { files, active, closed }
 }
 
 function loadFile(storage: FileStorage | undefined, id: string): ManifestFile | undefined {
@@ -56,11 +55,11 @@ function loadFile(storage: FileStorage | undefined, id: string): ManifestFile | 
 /** Writes what differs from `before`. False: there is no room, the change would not survive a reload. */
 export function saveFiles(storage: FileStorage | undefined, before: SavedFiles, next: SavedFiles): boolean {
   if (storage === undefined) return false
-  const old = new Set<ManifestFile>([...before.files, ...before.closed])
+  const old = new Map([...before.files, ...before.closed].map((file) => [file.id, file]))
   const all = [...next.files, ...next.closed]
   try {
     for (const file of all)
-      if (!old.has(file) && file.text.length <= longestText) {
+      if (!shallow(old.get(file.id), file) && file.text.length <= longestText) {
         const { id, ...value } = file
         storage.setItem(fileKey(id), JSON.stringify(value))
       }
@@ -68,17 +67,11 @@ export function saveFiles(storage: FileStorage | undefined, before: SavedFiles, 
     const index = { open: ids(next.files), active: next.active, closed: ids(next.closed) }
     storage.setItem(indexKey, JSON.stringify(index))
     const here = new Set(all.map((file) => file.id))
-    for (const { id } of old) if (!here.has(id)) storage.removeItem(fileKey(id))
+    for (const id of old.keys()) if (!here.has(id)) storage.removeItem(fileKey(id))
   } catch {
     return false
   }
   return all.every((file) => file.text.length <= longestText)
-}
-
-/** A file as another tab of the browser has just written it. */
-export function changedElsewhere(key: string | null, storage: FileStorage | undefined): ManifestFile | undefined {
-  const id = key === null ? undefined : idOfKey(key)
-  return id === undefined ? undefined : loadFile(storage, id)
 }
 
 /** The browser's storage, or undefined where there is none: merely asking for it can throw. */
@@ -121,10 +114,7 @@ function recordOf(value: unknown): Record<string, unknown> {
 
 function idsOf(value: unknown): string[] {
   const ids = Array.isArray(value) ? value : []
-  return [...new Set(ids.filter((id): id is string => typeof id === 'string' && /^[\w-]{1,64}$/.test(id)))].slice(
-    0,
-    fileLimit,
-  )
+  return [...new Set(ids.filter((id): id is string => typeof id === 'string' && /^[\w-]{1,64}$/.test(id)))]
 }
 
 function position(value: unknown): number {

@@ -1,72 +1,77 @@
-// Leaves the run in hand for another: what there was is kept as a session first, and the other is a session of its own.
+// Replaces the current run with another. The current run is stored first, and the other is a session of its own.
 import type { Recording } from '../../../workers/contract.ts'
 import { recording, seek, startOver } from '../../bridge/commands.ts'
+import { useConnection } from '../../state/connection.ts'
 import { forgetFutures, restoreFutures } from '../../state/futures.ts'
 import { type PageView, showPageView } from '../../state/page-view.ts'
-import { newSessionId, type SessionHead, setRunNotice, useSession } from '../../state/session.ts'
+import { newSessionId, rememberTab, type SessionHead, setRunNotice } from '../../state/session.ts'
 import { keepSession, takeSession } from './keep-session.ts'
-import { loadSession } from './session-store.ts'
+import { loadSession, type Session } from './session-store.ts'
 
 export type Run = { readonly name: string; readonly recording: Recording; readonly view: PageView }
 
-/** A run from a link or a file. */
-export async function openRun(run: Run, from: 'link' | 'file'): Promise<void> {
-  await open(run, from, newSessionId())
+/** Opens a run from a link or a file. */
+export function openRun(run: Run, from: 'link' | 'file'): Promise<void> {
+  return leaveCurrent((previous) => open(run, from, previous))
 }
 
-/** One of the reader's own sessions; false: it is gone. */
+/** Starts opening a stored session. False: it is gone or unreadable. */
 export async function openSession(id: string): Promise<boolean> {
   const session = await loadSession(id)
-  if (!session) return false
-  await open({ ...session, name: session.head.name }, 'session', id)
-  if (useSession.getState().id === id) restoreFutures(session.futures)
-  return true
+  if (session) void leaveCurrent((previous) => open(runOf(session), 'session', previous, session))
+  return session !== undefined
 }
 
-/** A fresh cluster; the run in hand stays in the list. */
-export async function openFresh(fresh: Recording): Promise<void> {
-  await keepCurrent()
-  takeSession(newSessionId(), '')
-  forgetFutures()
-  setRunNotice(undefined)
-  await startOver(fresh)
+export function openFresh(fresh: Recording): Promise<void> {
+  return leaveCurrent(async () => {
+    switchTo('')
+    await startOver(fresh)
+  })
 }
 
-async function open(run: Run, from: 'link' | 'file' | 'session', id: string, isSure = false): Promise<void> {
-  const { name, recording: replay, view } = run
-  const previous = await keepCurrent()
-  // Where nothing can be kept, nothing is left without asking.
-  if (!previous && !isSure && (await hasActions())) {
-    setRunNotice({ type: 'would-lose', go: () => void open(run, from, id, true) })
-    return
-  }
-  takeSession(id, name)
-  forgetFutures()
-  setRunNotice(undefined)
-  const replayed = await startOver(replay)
-  if (!replayed) return
-  await settleOn(view)
-  setRunNotice({ type: 'opened', from, name, actions: replay.inputs.length, replayed, previous })
-}
-
-/** Looks at a run as it was looked at. */
+/** Restores the view that a run was saved with. */
 export async function settleOn(view: PageView): Promise<void> {
   showPageView(view)
   if (view.atMs !== undefined) await seek(view.atMs)
 }
 
-async function hasActions(): Promise<boolean> {
-  try {
-    return (await recording()).inputs.length > 0
-  } catch {
-    return false
-  }
+/** Stores the current run and continues. If it cannot be stored, asks the user first. */
+async function leaveCurrent(next: (previous: SessionHead | undefined) => Promise<void>): Promise<void> {
+  const current = await recording()
+  const previous = await keepSession(current)
+  if (previous || current.inputs.length === 0) await next(previous)
+  else setRunNotice({ type: 'would-lose', go: () => void next(undefined) })
 }
 
-async function keepCurrent(): Promise<SessionHead | undefined> {
-  try {
-    return await keepSession(await recording())
-  } catch {
-    return undefined
+async function open(
+  run: Run,
+  from: 'link' | 'file' | 'session',
+  previous: SessionHead | undefined,
+  stored?: Session,
+): Promise<void> {
+  const { name } = run
+  switchTo(name, stored)
+  const replayed = await startOver(run.recording)
+  if (replayed) {
+    await settleOn(run.view)
+    setRunNotice({ type: 'opened', from, name, actions: run.recording.inputs.length, replayed, previous })
+    return
   }
+  const { connection } = useConnection.getState()
+  const isCanceled = connection.phase === 'failed' && connection.why === 'canceled'
+  const back = isCanceled && previous && (await loadSession(previous.id))
+  if (back) await open(runOf(back), 'session', undefined, back)
+}
+
+function switchTo(name: string, stored?: Session): void {
+  takeSession(stored?.head.id ?? newSessionId(), name, stored?.head.savedAt)
+  setRunNotice(undefined)
+  forgetFutures()
+  if (!stored) return
+  restoreFutures(stored.futures)
+  rememberTab(stored.head.id)
+}
+
+function runOf(session: Session): Run {
+  return { ...session, name: session.head.name }
 }

@@ -1,10 +1,11 @@
 import { recording } from '../../bridge/commands.ts'
 import { currentPageView } from '../../state/page-view.ts'
+import { useSession } from '../../state/session.ts'
 import { downloadFile } from '../../ui/download-file.ts'
 import { type SessionFile, writeSessionFile } from './session-file.ts'
 
 /** Saves the run in hand as a file. */
-export async function saveRun(name: string): Promise<void> {
+export async function saveRun(name: string = useSession.getState().name): Promise<void> {
   saveSessionFile({ name, recording: await recording(), view: currentPageView() })
 }
 

@@ -8,7 +8,7 @@ import { classNames } from '../../ui/class-names.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { openSession } from './open-run.ts'
 import { useWhen } from './use-when.ts'
-import './sessions.css'
+import './recovery.css'
 
 /** Says what became of the run that was opened, or offers the one before. */
 export function SessionNotice() {

@@ -20,7 +20,7 @@ const [heads, runs] = ['heads', 'runs'] as const
 let opened: Promise<IDBDatabase | undefined> | undefined
 
 /** Undefined where there is no storage, as in a sandboxed frame. */
-export function database(): Promise<IDBDatabase | undefined> {
+function database(): Promise<IDBDatabase | undefined> {
   opened ??= new Promise((resolve) => {
     try {
       const request = indexedDB.open('wheelhouse', 1)
@@ -42,18 +42,31 @@ export function database(): Promise<IDBDatabase | undefined> {
   return opened
 }
 
-/** False: it could not be kept. */
-export async function saveSession({ head, recording, view, futures }: Session): Promise<boolean> {
+/**
+ * Replaces a session in one transaction, so a failed write leaves the stored version intact. `conflict`: the stored version
+ * is not the one saved at `baseSavedAt`, so another tab has written it. Unlike Web Locks, this works on plain http.
+ */
+export async function saveSession(
+  { head, recording, view, futures }: Session,
+  baseSavedAt: number | undefined,
+): Promise<'saved' | 'conflict' | 'failed'> {
   const db = await database()
-  if (!db) return false
+  if (!db) return 'failed'
+  let result: 'saved' | 'conflict' = 'conflict'
   try {
     await done(db, 'readwrite', (headStore, runStore) => {
-      headStore.put(head)
-      runStore.put({ recording, view, futures }, head.id)
+      const request = headStore.get(head.id)
+      request.onsuccess = () => {
+        const stored = readSessionHead(request.result)
+        if (stored && stored.savedAt !== baseSavedAt) return
+        headStore.put(head)
+        runStore.put({ recording, view, futures }, head.id)
+        result = 'saved'
+      }
     })
-    return true
+    return result
   } catch {
-    return false
+    return 'failed'
   }
 }
 

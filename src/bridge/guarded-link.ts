@@ -1,0 +1,44 @@
+// comlink never settles a call to a worker that hangs, crashes or is terminated. This wrapper rejects such calls.
+import type { ClusterApi } from '../../workers/contract.ts'
+import { currentText } from '../i18n/text.ts'
+
+export class WorkerStoppedError extends Error {
+  constructor() {
+    super(currentText().recovery.workerStopped)
+  }
+}
+
+export type GuardedLink = {
+  readonly api: ClusterApi
+  readonly isStopped: () => boolean
+  /** Terminates the worker. Pending and later calls reject with a WorkerStoppedError. */
+  readonly stop: () => void
+}
+
+type Method = (...args: readonly unknown[]) => Promise<unknown>
+
+export function guardLink(link: { readonly api: ClusterApi; terminate(): void }): GuardedLink {
+  const pending = new Set<(error: Error) => void>()
+  let isStopped = false
+  const call = (name: keyof ClusterApi, args: readonly unknown[]): Promise<unknown> =>
+    new Promise((resolve, reject) => {
+      if (isStopped) throw new WorkerStoppedError()
+      pending.add(reject)
+      void (link.api[name] as Method)(...args)
+        .then(resolve, reject)
+        .finally(() => pending.delete(reject))
+    })
+  return {
+    api: new Proxy({} as ClusterApi, {
+      get: (_, name): Method | undefined =>
+        name === 'then' ? undefined : (...args) => call(name as keyof ClusterApi, args),
+    }),
+    isStopped: () => isStopped,
+    stop: () => {
+      isStopped = true
+      link.terminate()
+      for (const reject of pending) reject(new WorkerStoppedError())
+      pending.clear()
+    },
+  }
+}

@@ -1,0 +1,41 @@
+// Detects a worker that has stopped responding. It counts checks instead of time, so that a sleeping computer or a busy
+// main thread is not mistaken for a hang.
+
+const checkEveryMs = 380
+
+/**
+ * Checks in a row that may find a ping unanswered. Booting: 30 s, because thousands of machines power on in one instant.
+ * Replaying: 8 s, so that a slow instant that caused a restart can finish the second time. Live: under 2 s.
+ */
+const maxMissedChecks = { booting: 80, replaying: 20, live: 4 }
+
+export type WorkerStage = keyof typeof maxMissedChecks
+
+export type Watchdog = {
+  /** Records a sign of life. */
+  readonly feed: (stage: WorkerStage) => void
+  readonly stop: () => void
+}
+
+export function startWatchdog(ping: () => Promise<void>, onHang: () => void): Watchdog {
+  let stage: WorkerStage = 'booting'
+  let missed = 0
+  const timer = setInterval(() => {
+    if (document.hidden) return
+    if (missed >= maxMissedChecks[stage]) onHang()
+    else if (missed++ === 0)
+      ping().then(
+        () => {
+          missed = 0
+        },
+        () => undefined,
+      )
+  }, checkEveryMs)
+  return {
+    feed: (next) => {
+      stage = next
+      missed = 0
+    },
+    stop: () => clearInterval(timer),
+  }
+}

@@ -1,0 +1,16 @@
+import { usePageProblems } from '../../state/page-problems.ts'
+import { requestPersistentStorage } from '../../state/persistent-storage.ts'
+import { manifestFiles } from './manifest-files.ts'
+import { isWorthKeeping } from './merge-files.ts'
+
+/** Keeps the editor's files in step with storage and with other tabs, also while the editor is hidden. */
+export function syncFiles(): void {
+  addEventListener('storage', (event) => manifestFiles.onStorage(event.key))
+  addEventListener('pagehide', manifestFiles.save)
+  document.addEventListener('visibilitychange', manifestFiles.save)
+  manifestFiles.store.subscribe(({ files, saved }) => {
+    const hasWork = files.some(isWorthKeeping)
+    if (hasWork) requestPersistentStorage()
+    usePageProblems.setState({ areFilesUnsaved: hasWork && !saved })
+  })
+}

@@ -1,0 +1,23 @@
+import type { RecordedInput } from '../../../workers/contract.ts'
+
+const maxLength = 200
+
+/** An input in a few words that need no translation; empty if it has no content, like Ctrl-C. */
+export function describeInput(input: RecordedInput | undefined): string {
+  switch (input?.type) {
+    case 'apply':
+      return input.file
+    case 'file':
+      return input.name
+    case 'exec':
+      return input.line.slice(0, maxLength)
+    case 'stdin':
+      return input.text.trim().slice(0, maxLength)
+    case 'chaos':
+      return `${input.fault.type} ${'node' in input.fault ? input.fault.node : input.fault.machine}`
+    case 'request':
+      return `${input.request.method} ${input.request.path}`.slice(0, maxLength)
+    default:
+      return ''
+  }
+}

@@ -1,0 +1,86 @@
+import { TriangleAlert, X } from 'lucide-react'
+import { type ReactNode, useState } from 'react'
+import { useText } from '../../i18n/text.ts'
+import { usePageProblems } from '../../state/page-problems.ts'
+import { openOverlay } from '../../state/workspace.ts'
+import { Button } from '../../ui/button.tsx'
+import { IconButton } from '../../ui/icon-button.tsx'
+import { saveRun } from './save-run.ts'
+import './recovery.css'
+
+/** Warnings about storage and missing code. Never lazy: they must work when nothing else loads. */
+export function ProblemNotices(): ReactNode {
+  const text = useText('recovery')
+  const { isRunUnsaved, areFilesUnsaved, isChunkMissing, rejection } = usePageProblems()
+  return (
+    <>
+      {isRunUnsaved && (
+        <Warning message={text.runUnsaved}>
+          <SaveButton />
+          <Button size="small" onClick={() => openOverlay('sessions')}>
+            {text.freeSpace}
+          </Button>
+        </Warning>
+      )}
+      {areFilesUnsaved && <Warning message={text.filesUnsaved} />}
+      {rejection !== '' && (
+        <Warning message={text.rejected(rejection)} onClose={() => usePageProblems.setState({ rejection: '' })} />
+      )}
+      {isChunkMissing && (
+        <Warning message={text.chunkMissing} onClose={() => usePageProblems.setState({ isChunkMissing: false })}>
+          <ReloadButton />
+          <SaveButton />
+        </Warning>
+      )}
+    </>
+  )
+}
+
+/** Replaces the page when it cannot be rendered at all. */
+export function PageFailure({ hasRun }: { readonly hasRun: boolean }): ReactNode {
+  const text = useText('recovery')
+  return (
+    <main className="page-failure">
+      <h1>{text.pageFailed}</h1>
+      <p role="alert">{text.pageFailedHint}</p>
+      <div className="recovery-buttons">
+        <ReloadButton />
+        {hasRun && <SaveButton />}
+      </div>
+    </main>
+  )
+}
+
+export function SaveButton(): ReactNode {
+  return (
+    <Button size="small" onClick={() => void saveRun()}>
+      {useText('recovery').save}
+    </Button>
+  )
+}
+
+export function ReloadButton(): ReactNode {
+  return (
+    <Button size="small" variant="primary" onClick={() => location.reload()}>
+      {useText('recovery').reload}
+    </Button>
+  )
+}
+
+function Warning(props: {
+  readonly message: string
+  readonly children?: ReactNode
+  readonly onClose?: () => void
+}): ReactNode {
+  const text = useText('app')
+  const [isClosed, setIsClosed] = useState(false)
+  if (isClosed) return null
+  return (
+    <div className="session-notice is-bad" role="alert">
+      <TriangleAlert aria-hidden="true" />
+      <span>{props.message}</span>
+      {props.children}
+      <IconButton size="small" label={text.close} icon={<X />} onClick={props.onClose ?? (() => setIsClosed(true))} />
+    </div>
+  )
+}

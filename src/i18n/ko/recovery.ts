@@ -1,0 +1,25 @@
+import type { recovery as english } from '../en/recovery.ts'
+
+export const recovery: typeof english = {
+  opening: '실행 기록을 여는 중…',
+  cancel: '취소',
+  workerStopped: '응답하기 전에 시뮬레이션이 중지되었습니다.',
+  stopped: {
+    hung: '이 실행 기록을 재생하면 시뮬레이션이 응답하지 않습니다.',
+    crashed: '이 실행 기록을 재생하다가 시뮬레이션이 비정상 종료되었습니다.',
+    canceled: '열기를 취소했습니다. 실행 기록은 그대로 있습니다.',
+  },
+  lastInput: '마지막 입력:',
+  dropLastInput: '마지막 입력을 빼고 다시 열기',
+  retry: '다시 시도',
+  save: '파일로 저장',
+  reload: '새로고침',
+  rejected: (message) => `적용하지 못했습니다: ${message}`,
+  runUnsaved: '브라우저 저장 공간이 가득 찼거나 사용할 수 없어 실행 기록이 저장되지 않고 있습니다.',
+  freeSpace: '이전 기록 삭제',
+  filesUnsaved:
+    '매니페스트가 저장되지 않고 있습니다. 브라우저 저장 공간이 부족하거나 파일이 1MB를 넘습니다. 파일 메뉴에서 다운로드하세요.',
+  chunkMissing: 'Wheelhouse의 일부를 불러오지 못했습니다. 사이트가 업데이트되었거나 오프라인 상태일 수 있습니다.',
+  pageFailed: 'Wheelhouse를 표시할 수 없습니다',
+  pageFailedHint: '연결을 확인하고 새로고침하세요. 저장된 실행 기록과 매니페스트는 그대로 있습니다.',
+}

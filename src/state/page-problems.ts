@@ -1,0 +1,24 @@
+// Problems of the page itself that put the user's work at risk.
+import { create } from 'zustand'
+
+export type PageProblems = {
+  /** The last write of the run, or of the editor's files, to browser storage failed. */
+  readonly isRunUnsaved: boolean
+  readonly areFilesUnsaved: boolean
+  /** A lazy chunk failed to load, as after a redeploy or when offline. */
+  readonly isChunkMissing: boolean
+  /** Why the cluster rejected an input that has no other place to show it, or ''. */
+  readonly rejection: string
+}
+
+export const usePageProblems = create<PageProblems>(() => ({
+  isRunUnsaved: false,
+  areFilesUnsaved: false,
+  isChunkMissing: false,
+  rejection: '',
+}))
+
+/** Browsers share no error type for a failed import, only these words. */
+export function isLoadFailure(message: string): boolean {
+  return /failed to fetch|dynamically imported module|importing a module script|unable to preload/i.test(message)
+}

@@ -1,0 +1,9 @@
+let hasRequested = false
+
+/** Asks the browser not to evict our storage. Call it once the user has something to lose, because Firefox prompts. */
+export function requestPersistentStorage(): void {
+  if (hasRequested) return
+  hasRequested = true
+  // navigator.storage does not exist on plain http.
+  navigator.storage?.persist?.().catch(() => undefined)
+}
