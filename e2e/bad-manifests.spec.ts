@@ -63,7 +63,7 @@ test('the editor says what is wrong before anything is applied', async ({ page, 
   )
   await page.getByRole('button', { name: '2 problems' }).click()
   const problems = page.getByRole('list', { name: 'Problems' }).getByRole('listitem')
-  await expect(problems).toContainText([/does not have that kind.*line 2/, /no field imagee.*line 13/])
+  await expect(problems).toContainText([/Unknown kind.*line 2/, /Unknown field imagee.*line 13/])
   await problems.nth(1).getByRole('button').click()
   await expect(page.getByText('Ln 13, Col 7')).toBeVisible()
 })

@@ -31,13 +31,13 @@ test('a run is kept over a reload, saved as a file, and had again from it', asyn
 
   // A fresh cluster; the file brings the run into it, and both earlier runs are in the list.
   await dialog.getByRole('button', { name: 'New cluster' }).click()
-  await page.getByRole('menuitem', { name: 'One control-plane machine' }).click()
+  await page.getByRole('menuitem', { name: 'Single control plane node' }).click()
   await clusterIsUp(page)
   await expect(pods(page, 'hello-web-', '')).toHaveCount(0)
   await page.getByRole('button', { name: 'Sessions' }).click()
   await page.locator('dialog input[type=file]').setInputFiles(file)
-  await expect(page.getByText('You opened the run of the file “Three pods”.')).toBeVisible({ timeout: 60_000 })
-  await expect(page.getByText('it came out exactly as recorded')).toBeVisible()
+  await expect(page.getByText('Opened “Three pods” from a file.')).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByText('replayed exactly as recorded')).toBeVisible()
   await expect(pods(page, 'hello-web-')).toHaveCount(3)
 })
 
@@ -64,12 +64,12 @@ test('a recording of npm run serve is opened; a file that is none changes nothin
       .setInputFiles({ name, mimeType: 'application/json', buffer: Buffer.from(text) })
   }
   await choose('broken.json', JSON.stringify({ ...recording, inputs: [{ atMs: 1, type: 'eval' }] }))
-  await expect(page.getByRole('alert')).toContainText('This file holds no run that can be read (inputs[0].type)')
+  await expect(page.getByRole('alert')).toContainText('This file is not a valid run (inputs[0].type)')
   await page.keyboard.press('Escape')
   await expect(page.getByRole('banner')).toContainText('seed 22')
 
   await choose('recording.json', JSON.stringify(recording))
-  await expect(page.getByText('You opened the run of the file “recording”.')).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByText('Opened “recording” from a file.')).toBeVisible({ timeout: 60_000 })
   await expect(page.getByRole('banner')).toContainText('seed 5')
   await setSpeed(page, 10)
   const rows = await openTerminal(page)

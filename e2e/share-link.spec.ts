@@ -28,7 +28,7 @@ test('a link opens the very same run in another browser, with the file and the v
   const troubles: string[] = []
   theirs.on('pageerror', (error) => troubles.push(error.message))
   await theirs.goto(link)
-  await expect(theirs.getByText('it came out exactly as recorded')).toBeVisible({ timeout: 60_000 })
+  await expect(theirs.getByText('replayed exactly as recorded')).toBeVisible({ timeout: 60_000 })
   expect(
     await pods(theirs, 'hello-web-').evaluateAll((cards) => cards.map((card) => card.getAttribute('aria-label'))),
   ).toEqual(names)
@@ -56,9 +56,9 @@ test('a link opened over a run of one’s own takes nothing away', async ({ page
     },
     link.slice(link.indexOf('#')),
   )
-  await expect(page.getByText('Your own run is kept.')).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByText('Your previous run is saved.')).toBeVisible({ timeout: 60_000 })
   await expect(page.locator('.editor-host')).toContainText('name: mine')
-  await page.getByRole('button', { name: 'Back to it' }).click()
+  await page.getByRole('button', { name: 'Return to it' }).click()
   await expect(page.getByText('You are back in “My own”.')).toBeVisible({ timeout: 60_000 })
 })
 
@@ -67,7 +67,7 @@ test('a link that holds no run, or one of another version, is said to', async ({
   const link = await linkOf(page)
   const other = await context.newPage()
   await other.goto(link.slice(0, -40))
-  await expect(other.getByText(/This link holds no run that can be read/)).toBeVisible({ timeout: 60_000 })
+  await expect(other.getByText(/This link is not a valid run/)).toBeVisible({ timeout: 60_000 })
   await clusterIsUp(other)
   await other.close()
 
@@ -89,5 +89,5 @@ test('a link that holds no run, or one of another version, is said to', async ({
   )
   const older = await context.newPage()
   await older.goto(`${link.slice(0, link.indexOf('#'))}#w1:${aged}`)
-  await expect(older.getByText('it was made with another version of Wheelhouse')).toBeVisible({ timeout: 60_000 })
+  await expect(older.getByText('recorded in another version of Wheelhouse')).toBeVisible({ timeout: 60_000 })
 })

@@ -81,7 +81,7 @@ test('what Apply makes of each field: tried first, then done, and what was chang
   await exec(page, 'kubectl scale deployment hello-web --replicas=5')
   await exec(page, 'kubectl label deployment hello-web tier=front')
   await page.getByRole('button', { name: 'Dry run', exact: true }).click()
-  await results(page).getByRole('button', { name: 'What Apply makes of hello-web, field by field' }).first().click()
+  await results(page).getByRole('button', { name: 'Show how Apply merges hello-web, field by field' }).first().click()
   const merge = page.getByRole('region', { name: 'How Apply merges your changes' })
   await expect(merge).toContainText('Dry run: nothing was stored')
   const replicas = merge.getByRole('row', { name: /^spec\.replicas/ })
@@ -93,7 +93,7 @@ test('what Apply makes of each field: tried first, then done, and what was chang
   // Without the number in the file it is taken out, and the default comes back.
   await replaceText(page, withoutReplicas)
   await apply(page)
-  await results(page).getByRole('button', { name: 'What Apply makes of hello-web, field by field' }).first().click()
+  await results(page).getByRole('button', { name: 'Show how Apply merges hello-web, field by field' }).first().click()
   await expect(merge).toContainText('Applied')
   await expect(replicas).toContainText('removed from the file: reset to the default, 1')
 })

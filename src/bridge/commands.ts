@@ -56,9 +56,26 @@ async function act<T>(sent: Input, send: (cluster: ClusterApi) => Promise<T>): P
     })
     await preparing
   }
+  if (isOpening()) await opened()
   const answer = send(api())
   void connected?.keep(sent).catch(() => undefined)
   return answer
+}
+
+function isOpening(): boolean {
+  const { phase } = useConnection.getState().connection
+  return phase === 'starting' || phase === 'restarting'
+}
+
+/** Resolves when the run has opened, or failed to. */
+function opened(): Promise<void> {
+  return new Promise((resolve) => {
+    const unsubscribe = useConnection.subscribe(() => {
+      if (isOpening()) return
+      unsubscribe()
+      resolve()
+    })
+  })
 }
 
 /** For inputs whose callers have no place to show an error. */
@@ -108,8 +125,7 @@ export const schedulingFixes = (podUid: string): Promise<readonly SchedulingFix[
 /** The run so far, or up to a moment. The whole run is available even when the worker is not. */
 export async function recording(untilMs?: number): Promise<Recording> {
   if (untilMs !== undefined) return api().recording(untilMs)
-  const { phase } = useConnection.getState().connection
-  if (phase !== 'live' && phase !== 'restored') return snapshot()
+  if (isOpening()) return snapshot()
   try {
     return await api().recording()
   } catch {

@@ -1,8 +1,8 @@
-import { afterEach, expect, test, vi } from 'vitest'
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import type { ClusterApi, RecordedInput, Recording } from '../../workers/contract.ts'
 import { useConnection } from '../state/connection.ts'
 import { emptyFrame } from '../state/testing/empty-frame.ts'
-import { exec, setConnected } from './commands.ts'
+import { recording as currentRecording, exec, setConnected } from './commands.ts'
 import { type ClusterLink, type Connected, connect } from './connect.ts'
 import { openFakeCluster } from './testing/fake-cluster.ts'
 
@@ -95,11 +95,34 @@ test('a command that still runs when the worker crashes is run again', async () 
   connected = connect(recording, open, () => undefined)
   setConnected(connected)
   await vi.waitFor(() => expect(phase()).toBe('live'))
-  void exec('kubectl get pods -w')
+  const rejected = expect(exec('kubectl get pods -w')).rejects.toThrow('The simulation stopped')
   await connected.api().recording()
   crash.at(-1)?.()
+  await rejected
   await vi.waitFor(() => expect(phase()).toBe('restored'))
   expect(started[1]?.inputs).toEqual([{ atMs: 1, type: 'exec', line: 'kubectl get pods -w' }])
+})
+
+test('a run that hangs again in its replay is stopped, with the input that the worker never confirmed', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const never = () => new Promise<never>(() => undefined)
+  const { open, started } = clusters((_, number) => ({
+    ping: never,
+    exec: never,
+    recording: never,
+    start: number === 0 ? async () => 'unknown' : never,
+  }))
+  connected = connect(recording, open, () => undefined)
+  setConnected(connected)
+  await connected.begun
+  const rejected = expect(exec('hang', 2)).rejects.toThrow('The simulation stopped')
+  const saved = currentRecording()
+  await vi.advanceTimersByTimeAsync(40_000)
+  await rejected
+  expect(useConnection.getState().connection).toMatchObject({ phase: 'failed', why: 'hung' })
+  expect(started).toHaveLength(2)
+  expect((await saved).inputs).toEqual([{ atMs: 0, type: 'exec', line: 'hang', terminal: 2 }])
 })
 
 test('a cluster that cannot start says why', async () => {

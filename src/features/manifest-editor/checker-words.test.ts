@@ -6,10 +6,10 @@ const { checks } = en.editor
 const say = (message: string, line = '') => inWords(message, line, checks)
 
 it('says in plain words what the checker found', () => {
-  expect(say('Incorrect type. Expected "integer".')).toBe('This must be a whole number.')
+  expect(say('Incorrect type. Expected "integer".')).toBe('This must be an integer.')
   expect(say('Incorrect type. Expected one of integer, string.')).toMatch(/^This must be/)
-  expect(say('Property resourcs is not allowed.')).toBe('There is no field resourcs here.')
-  expect(say('Missing property "apiVersion".')).toBe('The field apiVersion is missing.')
+  expect(say('Property resourcs is not allowed.')).toBe('Unknown field resourcs.')
+  expect(say('Missing property "apiVersion".')).toBe('Missing required field apiVersion.')
   expect(say('Value is not accepted. Valid values: "Always", "Never".', '  imagePullPolicy: Maybe')).toBe(
     'This must be one of: Always, Never.',
   )
@@ -17,10 +17,10 @@ it('says in plain words what the checker found', () => {
 
 it('names the kinds of this cluster when one is not among them', () => {
   expect(say('Value is not accepted. Valid values: "Pod", "Service".', 'kind: StatefulSet')).toBe(
-    'This cluster does not have that kind. It has: Pod, Service.',
+    'Unknown kind. This cluster supports: Pod, Service.',
   )
   expect(say('Value is not accepted. Valid values: "apps/v1".', 'apiVersion: v1')).toBe(
-    'This kind has the apiVersion apps/v1.',
+    'This kind requires apiVersion apps/v1.',
   )
 })
 

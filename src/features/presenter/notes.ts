@@ -29,10 +29,12 @@ export function keptNotes(): string {
   }
 }
 
-export function keepNotes(text: string): void {
+/** False: storage is full or unavailable, or the notes are too long. */
+export function keepNotes(text: string): boolean {
   try {
     localStorage.setItem(key, text.slice(0, longest))
+    return text.length <= longest
   } catch {
-    // No storage: they hold until the window is closed.
+    return false
   }
 }

@@ -50,6 +50,7 @@ function Presenter({ channel }: { readonly channel: BroadcastChannel }) {
 
 function Desk({ text, state, send }: { readonly text: Text; readonly state: Telling; readonly send: Send }) {
   const [notes, setNotes] = useState(keptNotes)
+  const [isSaved, setIsSaved] = useState(true)
   const [isEditing, setIsEditing] = useState(false)
   const [card, setCard] = useState(0)
   const cards = useMemo(() => readNotes(notes), [notes])
@@ -82,13 +83,14 @@ function Desk({ text, state, send }: { readonly text: Text; readonly state: Tell
     <main className="presenter">
       <Clocks text={text} nowMs={state.nowMs} />
       <section className="presenter-notes" aria-label={text.notes}>
+        {!isSaved && <p role="alert">{text.notesUnsaved}</p>}
         {isEditing ? (
           <NotesEditor
             text={text}
             notes={notes}
             onChange={(changed) => {
               setNotes(changed)
-              keepNotes(changed)
+              setIsSaved(keepNotes(changed))
             }}
             onDone={() => setIsEditing(false)}
           />
