@@ -47,6 +47,10 @@ export type ClusterApi = {
   why(record: number): Promise<Why>
   /** What a record says, for a sentence; undefined when it is gone. */
   tell(record: number): Promise<CauseStep | undefined>
+  /** The step lists and node outages at the time shown. */
+  walkthrough(): Promise<WalkthroughView>
+  /** False: there is no such step, or it is older than the recorded history. */
+  moveWalkthrough(move: WalkthroughMove): Promise<boolean>
   /**
    * What would let a pod fit that found no node: each one tried on the cluster as it is now, with all of the scheduler's
    * filters, and told only if it works. Undefined: the pod has a node, or is gone, or nothing was tried.
@@ -617,6 +621,7 @@ export type FactKey =
   | 'created'
   | 'bound'
   | 'reported'
+  | 'pod-unready'
   | 'deleting'
   | 'deleted'
   | 'modified'
@@ -816,6 +821,99 @@ export type NodeWorkings = {
     readonly fate: PodFate
   }[]
 }
+
+export type WalkthroughKind = 'pod' | 'rollout' | 'deletion' | 'request' | 'node-failure'
+
+export type WalkthroughStepKey =
+  | 'send'
+  | 'admit'
+  | 'store'
+  | 'create-replica-set'
+  | 'create-job'
+  | 'create-pod'
+  | 'schedule'
+  | 'unschedulable'
+  | 'bind'
+  | 'kubelet'
+  | 'pull'
+  | 'image-present'
+  | 'init'
+  | 'start'
+  | 'ready'
+  | 'finished'
+  | 'warning'
+  | 'new-replica-set'
+  | 'scale-up'
+  | 'new-pod-ready'
+  | 'scale-down'
+  | 'repeat'
+  | 'rollout-complete'
+  | 'send-delete'
+  | 'terminating'
+  | 'endpoint-removed'
+  | 'stop'
+  | 'removed'
+  | 'not-replaced'
+  | 'replace'
+  | 'dns-query'
+  | 'dns-response'
+  | 'connect'
+  | 'connect-outside'
+  | 'endpoints'
+  | 'route'
+  | 'respond'
+  | 'no-endpoints'
+  | 'request-failed'
+  | 'node-off'
+  | 'node-partitioned'
+  | 'node-kubelet-down'
+  | 'heartbeats-stop'
+  | 'not-ready'
+  | 'taint'
+  | 'evict'
+  | 'stranded'
+  | 'node-restored'
+
+/** `key` selects a sentence in the reader's language, and `values` go into it. */
+export type WalkthroughStep = {
+  readonly key: WalkthroughStepKey
+  readonly values: Fact['values']
+  readonly record: number
+  readonly atMs: number
+  /** Component IDs, in the order in which information flows. */
+  readonly path: readonly string[]
+  /** `component:ID`, `object:UID` and `machine:NAME`. */
+  readonly spotlight: readonly string[]
+}
+
+/** `id` is the trace record of the input that started the list. */
+type WalkthroughTitle = { readonly id: number; readonly kind: WalkthroughKind; readonly subject: string }
+
+export type WalkthroughView = {
+  /** Oldest first. */
+  readonly lists: readonly WalkthroughTitle[]
+  readonly current?: WalkthroughTitle & {
+    readonly steps: readonly WalkthroughStep[]
+    /** -1 before the first step. */
+    readonly index: number
+    readonly isDone: boolean
+    /** Whether the step at `index` still describes what the diagram shows. */
+    readonly isActive: boolean
+    readonly isSpotlit: boolean
+  }
+  /** The last input is expected to start a list. */
+  readonly isStarting: boolean
+  readonly outages: readonly NodeOutage[]
+}
+
+export type WalkthroughMove =
+  | { readonly type: 'next' }
+  | { readonly type: 'back' }
+  | { readonly type: 'go'; readonly list: number; readonly index: number }
+  /** Runs to the end of a node's countdown. */
+  | { readonly type: 'skip-wait'; readonly node: string }
+  /** Auto speed holds the steps of the next command, as it does those of Apply. */
+  | { readonly type: 'pace-next-command' }
 
 /** A node whose kubelet no longer reaches the API server. */
 export type NodeOutage = {

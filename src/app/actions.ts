@@ -1,6 +1,7 @@
 // Everything a person can do from a button, a key or the palette, as data. One line a feature's actions at the end.
 import * as commands from '../bridge/commands.ts'
 import { playFromHere, undoLast } from '../bridge/fork.ts'
+import { stepBackward, stepForward } from '../bridge/walkthrough.ts'
 import { chaosActions } from '../features/chaos/actions.ts'
 import { editorActions } from '../features/manifest-editor/actions.ts'
 import { pictureActions } from '../features/picture/actions.ts'
@@ -12,7 +13,6 @@ import { usePlayback } from '../state/playback.ts'
 import { currentTheme, setPreference, usePreferences } from '../state/preferences.ts'
 import { select, selectRecord } from '../state/selection.ts'
 import { speeds } from '../state/speeds.ts'
-import { stepGoal } from '../state/step-goal.ts'
 import { startTour } from '../state/tour.ts'
 import { requestView } from '../state/view-request.ts'
 import { speak } from '../state/wording.ts'
@@ -32,14 +32,14 @@ const frameActions: readonly Action[] = [
     label: (text) => text.app.actionStep,
     keys: '.',
     group: 'time',
-    perform: () => void commands.step(stepGoal()),
+    perform: () => void stepForward(),
   },
   {
     name: 'step-back',
     label: (text) => text.app.actionStepBack,
     keys: ',',
     group: 'time',
-    perform: () => void commands.stepBack(stepGoal()),
+    perform: () => void stepBackward(),
   },
   {
     name: 'continue-from-here',
@@ -140,6 +140,7 @@ const overlayActions: readonly Action[] = [
     perform: () => openOverlay('palette'),
   },
   { name: 'tour', label: (text) => text.app.actionTour, group: 'help', perform: startTour },
+  { name: 'glossary', label: (text) => text.help.tabGlossary, group: 'help', perform: () => openOverlay('glossary') },
   { name: 'help', label: (text) => text.help.action, keys: '?', group: 'help', perform: () => openOverlay('help') },
   {
     name: 'preferences',

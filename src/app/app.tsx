@@ -9,7 +9,6 @@ import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { TooltipLayer } from '../ui/tooltip-layer.tsx'
 import { actions } from './actions.ts'
 import { ConnectionNotice } from './connection-notice.tsx'
-import { FirstMinute } from './first-minute.tsx'
 import { Header } from './header.tsx'
 import { LiveLog } from './live-log.tsx'
 import { Overlays } from './overlays.tsx'
@@ -65,7 +64,6 @@ export function App() {
       <LiveLog />
       <Overlays />
       <LazyBoundary>{isSpotlit && <Spotlight />}</LazyBoundary>
-      <FirstMinute />
       <TooltipLayer />
     </div>
   )

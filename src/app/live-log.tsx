@@ -1,21 +1,32 @@
-import { useEffect } from 'react'
+import { type ReactNode, useEffect } from 'react'
+import type { WalkthroughStep } from '../../workers/contract.ts'
 import { startNarrator } from '../bridge/narrator.ts'
+import { followWalkthrough } from '../bridge/walkthrough.ts'
 import { useLateText } from '../i18n/late-text.ts'
 import { useText } from '../i18n/text.ts'
 import { useNarration } from '../state/narration.ts'
 import { usePreferences } from '../state/preferences.ts'
 import { sentenceOf } from '../state/telling.ts'
+import { useWalkthrough } from '../state/walkthrough.ts'
 
 /** Tells screen readers politely what happened lately: the same sentences that the diagram shows, a few at a time. */
 export function LiveLog() {
   const text = useText('app')
   useEffect(startNarrator, [])
+  useEffect(followWalkthrough, [])
+  const step = useWalkthrough(({ view: { current } }) => current?.steps[current.index])
   const hasNews = useNarration(({ steps }) => steps.length > 0)
   return (
     <div className="sr-only" role="log" aria-live="polite" aria-label={text.liveLog}>
       {hasNews && <Sentences />}
+      {step && <StepSentence key={`${step.key} ${step.record}`} step={step} />}
     </div>
   )
+}
+
+function StepSentence({ step }: { readonly step: WalkthroughStep }): ReactNode {
+  const text = useLateText('steps')
+  return text && <p>{text.sentences[step.key].text(step.values)}</p>
 }
 
 function Sentences() {

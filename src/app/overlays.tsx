@@ -19,6 +19,10 @@ const overlays: readonly OverlaySpec[] = [
     Overlay: lazy(async () => ({ default: (await import('./help-overlay.tsx')).HelpOverlay })),
   },
   {
+    name: 'glossary',
+    Overlay: lazy(async () => ({ default: (await import('./help-overlay.tsx')).HelpOverlay })),
+  },
+  {
     name: 'fault',
     Overlay: lazy(async () => ({ default: (await import('../features/chaos/fault-dialog.tsx')).FaultDialog })),
   },

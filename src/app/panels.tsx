@@ -4,6 +4,7 @@ import {
   FileCode2,
   GitMerge,
   List,
+  ListOrdered,
   Network,
   Radar,
   ScanSearch,
@@ -32,6 +33,13 @@ export const panels: readonly PanelSpec[] = [
     label: (text) => text.editor.panel,
     icon: <FileCode2 />,
     Panel: lazy(async () => ({ default: (await import('../features/manifest-editor/editor-panel.tsx')).EditorPanel })),
+  },
+  {
+    name: 'steps',
+    dock: 'right',
+    label: (text) => text.app.panelSteps,
+    icon: <ListOrdered />,
+    Panel: lazy(async () => ({ default: (await import('../features/steps/steps-panel.tsx')).StepsPanel })),
   },
   {
     name: 'inspector',

@@ -16,6 +16,8 @@ import type {
   Target,
   TerminalId,
   TimelineView,
+  WalkthroughMove,
+  WalkthroughView,
   Why,
 } from '../../workers/contract.ts'
 import { type StopReason, useConnection } from '../state/connection.ts'
@@ -119,6 +121,8 @@ export const columnsOf = (plural: string): ReturnType<ClusterApi['columnsOf']> =
 export const inspect = (target: Target): Promise<Inspection | undefined> => api().inspect(target)
 export const why = (record: number): Promise<Why> => api().why(record)
 export const tell = (record: number): Promise<CauseStep | undefined> => api().tell(record)
+export const walkthrough = (): Promise<WalkthroughView> => api().walkthrough()
+export const moveWalkthrough = (move: WalkthroughMove): Promise<boolean> => api().moveWalkthrough(move)
 export const schedulingFixes = (podUid: string): Promise<readonly SchedulingFix[] | undefined> =>
   api().schedulingFixes(podUid)
 

@@ -6,6 +6,7 @@ import { fallSilent, narrate, useNarration } from '../state/narration.ts'
 import { usePlayback } from '../state/playback.ts'
 import { usePreferences } from '../state/preferences.ts'
 import { isTold } from '../state/telling.ts'
+import { useWalkthrough } from '../state/walkthrough.ts'
 import { tell } from './commands.ts'
 
 /** A sentence stays at least so long, in real ms. */
@@ -65,10 +66,13 @@ function isPresent({ atMs }: { readonly atMs: number }, { nowMs, rate }: Readonl
 function candidates(cluster: ReadonlyMirror, lastId: number): readonly TraceLine[] {
   const isPaused = !usePlayback.getState().playing
   const { trace } = cluster
+  const { lists } = useWalkthrough.getState().view
   const found: TraceLine[] = []
   for (let i = trace.length - 1; i >= Math.max(0, trace.length - mostLooked); i--) {
     const line = trace[i]
     if (!line || line.id <= lastId || !isPresent(line, cluster)) break
+    // A step list follows one pod. Narrating the rest of its action would interleave the others.
+    if (!isPaused && lists.some(({ id }) => id === line.root)) continue
     if (line.root !== 0 || isPaused) found.push(line)
   }
   return found

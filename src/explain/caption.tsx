@@ -1,42 +1,118 @@
 import { CircleHelp } from 'lucide-react'
-import { useEffect, useState } from 'react'
+import { lazy, type ReactNode, Suspense, useEffect, useState } from 'react'
+import type { CauseStep } from '../../workers/contract.ts'
+import { followWalkthrough } from '../bridge/walkthrough.ts'
 import { useLateText } from '../i18n/late-text.ts'
 import { useNarration } from '../state/narration.ts'
 import { usePlayback } from '../state/playback.ts'
 import { usePreferences } from '../state/preferences.ts'
 import { askWhy } from '../state/selection.ts'
 import { sentenceOf } from '../state/telling.ts'
+import { useWalkthrough } from '../state/walkthrough.ts'
+import { showPanel } from '../state/workspace.ts'
 import { IconButton } from '../ui/icon-button.tsx'
-import { StepMark } from '../ui/step-mark.tsx'
+import { SkipWait } from './node-outage.tsx'
+import { StepButtons } from './step-buttons.tsx'
 import './caption.css'
+
+const GlossaryText = lazy(async () => ({ default: (await import('./glossary-text.tsx')).GlossaryText }))
 
 const freshMs = 9000
 
-/** One sentence of what just happened, at the depth that the reader chose. Screen readers have it from the live log. */
-export function Caption() {
-  const facts = useLateText('facts')
-  const why = useLateText('why')
-  const depth = usePreferences((preferences) => preferences.depth)
-  const step = useNarration(({ steps }) => steps.at(-1))
-  const isStale = useIsStale(step?.id ?? 0)
-  if (!facts || !why || !step || isStale) return null
+type Props = {
+  /** In the widget, which has no panels or dialogs to link to. */
+  readonly isEmbedded?: boolean
+  /** Shown while there is nothing to report. */
+  readonly idle?: ReactNode
+}
+
+/** The bar below the diagram: the current step, or else the latest event. Screen readers get both from the live log. */
+export function Caption({ isEmbedded = false, idle = null }: Props): ReactNode {
+  useEffect(followWalkthrough, [])
+  const event = useFreshEvent()
+  const isPlaying = usePlayback(({ playing }) => playing)
+  const { current, isStarting, outages } = useWalkthrough(({ view }) => view)
+  const isWaitingForNext = isStarting && !isPlaying
+  if (event && !current?.isActive && !isWaitingForNext) return <EventCaption event={event} isEmbedded={isEmbedded} />
+  if (!current && !isWaitingForNext && outages.length === 0) return idle
+  return <StepCaption isEmbedded={isEmbedded} isWaitingForNext={isWaitingForNext} />
+}
+
+function StepCaption(props: { readonly isEmbedded: boolean; readonly isWaitingForNext: boolean }): ReactNode {
+  const { isEmbedded, isWaitingForNext } = props
+  const text = useLateText('steps')
+  const { view, notice } = useWalkthrough()
+  if (!text) return null
+  const { current, outages } = view
+  const step = isWaitingForNext ? undefined : current?.steps[current.index]
+  const isOtherTopic = isWaitingForNext || (current?.isActive && current.kind !== 'node-failure')
+  const outage = isOtherTopic ? undefined : (outages.find(({ node }) => node === current?.subject) ?? outages[0])
+  const sentence = (): string => {
+    if (notice) return text[notice]
+    if (isWaitingForNext) return text.starting
+    if (step && current?.isActive) return text.sentences[step.key].text(step.values)
+    if (outage) return text.outage.summary(outage.node, text.outage.actual[outage.actual], outage.reported)
+    if (!current) return ''
+    const title = `${text.kinds[current.kind]}: ${current.subject}`
+    return step && current.isDone ? text.finished(title) : title
+  }
+  const position = current && step && `${current.index + 1}${current.isDone ? `/${current.steps.length}` : ''}`
   return (
-    <div className="narration" key={step.id}>
-      <StepMark type={step.type} />
-      <p aria-hidden="true">{sentenceOf(step, depth, facts)}</p>
-      <IconButton size="small" label={why.title} icon={<CircleHelp />} onClick={() => askWhy(step.id)} />
-    </div>
+    <section className="caption" aria-label={text.caption}>
+      {position && isEmbedded && <span className="caption-number">{position}</span>}
+      {position && !isEmbedded && (
+        <button
+          type="button"
+          className="caption-number"
+          aria-label={text.showAll(position)}
+          data-tooltip={text.showAll(position)}
+          onClick={() => showPanel('right', 'steps')}
+        >
+          {position}
+        </button>
+      )}
+      <Sentence isEmbedded={isEmbedded}>{sentence()}</Sentence>
+      {outage && <SkipWait outage={outage} />}
+      {(current || isWaitingForNext) && <StepButtons isEmbedded={isEmbedded} />}
+    </section>
   )
 }
 
-/** While time goes on, a sentence that nothing followed is old news after a while. */
-function useIsStale(step: number): boolean {
-  const [stale, setStale] = useState(0)
-  const isPlaying = usePlayback((playback) => playback.playing)
+function EventCaption({ event, isEmbedded }: { readonly event: CauseStep; readonly isEmbedded: boolean }): ReactNode {
+  const text = useLateText('steps')
+  const facts = useLateText('facts')
+  const depth = usePreferences((preferences) => preferences.depth)
+  const outage = useWalkthrough(({ view }) => view.outages[0])
+  if (!text || !facts) return null
+  return (
+    <section className="caption" aria-label={text.caption}>
+      <Sentence isEmbedded={isEmbedded}>{sentenceOf(event, depth, facts)}</Sentence>
+      {outage && <SkipWait outage={outage} />}
+      {!isEmbedded && <IconButton label={text.why} icon={<CircleHelp />} onClick={() => askWhy(event.id)} />}
+    </section>
+  )
+}
+
+function Sentence({ children, isEmbedded }: { readonly children: string; readonly isEmbedded: boolean }): ReactNode {
+  return (
+    <p className="caption-text">
+      <Suspense fallback={children}>
+        <GlossaryText isEmbedded={isEmbedded}>{children}</GlossaryText>
+      </Suspense>
+    </p>
+  )
+}
+
+/** The latest narrated event. It expires while the cluster runs, and once a later step has been reached. */
+function useFreshEvent(): CauseStep | undefined {
+  const event = useNarration(({ steps }) => steps.at(-1))
+  const stepRecord = useWalkthrough(({ view: { current } }) => current?.steps[current.index]?.record ?? 0)
+  const [expired, setExpired] = useState<CauseStep>()
+  const isPlaying = usePlayback(({ playing }) => playing)
   useEffect(() => {
-    if (!isPlaying) return
-    const timer = setTimeout(() => setStale(step), freshMs)
+    if (!isPlaying) return undefined
+    const timer = setTimeout(() => setExpired(event), freshMs)
     return () => clearTimeout(timer)
-  }, [step, isPlaying])
-  return stale === step
+  }, [event, isPlaying])
+  return event && event !== expired && event.id > stepRecord ? event : undefined
 }

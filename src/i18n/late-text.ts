@@ -2,7 +2,9 @@
 import { useEffect, useMemo } from 'react'
 import { create } from 'zustand'
 import type { embed } from './en/embed.ts'
+import type { explanation } from './en/explanation.ts'
 import type { facts } from './en/facts.ts'
+import type { glossary } from './en/glossary.ts'
 import type { merge } from './en/merge.ts'
 import type { message } from './en/message.ts'
 import type { presenter } from './en/presenter.ts'
@@ -11,6 +13,7 @@ import type { relations } from './en/relations.ts'
 import type { scheduling } from './en/scheduling.ts'
 import type { sessions } from './en/sessions.ts'
 import type { share } from './en/share.ts'
+import type { steps } from './en/steps.ts'
 import type { time } from './en/time.ts'
 import type { tour } from './en/tour.ts'
 import type { why } from './en/why.ts'
@@ -29,6 +32,9 @@ export type LateMessages = Translated<{
   scheduling: typeof scheduling
   sessions: typeof sessions
   share: typeof share
+  explanation: typeof explanation
+  glossary: typeof glossary
+  steps: typeof steps
   time: typeof time
   tour: typeof tour
   why: typeof why
@@ -50,6 +56,9 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     scheduling: async () => (await import('./en/scheduling.ts')).scheduling,
     sessions: async () => (await import('./en/sessions.ts')).sessions,
     share: async () => (await import('./en/share.ts')).share,
+    explanation: async () => (await import('./en/explanation.ts')).explanation,
+    glossary: async () => (await import('./en/glossary.ts')).glossary,
+    steps: async () => (await import('./en/steps.ts')).steps,
     time: async () => (await import('./en/time.ts')).time,
     tour: async () => (await import('./en/tour.ts')).tour,
     why: async () => (await import('./en/why.ts')).why,
@@ -66,6 +75,9 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     scheduling: async () => (await import('./ko/scheduling.ts')).scheduling,
     sessions: async () => (await import('./ko/sessions.ts')).sessions,
     share: async () => (await import('./ko/share.ts')).share,
+    explanation: async () => (await import('./ko/explanation.ts')).explanation,
+    glossary: async () => (await import('./ko/glossary.ts')).glossary,
+    steps: async () => (await import('./ko/steps.ts')).steps,
     time: async () => (await import('./ko/time.ts')).time,
     tour: async () => (await import('./ko/tour.ts')).tour,
     why: async () => (await import('./ko/why.ts')).why,

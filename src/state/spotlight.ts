@@ -11,7 +11,7 @@ type Spotlight = {
 }
 
 /** Highest priority first. */
-const sources = ['tour', 'explanation', 'step'] as const
+const sources = ['tour', 'step', 'explanation'] as const
 type Source = (typeof sources)[number]
 
 const requests = new Map<Source, readonly string[]>()

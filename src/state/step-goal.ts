@@ -1,12 +1,12 @@
-// What time is stepped by: messages, choices, or changes of what is selected.
+// What time is stepped by: the steps of a list, messages, choices, or changes of what is selected.
 import { create } from 'zustand'
 import type { StepGoal } from '../../workers/contract.ts'
 import { useSelection } from './selection.ts'
 
-export const stepKinds = ['message', 'decision', 'change'] as const
+export const stepKinds = ['walkthrough', 'message', 'decision', 'change'] as const
 export type StepKind = (typeof stepKinds)[number]
 
-export const useStepKind = create<{ readonly kind: StepKind }>(() => ({ kind: 'message' }))
+export const useStepKind = create<{ readonly kind: StepKind }>(() => ({ kind: 'walkthrough' }))
 
 export function setStepKind(kind: StepKind): void {
   useStepKind.setState({ kind })
@@ -17,5 +17,5 @@ export function stepGoal(): StepGoal {
   const { kind } = useStepKind.getState()
   const { target } = useSelection.getState()
   if (kind === 'change') return target ? { type: 'change', target } : { type: 'message' }
-  return { type: kind }
+  return { type: kind === 'walkthrough' ? 'message' : kind }
 }

@@ -20,6 +20,7 @@ const plain: ReadonlySet<FactKey> = new Set<FactKey>([
   'unheard',
   'created',
   'bound',
+  'pod-unready',
   'deleting',
   'deleted',
   'scheduled',

@@ -1,13 +1,15 @@
-// The guided first minute: whether it is under way, and whether this browser has seen it.
+// The tour: whether it is under way, and whether this browser has seen it.
 import { create } from 'zustand'
+import { changeWorkspace } from './workspace.ts'
 
 const key = 'wheelhouse.toured'
 
-export const useTour = create<{ readonly isOpen: boolean }>(() => ({ isOpen: false }))
+export const useTour = create<{ readonly isOpen: boolean; readonly stop: number }>(() => ({ isOpen: false, stop: 0 }))
 
 export function startTour(): void {
   rememberTour()
-  useTour.setState({ isOpen: true })
+  changeWorkspace({ phone: 'diagram' })
+  useTour.setState({ isOpen: true, stop: 0 })
 }
 
 export function endTour(): void {

@@ -97,6 +97,12 @@ describe('why', () => {
     const silence = steps.find(({ isSilence }) => isSilence)
     expect(silence?.fact.key).toBe('node-silent')
     expect(steps.map(({ fact }) => fact.key)).toContain('evict')
+    // The node controller's status updates still carry the phase Running, which is no report from the node.
+    const facts = [...projector.archive.records()]
+      .filter((record) => record.type === 'write' && record.ref.uid === pod?.object.metadata.uid)
+      .map(({ id }) => tell(id, projector)?.fact)
+    expect(facts[0]).toMatchObject({ key: 'pod-unready', values: { node } })
+    expect(facts.map((fact) => fact?.values['phase'])).not.toContain('Running')
   })
 
   it('says of what the cluster does of its own accord that nobody set it off', async () => {

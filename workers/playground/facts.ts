@@ -1,6 +1,7 @@
 // What a record says, as a fact: which sentence tells it, and what goes into that sentence. The page has the sentences,
 // in the reader's language; nothing here is shown as it is.
 
+import type { Pod } from '../apis/core/types.ts'
 import type { Fact, FactKey } from '../contract.ts'
 import type { CriRequest } from '../protocols/cri.ts'
 import type { EtcdRequest } from '../protocols/etcd.ts'
@@ -179,10 +180,20 @@ function ofWrite(record: Extract<TraceRecord, { type: 'write' }>, request: KubeA
   const status = memberOf(record.object, 'status')
   if (subresource === 'binding')
     return fact('bound', { ...values, node: textIn(memberOf(record.object, 'spec'), 'nodeName') })
+  if (subresource === 'status' && ref.kind === 'Pod') return ofPodStatus(record.object as Pod, values)
   if (subresource === 'status') return fact('reported', { ...values, phase: textIn(status, 'phase') })
   if (asked === 'delete' && textIn(memberOf(record.object, 'metadata'), 'deletionTimestamp') !== '')
     return fact('deleting', values)
   return fact('modified', values)
+}
+
+/** When the control plane updates a pod on a failed node, the phase and container states in its status are stale. */
+function ofPodStatus({ spec, status }: Pod, values: Values): Fact {
+  const is = (type: string): boolean => status?.conditions?.find((each) => each.type === type)?.status === 'True'
+  const phase = status?.phase ?? ''
+  if (phase === 'Running' && !is('Ready') && (is('ContainersReady') || is('DisruptionTarget')))
+    return fact('pod-unready', { ...values, node: spec.nodeName ?? '' })
+  return fact('reported', { ...values, phase, ready: is('Ready') ? 1 : 0 })
 }
 
 function ofDecision(record: Extract<TraceRecord, { type: 'decision' }>): Fact {

@@ -28,7 +28,16 @@ export async function inspect(
     case 'object':
       return inspectObject(target.uid, projector, atMs)
     case 'component': {
-      const view = projector.component(target.id)
+      // kubectl has a card before its first run.
+      const unstarted = {
+        id: 'laptop/kubectl',
+        machine: 'laptop',
+        name: 'kubectl',
+        alive: false,
+        restarts: 0,
+        state: {},
+      }
+      const view = projector.component(target.id) ?? (target.id === unstarted.id ? unstarted : undefined)
       return view && { type: 'component', view, recent: recent(projector, atMs, ({ source }) => source === target.id) }
     }
     case 'machine':

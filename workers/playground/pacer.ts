@@ -18,8 +18,16 @@ const storyOverMs = 120_000
  */
 const maxCatchUpMs = 1_000
 
+/** A walkthrough holds each of its steps, so the messages between them pass this much faster. */
+const walkthroughBoost = 3
+/** The rate reported while a step is held. Zero would mean paused. */
+const heldRate = 1e-6
+
 export class Pacer {
   speed: Speed = 1
+  /** At Auto speed: the virtual time that a walkthrough allows for now, or undefined if none is under way. */
+  limit: (wallMs: number) => number | undefined = () => undefined
+  #limitMs: number | undefined
   #lastWallMs = 0
 
   /** Begins counting real time anew: after a pause, or at the start. */
@@ -31,19 +39,19 @@ export class Pacer {
   target(nowMs: number, wallMs: number, tale: Tale): number {
     const elapsedMs = Math.min(Math.max(0, wallMs - this.#lastWallMs), maxCatchUpMs)
     this.#lastWallMs = wallMs
-    return this.speed === 'story' ? storyTarget(nowMs, elapsedMs, tale) : nowMs + elapsedMs * this.speed
+    this.#limitMs = this.speed === 'story' ? this.limit(wallMs) : undefined
+    const target = Math.min(nowMs + elapsedMs * this.rate(nowMs, tale), this.#limitMs ?? Number.POSITIVE_INFINITY)
+    // Never pass the arrival of the message that time is slowed for.
+    return this.speed === 'story' && nowMs < tale.arrivesAtMs ? Math.min(target, tale.arrivesAtMs) : target
   }
 
   /** Virtual ms a real ms just now. */
   rate(nowMs: number, tale: Tale): number {
-    return this.speed === 'story' ? storyRate(nowMs, tale) : this.speed
+    if (this.speed !== 'story') return this.speed
+    if (this.#limitMs === undefined) return storyRate(nowMs, tale)
+    if (this.#limitMs <= nowMs) return heldRate
+    return nowMs < tale.arrivesAtMs ? walkthroughBoost * storyRate(nowMs, tale) : storyQuietRate
   }
-}
-
-/** Slow while a message of the tale is under way, quick in between; never past the arrival that it is slow for. */
-function storyTarget(nowMs: number, elapsedMs: number, tale: Tale): number {
-  const target = nowMs + elapsedMs * storyRate(nowMs, tale)
-  return nowMs < tale.arrivesAtMs ? Math.min(target, tale.arrivesAtMs) : target
 }
 
 function storyRate(nowMs: number, { arrivesAtMs, tookMs, screenMs }: Tale): number {

@@ -19,6 +19,8 @@ import type {
   Target,
   TerminalId,
   TimelineView,
+  WalkthroughMove,
+  WalkthroughView,
   Why,
 } from '../contract.ts'
 import type { CompletionSource } from '../shell/completion.ts'
@@ -29,6 +31,7 @@ import type { OutsideHandlers } from './outside-client.ts'
 import { Projector } from './projector.ts'
 import { type Input, Recorder } from './recorder.ts'
 import { type Surroundings, Timekeeper } from './timekeeper.ts'
+import type { WalkthroughPlayer } from './walkthrough/walkthrough-player.ts'
 
 /** A cluster that is not up by then is shown as it is. */
 const bootLimitMs = 120_000
@@ -44,6 +47,7 @@ export class Playground implements ClusterApi {
   #recorder: Recorder | undefined
   #laptop: Laptop | undefined
   #time: Timekeeper | undefined
+  #player: WalkthroughPlayer | undefined
 
   constructor(surroundings: Surroundings) {
     this.#surroundings = surroundings
@@ -175,6 +179,24 @@ export class Playground implements ClusterApi {
   async tell(record: number): Promise<CauseStep | undefined> {
     const { tell } = await import('./causes.ts')
     return tell(record, this.#running().projector)
+  }
+
+  async walkthrough(): Promise<WalkthroughView> {
+    // An untouched cluster has no steps, and does not load their code.
+    if (!this.#laptop || !this.#recorder?.inputs.length) return { lists: [], isStarting: false, outages: [] }
+    return (await this.#loadPlayer()).view()
+  }
+
+  async moveWalkthrough(move: WalkthroughMove): Promise<boolean> {
+    return (await this.#loadPlayer()).move(move)
+  }
+
+  async #loadPlayer(): Promise<WalkthroughPlayer> {
+    if (this.#player) return this.#player
+    const { WalkthroughPlayer } = await import('./walkthrough/walkthrough-player.ts')
+    const { cluster, projector, time } = this.#running()
+    this.#player ??= new WalkthroughPlayer(cluster.simulation.trace, projector, time)
+    return this.#player
   }
 
   async schedulingFixes(podUid: string): Promise<readonly SchedulingFix[] | undefined> {

@@ -97,6 +97,10 @@ export class Projector {
     return this.#live.objects
   }
 
+  get machines(): ReadonlyMap<string, MachineView> {
+    return this.#shown.machines
+  }
+
   machine(name: string): MachineView | undefined {
     return this.#shown.machines.get(name)
   }

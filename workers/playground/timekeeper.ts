@@ -85,6 +85,10 @@ export class Timekeeper {
     return this.#cluster.simulation.agenda.nowMs
   }
 
+  get isPlaying(): boolean {
+    return this.#playing
+  }
+
   get isInPast(): boolean {
     return this.#pastMs !== undefined
   }

@@ -98,6 +98,8 @@ function fakeApi(kind: string): ClusterApi {
     tell: async () => undefined,
     schedulingFixes: async () => undefined,
     recording: async () => ({ version: 1, seed: base.seed, topology: { machines }, inputs: [], untilMs: base.nowMs }),
+    walkthrough: async () => ({ lists: [], isStarting: false, outages: [] }),
+    moveWalkthrough: async () => false,
     fingerprint: async () => ({ hash: '0', records: 0, nowMs: base.nowMs }),
     ping: async () => undefined,
   }

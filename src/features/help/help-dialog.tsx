@@ -1,14 +1,16 @@
 import { type ReactNode, useState } from 'react'
 import { currentText, useText } from '../../i18n/text.ts'
 import type { Action } from '../../state/action.ts'
+import { useWorkspace } from '../../state/workspace.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Kbd } from '../../ui/kbd.tsx'
 import { keyNames } from '../../ui/key-names.ts'
 import { Tabs } from '../../ui/tabs.tsx'
+import { Glossary } from './glossary.tsx'
 import { Legend, type Signs } from './legend.tsx'
 import './help.css'
 
-/** Keys, legend, and what is simulated and what is not. */
+/** Shortcuts, legend, glossary, and what is simulated and what is not. */
 export function HelpDialog(props: {
   readonly actions: readonly Action[]
   readonly signs: Signs
@@ -16,10 +18,11 @@ export function HelpDialog(props: {
 }) {
   const text = useText('help')
   const app = useText('app')
-  const [tab, setTab] = useState('keys')
+  const [tab, setTab] = useState(useWorkspace.getState().overlay === 'glossary' ? 'glossary' : 'keys')
   const panels: Readonly<Record<string, () => ReactNode>> = {
     keys: () => <Keys actions={props.actions} />,
     legend: () => <Legend signs={props.signs} />,
+    glossary: () => <Glossary />,
     truth: () => <Truth />,
   }
   return (
@@ -30,6 +33,7 @@ export function HelpDialog(props: {
           tabs={[
             { name: 'keys', label: text.tabKeys },
             { name: 'legend', label: text.tabLegend },
+            { name: 'glossary', label: text.tabGlossary },
             { name: 'truth', label: text.tabTruth },
           ]}
           selected={tab}

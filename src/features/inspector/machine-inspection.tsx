@@ -1,4 +1,5 @@
 import type { Inspection } from '../../../workers/contract.ts'
+import { Explanation } from '../../explain/explanation.tsx'
 import { useText } from '../../i18n/text.ts'
 import { useCluster, useMachine } from '../../state/cluster-store.ts'
 import { inspectTarget } from '../../state/selection.ts'
@@ -31,6 +32,7 @@ export function MachineInspection({ inspection }: { readonly inspection: OfMachi
             label: text.summary,
             content: () => (
               <>
+                <Explanation target={{ type: 'machine', name: view.name }} />
                 <Facts
                   facts={[
                     [text.node, node && <Reference key="node" uid={node} label={view.name} />],

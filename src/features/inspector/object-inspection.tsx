@@ -1,4 +1,5 @@
 import type { Inspection, ObjectView } from '../../../workers/contract.ts'
+import { Explanation } from '../../explain/explanation.tsx'
 import { useText } from '../../i18n/text.ts'
 import { useCluster, useObject } from '../../state/cluster-store.ts'
 import { inspectTarget } from '../../state/selection.ts'
@@ -74,6 +75,7 @@ function Summary({ object, inspection }: { readonly object: ObjectView | undefin
   return (
     <>
       {object?.pod && object.pod.reason !== '' && <p className="inspector-reason">{object.pod.reason}</p>}
+      {object && <Explanation target={{ type: 'object', uid: object.uid }} />}
       {object && <ObjectFacts object={object} />}
       {inspection.merge && <MergeButton />}
       {inspection.owners.length > 1 && (

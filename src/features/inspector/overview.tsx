@@ -1,5 +1,4 @@
 import { FileCode2, SquareTerminal, StepForward, Zap } from 'lucide-react'
-import { pause, step } from '../../bridge/commands.ts'
 import { useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { showPanel } from '../../state/workspace.ts'
@@ -36,7 +35,7 @@ export function Overview() {
         <Button icon={<SquareTerminal />} onClick={() => showPanel('bottom', 'terminal')}>
           {text.openTerminal}
         </Button>
-        <Button icon={<StepForward />} onClick={() => void pause().then(() => step())}>
+        <Button icon={<StepForward />} onClick={() => showPanel('right', 'steps')}>
           {text.stepThrough}
         </Button>
         <Button icon={<Zap />} onClick={() => showPanel('right', 'chaos')}>

@@ -2,6 +2,8 @@
 import { create } from 'zustand'
 import type { DocumentResult } from '../../../workers/contract.ts'
 import { apply } from '../../bridge/commands.ts'
+import { revealSteps } from '../../bridge/walkthrough.ts'
+import { showPanel } from '../../state/workspace.ts'
 import { manifestFiles } from './manifest-files.ts'
 
 export type Applied = {
@@ -32,7 +34,9 @@ export async function applyActiveFile(dryRun: boolean): Promise<void> {
   let results: readonly DocumentResult[] = []
   let failure = ''
   try {
-    results = await apply(file.text, file.name, dryRun)
+    results = await revealSteps(apply(file.text, file.name, dryRun))
+    // The step list of one document must not hide the errors of another.
+    if (results.some(({ outcome }) => outcome === 'invalid' || outcome === 'failed')) showPanel('right', 'editor')
   } catch (error) {
     failure = error instanceof Error ? error.message : String(error)
   }

@@ -1,5 +1,6 @@
 // The page's side of presenting: opens the presenter's window, tells it how things stand, and does what it wishes.
 import * as commands from '../../bridge/commands.ts'
+import { stepBackward, stepForward } from '../../bridge/walkthrough.ts'
 import { currentCluster } from '../../state/cluster-store.ts'
 import { runInTerminal } from '../../state/command-request.ts'
 import { shownMs, usePlayback } from '../../state/playback.ts'
@@ -44,10 +45,10 @@ async function grant(wish: Wish): Promise<void> {
     case 'pause':
       return commands.pause()
     case 'step':
-      await commands.step()
+      await stepForward()
       return
     case 'step-back':
-      await commands.stepBack()
+      await stepBackward()
       return
     case 'fit':
       return requestView({ type: 'fit' })

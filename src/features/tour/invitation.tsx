@@ -1,32 +1,36 @@
-import { Ship, X } from 'lucide-react'
-import { useState } from 'react'
+import { X } from 'lucide-react'
+import { type ReactNode, useState } from 'react'
 import { useLateText } from '../../i18n/late-text.ts'
-import { rememberTour, startTour } from '../../state/tour.ts'
+import { isTourKnown, rememberTour, startTour } from '../../state/tour.ts'
 import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
-import './tour.css'
+import '../../explain/caption.css'
 
-/** Offers the first minute to whoever is here for the first time. */
-export function Invitation() {
+/** The caption of an idle cluster: the offer of a tour on a first visit, and a hint after that. */
+export function Invitation(): ReactNode {
   const text = useLateText('tour')
-  const [isGone, setIsGone] = useState(false)
-  if (!text || isGone) return null
+  const [isKnown, setIsKnown] = useState(isTourKnown)
+  if (!text) return null
+  const decline = (): void => {
+    rememberTour()
+    setIsKnown(true)
+  }
+  if (isKnown)
+    return (
+      <div className="caption">
+        <p className="caption-text is-hint">{text.hint}</p>
+        <Button size="small" onClick={startTour}>
+          {text.again}
+        </Button>
+      </div>
+    )
   return (
-    <aside className="tour-invitation" aria-label={text.title}>
-      <Ship aria-hidden="true" />
-      <p>{text.invitation}</p>
-      <Button variant="primary" size="small" onClick={startTour}>
+    <div className="caption">
+      <p className="caption-text">{text.invitation}</p>
+      <Button variant="primary" onClick={startTour}>
         {text.start}
       </Button>
-      <IconButton
-        size="small"
-        label={text.decline}
-        icon={<X />}
-        onClick={() => {
-          rememberTour()
-          setIsGone(true)
-        }}
-      />
-    </aside>
+      <IconButton size="small" label={text.decline} icon={<X />} onClick={decline} />
+    </div>
   )
 }

@@ -1,187 +1,62 @@
-import { ArrowRight, Check, FastForward, X } from 'lucide-react'
-import { useEffect, useRef, useState } from 'react'
-import type { CauseStep, ObjectView } from '../../../workers/contract.ts'
-import * as commands from '../../bridge/commands.ts'
-import { type LateMessages, useLateText } from '../../i18n/late-text.ts'
-import { currentCluster, onFrame } from '../../state/cluster-store.ts'
-import { isMotionReduced, usePreferences } from '../../state/preferences.ts'
-import { askWhy } from '../../state/selection.ts'
-import { lightUp } from '../../state/spotlight.ts'
-import { sentenceOf } from '../../state/telling.ts'
-import { endTour } from '../../state/tour.ts'
-import { showPanel } from '../../state/workspace.ts'
+import { ChevronLeft, ChevronRight, X } from 'lucide-react'
+import { type KeyboardEvent, type ReactNode, useEffect } from 'react'
+import { GlossaryText } from '../../explain/glossary-text.tsx'
+import { startScenario } from '../../explain/scenarios.ts'
+import { useLateText } from '../../i18n/late-text.ts'
+import { currentCluster } from '../../state/cluster-store.ts'
+import { setSpotlight } from '../../state/spotlight.ts'
+import { endTour, useTour } from '../../state/tour.ts'
+import { useWalkthrough } from '../../state/walkthrough.ts'
 import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
-import { type Follower, followSteps } from './follow-steps.ts'
-import { type Stage, stages } from './stages.ts'
-import './tour.css'
+import { spotlightOf, stops } from './stops.ts'
+import '../../explain/caption.css'
 
-const typeEveryMs = 28
-
-/** The first minute: a cluster does what it does, told a sentence at a time, and the reader only says go on. */
-export function Tour() {
+/** Introduces each component in the caption bar, so that nothing covers the diagram. */
+export function Tour(): ReactNode {
   const text = useLateText('tour')
-  const facts = useLateText('facts')
-  const [at, setAt] = useState(0)
-  const stage = stages[at]
-  const card = useRef<HTMLElement>(null)
-  useEffect(() => () => lightUp(''), [])
-  // biome-ignore lint/correctness/useExhaustiveDependencies: whoever is led hears where the next stage begins.
-  useEffect(() => card.current?.focus(), [at, text])
-  if (!text || !facts || !stage) return null
-  const isLast = at === stages.length - 1
+  const index = useTour((tour) => tour.stop)
+  const stop = stops[index] ?? 'finish'
+  useEffect(() => {
+    setSpotlight('tour', spotlightOf(stop, currentCluster()))
+    return () => setSpotlight('tour', [])
+  }, [stop])
+  // A step list needs the caption bar and the spotlight.
+  useEffect(
+    () =>
+      useWalkthrough.subscribe(({ view }, before) => {
+        if (view.lists.at(-1)?.id !== before.view.lists.at(-1)?.id) endTour()
+      }),
+    [],
+  )
+  if (!text) return null
+  const move = (by: number): void => useTour.setState({ stop: Math.max(0, Math.min(stops.length - 1, index + by)) })
+  const deploy = (): void => {
+    endTour()
+    void startScenario('pod')
+  }
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.defaultPrevented || !['Escape', 'ArrowLeft', 'ArrowRight'].includes(event.key)) return
+    event.stopPropagation()
+    if (event.key === 'Escape') endTour()
+    else move(event.key === 'ArrowLeft' ? -1 : 1)
+  }
   return (
-    <section className="tour" ref={card} tabIndex={-1} aria-label={text.title}>
-      <header>
-        <ol aria-hidden="true">
-          {stages.map(({ name }, index) => (
-            <li key={name} className={index <= at ? 'is-done' : undefined} />
-          ))}
-        </ol>
-        <span className="sr-only">{text.stage(at + 1, stages.length)}</span>
-        <IconButton size="small" label={text.leave} icon={<X />} onClick={endTour} />
-      </header>
-      <h2>{text.stages[stage.name].title}</h2>
-      <Play
-        key={stage.name}
-        stage={stage}
-        text={text}
-        facts={facts}
-        onNext={() => (isLast ? endTour() : setAt(at + 1))}
-        isLast={isLast}
-      />
+    <section className="caption" aria-label={text.title} onKeyDown={onKeyDown}>
+      <span className="caption-number">{`${index + 1}/${stops.length}`}</span>
+      <p className="caption-text" role="status">
+        <strong>{text.stops[stop].name}</strong> · <GlossaryText>{text.stops[stop].text}</GlossaryText>
+      </p>
+      <div className="step-buttons">
+        <Button icon={<ChevronLeft />} aria-disabled={index === 0} onClick={() => move(-1)}>
+          <span>{text.back}</span>
+        </Button>
+        <Button variant="primary" autoFocus onClick={stop === 'finish' ? deploy : () => move(1)}>
+          {stop === 'finish' ? text.deploy : <span>{text.next}</span>}
+          <ChevronRight />
+        </Button>
+      </div>
+      <IconButton size="small" label={text.leave} icon={<X />} onClick={endTour} />
     </section>
   )
-}
-
-type Text = LateMessages['tour']
-
-function Play(props: {
-  readonly stage: Stage
-  readonly text: Text
-  readonly facts: LateMessages['facts']
-  readonly isLast: boolean
-  readonly onNext: () => void
-}) {
-  const { stage, text } = props
-  const depth = usePreferences((preferences) => preferences.depth)
-  const { typed, isDone, held, goOn, letRun } = useStage(stage)
-  const words = text.stages[stage.name]
-  return (
-    <>
-      <p role="status">{isDone && words.after !== '' ? words.after : words.before}</p>
-      {typed !== undefined && (
-        <code className="tour-line">
-          <span aria-hidden="true">$ </span>
-          {typed}
-        </code>
-      )}
-      {held && (
-        <p className="tour-told" role="status">
-          {sentenceOf(held, depth, props.facts)}
-        </p>
-      )}
-      <footer>
-        {stage.isFollowed && !isDone && (
-          <Button size="small" variant="quiet" icon={<FastForward />} onClick={letRun}>
-            {text.letRun}
-          </Button>
-        )}
-        {held && !isDone ? (
-          <Button variant="primary" icon={<ArrowRight />} onClick={goOn}>
-            {text.goOn}
-          </Button>
-        ) : (
-          <Button
-            variant="primary"
-            disabled={!isDone}
-            icon={props.isLast ? <Check /> : <ArrowRight />}
-            onClick={props.onNext}
-          >
-            {props.isLast ? text.end : isDone ? text.next : text.wait}
-          </Button>
-        )}
-      </footer>
-    </>
-  )
-}
-
-/** Plays one stage: types, has time pass, stops where something is told, and sees when it is done. */
-function useStage(stage: Stage) {
-  const [typed, setTyped] = useState<string>()
-  const [isDone, setIsDone] = useState(false)
-  const [held, setHeld] = useState<CauseStep>()
-  const follower = useRef<Follower>(undefined)
-  useEffect(() => {
-    const before = new Set(pods().map(({ uid }) => uid))
-    const line = stage.command?.(pods())
-    let timer = 0
-    let hasRun = line === undefined
-    const hasCome = () => hasRun && stage.isDone(pods(), before)
-    const type = (length: number) => {
-      if (line === undefined) return
-      setTyped(line.slice(0, length))
-      if (length < line.length)
-        timer = window.setTimeout(type, typeEveryMs, isMotionReduced() ? line.length : length + 1)
-      else {
-        hasRun = true
-        void start(stage, line)
-      }
-    }
-    const follow = stage.isFollowed
-      ? followSteps(hasCome, (step) => {
-          setHeld(step)
-          lightUp(step ? `component:${step.source}` : '')
-        })
-      : undefined
-    follower.current = follow
-    if (stage.name === 'why') explain()
-    if (line !== undefined) type(1)
-    const see = () => {
-      if (!hasCome()) return
-      setIsDone(true)
-      follow?.stop()
-    }
-    see()
-    const stop = onFrame(see)
-    return () => {
-      clearTimeout(timer)
-      stop()
-      follow?.stop()
-    }
-  }, [stage])
-  return {
-    typed,
-    isDone,
-    held,
-    goOn: () => void follower.current?.goOn(),
-    letRun: () => {
-      follower.current?.stop()
-      void commands.play()
-    },
-  }
-}
-
-async function start(stage: Stage, line: string): Promise<void> {
-  showPanel('bottom', 'terminal', true)
-  await commands.setSpeed(stage.speed)
-  await commands.play()
-  await commands.exec(line)
-}
-
-/** Shows why the newest pod is there. */
-function explain(): void {
-  const newest = pods().reduce<ObjectView | undefined>(
-    (best, pod) => (pod.name.startsWith('web-') && pod.createdAtMs >= (best?.createdAtMs ?? 0) ? pod : best),
-    undefined,
-  )
-  if (newest) askWhy(newest.record)
-}
-
-function pods(): readonly ObjectView[] {
-  const { byPlural, objects } = currentCluster()
-  return (byPlural.get('pods') ?? []).flatMap((uid) => {
-    const pod = objects.get(uid)
-    return pod?.namespace === 'default' ? [pod] : []
-  })
 }

@@ -26,6 +26,7 @@ export const app = {
   panelInspector: 'Inspector',
   panelObjects: 'Objects',
   panelTrace: 'Trace',
+  panelSteps: 'Steps',
   panelWhy: 'Why?',
   panelScheduling: 'Scheduling',
   panelRelations: 'Relations',

@@ -143,6 +143,7 @@ export const facts = {
     (v) =>
       `${v['who']} stores the status of ${full(v)}${v['phase'] ? ` (${v['phase']})` : ''} at revision ${v['revision']}.`,
   ),
+  'pod-unready': one((v) => `The control plane lists Pod ${v['name']} on ${v['node']} as not ready.`),
   deleting: one(
     (v) => `${named(v)} is marked for deletion: it has a grace period to end in good order.`,
     (v) => `${full(v)} gets its deletionTimestamp at revision ${v['revision']}.`,

@@ -58,6 +58,7 @@ export const inspector = {
   copied: 'Copied',
   machine: 'Machine',
   component: 'Program',
+  clients: 'External clients',
   message: 'Message',
   address: 'Address',
   power: 'Power',

@@ -7,8 +7,13 @@ export const time = {
   recordedFrom: (time: string) =>
     `History before ${time} is no longer in memory. To replay it, continue from an earlier marker.`,
   stepBy: 'Step by',
-  stepKinds: { message: 'Message', decision: 'Decision', change: 'Change to the selection' },
-  stepKindsShort: { message: 'message', decision: 'decision', change: 'change' },
+  stepKinds: {
+    walkthrough: 'Step of a list, or else message',
+    message: 'Message',
+    decision: 'Decision',
+    change: 'Change to the selection',
+  },
+  stepKindsShort: { walkthrough: 'step', message: 'message', decision: 'decision', change: 'change' },
   nothingSelected: 'Select an object first',
   continueHere: 'Continue from here',
   continueHint: 'Replays the run up to this point and continues from there. Later history is saved as a branch.',

@@ -1,46 +1,62 @@
 export const tour = {
-  title: 'Your first minute',
-  invitation: 'New to Kubernetes? See in a minute what its parts are for.',
-  start: 'Show me',
+  title: 'Tour of the cluster',
+  invitation: 'New to Kubernetes? Meet each component in two minutes.',
+  start: 'Start the tour',
+  again: 'Tour',
+  hint: 'Select any component to see what it does, or apply a manifest to follow a pod.',
   decline: 'No, thanks',
-  stage: (at: number, count: number) => `Step ${at} of ${count}`,
-  leave: 'Leave',
+  leave: 'End the tour',
   next: 'Next',
-  goOn: 'Go on',
-  letRun: 'Let it run',
-  wait: 'Watch…',
-  end: 'Done',
-  stages: {
-    welcome: {
-      title: 'This cluster runs',
-      before:
-        'Above, the control plane: it remembers what you want and sees to it. Below, three workers: ships that carry the containers. On the left, your laptop.',
-      after: '',
+  back: 'Back',
+  deploy: 'Deploy an app',
+  stops: {
+    controlPlane: {
+      name: 'Control plane',
+      text: 'This is a simulated Kubernetes cluster. You say what should run, and the control plane makes it happen.',
     },
-    run: {
-      title: 'Ask for a pod',
-      before: 'One command, from your laptop. Time stops at each part that has something to do with it.',
-      after: 'It runs: asked for, written down, given to a worker, fetched and started.',
+    workers: {
+      name: 'Worker nodes',
+      text: 'Each ship is a machine that runs your applications. Its cargo is pods: small groups of containers.',
     },
-    gone: {
-      title: 'Delete it',
-      before: 'Now the same pod is taken away again.',
-      after: 'It is gone, and stays gone: nobody was asked to keep one.',
+    kubectl: {
+      name: 'kubectl',
+      text: 'Your command-line client. It runs outside the cluster and sends your commands and manifests to the API server.',
     },
-    deployment: {
-      title: 'Now with a Deployment',
-      before: 'This time you do not ask for pods, but for three of them to be there.',
-      after: 'Three pods. And somebody who counts them: the ReplicaSet’s controller.',
+    'kube-apiserver': {
+      name: 'kube-apiserver',
+      text: 'The API server is the hub. It checks every request, and the other components coordinate through it.',
     },
-    heal: {
-      title: 'Break it',
-      before: 'One of the three is deleted.',
-      after: 'It healed: two is not three, so the controller made another.',
+    etcd: {
+      name: 'etcd',
+      text: 'The database. It stores the desired state and the status of everything. Only the API server talks to it.',
     },
-    why: {
-      title: 'Ask why',
-      before: 'Everything here can be asked “why?”. Below: why the new pod is there, back to what you did.',
-      after: '',
+    'kube-controller-manager': {
+      name: 'kube-controller-manager',
+      text: 'Its controllers compare what you want with what exists. Want three pods but have two? They create one.',
+    },
+    'kube-scheduler': {
+      name: 'kube-scheduler',
+      text: 'Chooses a node for each new pod. It filters out the nodes that do not fit, then scores the rest.',
+    },
+    kubelet: {
+      name: 'kubelet',
+      text: 'The captain of each node. It runs the pods assigned to its node and reports their status to the API server.',
+    },
+    containerd: {
+      name: 'containerd',
+      text: 'The container runtime. When the kubelet asks, it pulls images from a registry and starts the containers.',
+    },
+    'kube-proxy': {
+      name: 'kube-proxy',
+      text: 'A Service gives a group of pods one stable address. On each node, kube-proxy routes that address to a pod.',
+    },
+    coredns: {
+      name: 'CoreDNS',
+      text: 'The cluster’s DNS server, which itself runs in pods. It lets applications find a Service by name.',
+    },
+    finish: {
+      name: 'See them work together',
+      text: 'Deploy three web servers and follow one pod from kubectl to Ready.',
     },
   },
 }

@@ -28,6 +28,7 @@ export const app: Messages['app'] = {
   panelInspector: '인스펙터',
   panelObjects: '오브젝트',
   panelTrace: '트레이스',
+  panelSteps: '단계',
   panelWhy: '왜?',
   panelScheduling: '스케줄링',
   panelRelations: '관계',

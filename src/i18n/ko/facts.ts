@@ -1,26 +1,12 @@
 // 무슨 일이 있었는지를 문장으로: 처음 보는 사람에게는 쉬운 말, 실무자에게는 정확한 말.
+import { kindName } from './kind-name.ts'
+
 type Values = Readonly<Record<string, string | number>>
 type Sentence = { readonly plain: (v: Values) => string; readonly exact: (v: Values) => string }
 
 const last = (id: unknown): string => String(id ?? '').replace(/^.*\//, '')
-const kinds: Readonly<Record<string, string>> = {
-  Pod: '파드',
-  Node: '노드',
-  Service: '서비스',
-  Deployment: '디플로이먼트',
-  ReplicaSet: '레플리카셋',
-  StatefulSet: '스테이트풀셋',
-  DaemonSet: '데몬셋',
-  Job: '잡',
-  CronJob: '크론잡',
-  Namespace: '네임스페이스',
-  ConfigMap: '컨피그맵',
-  Secret: '시크릿',
-}
-const kindOf = (v: Values): string => kinds[String(v['kind'])] ?? String(v['kind'] ?? '오브젝트')
-/** 이름 뒤에 종류를 두어 조사가 늘 같은 말에 붙게 한다: `web 파드`. */
-const named = (v: Values): string => [v['name'], kindOf(v)].filter(Boolean).join(' ')
-const full = (v: Values): string => `${[v['namespace'], v['name']].filter(Boolean).join('/')} ${kindOf(v)}`
+const named = (v: Values): string => [v['name'], kindName(v['kind'])].filter(Boolean).join(' ')
+const full = (v: Values): string => `${[v['namespace'], v['name']].filter(Boolean).join('/')} ${kindName(v['kind'])}`
 const one = (plain: (v: Values) => string, exact = plain): Sentence => ({ plain, exact })
 const where = (id: unknown): string => {
   const [machine, program] = String(id ?? '').split('/')
@@ -150,6 +136,7 @@ export const facts = {
     (v) => (v['phase'] ? `${named(v)}의 상태는 ${v['phase']}입니다.` : `${named(v)}의 상태를 새로 적었습니다.`),
     (v) => `${v['who']}: ${full(v)} 상태 저장${v['phase'] ? ` (${v['phase']})` : ''}, 리비전 ${v['revision']}`,
   ),
+  'pod-unready': one((v) => `컨트롤 플레인이 ${v['node']}의 ${v['name']} 파드를 준비되지 않은 상태로 표시합니다.`),
   deleting: one(
     (v) => `${named(v)}에 삭제 표시가 붙었습니다. 잘 끝낼 유예 시간이 있습니다.`,
     (v) => `${full(v)}에 deletionTimestamp가 붙음, 리비전 ${v['revision']}`,

@@ -61,6 +61,7 @@ export const inspector: Messages['inspector'] = {
   copied: '복사됨',
   machine: '머신',
   component: '프로그램',
+  clients: '외부 클라이언트',
   message: '메시지',
   address: '주소',
   power: '전원',

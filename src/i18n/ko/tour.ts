@@ -1,49 +1,61 @@
-import type { LateMessages } from '../late-text.ts'
+import type { tour as english } from '../en/tour.ts'
 
-export const tour: LateMessages['tour'] = {
-  title: '첫 1분',
-  invitation: '쿠버네티스가 처음인가요? 각 부분이 하는 일을 1분 만에 볼 수 있습니다.',
-  start: '보여 주세요',
+export const tour: typeof english = {
+  title: '클러스터 둘러보기',
+  invitation: '쿠버네티스가 처음인가요? 2분 동안 각 컴포넌트를 소개합니다.',
+  start: '둘러보기 시작',
+  again: '둘러보기',
+  hint: '컴포넌트를 선택해 역할을 알아보거나 매니페스트를 적용해 파드를 따라가 보세요.',
   decline: '괜찮습니다',
-  stage: (at, count) => `${count}단계 중 ${at}단계`,
-  leave: '나가기',
+  leave: '둘러보기 끝내기',
   next: '다음',
-  goOn: '계속',
-  letRun: '그대로 진행',
-  wait: '지켜보는 중…',
-  end: '마침',
-  stages: {
-    welcome: {
-      title: '클러스터가 돌고 있습니다',
-      before:
-        '위는 컨트롤 플레인입니다. 원하는 것을 기억하고 이루어지게 합니다. 아래는 컨테이너를 싣는 배, 워커 노드 세 대입니다. 왼쪽은 내 노트북입니다.',
-      after: '',
+  back: '이전',
+  deploy: '앱 배포하기',
+  stops: {
+    controlPlane: {
+      name: '컨트롤 플레인',
+      text: '시뮬레이션된 쿠버네티스 클러스터입니다. 무엇을 실행할지 선언하면 컨트롤 플레인이 그대로 만들어 줍니다.',
     },
-    run: {
-      title: '파드를 요청합니다',
-      before: '노트북에서 명령 하나를 보냅니다. 할 일이 있는 부분마다 시간이 멈춥니다.',
-      after: '실행 중입니다. 요청되고, 기록되고, 워커에 배정되고, 이미지를 받아 시작되었습니다.',
+    workers: {
+      name: '워커 노드',
+      text: '배 한 척이 애플리케이션을 실행하는 머신 한 대입니다. 컨테이너의 묶음인 파드를 싣습니다.',
     },
-    gone: {
-      title: '지워 봅니다',
-      before: '같은 파드를 다시 지웁니다.',
-      after: '사라졌고 돌아오지 않습니다. 유지해 달라고 한 적이 없기 때문입니다.',
+    kubectl: {
+      name: 'kubectl',
+      text: '명령줄 클라이언트입니다. 클러스터 밖에서 명령과 매니페스트를 API 서버로 보냅니다.',
     },
-    deployment: {
-      title: '이번에는 디플로이먼트로',
-      before: '파드를 직접 요청하는 대신, 세 개가 있기를 요청합니다.',
-      after: '파드 세 개가 생겼습니다. 그리고 그 수를 세는 레플리카셋 컨트롤러도 있습니다.',
+    'kube-apiserver': {
+      name: 'kube-apiserver',
+      text: 'API 서버는 클러스터의 중심입니다. 모든 요청을 검사하며 다른 컴포넌트는 이곳을 통해 협력합니다.',
     },
-    heal: {
-      title: '망가뜨려 봅니다',
-      before: '셋 가운데 하나를 지웁니다.',
-      after: '회복했습니다. 둘은 셋이 아니므로 컨트롤러가 하나를 더 만들었습니다.',
+    etcd: {
+      name: 'etcd',
+      text: '모든 오브젝트의 의도한 상태와 현재 상태를 저장하는 데이터베이스입니다. API 서버하고만 통신합니다.',
     },
-    why: {
-      title: '이유를 물어봅니다',
-      before:
-        '여기서는 무엇에든 “왜?”라고 물을 수 있습니다. 아래는 새 파드가 생긴 이유를, 내가 한 일까지 거슬러 보여 줍니다.',
-      after: '',
+    'kube-controller-manager': {
+      name: 'kube-controller-manager',
+      text: '컨트롤러가 의도한 상태와 실제 상태를 비교합니다. 파드 3개가 필요한데 2개뿐이면 하나를 더 만듭니다.',
+    },
+    'kube-scheduler': {
+      name: 'kube-scheduler',
+      text: '새 파드를 실행할 노드를 고릅니다. 맞지 않는 노드를 걸러 낸 뒤 나머지에 점수를 매깁니다.',
+    },
+    kubelet: { name: 'kubelet', text: '각 노드의 선장입니다. 배정된 파드를 실행하고 그 상태를 API 서버에 보고합니다.' },
+    containerd: {
+      name: 'containerd',
+      text: '컨테이너 런타임입니다. kubelet이 요청하면 레지스트리에서 이미지를 내려받아 컨테이너를 시작합니다.',
+    },
+    'kube-proxy': {
+      name: 'kube-proxy',
+      text: '서비스는 계속 바뀌는 파드에 고정 주소를 제공합니다. 그 트래픽을 파드로 보내는 규칙을 노드마다 작성합니다.',
+    },
+    coredns: {
+      name: 'CoreDNS',
+      text: '파드로 실행되는 클러스터의 DNS 서버입니다. 애플리케이션이 이름으로 서비스를 찾게 해 줍니다.',
+    },
+    finish: {
+      name: '함께 동작하는 모습 보기',
+      text: '웹 서버 3개를 배포하고 파드 하나를 kubectl부터 Ready까지 따라가 보세요.',
     },
   },
 }

@@ -1,0 +1,111 @@
+// Mirrors the worker's step lists and node outages into the stores, and moves between steps.
+import type { WalkthroughMove, WalkthroughView } from '../../workers/contract.ts'
+import { currentCluster, onFrame } from '../state/cluster-store.ts'
+import { useNodeOutages } from '../state/node-outages.ts'
+import { usePlayback } from '../state/playback.ts'
+import { setSpotlight } from '../state/spotlight.ts'
+import { stepGoal, useStepKind } from '../state/step-goal.ts'
+import { noWalkthrough, useWalkthrough } from '../state/walkthrough.ts'
+import { showPanel } from '../state/workspace.ts'
+import * as commands from './commands.ts'
+
+const pollMs = 200
+/** Step back returns to a finished list for this much virtual time. After that it steps by message. */
+const recentMs = 30_000
+
+let subscribers = 0
+let unsubscribe: (() => void) | undefined
+let isScheduled = false
+
+/** Keeps the stores current until the returned function is called. */
+export function followWalkthrough(): () => void {
+  if (subscribers++ === 0) unsubscribe = onFrame(scheduleRefresh)
+  scheduleRefresh()
+  return () => {
+    if (--subscribers === 0) unsubscribe?.()
+  }
+}
+
+function scheduleRefresh(): void {
+  if (currentCluster().frame <= 1) show(noWalkthrough)
+  if (isScheduled) return
+  isScheduled = true
+  setTimeout(() => {
+    isScheduled = false
+    // The worker may be restarting; its first frame asks again.
+    refresh().catch(() => undefined)
+  }, pollMs)
+}
+
+async function refresh(): Promise<WalkthroughView> {
+  const view = await commands.walkthrough()
+  show(view)
+  return view
+}
+
+function show(view: WalkthroughView): void {
+  const before = useWalkthrough.getState().view
+  if (JSON.stringify(view) === JSON.stringify(before)) return
+  useWalkthrough.setState({ view, notice: undefined })
+  if (JSON.stringify(view.outages) !== JSON.stringify(before.outages))
+    useNodeOutages.setState({ outages: new Map(view.outages.map((outage) => [outage.node, outage])) })
+  const { current } = view
+  setSpotlight('step', (current?.isSpotlit && current.steps[current.index]?.spotlight) || [])
+}
+
+export async function moveWalkthrough(move: WalkthroughMove): Promise<boolean> {
+  const hasMoved = await commands.moveWalkthrough(move)
+  const { current } = await refresh()
+  if (hasMoved || !current) return hasMoved
+  const isStalled = move.type === 'next' && !current.isDone
+  const isExpired = move.type === 'go' || (move.type === 'back' && current.index > 0)
+  if (isStalled || isExpired) useWalkthrough.setState({ notice: isStalled ? 'stalled' : 'expired' })
+  return false
+}
+
+/** Goes to the next step of a list, or where there is none, to the next message. Other "Step by" settings apply as chosen. */
+export async function stepForward(): Promise<boolean> {
+  const { current, lists, isStarting } = await refresh()
+  const hasNext =
+    current !== undefined &&
+    (current.index < current.steps.length - 1 ||
+      (current.isActive && !current.isDone) ||
+      lists.at(-1)?.id !== current.id)
+  return isByList() && (isStarting || hasNext) ? moveWalkthrough({ type: 'next' }) : commands.step(stepGoal())
+}
+
+export async function stepBackward(): Promise<boolean> {
+  const { current } = await refresh()
+  const step = current && current.index > 0 ? current.steps[current.index] : undefined
+  const isNear = step !== undefined && (current?.isActive || currentCluster().nowMs - step.atMs < recentMs)
+  return isByList() && isNear ? moveWalkthrough({ type: 'back' }) : commands.stepBack(stepGoal())
+}
+
+function isByList(): boolean {
+  return useStepKind.getState().kind === 'walkthrough'
+}
+
+/** Leaves the steps and lets the cluster run on from the present. */
+export async function resumeCluster(): Promise<void> {
+  if (usePlayback.getState().isPast) await commands.seek(currentCluster().headMs)
+  await commands.play()
+}
+
+/** Opens the Steps panel if `action` starts a list. At a fixed speed the steps pass too quickly, so the editor stays. */
+export async function revealSteps<T>(action: Promise<T>): Promise<T> {
+  const { speed, playing } = usePlayback.getState()
+  if (playing && speed !== 'story') return action
+  const known = new Set(useWalkthrough.getState().view.lists.map(({ id }) => id))
+  const stop = useWalkthrough.subscribe(({ view }) => {
+    if (view.lists.every(({ id }) => known.has(id))) return
+    stop()
+    showPanel('right', 'steps', true)
+  })
+  try {
+    const result = await action
+    await refresh().catch(() => undefined)
+    return result
+  } finally {
+    stop()
+  }
+}

@@ -1,0 +1,113 @@
+import { HeartPulse, Play, Zap } from 'lucide-react'
+import { type ReactNode, useEffect } from 'react'
+import type { Target } from '../../workers/contract.ts'
+import { chaos } from '../bridge/commands.ts'
+import { followWalkthrough } from '../bridge/walkthrough.ts'
+import { type LateMessages, useLateText } from '../i18n/late-text.ts'
+import { useCluster } from '../state/cluster-store.ts'
+import { runInTerminal } from '../state/command-request.ts'
+import { useNodeOutages } from '../state/node-outages.ts'
+import { select, targetKey } from '../state/selection.ts'
+import { setSpotlight } from '../state/spotlight.ts'
+import { Button } from '../ui/button.tsx'
+import { activityOf } from './activity.ts'
+import { commandOf, type Experiment, experimentOf } from './experiments.ts'
+import { GlossaryText } from './glossary-text.tsx'
+import { OutageComparison } from './node-outage.tsx'
+import { peersOf } from './peers.ts'
+import { componentInPod, type Subject, subjectOf } from './subject.ts'
+import './explanation.css'
+
+type Text = LateMessages['explanation']
+type Entry = { readonly what: string; readonly without: string }
+type Props = {
+  readonly target: Target
+  /** Leaves out the buttons that change the cluster or need the terminal. */
+  readonly isReadOnly?: boolean
+}
+
+/** What a component, node or object is, what it talks to and does, what breaks without it, and a command to run. */
+export function Explanation({ target, isReadOnly = false }: Props): ReactNode {
+  useEffect(followWalkthrough, [])
+  const text = useLateText('explanation')
+  const glossary = useLateText('glossary')
+  const cluster = useCluster((mirror) => mirror)
+  const { outages } = useNodeOutages()
+  const subject = subjectOf(target, cluster)
+  const peers = subject ? peersOf(subject, cluster) : []
+  useEffect(() => setSpotlight('explanation', [target, ...peers.flatMap(({ targets }) => targets)].map(targetKey)))
+  useEffect(() => () => setSpotlight('explanation', []), [])
+  const entry = subject && text && glossary && entryOf(subject, glossary, text)
+  if (!entry) return null
+  const outage = subject.type === 'node' && outages.get(subject.machine.name)
+  const experiment = isReadOnly ? undefined : experimentOf(subject)
+  const command = commandOf(subject)
+  return (
+    <div className="explanation">
+      <h3>{text.what}</h3>
+      <p>
+        <GlossaryText isEmbedded={isReadOnly}>{entry.what}</GlossaryText>
+      </p>
+      <h3>{subject.type === 'component' ? text.talksTo : text.worksWith}</h3>
+      <div className="explanation-peers">
+        {peers.length === 0 && text.noPeers}
+        {peers.map(({ label, targets }) => (
+          <Button key={label} size="small" onClick={() => select(targets[0])}>
+            {label === 'visitors' ? glossary.components.visitors.name : label}
+            {targets.length > 1 && ` ×${targets.length}`}
+          </Button>
+        ))}
+      </div>
+      <h3>{text.now}</h3>
+      {outage ? <OutageComparison outage={outage} /> : <p>{activityOf(subject, cluster, outages, text.activity)}</p>}
+      <h3>{text.without}</h3>
+      <p>
+        <GlossaryText isEmbedded={isReadOnly}>{entry.without}</GlossaryText>
+      </p>
+      {experiment && <ExperimentButton experiment={experiment} text={text} />}
+      <h3>{text.command}</h3>
+      <div className="explanation-command">
+        <code>{command}</code>
+        {!isReadOnly && (
+          <Button size="small" icon={<Play />} onClick={() => runInTerminal(command)}>
+            {text.run}
+          </Button>
+        )}
+      </div>
+    </div>
+  )
+}
+
+function entryOf(subject: Subject, glossary: LateMessages['glossary'], text: Text): Entry | undefined {
+  const components = new Map<string, Entry>(Object.entries(glossary.components))
+  if (subject.type === 'component') return components.get(subject.component.name)
+  if (subject.type === 'node')
+    return subject.machine.role === 'control-plane'
+      ? { what: glossary.concepts.controlPlane.what, without: text.controlPlaneWithout }
+      : glossary.kinds.Node
+  const { object } = subject
+  // Only the plural of a custom resource carries its group.
+  const builtIn = object.plural.includes('.') ? undefined : new Map(Object.entries(glossary.kinds)).get(object.kind)
+  const kind = builtIn ?? glossary.kinds['custom resource']
+  const component = components.get(componentInPod(object))
+  if (!component) return kind
+  const deletion = object.labels['tier'] === 'control-plane' ? text.mirrorPodWithout : text.systemPodWithout
+  return { what: component.what, without: `${component.without} ${deletion}` }
+}
+
+function ExperimentButton({ experiment, text }: { readonly experiment: Experiment; readonly text: Text }): ReactNode {
+  const { label, name, action, isStaticPod } = experiment
+  return (
+    <>
+      <Button
+        size="small"
+        variant={label === 'restore' ? 'primary' : 'danger'}
+        icon={label === 'restore' ? <HeartPulse /> : <Zap />}
+        onClick={() => (typeof action === 'string' ? runInTerminal(action) : void chaos(action))}
+      >
+        {text.experiments[label](name)}
+      </Button>
+      {isStaticPod && <small>{text.staticPodHint}</small>}
+    </>
+  )
+}

@@ -1,0 +1,65 @@
+import { Popover } from 'radix-ui'
+import { type ReactNode, useEffect, useMemo } from 'react'
+import { pause, play } from '../bridge/commands.ts'
+import { useLateText } from '../i18n/late-text.ts'
+import { usePlayback } from '../state/playback.ts'
+import { openOverlay } from '../state/workspace.ts'
+import { Button } from '../ui/button.tsx'
+import { allTerms, findTerms, type Term } from './find-terms.ts'
+import './glossary-text.css'
+
+type Props = {
+  readonly children: string
+  /** The widget has no dialogs, so a definition there does not link to the full glossary. */
+  readonly isEmbedded?: boolean
+}
+
+/** A sentence whose Kubernetes terms open their definitions. */
+export function GlossaryText({ children, isEmbedded = false }: Props): ReactNode {
+  const glossary = useLateText('glossary')
+  const pieces = useMemo(() => glossary && findTerms(children, allTerms(glossary)), [children, glossary])
+  if (!pieces) return children
+  return pieces.map(({ text, term }) =>
+    term ? (
+      <Popover.Root key={term.name}>
+        <Popover.Trigger className="glossary-term">{text}</Popover.Trigger>
+        <Popover.Portal>
+          <Popover.Content
+            className="glossary-popover"
+            aria-label={term.name}
+            side="top"
+            sideOffset={6}
+            collisionPadding={8}
+          >
+            <Definition term={term} isEmbedded={isEmbedded} />
+          </Popover.Content>
+        </Popover.Portal>
+      </Popover.Root>
+    ) : (
+      text
+    ),
+  )
+}
+
+function Definition({ term, isEmbedded }: { readonly term: Term; readonly isEmbedded: boolean }): ReactNode {
+  const text = useLateText('steps')
+  // The next caption would take the definition away.
+  useEffect(() => {
+    if (!usePlayback.getState().playing) return undefined
+    void pause()
+    return () => void play()
+  }, [])
+  return (
+    <>
+      <strong>{term.name}</strong>
+      <p>{term.what}</p>
+      {text && !isEmbedded && (
+        <Popover.Close asChild>
+          <Button size="small" onClick={() => openOverlay('glossary')}>
+            {text.glossary}
+          </Button>
+        </Popover.Close>
+      )}
+    </>
+  )
+}

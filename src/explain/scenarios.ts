@@ -1,0 +1,71 @@
+// What each "Start a walkthrough" button does to the cluster as it is now.
+import { create } from 'zustand'
+import type { Fault, ObjectView, WalkthroughKind } from '../../workers/contract.ts'
+import * as commands from '../bridge/commands.ts'
+import { resumeCluster } from '../bridge/walkthrough.ts'
+import { currentCluster, type ReadonlyMirror } from '../state/cluster-store.ts'
+import { changeWorkspace, showPanel } from '../state/workspace.ts'
+import { objectsOf } from './cluster-queries.ts'
+
+/** The last terminal ID. The user's own terminals may be busy or logged in to a node. */
+const terminal = 99
+
+/** The command behind the latest walkthrough. */
+export const useScenario = create<{ readonly command: string; readonly hasFailed: boolean }>(() => ({
+  command: '',
+  hasFailed: false,
+}))
+
+/** A command or a fault. Undefined while the default namespace has no Deployment with a Ready pod. */
+export function scenarioOf(kind: WalkthroughKind, cluster: ReadonlyMirror): string | Fault | undefined {
+  const list = (plural: string): readonly ObjectView[] =>
+    objectsOf(cluster, plural).filter(({ namespace }) => namespace === 'default')
+  if (kind === 'pod')
+    return `kubectl create deployment ${unusedName('web', list('deployments'))} --image=nginx:1.29 --replicas=3 --port=80 -n default`
+  const pod = list('pods').findLast(
+    ({ pod, root }) =>
+      pod?.look === 'ready' && cluster.machines.get(pod.node)?.on && cluster.objects.get(root)?.kind === 'Deployment',
+  )
+  const deployment = cluster.objects.get(pod?.root ?? '')
+  if (!pod?.pod || !deployment) return undefined
+  switch (kind) {
+    case 'rollout':
+      return `kubectl rollout restart deployment/${deployment.name} -n default`
+    case 'deletion':
+      return `kubectl delete pod ${pod.name} --wait=false -n default`
+    case 'node-failure':
+      return { type: 'power', machine: pod.pod.node, on: false }
+    case 'request': {
+      const services = list('services')
+      const web = services.findLast(
+        ({ service }) => service?.firstPort === 80 && service.clusterIP !== 'None' && service.endpoints.length > 0,
+      )
+      const name = web?.name ?? unusedName(deployment.name, services)
+      const expose = web ? '' : `kubectl expose deployment ${deployment.name} --name=${name} --port=80 -n default && `
+      return `${expose}kubectl run ${unusedName('client', list('pods'))} --rm -i --restart=Never --image=busybox -n default -- wget -T 5 -qO- ${name}`
+    }
+  }
+}
+
+function unusedName(base: string, taken: readonly ObjectView[]): string {
+  const names = new Set(taken.map(({ name }) => name))
+  let name = base
+  for (let suffix = 2; names.has(name); suffix++) name = `${base}-${suffix}`
+  return name
+}
+
+/** Plays a walkthrough at Auto speed, from the present. */
+export async function startScenario(kind: WalkthroughKind): Promise<void> {
+  await commands.setSpeed('story')
+  await resumeCluster()
+  const action = scenarioOf(kind, currentCluster())
+  if (action === undefined) return
+  showPanel('right', 'steps', true)
+  changeWorkspace({ phone: 'diagram' })
+  useScenario.setState({ command: typeof action === 'string' ? action : '', hasFailed: false }, true)
+  if (typeof action !== 'string') return commands.chaos(action)
+  await commands.closeTerminal(terminal)
+  await commands.moveWalkthrough({ type: 'pace-next-command' })
+  const exitCode = await commands.exec(action, terminal).catch(() => 1)
+  if (exitCode !== 0 && useScenario.getState().command === action) useScenario.setState({ hasFailed: true })
+}

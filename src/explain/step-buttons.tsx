@@ -1,0 +1,39 @@
+import { ChevronLeft, ChevronRight, Play } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { play } from '../bridge/commands.ts'
+import { moveWalkthrough, resumeCluster } from '../bridge/walkthrough.ts'
+import { useLateText } from '../i18n/late-text.ts'
+import { usePlayback } from '../state/playback.ts'
+import { useWalkthrough } from '../state/walkthrough.ts'
+import { Button } from '../ui/button.tsx'
+import './caption.css'
+
+/** Back and Next. After the last step, Next lets the cluster run again. `aria-disabled` keeps the keyboard focus. */
+export function StepButtons({ isEmbedded = false }: { readonly isEmbedded?: boolean }): ReactNode {
+  const text = useLateText('steps')
+  const { current, isStarting } = useWalkthrough(({ view }) => view)
+  const isPlaying = usePlayback(({ playing }) => playing)
+  if (!text) return null
+  const isFirst = !current || current.index <= 0
+  const isLast = !isStarting && current?.isDone === true && current.index === current.steps.length - 1
+  const canResume = isLast && !isPlaying
+  const goOn = (): void => {
+    if (!isLast) void moveWalkthrough({ type: 'next' })
+    else void (isEmbedded ? play() : resumeCluster())
+  }
+  return (
+    <div className="step-buttons">
+      <Button
+        icon={<ChevronLeft />}
+        aria-disabled={isFirst}
+        onClick={() => isFirst || void moveWalkthrough({ type: 'back' })}
+      >
+        <span>{text.back}</span>
+      </Button>
+      <Button variant="primary" aria-disabled={isLast && isPlaying} onClick={goOn}>
+        <span>{canResume ? text.resume : text.next}</span>
+        {canResume ? <Play /> : <ChevronRight />}
+      </Button>
+    </div>
+  )
+}

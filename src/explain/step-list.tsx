@@ -1,0 +1,86 @@
+import { History } from 'lucide-react'
+import { type ReactNode, useEffect } from 'react'
+import { followWalkthrough, moveWalkthrough } from '../bridge/walkthrough.ts'
+import { useLateText } from '../i18n/late-text.ts'
+import { useWalkthrough } from '../state/walkthrough.ts'
+import { classNames } from '../ui/class-names.ts'
+import { Menu } from '../ui/menu.tsx'
+import { GlossaryText } from './glossary-text.tsx'
+import { OutageComparison } from './node-outage.tsx'
+import { StepButtons } from './step-buttons.tsx'
+import './step-list.css'
+
+const problems = new Set(['warning', 'unschedulable', 'no-endpoints', 'request-failed'])
+
+/** The numbered steps of the current walkthrough. Choosing one shows the cluster at that moment. */
+export function StepList({ isEmbedded = false }: { readonly isEmbedded?: boolean }): ReactNode {
+  useEffect(followWalkthrough, [])
+  const text = useLateText('steps')
+  const { view, notice } = useWalkthrough()
+  const { current, lists, outages } = view
+  if (!text) return null
+  if (!current) return <p className="step-list-note">{text.empty}</p>
+  const outage = current.kind === 'node-failure' && outages.find(({ node }) => node === current.subject)
+  const startMs = current.steps[0]?.atMs ?? 0
+  return (
+    <div className="step-list">
+      <header>
+        <h2>
+          {text.kinds[current.kind]} <small>{current.subject}</small>
+        </h2>
+        {lists.length > 1 && (
+          <Menu
+            label={text.earlier}
+            icon={<History />}
+            align="end"
+            items={lists.toReversed().map(({ id, kind, subject }) => ({
+              name: String(id),
+              label: `${text.kinds[kind]}: ${subject}`,
+              checked: id === current.id,
+              onSelect: () => void moveWalkthrough({ type: 'go', list: id, index: 0 }),
+            }))}
+          />
+        )}
+        <StepButtons isEmbedded={isEmbedded} />
+      </header>
+      {outage && <OutageComparison outage={outage} />}
+      <ol aria-label={text.kinds[current.kind]}>
+        {current.steps.map(({ key, record, atMs, values }, index) => {
+          const isCurrent = index === current.index
+          return (
+            <li
+              key={`${key} ${record}`}
+              ref={isCurrent ? scrollIntoList : undefined}
+              className={classNames(index > current.index && 'is-ahead', problems.has(key) && 'is-problem')}
+              aria-current={isCurrent ? 'step' : undefined}
+            >
+              <button type="button" onClick={() => void moveWalkthrough({ type: 'go', list: current.id, index })}>
+                <span className="step-number">{index + 1}</span>
+                <span className="step-title">{text.sentences[key].title}</span>
+                <span className="step-time">{elapsedText(atMs - startMs)}</span>
+              </button>
+              {isCurrent && (
+                <p>
+                  <GlossaryText isEmbedded={isEmbedded}>{text.sentences[key].text(values)}</GlossaryText>
+                </p>
+              )}
+            </li>
+          )
+        })}
+      </ol>
+      {(notice || !current.isDone) && <p className="step-list-note">{text[notice ?? 'waiting']}</p>}
+    </div>
+  )
+}
+
+function elapsedText(ms: number): string {
+  return ms < 1000 ? `+${Math.round(ms)} ms` : `+${(ms / 1000).toFixed(ms < 10_000 ? 1 : 0)} s`
+}
+
+/** Unlike scrollIntoView, this never scrolls the page around an embedded widget. */
+function scrollIntoList(item: HTMLElement | null): void {
+  const list = item?.parentElement
+  if (!item || !list) return
+  const showsBottom = item.offsetTop + item.offsetHeight - list.clientHeight
+  list.scrollTop = Math.min(item.offsetTop, Math.max(list.scrollTop, showsBottom))
+}

@@ -1,0 +1,46 @@
+import { type ReactNode, useState } from 'react'
+import type { Term } from '../../explain/find-terms.ts'
+import { useLateText } from '../../i18n/late-text.ts'
+import { useText } from '../../i18n/text.ts'
+import { SearchField } from '../../ui/search-field.tsx'
+
+/** Every term by group. The search also matches API names, so "Pod" finds 파드. */
+export function Glossary(): ReactNode {
+  const text = useText('help')
+  const glossary = useLateText('glossary')
+  const [query, setQuery] = useState('')
+  if (!glossary) return null
+  const wanted = query.trim().toLowerCase()
+  const groups = (['components', 'concepts', 'kinds'] as const)
+    .map((group) => ({
+      group,
+      terms: Object.entries<Term>(glossary[group]).filter(([id, { name, what }]) =>
+        `${id} ${name} ${what}`.toLowerCase().includes(wanted),
+      ),
+    }))
+    .filter(({ terms }) => terms.length > 0)
+  return (
+    <div className="help-glossary">
+      <SearchField
+        label={text.searchTerms}
+        placeholder={text.searchTerms}
+        value={query}
+        onChange={(event) => setQuery(event.target.value)}
+      />
+      {groups.length === 0 && <p role="status">{text.noTerms}</p>}
+      {groups.map(({ group, terms }) => (
+        <section key={group}>
+          <h3>{text.termGroups[group]}</h3>
+          <dl>
+            {terms.map(([id, { name, what }]) => (
+              <div key={id}>
+                <dt>{name}</dt>
+                <dd>{what}</dd>
+              </div>
+            ))}
+          </dl>
+        </section>
+      ))}
+    </div>
+  )
+}

@@ -1,0 +1,55 @@
+import { type ReactNode, useEffect, useRef } from 'react'
+import type { WalkthroughKind } from '../../../workers/contract.ts'
+import { scenarioOf, startScenario, useScenario } from '../../explain/scenarios.ts'
+import { StepList } from '../../explain/step-list.tsx'
+import { useLateText } from '../../i18n/late-text.ts'
+import { useCluster } from '../../state/cluster-store.ts'
+import { runInTerminal } from '../../state/command-request.ts'
+import { useWalkthrough } from '../../state/walkthrough.ts'
+import { Button } from '../../ui/button.tsx'
+import './steps-panel.css'
+
+const kinds: readonly WalkthroughKind[] = ['pod', 'rollout', 'deletion', 'request', 'node-failure']
+
+/** The current step list, and a button to start each kind of walkthrough. */
+export function StepsPanel(): ReactNode {
+  const text = useLateText('steps')
+  const panel = useRef<HTMLDivElement>(null)
+  const hasDeployment = useCluster((cluster) => scenarioOf('rollout', cluster) !== undefined)
+  const hasList = useWalkthrough(({ view }) => view.current !== undefined)
+  const { command, hasFailed } = useScenario()
+  // This panel replaces the editor, and with it the focused Apply button.
+  useEffect(() => {
+    if (document.activeElement === document.body) panel.current?.focus({ preventScroll: true })
+  }, [])
+  return (
+    <div className="steps-panel" ref={panel} tabIndex={-1}>
+      <StepList />
+      {text && (
+        <div className="steps-scenarios">
+          <h2>{text.tryHeading}</h2>
+          {kinds.map((kind) => (
+            <Button
+              key={kind}
+              size="small"
+              disabled={kind !== 'pod' && !hasDeployment}
+              onClick={() => void startScenario(kind)}
+            >
+              {text.kinds[kind]}
+            </Button>
+          ))}
+          {!hasDeployment && !hasList && <p>{text.needsDeployment}</p>}
+          {command !== '' && <code>$ {command}</code>}
+          {hasFailed && (
+            <p role="alert">
+              {text.failed}{' '}
+              <Button size="small" onClick={() => runInTerminal(command)}>
+                {text.retry}
+              </Button>
+            </p>
+          )}
+        </div>
+      )}
+    </div>
+  )
+}

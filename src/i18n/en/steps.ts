@@ -1,0 +1,222 @@
+import type { Fact, WalkthroughStepKey } from '../../../workers/contract.ts'
+
+type Step = { readonly title: string; readonly text: (v: Fact['values']) => string }
+
+const step = (title: string, text: Step['text']): Step => ({ title, text })
+const count = (n: unknown, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`
+
+const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
+  send: step(
+    'kubectl sends the request',
+    (v) =>
+      `kubectl asks the API server to ${v['method'] === 'POST' ? 'create' : 'apply your changes to'} ${v['kind']} ${v['name']}.`,
+  ),
+  admit: step(
+    'The API server checks it',
+    () => 'The API server checks who you are and what you may do, then runs admission and validation.',
+  ),
+  store: step(
+    'etcd stores it',
+    (v) => `etcd stores ${v['kind']} ${v['name']}. So far, only the desired state has changed.`,
+  ),
+  'create-replica-set': step(
+    'A controller creates a ReplicaSet',
+    (v) => `The ${v['ownerKind']} controller notices and creates a ReplicaSet for ${count(v['to'], 'replica')}.`,
+  ),
+  'create-job': step('A controller creates a Job', (v) => `The ${v['ownerKind']} controller creates Job ${v['name']}.`),
+  'create-pod': step(
+    'A controller creates the pod',
+    (v) => `The ${v['ownerKind']} controller finds too few pods and creates ${v['name']}. It is Pending.`,
+  ),
+  schedule: step('The scheduler filters and scores', (v) =>
+    v['feasible'] === 1
+      ? `The scheduler filters the nodes: only ${v['node']} fits, so no scoring is needed.`
+      : `The scheduler filters the nodes (${v['feasible']} of ${v['evaluated']} fit), scores them, and picks ${v['node']}.`,
+  ),
+  unschedulable: step('No node fits', (v) => `The pod stays Pending. The scheduler reports: ${v['message']}`),
+  bind: step(
+    'The scheduler binds the pod',
+    (v) => `The scheduler binds the pod to ${v['node']} through the API server. It never contacts the node.`,
+  ),
+  kubelet: step(
+    'The kubelet takes over',
+    (v) => `The kubelet on ${v['node']} learns of the pod through its watch and begins to set it up.`,
+  ),
+  pull: step(
+    'containerd pulls the image',
+    (v) => `containerd on ${v['node']} pulls the image ${v['image']} from the registry.`,
+  ),
+  'image-present': step(
+    'The image is already there',
+    (v) => `${v['node']} already has the image ${v['image']}, so containerd downloads nothing.`,
+  ),
+  init: step(
+    'An init container runs',
+    (v) => `The init container ${v['container']} starts before the main containers.`,
+  ),
+  start: step(
+    'The container starts',
+    (v) => `The kubelet on ${v['node']} has containerd start the container ${v['container']}.`,
+  ),
+  ready: step(
+    'The pod is Ready',
+    (v) => `The kubelet reports ${v['name']} as Ready. It can now receive traffic at ${v['ip']}.`,
+  ),
+  finished: step('The pod has finished', (v) => `Pod ${v['name']} ends in the phase ${v['phase']}.`),
+  warning: step('A warning is reported', (v) => `${v['name']}: ${v['message']} (${v['reason']})`),
+
+  'new-replica-set': step(
+    'A new ReplicaSet is created',
+    (v) =>
+      `The pod template changed, so the Deployment controller creates a new ReplicaSet with ${count(v['to'], 'replica')}.`,
+  ),
+  'scale-up': step(
+    'The current ReplicaSet scales up',
+    (v) => `The Deployment controller scales ReplicaSet ${v['name']} up from ${v['from']} to ${v['to']}.`,
+  ),
+  'new-pod-ready': step('A new pod is Ready', (v) => `Pod ${v['name']} runs the new version and is Ready.`),
+  'scale-down': step(
+    'The old ReplicaSet scales down',
+    (v) =>
+      `${v['strategy'] === 'Recreate' ? 'With Recreate, old pods stop first' : 'The rolling update can spare old pods'}: the old ReplicaSet scales down from ${v['from']} to ${v['to']}.`,
+  ),
+  repeat: step('The same steps repeat', () => 'This continues until every replica runs the new version.'),
+  'rollout-complete': step(
+    'The rollout is complete',
+    (v) => `Every replica of ${v['name']} is up to date and available. kubectl rollout undo would go back.`,
+  ),
+
+  'send-delete': step(
+    'kubectl asks to delete the pod',
+    (v) => `kubectl asks the API server to ${v['method'] === 'POST' ? 'evict' : 'delete'} pod ${v['name']}.`,
+  ),
+  terminating: step(
+    'The pod is Terminating',
+    (v) => `The pod is not removed yet. It is Terminating, with a grace period of ${v['seconds']} seconds.`,
+  ),
+  'endpoint-removed': step(
+    'The Service stops using the pod',
+    (v) => `The pod is no longer a ready endpoint of Service ${v['service']}, so new traffic avoids it.`,
+  ),
+  stop: step(
+    'The old container stops',
+    (v) => `The kubelet on ${v['node']} has containerd stop the container of ${v['name']}.`,
+  ),
+  removed: step('The deleted pod is removed', (v) => `The API server removes pod ${v['name']} from etcd.`),
+  'not-replaced': step(
+    'The pod is gone for good',
+    (v) => `Pod ${v['name']} is removed. No controller owns it, so nothing replaces it.`,
+  ),
+  replace: step(
+    'A controller creates a replacement',
+    (v) => `The ${v['ownerKind']} controller finds a pod missing and creates a new one, ${v['name']}.`,
+  ),
+
+  'dns-query': step(
+    'The client looks up the name',
+    (v) => `“${v['client']}” asks CoreDNS for the address of Service ${v['service']}.`,
+  ),
+  'dns-response': step('CoreDNS responds', (v) => `CoreDNS returns the Service’s cluster IP, ${v['address']}.`),
+  connect: step(
+    'The client connects',
+    (v) => `“${v['client']}” connects to ${v['address']}. The address stands for the Service, not for one pod.`,
+  ),
+  'connect-outside': step(
+    'The client connects',
+    (v) => `A client connects to ${v['address']}, where Service ${v['service']} is exposed outside the cluster.`,
+  ),
+  endpoints: step(
+    'The Service has endpoints',
+    (v) =>
+      `Service ${v['service']} has ${count(v['count'], 'ready endpoint')}. kube-proxy has already written a rule for each.`,
+  ),
+  route: step(
+    'kube-proxy’s rules pick a pod',
+    (v) => `The rules on ${v['node']} redirect the connection to pod ${v['name']} at ${v['address']}.`,
+  ),
+  respond: step(
+    'The pod responds',
+    (v) => `${v['name']} responds with HTTP ${v['status']}. The request never passed through the API server.`,
+  ),
+  'no-endpoints': step(
+    'The Service has no endpoints',
+    (v) => `Service ${v['service']} has no Ready pods. Check its selector and the pods’ status.`,
+  ),
+  'request-failed': step('The request fails', (v) => `The request is not delivered: ${v['reason']}.`),
+
+  'node-off': step('The node loses power', (v) => `${v['node']} is powered off. All of its containers stop at once.`),
+  'node-partitioned': step(
+    'The node is cut off',
+    (v) => `The network of ${v['node']} is cut. Its containers keep running.`,
+  ),
+  'node-kubelet-down': step(
+    'The kubelet stops',
+    (v) => `The kubelet on ${v['node']} has stopped, so nothing manages the containers there.`,
+  ),
+  'heartbeats-stop': step(
+    'Heartbeats stop',
+    (v) => `Heartbeats from ${v['node']} stop. The API still shows the last report: Ready.`,
+  ),
+  'not-ready': step(
+    'The node becomes NotReady',
+    (v) => `${v['seconds']} seconds after the failure, the node controller sets ${v['node']} to NotReady.`,
+  ),
+  taint: step(
+    'The node is tainted',
+    (v) =>
+      `${v['node']} gets a NoExecute taint. ${v['pods'] === 0 ? 'It has no pods to evict.' : 'Its pods stay until their tolerations expire.'}`,
+  ),
+  evict: step(
+    'A pod is evicted',
+    (v) => `The toleration expires: ${v['name']} is evicted. It stays Terminating while the node is unreachable.`,
+  ),
+  stranded: step('The pod is not replaced', (v) =>
+    v['ownerKind'] === ''
+      ? `No controller owns ${v['name']}, so nothing replaces it.`
+      : `A StatefulSet replaces ${v['name']} only once the old pod is known to be gone.`,
+  ),
+  'node-restored': step(
+    'The node is restored',
+    (v) => `The fault on ${v['node']} is cleared, so its kubelet can send heartbeats again.`,
+  ),
+}
+
+export const steps = {
+  sentences,
+  kinds: {
+    pod: 'Follow one pod',
+    rollout: 'Rolling update',
+    deletion: 'Deleted pod',
+    request: 'Request to a Service',
+    'node-failure': 'Node failure',
+  },
+  caption: 'Caption',
+  next: 'Next',
+  back: 'Back',
+  resume: 'Resume',
+  showAll: (position: string) => `Step ${position}: show all steps`,
+  earlier: 'Recent step lists',
+  waiting: 'More steps will appear as they happen.',
+  stalled: 'Time has passed, but the next step has not happened. Check for warnings or a stopped component.',
+  expired: 'This step is older than the recorded history, so the diagram cannot show it.',
+  starting: 'The cluster is paused. Press Next to follow the request step by step.',
+  why: 'Why?',
+  glossary: 'Open the glossary',
+  empty: 'Apply a manifest or choose a walkthrough. Each step that the cluster takes is listed here.',
+  finished: (title: string) => `${title}. Done. Use Back to review the steps.`,
+  failed: 'The command failed.',
+  retry: 'Run it in the terminal to see why',
+  tryHeading: 'Start a walkthrough',
+  needsDeployment: 'The other walkthroughs need a running Deployment. Start with “Follow one pod”.',
+  outage: {
+    machine: 'Actual state',
+    api: 'The API says',
+    actual: { off: 'Powered off', partitioned: 'Running, but unreachable', 'kubelet-down': 'Running, kubelet stopped' },
+    actualPods: (n: number) => `${count(n, 'pod')} running`,
+    reportedPods: (n: number) => `${count(n, 'pod')} Running`,
+    'not-ready': (time: string) => `NotReady within ${time}`,
+    eviction: (time: string) => `Eviction in ${time}`,
+    skip: 'Skip the wait',
+    summary: (node: string, actual: string, reported: string) => `${node}: ${actual}. The API says ${reported}.`,
+  },
+}

@@ -1,0 +1,164 @@
+import { beforeAll, describe, expect, it } from 'vitest'
+import { defaultTopology, topologyOf } from '../../cluster/topology.ts'
+import { settle } from '../../simulation/testing/settle.ts'
+import { Playground } from '../playground.ts'
+
+const podSteps = 'send admit store create-replica-set create-pod schedule bind kubelet pull start ready'.split(' ')
+
+async function boot(topology = defaultTopology()) {
+  const clock = { wallMs: 0, frameMs: 0, nowMs: 0 }
+  const playground = new Playground({
+    settle,
+    nowMs: () => clock.wallMs,
+    pause: () => {
+      clock.wallMs += clock.frameMs
+      return settle()
+    },
+    fail: (error) => expect.unreachable(String(error)),
+  })
+  await playground.start({ version: 1, seed: 1, topology, inputs: [], untilMs: 0 }, (frame) => {
+    clock.nowMs = frame.nowMs
+  })
+  const current = async () => (await playground.walkthrough()).current ?? expect.unreachable('no step list')
+  const wait = async (ms: number) => {
+    await playground.seek(clock.nowMs + ms)
+    const list = await current()
+    return { ...list, keys: list.steps.map(({ key }) => key) }
+  }
+  const run = (line: string, ms = 15_000) => {
+    void playground.exec(line)
+    return wait(ms)
+  }
+  return { playground, clock, current, wait, run }
+}
+
+describe('walkthroughs in one cluster', () => {
+  let cluster: Awaited<ReturnType<typeof boot>>
+  beforeAll(async () => {
+    const clients = {
+      name: 'visitors',
+      role: 'visitors',
+      address: '198.51.100.7',
+      cpuMillis: 1000,
+      memoryBytes: 2 ** 30,
+    } as const
+    cluster = await boot({ machines: [...defaultTopology().machines, clients] })
+  })
+
+  it('Next visits every step of one pod out of three, starting from a paused cluster', async () => {
+    const { playground, clock, current, wait } = cluster
+    void playground.exec('kubectl create deployment web --image=nginx:1.28 --replicas=3')
+    await playground.pause()
+    const visited = []
+    while (await playground.moveWalkthrough({ type: 'next' })) {
+      const { steps, index } = await current()
+      expect(clock.nowMs).toBe(steps[index]?.atMs)
+      visited.push(steps[index]?.key)
+    }
+    expect(visited).toEqual(podSteps)
+    await playground.moveWalkthrough({ type: 'back' })
+    const { steps, index } = await current()
+    expect(steps[index]?.key).toBe('start')
+    const pod = steps[4]?.spotlight.at(-1)
+    for (const step of steps.slice(4)) expect(step.spotlight).toContain(pod)
+    expect(steps[2]?.path).toEqual(['control-plane/kube-apiserver', 'control-plane/etcd'])
+    expect(await wait(5_000)).toMatchObject({ keys: podSteps, isDone: true, isSpotlit: false })
+  })
+
+  it('a rolling update with maxSurge 1 and maxUnavailable 0 removes an old pod only after a new one is Ready', async () => {
+    const { keys } = await cluster.run('kubectl set image deployment/web nginx=nginx:1.29', 20_000)
+    const round = ['new-pod-ready', 'scale-down']
+    expect(keys).toEqual([
+      'send',
+      'store',
+      'new-replica-set',
+      ...round,
+      'scale-up',
+      ...round,
+      'scale-up',
+      ...round,
+      'rollout-complete',
+    ])
+  })
+
+  it('a request passes DNS and kube-proxy, or a node port from outside', async () => {
+    const { run, playground, wait } = cluster
+    await run('kubectl create service nodeport web --tcp=80:80 --node-port=30080', 3_000)
+    const inside = await run('kubectl run client --rm -i --restart=Never --image=busybox -- wget -qO- web')
+    expect(inside.keys).toEqual(['dns-query', 'dns-response', 'connect', 'endpoints', 'route', 'respond'])
+    expect(inside.steps[3]?.values['count']).toBe(3)
+    expect(inside.steps[5]?.values).toMatchObject({ status: 200, name: inside.steps[4]?.values['name'] })
+    const outside = ['connect-outside', 'endpoints', 'route', 'respond']
+    for (const node of ['control-plane', 'worker-1', 'worker-2', 'worker-3', 'worker-1', 'worker-2']) {
+      const { keys, steps } = await run(`curl -s ${node}:30080`, 500)
+      expect(keys).toEqual(outside)
+      expect(steps[2]?.path).toEqual([`${node}/kube-proxy`])
+    }
+    const traffic = { type: 'visits', machine: 'visitors', service: 'default/web', port: 30080 } as const
+    await playground.chaos({ ...traffic, perSecond: 2 })
+    const { keys, steps } = await wait(2_000)
+    expect([keys, steps[0]?.values['client']]).toEqual([outside, 'visitors'])
+    await playground.chaos({ ...traffic, perSecond: 0 })
+  })
+
+  it('a deleted pod is replaced only if it has a controller', async () => {
+    const { keys, isDone } = await cluster.run('kubectl delete $(kubectl get pods -o name | head -1)')
+    expect(keys.slice(0, 2)).toEqual(['send-delete', 'terminating'])
+    expect(keys.slice(2).toSorted()).toEqual('endpoint-removed ready removed replace schedule start stop'.split(' '))
+    expect(isDone).toBe(true)
+    expect((await cluster.run('kubectl run solo --image=nginx:1.29', 5_000)).keys).toContain('image-present')
+    expect((await cluster.run('kubectl delete pod solo', 5_000)).keys.at(-1)).toBe('not-replaced')
+  })
+
+  it('a stuck pod says why and never reaches Ready', async () => {
+    const { keys, steps, isDone } = await cluster.run('kubectl run typo --image=ngnix', 5_000)
+    expect([keys.at(-1), isDone]).toEqual(['warning', false])
+    expect(steps.at(-1)?.values['message']).toContain('ngnix')
+    await cluster.run('kubectl delete pod typo', 5_000)
+  })
+
+  it('Auto speed shows every step, even at one frame per second', async () => {
+    const { playground, clock, current } = cluster
+    const before = (await current()).id
+    await playground.setSpeed('story')
+    await playground.moveWalkthrough({ type: 'pace-next-command' })
+    void playground.exec('kubectl create deployment slow --image=httpd')
+    clock.frameMs = 1_000
+    await playground.play()
+    const shown = new Set()
+    while (!shown.has('ready')) {
+      await settle()
+      const { id, steps, index } = await current()
+      if (id !== before && index >= 0) shown.add(steps[index]?.key)
+    }
+    await playground.pause()
+    clock.frameMs = 0
+    expect([...shown]).toEqual(podSteps)
+  })
+
+  it('a failed node counts down 50 s of grace and 300 s of toleration, and both waits can be skipped', async () => {
+    const { playground, clock, wait } = cluster
+    const outage = async () => (await playground.walkthrough()).outages[0]
+    const secondsLeft = async () => (((await outage())?.next?.atMs ?? 0) - clock.nowMs) / 1000
+    await playground.chaos({ type: 'power', machine: 'worker-1', on: false })
+    expect(await outage()).toMatchObject({ actual: 'off', reported: 'Ready', next: { type: 'not-ready' } })
+    expect(Math.abs((await secondsLeft()) - 55)).toBeLessThan(6)
+    await playground.moveWalkthrough({ type: 'skip-wait', node: 'worker-1' })
+    expect(await outage()).toMatchObject({ reported: 'NotReady', next: { type: 'eviction' } })
+    expect(Math.abs((await secondsLeft()) - 305)).toBeLessThan(2)
+    await playground.moveWalkthrough({ type: 'skip-wait', node: 'worker-1' })
+    expect((await wait(0)).keys.at(-1)).toBe('evict')
+    expect((await wait(15_000)).keys.join(' ')).toBe(
+      'node-off heartbeats-stop not-ready endpoint-removed taint evict replace schedule start ready',
+    )
+    expect(await outage()).toEqual({ node: 'worker-1', actual: 'off', reported: 'NotReady' })
+  })
+})
+
+it('follows a pod through the load balancer of a highly available control plane', async () => {
+  const { run } = await boot(topologyOf(1, 'stacked'))
+  const { keys, steps } = await run('kubectl create deployment web --image=nginx', 8_000)
+  expect(keys).toEqual(podSteps)
+  expect(steps[0]?.path).toEqual(['laptop/kubectl', 'load-balancer/haproxy', expect.stringMatching(/kube-apiserver$/)])
+  expect(steps[4]?.path[0]).toMatch(/kube-controller-manager$/)
+})
