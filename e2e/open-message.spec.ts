@@ -32,6 +32,6 @@ test('a message opened while time stands: the request, who may send it by which 
   await expect(page.locator('.ui-diff .is-old').filter({ hasText: 'replicas: 1' })).not.toHaveCount(0)
 
   // What happened is told in sentences, on the diagram and to those who listen.
-  await expect(diagram(page).locator('.narration')).toBeVisible()
-  await expect(page.getByRole('log', { name: 'Recent activity' })).toContainText(/Pod web-|ReplicaSet web-/)
+  await expect(diagram(page).getByRole('region', { name: 'Caption' })).toBeVisible()
+  await expect(page.getByRole('log', { name: 'Recent activity' })).toContainText(/reports web-\S+ as Ready/)
 })

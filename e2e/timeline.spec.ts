@@ -45,6 +45,8 @@ test('a run is looked back at, gone on from in another way, compared and returne
   await expect(pods(page, 'hello-web-')).toHaveCount(3)
   await expect.poll(() => shown(page)).toMatch(/^now, /)
 
+  await page.locator('.time-bar-kind').click()
+  await page.getByRole('menuitemradio', { name: 'Message', exact: true }).click()
   // Step by step, forth and back, with the clicker's keys.
   await page.locator('#diagram').focus()
   const clock = page.getByRole('banner').locator('time')

@@ -14,13 +14,11 @@ test('a pod that asks for too much: why it waits, what would help, and the help 
   // Why: from what was typed, over the decision, to the condition.
   await page.locator('.inspector-head').getByRole('button', { name: 'Why?' }).click()
   const chain = page.getByRole('list', { name: 'Chain of causes' })
-  await expect(chain.getByRole('listitem').first()).toContainText('You typed `kubectl set resources')
+  await expect(chain.getByRole('listitem').first()).toContainText('You ran `kubectl set resources')
   await expect(chain).toContainText('The scheduler found no node for Pod big-')
   // In detail there is more of it, and with the code the function that does it.
   const simply = await chain.getByRole('listitem').count()
-  await page
-    .getByRole('radio', { name: 'Everything, with the functions of Kubernetes that do it' })
-    .check({ force: true })
+  await page.getByRole('radio', { name: 'Every record, with the Kubernetes function behind it' }).check({ force: true })
   expect(await chain.getByRole('listitem').count()).toBeGreaterThan(simply)
   await expect(chain).toContainText('pkg/scheduler (*Scheduler).handleSchedulingFailure')
   // A step is linked with the diagram.

@@ -19,16 +19,16 @@ test('a rollout that cannot go on: the bounds, the pods in them, and the one tha
   await apply(page)
   await expect(pods(page, 'hello-web')).toHaveCount(3, { timeout: 30_000 })
   const rollout = await openWorkings(page, 'deployments', 'hello-web', 'Rollout')
-  await expect(rollout).toContainText('Nothing: the rollout is complete.')
+  await expect(rollout).toContainText('None: the rollout is complete.')
   await exec(page, 'kubectl set image deployment/hello-web nginx=nginx:no-such')
-  await expect(rollout).toContainText('4 pods are there and no more may be; 3 are available and no fewer may be.')
+  await expect(rollout).toContainText('maximum of 4 pods and its minimum of 3 available.')
   await expect(rollout).toContainText('25% of 3 is 0.75, rounded up: 1')
   await expect(rollout.getByRole('img', { name: '4 pods, 3 available' })).toBeVisible()
   await expect(rollout.getByRole('row', { name: /new · revision 2/ })).toContainText('1100')
   await expect(rollout).toContainText(/ImagePull/, { timeout: 30_000 })
   // What it waits for is set right: it goes on, in sight.
   await exec(page, 'kubectl set image deployment/hello-web nginx=nginx:1.27')
-  await expect(rollout).toContainText('Nothing: the rollout is complete.', { timeout: 60_000 })
+  await expect(rollout).toContainText('None: the rollout is complete.', { timeout: 60_000 })
 })
 
 test('a Service that nobody answers: what is wrong, mended with what it offers, down to the rules on the nodes', async ({
@@ -42,7 +42,7 @@ test('a Service that nobody answers: what is wrong, mended with what it offers, 
   const service = await openWorkings(page, 'services', 'shpo', 'Endpoints')
   await expect(service.getByRole('note')).toContainText('No pod in its namespace has these labels')
   await expect(service.locator('.rule-lines')).toContainText('has no endpoints')
-  await service.getByRole('button', { name: 'Mend it' }).click()
+  await service.getByRole('button', { name: 'Fix' }).click()
   await expect(service.getByRole('note')).toHaveCount(0, { timeout: 30_000 })
   await expect(service).toContainText('2 pods have these labels')
   await expect(service).toContainText('2 ready')
@@ -59,15 +59,15 @@ test('a machine without power: when it counts as lost, which pods leave when, an
   const node = await openWorkings(page, 'nodes', 'worker-1', 'Eviction')
   await expect(node).toContainText('After more than 50 s without a renewal.')
   await expect(node.getByRole('listitem').filter({ hasText: /^web-/ }).first()).toContainText(
-    'leaves 300 s after the taint',
+    'evicted 300 s after the taint',
   )
   await page.evaluate(() => window.wheelhouse.chaos({ type: 'power', machine: 'worker-1', on: false }))
   await expect(node).toContainText('node.kubernetes.io/unreachable:NoExecute', { timeout: 60_000 })
   const leaving = node.getByRole('listitem').filter({ hasText: /^web-/ }).first()
-  await expect(leaving).toContainText(/in [34]:\d\d leaves at \d+:\d\d/)
-  await expect(node.getByRole('listitem').filter({ hasText: /^kube-proxy-/ })).toContainText('stays')
+  await expect(leaving).toContainText(/in [34]:\d\d evicted at \d+:\d\d/)
+  await expect(node.getByRole('listitem').filter({ hasText: /^kube-proxy-/ })).toContainText('not evicted')
   await setSpeed(page, 100)
-  await expect(leaving).toContainText('deleted; there until its kubelet answers', { timeout: 60_000 })
+  await expect(leaving).toContainText('Terminating until its kubelet confirms', { timeout: 60_000 })
   await expect(diagram(page)).toBeVisible()
 })
 

@@ -1,7 +1,7 @@
 import { lazy, type ReactNode } from 'react'
-import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { usePlayback } from '../state/playback.ts'
 import { useTour } from '../state/tour.ts'
+import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 
 const Caption = lazy(async () => ({ default: (await import('../explain/caption.tsx')).Caption }))
 const Invitation = lazy(async () => ({ default: (await import('../features/tour/invitation.tsx')).Invitation }))

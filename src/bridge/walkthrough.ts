@@ -15,6 +15,7 @@ const recentMs = 30_000
 
 let subscribers = 0
 let unsubscribe: (() => void) | undefined
+let queue: Promise<unknown> = Promise.resolve()
 let isScheduled = false
 
 /** Keeps the stores current until the returned function is called. */
@@ -27,7 +28,11 @@ export function followWalkthrough(): () => void {
 }
 
 function scheduleRefresh(): void {
-  if (currentCluster().frame <= 1) show(noWalkthrough)
+  if (currentCluster().frame <= 1) {
+    // A call to a replaced worker may never settle.
+    queue = Promise.resolve()
+    show(noWalkthrough)
+  }
   if (isScheduled) return
   isScheduled = true
   setTimeout(() => {
@@ -64,7 +69,17 @@ export async function moveWalkthrough(move: WalkthroughMove): Promise<boolean> {
 }
 
 /** Goes to the next step of a list, or where there is none, to the next message. Other "Step by" settings apply as chosen. */
-export async function stepForward(): Promise<boolean> {
+export const stepForward = (): Promise<boolean> => enqueue(forward)
+export const stepBackward = (): Promise<boolean> => enqueue(backward)
+
+/** Each key press must see where the one before it ended. */
+function enqueue(task: () => Promise<boolean>): Promise<boolean> {
+  const result = queue.then(task)
+  queue = result.catch(() => undefined)
+  return result
+}
+
+async function forward(): Promise<boolean> {
   const { current, lists, isStarting } = await refresh()
   const hasNext =
     current !== undefined &&
@@ -74,7 +89,7 @@ export async function stepForward(): Promise<boolean> {
   return isByList() && (isStarting || hasNext) ? moveWalkthrough({ type: 'next' }) : commands.step(stepGoal())
 }
 
-export async function stepBackward(): Promise<boolean> {
+async function backward(): Promise<boolean> {
   const { current } = await refresh()
   const step = current && current.index > 0 ? current.steps[current.index] : undefined
   const isNear = step !== undefined && (current?.isActive || currentCluster().nowMs - step.atMs < recentMs)

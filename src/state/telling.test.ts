@@ -58,7 +58,9 @@ describe('a chain of causes', () => {
     const scheduled = chain[6] as CauseStep
     expect(sentenceOf(scheduled, 'beginner', english)).toBe('The scheduler chose worker-2 for Pod web.')
     expect(sentenceOf(scheduled, 'source', english)).toMatch(/3 of 4 nodes passed the filters/)
-    expect(sentenceOf(scheduled, 'beginner', korean)).toBe('스케줄러가 web 파드의 자리로 worker-2 노드를 골랐습니다.')
+    expect(sentenceOf(scheduled, 'beginner', korean)).toBe(
+      '스케줄러가 web 파드를 실행할 노드로 worker-2를 선택했습니다.',
+    )
   })
 
   it('has a sentence in both languages for whatever a record says, also when values are missing', () => {
