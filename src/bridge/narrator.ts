@@ -1,10 +1,11 @@
 // Picks what is worth a sentence: the newest of what a person set off, and while time stands, of whatever the last step
 // brought. It asks for few records and leaves each sentence time to be read.
-import type { TraceLine } from '../../workers/contract.ts'
+import type { CauseStep, TraceLine } from '../../workers/contract.ts'
 import { currentCluster, onFrame, type ReadonlyMirror } from '../state/cluster-store.ts'
 import { fallSilent, narrate, useNarration } from '../state/narration.ts'
 import { usePlayback } from '../state/playback.ts'
 import { usePreferences } from '../state/preferences.ts'
+import { useStepKind } from '../state/step-goal.ts'
 import { isTold } from '../state/telling.ts'
 import { useWalkthrough } from '../state/walkthrough.ts'
 import { tell } from './commands.ts'
@@ -28,7 +29,7 @@ export function startNarrator(): () => void {
     lastId = currentCluster().trace.at(-1)?.id ?? lastId
     for (const line of lines.slice(0, mostAsked)) {
       const step = await tell(line.id)
-      if (!step || !isTold(step, usePreferences.getState().depth)) continue
+      if (!step || !isTold(step, usePreferences.getState().depth) || isCoveredByList(step)) continue
       // Another moment may be shown by now.
       if (!isPresent(step, currentCluster())) return
       narrate(step)
@@ -58,6 +59,14 @@ export function startNarrator(): () => void {
   })
 }
 
+/** A step list follows one pod. Narrating the rest of its action would interleave the others, so only failures are. */
+function isCoveredByList({ root, fact: { key, values } }: CauseStep): boolean {
+  const list = useWalkthrough.getState().view.lists.find(({ id }) => id === root)
+  const isCrash = list?.kind === 'pod' && key === 'exited' && values['exitCode'] !== 0
+  if (!list || isCrash || key === 'pull-failed' || key === 'unschedulable') return false
+  return usePlayback.getState().playing || useStepKind.getState().kind === 'walkthrough'
+}
+
 function isPresent({ atMs }: { readonly atMs: number }, { nowMs, rate }: ReadonlyMirror): boolean {
   return atMs <= nowMs && nowMs - atMs <= Math.max(presentMs, rate * 3 * readableMs)
 }
@@ -66,13 +75,10 @@ function isPresent({ atMs }: { readonly atMs: number }, { nowMs, rate }: Readonl
 function candidates(cluster: ReadonlyMirror, lastId: number): readonly TraceLine[] {
   const isPaused = !usePlayback.getState().playing
   const { trace } = cluster
-  const { lists } = useWalkthrough.getState().view
   const found: TraceLine[] = []
   for (let i = trace.length - 1; i >= Math.max(0, trace.length - mostLooked); i--) {
     const line = trace[i]
     if (!line || line.id <= lastId || !isPresent(line, cluster)) break
-    // A step list follows one pod. Narrating the rest of its action would interleave the others.
-    if (!isPaused && lists.some(({ id }) => id === line.root)) continue
     if (line.root !== 0 || isPaused) found.push(line)
   }
   return found

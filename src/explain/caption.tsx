@@ -7,6 +7,7 @@ import { useNarration } from '../state/narration.ts'
 import { usePlayback } from '../state/playback.ts'
 import { usePreferences } from '../state/preferences.ts'
 import { askWhy } from '../state/selection.ts'
+import { useStepKind } from '../state/step-goal.ts'
 import { sentenceOf } from '../state/telling.ts'
 import { useWalkthrough } from '../state/walkthrough.ts'
 import { showPanel } from '../state/workspace.ts'
@@ -33,7 +34,9 @@ export function Caption({ isEmbedded = false, idle = null }: Props): ReactNode {
   const isPlaying = usePlayback(({ playing }) => playing)
   const { current, isStarting, outages } = useWalkthrough(({ view }) => view)
   const isWaitingForNext = isStarting && !isPlaying
-  if (event && !current?.isActive && !isWaitingForNext) return <EventCaption event={event} isEmbedded={isEmbedded} />
+  const isByMessage = useStepKind(({ kind }) => kind !== 'walkthrough') && !isPlaying
+  if (event && (!current?.isActive || isByMessage) && !isWaitingForNext)
+    return <EventCaption event={event} isEmbedded={isEmbedded} />
   if (!current && !isWaitingForNext && outages.length === 0) return idle
   return <StepCaption isEmbedded={isEmbedded} isWaitingForNext={isWaitingForNext} />
 }

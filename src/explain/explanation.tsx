@@ -2,7 +2,7 @@ import { HeartPulse, Play, Zap } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
 import type { Target } from '../../workers/contract.ts'
 import { chaos } from '../bridge/commands.ts'
-import { followWalkthrough } from '../bridge/walkthrough.ts'
+import { followWalkthrough, resumeCluster } from '../bridge/walkthrough.ts'
 import { type LateMessages, useLateText } from '../i18n/late-text.ts'
 import { useCluster } from '../state/cluster-store.ts'
 import { runInTerminal } from '../state/command-request.ts'
@@ -15,7 +15,7 @@ import { commandOf, type Experiment, experimentOf } from './experiments.ts'
 import { GlossaryText } from './glossary-text.tsx'
 import { OutageComparison } from './node-outage.tsx'
 import { peersOf } from './peers.ts'
-import { componentInPod, type Subject, subjectOf } from './subject.ts'
+import { componentInPod, kindEntry, type Subject, subjectOf } from './subject.ts'
 import './explanation.css'
 
 type Text = LateMessages['explanation']
@@ -69,13 +69,20 @@ export function Explanation({ target, isReadOnly = false }: Props): ReactNode {
       <div className="explanation-command">
         <code>{command}</code>
         {!isReadOnly && (
-          <Button size="small" icon={<Play />} onClick={() => runInTerminal(command)}>
+          <Button size="small" icon={<Play />} onClick={() => void perform(command)}>
             {text.run}
           </Button>
         )}
       </div>
     </div>
   )
+}
+
+/** A paused cluster would show no effect. */
+async function perform(action: Experiment['action']): Promise<void> {
+  await resumeCluster()
+  if (typeof action === 'string') runInTerminal(action)
+  else await chaos(action)
 }
 
 function entryOf(subject: Subject, glossary: LateMessages['glossary'], text: Text): Entry | undefined {
@@ -86,11 +93,8 @@ function entryOf(subject: Subject, glossary: LateMessages['glossary'], text: Tex
       ? { what: glossary.concepts.controlPlane.what, without: text.controlPlaneWithout }
       : glossary.kinds.Node
   const { object } = subject
-  // Only the plural of a custom resource carries its group.
-  const builtIn = object.plural.includes('.') ? undefined : new Map(Object.entries(glossary.kinds)).get(object.kind)
-  const kind = builtIn ?? glossary.kinds['custom resource']
   const component = components.get(componentInPod(object))
-  if (!component) return kind
+  if (!component) return kindEntry(object, glossary)
   const deletion = object.labels['tier'] === 'control-plane' ? text.mirrorPodWithout : text.systemPodWithout
   return { what: component.what, without: `${component.without} ${deletion}` }
 }
@@ -103,7 +107,7 @@ function ExperimentButton({ experiment, text }: { readonly experiment: Experimen
         size="small"
         variant={label === 'restore' ? 'primary' : 'danger'}
         icon={label === 'restore' ? <HeartPulse /> : <Zap />}
-        onClick={() => (typeof action === 'string' ? runInTerminal(action) : void chaos(action))}
+        onClick={() => void perform(action)}
       >
         {text.experiments[label](name)}
       </Button>

@@ -1,5 +1,6 @@
 // What an explanation is about: a component, a node or an object.
 import type { ComponentView, MachineView, ObjectView, Target } from '../../workers/contract.ts'
+import type { glossary } from '../i18n/en/glossary.ts'
 import type { ReadonlyMirror } from '../state/cluster-store.ts'
 
 export type Subject =
@@ -40,6 +41,12 @@ export function subjectOf(target: Target, cluster: ReadonlyMirror): Subject | un
     case 'message':
       return undefined
   }
+}
+
+export function kindEntry({ kind, plural }: ObjectView, { kinds }: typeof glossary): typeof glossary.kinds.Pod {
+  // Only the plural of a custom resource carries its group.
+  const builtIn = plural.includes('.') ? undefined : new Map(Object.entries(kinds)).get(kind)
+  return builtIn ?? kinds['custom resource']
 }
 
 /** The component that a pod in kube-system runs, by kubeadm's labels; '' for any other object. */

@@ -1,6 +1,8 @@
 import { ChevronDown } from 'lucide-react'
 import { useDeferredValue, useMemo, useState } from 'react'
 import type { ObjectView } from '../../../workers/contract.ts'
+import { kindEntry } from '../../explain/subject.ts'
+import { useLateText } from '../../i18n/late-text.ts'
 import { useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { Menu } from '../../ui/menu.tsx'
@@ -33,6 +35,8 @@ export function ObjectsPanel() {
   const searched = useDeferredValue(words.trim().toLowerCase())
   const kinds = useKinds()
   const objects = useRows(plural)
+  const glossary = useLateText('glossary')
+  const about = glossary && objects[0] && kindEntry(objects[0], glossary)
   const isNamespaced = objects.some((object) => object.namespace !== '')
   const rows = useMemo(
     () =>
@@ -56,6 +60,11 @@ export function ObjectsPanel() {
         />
         {isNamespaced && <NamespaceMenu chosen={namespace} choose={setNamespace} />}
       </div>
+      {about && (
+        <p className="objects-about">
+          <strong>{about.name}</strong> · {about.what}
+        </p>
+      )}
       <div className="objects-body">
         <nav className="objects-kinds" aria-label={text.kinds}>
           <ul>
