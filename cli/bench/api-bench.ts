@@ -1,5 +1,6 @@
 // The API server by itself, with nobody but etcd and a client: how long lists take, how many objects can be made, what a
 // watcher costs and what a stored Pod weighs; and what people notice of it: kubectl apply, and the terminal meanwhile.
+
 import { performance } from 'node:perf_hooks'
 import { clients } from '../../workers/cluster/clients.ts'
 import { Cluster } from '../../workers/cluster/cluster.ts'
@@ -7,6 +8,7 @@ import { topologyOf } from '../../workers/cluster/topology.ts'
 import type { Frame } from '../../workers/contract.ts'
 import { etcd } from '../../workers/control-plane/etcd/main.ts'
 import { kubeApiserver } from '../../workers/control-plane/kube-apiserver/main.ts'
+import { installService } from '../../workers/os/systemd/install-service.ts'
 import { Playground } from '../../workers/playground/playground.ts'
 import type { KubeApi, KubeApiRequest, KubeApiResponse } from '../../workers/protocols/kube-api.ts'
 import type { Host, Program } from '../../workers/simulation/host.ts'
@@ -41,7 +43,7 @@ class LoneServer {
     const programs: Readonly<Record<string, Program>> = { etcd, 'kube-apiserver': kubeApiserver }
     this.#machine = this.simulation.addMachine(spec, new Map(Object.entries(programs)))
     for (const executable of Object.keys(programs))
-      this.#machine.addUnit({ name: executable, executable, args: [], restartMs: 1000 })
+      installService(this.#machine, { name: executable, executable, args: [], restartMs: 1000 })
     this.#machine.powerOn()
   }
 

@@ -1,7 +1,9 @@
 // etcd with its client's own benchmark: `etcdctl check perf` at its highest load, on a simulated machine.
+
 import { clients } from '../../workers/cluster/clients.ts'
 import { etcdOf } from '../../workers/control-plane/etcd/main.ts'
 import { etcdctlOf } from '../../workers/etcdctl/main.ts'
+import { installService } from '../../workers/os/systemd/install-service.ts'
 import { type ShellSession, shell } from '../../workers/shell/main.ts'
 import type { Program } from '../../workers/simulation/host.ts'
 import { Simulation } from '../../workers/simulation/simulation.ts'
@@ -28,7 +30,7 @@ async function checkPerf(): Promise<string> {
   const programs = new Map<string, Program>([...clients, ['etcd', etcdOf(version)], ['etcdctl', etcdctlOf(version)]])
   const spec = { name: 'vm', address: '192.0.2.10', cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 2 ** 30 }
   const machine = simulation.addMachine(spec, programs)
-  machine.addUnit({ name: 'etcd', executable: 'etcd', args: ['--data-dir=/var/lib/etcd'], restartMs: 5000 })
+  installService(machine, { name: 'etcd', executable: 'etcd', args: ['--data-dir=/var/lib/etcd'], restartMs: 5000 })
   machine.powerOn()
   let session: ShellSession | undefined
   let text = ''

@@ -1,9 +1,11 @@
 // The cluster that the recordings were made on: node-1..3 whose containers are fakes, a control plane on a machine of
 // its own that is no node, and a laptop with kubectl. No CoreDNS, no kube-proxy, no storage class, no metrics.
+
 import { etcd } from '../../workers/control-plane/etcd/main.ts'
 import { kubeApiserver } from '../../workers/control-plane/kube-apiserver/main.ts'
 import { kubeControllerManager } from '../../workers/control-plane/kube-controller-manager/main.ts'
 import { kubeScheduler } from '../../workers/control-plane/kube-scheduler/main.ts'
+import { installService } from '../../workers/os/systemd/install-service.ts'
 import type { KubeApi } from '../../workers/protocols/kube-api.ts'
 import type { Program } from '../../workers/simulation/host.ts'
 import type { Machine } from '../../workers/simulation/machine.ts'
@@ -68,7 +70,7 @@ export class RecordedCluster {
     for (const program of ['scheduler', 'controller-manager'])
       machine.disk.install(`/etc/kubernetes/${program}.conf`, componentConfig(`system:kube-${program}`))
     for (const [name, args] of Object.entries(controlPlaneArgs))
-      machine.addUnit({ name, executable: name, args, restartMs: 5000 })
+      installService(machine, { name, executable: name, args, restartMs: 5000 })
   }
 
   #node(name: string, address: string, images: readonly string[]): void {
@@ -79,9 +81,9 @@ export class RecordedCluster {
     const machine = this.#machine(name, address, programs)
     machine.disk.install('/etc/kubernetes/kubelet.conf', componentConfig(`system:node:${name};O=system:nodes`))
     machine.disk.install('/var/lib/kubelet/config.yaml', 'syncFrequency: 10s')
-    machine.addUnit({ name: 'containerd', executable: 'containerd', args: [], restartMs: 5000 })
+    installService(machine, { name: 'containerd', executable: 'containerd', args: [], restartMs: 5000 })
     const args = [`--hostname-override=${name}`, `--node-ip=${address}`]
-    machine.addUnit({ name: 'kubelet', executable: 'kubelet', args, restartMs: 5000 })
+    installService(machine, { name: 'kubelet', executable: 'kubelet', args, restartMs: 5000 })
   }
 }
 

@@ -1,59 +1,16 @@
-// A cluster: the machines of a topology with everything installed on them. It alone knows every program.
+// A cluster: the machines of a topology with everything installed on them.
 
-import { cloud, powerFile } from '../addons/cloud/main.ts'
-import { coredns } from '../addons/coredns/main.ts'
-import { draExampleDriver } from '../addons/dra-example-driver/main.ts'
-import { haproxy } from '../addons/haproxy/main.ts'
-import { ingressController, webhookCertgen } from '../addons/ingress-nginx/main.ts'
-import { kubeNetworkPolicies } from '../addons/kube-network-policies/main.ts'
-import { localPathProvisioner } from '../addons/local-path-provisioner/main.ts'
-import { metricsServer } from '../addons/metrics-server/main.ts'
-import { registry } from '../addons/registry/main.ts'
-import { visitors } from '../addons/visitors/main.ts'
+import { powerFile } from '../addons/cloud/main.ts'
 import type { Topology, TopologyMachine } from '../contract.ts'
-import { cloudControllerManager } from '../control-plane/cloud-controller-manager/main.ts'
-import { etcd } from '../control-plane/etcd/main.ts'
-import { kubeApiserver } from '../control-plane/kube-apiserver/main.ts'
-import { kubeControllerManager } from '../control-plane/kube-controller-manager/main.ts'
-import { kubeScheduler } from '../control-plane/kube-scheduler/main.ts'
-import { etcdctl, etcdutl } from '../etcdctl/main.ts'
-import { containerd } from '../node/containerd/main.ts'
-import { kubeProxy } from '../node/kube-proxy/main.ts'
-import { kubelet } from '../node/kubelet/main.ts'
+import { Systemd } from '../os/systemd/systemd.ts'
 import type { Program } from '../simulation/host.ts'
-import type { Machine, Unit } from '../simulation/machine.ts'
 import { Simulation, type SimulationOptions } from '../simulation/simulation.ts'
 import { BootWatch } from './boot-watch.ts'
-import { apiServerAddress, etcdFlags, isInCloud, kubeadmFiles } from './kubeadm-files.ts'
+import { apiServerAddress } from './kubeadm-files.ts'
 import { kubeadmInit, kubeadmJoin } from './kubeadm-init.ts'
-import { machineTools } from './machine-tools.ts'
-
-const nodeExecutables: Readonly<Record<string, Program>> = {
-  'cloud-controller-manager': cloudControllerManager,
-  containerd,
-  coredns,
-  'dra-example-kubeletplugin': draExampleDriver,
-  etcd,
-  etcdctl,
-  etcdutl,
-  'kube-apiserver': kubeApiserver,
-  'kube-controller-manager': kubeControllerManager,
-  'kube-proxy': kubeProxy,
-  'kube-scheduler': kubeScheduler,
-  'kube-webhook-certgen': webhookCertgen,
-  kubelet,
-  'local-path-provisioner': localPathProvisioner,
-  'metrics-server': metricsServer,
-  netpol: kubeNetworkPolicies,
-  'nginx-ingress-controller': ingressController,
-  ...machineTools,
-}
-
-const onNodes: ReadonlyMap<string, Program> = new Map(Object.entries(nodeExecutables))
-const onRegistry: ReadonlyMap<string, Program> = new Map([['registry', registry]])
-const outsiders: ReadonlyMap<string, Program> = new Map([['visitors', visitors]])
-const onLoadBalancer: ReadonlyMap<string, Program> = new Map([['haproxy', haproxy]])
-const onCloud: ReadonlyMap<string, Program> = new Map([['cloud', cloud]])
+import { imageFor } from './machine-images.ts'
+import { programCatalog } from './program-catalog.ts'
+import { provision } from './provision.ts'
 
 export type ClusterOptions = SimulationOptions & {
   readonly topology: Topology
@@ -67,14 +24,14 @@ export class Cluster {
   readonly simulation: Simulation
   readonly topology: Topology
   readonly #boot: BootWatch
-  readonly #onLaptop = new Map<string, Program>()
+  readonly #onLaptop = new Map(programCatalog)
   readonly #onNodes: ReadonlyMap<string, Program>
 
   constructor(options: ClusterOptions) {
     this.topology = options.topology
     this.simulation = new Simulation(options)
     this.#boot = new BootWatch(this.simulation.trace, options.topology)
-    this.#onNodes = options.programs ? new Map([...onNodes, ...options.programs]) : onNodes
+    this.#onNodes = options.programs ? new Map([...programCatalog, ...options.programs]) : programCatalog
     for (const machine of options.topology.machines) this.#install(machine)
     if (options.clients) this.installClients(options.clients)
     for (const { name, role } of options.topology.machines) if (role === 'cloud') this.#tellPower(name)
@@ -92,7 +49,7 @@ export class Cluster {
     })
   }
 
-  /** Puts programs on the laptop. The page does so once the cluster has booted: until then it need not have them. */
+  /** Gives the laptop programs that are already loaded, in place of the catalog's lazy entries. */
   installClients(clients: ReadonlyMap<string, Program>): void {
     for (const [name, program] of clients) this.#onLaptop.set(name, program)
   }
@@ -112,59 +69,14 @@ export class Cluster {
     for (const { name } of others) this.simulation.machine(name)?.start('kubeadm', kubeadmJoin)
   }
 
-  #executablesOf(role: TopologyMachine['role']): ReadonlyMap<string, Program> {
-    if (role === 'laptop') return this.#onLaptop
-    if (role === 'load-balancer') return onLoadBalancer
-    if (role === 'visitors') return outsiders
-    if (role === 'cloud') return onCloud
-    return role === 'registry' ? onRegistry : this.#onNodes
-  }
-
   #install(spec: TopologyMachine): void {
-    const machine = this.simulation.addMachine({ ...spec, diskBytes: 100 * 1024 ** 3 }, this.#executablesOf(spec.role))
-    installFiles(machine, spec, this.topology)
-    if (spec.role === 'registry')
-      machine.addUnit({ name: 'registry', executable: 'registry', args: [], restartMs: 1000 })
-    if (spec.role === 'load-balancer')
-      machine.addUnit({ name: 'haproxy', executable: 'haproxy', args: [], restartMs: 1000 })
-    if (spec.role === 'visitors')
-      machine.addUnit({ name: 'visitors', executable: 'visitors', args: [], restartMs: 1000 })
-    if (spec.role === 'cloud') machine.addUnit({ name: 'cloud', executable: 'cloud', args: [], restartMs: 1000 })
-    if (spec.role === 'etcd') machine.addUnit(etcdUnit(etcdFlags(spec, this.topology)))
-    if (isLookedAfter(spec.role))
-      machine.addUnit({ name: 'ssh', executable: 'sshd', args: [], restartMs: 1000, pid: 99 })
-    if (spec.role === 'control-plane' || spec.role === 'worker') addNodeUnits(machine, spec, isInCloud(this.topology))
+    const programs = spec.role === 'laptop' ? this.#onLaptop : this.#onNodes
+    const machine = this.simulation.addMachine(
+      { ...spec, diskBytes: 100 * 1024 ** 3 },
+      programs,
+      imageFor(spec.role, this.topology),
+    )
+    machine.init = new Systemd(machine)
+    provision(machine, spec, this.topology)
   }
-}
-
-/** Machines that somebody looks after by hand. */
-function isLookedAfter(role: TopologyMachine['role']): boolean {
-  return role === 'control-plane' || role === 'worker' || role === 'etcd'
-}
-
-/** What kubeadm leaves on a new machine. */
-export function installFiles(machine: Machine, spec: TopologyMachine, topology: Topology): void {
-  for (const [path, text] of Object.entries(kubeadmFiles(spec, topology))) machine.disk.install(path, text)
-}
-
-export function etcdUnit(args: readonly string[]): Unit {
-  return { name: 'etcd', executable: 'etcd', args, restartMs: 10_000 }
-}
-
-function addNodeUnits(machine: Machine, spec: TopologyMachine, isCloudExternal: boolean): void {
-  machine.addUnit({ name: 'containerd', executable: 'containerd', args: [], restartMs: 5000 })
-  const controlPlane = ['--register-with-taints=node-role.kubernetes.io/control-plane=:NoSchedule']
-  machine.addUnit({
-    name: 'kubelet',
-    executable: 'kubelet',
-    args: [
-      '--kubeconfig=/etc/kubernetes/kubelet.conf',
-      '--config=/var/lib/kubelet/config.yaml',
-      `--hostname-override=${spec.name}`,
-      `--node-ip=${spec.address}`,
-      ...(spec.role === 'control-plane' ? controlPlane : []),
-      ...(isCloudExternal ? ['--cloud-provider=external'] : []),
-    ],
-    restartMs: 10_000,
-  })
 }

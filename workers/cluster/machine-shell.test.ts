@@ -2,31 +2,34 @@
 import { expect, it } from 'vitest'
 import { type ShellSession, shell } from '../shell/main.ts'
 import type { Program } from '../simulation/host.ts'
-import { Simulation } from '../simulation/simulation.ts'
 import { settle } from '../simulation/testing/settle.ts'
 import { clients } from './clients.ts'
-import { machineTools } from './machine-tools.ts'
+import { Cluster } from './cluster.ts'
 
 const sizes = { cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 100e9 }
 const kubelet: Program = async (host) => host.signal().wait()
 
 async function openTerminal() {
-  const simulation = new Simulation({ seed: 1, settle })
-  const laptop = simulation.addMachine({ name: 'laptop', address: '192.0.2.1', ...sizes }, clients)
-  const node = simulation.addMachine(
-    { name: 'node-1', address: '192.0.2.10', ...sizes },
-    new Map([...Object.entries(machineTools), ['kubelet', kubelet]]),
-  )
-  laptop.disk.install('/etc/hosts', '192.0.2.10 node-1\n')
-  node.addUnit({ name: 'ssh', executable: 'sshd', args: [], restartMs: 1000 })
-  node.addUnit({ name: 'kubelet', executable: 'kubelet', args: ['--node-ip=192.0.2.10'], restartMs: 10_000 })
+  const machines = [
+    { name: 'laptop', role: 'laptop', address: '192.0.2.1', ...sizes },
+    { name: 'control-plane', role: 'control-plane', address: '192.0.2.2', ...sizes },
+    { name: 'node-1', role: 'worker', address: '192.0.2.10', ...sizes },
+  ] as const
+  const { simulation } = new Cluster({
+    seed: 1,
+    settle,
+    topology: { machines },
+    clients,
+    programs: new Map([['kubelet', kubelet]]),
+  })
+  const laptop = simulation.machine('laptop')
   for (const machine of simulation.machines) machine.powerOn()
   let screen = ''
   let session: ShellSession | undefined
   const write = (_: string, text: string) => {
     screen += text
   }
-  laptop.start(
+  laptop?.start(
     'bash',
     shell(
       (opened) => {
@@ -55,10 +58,12 @@ it('ssh without a command opens a shell on the machine, which keeps its folder a
   const terminal = await openTerminal()
   terminal.run('ssh node-1')
   expect(await terminal.seen()).toBe('root@node-1:~# ')
-  terminal.type('cd /etc/kubernetes/manifests; cd /var/lib/kubelet\n')
+  terminal.type('cd /etc/kubernetes/missing; cd /var/lib/kubelet\n')
   expect(await terminal.seen()).toMatch(/No such file or directory\nroot@node-1:\/var\/lib\/kubelet# $/)
   terminal.type('cat kubeadm-flags.env\n')
-  expect(await terminal.seen()).toBe('KUBELET_KUBEADM_ARGS="--node-ip=192.0.2.10"\nroot@node-1:/var/lib/kubelet# ')
+  expect(await terminal.seen()).toBe(
+    'KUBELET_KUBEADM_ARGS="--hostname-override=node-1 --node-ip=192.0.2.10"\nroot@node-1:/var/lib/kubelet# ',
+  )
   terminal.type('exit\n')
   expect(await terminal.seen()).toBe('logout\nConnection to node-1 closed.\n')
   terminal.run('hostname')
@@ -92,7 +97,7 @@ it('sudo -i opens a shell of root on the laptop', async () => {
 it('ps and ss tell what runs on the machine and what listens there', async () => {
   const terminal = await openTerminal()
   terminal.run('ssh node-1 "ps -ef | grep node-ip=; ss -tlnp | grep -c :22"')
-  expect(await terminal.seen()).toMatch(/^root +101 +1 .* \/usr\/bin\/kubelet --node-ip=192\.0\.2\.10\n.*\n1\n$/)
+  expect(await terminal.seen()).toMatch(/^root +101 +1 .* \/usr\/bin\/kubelet .*--node-ip=192\.0\.2\.10\n.*\n1\n$/)
 })
 
 it('a changed unit counts once systemd has read it, and a program that is not there is told of', async () => {

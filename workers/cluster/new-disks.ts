@@ -1,6 +1,8 @@
 // Disks that die, and members of etcd with them.
-import { type Cluster, etcdUnit, installFiles } from './cluster.ts'
+import { enablementLink } from '../os/systemd/install-service.ts'
+import type { Cluster } from './cluster.ts'
 import { etcdFlags, etcdManifest, etcdManifestFile } from './kubeadm-files.ts'
+import { installEtcd, provision } from './provision.ts'
 
 /** Puts an empty disk into a machine, with what kubeadm leaves on a node that joins anew. Its power goes off. */
 export function replaceDisk({ topology, simulation }: Cluster, name: string): void {
@@ -9,7 +11,7 @@ export function replaceDisk({ topology, simulation }: Cluster, name: string): vo
   if (!spec || !machine) throw new Error(`there is no machine ${name}`)
   machine.powerOff()
   machine.disk.wipe()
-  installFiles(machine, spec, topology)
+  provision(machine, spec, topology)
   simulation.trace.append({ type: 'machine', machine: name, change: 'disk-replaced' })
 }
 
@@ -17,7 +19,7 @@ export function replaceDisk({ topology, simulation }: Cluster, name: string): vo
 export function loseMember(cluster: Cluster, name: string): void {
   replaceDisk(cluster, name)
   const machine = cluster.simulation.machine(name)
-  machine?.stopUnit('etcd')
+  machine?.disk.remove(enablementLink('etcd'))
   machine?.disk.remove(etcdManifestFile)
 }
 
@@ -27,8 +29,8 @@ export function joinMember({ topology, simulation }: Cluster, name: string): voi
   const machine = simulation.machine(name)
   if (!spec || !machine) throw new Error(`there is no machine ${name}`)
   if (spec.role === 'etcd') {
-    machine.addUnit(etcdUnit(etcdFlags(spec, topology, true)))
-    machine.startUnit('etcd')
+    installEtcd(machine, etcdFlags(spec, topology, true))
+    machine.init?.start('etcd')
   } else machine.disk.install(etcdManifestFile, etcdManifest(spec, topology, true))
   machine.powerOn()
 }

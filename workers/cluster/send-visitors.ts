@@ -14,10 +14,10 @@ export function sendVisitors(
   address?: string,
 ): void {
   const machine = simulation.machine(from)
-  if (!machine?.hasUnit('visitors')) throw new Error(`there are no visitors on ${from}`)
+  if (!machine?.init?.has('visitors')) throw new Error(`there are no visitors on ${from}`)
   const nodes = topology.machines.filter(({ role }) => role === 'worker')
   const addresses = address === undefined ? nodes.map((node) => node.address) : [address]
   const plan: Plan = { service, perSecond, doors: addresses.map((door) => `${door}:${port}`) }
   machine.disk.install(planFile, perSecond > 0 ? JSON.stringify(plan) : '')
-  if (machine.on) machine.restartUnit('visitors')
+  if (machine.on) machine.init?.restart('visitors')
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { registry } from '../addons/registry/main.ts'
 import { containerd } from '../node/containerd/main.ts'
-import { journalctl } from '../node/debian/journal.ts'
-import { systemctl } from '../node/debian/systemctl.ts'
+import { adminPrograms } from '../os/admin/catalog.ts'
+import { installService } from '../os/systemd/install-service.ts'
 import type { Program } from '../simulation/host.ts'
 import { Simulation } from '../simulation/simulation.ts'
 import { settle } from '../simulation/testing/settle.ts'
@@ -13,11 +13,11 @@ const spec = (name: string, address: string) => ({ name, address, cpuMillis: 400
 /** A machine with a runtime, and a line of one of its tools. */
 async function machine() {
   const simulation = new Simulation({ seed: 1, settle })
-  const programs = new Map<string, Program>(Object.entries({ containerd, registry, crictl, systemctl, journalctl }))
+  const programs = new Map<string, Program>([...adminPrograms, ...Object.entries({ containerd, registry, crictl })])
   const worker = simulation.addMachine(spec('worker-1', '192.168.1.101'), programs)
   const remote = simulation.addMachine(spec('registry', '203.0.113.10'), programs)
-  worker.addUnit({ name: 'containerd', executable: 'containerd', args: [], restartMs: 1000 })
-  remote.addUnit({ name: 'registry', executable: 'registry', args: [], restartMs: 1000 })
+  installService(worker, { name: 'containerd', executable: 'containerd', args: [], restartMs: 1000 })
+  installService(remote, { name: 'registry', executable: 'registry', args: [], restartMs: 1000 })
   worker.powerOn()
   remote.powerOn()
   await simulation.run(1000)
@@ -70,6 +70,6 @@ describe('systemctl', () => {
     expect(await run('systemctl enable containerd')).toEqual({ code: 0, text: '' })
     const missing = 'Failed to enable unit: Unit file nope.service does not exist.\n'
     expect(await run('systemctl enable nope')).toEqual({ code: 1, text: missing })
-    expect(await run('systemctl is-enabled nope')).toMatchObject({ code: 1 })
+    expect(await run('systemctl is-enabled nope')).toEqual({ code: 4, text: 'not-found\n' })
   })
 })

@@ -16,7 +16,7 @@ export function inject(cluster: Cluster, fault: Fault): Outcome<void> {
         machine.crash(fault.program)
         return
       case 'unit':
-        return fault.running ? machine.startUnit(fault.unit) : machine.stopUnit(fault.unit)
+        return fault.running ? machine.init?.start(fault.unit) : machine.init?.stop(fault.unit)
       case 'partition': {
         const { direction, cut } = fault
         // Mended as a whole first: a cut in one direction replaces the one before.

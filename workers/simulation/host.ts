@@ -200,6 +200,14 @@ export type ServiceRules = {
  */
 export type ConnectionFilter = (source: string, target: string, transport: 'TCP' | 'UDP') => string | undefined
 
+/** A line of /etc/fstab. */
+export type MountRequest = {
+  readonly source: string
+  readonly target: string
+  readonly type: string
+  readonly options: readonly string[]
+}
+
 /** Kernel settings. A reboot resets them, and systemd then applies those configured in /etc. */
 export type KernelState = {
   hostname: string
@@ -207,6 +215,8 @@ export type KernelState = {
   /** The parameters that were set, by dotted name; see os/kernel/parameters.ts for defaults. */
   sysctl: Readonly<Record<string, string>>
   swaps: readonly { readonly path: string; readonly bytes: number }[]
+  /** Made by mount(8) or from /etc/fstab. */
+  mounts: readonly MountRequest[]
   selinux: 'enforcing' | 'permissive' | 'disabled'
 }
 
@@ -232,13 +242,35 @@ export type Kernel = {
   readonly machine: MachineView
 }
 
-/** A machine as those see it who look after it. */
+/** The state of each unit in a checkpoint. */
+export type UnitStates = Readonly<Record<string, 'running' | 'exited' | 'dead' | 'failed'>>
+
+/** A machine's service manager; see os/systemd. A unit name without a suffix is a service. */
+export type Init = {
+  boot(resumed?: { readonly units: UnitStates; readonly hasKernelState: boolean }): void
+  /** The power is gone. */
+  halt(): void
+  snapshot(): UnitStates
+  reload(): void
+  has(unit: string): boolean
+  isActive(unit: string): boolean
+  start(unit: string): void
+  stop(unit: string): void
+  restart(unit: string): void
+}
+
+/** A machine as administration tools see it. */
 export type MachineView = {
+  readonly facts: MachineFacts
+  readonly kernel: KernelState
+  readonly init: Init | undefined
+  readonly disk: { readonly fs: FileSystem }
   readonly processes: Iterable<RunningProgram>
-  readonly units: ReadonlyMap<string, UnitView>
-  /** What units have written, and how they came and went: the last of it. */
-  readonly journal: readonly JournalEntry[]
-  readonly network: { readonly listeners: ReadonlyMap<string, { readonly process: RunningProgram }> }
+  /** By the system and by running containers. */
+  readonly usedMemoryBytes: number
+  readonly network: {
+    readonly listeners: ReadonlyMap<string, { readonly process: RunningProgram; readonly protocol: string }>
+  }
   readonly serviceRules: ServiceRules
 }
 
@@ -256,7 +288,7 @@ export type RunningProgram = {
   readonly container: ContainerScope | undefined
   readonly fs: FileSystem
   readonly env: Host['env']
-  readonly options: Pick<StartOptions, 'args' | 'calledAs' | 'isTerminal'>
+  readonly options: Pick<StartOptions, 'args' | 'calledAs' | 'isTerminal' | 'stdout' | 'stderr'>
   readonly machine: { readonly name: string }
 }
 
@@ -283,27 +315,9 @@ export type ContainerScope = {
   hostname: string
   /** A program of the container's image. It takes precedence over the catalog. */
   program(name: string): Program | undefined
+  readonly appArmorLabel?: string
+  readonly memoryBytes?: number
   chargeCpu?(millis: number): void
-}
-
-export type UnitView = {
-  readonly unit: { readonly args: readonly string[] }
-  readonly process: (RunningProgram & { readonly alive: boolean }) | undefined
-  /** Whether it is to run. */
-  readonly wanted: boolean
-  /** What is to be started in place of what the unit came with; asked whenever it starts. */
-  command?: () => { readonly args: readonly string[]; readonly program?: Program } | undefined
-}
-
-/**
- * `what` is a text that the unit has written; at its start how often it has been started again by itself; undefined when it is
- * to stop; and how it ended.
- */
-export type JournalEntry = {
-  readonly atMs: number
-  readonly unit: string
-  readonly pid: number
-  readonly what: number | string | undefined | ExitStatus
 }
 
 export type ExitStatus = { readonly code: number; readonly signal?: `SIG${string}`; readonly message: string }
@@ -327,13 +341,9 @@ export type Processes = {
   run(name: string, program: Program, options?: StartOptions): ChildProcess
   /** The running process of that number, if there is one: what a restarted supervisor finds of its detached children. */
   find(pid: number): ChildProcess | undefined
-  /** What systemd does with a unit of this machine when somebody asks for it. Returns false when there is no such unit. */
-  control(unit: string, action: UnitAction): boolean
   /** Whether that unit runs. */
   isActive(unit: string): boolean
 }
-
-export type UnitAction = 'start' | 'stop' | 'restart'
 
 /** Standard streams of a program: text as it comes, not lines. */
 export type Stdio = {

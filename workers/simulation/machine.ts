@@ -1,22 +1,25 @@
-// A machine: power, disk, addresses, executables, and systemd, which keeps its units running.
+// A machine: power, disk, kernel state, processes and addresses. What runs at boot is up to its `init`.
 
 import type { Disk } from '../os/fs/disk.ts'
+import { attempt } from '../os/fs/errno.ts'
 import { mount, tmpfs } from '../os/fs/mounts.ts'
 import { devices } from '../os/fs/skeleton.ts'
 import { readAddress } from './address.ts'
 import type { Choices } from './choices.ts'
 import type {
   ConnectionFilter,
-  JournalEntry,
+  Host,
+  Init,
   KernelState,
   MachineFacts,
   Program,
   ServiceRules,
   StartOptions,
-  UnitView,
+  UnitStates,
 } from './host.ts'
 import type { Network } from './network.ts'
 import { Process } from './process.ts'
+import { ProcessHost } from './process-host.ts'
 import type { Random } from './random.ts'
 import type { Trace } from './trace.ts'
 
@@ -29,27 +32,21 @@ export type MachineSpec = {
   readonly diskBytes: number
 }
 
-/** A systemd unit with Restart=always. */
-export type Unit = {
-  readonly name: string
-  readonly executable: string
-  readonly args: readonly string[]
-  /** RestartSec, in ms. */
-  readonly restartMs: number
-  /** For a program that came first and has its number for good; the others' dice hang on theirs. */
-  readonly pid?: number
+/** What a reboot would lose, as plain data. Units that are not listed start if they are enabled. */
+export type RuntimeState = {
+  readonly bootedAtMs?: number
+  readonly clockOffsetMs?: number
+  /** Default: as configured in /etc. */
+  readonly kernel?: Partial<KernelState>
+  readonly units?: UnitStates
 }
 
-type UnitState = UnitView & {
-  readonly unit: Unit
-  wanted: boolean
-  process: Process | undefined
-  /** How often it has been started again since somebody started it. */
-  restarts: number
-}
+/** The memory that the kernel and the system's daemons take. */
+const systemMemoryBytes = 310 * 2 ** 20
 
-/** So much of the journal is kept: there may be thousands of machines. */
-const maxJournal = 100
+function initialKernelState(hostname: string): KernelState {
+  return { hostname, modules: [], sysctl: {}, swaps: [], mounts: [], selinux: 'disabled' }
+}
 
 export class Machine {
   readonly spec: MachineSpec
@@ -59,10 +56,9 @@ export class Machine {
   readonly seed: number
   readonly choices: Choices
   readonly #executables: ReadonlyMap<string, Program>
-  readonly units = new Map<string, UnitState>()
+  init: Init | undefined
   readonly #processes = new Set<Process>()
   readonly #addresses = new Set<string>()
-  journal: readonly JournalEntry[] = []
   serviceRules: ServiceRules = new Map()
   readonly #mappedPorts = new Map<string, string>()
   #nextPid = 100
@@ -86,7 +82,7 @@ export class Machine {
     this.spec = spec
     this.#facts = { ...spec, bootedAtMs: 0 }
     this.disk = disk
-    this.kernel = { hostname: spec.name, modules: [], sysctl: {}, swaps: [], selinux: 'disabled' }
+    this.kernel = initialKernelState(spec.name)
     this.network = network
     this.trace = trace
     this.seed = seed
@@ -116,19 +112,31 @@ export class Machine {
     return this.#executables.get(name)
   }
 
-  addUnit(unit: Unit): void {
-    this.units.set(unit.name, { unit, wanted: true, process: undefined, restarts: 0 })
+  get usedMemoryBytes(): number {
+    const containers = new Set([...this.#processes].map(({ container }) => container))
+    return [...containers].reduce((sum, container) => sum + (container?.memoryBytes ?? 0), systemMemoryBytes)
   }
 
-  /** Boots: systemd starts the units. Does nothing when the machine is already on. */
-  powerOn(): void {
+  createHost(process: Process): Host {
+    return new ProcessHost(process)
+  }
+
+  runtimeState(): RuntimeState {
+    const { clockOffsetMs, kernel, init, facts } = this
+    return { bootedAtMs: facts.bootedAtMs, clockOffsetMs, kernel: { ...kernel }, units: init?.snapshot() ?? {} }
+  }
+
+  /** Boots, or resumes from a checkpoint's state. Does nothing when the machine is already on. */
+  powerOn(state?: RuntimeState): void {
     if (this.on) return
     this.on = true
-    mount(this.disk.fs, '/dev', tmpfs(2 ** 26, devices.overlay()))
-    this.#facts = { ...this.spec, bootedAtMs: this.network.agenda.nowMs }
+    this.kernel = { ...initialKernelState(this.name), ...state?.kernel }
+    this.clockOffsetMs = state?.clockOffsetMs ?? this.clockOffsetMs
+    attempt(() => mount(this.disk.fs, '/dev', tmpfs(2 ** 26, devices.overlay())))
+    this.#facts = { ...this.spec, bootedAtMs: state?.bootedAtMs ?? this.network.agenda.nowMs }
     this.trace.append({ type: 'machine', machine: this.name, change: 'on' })
     this.network.powerChanged(this)
-    for (const [name, { wanted }] of this.units) if (wanted) this.startUnit(name)
+    this.init?.boot(state && { units: state.units ?? {}, hasKernelState: state.kernel !== undefined })
   }
 
   /** Cuts the power: programs end in silence and what was not synced is lost. */
@@ -138,6 +146,7 @@ export class Machine {
     this.trace.append({ type: 'machine', machine: this.name, change: 'off' })
     for (const process of [...this.#processes]) process.vanish()
     this.#processes.clear()
+    this.init?.halt()
     for (const address of this.#addresses) this.network.removeAddress(address)
     this.#addresses.clear()
     this.serviceRules = new Map()
@@ -145,39 +154,6 @@ export class Machine {
     this.filter = undefined
     this.disk.losePower()
     this.network.powerChanged(this)
-  }
-
-  /** Like `systemctl start`. */
-  startUnit(name: string): void {
-    const state = this.units.get(name)
-    if (!state) return
-    state.wanted = true
-    state.restarts = 0
-    if (this.on && !state.process?.alive) this.#startUnit(state)
-  }
-
-  /** Like `systemctl stop`: the unit stays down until it is started again or the machine boots. */
-  stopUnit(name: string): void {
-    const state = this.units.get(name)
-    if (!state) return
-    state.wanted = false
-    this.#stop(state)
-  }
-
-  /** Like `systemctl restart`: it starts again as soon as it has ended. */
-  restartUnit(name: string): void {
-    const state = this.units.get(name)
-    if (!state?.process?.alive) return this.startUnit(name)
-    state.process.onExit(() => this.startUnit(name))
-    this.#stop(state)
-  }
-
-  hasUnit(name: string): boolean {
-    return this.units.has(name)
-  }
-
-  isUnitActive(name: string): boolean {
-    return this.units.get(name)?.process?.alive === true
   }
 
   /** Kills the running programs of that name; whoever supervises them brings them back. Returns how many there were. */
@@ -236,37 +212,5 @@ export class Machine {
 
   #choose(behind: readonly string[], client: string, random: Random): string {
     return this.serviceRules.choose?.(behind, client, random) ?? random.pick(behind)
-  }
-
-  #startUnit(state: UnitState): void {
-    const { unit } = state
-    const command = state.command?.()
-    const program = command?.program ?? this.#executables.get(unit.executable)
-    if (!program) throw new Error(`${this.name} has no executable ${unit.executable}`)
-    const say = (text: string) => this.#note(state, text)
-    const options = { args: command?.args ?? unit.args, stdout: say, stderr: say }
-    const process = this.start(unit.name, program, options)
-    state.process = process
-    this.#note(state, state.restarts)
-    process.onExit((status) => {
-      this.#note(state, status)
-      const { agenda } = this.network
-      agenda.schedule(agenda.nowMs + unit.restartMs, () => {
-        if (!this.on || !state.wanted || state.process !== process) return
-        state.restarts++
-        this.#startUnit(state)
-      })
-    })
-  }
-
-  #stop(state: UnitState): void {
-    if (state.process?.alive) this.#note(state, undefined)
-    state.process?.terminate()
-  }
-
-  #note({ unit, process }: UnitState, what: JournalEntry['what']): void {
-    const atMs = this.network.agenda.nowMs
-    const kept = this.journal.length < maxJournal ? this.journal : this.journal.slice(maxJournal / 2)
-    this.journal = kept.concat({ atMs, unit: unit.name, pid: process?.pid ?? 0, what })
   }
 }

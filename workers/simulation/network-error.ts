@@ -1,4 +1,12 @@
-export type NetworkErrorCode = 'refused' | 'reset' | 'timeout' | 'dial-timeout' | 'lost' | 'unreachable' | 'in-use'
+export type NetworkErrorCode =
+  | 'refused'
+  | 'reset'
+  | 'timeout'
+  | 'dial-timeout'
+  | 'lost'
+  | 'unreachable'
+  | 'in-use'
+  | 'denied'
 
 /** A failure of the network, worded as Go's net package words it. */
 export class NetworkError extends Error {

@@ -4,9 +4,8 @@
 import { readAddress } from './address.ts'
 import type { Agenda, Task, Timer } from './agenda.ts'
 import type { CallOptions, Protocol, Server, StreamHandlers } from './host.ts'
-import type { Machine } from './machine.ts'
+import type { NetworkMachine as Machine, NetworkProcess as Process } from './network-endpoints.ts'
 import { NetworkError } from './network-error.ts'
-import type { Process } from './process.ts'
 import { Random } from './random.ts'
 import { ServerSide } from './server-side.ts'
 import type { End, MessagePart, Trace } from './trace.ts'
@@ -178,7 +177,7 @@ function describe(fault: LinkFault): string {
 }
 
 /** One request with all that follows it. Both sides hold it; the network moves its parcels. */
-export class Exchange {
+class Exchange {
   readonly id: number
   readonly #network: Network
   readonly #client: Process

@@ -27,9 +27,8 @@ import type {
   Stdio,
   StreamHandlers,
 } from './host.ts'
-import type { Machine } from './machine.ts'
 import { NetworkError } from './network-error.ts'
-import type { Process } from './process.ts'
+import type { Process, ProcessMachine } from './process.ts'
 import { ProcessTable } from './process-table.ts'
 import type { Random } from './random.ts'
 import type { ObjectList } from './told-objects.ts'
@@ -240,6 +239,8 @@ class ProcessNetwork implements HostNetwork {
     address = this.#process.address,
   ): Listener {
     const { machine } = this.#process
+    if (typeof port === 'number' && address === machine.spec.address && !mayBind(this.#process, port))
+      throw new NetworkError('denied', `listen tcp :${port}: bind: permission denied`)
     const place = typeof port === 'string' ? `${machine.name}${port}` : `${address}:${port}`
     const listener = machine.network.listen(
       this.#process,
@@ -320,6 +321,13 @@ class ProcessNetwork implements HostNetwork {
   }
 }
 
+/** A container's program is assumed to carry the file capability if its bounding set allows it. */
+function mayBind(process: Process, port: number): boolean {
+  if (port >= Number(process.machine.kernel.sysctl['net.ipv4.ip_unprivileged_port_start'] ?? 1024)) return true
+  const { uid, capabilities } = process.fs.credentials
+  return capabilities?.includes('NET_BIND_SERVICE') ?? uid === 0
+}
+
 const noOptions: CallOptions = {}
 /** Below this nobody notices that an answer takes its time. */
 const noticeableMs = 1
@@ -352,7 +360,7 @@ class ProcessDisk extends RecordFiles implements HostDisk {
 
 class ProcessKernel implements Kernel {
   readonly #process: Process
-  readonly #machine: Machine
+  readonly #machine: ProcessMachine
 
   constructor(process: Process) {
     this.#process = process

@@ -2,7 +2,7 @@
 import { ErrnoError } from '../os/fs/errno.ts'
 import { resolveCommand } from '../os/fs/executable.ts'
 import { basename } from '../os/fs/path.ts'
-import type { ChildProcess, Processes, ProcessInfo, Program, RunningProgram, StartOptions, UnitAction } from './host.ts'
+import type { ChildProcess, Processes, ProcessInfo, Program, RunningProgram, StartOptions } from './host.ts'
 import type { Process } from './process.ts'
 
 export class ProcessTable implements Processes {
@@ -65,17 +65,8 @@ export class ProcessTable implements Processes {
     if (found.process) machine.process(found.process.pid)?.signal(signal)
   }
 
-  control(unit: string, action: UnitAction): boolean {
-    const { machine } = this.#process
-    if (!machine.hasUnit(unit)) return false
-    if (action === 'start') machine.startUnit(unit)
-    else if (action === 'stop') machine.stopUnit(unit)
-    else machine.restartUnit(unit)
-    return true
-  }
-
   isActive(unit: string): boolean {
-    return this.#process.machine.isUnitActive(unit)
+    return this.#process.machine.init?.isActive(unit) ?? false
   }
 }
 
@@ -94,4 +85,13 @@ export function visibleProcesses(
   })
   const first = namespace ? namespace.first : { uid: 0, argv: ['/sbin/init'] }
   return first ? [{ pid: 1, ppid: 0, ...first }, ...listed] : listed
+}
+
+/** The short name of a process, as in /proc/PID/comm. */
+export function commandName({ process, argv: [first = ''] }: ProcessInfo): string {
+  return first === '/sbin/init'
+    ? 'systemd'
+    : basename(process?.options.calledAs ?? first)
+        .replace(/^-/, '')
+        .slice(0, 15)
 }

@@ -1,23 +1,54 @@
 // A running program: from its start to its end, with what it holds meanwhile. A dead program never goes on.
+
+import type { Disk } from '../os/fs/disk.ts'
 import type { FileSystem } from '../os/fs/file-system.ts'
-import type { ChildProcess, ContainerScope, ExitStatus, Host, Program, StartOptions } from './host.ts'
-import type { Machine } from './machine.ts'
-import type { Exchange } from './network.ts'
-import { ProcessHost } from './process-host.ts'
+import type { Choices } from './choices.ts'
+import type {
+  ChildProcess,
+  ConnectionFilter,
+  ContainerScope,
+  ExitStatus,
+  Host,
+  MachineView,
+  Program,
+  ServiceRules,
+  StartOptions,
+} from './host.ts'
+import type { Network } from './network.ts'
+import type { Connection, NetworkMachine } from './network-endpoints.ts'
 import { defaultAction, signalNames } from './signals.ts'
-import type { End } from './trace.ts'
+import type { End, Trace } from './trace.ts'
+
+/** What a process and its system calls need of their machine. */
+export type ProcessMachine = Omit<NetworkMachine & MachineView, 'filter' | 'processes'> & {
+  readonly disk: Disk
+  readonly network: Network
+  readonly trace: Trace
+  readonly choices: Choices
+  readonly processes: ReadonlySet<Process>
+  filter: ConnectionFilter | undefined
+  clockOffsetMs: number
+  createHost(process: Process): Host
+  start(name: string, program: Program, options: StartOptions | undefined, parent: Process): Process
+  process(pid: number): Process | undefined
+  executable(name: string): Program | undefined
+  addAddress(address: string): void
+  removeAddress(address: string): void
+  replaceServiceRules(rules: ServiceRules): void
+  mapPort(port: number, target: string | undefined): void
+}
 
 /** Unwinds the stack of a program that called `host.exit`. */
 class ProcessExit extends Error {}
 
 export class Process implements ChildProcess {
-  readonly machine: Machine
+  readonly machine: ProcessMachine
   readonly pid: number
   readonly name: string
-  readonly address: string
+  address: string
   readonly parent: Process | undefined
-  readonly container: ContainerScope | undefined
-  readonly namespacePid: number
+  container: ContainerScope | undefined
+  namespacePid: number
   readonly unit: string | undefined
   options: StartOptions
   title: string | undefined
@@ -28,7 +59,7 @@ export class Process implements ChildProcess {
   #listeners: { close(): void }[] = []
   #children: Process[] = []
   /** What it takes part in; most containers' programs never do. */
-  #exchanges: Set<Exchange> | undefined
+  #exchanges: Set<Connection> | undefined
   #ends: Map<string, End> | undefined
   #lastEnd: End | undefined
   #signalHandlers: Record<string, (() => void) | undefined> | undefined
@@ -38,7 +69,7 @@ export class Process implements ChildProcess {
   #stdinWaiting: (string | undefined)[] = []
   alive = true
 
-  constructor(machine: Machine, pid: number, name: string, options: StartOptions, parent?: Process) {
+  constructor(machine: ProcessMachine, pid: number, name: string, options: StartOptions, parent?: Process) {
     this.machine = machine
     this.pid = pid
     this.name = name
@@ -82,12 +113,12 @@ export class Process implements ChildProcess {
     return this.#exchanges?.size ?? 0
   }
 
-  join(exchange: Exchange): void {
+  join(exchange: Connection): void {
     this.#exchanges ??= new Set()
     this.#exchanges.add(exchange)
   }
 
-  leave(exchange: Exchange): void {
+  leave(exchange: Connection): void {
     this.#exchanges?.delete(exchange)
   }
 
@@ -98,7 +129,7 @@ export class Process implements ChildProcess {
       if (!this.alive) return
       agenda.noteResumed()
       this.#watchOver(
-        program(new ProcessHost(this)).then((code) =>
+        program(this.machine.createHost(this)).then((code) =>
           this.#end('exited', { code: typeof code === 'number' ? code : 0, message: '' }),
         ),
       )
@@ -108,8 +139,13 @@ export class Process implements ChildProcess {
   /** Runs another program in this process, as execve(2) does. */
   async replace(program: Program, options: StartOptions): Promise<number> {
     this.options = { ...this.options, ...options }
+    const { container = this.container, address = this.address } = options
+    if (container?.pids !== this.container?.pids)
+      this.namespacePid = container?.pids ? ++container.pids.lastPid : this.pid
+    this.container = container
+    this.address = address
     this.#fs = this.#signalHandlers = this.#stdinHandler = this.title = undefined
-    const code = await program(new ProcessHost(this))
+    const code = await program(this.machine.createHost(this))
     return typeof code === 'number' ? code : 0
   }
 

@@ -1,7 +1,18 @@
 // An exchange as its server sees it.
 import type { Protocol, ServerExchange } from './host.ts'
-import type { Exchange } from './network.ts'
 import type { End } from './trace.ts'
+
+type Exchange = {
+  readonly request: unknown
+  readonly peer: End
+  readonly asked: string
+  readonly serverDone: boolean
+  sendToClient(part: 'response' | 'event', payload: unknown): void
+  endByServer(): void
+  onServerClosed(handler: () => void): void
+  onServerUpload(handler: (upload: unknown) => void): void
+  onServerAnswered(handler: () => void): void
+}
 
 export class ServerSide implements ServerExchange<Protocol> {
   readonly #exchange: Exchange

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { installService } from '../os/systemd/install-service.ts'
 import type { Host, Program, Protocol } from './host.ts'
 import { NetworkError } from './network-error.ts'
 import { Simulation } from './simulation.ts'
@@ -133,7 +134,7 @@ describe('programs on machines', () => {
       throw new Error('boom')
     }
     const { simulation, a } = world({ flaky })
-    a.addUnit({ name: 'flaky', executable: 'flaky', args: [], restartMs: 10_000 })
+    installService(a, { name: 'flaky', executable: 'flaky', args: [], restartMs: 10_000 })
     a.powerOff()
     a.powerOn()
     await simulation.run(25_000)

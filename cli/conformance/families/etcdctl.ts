@@ -1,8 +1,10 @@
 // Recorded etcdctl sessions: one etcd with all defaults on a machine of its own, and the lines of a file run in its shell, one
 // after the other. Sessions of one version ran against one etcd: those that came before are run first.
+
 import { clients } from '../../../workers/cluster/clients.ts'
 import { etcdOf } from '../../../workers/control-plane/etcd/main.ts'
 import { etcdctlOf, etcdutlOf } from '../../../workers/etcdctl/main.ts'
+import { installService } from '../../../workers/os/systemd/install-service.ts'
 import { type ShellSession, shell } from '../../../workers/shell/main.ts'
 import type { Program } from '../../../workers/simulation/host.ts'
 import { Simulation } from '../../../workers/simulation/simulation.ts'
@@ -88,7 +90,7 @@ class EtcdMachine {
     const flags = [...setup.matchAll(/--[\w-]+(?:=\S+)?/g)].map(([flag]) => flag)
     const folder = /--enable-v2/.test(setup) ? 'v2.etcd' : 'default.etcd'
     const args = [`--data-dir=${home}/${folder}`, ...flags]
-    machine.addUnit({ name: 'etcd', executable: 'etcd', args, restartMs: 5000 })
+    installService(machine, { name: 'etcd', executable: 'etcd', args, restartMs: 5000 })
     machine.powerOn()
     const write = (stream: 'stdout' | 'stderr', text: string) => {
       if (stream === 'stdout') this.#stdout += text

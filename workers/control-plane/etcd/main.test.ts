@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { installService } from '../../os/systemd/install-service.ts'
 import type {
   Etcd,
   EtcdRequest,
@@ -37,7 +38,7 @@ class Client {
 function world(args: readonly string[] = []) {
   const simulation = new Simulation({ seed: 1, settle })
   const machine = simulation.addMachine(spec, new Map<string, Program>([['etcd', etcd]]))
-  machine.addUnit({ name: 'etcd', executable: 'etcd', args, restartMs: 100 })
+  installService(machine, { name: 'etcd', executable: 'etcd', args, restartMs: 100 })
   machine.powerOn()
   const as = async (body: (client: Client) => Promise<void>, ms = 1_000) => {
     // Whoever is alone elects itself within a second.

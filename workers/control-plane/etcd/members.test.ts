@@ -161,7 +161,7 @@ describe('a group of three etcd members', () => {
     const other = group.members.find(({ name }) => name !== leader.name)?.name ?? ''
     await group.as(async (client) => {
       const before = client.host.clock.nowMs()
-      leader.machine.stopUnit('etcd')
+      leader.machine.init?.stop('etcd')
       await client.host.clock.sleep(20)
       expect(await client.put(other, 'a', 1)).toBe('OK')
       expect(client.host.clock.nowMs() - before).toBeLessThan(100)
@@ -202,7 +202,9 @@ describe('members that come and go', () => {
     const lost = group.members.find(({ name }) => name !== leader.name) ?? leader
     await group.as((client) => client.put(leader.name, 'a', 1))
     lost.machine.powerOff()
+    const configuration = lost.machine.disk.changes((path) => !path.startsWith('/etc'))
     lost.machine.disk.wipe()
+    lost.machine.disk.restore(configuration)
     const panics: string[] = []
     group.simulation.trace.subscribe((record) => {
       if (record.type === 'process' && record.change === 'panicked') panics.push(record.detail)

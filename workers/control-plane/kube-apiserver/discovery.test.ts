@@ -167,7 +167,7 @@ describe('health', () => {
 
   it('is bad while etcd is away', async () => {
     const world = await ApiWorld.ready()
-    world.machine.stopUnit('etcd')
+    world.machine.init?.stop('etcd')
     await world.as('kubelet', async (client, host) => {
       client.request('GET', '/api/v1/namespaces/default').catch(() => {})
       await host.clock.sleep(1_000)

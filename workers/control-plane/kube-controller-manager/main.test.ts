@@ -44,14 +44,14 @@ describe('kube-controller-manager', () => {
 
   it('ends when the API server is out of reach for so long that another one may lead', async () => {
     const world = await new ManagerWorld().boot()
-    world.machine.stopUnit('kube-apiserver')
+    world.machine.init?.stop('kube-apiserver')
     await world.pass(20_000)
     const exits = [...world.simulation.trace.records()].filter(
       (record) =>
         record.type === 'process' && record.program === 'kube-controller-manager' && record.change === 'exited',
     )
     expect(exits.length).toBeGreaterThan(0)
-    world.machine.startUnit('kube-apiserver')
+    world.machine.init?.start('kube-apiserver')
     await world.pass(60_000)
     await world.create(deployments, deployment('again', { replicas: 1 }))
     await world.pass(5_000)

@@ -1,6 +1,8 @@
 // A machine that runs one etcd with its clients, and a shell to type commands into.
+
 import { clients } from '../../cluster/clients.ts'
 import { etcdOf } from '../../control-plane/etcd/main.ts'
+import { installService } from '../../os/systemd/install-service.ts'
 import { type ShellSession, shell } from '../../shell/main.ts'
 import type { Program } from '../../simulation/host.ts'
 import { Simulation } from '../../simulation/simulation.ts'
@@ -24,7 +26,7 @@ export async function etcdMachine(version: string, flags: readonly string[] = []
   const spec = { name: 'vm', address: '192.0.2.10', cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 2 ** 30 }
   const machine = simulation.addMachine(spec, programs)
   const args = ['--data-dir=/home/user/default.etcd', ...flags]
-  machine.addUnit({ name: 'etcd', executable: 'etcd', args, restartMs: 5000 })
+  installService(machine, { name: 'etcd', executable: 'etcd', args, restartMs: 5000 })
   machine.powerOn()
   let session: ShellSession | undefined
   let text = ''

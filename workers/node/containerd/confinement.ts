@@ -1,6 +1,6 @@
 // Profiles of AppArmor and seccomp that a node has: what of them can be felt here is whether a container starts, and which
 // files it may not write.
-import { appArmorFolder } from '../../posix/apparmor.ts'
+import { appArmorDirectory } from '../../os/kernel/sysfs.ts'
 import type { ContainerConfig } from '../../protocols/cri.ts'
 import type { HostDisk } from '../../simulation/host.ts'
 import { withDevices } from './cdi.ts'
@@ -21,7 +21,7 @@ export function withMachineParts(disk: HostDisk, config: ContainerConfig): Conta
   const { appArmor, privileged } = profiles
   // Nothing filters the calls of a privileged container.
   const seccomp = profiles.seccomp && !privileged ? `${seccompFolder}/${profiles.seccomp}` : undefined
-  const text = appArmor === undefined ? '' : disk.readText(`${appArmorFolder}/policy/profiles/${appArmor}`)
+  const text = appArmor === undefined ? '' : disk.readText(`${appArmorDirectory}/policy/profiles/${appArmor}`)
   if (text === undefined)
     return `failed to get container spec opts: failed to generate apparmor spec opts: apparmor profile not found ${appArmor}`
   const filter = seccomp === undefined ? unfiltered : disk.readText(seccomp)

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { registry } from '../../addons/registry/main.ts'
+import { installService } from '../../os/systemd/install-service.ts'
 import type { ContainerConfig, Cri, CriEvent, CriRequest, CriResponse, PodSandboxConfig } from '../../protocols/cri.ts'
 import type { Host } from '../../simulation/host.ts'
 import { Simulation } from '../../simulation/simulation.ts'
@@ -20,8 +21,8 @@ function world(seed = 1) {
     ]),
   )
   const remote = simulation.addMachine(spec('registry', '203.0.113.10'), new Map([['registry', registry]]))
-  worker.addUnit({ name: 'containerd', executable: 'containerd', args: [], restartMs: 1000 })
-  remote.addUnit({ name: 'registry', executable: 'registry', args: [], restartMs: 1000 })
+  installService(worker, { name: 'containerd', executable: 'containerd', args: [], restartMs: 1000 })
+  installService(remote, { name: 'registry', executable: 'registry', args: [], restartMs: 1000 })
   worker.powerOn()
   remote.powerOn()
   const run = async (body: (host: Host) => Promise<void>, forMs = 60_000) => {

@@ -1,5 +1,7 @@
 // A kubelet that is started again with something amiss: it ends at once and says why, in the words of kubelet 1.34.
+
 import { expect, it } from 'vitest'
+import { installService } from '../../os/systemd/install-service.ts'
 import { Simulation } from '../../simulation/simulation.ts'
 import { settle } from '../../simulation/testing/settle.ts'
 import { kubelet } from './main.ts'
@@ -25,7 +27,7 @@ async function start(args: readonly string[], files: Readonly<Record<string, str
   const spec = { name: 'vm', address: '192.0.2.10', cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 2 ** 30 }
   const idle = new Map([['containerd', async (host: Parameters<typeof kubelet>[0]) => host.signal().wait()]])
   const machine = simulation.addMachine(spec, idle)
-  if (hasRuntime) machine.addUnit({ name: 'containerd', executable: 'containerd', args: [], restartMs: 1 })
+  if (hasRuntime) installService(machine, { name: 'containerd', executable: 'containerd', args: [], restartMs: 1 })
   const all = { [configFile]: config, '/ca.crt': 'x', '/kubelet.conf': kubeconfig, ...files }
   for (const [path, text] of Object.entries(all)) if (text !== '') machine.disk.install(path, text)
   machine.powerOn()

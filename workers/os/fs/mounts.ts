@@ -12,7 +12,7 @@ export function mount(fs: FileSystem, path: string, source: MountSource): void {
   if ((point.inode.type === 'directory') !== (source.root.type === 'directory')) throw new ErrnoError('ENOTDIR', path)
   if (!point.parent) throw new ErrnoError('EBUSY', path)
   // Watchers see the files of a new file system under its mount point.
-  if (!source.origin) source.root.name = point.inode.path
+  if (!source.origin && !source.root.parent) source.root.name = point.inode.path
   point.mount.submounts ??= new Map()
   point.mount.submounts.set(point.inode, { ...source, path: pathOf(point) })
 }
@@ -48,4 +48,8 @@ export function listMounts({ root }: FileSystem): Mount[] {
 
 function mountsBelow(top: Mount): Mount[] {
   return [top, ...[...(top.submounts?.values() ?? [])].flatMap(mountsBelow)]
+}
+
+export function mountOptions({ readOnly, capacityBytes }: Mount): string {
+  return `${readOnly ? 'ro' : 'rw'},relatime${capacityBytes ? `,size=${Math.ceil(capacityBytes / 1024)}k` : ''}`
 }

@@ -34,6 +34,14 @@ export function directories(paths: string): ImageFiles {
   return Object.fromEntries(paths.split(' ').map((path) => [path, {}]))
 }
 
+export const systemUsers = `root:x:0:0:root:/root:/bin/bash
+daemon:x:1:1:daemon:/usr/sbin:/usr/sbin/nologin
+www-data:x:33:33:www-data:/var/www:/usr/sbin/nologin
+nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin
+`
+export const systemGroups =
+  'root:x:0:\ndaemon:x:1:\nadm:x:4:\nsudo:x:27:\nwww-data:x:33:\nusers:x:100:\nnogroup:x:65534:\n'
+
 export const skeleton: Inode = buildImage({
   ...directories('/dev /home /mnt /opt /proc /run /srv /sys /usr/bin /usr/sbin /usr/lib /usr/share /usr/local/bin'),
   ...directories('/usr/local/sbin /var/cache /var/lib /var/log'),
@@ -44,10 +52,6 @@ export const skeleton: Inode = buildImage({
   '/root': { mode: 0o700 },
   '/tmp': { mode: 0o1777 },
   '/var/tmp': { mode: 0o1777 },
-  '/etc/passwd': `root:x:0:0:root:/root:/bin/bash
-daemon:x:1:1:daemon:/usr/sbin:/usr/sbin/nologin
-www-data:x:33:33:www-data:/var/www:/usr/sbin/nologin
-nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin
-`,
-  '/etc/group': 'root:x:0:\ndaemon:x:1:\nadm:x:4:\nsudo:x:27:\nwww-data:x:33:\nusers:x:100:\nnogroup:x:65534:\n',
+  '/etc/passwd': systemUsers,
+  '/etc/group': systemGroups,
 })

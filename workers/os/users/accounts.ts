@@ -65,9 +65,10 @@ export function credentialsOf(fs: FileSystem, { name, uid, gid }: User): Credent
 
 /** Start options for a session of `user`, in the home directory if it exists. */
 export function loginAs(fs: FileSystem, user: User): { fs: FileSystem; env: Record<string, string> } {
-  const cwd = fs.access(user.home) ? user.home : '/'
+  const credentials = credentialsOf(fs, user)
+  const cwd = fs.with({ credentials }).access(user.home, 'x') ? user.home : '/'
   return {
-    fs: fs.with({ credentials: credentialsOf(fs, user), cwd }),
+    fs: fs.with({ credentials, cwd }),
     env: { HOME: user.home, USER: user.name, LOGNAME: user.name, SHELL: user.shell, PWD: cwd },
   }
 }

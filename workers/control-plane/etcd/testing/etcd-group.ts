@@ -1,4 +1,5 @@
 // A group of etcd members on machines of their own, with one more machine for clients.
+import { installService } from '../../../os/systemd/install-service.ts'
 import type { Etcd, EtcdRequest, EtcdResponse, EtcdWatchResponse, WatchRequest } from '../../../protocols/etcd.ts'
 import type { Host, Program } from '../../../simulation/host.ts'
 import type { Machine } from '../../../simulation/machine.ts'
@@ -39,7 +40,7 @@ export class EtcdGroup {
       `--initial-advertise-peer-urls=http://${address}:2380`,
       `--advertise-client-urls=http://${address}:2379`,
     ]
-    machine.addUnit({ name: 'etcd', executable: 'etcd', args: [...own, ...args], restartMs: 1000 })
+    installService(machine, { name: 'etcd', executable: 'etcd', args: [...own, ...args], restartMs: 1000 })
     const member = { name, address, machine }
     this.members.push(member)
     return member

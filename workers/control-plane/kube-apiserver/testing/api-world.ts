@@ -1,7 +1,9 @@
 // A machine with etcd and kube-apiserver on it, and a client: what the API server's tests talk to.
+
 import type { Pod } from '../../../apis/core/types.ts'
 import { serviceAccounts } from '../../../apis/resources.ts'
 import { RestClient } from '../../../client-go/rest-client.ts'
+import { installService } from '../../../os/systemd/install-service.ts'
 import type { Host, Program } from '../../../simulation/host.ts'
 import type { Machine } from '../../../simulation/machine.ts'
 import { Simulation } from '../../../simulation/simulation.ts'
@@ -21,8 +23,8 @@ export class ApiWorld {
     this.machine = this.simulation.addMachine(spec, new Map(Object.entries(programs)))
     // A member alone elects itself when nobody has been heard for so long.
     const args = ['--heartbeat-interval=1', '--election-timeout=10']
-    this.machine.addUnit({ name: 'etcd', executable: 'etcd', args, restartMs: 1000 })
-    this.machine.addUnit({ name: 'kube-apiserver', executable: 'kube-apiserver', args: [], restartMs: 1000 })
+    installService(this.machine, { name: 'etcd', executable: 'etcd', args, restartMs: 1000 })
+    installService(this.machine, { name: 'kube-apiserver', executable: 'kube-apiserver', args: [], restartMs: 1000 })
     this.machine.powerOn()
   }
 

@@ -1,9 +1,11 @@
 // A control plane of etcd, kube-apiserver and kube-controller-manager, with a stand-in for scheduler and kubelets.
+
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Resource } from '../../../apimachinery/resource.ts'
 import type { Event } from '../../../apis/core/types.ts'
 import { events, namespaces } from '../../../apis/resources.ts'
 import { type DeleteRequest, isApiError, RestClient } from '../../../client-go/rest-client.ts'
+import { installService } from '../../../os/systemd/install-service.ts'
 import type { Host } from '../../../simulation/host.ts'
 import type { Machine } from '../../../simulation/machine.ts'
 import { Simulation } from '../../../simulation/simulation.ts'
@@ -52,7 +54,7 @@ export class ManagerWorld {
     this.machine.disk.write('/etc/kubernetes/pki/ca.crt', 'the certificate')
     for (const name of Object.keys(programs)) {
       const args = name === 'kube-controller-manager' ? [...flags, ...(options.flags ?? [])] : []
-      this.machine.addUnit({ name, executable: name, args, restartMs: 1000 })
+      installService(this.machine, { name, executable: name, args, restartMs: 1000 })
     }
     this.simulation.trace.subscribe((record) => {
       if (record.type === 'write')

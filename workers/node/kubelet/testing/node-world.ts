@@ -1,5 +1,7 @@
 // One node with a kubelet and a container runtime, an image registry, and a fake API server.
+
 import { registry } from '../../../addons/registry/main.ts'
+import { installService } from '../../../os/systemd/install-service.ts'
 import { Simulation } from '../../../simulation/simulation.ts'
 import { settle } from '../../../simulation/testing/settle.ts'
 import { containerd } from '../../containerd/main.ts'
@@ -36,10 +38,10 @@ export function nodeWorld({ podCidr = '10.244.1.0/24', seed = 1 } = {}) {
     ]),
   )
   const remote = simulation.addMachine(spec('registry', '203.0.113.10'), new Map([['registry', registry]]))
-  control.addUnit({ name: 'kube-apiserver', executable: 'kube-apiserver', args: [], restartMs: 1000 })
-  remote.addUnit({ name: 'registry', executable: 'registry', args: [], restartMs: 1000 })
-  worker.addUnit({ name: 'containerd', executable: 'containerd', args: [], restartMs: 5000 })
-  worker.addUnit({
+  installService(control, { name: 'kube-apiserver', executable: 'kube-apiserver', args: [], restartMs: 1000 })
+  installService(remote, { name: 'registry', executable: 'registry', args: [], restartMs: 1000 })
+  installService(worker, { name: 'containerd', executable: 'containerd', args: [], restartMs: 5000 })
+  installService(worker, {
     name: 'kubelet',
     executable: 'kubelet',
     args: ['--kubeconfig=/etc/kubernetes/kubelet.conf'],

@@ -1,0 +1,95 @@
+// The base images of the preset machines. All machines of a role share one.
+import { memoize } from '../apimachinery/memoize.ts'
+import type { MachineRole, Topology } from '../contract.ts'
+import { adminPrograms } from '../os/admin/catalog.ts'
+import { binaries, binary } from '../os/fs/executable.ts'
+import { buildImage, type ImageFiles } from '../os/fs/image.ts'
+import type { Inode } from '../os/fs/inode.ts'
+import { directories, skeleton, systemGroups, systemUsers } from '../os/fs/skeleton.ts'
+import {
+  appArmorPackage,
+  containerdPackage,
+  debianRepository,
+  sshServerPackage,
+  sudoPackage,
+} from '../os/packages/distribution-packages.ts'
+import { criToolsPackage, kubernetesPackages, kubernetesRepository } from '../os/packages/kubernetes-packages.ts'
+import { aptListPath, type Package } from '../os/packages/package.ts'
+import { debian, systemImage } from '../os/packages/system-image.ts'
+import { kubernetesVersion } from './kubeadm-files.ts'
+import { oldEtcdDirectory } from './program-catalog.ts'
+
+/** Commands of other distributions, and those that packages install. */
+const notPreinstalled = /^(apk|dnf|rpm|yum|aa-status|apparmor_parser|nologin|[gs]etenforce|sestatus)$/
+
+const programs = [
+  'bash',
+  ...[...adminPrograms.keys()].filter((name) => !notPreinstalled.test(name)),
+  ...'etcd etcdctl etcdutl iptables iptables-save scp ssh'.split(' '),
+]
+
+const kubernetes = kubernetesPackages(kubernetesVersion)
+const kubectl = kubernetes.filter(({ name }) => name === 'kubectl')
+
+function machineImage(packages: readonly Package[], files: ImageFiles): Inode {
+  const common: ImageFiles = {
+    ...binaries('/usr/sbin', ['nologin']),
+    ...directories('/etc/default /etc/modules-load.d /etc/sysctl.d /etc/systemd/system'),
+    '/etc/apt/sources.list.d/kubernetes.list': `deb ${kubernetesRepository}/deb/ /\n`,
+    [aptListPath(debianRepository)]: '',
+    [aptListPath(`${kubernetesRepository}/deb`)]: '',
+    '/etc/fstab': '/dev/sda1 / ext4 defaults 0 1\n',
+    '/etc/resolv.conf': '# The simulated network has no name server outside the cluster.\n',
+    '/etc/sysctl.conf': '',
+  }
+  return buildImage({ ...common, ...files }, systemImage(debian, programs, [sudoPackage, ...packages]))
+}
+
+const user = { uid: 1000, gid: 1000 }
+const oldEtcd = (name: string): ImageFiles => ({
+  [`/home/user/${oldEtcdDirectory}/${name}`]: { ...user, mode: 0o755, text: binary(`${oldEtcdDirectory}/${name}`) },
+})
+
+const laptopFiles: ImageFiles = {
+  '/etc/passwd': `${systemUsers}user:x:1000:1000::/home/user:/bin/bash\n`,
+  '/etc/group': `${systemGroups.replace(/^(adm|sudo):.*/gm, '$&user')}user:x:1000:\n`,
+  '/etc/sudoers.d/home': { mode: 0o440, text: 'Defaults\tenv_keep += "HOME"\n' },
+  '/etc/sysctl.d/ports.conf': 'net.ipv4.ip_unprivileged_port_start = 0\n',
+  // The terminals run here.
+  '/etc/systemd/system/poweroff.target': { target: '/dev/null' },
+  '/etc/systemd/system/reboot.target': { target: '/dev/null' },
+  '/home/user': user,
+  [`/home/user/${oldEtcdDirectory}`]: user,
+  ...oldEtcd('etcd'),
+  ...oldEtcd('etcdctl'),
+}
+
+const nodeFiles: ImageFiles = {
+  '/etc/crictl.yaml': 'runtime-endpoint: unix:///run/containerd/containerd.sock\n',
+  '/etc/modules-load.d/k8s.conf': 'overlay\nbr_netfilter\n',
+  '/etc/sysctl.d/k8s.conf':
+    'net.bridge.bridge-nf-call-iptables = 1\nnet.bridge.bridge-nf-call-ip6tables = 1\nnet.ipv4.ip_forward = 1\n',
+  '/usr/lib/modules-load.d/netfilter.conf': 'iptable_nat\n',
+}
+
+/** Per topology, because /etc/hosts names every machine. */
+const imagesOf = memoize(({ machines }: Topology): Partial<Record<MachineRole, Inode>> => {
+  const hosts = {
+    '/etc/hosts': `127.0.0.1\tlocalhost\n${machines.map(({ name, address }) => `${address}\t${name}\n`).join('')}`,
+  }
+  const node = machineImage([sshServerPackage, appArmorPackage, containerdPackage, criToolsPackage, ...kubernetes], {
+    ...hosts,
+    ...nodeFiles,
+  })
+  return {
+    'control-plane': node,
+    worker: node,
+    laptop: machineImage(kubectl, { ...hosts, ...laptopFiles }),
+    ...(machines.some(({ role }) => role === 'etcd') && { etcd: machineImage([sshServerPackage, ...kubectl], hosts) }),
+  }
+})
+
+/** Machines without a login, such as the registry, have no tools. */
+export function imageFor(role: MachineRole, topology: Topology): Inode {
+  return imagesOf(topology)[role] ?? skeleton
+}

@@ -1,0 +1,84 @@
+// Every program that an executable file can name. A machine can run only those whose files are on its disk.
+import { cloud } from '../addons/cloud/main.ts'
+import { coredns } from '../addons/coredns/main.ts'
+import { draExampleDriver } from '../addons/dra-example-driver/main.ts'
+import { haproxy } from '../addons/haproxy/main.ts'
+import { ingressController, webhookCertgen } from '../addons/ingress-nginx/main.ts'
+import { kubeNetworkPolicies } from '../addons/kube-network-policies/main.ts'
+import { localPathProvisioner } from '../addons/local-path-provisioner/main.ts'
+import { metricsServer } from '../addons/metrics-server/main.ts'
+import { registry } from '../addons/registry/main.ts'
+import { visitors } from '../addons/visitors/main.ts'
+import { releaseOf } from '../apimachinery/release.ts'
+import { cloudControllerManager } from '../control-plane/cloud-controller-manager/main.ts'
+import { etcd, etcdOf } from '../control-plane/etcd/main.ts'
+import { kubeApiserver } from '../control-plane/kube-apiserver/main.ts'
+import { kubeControllerManager } from '../control-plane/kube-controller-manager/main.ts'
+import { kubeScheduler } from '../control-plane/kube-scheduler/main.ts'
+import { etcdctl, etcdctlOf, etcdutl } from '../etcdctl/main.ts'
+import { containerd } from '../node/containerd/main.ts'
+import { sshd } from '../node/debian/sshd.ts'
+import { kubeProxy } from '../node/kube-proxy/main.ts'
+import { kubelet } from '../node/kubelet/main.ts'
+import { adminPrograms } from '../os/admin/catalog.ts'
+import type { Host, Program } from '../simulation/host.ts'
+
+/** An older etcd, unpacked in the laptop's home directory: it still has the v2 API. */
+const oldEtcd = '3.4.23'
+export const oldEtcdDirectory = `etcd-v${oldEtcd}-linux-amd64`
+
+function lazy(load: () => Promise<Program>): Program {
+  return async (host) => (await host.load(load))(host)
+}
+
+/** A node daemon prints its version on request. Only one instance can run. */
+function daemon(name: string, program: Program, version: (host: Host) => string): Program {
+  return async (host) => {
+    if (host.args[0] === '--version') return host.stdio.stdout(`${version(host)}\n`)
+    const other = [...host.kernel.machine.processes].find(
+      (one) => one.name === name && !one.container && one.pid < host.pid,
+    )
+    if (!other && host.fs.credentials.uid === 0) return program(host)
+    host.stdio.stderr(
+      `${name}: ${other ? `already running as PID ${other.pid}; see systemctl status ${name}` : 'must run as root'}\n`,
+    )
+    return 1
+  }
+}
+
+const programs: Readonly<Record<string, Program>> = {
+  'cloud-controller-manager': cloudControllerManager,
+  coredns,
+  'dra-example-kubeletplugin': draExampleDriver,
+  etcd,
+  etcdctl,
+  etcdutl,
+  'kube-apiserver': kubeApiserver,
+  'kube-controller-manager': kubeControllerManager,
+  'kube-proxy': kubeProxy,
+  'kube-scheduler': kubeScheduler,
+  'kube-webhook-certgen': webhookCertgen,
+  'local-path-provisioner': localPathProvisioner,
+  'metrics-server': metricsServer,
+  netpol: kubeNetworkPolicies,
+  'nginx-ingress-controller': ingressController,
+  cloud,
+  haproxy,
+  registry,
+  sshd,
+  visitors,
+  containerd: daemon('containerd', containerd, () => 'containerd github.com/containerd/containerd/v2 v2.1.5'),
+  kubelet: daemon('kubelet', kubelet, ({ disk }) => `Kubernetes ${releaseOf(disk, 'kubelet')}`),
+  [`${oldEtcdDirectory}/etcd`]: etcdOf(oldEtcd),
+  [`${oldEtcdDirectory}/etcdctl`]: etcdctlOf(oldEtcd),
+  bash: lazy(async () => (await import('./machine-shell.ts')).machineShell),
+  crictl: lazy(async () => (await import('../crictl/main.ts')).crictl),
+  iptables: lazy(async () => (await import('../node/kube-proxy/iptables.ts')).iptables),
+  'iptables-save': lazy(async () => (await import('../node/kube-proxy/iptables.ts')).iptablesSaveCommand),
+  kubeadm: lazy(async () => (await import('../kubeadm/main.ts')).kubeadm),
+  kubectl: lazy(async () => (await import('../kubectl/main.ts')).kubectl),
+  scp: lazy(async () => (await import('../ssh/main.ts')).scp),
+  ssh: lazy(async () => (await import('../ssh/main.ts')).ssh),
+}
+
+export const programCatalog: ReadonlyMap<string, Program> = new Map([...adminPrograms, ...Object.entries(programs)])

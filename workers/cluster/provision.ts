@@ -1,0 +1,45 @@
+// Prepares the disk of a preset machine: what differs from its base image before the first boot.
+import type { MachineRole, Topology, TopologyMachine } from '../contract.ts'
+import { installService } from '../os/systemd/install-service.ts'
+import type { Machine } from '../simulation/machine.ts'
+import { etcdFlags, isInCloud, isNode, kubeadmFiles } from './kubeadm-files.ts'
+
+/** The space that the operating system takes. */
+const systemDiskBytes = 2.5 * 2 ** 30
+const privateFile = /\.(key|pem)$|^\/etc\/kubernetes\/.*\.(conf|yaml)$|\/\.kube\/config$/
+
+const daemons: Partial<Record<MachineRole, string>> = {
+  cloud: 'cloud',
+  'load-balancer': 'haproxy',
+  registry: 'registry',
+  visitors: 'visitors',
+}
+
+export function provision(machine: Machine, spec: TopologyMachine, topology: Topology): void {
+  const { disk } = machine
+  disk.fs.storage.usedBytes += systemDiskBytes
+  disk.install('/etc/hostname', `${spec.name}\n`)
+  for (const [path, text] of Object.entries(kubeadmFiles(spec, topology)))
+    disk.install(path, text, privateFile.test(path) ? { mode: 0o600 } : {})
+  if (isNode(spec))
+    disk.install(
+      '/var/lib/kubelet/kubeadm-flags.env',
+      `KUBELET_KUBEADM_ARGS="${kubeletFlags(spec, topology).join(' ')}"\n`,
+    )
+  if (spec.role === 'etcd') installEtcd(machine, etcdFlags(spec, topology))
+  const name = daemons[spec.role]
+  if (name) installService(machine, { name, executable: name, args: [], restartMs: 1000 })
+}
+
+export function installEtcd(machine: Machine, args: readonly string[]): void {
+  installService(machine, { name: 'etcd', executable: 'etcd', args, restartMs: 10_000 })
+}
+
+function kubeletFlags({ name, address, role }: TopologyMachine, topology: Topology): string[] {
+  return [
+    `--hostname-override=${name}`,
+    `--node-ip=${address}`,
+    ...(role === 'control-plane' ? ['--register-with-taints=node-role.kubernetes.io/control-plane=:NoSchedule'] : []),
+    ...(isInCloud(topology) ? ['--cloud-provider=external'] : []),
+  ]
+}

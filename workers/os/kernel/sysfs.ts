@@ -1,0 +1,37 @@
+// The parts of /sys that administrators read.
+import type { MachineView } from '../../simulation/host.ts'
+import type { FileSystem } from '../fs/file-system.ts'
+import { mount } from '../fs/mounts.ts'
+import { directory, type Entries, file, tree } from './generated.ts'
+
+export const appArmorDirectory = '/sys/kernel/security/apparmor'
+
+export function macAddress(address: string): string {
+  return address.split('.').reduce((text, part) => `${text}:${Number(part).toString(16).padStart(2, '0')}`, '52:54')
+}
+
+type ContainerView = { readonly address: string; cgroup(): Readonly<Record<string, string | number>> }
+
+export function mountSys(fs: FileSystem, machine: MachineView, container?: ContainerView): void {
+  // The directory keeps its stored children: loaded AppArmor profiles, which a checkpoint must include.
+  const root = fs.locate('/sys').inode
+  root.driver = { children: () => tree(entriesOf(machine, container)) }
+  mount(fs, '/sys', { root, source: 'sysfs', type: 'sysfs', readOnly: container !== undefined, capacityBytes: 0 })
+}
+
+function entriesOf({ facts, kernel }: MachineView, container: ContainerView | undefined): Entries {
+  const values: Record<string, string | number> = {
+    'class/dmi/id/product_uuid': `00000000-0000-4000-8000-${macAddress(facts.address).replaceAll(':', '')}`,
+    'class/net/eth0/address': macAddress(container?.address ?? facts.address),
+    'class/net/lo/address': '00:00:00:00:00:00',
+    'fs/cgroup/cgroup.controllers': 'cpuset cpu io memory hugetlb pids',
+    ...(kernel.selinux === 'disabled'
+      ? { 'module/apparmor/parameters/enabled': 'Y' }
+      : { 'fs/selinux/enforce': Number(kernel.selinux === 'enforcing') }),
+  }
+  for (const [name, value] of Object.entries(container?.cgroup() ?? {})) values[`fs/cgroup/${name}`] = value
+  return Object.fromEntries([
+    ...Object.entries(values).map(([path, value]) => [path, file(() => `${value}\n`)]),
+    ...kernel.modules.map((name) => [`module/${name}`, directory(() => ({}))]),
+  ])
+}

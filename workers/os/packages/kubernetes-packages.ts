@@ -1,0 +1,54 @@
+// The packages of pkgs.k8s.io.
+import { binaries } from '../fs/executable.ts'
+import { serviceUnit } from '../systemd/install-service.ts'
+import type { Package } from './package.ts'
+
+export const kubernetesRepository = 'https://pkgs.k8s.io/core:/stable:/v1.36'
+
+const unitPath = '/usr/lib/systemd/system/kubelet.service'
+const unit = serviceUnit(
+  'kubelet: The Kubernetes Node Agent',
+  'ExecStart=/usr/bin/kubelet\nRestart=always\nStartLimitInterval=0\nRestartSec=10',
+  'Documentation=https://kubernetes.io/docs/\nWants=network-online.target\nAfter=network-online.target\n',
+)
+
+const dropIn = `[Service]
+Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf"
+Environment="KUBELET_CONFIG_ARGS=--config=/var/lib/kubelet/config.yaml"
+# Written by kubeadm when the node joins
+EnvironmentFile=-/var/lib/kubelet/kubeadm-flags.env
+# For flags of your own: KUBELET_EXTRA_ARGS
+EnvironmentFile=-/etc/default/kubelet
+ExecStart=
+ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
+`
+
+export const criToolsPackage: Package = {
+  name: 'cri-tools',
+  version: '1.36.0-1.1',
+  description: 'container runtime client',
+  files: binaries('/usr/bin', ['crictl']),
+}
+
+/** `release` is, for example, `v1.36.2`. */
+export function kubernetesPackages(release: string): Package[] {
+  const define = (name: string, description: string, files = {}): Package => ({
+    name,
+    description,
+    version: `${release.slice(1)}-1.1`,
+    files: { ...binaries('/usr/bin', [name], release), ...files },
+  })
+  const kubeletFiles = {
+    [unitPath]: unit,
+    '/etc/default/kubelet': 'KUBELET_EXTRA_ARGS=\n',
+    '/etc/kubernetes/manifests': {},
+  }
+  return [
+    {
+      ...define('kubeadm', 'Kubernetes cluster bootstrap tool', { [`${unitPath}.d/10-kubeadm.conf`]: dropIn }),
+      depends: ['cri-tools'],
+    },
+    define('kubectl', 'Kubernetes command-line client'),
+    { ...define('kubelet', 'Kubernetes node agent', kubeletFiles), depends: ['iptables'], service: 'kubelet.service' },
+  ]
+}

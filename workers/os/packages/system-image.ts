@@ -1,0 +1,45 @@
+// Root file systems of Linux distributions, for machines and container images.
+import { binaries } from '../fs/executable.ts'
+import { buildImage, type ImageFiles } from '../fs/image.ts'
+import type { Inode } from '../fs/inode.ts'
+import { skeleton } from '../fs/skeleton.ts'
+import { enablementLink } from '../systemd/install-service.ts'
+import { debianRepository, toolPackages } from './distribution-packages.ts'
+import { databasePaths, formatDatabase, type Package, type PackageFormat } from './package.ts'
+
+export type Distribution = { readonly format?: PackageFormat; readonly files: ImageFiles }
+
+export const debian: Distribution = {
+  format: 'deb',
+  files: {
+    ...binaries('/usr/bin', ['apt', 'apt-cache', 'apt-get', 'apt-mark', 'dpkg']),
+    '/etc/apt/keyrings': {},
+    '/etc/apt/sources.list': `deb ${debianRepository} trixie main\n`,
+    '/etc/apt/sources.list.d': {},
+    '/etc/os-release': `PRETTY_NAME="Debian GNU/Linux 13 (trixie)"
+NAME="Debian GNU/Linux"
+VERSION_ID="13"
+VERSION="13 (trixie)"
+VERSION_CODENAME=trixie
+ID=debian
+`,
+  },
+}
+
+/** A tool package counts as installed if the image has all its programs. The services of `packages` are enabled. */
+export function systemImage(
+  { format, files }: Distribution,
+  programs: readonly string[],
+  packages: readonly Package[] = [],
+): Inode {
+  const all: Record<string, ImageFiles[string]> = { ...binaries('/usr/bin', programs), ...files }
+  for (const { files: own, service } of packages) {
+    Object.assign(all, own)
+    if (service) all[enablementLink(service)] = { target: `/usr/lib/systemd/system/${service}` }
+  }
+  const present = toolPackages.filter(
+    (one) => Object.keys(one.files).length > 0 && Object.keys(one.files).every((path) => path in all),
+  )
+  if (format) all[databasePaths[format]] = formatDatabase([...present, ...packages])
+  return buildImage(all, skeleton)
+}

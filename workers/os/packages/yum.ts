@@ -1,0 +1,203 @@
+// yum (also as dnf) and rpm. Signatures are not checked, and a service is neither enabled nor started on installation.
+import { type Commands, choose, command, Failure, type Invocation } from '../admin/command.ts'
+import { matchesWildcard, table } from '../admin/format.ts'
+import { Installer, pathsOf } from './installer.ts'
+import type { InstalledPackage, Package } from './package.ts'
+import { type Candidate, packagesAt } from './repositories.ts'
+
+type Verb = (invocation: Invocation, installer: Installer) => unknown
+
+const fullName = ({ name, version }: InstalledPackage): string => `${name}-${version}.x86_64`
+
+function readRepositories({ fs, options }: Invocation): { id: string; name: string; packages: Candidate[] }[] {
+  const files = fs.tryReaddir('/etc/yum.repos.d').filter((name) => name.endsWith('.repo'))
+  const sections = files.flatMap((name) => fs.readFile(`/etc/yum.repos.d/${name}`).split(/^\[/m).slice(1))
+  return sections.flatMap((section) => {
+    const id = section.slice(0, section.indexOf(']'))
+    const field = (key: string) => new RegExp(`^${key} *= *(.*)`, 'm').exec(section)?.[1]?.trim() ?? ''
+    const isNamedBy = (option: string) =>
+      options.all(option).some((pattern) => pattern === 'all' || matchesWildcard(pattern, id))
+    if ((field('enabled') === '0' || isNamedBy('disablerepo')) && !isNamedBy('enablerepo')) return []
+    const offered = packagesAt(field('baseurl'), 'rpm')
+    if (!offered)
+      throw new Failure(
+        `Cannot find a valid baseurl for repo: ${id} ('${field('baseurl')}' is outside this simulation)`,
+      )
+    const excluded = isNamedBy('disableexcludes') ? [] : field('exclude').split(/[\s,]+/)
+    const packages = offered.filter(({ name }) => !excluded.some((pattern) => matchesWildcard(pattern, name)))
+    return [{ id, name: field('name'), packages: packages.map((one) => ({ ...one, repository: id })) }]
+  })
+}
+
+/** `kubelet`, `kubelet-1.36.2` or a file. */
+function resolve(installer: Installer, word: string): Package {
+  if (word.endsWith('.rpm')) return installer.readArchive(word)
+  const [, name = word, version] = /^(.+?)-(\d.*)$/.exec(word) ?? []
+  const found = installer.candidate(name, version)
+  if (!found) throw new Failure(`No package ${word} available.\nError: Nothing to do`)
+  return found
+}
+
+async function commit(
+  { fs, options, print }: Invocation,
+  installer: Installer,
+  wanted: readonly Package[],
+  removed: readonly InstalledPackage[],
+): Promise<void> {
+  if (!installer.isWritable) throw new Failure('You need to be root to perform this command.')
+  const plan = installer.withDependencies(wanted)
+  const report = (...lines: string[]) => void (options.has('q') || print(...lines))
+  const names = [...plan, ...removed].map((one) => `  ${fullName(one)}`)
+  if (names.length === 0) return report('Nothing to do')
+  report('Dependencies Resolved', '', removed.length > 0 ? 'Removing:' : 'Installing:', ...names, '')
+  if (options.has('assumeno') || !(options.has('y') || (await installer.confirm('Is this ok [y/N]: ', /^y/i))))
+    throw new Failure('Exiting on user command')
+  if (options.has('downloadonly')) {
+    const directory = options.get('downloaddir') ?? '/var/cache/yum'
+    fs.mkdir(directory, { recursive: true })
+    for (const one of plan) installer.writeArchive(`${directory}/${fullName(one)}.rpm`, one)
+    return report('exiting because "Download Only" specified')
+  }
+  for (const one of removed) installer.remove(one, true)
+  for (const one of plan) await installer.install(one)
+  report(removed.length > 0 ? 'Removed:' : 'Installed:', ...names, '', 'Complete!')
+}
+
+/** `sign` is the direction in which an installed version may change. */
+const install =
+  (sign: number): Verb =>
+  (invocation, installer) => {
+    if (invocation.operands.length === 0) throw new Failure('Error: Need to pass a list of pkgs to install')
+    const wanted = invocation.operands.map((word) => resolve(installer, word))
+    const changed = wanted.filter((one) => Math.sign(installer.direction(one) ?? sign) === sign)
+    for (const one of wanted)
+      if (!changed.includes(one))
+        invocation.print(`Package ${fullName(installer.find(one.name) ?? one)} already installed`)
+    return commit(invocation, installer, changed, [])
+  }
+
+const update: Verb = (invocation, installer) =>
+  invocation.operands.length > 0
+    ? install(1)(invocation, installer)
+    : commit(invocation, installer, installer.upgrades, [])
+
+const remove: Verb = (invocation, installer) => {
+  for (const name of invocation.operands)
+    if (!installer.find(name)) invocation.warn(`No Match for argument: ${name}`, 0)
+  return commit(invocation, installer, [], installer.withDependents(invocation.operands))
+}
+
+const list: Verb = ({ options, operands, print }, installer) => {
+  const scope = ['installed', 'available'].find((one) => one === operands[0])
+  const patterns = operands.slice(scope ? 1 : 0)
+  const section = (title: string, packages: readonly (InstalledPackage & { repository?: string })[]): string[] => {
+    const found = packages.filter(
+      ({ name }) => patterns.length === 0 || patterns.some((pattern) => matchesWildcard(pattern, name)),
+    )
+    if (found.length === 0 || (scope && scope !== title.toLowerCase())) return []
+    return [
+      `${title} Packages`,
+      ...table(
+        found.map((one) => [`${one.name}.x86_64`, one.version, one.repository ?? 'installed']),
+        [32, 24],
+      ),
+    ]
+  }
+  const offered = installer.available.filter(
+    (one) => options.has('showduplicates') || (installer.candidate(one.name) === one && installer.direction(one) !== 0),
+  )
+  const lines = [...section('Installed', installer.installed), ...section('Available', offered)]
+  if (lines.length === 0) throw new Failure('Error: No matching Packages to list')
+  print(...lines)
+}
+
+const verbs: Readonly<Record<string, Verb>> = {
+  install: install(1),
+  reinstall: install(0),
+  downgrade: install(-1),
+  update,
+  upgrade: update,
+  remove,
+  erase: remove,
+  list,
+  repolist: (invocation) =>
+    invocation.print(
+      ...table(
+        [
+          ['repo id', 'repo name', 'status'],
+          ...readRepositories(invocation).map(({ id, name, packages }) => [id, name, `${packages.length}`]),
+        ],
+        [24, 32],
+      ),
+    ),
+  clean: ({ fs }) => fs.removeAll('/var/cache/yum'),
+}
+
+const yum = command(
+  {
+    usage: `{ ${Object.keys(verbs).join(' | ')} } [PACKAGE[-VERSION]]...`,
+    flags:
+      'y|assumeyes assumeno q|quiet showduplicates disableexcludes= enablerepo= disablerepo= downloadonly downloaddir=',
+    harmless: 'nogpgcheck',
+  },
+  (invocation) => {
+    const [verb = '', ...operands] = invocation.operands
+    const installer = new Installer(
+      invocation,
+      'rpm',
+      readRepositories(invocation).flatMap(({ packages }) => packages),
+    )
+    return choose(invocation.name, verbs, verb)({ ...invocation, operands }, installer)
+  },
+)
+
+function query({ options, operands, print, warn }: Invocation, installer: Installer): void {
+  const show = (one: InstalledPackage) => {
+    if (options.has('i'))
+      print(`Name        : ${one.name}`, `Version     : ${one.version}`, `Summary     : ${one.description}`)
+    print(...(options.has('l') ? pathsOf(one) : options.has('i') ? [] : [fullName(one)]))
+  }
+  if (options.has('a'))
+    return installer.installed
+      .filter(({ name }) => operands.length === 0 || operands.some((pattern) => matchesWildcard(pattern, name)))
+      .forEach(show)
+  for (const operand of operands) {
+    const found = options.has('f') ? installer.ownerOf(operand) : installer.find(operand)
+    if (found) show(found)
+    else warn(options.has('f') ? `file ${operand} is not owned by any package` : `package ${operand} is not installed`)
+  }
+}
+
+const rpm = command(
+  {
+    usage: '[PACKAGE | FILE]...',
+    flags: 'q|query a|all l|list f|file i|install|info U|upgrade e|erase v|h|verbose|hash',
+  },
+  async (invocation) => {
+    const { options, operands, print, warn } = invocation
+    const installer = new Installer(invocation, 'rpm')
+    if (!options.has('q', 'i', 'U', 'e') || (operands.length === 0 && !options.has('a')))
+      throw new Failure('rpm: no mode or no packages given')
+    if (options.has('q')) return query(invocation, installer)
+    if (!installer.isWritable)
+      throw new Failure("error: can't create transaction lock on /var/lib/rpm/.rpm.lock (Permission denied)")
+    if (options.has('e')) {
+      for (const name of operands)
+        if (!installer.find(name)) throw new Failure(`error: package ${name} is not installed`)
+      const doomed = installer.withDependents(operands)
+      if (doomed[0] && doomed.length > operands.length)
+        throw new Failure(`error: Failed dependencies:\n\tneeded by (installed) ${fullName(doomed[0])}`)
+      for (const one of doomed) installer.remove(one, true)
+      return
+    }
+    for (const one of installer.withDependencies(operands.map((path) => installer.readArchive(path)))) {
+      const current = installer.find(one.name)
+      if (current && !(options.has('U') && (installer.direction(one) ?? 0) > 0))
+        return warn(`\tpackage ${fullName(current)} is already installed`)
+      await installer.install(one)
+      if (options.has('v')) print(fullName(one))
+    }
+  },
+)
+
+export const commands: Commands = { dnf: yum, rpm, yum }
