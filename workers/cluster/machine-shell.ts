@@ -2,9 +2,8 @@
 import { layOutCertificates } from '../kubeadm/certificates.ts'
 import { bash } from '../shell/main.ts'
 import type { Program } from '../simulation/host.ts'
-import { withContainerLogs } from './container-log-files.ts'
 
 export const machineShell: Program = async (host) => {
   layOutCertificates(host)
-  return bash(Object.create(host, { disk: { value: withContainerLogs(host) } }))
+  return bash(host)
 }

@@ -19,6 +19,9 @@ export type PodSandboxConfig = {
     readonly options: readonly string[]
   }
   readonly hosts: readonly { readonly ip: string; readonly hostnames: readonly string[] }[]
+  readonly sysctls?: Readonly<Record<string, string>>
+  /** Of the pod's cgroup. */
+  readonly memoryLimitBytes?: number
   /** Ports of the machine that lead to the pod. */
   readonly portMappings?: readonly { readonly hostPort: number; readonly containerPort: number }[]
 }
@@ -30,8 +33,8 @@ export type Mount = {
   readonly readonly: boolean
   /** It is one file, which may not be there yet, and no folder. */
   readonly isFile?: boolean
-  /** The group that a volume's files belong to, by the pod's fsGroup. */
-  readonly group?: number
+  /** The volume is a tmpfs of this size. */
+  readonly tmpfsBytes?: number
 }
 
 export type ContainerConfig = {
@@ -59,6 +62,8 @@ export type ContainerConfig = {
   readonly pidNamespace?: 'pod' | 'node' | { readonly targetId: string }
   /** What its processes may do beside the usual, and what not, as `NET_ADMIN`; `ALL` stands for all. */
   readonly capabilities?: { readonly add?: readonly string[]; readonly drop?: readonly string[] }
+  readonly privileged?: boolean
+  readonly noNewPrivileges?: boolean
   /** Nothing outside of its volumes can be written. */
   readonly readonlyRootfs?: boolean
   /** Profiles of the node that confine it: one of AppArmor by name, one of seccomp by its file among the kubelet's. */

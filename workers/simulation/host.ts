@@ -280,6 +280,7 @@ export type RunningProgram = {
   readonly startedAtMs: number
   readonly alive: boolean
   readonly isStopped: boolean
+  readonly uid: number
   readonly namespacePid: number
   readonly parent: RunningProgram | undefined
   readonly title: string | undefined
@@ -315,6 +316,8 @@ export type ContainerScope = {
   hostname: string
   /** A program of the container's image. It takes precedence over the catalog. */
   program(name: string): Program | undefined
+  /** PID 1 ignores signals that it has no handler for, unless its language runtime installs default ones, as Go's does. */
+  readonly initHandlesSignals?: boolean
   readonly appArmorLabel?: string
   readonly memoryBytes?: number
   chargeCpu?(millis: number): void
@@ -379,6 +382,8 @@ export type StartOptions = {
   readonly name?: string
   /** Files, user, working directory and umask; default: the parent's. A function is called on first use. */
   readonly fs?: FileSystem | (() => FileSystem)
+  /** The user of a lazy `fs`, so that listing processes does not build it. */
+  readonly uid?: number
   /** Default: the parent's. */
   readonly container?: ContainerScope
   /** Where standard output and error go; default: nowhere. */

@@ -81,17 +81,13 @@ export function visibleProcesses(
     const { parent, options, name } = process
     const ppid = parent && !isVisible(parent) ? 0 : parent?.alive ? pidOf(parent) : 1
     const argv = process.title ? [process.title] : [options.calledAs ?? name, ...(options.args ?? [])]
-    return { pid: pidOf(process), ppid, uid: process.fs.credentials.uid, argv, process }
+    return { pid: pidOf(process), ppid, uid: process.uid, argv, process }
   })
   const first = namespace ? namespace.first : { uid: 0, argv: ['/sbin/init'] }
   return first ? [{ pid: 1, ppid: 0, ...first }, ...listed] : listed
 }
 
 /** The short name of a process, as in /proc/PID/comm. */
-export function commandName({ process, argv: [first = ''] }: ProcessInfo): string {
-  return first === '/sbin/init'
-    ? 'systemd'
-    : basename(process?.options.calledAs ?? first)
-        .replace(/^-/, '')
-        .slice(0, 15)
+export function commandName({ argv: [first = ''] }: ProcessInfo): string {
+  return first === '/sbin/init' ? 'systemd' : basename(first.replace(/^-|:? .*/gs, '')).slice(0, 15)
 }

@@ -94,6 +94,11 @@ export class Process implements ChildProcess {
     return typeof env === 'function' ? env() : env
   }
 
+  get uid(): number {
+    const { fs, uid } = this.options
+    return typeof fs === 'function' && uid !== undefined ? uid : this.fs.credentials.uid
+  }
+
   get isStopped(): boolean {
     return this.#deferred !== undefined
   }
@@ -188,6 +193,7 @@ export class Process implements ChildProcess {
     }
     const handler = name === 'STOP' ? undefined : this.#signalHandlers?.[name]
     if (handler) return this.enter(handler)
+    if (this.namespacePid === 1 && name !== 'STOP' && !this.container?.initHandlesSignals) return
     const action = defaultAction(name)
     if (action === 'stop') this.#deferred ??= []
     if (action === 'terminate')

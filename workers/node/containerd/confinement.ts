@@ -67,20 +67,3 @@ function mayExecute({ defaultAction, syscalls = [] }: Seccomp): boolean {
 function deniedWrites(profile: string): string[] {
   return [...profile.matchAll(/^\s*(?:audit\s+)?deny\s+(\/\S*)\s+\w*[wa]\w*\s*,/gm)].map(([, pattern = '']) => pattern)
 }
-
-/** Why processes of the container may not write there, in the kernel's words. */
-export function writeProblem(config: ContainerConfig, path: string): string | undefined {
-  const mount = config.mounts
-    .filter(({ containerPath: folder }) => path === folder || path.startsWith(`${folder}/`))
-    .sort((a, b) => b.containerPath.length - a.containerPath.length)[0]
-  if (mount ? mount.readonly : config.readonlyRootfs && !/^\/(dev|proc)\//.test(path)) return 'Read-only file system'
-  return config.confinement?.deniedWrites.some((pattern) => fits(path, pattern)) ? 'Permission denied' : undefined
-}
-
-/** `*` stays in its folder, `**` does not. */
-function fits(path: string, pattern: string): boolean {
-  const source = pattern
-    .split(/(\*\*|\*)/)
-    .map((part) => (part === '**' ? '.*' : part === '*' ? '[^/]*' : part.replaceAll(/[.+?^${}()|[\]\\]/g, '\\$&')))
-  return new RegExp(`^${source.join('')}$`).test(path)
-}

@@ -1,5 +1,9 @@
 // What a container has written, on the machine's disk where the kubelet's log files lie. Only so much is kept.
-import type { LogLine } from '../../protocols/cri.ts'
+
+import { containerLogPath } from '../../lib/container-log-path.ts'
+import { attempt } from '../../os/fs/errno.ts'
+import { dirname } from '../../os/fs/path.ts'
+import type { Container, LogLine, PodSandbox } from '../../protocols/cri.ts'
 import type { Host } from '../../simulation/host.ts'
 
 /** One write of a container: a piece of text, not a line. */
@@ -12,10 +16,25 @@ const maxChunkLength = 16_384
 export class ContainerLog {
   readonly #host: Host
   readonly path: string
+  readonly #linkPath: string
 
-  constructor(host: Host, containerId: string) {
+  constructor(host: Host, { config: { metadata: pod } }: PodSandbox, { id, config: { metadata } }: Container) {
     this.#host = host
-    this.path = `/var/log/containers/${containerId}.log`
+    this.path = containerLogPath(pod, metadata)
+    this.#linkPath = `/var/log/containers/${pod.name}_${pod.namespace}_${metadata.name}-${id}.log`
+  }
+
+  /** Creates the file, and its link in /var/log/containers. */
+  open(): void {
+    const { disk, fs } = this.#host
+    if (!disk.has(this.path)) disk.write(this.path, '')
+    disk.write('/var/log/containers/', '')
+    attempt(() => fs.symlink(this.path, this.#linkPath))
+  }
+
+  /** Skips text that an administrator wrote into the file. */
+  get #chunks(): Chunk[] {
+    return this.#host.disk.readLog(this.path).filter((record) => typeof record === 'object') as Chunk[]
   }
 
   append(stream: 'stdout' | 'stderr', text: string): void {
@@ -27,7 +46,7 @@ export class ContainerLog {
 
   /** Whether what was written last ended a line. */
   get endsLine(): boolean {
-    const last = this.#host.disk.read(this.path) as Chunk | undefined
+    const last = this.#chunks.at(-1)
     return last === undefined || last.text.endsWith('\n')
   }
 
@@ -35,7 +54,7 @@ export class ContainerLog {
   lines(): LogLine[] {
     const lines: LogLine[] = []
     const open: Record<Chunk['stream'], LogLine | undefined> = { stdout: undefined, stderr: undefined }
-    for (const { atMs, stream, text } of this.#host.disk.readLog(this.path) as readonly Chunk[]) {
+    for (const { atMs, stream, text } of this.#chunks) {
       const parts = text.split('\n')
       for (const [i, part] of parts.entries()) {
         const unfinished = open[stream]
@@ -54,6 +73,10 @@ export class ContainerLog {
   }
 
   remove(): void {
-    this.#host.disk.remove(this.path)
+    const { disk, fs } = this.#host
+    disk.remove(this.path)
+    disk.remove(this.#linkPath)
+    for (const directory of [dirname(this.path), dirname(dirname(this.path))])
+      if (fs.tryReaddir(directory).length === 0) disk.remove(directory)
   }
 }

@@ -1,7 +1,9 @@
-// What a container runs: its command line, and the machine's executable behind it if it is one of the cluster's own parts.
-// What other images have in them says image-programs.ts.
-import type { ContainerConfig, PodSandboxConfig } from '../../protocols/cri.ts'
-import type { Host } from '../../simulation/host.ts'
+// A container's command line, and the files that the runtime adds to its image.
+import { attempt, ErrnoError } from '../../os/fs/errno.ts'
+import { findInPath } from '../../os/fs/executable.ts'
+import type { FileSystem } from '../../os/fs/file-system.ts'
+import type { ImageFiles } from '../../os/fs/image.ts'
+import type { ContainerConfig, PodSandbox, PodSandboxConfig } from '../../protocols/cri.ts'
 import type { StoredImage } from './image-store.ts'
 
 /** Kubernetes' `command` replaces the entrypoint and drops the image's `Cmd`; `args` replaces only `Cmd`. */
@@ -11,42 +13,22 @@ export function argvOf(config: ContainerConfig, image: StoredImage): readonly st
   return [...Entrypoint, ...(config.args.length > 0 ? config.args : Cmd)]
 }
 
-/** Whose images the cluster's own programs come in. */
-const clusterImage = /^(registry\.k8s\.io|docker\.io\/rancher)\//
-
-/** Programs that are called otherwise than the image that they come in. */
-const otherNames: ReadonlyMap<string, string> = new Map([
-  ['controller', 'nginx-ingress-controller'],
-  ['dra-example-driver', 'dra-example-kubeletplugin'],
-  ['kube-network-policies', 'netpol'],
-])
-
-/** The machine's executable that an image of that name stands for, or undefined. */
-export function executableOf(host: Host, image: StoredImage, argv: readonly string[]): string | undefined {
-  const imageName = lastSegment(image.repository)
-  const name = otherNames.get(imageName) ?? imageName
-  if (!clusterImage.test(image.repository) || !host.processes.has(name)) return undefined
-  return lastSegment(argv[0] ?? '') === name ? name : undefined
+/** The error of Go's exec.LookPath, as runc reports it. */
+export function execProblem(fs: FileSystem, command: string, searchPath: string | undefined): string | undefined {
+  const prefix = `exec: ${JSON.stringify(command)}:`
+  if (!command.includes('/'))
+    return findInPath(fs, command, searchPath) ? undefined : `${prefix} executable file not found in $PATH`
+  const stat = attempt(() => fs.stat(command))
+  if (stat instanceof ErrnoError) return `${prefix} stat ${command}: ${stat.message.toLowerCase()}`
+  if (stat.type === 'directory') return `${prefix} is a directory`
+  return fs.access(command, 'x') ? undefined : `${prefix} permission denied`
 }
 
-/** runc's words for a command that is not there. */
-export function notFoundText(command: string): string {
-  return command.includes('/')
-    ? `exec: "${command}": stat ${command}: no such file or directory`
-    : `exec: "${command}": executable file not found in $PATH`
-}
-
-/** Files that the runtime puts into every container. */
-export function runtimeFile(sandbox: PodSandboxConfig, ip: string, path: string): string | undefined {
-  switch (path) {
-    case '/etc/resolv.conf':
-      return resolvConf(sandbox)
-    case '/etc/hostname':
-      return `${sandbox.hostname}\n`
-    case '/etc/hosts':
-      return hostsFile(sandbox, ip)
-    default:
-      return undefined
+export function runtimeFiles(node: FileSystem, { config, ip }: PodSandbox): ImageFiles {
+  return {
+    '/etc/hostname': `${config.hostname}\n`,
+    '/etc/hosts': hostsFile(node, config, ip),
+    '/etc/resolv.conf': resolvConf(config),
   }
 }
 
@@ -60,9 +42,12 @@ function resolvConf({ dns }: PodSandboxConfig): string {
 }
 
 /** Like the kubelet's nodeHostsFileContent and managedHostsFileContent. */
-function hostsFile({ hosts, hostname, domain }: PodSandboxConfig, ip: string): string {
+function hostsFile(node: FileSystem, { hosts, hostname, domain }: PodSandboxConfig, ip: string): string {
   const short = hostname.replace(`.${domain}`, '')
-  const own = `# Kubernetes-managed hosts file.
+  const own =
+    ip === ''
+      ? `# Kubernetes-managed hosts file (host network).\n${node.tryRead('/etc/hosts') ?? ''}`
+      : `# Kubernetes-managed hosts file.
 127.0.0.1\tlocalhost
 ::1\tlocalhost ip6-localhost ip6-loopback
 fe00::0\tip6-localnet
@@ -73,8 +58,4 @@ ${ip}\t${domain ? `${short}.${domain}\t${short}` : hostname}
 `
   const aliases = hosts.map((alias) => `${alias.ip}\t${alias.hostnames.join('\t')}\n`).join('')
   return aliases === '' ? own : `${own}\n# Entries added by HostAliases.\n${aliases}`
-}
-
-export function lastSegment(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1)
 }

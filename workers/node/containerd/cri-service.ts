@@ -1,4 +1,6 @@
 // The CRI as containerd serves it: one method a request, with the time that each really takes.
+
+import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import type {
   Container,
   ContainerConfig,
@@ -11,10 +13,12 @@ import type {
 } from '../../protocols/cri.ts'
 import type { Host, ServerExchange } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
-import { ContainerError, type ImagePrograms, RunningContainer, type SavedContainer } from './container.ts'
+import { ContainerError, RunningContainer, type SavedContainer } from './container.ts'
 import { argvOf } from './container-program.ts'
+import { componentContents, type ImageContents } from './image-contents.ts'
 import { PullError, pullImage } from './image-puller.ts'
 import { ImageStore } from './image-store.ts'
+import { logLine } from './log-line.ts'
 import { PodNetwork } from './pod-network.ts'
 
 type Exchange = ServerExchange<Cri>
@@ -22,6 +26,8 @@ type Sandbox = { value: PodSandbox; containers: readonly RunningContainer[] }
 
 const sandboxFolder = '/var/lib/containerd/sandboxes/'
 const networkFile = '/etc/cni/net.d/10-containerd-net.conflist'
+/** runc itself needs this much to start the pause container. */
+const minPodMemoryBytes = 2 ** 19
 const cardMs = 100
 const notReadyNetwork = 'cni plugin not initialized'
 
@@ -35,7 +41,7 @@ export class CriService {
   readonly #sandboxes = new Map<string, Sandbox>()
   readonly #containers = new Map<string, RunningContainer>()
   readonly #watchers = new Set<Exchange>()
-  readonly #imagePrograms: Late<ImagePrograms>
+  readonly #imagePrograms: Late<typeof import('./image-programs.ts')>
   readonly #exec: Late<typeof import('./exec.ts')>
   readonly #logs: Late<typeof import('./read-logs.ts')>
   readonly #stats: Late<typeof import('./container-stats.ts')>
@@ -69,12 +75,47 @@ export class CriService {
       this.#network.keep(value.ip)
       this.#mapPorts(value, true)
     }
+    const resumed: RunningContainer[] = []
     for (const path of disk.list(RunningContainer.folder)) {
-      const { container, pid, imageId } = disk.read(path) as SavedContainer
+      const { container, pid, imageId, resume } = disk.read(path) as SavedContainer
       const running = this.#adopt(container, imageId)
-      running?.reattach(processes.find(pid) ? pid : 0)
+      if (running && resume && running.sandbox.state === 'SANDBOX_READY') resumed.push(running)
+      else running?.reattach(processes.find(pid) ? pid : 0)
     }
+    this.#resume(resumed.sort((a, b) => a.value.startedAtMs - b.value.startedAtMs))
     this.#tell()
+  }
+
+  /** Starts the containers of a checkpoint in place. The kubelet gets no event, because for it they never stopped. */
+  #resume(containers: readonly RunningContainer[]): void {
+    const { trace, address } = this.#host
+    for (const { config, ip } of new Set(containers.map(({ sandbox }) => sandbox)))
+      trace.runtime(config.metadata, '', 'sandbox-ready', { ip: ip || address, hostNetwork: ip === '' })
+    for (const container of containers) {
+      const { metadata, image } = container.value.config
+      trace.runtime(container.sandbox.config.metadata, metadata.name, 'created', { image })
+      this.#withContents(container, (contents) => this.#launch(container, contents))
+    }
+  }
+
+  #withContents({ image }: RunningContainer, use: (contents: ImageContents) => void): void {
+    const contents = componentContents(image)
+    if (contents) use(contents)
+    else this.#imagePrograms.use(({ contentsOf }) => use(contentsOf(image)))
+  }
+
+  #launch(container: RunningContainer, contents: ImageContents): ContainerError | undefined {
+    const { sandbox, value } = container
+    try {
+      container.start(contents, this.#sandboxes.get(sandbox.id)?.containers ?? [])
+    } catch (error) {
+      if (!(error instanceof ContainerError)) throw error
+      logLine(this.#host, 'error', `StartContainer for "${value.id}" failed: ${error.message}`)
+      return error
+    }
+    this.#saveSoon()
+    this.#host.trace.runtime(sandbox.config.metadata, value.config.metadata.name, 'started')
+    return undefined
   }
 
   handle(exchange: Exchange): void | Promise<void> {
@@ -174,6 +215,12 @@ export class CriService {
       const detail = `no runtime for ${JSON.stringify(runtimeHandler)} is configured`
       return refuse(exchange, 'Unknown', `unable to get OCI runtime for sandbox "${id}": ${detail}`)
     }
+    if ((config.memoryLimitBytes ?? minPodMemoryBytes) < minPodMemoryBytes)
+      return refuse(
+        exchange,
+        'Unknown',
+        `failed to start sandbox "${id}": failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: container init was OOM-killed (memory limit too low?)`,
+      )
     if (!config.hostNetwork && !this.#network.ready)
       return refuse(exchange, 'Unknown', `failed to setup network for sandbox "${id}": ${notReadyNetwork}`)
     for (const { value } of this.#sandboxes.values()) {
@@ -304,27 +351,18 @@ export class CriService {
   #startContainer(exchange: Exchange, id: string): void {
     this.#withContainer(exchange, id, (container) => {
       this.#host.clock.after(this.#host.random.between(40, 90), () => {
-        const { executable } = container
-        if (executable === undefined)
-          this.#imagePrograms.use((programs) => this.#start(exchange, container, () => container.start(programs)))
-        else this.#start(exchange, container, () => container.startExecutable(executable))
+        this.#withContents(container, (contents) => this.#start(exchange, container, contents))
       })
     })
   }
 
-  #start(exchange: Exchange, container: RunningContainer, start: () => void): void {
-    const { id, sandboxId, state, config } = container.value
+  #start(exchange: Exchange, container: RunningContainer, contents: ImageContents): void {
+    const { id, sandboxId, state } = container.value
     const sandbox = this.#sandboxes.get(sandboxId)
     if (!sandbox || state !== 'CONTAINER_CREATED')
       return refuse(exchange, 'Unknown', `container "${id}" is not in created state`)
-    try {
-      start()
-    } catch (error) {
-      if (!(error instanceof ContainerError)) throw error
-      return refuse(exchange, error.code, error.message)
-    }
-    this.#saveSoon()
-    this.#host.trace.runtime(sandbox.value.config.metadata, config.metadata.name, 'started')
+    const error = this.#launch(container, contents)
+    if (error) return refuse(exchange, error.code, error.message)
     this.#publish(sandbox, id, 'started')
     exchange.respond({ type: 'OK' })
   }
@@ -359,11 +397,18 @@ export class CriService {
       const onPlan = (durationMs: number) =>
         tell('pulling', { image, startedAtMs, endsAtMs: this.#host.clock.nowMs() + durationMs })
       const stored = await pullImage(this.#host, image, (name) => this.#images.find(name), onPlan)
-      this.#images.add(stored)
+      const unpacked = attempt(() => this.#images.add(stored))
+      if (unpacked instanceof ErrnoError)
+        throw new PullError(
+          'Unknown',
+          `failed to pull and unpack image "${image}": failed to extract layer: ${unpacked.message.toLowerCase()}`,
+        )
+      logLine(this.#host, 'info', `PullImage "${image}" returns image reference "${stored.id}"`)
       tell('pulled', { image, sizeBytes: stored.sizeBytes })
       exchange.respond({ type: 'PullImage', imageRef: stored.repoDigests[0] ?? stored.id })
     } catch (error) {
       if (!(error instanceof PullError)) throw error
+      logLine(this.#host, 'error', `PullImage "${image}" failed: ${error.message}`)
       tell('pull-failed', { image, message: error.message })
       refuse(exchange, error.code, error.message)
     }
@@ -380,12 +425,8 @@ export class CriService {
     const sandbox = this.#sandboxes.get(container.sandboxId)
     const image = this.#images.find(imageId)
     if (!sandbox || !image) return undefined
-    const neighbours = {
-      inPod: () => sandbox.containers,
-      onMachine: () => [...this.#containers.values()],
-    }
     const ended = (one: RunningContainer) => this.#ended(one)
-    const running = new RunningContainer(this.#host, sandbox.value, image, container, ended, neighbours)
+    const running = new RunningContainer(this.#host, sandbox.value, image, container, ended)
     sandbox.containers = sandbox.containers.concat(running)
     this.#containers.set(container.id, running)
     this.#tell()

@@ -2,8 +2,6 @@
 import type { Cri, CriRequest } from '../../protocols/cri.ts'
 import type { Host, ServerExchange } from '../../simulation/host.ts'
 import type { RunningContainer } from './container.ts'
-import { notFoundText } from './container-program.ts'
-import * as programs from './image-programs.ts'
 
 type ExecSyncRequest = Extract<CriRequest, { type: 'ExecSync' }>
 type ExecRequest = Extract<CriRequest, { type: 'Exec' }>
@@ -19,10 +17,11 @@ export function execSync(
 ): void {
   if (!container.alive) return refuse(exchange, notRunning(container))
   const output = { stdout: '', stderr: '' }
-  const child = container.exec(programs, command, false, false, (stream, text) => {
+  const child = container.exec(command, false, (stream, text) => {
     if (output[stream].length < maxOutput) output[stream] += text
   })
-  if (!child) return refuse(exchange, `failed to exec in container: ${startFailure(host, command)}`)
+  if (typeof child === 'string') return refuse(exchange, `failed to exec in container: ${startFailure(host, child)}`)
+  child.stdin(undefined)
   const limit =
     timeoutSeconds > 0
       ? host.clock.after(timeoutSeconds * 1000, () => {
@@ -47,13 +46,13 @@ export function execStream(
   { command, tty, stdin }: ExecRequest,
 ): void {
   if (!container.alive) return refuse(exchange, notRunning(container))
-  const child = container.exec(programs, command, tty, stdin, (stream, text) =>
+  const child = container.exec(command, tty, (stream, text) =>
     exchange.push({ type: 'output', stream: tty ? 'stdout' : stream, text }),
   )
-  if (!child)
+  if (typeof child === 'string')
     return refuse(
       exchange,
-      `OCI runtime exec failed: exec failed: unable to start container process: ${notFoundText(command[0] ?? '')}: unknown`,
+      `OCI runtime exec failed: exec failed: unable to start container process: ${child}: unknown`,
     )
   exchange.respond({ type: 'OK' })
   exchange.onUpload(({ text }) => typeInto((typed) => child.stdin(typed), text, tty))
@@ -99,9 +98,9 @@ function typeInto(stdin: (text: string | undefined) => void, text: string, tty: 
   stdin(undefined)
 }
 
-function startFailure(host: Host, command: readonly string[]): string {
+function startFailure(host: Host, problem: string): string {
   const id = host.random.hex(64)
-  return `failed to start exec "${id}": OCI runtime exec failed: exec failed: unable to start container process: ${notFoundText(command[0] ?? '')}: unknown`
+  return `failed to start exec "${id}": OCI runtime exec failed: exec failed: unable to start container process: ${problem}: unknown`
 }
 
 function notRunning(container: RunningContainer): string {

@@ -16,6 +16,8 @@ export type ImageConfig = {
 export type StoredImage = Image & { readonly repository: string; readonly config: ImageConfig }
 
 const folder = '/var/lib/containerd/images/'
+/** One sparse file for each image, which takes its disk space. */
+const contentDirectory = '/var/lib/containerd/content/'
 
 export class ImageStore {
   readonly #host: Host
@@ -43,7 +45,10 @@ export class ImageStore {
     return [...this.#byId.values()]
   }
 
+  /** Throws an ErrnoError if the disk is full. */
   add(image: StoredImage): void {
+    this.#host.disk.write(contentDirectory, '')
+    this.#host.fs.truncate(contentDirectory + image.id, image.sizeBytes)
     const before = this.#byId.get(image.id)
     const merged = before ? { ...before, repoTags: [...new Set([...before.repoTags, ...image.repoTags])] } : image
     this.#remember(merged)
@@ -57,6 +62,7 @@ export class ImageStore {
     this.#byId.delete(image.id)
     for (const known of [...image.repoTags, ...image.repoDigests]) this.#ids.delete(known)
     this.#host.disk.remove(folder + image.id)
+    this.#host.disk.remove(contentDirectory + image.id)
   }
 
   #remember(image: StoredImage): void {

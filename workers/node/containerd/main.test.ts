@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { registry } from '../../addons/registry/main.ts'
+import { adminPrograms } from '../../os/admin/catalog.ts'
 import { installService } from '../../os/systemd/install-service.ts'
 import type { ContainerConfig, Cri, CriEvent, CriRequest, CriResponse, PodSandboxConfig } from '../../protocols/cri.ts'
 import type { Host } from '../../simulation/host.ts'
 import { Simulation } from '../../simulation/simulation.ts'
 import { settle } from '../../simulation/testing/settle.ts'
-import { apparmorParser } from '../debian/apparmor.ts'
 import { containerd } from './main.ts'
 
 const socket = 'unix:/run/containerd/containerd.sock'
@@ -15,10 +15,7 @@ function world(seed = 1) {
   const simulation = new Simulation({ seed, settle })
   const worker = simulation.addMachine(
     spec('worker-1', '192.168.1.101'),
-    new Map([
-      ['containerd', containerd],
-      ['apparmor_parser', apparmorParser],
-    ]),
+    new Map([['containerd', containerd], ...adminPrograms]),
   )
   const remote = simulation.addMachine(spec('registry', '203.0.113.10'), new Map([['registry', registry]]))
   installService(worker, { name: 'containerd', executable: 'containerd', args: [], restartMs: 1000 })
@@ -190,10 +187,13 @@ describe('containers', () => {
   it('write files as their user, and in volumes of a group for that group', async () => {
     const { run } = world()
     await run(async (host) => {
+      host.fs.mkdir('/var/v', { recursive: true })
+      host.fs.chown('/var/v', 0, 2000)
+      host.fs.chmod('/var/v', 0o2777)
       const { containerId } = await start(host, 'busybox', {
         command: ['sleep', '3600'],
         user: { uid: 1000, gid: 3000, groups: [4000, 2000] },
-        mounts: [{ containerPath: '/data/demo', hostPath: '/var/v', readonly: false, group: 2000 }],
+        mounts: [{ containerPath: '/data/demo', hostPath: '/var/v', readonly: false }],
       })
       expect(await exec(host, containerId, 'id')).toBe('uid=1000 gid=3000 groups=2000,3000,4000\n')
       expect(await exec(host, containerId, 'sh', '-c', 'cd /data; ls -l; touch demo/a; ls -l demo')).toMatch(
@@ -331,13 +331,17 @@ describe('containers', () => {
     })
   })
 
-  it('of Debian cannot install what they have not, as nothing leads to the internet', async () => {
+  it('of Debian install packages once the package lists are updated', async () => {
     const { run } = world()
     await run(async (host) => {
       const { containerId } = await start(host, 'nginx')
       const answer = await exec(host, containerId, 'apt-get', 'install', '-y', 'curl', 'procps')
-      expect(answer).toContain('curl is already the newest version.\n')
+      expect(answer).toContain('curl is already the newest version (8.14.1-2).\n')
       expect(answer).toContain('E: Unable to locate package procps\n')
+      await exec(host, containerId, 'sh', '-c', 'apt-get update; apt-get install -y procps')
+      expect(await exec(host, containerId, 'ps', '-o', 'user=,comm=', '-C', 'nginx')).toBe(
+        'root     nginx\nnginx    nginx\n',
+      )
     })
   })
 

@@ -7,20 +7,21 @@ import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '../..
 import { persistentVolumeClaims, persistentVolumes } from '../../apis/resources.ts'
 import type { RestClient } from '../../client-go/rest-client.ts'
 import { isApiError } from '../../client-go/rest-client.ts'
+import type { FileSystem } from '../../os/fs/file-system.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import { MountError } from './mount-error.ts'
 
 /** The volume as a folder of the machine. Rejects with a {@link MountError}. */
-export async function claimedFolder(client: RestClient, pod: Pod, volume: Volume): Promise<Volume> {
+export async function setUpClaim(client: RestClient, fs: FileSystem, pod: Pod, volume: Volume): Promise<Volume> {
   try {
-    return await find(client, pod, volume)
+    return await find(client, fs, pod, volume)
   } catch (error) {
     if (isApiError(error) || error instanceof NetworkError) throw new MountError(error.message)
     throw error
   }
 }
 
-async function find(client: RestClient, pod: Pod, volume: Volume): Promise<Volume> {
+async function find(client: RestClient, fs: FileSystem, pod: Pod, volume: Volume): Promise<Volume> {
   const claimName = claimOf(pod, volume) ?? ''
   const namespace = pod.metadata.namespace ?? ''
   const claim = await client.get<PersistentVolumeClaim>(persistentVolumeClaims, namespace, claimName)
@@ -28,12 +29,29 @@ async function find(client: RestClient, pod: Pod, volume: Volume): Promise<Volum
   if (problem) throw new MountError(problem)
   const { volumeName } = claim.spec
   if (!volumeName || claim.status?.phase !== 'Bound') throw new MountError('PVC is not bound')
-  const { spec } = await client.get<PersistentVolume>(persistentVolumes, '', volumeName)
+  const { spec, metadata } = await client.get<PersistentVolume>(persistentVolumes, '', volumeName)
   const { claimRef, local, hostPath } = spec
   if (claimRef?.uid !== claim.metadata.uid) throw new MountError('PVC is not bound')
   const path = local?.path ?? hostPath?.path
   if (path === undefined) throw new MountError(`persistent volumes of type ${sourceOf(spec)} are not simulated`)
-  return { name: volume.name, hostPath: { path, type: hostPath?.type ?? 'DirectoryOrCreate' } }
+  const isProvisioned = metadata.annotations?.['pv.kubernetes.io/provisioned-by'] === 'rancher.io/local-path'
+  if ((local || isProvisioned) && !fs.access(path)) {
+    fs.mkdir(path, { recursive: true })
+    // Upstream, the provisioner's helper pod does this.
+    if (isProvisioned) fs.chmod(path, 0o777)
+  }
+  const fsGroup = pod.spec.securityContext?.fsGroup
+  if (local && fsGroup !== undefined) setGroup(fs, path, fsGroup)
+  return { ...volume, hostPath: { path, type: hostPath?.type ?? 'DirectoryOrCreate' } }
+}
+
+/** Like volume.SetVolumeOwnership. */
+function setGroup(fs: FileSystem, path: string, gid: number): void {
+  const { type, mode } = fs.lstat(path)
+  if (type === 'symlink') return
+  fs.chown(path, undefined, gid)
+  fs.chmod(path, mode | (type === 'directory' ? 0o2770 : 0o660))
+  for (const name of fs.tryReaddir(path)) setGroup(fs, `${path}/${name}`, gid)
 }
 
 const notSources: ReadonlySet<string> = new Set([

@@ -1,17 +1,19 @@
 // What the runtime is told of a container, from the pod's spec. Like kuberuntime generateContainerConfig.
 import { integerValue, milliValue } from '../../apimachinery/quantity.ts'
 import type { Container, Pod } from '../../apis/core/types.ts'
-import type { ContainerConfig, Mount, PodSandboxConfig } from '../../protocols/cri.ts'
+import { configLines } from '../../os/kernel/config-files.ts'
+import type { ContainerConfig, PodSandboxConfig } from '../../protocols/cri.ts'
+import type { Host } from '../../simulation/host.ts'
 import type { KubeletConfig } from './config.ts'
-import { ConfigError } from './container-environment.ts'
 import { expand } from './expansion.ts'
 import { limitOf } from './pod-resources.ts'
 import { runtimeLabels } from './pod-runtime.ts'
 import type { EnvEntry } from './service-environment.ts'
 import { terminationMessageMount } from './termination-message.ts'
-import { volumeFolder } from './volume-manager.ts'
+import { podMemoryLimit, volumeMounts } from './volume-mounts.ts'
 
 export function containerConfig(
+  host: Host,
   pod: Pod,
   container: Container,
   image: string,
@@ -33,7 +35,9 @@ export function containerConfig(
     args: expanded(container.args),
     workingDir: container.workingDir ?? '',
     envs: env,
-    mounts: mountsOf(pod, container, env).concat(terminationMessageMount(pod, container, attempt)),
+    mounts: volumeMounts(host, pod, container, (text) => expand(text, valuesOf(env))).concat(
+      terminationMessageMount(pod, container, attempt),
+    ),
     labels: {
       [runtimeLabels.containerName]: container.name,
       [runtimeLabels.podName]: name,
@@ -55,6 +59,7 @@ export function containerConfig(
     ...userOf(pod, container),
     ...capabilitiesOf(container),
     ...(container.securityContext?.readOnlyRootFilesystem ? { readonlyRootfs: true } : {}),
+    ...(container.securityContext?.allowPrivilegeEscalation === false && { noNewPrivileges: true }),
     ...profilesOf(pod, container),
   }
 }
@@ -66,8 +71,8 @@ function pidNamespaceOf({ spec }: Pod, targetId: string | undefined): Pick<Conta
   return targetId === undefined ? {} : { pidNamespace: { targetId } }
 }
 
-function capabilitiesOf({ securityContext }: Container): Pick<ContainerConfig, 'capabilities'> {
-  if (securityContext?.privileged) return { capabilities: { add: ['ALL'] } }
+function capabilitiesOf({ securityContext }: Container): Pick<ContainerConfig, 'capabilities' | 'privileged'> {
+  if (securityContext?.privileged) return { capabilities: { add: ['ALL'] }, privileged: true }
   const { add = [], drop = [] } = securityContext?.capabilities ?? {}
   return add.length + drop.length === 0 ? {} : { capabilities: { add, drop } }
 }
@@ -94,26 +99,6 @@ function userOf({ spec }: Pod, container: Container): Pick<ContainerConfig, 'use
   }
 }
 
-function mountsOf(pod: Pod, container: Container, env: readonly EnvEntry[]): Mount[] {
-  return (container.volumeMounts ?? []).map((mount) => {
-    const volume = pod.spec.volumes?.find((one) => one.name === mount.name)
-    if (!volume) throw new ConfigError(`cannot find volume "${mount.name}" to mount into container "${container.name}"`)
-    const subPath = mount.subPathExpr ? expand(mount.subPathExpr, valuesOf(env)) : (mount.subPath ?? '')
-    if (subPath.startsWith('/') || subPath.split('/').includes('..'))
-      throw new ConfigError(
-        `failed to prepare subPath for volumeMount "${mount.name}" of container "${container.name}"`,
-      )
-    const folder = volumeFolder(pod, volume)
-    const group = volume.hostPath ? undefined : pod.spec.securityContext?.fsGroup
-    return {
-      containerPath: mount.mountPath.length > 1 ? mount.mountPath.replace(/\/$/, '') : mount.mountPath,
-      hostPath: subPath === '' ? folder : `${folder}/${subPath}`,
-      readonly: mount.readOnly ?? false,
-      ...(group === undefined ? {} : { group }),
-    }
-  })
-}
-
 function valuesOf(env: readonly EnvEntry[]): Record<string, string> {
   const values: Record<string, string> = Object.create(null)
   for (const { key, value } of env) values[key] = value
@@ -121,9 +106,11 @@ function valuesOf(env: readonly EnvEntry[]): Record<string, string> {
 }
 
 /** The sandbox of a pod: its names, its network, how it looks names up. */
-export function sandboxConfig(pod: Pod, attempt: number, config: KubeletConfig): PodSandboxConfig {
+export function sandboxConfig(host: Host, pod: Pod, attempt: number, config: KubeletConfig): PodSandboxConfig {
   const { name, uid = '', namespace = '', labels = {}, annotations = {} } = pod.metadata
   const { hostNetwork = false, hostname, hostnameOverride, subdomain, setHostnameAsFQDN } = pod.spec
+  const sysctls = pod.spec.securityContext?.sysctls
+  const memoryLimitBytes = podMemoryLimit(pod)
   const short = (hostnameOverride || hostname || name).slice(0, 63).replace(/[-.]+$/, '')
   const domain = subdomain && !hostnameOverride ? `${subdomain}.${namespace}.svc.${config.clusterDomain}` : ''
   return {
@@ -133,7 +120,9 @@ export function sandboxConfig(pod: Pod, attempt: number, config: KubeletConfig):
     labels,
     annotations,
     hostNetwork,
-    dns: dnsOf(pod, config),
+    dns: dnsOf(host, pod, config),
+    ...(sysctls && { sysctls: Object.fromEntries(sysctls.map((one) => [one.name.replaceAll('/', '.'), one.value])) }),
+    ...(memoryLimitBytes > 0 && { memoryLimitBytes }),
     ...portMappings(pod),
     hosts: (pod.spec.hostAliases ?? []).map(({ ip, hostnames = [] }) => ({ ip, hostnames })),
   }
@@ -149,11 +138,13 @@ function portMappings({ spec }: Pod): Pick<PodSandboxConfig, 'portMappings'> {
 }
 
 /** Like pkg/kubelet/network/dns GetPodDNS. */
-function dnsOf({ metadata, spec }: Pod, config: KubeletConfig): PodSandboxConfig['dns'] {
+function dnsOf(host: Host, { metadata, spec }: Pod, config: KubeletConfig): PodSandboxConfig['dns'] {
   const { clusterDns } = config
   const { dnsPolicy = 'ClusterFirst', hostNetwork = false, dnsConfig = {} } = spec
   const usesCluster = dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork)
-  const own = usesCluster && clusterDns.length > 0 ? clusterDnsOf(metadata.namespace ?? '', config) : noDns
+  const node = dnsPolicy === 'None' ? noDns : nodeDns(host)
+  let own = usesCluster && clusterDns.length > 0 ? clusterDnsOf(metadata.namespace ?? '', config) : node
+  if (node.searches.length > 0) own = { ...own, searches: unique([...own.searches, ...node.searches]) }
   if (spec.dnsConfig === undefined) return own
   const { nameservers = [], searches = [], options = [] } = dnsConfig
   return {
@@ -164,6 +155,12 @@ function dnsOf({ metadata, spec }: Pod, config: KubeletConfig): PodSandboxConfig
       ...options.map(({ name, value }) => (value === undefined ? (name ?? '') : `${name}:${value}`)),
     ]),
   }
+}
+
+function nodeDns({ fs }: Host): PodSandboxConfig['dns'] {
+  const lines = configLines(fs.tryRead('/etc/resolv.conf')).map((line) => line.split(/\s+/))
+  const values = (key: string) => lines.flatMap(([first, ...rest]) => (first === key ? rest : []))
+  return { servers: values('nameserver'), searches: values('search'), options: values('options') }
 }
 
 function unique(texts: readonly string[]): readonly string[] {

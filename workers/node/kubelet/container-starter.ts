@@ -74,7 +74,7 @@ export class ContainerStarter {
       if (mayNotBeRoot(pod, container)) await this.#verifyNonRoot(pod, container, outcome.image)
       if (isCancelled()) return undefined
       const config = {
-        ...containerConfig(pod, container, outcome.image, request.attempt, env, request.targetId),
+        ...containerConfig(this.#host, pod, container, outcome.image, request.attempt, env, request.targetId),
         ...(container.resources?.claims && { cdiDevices: (await this.#devices.get()).cdiDevices(pod, container) }),
       }
       const request_ = { type: 'CreateContainer', sandboxId: sandbox.id, config } as const

@@ -123,13 +123,16 @@ export class PodWorker {
     this.#pod = pod
     const { deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata
     if (deletionTimestamp !== undefined) this.terminate(deletionGracePeriodSeconds)
-    if (differs(before, pod)) this.wake()
+    if (!differs(before, pod)) return
+    this.#tools.volumes.podChanged(pod)
+    this.wake()
   }
 
   /** Somebody wants other resources for the pod, which the node gives it or not. */
   resize(resize: Resize, pod = this.#pod): void {
     this.#pod = pod
     this.#resize = resize
+    this.#tools.volumes.podChanged(pod)
     this.wake()
   }
 
@@ -244,7 +247,7 @@ export class PodWorker {
     let sandbox: StartSandbox | undefined = readySandbox(current)
     if (plan.createSandbox !== undefined) {
       if (pod.spec.resourceClaims && !(await this.#prepareDevices(pod))) return [noSandbox]
-      const made = await this.#createSandbox(pod, sandboxConfig(pod, plan.createSandbox, config))
+      const made = await this.#createSandbox(pod, sandboxConfig(this.#tools.host, pod, plan.createSandbox, config))
       if (!made) return [noSandbox]
       sandbox = made
     }

@@ -2,8 +2,8 @@
 // Like pkg/kubelet/server/stats and pkg/kubelet/metrics/collectors/resource_metrics.go.
 import { formatTime } from '../../apimachinery/time.ts'
 import type { Pod } from '../../apis/core/types.ts'
+import { type Usage as DiskUsage, sumOfUsage } from '../../os/fs/usage.ts'
 import type { ContainerStats, Container as RuntimeContainer } from '../../protocols/cri.ts'
-import { type DiskUsage, sumOfUsage } from '../../simulation/disk-usage.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { CriClient } from './cri-client.ts'
 import type { ServerSources } from './server-answers.ts'
@@ -129,7 +129,7 @@ export async function summary(host: Host, cri: CriClient, sources: ServerSources
   const storage = pods.map(({ pod, containers }) =>
     sumOfUsage([...containers.flatMap(({ layer, logs }) => [layer, logs]), ...ephemeralUsage(host, pod)]),
   )
-  const fs = fileSystem(host, imageBytes, storage)
+  const fs = fileSystem(host, storage)
   const { inodesUsed: _, ...imageFs } = fs({ usedBytes: imageBytes, inodesUsed: 0 })
   return {
     node: {

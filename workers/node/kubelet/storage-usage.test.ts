@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import type { Pod } from '../../apis/core/types.ts'
 import { Simulation } from '../../simulation/simulation.ts'
 import { settle } from '../../simulation/testing/settle.ts'
+import { writeAtomically } from './atomic-writer.ts'
 import { ephemeralUsage, fileSystem, volumeStats, wholeOf } from './storage-usage.ts'
 
 const pod = {
@@ -17,26 +18,28 @@ const pod = {
   },
 } as unknown as Pod
 
-const files = [
-  'empty-dir/cache/big',
-  'configmap/settings/a',
-  ...['ca.crt', 'namespace', 'token'].map((name) => `projected/kube-api-access-abcde/${name}`),
-]
+const volumes = '/var/lib/kubelet/pods/u/volumes/kubernetes.io~'
+const projections = { 'configmap/settings': ['a'], 'projected/kube-api-access-abcde': ['ca.crt', 'namespace', 'token'] }
 
 it('a kubelet tells what volumes take, and counts those on disk as ephemeral storage', async () => {
   const simulation = new Simulation({ seed: 1, settle })
   const spec = { name: 'node', address: '192.168.1.2', cpuMillis: 1000, memoryBytes: 2 ** 30, diskBytes: 10 * 2 ** 30 }
   const machine = simulation.addMachine(spec, new Map())
-  for (const file of files)
-    machine.disk.install(
-      `/var/lib/kubelet/pods/u/volumes/kubernetes.io~${file}`,
-      'x'.repeat(file.endsWith('big') ? 5000 : 5),
+  machine.disk.install(`${volumes}empty-dir/cache/big`, 'x'.repeat(5000))
+  for (const [volume, names] of Object.entries(projections)) {
+    machine.disk.fs.mkdir(volumes + volume, { recursive: true })
+    writeAtomically(
+      machine.disk.fs,
+      volumes + volume,
+      new Map(names.map((name) => [name, { text: 'xxxxx', mode: 0o644 }])),
+      '2026-01-01T00:00:00.000000Z',
     )
+  }
   machine.powerOn()
   let told: readonly unknown[] = []
   machine.start('kubelet', async (host) => {
     const ephemeral = ephemeralUsage(host, pod)
-    const fs = fileSystem(host, 1000, ephemeral)
+    const fs = fileSystem(host, ephemeral)
     const { usedBytes, availableBytes, capacityBytes } = wholeOf(fs)
     expect(usedBytes + availableBytes).toBe(capacityBytes)
     told = volumeStats(host, fs, pod).map((one) => [one.name, one.usedBytes, one.inodesUsed, one.capacityBytes])

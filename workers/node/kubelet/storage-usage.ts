@@ -1,11 +1,14 @@
 // What lies on the node's disk, as /stats/summary tells it: the file system, what images take of it, and each pod's volumes.
 // Like pkg/kubelet/server/stats/volume_stat_calculator.go. Claims are folders of the machine, which have no figures upstream.
-import { integerValue } from '../../apimachinery/quantity.ts'
+
 import type { Pod, Volume } from '../../apis/core/types.ts'
+import { containerLogPath } from '../../lib/container-log-path.ts'
+import { type Usage as DiskUsage, sumOfUsage, usageOf } from '../../os/fs/usage.ts'
 import type { Container as RuntimeContainer } from '../../protocols/cri.ts'
-import { type DiskUsage, diskUsage, sumOfUsage } from '../../simulation/disk-usage.ts'
 import type { Host } from '../../simulation/host.ts'
+import { runtimeLabels } from './pod-runtime.ts'
 import { volumeFolder } from './volume-manager.ts'
+import { isInMemory, tmpfsBytes } from './volume-mounts.ts'
 
 export type FsStats = DiskUsage & {
   readonly time: string
@@ -17,15 +20,15 @@ export type FsStats = DiskUsage & {
 type VolumeStats = FsStats & { readonly name: string }
 
 /** What the machine's system itself takes. */
-const system: DiskUsage = { usedBytes: 2.5 * 2 ** 30, inodesUsed: 76_000 }
+const systemInodes = 76_000
 /** As mkfs.ext4 makes them, and as tmpfs does. */
 const bytesPerInode = { disk: 16_384, memory: 8192 }
 
 /** A view of one file system, in which everybody sees the same room and what is theirs. */
 export type FileSystem = (own: DiskUsage) => FsStats
 
-export function fileSystem(host: Host, imageBytes: number, pods: readonly DiskUsage[]): FileSystem {
-  const used = sumOfUsage([system, { usedBytes: imageBytes, inodesUsed: 0 }, ...pods])
+export function fileSystem(host: Host, pods: readonly DiskUsage[]): FileSystem {
+  const used = { usedBytes: host.fs.statfs('/').usedBytes, inodesUsed: systemInodes + sumOfUsage(pods).inodesUsed }
   return viewOf(host.clock.timestamp(), host.machine.diskBytes, bytesPerInode.disk, used)
 }
 
@@ -48,8 +51,11 @@ export function wholeOf(fs: FileSystem): FsStats {
   return fs({ usedBytes: capacityBytes - availableBytes, inodesUsed: inodes - inodesFree })
 }
 
-export function logUsage({ disk }: Host, { id }: RuntimeContainer): DiskUsage {
-  return diskUsage(disk, `/var/log/containers/${id}.log`)
+export function logUsage({ fs }: Host, { config: { labels, metadata } }: RuntimeContainer): DiskUsage {
+  const { podNamespace, podName, podUid } = runtimeLabels
+  return fs.usage(
+    containerLogPath({ namespace: labels[podNamespace], name: labels[podName] ?? '', uid: labels[podUid] }, metadata),
+  )
 }
 
 export function volumeStats(host: Host, fs: FileSystem, pod: Pod): readonly VolumeStats[] {
@@ -57,7 +63,7 @@ export function volumeStats(host: Host, fs: FileSystem, pod: Pod): readonly Volu
     if (volume.hostPath || volume.persistentVolumeClaim || volume.ephemeral) return []
     const own = volumeUsage(host, pod, volume)
     const view = isInMemory(volume)
-      ? viewOf(host.clock.timestamp(), memoryOf(host, pod), bytesPerInode.memory, own)
+      ? viewOf(host.clock.timestamp(), tmpfsBytes(host, pod, volume), bytesPerInode.memory, own)
       : fs
     return [{ ...view(own), name: volume.name }]
   })
@@ -70,30 +76,7 @@ export function ephemeralUsage(host: Host, pod: Pod): readonly DiskUsage[] {
     .map((volume) => volumeUsage(host, pod, volume))
 }
 
-/**
- * Files that the kubelet puts there lie in a folder of their own, to which a link leads, and so does one to each file: a new
- * version takes the place of the old one at once. Folders take no room in memory.
- */
-function volumeUsage({ disk }: Host, pod: Pod, volume: Volume): DiskUsage {
-  const folder = volumeFolder(pod, volume)
-  const { usedBytes, inodesUsed } = diskUsage(disk, folder)
-  if (volume.emptyDir) return { usedBytes, inodesUsed }
-  const files = disk.list(`${folder}/`).length
-  const folders = inodesUsed - files
-  const folderBytes = 4096 * (isInMemory(volume) ? -folders : 1)
-  return { usedBytes: usedBytes + folderBytes, inodesUsed: inodesUsed + 2 + files }
-}
-
-function isInMemory(volume: Volume): boolean {
-  const { emptyDir, secret, projected, downwardAPI } = volume
-  return emptyDir?.medium === 'Memory' || [secret, projected, downwardAPI].some((source) => source !== undefined)
-}
-
-/** A volume in memory may take as much as the pod may, if it or all its containers have a limit. */
-function memoryOf({ machine }: Host, { spec }: Pod): number {
-  const limited = spec.resources?.limits?.['memory'] ? [spec] : spec.containers
-  const limits = limited.map(({ resources }) => resources?.limits?.['memory'])
-  return limits.every((limit) => limit !== undefined)
-    ? limits.reduce((sum, limit) => sum + integerValue(limit), 0)
-    : machine.memoryBytes
+function volumeUsage({ fs }: Host, pod: Pod, volume: Volume): DiskUsage {
+  const path = volumeFolder(pod, volume)
+  return isInMemory(volume) && fs.access(path) ? usageOf(fs.locate(path).inode, 0) : fs.usage(path)
 }

@@ -1,7 +1,9 @@
 // The last words of a container: what it left at its terminationMessagePath, or the end of its log.
 // Like kuberuntime getTerminationMessage.
+
 import { inOnePiece } from '../../apimachinery/in-one-piece.ts'
 import type { Container, Pod } from '../../apis/core/types.ts'
+import { containerLogPath } from '../../lib/container-log-path.ts'
 import type { Mount, Container as RuntimeContainer } from '../../protocols/cri.ts'
 import type { Host } from '../../simulation/host.ts'
 
@@ -24,7 +26,9 @@ export function terminationMessage(host: Host, pod: Pod, container: Container, r
   if (text !== '') return text.slice(0, maxMessageLength)
   const fallsBack = container.terminationMessagePolicy === 'FallbackToLogsOnError' && run.exitCode !== 0
   if (!fallsBack) return ''
-  const log = host.disk.readLog(`/var/log/containers/${run.id}.log`) as readonly { readonly text: string }[]
+  const log = host.disk.readLog(containerLogPath(pod.metadata, run.config.metadata)) as readonly {
+    readonly text: string
+  }[]
   const lines = log
     .map((chunk) => chunk.text)
     .join('')

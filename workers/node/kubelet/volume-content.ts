@@ -1,13 +1,15 @@
 // The files of a pod's volumes: what ConfigMaps, Secrets, tokens and the pod itself put there.
+
 import { decodeBase64 } from '../../apimachinery/base64.ts'
 import type { ConfigMap, KeyToPath, Pod, Secret, Volume, VolumeProjection } from '../../apis/core/types.ts'
 import { configMaps, secrets } from '../../apis/resources.ts'
+import type { Payload } from './atomic-writer.ts'
 import { fieldValue, resourceValue } from './downward-api.ts'
 import { MountError } from './mount-error.ts'
 import type { ServiceAccountTokens } from './service-account-tokens.ts'
 import type { WatchedObjects } from './watched-objects.ts'
 
-export type Files = Readonly<Record<string, string>>
+type Files = (readonly [path: string, text: string, mode?: number | undefined])[]
 
 export type ContentSources = {
   readonly objects: WatchedObjects
@@ -17,13 +19,18 @@ export type ContentSources = {
 }
 
 /** Files by their path in the volume. Rejects with a {@link MountError}. */
-export async function volumeContent(sources: ContentSources, pod: Pod, volume: Volume): Promise<Files> {
+export async function volumeContent(sources: ContentSources, pod: Pod, volume: Volume): Promise<Payload> {
+  const { defaultMode = 0o644 } = volume.configMap ?? volume.secret ?? volume.downwardAPI ?? volume.projected ?? {}
+  const files = await volumeFiles(sources, pod, volume)
+  return new Map(files.map(([path, text, mode = defaultMode]) => [path, { text, mode }]))
+}
+
+async function volumeFiles(sources: ContentSources, pod: Pod, volume: Volume): Promise<Files> {
   if (volume.configMap) return configMapFiles(sources, pod, volume.configMap)
   if (volume.secret) return secretFiles(sources, pod, { ...volume.secret, name: volume.secret.secretName })
   if (volume.downwardAPI) return downwardFiles(sources, pod, volume.downwardAPI)
-  const files: Record<string, string> = {}
-  for (const source of volume.projected?.sources ?? [])
-    Object.assign(files, await projectionFiles(sources, pod, source))
+  const files: Files = []
+  for (const source of volume.projected?.sources ?? []) files.push(...(await projectionFiles(sources, pod, source)))
   return files
 }
 
@@ -33,7 +40,7 @@ async function projectionFiles(sources: ContentSources, pod: Pod, source: Volume
   if (source.downwardAPI) return downwardFiles(sources, pod, source.downwardAPI)
   if (source.serviceAccountToken) {
     const { path } = source.serviceAccountToken
-    return { [path]: await sources.tokens.get(pod, source.serviceAccountToken) }
+    return [[path, await sources.tokens.get(pod, source.serviceAccountToken)]]
   }
   throw new MountError('this kind of projected source is not simulated')
 }
@@ -63,12 +70,16 @@ async function secretFiles({ objects }: ContentSources, pod: Pod, reference: Ref
 }
 
 /** `items` choose keys and give them paths; a key that is not there is an error unless the source is optional. */
-function pick(data: Files, { items, optional }: Reference, kind: 'config' | 'secret'): Files {
-  if (!items || items.length === 0) return data
-  const files: Record<string, string> = {}
-  for (const { key, path } of items) {
+function pick(
+  data: Readonly<Record<string, string>>,
+  { items, optional }: Reference,
+  kind: 'config' | 'secret',
+): Files {
+  if (!items || items.length === 0) return Object.entries(data)
+  const files: Files = []
+  for (const { key, path, mode } of items) {
     const value = Object.hasOwn(data, key) ? data[key] : undefined
-    if (value !== undefined) files[path] = value
+    if (value !== undefined) files.push([path, value, mode])
     else if (!optional)
       throw new MountError(`${kind === 'config' ? 'configmap ' : ''}references non-existent ${kind} key: ${key}`)
   }
@@ -78,20 +89,20 @@ function pick(data: Files, { items, optional }: Reference, kind: 'config' | 'sec
 type DownwardItems = NonNullable<Volume['downwardAPI']>
 
 function downwardFiles(sources: ContentSources, pod: Pod, { items = [] }: DownwardItems): Files {
-  const files: Record<string, string> = {}
-  for (const { path, fieldRef, resourceFieldRef } of items) {
+  const files: Files = []
+  for (const { path, mode, fieldRef, resourceFieldRef } of items) {
     if (fieldRef) {
       const value = fieldValue(pod, fieldRef.fieldPath, {
         podIp: pod.status?.podIP ?? '',
         hostIp: sources.nodeAddress,
       })
       if (value === undefined) throw new MountError(`unsupported fieldPath: ${fieldRef.fieldPath}`)
-      files[path] = value
+      files.push([path, value, mode])
     } else if (resourceFieldRef) {
       const { containerName = '' } = resourceFieldRef
       const container = pod.spec.containers.find((one) => one.name === containerName)
       if (!container) throw new MountError(`container ${containerName} not found`)
-      files[path] = resourceValue(pod, container, resourceFieldRef, sources.allocatable()) ?? ''
+      files.push([path, resourceValue(pod, container, resourceFieldRef, sources.allocatable()) ?? '', mode])
     }
   }
   return files

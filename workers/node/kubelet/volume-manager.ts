@@ -1,12 +1,16 @@
 // Sets up the volumes that a pod's containers mount, and says why when it can't. Files lie under the pod's folder on the
 // machine's disk; claims are folders of the machine itself. Storage that has to be attached (NFS, cloud disks) is refused.
+
 import type { Container, Pod, Volume } from '../../apis/core/types.ts'
 import type { RestClient } from '../../client-go/rest-client.ts'
+import { ErrnoError } from '../../os/fs/errno.ts'
+import { epochMs } from '../../os/fs/file-system.ts'
 import type { Timer } from '../../simulation/agenda.ts'
 import type { Host } from '../../simulation/host.ts'
+import { writeAtomically } from './atomic-writer.ts'
 import { MountError } from './mount-error.ts'
 import type { PodEvents } from './pod-events.ts'
-import { type ContentSources, type Files, volumeContent } from './volume-content.ts'
+import { type ContentSources, volumeContent } from './volume-content.ts'
 import { NotSyncedError } from './watched-objects.ts'
 
 /** Who knows the pod as it is now: files made anew show that, whatever it was when they were first made. */
@@ -74,14 +78,22 @@ export class VolumeManager {
     this.#planRefresh(uid, this.#host.random.between(1, remountWithinMs))
   }
 
+  /** Rewrites downward API files that show labels, annotations or resources. */
+  podChanged({ metadata, spec }: Pod): void {
+    const sources =
+      spec.volumes?.flatMap<Pick<Volume, 'downwardAPI'>>((volume) => volume.projected?.sources ?? [volume]) ?? []
+    const items = sources.flatMap(({ downwardAPI }) => downwardAPI?.items ?? [])
+    if (items.some(({ fieldRef }) => !fieldRef || /labels|annotations/.test(fieldRef.fieldPath)))
+      this.#planRefresh(metadata.uid ?? '', populatorMs)
+  }
+
   /** Takes away what was set up for the pod, if there is any. */
   unmount(uid: string): boolean {
     const mounted = this.#mounted.get(uid)
     mounted?.refresh?.cancel()
     this.#mounted.delete(uid)
     this.#claimed.delete(uid)
-    const { disk } = this.#host
-    for (const path of disk.list(`${podFolder(uid)}/`)) disk.remove(path)
+    this.#host.disk.remove(podFolder(uid))
     this.#sources.objects.release(uid)
     this.#sources.tokens.release(uid)
     return mounted !== undefined && mounted.names.length > 0
@@ -116,52 +128,68 @@ export class VolumeManager {
       await this.#setUp(pod, volume)
       return true
     } catch (error) {
-      if (!(error instanceof MountError) && !(error instanceof NotSyncedError)) throw error
-      const text = `MountVolume.SetUp failed for volume "${volume.name}" : ${error.message}`
+      if (!(error instanceof MountError || error instanceof NotSyncedError || error instanceof ErrnoError)) throw error
+      const reason = error instanceof ErrnoError ? `${error.path}: ${error.message.toLowerCase()}` : error.message
+      const text = `MountVolume.SetUp failed for volume "${volume.name}" : ${reason}`
       this.#events.warning(pod, '', 'FailedMount', text)
       return false
     }
   }
 
   async #setUp(pod: Pod, volume: Volume): Promise<void> {
-    if (volume.emptyDir) return
+    if (volume.emptyDir) return this.#createDirectory(pod, volume)
     if (volume.hostPath) return this.#checkHostPath(volume.hostPath.path, volume.hostPath.type ?? '')
     if (volume.persistentVolumeClaim || volume.ephemeral) return this.#setUpClaim(pod, volume)
-    if (!volume.configMap && !volume.secret && !volume.downwardAPI && !volume.projected)
-      throw new MountError(`volumes of type ${sourceOf(volume)} are not simulated`)
-    this.#write(volumeFolder(pod, volume), await volumeContent(this.#sources, pod, volume))
+    if (!isProjection(volume)) throw new MountError(`volumes of type ${sourceOf(volume)} are not simulated`)
+    const payload = await volumeContent(this.#sources, pod, volume)
+    const { fs, clock } = this.#host
+    this.#createDirectory(pod, volume)
+    writeAtomically(fs, volumeFolder(pod, volume), payload, clock.microTimestamp(), pod.spec.securityContext?.fsGroup)
   }
 
   async #setUpClaim(pod: Pod, volume: Volume): Promise<void> {
     await this.#host.clock.sleep(this.#host.random.below(populatorMs))
-    const { claimedFolder } = await this.#host.load(() => import('./claim-volumes.ts'))
-    const folder = await claimedFolder(this.#client, pod, volume)
+    const { setUpClaim } = await this.#host.load(() => import('./claim-volumes.ts'))
+    const folder = await setUpClaim(this.#client, this.#host.fs, pod, volume)
     this.#checkHostPath(folder.hostPath?.path ?? '', folder.hostPath?.type ?? '')
     const uid = pod.metadata.uid ?? ''
     const claimed = this.#claimed.get(uid) ?? new Map<string, Volume>()
     this.#claimed.set(uid, claimed.set(volume.name, folder))
   }
 
-  /** Files that did not change are left alone. */
-  #write(folder: string, files: Files): void {
-    const { disk } = this.#host
-    for (const [path, text] of Object.entries(files))
-      if (disk.readText(`${folder}/${path}`) !== text) disk.write(`${folder}/${path}`, text)
+  #createDirectory(pod: Pod, volume: Volume): void {
+    const { fs, disk, machine } = this.#host
+    const path = volumeFolder(pod, volume)
+    const existing = fs.tryStat(path)
+    const isTmpfs = volume.emptyDir?.medium === 'Memory'
+    // Memory does not survive a reboot.
+    if (existing && !(isTmpfs && existing.mtimeMs < epochMs + machine.bootedAtMs)) return
+    if (existing) disk.remove(path)
+    const fsGroup = pod.spec.securityContext?.fsGroup
+    fs.mkdir(path, { recursive: true })
+    fs.chmod(path, 0o777 | (isTmpfs ? 0o1000 : 0) | (fsGroup === undefined ? 0 : 0o2000))
+    if (fsGroup !== undefined) fs.chown(path, undefined, fsGroup)
   }
 
-  /** Like pkg/volume/hostpath checkType. */
+  /** Like pkg/volume/hostpath checkType. What it creates belongs to root, whatever the pod's fsGroup. */
   #checkHostPath(path: string, type: string): void {
-    const isFile = this.#host.disk.has(path)
-    const isFolder = path === '/' || this.#host.disk.list(`${path.replace(/\/$/, '')}/`).length > 0
-    if (type === 'File' && !isFile) throw new MountError(`hostPath type check failed: ${path} is not a file`)
-    if (type === 'Directory' && (isFile || !isFolder))
-      throw new MountError(`hostPath type check failed: ${path} is not a directory`)
-    if (type === 'DirectoryOrCreate' && isFile)
-      throw new MountError(`hostPath type check failed: ${path} is not a directory`)
-    if (type === 'Socket' || type === 'CharDevice' || type === 'BlockDevice')
+    if (type === '') return
+    const { fs } = this.#host
+    const wanted = type === 'CharDevice' ? 'device' : type.replace('OrCreate', '').toLowerCase()
+    if (type === 'Socket' || type === 'BlockDevice')
       throw new MountError(`hostPath volumes of type ${type} are not simulated`)
-    if (type === 'FileOrCreate' && !isFile) this.#host.disk.write(path, '')
+    if (type === 'DirectoryOrCreate' && !fs.access(path)) fs.mkdir(path, { recursive: true })
+    if (type === 'FileOrCreate' && !fs.access(path)) fs.writeFile(path, '')
+    if (fs.tryStat(path)?.type !== wanted)
+      throw new MountError(
+        `hostPath type check failed: ${path} is not a ${wanted === 'device' ? 'character device' : wanted}`,
+      )
   }
+}
+
+/** Whether the kubelet writes the volume's files from API objects. */
+export function isProjection({ configMap, secret, downwardAPI, projected }: Volume): boolean {
+  return (configMap ?? secret ?? downwardAPI ?? projected) !== undefined
 }
 
 /** Where a volume lies on the machine's disk. */
@@ -191,6 +219,6 @@ function sourceOf(volume: Volume): string {
   return Object.keys(volume).find((key) => key !== 'name') ?? 'emptyDir'
 }
 
-function podFolder(uid: string): string {
+export function podFolder(uid: string): string {
   return `/var/lib/kubelet/pods/${uid}`
 }

@@ -5,7 +5,7 @@ import { parseSignal, signalNames } from '../../simulation/signals.ts'
 import { attempt, ErrnoError } from '../fs/errno.ts'
 import { basename } from '../fs/path.ts'
 import { findUser } from '../users/accounts.ts'
-import { type Commands, command, Failure, type Invocation } from './command.ts'
+import { type Commands, command, Failure, type Invocation, isBusybox } from './command.ts'
 import { compilePattern } from './pattern.ts'
 
 /** `-9` and `-HUP` become `--signal=…`. */
@@ -18,7 +18,7 @@ function send({ host, name, options, warn }: Invocation, pid: number): void {
   if (signal === undefined) throw new Failure(`${name}: unknown signal name ${options.get('signal')}`)
   const error = attempt(() => host.processes.kill(pid, signal))
   if (!(error instanceof ErrnoError)) return
-  if (name === 'kill') warn(`kill: (${pid}): ${error.message}`)
+  if (name === 'kill') warn(`kill: ${isBusybox(host.fs) ? `can't kill pid ${pid}` : `(${pid})`}: ${error.message}`)
   else if (error.code !== 'ESRCH') warn(`${name}: killing pid ${pid} failed: ${error.message}`)
 }
 

@@ -39,7 +39,8 @@ export function* diffTree(
     const entry = { type, path, mode, uid, gid, modifiedAtMs }
     if (type === 'directory') {
       if (!isSame) yield entry
-      yield* diffTree(inode, original, path, skip)
+      // A container's writable layer is compared with its own image.
+      yield* diffTree(inode, inode.lower && !inode.lower.parent ? inode.lower : original, path, skip)
     } else if (!isSame || data !== original.data || paddingBytes > 0)
       yield { ...entry, data: data.slice(), ...(paddingBytes > 0 && { paddingBytes }) }
   }
@@ -49,11 +50,16 @@ export function restoreEntry(fs: FileSystem, entry: DiskEntry): void {
   const { storage, credentials } = fs
   const createParent = ({ parent, name }: Missing) =>
     storage.create(parent.inode, name, 'directory', 0o755, credentials)
-  const found = fs.walk(entry.path, { noFollow: true, ...(entry.type !== 'deleted' && { createParent }) })
+  const found = fs.walk(entry.path, { noFollow: true, createParent })
   if (typeof found === 'string' || !found.parent) return
   const kept = found.inode?.type === entry.type ? found.inode : undefined
   if (!kept) storage.remove(found.parent.inode, found.name)
-  if (entry.type === 'deleted') return
+  if (entry.type === 'deleted') {
+    // The whiteout must also hide the file of an image that is put beneath later.
+    found.parent.inode.children ??= new Map()
+    found.parent.inode.children.set(found.name, undefined)
+    return
+  }
   const inode = kept ?? storage.create(found.parent.inode, found.name, entry.type, entry.mode, entry)
   if (entry.type === 'file') storage.setData(inode, found.parent.mount, entry.data?.slice() ?? '', entry.paddingBytes)
   if (entry.type === 'symlink') inode.data = entry.data ?? ''

@@ -1,8 +1,10 @@
 // Executable files. A binary is a short text that names a program in the catalog, so it can be copied, moved, archived
 // and saved like any other file.
+
 import { ErrnoError } from './errno.ts'
 import type { FileSystem } from './file-system.ts'
 import type { ImageFiles } from './image.ts'
+import { dirname } from './path.ts'
 
 export const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
@@ -51,8 +53,15 @@ export function resolveCommand(fs: FileSystem, argv: readonly string[], searchPa
     ? name
     : (findInPath(fs, name, searchPath) ??
       candidates(name, searchPath).find((file) => fs.tryStat(file)?.type === 'file'))
+  const assumed = fs.root.mount.assumeProgram?.(name)
+  if (assumed && (path === undefined || isMissingFromImage(fs, path))) return { program: assumed, path: name, argv }
   if (path === undefined) throw new ErrnoError('ENOENT', name)
   return { ...load(fs, path, argv, 0), path }
+}
+
+/** A file that is missing from a volume is really missing. */
+function isMissingFromImage(fs: FileSystem, path: string): boolean {
+  return fs.tryLocate(path)?.inode.type !== 'file' && (fs.tryLocate(dirname(path)) ?? fs.root).mount === fs.root.mount
 }
 
 function load(fs: FileSystem, path: string, argv: readonly string[], depth: number): Omit<ResolvedCommand, 'path'> {

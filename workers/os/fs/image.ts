@@ -38,3 +38,15 @@ export function applyAttributes(inode: Inode, { mode, uid, gid }: FileAttributes
   inode.uid = uid ?? inode.uid
   inode.gid = gid ?? inode.gid
 }
+
+/** Puts an image beneath a directory, which may already hold changes from a checkpoint. */
+export function underlay(upper: Inode, lower: Inode): void {
+  upper.lower = lower
+  upper.data = lower.data
+  // A checkpoint omits unchanged directories, so they were created with default attributes.
+  if (upper.mode === 0o755 && upper.uid === 0 && upper.gid === 0) applyAttributes(upper, lower)
+  for (const [name, child] of upper.children ?? []) {
+    const shared = lower.peek(name)
+    if (child?.type === 'directory' && shared?.type === 'directory') underlay(child, shared)
+  }
+}

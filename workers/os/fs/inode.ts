@@ -24,6 +24,8 @@ export type Mount = {
   readOnly: boolean
   /** Undefined: it shares the space of the machine's disk. */
   readonly capacityBytes?: number | undefined
+  /** For an image whose files are not all known: the program to run for a command that is not found. */
+  readonly assumeProgram?: (command: string) => string | undefined
   /** By mount point. */
   submounts?: Map<Inode, Mount>
   /** The mount that a bind mount was taken from; its submounts show through. */
@@ -121,7 +123,7 @@ export class Inode {
     return typeof this.data === 'string' ? [this.data] : this.data
   }
 
-  /** Records are rendered by their own `toText` method, or else as JSON lines. */
+  /** Chunks of container output are rendered in the CRI log format, and other records as JSON lines. */
   get text(): string {
     return typeof this.data === 'string' ? this.data : this.data.map(renderRecord).join('')
   }
@@ -138,6 +140,12 @@ export class Inode {
 
 function renderRecord(record: unknown): string {
   if (typeof record === 'string') return record
-  const own = (record as { toText?: () => string } | undefined)?.toText?.()
-  return own ?? `${JSON.stringify(record, (_, value) => (typeof value === 'bigint' ? `${value}` : value))}\n`
+  const { atMs, stream, text } = (record ?? {}) as Record<string, unknown>
+  if (typeof atMs === 'number' && typeof text === 'string') {
+    const prefix = `${new Date(atMs).toISOString().slice(0, -1)}000000Z ${stream}`
+    return text.replace(/[^\n]*\n|[^\n]+/g, (line) =>
+      line.endsWith('\n') ? `${prefix} F ${line}` : `${prefix} P ${line}\n`,
+    )
+  }
+  return `${JSON.stringify(record, (_, value) => (typeof value === 'bigint' ? `${value}` : value))}\n`
 }

@@ -36,8 +36,12 @@ export function tmpfs(capacityBytes: number, root = new Inode('directory', 0o177
 }
 
 /** A view with `root` as its root directory and no other mounts. */
-export function newMountNamespace(fs: FileSystem, root: Inode): FileSystem {
-  const overlay = { root, path: '/', source: 'overlay', type: 'overlay', readOnly: false }
+export function newMountNamespace(
+  fs: FileSystem,
+  root: Inode,
+  assumeProgram: NonNullable<Mount['assumeProgram']>,
+): FileSystem {
+  const overlay = { root, path: '/', source: 'overlay', type: 'overlay', readOnly: false, assumeProgram }
   return fs.with({ root: { inode: root, mount: overlay, name: '', parent: undefined }, cwd: '/' })
 }
 

@@ -28,3 +28,10 @@ export function usageOf(inode: Inode, directoryBytes = blockBytes, isTop = true)
   if (inode.type === 'file') usedBytes += Math.ceil(sizeOf(inode) / blockBytes) * blockBytes
   return { usedBytes, inodesUsed: inodesUsed + 1 }
 }
+
+export function sumOfUsage(all: readonly Usage[]): Usage {
+  return {
+    usedBytes: all.reduce((sum, one) => sum + one.usedBytes, 0),
+    inodesUsed: all.reduce((sum, one) => sum + one.inodesUsed, 0),
+  }
+}

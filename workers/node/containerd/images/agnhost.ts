@@ -1,8 +1,6 @@
 // agnhost, the Swiss army knife of Kubernetes' own tests: netexec, serve-hostname, porter, liveness, gRPC health and pause.
 
 import type { Host } from '../../../simulation/host.ts'
-import { programOf } from '../shell/command.ts'
-import { dig } from '../shell/network-commands.ts'
 import type { Behaviour, ImageBehaviour } from './behaviour.ts'
 import { pause } from './pause.ts'
 import { healthResponse, listenHttp, stopOnTerminate, textResponse } from './serve.ts'
@@ -104,7 +102,8 @@ function decode(text: string): string {
 export const agnhostImage: ImageBehaviour = {
   repositories: ['registry.k8s.io/e2e-test-images/agnhost'],
   userland: 'busybox',
-  commands: { agnhost, dig: programOf(dig) },
+  commands: { agnhost },
+  tools: ['dig'],
   memoryBytes: 8 << 20,
 }
 

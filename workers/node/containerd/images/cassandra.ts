@@ -4,7 +4,7 @@ import type { Tcp } from '../../../protocols/http.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
 import { lookUp } from '../shell/name-lookup.ts'
-import type { Behaviour, ContainerContext, ImageBehaviour } from './behaviour.ts'
+import type { Behaviour, ImageBehaviour } from './behaviour.ts'
 import { type Ring, readRing, withNews } from './cassandra-ring.ts'
 import { listenTcp, stopOnTerminate } from './serve.ts'
 
@@ -15,7 +15,7 @@ const timeoutMs = 2_000
 /** What a JVM and a ring of its own size take. */
 const startMs = 12_000
 
-const cassandra: Behaviour = (_argv, context) => async (host) => {
+const cassandra: Behaviour = () => async (host) => {
   stopOnTerminate(host, '', 143)
   const log = (text: string) => host.stdio.stdout(`INFO  ${host.clock.timestamp().slice(11, 19)} ${text}\n`)
   const seeds = (host.env['CASSANDRA_SEEDS'] ?? '').split(',').filter((seed) => seed !== '')
@@ -39,15 +39,15 @@ const cassandra: Behaviour = (_argv, context) => async (host) => {
     const text = merge('{}')
     const others = Object.keys(ring).filter((address) => address !== own)
     for (const other of [...seeds, ...others]) {
-      const answer = await ask(host, context, other, text)
+      const answer = await ask(host, other, text)
       if (answer !== undefined) merge(answer)
     }
     await host.clock.sleep(gossipMs)
   }
 }
 
-async function ask(host: Host, context: ContainerContext, name: string, line: string): Promise<string | undefined> {
-  const found = await lookUp(host, context, name)
+async function ask(host: Host, name: string, line: string): Promise<string | undefined> {
+  const found = await lookUp(host, name)
   if (!found.found) return undefined
   try {
     const target = `${found.addresses[0]}:${gossipPort}`
@@ -62,9 +62,9 @@ function uuid(host: Host): string {
   return [8, 4, 4, 4, 12].map((length) => host.random.hex(length)).join('-')
 }
 
-const nodetool: Behaviour = (argv, context) => async (host) => {
-  const { stdout, stderr } = context.streams ?? host.stdio
-  const answer = await ask(host, context, '127.0.0.1', '{}')
+const nodetool: Behaviour = (argv) => async (host) => {
+  const { stdout, stderr } = host.stdio
+  const answer = await ask(host, '127.0.0.1', '{}')
   if (answer === undefined) {
     stderr(
       "nodetool: Failed to connect to '127.0.0.1:7199' - ConnectException: 'Connection refused (Connection refused)'.\n",
@@ -99,8 +99,7 @@ ${rows.join('')}
 }
 
 /** The probe of the tutorial: whether this node is up. */
-const readyProbe: Behaviour = (_argv, context) => async (host) =>
-  (await ask(host, context, '127.0.0.1', '{}')) === undefined ? 1 : 0
+const readyProbe: Behaviour = () => async (host) => ((await ask(host, '127.0.0.1', '{}')) === undefined ? 1 : 0)
 
 export const cassandraImage: ImageBehaviour = {
   repositories: ['gcr.io/google-samples/cassandra'],

@@ -1,13 +1,27 @@
 // Databases: they refuse to start without a password, take a while to initialize, and then listen. What can be asked of
 // them, by mysql too, is no more than whether they are there.
+import { attempt, ErrnoError } from '../../../os/fs/errno.ts'
+import { dirname } from '../../../os/fs/path.ts'
 import type { Tcp } from '../../../protocols/http.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
 import { processInput } from '../shell/command.ts'
 import { lookUp } from '../shell/name-lookup.ts'
-import type { Behaviour, ContainerContext, ImageBehaviour } from './behaviour.ts'
+import type { Behaviour, ImageBehaviour } from './behaviour.ts'
 import { runCommandLine } from './entrypoint.ts'
 import { listenTcp, stopOnTerminate } from './serve.ts'
+
+/** Writes a file of the data directory. Reports a failure and returns false. */
+function initialize({ fs, stdio }: Host, path: string, text: string, describe: (error: ErrnoError) => string): boolean {
+  const error = attempt(() => {
+    fs.mkdir(dirname(path), { recursive: true })
+    fs.writeFile(path, text)
+  })
+  if (error instanceof ErrnoError) stdio.stderr(`${describe(error)}\n`)
+  return !(error instanceof ErrnoError)
+}
+
+const dataDirectory = { uid: 999, gid: 999, mode: 0o1777 }
 
 const mysqld: Behaviour = (_argv, context) => async (host) => {
   const stamp = () => host.clock.timestamp().replace('T', ' ').replace('Z', '+00:00')
@@ -29,7 +43,9 @@ const mysqld: Behaviour = (_argv, context) => async (host) => {
   if (isNew) {
     note('Initializing database files')
     await host.clock.sleep(6_000)
-    host.disk.write('/var/lib/mysql/ibdata1', 'initialized')
+    const describe = ({ path, errno, message }: ErrnoError) =>
+      `mysqld: Can't create/write to file '${path}' (OS errno ${errno} - ${message})`
+    if (!initialize(host, '/var/lib/mysql/ibdata1', 'initialized', describe)) return 1
     note('Database files initialized')
   }
   context.chargeMemory(410 << 20)
@@ -54,7 +70,9 @@ const postgres: Behaviour = (_argv, context) => async (host) => {
       `The files belonging to this database system will be owned by user "postgres".\nThis user must also own the server process.\n\nfixing permissions on existing directory ${data} ... ok\ncreating subdirectories ... ok\n`,
     )
     await host.clock.sleep(2_500)
-    host.disk.write(`${data}/PG_VERSION`, '18')
+    const describe = ({ message }: ErrnoError) =>
+      `initdb: error: could not create directory "${data}/pg_wal": ${message}`
+    if (!initialize(host, `${data}/PG_VERSION`, '18', describe)) return 1
     host.stdio.stdout('\nPostgreSQL init process complete; ready for start up.\n\n')
   }
   context.chargeMemory(38 << 20)
@@ -102,9 +120,9 @@ async function listen(host: Host, port: number, ready: string): Promise<number> 
 /** `pg_isready`, `mysqladmin ping`: says whether the server of this container listens. */
 const isReady =
   (port: number, yes: string, no: string): Behaviour =>
-  (_argv, context: ContainerContext) =>
+  () =>
   async (host) => {
-    const { stdout } = context.streams ?? host.stdio
+    const { stdout } = host.stdio
     try {
       await host.network.call('tcp', `127.0.0.1:${port}`, { line: '' })
       stdout(`${yes}\n`)
@@ -116,13 +134,13 @@ const isReady =
   }
 
 /** `mysql -h HOST -pPASSWORD`: finds out whether the server is there, and takes leave. SQL is not simulated. */
-const mysql: Behaviour = (argv, context) => async (host) => {
-  const { stdout, stderr } = context.streams ?? host.stdio
+const mysql: Behaviour = (argv) => async (host) => {
+  const { stdout, stderr } = host.stdio
   const at = argv.findIndex((arg) => /^(-h|--host)/.test(arg))
   const name = /^(?:-h|--host=?)(.+)$/.exec(argv[at] ?? '')?.[1] ?? (at < 0 ? '127.0.0.1' : (argv[at + 1] ?? ''))
   if (argv.some((arg) => /^-p.|^--password=/.test(arg)))
     stderr('mysql: [Warning] Using a password on the command line interface can be insecure.\n')
-  const found = await lookUp(host, context, name)
+  const found = await lookUp(host, name)
   if (!found.found) {
     stderr(`ERROR 2005 (HY000): Unknown MySQL server host '${name}' (-2)\n`)
     return 1
@@ -139,15 +157,15 @@ const mysql: Behaviour = (argv, context) => async (host) => {
     stderr(refusal)
     return 1
   }
-  const input = context.streams?.stdin ?? processInput(host, context.stdin)
-  if (context.tty) stdout('Welcome to the MySQL monitor.  Commands end with ; or \\g.\n\n')
+  const input = processInput(host, true)
+  if (host.stdio.isTerminal) stdout('Welcome to the MySQL monitor.  Commands end with ; or \\g.\n\n')
   for (;;) {
-    if (context.tty) stdout('mysql> ')
+    if (host.stdio.isTerminal) stdout('mysql> ')
     const line = await input.readLine()
     if (line === undefined || /^\s*(exit|quit|\\q)\s*;?\s*$/i.test(line)) break
     if (line.trim() !== '') stdout(refusal)
   }
-  if (context.tty) stdout('Bye\n')
+  if (host.stdio.isTerminal) stdout('Bye\n')
   return 0
 }
 
@@ -160,6 +178,7 @@ export const mysqlImage: ImageBehaviour = {
     mysqladmin: isReady(3306, 'mysqld is alive', "mysqladmin: connect to server at 'localhost' failed"),
     'docker-entrypoint.sh': runCommandLine,
   },
+  files: { '/var/lib/mysql': dataDirectory },
   memoryBytes: 20 << 20,
 }
 
@@ -175,6 +194,7 @@ export const postgresImage: ImageBehaviour = {
     ),
     'docker-entrypoint.sh': runCommandLine,
   },
+  files: { '/var/lib/postgresql/data': dataDirectory },
   memoryBytes: 12 << 20,
 }
 

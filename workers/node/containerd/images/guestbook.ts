@@ -4,23 +4,23 @@ import type { Http, HttpResponse, Tcp } from '../../../protocols/http.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
 import { lookUp } from '../shell/name-lookup.ts'
-import type { Behaviour, ContainerContext, ImageBehaviour } from './behaviour.ts'
+import type { Behaviour, ImageBehaviour } from './behaviour.ts'
 import { runRedis } from './redis.ts'
 import { decodeReply, showReply } from './redis-commands.ts'
 import { stopOnTerminate } from './serve.ts'
 
 /** gb-frontend: a page, and /guestbook.php, which writes to the leader and reads from a follower. */
-const frontend: Behaviour = (_argv, context) => async (host) => {
+const frontend: Behaviour = () => async (host) => {
   stopOnTerminate(host)
   host.network.listen<Http>('http', 80, async (exchange) => {
     const { path } = exchange.request
     const query = path.split('?')[1] ?? ''
-    exchange.respond(path.startsWith('/guestbook.php') ? await guestbook(host, context, query) : page(frontPage))
+    exchange.respond(path.startsWith('/guestbook.php') ? await guestbook(host, query) : page(frontPage))
   })
   await host.signal().wait()
 }
 
-async function guestbook(host: Host, context: ContainerContext, query: string): Promise<HttpResponse> {
+async function guestbook(host: Host, query: string): Promise<HttpResponse> {
   const parameters = new Map(query.split('&').map((part) => part.split('=') as [string, string]))
   const isSet = parameters.get('cmd') === 'set'
   const env = host.env['GET_HOSTS_FROM'] === 'env'
@@ -29,13 +29,13 @@ async function guestbook(host: Host, context: ContainerContext, query: string): 
     : ((env ? host.env['REDIS_FOLLOWER_SERVICE_HOST'] : undefined) ?? 'redis-follower')
   const key = parameters.get('key') ?? 'messages'
   const line = isSet ? `SET ${key} ${parameters.get('value') ?? ''}` : `GET ${key}`
-  const answer = await ask(host, context, name, line)
+  const answer = await ask(host, name, line)
   if (answer === undefined) return page(`{"error": "cannot reach ${name}"}`, 500)
   return page(isSet ? '{"message": "Updated"}' : JSON.stringify({ data: answer }))
 }
 
-async function ask(host: Host, context: ContainerContext, name: string, line: string): Promise<string | undefined> {
-  const found = await lookUp(host, context, name)
+async function ask(host: Host, name: string, line: string): Promise<string | undefined> {
+  const found = await lookUp(host, name)
   if (!found.found) return undefined
   try {
     const target = `${found.addresses[0]}:6379`

@@ -1,4 +1,5 @@
 // What web servers have in common: files under a document root, status pages, an access log.
+import type { FileSystem } from '../../../os/fs/file-system.ts'
 import type { Http, HttpRequest, HttpResponse } from '../../../protocols/http.ts'
 import type { Host } from '../../../simulation/host.ts'
 
@@ -6,8 +7,8 @@ export type SiteOptions = {
   readonly port: number
   readonly documentRoot: string
   readonly server: string
-  /** Pages that the image brings, by path under the root. */
-  readonly pages: Readonly<Record<string, string>>
+  /** The files as the server's workers may read them. */
+  files(): FileSystem
   errorPage(status: number, text: string): string
   accessLog(request: HttpRequest, response: HttpResponse, clientAddress: string): string
 }
@@ -15,18 +16,14 @@ export type SiteOptions = {
 /** Serves files of the document root; throws what listen throws when the port is taken. */
 export function serveSite(host: Host, options: SiteOptions): void {
   host.network.listen<Http>('http', options.port, (exchange) => {
-    const response = answer(host, options, exchange.request)
+    const response = answer(options, exchange.request)
     exchange.respond(response)
     const client = exchange.peer.address.replace(/:\d+$/, '')
     host.stdio.stdout(options.accessLog(exchange.request, response, client))
   })
 }
 
-function answer(
-  host: Host,
-  { documentRoot, server, pages, errorPage }: SiteOptions,
-  request: HttpRequest,
-): HttpResponse {
+function answer({ documentRoot, server, files, errorPage }: SiteOptions, request: HttpRequest): HttpResponse {
   const reply = (status: number, body: string): HttpResponse => ({
     status,
     headers: { server, 'content-type': 'text/html', 'content-length': `${body.length}` },
@@ -36,6 +33,15 @@ function answer(
   const path = request.path.replace(/[?#].*$/, '')
   if (path.split('/').includes('..')) return reply(400, errorPage(400, 'Bad Request'))
   const file = path.endsWith('/') ? `${path}index.html` : path
-  const page = host.disk.readText(documentRoot + file) ?? (Object.hasOwn(pages, file) ? pages[file] : undefined)
-  return page === undefined ? reply(404, errorPage(404, 'Not Found')) : reply(200, page)
+  const fs = files()
+  const page = fs.tryRead(documentRoot + file)
+  if (page !== undefined) return reply(200, page)
+  // An unreadable file, or a directory without an index.
+  const isForbidden = fs.access(documentRoot + path) || fs.walk(documentRoot + path) === 'EACCES'
+  return isForbidden ? reply(403, errorPage(403, 'Forbidden')) : reply(404, errorPage(404, 'Not Found'))
+}
+
+/** A server that starts as root runs its workers as another user. */
+export function asWorker(fs: FileSystem, uid: number): FileSystem {
+  return fs.credentials.uid === 0 ? fs.with({ credentials: { ...fs.credentials, uid, gid: uid, groups: [] } }) : fs
 }

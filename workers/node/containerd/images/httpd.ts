@@ -1,8 +1,10 @@
 // Apache httpd: serves /usr/local/apache2/htdocs on port 80.
+
 import { accessLogDate } from '../../../apimachinery/log-dates.ts'
+import { attempt, ErrnoError } from '../../../os/fs/errno.ts'
 import type { Host } from '../../../simulation/host.ts'
 import type { Behaviour, ImageBehaviour } from './behaviour.ts'
-import { serveSite } from './http-server.ts'
+import { asWorker, serveSite } from './http-server.ts'
 import { stopOnTerminate } from './serve.ts'
 
 const version = '2.4.65'
@@ -17,12 +19,19 @@ const httpd: Behaviour = (_argv, context) => async (host) => {
   host.stdio.stderr(
     `AH00558: httpd: Could not reliably determine the server's fully qualified domain name, using ${address}. Set the 'ServerName' directive globally to suppress this message\n`,
   )
+  const error = attempt(() => host.fs.writeFile('/usr/local/apache2/logs/httpd.pid', `${host.pid}\n`))
+  if (error instanceof ErrnoError) {
+    host.stdio.stderr(
+      `${stamp()} [core:error] [pid 1:tid 1] (${error.errno})${error.message}: AH00099: could not create ${error.path}\n`,
+    )
+    return 1
+  }
   try {
     serveSite(host, {
       port: 80,
       documentRoot: '/usr/local/apache2/htdocs',
       server: `Apache/${version} (Unix)`,
-      pages: { '/index.html': '<html><body><h1>It works!</h1></body></html>\n' },
+      files: () => asWorker(host.fs, 33),
       errorPage: (status, text) =>
         `<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">\n<html><head>\n<title>${status} ${text}</title>\n</head><body>\n<h1>${text}</h1>\n</body></html>\n`,
       accessLog: ({ method, path }, { status, body }, client) =>
@@ -50,5 +59,9 @@ export const httpdImage: ImageBehaviour = {
   repositories: ['docker.io/library/httpd'],
   userland: 'debian',
   commands: { 'httpd-foreground': httpd, httpd },
+  files: {
+    '/usr/local/apache2/htdocs/index.html': '<html><body><h1>It works!</h1></body></html>\n',
+    '/usr/local/apache2/logs': {},
+  },
   memoryBytes: 6 << 20,
 }

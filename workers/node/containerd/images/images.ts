@@ -3,11 +3,9 @@ import { agnhostImage, hostnameImage } from './agnhost.ts'
 import type { ImageBehaviour } from './behaviour.ts'
 import { cassandraImage } from './cassandra.ts'
 import { mongoImage, mysqlImage, postgresImage } from './databases.ts'
-import { etcdImage } from './etcd.ts'
 import { genericImage } from './generic.ts'
 import { guestbookImages } from './guestbook.ts'
 import { httpdImage } from './httpd.ts'
-import { ingressNginxImage } from './ingress-nginx.ts'
 import { nginxImages } from './nginx.ts'
 import { baseImages } from './operating-systems.ts'
 import { pauseImage } from './pause.ts'
@@ -24,10 +22,8 @@ const images: readonly ImageBehaviour[] = [
   ...baseImages,
   cassandraImage,
   ...echoImages,
-  etcdImage,
   ...guestbookImages,
   httpdImage,
-  ingressNginxImage,
   memcachedImage,
   mongoImage,
   mysqlImage,

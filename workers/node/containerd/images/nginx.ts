@@ -1,90 +1,92 @@
 // nginx: serves /usr/share/nginx/html on port 80, or on the ports that a mounted configuration says.
+
 import { accessLogDate } from '../../../apimachinery/log-dates.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { attempt, ErrnoError } from '../../../os/fs/errno.ts'
+import { systemGroups, systemUsers } from '../../../os/fs/skeleton.ts'
+import type { Host, Program } from '../../../simulation/host.ts'
 import type { Behaviour, ImageBehaviour } from './behaviour.ts'
-import { serveSite } from './http-server.ts'
+import { runCommandLine } from './entrypoint.ts'
+import { asWorker, serveSite } from './http-server.ts'
+import { createRuntimeFiles, failedCall, mainConfig, readConfig } from './nginx-config.ts'
 
 const version = '1.29.3'
 
-const nginxOn =
-  (ownPort: number): Behaviour =>
-  (argv, context) =>
-  async (host) => {
-    const asked = argv[1] ?? ''
-    if (/^-[vVtTs]$/.test(asked)) {
-      const { stderr } = context.streams ?? host.stdio
-      const signal = asked === '-s' ? (argv[2] ?? '') : ''
-      if (signal === 'stop' || signal === 'quit') return context.signal(1, 'QUIT') ? 0 : 1
-      const isVersion = /^-v$/i.test(asked)
-      const refusal = 'is not simulated: of a configuration only listen and root are read, when the container starts'
-      stderr(isVersion ? `nginx version: nginx/${version}\n` : `nginx: ${asked} ${signal}${signal && ' '}${refusal}\n`)
-      return isVersion ? 0 : 1
+const workerUid = 101
+
+const worker: Program = (host) => host.signal().wait()
+
+const nginx: Behaviour = (argv, context) => async (host) => {
+  const { stderr } = host.stdio
+  const fail = (text: string): number => {
+    stderr(`${errorLogDate(host)} [emerg] 1#1: ${text}\nnginx: [emerg] ${text}\n`)
+    return 1
+  }
+  const asked = argv[1] ?? ''
+  if (/^-v$/i.test(asked)) return stderr(`nginx version: nginx/${version}\n`)
+  const config = readConfig(
+    context.readOnlyFiles,
+    argv.includes('-c') ? (argv[argv.indexOf('-c') + 1] ?? '') : '/etc/nginx/nginx.conf',
+  )
+  if (config instanceof ErrnoError) return fail(failedCall('open', config))
+  if (/^-[tTs]$/.test(asked)) {
+    const signal = asked === '-s' ? (argv[2] ?? '') : ''
+    if (signal === 'stop' || signal === 'quit') {
+      const error = attempt(() => host.processes.kill(Number(host.fs.readFile(config.pidFile)), 'QUIT'))
+      return error instanceof ErrnoError ? fail(failedCall(error.path ? 'open' : 'kill', error)) : 0
     }
-    host.onTerminate(() => {
-      host.stdio.stderr(`${errorLogDate(host)} [notice] 1#1: signal 15 (SIGTERM) received, exiting\n`)
-      host.exit(0)
-    })
-    const problem = needed[ownPort === 80 ? 'root' : 'unprivileged'].find(({ path }) => context.refusesWrite(path))
-    if (problem) {
-      const text = `${problem.call}() "${problem.path}" failed (30: Read-only file system)`
-      host.stdio.stderr(`${errorLogDate(host)} [emerg] 1#1: ${text}\nnginx: [emerg] ${text}\n`)
+    const refusal = 'is not simulated: of a configuration only listen and root are read, when the container starts'
+    stderr(`nginx: ${asked} ${signal}${signal && ' '}${refusal}\n`)
+    return 1
+  }
+  host.onTerminate(() => {
+    host.stdio.stderr(`${errorLogDate(host)} [notice] 1#1: signal 15 (SIGTERM) received, exiting\n`)
+    host.exit(0)
+  })
+  for (const [port, root] of config.sites) {
+    try {
+      serveSite(host, {
+        port,
+        documentRoot: root,
+        server: `nginx/${version}`,
+        files: () => asWorker(context.readOnlyFiles, workerUid),
+        errorPage,
+        accessLog: ({ method, path, headers }, { status, body }, client) =>
+          `${client} - - [${accessLogDate(host.clock.timestamp())}] "${method} ${path} HTTP/1.1" ${status} ${body.length} "-" "${headers['user-agent'] ?? '-'}" "-"\n`,
+      })
+    } catch {
+      host.stdio.stderr(
+        `nginx: [emerg] bind() to 0.0.0.0:${port} failed (98: Address already in use)\nnginx: [emerg] still could not bind()\n`,
+      )
       return 1
     }
-    for (const { port, root } of sites(host, ownPort)) {
-      try {
-        serveSite(host, {
-          port,
-          documentRoot: root,
-          server: `nginx/${version}`,
-          pages: root === '/usr/share/nginx/html' ? ownPages : {},
-          errorPage,
-          accessLog: ({ method, path, headers }, { status, body }, client) =>
-            `${client} - - [${accessLogDate(host.clock.timestamp())}] "${method} ${path} HTTP/1.1" ${status} ${body.length} "-" "${headers['user-agent'] ?? '-'}" "-"\n`,
-        })
-      } catch {
-        host.stdio.stderr(
-          `nginx: [emerg] bind() to 0.0.0.0:${port} failed (98: Address already in use)\nnginx: [emerg] still could not bind()\n`,
-        )
-        return 1
-      }
-    }
-    host.stdio.stderr(startLog(errorLogDate(host)))
-    await host.signal().wait()
-    return 0
   }
-
-/** What it has to write when it starts: a read-only root needs volumes there. */
-const needed = {
-  root: [
-    { call: 'mkdir', path: '/var/cache/nginx/client_temp' },
-    { call: 'open', path: '/run/nginx.pid' },
-  ],
-  unprivileged: [{ call: 'mkdir', path: '/tmp/proxy_temp' }],
-}
-
-/** The `server` blocks of mounted configuration; without any, the image's own. */
-function sites(host: Host, ownPort: number): { port: number; root: string }[] {
-  const paths = ['/etc/nginx/conf.d/default.conf', '/etc/nginx/nginx.conf']
-  for (const path of paths) {
-    const text = host.disk.readText(path)
-    if (text === undefined) continue
-    const root = /^\s*root\s+([^;\s]+);/m.exec(text)?.[1] ?? '/usr/share/nginx/html'
-    const ports = [...text.matchAll(/^\s*listen\s+(?:[\d.*]+:)?(\d+)[^;]*;/gm)].map((match) => Number(match[1]))
-    if (ports.length > 0) return [...new Set(ports)].map((port) => ({ port, root }))
-  }
-  return [{ port: ownPort, root: '/usr/share/nginx/html' }]
+  let problem: string | undefined
+  context.changeFiles((fs) => {
+    problem = createRuntimeFiles(fs, config, host.pid)
+  })
+  if (problem) return fail(problem)
+  host.setTitle(`nginx: master process ${argv.join(' ')}`)
+  const startWorker = () =>
+    host.processes.run('nginx: worker process', worker, {
+      quiet: true,
+      uid: context.uid || workerUid,
+      fs: () => asWorker(host.fs, workerUid),
+    })
+  let current = startWorker()
+  host.onSignal('HUP', () => {
+    current.kill()
+    current = startWorker()
+  })
+  host.stdio.stderr(startLog(errorLogDate(host)))
+  await host.signal().wait()
+  return 0
 }
 
 /** Like the image's /docker-entrypoint.sh: says what it configures, then runs the command. */
 const entrypoint: Behaviour = (argv, context) => async (host) => {
-  const command = argv[1] ?? ''
-  const behaviour = context.find(command)
-  if (!behaviour) {
-    host.stdio.stderr(`/docker-entrypoint.sh: 47: exec: ${command}: not found\n`)
-    return 127
-  }
-  if (command === 'nginx' || command === 'nginx-debug') host.stdio.stdout(entrypointLog)
-  return behaviour(argv.slice(1), context)(host)
+  if (argv[1] !== 'nginx' && argv[1] !== 'nginx-debug') return runCommandLine(argv, context)(host)
+  host.stdio.stdout(entrypointLog)
+  return nginx(argv.slice(1), context)(host)
 }
 
 function errorLogDate(host: Host): string {
@@ -136,9 +138,6 @@ function pages(folder: string): Readonly<Record<string, string>> {
   return { [`${folder}/index.html`]: welcomePage, [`${folder}/50x.html`]: errorPage(500, 'Error') }
 }
 
-/** The same for all servers: there may be thousands. */
-const ownPages = pages('')
-
 function defaultSite(port: number): string {
   return `server {
     listen       ${port};
@@ -152,21 +151,21 @@ function defaultSite(port: number): string {
 `
 }
 
-/** The master renames itself and its workers. */
-function processes(command: string): readonly string[] | undefined {
-  const own = command.replace(/^\S*docker-entrypoint\.sh /, '')
-  return /^nginx\b/.test(own) ? [`nginx: master process ${own}`, 'nginx: worker process'] : undefined
-}
-
 function image(repository: string, port: number): ImageBehaviour {
-  const nginx = nginxOn(port)
   return {
     repositories: [repository],
     userland: 'debian',
     commands: { nginx, 'nginx-debug': nginx, 'docker-entrypoint.sh': entrypoint },
-    processes,
+    binDirectory: '/usr/sbin',
     files: {
       ...pages('/usr/share/nginx/html'),
+      '/var/log/nginx': {},
+      ...Object.fromEntries(['fastcgi', 'scgi', 'uwsgi'].map((name) => [`/etc/nginx/${name}_params`, ''])),
+      '/var/cache/nginx': port === 80 ? {} : { uid: workerUid, mode: 0o775 },
+      '/etc/passwd': `${systemUsers}nginx:x:101:101:nginx user:/nonexistent:/bin/false\n`,
+      '/etc/group': `${systemGroups}nginx:x:101:\n`,
+      '/etc/nginx/mime.types': 'types {\n    text/html  html;\n}\n',
+      '/etc/nginx/nginx.conf': mainConfig(port !== 80),
       '/etc/nginx/conf.d/default.conf': defaultSite(port),
     },
     memoryBytes: 7 << 20,

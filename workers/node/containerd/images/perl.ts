@@ -6,7 +6,7 @@ const maxDigits = 20_000
 const msForTwoThousand = 4_000
 
 const perl: Behaviour = (argv, context) => async (host) => {
-  const { stdout, stderr } = context.streams ?? host.stdio
+  const { stdout, stderr } = host.stdio
   if (argv.includes('-v')) {
     stdout('\nThis is perl 5, version 34, subversion 0 (v5.34.0) built for x86_64-linux-gnu\n')
     return 0

@@ -85,22 +85,16 @@ export async function runRedis(
   log('* oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo')
   log('* Ready to accept connections tcp')
   context.chargeMemory(9 << 20)
-  if (leader) await follow(host, context, leader, values, log)
+  if (leader) await follow(host, leader, values, log)
   await host.signal().wait()
   return 0
 }
 
 /** Copies the leader's values, now and then. */
-async function follow(
-  host: Host,
-  context: ContainerContext,
-  leader: Leader,
-  values: Values,
-  log: (text: string) => void,
-): Promise<never> {
+async function follow(host: Host, leader: Leader, values: Values, log: (text: string) => void): Promise<never> {
   let connected = false
   for (;;) {
-    const copied = valuesIn((await askLeader(host, context, leader)) ?? '')
+    const copied = valuesIn((await askLeader(host, leader)) ?? '')
     if (copied) {
       if (!connected) log('* MASTER <-> REPLICA sync: Finished with success')
       values.clear()
@@ -111,8 +105,8 @@ async function follow(
   }
 }
 
-async function askLeader(host: Host, context: ContainerContext, { name, port }: Leader): Promise<string | undefined> {
-  const found = await lookUp(host, context, name)
+async function askLeader(host: Host, { name, port }: Leader): Promise<string | undefined> {
+  const found = await lookUp(host, name)
   if (!found.found) return undefined
   try {
     return (
@@ -125,15 +119,15 @@ async function askLeader(host: Host, context: ContainerContext, { name, port }: 
 }
 
 /** `redis-cli -h HOST -p PORT COMMAND…`. */
-const redisCli: Behaviour = (argv, context) => async (host) => {
-  const { stdout } = context.streams ?? host.stdio
+const redisCli: Behaviour = (argv) => async (host) => {
+  const { stdout } = host.stdio
   const option = (letter: string) => {
     const at = argv.indexOf(letter)
     return at < 0 ? undefined : argv[at + 1]
   }
   const name = option('-h') ?? '127.0.0.1'
   const words = argv.slice(1).filter((arg, i) => !['-h', '-p'].includes(arg) && !['-h', '-p'].includes(argv[i] ?? ''))
-  const found = await lookUp(host, context, name)
+  const found = await lookUp(host, name)
   const address = found.found ? found.addresses[0] : undefined
   const port = Number(option('-p') ?? 6379)
   if (address === undefined) {
@@ -144,7 +138,7 @@ const redisCli: Behaviour = (argv, context) => async (host) => {
   const ask = async (line: string): Promise<number> => {
     try {
       const answer = await host.network.call<Tcp>('tcp', target, { line })
-      stdout(`${showReply(decodeReply(answer.line), context.tty)}\n`)
+      stdout(`${showReply(decodeReply(answer.line), host.stdio.isTerminal)}\n`)
       return 0
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
@@ -154,9 +148,9 @@ const redisCli: Behaviour = (argv, context) => async (host) => {
   }
   if (words.length > 0)
     return ask(words.map((word) => (/^[^\s"']+$/.test(word) ? word : JSON.stringify(word))).join(' '))
-  const input = context.streams?.stdin ?? processInput(host, context.stdin)
+  const input = processInput(host, true)
   for (;;) {
-    if (context.tty) stdout(`${name}:${port}> `)
+    if (host.stdio.isTerminal) stdout(`${name}:${port}> `)
     const line = await input.readLine()
     if (line === undefined || /^\s*(exit|quit)\s*$/i.test(line)) return 0
     if (line.trim() !== '') await ask(line.trim())

@@ -81,10 +81,10 @@ const greeter: Behaviour = () => async (host) => {
 }
 
 /** nginx in front of that greeter, whom it finds by the name of its Service, or does not start. */
-const greeterFrontend: Behaviour = (argv, context) => async (host) => {
-  if (argv.includes('-s')) return context.signal(1, 'QUIT') ? 0 : 1
+const greeterFrontend: Behaviour = (argv) => async (host) => {
+  if (argv.includes('-s')) return host.processes.kill(1, 'QUIT')
   stopOnTerminate(host)
-  const found = await lookUp(host, context, 'hello')
+  const found = await lookUp(host, 'hello')
   if (!found.found) {
     host.stdio.stderr('nginx: [emerg] host not found in upstream "hello" in /etc/nginx/conf.d/frontend.conf:2\n')
     return 1

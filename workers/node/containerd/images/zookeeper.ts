@@ -3,18 +3,14 @@
 import type { Tcp } from '../../../protocols/http.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
-import { programOf } from '../shell/command.ts'
 import { lookUp } from '../shell/name-lookup.ts'
-import { ps } from '../shell/system-commands.ts'
-import type { Behaviour, ContainerContext, ImageBehaviour } from './behaviour.ts'
+import type { Behaviour, ImageBehaviour } from './behaviour.ts'
 import { listenTcp, stopOnTerminate } from './serve.ts'
 import { execute, readTree, type Tree } from './zookeeper-tree.ts'
 
 const clientPort = 2181
 const serverPort = 2888
 const timeoutMs = 2_000
-/** What stands for a signal: the server is a part of the shell that runs it. */
-const terminated = 'SIGTERM'
 
 /** `start-zookeeper --servers=3 --data_dir=…`: writes its configuration, then serves. */
 const startZookeeper: Behaviour = (argv, context) => async (host) => {
@@ -32,9 +28,10 @@ const startZookeeper: Behaviour = (argv, context) => async (host) => {
   host.disk.write(`${dataFolder}/myid`, `${Number(ordinal) + 1}\n`)
   host.disk.write(`${flag('conf_dir', '/opt/zookeeper/conf')}/zoo.cfg`, configuration(flag, dataFolder, servers))
   stopOnTerminate(host, '', 143)
+  host.setTitle(`${java} -Dzookeeper.root.logger=INFO,CONSOLE org.apache.zookeeper.server.quorum.QuorumPeerMain`)
   const log = (text: string) => host.stdio.stdout(`${logDate(host)} [myid:${Number(ordinal) + 1}] - INFO  ${text}\n`)
   const others = servers.filter((server) => server !== `${hostname}${suffix}`)
-  await serve(host, context, others, `${dataFolder}/tree`, log)
+  await serve(host, others, `${dataFolder}/tree`, log)
   return 0
 }
 
@@ -59,13 +56,7 @@ autopurge.purgeInteval=${flag('purge_interval', '12')}
 ${servers.map((server, i) => `server.${i + 1}=${server}:${ports}\n`).join('')}`
 }
 
-async function serve(
-  host: Host,
-  context: ContainerContext,
-  others: readonly string[],
-  file: string,
-  log: (text: string) => void,
-): Promise<void> {
+async function serve(host: Host, others: readonly string[], file: string, log: (text: string) => void): Promise<void> {
   let tree: Tree = readTree(host.disk.readText(file) ?? '') ?? { zxid: 0, nodes: {} }
   const take = (text: string): string => {
     const told = readTree(text)
@@ -78,12 +69,12 @@ async function serve(
   /** Tells the others what it knows and hears what they do; how many servers took part. */
   const agree = async (): Promise<number> => {
     const text = JSON.stringify(tree)
-    const answers = await Promise.all(others.map((other) => ask(host, context, other, serverPort, text)))
+    const answers = await Promise.all(others.map((other) => ask(host, other, serverPort, text)))
     for (const answer of answers) if (answer !== undefined) take(answer)
     return answers.filter((answer) => answer !== undefined).length + 1
   }
   const hasQuorum = async () => (await agree()) * 2 > others.length + 1
-  listenTcp(host, serverPort, (line) => (line === terminated ? host.exit(143) : take(line)))
+  listenTcp(host, serverPort, take)
   host.network.listen<Tcp>('tcp', clientPort, async (exchange) => {
     const { line } = exchange.request
     if (line === 'ruok' || line === '') {
@@ -105,14 +96,8 @@ function lost(line: string): string {
   return `KeeperErrorCode = ConnectionLoss for ${line.split(' ')[1] ?? '/'}`
 }
 
-async function ask(
-  host: Host,
-  context: ContainerContext,
-  name: string,
-  port: number,
-  line: string,
-): Promise<string | undefined> {
-  const found = await lookUp(host, context, name)
+async function ask(host: Host, name: string, port: number, line: string): Promise<string | undefined> {
+  const found = await lookUp(host, name)
   if (!found.found) return undefined
   try {
     return (await host.network.call<Tcp>('tcp', `${found.addresses[0]}:${port}`, { line }, { timeoutMs })).line
@@ -123,14 +108,14 @@ async function ask(
 }
 
 /** `zookeeper-ready PORT`: the probe of the tutorial. */
-const zookeeperReady: Behaviour = (argv, context) => async (host) =>
-  (await ask(host, context, '127.0.0.1', Number(argv[1] ?? clientPort), 'ruok')) === 'imok' ? 0 : 1
+const zookeeperReady: Behaviour = (argv) => async (host) =>
+  (await ask(host, '127.0.0.1', Number(argv[1] ?? clientPort), 'ruok')) === 'imok' ? 0 : 1
 
-const zkCli: Behaviour = (argv, context) => async (host) => {
-  const { stdout } = context.streams ?? host.stdio
+const zkCli: Behaviour = (argv) => async (host) => {
+  const { stdout } = host.stdio
   const line = argv.slice(1).join(' ')
   stdout('Connecting to localhost:2181\n')
-  const answer = await ask(host, context, '127.0.0.1', clientPort, line || 'ls /')
+  const answer = await ask(host, '127.0.0.1', clientPort, line || 'ls /')
   if (answer === undefined) {
     stdout('Exception in thread "main" KeeperErrorCode = ConnectionLoss\n')
     return 1
@@ -140,14 +125,6 @@ const zkCli: Behaviour = (argv, context) => async (host) => {
 }
 
 const java = '/usr/lib/jvm/java-8-openjdk-amd64/bin/java'
-
-/** The shell around the server ends with it. */
-const pkill: Behaviour = (argv, context) => async (host) => {
-  const pattern = argv.at(-1) ?? ''
-  if (!context.processes().some(({ command }) => command.includes(pattern))) return 1
-  await ask(host, context, '127.0.0.1', serverPort, terminated)
-  return 0
-}
 
 function logDate(host: Host): string {
   return host.clock.timestamp().slice(0, 19).replace('T', ' ').concat(',000')
@@ -160,12 +137,8 @@ export const zookeeperImage: ImageBehaviour = {
     'start-zookeeper': startZookeeper,
     'zookeeper-ready': zookeeperReady,
     'zkCli.sh': zkCli,
-    pkill,
-    ps: programOf(ps),
   },
-  processes: (command) =>
-    /start-zookeeper/.test(command)
-      ? [command, `${java} -Dzookeeper.root.logger=INFO,CONSOLE org.apache.zookeeper.server.quorum.QuorumPeerMain`]
-      : undefined,
+  binDirectory: '/usr/bin',
+  tools: ['pkill', 'ps'],
   memoryBytes: 180 << 20,
 }

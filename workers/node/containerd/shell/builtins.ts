@@ -2,7 +2,7 @@
 
 import { parseScript } from '../../../posix/grammar/parser.ts'
 import { unescapeFormat } from '../../../posix/tools/printf.ts'
-import type { Streams } from '../images/behaviour.ts'
+import type { Streams } from './command.ts'
 import { absolutePath } from './command.ts'
 import { isFolder, readFile } from './file-tree.ts'
 import { type Job, Leave, type ShellSession as Shell } from './shell-state.ts'

@@ -1,6 +1,18 @@
 // What a command of the shell gets: its surroundings and its streams.
-import type { Host } from '../../../simulation/host.ts'
-import type { Behaviour, ContainerContext, Input, Streams } from '../images/behaviour.ts'
+import type { Host, Program } from '../../../simulation/host.ts'
+
+export type Input = { readLine(): Promise<string | undefined>; readAll(): Promise<string> }
+export type Streams = { readonly stdin: Input; stdout(text: string): void; stderr(text: string): void }
+export type Behaviour = (argv: readonly string[], context: ContainerContext) => Program
+
+export type ContainerContext = {
+  readonly tty: boolean
+  readonly workingDir: string
+  readonly isInit: boolean
+  /** Undefined: the process's own streams. */
+  readonly streams: Streams | undefined
+  find(command: string): Behaviour | undefined
+}
 
 export type CommandScope = Streams & {
   readonly host: Host
@@ -74,7 +86,7 @@ export function programOf(command: ShellCommand): Behaviour {
   return (argv, container) => async (host) => {
     if (container.isInit) host.onTerminate(() => {})
     const streams = container.streams ?? {
-      stdin: processInput(host, container.stdin || !container.isInit),
+      stdin: processInput(host, true),
       stdout: host.stdio.stdout,
       stderr: host.stdio.stderr,
     }

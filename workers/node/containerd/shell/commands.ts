@@ -1,5 +1,5 @@
 // The everyday commands of busybox and of a Debian base system, by name.
-import type { Behaviour, Userland } from '../images/behaviour.ts'
+import type { Behaviour } from './command.ts'
 import { programOf, type ShellCommand } from './command.ts'
 import * as files from './file-commands.ts'
 import * as network from './network-commands.ts'
@@ -19,7 +19,6 @@ const common: Readonly<Record<string, ShellCommand>> = {
   cat: files.cat,
   chmod: files.chmod,
   chown: files.chmod,
-  chroot: system.chroot,
   cmp: lateTool(async () => (await import('../../../posix/tools/cmp.ts')).cmp),
   cp: files.cp,
   cut: text.cut,
@@ -39,13 +38,10 @@ const common: Readonly<Record<string, ShellCommand>> = {
   gzip: lateTool(async () => (await import('../../../posix/tools/gzip.ts')).gzip),
   head: text.head,
   hostname: system.hostname,
-  id: system.id,
-  kill: system.kill,
   ls: files.ls,
   md5sum: lateTool(async () => (await import('../../../posix/tools/checksum.ts')).md5sum),
   mkdir: files.mkdir,
   mv: files.mv,
-  nproc: system.nproc,
   od: lateTool(async () => (await import('../../../posix/tools/od.ts')).od),
   printenv: system.printenv,
   printf: text.printf,
@@ -58,7 +54,6 @@ const common: Readonly<Record<string, ShellCommand>> = {
   sha256sum: lateTool(async () => (await import('../../../posix/tools/checksum.ts')).sha256sum),
   sleep: system.sleep,
   sort: text.sort,
-  sync: system.succeed,
   tac: lateTool(async () => (await import('../../../posix/tools/text-filters.ts')).tac),
   tail: text.tail,
   tar,
@@ -72,40 +67,31 @@ const common: Readonly<Record<string, ShellCommand>> = {
   uniq: text.uniq,
   wc: text.wc,
   which: system.which,
-  whoami: system.whoami,
   yes: system.yes,
   zcat: lateTool(async () => (await import('../../../posix/tools/gzip.ts')).zcat),
 }
 
 const busyboxOnly: Readonly<Record<string, ShellCommand>> = {
   hexdump: lateTool(async () => (await import('../../../posix/tools/xxd.ts')).hexdump),
-  ip: async (args, scope) => (await scope.host.load(() => import('./ip-command.ts'))).ip(args, scope),
   nc: network.nc,
   nslookup: network.nslookup,
   ping: network.ping,
-  ps: system.ps,
   wget: network.wget,
   xxd: lateTool(async () => (await import('../../../posix/tools/xxd.ts')).xxd),
 }
 
 const debianOnly: Readonly<Record<string, ShellCommand>> = {
-  apt: system.apt,
-  'apt-get': system.apt,
+  dig: network.dig,
   curl: network.curl,
   getent: network.getent,
-}
-
-const shells: Readonly<Record<Exclude<Userland, 'none'>, readonly string[]>> = {
-  busybox: ['sh', 'ash'],
-  debian: ['sh', 'bash', 'dash'],
 }
 
 const behaviours = new Map<ShellCommand, Behaviour>()
 
 /** Undefined when that userland has no such command. */
-export function findCommand(name: string, userland: Exclude<Userland, 'none'>): Behaviour | undefined {
-  if (shells[userland].includes(name)) return shellBehaviour
-  const own = userland === 'busybox' ? busyboxOnly : debianOnly
+export function findCommand(name: string): Behaviour | undefined {
+  if (/^(|a|ba|da)sh$/.test(name)) return shellBehaviour
+  const own = Object.hasOwn(busyboxOnly, name) ? busyboxOnly : debianOnly
   const command = Object.hasOwn(common, name) ? common[name] : Object.hasOwn(own, name) ? own[name] : undefined
   if (!command) return undefined
   const known = behaviours.get(command) ?? programOf(command)

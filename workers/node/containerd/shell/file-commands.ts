@@ -37,7 +37,7 @@ export const ls: ShellCommand = (args, scope) => {
       const clean = name.replace(/(.)\/$/, '$1')
       const size = byteLength(readFile(scope, `${folder}/${clean}`) ?? '')
       const path = absolutePath(scope.cwd, clean.startsWith('/') ? clean : `${folder}/${clean}`)
-      const { uid, gid } = scope.container.ownerOf(path)
+      const { uid, gid } = scope.host.fs.lstat(path)
       // A folder whose group is the volume's own is open to that group, and hands it on.
       const isShared = gid !== 0 && uid === 0
       const kind = name.endsWith('/') ? (isShared ? 'drwxrwsrwx' : 'drwxr-xr-x') : '-rw-r--r--'
@@ -83,10 +83,7 @@ export const rm: ShellCommand = (args, scope) => {
   return eachPath(args, scope, 'rm', (path) => {
     if (!exists(scope, path)) return flags.includes('f') ? undefined : noSuchFile
     if (isFolder(scope, path) && !/[rR]/.test(flags)) return 'is a directory'
-    const refusal = scope.container.refusesWrite(absolutePath(scope.cwd, path))
-    if (refusal !== undefined) return refusal
-    removeTree(scope, path)
-    return undefined
+    return removeTree(scope, path)
   })
 }
 

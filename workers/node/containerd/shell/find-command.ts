@@ -1,6 +1,6 @@
 // find: files by name, path, kind and depth, to tell or to delete.
 import { matchesPattern } from '../../../posix/grammar/pattern.ts'
-import { absolutePath, type CommandScope } from './command.ts'
+import type { CommandScope } from './command.ts'
 import { exists, isFolder, listFolder, removeTree } from './file-tree.ts'
 
 const options = ['-name', '-path', '-type', '-mindepth', '-maxdepth']
@@ -27,12 +27,12 @@ export function find(args: readonly string[], scope: CommandScope): number {
       const found = matching(scope, place, 0, wanted)
       // What is in a folder goes before the folder.
       for (const path of deletes ? found.reverse() : found) {
-        const refusal = deletes ? scope.container.refusesWrite(absolutePath(scope.cwd, path)) : undefined
+        const refusal = deletes ? removeTree(scope, path) : undefined
         if (!deletes) scope.stdout(`${path}\n`)
         else if (refusal !== undefined) {
           scope.stderr(`find: ${path}: ${refusal}\n`)
           status = 1
-        } else removeTree(scope, path)
+        }
       }
     } else {
       scope.stderr(`find: ${place}: No such file or directory\n`)

@@ -3,7 +3,6 @@ import { addressIn } from '../../../posix/hosts-file.ts'
 import type { Dns, DnsResponse } from '../../../protocols/dns.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
-import type { ContainerContext } from '../images/behaviour.ts'
 
 export type Lookup =
   | { readonly found: true; readonly name: string; readonly addresses: readonly string[]; readonly server: string }
@@ -20,16 +19,17 @@ function isAddress(name: string): boolean {
   return /^\d+\.\d+\.\d+\.\d+$/.test(name)
 }
 
-export async function lookUp(host: Host, container: ContainerContext, name: string): Promise<Lookup> {
+export async function lookUp(host: Host, name: string): Promise<Lookup> {
   if (isAddress(name)) return { found: true, name, addresses: [name], server: '' }
   if (name === 'localhost') return { found: true, name, addresses: ['127.0.0.1'], server: '' }
-  const known = addressIn(container.file('/etc/hosts') ?? '', name)
+  const known = addressIn(host.fs.tryRead('/etc/hosts') ?? '', name)
   if (known !== undefined) return { found: true, name, addresses: [known], server: '' }
-  return askServers(host, container, name, candidates(container, name))
+  return askServers(host, name, candidates(host, name))
 }
 
 /** With fewer dots than ndots the search domains come first. */
-export function candidates({ sandbox: { dns } }: ContainerContext, name: string): string[] {
+export function candidates(host: Host, name: string): string[] {
+  const dns = dnsOf(host)
   if (name.endsWith('.')) return [name.slice(0, -1)]
   const ndots = Number(dns.options.find((option) => option.startsWith('ndots:'))?.slice(6) ?? 1)
   const searched = dns.searches.map((domain) => `${name}.${domain}`)
@@ -39,11 +39,10 @@ export function candidates({ sandbox: { dns } }: ContainerContext, name: string)
 /** Asks for one name after the other until one is known. */
 export async function askServers(
   host: Host,
-  { sandbox: { dns } }: ContainerContext,
   asked: string,
   names: readonly string[],
+  server = dnsOf(host).servers[0],
 ): Promise<Lookup> {
-  const server = dns.servers[0]
   if (server === undefined) return { found: false, reason: 'no-server', server: '', name: asked }
   for (const name of names) {
     const answer = await ask(host, server, name)
@@ -61,4 +60,10 @@ async function ask(host: Host, server: string, question: string): Promise<DnsRes
     if (!(error instanceof NetworkError)) throw error
     return error.code === 'refused' ? 'no-server' : 'timeout'
   }
+}
+
+export function dnsOf({ fs }: Host): Record<'servers' | 'searches' | 'options', string[]> {
+  const lines = (fs.tryRead('/etc/resolv.conf') ?? '').split('\n').map((line) => line.split(/\s+/))
+  const values = (key: string) => lines.flatMap(([first, ...rest]) => (first === key ? rest : []))
+  return { servers: values('nameserver'), searches: values('search'), options: values('options') }
 }

@@ -4,7 +4,7 @@ import { nginxStatusText } from '../../../protocols/http-status.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
 import type { CommandScope, ShellCommand } from './command.ts'
 import { writeFile } from './file-tree.ts'
-import { askServers, candidates, lookUp } from './name-lookup.ts'
+import { askServers, candidates, dnsOf, lookUp } from './name-lookup.ts'
 
 type Url = { readonly isSecure: boolean; readonly host: string; readonly port: number; readonly path: string }
 type Fetched =
@@ -30,8 +30,8 @@ async function fetchUrl(
   request: { readonly method: string; readonly body: string; readonly headers: Readonly<Record<string, string>> },
   timeoutMs: number | undefined,
 ): Promise<Fetched> {
-  const { host, container } = scope
-  const found = await lookUp(host, container, url.host)
+  const { host } = scope
+  const found = await lookUp(host, url.host)
   if (!found.found) return { type: 'unresolved' }
   const address = `${found.addresses[0]}:${url.port}`
   try {
@@ -196,24 +196,20 @@ export const curl: ShellCommand = async (args, scope) => {
 export const nslookup: ShellCommand = async (args, scope) => {
   const { rest } = options(args, [])
   const [name = '', server] = rest
-  const { container, host } = scope
-  const asked = server ?? container.sandbox.dns.servers[0]
+  const { host } = scope
+  const asked = server ?? dnsOf(host).servers[0]
   if (asked === undefined) {
     scope.stderr(`;; connection timed out; no servers could be reached\n`)
     return 1
   }
-  const inner =
-    server === undefined
-      ? container
-      : { ...container, sandbox: { ...container.sandbox, dns: { ...container.sandbox.dns, servers: [server] } } }
-  const answer = await askServers(host, inner, name, candidates(inner, name))
+  const answer = await askServers(host, name, candidates(host, name), server)
   if (!answer.found && answer.reason !== 'no-such-name') {
     scope.stdout(';; connection timed out; no servers could be reached\n\n')
     return 1
   }
   scope.stdout(`Server:\t\t${asked}\nAddress:\t${asked}:53\n\n`)
   if (!answer.found) {
-    scope.stdout(`** server can't find ${candidates(inner, name)[0] ?? name}: NXDOMAIN\n\n`)
+    scope.stdout(`** server can't find ${candidates(host, name)[0] ?? name}: NXDOMAIN\n\n`)
     return 1
   }
   scope.stdout(`${answer.addresses.map((address) => `Name:\t${answer.name}\nAddress: ${address}\n`).join('')}\n`)
@@ -221,12 +217,10 @@ export const nslookup: ShellCommand = async (args, scope) => {
 }
 
 /** `dig [@SERVER] [+short] NAME`: asks for that very name, without search domains. */
-export const dig: ShellCommand = async (args, { host, container, stdout }) => {
-  const server = args.find((arg) => arg.startsWith('@'))?.slice(1) ?? container.sandbox.dns.servers[0]
+export const dig: ShellCommand = async (args, { host, stdout }) => {
+  const server = args.find((arg) => arg.startsWith('@'))?.slice(1) ?? dnsOf(host).servers[0]
   const name = args.find((arg) => !/^[-+@]/.test(arg) && !/^(A|AAAA|ANY|IN)$/i.test(arg)) ?? '.'
-  const { sandbox } = container
-  const asked = { ...container, sandbox: { ...sandbox, dns: { ...sandbox.dns, servers: server ? [server] : [] } } }
-  const answer = await askServers(host, asked, name, [name.replace(/\.$/, '')])
+  const answer = await askServers(host, name, [name.replace(/\.$/, '')], server)
   if (!answer.found && answer.reason !== 'no-such-name') {
     stdout(';; communications error: timed out\n;; no servers could be reached\n')
     return 9
@@ -257,7 +251,7 @@ ${answers === '' ? '' : `;; ANSWER SECTION:\n${answers}\n`};; SERVER: ${server}#
 /** `getent hosts NAME`. */
 export const getent: ShellCommand = async ([database, name = ''], scope) => {
   if (database !== 'hosts' && database !== 'ahosts') return 1
-  const answer = await lookUp(scope.host, scope.container, name)
+  const answer = await lookUp(scope.host, name)
   if (!answer.found) return 2
   for (const address of answer.addresses) scope.stdout(`${address.padEnd(15)} ${answer.name}\n`)
   return 0
@@ -266,10 +260,10 @@ export const getent: ShellCommand = async ([database, name = ''], scope) => {
 /** nc: -z only looks whether somebody listens; -l listens and writes what it hears; else it sends its input. */
 export const nc: ShellCommand = async (args, scope) => {
   const { flags, values, rest } = options(args, ['w', 'p'])
-  const { host, container } = scope
+  const { host } = scope
   if (flags.has('l')) return listen(scope, Number(values.get('p') ?? rest.at(-1)))
   const [name = '', port = ''] = rest
-  const found = await lookUp(host, container, name)
+  const found = await lookUp(host, name)
   if (!found.found) {
     scope.stderr(`nc: bad address '${name}'\n`)
     return 1

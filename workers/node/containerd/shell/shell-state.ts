@@ -2,8 +2,7 @@
 
 import type { Command, Script } from '../../../posix/grammar/syntax.ts'
 import type { Host } from '../../../simulation/host.ts'
-import type { ContainerContext, Streams } from '../images/behaviour.ts'
-import type { CommandScope } from './command.ts'
+import type { CommandScope, ContainerContext, Streams } from './command.ts'
 
 /** `exit`, `return`, `break` and `continue` on their way out. */
 export class Leave extends Error {

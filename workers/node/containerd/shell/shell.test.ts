@@ -1,69 +1,39 @@
 import { describe, expect, it } from 'vitest'
+import { adminPrograms } from '../../../os/admin/catalog.ts'
+import { bindOf, mount } from '../../../os/fs/mounts.ts'
 import type { Http } from '../../../protocols/http.ts'
 import type { KubeApi } from '../../../protocols/kube-api.ts'
 import type { Program } from '../../../simulation/host.ts'
 import { Simulation } from '../../../simulation/simulation.ts'
 import { settle } from '../../../simulation/testing/settle.ts'
-import type { ContainerContext } from '../images/behaviour.ts'
-import { behaviourOf } from '../images/images.ts'
-import { findCommand } from './commands.ts'
-import { shellBehaviour } from './shell.ts'
+import { busybox, userlands } from '../image-contents.ts'
+import { containerTool } from './catalog.ts'
+import { runTool } from './run-tool.ts'
 
 type Result = { stdout: string; stderr: string; code: number | undefined; seconds: number }
 
 /** Runs a script as the first process of a busybox container; `terminateAt` sends SIGTERM after that many seconds. */
 async function sh(
   script: string,
-  {
-    forSeconds = 60,
-    terminateAt = 0,
-    flags = '-c',
-    ports = [] as number[],
-    beside = undefined as Program | undefined,
-  } = {},
+  { forSeconds = 60, terminateAt = 0, flags = '-c', beside = undefined as Program | undefined } = {},
 ): Promise<Result> {
   const simulation = new Simulation({ seed: 1, settle })
   const machine = simulation.addMachine(
     { name: 'worker-1', address: '192.168.1.101', cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 1e11 },
-    new Map(),
+    adminPrograms,
+    userlands.busybox(busybox),
   )
   machine.powerOn()
   if (beside) machine.start('beside', beside)
-  const context: ContainerContext = {
-    sandbox: {
-      metadata: { name: 'p', uid: 'u', namespace: 'default', attempt: 0 },
-      hostname: 'p',
-      labels: {},
-      annotations: {},
-      hostNetwork: false,
-      dns: { servers: [], searches: [], options: [] },
-      hosts: [],
-    },
-    ports,
-    stdin: false,
-    tty: false,
-    workingDir: '/',
-    isInit: true,
-    memoryLimitBytes: 0,
-    streams: undefined,
-    refusesWrite: (path) => (path.startsWith('/etc/config') ? 'Read-only file system' : undefined),
-    mountedFolders: () => ['/srv/data/demo'],
-    image: 'docker.io/library/busybox:1.37',
-    signal: (pid) => pid === 1,
-    user: { uid: 0, gid: 0, groups: [] },
-    ownerOf: () => ({ uid: 0, gid: 0 }),
-    processes: () => [{ pid: 1, uid: 0, command: 'sh' }],
-    paths: () => ['/etc/hosts', '/srv/www/index.html'],
-    file: (path) => (path === '/etc/hosts' ? '127.0.0.1\tlocalhost\n' : undefined),
-    chargeMemory: () => {},
-    chargeCpu: () => {},
-    find: (command) =>
-      findCommand(command.replace(/^.*\//, ''), behaviourOf('docker.io/library/busybox').userland as 'busybox'),
-  }
+  const { disk } = machine
+  for (const path of ['/etc/config/', '/srv/data/demo/', '/srv/www/index.html']) disk.install(path, '')
+  disk.install('/etc/hosts', '127.0.0.1\tlocalhost\n')
+  mount(disk.fs, '/etc/config', bindOf(disk.fs.locate('/etc/config'), true))
   const result: Result = { stdout: '', stderr: '', code: undefined, seconds: 0 }
-  const process = machine.start('sh', shellBehaviour(['sh', flags, script], context), {
+  const process = machine.start('sh', (host) => runTool(host, 'sh'), {
     env: { HOME: '/root', GREETING: 'ahoy' },
-    root: '/root-of-p',
+    args: [flags, script],
+    container: { pids: { lastPid: 0 }, hostname: 'p', program: containerTool },
     stdout: (text) => {
       result.stdout += text
     },
@@ -94,11 +64,10 @@ describe('the shell of containers', () => {
     )
   })
 
-  it('says where the programs of a machine are run, as chroot does not get there', async () => {
+  it('cannot chroot into a directory that is not mounted', async () => {
     expect(await sh('chroot /host')).toMatchObject({
       code: 125,
-      stderr:
-        "chroot: not simulated here: read the machine's files under /host, and run its programs with ssh worker-1 COMMAND\n",
+      stderr: "chroot: cannot change root directory to '/host': No such file or directory\n",
     })
   })
 

@@ -14,8 +14,8 @@ import {
   expandWord,
 } from '../../../posix/grammar/word-expansion.ts'
 import type { Host } from '../../../simulation/host.ts'
-import type { Behaviour, Streams } from '../images/behaviour.ts'
 import { builtins } from './builtins.ts'
+import type { Behaviour, Streams } from './command.ts'
 import { absolutePath, type CommandScope, processInput, textInput } from './command.ts'
 import { listFolder, readFile, writeFile } from './file-tree.ts'
 import { type Job, Leave, type ShellSession, type ShellState } from './shell-state.ts'
@@ -435,7 +435,7 @@ export class Shell implements Expander, ShellSession {
   /** Gives the rest of the world its turn now and then. */
   async #pause(): Promise<void> {
     if (++this.#steps % builtinsPerPause !== 0) return
-    this.state.container.chargeCpu(busyMillis)
+    this.state.host.chargeCpu(busyMillis)
     await this.state.host.clock.sleep(pauseMs)
   }
 }
@@ -482,7 +482,7 @@ export const shellBehaviour: Behaviour = (argv, context) => async (host) => {
   while (options[0]?.startsWith('-') && options[0] !== '-' && !flags.includes('c'))
     flags.push(...(options.shift() ?? '').slice(1))
   const streams: Streams = context.streams ?? {
-    stdin: processInput(host, context.stdin || !context.isInit),
+    stdin: processInput(host, true),
     stdout: host.stdio.stdout,
     stderr: host.stdio.stderr,
   }

@@ -17,7 +17,7 @@ export const sleep: ShellCommand = async (args, scope) => {
     scope.stderr('sleep: missing operand\n')
     return 1
   }
-  scope.container.chargeCpu(1)
+  scope.host.chargeCpu(1)
   if (seconds === Number.POSITIVE_INFINITY) await scope.host.signal().wait()
   else await scope.host.clock.sleep(seconds * 1000)
   return 0
@@ -110,8 +110,9 @@ const says =
     return 0
   }
 
-export const hostname = says(({ container, host }, args) => {
-  const { hostname: name, domain } = container.sandbox
+export const hostname = says(({ host }, args) => {
+  const name = host.hostname
+  const domain = new RegExp(`^${host.address}\t[^.\t\n]+\\.(\\S+)`, 'm').exec(host.fs.tryRead('/etc/hosts') ?? '')?.[1]
   if (args.includes('-i') || args.includes('-I')) return host.address
   if (args.includes('-d')) return domain ?? ''
   if (args.includes('-s')) return name.replace(/\..*/, '')
@@ -119,81 +120,20 @@ export const hostname = says(({ container, host }, args) => {
     ? `${name}.${domain}`
     : name
 })
-export const whoami: ShellCommand = (_, { container, stdout, stderr }) => {
-  const { uid } = container.user
-  if (uid === 0) stdout('root\n')
-  else stderr(`whoami: unknown uid ${uid}\n`)
-  return uid === 0 ? 0 : 1
-}
 
-/** -u and -g show one number. */
-export const id = says(({ container: { user } }, args) => {
-  if (args.includes('-u')) return `${user.uid}`
-  if (args.includes('-g')) return `${user.gid}`
-  const named = (number: number) => (number === 0 ? '0(root)' : `${number}`)
-  const groups = [...new Set([user.gid, ...user.groups])].sort((a, b) => a - b)
-  return `uid=${named(user.uid)} gid=${named(user.gid)} groups=${groups.map(named).join(',')}`
-})
-
-/** Busybox' ps, which shows all that it sees whatever it is asked for. */
-export const ps: ShellCommand = (args, { container, stdout }) => {
-  const all = [...container.processes()]
-  const last = all.at(-1)
-  // As a part of a shell it has no process of its own.
-  if (last && !/^ps\b/.test(last.command))
-    all.push({ pid: last.pid + 1, uid: container.user.uid, command: ['ps', ...args].join(' ') })
-  stdout('PID   USER     TIME  COMMAND\n')
-  for (const { pid, uid, command } of all)
-    stdout(`${String(pid).padStart(5)} ${(uid === 0 ? 'root' : String(uid)).padEnd(8)}  0:00 ${command}\n`)
-  return 0
-}
-export const nproc = says(({ host }) => `${Math.floor(host.machine.cpuMillis / 1000)}`)
 export const arch = says(() => 'x86_64')
-export const uname = says(({ container }, args) =>
+export const uname = says(({ host }, args) =>
   args.includes('-a')
-    ? `Linux ${container.sandbox.hostname} 6.12.48-amd64 #1 SMP PREEMPT_DYNAMIC x86_64 GNU/Linux`
+    ? `Linux ${host.hostname} 6.12.48-amd64 #1 SMP PREEMPT_DYNAMIC x86_64 GNU/Linux`
     : args.includes('-r')
       ? '6.12.48-amd64'
       : args.includes('-n')
-        ? container.sandbox.hostname
+        ? host.hostname
         : args.includes('-m')
           ? 'x86_64'
           : 'Linux',
 )
 export const pwd = says(({ cwd }) => cwd)
-
-/** `chroot /host`, as it is typed on a node: the machine's files are there to be read, its programs are not run from here. */
-export const chroot: ShellCommand = ([folder = ''], { host, stderr }) => {
-  stderr(
-    `chroot: not simulated here: read the machine's files under ${folder || '/host'}, and run its programs with ssh ${host.machine.name} COMMAND\n`,
-  )
-  return 125
-}
-
-/** apt and apt-get of an image without lists of packages, where nothing leads to the internet. */
-export const apt: ShellCommand = (args, { container, stdout, stderr }) => {
-  const [command = '', ...packages] = args.filter((arg) => !arg.startsWith('-'))
-  if (command === 'update') {
-    stdout(`Ign:1 http://deb.debian.org/debian stable InRelease
-Err:1 http://deb.debian.org/debian stable InRelease
-  Temporary failure resolving 'deb.debian.org'
-Reading package lists...
-`)
-    stderr(`W: Failed to fetch http://deb.debian.org/debian/dists/stable/InRelease  Temporary failure resolving 'deb.debian.org'
-W: Some index files failed to download. They have been ignored, or old ones used instead.
-`)
-    return 0
-  }
-  if (command !== 'install') {
-    stderr(`E: Invalid operation ${command}\n`)
-    return 100
-  }
-  stdout('Reading package lists...\nBuilding dependency tree...\nReading state information...\n')
-  const missing = packages.filter((name) => container.find(name) === undefined)
-  for (const name of packages) if (!missing.includes(name)) stdout(`${name} is already the newest version.\n`)
-  for (const name of missing) stderr(`E: Unable to locate package ${name}\n`)
-  return missing.length === 0 ? 0 : 100
-}
 
 export const which: ShellCommand = (args, { container, stdout }) => {
   const missing = args.filter((name) => container.find(name) === undefined)
@@ -204,30 +144,9 @@ export const which: ShellCommand = (args, { container, stdout }) => {
 export const succeed: ShellCommand = () => 0
 export const fail: ShellCommand = () => 1
 
-const signals: Readonly<Record<string, string>> = { 1: 'HUP', 2: 'INT', 3: 'QUIT', 9: 'KILL', 15: 'TERM' }
-
-/** `kill 1`, `kill -9 7`, `kill -s HUP 7`. */
-export const kill: ShellCommand = (args, { container, stderr }) => {
-  const [first = '', ...rest] = args
-  const given = first === '-s' ? (rest.shift() ?? '') : first.startsWith('-') ? first.slice(1) : 'TERM'
-  const pids = first.startsWith('-') ? rest : args
-  if (pids.length === 0) {
-    stderr('kill: you need to specify whom to kill\n')
-    return 1
-  }
-  let status = 0
-  for (const pid of pids) {
-    const isThere = /^\d+$/.test(pid) && container.signal(Number(pid), signals[given] ?? given.replace(/^SIG/, ''))
-    if (isThere) continue
-    stderr(`kill: can't kill pid ${pid}: No such process\n`)
-    status = 1
-  }
-  return status
-}
-
 /** Keeps a processor busy; what it writes is thinned out to a line a second. */
 export const yes: ShellCommand = async ([word = 'y'], scope) => {
-  scope.container.chargeCpu(1000)
+  scope.host.chargeCpu(1000)
   for (;;) {
     scope.stdout(`${word}\n`)
     await scope.host.clock.sleep(1000)

@@ -1,6 +1,7 @@
 // One node with a kubelet and a container runtime, an image registry, and a fake API server.
 
 import { registry } from '../../../addons/registry/main.ts'
+import { adminPrograms } from '../../../os/admin/catalog.ts'
 import { installService } from '../../../os/systemd/install-service.ts'
 import { Simulation } from '../../../simulation/simulation.ts'
 import { settle } from '../../../simulation/testing/settle.ts'
@@ -32,10 +33,7 @@ export function nodeWorld({ podCidr = '10.244.1.0/24', seed = 1 } = {}) {
   )
   const worker = simulation.addMachine(
     spec('worker-1', '192.168.1.101'),
-    new Map([
-      ['containerd', containerd],
-      ['kubelet', kubelet],
-    ]),
+    new Map([...adminPrograms, ['containerd', containerd], ['kubelet', kubelet]]),
   )
   const remote = simulation.addMachine(spec('registry', '203.0.113.10'), new Map([['registry', registry]]))
   installService(control, { name: 'kube-apiserver', executable: 'kube-apiserver', args: [], restartMs: 1000 })

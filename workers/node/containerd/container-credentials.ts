@@ -1,0 +1,49 @@
+// The user and capabilities of a container's processes.
+import type { Credentials } from '../../os/fs/credentials.ts'
+import type { FileSystem } from '../../os/fs/file-system.ts'
+import { capabilityNames } from '../../os/kernel/capabilities.ts'
+import { findGroup, findUser } from '../../os/users/accounts.ts'
+import type { ContainerConfig } from '../../protocols/cri.ts'
+import type { StoredImage } from './image-store.ts'
+
+const defaultCapabilities =
+  'CHOWN DAC_OVERRIDE FOWNER FSETID KILL SETGID SETUID SETPCAP NET_BIND_SERVICE NET_RAW SYS_CHROOT MKNOD AUDIT_WRITE SETFCAP'.split(
+    ' ',
+  )
+
+export const defaultCredentials: Credentials = { uid: 0, gid: 0, groups: [], capabilities: defaultCapabilities }
+
+/** `fs` holds the image's /etc/passwd. */
+export function containerCredentials(fs: FileSystem, config: ContainerConfig, image: StoredImage): Credentials {
+  const { user, capabilities, noNewPrivileges, confinement } = config
+  if (!user && !capabilities && !noNewPrivileges && !confinement && !image.config.User) return defaultCredentials
+  const [name = '', group = ''] = `${user?.uid ?? image.config.User ?? 0}`.split(':')
+  const account = findUser(fs, name)
+  const denied = confinement?.deniedWrites.map(globToRegExp)
+  return {
+    uid: account?.uid ?? (Number(name) || 0),
+    gid: user?.gid ?? findGroup(fs, group)?.gid ?? (Number(group) || account?.gid || 0),
+    groups: user?.groups ?? [],
+    capabilities: boundingSet(capabilities ?? {}),
+    noNewPrivileges,
+    deniesWrite: denied && ((path) => denied.some((pattern) => pattern.test(path))),
+  }
+}
+
+/** Like containerd: `ALL` applies first, then single additions, then single removals. */
+function boundingSet({ add = [], drop = [] }: NonNullable<ContainerConfig['capabilities']>): string[] {
+  const has = (list: readonly string[], name: string) =>
+    list.some((one) => one.toUpperCase().replace(/^CAP_/, '') === name)
+  const base = has(drop, 'ALL') ? [] : has(add, 'ALL') ? capabilityNames : defaultCapabilities
+  return capabilityNames.filter((name) => (base.includes(name) || has(add, name)) && !has(drop, name))
+}
+
+/** In an AppArmor rule, `*` stays within a directory and `**` does not. */
+function globToRegExp(pattern: string): RegExp {
+  const parts = pattern
+    .split(/(\*+)/)
+    .map((part) =>
+      part === '*' ? '[^/]*' : part.startsWith('*') ? '.*' : part.replaceAll(/[.+?^${}()|[\]\\]/g, '\\$&'),
+    )
+  return new RegExp(`^${parts.join('')}$`)
+}

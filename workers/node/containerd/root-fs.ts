@@ -1,0 +1,73 @@
+// Assembles a container's root file system: a writable layer over the image, /dev, /proc, /sys and the volumes.
+import { attempt, ErrnoError } from '../../os/fs/errno.ts'
+import type { FileSystem } from '../../os/fs/file-system.ts'
+import { underlay } from '../../os/fs/image.ts'
+import type { Inode } from '../../os/fs/inode.ts'
+import { bindOf, mount, newMountNamespace, tmpfs } from '../../os/fs/mounts.ts'
+import { dirname } from '../../os/fs/path.ts'
+import { devices } from '../../os/fs/skeleton.ts'
+import type { Mount } from '../../protocols/cri.ts'
+import type { HostDisk } from '../../simulation/host.ts'
+
+/** A failure to set up the container's first process, in runc's words. */
+export class InitError extends Error {}
+
+export type RootSpec = {
+  /** The writable layer on the node. */
+  readonly path: string
+  readonly image: Inode
+  readonly mounts: readonly Mount[]
+  readonly workingDir: string
+  readonly readOnly: boolean
+  assumeProgram(command: string): string | undefined
+  mountKernelFiles(fs: FileSystem): void
+}
+
+const deviceBytes = 64 * 2 ** 20
+
+export function buildRootFs(node: HostDisk, spec: RootSpec): FileSystem {
+  const fs = step('error preparing rootfs', () => {
+    node.write(`${spec.path}/`, '')
+    const layer = node.fs.locate(spec.path).inode
+    underlay(layer, spec.image)
+    const view = newMountNamespace(node.fs, layer, spec.assumeProgram)
+    for (const path of ['/dev', '/proc', '/sys']) view.mkdir(path, { recursive: true })
+    spec.mountKernelFiles(view)
+    mount(view, '/dev', tmpfs(deviceBytes, devices.overlay()))
+    mount(view, '/dev/shm', { ...tmpfs(deviceBytes), source: 'shm' })
+    return view
+  })
+  const outermostFirst = spec.mounts.toSorted((a, b) => a.containerPath.length - b.containerPath.length)
+  const readOnly = outermostFirst.flatMap((one) => {
+    step(`error mounting "${one.hostPath}" to rootfs at "${one.containerPath}"`, () => bindVolume(node, fs, one))
+    return one.readonly ? [fs.locate(one.containerPath).mount] : []
+  })
+  const started = step(`mkdir ${spec.workingDir}`, () => {
+    fs.mkdir(spec.workingDir, { recursive: true })
+    return fs.chdir(spec.workingDir)
+  })
+  // Last, because mount points may have to be created inside them.
+  for (const one of readOnly) one.readOnly = true
+  fs.root.mount.readOnly = spec.readOnly
+  return started
+}
+
+function bindVolume(node: HostDisk, fs: FileSystem, { hostPath, containerPath, isFile, tmpfsBytes }: Mount): void {
+  const isNew = !node.fs.access(hostPath || '/')
+  if (isNew) node.write(isFile ? hostPath : `${hostPath}/`, '')
+  const source = node.fs.locate(hostPath || '/')
+  if (isNew && isFile) source.inode.mode = 0o666
+  if (!fs.access(containerPath)) {
+    const isDirectory = source.inode.type === 'directory'
+    fs.mkdir(isDirectory ? containerPath : dirname(containerPath), { recursive: true })
+    if (!isDirectory) fs.writeFile(containerPath, '')
+  }
+  mount(fs, containerPath, { ...bindOf(source, false), ...(tmpfsBytes && tmpfs(tmpfsBytes, source.inode)) })
+}
+
+function step<T>(context: string, calls: () => T): T {
+  const result = attempt(calls)
+  if (!(result instanceof ErrnoError)) return result
+  const hint = result.code === 'ENOTDIR' ? ': Are you trying to mount a directory onto a file (or vice-versa)?' : ''
+  throw new InitError(`${context}: ${result.message.toLowerCase()}${hint}`)
+}
