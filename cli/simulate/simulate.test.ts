@@ -96,6 +96,12 @@ describe('a disk that is replaced', () => {
     expect(worker?.disk.list('/var/lib/').length).toBeGreaterThan(1)
     replaceDisk(cluster, 'worker-1')
     expect(worker?.on).toBe(false)
-    expect(worker?.disk.list('/var/lib/')).toEqual(['/var/lib/kubelet/config.yaml'])
+    expect(worker?.disk.list('/var/lib/')).toEqual([
+      '/var/lib/apt/lists/deb.debian.org_debian_Packages',
+      '/var/lib/apt/lists/pkgs.k8s.io_core:_stable:_v1.36_deb_Packages',
+      '/var/lib/dpkg/status',
+      '/var/lib/kubelet/config.yaml',
+      '/var/lib/kubelet/kubeadm-flags.env',
+    ])
   })
 })

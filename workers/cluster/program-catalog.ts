@@ -1,4 +1,5 @@
 // Every program that an executable file can name. A machine can run only those whose files are on its disk.
+
 import { cloud } from '../addons/cloud/main.ts'
 import { coredns } from '../addons/coredns/main.ts'
 import { draExampleDriver } from '../addons/dra-example-driver/main.ts'
@@ -21,6 +22,7 @@ import { sshd } from '../node/debian/sshd.ts'
 import { kubeProxy } from '../node/kube-proxy/main.ts'
 import { kubelet } from '../node/kubelet/main.ts'
 import { adminPrograms } from '../os/admin/catalog.ts'
+import { basename } from '../os/fs/path.ts'
 import type { Host, Program } from '../simulation/host.ts'
 
 /** An older etcd, unpacked in the laptop's home directory: it still has the v2 API. */
@@ -36,7 +38,7 @@ function daemon(name: string, program: Program, version: (host: Host) => string)
   return async (host) => {
     if (host.args[0] === '--version') return host.stdio.stdout(`${version(host)}\n`)
     const other = [...host.kernel.machine.processes].find(
-      (one) => one.name === name && !one.container && one.pid < host.pid,
+      (one) => basename(one.options.calledAs ?? '') === name && !one.container && one.pid < host.pid,
     )
     if (!other && host.fs.credentials.uid === 0) return program(host)
     host.stdio.stderr(

@@ -1,9 +1,15 @@
 // What the trace was told of API objects. Each of several API servers hears of every change, in order, so that most come more
 // than once; and one that was cut off from etcd reads a list, which says how things are and not what has happened.
-import type { TraceEntry, TraceRecord } from './trace.ts'
 
-export type Write = Extract<TraceEntry, { type: 'write' }>
-export type WriteRecord = Extract<TraceRecord, { type: 'write' }>
+export type Write = {
+  readonly type: 'write'
+  readonly verb: 'created' | 'modified' | 'deleted'
+  readonly ref: Readonly<Record<'group' | 'kind' | 'namespace' | 'name' | 'uid', string>>
+  readonly resourceVersion: number
+  readonly object: unknown
+  readonly manager: string
+}
+export type WriteRecord = { readonly id: number; readonly atMs: number; readonly cause: number } & Write
 
 /** All objects of one kind as they were at a revision of the store. */
 export type ObjectList = {

@@ -14,13 +14,7 @@ export type End = {
 }
 
 /** An API object that a record is about. */
-export type ObjectRef = {
-  readonly group: string
-  readonly kind: string
-  readonly namespace: string
-  readonly name: string
-  readonly uid: string
-}
+export type ObjectRef = Write['ref']
 
 /** What a message does within its exchange. `end`, `reset` and `refused` carry no payload. */
 export type MessagePart = 'request' | 'response' | 'event' | 'upload' | 'end' | 'reset' | 'refused'
@@ -44,14 +38,7 @@ export type TraceEntry =
   /** A message that did not arrive: its machine is off, or its link is cut. */
   | { readonly type: 'lost'; readonly message: number; readonly reason: string }
   /** The API server stored an object. `object` is the new state; of a deleted object, its last one. */
-  | {
-      readonly type: 'write'
-      readonly verb: 'created' | 'modified' | 'deleted'
-      readonly ref: ObjectRef
-      readonly resourceVersion: number
-      readonly object: unknown
-      readonly manager: string
-    }
+  | Write
   /** A program chose something, and why. `decision` names it (`schedule`, `scale`, `admit`, `evict`). */
   | {
       readonly type: 'decision'

@@ -15,13 +15,23 @@ const maxChunkLength = 16_384
 
 export class ContainerLog {
   readonly #host: Host
-  readonly path: string
-  readonly #linkPath: string
+  readonly #pod: PodSandbox['config']['metadata']
+  readonly #container: Container['config']['metadata']
+  readonly #id: string
 
-  constructor(host: Host, { config: { metadata: pod } }: PodSandbox, { id, config: { metadata } }: Container) {
+  constructor(host: Host, sandbox: PodSandbox, { id, config }: Container) {
     this.#host = host
-    this.path = containerLogPath(pod, metadata)
-    this.#linkPath = `/var/log/containers/${pod.name}_${pod.namespace}_${metadata.name}-${id}.log`
+    this.#pod = sandbox.config.metadata
+    this.#container = config.metadata
+    this.#id = id
+  }
+
+  get path(): string {
+    return containerLogPath(this.#pod, this.#container)
+  }
+
+  get #linkPath(): string {
+    return `/var/log/containers/${this.#pod.name}_${this.#pod.namespace}_${this.#container.name}-${this.#id}.log`
   }
 
   /** Creates the file, and its link in /var/log/containers. */

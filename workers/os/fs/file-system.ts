@@ -242,7 +242,7 @@ export class FileSystem {
   utimes(path: string, mtimeMs?: number): void {
     const inode = this.#changeable(path)
     if (!this.#owns(inode) && !inode.permits(this.credentials, 2)) throw new ErrnoError('EACCES', path)
-    inode.modifiedAtMs = mtimeMs === undefined ? this.storage.clock.nowMs : mtimeMs - epochMs
+    inode.modifiedAtMs = mtimeMs === undefined ? this.storage.nowMs : mtimeMs - epochMs
     if (inode.parent) this.storage.notify(inode.parent, inode.name)
   }
 

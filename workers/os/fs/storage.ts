@@ -31,6 +31,11 @@ export class Storage {
     this.capacityBytes = capacityBytes
   }
 
+  /** Whole milliseconds, which take no heap number in each inode. */
+  get nowMs(): number {
+    return Math.floor(this.clock.nowMs)
+  }
+
   /** Inode numbers are assigned on first use. */
   numberOf(inode: Inode): number {
     const number = this.#numbers.get(inode) ?? ++this.#lastNumber
@@ -43,14 +48,14 @@ export class Storage {
     const inode = new Inode(type, type === 'directory' ? mode | setgid : mode)
     inode.uid = owner.uid
     inode.gid = setgid ? directory.gid : owner.gid
-    inode.modifiedAtMs = directory.modifiedAtMs = this.clock.nowMs
+    inode.modifiedAtMs = directory.modifiedAtMs = this.nowMs
     return directory.attach(name, inode)
   }
 
   setData(inode: Inode, mount: Mount, data: Inode['data'], paddingBytes = 0): void {
     inode.data = data
     inode.paddingBytes = paddingBytes
-    inode.modifiedAtMs = this.clock.nowMs
+    inode.modifiedAtMs = this.nowMs
     if (mount.capacityBytes === undefined) this.#charge(inode)
     if (inode.parent) this.notify(inode.parent, inode.name)
   }
@@ -61,7 +66,7 @@ export class Storage {
     if (!inode) return
     for (const [inner, child] of inode.children ?? []) if (child) this.remove(inode, inner)
     directory.detach(name)
-    directory.modifiedAtMs = this.clock.nowMs
+    directory.modifiedAtMs = this.nowMs
     this.markDurable(inode)
     if (inode.links === 0) this.#charge(inode)
     if (inode.type !== 'directory') this.notify(directory, name)
@@ -76,7 +81,7 @@ export class Storage {
     this.markDurable(to.attach(newName, inode))
     if (replaced) this.markDurable(replaced)
     if (replaced?.links === 0) this.#charge(replaced)
-    from.modifiedAtMs = to.modifiedAtMs = this.clock.nowMs
+    from.modifiedAtMs = to.modifiedAtMs = this.nowMs
     const suffix = inode.type === 'directory' ? '/' : ''
     this.notify(from, oldName + suffix)
     this.notify(to, newName + suffix)

@@ -35,7 +35,11 @@ export function systemImage(
   const all: Record<string, ImageFiles[string]> = { ...binaries('/usr/bin', programs), ...files }
   for (const { files: own, service } of packages) {
     Object.assign(all, own)
-    if (service) all[enablementLink(service)] = { target: `/usr/lib/systemd/system/${service}` }
+    if (!service) continue
+    const target = `/usr/lib/systemd/system/${service}`
+    const [, alias] = /^Alias=(.+)/m.exec(`${own[target]}`) ?? []
+    all[enablementLink(service)] = { target }
+    if (alias) all[`/etc/systemd/system/${alias}`] = { target }
   }
   const present = toolPackages.filter(
     (one) => Object.keys(one.files).length > 0 && Object.keys(one.files).every((path) => path in all),

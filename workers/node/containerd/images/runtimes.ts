@@ -1,4 +1,5 @@
 // Images of programming languages, and hello-world. Programs in those languages are not run here.
+import { absolutePath } from '../../../os/fs/path.ts'
 import type { Behaviour, ImageBehaviour } from './behaviour.ts'
 import { runCommandLine } from './entrypoint.ts'
 import { serveDeclaredPorts } from './generic.ts'
@@ -16,6 +17,16 @@ const interpreter: Behaviour = (argv, context) => async (host) => {
   if (argv[1] === '-c' || argv[1] === '-e') {
     host.stdio.stderr(`${argv[0]}: programs given on the command line are not simulated\n`)
     return 1
+  }
+  if (script !== undefined && /\.(py|[cm]?js)$/.test(script) && !host.fs.access(script)) {
+    const path = absolutePath(host.fs.cwd, script)
+    const isNode = argv[0]?.endsWith('node')
+    host.stdio.stderr(
+      isNode
+        ? `Error: Cannot find module '${path}'\n`
+        : `${argv[0]}: can't open file '${path}': [Errno 2] No such file or directory\n`,
+    )
+    return isNode ? 1 : 2
   }
   return serveDeclaredPorts(argv, context)(host)
 }

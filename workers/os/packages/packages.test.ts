@@ -1,0 +1,63 @@
+import { expect, it } from 'vitest'
+import { upgradeLegacyDisk } from '../../cluster/legacy-disk.ts'
+import { machineWorld } from '../../cluster/testing/machine-world.ts'
+import { binary } from '../fs/executable.ts'
+
+const version = 'kubeadm version -o short'
+
+it('a simulated, held, declined or impossible installation changes nothing', async () => {
+  const { run, disk } = await machineWorld()
+  await run('apt-mark hold kubelet')
+  const before = disk.changes()
+  expect(await run('apt-get install -s kubeadm=1.36.3-*')).toContain('Inst kubeadm [1.36.2-1.1] (1.36.3-1.1')
+  expect(await run('apt-get install -y kubelet')).toMatch(/without --allow-change-held-packages.\n\[100\]$/)
+  expect(await run('apt-get install -y kubeadm=1.36.1-1.1')).toMatch(/without --allow-downgrades.\n\[100\]$/)
+  expect(await run('apt-get remove kubeadm')).toMatch(/Abort.\n\[1\]$/)
+  expect(await run('apt-get install kubeadm missing')).toContain('Unable to locate package missing')
+  expect(disk.changes()).toEqual(before)
+})
+
+it('an upgrade replaces binaries, keeps configuration and skips held packages', async () => {
+  const { run, disk } = await machineWorld()
+  disk.install('/etc/default/kubelet', 'mine')
+  await run('apt-mark hold kubectl', 'apt-get upgrade -y')
+  expect(await run(version, 'dpkg -l kube*')).toMatch(/^v1.36.4\n.*hi {2}kubectl +1.36.2.*ii {2}kubelet +1.36.4/s)
+  expect(disk.readText('/etc/default/kubelet')).toBe('mine')
+})
+
+it('removing a package removes its service, and installing the file brings it back', async () => {
+  const { run, disk } = await machineWorld()
+  await run('apt-get remove -y containerd')
+  expect([disk.has('/usr/bin/containerd'), await run('pidof containerd')]).toEqual([false, '[1]'])
+  await run('apt-get download containerd', 'dpkg -i containerd_2.1.5-1_amd64.deb')
+  expect(await run('systemctl is-active containerd', 'dpkg -S /bin/containerd')).toBe(
+    'active\ncontainerd: /bin/containerd\n',
+  )
+})
+
+it('apt offers only what its sources list', async () => {
+  const { run, disk } = await machineWorld()
+  disk.install('/etc/apt/sources.list.d/kubernetes.list', 'deb [signed-by=/k.gpg] https://example.com/deb/ /\n')
+  expect(await run('apt-get update')).toMatch(/outside this simulation.*\[100\]$/s)
+  expect(await run('apt-cache madison kubeadm')).toBe('')
+})
+
+it('yum follows its repository files, and rpm reads the result', async () => {
+  const { run, disk } = await machineWorld()
+  for (const name of ['yum', 'rpm']) disk.install(`/usr/bin/${name}`, binary(name), { mode: 0o755 })
+  disk.install('/var/lib/rpm/Packages', '')
+  disk.install('/etc/yum.repos.d/k.repo', '[k]\nbaseurl=https://pkgs.k8s.io/core:/stable:/v1.36/rpm/\nexclude=kube*\n')
+  expect(await run('yum install -y kubeadm')).toMatch(/^No package kubeadm available/)
+  expect(await run('yum install -qy kubeadm-1.36.3 --disableexcludes=k', 'rpm -qa', version)).toBe(
+    'cri-tools-1.36.0-1.1.x86_64\nkubeadm-1.36.3-1.1.x86_64\nv1.36.3\n',
+  )
+  expect(await run('rpm -e cri-tools')).toContain('Failed dependencies')
+})
+
+it('a disk of a format 1 recording keeps its versions and holds', async () => {
+  const { run, disk } = await machineWorld()
+  disk.install('/usr/bin/kubeadm', 'v1.36.3', { mode: 0o644 })
+  disk.install('/var/lib/apt/held', 'kubeadm')
+  upgradeLegacyDisk(disk)
+  expect(await run(version, 'dpkg -l kubeadm')).toMatch(/^v1.36.3\n.*hi {2}kubeadm +1.36.3-1.1/s)
+})
