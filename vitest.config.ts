@@ -14,6 +14,8 @@ const inNode = {
   // A test that needs fresh module state calls vi.resetModules().
   isolate: false,
   unstubGlobals: true,
+  // Generated and large: Node loads these faster than Vite transforms them.
+  server: { deps: { external: [/format-1\/engine\.js$/, /apis\/descriptions\.js$/] } },
   experimental: { fsModuleCache: true },
 }
 

@@ -5,6 +5,7 @@ import { run } from './tools.mjs'
 const commands = [
   ['node', 'scripts/gen-editor-schema.mjs'],
   ['node', 'scripts/gen-descriptions.mjs'],
+  ['node', 'scripts/format-1/unpack-engine.mjs'],
   ['vite', 'build', ...process.argv.slice(2)],
 ]
 if (!commands.every((command) => run(command))) process.exit(1)

@@ -19,6 +19,7 @@ function node(...args) {
   if (status !== 0) process.exit(1)
 }
 
+node('scripts/format-1/unpack-engine.mjs')
 if (!isOwnInstall) {
   if (!existsSync(join(root, 'node_modules', 'vite'))) node('scripts/setup.mjs')
   if (!isSiteCurrent()) node('scripts/build.mjs')

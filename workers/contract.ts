@@ -56,8 +56,10 @@ export type ClusterApi = {
    * filters, and told only if it works. Undefined: the pod has a node, or is gone, or nothing was tried.
    */
   schedulingFixes(podUid: string): Promise<readonly SchedulingFix[] | undefined>
-  /** Seed, topology and inputs so far, or up to and with a moment: all that is needed to have this run again. */
-  recording(untilMs?: number): Promise<Recording>
+  /**
+   * The run so far, or up to and including a moment. With `recent`, for autosaves, a large cluster reuses its last checkpoint.
+   */
+  recording(untilMs?: number, checkpoint?: 'fresh' | 'recent'): Promise<Recording>
   /** All objects and Events as they are now, for comparing two runs. */
   outcome(): Promise<RunOutcome>
   /** Rolling hash of the trace and virtual time, for telling runs apart. */
@@ -74,8 +76,15 @@ export type StepGoal =
   | { readonly type: 'decision' }
   | { readonly type: 'change'; readonly target: Target }
 
-/** How a recorded run came out when it was had again: `different` than recorded, as another version may have it. */
-export type Replayed = 'same' | 'different' | 'unknown'
+/**
+ * How a saved run was opened.
+ * - `same`: replayed to an identical trace.
+ * - `equivalent`: replayed with different timing to the same results and state.
+ * - `restored`: restored from its checkpoint; history begins at `Frame.recordedFromMs`.
+ * - `different`: the replay diverged, and there was no usable checkpoint.
+ * - `unknown`: there was nothing to compare with.
+ */
+export type Replayed = 'same' | 'equivalent' | 'restored' | 'different' | 'unknown'
 
 export type MachineRole =
   | 'laptop'
@@ -97,7 +106,11 @@ export type TopologyMachine = {
 export type Topology = { readonly machines: readonly TopologyMachine[] }
 
 /** What a person did, and when, in virtual ms. */
-export type RecordedInput = { readonly atMs: number } & (
+export type RecordedInput = {
+  readonly atMs: number
+  /** 0 for success, else the exit code, the number of rejected documents or the HTTP status. Absent until it is known. */
+  readonly result?: number
+} & (
   | { readonly type: 'apply'; readonly text: string; readonly file: string; readonly dryRun: boolean }
   | { readonly type: 'file'; readonly name: string; readonly base64: string }
   | { readonly type: 'exec'; readonly line: string; readonly terminal?: TerminalId }
@@ -118,7 +131,8 @@ export type OutsideRequest = {
   readonly body?: unknown
 }
 export type Recording = {
-  readonly version: 1
+  /** Format 1 has no results, choices or checkpoints, and is converted when it is opened. */
+  readonly version: 1 | 2
   readonly seed: number
   readonly topology: Topology
   readonly inputs: readonly RecordedInput[]
@@ -126,6 +140,23 @@ export type Recording = {
   readonly untilMs: number
   /** The trace's hash at `untilMs`, to see whether a replay comes out the same. */
   readonly hash?: string
+  readonly choices?: readonly RecordedChoice[]
+  /** The checkpoint that this run was restored from: its history begins there. */
+  readonly base?: Checkpoint
+  /** The latest checkpoint. One that is later than `untilMs` or than the last input is ignored, and so is such a `base`. */
+  readonly checkpoint?: Checkpoint
+}
+/** A decision that later inputs may depend on: `[25700, 'name pods/default/web-', 'x7k2p']`. */
+export type RecordedChoice = readonly [atMs: number, key: string, value: string]
+/** The state of every machine at one moment. */
+export type Checkpoint = {
+  readonly atMs: number
+  /** How many inputs had been performed. */
+  readonly inputCount: number
+  /** The number of trace records that a replay to this moment produces after booting. */
+  readonly replayCost: number
+  /** JSON Lines, gzipped, as base64. */
+  readonly state: string
 }
 
 export type Fault =
@@ -167,6 +198,8 @@ export type Frame = {
   readonly recordedFromMs: number
   /** The cluster runs to this moment as fast as can be. */
   readonly goalMs?: number
+  /** While a format 1 run is being converted, the fraction that is done. */
+  readonly converted?: number
   /** Time did not pass since the frame before, but was jumped over, there or back: what was under way is gone. */
   readonly isJump?: boolean
   /** How fast virtual time passes at present, in virtual ms a real ms; 0: paused. */

@@ -1,13 +1,17 @@
-// A cluster as `npm run serve` has it: booted as the page boots it, replayed from its log, then run against the wall clock.
+// The cluster of `wheelhouse serve`: opened as the page opens a run, then run against the wall clock and saved as it goes.
+import { performance } from 'node:perf_hooks'
 import { Cluster } from '../../workers/cluster/cluster.ts'
-import { apiServerAddress } from '../../workers/cluster/kubeadm-files.ts'
 import { type TopologyKind, topologyOf } from '../../workers/cluster/topology.ts'
-import type { RecordedInput, Recording } from '../../workers/contract.ts'
+import type { Recording } from '../../workers/contract.ts'
 import { Laptop } from '../../workers/playground/laptop.ts'
-import { type Input, Recorder } from '../../workers/playground/recorder.ts'
+import type { OutsideHandlers, OutsideInput } from '../../workers/playground/outside-client.ts'
+import { openRun } from '../../workers/playground/saved/open-run.ts'
+import type { Run } from '../../workers/playground/saved/run.ts'
+import type { RunDriver } from '../../workers/playground/saved/run-driver.ts'
+import { RunSaver } from '../../workers/playground/saved/run-saver.ts'
 import { epochMs } from '../../workers/simulation/process-host.ts'
+import { DataDirectory } from '../data/data-directory.ts'
 import { settle } from '../settle.ts'
-import { InputLog } from './input-log.ts'
 import { ServedWorld } from './served-world.ts'
 
 export type ServedOptions = {
@@ -17,96 +21,132 @@ export type ServedOptions = {
   readonly speed: number
   readonly data: string | undefined
   failed(error: unknown): void
+  warn?(message: string): void
 }
 
-const bootLimitMs = 120_000
 /** How old a cluster is when it is first seen: longer than any takes to boot. */
 const ageMs = 60_000
-/** Nobody looks at the trace of a served cluster: enough of it is kept to name a cause. */
+/** Nothing displays the trace of a served cluster; this much is enough to name a cause. */
 const traceCapacity = 2000
+const saveEveryMs = 30_000
+/** Past this share of a recording's limits, the inputs so far are replaced by a checkpoint. */
+const maxUsage = 0.25
 
 export class ServedCluster {
   readonly cluster: Cluster
   readonly world: ServedWorld
-  readonly #recorder: Recorder
-  readonly #log: InputLog | undefined
+  readonly #run: Run
+  readonly #data: DataDirectory | undefined
+  readonly #failed: (error: unknown) => void
+  #saver: RunSaver
+  #timer: ReturnType<typeof setInterval> | undefined
+  #isSaving = false
 
-  private constructor(cluster: Cluster, world: ServedWorld, recorder: Recorder, log: InputLog | undefined) {
-    this.cluster = cluster
-    this.world = world
-    this.#recorder = recorder
-    this.#log = log
+  private constructor(run: Run, data: DataDirectory | undefined, { speed, failed }: ServedOptions) {
+    this.cluster = run.cluster
+    this.#run = run
+    this.#data = data
+    this.#failed = failed
+    this.#saver = saverOf(run)
+    const firstId = run.recorder.inputs.reduce(
+      (next, input) => ('id' in input ? Math.max(next, input.id + 1) : next),
+      1,
+    )
+    const perform = (input: OutsideInput, handlers?: OutsideHandlers) => this.#perform(input, handlers)
+    this.world = new ServedWorld({ simulation: run.cluster.simulation, speed, perform, failed }, firstId)
   }
 
-  static async start({ seed, nodes, topology, speed, data, failed }: ServedOptions): Promise<ServedCluster> {
-    const log = data === undefined ? undefined : new InputLog(data)
-    const recording: Recording = log?.before ?? {
-      version: 1,
-      seed,
-      topology: topologyOf(nodes, topology),
-      inputs: [],
-      untilMs: 0,
+  static async start(options: ServedOptions): Promise<ServedCluster> {
+    const { seed, nodes, topology, warn = () => {} } = options
+    const data = options.data === undefined ? undefined : new DataDirectory(options.data, warn)
+    try {
+      const untilMs = data ? 0 : ageMs
+      const recording: Recording = data?.read() ?? {
+        version: 2,
+        seed,
+        topology: topologyOf(nodes, topology),
+        inputs: [],
+        untilMs,
+      }
+      // Clients such as k9s compute ages by their own clock. A stored run must use the page's fixed calendar instead.
+      const { run, replayed } = await openRun(recording, driverFor(recording, data ? 0 : Date.now() - ageMs - epochMs))
+      if (replayed === 'different') warn('some stored requests have other results in this release')
+      const served = new ServedCluster(run, data, options)
+      data?.reset(await served.#recording('fresh'))
+      if (data) served.#timer = setInterval(() => served.#saveSoon(), saveEveryMs)
+      served.world.start()
+      return served
+    } catch (error) {
+      data?.close()
+      throw error
     }
-    log?.begin(recording)
-    const cluster = new Cluster({ seed: recording.seed, topology: recording.topology, settle, traceCapacity })
-    const recorder = new Recorder(recording.seed, recording.topology)
-    // Clients such as k9s work out ages by their own clock. What is kept is replayed by the page, whose calendar is fixed.
-    if (!log) setClocks(cluster, Date.now() - ageMs)
-    const laptop = await boot(cluster)
-    if (!log) await cluster.simulation.run(ageMs)
-    await replay(cluster, laptop, recording, recorder)
-    const note = (input: Input, atMs: number) => {
-      recorder.add(input, atMs)
-      log?.add({ ...input, atMs } as RecordedInput)
-    }
-    const server = apiServerAddress(recording.topology)
-    const options = { simulation: cluster.simulation, server, speed, note, failed }
-    const world = new ServedWorld(options, laptop.outside, nextId(recording))
-    world.start()
-    return new ServedCluster(cluster, world, recorder, log)
-  }
-
-  /** Everything that came in so far, as the page replays it. */
-  recording(): Recording {
-    return this.#recorder.recording(this.cluster.simulation.agenda.nowMs)
   }
 
   async stop(): Promise<void> {
-    await this.world.stop()
-    this.#log?.export(this.recording())
+    clearInterval(this.#timer)
+    try {
+      await this.world.stop()
+      this.#data?.save(await this.#recording('fresh'))
+    } finally {
+      this.#data?.close()
+    }
+  }
+
+  #perform(input: OutsideInput, handlers: OutsideHandlers | undefined): void {
+    const run = this.#run
+    if (!this.#data) return run.laptop.outside.perform(input, handlers)
+    try {
+      run.submit(input, handlers)
+    } catch (error) {
+      // A stream cannot go on without a part of its input.
+      if (input.type === 'upload') this.world.hangUp(input.id)
+      return handlers?.onEnd(error as Error)
+    }
+    this.#data.append({ ...input, atMs: run.nowMs })
+    if (run.recorder.usage > maxUsage) this.#saveSoon()
+  }
+
+  #saveSoon(): void {
+    if (this.#isSaving) return
+    this.#isSaving = true
+    this.world.inTurn(() => this.#save()).catch(this.#failed)
+  }
+
+  async #save(): Promise<void> {
+    const run = this.#run
+    const isFull = run.recorder.usage > maxUsage
+    const recording = await this.#recording(isFull ? 'fresh' : 'recent')
+    this.#isSaving = false
+    if (!isFull || recording.checkpoint?.inputCount !== recording.inputs.length) return this.#data?.save(recording)
+    run.truncate(recording.checkpoint)
+    this.#saver = saverOf(run)
+    this.#data?.reset(run.recording())
+  }
+
+  async #recording(freshness: 'fresh' | 'recent'): Promise<Recording> {
+    return (await this.#saver.save(freshness)).result
   }
 }
 
-/** Has the calendar of all machines begin at `unixMs`. */
-function setClocks({ simulation }: Cluster, unixMs: number): void {
-  for (const machine of simulation.machines) machine.clockOffsetMs = unixMs - epochMs
+function saverOf(run: Run): RunSaver {
+  return new RunSaver(
+    run,
+    () => performance.now(),
+    () => undefined,
+  )
 }
 
-/** In the same steps as the page, so that a log means the same there. */
-async function boot(cluster: Cluster): Promise<Laptop> {
-  const { simulation } = cluster
-  cluster.powerOn()
-  await simulation.run(bootLimitMs, () => cluster.booted)
-  const laptop = new Laptop(cluster, { names: () => [] }, () => {})
-  await simulation.run(simulation.agenda.nowMs)
-  return laptop
-}
-
-async function replay(
-  { simulation }: Cluster,
-  laptop: Laptop,
-  { inputs, untilMs }: Recording,
-  recorder: Recorder,
-): Promise<void> {
-  for (const { atMs, ...input } of inputs) {
-    await simulation.run(atMs)
-    recorder.add(input as Input, atMs)
-    laptop.perform(input as Input)
-    await simulation.agenda.settle()
+function driverFor({ seed, topology }: Recording, clockOffsetMs: number): RunDriver {
+  let cluster: Cluster
+  return {
+    createCluster: (startMs) => {
+      cluster = new Cluster({ seed, topology, startMs, settle, traceCapacity })
+      for (const machine of cluster.simulation.machines) machine.clockOffsetMs = clockOffsetMs
+      return cluster
+    },
+    createLaptop: async (_, shells) => new Laptop(cluster, { names: () => [] }, () => {}, shells),
+    runTo: (untilMs, isDone) => cluster.simulation.run(untilMs, isDone),
+    settle,
+    giveWay: () => undefined,
   }
-  await simulation.run(Math.max(untilMs, simulation.agenda.nowMs))
-}
-
-function nextId({ inputs }: Recording): number {
-  return inputs.reduce((next, input) => ('id' in input ? Math.max(next, input.id + 1) : next), 1)
 }

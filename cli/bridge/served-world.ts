@@ -2,18 +2,15 @@
 // with its virtual time: what came in that way can be had again by replaying it.
 import { performance } from 'node:perf_hooks'
 import type { OutsideRequest } from '../../workers/contract.ts'
-import { OutsideClient, type OutsideHandlers } from '../../workers/playground/outside-client.ts'
+import type { OutsideHandlers, OutsideInput } from '../../workers/playground/outside-client.ts'
 import { Pacer } from '../../workers/playground/pacer.ts'
-import type { Input } from '../../workers/playground/recorder.ts'
 import type { Simulation } from '../../workers/simulation/simulation.ts'
 
 export type WorldOptions = {
   readonly simulation: Simulation
-  /** The API server's address, `ip:port`. */
-  readonly server: string
   /** Virtual seconds a second. */
   readonly speed: number
-  note?(input: Input, atMs: number): void
+  perform(input: OutsideInput, handlers?: OutsideHandlers): void
   /** The simulation broke: a fault of ours. */
   failed(error: unknown): void
 }
@@ -25,7 +22,6 @@ const noTale = { arrivesAtMs: 0, tookMs: 0, screenMs: 0 }
 
 export class ServedWorld {
   readonly simulation: Simulation
-  readonly #client: OutsideClient
   readonly #options: WorldOptions
   readonly #pacer = new Pacer()
   #pending: (() => void)[] = []
@@ -34,10 +30,9 @@ export class ServedWorld {
   #stopped = false
   #turn: Promise<unknown> = Promise.resolve()
 
-  constructor(options: WorldOptions, client?: OutsideClient, firstId = 1) {
+  constructor(options: WorldOptions, firstId = 1) {
     this.#options = options
     this.simulation = options.simulation
-    this.#client = client ?? new OutsideClient(options.simulation, options.server)
     this.#nextId = firstId
     this.#pacer.speed = options.speed
   }
@@ -57,35 +52,32 @@ export class ServedWorld {
   /** Sends a request; returns the number by which it is known from then on. */
   send(request: OutsideRequest, handlers: OutsideHandlers): number {
     const id = this.#nextId++
-    this.#input({ type: 'request', id, request }, () => this.#client.send(id, request, handlers))
+    this.#input({ type: 'request', id, request }, handlers)
     return id
   }
 
   upload(id: number, channel: string, text: string): void {
-    this.#input({ type: 'upload', id, channel, text }, () => this.#client.upload(id, channel, text))
+    this.#input({ type: 'upload', id, channel, text })
   }
 
   hangUp(id: number): void {
-    this.#input({ type: 'hang-up', id }, () => this.#client.hangUp(id))
+    this.#input({ type: 'hang-up', id })
   }
 
   /** Lets virtual time pass as fast as it can, whatever the wall clock says. */
   async pass(ms: number): Promise<void> {
-    await this.#inTurn(() => this.simulation.run(this.simulation.agenda.nowMs + ms))
+    await this.inTurn(() => this.simulation.run(this.simulation.agenda.nowMs + ms))
   }
 
-  #input(input: Input, act: () => void): void {
-    this.#pending.push(() => {
-      this.#options.note?.(input, this.simulation.agenda.nowMs)
-      act()
-    })
+  #input(input: OutsideInput, handlers?: OutsideHandlers): void {
+    this.#pending.push(() => this.#options.perform(input, handlers))
     this.#wake()
   }
 
   async #loop(): Promise<void> {
     try {
       while (!this.#stopped) {
-        await this.#inTurn(() => this.#slice())
+        await this.inTurn(() => this.#slice())
         await this.#rest()
       }
     } catch (error) {
@@ -99,6 +91,8 @@ export class ServedWorld {
     for (const act of this.#pending.splice(0)) {
       act()
       await agenda.settle()
+      // As in a replay, everything that is due at this instant happens before the next input.
+      await this.simulation.run(agenda.nowMs)
     }
     const beganMs = performance.now()
     const targetMs = this.#pacer.target(agenda.nowMs, beganMs, noTale)
@@ -119,7 +113,8 @@ export class ServedWorld {
     })
   }
 
-  #inTurn<T>(task: () => Promise<T>): Promise<T> {
+  /** Runs `task` while the simulation stands still. */
+  inTurn<T>(task: () => Promise<T>): Promise<T> {
     const turn = this.#turn.then(task)
     this.#turn = turn.catch(() => undefined)
     return turn

@@ -56,8 +56,9 @@ ${clusterUsage}
       io.stderr(`error: the simulation failed: ${error instanceof Error ? error.stack : error}\n`)
       exitWith(1)
     }
+    const warn = (message: string): void => io.stderr(`warning: ${message}\n`)
     const data = flags.text('data') || undefined
-    const served = await ServedCluster.start({ ...clusterOptions(flags), speed, data, failed })
+    const served = await ServedCluster.start({ ...clusterOptions(flags), speed, data, failed, warn })
     void io.interrupted().then(() => exitWith(0))
     let listener: Listener | undefined
     try {

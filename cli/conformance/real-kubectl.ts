@@ -6,6 +6,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
+import { OutsideClient } from '../../workers/playground/outside-client.ts'
 import { httpBridge } from '../bridge/http-bridge.ts'
 import { ServedWorld } from '../bridge/served-world.ts'
 import {
@@ -90,7 +91,13 @@ async function withKubectl(
   const failed = (error: unknown) => {
     failure = error
   }
-  const world = new ServedWorld({ simulation: cluster.simulation, server: apiServer, speed: 1, failed })
+  const outside = new OutsideClient(cluster.simulation, apiServer)
+  const world = new ServedWorld({
+    simulation: cluster.simulation,
+    perform: outside.perform.bind(outside),
+    speed: 1,
+    failed,
+  })
   world.start()
   const server = httpBridge(world, (authorization) => users[authorization?.slice('Bearer '.length) ?? ''] ?? admin)
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening))

@@ -7,7 +7,7 @@ const gibibyte = 2 ** 30
 export function defaultRecording(search: string): Recording {
   const query = new URLSearchParams(search)
   return {
-    version: 1,
+    version: 2,
     seed: numberIn(query, 'seed', 1, 2 ** 32 - 1) ?? crypto.getRandomValues(new Uint32Array(1))[0] ?? 1,
     topology: defaultTopology(numberIn(query, 'workers', 1, 5000) ?? 3, controlPlaneIn(query)),
     inputs: [],

@@ -53,7 +53,7 @@ describe('a recording from outside', () => {
   test.each([
     ['nothing', null, 'recording'],
     ['a list', [], 'recording'],
-    ['another version', changed({ version: 2 }), 'version'],
+    ['another version', changed({ version: 3 }), 'version'],
     ['no seed', changed({ seed: '4' }), 'seed'],
     ['half a seed', changed({ seed: 0.5 }), 'seed'],
     ['no end', changed({ untilMs: Number.NaN }), 'untilMs'],
@@ -72,7 +72,7 @@ describe('a recording from outside', () => {
       'topology.machines[0].address',
     ],
     ['too many machines', machines((list) => Array(6000).fill(list[0])), 'topology.machines'],
-    ['too many inputs', changed({ inputs: Array(20_001).fill(plain.inputs[1]) }), 'inputs'],
+    ['too many inputs', changed({ inputs: Array(500_001).fill(plain.inputs[1]) }), 'inputs'],
     ['an unknown input', inputs({ atMs: 1, type: 'eval', line: '1' }), 'inputs[0].type'],
     ['inputs out of order', inputs({ atMs: 2, type: 'interrupt' }, { atMs: 1, type: 'interrupt' }), 'inputs[1].atMs'],
     ['a line that is none', inputs({ atMs: 1, type: 'exec', line: ['rm'] }), 'inputs[0].line'],

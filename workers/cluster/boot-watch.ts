@@ -30,6 +30,10 @@ export class BootWatch {
       this.#seePod(record.object as Pod, record.verb === 'deleted')
     else return
     if (this.#readyNodes.size < this.#nodes || this.#waiting.size > 0 || this.#ready.size < this.#pods) return
+    this.finish()
+  }
+
+  finish(): void {
     this.done = true
     this.#unsubscribe()
   }

@@ -59,6 +59,11 @@ export class Cluster {
     return this.#boot.done
   }
 
+  /** For a cluster that is restored from a checkpoint, where nodes may be down for good. */
+  markBooted(): void {
+    this.#boot.finish()
+  }
+
   /** Switches every machine on, and has kubeadm apply the addons. */
   powerOn(): void {
     for (const machine of this.simulation.machines) machine.powerOn()

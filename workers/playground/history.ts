@@ -28,9 +28,10 @@ export class History {
   #weight = 0
   #lastMs = 0
 
-  constructor(first: Picture, most: number = defaultWeight) {
+  constructor(first: Picture, most: number = defaultWeight, fromMs = 0) {
     this.#most = most
-    this.#stretches = [{ fromMs: 0, picture: new Picture(first), records: [], weight: first.size }]
+    this.#lastMs = fromMs
+    this.#stretches = [{ fromMs, picture: new Picture(first), records: [], weight: first.size }]
   }
 
   /** The oldest moment that can be shown. */

@@ -23,18 +23,31 @@ export class Laptop {
   readonly #createTerminal: (id: TerminalId) => Terminal
 
   /** Installs what it runs and switches its terminal on. */
-  constructor(cluster: Cluster, names: CompletionSource, onOutput: (output: TerminalOutput) => void) {
+  constructor(
+    cluster: Cluster,
+    names: CompletionSource,
+    onOutput: (output: TerminalOutput) => void,
+    shells: readonly (readonly [TerminalId, string])[] = [],
+  ) {
     cluster.installClients(clients)
     this.#cluster = cluster
     this.outside = new OutsideClient(cluster.simulation, apiServerAddress(cluster.topology))
     this.#createTerminal = (terminal) =>
       new Terminal(cluster, names, (output) => onOutput(terminal === 0 ? output : { ...output, terminal }))
+    for (const [id, script] of shells) this.#terminal(id).powerOn(script)
     this.#terminal().powerOn()
   }
 
   /** Completion is not an input and must not start a shell, so a tab that has none yet borrows the first one's. */
   complete(line: string, cursor: number, id: TerminalId = 0): Completion {
     return (this.#terminals.get(id) ?? this.#terminal()).complete(line, cursor)
+  }
+
+  /** For a checkpoint: a script for each tab that recreates the state of its shell. */
+  shellScripts(): readonly (readonly [TerminalId, string])[] {
+    return [...this.#terminals]
+      .map(([id, terminal]) => [id, terminal.snapshot()] as const)
+      .filter(([, script]) => script !== '')
   }
 
   #terminal(id: TerminalId = 0): Terminal {
@@ -61,13 +74,9 @@ export class Laptop {
       case 'chaos':
         return inject(this.#cluster, input.fault)
       case 'request':
-        this.outside.send(input.id, input.request, handlers)
-        return atOnce
       case 'upload':
-        this.outside.upload(input.id, input.channel, input.text)
-        return atOnce
       case 'hang-up':
-        this.outside.hangUp(input.id)
+        this.outside.perform(input, handlers)
         return atOnce
     }
   }

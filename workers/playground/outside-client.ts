@@ -6,6 +6,9 @@ import type { ClientStream, Host } from '../simulation/host.ts'
 import type { NetworkError } from '../simulation/network-error.ts'
 import type { Process } from '../simulation/process.ts'
 import type { Simulation } from '../simulation/simulation.ts'
+import type { Input } from './recorder.ts'
+
+export type OutsideInput = Extract<Input, { readonly id: number }>
 
 /** Who hears of a request: nobody, when it is replayed. */
 export type OutsideHandlers = {
@@ -31,6 +34,12 @@ export class OutsideClient {
   constructor(simulation: Simulation, server: string) {
     this.#simulation = simulation
     this.#server = server
+  }
+
+  perform(input: OutsideInput, handlers?: OutsideHandlers): void {
+    if (input.type === 'request') this.send(input.id, input.request, handlers)
+    else if (input.type === 'upload') this.upload(input.id, input.channel, input.text)
+    else this.hangUp(input.id)
   }
 
   send(id: number, request: OutsideRequest, handlers?: OutsideHandlers): void {

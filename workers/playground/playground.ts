@@ -25,16 +25,16 @@ import type {
 } from '../contract.ts'
 import type { CompletionSource } from '../shell/completion.ts'
 import { columnsOf } from './columns-of.ts'
-import type { Laptop } from './laptop.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
 import type { OutsideHandlers } from './outside-client.ts'
 import { Projector } from './projector.ts'
-import { type Input, Recorder } from './recorder.ts'
+import type { Input } from './recorder.ts'
+import { openRun } from './saved/open-run.ts'
+import type { Run } from './saved/run.ts'
+import type { RunDriver } from './saved/run-driver.ts'
+import type { RunSaver } from './saved/run-saver.ts'
 import { type Surroundings, Timekeeper } from './timekeeper.ts'
 import type { WalkthroughPlayer } from './walkthrough/walkthrough-player.ts'
-
-/** A cluster that is not up by then is shown as it is. */
-const bootLimitMs = 120_000
 
 export class Playground implements ClusterApi {
   readonly #surroundings: Surroundings
@@ -44,8 +44,8 @@ export class Playground implements ClusterApi {
   readonly #begun = pendingOutcome<void>()
   #cluster: Cluster | undefined
   #projector: Projector | undefined
-  #recorder: Recorder | undefined
-  #laptop: Laptop | undefined
+  #run: Run | undefined
+  #saver: RunSaver | undefined
   #time: Timekeeper | undefined
   #player: WalkthroughPlayer | undefined
 
@@ -54,35 +54,47 @@ export class Playground implements ClusterApi {
   }
 
   async start(recording: Recording, onFrame: (frame: Frame) => unknown): Promise<Replayed> {
-    const cluster = new Cluster({
-      seed: recording.seed,
-      topology: recording.topology,
-      settle: () => this.#surroundings.settle(),
-      giveWay: () => this.#time?.giveWay(),
-    })
-    this.#cluster = cluster
-    this.#surroundings.onCluster?.(cluster)
-    const projector = new Projector(cluster.simulation.trace, recording.topology)
-    this.#projector = projector
-    this.#recorder = new Recorder(recording.seed, recording.topology)
+    // Made at once, so that the machines are drawn and calls can queue while the run opens.
+    let unused: Cluster | undefined = this.#createCluster(recording, 0)
+    this.#projector = new Projector(unused.simulation.trace, recording.topology)
     const pace = { speed: this.#speed, playing: this.#isPlaying }
-    const time = new Timekeeper(this.#surroundings, cluster, projector, pace, onFrame)
+    const time = new Timekeeper(this.#surroundings, unused, this.#projector, pace, onFrame)
     this.#time = time
     this.#begun.settle()
     // The laptop's programs are a third of the code: they are loaded while the cluster boots.
     const laptop = import('./laptop.ts')
-    cluster.powerOn()
-    // The machines are drawn while they boot.
-    time.sendFrame()
-    const replayed = await time.inTurn(async () => {
-      await time.runTo(bootLimitMs, () => cluster.booted)
-      const { Laptop } = await laptop
-      this.#laptop = new Laptop(cluster, namesIn(projector), (output) => time.print(output))
-      await time.runTo(cluster.simulation.agenda.nowMs)
-      return this.#replay(recording, time)
+    const driver: RunDriver = {
+      createCluster: (startMs) => {
+        const cluster = (startMs === 0 && unused) || this.#createCluster(recording, startMs)
+        if (cluster !== unused) {
+          this.#projector = new Projector(cluster.simulation.trace, recording.topology, startMs)
+          this.#player = undefined
+          time.attach(cluster, this.#projector)
+        }
+        unused = undefined
+        return cluster
+      },
+      createLaptop: async (cluster, shells) =>
+        new (await laptop).Laptop(cluster, namesIn(this.#running().projector), (output) => time.print(output), shells),
+      runTo: (untilMs, isDone) => time.runTo(untilMs, isDone),
+      onConverting: (fraction) => time.reportConversion(fraction),
+      settle: () => this.#surroundings.settle(),
+      giveWay: () => time.giveWay(),
+    }
+    const replayed = await time.open(recording.untilMs, async () => {
+      const opened = await openRun(recording, driver)
+      this.#run = opened.run
+      return opened.replayed
     })
     time.loop().catch((error: unknown) => this.#surroundings.fail(error))
     return replayed
+  }
+
+  #createCluster({ seed, topology }: Recording, startMs: number): Cluster {
+    const settle = () => this.#surroundings.settle()
+    this.#cluster = new Cluster({ seed, topology, startMs, settle, giveWay: () => this.#time?.giveWay() })
+    this.#surroundings.onCluster?.(this.#cluster)
+    return this.#cluster
   }
 
   async play(): Promise<void> {
@@ -157,7 +169,7 @@ export class Playground implements ClusterApi {
   }
 
   async complete(line: string, cursor: number, terminal?: TerminalId): Promise<Completion> {
-    return this.#laptop?.complete(line, cursor, terminal) ?? { from: cursor, candidates: [] }
+    return this.#run?.laptop.complete(line, cursor, terminal) ?? { from: cursor, candidates: [] }
   }
 
   columnsOf(plural: string) {
@@ -171,9 +183,9 @@ export class Playground implements ClusterApi {
   }
 
   async why(record: number): Promise<Why> {
-    const { projector, recorder } = this.#running()
+    const { projector } = this.#running()
     const { whyOf } = await import('./causes.ts')
-    return whyOf(record, projector, recorder.inputs)
+    return whyOf(record, projector, this.#run?.recorder.inputs ?? [])
   }
 
   async tell(record: number): Promise<CauseStep | undefined> {
@@ -183,7 +195,7 @@ export class Playground implements ClusterApi {
 
   async walkthrough(): Promise<WalkthroughView> {
     // An untouched cluster has no steps, and does not load their code.
-    if (!this.#laptop || !this.#recorder?.inputs.length) return { lists: [], isStarting: false, outages: [] }
+    if (!this.#run?.recorder.inputs.length) return { lists: [], isStarting: false, outages: [] }
     return (await this.#loadPlayer()).view()
   }
 
@@ -211,14 +223,21 @@ export class Playground implements ClusterApi {
   }
 
   /** Holds every input that was sent before it was asked for. */
-  async recording(untilMs?: number): Promise<Recording> {
+  async recording(untilMs?: number, checkpoint: 'fresh' | 'recent' = 'fresh'): Promise<Recording> {
     await this.#begun.outcome.result
-    const { time, recorder } = this.#running()
-    return time.inTurn(async () => {
-      const { trace } = this.#running().cluster.simulation
-      if (untilMs !== undefined && untilMs < time.headMs) return recorder.recording(untilMs)
-      return { ...recorder.recording(time.headMs), hash: trace.hash }
+    const { time } = this.#running()
+    const saving = await time.inTurn(async () => {
+      const run = this.#opened()
+      if (untilMs !== undefined && untilMs < time.headMs) return { result: Promise.resolve(run.recording(untilMs)) }
+      const { RunSaver } = await import('./saved/run-saver.ts')
+      this.#saver ??= new RunSaver(
+        run,
+        () => this.#surroundings.nowMs(),
+        () => time.giveWay(),
+      )
+      return this.#saver.save(checkpoint)
     })
+    return saving.result
   }
 
   async outcome(): Promise<RunOutcome> {
@@ -236,9 +255,9 @@ export class Playground implements ClusterApi {
   async ping(): Promise<void> {}
 
   #running() {
-    const [cluster, projector, recorder, time] = [this.#cluster, this.#projector, this.#recorder, this.#time]
-    if (!cluster || !projector || !recorder || !time) throw new Error('the cluster has not been started')
-    return { cluster, projector, recorder, time }
+    const [cluster, projector, time] = [this.#cluster, this.#projector, this.#time]
+    if (!cluster || !projector || !time) throw new Error('the cluster has not been started')
+    return { cluster, projector, time }
   }
 
   /** Does what a person did, between two instants, and resolves with what came of it. */
@@ -257,11 +276,11 @@ export class Playground implements ClusterApi {
 
   /** Records and starts an input without waiting for its result. `handlers` receive the responses to a `request`. */
   async submit(input: Input, handlers?: OutsideHandlers): Promise<Outcome<unknown>> {
-    const { cluster, recorder, time } = this.#running()
+    const { time } = this.#running()
     return time.inTurn(async () => {
       if (time.isInPast) throw new Error('the past cannot be changed: continue from here first')
-      recorder.add(input, cluster.simulation.agenda.nowMs)
-      const handle = this.#perform(input, handlers)
+      const { cluster } = this.#opened()
+      const handle = this.#opened().submit(input, handlers)
       try {
         // All that is due at this instant belongs to it, as in a replay.
         await cluster.simulation.agenda.settle()
@@ -276,23 +295,9 @@ export class Playground implements ClusterApi {
     })
   }
 
-  #perform(input: Input, handlers?: OutsideHandlers): Outcome<unknown> {
-    if (!this.#laptop) throw new Error('the cluster is still booting')
-    return this.#laptop.perform(input, handlers)
-  }
-
-  async #replay({ inputs, untilMs, hash }: Recording, time: Timekeeper): Promise<Replayed> {
-    const { simulation } = this.#running().cluster
-    for (const { atMs, ...input } of inputs) {
-      await time.runTo(atMs)
-      this.#recorder?.add(input as Input, atMs)
-      this.#perform(input as Input)
-      await simulation.agenda.settle()
-    }
-    await time.runTo(untilMs)
-    time.sendFrame()
-    if (hash === undefined || simulation.agenda.nowMs !== untilMs) return 'unknown'
-    return simulation.trace.hash === hash ? 'same' : 'different'
+  #opened(): Run {
+    if (!this.#run) throw new Error('the run could not be opened')
+    return this.#run
   }
 }
 

@@ -67,13 +67,13 @@ export class Projector {
   /** The newest message that a person set off. */
   #tale: Tale = noTale
 
-  constructor(trace: Trace, topology: Topology) {
+  constructor(trace: Trace, topology: Topology, startMs = 0) {
     this.#trace = trace
     this.archive = new CauseArchive(trace)
     this.#controlPlane = topology.machines.find(({ role }) => role === 'control-plane')?.name ?? ''
     this.#live = Picture.of(topology)
     this.#shown = this.#live
-    this.history = new History(this.#live)
+    this.history = new History(this.#live, undefined, startMs)
     for (const name of this.#live.machines.keys()) this.#changes.machines.add(name)
     trace.subscribe((record) => this.#see(record))
   }

@@ -1,30 +1,72 @@
-// Remembers what a person did and when: with seed and topology, all that is needed to have the run again.
-import type { RecordedInput, Recording, Topology } from '../contract.ts'
+// The inputs of a run, with their times and results. It accepts only what can be saved and opened again.
+import { NotARecording } from '../../recording/fields.ts'
+import { limits } from '../../recording/limits.ts'
+import { readInput } from '../../recording/read-input.ts'
+import type { DocumentResult, RecordedInput, Topology } from '../contract.ts'
 
-/** Without when it was done. */
-export type Input = RecordedInput extends infer I ? (I extends unknown ? Omit<I, 'atMs'> : never) : never
+export type Input = RecordedInput extends infer I ? (I extends unknown ? Omit<I, 'atMs' | 'result'> : never) : never
 
 export class Recorder {
-  readonly #seed: number
-  readonly #topology: Topology
+  readonly #machines: ReadonlySet<string>
   readonly #inputs: RecordedInput[] = []
+  #length = 0
 
-  constructor(seed: number, topology: Topology) {
-    this.#seed = seed
-    this.#topology = topology
-  }
-
-  add(input: Input, atMs: number): void {
-    this.#inputs.push({ ...input, atMs } as RecordedInput)
+  constructor(topology: Topology, earlier: readonly RecordedInput[]) {
+    this.#machines = new Set(topology.machines.map(({ name }) => name))
+    for (const input of earlier) this.add(input)
   }
 
   get inputs(): readonly RecordedInput[] {
     return this.#inputs
   }
 
-  /** The run up to and with a moment. */
-  recording(untilMs: number): Recording {
-    const inputs = this.#inputs.filter(({ atMs }) => atMs <= untilMs)
-    return { version: 1, seed: this.#seed, topology: this.#topology, inputs, untilMs }
+  /** The fraction of the limits that is used. */
+  get usage(): number {
+    return Math.max(this.#inputs.length / limits.inputs, this.#length / limits.totalInputLength)
   }
+
+  /** Throws an error for the user if a run with this input could not be opened again. */
+  check(input: RecordedInput): void {
+    const longest = Math.max(...Object.values(input).map((value) => (typeof value === 'string' ? value.length : 0)))
+    if (longest > limits.inputLength)
+      throw new Error(
+        `the input is too long: ${count(longest)} characters, and the limit is ${count(limits.inputLength)}`,
+      )
+    try {
+      readInput(input, input.type, this.#machines)
+    } catch (error) {
+      throw error instanceof NotARecording ? new Error(this.#describe(input, error.message)) : error
+    }
+    if (this.#inputs.length >= limits.inputs || this.#length + JSON.stringify(input).length > limits.totalInputLength)
+      throw new Error(
+        `this run is full: it can hold ${count(limits.inputs)} inputs with ${count(limits.totalInputLength)} characters in total. Save it and start a new one.`,
+      )
+  }
+
+  /** Returns a function that records the input's outcome. */
+  add(input: RecordedInput): (outcome: unknown) => void {
+    const index = this.#inputs.push(input) - 1
+    this.#length += JSON.stringify(input).length
+    return (outcome) => {
+      if (outcome !== undefined) this.#inputs[index] = withResult(input, outcome)
+    }
+  }
+
+  #describe(input: RecordedInput, field: string): string {
+    const machine = input.type === 'chaos' && /\.(machine|node)$/.test(field) && input.fault
+    if (machine) return `there is no machine ${'node' in machine ? machine.node : machine.machine}`
+    return `the input is not valid: ${field} is missing, too long or out of range`
+  }
+}
+
+/** `outcome` is an exit code, an HTTP status, or the results of an apply. */
+export function withResult(input: RecordedInput, outcome: unknown): RecordedInput {
+  if (typeof outcome === 'number') return { ...input, result: input.type === 'request' && outcome < 400 ? 0 : outcome }
+  if (!Array.isArray(outcome)) return input
+  const rejected = (outcome as readonly DocumentResult[]).filter((one) => ['invalid', 'failed'].includes(one.outcome))
+  return { ...input, result: rejected.length }
+}
+
+function count(number: number): string {
+  return number.toLocaleString('en-US')
 }

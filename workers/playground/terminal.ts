@@ -26,13 +26,14 @@ export class Terminal {
     this.#write = write
   }
 
-  /** Starts the shell, unless it is running or the laptop is off. */
-  powerOn(): void {
+  /** Starts the shell, unless it is running or the laptop is off. `restore` is a script from {@link snapshot}. */
+  powerOn(restore = ''): void {
     const laptop = this.#cluster.simulation.machine('laptop')
     if (this.#process?.alive || !laptop?.on) return
     const io = {
       write: (stream: TerminalOutput['stream'], text: string) => this.#write({ stream, text }),
       hasPane: true,
+      restore,
       completers: new Map([['kubectl', completeKubectl]]),
     }
     this.#session = undefined
@@ -80,6 +81,10 @@ export class Terminal {
     this.#cluster.simulation.input('interrupt', '', () => this.#process?.kill())
     this.#emit({ type: 'close' })
     return done
+  }
+
+  snapshot(): string {
+    return (this.#process?.alive && this.#session?.snapshot?.()) || ''
   }
 
   complete(line: string, cursor: number): Completion {

@@ -43,14 +43,16 @@ const mostUnseen = 6
 export class Timekeeper {
   readonly pacer = new Pacer()
   readonly #surroundings: Surroundings
-  readonly #cluster: Cluster
-  readonly #projector: Projector
+  #cluster: Cluster
+  #projector: Projector
   readonly #onFrame: (frame: Frame) => unknown
   readonly #terminal: TerminalOutput[] = []
   #playing = false
   /** The moment of the past that is shown; undefined: now. */
   #pastMs: number | undefined
   #goalMs: number | undefined
+  /** While a format 1 run is converted: how far it is, and when that was last reported, in real time. */
+  #conversion: { readonly fraction: number; readonly reportedAtMs: number } | undefined
   #isCancelled = false
   #isJump = false
   #frameNumber = 0
@@ -75,6 +77,35 @@ export class Timekeeper {
     this.#onFrame = onFrame
     this.pacer.speed = speed
     this.#playing = playing
+  }
+
+  /** Continues with another cluster. Frames start again at 1, which makes the page forget the one before. */
+  attach(cluster: Cluster, projector: Projector): void {
+    this.#cluster = cluster
+    this.#projector = projector
+    this.#terminal.length = 0
+    this.#frameNumber = 0
+  }
+
+  /** Runs the task that opens a run. Frames report the progress toward `untilMs` meanwhile. */
+  open<T>(untilMs: number, task: () => Promise<T>): Promise<T> {
+    return this.inTurn(async () => {
+      this.#goalMs = untilMs > 0 ? untilMs : undefined
+      const opening = task()
+      this.sendFrame()
+      const result = await opening
+      this.#isJump ||= untilMs > 0
+      this.#goalMs = undefined
+      this.sendFrame()
+      return result
+    })
+  }
+
+  reportConversion(fraction: number): void {
+    const nowMs = this.#surroundings.nowMs()
+    if (this.#conversion && nowMs - this.#conversion.reportedAtMs < hasteFrameMs) return
+    this.#conversion = { fraction, reportedAtMs: nowMs }
+    this.sendFrame()
   }
 
   get shownMs(): number {
@@ -180,6 +211,7 @@ export class Timekeeper {
 
   /** Runs in slices, with a frame now and then, until `untilMs` or until `isDone`. */
   async runTo(untilMs: number, isDone: () => boolean = () => false): Promise<void> {
+    this.#conversion = undefined
     let lastFrame = this.#surroundings.nowMs()
     while (!(await this.#slice(untilMs, isDone))) {
       if (this.#surroundings.nowMs() - lastFrame > hasteFrameMs) {
@@ -295,6 +327,7 @@ export class Timekeeper {
       headMs: this.headMs,
       recordedFromMs: this.#projector.history.fromMs,
       ...(this.#goalMs === undefined ? {} : { goalMs: this.#goalMs }),
+      ...(this.#conversion && { converted: this.#conversion.fraction }),
       ...(this.#isJump ? { isJump: true } : {}),
       rate: this.#playing ? this.pacer.rate(nowMs, this.#projector.tale) : 0,
       playing: this.#playing,

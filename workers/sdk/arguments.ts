@@ -1,4 +1,6 @@
 // Checks the SDK's arguments, which may come from untyped JavaScript or from command-line flags.
+import { NotARecording } from '../../recording/fields.ts'
+import { readRecording } from '../../recording/read-recording.ts'
 import { topologyKind, topologyOf } from '../cluster/topology.ts'
 import type { Recording } from '../contract.ts'
 import type { ClusterOptions, Duration, Fault } from './api.ts'
@@ -40,17 +42,16 @@ export function initialRecording(options: ClusterOptions): Recording {
     invalid('nodes', `an integer from 0 to ${maxNodes}`, nodes)
   if (!Number.isSafeInteger(seed)) invalid('seed', 'an integer', seed)
   const kind = topologyKind(topology) ?? invalid('topology', 'single, stacked, external or cloud', topology)
-  return { version: 1, seed, topology: topologyOf(nodes, kind), inputs: [], untilMs: 0 }
+  return { version: 2, seed, topology: topologyOf(nodes, kind), inputs: [], untilMs: 0 }
 }
 
 function parseSavedRun(text: string): Recording {
   try {
     const file = JSON.parse(text.trimStart())
-    const recording: Recording = file.recording ?? file
-    if (!Array.isArray(recording.inputs) || !recording.topology) throw new Error('it has no inputs or no topology')
-    return recording
+    return readRecording(file.recording ?? file)
   } catch (error) {
-    throw new TypeError(`restore is not a saved run: ${error instanceof Error ? error.message : error}`)
+    const problem = error instanceof NotARecording ? 'invalid ' : ''
+    throw new TypeError(`restore is not a saved run: ${problem}${error instanceof Error ? error.message : error}`)
   }
 }
 

@@ -28,6 +28,8 @@ export type ShellSession = {
    * loop, a here-document) answers 0 and waits for the next one.
    */
   run(line: string, done: (code: number) => void): void
+  /** A script that recreates the state of this shell. */
+  snapshot?(): string
   /** Gives text to what is running. */
   stdin(text: string): void
   /** Ctrl-C: ends what is running (130), or forgets an unfinished line. */

@@ -108,6 +108,11 @@ export class Trace {
     return this.#tell(entry)
   }
 
+  /** Appends an object of a checkpoint, whatever the order of resource versions. */
+  restore(entry: Omit<Write, 'type'>): void {
+    this.#tell(entry)
+  }
+
   /** Appends what a list shows to have happened to objects while nobody could tell. */
   list(list: ObjectList): void {
     for (const entry of this.#told.takeIn(list)) this.#tell(entry)

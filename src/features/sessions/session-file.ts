@@ -1,11 +1,11 @@
 // A session as a file, to keep it elsewhere or to hand it on. The recording that `npm run serve` writes is read as well.
 
+import { limits } from '../../../recording/limits.ts'
 import type { Recording } from '../../../workers/contract.ts'
 import { NotARecording, readRecording } from '../../bridge/read-recording.ts'
 import { type PageView, readPageView } from '../../state/page-view.ts'
 
 const format = 'wheelhouse-session'
-const longestText = 32_000_000
 
 export type SessionFile = { readonly name: string; readonly recording: Recording; readonly view: PageView }
 
@@ -15,7 +15,7 @@ export function writeSessionFile({ name, recording, view }: SessionFile): string
 
 /** Throws NotARecording for anything else. `name` is the file's. */
 export function readSessionFile(text: string, name: string): SessionFile {
-  if (text.length > longestText) throw new NotARecording('size')
+  if (text.length > limits.fileLength) throw new NotARecording('size')
   const value = parse(text.trimStart().startsWith('<svg') ? inPicture(text) : text)
   if (typeof value !== 'object' || value === null) throw new NotARecording('JSON')
   const called = name.replace(/(\.wheelhouse)?\.(json|svg)$/, '').slice(0, 120)

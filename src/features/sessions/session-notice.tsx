@@ -26,7 +26,10 @@ function Notice({ notice }: { readonly notice: RunNotice }) {
       return (
         <Strip closeLabel={text.close} isBad={replayed === 'different'}>
           <span>
-            {text.opened[notice.from](notice.name)} {text.replayed[replayed](text.actions(notice.actions))}
+            {text.opened[notice.from](notice.name)}{' '}
+            {text.replayed[replayed === 'same' || replayed === 'different' ? replayed : 'unknown'](
+              text.actions(notice.actions),
+            )}
             {previous && ` ${text.ownKept}`}
           </span>
           {previous && (

@@ -1,6 +1,6 @@
 // A run as a link: everything that is needed to have it again, packed into what stands behind the `#`, so that it never
 // leaves the browser on its way to a server. `#w1:` says how it is packed; another letter or number will be another way.
-import type { Recording, Topology } from '../../../workers/contract.ts'
+import type { RecordedChoice, Recording, Topology } from '../../../workers/contract.ts'
 import { defaultTopology } from '../../app/default-recording.ts'
 import { NotARecording, readRecording } from '../../bridge/read-recording.ts'
 import { type PageView, readPageView } from '../../state/page-view.ts'
@@ -15,15 +15,39 @@ export type SharedRun = {
 
 export const longestLink = 32_768
 const codec = 'w1'
-/** No link that we make unpacks to more. */
-const longestText = 8_000_000
+/** A link holds 6 bits per character and deflate compresses by at most 1,032 to 1, so no link of ours unpacks to more. */
+const longestText = longestLink * 800
 
 export function isRunLink(hash: string): boolean {
   return /^#w\d+:/.test(hash)
 }
 
-/** What goes behind the page's address, `#` and all. */
-export async function packRun({ recording, view, name }: SharedRun): Promise<string> {
+/**
+ * What goes after the page's address, including the `#`. To stay within `maxLength` it leaves out the checkpoints, and then
+ * the choices that no input mentions. The result may still be too long.
+ */
+export async function packRun(shared: SharedRun, maxLength: number = longestLink - 1000): Promise<string> {
+  let link = ''
+  for (const recording of variantsOf(shared.recording, maxLength)) {
+    link = await pack({ ...shared, recording })
+    if (link.length <= maxLength) break
+  }
+  return link
+}
+
+function* variantsOf(recording: Recording, maxLength: number): Generator<Recording> {
+  const { base, checkpoint, ...replayOnly } = recording
+  if (checkpoint && checkpoint.state.length < maxLength) yield* [recording, { ...replayOnly, checkpoint }]
+  if (base && base.state.length < maxLength) yield { ...replayOnly, base }
+  yield replayOnly
+  const { choices = [], inputs } = recording
+  const words = new Set(JSON.stringify(inputs).match(/\b[a-z0-9]{5}/g))
+  const isMentioned = ([, key, value]: RecordedChoice) => key.startsWith('name ') && words.has(value)
+  const keys = new Set(choices.filter(isMentioned).map(([, key]) => key))
+  yield { ...replayOnly, choices: choices.filter(([, key]) => keys.has(key)) }
+}
+
+async function pack({ recording, view, name }: SharedRun): Promise<string> {
   const { topology, ...run } = recording
   const packed = { ...run, topology: shortened(topology), view, ...(name === '' ? {} : { name }) }
   const bytes = await through(new CompressionStream('deflate-raw'), new TextEncoder().encode(JSON.stringify(packed)))

@@ -444,6 +444,6 @@ const known: ReadonlySet<string> = new Set<Proposal['type']>([
 ])
 
 /** Whether an entry can be applied only by what is fetched late. */
-function isForLatePart({ type, data }: Entry): boolean {
+export function isForLatePart({ type, data }: Entry): boolean {
   return type === 'EntryNormal' && data !== undefined && !known.has((data as Proposed).proposal.type)
 }

@@ -3,7 +3,7 @@
 import type { HostDisk } from '../../simulation/host.ts'
 import type { Entry, HardState, Snapshot } from './raft/message.ts'
 
-type LogRecord =
+export type LogRecord =
   /** Which member of which group this is: the first record. */
   | { readonly type: 'metadata'; readonly memberId: string; readonly clusterId: string }
   | { readonly type: 'state'; readonly state: HardState }
@@ -31,24 +31,7 @@ export class WriteAheadLog {
   /** Undefined: the disk knows of no earlier run. */
   recover(): Recovered | undefined {
     const records = this.#disk.readLog(this.#walPath) as readonly LogRecord[]
-    const [metadata] = records
-    if (metadata?.type !== 'metadata') return undefined
-    const snapshot = this.#disk.read(this.#snapPath) as Snapshot | undefined
-    const after = snapshot?.index ?? 0
-    let state: HardState | undefined
-    let entries: Entry[] = []
-    for (const record of records) {
-      if (record.type === 'state') state = record.state
-      if (record.type !== 'entries') continue
-      const [first] = record.entries
-      const known = entries[0]
-      if (first && known && first.index <= (entries.at(-1)?.index ?? 0))
-        entries.length = Math.max(0, first.index - known.index)
-      entries = entries.concat(record.entries.filter(({ index }) => index > after))
-    }
-    if (state && snapshot && state.commit < snapshot.index) state = { ...state, commit: snapshot.index }
-    const { memberId, clusterId } = metadata
-    return { memberId, clusterId, state, snapshot, entries }
+    return recoverFrom(records, this.#disk.read(this.#snapPath) as Snapshot | undefined)
   }
 
   create(identity: Identity): void {
@@ -77,4 +60,24 @@ export class WriteAheadLog {
     if (entries.length > 0) records.push({ type: 'entries', entries })
     this.#disk.writeLog(this.#walPath, records)
   }
+}
+
+export function recoverFrom(records: readonly LogRecord[], snapshot: Snapshot | undefined): Recovered | undefined {
+  const [metadata] = records
+  if (metadata?.type !== 'metadata') return undefined
+  const after = snapshot?.index ?? 0
+  let state: HardState | undefined
+  const entries: Entry[] = []
+  for (const record of records) {
+    if (record.type === 'state') state = record.state
+    if (record.type !== 'entries') continue
+    const [first] = record.entries
+    const known = entries[0]
+    if (first && known && first.index <= (entries.at(-1)?.index ?? 0))
+      entries.length = Math.max(0, first.index - known.index)
+    for (const entry of record.entries) if (entry.index > after) entries.push(entry)
+  }
+  if (state && snapshot && state.commit < snapshot.index) state = { ...state, commit: snapshot.index }
+  const { memberId, clusterId } = metadata
+  return { memberId, clusterId, state, snapshot, entries }
 }

@@ -13,13 +13,18 @@ type Snapshot = {
   readonly v2: V2Snapshot | undefined
 }
 
+/** What this state needs of its server; offline compaction has no running one. */
+type Member = Pick<EtcdServer, 'guard' | 'machine' | 'members'> & {
+  readonly config: Pick<EtcdServer['config'], 'flags'>
+}
+
 export class ServicesState implements LateState {
   readonly auth: AuthStore
-  readonly #server: EtcdServer
+  readonly #server: Member
   #alarms: AlarmMember[]
   #v2: V2Store | undefined
 
-  constructor(server: EtcdServer, saved: unknown) {
+  constructor(server: Member, saved: unknown) {
     this.#server = server
     const snapshot = saved as Snapshot | undefined
     this.auth = new AuthStore(snapshot?.auth)

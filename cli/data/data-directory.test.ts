@@ -1,0 +1,109 @@
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { topologyOf } from '../../workers/cluster/topology.ts'
+import type { Recording } from '../../workers/contract.ts'
+import { BridgedCluster } from '../bridge/testing/bridged-cluster.ts'
+import { DataDirectory } from './data-directory.ts'
+
+const api = '/api/v1/namespaces/default'
+const request = (id: number) =>
+  ({ type: 'request', id, request: { method: 'GET', path: '/', headers: {} }, atMs: id }) as const
+const first: Recording = { version: 2, seed: 1, topology: topologyOf(1), inputs: [request(1)], untilMs: 1 }
+let path: string
+let warnings: string[]
+const file = (name: string) => join(path, name)
+const stored = () => JSON.parse(readFileSync(file('recording.json'), 'utf8')) as Recording
+
+function use<T>(action: (data: DataDirectory) => T): T {
+  const data = new DataDirectory(path, (warning) => warnings.push(warning))
+  try {
+    return action(data)
+  } finally {
+    data.close()
+  }
+}
+
+beforeEach(() => {
+  path = realpathSync(mkdtempSync(join(tmpdir(), 'wheelhouse-data-')))
+  warnings = []
+})
+afterEach(() => rmSync(path, { recursive: true }))
+
+it('keeps the work that follows a torn line', () => {
+  use((data) => data.reset(first))
+  appendFileSync(file('inputs.jsonl'), '{"type":"requ')
+  use((data) => {
+    data.reset(data.read() as Recording)
+    data.append(request(2))
+  })
+  expect(use((data) => data.read())?.inputs).toEqual([request(1), request(2)])
+  expect(warnings).toEqual([expect.stringContaining('skipped incomplete line 3')])
+})
+
+it('recovers an input that release 0.1.0 appended to a torn line', () => {
+  use((data) => data.reset({ ...first, version: 1 }))
+  appendFileSync(file('inputs.jsonl'), `{"type":"requ${JSON.stringify(request(2))}\n${JSON.stringify(request(3))}\n`)
+  expect(use((data) => data.read())?.inputs).toEqual([request(1), request(2), request(3)])
+})
+
+it.each([
+  ['recording.json', ''],
+  ['recording.json', '{"version":2,"se'],
+  ['inputs.jsonl', ''],
+  ['inputs.jsonl', '{"vers'],
+])('opens from the other file if %s is %j', (name, text) => {
+  use((data) => data.reset(first))
+  writeFileSync(file(name), text)
+  expect(use((data) => data.read())).toEqual(first)
+  expect(existsSync(file(`${name}.damaged`))).toBe(text !== '')
+})
+
+it('does not start over a file that it cannot read', () => {
+  writeFileSync(file('recording.json'), '{"version":3}')
+  expect(() => use((data) => data.read())).toThrow('recording.json is not a recording: invalid version')
+})
+
+it('admits one server at a time, and takes over the lock of one that has died', () => {
+  expect(() => use(() => use(() => {}))).toThrow('is in use by another server')
+  writeFileSync(file('lock'), `${process.ppid}\n${file('lock')}\n`)
+  expect(() => use(() => {})).toThrow(`process ${process.ppid}`)
+  writeFileSync(file('lock'), `${2 ** 30}\n${file('lock')}\n`)
+  expect(use((data) => data.read())).toBeUndefined()
+})
+
+it('converts a directory of release 0.1.0 and keeps the original', async () => {
+  cpSync('e2e/released/de8cba8/saved/serve-data', path, { recursive: true })
+  const original = readFileSync(file('inputs.jsonl'), 'utf8')
+  for (const _format of [1, 2]) {
+    const cluster = await BridgedCluster.start(path)
+    expect((await cluster.send('GET', `${api}/configmaps/settings`)).text).toContain('"v":"2"')
+    expect((await cluster.send('GET', `${api}/pods/web-5d79f54576-msfqf`)).text).toContain('"track":"canary"')
+    await cluster.stop()
+    // No base: the conditional PUT was replayed, although its resourceVersion is another now.
+    expect([stored().version, stored().base]).toEqual([2, undefined])
+  }
+  expect(readFileSync(file('inputs.jsonl.format-1'), 'utf8')).toBe(original)
+})
+
+it('replaces a long log with a checkpoint', async () => {
+  const cluster = await BridgedCluster.start(path)
+  const body = JSON.stringify({ metadata: { name: 'big' }, data: { text: 'x'.repeat(900_000) } })
+  for (let i = 0; i < 19; i++) await cluster.send('POST', `${api}/configmaps`, body)
+  await vi.waitFor(() => expect(stored().base).toBeDefined(), 20_000)
+  await cluster.stop()
+  expect(stored().inputs.length).toBeLessThan(3)
+  const again = await BridgedCluster.start(path)
+  expect((await again.send('GET', `${api}/configmaps/big`)).status).toBe(200)
+  await again.stop()
+})

@@ -1,0 +1,94 @@
+// The directory of `serve --data`. Every input is appended to inputs.jsonl before it is answered; recording.json is
+// replaced from time to time and adds a checkpoint. Either file alone brings the cluster back.
+import { appendFileSync, copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { NotARecording } from '../../recording/fields.ts'
+import { readRecording } from '../../recording/read-recording.ts'
+import type { RecordedInput, Recording } from '../../workers/contract.ts'
+import { lockDirectory } from './directory-lock.ts'
+import { formatLog, mergeLog, parseLog } from './input-log.ts'
+
+export class DataDirectory {
+  readonly close: () => void
+  readonly #logFile: string
+  readonly #recordingFile: string
+  readonly #warn: (message: string) => void
+
+  constructor(path: string, warn: (message: string) => void) {
+    mkdirSync(path, { recursive: true })
+    this.close = lockDirectory(path)
+    this.#logFile = join(path, 'inputs.jsonl')
+    this.#recordingFile = join(path, 'recording.json')
+    this.#warn = warn
+  }
+
+  /** The stored run, or undefined if there is none. A file that is damaged or in format 1 is copied first. */
+  read(): Recording | undefined {
+    const log = readFile(this.#logFile, parseLog)
+    const saved = readFile(this.#recordingFile, parseRecording)
+    const problem = log.problem ?? saved.problem
+    if (problem && !log.value && !saved.value) throw new Error(problem)
+    if (problem)
+      this.#warn(`${problem}. A copy is in ${backUp(log.problem ? this.#logFile : this.#recordingFile, 'damaged')}`)
+    const skipped = log.value?.inputs.flatMap((input, index) => (input ? [] : [index + 2])) ?? []
+    if (skipped.length > 0)
+      this.#warn(
+        `skipped incomplete line ${skipped.join(', ')} of ${this.#logFile}. A copy is in ${backUp(this.#logFile, 'damaged')}`,
+      )
+    if (log.value?.head.version === 1) backUp(this.#logFile, 'format-1')
+    if (saved.value?.version === 1) backUp(this.#recordingFile, 'format-1')
+    if (!log.value) return saved.value
+    if (!saved.value || continues(saved.value, log.value.head)) return mergeLog(log.value, saved.value)
+    this.#warn(
+      `${this.#recordingFile} does not belong to inputs.jsonl. A copy is in ${backUp(this.#recordingFile, 'unused')}`,
+    )
+    return mergeLog(log.value, undefined)
+  }
+
+  /** Replaces both files. */
+  reset(recording: Recording): void {
+    replaceFile(this.#logFile, formatLog(recording))
+    this.save(recording)
+  }
+
+  append(input: RecordedInput): void {
+    appendFileSync(this.#logFile, `${JSON.stringify(input)}\n`)
+  }
+
+  save(recording: Recording): void {
+    replaceFile(this.#recordingFile, `${JSON.stringify(recording)}\n`)
+  }
+}
+
+function continues(saved: Recording, head: Recording): boolean {
+  const isSameRun = saved.version === head.version && saved.seed === head.seed && saved.base?.atMs === head.base?.atMs
+  return isSameRun && saved.untilMs >= head.untilMs
+}
+
+/** A bare recording, or the one in a session file from the page. */
+function parseRecording(text: string): Recording {
+  const file = JSON.parse(text) as { readonly recording?: unknown } | null
+  return readRecording(file?.recording ?? file)
+}
+
+/** An empty file counts as missing. */
+function readFile<T>(file: string, parse: (text: string) => T): { value?: T; problem?: string } {
+  const text = existsSync(file) ? readFileSync(file, 'utf8').trim() : ''
+  try {
+    return text === '' ? {} : { value: parse(text) }
+  } catch (error) {
+    return { problem: `${file} is not a recording: invalid ${error instanceof NotARecording ? error.message : 'JSON'}` }
+  }
+}
+
+function backUp(file: string, suffix: string): string {
+  let copy = `${file}.${suffix}`
+  for (let count = 2; existsSync(copy); count++) copy = `${file}.${suffix}.${count}`
+  copyFileSync(file, copy)
+  return copy
+}
+
+function replaceFile(file: string, text: string): void {
+  writeFileSync(`${file}.tmp`, text, { flush: true, mode: 0o600 })
+  renameSync(`${file}.tmp`, file)
+}

@@ -1,0 +1,121 @@
+// Validates one input, both when a user submits it and when a saved run is opened.
+import type { Fault, OutsideRequest, RecordedInput } from '../workers/contract.ts'
+import { address, base64At, fail, flagAt, numberAt, own, recordAt, textAt } from './fields.ts'
+import { limits } from './limits.ts'
+
+export function readInput(value: unknown, at: string, machines: ReadonlySet<string>): RecordedInput {
+  const input = readAction(value, at, machines)
+  const result = own(recordAt(value, at), 'result')
+  return typeof result === 'number' && Number.isInteger(result) ? { ...input, result } : input
+}
+
+function readAction(value: unknown, at: string, machines: ReadonlySet<string>): RecordedInput {
+  const input = recordAt(value, at)
+  const atMs = numberAt(input, 'atMs', `${at}.atMs`, 0, limits.untilMs)
+  const { type } = input
+  const id = () => numberAt(input, 'id', `${at}.id`, 0, Number.MAX_SAFE_INTEGER)
+  const terminal =
+    own(input, 'terminal') === undefined ? {} : { terminal: numberAt(input, 'terminal', `${at}.terminal`, 0, 99) }
+  switch (type) {
+    case 'apply':
+      return {
+        atMs,
+        type,
+        text: textAt(input, 'text', at, limits.inputLength),
+        file: textAt(input, 'file', at, 300),
+        dryRun: flagAt(input, 'dryRun', at),
+      }
+    case 'file':
+      return { atMs, type, name: textAt(input, 'name', at, 300), base64: base64At(input, 'base64', at) }
+    case 'exec':
+      return { atMs, type, line: textAt(input, 'line', at, limits.inputLength), ...terminal }
+    case 'interrupt':
+    case 'close-terminal':
+      return { atMs, type, ...terminal }
+    case 'stdin':
+      return { atMs, type, text: textAt(input, 'text', at, limits.inputLength), ...terminal }
+    case 'chaos':
+      return { atMs, type, fault: readFault(input['fault'], `${at}.fault`, machines) }
+    case 'request':
+      return { atMs, type, id: id(), request: readRequest(input['request'], `${at}.request`) }
+    case 'upload':
+      return {
+        atMs,
+        type,
+        id: id(),
+        channel: textAt(input, 'channel', at, 100),
+        text: textAt(input, 'text', at, limits.inputLength),
+      }
+    case 'hang-up':
+      return { atMs, type, id: id() }
+    default:
+      return fail(`${at}.type`)
+  }
+}
+
+export function readFault(value: unknown, at: string, machines: ReadonlySet<string>): Fault {
+  const fault = recordAt(value, at)
+  const { type } = fault
+  const machineIn = (key: 'machine' | 'node') => {
+    const machine = textAt(fault, key, at, 63)
+    return machines.has(machine) ? machine : fail(`${at}.${key}`)
+  }
+  switch (type) {
+    case 'power':
+      return { type, machine: machineIn('machine'), on: flagAt(fault, 'on', at) }
+    case 'crash':
+      return { type, machine: machineIn('machine'), program: textAt(fault, 'program', at, 100) }
+    case 'unit':
+      return {
+        type,
+        machine: machineIn('machine'),
+        unit: textAt(fault, 'unit', at, 100),
+        running: flagAt(fault, 'running', at),
+      }
+    case 'partition': {
+      const direction = textAt(fault, 'direction', at, 8)
+      if (direction !== 'both' && direction !== 'outgoing' && direction !== 'incoming') return fail(`${at}.direction`)
+      return { type, machine: machineIn('machine'), direction, cut: flagAt(fault, 'cut', at) }
+    }
+    case 'slow-link':
+      return {
+        type,
+        machine: machineIn('machine'),
+        extraMs: numberAt(fault, 'extraMs', `${at}.extraMs`, 0, 600_000),
+        loss: numberAt(fault, 'loss', `${at}.loss`, 0, 1),
+      }
+    case 'visits':
+      return {
+        type,
+        machine: machineIn('machine'),
+        service: textAt(fault, 'service', at, 320),
+        port: numberAt(fault, 'port', `${at}.port`, 1, 65_535),
+        ...(own(fault, 'address') !== undefined && { address: textAt(fault, 'address', at, 15, address) }),
+        perSecond: numberAt(fault, 'perSecond', `${at}.perSecond`, 0, 100),
+      }
+    case 'cordon':
+      return { type, node: machineIn('node'), cordoned: flagAt(fault, 'cordoned', at) }
+    default:
+      return fail(`${at}.type`)
+  }
+}
+
+function readRequest(value: unknown, at: string): OutsideRequest {
+  const request = recordAt(value, at)
+  const headers = recordAt(request['headers'], `${at}.headers`)
+  const names = Object.keys(headers)
+  if (names.length > 100) fail(`${at}.headers`)
+  if (!isShallow(request['body'], limits.depth)) fail(`${at}.body`)
+  return {
+    method: textAt(request, 'method', at, 20),
+    path: textAt(request, 'path', at, 20_000),
+    headers: Object.fromEntries(names.map((key) => [key, textAt(headers, key, `${at}.headers`, 20_000)])),
+    ...(request['body'] === undefined ? {} : { body: request['body'] }),
+  }
+}
+
+/** Whether a value is not nested deeper than so many levels. */
+function isShallow(value: unknown, levels: number): boolean {
+  if (typeof value !== 'object' || value === null) return true
+  return levels > 0 && Object.values(value).every((member) => isShallow(member, levels - 1))
+}

@@ -1,0 +1,98 @@
+// Validates a recording from a file, a link or browser storage. Unknown fields are dropped.
+import type {
+  Checkpoint,
+  MachineRole,
+  RecordedChoice,
+  Recording,
+  Topology,
+  TopologyMachine,
+} from '../workers/contract.ts'
+import { address, fail, numberAt, recordAt, textAt } from './fields.ts'
+import { limits } from './limits.ts'
+import { readInput } from './read-input.ts'
+
+const roles: readonly string[] = [
+  'laptop',
+  'control-plane',
+  'worker',
+  'registry',
+  'etcd',
+  'load-balancer',
+  'visitors',
+  'cloud',
+]
+const name = /^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$/
+
+export function readRecording(value: unknown): Recording {
+  const record = recordAt(value, 'recording')
+  const { version, hash, choices, base, checkpoint } = record
+  if (version !== 1 && version !== 2) fail('version')
+  const seed = numberAt(record, 'seed', 'seed', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)
+  if (!Number.isInteger(seed)) fail('seed')
+  const topology = readTopology(record['topology'])
+  const machines = new Set(topology.machines.map((machine) => machine.name))
+  const list = record['inputs']
+  if (!Array.isArray(list) || list.length > limits.inputs) fail('inputs')
+  let lastMs = 0
+  const inputs = (list as readonly unknown[]).map((one, index) => {
+    const input = readInput(one, `inputs[${index}]`, machines)
+    if (input.atMs < lastMs) fail(`inputs[${index}].atMs`)
+    lastMs = input.atMs
+    return input
+  })
+  const untilMs = numberAt(record, 'untilMs', 'untilMs', 0, limits.untilMs)
+  return {
+    version,
+    seed,
+    topology,
+    inputs,
+    untilMs,
+    ...(typeof hash === 'string' && /^[0-9a-f]{16}$/.test(hash) ? { hash } : {}),
+    ...(choices !== undefined && { choices: readChoices(choices) }),
+    ...(base !== undefined && { base: readCheckpoint(base, 'base') }),
+    ...(checkpoint !== undefined && { checkpoint: readCheckpoint(checkpoint, 'checkpoint') }),
+  }
+}
+
+function readTopology(value: unknown): Topology {
+  const { machines: list } = recordAt(value, 'topology')
+  if (!Array.isArray(list) || list.length > limits.machines) fail('topology.machines')
+  const machines = (list as readonly unknown[]).map((one, index): TopologyMachine => {
+    const at = `topology.machines[${index}]`
+    const machine = recordAt(one, at)
+    const role = textAt(machine, 'role', at, 20)
+    if (!roles.includes(role)) fail(`${at}.role`)
+    return {
+      name: textAt(machine, 'name', at, 63, name),
+      role: role as MachineRole,
+      address: textAt(machine, 'address', at, 15, address),
+      cpuMillis: numberAt(machine, 'cpuMillis', `${at}.cpuMillis`, 1, 1e9),
+      memoryBytes: numberAt(machine, 'memoryBytes', `${at}.memoryBytes`, 1, 2 ** 50),
+    }
+  })
+  for (const key of ['name', 'address'] as const)
+    if (new Set(machines.map((machine) => machine[key])).size !== machines.length) fail(`topology.machines: ${key}`)
+  for (const role of ['laptop', 'control-plane', 'registry'])
+    if (!machines.some((machine) => machine.role === role)) fail(`topology.machines: ${role}`)
+  return { machines }
+}
+
+function readChoices(value: unknown): readonly RecordedChoice[] {
+  if (!Array.isArray(value) || value.length > limits.choices) fail('choices')
+  return (value as readonly unknown[]).map((choice, index) => {
+    const [atMs, key, chosen] = Array.isArray(choice) ? (choice as readonly unknown[]) : []
+    if (typeof atMs !== 'number' || typeof key !== 'string' || typeof chosen !== 'string') fail(`choices[${index}]`)
+    return [atMs, key, chosen]
+  })
+}
+
+/** The state inside is validated when the simulation decodes it. */
+function readCheckpoint(value: unknown, at: string): Checkpoint {
+  const checkpoint = recordAt(value, at)
+  return {
+    atMs: numberAt(checkpoint, 'atMs', `${at}.atMs`, 0, limits.untilMs),
+    inputCount: numberAt(checkpoint, 'inputCount', `${at}.inputCount`, 0, limits.inputs),
+    replayCost: numberAt(checkpoint, 'replayCost', `${at}.replayCost`, 0, Number.MAX_SAFE_INTEGER),
+    state: textAt(checkpoint, 'state', at, limits.checkpointLength),
+  }
+}

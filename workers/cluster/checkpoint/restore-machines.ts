@@ -1,0 +1,39 @@
+// Brings the machines of a checkpoint back. Every program starts again and recovers from its files.
+import { markForResume } from '../../node/containerd/resume.ts'
+import type { Cluster } from '../cluster.ts'
+import { upgradeLegacyDisk } from '../legacy-disk.ts'
+import { installEtcd } from './etcd-files.ts'
+import type { MachineState } from './machine-state.ts'
+import { currentKeys, objectOf } from './stored-objects.ts'
+
+/** Call this in place of {@link Cluster.powerOn}. */
+export function restoreMachines(cluster: Cluster, states: readonly MachineState[]): void {
+  const { simulation } = cluster
+  cluster.markBooted()
+  traceObjects(cluster, states)
+  for (const { name, on, runtime, files, etcd, isFormat1 } of states) {
+    const machine = simulation.machine(name)
+    if (!machine) continue
+    machine.disk.restore(files)
+    if (isFormat1) upgradeLegacyDisk(machine.disk)
+    for (const directory of etcd) installEtcd(machine.disk, directory)
+    if (on) markForResume(machine.disk)
+    machine.disk.fs.storage.flush()
+    if (on) machine.powerOn(runtime)
+    else simulation.trace.append({ type: 'machine', machine: name, change: 'off' })
+  }
+}
+
+/** The diagram reads objects from the trace, and has to show them even if no API server runs. */
+function traceObjects({ simulation }: Cluster, states: readonly MachineState[]): void {
+  // In order of creation, so that owners come before their dependents.
+  for (const kv of currentKeys(states).toSorted((a, b) => a.createRevision - b.createRevision)) {
+    const stored = objectOf(kv)
+    if (!stored) continue
+    const { apiVersion = '', kind = '', metadata } = stored
+    const { namespace = '', name, uid = '' } = metadata
+    const ref = { group: apiVersion.split('/').at(-2) ?? '', kind, namespace, name, uid }
+    const object = { ...stored, metadata: { ...metadata, resourceVersion: `${kv.modRevision}` } }
+    simulation.trace.restore({ verb: 'created', ref, resourceVersion: kv.modRevision, object, manager: '' })
+  }
+}

@@ -1,0 +1,26 @@
+// Takes a checkpoint in two steps. Only the first, which collects references to immutable data, stops the simulation.
+import { captureMachine, type MachineState } from '../../cluster/checkpoint/machine-state.ts'
+import type { Checkpoint } from '../../contract.ts'
+import type { GiveWay } from '../../simulation/agenda.ts'
+import type { Run } from './run.ts'
+import type { SavedState } from './saved-state.ts'
+import { encodeState } from './state-codec.ts'
+
+type Capture = Omit<Checkpoint, 'state'> & { readonly state: SavedState }
+
+export async function captureRun(run: Run, giveWay: GiveWay): Promise<Capture> {
+  const { cluster, laptop, recorder, nowMs, replayCost, linkFaults } = run
+  const machines: MachineState[] = []
+  for (const machine of cluster.simulation.machines) {
+    machines.push(captureMachine(cluster, machine))
+    await giveWay()
+  }
+  const state = { machines, linkFaults, shells: laptop.shellScripts() }
+  return { atMs: nowMs, inputCount: recorder.inputs.length, replayCost, state }
+}
+
+/** Undefined if the state exceeds the limits of a checkpoint. */
+export async function encodeCapture(capture: Capture, giveWay: GiveWay): Promise<Checkpoint | undefined> {
+  const state = await encodeState(capture.state, giveWay)
+  return state === undefined ? undefined : { ...capture, state }
+}

@@ -1,0 +1,14 @@
+import type { Recording } from '../../contract.ts'
+import { bootRun } from './boot-run.ts'
+import type { OpenedRun } from './reopen-run.ts'
+import type { RunDriver } from './run-driver.ts'
+
+/** Starts a new run, or opens a saved one. Only a saved one loads the code for replay, checkpoints and conversion. */
+export async function openRun(recording: Recording, driver: RunDriver): Promise<OpenedRun> {
+  const { inputs, choices, base, checkpoint, untilMs, hash } = recording
+  if (inputs.length > 0 || choices || base || checkpoint)
+    return (await import('./reopen-run.ts')).reopenRun(recording, driver)
+  const run = await bootRun(recording, driver)
+  await driver.runTo(untilMs)
+  return { run, replayed: run.cluster.simulation.trace.hash === hash ? 'same' : 'unknown' }
+}

@@ -1,0 +1,25 @@
+import { restoreMachines } from '../../cluster/checkpoint/restore-machines.ts'
+import type { Checkpoint, Recording } from '../../contract.ts'
+import { inject } from '../inject.ts'
+import { Run } from './run.ts'
+import type { RunDriver } from './run-driver.ts'
+import type { SavedState } from './saved-state.ts'
+
+export type DecodedCheckpoint = { readonly checkpoint: Checkpoint; readonly state: SavedState }
+
+/** Time for etcd to elect a leader and for the other components to connect again. */
+const warmUpMs = 5000
+
+/** Brings up a cluster in the state of a checkpoint, and performs none of the later inputs. */
+export async function restoreRun(recording: Recording, from: DecodedCheckpoint, driver: RunDriver): Promise<Run> {
+  const { checkpoint, state } = from
+  // Choices are dated in whole milliseconds: this separates the new ones from those before the checkpoint.
+  const startMs = Math.floor(checkpoint.atMs) + 1
+  const cluster = driver.createCluster(startMs)
+  cluster.simulation.choices.reuse(recording.choices?.filter(([atMs]) => atMs >= startMs) ?? [])
+  restoreMachines(cluster, state.machines)
+  for (const fault of state.linkFaults) inject(cluster, fault)
+  const laptop = await driver.createLaptop(cluster, state.shells)
+  await driver.runTo(startMs + warmUpMs)
+  return new Run(cluster, laptop, recording, checkpoint, state.linkFaults)
+}

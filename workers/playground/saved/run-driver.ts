@@ -1,0 +1,20 @@
+import type { Cluster } from '../../cluster/cluster.ts'
+import type { GiveWay } from '../../simulation/agenda.ts'
+import type { Laptop } from '../laptop.ts'
+import type { SavedState } from './saved-state.ts'
+
+/** A cluster that is not up by then is used as it is. */
+export const bootLimitMs = 120_000
+
+/** What opening a run needs from the page's worker or from the server. */
+export type RunDriver = {
+  /** Creates a cluster that is powered off. It replaces the one before, if a replay diverged. */
+  createCluster(startMs: number): Cluster
+  createLaptop(cluster: Cluster, shells?: SavedState['shells']): Promise<Laptop>
+  /** Runs the newest cluster as fast as possible. */
+  runTo(untilMs: number, isDone?: () => boolean): Promise<unknown>
+  /** Reports how much of a format 1 run has been converted, from 0 to 1. */
+  onConverting?(fraction: number): void
+  settle(): Promise<void>
+  readonly giveWay: GiveWay
+}

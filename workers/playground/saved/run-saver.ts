@@ -1,0 +1,54 @@
+// Produces recordings with a checkpoint, and limits the time that autosaves spend on checkpoints.
+import type { Checkpoint, Recording } from '../../contract.ts'
+import type { GiveWay } from '../../simulation/agenda.ts'
+import type { Outcome } from '../outcome.ts'
+import { captureRun, encodeCapture } from './capture.ts'
+import type { Run } from './run.ts'
+
+/** An autosave waits this many times as long as the last checkpoint took: about 5 % of the time while work changes. */
+const restFactor = { active: 20, idle: 300 }
+/** A run without inputs that is this short is reproduced by its seed. */
+const trivialReplayCost = 10_000
+
+export class RunSaver {
+  readonly #run: Run
+  readonly #realMs: () => number
+  readonly #giveWay: GiveWay
+  #checkpoint: Promise<Checkpoint | undefined> = Promise.resolve(undefined)
+  #last = { atMs: -1, inputCount: -1, startedAtMs: 0, tookMs: 0 }
+
+  constructor(run: Run, realMs: () => number, giveWay: GiveWay) {
+    this.#run = run
+    this.#realMs = realMs
+    this.#giveWay = giveWay
+  }
+
+  /** The simulation must stand still until this resolves, but not until the outcome does. */
+  async save(freshness: 'fresh' | 'recent'): Promise<Outcome<Recording>> {
+    const recording = this.#run.recording()
+    if (this.#isDue(recording, freshness)) await this.#takeCheckpoint()
+    return { result: this.#checkpoint.then((checkpoint) => ({ ...recording, ...(checkpoint && { checkpoint }) })) }
+  }
+
+  #isDue({ inputs, untilMs, base }: Recording, freshness: 'fresh' | 'recent'): boolean {
+    const { atMs, inputCount, startedAtMs, tookMs } = this.#last
+    if (atMs === untilMs && inputCount === inputs.length) return false
+    if (inputs.length === 0 && !base && this.#run.replayCost < trivialReplayCost) return false
+    const rest = restFactor[inputCount === inputs.length ? 'idle' : 'active']
+    const isFarBehind = untilMs - atMs > 600_000
+    return freshness === 'fresh' || this.#realMs() - startedAtMs >= tookMs * (isFarBehind ? restFactor.active : rest)
+  }
+
+  async #takeCheckpoint(): Promise<void> {
+    const startedAtMs = this.#realMs()
+    const capture = await captureRun(this.#run, this.#giveWay)
+    const last = { atMs: capture.atMs, inputCount: capture.inputCount, startedAtMs, tookMs: Number.POSITIVE_INFINITY }
+    const previous = this.#checkpoint
+    this.#last = last
+    // If the state has grown too large, the previous checkpoint and the inputs since then still describe the run.
+    this.#checkpoint = encodeCapture(capture, this.#giveWay).then((checkpoint) => {
+      last.tookMs = this.#realMs() - startedAtMs
+      return checkpoint ?? previous
+    })
+  }
+}

@@ -1,0 +1,98 @@
+// A cluster that is up, with the laptop that sends it inputs and everything that is needed to save it.
+import type { Cluster } from '../../cluster/cluster.ts'
+import type { Checkpoint, Fault, RecordedChoice, Recording } from '../../contract.ts'
+import type { Laptop } from '../laptop.ts'
+import type { Outcome } from '../outcome.ts'
+import type { OutsideHandlers } from '../outside-client.ts'
+import { type Input, Recorder } from '../recorder.ts'
+import { NeededChoices } from './needed-choices.ts'
+import { activeLinkFaults } from './saved-state.ts'
+
+export class Run {
+  readonly cluster: Cluster
+  readonly laptop: Laptop
+  recorder: Recorder
+  #base: Checkpoint | undefined
+  #baseFaults: readonly Fault[]
+  #needed: NeededChoices
+  readonly #earlierChoices: readonly RecordedChoice[]
+  readonly #bootRecords: number
+
+  /** `base` is the checkpoint that the cluster was restored from, and `baseFaults` are its link faults. */
+  constructor(
+    cluster: Cluster,
+    laptop: Laptop,
+    saved: Recording,
+    base?: Checkpoint,
+    baseFaults: readonly Fault[] = [],
+  ) {
+    const { inputs, choices = [] } = saved
+    this.cluster = cluster
+    this.laptop = laptop
+    this.recorder = new Recorder(cluster.topology, inputs.slice(0, base?.inputCount ?? 0))
+    this.#base = base
+    this.#baseFaults = baseFaults
+    this.#needed = new NeededChoices(choices)
+    this.#earlierChoices = base ? choices.filter(([atMs]) => atMs <= base.atMs) : []
+    this.#bootRecords = cluster.simulation.trace.count
+  }
+
+  get nowMs(): number {
+    return this.cluster.simulation.agenda.nowMs
+  }
+
+  /** Performs and records a new input. One that is rejected throws and is not recorded. */
+  submit(input: Input, handlers?: OutsideHandlers): Outcome<unknown> {
+    this.recorder.check({ ...input, atMs: this.nowMs })
+    return this.perform(input, handlers)
+  }
+
+  /** Performs and records an input that was accepted before. */
+  perform(input: Input, handlers?: OutsideHandlers): Outcome<unknown> {
+    const outcome = this.laptop.perform(input, {
+      onResponse: (response) => {
+        recordResult(response.status)
+        handlers?.onResponse(response)
+      },
+      onEvent: (event) => handlers?.onEvent(event),
+      onEnd: (error) => handlers?.onEnd(error),
+    })
+    const recordResult = this.recorder.add({ ...input, atMs: this.nowMs })
+    void outcome.result.then(recordResult)
+    return outcome
+  }
+
+  /** The run up to and including a moment, without a checkpoint of that moment. */
+  recording(untilMs = this.nowMs): Recording {
+    const { simulation, topology } = this.cluster
+    const { inputs } = this.recorder
+    const choices = [...this.#earlierChoices, ...simulation.choices.made].filter(([atMs]) => atMs <= untilMs)
+    return {
+      version: 2,
+      seed: simulation.seed,
+      topology,
+      inputs: inputs.filter(({ atMs }) => atMs <= untilMs),
+      untilMs,
+      ...(untilMs === this.nowMs && { hash: simulation.trace.hash }),
+      choices: this.#needed.select(choices, inputs),
+      ...(this.#base && { base: this.#base }),
+    }
+  }
+
+  /** The trace records that a replay would have to produce. */
+  get replayCost(): number {
+    return this.cluster.simulation.trace.count - this.#bootRecords
+  }
+
+  get linkFaults(): readonly Fault[] {
+    return activeLinkFaults(this.#baseFaults, this.recorder.inputs.slice(this.#base?.inputCount))
+  }
+
+  /** Drops all inputs in favor of a checkpoint of this moment, so that a server can run without end. */
+  truncate(checkpoint: Checkpoint): void {
+    this.#baseFaults = this.linkFaults
+    this.#base = { ...checkpoint, inputCount: 0 }
+    this.recorder = new Recorder(this.cluster.topology, [])
+    this.#needed = new NeededChoices([])
+  }
+}

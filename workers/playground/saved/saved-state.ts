@@ -1,0 +1,22 @@
+import type { MachineState } from '../../cluster/checkpoint/machine-state.ts'
+import type { Fault, RecordedInput } from '../../contract.ts'
+
+/** The decoded content of a checkpoint. */
+export type SavedState = {
+  readonly machines: readonly MachineState[]
+  /** Partitions and slow links. Every other fault is part of a machine's state. */
+  readonly linkFaults: readonly Fault[]
+  /** For each terminal tab, a script that restores its directory, variables, aliases and functions. */
+  readonly shells: readonly (readonly [terminal: number, script: string])[]
+}
+
+/** The link faults that are active after `inputs`: the last one of each machine replaces those before it. */
+export function activeLinkFaults(initial: readonly Fault[], inputs: readonly RecordedInput[]): readonly Fault[] {
+  const active = new Map<string, Fault>()
+  for (const fault of [...initial, ...inputs.flatMap((input) => (input.type === 'chaos' ? [input.fault] : []))]) {
+    if (fault.type !== 'partition' && fault.type !== 'slow-link') continue
+    if (fault.type === 'partition' ? fault.cut : fault.extraMs > 0 || fault.loss > 0) active.set(fault.machine, fault)
+    else active.delete(fault.machine)
+  }
+  return [...active.values()]
+}

@@ -1,0 +1,82 @@
+// A checkpoint's state as lines of `[tag, value]`. docs/saved-runs.md describes them.
+import { fail, flagAt, numberAt, recordAt } from '../../../recording/fields.ts'
+import { readFault } from '../../../recording/read-input.ts'
+import type { EtcdDirectory } from '../../cluster/checkpoint/etcd-files.ts'
+import type { MachineState } from '../../cluster/checkpoint/machine-state.ts'
+import type { Fault, Topology } from '../../contract.ts'
+import type { DiskEntry } from '../../os/fs/disk-entries.ts'
+import type { KeyValue } from '../../protocols/etcd.ts'
+import type { GiveWay } from '../../simulation/agenda.ts'
+import { hashText } from '../../simulation/random.ts'
+import { packLines, unpackLines } from './packed-lines.ts'
+import type { SavedState } from './saved-state.ts'
+
+type Line = readonly [tag: 'value' | 'machine' | 'file' | 'etcd' | 'key' | 'fault' | 'shell', value: unknown]
+
+/** Undefined if the state is too large. A checksum follows the data, because fflate does not verify gzip's own. */
+export async function encodeState(state: SavedState, giveWay: GiveWay): Promise<string | undefined> {
+  const packed = await packLines(linesOf(state), giveWay)
+  return packed && `${packed}.${hashText(packed)}`
+}
+
+/** Rejects if the state is damaged. */
+export async function decodeState(text: string, topology: Topology, giveWay: GiveWay): Promise<SavedState> {
+  const [packed = '', checksum] = text.split('.')
+  if (checksum !== `${hashText(packed)}`) fail('checkpoint.state')
+  const names = new Set(topology.machines.map(({ name }) => name))
+  const state = { machines: [] as MachineState[], linkFaults: [] as Fault[], shells: [] as [number, string][] }
+  const values: unknown[] = []
+  let [files, etcd, keys]: [DiskEntry[], EtcdDirectory[], KeyValue[]] = [[], [], []]
+  const readers: Readonly<Record<Line[0], (value: unknown) => unknown>> = {
+    value: (value) => values.push(value),
+    file: (value) => files.push(withText<DiskEntry>(value, 'path')),
+    fault: (value) => state.linkFaults.push(readFault(value, 'checkpoint.fault', names)),
+    key: (value) => {
+      const kv = withText<KeyValue>(value, 'key')
+      keys.push({ ...kv, value: values[numberAt(kv, 'value', 'checkpoint.key', 0, values.length - 1)] })
+    },
+    etcd: (value) => {
+      keys = []
+      etcd.push({ ...withText<EtcdDirectory>(value, 'path'), keys })
+    },
+    machine: (value) => {
+      const machine = withText<MachineState>(value, 'name')
+      files = []
+      etcd = []
+      state.machines.push({ ...machine, on: flagAt(machine, 'on', 'checkpoint.machine'), files, etcd })
+    },
+    shell: (value) => {
+      const shell = withText<{ script: string }>(value, 'script')
+      state.shells.push([numberAt(shell, 'terminal', 'checkpoint.shell', 0, 99), shell.script])
+    },
+  }
+  for (const [tag, value] of (await unpackLines(packed, giveWay)) as Line[])
+    (Object.hasOwn(readers, tag) ? readers[tag] : fail(`checkpoint.${tag}`))(value)
+  if (state.machines.length !== names.size || state.machines.some(({ name }) => !names.has(name)))
+    fail('checkpoint.machine')
+  return state
+}
+
+function* linesOf({ machines, linkFaults, shells }: SavedState): Generator<Line> {
+  // The members of an etcd cluster hold the same values, which are written once.
+  const values = new Map<unknown, number>()
+  for (const { value } of machines.flatMap(({ etcd }) => etcd).flatMap(({ keys }) => keys)) {
+    if (values.has(value)) continue
+    values.set(value, values.size)
+    yield ['value', value]
+  }
+  for (const { files, etcd, ...machine } of machines) {
+    yield ['machine', machine]
+    yield* files.map((file): Line => ['file', file])
+    for (const { keys, ...directory } of etcd) {
+      yield ['etcd', directory]
+      yield* keys.map((kv): Line => ['key', { ...kv, value: values.get(kv.value) }])
+    }
+  }
+  yield* linkFaults.map((fault): Line => ['fault', fault])
+  yield* shells.map(([terminal, script]): Line => ['shell', { terminal, script }])
+}
+
+function withText<T>(value: unknown, field: keyof T & string): T {
+  return typeof recordAt(value, 'checkpoint')[field] === 'string' ? (value as T) : fail(`checkpoint.${field}`)
+}
