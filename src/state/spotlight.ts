@@ -10,10 +10,9 @@ type Spotlight = {
   readonly isDimmed: boolean
 }
 
-/** Highest priority first. */
-const sources = ['tour', 'step', 'explanation'] as const
-type Source = (typeof sources)[number]
+type Source = 'tour' | 'step' | 'explanation'
 
+/** The most recent request is last. */
 const requests = new Map<Source, readonly string[]>()
 
 export const useSpotlight = create<Spotlight>(() => ({ key: '', keys: new Set(), isDimmed: false }))
@@ -22,11 +21,12 @@ export function lightUp(key: string): void {
   useSpotlight.setState({ key })
 }
 
-/** Replaces one source's keys. With none, the next source shows again. */
+/** Replaces one source's keys. The latest request wins; an empty one brings back the one before. */
 export function setSpotlight(source: Source, keys: readonly string[]): void {
   if (keys.join() === (requests.get(source) ?? []).join()) return
-  requests.set(source, keys)
-  const active = sources.find((each) => (requests.get(each) ?? []).length > 0)
+  requests.delete(source)
+  if (keys.length > 0) requests.set(source, keys)
+  const active = [...requests.keys()].at(-1)
   useSpotlight.setState({
     keys: new Set(active && requests.get(active)),
     isDimmed: active !== undefined && active !== 'explanation',

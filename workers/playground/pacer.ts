@@ -19,7 +19,7 @@ const storyOverMs = 120_000
 const maxCatchUpMs = 1_000
 
 /** A walkthrough holds each of its steps, so the messages between them pass this much faster. */
-const walkthroughBoost = 3
+const walkthroughBoost = 5
 /** The rate reported while a step is held. Zero would mean paused. */
 const heldRate = 1e-6
 

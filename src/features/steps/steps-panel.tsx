@@ -1,5 +1,7 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { WalkthroughKind } from '../../../workers/contract.ts'
+import { chaos } from '../../bridge/commands.ts'
+import { resumeCluster } from '../../bridge/walkthrough.ts'
 import { scenarioOf, startScenario, useScenario } from '../../explain/scenarios.ts'
 import { StepList } from '../../explain/step-list.tsx'
 import { useLateText } from '../../i18n/late-text.ts'
@@ -17,6 +19,7 @@ export function StepsPanel(): ReactNode {
   const panel = useRef<HTMLDivElement>(null)
   const hasDeployment = useCluster((cluster) => scenarioOf('rollout', cluster) !== undefined)
   const hasList = useWalkthrough(({ view }) => view.current !== undefined)
+  const nodeOff = useWalkthrough(({ view }) => view.outages.find(({ actual }) => actual === 'off')?.node)
   const { command, hasFailed } = useScenario()
   // This panel replaces the editor, and with it the focused Apply button.
   useEffect(() => {
@@ -38,6 +41,15 @@ export function StepsPanel(): ReactNode {
               {text.kinds[kind]}
             </Button>
           ))}
+          {nodeOff && (
+            <Button
+              size="small"
+              variant="primary"
+              onClick={() => void resumeCluster().then(() => chaos({ type: 'power', machine: nodeOff, on: true }))}
+            >
+              {text.powerOn(nodeOff)}
+            </Button>
+          )}
           {!hasDeployment && !hasList && <p>{text.needsDeployment}</p>}
           {command !== '' && <code>$ {command}</code>}
           {hasFailed && (

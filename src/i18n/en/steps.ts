@@ -95,8 +95,8 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
     (v) => `The pod is not removed yet. It is Terminating, with a grace period of ${v['seconds']} seconds.`,
   ),
   'endpoint-removed': step(
-    'The Service stops using the pod',
-    (v) => `The pod is no longer a ready endpoint of Service ${v['service']}, so new traffic avoids it.`,
+    'The Service stops using a pod',
+    (v) => `Pod ${v['name']} is no longer a ready endpoint of Service ${v['service']}.`,
   ),
   stop: step(
     'The old container stops',
@@ -203,8 +203,9 @@ export const steps = {
   why: 'Why?',
   glossary: 'Open the glossary',
   empty: 'Apply a manifest or choose a walkthrough. Each step that the cluster takes is listed here.',
-  finished: (title: string) => `${title}. Done. Use Back to review the steps.`,
+  finished: (title: string) => `${title}. Finished; press Back to review the steps.`,
   failed: 'The command failed.',
+  powerOn: (node: string) => `Power on ${node}`,
   retry: 'Run it in the terminal to see why',
   tryHeading: 'Start a walkthrough',
   needsDeployment: 'The other walkthroughs need a running Deployment. Start with “Follow one pod”.',

@@ -95,7 +95,7 @@ export const steps: typeof english = {
     ),
     'endpoint-removed': step(
       '서비스에서 파드 제외',
-      (v) => `파드가 ${v['service']} 서비스의 준비된 엔드포인트에서 빠져 새 트래픽을 받지 않습니다.`,
+      (v) => `${v['name']} 파드가 ${v['service']} 서비스의 준비된 엔드포인트에서 빠집니다.`,
     ),
     stop: step(
       '기존 컨테이너 중지',
@@ -201,6 +201,7 @@ export const steps: typeof english = {
   empty: '매니페스트를 적용하거나 아래에서 주제를 고르세요. 클러스터가 거치는 단계가 여기에 차례로 표시됩니다.',
   finished: (title) => `${title}. 완료되었습니다. 이전을 눌러 다시 볼 수 있습니다.`,
   failed: '명령이 실패했습니다.',
+  powerOn: (node) => `${node} 전원 켜기`,
   retry: '터미널에서 실행해 원인 보기',
   tryHeading: '단계별로 살펴보기',
   needsDeployment: '다른 주제에는 실행 중인 디플로이먼트가 필요합니다. “파드 하나 따라가기”부터 시작하세요.',

@@ -19,7 +19,12 @@ export function watchEndpointRemoval(list: StepList, context: TraceContext, pods
     const service = controllerOf(record.object as EndpointSlice)
     if (pod === undefined || !service) return false
     const focus = { path: context.pathOf(record), objects: [service.uid, pod] }
-    list.add('endpoint-removed', record, { service: service.name }, focus)
+    list.add(
+      'endpoint-removed',
+      record,
+      { service: service.name, name: context.objects.get(pod)?.metadata.name ?? '' },
+      focus,
+    )
     return true
   })
 }
