@@ -7,6 +7,7 @@ import { measureEtcd } from './bench/etcd-bench.ts'
 import type { Measure } from './bench/measure.ts'
 import { measurePage } from './bench/page-bench.ts'
 import { measureRaft } from './bench/raft-bench.ts'
+import { measureReopen } from './bench/reopen-bench.ts'
 import { measureScheduler } from './bench/scheduler-bench.ts'
 import { measureSizes } from './bench/size-bench.ts'
 import { measureWidgets } from './bench/widgets-bench.ts'
@@ -19,6 +20,7 @@ const sources = [
   measureEtcd,
   measureScheduler,
   measureCluster,
+  measureReopen,
   measureWorker,
   measureSizes,
   measurePage,
