@@ -122,9 +122,9 @@ describe('walkthroughs in one cluster', () => {
     const before = (await current()).id
     await playground.setSpeed('story')
     await playground.moveWalkthrough({ type: 'pace-next-command' })
-    void playground.exec('kubectl create deployment slow --image=httpd')
     clock.frameMs = 1_000
     await playground.play()
+    void playground.exec('kubectl create deployment slow --image=httpd')
     const shown = new Set()
     while (!shown.has('ready')) {
       await settle()

@@ -17,6 +17,8 @@ const maxStrideMs = 1_000
 const spotlightMs = 10_000
 /** A command has made its first write by then. */
 const startupMs = 500
+/** A client pod has sent its request by then. */
+const preparationMs = 15_000
 /** A countdown is an estimate: timestamps in the API are whole seconds, and tainting is rate limited. */
 const countdownSlackMs = 15_000
 
@@ -50,7 +52,7 @@ export class WalkthroughPlayer {
     trace.subscribe((record) => {
       this.#recorder.see(record)
       if (record.type !== 'input') return
-      if (this.#pacesNextInput) this.#pacedInput = record.id
+      if (this.#pacesNextInput) this.#pace(record)
       this.#pacesNextInput = false
       this.#pinnedMs = undefined
     })
@@ -113,6 +115,12 @@ export class WalkthroughPlayer {
     const isKnown = (): boolean => list.isDone || list.steps.length > index + 1
     if (!isKnown()) await this.#runUntil(this.#time.headMs + patienceMs(list), isKnown)
     return this.#show(list, index + 1)
+  }
+
+  /** Skips what comes before the first step, such as starting the client pod of a request. */
+  #pace(input: TraceRecord): void {
+    this.#pacedInput = input.id
+    void this.#runUntil(input.atMs + preparationMs, () => this.#recorder.lists.at(-1)?.id === input.id)
   }
 
   async #show(list: StepList | undefined, index: number): Promise<boolean> {
