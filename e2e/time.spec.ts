@@ -20,7 +20,7 @@ test('time stands while paused, and a step lets one message arrive', async ({ pa
 
   await openExample(page, 'Hello, web')
   await apply(page)
-  await expect(page.getByText('Time is paused')).toBeVisible()
+  await expect(page.getByText('The simulation is paused')).toBeVisible()
   await expect(pods(page, 'hello-web-', '')).toHaveCount(0)
 
   // kubectl's first question is on its way: a few messages later some of the cluster's time has passed.

@@ -940,8 +940,8 @@ export type WalkthroughView = {
 }
 
 export type WalkthroughMove =
-  | { readonly type: 'next' }
-  | { readonly type: 'back' }
+  /** With `orMessage`, moves by one message where no list applies. */
+  | { readonly type: 'next' | 'back'; readonly orMessage?: boolean }
   | { readonly type: 'go'; readonly list: number; readonly index: number }
   /** Runs to the end of a node's countdown. */
   | { readonly type: 'skip-wait'; readonly node: string }

@@ -10,12 +10,9 @@ import { showPanel } from '../state/workspace.ts'
 import * as commands from './commands.ts'
 
 const pollMs = 200
-/** Step back returns to a finished list for this much virtual time. After that it steps by message. */
-const recentMs = 30_000
 
 let subscribers = 0
 let unsubscribe: (() => void) | undefined
-let queue: Promise<unknown> = Promise.resolve()
 let isScheduled = false
 
 /** Keeps the stores current until the returned function is called. */
@@ -28,11 +25,7 @@ export function followWalkthrough(): () => void {
 }
 
 function scheduleRefresh(): void {
-  if (currentCluster().frame <= 1) {
-    // A call to a replaced worker may never settle.
-    queue = Promise.resolve()
-    show(noWalkthrough)
-  }
+  if (currentCluster().frame <= 1) show(noWalkthrough)
   if (isScheduled) return
   isScheduled = true
   setTimeout(() => {
@@ -69,31 +62,12 @@ export async function moveWalkthrough(move: WalkthroughMove): Promise<boolean> {
 }
 
 /** Goes to the next step of a list, or where there is none, to the next message. Other "Step by" settings apply as chosen. */
-export const stepForward = (): Promise<boolean> => enqueue(forward)
-export const stepBackward = (): Promise<boolean> => enqueue(backward)
-
-/** Each key press must see where the one before it ended. */
-function enqueue(task: () => Promise<boolean>): Promise<boolean> {
-  const result = queue.then(task)
-  queue = result.catch(() => undefined)
-  return result
+export function stepForward(): Promise<boolean> {
+  return isByList() ? moveWalkthrough({ type: 'next', orMessage: true }) : commands.step(stepGoal())
 }
 
-async function forward(): Promise<boolean> {
-  const { current, lists, isStarting } = await refresh()
-  const hasNext =
-    current !== undefined &&
-    (current.index < current.steps.length - 1 ||
-      (current.isActive && !current.isDone) ||
-      lists.at(-1)?.id !== current.id)
-  return isByList() && (isStarting || hasNext) ? moveWalkthrough({ type: 'next' }) : commands.step(stepGoal())
-}
-
-async function backward(): Promise<boolean> {
-  const { current } = await refresh()
-  const step = current && current.index > 0 ? current.steps[current.index] : undefined
-  const isNear = step !== undefined && (current?.isActive || currentCluster().nowMs - step.atMs < recentMs)
-  return isByList() && isNear ? moveWalkthrough({ type: 'back' }) : commands.stepBack(stepGoal())
+export function stepBackward(): Promise<boolean> {
+  return isByList() ? moveWalkthrough({ type: 'back', orMessage: true }) : commands.stepBack(stepGoal())
 }
 
 function isByList(): boolean {

@@ -15,6 +15,8 @@ const holdMs = 2_800
 const maxStrideMs = 1_000
 /** How long a step keeps the spotlight while the next one is outstanding. */
 const spotlightMs = 10_000
+/** Step back returns to a finished list for this long. */
+const recentMs = 30_000
 /** A command has made its first write by then. */
 const startupMs = 500
 /** A client pod has sent its request by then. */
@@ -98,12 +100,15 @@ export class WalkthroughPlayer {
       return true
     }
     if (move.type === 'skip-wait') return this.#skipWait(move.node)
-    await this.#time.pause()
+    // Also waits for an input that was sent just before.
+    await (this.#time.isPlaying ? this.#time.pause() : this.#time.inTurn(async () => undefined))
     this.#sync()
     const { lists, lastInput } = this.#recorder
     const withId = (id: number | undefined): StepList | undefined => lists.find((list) => list.id === id)
     const [list, index] = [this.#list, this.#index]
     if (move.type === 'go') return this.#show(withId(move.list), move.index)
+    if (move.orMessage && !this.#applies(move.type))
+      return move.type === 'next' ? this.#time.step({ type: 'message' }) : this.#time.stepBack({ type: 'message' })
     if (move.type === 'back') return this.#show(list, index - 1)
     if (this.#isStarting()) {
       await this.#runUntil(this.#time.headMs + startupMs, () => withId(lastInput?.id) !== undefined)
@@ -115,6 +120,18 @@ export class WalkthroughPlayer {
     const isKnown = (): boolean => list.isDone || list.steps.length > index + 1
     if (!isKnown()) await this.#runUntil(this.#time.headMs + patienceMs(list), isKnown)
     return this.#show(list, index + 1)
+  }
+
+  #applies(direction: 'next' | 'back'): boolean {
+    const list = this.#list
+    if (direction === 'next')
+      return (
+        this.#isStarting() ||
+        this.#isUnderWay() ||
+        (list !== undefined && (this.#index < 0 || list !== this.#recorder.lists.at(-1)))
+      )
+    const ageMs = this.#time.shownMs - (list?.steps[this.#index]?.atMs ?? 0)
+    return this.#index > 0 && (this.#isUnderWay() || ageMs < recentMs)
   }
 
   /** Skips what comes before the first step, such as starting the client pod of a request. */
