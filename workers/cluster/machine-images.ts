@@ -81,11 +81,13 @@ const imagesOf = memoize(({ machines }: Topology): Partial<Record<MachineRole, I
     ...hosts,
     ...nodeFiles,
   })
+  const hasServers = machines.some(({ role }) => role === 'etcd' || role === 'load-balancer')
+  const server = hasServers && machineImage([sshServerPackage, ...kubectl], hosts)
   return {
     'control-plane': node,
     worker: node,
     laptop: machineImage(kubectl, { ...hosts, ...laptopFiles }),
-    ...(machines.some(({ role }) => role === 'etcd') && { etcd: machineImage([sshServerPackage, ...kubectl], hosts) }),
+    ...(server && { etcd: server, 'load-balancer': server }),
   }
 })
 
