@@ -41,8 +41,11 @@ describe('a node without power', () => {
   it('is lost when it was said to be, and its pods leave and stay as was said', async () => {
     const { simulation, projector, pass, look, type } = await playing()
     await type('kubectl create deployment web --image=nginx --replicas=3', 20_000)
-    const node = async (atMs?: number) => (await look('Node', 'worker-1', atMs)).workings as NodeWorkings
-    simulation.machine('worker-1')?.powerOff()
+    // A worker that runs only its replica and kube-proxy.
+    let name = ''
+    const node = async (atMs?: number) => (await look('Node', name, atMs)).workings as NodeWorkings
+    for (name of ['worker-1', 'worker-2', 'worker-3']) if ((await node()).pods.length === 2) break
+    simulation.machine(name)?.powerOff()
     const diedAtMs = simulation.agenda.nowMs
     await pass(5000)
     const silent = await node()

@@ -23,7 +23,10 @@ describe('a container that crashes', () => {
     expect(status('crash')?.containerStatuses?.[0]?.restartCount).toBe(1)
     expect(state('crash')?.terminated).toMatchObject({ exitCode: 1, reason: 'Error' })
     while (status('crash')?.containerStatuses?.[0]?.restartCount !== 2) await runFor(0.5)
-    while (state('crash')?.waiting === undefined) await runFor(0.5)
+    // The reason appears with the next sync during the back-off; a new label causes one.
+    await runFor(5)
+    api.putPod('crash', pod.spec, { ...api.pod('crash'), metadata: { ...pod.metadata, labels: { sync: 'now' } } })
+    await runFor(2)
     expect(state('crash')?.waiting).toEqual({
       reason: 'CrashLoopBackOff',
       message: `back-off 20s restarting failed container=c pod=crash_default(${pod.metadata.uid})`,
