@@ -1,10 +1,10 @@
 import { defineConfig } from '@playwright/test'
 import { chromiumArgs, findChromium } from './scripts/chromium.mjs'
 
-// The journeys run on the real build, served as a hard static host would: below a sub-path, with a strict
+// The tests run on the real build, served as a static host would: below a sub-path, with a strict
 // Content-Security-Policy. `npm run build` comes first.
 const executablePath = findChromium()
-// Below those that the system hands out by itself: one of these may still be taken by the tests that ran before.
+// Below the ephemeral range, where earlier tests may still hold ports.
 const port = Number(process.env['E2E_PORT'] ?? 4187)
 const directory = process.env['E2E_DIST'] ?? 'dist'
 const baseURL = `http://127.0.0.1:${port}/user/wheelhouse/`
@@ -15,7 +15,7 @@ export default defineConfig({
   fullyParallel: true,
   workers: 2,
   forbidOnly: true,
-  // On a machine that is busy with other things. What passes only the second time is told of as flaky.
+  // A test that passes only on the retry is reported as flaky.
   retries: 1,
   reporter: [['list']],
   timeout: 180_000,
@@ -29,6 +29,8 @@ export default defineConfig({
     baseURL,
     viewport: { width: 1440, height: 900 },
     locale: 'en-US',
+    // The service worker would download the whole build in every test. offline.spec.ts allows it.
+    serviceWorkers: 'block',
     launchOptions: {
       ...(executablePath ? { executablePath } : {}),
       // Letters are as wide then on every machine.

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process'
 import react from '@vitejs/plugin-react'
 import { playwright } from '@vitest/browser-playwright'
 import { defineConfig } from 'vitest/config'
+import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { chromiumArgs, findChromium } from './scripts/chromium.mjs'
 import { alias } from './vite.config.ts'
 
@@ -19,11 +20,20 @@ const inNode = {
   experimental: { fsModuleCache: true },
 }
 
+/** Without timings from an earlier run, Vitest starts small files last. These are small but run longest. */
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification) => (/\/(scenarios|conformance)\.test\.ts$/.test(moduleId) ? 0 : 1)
+    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b))
+  }
+}
+
 export default defineConfig({
   resolve: { alias },
   test: {
     // The tests are CPU-bound and none depends on timing.
     maxWorkers: '100%',
+    sequence: { sequencer: LongestFirst },
     projects: [
       {
         extends: true,
@@ -39,7 +49,7 @@ export default defineConfig({
         test: {
           ...inNode,
           name: 'soak',
-          include: ['{workers,src,cli,e2e}/**/*.{soak,property}.test.ts'],
+          include: ['{workers,src,cli,e2e}/**/*.{soak,property}.test.ts', 'cli/bridge/http-bridge.test.ts'],
           env: { WHEELHOUSE_SOAK: '1' },
         },
       },

@@ -1,16 +1,15 @@
-import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
+import { violationsOf } from './axe.ts'
 import { expect, test, visit } from './visit.ts'
 
 async function check(page: Page, what: string) {
-  const { violations } = await new AxeBuilder({ page })
-    .withTags(['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'])
-    .analyze()
-  const found = violations.map(
-    ({ id, nodes }) => `${what}: ${id}: ${nodes.map((node) => node.html.slice(0, 160)).join(' | ')}`,
-  )
-  expect(found).toEqual([])
+  expect(await violationsOf(page), what).toEqual([])
 }
+
+test('the check reports a button without a name', async ({ page }) => {
+  await page.setContent('<button></button>')
+  expect(await violationsOf(page)).toContain('button-name: <button></button>')
+})
 
 for (const theme of ['light', 'dark'] as const)
   for (const language of ['en', 'ko'] as const)

@@ -11,6 +11,7 @@ const inputs = [
   'public',
   'embed',
   'offline',
+  'recording',
   'scripts',
   'index.html',
   'vite.config.ts',

@@ -9,6 +9,7 @@ import { WebSocket } from 'ws'
 import { topologyOf } from '../../workers/cluster/topology.ts'
 import type { Recording } from '../../workers/contract.ts'
 import { Playground } from '../../workers/playground/playground.ts'
+import { caseCount } from '../../workers/simulation/testing/soak.ts'
 import { settle } from '../settle.ts'
 import { BridgedCluster } from './testing/bridged-cluster.ts'
 import { dataFrame, endFrame, SpdyClient } from './testing/spdy-client.ts'
@@ -281,9 +282,9 @@ describe('hostile input over the bridge', () => {
     expect((await cluster.send('GET', '/livez')).text).toBe('ok')
   })
 
-  it('may open ten thousand watches: each is closed cleanly, and none stays behind', async () => {
+  it('may open a thousand watches, ten thousand in the soak run: each is closed cleanly, and none stays behind', async () => {
     const path = `${configMaps}?watch=true`
-    for (let round = 0; round < 20; round++) {
+    for (let round = 0; round < caseCount({ normal: 2, soak: 20 }); round++) {
       const opened: IncomingMessage[] = []
       for (let batch = 0; batch < 5; batch++)
         opened.push(...(await Promise.all(Array.from({ length: 100 }, () => cluster.watch(path)))))
