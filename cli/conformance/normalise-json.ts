@@ -20,24 +20,14 @@ function sorted(value: unknown): unknown {
 type Fields = Readonly<Record<string, unknown>>
 
 /** Fields whose value is another in every run. */
-const anyValue = new Set([
-  'resourceVersion',
-  'uid',
-  'continue',
-  'remainingItemCount',
-  'nodeName',
-  'hostIP',
-  'token',
-  'host',
-  'reportingInstance',
-])
+const anyValue = new Set(['resourceVersion', 'uid', 'continue', 'nodeName', 'hostIP', 'token', 'reportingInstance'])
 const hashLabels = new Set(['pod-template-hash', 'controller-revision-hash'])
 
 export function normaliseJson(value: unknown, fixed: Fixed): string {
   return sortedJson(normalised(value, fixed))
 }
 
-function normalised(value: unknown, fixed: Fixed): unknown {
+function normalised(value: unknown, fixed: Fixed, parent = ''): unknown {
   if (typeof value === 'string')
     return fixed.anyNode ? anyNode(normaliseString(value, fixed)) : normaliseString(value, fixed)
   if (Array.isArray(value)) return ordered(value.map((one) => normalised(one, fixed)))
@@ -45,7 +35,12 @@ function normalised(value: unknown, fixed: Fixed): unknown {
   const fields = value as Fields
   const entries = Object.entries(fields).flatMap(([key, one]): [string, unknown][] => {
     // Prose is ours: what a column or a field means is said in other words.
-    if (one === undefined || key === 'description') return []
+    if (one === undefined || (key === 'description' && ('type' in fields || '$ref' in fields || 'allOf' in fields)))
+      return []
+    // It counts objects of the recorded cluster that the recording does not show.
+    if (key === 'remainingItemCount' && parent === 'metadata') return [[key, 'ANY']]
+    // The node of an Event's pod. Other hosts, such as an Ingress rule's, are compared.
+    if (key === 'host' && /^(source|deprecatedSource)$/.test(parent)) return [[key, 'ANY']]
     if (anyValue.has(key) && one !== '' && one !== '0' && one !== null) return [[key, 'ANY']]
     // Which images lie on a node depends on what was done before this recording.
     if (key === 'images' && 'nodeInfo' in fields) return []
@@ -54,7 +49,7 @@ function normalised(value: unknown, fixed: Fixed): unknown {
       return [[key, Number(normaliseString(`${one}`, fixed)) || 'ANY']]
     if (key === 'cells' && Array.isArray(one)) return [[key, one.map((cell) => normalisedCell(cell, fixed))]]
     if (hashLabels.has(key) && fixed.anyHash) return [[key, 'HASH']]
-    return [[normaliseString(key, fixed), normalised(one, fixed)]]
+    return [[normaliseString(key, fixed), normalised(one, fixed, key)]]
   })
   return Object.fromEntries(entries)
 }
