@@ -63,12 +63,27 @@ describe('a cluster', () => {
     expect(cluster.nowMs - startMs).toBeCloseTo(90_500)
   })
 
+  it('stops a unit and crashes a program', async () => {
+    const machine = 'worker-1'
+    await cluster.chaos({ type: 'unit', machine, unit: 'kubelet', running: false })
+    await cluster.chaos({ type: 'crash', machine, program: 'kube-proxy' })
+    const check = 'ssh worker-1 "systemctl is-active kubelet; pgrep kube-proxy"'
+    expect((await cluster.exec(check)).stdout).toBe('inactive\n')
+    await cluster.chaos({ type: 'unit', machine, unit: 'kubelet', running: true })
+    await cluster.advance('30s')
+    expect((await cluster.exec(check)).stdout).toMatch(/^active\n\d+\n$/)
+  })
+
   it('rejects bad arguments and records none of them', async () => {
     const before = await cluster.save()
     for (const duration of [-1, Number.NaN, '5', '5s later'])
       await expect(cluster.advance(duration)).rejects.toThrow('must be a duration')
     await expect(cluster.chaos({ type: 'power', machine: 'worker-9', on: false })).rejects.toThrow('got "worker-9"')
     await expect(cluster.chaos({ type: 'power', machine: 'worker-1' } as never)).rejects.toThrow('fault.on must be')
+    await expect(cluster.chaos({ type: 'crash', machine: 'worker-1', program: 'etcd' })).rejects.toThrow('got "etcd"')
+    await expect(cluster.chaos({ type: 'unit', machine: 'worker-1', unit: 'x', running: false })).rejects.toThrow(
+      'a unit of',
+    )
     await expect(cluster.writeFile('a/b', '')).rejects.toThrow('without a directory')
     await expect(cluster.listen({ address: '0.0.0.0' })).rejects.toThrow('allowRemote')
     expect(await cluster.save()).toBe(before)

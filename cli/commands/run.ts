@@ -47,7 +47,9 @@ ${clusterUsage}`,
       if (result.exitCode !== 0) exitCode = 1
     }
     for (const { name, content } of manifests) {
-      await cluster.writeFile(name, content)
+      await cluster.writeFile(name, content).catch((error: Error) => {
+        throw new Error(`${name}: ${error.message}`)
+      })
       await exec(`kubectl apply -f '${name}'`, io.stderr)
     }
     await runUntil(cluster, untilMs, speed)

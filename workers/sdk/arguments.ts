@@ -3,6 +3,7 @@ import { NotARecording } from '../../recording/fields.ts'
 import { readRecording } from '../../recording/read-recording.ts'
 import { topologyKind, topologyOf } from '../cluster/topology.ts'
 import type { Recording } from '../contract.ts'
+import type { Simulation } from '../simulation/simulation.ts'
 import type { ClusterOptions, Duration, Fault } from './api.ts'
 
 export const maxNodes = 1000
@@ -55,7 +56,7 @@ function parseSavedRun(text: string): Recording {
   }
 }
 
-export function checkFault(fault: Fault, machines: readonly string[]): void {
+export function checkFault(fault: Fault, simulation: Simulation): void {
   const checkType = (name: string, type: string, value: unknown): void => {
     if (typeof value !== type) invalid(`fault.${name}`, `a ${type}`, value)
   }
@@ -82,6 +83,17 @@ export function checkFault(fault: Fault, machines: readonly string[]): void {
     default:
       invalid('fault.type', 'power, crash, unit, partition or slow-link', (fault as Fault | undefined)?.type)
   }
-  const names = `${machines.slice(0, 12).join(', ')}${machines.length > 12 ? ', …' : ''}`
-  if (!machines.includes(fault.machine)) invalid('fault.machine', `one of ${names}`, fault.machine)
+  const machine = findNamed('fault.machine', fault.machine, [...simulation.machines])
+  // A fault that hits nothing would let a test pass for the wrong reason.
+  if ((fault.type === 'crash' || fault.type === 'unit') && !machine.on)
+    throw new Error(`${machine.name} is powered off`)
+  if (fault.type === 'crash') findNamed('fault.program', fault.program, [...machine.processes])
+  if (fault.type === 'unit' && !machine.init?.has(fault.unit))
+    invalid('fault.unit', `a unit of ${machine.name}`, fault.unit)
+}
+
+function findNamed<T extends { readonly name: string }>(field: string, wanted: string, candidates: readonly T[]): T {
+  const names = [...new Set(candidates.map(({ name }) => name))]
+  const expected = `one of ${names.slice(0, 12).join(', ')}${names.length > 12 ? ', …' : ''}`
+  return candidates.find(({ name }) => name === wanted) ?? invalid(field, expected, wanted)
 }

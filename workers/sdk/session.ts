@@ -120,10 +120,7 @@ export class Session implements Cluster {
 
   chaos(fault: Fault): Promise<void> {
     return this.#enqueue(() => {
-      checkFault(
-        fault,
-        [...this.#simulation.machines].map(({ name }) => name),
-      )
+      checkFault(fault, this.#simulation)
       return this.#playground.chaos({ ...fault })
     })
   }
