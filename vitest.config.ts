@@ -31,8 +31,6 @@ class LongestFirst extends BaseSequencer {
 export default defineConfig({
   resolve: { alias },
   test: {
-    // The tests are CPU-bound and none depends on timing.
-    maxWorkers: '100%',
     sequence: { sequencer: LongestFirst },
     projects: [
       {

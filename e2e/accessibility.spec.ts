@@ -6,6 +6,11 @@ async function check(page: Page, what: string) {
   expect(await violationsOf(page), what).toEqual([])
 }
 
+/** `npm test` covers each theme and each language once; the soak run has the other two combinations. */
+const tagsFor = (theme: string, language: string) => ({
+  tag: (theme === 'light') === (language === 'en') ? [] : ['@soak'],
+})
+
 test('the check reports a button without a name', async ({ page }) => {
   await page.setContent('<button></button>')
   expect(await violationsOf(page)).toContain('button-name: <button></button>')
@@ -13,7 +18,7 @@ test('the check reports a button without a name', async ({ page }) => {
 
 for (const theme of ['light', 'dark'] as const)
   for (const language of ['en', 'ko'] as const)
-    test(`nothing bars the way: ${theme}, ${language}`, async ({ page, troubles: _ }) => {
+    test(`nothing bars the way: ${theme}, ${language}`, tagsFor(theme, language), async ({ page, troubles: _ }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' })
       await openTools(page, theme, language)
     })
@@ -56,33 +61,37 @@ async function openTools(page: Page, theme: 'light' | 'dark', language: 'en' | '
 
 for (const theme of ['light', 'dark'] as const)
   for (const language of ['en', 'ko'] as const)
-    test(`nothing bars the way to explanations: ${theme}, ${language}`, async ({ page, troubles: _ }) => {
-      await page.emulateMedia({ reducedMotion: 'reduce' })
-      await visit(page, { theme, language })
-      await page.evaluate(() => window.wheelhouse?.exec('kubectl create deployment big --image=nginx'))
-      await page.evaluate(() => window.wheelhouse?.exec('kubectl set resources deployment big --requests=cpu=4'))
-      await page.locator('.pod-tile.look-pending').first().click()
-      await page.locator('.inspector-head .ui-button').click()
-      await expect(page.locator('.why-step')).not.toHaveCount(0)
-      await page.locator('.transport button').first().click()
-      for (const depth of [0, 2]) {
-        await page.locator('.why-head input').nth(depth).check({ force: true })
-        await check(page, `why, ${depth}`)
-      }
-      await page.locator('[data-tab="scheduling"]').first().click()
-      await expect(page.locator('.fixes li')).not.toHaveCount(0)
-      await page.locator('.stage-player button').last().click()
-      await expect(page.locator('.verdict-mark-box.is-out')).toHaveCount(4)
-      await check(page, 'scheduling')
-      await page.locator('[data-tab="relations"]').first().click()
-      await expect(page.locator('.relation-card')).not.toHaveCount(0)
-      await check(page, 'relations')
-      await page.locator('[data-tab="trace"]').first().click()
-      await page.locator('.trace-bar input').first().fill('patch /apis/apps')
-      await page.locator('.ui-record-body').filter({ hasText: 'PATCH' }).last().click()
-      await expect(page.locator('.request-line')).toBeVisible()
-      await check(page, 'message')
-    })
+    test(
+      `nothing bars the way to explanations: ${theme}, ${language}`,
+      tagsFor(theme, language),
+      async ({ page, troubles: _ }) => {
+        await page.emulateMedia({ reducedMotion: 'reduce' })
+        await visit(page, { theme, language })
+        await page.evaluate(() => window.wheelhouse?.exec('kubectl create deployment big --image=nginx'))
+        await page.evaluate(() => window.wheelhouse?.exec('kubectl set resources deployment big --requests=cpu=4'))
+        await page.locator('.pod-tile.look-pending').first().click()
+        await page.locator('.inspector-head .ui-button').click()
+        await expect(page.locator('.why-step')).not.toHaveCount(0)
+        await page.locator('.transport button').first().click()
+        for (const depth of [0, 2]) {
+          await page.locator('.why-head input').nth(depth).check({ force: true })
+          await check(page, `why, ${depth}`)
+        }
+        await page.locator('[data-tab="scheduling"]').first().click()
+        await expect(page.locator('.fixes li')).not.toHaveCount(0)
+        await page.locator('.stage-player button').last().click()
+        await expect(page.locator('.verdict-mark-box.is-out')).toHaveCount(4)
+        await check(page, 'scheduling')
+        await page.locator('[data-tab="relations"]').first().click()
+        await expect(page.locator('.relation-card')).not.toHaveCount(0)
+        await check(page, 'relations')
+        await page.locator('[data-tab="trace"]').first().click()
+        await page.locator('.trace-bar input').first().fill('patch /apis/apps')
+        await page.locator('.ui-record-body').filter({ hasText: 'PATCH' }).last().click()
+        await expect(page.locator('.request-line')).toBeVisible()
+        await check(page, 'message')
+      },
+    )
 
 for (const [theme, language] of [
   ['light', 'en'],

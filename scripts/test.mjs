@@ -1,4 +1,4 @@
-// `npm test [-- STEP…]`: static checks and all tests except the soak tests, fastest first.
+// `npm test [-- STEP…]`: runs the named steps, or all but the soak tests, fastest first.
 // The last line is `N passed, N failed`, followed by `, N flaky` when a test needed a retry.
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -19,24 +19,33 @@ const vitest = (project, ...flags) => ({
   read: vitestResults,
 })
 
+const playwright = (...flags) => ({
+  needs: 'build',
+  start: (report) =>
+    run(['playwright', 'test', '--reporter', 'list,json', ...flags], { PLAYWRIGHT_JSON_OUTPUT_NAME: report }),
+  read: playwrightResults,
+})
+
+/** Vitest leaves one core free by default, but these tests are CPU-bound and none depends on timing. */
+const allCores = '--maxWorkers=100%'
+
 const steps = {
   lockfile: { start: () => run(['node', 'scripts/check-lock.mjs']) },
   types: { start: () => checkTypes(['workers', 'src', 'cli', 'e2e']) },
   lint: { start: () => [run(['biome', 'ci', '.']), run(['oxlint', '--type-aware'])].every(Boolean) },
   knip: { start: () => run(['knip']) },
   // No retry: a property test that fails once has found a bug.
-  unit: vitest('node'),
+  unit: vitest('node', allCores),
   browser: vitest('browser', '--retry', '1'),
   build: { start: () => run(['node', 'scripts/build.mjs']) },
-  package: { needs: 'build', ...vitest('package') },
-  e2e: {
-    needs: 'build',
-    start: (report) => run(['playwright', 'test', '--reporter', 'list,json'], { PLAYWRIGHT_JSON_OUTPUT_NAME: report }),
-    read: playwrightResults,
-  },
+  package: { needs: 'build', ...vitest('package', allCores) },
+  e2e: playwright('--grep-invert', '@soak'),
+  soak: { needs: 'build', ...vitest('soak', allCores) },
+  'soak-e2e': playwright('--grep', '@soak'),
 }
 
-const requested = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(steps)
+const requested =
+  process.argv.length > 2 ? process.argv.slice(2) : Object.keys(steps).filter((name) => !name.startsWith('soak'))
 const unknown = requested.find((name) => !Object.hasOwn(steps, name))
 if (unknown !== undefined) {
   console.error(`error: unknown step "${unknown}". Steps: ${Object.keys(steps).join(', ')}`)
