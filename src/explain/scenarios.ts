@@ -41,7 +41,10 @@ export function scenarioOf(kind: WalkthroughKind, cluster: ReadonlyMirror): stri
         ({ service }) => service?.firstPort === 80 && service.clusterIP !== 'None' && service.endpoints.length > 0,
       )
       const name = web?.name ?? unusedName(deployment.name, services)
-      const expose = web ? '' : `kubectl expose deployment ${deployment.name} --name=${name} --port=80 -n default && `
+      // kube-proxy updates its rules at most once a second.
+      const expose = web
+        ? ''
+        : `kubectl expose deployment ${deployment.name} --name=${name} --port=80 -n default && sleep 2 && `
       return `${expose}kubectl run ${unusedName('client', list('pods'))} --rm -i --restart=Never --image=busybox -n default -- wget -T 5 -qO- ${name}`
     }
   }
