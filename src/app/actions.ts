@@ -1,4 +1,5 @@
 // Everything a person can do from a button, a key or the palette, as data. One line a feature's actions at the end.
+
 import * as commands from '../bridge/commands.ts'
 import { playFromHere, undoLast } from '../bridge/fork.ts'
 import { stepBackward, stepForward } from '../bridge/walkthrough.ts'
@@ -18,6 +19,7 @@ import { requestView } from '../state/view-request.ts'
 import { speak } from '../state/wording.ts'
 import { changeWorkspace, groupings, openOverlay, showPanel, useWorkspace } from '../state/workspace.ts'
 import { panels } from './panels.tsx'
+import { setStage } from './stage.ts'
 
 const frameActions: readonly Action[] = [
   {
@@ -84,6 +86,19 @@ const frameActions: readonly Action[] = [
     perform: () => requestView({ type: 'fit' }),
   },
   {
+    name: 'stage',
+    label: (text) => text.diagram.stage,
+    keys: 'f',
+    group: 'view',
+    perform: () => setStage(!useWorkspace.getState().isStage),
+  },
+  {
+    name: 'system',
+    label: (text) => text.diagram.showSystem,
+    group: 'view',
+    perform: () => changeWorkspace({ showsSystem: !useWorkspace.getState().showsSystem }),
+  },
+  {
     name: 'group',
     label: (text) => text.diagram.grouping.action,
     keys: 'g',
@@ -101,6 +116,7 @@ const frameActions: readonly Action[] = [
     perform: () => {
       select(undefined)
       selectRecord(0)
+      setStage(false)
     },
   },
   {

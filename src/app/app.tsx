@@ -5,6 +5,7 @@ import { usePlayback } from '../state/playback.ts'
 import { useIsContrastHigh, usePreferences, useTheme } from '../state/preferences.ts'
 import { useRunNotice } from '../state/session.ts'
 import { useSpotlight } from '../state/spotlight.ts'
+import { useWorkspace } from '../state/workspace.ts'
 import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { TooltipLayer } from '../ui/tooltip-layer.tsx'
 import { actions } from './actions.ts'
@@ -15,6 +16,7 @@ import { Overlays } from './overlays.tsx'
 import { listenToShortcuts } from './shortcuts.ts'
 import { UpdateNotice } from './update-notice.tsx'
 import { useIsPhone } from './use-is-phone.ts'
+import { usePanelScale } from './use-panel-scale.ts'
 import { Workspace } from './workspace.tsx'
 import './app.css'
 
@@ -30,7 +32,9 @@ const Spotlight = lazy(async () => ({ default: (await import('../features/presen
 export function App() {
   const text = useText('app')
   const theme = useTheme()
-  const { motion, scale } = usePreferences()
+  const { motion } = usePreferences()
+  const scale = usePanelScale()
+  const isStage = useWorkspace((workspace) => workspace.isStage)
   const isContrastHigh = useIsContrastHigh()
   const isPhone = useIsPhone()
   const hasNotice = useRunNotice(({ notice }) => notice !== undefined)
@@ -43,7 +47,7 @@ export function App() {
     document.documentElement.style.setProperty('--scale', String(scale))
   }, [theme, motion, isContrastHigh, scale])
   return (
-    <div className={isPhone ? 'app is-phone' : 'app'}>
+    <div className={isPhone ? 'app is-phone' : isStage ? 'app is-stage' : 'app'}>
       <a className="skip-link" href="#diagram">
         {text.skipToDiagram}
       </a>

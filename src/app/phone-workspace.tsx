@@ -1,6 +1,6 @@
 import { ScanSearch, ShipWheel } from 'lucide-react'
 import { Diagram } from '../features/diagram/diagram.tsx'
-import { ChartSurface } from '../features/diagram/viewport/light-surface.tsx'
+import { FlowSurface } from '../features/diagram/viewport/flow-surface.tsx'
 import { currentText, useLanguage, useText } from '../i18n/text.ts'
 import { useCluster } from '../state/cluster-store.ts'
 import { useSelection } from '../state/selection.ts'
@@ -35,7 +35,7 @@ export function PhoneWorkspace() {
           <panel.Panel />
         ) : (
           <>
-            <Diagram surface={ChartSurface} caption={<DiagramCaption />} />
+            <Diagram surface={FlowSurface} caption={<DiagramCaption />} />
             <Selected />
           </>
         )}

@@ -1,22 +1,26 @@
-import { PanelBottomClose, PanelBottomOpen, PanelRightClose, PanelRightOpen } from 'lucide-react'
+import { Maximize2, Minimize2, PanelBottomClose, PanelBottomOpen, PanelRightClose, PanelRightOpen } from 'lucide-react'
 import { Diagram } from '../features/diagram/diagram.tsx'
-import { ChartSurface } from '../features/diagram/viewport/light-surface.tsx'
+import { FlowSurface } from '../features/diagram/viewport/flow-surface.tsx'
 import { useText } from '../i18n/text.ts'
-import { useIsContrastHigh, usePreferences } from '../state/preferences.ts'
+import { useIsContrastHigh } from '../state/preferences.ts'
 import { changeWorkspace, type Dock, useWorkspace } from '../state/workspace.ts'
 import { IconButton } from '../ui/icon-button.tsx'
 import { SplitView } from '../ui/split-view.tsx'
 import { DiagramCaption } from './diagram-caption.tsx'
 import { PanelBoundary } from './panel-boundary.tsx'
 import { PanelTabs } from './panel-tabs.tsx'
+import { setStage } from './stage.ts'
+import { usePanelScale } from './use-panel-scale.ts'
 
 /** The diagram with the panels docked beside and below it. */
 export function Workspace() {
   const text = useText('app')
   const isContrastHigh = useIsContrastHigh()
   // Panels that are drawn larger take more room.
-  const scale = usePreferences((preferences) => preferences.scale)
-  const { isRightOpen, isBottomOpen, rightSize, bottomSize } = useWorkspace()
+  const scale = usePanelScale()
+  const { isStage, rightSize, bottomSize, ...docks } = useWorkspace()
+  const isRightOpen = docks.isRightOpen && !isStage
+  const isBottomOpen = docks.isBottomOpen && !isStage
   return (
     <SplitView
       label={text.resizeRight}
@@ -39,21 +43,40 @@ export function Workspace() {
               <Diagram
                 // Canvases read their colours when they are made.
                 key={String(isContrastHigh)}
-                surface={ChartSurface}
+                surface={FlowSurface}
                 caption={<DiagramCaption />}
-                corner={isRightOpen ? undefined : <Collapse dock="right" isOpen={false} />}
+                controls={
+                  <>
+                    <StageButton isStage={isStage} />
+                    {!isRightOpen && !isStage && <Collapse dock="right" isOpen={false} />}
+                  </>
+                }
               />
             </PanelBoundary>
           }
           second={
-            <PanelTabs
-              dock="bottom"
-              isClosed={!isBottomOpen}
-              aside={<Collapse dock="bottom" isOpen={isBottomOpen} />}
-            />
+            !isStage && (
+              <PanelTabs
+                dock="bottom"
+                isClosed={!isBottomOpen}
+                aside={<Collapse dock="bottom" isOpen={isBottomOpen} />}
+              />
+            )
           }
         />
       }
+    />
+  )
+}
+
+function StageButton({ isStage }: { readonly isStage: boolean }) {
+  const text = useText('diagram')
+  return (
+    <IconButton
+      label={isStage ? text.exitStage : text.stage}
+      keys="f"
+      icon={isStage ? <Minimize2 /> : <Maximize2 />}
+      onClick={() => setStage(!isStage)}
     />
   )
 }

@@ -18,6 +18,8 @@ export type Workspace = {
   readonly grouping: Grouping
   /** Whether the diagram shows health checks, leases, system pods and component counters. */
   readonly showsSystem: boolean
+  /** Only the diagram is shown. */
+  readonly isStage: boolean
   /** The tab of the phone layout; `diagram` or a panel's name. */
   readonly phone: string
   /** The dialog that is open, by name: `palette`, `help`, `share`…; undefined: none. */
@@ -31,10 +33,11 @@ export const useWorkspace = create<Workspace>(() => ({
   bottom: 'terminal',
   isRightOpen: true,
   isBottomOpen: false,
-  rightSize: 400,
+  rightSize: 392,
   bottomSize: 196,
   grouping: 'machine',
   showsSystem: false,
+  isStage: false,
   phone: 'diagram',
   ...read(),
   overlay: undefined,
@@ -62,7 +65,7 @@ export function closeOverlay(): void {
 
 function change(changes: Partial<Workspace>): void {
   useWorkspace.setState(changes)
-  const { overlay: _, phone: __, ...kept } = useWorkspace.getState()
+  const { overlay: _, phone: __, isStage: ___, ...kept } = useWorkspace.getState()
   try {
     localStorage.setItem(key, JSON.stringify(kept))
   } catch {

@@ -6,7 +6,7 @@ import { openFakeCluster } from '../../bridge/testing/fake-cluster.ts'
 import { currentCluster, followCluster } from '../../state/cluster-store.ts'
 import { search, select, useSelection } from '../../state/selection.ts'
 import { Diagram } from './diagram.tsx'
-import { ChartSurface } from './viewport/light-surface.tsx'
+import { FlowSurface } from './viewport/flow-surface.tsx'
 import '../../ui/tokens.css'
 import '../../ui/base.css'
 
@@ -34,7 +34,7 @@ beforeEach(async () => {
   })
   await link.api.pause()
   root = createRoot(host)
-  root.render(<Diagram surface={ChartSurface} />)
+  root.render(<Diagram surface={FlowSurface} />)
   await vi.waitFor(() => expect(byName(/^Machine worker-1/)).toBeTruthy())
 })
 

@@ -6,7 +6,7 @@ import { openFakeCluster } from '../../bridge/testing/fake-cluster.ts'
 import { currentCluster, followCluster } from '../../state/cluster-store.ts'
 import { setPreference } from '../../state/preferences.ts'
 import { Diagram } from './diagram.tsx'
-import { ChartSurface } from './viewport/light-surface.tsx'
+import { FlowSurface } from './viewport/flow-surface.tsx'
 import '../../ui/fonts.css'
 import '../../ui/tokens.css'
 import '../../ui/base.css'
@@ -24,7 +24,7 @@ test('5,000 nodes with 150,000 pods look as they did', async () => {
   await link.api.start({ version: 1, seed: 1, topology, inputs: [], untilMs: 0 }, followCluster)
   await link.api.pause()
   const root = createRoot(host)
-  root.render(<Diagram surface={ChartSurface} />)
+  root.render(<Diagram surface={FlowSurface} />)
   await vi.waitFor(() => expect(currentCluster().byPlural.get('pods')?.length).toBeGreaterThan(100_000))
   await expect.element(page.getByTestId('fleet')).toMatchScreenshot('fleet', {
     timeout: 20_000,

@@ -1,9 +1,10 @@
 import { useEffect, useMemo, useRef } from 'react'
 import { useColouring } from '../../../state/preferences.ts'
-import type { Layout, PlacedMachine } from '../layout/layout.ts'
+import type { Layout, PlacedMachine } from '../layout/model.ts'
+import { isLarge } from '../viewport/detail.ts'
 import { onViewport, viewport } from '../viewport/viewport.ts'
-import { beginDrawing, sightOf } from './canvas-view.ts'
-import { drawChart } from './draw-backdrop.ts'
+import { beginDrawing, visibleRect } from './canvas-view.ts'
+import { drawBackdrop } from './draw-backdrop.ts'
 import { drawWires, wiresPath } from './draw-wires.ts'
 import { readPalette } from './palette.ts'
 
@@ -18,7 +19,7 @@ export function Backdrop({
 }) {
   const canvas = useRef<HTMLCanvasElement>(null)
   const colouring = useColouring()
-  const wires = useMemo(() => wiresPath(layout, machines), [layout, machines])
+  const wires = useMemo(() => wiresPath(layout, isLarge(layout) ? machines : []), [layout, machines])
   const latest = useRef(wires)
   const redraw = useRef<() => void>(() => undefined)
   useEffect(() => {
@@ -38,7 +39,7 @@ export function Backdrop({
       const view = viewport()
       const context = beginDrawing(element, view)
       if (!context) return
-      drawChart(context, layout, sightOf(element, view), view.zoom, palette)
+      drawBackdrop(context, layout, visibleRect(element, view), view.zoom, palette)
       drawWires(context, latest.current, view.zoom, palette)
     }
     const soon = () => {

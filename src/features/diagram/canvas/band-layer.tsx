@@ -2,9 +2,9 @@ import { useEffect, useRef } from 'react'
 import { currentCluster } from '../../../state/cluster-store.ts'
 import { useColouring } from '../../../state/preferences.ts'
 import { bandOf } from '../layout/bands.ts'
-import { serviceColour } from '../layout/groups.ts'
-import type { Layout } from '../layout/layout.ts'
-import { useTies } from '../overlays/use-endpoint-version.ts'
+import { serviceColor } from '../layout/groups.ts'
+import type { Layout } from '../layout/model.ts'
+import { useEndpointVersion } from '../overlays/use-endpoint-version.ts'
 import { onViewport, viewport } from '../viewport/viewport.ts'
 import { beginDrawing } from './canvas-view.ts'
 import { drawBands, toPaths } from './draw-bands.ts'
@@ -13,7 +13,7 @@ import { drawBands, toPaths } from './draw-bands.ts'
 export function BandLayer({ layout, services }: { readonly layout: Layout; readonly services: string }) {
   const canvas = useRef<HTMLCanvasElement>(null)
   const colouring = useColouring()
-  const { uids, version } = useTies(services)
+  const { uids, version } = useEndpointVersion(services)
   // biome-ignore lint/correctness/useExhaustiveDependencies: theme and version change what is read from the page and the cluster.
   useEffect(() => {
     const element = canvas.current
@@ -21,7 +21,7 @@ export function BandLayer({ layout, services }: { readonly layout: Layout; reado
     const cluster = currentCluster()
     const style = getComputedStyle(element)
     const bands = uids.map((uid, order) => {
-      const token = serviceColour(cluster, layout.grouping, cluster.objects.get(uid)?.service)
+      const token = serviceColor(cluster, layout.grouping, cluster.objects.get(uid)?.service)
       return toPaths(bandOf(layout, cluster, uid, order), style.getPropertyValue(`--${token}`).trim())
     })
     let frame = 0

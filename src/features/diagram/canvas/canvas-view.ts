@@ -1,7 +1,7 @@
 // A canvas over the whole diagram, drawn in the chart's coordinates.
 
 import { sizeOf } from '../../../ui/size-of.ts'
-import type { Rect } from '../layout/layout.ts'
+import type { Rect } from '../layout/geometry.ts'
 import type { Viewport } from '../viewport/viewport.ts'
 
 /** How many px of a canvas are drawn for one of the page. */
@@ -27,8 +27,8 @@ export function beginDrawing(canvas: HTMLCanvasElement, viewport: Viewport): Can
   return context
 }
 
-/** The part of the chart that is in sight. */
-export function sightOf(canvas: HTMLCanvasElement, viewport: Viewport): Rect {
+/** The part of the chart that is in visible. */
+export function visibleRect(canvas: HTMLCanvasElement, viewport: Viewport): Rect {
   const { width, height } = sizeOf(canvas)
   return {
     x: -viewport.x / viewport.zoom,

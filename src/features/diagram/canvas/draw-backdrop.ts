@@ -1,6 +1,8 @@
 // The chart under everything: land with the shore stations, the sea with its depth lines, the graticule and a compass
 // rose. Drawn on a canvas in the chart's own coordinates.
-import type { Layout, Rect } from '../layout/layout.ts'
+
+import { move, type Rect } from '../layout/geometry.ts'
+import type { Layout } from '../layout/model.ts'
 import type { Palette } from './palette.ts'
 
 const graticule = 100
@@ -13,118 +15,91 @@ const depths: readonly (readonly [offset: number, swell: number])[] = [
   [270, 0.4],
 ]
 
-/** Draws the part of the chart that is in sight. */
-export function drawChart(
+/** Draws the part of the chart that is in visible. */
+export function drawBackdrop(
   context: CanvasRenderingContext2D,
   layout: Layout,
-  sight: Rect,
-  zoom: number,
+  area: Rect,
+  viewZoom: number,
   palette: Palette,
 ): void {
-  const coast = coastOf(layout)
+  // At the scale of the control plane, so that it looks the same for any number of workers.
+  const { scale } = layout
+  const [visible, zoom, coast] = [move(area, { x: 0, y: 0, scale: 1 / scale }), viewZoom * scale, layout.coastY / scale]
+  context.save()
+  context.scale(scale, scale)
   context.fillStyle = palette.sea
-  context.fillRect(sight.x, sight.y, sight.width, sight.height)
-  shelf(context, sight, coast, 150, palette.seaDeep)
-  graticuleLines(context, sight, zoom, palette)
+  context.fillRect(visible.x, visible.y, visible.width, visible.height)
+  shelf(context, visible, coast, 150, palette.seaDeep)
+  graticuleLines(context, visible, zoom, palette)
   for (const [offset, swell] of depths) {
-    trace(context, sight, (x) => coast + offset + wave(x + offset * 3) * swell * 2)
+    trace(context, visible, (x) => coast + offset + wave(x + offset * 3) * swell * 2)
     context.strokeStyle = palette.contour
-    context.lineWidth = 1 / Math.max(zoom, 0.5)
-    context.globalAlpha = 0.75
+    context.lineWidth = 1 / zoom
+    context.globalAlpha = 0.45
     context.stroke()
   }
   context.globalAlpha = 1
-  soundings(context, sight, coast, zoom, palette)
-  land(context, sight, coast, zoom, palette)
-  rose(context, layout, sight, palette)
+  land(context, visible, coast, zoom, palette)
+  rose(context, layout, visible, palette)
+  context.restore()
 }
 
-/** Where the land ends: above the lanes that lead to the fleet. */
-function coastOf(layout: Layout): number {
-  return layout.fleetTop - 74
-}
-
-function shelf(context: CanvasRenderingContext2D, sight: Rect, coast: number, offset: number, colour: string): void {
-  trace(context, sight, (x) => coast + offset + wave(x + offset * 3))
-  context.lineTo(sight.x + sight.width, sight.y + sight.height)
-  context.lineTo(sight.x, sight.y + sight.height)
+function shelf(context: CanvasRenderingContext2D, visible: Rect, coast: number, offset: number, color: string): void {
+  trace(context, visible, (x) => coast + offset + wave(x + offset * 3))
+  context.lineTo(visible.x + visible.width, visible.y + visible.height)
+  context.lineTo(visible.x, visible.y + visible.height)
   context.closePath()
-  context.fillStyle = colour
+  context.fillStyle = color
   context.fill()
 }
 
-function land(context: CanvasRenderingContext2D, sight: Rect, coast: number, zoom: number, palette: Palette): void {
-  if (sight.y > coast + 20) return
-  trace(context, sight, (x) => coast + wave(x))
+function land(context: CanvasRenderingContext2D, visible: Rect, coast: number, zoom: number, palette: Palette): void {
+  if (visible.y > coast + 20) return
+  trace(context, visible, (x) => coast + wave(x) / 2)
   context.strokeStyle = palette.landEdge
-  context.lineWidth = 2 / Math.max(zoom, 0.5)
+  context.lineWidth = 2 / zoom
   context.stroke()
-  context.lineTo(sight.x + sight.width, sight.y - 10)
-  context.lineTo(sight.x, sight.y - 10)
+  context.lineTo(visible.x + visible.width, visible.y - 10)
+  context.lineTo(visible.x, visible.y - 10)
   context.closePath()
   context.fillStyle = palette.land
   context.fill()
   context.save()
   context.clip()
-  graticuleLines(context, sight, zoom, palette)
+  graticuleLines(context, visible, zoom, palette)
   context.restore()
 }
 
-function graticuleLines(context: CanvasRenderingContext2D, sight: Rect, zoom: number, palette: Palette): void {
+function graticuleLines(context: CanvasRenderingContext2D, visible: Rect, zoom: number, palette: Palette): void {
   const step = zoom < 0.25 ? graticule * 4 * Math.max(1, 2 ** Math.floor(Math.log2(0.12 / zoom))) : graticule
   context.beginPath()
-  for (let x = Math.floor(sight.x / step) * step; x < sight.x + sight.width; x += step) {
-    context.moveTo(x, sight.y)
-    context.lineTo(x, sight.y + sight.height)
+  for (let x = Math.floor(visible.x / step) * step; x < visible.x + visible.width; x += step) {
+    context.moveTo(x, visible.y)
+    context.lineTo(x, visible.y + visible.height)
   }
-  for (let y = Math.floor(sight.y / step) * step; y < sight.y + sight.height; y += step) {
-    context.moveTo(sight.x, y)
-    context.lineTo(sight.x + sight.width, y)
+  for (let y = Math.floor(visible.y / step) * step; y < visible.y + visible.height; y += step) {
+    context.moveTo(visible.x, y)
+    context.lineTo(visible.x + visible.width, y)
   }
   context.strokeStyle = palette.grid
   context.lineWidth = 1 / zoom
   context.stroke()
 }
 
-/** Numbers of the depth, as charts have them: here and there, and always the same. */
-function soundings(
-  context: CanvasRenderingContext2D,
-  sight: Rect,
-  coast: number,
-  zoom: number,
-  palette: Palette,
-): void {
-  if (zoom < 0.45) return
-  context.fillStyle = palette.contour
-  context.font = `italic 500 11px ${palette.words}`
-  const step = 132
-  const [left, right] = [Math.floor(sight.x / step), Math.ceil((sight.x + sight.width) / step)]
-  const [top, bottom] = [
-    Math.max(0, Math.floor((sight.y - coast) / step)),
-    Math.ceil((sight.y + sight.height - coast) / step),
-  ]
-  for (let row = top; row < bottom; row++)
-    for (let column = left; column < right; column++) {
-      const dice = Math.abs(Math.sin(column * 12.9898 + row * 78.233) * 43_758.5453) % 1
-      if (dice < 0.45) continue
-      const [x, y] = [column * step + dice * 90, coast + 70 + row * step + dice * 60]
-      context.fillText(String(3 + row * 4 + Math.floor(dice * 9)), x, y)
-    }
-}
-
 const roseRadius = 104
 
 /** A compass rose off to the side, where no ship lies. */
-function rose(context: CanvasRenderingContext2D, layout: Layout, sight: Rect, palette: Palette): void {
+function rose(context: CanvasRenderingContext2D, layout: Layout, visible: Rect, palette: Palette): void {
   if (layout.variant === 'narrow') return
   const { bounds } = layout
-  const middle = { x: bounds.x + bounds.width + 190, y: 520 }
+  const middle = { x: bounds.width / layout.scale + 150, y: layout.coastY / layout.scale + 160 }
   // It fades where the edge would cut it.
   const room = Math.min(
-    middle.x - sight.x,
-    sight.x + sight.width - middle.x,
-    middle.y - sight.y,
-    sight.y + sight.height - middle.y,
+    middle.x - visible.x,
+    visible.x + visible.width - middle.x,
+    middle.y - visible.y,
+    visible.y + visible.height - middle.y,
   )
   const presence = Math.min(1, (room - roseRadius) / 60)
   if (presence <= 0) return
@@ -166,13 +141,13 @@ function rose(context: CanvasRenderingContext2D, layout: Layout, sight: Rect, pa
   context.restore()
 }
 
-function trace(context: CanvasRenderingContext2D, sight: Rect, y: (x: number) => number): void {
+function trace(context: CanvasRenderingContext2D, visible: Rect, y: (x: number) => number): void {
   context.beginPath()
   // From afar a step is longer, but never finer than can be seen.
-  const step = coastStep * Math.max(1, 2 ** Math.floor(Math.log2(sight.width / 6000)))
-  const start = Math.floor(sight.x / step) * step
+  const step = coastStep * Math.max(1, 2 ** Math.floor(Math.log2(visible.width / 6000)))
+  const start = Math.floor(visible.x / step) * step
   context.moveTo(start - step, y(start - step))
-  for (let x = start; x <= sight.x + sight.width + step; x += step) context.lineTo(x, y(x))
+  for (let x = start; x <= visible.x + visible.width + step; x += step) context.lineTo(x, y(x))
 }
 
 function wave(x: number): number {

@@ -1,19 +1,19 @@
 // Draws the bands of the Services that are looked at, under the cards.
 import type { Band, Line } from '../layout/bands.ts'
 
-/** `colour` is that of the Service. */
-export type DrawnBand = { readonly ready: Path2D; readonly unready: Path2D; readonly colour: string }
+/** `color` is that of the Service. */
+export type DrawnBand = { readonly ready: Path2D; readonly unready: Path2D; readonly color: string }
 
-export function toPaths(band: Band, colour: string): DrawnBand {
-  return { ready: pathOf(band.ready), unready: pathOf(band.unready), colour }
+export function toPaths(band: Band, color: string): DrawnBand {
+  return { ready: pathOf(band.ready), unready: pathOf(band.unready), color }
 }
 
 /** A broad faint band with its line in it; to what is not ready, dashes alone. */
 export function drawBands(context: CanvasRenderingContext2D, bands: readonly DrawnBand[], zoom: number): void {
   context.lineJoin = 'round'
   context.lineCap = 'round'
-  for (const { ready, unready, colour } of bands) {
-    context.strokeStyle = colour
+  for (const { ready, unready, color } of bands) {
+    context.strokeStyle = color
     context.globalAlpha = 0.3
     context.lineWidth = Math.max(9, 5 / zoom)
     context.stroke(ready)

@@ -1,17 +1,20 @@
 // Ships far out, on a canvas: a hull for each, its name where there is room, and a ring around what is selected.
+
 import type { MachineView, NodeView } from '../../../../workers/contract.ts'
-import type { PlacedMachine, Rect } from '../layout/layout.ts'
+import type { Rect } from '../layout/geometry.ts'
+import type { PlacedMachine } from '../layout/model.ts'
+import { hullPath, overviewShape } from '../layout/ship-shape.ts'
+import { fittingName } from '../layout/text-width.ts'
+import { minTextPx } from '../viewport/detail.ts'
 import type { Palette } from './palette.ts'
 
-const namesFrom = 0.19
-const hull = new Path2D(
-  'M4 149 C60 152 250 153 318 147 C340 145 356 140 369 131 C366 158 353 196 339 224 L30 224 C18 224 13 216 11 204 Z M12 149V32q0-8 8-8h112q8 0 8 8v117z',
-)
+/** All workers of a layout share their parts, and so their outline. */
+const outlines = new WeakMap<PlacedMachine['parts'], Path2D>()
 
 /** What of a machine and its node is to be told from afar. */
-export type ShipState = 'fine' | 'cordoned' | 'bad' | 'off'
+export type WorkerState = 'fine' | 'cordoned' | 'bad' | 'off'
 
-export function shipStateOf(machine: MachineView | undefined, node: NodeView | undefined): ShipState {
+export function workerStateOf(machine: MachineView | undefined, node: NodeView | undefined): WorkerState {
   if (machine?.on === false) return 'off'
   if (node?.ready !== 'True' || machine?.partition !== 'none') return 'bad'
   return node.unschedulable ? 'cordoned' : 'fine'
@@ -24,7 +27,7 @@ export const offAlpha = 0.45
 export function markShip(
   context: CanvasRenderingContext2D,
   placed: PlacedMachine,
-  state: ShipState,
+  state: WorkerState,
   zoom: number,
   palette: Palette,
 ): void {
@@ -39,30 +42,47 @@ export function markShip(
 export function drawShip(
   context: CanvasRenderingContext2D,
   placed: PlacedMachine,
-  state: ShipState,
-  zoom: number,
+  state: WorkerState,
   palette: Palette,
 ): void {
   context.save()
   context.globalAlpha = state === 'off' ? offAlpha : 1
   context.fillStyle = state === 'off' ? palette.chartInk : palette.hull
   context.translate(placed.x, placed.y)
-  context.fill(hull)
+  const { hull, bridge } = overviewShape(placed)
+  const outline = outlines.get(placed.parts) ?? new Path2D(hullPath(placed, hull.y))
+  outlines.set(placed.parts, outline)
+  context.fill(outline)
+  context.fillRect(bridge.x, bridge.y, bridge.width, bridge.height)
   context.restore()
-  if (zoom < namesFrom) return
+}
+
+/** At one size on screen, so that zooming does not rasterize the glyphs again. */
+export function drawNames(
+  context: CanvasRenderingContext2D,
+  workers: readonly PlacedMachine[],
+  zoom: number,
+  palette: Palette,
+): void {
+  context.save()
+  context.scale(1 / zoom, 1 / zoom)
   context.fillStyle = '#ffffff'
-  context.font = `700 34px ${palette.words}`
-  context.fillText(placed.name, placed.x + 26, placed.y + 198)
+  context.font = `600 ${minTextPx}px ${palette.words}`
+  context.textAlign = 'center'
+  context.textBaseline = 'middle'
+  for (const { name, x, y, width, height } of workers)
+    context.fillText(fittingName(name, width * zoom, minTextPx), (x + width / 2) * zoom, (y + height * 0.74) * zoom)
+  context.restore()
 }
 
 export function ringAround(
   context: CanvasRenderingContext2D,
   { x, y, width, height }: Rect,
   zoom: number,
-  colour: string,
+  color: string,
 ): void {
   const gap = 4 / zoom
   context.lineWidth = 3 / zoom
-  context.strokeStyle = colour
+  context.strokeStyle = color
   context.strokeRect(x - gap, y - gap, width + 2 * gap, height + 2 * gap)
 }

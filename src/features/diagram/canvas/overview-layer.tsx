@@ -3,42 +3,42 @@ import { currentCluster, onFrame } from '../../../state/cluster-store.ts'
 import { useColouring } from '../../../state/preferences.ts'
 import { useSelection } from '../../../state/selection.ts'
 import { sizeOf } from '../../../ui/size-of.ts'
-import { type Layout, move, overlaps, type Rect } from '../layout/layout.ts'
-import type { Regard } from '../layout/pod-filter.ts'
-import { farZoom } from '../viewport/detail.ts'
+import { move, overlaps, type Rect } from '../layout/geometry.ts'
+import type { Layout } from '../layout/model.ts'
+import type { PodFilter } from '../layout/pod-filter.ts'
 import { onViewport, type Viewport, viewport } from '../viewport/viewport.ts'
-import { beginDrawing, sightOf } from './canvas-view.ts'
-import { drawShip, markShip, offAlpha, ringAround } from './draw-workers.ts'
-import { CrowdShip } from './overview-worker.ts'
+import { beginDrawing, visibleRect } from './canvas-view.ts'
+import { drawNames, drawShip, markShip, offAlpha, ringAround } from './draw-workers.ts'
+import { OverviewWorker } from './overview-worker.ts'
 import { type Palette, readPalette } from './palette.ts'
-import { cellColours, fleetZoom, type Pixels, paintBox, paintCells, paintShip, pixelOf, pixelsOf } from './pod-cells.ts'
+import { blockZoom, cellColors, type Pixels, paintBox, paintCells, paintShip, pixelOf, pixelsOf } from './pod-cells.ts'
 
 /**
- * Far out, the pods of all machines in sight as coloured cells, painted into pixels; with `hasHulls` the ships too. Near,
+ * Far out, the pods of all machines in visible as coloured cells, painted into pixels; with `hasHulls` the ships too. Near,
  * nothing: there they are cards. Of a machine in which nothing changed nothing is painted again.
  */
-export function CrowdLayer({ layout, hasHulls }: { readonly layout: Layout; readonly hasHulls: boolean }) {
+export function OverviewLayer({ layout, hasHulls }: { readonly layout: Layout; readonly hasHulls: boolean }) {
   const ships = useRef<HTMLCanvasElement>(null)
   const cells = useRef<HTMLCanvasElement>(null)
   const colouring = useColouring()
   // biome-ignore lint/correctness/useExhaustiveDependencies: the theme changes what the palette reads from the page.
   useEffect(() => {
     if (!ships.current || !cells.current) return
-    const crowd = new Crowd(layout, ships.current, cells.current, hasHulls)
+    const overview = new Overview(layout, ships.current, cells.current, hasHulls)
     const stops = [
-      onViewport(() => crowd.soon('all')),
-      useSelection.subscribe(() => crowd.soon('ships')),
-      onFrame(() => crowd.soon('changes')),
+      onViewport(() => overview.soon('all')),
+      useSelection.subscribe(() => overview.soon('ships')),
+      onFrame(() => overview.soon('changes')),
     ]
-    const resized = new ResizeObserver(() => crowd.soon('all'))
+    const resized = new ResizeObserver(() => overview.soon('all'))
     resized.observe(cells.current)
     // The theme's colours are on the page one frame after the attribute has changed.
-    const themed = requestAnimationFrame(() => crowd.readColours())
+    const themed = requestAnimationFrame(() => overview.readColors())
     return () => {
       for (const stop of stops) stop()
       resized.disconnect()
       cancelAnimationFrame(themed)
-      crowd.stop()
+      overview.stop()
     }
   }, [layout, colouring, hasHulls])
   return (
@@ -51,17 +51,17 @@ export function CrowdLayer({ layout, hasHulls }: { readonly layout: Layout; read
 
 /** The pixels that a ship is painted with. */
 type Paints = { readonly cells: Uint32Array; readonly deck: number; readonly hull: number }
-type Colours = { readonly palette: Palette; readonly on: Paints; readonly off: Paints }
+type Colors = { readonly palette: Palette; readonly on: Paints; readonly off: Paints }
 
-class Crowd {
+class Overview {
   readonly #ships: HTMLCanvasElement
   readonly #cells: HTMLCanvasElement
   readonly #hasHulls: boolean
-  readonly #fleet: readonly CrowdShip[]
+  readonly #workers: readonly OverviewWorker[]
   readonly #wanted = new Set<'all' | 'ships' | 'changes'>()
-  #inSight: readonly CrowdShip[] = []
-  #regard: Regard
-  #colours: Colours | undefined
+  #inView: readonly OverviewWorker[] = []
+  #filter: PodFilter
+  #colours: Colors | undefined
   #image: ImageData | undefined
   #pixels: Pixels = { data: new Uint32Array(0), width: 0, height: 0 }
   #frame = 0
@@ -71,18 +71,18 @@ class Crowd {
     this.#cells = cells
     this.#hasHulls = hasHulls
     const workers = [...layout.machines.values()].filter(({ role }) => role === 'worker')
-    this.#fleet = workers.map((placed) => new CrowdShip(placed))
-    this.#regard = { grouping: layout.grouping, search: '', group: undefined }
+    this.#workers = workers.map((placed) => new OverviewWorker(placed))
+    this.#filter = { grouping: layout.grouping, showsSystem: layout.showsSystem, search: '', group: undefined }
   }
 
-  readColours(): void {
+  readColors(): void {
     const palette = readPalette(this.#cells)
     const { owners, shapes, deck, hull } = palette
     const dark = pixelOf(palette.seaDeep, palette.chartInk, offAlpha)
     this.#colours = {
       palette,
-      on: { cells: cellColours(owners, shapes.refused, deck, false), deck: pixelOf(deck), hull: pixelOf(hull) },
-      off: { cells: cellColours(owners, shapes.refused, deck, true), deck: dark, hull: dark },
+      on: { cells: cellColors(owners, shapes.refused, deck, false), deck: pixelOf(deck), hull: pixelOf(hull) },
+      off: { cells: cellColors(owners, shapes.refused, deck, true), deck: dark, hull: dark },
     }
     this.soon('all')
   }
@@ -96,14 +96,18 @@ class Crowd {
     cancelAnimationFrame(this.#frame)
   }
 
+  #isBlock(zoom: number): boolean {
+    return this.#hasHulls && zoom < blockZoom
+  }
+
   #draw(): void {
     this.#frame = 0
     const view = viewport()
-    if (!this.#colours || view.zoom >= farZoom) return
+    if (!this.#colours) return
     const wanted = this.#wanted
     const { search, group } = useSelection.getState()
-    if (search !== this.#regard.search || group !== this.#regard.group) {
-      this.#regard = { ...this.#regard, search, group }
+    if (search !== this.#filter.search || group !== this.#filter.group) {
+      this.#filter = { ...this.#filter, search, group }
       wanted.add('all')
     }
     if (wanted.has('all')) this.#paintAll(view, this.#colours)
@@ -112,7 +116,7 @@ class Crowd {
     wanted.clear()
   }
 
-  #paintAll(view: Viewport, colours: Colours): void {
+  #paintAll(view: Viewport, colours: Colors): void {
     const { width, height } = sizeOf(this.#cells)
     const context = this.#cells.getContext('2d')
     if (!context || width === 0 || height === 0) return
@@ -122,24 +126,24 @@ class Crowd {
       this.#image = new ImageData(width, height)
       this.#pixels = { data: new Uint32Array(this.#image.data.buffer), width, height }
     } else this.#pixels.data.fill(0)
-    const [cluster, sight] = [currentCluster(), sightOf(this.#cells, view)]
-    this.#inSight = this.#fleet.filter(({ placed }) => overlaps(placed, sight))
-    for (const ship of this.#inSight) {
-      ship.follow(cluster, this.#regard)
+    const [cluster, visible] = [currentCluster(), visibleRect(this.#cells, view)]
+    this.#inView = this.#workers.filter(({ placed }) => overlaps(placed, visible))
+    for (const ship of this.#inView) {
+      ship.follow(cluster, this.#filter)
       this.#paint(ship, view, colours)
     }
     context.putImageData(this.#image, 0, 0)
   }
 
-  #paintChanges(view: Viewport, colours: Colours): void {
+  #paintChanges(view: Viewport, colours: Colors): void {
     const context = this.#cells.getContext('2d')
     if (!context || !this.#image) return
     const cluster = currentCluster()
-    for (const ship of this.#inSight) {
+    for (const ship of this.#inView) {
       const { state } = ship
-      if (!ship.follow(cluster, this.#regard)) continue
+      if (!ship.follow(cluster, this.#filter)) continue
       if (ship.state !== state) this.#wanted.add('ships')
-      const hold = pixelsOf(ship.cellsAt(view.zoom).area, view)
+      const hold = pixelsOf(ship.cellsAt(this.#isBlock(view.zoom)).area, view)
       paintBox(this.#pixels, hold.x, hold.y, hold.width, hold.height, 0)
       this.#paint(ship, view, colours)
       // Rounded by themselves, cells may lie a pixel beyond their ship.
@@ -148,10 +152,10 @@ class Crowd {
     }
   }
 
-  #paint(ship: CrowdShip, view: Viewport, { on, off }: Colours): void {
+  #paint(ship: OverviewWorker, view: Viewport, { on, off }: Colors): void {
     const { cells, deck, hull } = ship.state === 'off' ? off : on
-    if (this.#hasHulls && view.zoom < fleetZoom) paintShip(this.#pixels, pixelsOf(ship.placed, view), deck, hull)
-    paintCells(this.#pixels, ship.cellsAt(view.zoom), ship.codes, cells, view)
+    if (this.#isBlock(view.zoom)) paintShip(this.#pixels, pixelsOf(ship.placed, view), deck, hull)
+    paintCells(this.#pixels, ship.cellsAt(this.#isBlock(view.zoom)), ship.codes, cells, view)
   }
 
   #drawShips(view: Viewport, palette: Palette): void {
@@ -159,23 +163,30 @@ class Crowd {
     if (!context) return
     const { zoom } = view
     if (this.#hasHulls)
-      for (const { placed, state } of this.#inSight) {
-        if (zoom >= fleetZoom) drawShip(context, placed, state, zoom, palette)
+      for (const { placed, state } of this.#inView) {
+        if (zoom >= blockZoom) drawShip(context, placed, state, palette)
         markShip(context, placed, state, zoom, palette)
       }
+    if (this.#hasHulls && zoom >= blockZoom)
+      drawNames(
+        context,
+        this.#inView.map(({ placed }) => placed),
+        zoom,
+        palette,
+      )
     const selected = this.#selectedBox(zoom)
     if (selected) ringAround(context, selected, zoom, palette.accent)
   }
 
   #selectedBox(zoom: number): Rect | undefined {
     const { target } = useSelection.getState()
-    const named = (name: string | undefined) => this.#inSight.find(({ placed }) => placed.name === name)
+    const named = (name: string | undefined) => this.#inView.find(({ placed }) => placed.name === name)
     if (target?.type === 'machine' && this.#hasHulls) return named(target.name)?.placed
     if (target?.type !== 'object') return undefined
     const ship = named(currentCluster().holdOf.get(target.uid))
     if (!ship) return undefined
-    const { area, boxes } = ship.cellsAt(zoom)
-    const box = boxes[ship.cargo.uids.indexOf(target.uid)]
+    const { area, boxes } = ship.cellsAt(this.#isBlock(zoom))
+    const box = boxes[ship.podList.uids.indexOf(target.uid)]
     return box && move(box, area)
   }
 }

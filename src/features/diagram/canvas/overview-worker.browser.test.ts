@@ -3,19 +3,20 @@ import type { Frame, MachineView, ObjectView } from '../../../../workers/contrac
 import { foldFrame } from '../../../state/follow-cluster.ts'
 import { createMirror } from '../../../state/mirror.ts'
 import { emptyFrame } from '../../../state/testing/empty-frame.ts'
-import { layOut, type PlacedMachine } from '../layout/layout.ts'
-import { CrowdShip } from './overview-worker.ts'
+import { layOut } from '../layout/layout.ts'
+import type { PlacedMachine } from '../layout/model.ts'
+import { OverviewWorker } from './overview-worker.ts'
 
 const machine = { name: 'worker-1', role: 'worker', on: true, partition: 'none' } as MachineView
 const node = (ready: string) => ({ uid: 'n', plural: 'nodes', name: 'worker-1', node: { ready } }) as ObjectView
 
 test('from afar a ship is painted anew when its node is no longer Ready or is gone, and not when nothing changed', () => {
   const mirror = createMirror()
-  const ship = new CrowdShip(layOut([machine], 'wide').machines.get('worker-1') as PlacedMachine)
-  const regard = { grouping: 'machine', search: '', group: undefined } as const
+  const ship = new OverviewWorker(layOut([machine], 'wide').machines.get('worker-1') as PlacedMachine)
+  const filter = { grouping: 'machine', search: '', group: undefined } as const
   const after = (change: Partial<Frame>) => {
     foldFrame(mirror, { ...emptyFrame(), ...change })
-    return ship.follow(mirror, regard) && ship.state
+    return ship.follow(mirror, filter) && ship.state
   }
   expect(after({ machines: [machine], objects: [node('True')] })).toBe('fine')
   expect(after({})).toBe(false)

@@ -1,26 +1,27 @@
 import { describe, expect, it } from 'vitest'
-import { layOut, overlaps, rect } from '../layout/layout.ts'
-import { placeIn, stow } from '../layout/pod-grid.ts'
-import { cellColours, cellIndexAt, cellsOf, codeOf, paintCells, pixelsOf, stateOf } from './pod-cells.ts'
+import { overlaps, rect } from '../layout/geometry.ts'
+import { layOut } from '../layout/layout.ts'
+import { podGrid, slotBox } from '../layout/pod-grid.ts'
+import { cellColors, cellIndexAt, cellsOf, codeOf, paintCells, pixelsOf, stateOf } from './pod-cells.ts'
 
 const layout = layOut([{ name: 'worker-1', role: 'worker' }], 'wide')
 const worker = layout.machines.get('worker-1') as NonNullable<ReturnType<typeof layout.machines.get>>
 const owners = { ...Object.fromEntries(Array.from({ length: 11 }, (_, i) => [i, '#0072b2'])), system: '#6b7b84' }
-const colours = cellColours(owners, '#c01722', '#ffffff', false)
+const colours = cellColors(owners, '#c01722', '#ffffff', false)
 
-const cargo = (count: number) => ({ uids: Array.from({ length: count }, (_, i) => `pod-${i}`), groups: [] })
+const podList = (count: number) => ({ uids: Array.from({ length: count }, (_, i) => `pod-${i}`), groups: [] })
 
 function painted(codes: readonly number[], zoom: number) {
   const pixels = { data: new Uint32Array(400 * 400), width: 400, height: 400 }
   const view = { x: -worker.x * zoom, y: -worker.y * zoom, zoom }
-  paintCells(pixels, cellsOf(worker, cargo(codes.length), zoom), Uint8Array.from(codes), colours, view)
+  paintCells(pixels, cellsOf(worker, podList(codes.length), zoom), Uint8Array.from(codes), colours, view)
   const counts = new Map<number, number>()
   for (const pixel of pixels.data) if (pixel !== 0) counts.set(pixel, (counts.get(pixel) ?? 0) + 1)
   return { counts, pixels }
 }
 
 describe('pods from afar', () => {
-  it('are cells of their owner, and what is broken has a colour of its own', () => {
+  it('are cells of their owner, and what is broken has a color of its own', () => {
     const fine = codeOf(0, 'fine', false)
     const broken = codeOf(0, stateOf('backoff'), false)
     const { counts } = painted([fine, broken, 0, fine], 0.3)
@@ -38,11 +39,11 @@ describe('pods from afar', () => {
 
   it('lie where their cards lie, as long as a hold can be seen', () => {
     const zoom = 0.3
-    const stowage = stow(worker.hold, 20)
-    const cells = cellsOf(worker, cargo(20), zoom)
+    const grid = podGrid(worker.podArea, 20)
+    const cells = cellsOf(worker, podList(20), zoom)
     for (const place of [0, 7, 19]) {
-      const card = placeIn(worker.hold, stowage, place)
-      const [x, y] = [worker.hold.x + card.x + card.width / 2, worker.hold.y + card.y + card.height / 2]
+      const card = slotBox(worker.podArea, grid, place)
+      const [x, y] = [worker.podArea.x + card.x + card.width / 2, worker.podArea.y + card.y + card.height / 2]
       expect(cellIndexAt(cells, x, y)).toBe(place)
     }
     expect(cellIndexAt(cells, worker.x, worker.y)).toBe(-1)
@@ -58,8 +59,8 @@ describe('pods from afar', () => {
 
   it('leave nothing at the edge of the picture when they lie beyond it', () => {
     const pixels = { data: new Uint32Array(400 * 400), width: 400, height: 400 }
-    const view = { x: -(worker.hold.x + 150) * 0.3, y: -worker.y * 0.3, zoom: 0.3 }
-    paintCells(pixels, cellsOf(worker, cargo(1), 0.3), Uint8Array.of(codeOf(3, 'fine', false)), colours, view)
+    const view = { x: -(worker.podArea.x + 150) * 0.3, y: -worker.y * 0.3, zoom: 0.3 }
+    paintCells(pixels, cellsOf(worker, podList(1), 0.3), Uint8Array.of(codeOf(3, 'fine', false)), colours, view)
     expect(pixels.data.some((pixel) => pixel !== 0)).toBe(false)
   })
 

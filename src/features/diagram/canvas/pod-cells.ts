@@ -1,25 +1,30 @@
-// Pods as bare cells of colour, painted straight into pixels: a hundred thousand of them in a frame. The same places as the
+// Pods as bare cells of color, painted straight into pixels: a hundred thousand of them in a frame. The same places as the
 // cards have; only what is drawn there is less. Pure.
+
 import type { PodLook } from '../../../../workers/contract.ts'
-import { type Cargo, stowCargo } from '../layout/groups.ts'
-import type { PlacedMachine, Rect } from '../layout/layout.ts'
+import { move, type Rect } from '../layout/geometry.ts'
+import { arrangePods, type PodList } from '../layout/groups.ts'
+import type { PlacedMachine } from '../layout/model.ts'
+import { overviewShape } from '../layout/ship-shape.ts'
 import type { Viewport } from '../viewport/viewport.ts'
 
 /** Farther out than this a hold is but a few pixels: the whole ship is its hold. */
-export const fleetZoom = 0.15
+export const blockZoom = 0.2
 /** So many places at least are kept apart far out, so that few pods are still small cells, all of one size. */
-const leastPlaces = 48
+const minPlaces = 48
 
 /** Where a machine's pods lie at a zoom: the area, and the box of each from its corner. */
 export type Cells = { readonly area: Rect; readonly boxes: readonly Rect[] }
 
-export function cellsOf(machine: PlacedMachine, cargo: Cargo, zoom: number): Cells {
-  if (machine.role !== 'worker' || zoom >= fleetZoom)
-    return { area: machine.hold, boxes: stowCargo(machine.hold, cargo).boxes }
+export function cellsOf(machine: PlacedMachine, podList: PodList, isBlock: boolean): Cells {
+  if (!isBlock) {
+    const area = move(overviewShape(machine).deck, machine)
+    return { area, boxes: arrangePods(area, podList, 4).boxes }
+  }
   const { x, y, width, height } = machine
   const area = { x: x + 12, y: y + 12, width: width - 24, height: height - 40 }
   // There is no room to part groups: their colours lie beside each other.
-  return { area, boxes: stowCargo(area, { uids: cargo.uids, groups: [] }, leastPlaces).boxes }
+  return { area, boxes: arrangePods(area, { uids: podList.uids, groups: [] }, minPlaces).boxes }
 }
 
 /** Which of the cells is at a point of the chart, or -1. */
@@ -69,7 +74,7 @@ const brokenCodes = new Uint8Array(2 * dimmed)
 for (let owner = 0; owner <= system; owner++) brokenCodes[codeOf(owner, 'broken', false)] = 1
 
 /** Opaque pixels for every code, little-endian RGBA. `ghost` is for machines without power. */
-export function cellColours(
+export function cellColors(
   owners: Readonly<Record<string, string>>,
   broken: string,
   ground: string,
@@ -81,9 +86,9 @@ export function cellColours(
     const own = rgbOf(owners[owner === system ? 'system' : String(owner)] ?? '#888888')
     for (const state of states) {
       const parts = { fine: own, moving: mixed(own, back, 0.5), broken: rgbOf(broken), done: mixed(own, back, 0.72) }
-      const colour = isGhost ? mixed(parts[state], back, 0.6) : parts[state]
-      table[codeOf(owner, state, false)] = pixel(colour)
-      table[codeOf(owner, state, true)] = pixel(mixed(colour, back, 0.85))
+      const color = isGhost ? mixed(parts[state], back, 0.6) : parts[state]
+      table[codeOf(owner, state, false)] = pixel(color)
+      table[codeOf(owner, state, true)] = pixel(mixed(color, back, 0.85))
     }
   }
   return table
@@ -149,24 +154,24 @@ function stencilOf(boxes: readonly Rect[], area: Rect, zoom: number): readonly R
 }
 
 /** Pixel by pixel: most boxes have so few that calling `fill` takes longer. */
-export function paintBox(pixels: Pixels, x: number, y: number, across: number, down: number, colour: number): void {
+export function paintBox(pixels: Pixels, x: number, y: number, across: number, down: number, color: number): void {
   const { data, width, height } = pixels
   const left = Math.max(0, x | 0)
   const right = Math.min(width | 0, (x + across) | 0)
   const bottom = Math.min(height | 0, (y + down) | 0)
   for (let row = Math.max(0, y | 0); row < bottom; row++)
-    for (let at = row * (width | 0) + left, end = at + right - left; at < end; at++) data[at] = colour
+    for (let at = row * (width | 0) + left, end = at + right - left; at < end; at++) data[at] = color
 }
 
-/** An opaque pixel of a colour, which may have faded into another by a part. */
-export function pixelOf(colour: string, into = colour, part = 0): number {
-  return pixel(mixed(rgbOf(colour), rgbOf(into), part))
+/** An opaque pixel of a color, which may have faded into another by a part. */
+export function pixelOf(color: string, into = color, part = 0): number {
+  return pixel(mixed(rgbOf(color), rgbOf(into), part))
 }
 
 type Rgb = readonly [red: number, green: number, blue: number]
 
-function rgbOf(colour: string): Rgb {
-  const hex = colour.replace('#', '')
+function rgbOf(color: string): Rgb {
+  const hex = color.replace('#', '')
   const full = hex.length === 3 ? [...hex].map((digit) => digit + digit).join('') : hex
   const value = Number.parseInt(full, 16)
   return Number.isNaN(value) ? [128, 128, 128] : [(value >> 16) & 255, (value >> 8) & 255, value & 255]

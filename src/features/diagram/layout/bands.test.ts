@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import type { ServiceView } from '../../../../workers/contract.ts'
-import { bandOf, tiesOf } from './bands.ts'
-import { centre, layOut } from './layout.ts'
-import { podBox, type SceneSource, servicesOf } from './scene.ts'
+import { bandOf, endpointsOf } from './bands.ts'
+import { center } from './geometry.ts'
+import { layOut } from './layout.ts'
+import type { SceneSource } from './model.ts'
+import { podBox, servicesOf } from './scene.ts'
 
 const layout = layOut(
   [
@@ -49,12 +51,12 @@ describe('the band of a Service', () => {
     const { ready, unready } = bandOf(layout, source, 'web', 0)
     expect([ready.length, unready.length]).toEqual([1 + 2, 1 + 1])
     const box = podBox(layout, source, 'c')
-    expect(unready.at(-1)?.at(-1)?.y).toBe(box && centre(box).y)
+    expect(unready.at(-1)?.at(-1)?.y).toBe(box && center(box).y)
     expect(unready[0]?.at(-1)).toEqual(unready[1]?.[0])
   })
 
   test('tells the ready from those that are not', () => {
-    expect(tiesOf(layout, source, service).map(({ uid, isReady }) => [uid, isReady])).toEqual([
+    expect(endpointsOf(layout, source, service).map(({ uid, isReady }) => [uid, isReady])).toEqual([
       ['a', true],
       ['b', true],
       ['c', false],

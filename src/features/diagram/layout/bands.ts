@@ -1,43 +1,42 @@
 // How a Service is tied to its endpoints: a band from the quay to each machine, and from there to its pods. Pure geometry.
 import type { ServiceView } from '../../../../workers/contract.ts'
-import { centre, type Layout, type PlacedMachine, type Point, type Rect } from './layout.ts'
-import { podBox, type SceneSource, serviceBox } from './scene.ts'
-import { toWay } from './wires.ts'
-import { rowStep } from './worker-grid.ts'
+import { center, type Point, type Rect } from './geometry.ts'
+import type { Layout, PlacedMachine, SceneSource } from './model.ts'
+import { podBox, serviceBox } from './scene.ts'
+import { toWirePath } from './wire-path.ts'
 
-export type Tie = { readonly uid: string; readonly box: Rect; readonly isReady: boolean }
+export type Endpoint = { readonly uid: string; readonly box: Rect; readonly isReady: boolean }
 export type Line = readonly Point[]
 export type Band = { readonly ready: readonly Line[]; readonly unready: readonly Line[] }
 
 /** More pods than these are not tied one by one: the band ends at their machines. */
-const mostTied = 300
-/** How far above a row of ships the bands cross over: below the wires. */
-const laneAbove = 17
-const bandStep = 5
+const maxTied = 300
+/** Bands run this far below the wires of a bus. */
+const laneOffset = 10
+const bandStep = 3
 
 /** The pods behind a Service that are on the chart. */
-export function tiesOf(layout: Layout, source: SceneSource, service: ServiceView): readonly Tie[] {
-  const tie = (isReady: boolean) => (uid: string) => {
+export function endpointsOf(layout: Layout, source: SceneSource, service: ServiceView): readonly Endpoint[] {
+  const endpoint = (isReady: boolean) => (uid: string) => {
     const box = podBox(layout, source, uid)
     return box ? [{ uid, box, isReady }] : []
   }
-  if (service.endpoints.length + service.unready.length > mostTied) return []
-  return [...service.endpoints.flatMap(tie(true)), ...service.unready.flatMap(tie(false))]
+  if (service.endpoints.length + service.unready.length > maxTied) return []
+  return [...service.endpoints.flatMap(endpoint(true)), ...service.unready.flatMap(endpoint(false))]
 }
 
 /** The lines of a Service's band. `order`: the how-manieth band it is, so that several lie beside each other. */
 export function bandOf(layout: Layout, source: SceneSource, uid: string, order: number): Band {
   const service = source.objects.get(uid)?.service
-  if (!service) return { ready: [], unready: [] }
-  const services = source.byPlural.get('services') ?? []
-  const start = serviceBox(layout, services.indexOf(uid), services.length)
-  const ties = tiesOf(layout, source, service)
+  const start = serviceBox(layout, source, uid)
+  if (!service || !start) return { ready: [], unready: [] }
+  const endpoints = endpointsOf(layout, source, service)
   const toMachines = (uids: readonly string[]) =>
     machinesOf(layout, source, uids).map((machine) => toMachine(layout, start, machine, order))
   const toPods = (isReady: boolean) =>
-    ties.flatMap((tie) => {
-      const machine = tie.isReady === isReady && layout.machines.get(source.holdOf.get(tie.uid) ?? '')
-      return machine ? [toPod(machine, tie.box)] : []
+    endpoints.flatMap((endpoint) => {
+      const machine = endpoint.isReady === isReady && layout.machines.get(source.holdOf.get(endpoint.uid) ?? '')
+      return machine ? [toPod(machine, endpoint.box)] : []
     })
   return {
     ready: [...toMachines(service.endpoints), ...toPods(true)],
@@ -50,26 +49,14 @@ function machinesOf(layout: Layout, source: SceneSource, uids: readonly string[]
   return [...names].flatMap((name) => layout.machines.get(name) ?? [])
 }
 
-/** Out of the quay, down to the lane of the machine's row, and to the corner of its hold. */
-function toMachine(layout: Layout, start: Rect, machine: PlacedMachine, order: number): Line {
-  const { services, fleetTop } = layout
-  const isWide = layout.variant === 'wide'
-  const from = { x: isWide ? start.x : start.x + start.width, y: centre(start).y }
-  const side = isWide ? services.x - 11 - order * bandStep : services.x + services.width + 5 - order
-  const end = { x: machine.hold.x - 1.5, y: headerOf(machine) }
-  if (machine.role !== 'worker') return toWay([from, { x: side, y: from.y }, { x: side, y: end.y }, end]).points
-  const lane = (row: number) => fleetTop + row * rowStep - laneAbove + order * bandStep
-  const shaft = machine.x - 21
-  const down =
-    machine.row > 0 && isWide
-      ? [
-          { x: shaft, y: lane(0) },
-          { x: shaft, y: lane(machine.row) },
-        ]
-      : []
-  const first = lane(isWide ? 0 : machine.row)
-  const bends = [from, { x: side, y: from.y }, { x: side, y: first }, ...down]
-  return toWay([...bends, { x: end.x, y: lane(machine.row) }, end]).points
+/** From the Service along the edge of the objects card to the machine's bus, and on to the corner of its pod area. */
+function toMachine({ objects, scale }: Layout, start: Rect, machine: PlacedMachine, order: number): Line {
+  const { y } = center(start)
+  const offset = (6 + order * bandStep) * scale
+  const x = objects?.isBelow ? objects.x + objects.width + offset : (objects?.x ?? 0) - offset
+  const laneY = machine.busY + laneOffset + order * bandStep
+  const end = { x: machine.podArea.x - 1.5, y: headerOf(machine) }
+  return toWirePath([center(start), { x, y }, { x, y: laneY }, { x: end.x, y: laneY }, end]).points
 }
 
 /** Along the hold and then between the pods to one of them. */
@@ -77,13 +64,13 @@ function toPod(machine: PlacedMachine, box: Rect): Line {
   const gutter = box.x - 1.5
   const header = headerOf(machine)
   return [
-    { x: machine.hold.x - 1.5, y: header },
+    { x: machine.podArea.x - 1.5, y: header },
     { x: gutter, y: header },
-    { x: gutter, y: centre(box).y },
+    { x: gutter, y: center(box).y },
   ]
 }
 
-/** Over the hold of a ship, below that of a machine ashore. */
-function headerOf({ role, hold }: PlacedMachine): number {
-  return role === 'worker' ? hold.y - 8 : hold.y + hold.height + 6
+/** The edge of the pod area that faces the bus. */
+function headerOf({ role, podArea }: PlacedMachine): number {
+  return role === 'worker' ? podArea.y - 1 : podArea.y + podArea.height + 3
 }

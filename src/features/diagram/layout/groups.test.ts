@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { ObjectView } from '../../../../workers/contract.ts'
-import { cargoOf, isOutdated, stowCargo } from './groups.ts'
-import { rect } from './layout.ts'
+import { rect } from './geometry.ts'
+import { arrangePods, isOutdated, podListOf } from './groups.ts'
 
 const object = (name: string, namespace: string, root: string) => ({ name, namespace, root })
 const objects = new Map([
@@ -17,12 +17,12 @@ const places = ['a', 'b', '', 'c', 'd']
 
 describe('what lies in a hold', () => {
   test('keeps its places as long as nothing is grouped, and where machines are', () => {
-    expect(cargoOf({ objects }, 'machine', places)).toEqual({ uids: places, groups: [] })
-    expect(cargoOf({ objects }, 'zone', places).uids).toEqual(places)
+    expect(podListOf({ objects }, 'machine', places)).toEqual({ uids: places, groups: [] })
+    expect(podListOf({ objects }, 'zone', places).uids).toEqual(places)
   })
 
   test('lies by namespace, that of the system first', () => {
-    const { uids, groups } = cargoOf({ objects }, 'namespace', places)
+    const { uids, groups } = podListOf({ objects }, 'namespace', places)
     expect(groups.map(({ name, count }) => [name, count])).toEqual([
       ['kube-system', 1],
       ['shop', 3],
@@ -31,14 +31,14 @@ describe('what lies in a hold', () => {
   })
 
   test('lies by the topmost owner, under its name', () => {
-    const { uids, groups } = cargoOf({ objects }, 'owner', places)
+    const { uids, groups } = podListOf({ objects }, 'owner', places)
     expect(groups.map(({ name }) => name)).toEqual(['kube-proxy', 'api', 'web'])
     expect(uids).toEqual(['b', 'c', 'a', 'd'])
   })
 
   test('has the very same boxes on every machine with as many pods in as many groups', () => {
     const hold = rect(0, 0, 208, 112)
-    const boxes = (list: readonly string[]) => stowCargo(hold, cargoOf({ objects }, 'namespace', list)).boxes
+    const boxes = (list: readonly string[]) => arrangePods(hold, podListOf({ objects }, 'namespace', list)).boxes
     expect(boxes(['d', 'b', 'c', 'a'])).toBe(boxes(places))
   })
 })

@@ -3,21 +3,23 @@ import type { ObjectView, ServiceView } from '../../../../workers/contract.ts'
 import type { ReadonlyMirror } from '../../../state/cluster-store.ts'
 import { isSystemNamespace } from '../../../state/namespaces.ts'
 import type { Grouping } from '../../../state/workspace.ts'
-import type { Rect } from './layout.ts'
-import { type Bays, divide, undivided } from './pod-sections.ts'
-import type { SceneSource } from './scene.ts'
+import { move, rect, type Size } from './geometry.ts'
+import type { PodMode, SceneSource } from './model.ts'
+import { divide, type PodArrangement, undivided } from './pod-sections.ts'
 
 /** `key` is the namespace, or the topmost owner's uid. */
 export type Group = { readonly key: string; readonly name: string; readonly isSystem: boolean; readonly count: number }
 
 /** What lies in a hold, in order: `uids` with `''` for places that are free. */
-export type Cargo = {
+export type PodList = {
   readonly uids: readonly string[]
   readonly groups: readonly Group[]
+  /** The first this many are system pods that are drawn as small marks. */
+  readonly mutedCount?: number
 }
 
 /** Whether pods lie by groups within their machine. */
-export function isInBays(grouping: Grouping): grouping is 'namespace' | 'owner' {
+export function isSectioned(grouping: Grouping): grouping is 'namespace' | 'owner' {
   return grouping === 'namespace' || grouping === 'owner'
 }
 
@@ -29,19 +31,34 @@ export function groupOf({ objects }: GroupSource, grouping: Grouping, uid: strin
   return (grouping === 'owner' ? object?.root : object?.namespace) ?? ''
 }
 
-const known = new WeakMap<readonly string[], { readonly grouping: Grouping; readonly cargo: Cargo }>()
-
-/** The pods of a hold as they lie: by their places, or those of a group together, the system's first. */
-export function cargoOf(source: GroupSource, grouping: Grouping, places: readonly string[]): Cargo {
-  if (!isInBays(grouping)) return { uids: places, groups: [] }
-  const kept = known.get(places)
-  if (kept?.grouping === grouping) return kept.cargo
-  const cargo = sorted(source, grouping, places)
-  known.set(places, { grouping, cargo })
-  return cargo
+/** Whether an object came with the cluster instead of from the user. */
+export function isSystemObject(
+  object: (Pick<ObjectView, 'namespace' | 'name'> & Partial<ObjectView>) | undefined,
+): boolean {
+  if (!object) return false
+  const { namespace, name, service } = object
+  if (service && namespace === 'default') return name === 'kubernetes'
+  return isSystemNamespace(namespace) || namespace === 'local-path-storage'
 }
 
-function sorted(source: GroupSource, grouping: Grouping, places: readonly string[]): Cargo {
+const known = new WeakMap<readonly string[], { readonly grouping: Grouping; readonly podList: PodList }>()
+
+/** A machine's pods in drawing order: by slot, or by group. Sections always include the system pods. */
+export function podListOf(source: GroupSource, { grouping, showsSystem }: PodMode, slots: readonly string[]): PodList {
+  if (!isSectioned(grouping) && showsSystem) return { uids: slots, groups: [] }
+  const cached = known.get(slots)
+  if (cached?.grouping === grouping) return cached.podList
+  const podList = isSectioned(grouping) ? sorted(source, grouping, slots) : withMutedSystem(source, slots)
+  known.set(slots, { grouping, podList })
+  return podList
+}
+
+function withMutedSystem({ objects }: GroupSource, slots: readonly string[]): PodList {
+  const muted = slots.filter((uid) => isSystemObject(objects.get(uid)))
+  return { uids: [...muted, ...slots.filter((uid) => !muted.includes(uid))], groups: [], mutedCount: muted.length }
+}
+
+function sorted(source: GroupSource, grouping: Grouping, places: readonly string[]): PodList {
   const byGroup = new Map<string, string[]>()
   for (const uid of places) {
     if (uid === '') continue
@@ -64,8 +81,8 @@ function groupNamed({ objects }: GroupSource, grouping: Grouping, key: string, u
   return { key, name: owner?.node ? owner.name : (owner?.name ?? pod?.name ?? ''), isSystem }
 }
 
-/** The colour of a pod: its group's, or its topmost owner's. */
-export function colourOf(
+/** The color of a pod: its group's, or its topmost owner's. */
+export function colorOf(
   { colours, namespaceColours }: Pick<ReadonlyMirror, 'colours' | 'namespaceColours'>,
   grouping: Grouping,
   pod: Pick<ObjectView, 'namespace' | 'root'> | undefined,
@@ -84,30 +101,40 @@ export function isOutdated({ objects }: Pick<ReadonlyMirror, 'objects'>, pod: Ob
   return own !== undefined && wanted !== undefined && own !== wanted
 }
 
-/** The colour of a Service, as a token's name: that of the pods behind it, unless they are the system's. */
-export function serviceColour(cluster: ReadonlyMirror, grouping: Grouping, service: ServiceView | undefined): string {
+/** The color of a Service, as a token's name: that of the pods behind it, unless they are the system's. */
+export function serviceColor(cluster: ReadonlyMirror, grouping: Grouping, service: ServiceView | undefined): string {
   const [uid = ''] = [...(service?.endpoints ?? []), ...(service?.unready ?? [])]
-  const colour = colourOf(cluster, grouping, cluster.objects.get(uid))
-  return colour === undefined ? 'message-packet' : `owner-${colour}`
+  const color = colorOf(cluster, grouping, cluster.objects.get(uid))
+  return color === undefined ? 'message-packet' : `owner-${color}`
 }
 
-const mostKept = 2000
-const stowed = new Map<string, Bays>()
+const maxKept = 2000
+const arranged = new Map<string, PodArrangement>()
 
-/**
- * Where the pods of a cargo lie, from the corner of the hold; room is kept for `least` at least. The same object for as many
- * pods in as many groups.
- */
-export function stowCargo({ width, height }: Pick<Rect, 'width' | 'height'>, { uids, groups }: Cargo, least = 0): Bays {
+/** The boxes of the pods, relative to their area, with room for at least `minSlots`. Equal inputs share one result. */
+export function arrangePods(area: Size, { uids, groups, mutedCount = 0 }: PodList, minSlots = 0): PodArrangement {
   const counts = groups.map(({ count }) => count)
-  const places = Math.max(uids.length, least)
-  const key = `${width} ${height} ${counts.length === 0 ? places : counts.join('+')}`
-  const kept = stowed.get(key)
-  if (kept) return kept
-  const bays = counts.length === 0 ? undivided({ width, height }, places) : divide({ width, height }, counts)
-  if (stowed.size > mostKept) stowed.clear()
-  stowed.set(key, bays)
-  return bays
+  const slots = Math.max(uids.length - mutedCount, minSlots)
+  const key = `${area.width} ${area.height} ${mutedCount} ${slots} ${counts.join()}`
+  const cached = arranged.get(key)
+  if (cached) return cached
+  const result = counts.length > 0 ? divide(area, counts) : withMutedRow(area, mutedCount, slots)
+  if (arranged.size > maxKept) arranged.clear()
+  arranged.set(key, result)
+  return result
+}
+
+/** Muted pods line the bottom of the area, or its left side if the area is too low for two rows. */
+function withMutedRow({ width, height }: Size, mutedCount: number, slots: number): PodArrangement {
+  if (mutedCount === 0) return undivided({ width, height }, slots)
+  const isLow = height < 30
+  const step = Math.min(17, (isLow && slots > 0 ? width / 2 : width) / mutedCount)
+  const marks = Array.from({ length: mutedCount }, (_, index) =>
+    rect(index * step, isLow ? height / 2 - 4 : height - 8, step * 0.85, 8),
+  )
+  const rest = isLow ? rect(step * mutedCount, 0, width - step * mutedCount, height) : rect(0, 0, width, height - 11)
+  const others = undivided(rest, slots)
+  return { ...others, boxes: [...marks, ...others.boxes.map((box) => move(box, rest))] }
 }
 
 /** The system's first: it is there before anything else, and so nothing moves when the reader's own comes. */

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { MachineRole } from '../../../../workers/contract.ts'
-import { layOut, overlaps, type Rect, rect } from './layout.ts'
-import { placeIn, stow } from './pod-grid.ts'
+import { overlaps, type Rect, rect } from './geometry.ts'
+import { layOut } from './layout.ts'
+import { podGrid, slotBox } from './pod-grid.ts'
 import { fleet } from './worker-grid.ts'
 
 const machine = (name: string, role: MachineRole) => ({ name, role })
@@ -53,7 +54,7 @@ describe('where machines lie', () => {
       for (const placed of [...atHome.machines.values(), ...atProvider.machines.values()]) {
         const parts = [
           ...Object.values(placed.cards),
-          ...(placed.role === 'worker' || placed.role === 'control-plane' ? [placed.hold] : []),
+          ...(placed.role === 'worker' || placed.role === 'control-plane' ? [placed.podArea] : []),
         ]
         for (const part of parts) expect(isInside(part, placed), placed.name).toBe(true)
         for (const [i, a] of parts.entries())
@@ -70,8 +71,8 @@ describe('where machines lie', () => {
         const { machines } = layOut([...cluster(3), ...more, machine('visitors', 'visitors')], variant)
         const [registry, visitors] = [machines.get('registry'), machines.get('visitors')]
         if (!registry || !visitors) throw new Error('they have no place')
-        expect(isInside(visitors.hold, registry)).toBe(true)
-        expect(overlaps(visitors.hold, registry.hold)).toBe(false)
+        expect(isInside(visitors.podArea, registry)).toBe(true)
+        expect(overlaps(visitors.podArea, registry.podArea)).toBe(false)
       }
     },
   )
@@ -93,21 +94,21 @@ describe('where pods lie in a hold', () => {
   const hold = rect(0, 0, 208, 112)
 
   test.each([1, 6, 9, 16, 40, 110, 250, 1000])('%i pods all find room, none upon another', (count) => {
-    const stowage = stow(hold, count)
-    const boxes = Array.from({ length: count }, (_, i) => placeIn(hold, stowage, i))
+    const grid = podGrid(hold, count)
+    const boxes = Array.from({ length: count }, (_, i) => slotBox(hold, grid, i))
     for (const box of boxes) expect(isInside(box, hold)).toBe(true)
     expect(new Set(boxes.map((box) => `${box.x} ${box.y}`)).size).toBe(count)
   })
 
   test('fewer pods are drawn larger, and with words as long as there is room', () => {
-    expect(stow(hold, 6).detail).toBe('words')
-    expect(stow(hold, 110).detail).toBe('cell')
-    expect(stow(hold, 3).width).toBeGreaterThan(stow(hold, 40).width)
+    expect(podGrid(hold, 6).detail).toBe('words')
+    expect(podGrid(hold, 110).detail).toBe('cell')
+    expect(podGrid(hold, 3).width).toBeGreaterThan(podGrid(hold, 40).width)
   })
 
   test('one more pod of the same size moves none of the others', () => {
-    const [before, after] = [stow(hold, 4), stow(hold, 5)]
-    for (let i = 0; i < 4; i++) expect(placeIn(hold, after, i)).toEqual(placeIn(hold, before, i))
+    const [before, after] = [podGrid(hold, 4), podGrid(hold, 5)]
+    for (let i = 0; i < 4; i++) expect(slotBox(hold, after, i)).toEqual(slotBox(hold, before, i))
   })
 
   test('three control-plane machines that stack are low and broad, so that the chart keeps the shape of a screen', () => {

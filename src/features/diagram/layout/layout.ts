@@ -1,298 +1,194 @@
-// Where everything lies on the chart, as a pure function of the topology: what is added later moves nothing that is
-// there already. Positions of pods follow from their place in the hold and from how many there are.
-import type { MachineRole } from '../../../../workers/contract.ts'
-import type { Grouping } from '../../../state/workspace.ts'
-import { type Berth, columnStep, fleet, rowStep, shipHeight, shipWidth } from './worker-grid.ts'
-import { type Mooring, moorBelow, moorBeside, type Zone } from './zones.ts'
+// Lays out the cluster for the size of its pane. Text has a fixed minimum size, so a small pane gets less spacing and
+// detail instead of a smaller zoom.
+import { controlPlaneTier, type Tier } from './control-plane-tier.ts'
+import { bottom, clamp, move, type Rect, rect, type Size } from './geometry.ts'
+import { workerParts } from './machine-parts.ts'
+import type { CardBox, Layout, Machine, MachineParts, PlacedMachine, PodMode, View, Zone } from './model.ts'
+import { busHeight, gutterWidth, type WorkerGrid, workerGrid } from './worker-grid.ts'
 
-export type Rect = { readonly x: number; readonly y: number; readonly width: number; readonly height: number }
-export type Point = { readonly x: number; readonly y: number }
-/** `wide` for screens, `narrow` for phones, where everything lies in one column. */
-export type Variant = 'wide' | 'narrow'
-
-export type PlacedMachine = Rect & {
-  readonly name: string
-  readonly role: MachineRole
-  /** Of a worker: its place in the fleet. */
-  readonly column: number
-  readonly row: number
-  /** Where its programs' cards are, by name, and its pods; on the chart. */
-  readonly cards: Readonly<Record<string, Rect>>
-  readonly hold: Rect
+export type LayoutOptions = Partial<PodMode> & {
+  readonly view?: View
+  /** The user's size preference, from 1 to 2. */
+  readonly textScale?: number
+  /** The zone of each worker, when grouping by zone. */
+  readonly zones?: ReadonlyMap<string, string>
 }
 
-/** One end of a wire: a program's card, a pod in a hold, or a machine as such. */
-export type End = { readonly machine: PlacedMachine; readonly name: string; readonly box: Rect }
+const margin = 10
+const zoneHeader = 22
+/** The pane that shows the default cluster comfortably at zoom 1. */
+const referencePane: Size = { width: 960, height: 470 }
+/** The smallest pane for the wide variant. */
+const minWidePane: Size = { width: 490, height: 284 }
+/** 13 px names become 16 px. A large pane gives up zoom for more workers only down to here. */
+const projectorZoom = 1.25
 
-export type Layout = {
-  readonly variant: Variant
-  readonly grouping: Grouping
-  /** Where machines lie by zone. */
-  readonly zones: readonly Zone[]
-  readonly machines: ReadonlyMap<string, PlacedMachine>
-  /** Where pods wait that no node was found for yet. */
-  readonly anchorage: Rect
-  readonly services: Rect
-  /** Where the first row of ships begins. */
-  readonly fleetTop: number
-  readonly bounds: Rect
+const naturalOrder = new Intl.Collator('en', { numeric: true })
+
+type Input = {
+  readonly others: readonly Machine[]
+  /** Workers by zone; a single entry named '' without zones. */
+  readonly groups: ReadonlyMap<string, readonly Machine[]>
+  readonly hasZones: boolean
+  readonly view: View
 }
 
-type Sheet = {
-  readonly laptop: Rect
-  readonly registry: Rect
-  readonly anchorage: Rect
-  readonly services: Rect
-  /** The lowest member of etcd that has a machine of its own. */
-  readonly members?: Rect
-  readonly controlPlane: Rect
-  /** How much higher up more control-plane machines stack, for what stands in between. */
-  readonly between?: number
-  /** Cards and hold of a control-plane machine, from its corner. */
-  readonly cards: Readonly<Record<string, Rect>>
-  readonly hold: Rect
-  readonly fleet: Point
+/** One candidate arrangement, in px of the pane divided by `zoom`. */
+type Plan = Size & {
+  readonly zoom: number
+  readonly isNarrow: boolean
+  readonly tier: Tier
+  readonly workerArea: Rect
+  readonly grid: WorkerGrid
+  /** The width of the objects column; 0 if the objects are below the workers or hidden. */
+  readonly columnWidth: number
 }
 
-const sheets: Readonly<Record<Variant | 'broad', Sheet>> = {
-  /** Where control-plane machines stack: each is lower, since what makes it a node lies beside what runs the cluster. */
-  broad: {
-    laptop: rect(0, -74, 192, 140),
-    anchorage: rect(0, 96, 192, 126),
-    controlPlane: rect(236, 0, 1000, 222),
-    registry: rect(1280, -74, 192, 140),
-    services: rect(1280, 96, 192, 126),
-    cards: {
-      'kube-scheduler': rect(20, 46, 202, 64),
-      etcd: rect(240, 46, 196, 64),
-      'kube-controller-manager': rect(454, 46, 226, 64),
-      'kube-apiserver': rect(200, 138, 300, 68),
-      kubelet: rect(700, 50, 104, 42),
-      containerd: rect(700, 104, 104, 42),
-      'kube-proxy': rect(700, 158, 104, 42),
-    },
-    hold: rect(820, 50, 160, 150),
-    fleet: { x: 150, y: 318 },
-  },
-  wide: {
-    laptop: rect(0, 8, 192, 140),
-    anchorage: rect(0, 178, 192, 126),
-    controlPlane: rect(236, 0, 700, 306),
-    registry: rect(980, 8, 192, 140),
-    services: rect(980, 178, 192, 126),
-    cards: {
-      'kube-scheduler': rect(20, 46, 202, 64),
-      etcd: rect(240, 46, 196, 64),
-      'kube-controller-manager': rect(454, 46, 226, 64),
-      'kube-apiserver': rect(200, 152, 300, 68),
-      kubelet: rect(20, 248, 100, 36),
-      containerd: rect(126, 248, 100, 36),
-      'kube-proxy': rect(232, 248, 100, 36),
-    },
-    hold: rect(374, 240, 306, 52),
-    fleet: { x: 0, y: 402 },
-  },
-  narrow: {
-    laptop: rect(0, 0, 180, 132),
-    registry: rect(192, 0, 180, 132),
-    anchorage: rect(0, 156, 180, 120),
-    services: rect(192, 156, 180, 120),
-    controlPlane: rect(0, 300, 372, 404),
-    cards: {
-      etcd: rect(14, 44, 166, 64),
-      'kube-scheduler': rect(192, 44, 166, 64),
-      'kube-apiserver': rect(14, 150, 344, 64),
-      'kube-controller-manager': rect(100, 252, 258, 56),
-      kubelet: rect(14, 326, 100, 34),
-      containerd: rect(120, 326, 100, 34),
-      'kube-proxy': rect(226, 326, 100, 34),
-    },
-    hold: rect(14, 366, 344, 30),
-    fleet: { x: 0, y: 796 },
-  },
-}
-
-/** Between machines that are no nodes and stack. */
-const shoreGap = 36
-
-/** What runs on a machine that is no node. */
-export const shorePrograms = {
-  laptop: 'kubectl',
-  registry: 'registry',
-  cloud: 'cloud',
-  'load-balancer': 'haproxy',
-  etcd: 'etcd',
-  visitors: 'visitors',
-} as const
-
-/** Cards and hold of a ship, from its corner. */
-const shipCards: Readonly<Record<string, Rect>> = {
-  kubelet: rect(18, 30, 116, 34),
-  containerd: rect(18, 68, 116, 34),
-  'kube-proxy': rect(18, 106, 116, 34),
-}
-const shipHold = rect(148, 28, 208, 112)
-
-/** `zones`: of each worker, where machines lie by zone. */
-export function layOut(
-  machines: readonly { readonly name: string; readonly role: MachineRole }[],
-  variant: Variant,
-  grouping: Grouping = 'machine',
-  zones: ReadonlyMap<string, string> = new Map(),
-): Layout {
-  const count = (role: MachineRole) => machines.filter((machine) => machine.role === role).length
-  const sheetOfAll = sheets[variant === 'wide' && count('control-plane') > 2 ? 'broad' : variant]
-  const sheetOfNodes = count('cloud') > 0 ? withCloudControllers(sheetOfAll, variant) : sheetOfAll
-  const drawn = count('etcd') > 0 ? besideEtcd(sheetOfNodes, variant) : sheetOfNodes
-  const placed = new Map<string, PlacedMachine>()
-  const seen: Record<MachineRole, number> = {
-    laptop: 0,
-    'control-plane': 0,
-    registry: 0,
-    cloud: 0,
-    worker: 0,
-    etcd: 0,
-    'load-balancer': 0,
-    visitors: 0,
+export function layOut(machines: readonly Machine[], pane: Size, options: LayoutOptions = {}): Layout {
+  const { view = 'cluster', grouping = 'machine', showsSystem = false, textScale = 1, zones } = options
+  const groups = new Map<string, Machine[]>()
+  const others: Machine[] = []
+  for (const { name, role } of machines.toSorted((a, b) => naturalOrder.compare(a.name, b.name))) {
+    const zone = zones?.get(name) ?? ''
+    if (role === 'worker') {
+      if (!groups.has(zone)) groups.set(zone, [])
+      groups.get(zone)?.push({ name, role })
+    } else if (view === 'cluster' || (role !== 'registry' && role !== 'visitors')) others.push({ name, role })
   }
-  const workers = machines.filter((machine) => machine.role === 'worker').map(({ name }) => zones.get(name) ?? '')
-  const moor = variant === 'wide' ? moorBeside : moorBelow
-  const mooring: Mooring | undefined = workers.some((zone) => zone !== '') ? moor(workers, drawn.fleet) : undefined
-  const berths = mooring?.berths ?? (variant === 'wide' ? fleet(workers.length) : undefined)
-  // On a phone a load balancer, members of etcd and a cloud provider stand above the laptop and the registry, so below those machines.
-  const rowsBetween = variant === 'narrow' ? Math.max(count('load-balancer'), count('etcd'), count('cloud')) : 0
-  const between = rowsBetween * (drawn.laptop.height + shoreGap)
-  const sheet = { ...drawn, between, fleet: { x: drawn.fleet.x, y: drawn.fleet.y + (mooring?.down ?? 0) } }
-  for (const { name, role } of machines) {
-    const index = seen[role]++
-    const berth = berths?.[index] ?? { column: 0, row: index }
-    placed.set(name, place(sheet, name, role, index, berth))
-  }
-  const all = [...placed.values(), sheet.anchorage, sheet.services, ...(mooring?.zones ?? [])]
-  return {
-    variant,
-    grouping,
-    zones: mooring?.zones ?? [],
-    machines: placed,
-    anchorage: sheet.anchorage,
-    services: sheet.services,
-    fleetTop: sheet.fleet.y,
-    bounds: boundsOf(all),
-  }
+  const input = { others, groups, view, hasZones: [...groups.keys()].some((zone) => zone !== '') }
+  return { view, grouping, showsSystem, ...place(input, choosePlan(input, pane, textScale)) }
 }
 
-/** Where etcd has machines of its own, those of the control plane have none, and the registry makes room for them. */
-function besideEtcd(sheet: Sheet, variant: Variant): Sheet {
-  const { etcd: _, ...cards } = sheet.cards
-  const { registry, services, controlPlane } = sheet
-  if (variant === 'narrow')
-    return { ...sheet, cards, members: move(registry, { x: 0, y: -registry.height - shoreGap }) }
-  const aside = { x: registry.width + 44, y: 0 }
-  return {
-    ...sheet,
-    cards,
-    registry: move(registry, aside),
-    services: move(services, aside),
-    members: { ...registry, y: controlPlane.height - registry.height },
-  }
-}
-
-/** The API server makes room for the cloud-controller-manager; on a phone it has a row of its own. */
-function withCloudControllers(sheet: Sheet, variant: Variant): Sheet {
-  const { cards, hold, controlPlane, fleet } = sheet
-  if (variant === 'wide') {
-    const beside = { 'kube-apiserver': rect(150, 152, 270, 68), 'cloud-controller-manager': rect(444, 152, 236, 68) }
-    return { ...sheet, cards: { ...cards, ...beside } }
-  }
-  const manager = cards['kube-controller-manager']
-  if (!manager) return sheet
-  const down = { x: 0, y: manager.height + 10 }
-  const lower = Object.entries(cards).map(([name, box]) => [name, box.y > manager.y ? move(box, down) : box])
-  return {
-    ...sheet,
-    cards: { ...Object.fromEntries(lower), 'cloud-controller-manager': move(manager, down) },
-    hold: move(hold, down),
-    controlPlane: { ...controlPlane, height: controlPlane.height + down.y },
-    fleet: { x: fleet.x, y: fleet.y + down.y },
-  }
-}
-
-function place(sheet: Sheet, name: string, role: MachineRole, index: number, berth: Berth): PlacedMachine {
-  switch (role) {
-    case 'worker': {
-      const { x, y } = sheet.fleet
-      const { column, row, aside = 0 } = berth
-      const box = rect(x + column * columnStep + aside, y + row * rowStep, shipWidth, shipHeight)
-      return { ...box, name, role, column, row, cards: moved(shipCards, box), hold: move(shipHold, box) }
+/** Gives up spacing first, then zoom, and shrinks the workers last. */
+function choosePlan(input: Input, pane: Size, textScale: number): Plan {
+  const zoomFor = ({ width, height }: Size): number => Math.min(pane.width / width, pane.height / height)
+  // Larger type always takes effect, even if the user then has to pan.
+  const floor = 1 + (textScale - 1) / 2
+  const preferred = clamp(Math.max(1, zoomFor(referencePane)) * textScale, floor, zoomFor(minWidePane))
+  const reduced = clamp(projectorZoom * textScale, floor, preferred)
+  for (const zoom of [preferred, reduced])
+    for (const spacing of [1, 0.75, 0.5, 0.25, 0]) {
+      const candidate = plan(input, pane, zoom, spacing)
+      const { scale, cell, form } = candidate.grid
+      if (scale === 1 && cell.height >= (form === 'row' ? 130 + 60 * spacing ** 2 : 164 + 30 * spacing))
+        return candidate
     }
-    case 'control-plane': {
-      // More of them stack upwards, away from the fleet.
-      const { controlPlane, between = 0 } = sheet
-      const y = index === 0 ? 0 : -controlPlane.y - between - index * (controlPlane.height + 30)
-      const box = move(controlPlane, { x: 0, y })
-      return {
-        ...box,
-        name,
-        role,
-        column: 0,
-        row: -1 - index,
-        cards: moved(sheet.cards, box),
-        hold: move(sheet.hold, box),
+  return plan(input, pane, reduced, pane.height / reduced >= 600 ? 0.5 : 0)
+}
+
+function plan({ others, groups, hasZones, view }: Input, pane: Size, zoom: number, spacing: number): Plan {
+  const minWidth = 2 * margin + 112 * Math.max(3, others.filter(({ role }) => role === 'control-plane').length)
+  const width = clamp(pane.width / zoom, minWidth, 1400)
+  const height = pane.height / zoom
+  const isNarrow = Math.round(width) < minWidePane.width
+  const hasColumn = view === 'cluster' && width >= 660 && height < width
+  const columnWidth = hasColumn ? clamp(width * 0.225, 172, 230) : 0
+  const mainWidth = width - 2 * margin - (hasColumn ? columnWidth + 14 : 0)
+  const tier = controlPlaneTier(others, { x: margin, y: margin, width: mainWidth }, isNarrow, spacing)
+  const top = tier.bottom + 6 + 10 * spacing + (hasZones ? zoneHeader : 0)
+  const reserved = view === 'cluster' && !hasColumn && height >= 540 ? 170 : 0
+  const workerArea = rect(
+    margin - gutterWidth / 2,
+    top,
+    mainWidth + gutterWidth,
+    Math.max(60, height - top - margin - reserved),
+  )
+  const grid = workerGrid(
+    [...groups.values()].map((group) => group.length),
+    workerArea,
+  )
+  return { width, height, zoom, isNarrow, tier, workerArea, grid, columnWidth }
+}
+
+function place(input: Input, chosen: Plan): Omit<Layout, 'view' | keyof PodMode> {
+  const { tier, grid, width } = chosen
+  const { scale } = grid
+  const { workers, zones, workerBounds } = placeWorkers(input, chosen)
+  const others = tier.slots.map(({ name, role, x, y, parts, gutterX, busY }) =>
+    placeMachine({ name, role }, scaled(rect(x, y, parts.width, parts.height), scale), parts, {
+      gutterX: gutterX === undefined ? undefined : gutterX * scale,
+      busY: busY === undefined ? workerBounds.y + 3 : busY * scale,
+    }),
+  )
+  const { unscheduled, objects } =
+    input.view === 'cluster'
+      ? placeObjects(chosen, bottom(workerBounds) / scale)
+      : { unscheduled: undefined, objects: undefined }
+  return {
+    variant: chosen.isNarrow ? 'narrow' : 'wide',
+    machines: new Map([...others, ...workers].map((machine) => [machine.name, machine])),
+    zones,
+    unscheduled,
+    objects,
+    workerBounds,
+    coastY: (tier.bottom + 7) * scale,
+    bounds: rect(0, 0, width * scale, Math.max(bottom(workerBounds), objects ? bottom(objects) : 0) + margin * scale),
+    scale,
+    zoom: chosen.zoom / scale,
+  }
+}
+
+function placeWorkers(
+  { groups, hasZones }: Input,
+  { grid, workerArea }: Plan,
+): { readonly workers: readonly PlacedMachine[]; readonly zones: readonly Zone[]; readonly workerBounds: Rect } {
+  const { cell, scale } = grid
+  const parts = workerParts(
+    { width: Math.floor(cell.width - gutterWidth), height: Math.floor(cell.height - busHeight) },
+    grid.form,
+  )
+  const width = grid.columns.reduce((sum, columns) => sum + columns * cell.width, 0)
+  const area = scaled(workerArea, scale)
+  const workerBounds = rect(area.x + (area.width - width) / 2, area.y, width, grid.rows * cell.height)
+  const workers: PlacedMachine[] = []
+  const zones: Zone[] = []
+  let left = workerBounds.x
+  for (const [zoneIndex, [name, members]] of [...groups].entries()) {
+    const columns = grid.columns[zoneIndex] ?? 1
+    for (const [index, machine] of members.entries()) {
+      const x = left + (index % columns) * cell.width
+      const y = area.y + Math.floor(index / columns) * cell.height
+      const box = {
+        ...rect(Math.round(x + gutterWidth / 2), Math.round(y + busHeight), parts.width, parts.height),
+        scale: 1,
       }
+      workers.push(placeMachine(machine, box, parts, { gutterX: x + 4, busY: y + 3 }))
     }
-    case 'visitors': {
-      // Outside as well: below the registry's card.
-      const { x, y, width } = sheet.registry
-      const box = rect(x, y + 93, width, 34)
-      const card = rect(x + 12, box.y, width - 24, box.height)
-      return { ...box, name, role, column: 0, row: -1, cards: { [shorePrograms.visitors]: card }, hold: card }
-    }
-    case 'laptop':
-    case 'registry':
-    case 'cloud':
-    case 'load-balancer':
-    case 'etcd': {
-      // A load balancer stands beyond the laptop, a cloud provider beyond the registry; more of them stack upwards.
-      const isLeft = role === 'laptop' || role === 'load-balancer'
-      const corner = isLeft ? sheet.laptop : role === 'etcd' ? (sheet.members ?? sheet.registry) : sheet.registry
-      const place = role === 'load-balancer' || role === 'cloud' ? index + 1 : index
-      const box = move(corner, { x: 0, y: -place * (corner.height + shoreGap) })
-      const card = rect(box.x + 12, box.y + 34, box.width - 24, 54)
-      const program = shorePrograms[role]
-      return { ...box, name, role, column: 0, row: -1 - index, cards: { [program]: card }, hold: card }
-    }
+    const header = zoneHeader * scale
+    const box = rect(left + 2, area.y - header, columns * cell.width - 4, workerBounds.height + header + 3)
+    if (hasZones) zones.push({ ...box, scale, name, count: members.length })
+    left += columns * cell.width
+  }
+  return { workers, zones, workerBounds }
+}
+
+function placeObjects(
+  { width, height, columnWidth, grid }: Plan,
+  workersBottom: number,
+): Pick<Layout, 'unscheduled' | 'objects'> {
+  const isBelow = columnWidth === 0
+  const strip = isBelow
+    ? rect(margin, workersBottom + margin, width - 2 * margin, 30)
+    : rect(width - margin - columnWidth, margin, columnWidth, height >= 420 ? 66 : 46)
+  const podArea = isBelow ? rect(140, 5, strip.width - 146, 20) : rect(6, 22, strip.width - 12, strip.height - 27)
+  const top = bottom(strip) + 6
+  const rest = clamp(height - margin - top, 124, isBelow ? 320 : Math.max(workersBottom - top, 470))
+  return {
+    unscheduled: { ...scaled(strip, grid.scale), podArea },
+    objects: { ...scaled({ ...strip, y: top, height: rest }, grid.scale), isBelow },
   }
 }
 
-/** The part of the anchorage and of the Services' quay that holds things: below the title. */
-export function inner(area: Rect): Rect {
-  return rect(area.x + 10, area.y + 28, area.width - 20, area.height - 38)
+function placeMachine(
+  machine: Machine,
+  box: CardBox,
+  parts: MachineParts,
+  channels: Pick<PlacedMachine, 'gutterX' | 'busY'>,
+): PlacedMachine {
+  const cards = Object.fromEntries(Object.entries(parts.cards).map(([name, card]) => [name, move(card, box)]))
+  return { ...machine, ...box, ...channels, parts, cards, podArea: move(parts.podArea, box) }
 }
 
-export function rect(x: number, y: number, width: number, height: number): Rect {
-  return { x, y, width, height }
-}
-
-export function move(box: Rect, by: Point): Rect {
-  return rect(box.x + by.x, box.y + by.y, box.width, box.height)
-}
-
-export function centre(box: Rect): Point {
-  return { x: box.x + box.width / 2, y: box.y + box.height / 2 }
-}
-
-function moved(boxes: Readonly<Record<string, Rect>>, by: Point): Readonly<Record<string, Rect>> {
-  return Object.fromEntries(Object.entries(boxes).map(([name, box]) => [name, move(box, by)]))
-}
-
-function boundsOf(boxes: readonly Rect[]): Rect {
-  const left = Math.min(...boxes.map((box) => box.x))
-  const top = Math.min(...boxes.map((box) => box.y))
-  const right = Math.max(...boxes.map((box) => box.x + box.width))
-  const bottom = Math.max(...boxes.map((box) => box.y + box.height))
-  return rect(left, top, right - left, bottom - top)
-}
-
-export function overlaps(a: Rect, b: Rect): boolean {
-  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
+function scaled(box: Rect, scale: number): CardBox {
+  return { ...move(box, { x: 0, y: 0, scale }), scale }
 }

@@ -4,10 +4,15 @@ import { groupOf } from './groups.ts'
 import { matches } from './search.ts'
 
 /** How pods lie together, and which are looked for. */
-export type Regard = { readonly grouping: Grouping; readonly search: string; readonly group: string | undefined }
+export type PodFilter = {
+  readonly grouping: Grouping
+  readonly showsSystem?: boolean
+  readonly search: string
+  readonly group: string | undefined
+}
 
 /** Whether a pod stands back, since others are looked for. */
-export function isDimmed(cluster: ReadonlyMirror, { grouping, search, group }: Regard, uid: string): boolean {
+export function isDimmed(cluster: ReadonlyMirror, { grouping, search, group }: PodFilter, uid: string): boolean {
   if (group !== undefined && group !== groupOf(cluster, grouping, uid)) return true
   const pod = search === '' ? undefined : cluster.objects.get(uid)
   return pod !== undefined && !matches(pod, search)

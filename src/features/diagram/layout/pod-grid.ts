@@ -1,50 +1,47 @@
-// Where pods lie in a hold: the largest containers of which all find room, filled from the bottom up. Pure.
-import { type Rect, rect } from './layout.ts'
+// Fits pods into an area with the largest tiles that hold them all.
+import { type Rect, rect, type Size } from './geometry.ts'
 
-/** How pods of a hold are drawn: as cards with words, as squares with a glyph, or as bare cells. */
-export type Stowage = {
+export type PodGrid = Size & {
   readonly columns: number
   readonly rows: number
-  readonly width: number
-  readonly height: number
+  /** Name and status, name only, status glyph only, or a plain cell. */
   readonly detail: 'words' | 'word' | 'glyph' | 'cell'
 }
 
 const gap = 3
 
-const sizes: readonly (readonly [width: number, height: number, detail: Stowage['detail']])[] = [
-  [101, 34, 'words'],
-  [66, 34, 'words'],
-  [74, 24, 'word'],
-  [48, 24, 'word'],
-  [31, 19, 'glyph'],
-  [20, 15, 'glyph'],
-  [13, 11, 'cell'],
-  [9, 8, 'cell'],
-  [5, 5, 'cell'],
+const sizes: readonly (readonly [minWidth: number, maxWidth: number, height: number, detail: PodGrid['detail']])[] = [
+  [120, 140, 33, 'words'],
+  [74, 140, 33, 'words'],
+  [96, 140, 18, 'word'],
+  [58, 140, 18, 'word'],
+  [26, 34, 18, 'glyph'],
+  [18, 22, 14, 'glyph'],
+  [13, 13, 11, 'cell'],
+  [9, 9, 8, 'cell'],
+  [5, 5, 5, 'cell'],
 ]
 
-/** The largest containers of which `count` fit into the hold. */
-export function stow(hold: Pick<Rect, 'width' | 'height'>, count: number): Stowage {
-  for (const [width, height, detail] of sizes) {
-    const columns = Math.floor((hold.width + gap) / (width + gap))
-    const rows = Math.floor((hold.height + gap) / (height + gap))
-    if (columns * rows >= count && columns * rows > 0) return { columns, rows, width, height, detail }
+export function podGrid(area: Size, count: number): PodGrid {
+  for (const [minWidth, maxWidth, height, detail] of sizes) {
+    const columns = Math.floor((area.width + gap) / (minWidth + gap))
+    const rows = Math.floor((area.height + gap) / (height + gap))
+    if (columns * rows < Math.max(1, count)) continue
+    return { columns, rows, width: Math.min(maxWidth, Math.floor((area.width + gap) / columns) - gap), height, detail }
   }
-  const side = Math.max(1, Math.floor(Math.sqrt((hold.width * hold.height) / count)) - 1)
-  const columns = Math.floor(hold.width / (side + 1))
-  return { columns, rows: Math.ceil(count / columns), width: side, height: side, detail: 'cell' }
+  let step = 5
+  while (step > 0.1 && Math.floor(area.width / step) * Math.floor(area.height / step) < count) step *= 0.8
+  const columns = Math.max(1, Math.floor(area.width / step))
+  return { columns, rows: Math.ceil(count / columns), width: step * 0.8, height: step * 0.8, detail: 'cell' }
 }
 
-/** Where place `index` is, from the corner of the hold: filled from the bottom up, as a ship is loaded. */
-export function placeIn(hold: Pick<Rect, 'width' | 'height'>, stowage: Stowage, index: number): Rect {
-  const column = index % stowage.columns
-  const row = Math.floor(index / stowage.columns)
-  const step = stowage.width < 5 ? 1 : gap
+/** The box of a slot, relative to the area. Slots fill from the bottom up. */
+export function slotBox(area: Size, { columns, width, height }: PodGrid, slot: number): Rect {
+  const space = width < 5 ? width / 4 : gap
   return rect(
-    column * (stowage.width + step),
-    hold.height - stowage.height - row * (stowage.height + step),
-    stowage.width,
-    stowage.height,
+    (slot % columns) * (width + space),
+    area.height - height - Math.floor(slot / columns) * (height + space),
+    width,
+    height,
   )
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { type Rect, rect } from './layout.ts'
+import { type Rect, rect } from './geometry.ts'
 import { divide } from './pod-sections.ts'
 
 const hold = rect(0, 0, 208, 112)
@@ -12,18 +12,18 @@ const isInside = (box: Rect, area: Rect) =>
   box.y + box.height <= area.y + area.height
 const clashes = (boxes: readonly Rect[]) => boxes.flatMap((a, i) => boxes.slice(i + 1).filter((b) => overlap(a, b)))
 
-describe('a hold divided into bays', () => {
+describe('a hold divided into sections', () => {
   test.each([[[1]], [[4, 3]], [[1, 1, 1, 1, 1]], [[4, 2, 1]], [[9, 9, 9]], [[40, 30, 40]]])(
     'gives each group a bay, and each pod a place in the bay of its group: %j',
     (counts) => {
-      const { bays, boxes } = divide(hold, counts)
-      expect(bays).toHaveLength(counts.length)
-      expect(clashes(bays)).toEqual([])
+      const { sections, boxes } = divide(hold, counts)
+      expect(sections).toHaveLength(counts.length)
+      expect(clashes(sections)).toEqual([])
       expect(clashes(boxes)).toEqual([])
-      for (const bay of bays) expect(isInside(bay, hold)).toBe(true)
+      for (const bay of sections) expect(isInside(bay, hold)).toBe(true)
       let first = 0
       for (const [index, count] of counts.entries()) {
-        for (const box of boxes.slice(first, first + count)) expect(isInside(box, bays[index] ?? hold)).toBe(true)
+        for (const box of boxes.slice(first, first + count)) expect(isInside(box, sections[index] ?? hold)).toBe(true)
         first += count
       }
       expect(boxes).toHaveLength(first)
@@ -41,11 +41,11 @@ describe('a hold divided into bays', () => {
   })
 
   test('more groups than there is room for lie side by side, all of them in the hold', () => {
-    const { bays, boxes } = divide(
+    const { sections, boxes } = divide(
       hold,
       Array.from({ length: 250 }, () => 1),
     )
-    expect(bays).toEqual([])
+    expect(sections).toEqual([])
     expect(clashes(boxes)).toEqual([])
     for (const box of boxes) expect(isInside(box, hold)).toBe(true)
   })

@@ -1,11 +1,11 @@
-// A hold divided into bays: pods of one group lie together, with the name of the group over them. Pure.
-import { type Rect, rect } from './layout.ts'
-import { placeIn, type Stowage, stow } from './pod-grid.ts'
+// A hold divided into sections: pods of one group lie together, with the name of the group over them. Pure.
+import { type Rect, rect } from './geometry.ts'
+import { type PodGrid, podGrid, slotBox } from './pod-grid.ts'
 
-export type Bays = {
-  readonly detail: Stowage['detail']
+export type PodArrangement = {
+  readonly detail: PodGrid['detail']
   /** Of each group, in their order; none where there is no room to part them: they lie side by side all the same. */
-  readonly bays: readonly Rect[]
+  readonly sections: readonly Rect[]
   /** Room for the name at the top of each bay. */
   readonly nameHeight: number
   /** Of each pod, the first group's first. */
@@ -13,7 +13,7 @@ export type Bays = {
 }
 
 type Size = {
-  readonly detail: Stowage['detail']
+  readonly detail: PodGrid['detail']
   readonly least: number
   readonly most: number
   readonly height: number
@@ -32,38 +32,38 @@ const sizes: readonly Size[] = [
 ]
 const gap = 3
 const edge = 3
-const bulkhead = 4
-/** Bays are not worth it when pods become that much smaller than they would be side by side. */
+const sectionGap = 4
+/** PodArrangement are not worth it when pods become that much smaller than they would be side by side. */
 const worthwhile = 0.35
 
 type Hold = Pick<Rect, 'width' | 'height'>
 
 /** Where so many pods of each group lie, from the corner of the hold. */
-export function divide(hold: Hold, counts: readonly number[]): Bays {
+export function divide(hold: Hold, counts: readonly number[]): PodArrangement {
   const count = counts.reduce((sum, each) => sum + each, 0)
   const close = undivided(hold, count)
-  const parted = inBays(hold, counts)
+  const parted = inSections(hold, counts)
   return parted && areaOf(parted) > worthwhile * areaOf(close) ? parted : close
 }
 
-function inBays(hold: Hold, counts: readonly number[]): Bays | undefined {
+function inSections(hold: Hold, counts: readonly number[]): PodArrangement | undefined {
   for (const size of sizes)
     for (let rows = rowsIn(hold, size); rows > 0; rows--) {
       const shelves = shelve(hold, counts, size, rows)
-      if (shelves) return stowed(hold, size, rows, shelves)
+      if (shelves) return arranged(hold, size, rows, shelves)
     }
   return undefined
 }
 
-function areaOf({ boxes: [box] }: Bays): number {
+function areaOf({ boxes: [box] }: PodArrangement): number {
   return box ? box.width * box.height : 0
 }
 
-/** So many pods beside each other in a hold without bays. */
-export function undivided(hold: Hold, count: number): Bays {
-  const stowage = stow(hold, Math.max(1, count))
-  const boxes = Array.from({ length: count }, (_, index) => placeIn(hold, stowage, index))
-  return { detail: stowage.detail, bays: [], nameHeight: 0, boxes }
+/** So many pods beside each other in a hold without sections. */
+export function undivided(hold: Hold, count: number): PodArrangement {
+  const grid = podGrid(hold, Math.max(1, count))
+  const boxes = Array.from({ length: count }, (_, index) => slotBox(hold, grid, index))
+  return { detail: grid.detail, sections: [], nameHeight: 0, boxes }
 }
 
 type Part = { readonly count: number; readonly columns: number }
@@ -77,9 +77,9 @@ function shelfHeight(size: Size, rows: number): number {
   return size.nameHeight + 2 * edge + rows * (size.height + gap) - gap
 }
 
-/** Bays beside each other and, where there is room, above each other; undefined: they are too many for this size. */
+/** PodArrangement beside each other and, where there is room, above each other; undefined: they are too many for this size. */
 function shelve(hold: Hold, counts: readonly number[], size: Size, rows: number): readonly Shelf[] | undefined {
-  const most = Math.floor((hold.height + bulkhead) / (shelfHeight(size, rows) + bulkhead))
+  const most = Math.floor((hold.height + sectionGap) / (shelfHeight(size, rows) + sectionGap))
   const shelves: Part[][] = [[]]
   for (const count of counts) {
     const part = { count, columns: Math.ceil(count / rows) }
@@ -91,33 +91,33 @@ function shelve(hold: Hold, counts: readonly number[], size: Size, rows: number)
   return shelves
 }
 
-/** How wide a pod can be so that all bays of a shelf find room. */
+/** How wide a pod can be so that all sections of a shelf find room. */
 function podWidth(hold: Hold, shelf: Shelf): number {
   const columns = shelf.reduce((sum, part) => sum + part.columns, 0)
-  const between = (columns - shelf.length) * gap + shelf.length * 2 * edge + (shelf.length - 1) * bulkhead
+  const between = (columns - shelf.length) * gap + shelf.length * 2 * edge + (shelf.length - 1) * sectionGap
   return Math.floor((hold.width - between) / columns)
 }
 
-function stowed(hold: Hold, size: Size, rows: number, shelves: readonly Shelf[]): Bays {
+function arranged(hold: Hold, size: Size, rows: number, shelves: readonly Shelf[]): PodArrangement {
   const width = Math.min(size.most, ...shelves.map((shelf) => podWidth(hold, shelf)))
   const height = shelfHeight(size, rows)
-  const bays: Rect[] = []
+  const sections: Rect[] = []
   const boxes: Rect[] = []
   for (const [level, shelf] of shelves.entries()) {
     let x = 0
-    const y = hold.height - height - level * (height + bulkhead)
+    const y = hold.height - height - level * (height + sectionGap)
     for (const { count, columns } of shelf) {
       const bay = rect(x, y, columns * (width + gap) - gap + 2 * edge, height)
-      bays.push(bay)
-      for (let index = 0; index < count; index++) boxes.push(placeInBay(bay, columns, index, width, size.height))
-      x += bay.width + bulkhead
+      sections.push(bay)
+      for (let index = 0; index < count; index++) boxes.push(slotInSection(bay, columns, index, width, size.height))
+      x += bay.width + sectionGap
     }
   }
-  return { detail: size.detail, bays, nameHeight: size.nameHeight, boxes }
+  return { detail: size.detail, sections, nameHeight: size.nameHeight, boxes }
 }
 
 /** From the bottom up, as a ship is loaded. */
-function placeInBay(bay: Rect, columns: number, index: number, width: number, height: number): Rect {
+function slotInSection(bay: Rect, columns: number, index: number, width: number, height: number): Rect {
   const [column, row] = [index % columns, Math.floor(index / columns)]
   const [x, y] = [bay.x + edge, bay.y + bay.height - edge - height]
   return rect(x + column * (width + gap), y - row * (height + gap), width, height)

@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { layOut } from './layout.ts'
-import { endOf, neighbour, podBox, type SceneSource, serviceBox, thingsOf } from './scene.ts'
-import { pointAt, wayBetween } from './wires.ts'
+import type { SceneSource } from './model.ts'
+import { endOf, neighbor, podBox, selectablesOf, serviceBox } from './scene.ts'
+import { pointAt } from './wire-path.ts'
+import { pathBetween } from './wires.ts'
 
 const layout = layOut(
   [
@@ -32,12 +34,12 @@ describe('the scene', () => {
     expect(waiting && waiting.x >= layout.anchorage.x && waiting.y >= layout.anchorage.y).toBe(true)
     const worker = layout.machines.get('worker-1')
     const box = podBox(layout, source, 'c')
-    expect(box && worker && box.x >= worker.hold.x && box.y >= worker.hold.y).toBe(true)
+    expect(box && worker && box.x >= worker.podArea.x && box.y >= worker.podArea.y).toBe(true)
     expect(podBox(layout, source, 'unknown')).toBeUndefined()
   })
 
   test('everything that can be selected has one key, and free places are nothing', () => {
-    const keys = thingsOf(layout, source).map((thing) => thing.key)
+    const keys = selectablesOf(layout, source).map((item) => item.key)
     expect(new Set(keys).size).toBe(keys.length)
     expect(keys).toContain('component:control-plane/kube-apiserver')
     expect(keys).toContain('machine:worker-3')
@@ -57,32 +59,32 @@ describe('the scene', () => {
 })
 
 describe('moving about with the arrow keys', () => {
-  const things = thingsOf(layout, source)
+  const items = selectablesOf(layout, source)
 
-  test('from nothing one comes to the first thing', () => {
-    expect(neighbour(things, '', 'right')).toBe(things[0])
+  test('from nothing one comes to the first item', () => {
+    expect(neighbor(items, '', 'right')).toBe(items[0])
   })
 
   test('what lies ahead is reached, not what lies aside', () => {
-    expect(neighbour(things, 'component:worker-1/kubelet', 'right')?.key).toMatch(/^object:|worker-1/)
-    expect(neighbour(things, 'component:control-plane/kube-apiserver', 'up')?.key).toBe('component:control-plane/etcd')
+    expect(neighbor(items, 'component:worker-1/kubelet', 'right')?.key).toMatch(/^object:|worker-1/)
+    expect(neighbor(items, 'component:control-plane/kube-apiserver', 'up')?.key).toBe('component:control-plane/etcd')
   })
 
-  test('every thing can be reached', () => {
-    const reached = new Set([things[0]?.key ?? ''])
+  test('every item can be reached', () => {
+    const reached = new Set([items[0]?.key ?? ''])
     const open = [...reached]
     for (let key = open.pop(); key !== undefined; key = open.pop())
       for (const direction of ['left', 'right', 'up', 'down'] as const) {
-        const next = neighbour(things, key, direction)?.key
+        const next = neighbor(items, key, direction)?.key
         if (next === undefined || reached.has(next)) continue
         reached.add(next)
         open.push(next)
       }
-    expect(things.filter((thing) => !reached.has(thing.key)).map((thing) => thing.key)).toEqual([])
+    expect(items.filter((item) => !reached.has(item.key)).map((item) => item.key)).toEqual([])
   })
 })
 
-describe('the ways of messages', () => {
+describe('the paths of messages', () => {
   const ends = [
     'laptop/kubectl',
     'control-plane/etcd',
@@ -101,7 +103,7 @@ describe('the ways of messages', () => {
         if (from === to) continue
         const [a, b] = [endOf(layout, source, from), endOf(layout, source, to)]
         if (!a || !b) throw new Error(`${from} ${to}`)
-        const way = wayBetween(layout, a, b)
+        const way = pathBetween(layout, a, b)
         expect(way.length, `${from} ${to}`).toBeGreaterThan(5)
         for (const point of way.points) expect(Number.isFinite(point.x + point.y)).toBe(true)
         expect(pointAt(way, 0)).toEqual(way.points[0])
@@ -115,12 +117,12 @@ describe('the ways of messages', () => {
       endOf(layout, source, 'control-plane/kube-apiserver'),
     ]
     if (!kubelet || !hub) throw new Error('no ends')
-    const [there, back] = [wayBetween(layout, kubelet, hub), wayBetween(layout, hub, kubelet)]
+    const [there, back] = [pathBetween(layout, kubelet, hub), pathBetween(layout, hub, kubelet)]
     expect(there.length).toBeCloseTo(back.length, 3)
   })
 
   test('a program without a card is at its machine', () => {
-    expect(endOf(layout, source, 'worker-1/something')?.box).toEqual(layout.machines.get('worker-1')?.hold)
+    expect(endOf(layout, source, 'worker-1/something')?.box).toEqual(layout.machines.get('worker-1')?.podArea)
     expect(endOf(layout, source, 'nowhere/kubelet')).toBeUndefined()
   })
 })

@@ -1,4 +1,4 @@
-import type { Rect } from './layout.ts'
+import type { Rect } from './geometry.ts'
 
 const most = 5000
 const boxes = new Map<string, Rect>()

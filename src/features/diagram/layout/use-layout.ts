@@ -1,27 +1,50 @@
-import { type RefObject, useMemo } from 'react'
+import { type RefObject, useLayoutEffect, useMemo, useState } from 'react'
 import { currentCluster, type ReadonlyMirror, useCluster } from '../../../state/cluster-store.ts'
+import { usePreferences } from '../../../state/preferences.ts'
 import { useWorkspace } from '../../../state/workspace.ts'
-import { type Layout, layOut } from './layout.ts'
-import { useVariant } from './use-variant.ts'
+import type { Size } from './geometry.ts'
+import { layOut } from './layout.ts'
+import type { Layout, View } from './model.ts'
 
 export const zoneLabel = 'topology.kubernetes.io/zone'
 
-/** Where everything lies, for the machines that there are, the room there is, and what is to lie together. */
-export function useLayout(root: RefObject<HTMLElement | null>): Layout {
-  const variant = useVariant(root)
+/** The layout for the current machines, pane size and view options. It is empty until the pane has been measured. */
+export function useLayout(pane: RefObject<HTMLElement | null>, view: View): Layout {
+  const size = useSize(pane)
   const names = useCluster((cluster) => cluster.machineNames)
-  const grouping = useWorkspace((workspace) => workspace.grouping)
-  // One string, so that the chart is laid out anew only when a node changed its zone.
-  const zones = useCluster((cluster) => (grouping === 'zone' ? names.map((name) => zoneOf(cluster, name)).join() : ''))
+  const grouping = useWorkspace((workspace) => (view === 'cluster' ? workspace.grouping : 'machine'))
+  const showsSystem = useWorkspace((workspace) => view === 'cluster' && workspace.showsSystem)
+  const textScale = usePreferences((preferences) => preferences.scale)
+  // One string, so that the layout is recomputed only when a node changes its zone.
+  const zoneKey = useCluster((cluster) =>
+    grouping === 'zone' ? names.map((name) => zoneOf(cluster, name)).join() : '',
+  )
   return useMemo(() => {
-    const { machines } = currentCluster()
-    const known = names.flatMap((name) => machines.get(name) ?? [])
-    const zoneList = zones.split(',')
-    return layOut(known, variant, grouping, new Map(names.map((name, index) => [name, zoneList[index] ?? ''])))
-  }, [names, variant, grouping, zones])
+    if (!size) return layOut([], { width: 960, height: 470 })
+    const machines = names.flatMap((name) => currentCluster().machines.get(name) ?? [])
+    const zones = new Map(zoneKey.split(',').map((zone, index) => [names[index] ?? '', zone]))
+    return layOut(machines, size, { view, grouping, showsSystem, textScale, zones })
+  }, [names, size, view, grouping, showsSystem, textScale, zoneKey])
 }
 
-/** '' where there is no node, or it is in no zone. */
-export function zoneOf({ objects, nodes }: ReadonlyMirror, machine: string): string {
+function useSize(pane: RefObject<HTMLElement | null>): Size | undefined {
+  const [size, setSize] = useState<Size>()
+  useLayoutEffect(() => {
+    const element = pane.current
+    if (!element) return
+    const measure = (): void => {
+      const { clientWidth: width, clientHeight: height } = element
+      if (width > 0 && height > 0)
+        setSize((old) => (old?.width === width && old.height === height ? old : { width, height }))
+    }
+    measure()
+    const observer = new ResizeObserver(measure)
+    observer.observe(element)
+    return () => observer.disconnect()
+  }, [pane])
+  return size
+}
+
+function zoneOf({ objects, nodes }: ReadonlyMirror, machine: string): string {
   return objects.get(nodes.get(machine) ?? '')?.labels[zoneLabel] ?? ''
 }

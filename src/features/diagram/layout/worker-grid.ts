@@ -1,31 +1,60 @@
-// The berths of the ships: how large they are, how far apart, and which is whose. Pure.
+// Chooses the rows and columns that draw the workers largest in a given area.
+import type { Size } from './geometry.ts'
+import type { MachineParts } from './model.ts'
 
-export const shipWidth = 372
-export const shipHeight = 256
-export const columnStep = shipWidth + 28
-/** From one row of ships to the next: room for the lanes between them. */
-export const rowStep = shipHeight + 84
+export type WorkerGrid = {
+  readonly form: MachineParts['form']
+  readonly rows: number
+  /** The number of columns of each zone. */
+  readonly columns: readonly number[]
+  /** One ship and the channels above and beside it, in diagram units. */
+  readonly cell: Size
+  /** How much the area has to be enlarged to hold the grid; 1 if the workers fit at full size. */
+  readonly scale: number
+}
 
-/** A ship's place in the fleet; `aside`: how far it has moved for the zones before it. */
-export type Berth = { readonly column: number; readonly row: number; readonly aside?: number }
+/** The channels for wires between ships. */
+export const gutterWidth = 12
+export const busHeight = 20
 
-/**
- * Berths of a fleet: three side by side, then one more column or row at a time, whichever keeps the chart about as
- * wide as a screen. The berth of ship k is the same for any number of ships.
- */
-export function fleet(count: number): readonly Berth[] {
-  const berths: { column: number; row: number }[] = []
-  let columns = 0
-  let rows = 1
-  while (berths.length < count) {
-    const isTooWide = columns >= 3 && (columns * columnStep) / (402 + rows * rowStep) > 1.62
-    if (isTooWide) {
-      for (let column = 0; column < columns; column++) berths.push({ column, row: rows })
-      rows++
-    } else {
-      for (let row = 0; row < rows; row++) berths.push({ column: columns, row })
-      columns++
-    }
+/** The smallest cells whose components are named. */
+const minCells: Readonly<Record<WorkerGrid['form'], Size>> = {
+  row: { width: 146, height: 130 },
+  column: { width: 114, height: 164 },
+}
+/** Cells that are too small to read anyway are laid out for the user who zooms in. */
+const overviewCell: Size = { width: 350, height: 190 }
+const maxCell: Size = { width: 390, height: 236 }
+
+/** `counts` is the number of workers in each zone. Zones are side by side. */
+export function workerGrid(counts: readonly number[], area: Size): WorkerGrid {
+  const row = bestGrid(counts, area, 'row', minCells.row)
+  const column = bestGrid(counts, area, 'column', minCells.column)
+  if (column.scale === 1 && (row.scale > 1 || (column.rows === 1 && row.rows > 1))) return column
+  const isReadable = row.scale <= (row.rows === 1 ? 1.6 : 1.2)
+  return isReadable ? row : bestGrid(counts, area, 'row', overviewCell)
+}
+
+function bestGrid(counts: readonly number[], area: Size, form: WorkerGrid['form'], min: Size): WorkerGrid {
+  const candidate = (rows: number): WorkerGrid & { readonly score: number } => {
+    const columns = counts.map((count) => Math.ceil(count / rows))
+    const width =
+      area.width /
+      Math.max(
+        1,
+        columns.reduce((sum, each) => sum + each, 0),
+      )
+    const height = area.height / rows
+    const scale = Math.max(1, min.width / width, min.height / height)
+    const cell = { width: Math.min(maxCell.width, width * scale), height: Math.min(maxCell.height, height * scale) }
+    // Among grids that fit, more rows win only if they give a ship much more room.
+    const room = Math.min(width / 200, height / 190, 1) / rows ** 0.4
+    return { form, rows, columns, cell, scale, score: scale === 1 ? 1 + room : 1 / scale }
   }
-  return berths.slice(0, count)
+  let best = candidate(1)
+  for (let rows = 2; rows <= Math.min(200, Math.max(...counts)); rows++) {
+    const next = candidate(rows)
+    if (next.score > best.score) best = next
+  }
+  return best
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { layOut, overlaps, type Rect } from './layout.ts'
+import { overlaps, type Rect } from './geometry.ts'
+import { layOut } from './layout.ts'
 
 const layout = (zones: readonly string[], variant: 'wide' | 'narrow') => {
   const workers = zones.map((_, index) => ({ name: `worker-${index + 1}`, role: 'worker' as const }))

@@ -1,7 +1,7 @@
 import { useText } from '../../../i18n/text.ts'
 import { currentCluster, type ReadonlyMirror, useCluster } from '../../../state/cluster-store.ts'
 import { type Grouping, useWorkspace } from '../../../state/workspace.ts'
-import { colourOf } from '../layout/groups.ts'
+import { colorOf } from '../layout/groups.ts'
 import { cpuText, memoryText } from './quantity-text.ts'
 import './capacity-gauge.css'
 
@@ -10,7 +10,7 @@ type Stacked = { readonly allocatable: number; readonly parts: Amounts; readonly
 type Resource = 'cpu' | 'memory'
 
 /** So many owners are named when somebody asks who it is. */
-const mostOwners = 6
+const maxOwners = 6
 
 /** Requests of a machine's pods, stacked by owner on what can be allocated. */
 export function CapacityGauge({ machine, resource }: { readonly machine: string; readonly resource: Resource }) {
@@ -27,13 +27,13 @@ export function CapacityGauge({ machine, resource }: { readonly machine: string;
     <div className="gauge" role="img" aria-label={said} data-tooltip={said}>
       <span className="gauge-label">{label}</span>
       <span className="gauge-bar">
-        {parts.map(([colour, amount]) => (
+        {parts.map(([color, amount]) => (
           <span
-            key={colour}
+            key={color}
             className="gauge-part"
             style={{
               width: `${allocatable > 0 ? (100 * amount) / allocatable : 0}%`,
-              background: `var(--owner-${colour})`,
+              background: `var(--owner-${color})`,
             }}
           />
         ))}
@@ -54,8 +54,8 @@ function stacked(cluster: ReadonlyMirror, grouping: Grouping, machine: string, r
     if (!pod || pod.look === 'completed' || pod.look === 'failed') continue
     const amount = resource === 'cpu' ? pod.cpuMillis : pod.memoryBytes
     if (amount === 0) continue
-    const colour = String(colourOf(cluster, grouping, object) ?? 'system')
-    byColour.set(colour, (byColour.get(colour) ?? 0) + amount)
+    const color = String(colorOf(cluster, grouping, object) ?? 'system')
+    byColour.set(color, (byColour.get(color) ?? 0) + amount)
     const owner = cluster.objects.get(object.root)
     const ownerName = owner === undefined || owner.node ? object.name : owner.name
     const name = grouping === 'namespace' ? object.namespace : ownerName
@@ -64,6 +64,6 @@ function stacked(cluster: ReadonlyMirror, grouping: Grouping, machine: string, r
   return {
     allocatable: resource === 'cpu' ? total.allocatableCpuMillis : total.allocatableMemoryBytes,
     parts: [...byColour],
-    owners: [...byOwner].sort(([, a], [, b]) => b - a).slice(0, mostOwners),
+    owners: [...byOwner].sort(([, a], [, b]) => b - a).slice(0, maxOwners),
   }
 }

@@ -19,10 +19,12 @@ import { memo, type ReactNode } from 'react'
 import type { ComponentView } from '../../../../workers/contract.ts'
 import { useText } from '../../../i18n/text.ts'
 import { useComponent } from '../../../state/cluster-store.ts'
-import { inspectTarget, targetKey, useSelection } from '../../../state/selection.ts'
 import { classNames } from '../../../ui/class-names.ts'
-import type { Rect } from '../layout/layout.ts'
-import { innerState } from './component-status.ts'
+import { boxStyle, type Rect } from '../layout/geometry.ts'
+import { textWidth } from '../layout/text-width.ts'
+import { useCard } from './card-frame.tsx'
+import { componentStatus } from './component-status.ts'
+import { useSelectable } from './use-selectable.ts'
 import './component-card.css'
 
 const icons: Readonly<Record<string, ReactNode>> = {
@@ -41,66 +43,73 @@ const icons: Readonly<Record<string, ReactNode>> = {
   haproxy: <Split />,
 }
 
-/** A program on a machine: its icon, its name and one line of what it is doing. */
+const padding = 6
+
+/** A component. Its name comes first; the subtitle and the icon appear as far as the box has room. */
 export const ComponentCard = memo(function ComponentCard(props: {
   readonly machine: string
   readonly name: string
-  /** On the machine's card. */
   readonly box: Rect
-  readonly size: 'large' | 'small'
-  /** Shown instead of the program's own line. */
-  readonly line?: string | undefined
-  /** In the reader's words, where the program's name says little. */
-  readonly title?: string
 }) {
+  const { machine, name, box } = props
   const text = useText('diagram')
-  const id = `${props.machine}/${props.name}`
+  const { layout, detail, minFont } = useCard()
+  const id = `${machine}/${name}`
   const component = useComponent(id)
-  const key = targetKey({ type: 'component', id })
-  const isSelected = useSelection((selection) => targetKey(selection.target) === key)
-  // A client that comes and goes with its commands is never dead.
-  const isAlive = props.line !== undefined || component?.alive === true
-  const [line, more] = component && isAlive ? innerState(text, component) : [text.dead, '']
-  const said = props.line ?? line
+  const selectable = useSelectable({ type: 'component', id })
+  // kubectl runs only during a command, which is not a failure.
+  const isClient = name === 'kubectl'
+  const isAlive = isClient || component?.alive === true
+  const role = (text.roles as Readonly<Record<string, string>>)[name]
+  const [status, more] = isClient
+    ? [text.roles.kubectl, '']
+    : component && isAlive
+      ? componentStatus(text, component)
+      : [text.dead, '']
   const isLeader = isAlive && component !== undefined && leadsOthers(component)
+  const title = name === 'visitors' ? text.visitors : name
+
+  const room = box.width - padding
+  const fontSize = Math.max(13, minFont)
+  const names = detail === 'full' || detail === 'names' ? [title, title.replace(/^kube-/, '')] : []
+  const label = names.find((each) => textWidth(each, fontSize) <= room)
+  const roleWidth = textWidth(role ?? '', 10.8)
+  const isLive = !isAlive || layout.showsSystem || role === undefined
+  const hasLine = label !== undefined && detail === 'full' && box.height >= 33 && (isLive || roleWidth <= room)
+  const labelWidth = textWidth(label ?? '', fontSize)
+  const hasLargeIcon = hasLine && box.height >= 40 && box.width > 120 && Math.max(labelWidth, roleWidth) + 38 <= room
+  const icon = icons[name] ?? <Box />
   return (
     <button
       type="button"
-      id={key}
-      tabIndex={-1}
-      className={classNames(
-        'component-card',
-        `is-${props.size}`,
-        `is-${props.name}`,
-        !isAlive && 'is-dead',
-        isSelected && 'is-selected',
-      )}
-      style={{ left: props.box.x, top: props.box.y, width: props.box.width, height: props.box.height }}
-      aria-label={text.component(props.title ?? props.name, props.machine, isLeader ? `${said} · ${more}` : said)}
-      onClick={(event) => {
-        event.stopPropagation()
-        inspectTarget({ type: 'component', id })
-      }}
+      {...selectable}
+      className={classNames('card-item component-card', `is-${name}`, !isAlive && 'is-dead')}
+      style={boxStyle(box)}
+      aria-label={text.component(title, machine, isLeader ? `${status} · ${more}` : status)}
+      data-tooltip={hasLine ? undefined : `${title} · ${isLive ? status : role}`}
     >
-      <span className="component-icon">{icons[props.name] ?? <Box />}</span>
+      {hasLargeIcon && <span className="component-icon">{icon}</span>}
       <span className="component-words">
         <span className="component-name">
-          {props.title ?? props.name}
-          {isLeader && <Crown aria-hidden="true" />}
+          {!hasLargeIcon && (label === undefined || labelWidth + 19 <= room) && icon}
+          {label && <span>{label}</span>}
         </span>
-        <span className="component-line">{said}</span>
-        {props.size === 'large' && more && <span className="component-line is-more">{more}</span>}
+        {hasLine && <span className="component-line">{isLive ? status : role}</span>}
+        {hasLine && isLive && more && box.height >= 48 && <span className="component-line">{more}</span>}
       </span>
-      {component !== undefined && component.restarts > 0 && (
-        <span className="component-restarts" title={text.restarts(component.restarts)}>
-          ↻{component.restarts}
-        </span>
-      )}
+      <span className="component-badge">
+        {isLeader && <Crown aria-hidden="true" />}
+        {!isClient && component !== undefined && component.restarts > 0 && (
+          <span className="component-restarts card-label" title={text.restarts(component.restarts)}>
+            ↻{component.restarts}
+          </span>
+        )}
+      </span>
     </button>
   )
 })
 
-/** Of several members of etcd. */
+/** Whether it is the leader of an etcd cluster with several members. */
 function leadsOthers({ name, state }: ComponentView): boolean {
   return name === 'etcd' && state['role'] === 'StateLeader' && 'terms' in state
 }

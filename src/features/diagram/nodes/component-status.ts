@@ -5,7 +5,7 @@ import type { Messages } from '../../../i18n/text.ts'
 type Text = Messages['diagram']
 
 /** The line on the card, and a second one where there is room. */
-export function innerState(text: Text, component: ComponentView): readonly [line: string, more: string] {
+export function componentStatus(text: Text, component: ComponentView): readonly [line: string, more: string] {
   const { state } = component
   switch (component.name) {
     case 'etcd':
@@ -35,7 +35,7 @@ export function innerState(text: Text, component: ComponentView): readonly [line
     case 'cloud':
       return [text.state.cloud(state), '']
     case 'registry':
-      return [text.state.registry, '']
+      return [text.roles.registry, '']
     default:
       return [text.idle, '']
   }

@@ -1,67 +1,64 @@
-import { lazy, memo, Suspense } from 'react'
+import { lazy, Suspense } from 'react'
 import { useText } from '../../../i18n/text.ts'
-import { useMachine } from '../../../state/cluster-store.ts'
-import { inspectTarget, targetKey, useSelection } from '../../../state/selection.ts'
+import { useSelection } from '../../../state/selection.ts'
 import { classNames } from '../../../ui/class-names.ts'
-import { move, type PlacedMachine, type Rect } from '../layout/layout.ts'
-import { nameplate } from '../layout/scene.ts'
-import { stableBox } from '../layout/stable-box.ts'
+import { boxStyle } from '../layout/geometry.ts'
+import type { PlacedMachine } from '../layout/model.ts'
+import { fittingName } from '../layout/text-width.ts'
 import { CapacityGauge } from './capacity-gauge.tsx'
+import { useCard } from './card-frame.tsx'
 import { ComponentCard } from './component-card.tsx'
 import { useMachineState } from './machine-state.ts'
-import { Hold } from './pods/pod-area.tsx'
+import { OutagePlate } from './outage-plate.tsx'
+import { PodArea } from './pods/pod-area.tsx'
+import { useSelectable } from './use-selectable.ts'
 import './control-plane-card.css'
 
-const small = new Set(['kubelet', 'containerd', 'kube-proxy'])
+const ControllerList = lazy(async () => ({ default: (await import('./controller-list.tsx')).ControllerList }))
 
-const ControllersFold = lazy(async () => ({ default: (await import('./controller-list.tsx')).ControllersFold }))
-
-/** A control-plane machine: the harbour master's chart table, with a card for each program. */
-export const Station = memo(function Station({ placed }: { readonly placed: PlacedMachine }) {
+export function ControlPlaneCard({ placed: { name, parts } }: { readonly placed: PlacedMachine }) {
   const text = useText('diagram')
-  const { name } = placed
-  const machine = useMachine(name)
-  const state = useMachineState(name)
-  const key = targetKey({ type: 'machine', name })
-  const isSelected = useSelection((selection) => targetKey(selection.target) === key)
-  const local = (box: Rect) => stableBox(move(box, { x: -placed.x, y: -placed.y }))
-  const plate = local(nameplate(placed))
-  const isOff = machine?.on === false
-  const managerBox = placed.cards['kube-controller-manager']
-  const isOpen = useSelection(
+  const { layout, minFont } = useCard()
+  const { tone, status, outage } = useMachineState(name)
+  const selectable = useSelectable({ type: 'machine', name })
+  const isManagerSelected = useSelection(
     ({ target }) => target?.type === 'component' && target.id === `${name}/kube-controller-manager`,
   )
+  const { nameplate, cards, width } = parts
+  const manager = cards['kube-controller-manager']
+  const isSlim = width < 176
+  const isHighlighted = selectable['data-selected'] || selectable['data-spotlit']
   return (
-    <div className={classNames('station', `is-${state.tone}`, isOff && 'is-off', isSelected && 'is-selected')}>
-      <div className="station-frame" aria-hidden="true" />
+    <div className={classNames('control-plane', `is-${tone}`, isSlim && 'is-slim', isHighlighted && 'is-highlighted')}>
+      <div className="control-plane-frame" />
       <button
         type="button"
-        id={key}
-        tabIndex={-1}
-        className="station-name"
-        style={{ left: plate.x, top: plate.y, width: plate.width, height: plate.height }}
-        aria-label={`${text.machine(name)}. ${state.words}`}
-        onClick={() => inspectTarget({ type: 'machine', name })}
+        {...selectable}
+        className="control-plane-name"
+        style={nameplate && boxStyle(nameplate)}
+        aria-label={`${text.machine(name)}. ${status}`}
+        data-tooltip={`${name} · ${status}`}
       >
-        <span className="station-lamp" aria-hidden="true" />
-        <strong>{name}</strong>
-        <span>{state.words}</span>
+        <i />
+        <strong>{fittingName(name, width - 14, Math.max(12, minFont))}</strong>
+        {!isSlim && !outage && <span className="card-note">{status}</span>}
       </button>
-      <div className="station-gauges">
-        <CapacityGauge machine={name} resource="cpu" />
-        <CapacityGauge machine={name} resource="memory" />
-      </div>
-      {Object.entries(placed.cards).map(([program, box]) => (
-        <ComponentCard
-          key={program}
-          machine={name}
-          name={program}
-          box={local(box)}
-          size={small.has(program) ? 'small' : 'large'}
-        />
+      {width >= 470 && layout.view === 'cluster' && (
+        <div className="control-plane-gauges card-note" style={{ height: nameplate?.height }}>
+          <CapacityGauge machine={name} resource="cpu" />
+          <CapacityGauge machine={name} resource="memory" />
+        </div>
+      )}
+      {Object.entries(cards).map(([component, box]) => (
+        <ComponentCard key={component} machine={name} name={component} box={box} />
       ))}
-      <Hold machine={name} box={local(placed.hold)} isGhost={isOff} />
-      <Suspense>{isOpen && managerBox && <ControllersFold machine={name} box={local(managerBox)} />}</Suspense>
+      <PodArea machine={name} box={parts.podArea} isGhost={tone === 'off'} />
+      {outage && (
+        <OutagePlate outage={outage} style={{ inset: parts.form === 'row' ? '4px 8px auto 136px' : 'auto 0 -8px' }} />
+      )}
+      <Suspense>
+        {layout.showsSystem && isManagerSelected && manager && <ControllerList machine={name} box={manager} />}
+      </Suspense>
     </div>
   )
-})
+}

@@ -1,21 +1,21 @@
 import { useText } from '../../../i18n/text.ts'
 import { useComponent } from '../../../state/cluster-store.ts'
-import type { Rect } from '../layout/layout.ts'
+import type { Rect } from '../layout/geometry.ts'
 import './controller-list.css'
 
-const mostShown = 7
+const maxShown = 7
 
 type Row = { readonly name: string; readonly depth: number; readonly hand: string }
 
 /** The controller manager opened: its controllers with what waits in their queues and the key in hand, the busiest first. */
-export function ControllersFold({ machine, box }: { readonly machine: string; readonly box: Rect }) {
+export function ControllerList({ machine, box }: { readonly machine: string; readonly box: Rect }) {
   const text = useText('diagram')
   const component = useComponent(`${machine}/kube-controller-manager`)
   const rows = rowsOf(component?.state['controllers'])
   const busy = rows.filter(({ depth, hand }) => depth > 0 || hand !== '')
-  const shown = [...busy, ...rows.filter((row) => !busy.includes(row))].slice(0, mostShown)
+  const shown = [...busy, ...rows.filter((row) => !busy.includes(row))].slice(0, maxShown)
   return (
-    <div className="controllers-fold" style={{ left: box.x, top: box.y + box.height + 4, width: box.width }}>
+    <div className="controller-list card-note" style={{ left: box.x, top: box.y + box.height + 4, width: box.width }}>
       <h4>{busy.length > 0 ? text.controllers : text.noController}</h4>
       <ul>
         {shown.map(({ name, depth, hand }) => (

@@ -1,20 +1,27 @@
+import type { NodeOutage } from '../../../../workers/contract.ts'
 import { useText } from '../../../i18n/text.ts'
 import { useMachine, useNode } from '../../../state/cluster-store.ts'
+import { useNodeOutage } from '../../../state/node-outages.ts'
 
-export type MachineTone = 'good' | 'bad' | 'dark' | 'plain'
+type MachineState = {
+  readonly tone: 'good' | 'bad' | 'off' | 'plain'
+  /** The machine's own faults, then the STATUS of `kubectl get nodes`. */
+  readonly status: string
+  readonly isCordoned: boolean
+  readonly outage: NodeOutage | undefined
+}
 
-/** What to say of a machine, in a word or two: the truth about the computer first, then what the API says of its node. */
-export function useMachineState(name: string): { readonly tone: MachineTone; readonly words: string } {
+export function useMachineState(name: string): MachineState {
   const text = useText('diagram')
   const machine = useMachine(name)
   const node = useNode(name)?.node
-  if (!machine?.on) return { tone: 'dark', words: text.off }
-  const words: string[] = []
-  if (!node) words.push(text.notANode)
-  else words.push({ True: text.ready, False: text.notReady, Unknown: text.unknown }[node.ready])
-  if (machine.partition !== 'none') words.unshift(text.cut)
-  else if (machine.extraLatencyMs > 0) words.unshift(text.slow)
-  if (node?.unschedulable) words.push(text.cordoned)
-  const isGood = node?.ready === 'True' && machine.partition === 'none'
-  return { tone: node ? (isGood ? 'good' : 'bad') : 'plain', words: words.join(' · ') }
+  const outage = useNodeOutage(name)
+  const isCordoned = node?.unschedulable ?? false
+  const reported = node ? (node.ready === 'True' ? text.ready : text.notReady) : text.notANode
+  if (!machine?.on) return { tone: 'off', status: `${text.off} · ${text.outage.api} ${reported}`, isCordoned, outage }
+  const isPartitioned = machine.partition !== 'none'
+  const network = isPartitioned ? text.cut : machine.extraLatencyMs > 0 && text.slow
+  const status = [network, reported, isCordoned && text.cordoned].filter(Boolean).join(' · ')
+  const isGood = node?.ready === 'True' && !isPartitioned && !outage
+  return { tone: node ? (isGood ? 'good' : 'bad') : 'plain', status, isCordoned, outage }
 }

@@ -1,99 +1,125 @@
-import { memo } from 'react'
 import { useText } from '../../../i18n/text.ts'
-import { useMachine, useNode } from '../../../state/cluster-store.ts'
-import { inspectTarget, targetKey, useSelection } from '../../../state/selection.ts'
 import { classNames } from '../../../ui/class-names.ts'
-import { move, type PlacedMachine, type Rect } from '../layout/layout.ts'
-import { nameplate } from '../layout/scene.ts'
-import { stableBox } from '../layout/stable-box.ts'
-import { useIsFar } from '../viewport/detail.ts'
+import { boxStyle, type Rect, rect, right, type Size } from '../layout/geometry.ts'
+import { waterHeight } from '../layout/machine-parts.ts'
+import type { PlacedMachine } from '../layout/model.ts'
+import { hullPath, overviewShape } from '../layout/ship-shape.ts'
+import { fittingName } from '../layout/text-width.ts'
 import { CapacityGauge } from './capacity-gauge.tsx'
+import { useCard } from './card-frame.tsx'
 import { ComponentCard } from './component-card.tsx'
 import { useMachineState } from './machine-state.ts'
-import { Hold } from './pods/pod-area.tsx'
+import { OutagePlate } from './outage-plate.tsx'
+import { PodArea } from './pods/pod-area.tsx'
+import { useSelectable } from './use-selectable.ts'
 import './worker-card.css'
 
-const hullPath =
-  'M4 149 C60 152 250 153 318 147 C340 145 356 140 369 131 C366 158 353 196 339 224 L30 224 C18 224 13 216 11 204 Z'
-
-/** A worker machine: a ship with its programs on the bridge and its pods in the hold. */
-export const Ship = memo(function Ship({ placed }: { readonly placed: PlacedMachine }) {
+/** A worker node, drawn as a ship. */
+export function WorkerCard({ placed: { name, parts } }: { readonly placed: PlacedMachine }) {
   const text = useText('diagram')
-  const { name } = placed
-  const machine = useMachine(name)
-  const node = useNode(name)
-  const state = useMachineState(name)
-  const key = targetKey({ type: 'machine', name })
-  const isSelected = useSelection((selection) => targetKey(selection.target) === key)
-  const local = (box: Rect) => move(box, { x: -placed.x, y: -placed.y })
-  const plate = local(nameplate(placed))
-  const isOff = machine?.on === false
-  const isFar = useIsFar()
+  const { layout, detail, minFont } = useCard()
+  const { tone, status, isCordoned, outage } = useMachineState(name)
+  const selectable = useSelectable({ type: 'machine', name })
+  const className = classNames(
+    'ship',
+    `is-${tone}`,
+    (selectable['data-selected'] || selectable['data-spotlit']) && 'is-highlighted',
+  )
+  const button = {
+    ...selectable,
+    className: 'ship-name',
+    'aria-label': `${text.machine(name)}. ${status}`,
+    'data-tooltip': `${name} · ${status}`,
+  }
+  const { nameplate, cards, podArea, width, height } = parts
+  const kubelet = cards['kubelet']
+
+  if (detail === 'overview' || !nameplate || !kubelet) {
+    const { hull, bridge } = overviewShape(parts)
+    const fontSize = Math.max(minFont, Math.min(hull.height * 0.55, width / 7))
+    return (
+      <div className={className}>
+        <Ship size={parts} bridge={bridge} isCordoned={isCordoned} />
+        <button type="button" {...button} style={boxStyle(hull)}>
+          {fontSize <= hull.height * 1.2 && (
+            <strong style={{ fontSize }}>{fittingName(name, width * 1.04, fontSize)}</strong>
+          )}
+        </button>
+      </div>
+    )
+  }
+
+  const deckY = nameplate.y - 2
+  const isTall = nameplate.height >= 32
+  const isWide = isTall && width >= 200
+  const isArchitecture = layout.view === 'architecture'
+  const isPlain = status === text.ready && !outage
   return (
-    <div
-      className={classNames(
-        'ship',
-        `is-${state.tone}`,
-        isOff && 'is-off',
-        isFar && 'is-far',
-        isSelected && 'is-selected',
-      )}
-    >
-      <svg className="ship-drawing" viewBox="0 0 372 256" aria-hidden="true">
-        <g className="ship-guides">
-          <path d="M145 22v122M359 22v112M196 28v116M252 28v116M308 28v116M145 144h214" />
-        </g>
-        <path className="ship-bridge" d="M12 149V32q0-8 8-8h112q8 0 8 8v117z" />
-        <path className="ship-windows" d="M18 12h116l6 12H12z" />
-        <path className="ship-mast" d="M122 12V2M116 5h12" />
-        <circle className="ship-lamp" cx="122" cy="3.5" r="3.5" />
-        <path className="ship-shadow" d={hullPath} />
-        <path className="ship-hull" d={hullPath} />
-        <clipPath id={`hull-${name}`}>
-          <path d={hullPath} />
-        </clipPath>
-        <g clipPath={`url(#hull-${name})`}>
-          <path className="ship-boot" d="M0 210h372v20H0z" />
-          <path className="ship-rail" d="M0 156 C60 159 250 160 318 154 C340 152 356 147 372 137" />
-        </g>
-        {node?.node?.unschedulable && (
-          <g className="ship-flag">
-            <path d="M346 139V98" />
-            <path className="ship-flag-cloth" d="M346 99h22v15h-22z" />
-          </g>
-        )}
-        <path
-          className="ship-water"
-          d="M-6 228q12-7 24 0t24 0 24 0 24 0 24 0 24 0 24 0 24 0 24 0 24 0 24 0 24 0 24 0 24 0 24 0 24 0"
-        />
-        <path
-          className="ship-water is-far"
-          d="M20 241q12-6 24 0t24 0 24 0 24 0 24 0 24 0 24 0 24 0 24 0 24 0 24 0 24 0 24 0"
-        />
-      </svg>
-      {!isFar &&
-        Object.entries(placed.cards).map(([program, box]) => (
-          <ComponentCard key={program} machine={name} name={program} box={stableBox(local(box))} size="small" />
-        ))}
-      {!isFar && <Hold machine={name} box={stableBox(local(placed.hold))} isGhost={isOff} />}
+    <div className={className}>
+      <Ship
+        size={parts}
+        bridge={rect(kubelet.x - 4, kubelet.y - 3, kubelet.width + 8, deckY - kubelet.y + 3)}
+        isCordoned={isCordoned}
+      />
+      {Object.entries(cards).map(([component, box]) => (
+        <ComponentCard key={component} machine={name} name={component} box={box} />
+      ))}
+      <PodArea machine={name} box={podArea} isGhost={tone === 'off'} />
       <button
         type="button"
-        id={key}
-        tabIndex={-1}
-        className="ship-name"
-        style={{ left: plate.x, top: plate.y, width: plate.width, height: plate.height }}
-        aria-label={`${text.machine(name)}. ${state.words}`}
-        onClick={() => inspectTarget({ type: 'machine', name })}
+        {...button}
+        style={{
+          ...boxStyle(nameplate),
+          ...((!isPlain || isArchitecture || detail !== 'full') && { width: width - 26 }),
+        }}
       >
         <strong>{name}</strong>
-        <span>{state.words}</span>
+        {!outage && (isTall || width >= 150) && (
+          <span className="card-note" style={{ flexBasis: isTall ? '100%' : 0 }}>
+            {isArchitecture && isPlain && width >= 190 ? text.workerNode : status}
+          </span>
+        )}
       </button>
-      {!isFar && (
-        <div className="ship-gauges">
+      {isWide && isPlain && !isArchitecture && (
+        <div className="ship-gauges card-note" style={{ top: deckY + 6 }}>
           <CapacityGauge machine={name} resource="cpu" />
           <CapacityGauge machine={name} resource="memory" />
         </div>
       )}
+      {outage && (
+        <OutagePlate
+          outage={outage}
+          style={isWide ? { inset: `${deckY + 22}px -3px auto` } : { inset: `auto 0 ${height - deckY}px` }}
+        />
+      )}
     </div>
   )
-})
+}
+
+function Ship({
+  size,
+  bridge,
+  isCordoned,
+}: {
+  readonly size: Size
+  readonly bridge: Rect
+  readonly isCordoned: boolean
+}) {
+  const { width, height } = size
+  const deckY = bridge.y + bridge.height
+  const keelY = height - waterHeight
+  const waves = Math.round(width / 18)
+  const wave = (width + 4) / waves
+  return (
+    <svg className="ship-drawing" viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
+      <rect className="ship-bridge" {...bridge} />
+      <path className="ship-roof" d={`M${bridge.x - 1} ${bridge.y}l4 -5h${bridge.width - 6}l4 5z`} />
+      <circle className="ship-lamp" cx={right(bridge) - 10} cy={bridge.y - 6} r="3.5" />
+      <path className="ship-hull" d={hullPath(size, deckY)} />
+      <path className="ship-keel" d={`M6 ${keelY - 5}H${width - 13}l-3 5H14q-6 0 -8 -5z`} />
+      <path className="ship-rail" d={`M1 ${deckY + 2}H${width - 26}q16 0 25 -6`} />
+      {isCordoned && <path className="ship-flag" d={`M${width - 4} ${deckY - 5}v-30h12v13h-12`} />}
+      <path className="ship-water" d={`M-2 ${keelY + 2}q${wave / 2} -5 ${wave} 0${`t${wave} 0`.repeat(waves - 1)}`} />
+    </svg>
+  )
+}

@@ -1,4 +1,4 @@
-import { Boxes, Group, LandPlot, Map as MapIcon, Maximize, Minus, Plus, Search, Ship, X } from 'lucide-react'
+import { Activity, Boxes, Group, LandPlot, Map as MapIcon, Minus, Plus, Scan, Search, Ship, X } from 'lucide-react'
 import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from 'react'
 import { useText } from '../../../i18n/text.ts'
 import { useCluster } from '../../../state/cluster-store.ts'
@@ -14,8 +14,9 @@ import type { Camera } from '../viewport/use-camera.ts'
 const Legend = lazy(async () => ({ default: (await import('./legend.tsx')).Legend }))
 
 /** What floats over the chart: zoom, legend and search. */
-export function DiagramTools({ camera, corner }: { readonly camera: Camera; readonly corner: ReactNode }) {
+export function DiagramTools({ camera }: { readonly camera: Camera }) {
   const text = useText('diagram')
+  const showsSystem = useWorkspace((workspace) => workspace.showsSystem)
   const [hasLegend, setHasLegend] = useState(false)
   return (
     <>
@@ -28,8 +29,15 @@ export function DiagramTools({ camera, corner }: { readonly camera: Camera; read
           icon={<Minus />}
           onClick={() => camera.zoomBy(1 / 1.3)}
         />
-        <IconButton label={text.fit} keys="0" icon={<Maximize />} onClick={camera.fit} />
+        <IconButton label={text.fit} keys="0" icon={<Scan />} onClick={camera.fit} />
         <GroupingMenu />
+        <IconButton
+          label={text.showSystem}
+          keys="h"
+          icon={<Activity />}
+          aria-pressed={showsSystem}
+          onClick={() => changeWorkspace({ showsSystem: !showsSystem })}
+        />
         <IconButton
           label={text.legend}
           icon={<MapIcon />}
@@ -37,7 +45,6 @@ export function DiagramTools({ camera, corner }: { readonly camera: Camera; read
           onClick={() => setHasLegend(!hasLegend)}
         />
       </div>
-      {corner && <div className="diagram-corner">{corner}</div>}
       <Suspense>{hasLegend && <Legend onClose={() => setHasLegend(false)} />}</Suspense>
       <DiagramSearch />
     </>
@@ -117,7 +124,7 @@ function DiagramSearch() {
         }}
       />
       <span role="status">{words && text.found(found)}</span>
-      <IconButton label={text.fit} size="small" icon={<X />} onClick={close} />
+      <IconButton label={text.closeSearch} size="small" icon={<X />} onClick={close} />
     </div>
   )
 }

@@ -1,41 +1,48 @@
 import { useText } from '../../../i18n/text.ts'
 import { currentCluster } from '../../../state/cluster-store.ts'
 import { classNames } from '../../../ui/class-names.ts'
-import { tiesOf } from '../layout/bands.ts'
-import { serviceColour } from '../layout/groups.ts'
-import type { Layout } from '../layout/layout.ts'
-import { useTies } from './use-endpoint-version.ts'
+import { endpointsOf } from '../layout/bands.ts'
+import { move } from '../layout/geometry.ts'
+import { serviceColor } from '../layout/groups.ts'
+import type { Layout } from '../layout/model.ts'
+import { serviceRows } from '../layout/service-rows.ts'
+import { isOverview } from '../viewport/detail.ts'
+import { useViewport } from '../viewport/viewport.ts'
+import { useEndpointVersion } from './use-endpoint-version.ts'
 import './endpoint-marks.css'
 
 /** Over the cards: a ring around each endpoint of the Services that are looked at, and which port leads where. */
 export function EndpointMarks({ layout, services }: { readonly layout: Layout; readonly services: string }) {
   const text = useText('diagram')
-  const { uids } = useTies(services)
+  const { uids } = useEndpointVersion(services)
   const cluster = currentCluster()
-  const { x, y, width, height } = layout.services
+  const isFar = useViewport(({ zoom }) => isOverview(layout, zoom))
+  if (!layout.objects) return null
+  const { x, y, width } = move(serviceRows(layout.objects, cluster).box, layout.objects)
   const shown = uids.flatMap((uid) => {
     const object = cluster.objects.get(uid)
     if (!object?.service) return []
-    const style = { ['--service' as string]: `var(--${serviceColour(cluster, layout.grouping, object.service)})` }
+    const style = { ['--service' as string]: `var(--${serviceColor(cluster, layout.grouping, object.service)})` }
     return [{ uid, name: `${object.namespace}/${object.name}`, service: object.service, style }]
   })
   return (
     <>
-      {shown.flatMap(({ uid, service, style }) =>
-        tiesOf(layout, cluster, service).map((tie) => (
-          <i
-            key={`${uid} ${tie.uid}`}
-            className={classNames('endpoint-mark', !tie.isReady && 'is-unready')}
-            style={{
-              ...style,
-              transform: `translate(${tie.box.x - 3}px, ${tie.box.y - 3}px)`,
-              width: tie.box.width + 6,
-              height: tie.box.height + 6,
-            }}
-          />
-        )),
-      )}
-      <div className="band-names" style={{ transform: `translate(${x + width / 2}px, ${y + height + 3}px)` }}>
+      {!isFar &&
+        shown.flatMap(({ uid, service, style }) =>
+          endpointsOf(layout, cluster, service).map((endpoint) => (
+            <i
+              key={`${uid} ${endpoint.uid}`}
+              className={classNames('endpoint-mark', !endpoint.isReady && 'is-unready')}
+              style={{
+                ...style,
+                transform: `translate(${endpoint.box.x - 3}px, ${endpoint.box.y - 3}px)`,
+                width: endpoint.box.width + 6,
+                height: endpoint.box.height + 6,
+              }}
+            />
+          )),
+        )}
+      <div className="band-names" style={{ transform: `translate(${x + width}px, ${y}px) translate(-100%, -100%)` }}>
         {shown.map(({ uid, name, service, style }) => (
           <p key={uid} style={style}>
             <strong>{name}</strong>

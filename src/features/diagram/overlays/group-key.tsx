@@ -5,8 +5,8 @@ import { runInTerminal } from '../../../state/command-request.ts'
 import { lightGroup, useSelection } from '../../../state/selection.ts'
 import type { Grouping } from '../../../state/workspace.ts'
 import { classNames } from '../../../ui/class-names.ts'
-import { cargoOf, colourOf, type Group, inOrder } from '../layout/groups.ts'
-import type { Layout } from '../layout/layout.ts'
+import { colorOf, type Group, inOrder, podListOf } from '../layout/groups.ts'
+import type { Layout } from '../layout/model.ts'
 import { zoneLabel } from '../layout/use-layout.ts'
 import './group-key.css'
 
@@ -53,12 +53,12 @@ function Groups({ grouping }: { readonly grouping: Grouping }) {
 }
 
 function Swatch({ group, grouping }: { readonly group: Group; readonly grouping: Grouping }) {
-  const colour = useCluster((cluster) => colourOf(cluster, grouping, { namespace: group.key, root: group.key }))
+  const color = useCluster((cluster) => colorOf(cluster, grouping, { namespace: group.key, root: group.key }))
   const isLit = useSelection((selection) => selection.group === group.key)
   return (
     <i
       className={classNames('group-swatch', isLit && 'is-lit')}
-      style={{ background: `var(--owner-${colour ?? 'system'})` }}
+      style={{ background: `var(--owner-${color ?? 'system'})` }}
     />
   )
 }
@@ -80,7 +80,7 @@ function countGroups(grouping: Grouping): readonly Group[] {
   const cluster = currentCluster()
   const byKey = new Map<string, Group>()
   for (const places of cluster.holds.values())
-    for (const group of cargoOf(cluster, grouping, places).groups) {
+    for (const group of podListOf(cluster, { grouping, showsSystem: true }, places).groups) {
       const count = (byKey.get(group.key)?.count ?? 0) + group.count
       byKey.set(group.key, { ...group, count })
     }

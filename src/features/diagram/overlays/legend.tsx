@@ -52,6 +52,10 @@ export function Legend({ onClose }: { readonly onClose: () => void }) {
               <PodSign look="ready" isOld />
               {text.oldRevision}
             </li>
+            <li>
+              <span className="pod-tile legend-pod detail-muted" />
+              {text.systemPod}
+            </li>
           </ul>
         </section>
       </div>

@@ -7,7 +7,7 @@ import { servicesOf } from '../layout/scene.ts'
 const restMs = 130
 
 /** uids, with commas between them, of the Services that what is pointed at, or else what is selected, is about. */
-export function useLitServices(): string {
+export function useHighlightedServices(): string {
   const pointed = useSelection((selection) => selection.pointed)
   const selected = useSelection(({ target }) => (target?.type === 'object' ? target.uid : ''))
   return useCluster((cluster) => {

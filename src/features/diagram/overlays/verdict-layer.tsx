@@ -2,7 +2,7 @@ import { Check, Crown, X } from 'lucide-react'
 import { useLateText } from '../../../i18n/late-text.ts'
 import { type Mark, markAt, usePlayedVerdict } from '../../../state/verdict.ts'
 import { classNames } from '../../../ui/class-names.ts'
-import type { Layout, PlacedMachine } from '../layout/layout.ts'
+import type { Layout, PlacedMachine } from '../layout/model.ts'
 import './verdict-layer.css'
 
 /** A verdict of the scheduler on the machines themselves: who is out and why, who scores what, who wins. */
@@ -22,7 +22,7 @@ function MachineMark({ machine, mark }: { readonly machine: PlacedMachine; reado
   return (
     <div
       className={classNames('verdict-mark-box', `is-${mark.state}`, mark.state === 'out' && mark.isNow && 'is-now')}
-      style={{ transform: `translate(${x - 8}px, ${y - 8}px)`, width: width + 16, height: height + 16 }}
+      style={{ transform: `translate(${x - 4}px, ${y - 4}px)`, width: width + 8, height: height + 8 }}
     >
       {mark.state === 'out' ? (
         <p>

@@ -1,5 +1,7 @@
 import { type PointerEvent, useEffect, useImperativeHandle, useRef } from 'react'
 import { isMotionReduced } from '../../../state/preferences.ts'
+import type { Point } from '../layout/geometry.ts'
+import type { Layout } from '../layout/model.ts'
 import { type SurfaceProps, zoomRange } from './surface.ts'
 import { useViewport, type Viewport, viewport } from './viewport.ts'
 import './light-surface.css'
@@ -10,29 +12,10 @@ const lineHeight = 20
 /** A pointer that moved less has clicked. */
 const clickPx = 4
 
-type Point = { readonly x: number; readonly y: number }
-
-/** The application's diagram: a mouse or a finger drags the chart, the wheel goes closer or farther, two fingers do both. */
-export function ChartSurface(props: SurfaceProps) {
-  return <Plane {...props} isGuest={false} />
-}
-
-/** A guest's in somebody else's page: the wheel and one finger are the page's, but with Ctrl or ⌘, and with a second finger. */
-export function LightSurface(props: SurfaceProps) {
-  return <Plane {...props} isGuest />
-}
-
-/** What is in sight is the caller's concern. */
-function Plane({
-  cards,
-  steer,
-  onTakeOver,
-  onBareClick,
-  isGuest,
-  children,
-}: SurfaceProps & { readonly isGuest: boolean }) {
+/** The widget's surface. It leaves the wheel and one finger to the host page: Ctrl or ⌘ zooms, and two fingers pan. */
+export function LightSurface({ layout, cards, wires, handle, onUserMove, onPaneClick, children }: SurfaceProps) {
   const plane = useRef<HTMLDivElement>(null)
-  const bay = useRef<HTMLDivElement>(null)
+  const root = useRef<HTMLDivElement>(null)
   const moving = useRef(0)
   const fingers = useRef(new Map<number, Point>())
   const start = useRef<Point>({ x: 0, y: 0 })
@@ -42,7 +25,7 @@ function Plane({
     if (plane.current) plane.current.style.transform = `translate(${x}px, ${y}px) scale(${zoom})`
     useViewport.setState(view)
   }
-  useImperativeHandle(steer, () => ({
+  useImperativeHandle(handle, () => ({
     moveTo: (to, durationMs) => {
       cancelAnimationFrame(moving.current)
       if (durationMs === 0 || isMotionReduced()) return put(to)
@@ -57,19 +40,19 @@ function Plane({
   }))
   const takeOver = () => {
     cancelAnimationFrame(moving.current)
-    onTakeOver()
+    onUserMove()
   }
   // React's own wheel listener can't keep the page from zooming.
   useEffect(() => {
-    const element = bay.current
+    const element = root.current
     if (!element) return
     const onWheel = (event: WheelEvent) => {
-      if (isGuest && !event.ctrlKey && !event.metaKey) return
+      if (!event.ctrlKey && !event.metaKey) return
       event.preventDefault()
       takeOver()
       const box = element.getBoundingClientRect()
       const delta = event.deltaY * (event.deltaMode === 1 ? lineHeight : 1) * (event.ctrlKey ? 5 : 1)
-      put(zoomedAt(event.clientX - box.left, event.clientY - box.top, Math.exp(-delta * wheelStep)))
+      put(zoomedAt(layout, event.clientX - box.left, event.clientY - box.top, Math.exp(-delta * wheelStep)))
     }
     element.addEventListener('wheel', onWheel, { passive: false })
     return () => element.removeEventListener('wheel', onWheel)
@@ -82,12 +65,12 @@ function Plane({
   }
   const onPointerMove = (event: PointerEvent<HTMLDivElement>) => {
     const before = fingers.current.get(event.pointerId)
-    if (!before || (isGuest && event.pointerType !== 'mouse' && fingers.current.size < 2)) return
+    if (!before || (event.pointerType !== 'mouse' && fingers.current.size < 2)) return
     if (!isHeld.current) {
       if (Math.hypot(event.clientX - start.current.x, event.clientY - start.current.y) < clickPx) return
       isHeld.current = true
       event.currentTarget.setPointerCapture(event.pointerId)
-      bay.current?.classList.add('is-held')
+      root.current?.classList.add('is-held')
       takeOver()
     }
     const spread = spreadOf(fingers.current)
@@ -98,35 +81,40 @@ function Plane({
     if (spread === 0) return
     const box = event.currentTarget.getBoundingClientRect()
     const middle = middleOf(fingers.current)
-    put(zoomedAt(middle.x - box.left, middle.y - box.top, spreadOf(fingers.current) / spread))
+    put(zoomedAt(layout, middle.x - box.left, middle.y - box.top, spreadOf(fingers.current) / spread))
   }
   const onPointerEnd = (event: PointerEvent) => {
     fingers.current.delete(event.pointerId)
     if (fingers.current.size > 0 || !isHeld.current) return
     isHeld.current = false
-    bay.current?.classList.remove('is-held')
+    root.current?.classList.remove('is-held')
     swallowClick()
   }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the diagram around it is the widget that keys move about in.
     // biome-ignore lint/a11y/useKeyWithClickEvents: as above.
     <div
-      ref={bay}
-      className={isGuest ? 'chart-surface is-guest' : 'chart-surface'}
+      ref={root}
+      className="chart-surface"
       onPointerDown={onPointerDown}
       onPointerMove={onPointerMove}
       onPointerUp={onPointerEnd}
       onPointerCancel={onPointerEnd}
-      onClick={(event) => event.target === event.currentTarget && onBareClick()}
+      onClick={(event) => event.target === event.currentTarget && onPaneClick()}
     >
       <div ref={plane} className="chart-plane">
-        {cards.map(({ id, box, draw }) => (
+        <svg className="chart-wires" aria-hidden="true">
+          {wires.map(({ id, content }) => (
+            <g key={id}>{content}</g>
+          ))}
+        </svg>
+        {cards.map(({ id, box, content }) => (
           <div
             key={id}
-            className="chart-card"
+            className="chart-node"
             style={{ transform: `translate(${box.x}px, ${box.y}px)`, width: box.width, height: box.height }}
           >
-            {draw()}
+            {content}
           </div>
         ))}
         {children}
@@ -148,9 +136,9 @@ function between(from: Viewport, to: Viewport, part: number): Viewport {
 }
 
 /** Closer by a factor, with the point (left, top) of the diagram staying where it is. */
-function zoomedAt(left: number, top: number, factor: number): Viewport {
+function zoomedAt(layout: Layout, left: number, top: number, factor: number): Viewport {
   const { x, y, zoom } = viewport()
-  const to = Math.min(zoomRange.max, Math.max(zoomRange.min, zoom * factor))
+  const to = Math.min(zoomRange(layout).max, Math.max(zoomRange(layout).min, zoom * factor))
   return { x: left - ((left - x) / zoom) * to, y: top - ((top - y) / zoom) * to, zoom: to }
 }
 

@@ -1,25 +1,36 @@
-// What the cards of the chart lie on, and what moves them: a plane that the reader moves, in the application; a politer one in a widget.
+// A surface positions cards and wires and handles pan and zoom: React Flow in the application, a lighter one in the widget.
 import type { ComponentType, ReactNode, Ref } from 'react'
-import type { Rect } from '../layout/layout.ts'
+import type { Rect } from '../layout/geometry.ts'
+import type { Layout } from '../layout/model.ts'
 import type { Viewport } from './viewport.ts'
 
-export type Card = { readonly id: string; readonly box: Rect; readonly draw: () => ReactNode }
+/** `machine` is set for the cards of nodes, which can be selected as a whole. */
+export type Card = { readonly id: string; readonly box: Rect; readonly content: ReactNode; readonly machine?: string }
 
-/** Moves the chart for the diagram: `durationMs` 0 is at once. */
-export type Steer = { readonly moveTo: (view: Viewport, durationMs: number) => void }
+/** `source` and `target` are card ids. `content` is SVG in diagram coordinates. */
+export type Wire = {
+  readonly id: string
+  readonly source: string
+  readonly target: string
+  readonly content: ReactNode
+}
+
+export type SurfaceHandle = { readonly moveTo: (view: Viewport, durationMs: number) => void }
 
 export type SurfaceProps = {
+  readonly layout: Layout
   readonly cards: readonly Card[]
-  readonly steer: Ref<Steer>
-  /** The reader begins to move the chart by hand. */
-  readonly onTakeOver: () => void
-  /** The reader clicked where nothing is. */
-  readonly onBareClick: () => void
-  /** Drawn over the cards, in the chart's coordinates. */
+  readonly wires: readonly Wire[]
+  readonly handle: Ref<SurfaceHandle>
+  readonly onUserMove: () => void
+  readonly onPaneClick: () => void
+  /** Drawn over the cards, in diagram coordinates. */
   readonly children: ReactNode
 }
 
-/** A surface keeps `viewport` true: it sets it whenever the chart has moved. */
+/** A surface must write every change of its viewport to `useViewport`. */
 export type Surface = ComponentType<SurfaceProps>
 
-export const zoomRange = { min: 0.01, max: 3 }
+export function zoomRange({ zoom }: Layout): { readonly min: number; readonly max: number } {
+  return { min: zoom / 2, max: Math.max(3, zoom * 2) }
+}

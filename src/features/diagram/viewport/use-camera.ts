@@ -1,158 +1,132 @@
-import { type RefObject, useCallback, useEffect, useMemo, useRef } from 'react'
+import { type RefObject, useEffect, useMemo, useRef } from 'react'
 import { currentCluster } from '../../../state/cluster-store.ts'
-import { offerPart } from '../../../state/page-view.ts'
+import { type CameraView, offerPart } from '../../../state/page-view.ts'
 import { isMotionReduced } from '../../../state/preferences.ts'
+import { useSpotlight } from '../../../state/spotlight.ts'
 import { useViewRequest } from '../../../state/view-request.ts'
-import { isInBays } from '../layout/groups.ts'
-import { centre, type Layout, type Rect } from '../layout/layout.ts'
-import { thingsOf } from '../layout/scene.ts'
-import { type Steer, zoomRange } from './surface.ts'
-import { type Viewport, viewport } from './viewport.ts'
+import { bottom, clamp, move, type Point, type Rect, right, type Size } from '../layout/geometry.ts'
+import type { Layout } from '../layout/model.ts'
+import { selectablesOf } from '../layout/scene.ts'
+import { focusedObject } from './focused-object.ts'
+import { type SurfaceHandle, zoomRange } from './surface.ts'
+import { toDiagram, type Viewport, viewport } from './viewport.ts'
 
 export type Camera = {
   readonly fit: () => void
   readonly zoomBy: (factor: number) => void
-  /** The reader moves the chart: from now on it no longer fits itself to the window. */
-  readonly takeOver: () => void
+  /** Stops fitting the diagram to its pane, because the user has moved it. */
+  readonly release: () => void
   readonly reveal: (key: string) => void
   readonly boxOf: (key: string) => Rect | undefined
-  readonly toChart: (x: number, y: number) => { readonly x: number; readonly y: number; readonly zoom: number }
 }
 
-const marginPx = 26
-/** What a phone's chart leaves free for the two lines of narration over it. */
-const narrationPx = 62
-const moveMs = 280
-const zoomMs = 160
+const moveMs = 220
+/** Layouts differ by pane, so a saved camera is a position within bounds of this size. */
+const savedBounds: Size = { width: 1172, height: 658 }
 
-/** Where one looks at the chart: the whole of it fits the window until the reader takes over. */
-export function useCamera(layout: Layout, root: RefObject<HTMLElement | null>, steer: RefObject<Steer | null>): Camera {
-  const isTaken = useRef(false)
-  /** Of the window that the chart was fitted to last. */
-  const size = useRef('')
-  const place = useCallback(
-    (isAnimated: boolean) => {
-      const element = root.current
-      if (!element || element.clientWidth === 0) return
-      steer.current?.moveTo(
-        fitted(layout, element.clientWidth, element.clientHeight),
-        isAnimated && !isMotionReduced() ? moveMs : 0,
-      )
-    },
-    [steer, layout, root],
-  )
-  useEffect(() => {
-    const element = root.current
-    if (!element) return
-    // What is laid out anew slides to its place, and the camera with it; a window that changes its size is followed at once.
-    const frame = requestAnimationFrame(() => {
-      if (!isTaken.current) place(size.current !== '')
-    })
-    const observer = new ResizeObserver(() => {
-      const now = `${element.clientWidth} ${element.clientHeight}`
-      if (!isTaken.current && now !== size.current) place(false)
-      size.current = now
-    })
-    observer.observe(element)
-    return () => {
-      cancelAnimationFrame(frame)
-      observer.disconnect()
+/** Keeps the diagram fitted to its pane until the user pans or zooms. */
+export function useCamera(
+  layout: Layout,
+  pane: RefObject<HTMLElement | null>,
+  surface: RefObject<SurfaceHandle | null>,
+): Camera {
+  const isManual = useRef(false)
+  /** A restored camera applies to every new layout until the user moves: panels may still be opening. */
+  const restored = useRef<CameraView>(undefined)
+  const camera = useMemo(() => {
+    const size = (): Size => ({ width: pane.current?.clientWidth ?? 0, height: pane.current?.clientHeight ?? 0 })
+    const middle = (): Point => toDiagram({ x: size().width / 2, y: size().height / 2 })
+    const animate = (view: Viewport): void => surface.current?.moveTo(view, isMotionReduced() ? 0 : moveMs)
+    const boxOf = (key: string): Rect | undefined =>
+      selectablesOf(layout, currentCluster(), focusedObject()).find((item) => item.key === key)?.box
+    const setManual = (value: boolean): void => {
+      isManual.current = value
+      restored.current = undefined
     }
-  }, [place, root])
-  const camera = useMemo((): Camera => {
-    const boxOf = (key: string) => thingsOf(layout, currentCluster()).find((thing) => thing.key === key)?.box
+    const { min, max } = zoomRange(layout)
+    const { bounds } = layout
+    const textZoom = layout.zoom * layout.scale
     return {
-      fit: () => {
-        isTaken.current = false
-        place(true)
-      },
-      zoomBy: (factor) => {
-        isTaken.current = true
-        const element = root.current
-        if (element) steer.current?.moveTo(zoomed(element, factor), isMotionReduced() ? 0 : zoomMs)
-      },
-      takeOver: () => {
-        isTaken.current = true
-      },
       boxOf,
-      reveal: (key) => {
-        const box = boxOf(key)
-        const element = root.current
-        if (!box || !element) return
-        const { x, y, zoom } = viewport()
-        const [left, top] = [box.x * zoom + x, box.y * zoom + y]
-        const isInSight =
-          left > 0 &&
-          top > 0 &&
-          left + box.width * zoom < element.clientWidth &&
-          top + box.height * zoom < element.clientHeight
-        if (isInSight) return
-        isTaken.current = true
-        const middle = centre(box)
-        steer.current?.moveTo(
-          { x: element.clientWidth / 2 - middle.x * zoom, y: element.clientHeight / 2 - middle.y * zoom, zoom },
-          isMotionReduced() ? 0 : moveMs,
-        )
+      release: () => setManual(true),
+      fit: () => {
+        setManual(false)
+        animate(fitted(layout, size()))
       },
-      toChart: (left, top) => {
-        const { x, y, zoom } = viewport()
-        return { x: (left - x) / zoom, y: (top - y) / zoom, zoom }
+      zoomBy: (factor: number) => {
+        setManual(true)
+        animate(centered(middle(), clamp(viewport().zoom * factor, min, max), size()))
+      },
+      reveal: (key: string) => {
+        const box = boxOf(key)
+        if (!box) return
+        const view = including(box, isManual.current ? viewport() : fitted(layout, size()), size())
+        if (view.x !== viewport().x || view.y !== viewport().y) animate(view)
+      },
+      save: (): CameraView => ({
+        x: Math.round((middle().x / bounds.width) * savedBounds.width * 100) / 100,
+        y: Math.round((middle().y / bounds.height) * savedBounds.height * 100) / 100,
+        zoom: Math.round((viewport().zoom / textZoom) * 1000) / 1000,
+      }),
+      applyLayout: () => {
+        const saved = restored.current
+        if (saved) {
+          const x = clamp(saved.x / savedBounds.width, 0, 1) * bounds.width
+          const y = clamp(saved.y / savedBounds.height, 0, 1) * bounds.height
+          surface.current?.moveTo(centered({ x, y }, clamp(saved.zoom * textZoom, min, max), size()), 0)
+        } else if (!isManual.current) surface.current?.moveTo(fitted(layout, size()), 0)
       },
     }
-  }, [steer, layout, place, root])
-  useEffect(
-    () =>
+  }, [layout, pane, surface])
+
+  const latest = useRef(camera)
+  useEffect(() => {
+    latest.current = camera
+    camera.applyLayout()
+  }, [camera])
+  useEffect(() => {
+    offerPart('camera', {
+      read: () => (isManual.current && pane.current ? latest.current.save() : undefined),
+      show: (saved) => {
+        isManual.current = true
+        restored.current = saved
+        latest.current.applyLayout()
+      },
+    })
+    const stops = [
       useViewRequest.subscribe(({ request }) => {
-        if (request?.type === 'fit') camera.fit()
-        if (request?.type === 'reveal') camera.reveal(request.key)
+        if (request?.type === 'fit') latest.current.fit()
+        if (request?.type === 'reveal') latest.current.reveal(request.key)
       }),
-    [camera],
-  )
-  useEffect(
-    () =>
-      offerPart('camera', {
-        read: () => (isTaken.current && root.current ? lookedAt(root.current) : undefined),
-        show: ({ x, y, zoom }) => {
-          const element = root.current
-          if (!element) return
-          isTaken.current = true
-          const view = { x: element.clientWidth / 2 - x * zoom, y: element.clientHeight / 2 - y * zoom, zoom }
-          steer.current?.moveTo(view, 0)
-        },
+      useSpotlight.subscribe(({ keys: [subject], isDimmed }) => {
+        if (subject && isDimmed) latest.current.reveal(subject)
       }),
-    [root, steer],
-  )
+    ]
+    return () => {
+      for (const stop of stops) stop()
+    }
+  }, [pane])
   return camera
 }
 
-/** The point of the chart that is in the middle. */
-function lookedAt(element: HTMLElement): { x: number; y: number; zoom: number } {
-  const { x, y, zoom } = viewport()
-  const round = (value: number) => Math.round(value * 100) / 100
+/** Centers the layout, or aligns it with the top left corner where it overflows. */
+function fitted({ bounds, zoom }: Layout, pane: Size): Viewport {
+  const offset = (spare: number): number => Math.max(0, Math.round(spare / 2))
+  return { x: offset(pane.width - bounds.width * zoom), y: offset(pane.height - bounds.height * zoom), zoom }
+}
+
+function centered({ x, y }: Point, zoom: number, pane: Size): Viewport {
+  return { x: pane.width / 2 - x * zoom, y: pane.height / 2 - y * zoom, zoom }
+}
+
+/** Pans just far enough to bring a box into view. */
+function including(box: Rect, view: Viewport, pane: Size): Viewport {
+  const shown = move(box, { ...view, scale: view.zoom })
+  const shift = (start: number, end: number, length: number): number =>
+    start < 0 ? 24 - start : end > length ? length - 24 - end : 0
   return {
-    x: round((element.clientWidth / 2 - x) / zoom),
-    y: round((element.clientHeight / 2 - y) / zoom),
-    zoom: round(zoom),
+    x: view.x + shift(shown.x, right(shown), pane.width),
+    y: view.y + shift(shown.y, bottom(shown), pane.height),
+    zoom: view.zoom,
   }
-}
-
-/** All of the chart in the middle of the window; on a phone its full width, from the top. */
-function fitted(layout: Layout, width: number, height: number): { x: number; y: number; zoom: number } {
-  const { bounds } = layout
-  const across = (width - 2 * (layout.variant === 'narrow' ? 10 : marginPx)) / bounds.width
-  if (layout.variant === 'narrow')
-    return { x: width / 2 - centre(bounds).x * across, y: narrationPx - bounds.y * across, zoom: across }
-  // The names of the groups stand over the chart.
-  const top = isInBays(layout.grouping) ? marginPx + 12 : marginPx
-  const zoom = Math.max(zoomRange.min, Math.min(1.9, across, (height - top - marginPx) / bounds.height))
-  const middle = centre(bounds)
-  return { x: width / 2 - middle.x * zoom, y: (height + top - marginPx) / 2 - middle.y * zoom, zoom }
-}
-
-/** Closer or farther, with what is in the middle staying there. */
-function zoomed(element: HTMLElement, factor: number): Viewport {
-  const { x, y, zoom } = viewport()
-  const to = Math.min(zoomRange.max, Math.max(zoomRange.min, zoom * factor))
-  const [middleX, middleY] = [element.clientWidth / 2, element.clientHeight / 2]
-  return { x: middleX - ((middleX - x) / zoom) * to, y: middleY - ((middleY - y) / zoom) * to, zoom: to }
 }

@@ -2,8 +2,10 @@ import type { KeyboardEvent } from 'react'
 import type { Target } from '../../../../workers/contract.ts'
 import { currentCluster } from '../../../state/cluster-store.ts'
 import { inspectTarget, targetKey, useSelection } from '../../../state/selection.ts'
-import type { Layout } from '../layout/layout.ts'
-import { type Direction, neighbour, thingsOf } from '../layout/scene.ts'
+import type { Layout } from '../layout/model.ts'
+import { type Direction, neighbor } from '../layout/neighbor.ts'
+import { selectablesOf } from '../layout/scene.ts'
+import { focusedObject } from './focused-object.ts'
 import type { Camera } from './use-camera.ts'
 
 const directions: Readonly<Record<string, Direction>> = {
@@ -19,18 +21,25 @@ export function useKeyboard(
   active: string,
   setActive: (key: string) => void,
   camera: Camera,
-): (event: KeyboardEvent) => void {
+): (event: KeyboardEvent<HTMLElement>) => void {
   return (event) => {
-    if (event.target !== event.currentTarget || event.ctrlKey || event.metaKey || event.altKey) return
+    const { target, currentTarget } = event
+    if (!(target instanceof HTMLElement) || (target !== currentTarget && !target.closest('.diagram-pane'))) return
+    // React Flow has already selected a focused node on Space, which must not also pause.
+    const node = target.dataset['id']
+    if (node && event.key === ' ') event.preventDefault()
+    if (event.ctrlKey || event.metaKey || event.altKey) return
     const direction = directions[event.key]
     if (direction) {
-      const from = active || targetKey(useSelection.getState().target)
-      const next = neighbour(thingsOf(layout, currentCluster()), from, direction)
+      const from =
+        (target === currentTarget ? active : (node ?? target.id)) || targetKey(useSelection.getState().target)
+      const next = neighbor(selectablesOf(layout, currentCluster(), focusedObject()), from, direction)
       if (next) {
+        currentTarget.focus()
         setActive(next.key)
         camera.reveal(next.key)
       }
-    } else if (event.key === 'Enter' && active) inspectTarget(targetOf(active))
+    } else if (event.key === 'Enter' && active && target === currentTarget) inspectTarget(targetOf(active))
     else if (event.key === '+' || event.key === '=') camera.zoomBy(1.25)
     else if (event.key === '-') camera.zoomBy(0.8)
     else return
@@ -38,8 +47,8 @@ export function useKeyboard(
   }
 }
 
-/** What a thing's key stands for. */
-export function targetOf(key: string): Target {
+/** What a item's key stands for. */
+function targetOf(key: string): Target {
   const colon = key.indexOf(':')
   const [type, id] = [key.slice(0, colon), key.slice(colon + 1)]
   if (type === 'machine') return { type, name: id }

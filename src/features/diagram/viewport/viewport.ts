@@ -1,8 +1,9 @@
-// Where the reader looks at the chart from. The surface that the cards lie on moves it; everything that is drawn follows.
+// The current pan and zoom. The surface writes it; canvases and cards follow.
 import { create } from 'zustand'
+import type { Point } from '../layout/geometry.ts'
 
-/** The chart's point (0, 0) is x, y px from the diagram's corner; a length of 1 on the chart is zoom px long. */
-export type Viewport = { readonly x: number; readonly y: number; readonly zoom: number }
+/** The diagram's origin is x, y px from the pane's corner, and one diagram unit is `zoom` px long. */
+export type Viewport = Point & { readonly zoom: number }
 
 export const useViewport = create<Viewport>(() => ({ x: 0, y: 0, zoom: 1 }))
 
@@ -10,7 +11,12 @@ export function viewport(): Viewport {
   return useViewport.getState()
 }
 
-/** Calls `listener` whenever the chart was moved. */
 export function onViewport(listener: () => void): () => void {
   return useViewport.subscribe(listener)
+}
+
+/** Converts px from the pane's corner to diagram coordinates. */
+export function toDiagram(point: Point): Point {
+  const { x, y, zoom } = viewport()
+  return { x: (point.x - x) / zoom, y: (point.y - y) / zoom }
 }

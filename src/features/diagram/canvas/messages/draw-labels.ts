@@ -1,32 +1,32 @@
 // The words on the message canvas: what messages say, how many flow, whose pod flies.
 import type { ShownMessage } from '../../../../state/mirror.ts'
-import type { Point } from '../../layout/layout.ts'
-import { pointAt, type Way } from '../../layout/wires.ts'
+import type { Point } from '../../layout/geometry.ts'
+import { pointAt, type WirePath } from '../../layout/wire-path.ts'
 import type { Palette } from '../palette.ts'
 import type { DrawOptions } from './draw-options.ts'
-import { type LabelPlaces, labelHeight, saidTogether } from './label-places.ts'
+import { type LabelPlaces, labelHeight, mergeLabels } from './label-places.ts'
 import type { Stream } from './motion.ts'
 
-const mostLabels = 10
+const maxLabels = 10
 
 export function labelScale(zoom: number): number {
-  return Math.max(1, 0.8 / zoom)
+  return Math.max(1, 1 / zoom)
 }
 
-const labelFont = (palette: Palette) => `600 11px ${palette.words}`
+const labelFont = (palette: Palette) => `600 11.5px ${palette.words}`
 
-/** How many messages flow on a wire, in the colour of most of them. */
+/** How many messages flow on a wire, in the color of most of them. */
 export function drawCount(
   context: CanvasRenderingContext2D,
   streams: readonly Stream[],
-  wayOf: (message: ShownMessage) => Way | undefined,
+  pathOf: (message: ShownMessage) => WirePath | undefined,
   places: LabelPlaces,
   options: DrawOptions,
 ): void {
   // While time flies the hum of the cluster is not worth counting.
   const counted = streams.filter(([first]) => first.root !== 0 || options.rate <= 2)
   const [largest] = counted.toSorted((a, b) => b.length - a.length)
-  const way = largest && wayOf(largest[0])
+  const way = largest && pathOf(largest[0])
   if (!way) return
   const count = counted.reduce((sum, stream) => sum + stream.length, 0)
   const placeFor = (width: number) => places.take(pointAt(way, 0.5), width, true)
@@ -51,23 +51,22 @@ export function drawLabels(
     else alike.set(key, [message])
   }
   const rank = ([first]: readonly ShownMessage[]) => (first?.id === selectedMessage ? 0 : first?.root === 0 ? 2 : 1)
-  for (const list of [...alike.values()].sort((a, b) => rank(a) - rank(b)).slice(0, mostLabels)) {
+  for (const list of [...alike.values()].sort((a, b) => rank(a) - rank(b)).slice(0, maxLabels)) {
     const [first] = list
     const point = first && points.get(first.id)
     if (!point) continue
-    const label = saidTogether(list.map((message) => message.label))
+    const label = mergeLabels(list.map((message) => message.label))
     drawPill(context, [label], first, options, (width) => places.take(point, width))
   }
 }
 
-/** Around (0, 0), squeezed where it is longer than the room for it. */
+/** Centered on (0, 0). A name that does not fit is left out. */
 export function writeName(pen: OffscreenCanvasRenderingContext2D, name: string, room: number, palette: Palette): void {
   pen.font = labelFont(palette)
-  pen.scale(Math.min(1, room / pen.measureText(name).width), 1)
-  writeLabel(pen, name, palette)
+  if (pen.measureText(name).width <= room) writeLabel(pen, name, palette)
 }
 
-/** Words in the colour of a message, where `placeFor` their width finds room. */
+/** Words in the color of a message, where `placeFor` their width finds room. */
 function drawPill(
   context: CanvasRenderingContext2D,
   words: readonly string[],
@@ -81,18 +80,18 @@ function drawPill(
   const width = length + 14
   const at = placeFor(width)
   if (!at) return
-  const colour = palette.shapes[shape]
+  const color = palette.shapes[shape]
   const reach = (x: number) => ({ x: (x / 2 + 1) * scale, y: (labelHeight / 2 + 1) * scale })
   context.save()
   context.resetTransform()
-  sprites.stamp(context, `pill ${width} ${colour} ${palette.panel}`, at, reach(width), (pen) => {
+  sprites.stamp(context, `pill ${width} ${color} ${palette.panel}`, at, reach(width), (pen) => {
     pen.scale(scale, scale)
     pen.beginPath()
     pen.roundRect(-width / 2, -labelHeight / 2, width, labelHeight, labelHeight / 2)
     pen.fillStyle = palette.panel
     pen.fill()
     pen.lineWidth = 1.2
-    pen.strokeStyle = colour
+    pen.strokeStyle = color
     pen.stroke()
   })
   let x = at.x - (length / 2) * scale

@@ -2,16 +2,18 @@
 // on their flight. The picture is a function of the mirror and that time alone.
 import type { MessageShape } from '../../../../../workers/contract.ts'
 import type { Flight, ShownMessage } from '../../../../state/mirror.ts'
-import { colourOf } from '../../layout/groups.ts'
-import { centre, type Layout, overlaps, type Point, type Rect, rect } from '../../layout/layout.ts'
-import { endOf, podBox, type SceneSource, waitingBox } from '../../layout/scene.ts'
+import { center, overlaps, type Point, type Rect, rect } from '../../layout/geometry.ts'
+import { colorOf } from '../../layout/groups.ts'
+import type { Layout, SceneSource } from '../../layout/model.ts'
+import { endOf, podBox, waitingBox } from '../../layout/scene.ts'
 import { tileName } from '../../layout/tile-name.ts'
-import { pointAt, type Way, wayBetween } from '../../layout/wires.ts'
+import { pointAt, type WirePath } from '../../layout/wire-path.ts'
+import { pathBetween } from '../../layout/wires.ts'
 import type { Palette } from '../palette.ts'
 import { drawCount, drawLabels, labelScale, writeName } from './draw-labels.ts'
 import type { DrawOptions } from './draw-options.ts'
 import { LabelPlaces } from './label-places.ts'
-import { eased, flightBox, progressOf, type Stream, underWay } from './motion.ts'
+import { eased, flightBox, inFlight, progressOf, type Stream } from './motion.ts'
 import { shapePath } from './shapes.ts'
 import { glowOf } from './wire-glow.ts'
 
@@ -26,7 +28,7 @@ export type MessageScene = SceneSource & {
 export type Drawn = { readonly id: number; readonly at: Point }
 
 /** A pod on its flight has its name on it from this width on. */
-const leastNamed = 40
+const minNamed = 40
 const trail = 0.16
 const trailLength = 90
 const trailSteps = 5
@@ -35,29 +37,29 @@ const dashStep = 14
 /** Around a message, so that it stands out from its wire. */
 const halo = 1.75
 /** Farther out a message is less than a pixel: only its wire is seen to glow. */
-const leastZoom = 0.06
+const minZoom = 0.06
 
 /** Draws everything and tells where the messages are; an empty list and no flights: nothing is under way. */
 export function drawMessages(
   context: CanvasRenderingContext2D,
   layout: Layout,
   scene: MessageScene,
-  ways: Map<string, Way>,
+  paths: Map<string, WirePath>,
   options: DrawOptions,
 ): { readonly drawn: readonly Drawn[]; readonly isMoving: boolean } {
-  const { singles, wires } = underWay(scene.messages.values(), options.nowMs, options.rate)
-  const wayOf = (message: ShownMessage) => cachedWay(layout, scene, ways, message)
-  lightWires(context, [...singles, ...wires.flatMap(([stream]) => stream?.[0] ?? [])], wayOf, options)
+  const { singles, wires } = inFlight(scene.messages.values(), options.nowMs, options.rate)
+  const pathOf = (message: ShownMessage) => cachedPath(layout, scene, paths, message)
+  lightWires(context, [...singles, ...wires.flatMap(([stream]) => stream?.[0] ?? [])], pathOf, options)
   const places = new LabelPlaces(layout, labelScale(options.zoom))
   for (const streams of wires)
     for (const [place, stream] of streams.entries())
-      drawStream(context, stream, { place, of: streams.length }, wayOf, options)
-  const radius = 6.4 * Math.min(1.5, Math.max(1, 0.85 / options.zoom))
-  const placed = singles.flatMap((message) => placeOf(message, wayOf(message), radius, options) ?? [])
+      drawStream(context, stream, { place, of: streams.length }, pathOf, options)
+  const radius = 5.6 * Math.max(1, 0.8 / options.zoom)
+  const placed = singles.flatMap((message) => placeOf(message, pathOf(message), radius, options) ?? [])
   const seen = placed.filter(({ at }) => isSeen(at, options))
   if (!options.isMotionReduced) for (const each of seen) if (each.message.root !== 0) drawTrail(context, each, options)
   // After all that follows the wires: it would strike out the numbers.
-  for (const streams of wires) drawCount(context, streams, wayOf, places, options)
+  for (const streams of wires) drawCount(context, streams, pathOf, places, options)
   for (const each of seen) drawMessage(context, each, options)
   const drawn = placed.map(({ message, at }) => ({ id: message.id, at }))
   if (options.isLabelled) drawLabels(context, singles, new Map(drawn.map(({ id, at }) => [id, at])), places, options)
@@ -65,50 +67,50 @@ export function drawMessages(
   return { drawn, isMoving: drawn.length > 0 || wires.length > 0 || scene.flights.length > 0 }
 }
 
-function cachedWay(
+function cachedPath(
   layout: Layout,
   scene: MessageScene,
-  ways: Map<string, Way>,
+  paths: Map<string, WirePath>,
   message: ShownMessage,
-): Way | undefined {
+): WirePath | undefined {
   const key = message.route.way
-  const known = ways.get(key)
+  const known = paths.get(key)
   if (known) return known
   const [from, to] = [endOf(layout, scene, message.from), endOf(layout, scene, message.to)]
   if (!from || !to || from === to) return undefined
-  const way = wayBetween(layout, from, to)
-  ways.set(key, way)
+  const way = pathBetween(from, to)
+  paths.set(key, way)
   return way
 }
 
-/** The wires in use glow a little in the colour of what they carry, of what a person set off above all. */
+/** The wires in use glow a little in the color of what they carry, of what a person set off above all. */
 function lightWires(
   context: CanvasRenderingContext2D,
   messages: readonly ShownMessage[],
-  wayOf: (message: ShownMessage) => Way | undefined,
+  pathOf: (message: ShownMessage) => WirePath | undefined,
   options: DrawOptions,
 ): void {
-  const { palette, zoom, isMotionReduced, rate, sight } = options
+  const { palette, zoom, isMotionReduced, rate, visible } = options
   const lit = new Map<string, ShownMessage>()
   for (const message of messages) {
     const { wire } = message.route
     if (message.root !== 0 || !lit.has(wire)) lit.set(wire, message)
   }
-  const byShape = new Map<MessageShape, Way[]>()
+  const byShape = new Map<MessageShape, WirePath[]>()
   for (const message of lit.values()) {
-    const way = wayOf(message)
+    const way = pathOf(message)
     if (!way) continue
-    const ways = byShape.get(message.shape)
-    if (ways) ways.push(way)
+    const paths = byShape.get(message.shape)
+    if (paths) paths.push(way)
     else byShape.set(message.shape, [way])
   }
-  context.globalAlpha = isMotionReduced ? 0.75 : 0.34 * humAlpha(rate)
+  context.globalAlpha = isMotionReduced ? 0.75 : 0.34 * backgroundAlpha(rate)
   const width = Math.max(isMotionReduced ? 3 : 2.6, 1.6 / zoom)
   context.lineWidth = width
-  for (const [shape, ways] of byShape) {
+  for (const [shape, paths] of byShape) {
     context.fillStyle = context.strokeStyle = palette.shapes[shape]
-    const { runs, bends } = glowOf(ways, width)
-    for (const run of runs) if (overlaps(run, sight)) context.fillRect(run.x, run.y, run.width, run.height)
+    const { runs, bends } = glowOf(paths, width)
+    for (const run of runs) if (overlaps(run, visible)) context.fillRect(run.x, run.y, run.width, run.height)
     for (const bend of bends) {
       if (!bend.some((point) => isSeen(point, options))) continue
       context.beginPath()
@@ -120,14 +122,14 @@ function lightWires(
 }
 
 /** Whether something as small as a message is seen at a point, or its trail is. */
-function isSeen({ x, y }: Point, { sight, zoom }: DrawOptions): boolean {
-  return zoom >= leastZoom && overlaps(rect(x - trailLength, y - trailLength, 2 * trailLength, 2 * trailLength), sight)
+function isSeen({ x, y }: Point, { visible, zoom }: DrawOptions): boolean {
+  return zoom >= minZoom && overlaps(rect(x - trailLength, y - trailLength, 2 * trailLength, 2 * trailLength), visible)
 }
 
 /** A message at a moment: how far it has come, there and in time, and how large it is. */
 type Placed = {
   readonly message: ShownMessage
-  readonly way: Way
+  readonly way: WirePath
   readonly progress: number
   /** Of the way. */
   readonly part: number
@@ -137,7 +139,7 @@ type Placed = {
 
 function placeOf(
   message: ShownMessage,
-  way: Way | undefined,
+  way: WirePath | undefined,
   radius: number,
   { nowMs, isMotionReduced }: DrawOptions,
 ): Placed | undefined {
@@ -150,22 +152,22 @@ function placeOf(
 function drawMessage(context: CanvasRenderingContext2D, placed: Placed, options: DrawOptions): void {
   const { message, way, progress, part, at, size } = placed
   const { palette, sprites, isMotionReduced, selectedMessage } = options
-  const colour = palette.shapes[message.shape]
+  const color = palette.shapes[message.shape]
   context.save()
   context.translate(at.x, at.y)
   if (message.shape === 'watch' || message.shape === 'packet') context.rotate(directionAt(way, part))
   // The hum of the cluster stays behind what a person set off.
   // Standing still, what has just arrived is still to be seen.
   const fade = options.rate === 0 ? 1 : Math.min(progress * 12, (1 - progress) * 12 + 0.25)
-  context.globalAlpha = Math.min(message.root !== 0 || options.rate === 0 ? 1 : humAlpha(options.rate), fade)
+  context.globalAlpha = Math.min(message.root !== 0 || options.rate === 0 ? 1 : backgroundAlpha(options.rate), fade)
   const reach = size * 1.3 + halo
-  sprites.draw(context, `${message.shape} ${size} ${colour} ${palette.panel}`, { x: reach, y: reach }, (pen) => {
+  sprites.draw(context, `${message.shape} ${size} ${color} ${palette.panel}`, { x: reach, y: reach }, (pen) => {
     const path = shapePath(message.shape, size)
     pen.lineWidth = 2 * halo
     pen.lineJoin = 'round'
     pen.strokeStyle = palette.panel
     pen.stroke(path)
-    pen.fillStyle = colour
+    pen.fillStyle = color
     pen.fill(path, 'evenodd')
   })
   if (message.id === selectedMessage) {
@@ -177,11 +179,11 @@ function drawMessage(context: CanvasRenderingContext2D, placed: Placed, options:
     context.stroke()
   }
   context.restore()
-  if (progress > 0.86 && !isMotionReduced) drawArrival(context, pointAt(way, 1), size, (progress - 0.86) / 0.14, colour)
+  if (progress > 0.86 && !isMotionReduced) drawArrival(context, pointAt(way, 1), size, (progress - 0.86) / 0.14, color)
 }
 
 /** The faster time passes, the more goes on at once, and the fainter it is. */
-function humAlpha(rate: number): number {
+function backgroundAlpha(rate: number): number {
   return 0.75 / (1 + Math.log2(Math.max(1, rate)) / 3.5)
 }
 
@@ -208,9 +210,9 @@ function drawTrail(
   context.globalAlpha = 1
 }
 
-function drawArrival(context: CanvasRenderingContext2D, at: Point, size: number, part: number, colour: string): void {
+function drawArrival(context: CanvasRenderingContext2D, at: Point, size: number, part: number, color: string): void {
   context.globalAlpha = 0.6 * (1 - part)
-  context.strokeStyle = colour
+  context.strokeStyle = color
   context.lineWidth = 2
   context.beginPath()
   context.arc(at.x, at.y, size * (0.9 + 1.6 * part), 0, Math.PI * 2)
@@ -223,15 +225,15 @@ function drawStream(
   context: CanvasRenderingContext2D,
   stream: Stream,
   { place, of }: { readonly place: number; readonly of: number },
-  wayOf: (message: ShownMessage) => Way | undefined,
+  pathOf: (message: ShownMessage) => WirePath | undefined,
   options: DrawOptions,
 ): void {
   const { palette, nowMs, rate, zoom } = options
   const [first] = stream
-  const way = wayOf(first)
-  if (!way || zoom < leastZoom) return
+  const way = pathOf(first)
+  if (!way || zoom < minZoom) return
   context.fillStyle = palette.shapes[first.shape]
-  context.globalAlpha = first.root === 0 ? humAlpha(rate) : 1
+  context.globalAlpha = first.root === 0 ? backgroundAlpha(rate) : 1
   const width = first.root === 0 ? 2.6 : Math.min(7, 3 + 0.6 * Math.log2(stream.length))
   const period = dashStep * of
   const offset = ((nowMs / first.shownForMs) * way.length + place * dashStep) % period
@@ -258,19 +260,19 @@ function drawFlight(
   if (!box) return
   const { palette, sprites, isMotionReduced } = options
   const pod = scene.objects.get(flight.uid)
-  const colour = palette.owners[colourOf(scene, layout.grouping, pod) ?? 'system'] ?? palette.accent
+  const color = palette.owners[colorOf(scene, layout.grouping, pod) ?? 'system'] ?? palette.accent
   const [name] =
-    pod && to.width >= leastNamed
+    pod && to.width >= minNamed && options.zoom >= 1
       ? tileName(pod.name, pod.namespace, scene.objects.get(pod.root)?.name ?? '', true)
       : ['']
-  const { x, y } = centre(isMotionReduced ? to : box)
+  const { x, y } = center(isMotionReduced ? to : box)
   context.save()
   context.translate(x, y)
   if (!isMotionReduced) context.scale(box.width / to.width, box.height / to.height)
   // With room for its shadow.
   const reach = { x: to.width / 2 + 6, y: to.height / 2 + 12 }
-  const key = `pod ${to.width} ${to.height} ${name} ${colour} ${palette.panel}`
-  sprites.draw(context, key, reach, (pen) => paintPod(pen, to, name, colour, palette))
+  const key = `pod ${to.width} ${to.height} ${name} ${color} ${palette.panel}`
+  sprites.draw(context, key, reach, (pen) => paintPod(pen, to, name, color, palette))
   context.restore()
 }
 
@@ -279,7 +281,7 @@ function paintPod(
   pen: OffscreenCanvasRenderingContext2D,
   { width, height }: Rect,
   name: string,
-  colour: string,
+  color: string,
   palette: Palette,
 ): void {
   const [x, y] = [-width / 2, -height / 2]
@@ -295,17 +297,17 @@ function paintPod(
   pen.roundRect(x, y, width, height, Math.min(4, drop))
   pen.fillStyle = palette.panel
   pen.fill()
-  pen.fillStyle = colour
+  pen.fillStyle = color
   pen.globalAlpha = 0.45
   pen.fill()
   pen.globalAlpha = 1
   pen.lineWidth = 2
-  pen.strokeStyle = colour
+  pen.strokeStyle = color
   pen.stroke()
   if (name) writeName(pen, name, width - 8, palette)
 }
 
-function directionAt(way: Way, part: number): number {
+function directionAt(way: WirePath, part: number): number {
   const [a, b] = [pointAt(way, part - 0.008), pointAt(way, part + 0.008)]
   return Math.atan2(b.y - a.y, b.x - a.x)
 }

@@ -1,4 +1,4 @@
-import type { Rect } from '../../layout/layout.ts'
+import type { Rect } from '../../layout/geometry.ts'
 import type { Palette } from '../palette.ts'
 import type { Sprites } from './sprites.ts'
 
@@ -9,7 +9,7 @@ export type DrawOptions = {
   readonly rate: number
   readonly zoom: number
   /** The part of the chart that is seen. */
-  readonly sight: Rect
+  readonly visible: Rect
   readonly palette: Palette
   readonly sprites: Sprites
   /** Says the words on each message: when time is slow enough to read them. */

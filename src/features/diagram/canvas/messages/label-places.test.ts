@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { centre, layOut, overlaps, type Rect } from '../../layout/layout.ts'
-import { LabelPlaces, labelHeight, saidTogether } from './label-places.ts'
+import { center, overlaps, type Rect } from '../../layout/geometry.ts'
+import { layOut } from '../../layout/layout.ts'
+import { LabelPlaces, labelHeight, mergeLabels } from './label-places.ts'
 
 const layout = layOut(
   [
@@ -18,7 +19,7 @@ describe('the words of messages', () => {
     const places = new LabelPlaces(layout, 1)
     const boxes: Rect[] = []
     for (let i = 0; i < 12; i++) {
-      const at = places.take({ x: centre(etcd).x, y: etcd.y + etcd.height + 20 }, 150)
+      const at = places.take({ x: center(etcd).x, y: etcd.y + etcd.height + 20 }, 150)
       if (at) boxes.push({ x: at.x - 75, y: at.y - labelHeight / 2, width: 150, height: labelHeight })
     }
     expect(boxes.length).toBeGreaterThan(2)
@@ -35,14 +36,14 @@ describe('the words of messages', () => {
   })
 
   test('are said once when they are much the same', () => {
-    expect(saidTogether(['txn ok, revision 551', 'txn ok, revision 552'])).toBe('txn ok, revision ×2')
-    expect(saidTogether(['OK', 'OK', 'OK'])).toBe('OK ×3')
-    expect(saidTogether(['GET /api/v1/nodes', 'PUT /api/v1/nodes'])).toBe('×2')
+    expect(mergeLabels(['txn ok, revision 551', 'txn ok, revision 552'])).toBe('txn ok, revision ×2')
+    expect(mergeLabels(['OK', 'OK', 'OK'])).toBe('OK ×3')
+    expect(mergeLabels(['GET /api/v1/nodes', 'PUT /api/v1/nodes'])).toBe('×2')
   })
 
   test('leave out where every path begins', () => {
-    expect(saidTogether(['POST /api/v1/namespaces/default/pods'])).toBe('POST …/default/pods')
-    expect(saidTogether(['txn /registry/pods/default/web-1', 'txn /registry/pods/default/web-2'])).toBe(
+    expect(mergeLabels(['POST /api/v1/namespaces/default/pods'])).toBe('POST …/default/pods')
+    expect(mergeLabels(['txn /registry/pods/default/web-1', 'txn /registry/pods/default/web-2'])).toBe(
       'txn …/pods/default/ ×2',
     )
   })

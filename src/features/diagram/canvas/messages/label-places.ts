@@ -1,6 +1,8 @@
 // Where the words of messages stand: beside their message, clear of cards, pods and each other; those that say much the same
 // are said once. Pure.
-import { type Layout, type PlacedMachine, type Point, type Rect, rect } from '../../layout/layout.ts'
+
+import { move, type Point, type Rect, rect } from '../../layout/geometry.ts'
+import type { Layout, PlacedMachine } from '../../layout/model.ts'
 
 /** Height of a label on the chart. */
 export const labelHeight = 18
@@ -9,9 +11,6 @@ const aside = 13
 const step = 7
 const apart = 1
 
-/** From so far off the words on cards can't be read, and need no care. */
-const illegible = 1.9
-
 const known = new WeakMap<Layout, readonly Rect[]>()
 
 /** Hands out room for labels, first come first served. */
@@ -19,15 +18,15 @@ export class LabelPlaces {
   readonly #taken: Rect[] = []
   readonly #obstacles: readonly Rect[]
   readonly #scale: number
-  readonly #chart: Rect
+  readonly #bounds: Rect
 
   /** `scale`: how much larger labels are than the chart, when it is seen from afar. */
   constructor(layout: Layout, scale: number) {
     const obstacles = known.get(layout) ?? obstaclesOf(layout)
     known.set(layout, obstacles)
-    this.#obstacles = scale > illegible ? [] : obstacles
+    this.#obstacles = obstacles
     this.#scale = scale
-    this.#chart = layout.bounds
+    this.#bounds = layout.bounds
   }
 
   /** The middle of the nearest free room for a label of that width; undefined: there is none near enough. */
@@ -48,8 +47,8 @@ export class LabelPlaces {
   }
 
   /** On a phone the chart reaches from edge to edge. */
-  #isCut({ x, width }: Rect): boolean {
-    return x < this.#chart.x || x + width > this.#chart.x + this.#chart.width
+  #isCut({ x, y, width }: Rect): boolean {
+    return y < this.#bounds.y || x < this.#bounds.x || x + width > this.#bounds.x + this.#bounds.width
   }
 }
 
@@ -82,25 +81,19 @@ function isNear(a: Rect, b: Rect): boolean {
 
 /** Everything with words on it. */
 function obstaclesOf(layout: Layout): readonly Rect[] {
-  return [layout.anchorage, layout.services, ...[...layout.machines.values()].flatMap(wordsOf)]
+  const machines = [...layout.machines.values()].filter(({ role }) => role !== 'worker' || layout.scale < 2)
+  return [...[layout.unscheduled, layout.objects].flatMap((box) => box ?? []), ...machines.flatMap(textBoxesOf)]
 }
 
-function wordsOf(machine: PlacedMachine): readonly Rect[] {
-  const { x, y, width, height, cards, hold } = machine
-  switch (machine.role) {
-    case 'worker':
-      return [...Object.values(cards), hold, rect(x, y + 146, width, 80)]
-    case 'control-plane':
-      return [...Object.values(cards), hold, rect(x, y + 6, width, 30)]
-    default:
-      return [rect(x, y, width, height)]
-  }
+function textBoxesOf(machine: PlacedMachine): readonly Rect[] {
+  const { nameplate } = machine.parts
+  return [...Object.values(machine.cards), machine.podArea, ...(nameplate ? [move(nameplate, machine)] : [])]
 }
 
 const longest = 40
 
 /** What messages that are alike say together: what they begin with in common, and how many they are. */
-export function saidTogether(labels: readonly string[]): string {
+export function mergeLabels(labels: readonly string[]): string {
   const [first = '', ...others] = labels.map(shortened)
   if (others.length === 0) return cut(first)
   let length = first.length

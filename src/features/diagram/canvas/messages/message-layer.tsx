@@ -3,10 +3,10 @@ import { currentCluster, onFrame, shownCluster } from '../../../../state/cluster
 import { shownMs, usePlayback } from '../../../../state/playback.ts'
 import { isMotionReduced, useColouring, usePreferences } from '../../../../state/preferences.ts'
 import { useSelection } from '../../../../state/selection.ts'
-import type { Layout } from '../../layout/layout.ts'
-import type { Way } from '../../layout/wires.ts'
+import type { Layout } from '../../layout/model.ts'
+import type { WirePath } from '../../layout/wire-path.ts'
 import { onViewport, viewport } from '../../viewport/viewport.ts'
-import { beginDrawing, pixelRatio, sightOf } from '../canvas-view.ts'
+import { beginDrawing, pixelRatio, visibleRect } from '../canvas-view.ts'
 import { readPalette } from '../palette.ts'
 import { type Drawn, drawMessages } from './draw-messages.ts'
 import { Sprites } from './sprites.ts'
@@ -33,7 +33,7 @@ export function MessageLayer({
     if (!element) return
     let palette = readPalette(element)
     let holds: ReadonlyMap<string, readonly string[]> | undefined
-    let ways = new Map<string, Way>()
+    let paths = new Map<string, WirePath>()
     const sprites = new Sprites()
     let frame = 0
     let isBlank = true
@@ -45,18 +45,18 @@ export function MessageLayer({
       const context = beginDrawing(element, view)
       if (!context) return
       // Ways to pods change with the holds; there are few of them, so that all are found anew.
-      if (ways.size > 2000 || holds !== cluster.holds) ways = new Map()
-      else for (const key of ways.keys()) if (key.includes('pod:')) ways.delete(key)
+      if (paths.size > 2000 || holds !== cluster.holds) paths = new Map()
+      else for (const key of paths.keys()) if (key.includes('pod:')) paths.delete(key)
       holds = cluster.holds
       sprites.begin(view, pixelRatio())
       const { target } = useSelection.getState()
       const { playing, rate } = usePlayback.getState()
       const nowMs = shownMs()
-      const result = drawMessages(context, layout, cluster, ways, {
+      const result = drawMessages(context, layout, cluster, paths, {
         nowMs,
         rate,
         zoom: view.zoom,
-        sight: sightOf(element, view),
+        visible: visibleRect(element, view),
         palette,
         sprites,
         isLabelled: !playing || rate < readableRate,

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { ShownMessage } from '../../../../state/mirror.ts'
 import { routeOf } from '../../../../state/route.ts'
-import { rect } from '../../layout/layout.ts'
-import { flightBox, progressOf, underWay } from './motion.ts'
+import { rect } from '../../layout/geometry.ts'
+import { flightBox, inFlight, progressOf } from './motion.ts'
 
 const routed = (shown: Omit<ShownMessage, 'route'>): ShownMessage => ({ ...shown, route: routeOf(shown) })
 const message = (id: number, change: Partial<ShownMessage> = {}): ShownMessage =>
@@ -29,7 +29,7 @@ describe('a message', () => {
   })
 
   test('is drawn only while it is under way', () => {
-    const ids = (nowMs: number) => underWay([message(1)], nowMs, 1).singles.map(({ id }) => id)
+    const ids = (nowMs: number) => inFlight([message(1)], nowMs, 1).singles.map(({ id }) => id)
     expect(ids(99)).toEqual([])
     expect(ids(101)).toEqual([1])
     expect(ids(105)).toEqual([])
@@ -43,13 +43,13 @@ describe('a message', () => {
   test('of the background is left out when time slows down for a story', () => {
     const hum = message(1, { shownForMs: 6000 })
     const told = message(2, { shownForMs: 6000, root: 9 })
-    expect(underWay([hum, told], 102, 12).singles).toHaveLength(2)
-    expect(underWay([hum, told], 102, 0.001).singles).toEqual([told])
+    expect(inFlight([hum, told], 102, 12).singles).toHaveLength(2)
+    expect(inFlight([hum, told], 102, 0.001).singles).toEqual([told])
   })
 
   test('is one of a stream when there are many of its kind on the same way', () => {
     const many = Array.from({ length: 9 }, (_, i) => message(i))
-    const { singles, wires } = underWay([...many, message(50, { shape: 'watch' })], 102, 1)
+    const { singles, wires } = inFlight([...many, message(50, { shape: 'watch' })], 102, 1)
     expect(singles.map(({ id }) => id)).toEqual([50])
     expect(wires.map((streams) => streams.map((stream) => stream.length))).toEqual([[9]])
   })
@@ -58,7 +58,7 @@ describe('a message', () => {
     const asked = Array.from({ length: 9 }, (_, i) => message(i))
     const answered = asked.map(({ from, to }, i) => message(20 + i, { from: to, to: from, shape: 'answer' }))
     const elsewhere = asked.map((_, i) => message(40 + i, { from: 'c/kubelet' }))
-    const { wires } = underWay([...asked, ...answered, ...elsewhere], 102, 1)
+    const { wires } = inFlight([...asked, ...answered, ...elsewhere], 102, 1)
     expect(wires.map((streams) => streams.map(([first]) => first.id))).toEqual([[0, 20], [40]])
   })
 })

@@ -1,7 +1,7 @@
 // Where messages and flying pods are at a virtual time: pure functions of what they are and of that time, so that
 // pausing, slow motion and going back need nothing more.
 import type { Flight, ShownMessage } from '../../../../state/mirror.ts'
-import type { Point, Rect } from '../../layout/layout.ts'
+import type { Point, Rect } from '../../layout/geometry.ts'
 
 /** The part of its way that a message has gone: below 0 not sent yet, above 1 arrived. */
 export function progressOf(message: ShownMessage, nowMs: number): number {
@@ -38,7 +38,7 @@ const fewEnough = 6
 const hangsForMs = 4000
 
 /** Parts what is under way at a time into single messages and streams, these by the wire that they share, to and fro. */
-export function underWay(
+export function inFlight(
   messages: Iterable<ShownMessage>,
   nowMs: number,
   rate: number,

@@ -1,4 +1,4 @@
-// The typed shapes of messages on a canvas: each kind has a form and a colour of its own. Drawn around (0, 0).
+// The typed shapes of messages on a canvas: each kind has a form and a color of its own. Drawn around (0, 0).
 import type { MessageShape } from '../../../../../workers/contract.ts'
 
 export const messageShapes: readonly MessageShape[] = [

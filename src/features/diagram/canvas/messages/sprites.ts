@@ -1,7 +1,7 @@
 // Small pictures that many frames have in common, painted once. Words above all: before a canvas of the page writes, the
 // browser works out the styles of the whole page, in the midst of a frame.
 
-import type { Point } from '../../layout/layout.ts'
+import type { Point } from '../../layout/geometry.ts'
 import type { Viewport } from '../../viewport/viewport.ts'
 
 /** How far a sprite reaches from its middle, on the chart. */
@@ -10,7 +10,7 @@ export type Reach = { readonly x: number; readonly y: number }
 type Paint = (context: OffscreenCanvasRenderingContext2D) => void
 
 /** More than a screen full; what is seldom drawn is painted anew. */
-const mostKnown = 400
+const maxKnown = 400
 
 export class Sprites {
   readonly #pen = new OffscreenCanvas(1, 1)
@@ -25,7 +25,7 @@ export class Sprites {
   begin({ x, y, zoom }: Viewport, ratio: number): void {
     this.#origin = { x: x * ratio, y: y * ratio }
     const density = zoom * ratio
-    if (density === this.#density && this.#pictures.size < mostKnown) return
+    if (density === this.#density && this.#pictures.size < maxKnown) return
     this.#density = density
     this.forget()
   }

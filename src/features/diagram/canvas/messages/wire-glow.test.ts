@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { rect } from '../../layout/layout.ts'
-import { toWay } from '../../layout/wires.ts'
+import { rect } from '../../layout/geometry.ts'
+import { toWirePath } from '../../layout/wire-path.ts'
 import { glowOf } from './wire-glow.ts'
 
 const rightAndDown = (x: number) => [
@@ -10,12 +10,12 @@ const rightAndDown = (x: number) => [
 ]
 
 test('the wires of two kubelets glow once where they run together', () => {
-  const { runs, bends } = glowOf([toWay(rightAndDown(100)), toWay(rightAndDown(200))], 2)
+  const { runs, bends } = glowOf([toWirePath(rightAndDown(100)), toWirePath(rightAndDown(200))], 2)
   expect(runs).toEqual([rect(0, -1, 189, 2), rect(99, 11, 2, 89), rect(199, 11, 2, 89)])
   expect(bends.map(([first]) => first?.x)).toEqual([89, 189])
 })
 
 test('a wire glows no brighter for being used in both directions', () => {
-  const { runs, bends } = glowOf([toWay(rightAndDown(100)), toWay(rightAndDown(100).reverse())], 2)
+  const { runs, bends } = glowOf([toWirePath(rightAndDown(100)), toWirePath(rightAndDown(100).reverse())], 2)
   expect([runs.length, bends.length]).toEqual([2, 1])
 })

@@ -1,8 +1,8 @@
-// The ways that glow in one colour. Without a graphics card a path costs by the area that it spans, however thin it is,
+// The paths that glow in one color. Without a graphics card a path costs by the area that it spans, however thin it is,
 // and a rectangle only by its own: so the straight runs are told from the bends. Pure.
 
-import { type Point, type Rect, rect } from '../../layout/layout.ts'
-import type { Way } from '../../layout/wires.ts'
+import { type Point, type Rect, rect } from '../../layout/geometry.ts'
+import type { WirePath } from '../../layout/wire-path.ts'
 
 /** Along one axis, `at` a place on the other. */
 type Run = { readonly at: number; readonly from: number; readonly to: number }
@@ -13,14 +13,14 @@ type Pieces = {
   readonly bends: ReadonlyMap<string, readonly Point[]>
 }
 
-/** What ways have in common is there once, so that it glows no brighter. */
+/** What paths have in common is there once, so that it glows no brighter. */
 export function glowOf(
-  ways: readonly Way[],
+  paths: readonly WirePath[],
   width: number,
 ): { readonly runs: readonly Rect[]; readonly bends: readonly (readonly Point[])[] } {
   const [across, down]: [Run[], Run[]] = [[], []]
   const bends = new Map<string, readonly Point[]>()
-  for (const way of ways) {
+  for (const way of paths) {
     const pieces = piecesOf(way)
     across.push(...pieces.across)
     down.push(...pieces.down)
@@ -43,9 +43,9 @@ function joined(runs: Run[]): readonly Run[] {
   return all
 }
 
-const known = new WeakMap<Way, Pieces>()
+const known = new WeakMap<WirePath, Pieces>()
 
-function piecesOf(way: Way): Pieces {
+function piecesOf(way: WirePath): Pieces {
   const kept = known.get(way)
   if (kept) return kept
   const [across, down, bends]: [Run[], Run[], Point[][]] = [[], [], []]

@@ -2,11 +2,12 @@ import { memo } from 'react'
 import { useText } from '../../../../i18n/text.ts'
 import { currentCluster, useCluster } from '../../../../state/cluster-store.ts'
 import { useSelection } from '../../../../state/selection.ts'
-import { type Grouping, useWorkspace } from '../../../../state/workspace.ts'
+import type { Grouping } from '../../../../state/workspace.ts'
 import { classNames } from '../../../../ui/class-names.ts'
-import { cargoOf, colourOf, type Group, stowCargo } from '../../layout/groups.ts'
-import type { Rect } from '../../layout/layout.ts'
+import type { Rect } from '../../layout/geometry.ts'
+import { arrangePods, colorOf, type Group, podListOf } from '../../layout/groups.ts'
 import { stableBox } from '../../layout/stable-box.ts'
+import { useCard } from '../card-frame.tsx'
 import { PodTile } from './pod-tile.tsx'
 import { ReadyTicks } from './ready-ticks.tsx'
 import './pod-area.css'
@@ -14,23 +15,28 @@ import './pod-area.css'
 const nothing: readonly string[] = []
 
 /** The pods of one machine, or of the anchorage (machine ''). `box` is relative to the card that it lies on. */
-export const Hold = memo(function Hold(props: {
+export const PodArea = memo(function PodArea(props: {
   readonly machine: string
   readonly box: Rect
   readonly isGhost: boolean
 }) {
   const { machine, box } = props
   const places = useCluster((cluster) => cluster.holds.get(machine) ?? nothing)
-  const grouping = useWorkspace((workspace) => workspace.grouping)
-  const { uids, groups } = cargoOf(currentCluster(), grouping, places)
-  const { detail, boxes, bays, nameHeight } = stowCargo(box, { uids, groups })
+  const { layout, detail: cardDetail } = useCard()
+  const { grouping } = layout
+  const podList = podListOf(currentCluster(), layout, places)
+  const { uids, groups, mutedCount = 0 } = podList
+  const { detail: fitting, boxes, sections, nameHeight } = arrangePods(box, podList)
+  const detail = fitting === 'cell' || cardDetail === 'full' || cardDetail === 'names' ? fitting : 'glyph'
   return (
-    <div className="hold" style={{ left: box.x, top: box.y, width: box.width, height: box.height }}>
+    <div className="pod-area" style={{ left: box.x, top: box.y, width: box.width, height: box.height }}>
       {groups.map((group, index) => {
-        const bay = bays[index]
+        const bay = sections[index]
         const uid = uids[groups.slice(0, index).reduce((sum, { count }) => sum + count, 0)] ?? ''
         return (
-          bay && <Bay key={group.key} group={group} box={bay} nameHeight={nameHeight} grouping={grouping} uid={uid} />
+          bay && (
+            <Section key={group.key} group={group} box={bay} nameHeight={nameHeight} grouping={grouping} uid={uid} />
+          )
         )
       })}
       {uids.map((uid, place) => {
@@ -41,7 +47,7 @@ export const Hold = memo(function Hold(props: {
             uid={uid}
             machine={machine}
             box={stableBox(tile)}
-            detail={detail}
+            detail={place < mutedCount ? 'muted' : detail}
             grouping={grouping}
             isGhost={props.isGhost}
           />
@@ -50,9 +56,9 @@ export const Hold = memo(function Hold(props: {
       {detail === 'glyph' && (
         <ReadyTicks
           machine={machine}
-          hold={box}
-          uids={uids}
-          boxes={boxes}
+          area={box}
+          uids={uids.slice(mutedCount)}
+          boxes={boxes.slice(mutedCount)}
           grouping={grouping}
           isGhost={props.isGhost}
         />
@@ -62,7 +68,7 @@ export const Hold = memo(function Hold(props: {
 })
 
 /** The frame around the pods of a group, with its name. */
-function Bay(props: {
+function Section(props: {
   readonly group: Group
   readonly box: Rect
   readonly nameHeight: number
@@ -72,7 +78,7 @@ function Bay(props: {
 }) {
   const text = useText('diagram')
   const { group, box, nameHeight } = props
-  const colour = useCluster((cluster) => colourOf(cluster, props.grouping, cluster.objects.get(props.uid)) ?? 'system')
+  const color = useCluster((cluster) => colorOf(cluster, props.grouping, cluster.objects.get(props.uid)) ?? 'system')
   const isInShade = useSelection((selection) => selection.group !== undefined && selection.group !== group.key)
   return (
     <div
@@ -82,10 +88,14 @@ function Bay(props: {
         top: box.y,
         width: box.width,
         height: box.height,
-        ['--owner' as string]: `var(--owner-${colour})`,
+        ['--owner' as string]: `var(--owner-${color})`,
       }}
     >
-      {nameHeight > 0 && <span style={{ height: nameHeight }}>{group.name || text.grouping.unknown}</span>}
+      {nameHeight > 0 && (
+        <span className="card-note" style={{ height: nameHeight }}>
+          {group.name || text.grouping.unknown}
+        </span>
+      )}
     </div>
   )
 }

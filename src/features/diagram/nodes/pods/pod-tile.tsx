@@ -2,29 +2,31 @@ import { memo } from 'react'
 import type { PodLook, SandboxView } from '../../../../../workers/contract.ts'
 import { type Messages, useText } from '../../../../i18n/text.ts'
 import { currentCluster, useCluster, useObject, useSandbox } from '../../../../state/cluster-store.ts'
-import { inspectTarget, targetKey, useSelection } from '../../../../state/selection.ts'
+import { useSelection } from '../../../../state/selection.ts'
 import type { Grouping } from '../../../../state/workspace.ts'
 import { classNames } from '../../../../ui/class-names.ts'
-import { colourOf, isOutdated } from '../../layout/groups.ts'
-import type { Rect } from '../../layout/layout.ts'
+import type { Rect } from '../../layout/geometry.ts'
+import { colorOf, isOutdated } from '../../layout/groups.ts'
 import { isDimmed } from '../../layout/pod-filter.ts'
-import type { Stowage } from '../../layout/pod-grid.ts'
+import type { PodGrid } from '../../layout/pod-grid.ts'
+import { textWidth } from '../../layout/text-width.ts'
 import { tileName } from '../../layout/tile-name.ts'
+import { useSelectable } from '../use-selectable.ts'
 import { useShown } from '../use-shown.ts'
 import { PodGlyph } from './pod-glyph.tsx'
 import './pod-tile.css'
 
 /** Narrower tiles have smaller words. */
-const tightWidth = 80
+const tightWidth = 100
 
 type Look = PodLook | 'orphan'
 
-/** A pod as a container in the hold: its owner is the colour, its state the outline, the fill, a glyph and a word. */
+/** A pod as a container in the hold: its owner is the color, its state the outline, the fill, a glyph and a word. */
 export const PodTile = memo(function PodTile(props: {
   readonly uid: string
   readonly machine: string
   readonly box: Rect
-  readonly detail: Stowage['detail']
+  readonly detail: PodGrid['detail'] | 'muted'
   readonly grouping: Grouping
   /** The machine is off: what is drawn is what the API still says. */
   readonly isGhost: boolean
@@ -33,14 +35,13 @@ export const PodTile = memo(function PodTile(props: {
   const { uid, detail, grouping } = props
   const pod = useObject(uid)
   const sandbox = useSandbox(props.machine, uid)
-  const colour = useCluster((cluster) => colourOf(cluster, grouping, pod) ?? 'system')
+  const color = useCluster((cluster) => colorOf(cluster, grouping, pod) ?? 'system')
   const rootName = useCluster((cluster) => cluster.objects.get(pod?.root ?? '')?.name ?? '')
-  const key = targetKey({ type: 'object', uid })
-  const isSelected = useSelection((selection) => targetKey(selection.target) === key)
+  const selectable = useSelectable({ type: 'object', uid })
   const isInShade = useSelection(({ search, group }) => isDimmed(currentCluster(), { grouping, search, group }, uid))
-  const isKin = useSelection(({ target }) => {
+  const isSibling = useSelection(({ target }) => {
     if (target?.type !== 'object' || pod === undefined || pod.namespace === 'kube-system') return false
-    return !isSelected && currentCluster().objects.get(target.uid)?.root === pod.root
+    return target.uid !== uid && currentCluster().objects.get(target.uid)?.root === pod.root
   })
   const isOld = useCluster((cluster) => isOutdated(cluster, pod))
   const isFlying = useCluster((cluster) => cluster.flights.some((flight) => flight.uid === uid))
@@ -62,8 +63,7 @@ export const PodTile = memo(function PodTile(props: {
   return (
     <button
       type="button"
-      id={key}
-      tabIndex={-1}
+      {...selectable}
       className={classNames(
         'pod-tile',
         `look-${look}`,
@@ -71,8 +71,7 @@ export const PodTile = memo(function PodTile(props: {
         isTight && 'is-tight',
         props.isGhost && 'is-ghost',
         isOld && 'is-old',
-        isSelected && 'is-selected',
-        isKin && 'is-kin',
+        isSibling && 'is-kin',
         isInShade && 'is-dimmed',
         isFlying && 'is-flying',
       )}
@@ -81,40 +80,49 @@ export const PodTile = memo(function PodTile(props: {
         top: props.box.y,
         width: props.box.width,
         height: props.box.height,
-        ['--owner' as string]: `var(--owner-${colour})`,
+        ['--owner' as string]: `var(--owner-${color})`,
         ['--fill' as string]: `${pull ? pulled : fillOf(look, sandbox)}%`,
       }}
       aria-label={`${text.pod(name, word)}${props.isGhost ? `, ${text.ghost}` : ''}`}
       data-tooltip={`${name} · ${word}`}
-      onClick={(event) => {
-        event.stopPropagation()
-        inspectTarget({ type: 'object', uid })
-      }}
     >
       {(detail === 'word' || (detail === 'glyph' && look !== 'ready')) && <PodGlyph look={look} />}
       {(detail === 'words' || detail === 'word') && (
         <span className="pod-words">
-          <PodName parts={tileName(name, pod?.namespace ?? '', rootName, detail === 'word')} />
+          <PodName
+            width={props.box.width - 12}
+            parts={tileName(name, pod?.namespace ?? '', rootName, detail === 'word')}
+          />
           {detail === 'words' && (
             <span className="pod-state">
-              <PodGlyph look={look} />
-              <span className="pod-status">{shortWord(text, look, word, isOld, isTight)}</span>
+              <PodGlyph look={props.isGhost && look === 'ready' ? 'failed' : look} />
+              <span className="pod-status">
+                {props.isGhost && look !== 'terminating'
+                  ? text.podStopped
+                  : shortWord(text, look, word, isOld, isTight)}
+              </span>
             </span>
           )}
         </span>
       )}
-      {look === 'backoff' && (pod?.pod?.restarts ?? 0) > 0 && detail !== 'cell' && (
-        <span className="pod-restarts">{pod?.pod?.restarts}</span>
+      {look === 'backoff' && (pod?.pod?.restarts ?? 0) > 0 && detail !== 'cell' && detail !== 'muted' && (
+        <span className="pod-restarts card-label">{pod?.pod?.restarts}</span>
       )}
     </button>
   )
 })
 
-function PodName({ parts: [stem, ending] }: { readonly parts: readonly [string, string] }) {
+function PodName({
+  parts: [stem, ending],
+  width,
+}: {
+  readonly width: number
+  readonly parts: readonly [string, string]
+}) {
   return (
     <span className="pod-name">
       <span>{stem}</span>
-      <span className="pod-ending">{ending}</span>
+      {textWidth(stem + ending, 11.5) <= width && <span>{ending}</span>}
     </span>
   )
 }

@@ -3,7 +3,7 @@ import { podSigns } from '../../../../state/pod-signs.ts'
 import { useSelection } from '../../../../state/selection.ts'
 import type { Grouping } from '../../../../state/workspace.ts'
 import { classNames } from '../../../../ui/class-names.ts'
-import { centre, type Rect } from '../../layout/layout.ts'
+import { center, type Rect } from '../../layout/geometry.ts'
 import { isDimmed } from '../../layout/pod-filter.ts'
 
 /** Of the square that signs are drawn in. */
@@ -15,13 +15,13 @@ const side = 16
  */
 export function ReadyTicks(props: {
   readonly machine: string
-  readonly hold: Rect
+  readonly area: Rect
   readonly uids: readonly string[]
   readonly boxes: readonly Rect[]
   readonly grouping: Grouping
   readonly isGhost: boolean
 }) {
-  const { hold, boxes, grouping } = props
+  const { area, boxes, grouping } = props
   useCluster((cluster) => cluster.holdVersions.get(props.machine))
   const flights = useCluster((cluster) => cluster.flights)
   const search = useSelection((selection) => selection.search)
@@ -33,14 +33,14 @@ export function ReadyTicks(props: {
     const box = boxes[place]
     if (!box || cluster.objects.get(uid)?.pod?.look !== 'ready' || flights.some((flight) => flight.uid === uid))
       continue
-    const { x, y } = centre(box)
+    const { x, y } = center(box)
     const light = isDimmed(cluster, { grouping, search, group }, uid) ? 'dimmed' : 'bright'
     ticks[light] += `M${x / scale - side / 2} ${y / scale - side / 2}${podSigns.ready}`
   }
   return (
     <svg
       className={classNames('ui-glyph ready-ticks', props.isGhost && 'is-ghost')}
-      viewBox={`0 0 ${hold.width / scale} ${hold.height / scale}`}
+      viewBox={`0 0 ${area.width / scale} ${area.height / scale}`}
       aria-hidden="true"
     >
       <path d={ticks.bright} />

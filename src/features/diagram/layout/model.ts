@@ -1,0 +1,69 @@
+// The result of layout. Workers have scale 1. In a large cluster all other cards are scaled up, so that the control plane
+// keeps its size on screen while the viewport zooms out to fit the workers.
+import type { MachineRole, ObjectView } from '../../../../workers/contract.ts'
+import type { Grouping } from '../../../state/workspace.ts'
+import type { Rect, Size } from './geometry.ts'
+
+/** `architecture` leaves out API objects, external clients and counters. */
+export type View = 'cluster' | 'architecture'
+
+/** How pods are arranged within a machine. */
+export type PodMode = { readonly grouping: Grouping; readonly showsSystem: boolean }
+
+/** A card's box in diagram coordinates. Its content is drawn `scale` times its CSS size. */
+export type CardBox = Rect & { readonly scale: number }
+
+export type Machine = { readonly name: string; readonly role: MachineRole }
+
+/** The inside of a machine's card, in card coordinates. */
+export type MachineParts = Size & {
+  /** `row` spreads the parts horizontally; `column` stacks them to fit a narrow card. */
+  readonly form: 'row' | 'column'
+  readonly cards: Readonly<Record<string, Rect>>
+  readonly podArea: Rect
+  readonly nameplate?: Rect
+}
+
+export type PlacedMachine = Machine &
+  CardBox & {
+    readonly parts: MachineParts
+    /** Component boxes by name, in diagram coordinates. */
+    readonly cards: Readonly<Record<string, Rect>>
+    readonly podArea: Rect
+    /** The vertical channel beside the card that its wires enter. Cards above the control plane have none. */
+    readonly gutterX: number | undefined
+    /** The horizontal channel that connects it to other machines. */
+    readonly busY: number
+  }
+
+/** `name` is '' for nodes without a zone label. */
+export type Zone = CardBox & { readonly name: string; readonly count: number }
+
+export type Layout = PodMode & {
+  readonly view: View
+  readonly variant: 'wide' | 'narrow'
+  readonly machines: ReadonlyMap<string, PlacedMachine>
+  readonly zones: readonly Zone[]
+  /** `podArea` is in card coordinates. */
+  readonly unscheduled: (CardBox & { readonly podArea: Rect }) | undefined
+  /** Workloads and Services: stacked beside the machines, or side by side below them. */
+  readonly objects: (CardBox & { readonly isBelow: boolean }) | undefined
+  readonly workerBounds: Rect
+  readonly coastY: number
+  readonly bounds: Rect
+  /** The scale of every card that is not a worker. */
+  readonly scale: number
+  /** The zoom at which the layout fits the pane it was computed for. */
+  readonly zoom: number
+}
+
+/** One end of a wire: a component, a pod or a whole machine. */
+export type End = { readonly machine: PlacedMachine; readonly name: string; readonly box: Rect }
+
+/** The parts of the cluster store that determine where objects are drawn. */
+export type SceneSource = {
+  readonly holds: ReadonlyMap<string, readonly string[]>
+  readonly holdOf: ReadonlyMap<string, string>
+  readonly byPlural: ReadonlyMap<string, readonly string[]>
+  readonly objects: ReadonlyMap<string, Pick<ObjectView, 'name' | 'namespace' | 'root'> & Partial<ObjectView>>
+}

@@ -1,0 +1,24 @@
+import { useText } from '../../../../i18n/text.ts'
+import { useCluster } from '../../../../state/cluster-store.ts'
+import { boxStyle, type Rect } from '../../layout/geometry.ts'
+import { PodArea } from '../pods/pod-area.tsx'
+import './objects.css'
+
+/** The pods that have no node yet. */
+export function UnscheduledCard({ podArea }: { readonly podArea: Rect }) {
+  const text = useText('diagram')
+  const isEmpty = useCluster((cluster) => (cluster.holds.get('')?.length ?? 0) === 0)
+  return (
+    <>
+      <div className="object-panel is-unscheduled">
+        <strong className="card-label">{text.unscheduled}</strong>
+      </div>
+      {isEmpty && (
+        <p className="object-hint card-note" style={boxStyle(podArea)}>
+          {text.noUnscheduled}
+        </p>
+      )}
+      <PodArea machine="" box={podArea} isGhost={false} />
+    </>
+  )
+}

@@ -1,0 +1,27 @@
+import type { CSSProperties } from 'react'
+import type { NodeOutage } from '../../../../workers/contract.ts'
+import { useText } from '../../../i18n/text.ts'
+import { useShown } from './use-shown.ts'
+import './outage-plate.css'
+
+/** A failed node's real state beside the one in the API, and the time until the control plane reacts. */
+export function OutagePlate({ outage, style }: { readonly outage: NodeOutage; readonly style: CSSProperties }) {
+  const text = useText('diagram').outage
+  const { actual, reported, next } = outage
+  const seconds = useShown(next !== undefined, (nowMs) => Math.max(0, Math.ceil(((next?.atMs ?? 0) - nowMs) / 1000)))
+  return (
+    <div className="outage-plate card-label" style={style}>
+      <p>
+        {text.machine} <strong>{text.actual[actual]}</strong>
+      </p>
+      <p className={reported === 'Ready' ? 'is-ready' : undefined}>
+        {text.api} <strong>{reported}</strong>
+      </p>
+      {next && (
+        <p role="timer">
+          {text.next[next.type](`${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`)}
+        </p>
+      )}
+    </div>
+  )
+}
