@@ -8,9 +8,10 @@ const current = prefix + build
 /** Names with a hash of the content in them never change what they hold. */
 const hashed = /\/assets\/.+-[\w-]{8}\.\w+$/
 /**
- * Between two files. Keeping all of them takes seconds of the processor: little by little, and slower still while the page says
- * that it has much to draw. It never stops, since a browser allows an installation five minutes.
+ * Caching all files costs seconds of CPU, so it runs in batches, which are smaller and further apart while the page is busy.
+ * It never stops, because a browser allows an installation only five minutes.
  */
+const batchSize = { quiet: 8, busy: 2 }
 const pauseMs = { quiet: 25, busy: 300 }
 const busyForMs = 2000
 let busyUntilMs = 0
@@ -56,16 +57,22 @@ async function inOlderBuild(href) {
 
 async function fill() {
   const cache = await caches.open(current)
-  for (const file of files) {
-    const { href } = new URL(file, self.registration.scope)
-    // From a visit that was too short for all of them.
-    if (await cache.match(href)) continue
-    const kept = await inOlderBuild(href)
-    const response = kept ?? (await fetch(href, { cache: hashed.test(href) ? 'default' : 'no-cache' }))
-    if (!response.ok) throw new Error(`${response.status} ${href}`)
-    await cache.put(href, response)
-    await new Promise((resolve) => setTimeout(resolve, Date.now() < busyUntilMs ? pauseMs.busy : pauseMs.quiet))
+  const left = [...files]
+  while (left.length > 0) {
+    const load = Date.now() < busyUntilMs ? 'busy' : 'quiet'
+    await Promise.all(left.splice(0, batchSize[load]).map((file) => store(cache, file)))
+    await new Promise((resolve) => setTimeout(resolve, pauseMs[load]))
   }
+}
+
+async function store(cache, file) {
+  const { href } = new URL(file, self.registration.scope)
+  // An earlier visit may have cached part of the build.
+  if (await cache.match(href)) return
+  const kept = await inOlderBuild(href)
+  const response = kept ?? (await fetch(href, { cache: hashed.test(href) ? 'default' : 'no-cache' }))
+  if (!response.ok) throw new Error(`${response.status} ${href}`)
+  await cache.put(href, response)
 }
 
 /** Keeps this build and the one before. */
