@@ -20,7 +20,8 @@ test('Copy and the presenter work on plain http', async ({ page, context, baseUR
   await page.keyboard.press('ControlOrMeta+k')
   const search = page.getByRole('combobox')
   await search.press('ControlOrMeta+v')
-  await expect(search).toHaveValue(link)
+  // The palette keeps the first 500 characters.
+  await expect(search).toHaveValue(link.slice(0, 500))
 
   await search.fill('presenter')
   const popup = page.waitForEvent('popup')

@@ -13,7 +13,7 @@ import { syncFiles } from './features/manifest-editor/sync-files.ts'
 import { didCrashWhileOpening, markWhileOpening } from './features/sessions/crash-marker.ts'
 import { PageFailure } from './features/sessions/problem-notices.tsx'
 import { followCluster } from './state/cluster-store.ts'
-import { usePageProblems } from './state/page-problems.ts'
+import { isLoadFailure, usePageProblems } from './state/page-problems.ts'
 import { speak } from './state/wording.ts'
 import { LazyBoundary } from './ui/lazy-boundary.tsx'
 import './ui/fonts.css'
@@ -22,7 +22,9 @@ import './ui/base.css'
 
 const root = document.getElementById('root')
 if (!root) throw new Error('no #root')
-addEventListener('vite:preloadError', () => usePageProblems.setState({ isChunkMissing: true }))
+addEventListener('vite:preloadError', ({ payload }) => {
+  if (isLoadFailure(String(payload))) usePageProblems.setState({ isChunkMissing: true })
+})
 open(root).catch((error: unknown) => {
   reportError(error)
   createRoot(root).render(<PageFailure hasRun={false} />)

@@ -1,9 +1,9 @@
 import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { snapshot, startOver, stopWorker } from '../bridge/commands.ts'
+import { snapshot, stopWorker } from '../bridge/commands.ts'
 import { describeInput } from '../features/sessions/describe-input.ts'
 import { dropLastInput, lastInputOf } from '../features/sessions/drop-last-input.ts'
-import { openFresh } from '../features/sessions/open-run.ts'
+import { openFresh, retryOpening } from '../features/sessions/open-run.ts'
 import { ReloadButton, SaveButton } from '../features/sessions/problem-notices.tsx'
 import { useText } from '../i18n/text.ts'
 import { type StopReason, setConnection, useConnection } from '../state/connection.ts'
@@ -76,7 +76,7 @@ function Stopped({ why, message }: { readonly why: StopReason | undefined; reado
             {text.dropLastInput}
           </Button>
         )}
-        <Button size="small" onClick={() => void startOver(snapshot())}>
+        <Button size="small" onClick={() => void retryOpening()}>
           {text.retry}
         </Button>
         <SaveButton />

@@ -2,7 +2,7 @@
 import type { Recording } from '../../workers/contract.ts'
 import { NotARecording, readRecording } from '../bridge/read-recording.ts'
 import { takeSession } from '../features/sessions/keep-session.ts'
-import { openRun, settleOn } from '../features/sessions/open-run.ts'
+import { openRun, preserveOriginal, settleOn } from '../features/sessions/open-run.ts'
 import { loadSession } from '../features/sessions/session-store.ts'
 import { unpackRun } from '../features/share/run-link.ts'
 import { restoreFutures } from '../state/futures.ts'
@@ -25,12 +25,13 @@ export async function runOfSession(id: string, left: LeftRun): Promise<FirstRun 
     // Time has passed since it was kept: the hash is of an earlier moment then.
     recording: left.headMs > recording.untilMs ? { ...run, untilMs: left.headMs } : recording,
     settle: async (replayed) => {
+      preserveOriginal(replayed)
       // The editor has kept its files itself.
       const { file: __, ...view } = left.view === undefined ? (session?.view ?? {}) : readPageView(left.view)
       await settleOn(view)
       // It is just as it was: nothing to say, but when it is not.
       const actions = recording.inputs.length
-      if (replayed === 'different')
+      if (replayed === 'different' || replayed === 'restored' || recording.version === 1 || recording.base)
         setRunNotice({ type: 'opened', from: 'session', name, actions, replayed, previous: undefined })
     },
   }

@@ -37,6 +37,8 @@ const stableAfterMs = 60_000
 /** Slow enough for a first-time user to follow. */
 const firstSpeed: Speed = 'story'
 
+type Pace = { readonly playing: boolean; readonly speed: Speed }
+
 /** An input before the worker has given it a time. */
 export type Input = RecordedInput extends infer I ? (I extends unknown ? Omit<I, 'atMs'> : never) : never
 
@@ -61,6 +63,7 @@ export function connect(
   open: () => ClusterLink,
   follow: (frame: Frame) => void,
   onKept: (recording: Recording) => void = () => undefined,
+  initialPace: Pace = { playing: true, speed: firstSpeed },
 ): Connected {
   let link: GuardedLink
   let watchdog: Watchdog
@@ -70,7 +73,7 @@ export function connect(
   let restarts = 0
   let isLive = false
   /** Carried over to the next worker. */
-  let pace: { playing: boolean; speed: Speed } = { playing: true, speed: firstSpeed }
+  let pace = initialPace
 
   const snapshot = (): Recording => {
     if (unconfirmed.length === 0 && headMs <= kept.untilMs) return kept
@@ -112,8 +115,7 @@ export function connect(
       watchdog.feed(isLive ? 'live' : frame.booted ? 'replaying' : 'booting')
       headMs = frame.headMs
       if (isLive) pace = { playing: frame.playing, speed: frame.speed }
-      else if (recording.untilMs > 0)
-        useConnection.setState({ progress: Math.min(1, frame.headMs / (frame.goalMs || recording.untilMs)) })
+      else if (recording.untilMs > 0) useConnection.setState({ progress: progressOf(frame, recording) })
       follow(frame)
     }
     link = own
@@ -144,7 +146,7 @@ export function connect(
     if (link.isStopped()) return
     if (sent) unconfirmed = [...unconfirmed, { ...sent, atMs: headMs }]
     const covered = new Set(unconfirmed)
-    kept = await link.api.recording()
+    kept = await link.api.recording(undefined, 'recent')
     unconfirmed = unconfirmed.filter((input) => !covered.has(input))
     onKept(kept)
   }
@@ -169,6 +171,13 @@ export function connect(
       terminate()
     },
   }
+}
+
+/** Converting a format 1 run takes about as long as the replay that follows. */
+function progressOf({ converted, headMs, goalMs }: Frame, { version, untilMs }: Recording): number {
+  if (converted !== undefined) return converted / 2
+  const replayed = Math.min(1, headMs / Math.max(goalMs ?? 0, untilMs))
+  return version === 1 && headMs > 0 ? (1 + replayed) / 2 : replayed
 }
 
 /** The connection notice reports a stopped worker once, so callers that do not wait for a result need no handler. */

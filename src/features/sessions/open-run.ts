@@ -1,10 +1,10 @@
 // Replaces the current run with another. The current run is stored first, and the other is a session of its own.
-import type { Recording } from '../../../workers/contract.ts'
-import { recording, seek, startOver } from '../../bridge/commands.ts'
+import type { Recording, Replayed } from '../../../workers/contract.ts'
+import { recording, seek, snapshot, startOver } from '../../bridge/commands.ts'
 import { useConnection } from '../../state/connection.ts'
 import { forgetFutures, restoreFutures } from '../../state/futures.ts'
 import { type PageView, showPageView } from '../../state/page-view.ts'
-import { newSessionId, rememberTab, type SessionHead, setRunNotice } from '../../state/session.ts'
+import { newSessionId, rememberTab, type SessionHead, setRunNotice, useSession } from '../../state/session.ts'
 import { keepSession, takeSession } from './keep-session.ts'
 import { loadSession, type Session } from './session-store.ts'
 
@@ -27,6 +27,21 @@ export function openFresh(fresh: Recording): Promise<void> {
     switchTo('')
     await startOver(fresh)
   })
+}
+
+/** Opens the current run again after that failed or was canceled. */
+export async function retryOpening(): Promise<void> {
+  const run = snapshot()
+  const replayed = await startOver(run)
+  if (!replayed) return
+  preserveOriginal(replayed)
+  const { name } = useSession.getState()
+  setRunNotice({ type: 'opened', from: 'session', name, actions: run.inputs.length, replayed, previous: undefined })
+}
+
+/** A run that did not open whole continues as a copy, so that autosave does not replace the stored one. */
+export function preserveOriginal(replayed: Replayed): void {
+  if (replayed === 'different') takeSession(newSessionId(), useSession.getState().name)
 }
 
 /** Restores the view that a run was saved with. */
@@ -53,6 +68,7 @@ async function open(
   switchTo(name, stored)
   const replayed = await startOver(run.recording)
   if (replayed) {
+    preserveOriginal(replayed)
     await settleOn(run.view)
     setRunNotice({ type: 'opened', from, name, actions: run.recording.inputs.length, replayed, previous })
     return

@@ -1,7 +1,9 @@
 import { FolderClock, TriangleAlert, X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { useLateText } from '../../i18n/late-text.ts'
+import { useCluster } from '../../state/cluster-store.ts'
 import { type RunNotice, setRunNotice, useRunNotice } from '../../state/session.ts'
+import { timeText } from '../../state/time-text.ts'
 import { openOverlay } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
 import { classNames } from '../../ui/class-names.ts'
@@ -19,6 +21,7 @@ export function SessionNotice() {
 function Notice({ notice }: { readonly notice: RunNotice }) {
   const text = useLateText('sessions')
   const when = useWhen(notice.type === 'last' ? notice.session.savedAt : 0)
+  const historyFromMs = useCluster((cluster) => cluster.recordedFromMs)
   if (!text) return null
   switch (notice.type) {
     case 'opened': {
@@ -26,10 +29,8 @@ function Notice({ notice }: { readonly notice: RunNotice }) {
       return (
         <Strip closeLabel={text.close} isBad={replayed === 'different'}>
           <span>
-            {text.opened[notice.from](notice.name)}{' '}
-            {text.replayed[replayed === 'same' || replayed === 'different' ? replayed : 'unknown'](
-              text.actions(notice.actions),
-            )}
+            {text.opened[notice.from](notice.name)} {text.replayed[replayed](text.actions(notice.actions))}{' '}
+            {historyFromMs > 0 ? text.historyFrom(timeText(historyFromMs, 0)) : text.fullHistory}
             {previous && ` ${text.ownKept}`}
           </span>
           {previous && (

@@ -42,10 +42,14 @@ export const sessions = {
   },
   replayed: {
     same: (actions: string) => `${actions} replayed exactly as recorded.`,
+    equivalent: (actions: string) => `${actions} replayed with the same results.`,
+    restored: (actions: string) => `The results of ${actions} were restored from a checkpoint.`,
     different: (actions: string) =>
       `${actions} replayed, with different results: the run was recorded in another version of Wheelhouse.`,
     unknown: (actions: string) => `${actions} replayed.`,
   },
+  fullHistory: 'The full history is available.',
+  historyFrom: (time: string) => `The history begins at ${time}.`,
   ownKept: 'Your previous run is saved.',
   backToOwn: 'Return to it',
   unreadable: {

@@ -45,9 +45,13 @@ export const sessions: LateMessages['sessions'] = {
   },
   replayed: {
     same: (actions) => josa`${actions}를 기록된 그대로 재생했습니다.`,
+    equivalent: (actions) => josa`${actions}를 재생했고 결과가 기록과 같습니다.`,
+    restored: (actions) => `${actions}의 결과를 체크포인트에서 복구했습니다.`,
     different: (actions) => josa`${actions}를 재생했지만 다른 버전의 Wheelhouse에서 기록되어 결과가 다릅니다.`,
     unknown: (actions) => josa`${actions}를 재생했습니다.`,
   },
+  fullHistory: '타임라인 전체를 볼 수 있습니다.',
+  historyFrom: (time) => `타임라인은 ${time}부터 볼 수 있습니다.`,
   ownKept: '이전 실행 기록은 저장되어 있습니다.',
   backToOwn: '돌아가기',
   unreadable: {
