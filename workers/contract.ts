@@ -43,6 +43,8 @@ export type ClusterApi = {
   ): Promise<readonly { readonly name: string; readonly wideOnly: boolean; readonly numeric: boolean }[]>
   /** Everything known about one thing, for the inspector; undefined when it is gone and forgotten. */
   inspect(target: Target): Promise<Inspection | undefined>
+  /** A machine's files, units or processes as they are now, also while the past is shown. */
+  machineDetails(machine: string, query: MachineQuery): Promise<MachineDetails>
   /** What led to a trace record, back to what a person did or what broke. */
   why(record: number): Promise<Why>
   /** What a record says, for a sentence; undefined when it is gone. */
@@ -401,6 +403,47 @@ export type TraceLine = {
   readonly about: string
 }
 
+export type MachineQuery =
+  | { readonly type: 'path'; readonly path: string }
+  | { readonly type: 'units' }
+  | { readonly type: 'processes' }
+
+export type MachineDetails =
+  | { readonly type: 'directory'; readonly entries: readonly FileView[]; readonly omitted: number }
+  /** Binary, large and special files have no text. */
+  | { readonly type: 'file'; readonly text: string | undefined }
+  | { readonly type: 'units'; readonly units: readonly UnitView[] }
+  | { readonly type: 'processes'; readonly processes: readonly ProcessView[] }
+  | { readonly type: 'error'; readonly message: string }
+
+export type FileView = {
+  readonly name: string
+  readonly type: 'file' | 'directory' | 'symlink' | 'device'
+  readonly mode: number
+  /** `root:root`. */
+  readonly owner: string
+  readonly sizeBytes: number
+  /** Of a symlink. */
+  readonly target?: string
+}
+
+export type UnitView = {
+  readonly name: string
+  readonly description: string
+  readonly activeState: string
+  readonly subState: string
+  readonly enablement: string
+  readonly pid?: number
+}
+
+/** Listed after its parent, whose depth is one less. */
+export type ProcessView = {
+  readonly pid: number
+  readonly depth: number
+  readonly user: string
+  readonly command: string
+}
+
 /** A terminal tab, 0 to 99. Each has its own shell, which starts with its first command. Omitted means 0. */
 export type TerminalId = number
 
@@ -532,7 +575,6 @@ export type Inspection =
   | {
       readonly type: 'machine'
       readonly view: MachineView
-      readonly files: readonly string[]
       readonly recent: readonly TraceLine[]
       /** Of the node that the machine is, if there is one. */
       readonly workings?: Workings

@@ -7,6 +7,8 @@ import type {
   DocumentResult,
   Fault,
   Inspection,
+  MachineDetails,
+  MachineQuery,
   Recording,
   Replayed,
   RunOutcome,
@@ -119,6 +121,8 @@ const inTab = (terminal: TerminalId | undefined): { terminal?: TerminalId } => (
 
 export const columnsOf = (plural: string): ReturnType<ClusterApi['columnsOf']> => api().columnsOf(plural)
 export const inspect = (target: Target): Promise<Inspection | undefined> => api().inspect(target)
+export const machineDetails = (machine: string, query: MachineQuery): Promise<MachineDetails> =>
+  api().machineDetails(machine, query)
 export const why = (record: number): Promise<Why> => api().why(record)
 export const tell = (record: number): Promise<CauseStep | undefined> => api().tell(record)
 export const walkthrough = (): Promise<WalkthroughView> => api().walkthrough()

@@ -12,7 +12,18 @@ export function followTerminal(outputs: readonly TerminalOutput[], isFirstFrame:
     kept.push(output)
     for (const listener of listeners) listener(output)
   }
-  if (kept.length > maxKept * 1.2) kept = kept.slice(-maxKept)
+  if (kept.length > maxKept * 1.2) kept = [...stillRunning(kept.slice(0, -maxKept)), ...kept.slice(-maxKept)]
+}
+
+/** The `exec` events without an `exit`. They outlast old output, so that a tab knows that it is busy. */
+function stillRunning(outputs: readonly TerminalOutput[]): TerminalOutput[] {
+  const running = new Map<TerminalOutput['terminal'], TerminalOutput[]>()
+  for (const output of outputs) {
+    const { terminal, event } = output
+    if (event?.type === 'exec') running.set(terminal, [...(running.get(terminal) ?? []), output])
+    if (event?.type === 'exit') running.get(terminal)?.shift()
+  }
+  return [...running.values()].flat()
 }
 
 /** Calls `listener` with everything printed so far, and then with what follows. */

@@ -7,6 +7,7 @@ import { diagram } from './ko/diagram.ts'
 import { editor } from './ko/editor.ts'
 import { help } from './ko/help.ts'
 import { inspector } from './ko/inspector.ts'
+import { machine } from './ko/machine.ts'
 import { objects } from './ko/objects.ts'
 import { palette } from './ko/palette.ts'
 import { picture } from './ko/picture.ts'
@@ -28,6 +29,7 @@ export const ko: Messages = {
   chaos,
   diagram,
   inspector,
+  machine,
   objects,
   timeline,
 }

@@ -2,19 +2,30 @@
 import { create } from 'zustand'
 import { showPanel } from './workspace.ts'
 
-const mostWaiting = 20
+export type CommandRequest = { readonly line: string; readonly isNewTab: boolean }
 
-export const useCommandRequests = create<{ readonly waiting: readonly string[] }>(() => ({ waiting: [] }))
+const maxWaiting = 20
 
-/** Shows the terminal and runs a line in it. */
+export const useCommandRequests = create<{ readonly waiting: readonly CommandRequest[] }>(() => ({ waiting: [] }))
+
+/** Shows the terminal and runs a line on the laptop. */
 export function runInTerminal(line: string): void {
-  showPanel('bottom', 'terminal')
-  useCommandRequests.setState(({ waiting }) => ({ waiting: [...waiting, line].slice(-mostWaiting) }))
+  request({ line, isNewTab: false })
+}
+
+/** Opens a new terminal tab, and runs a line in it unless that is empty. */
+export function runInNewTab(line: string): void {
+  request({ line, isNewTab: true })
 }
 
 /** Takes what waits to be run, oldest first. */
-export function takeCommands(): readonly string[] {
+export function takeCommands(): readonly CommandRequest[] {
   const { waiting } = useCommandRequests.getState()
   if (waiting.length > 0) useCommandRequests.setState({ waiting: [] })
   return waiting
+}
+
+function request(command: CommandRequest): void {
+  showPanel('bottom', 'terminal')
+  useCommandRequests.setState(({ waiting }) => ({ waiting: [...waiting, command].slice(-maxWaiting) }))
 }

@@ -64,7 +64,6 @@ async function inspectMachine(
   return {
     type: 'machine',
     view,
-    files: machine.disk.list('/etc/'),
     recent: recent(projector, atMs, isHere),
     ...(workings ? { workings } : {}),
   }

@@ -10,6 +10,8 @@ import type {
   Fault,
   Frame,
   Inspection,
+  MachineDetails,
+  MachineQuery,
   Recording,
   Replayed,
   RunOutcome,
@@ -174,6 +176,13 @@ export class Playground implements ClusterApi {
 
   columnsOf(plural: string) {
     return columnsOf(plural, this.#running().projector)
+  }
+
+  async machineDetails(name: string, query: MachineQuery): Promise<MachineDetails> {
+    const { machineDetails } = await import('./machine-details.ts')
+    const machine = this.#running().cluster.simulation.machine(name)
+    if (!machine) throw new Error(`no such machine: ${name}`)
+    return machineDetails(machine, query)
   }
 
   async inspect(target: Target): Promise<Inspection | undefined> {

@@ -5,6 +5,9 @@ import { useCluster, useMachine } from '../../state/cluster-store.ts'
 import { inspectTarget } from '../../state/selection.ts'
 import { Badge } from '../../ui/badge.tsx'
 import { FaultButtons } from './fault-buttons.tsx'
+import { MachineFiles } from './machine/machine-files.tsx'
+import { MachineProcesses } from './machine/machine-processes.tsx'
+import { MachineUnits } from './machine/machine-units.tsx'
 import { Reference } from './object-inspection.tsx'
 import { Facts, Head, Pages, Records, Section } from './sections.tsx'
 import { useWorkingsPage } from './workings/use-workings-page.tsx'
@@ -13,6 +16,7 @@ type OfMachine = Extract<Inspection, { type: 'machine' }>
 
 export function MachineInspection({ inspection }: { readonly inspection: OfMachine }) {
   const text = useText('inspector')
+  const machineText = useText('machine')
   const view = useMachine(inspection.view.name) ?? inspection.view
   const node = useCluster((cluster) => cluster.nodes.get(view.name))
   const components = useCluster((cluster) => cluster.componentsOf.get(view.name))
@@ -64,13 +68,14 @@ export function MachineInspection({ inspection }: { readonly inspection: OfMachi
             name: 'files',
             label: text.files,
             content: () => (
-              <ul className="files">
-                {inspection.files.map((file) => (
-                  <li key={file}>{file}</li>
-                ))}
-              </ul>
+              <MachineFiles
+                machine={view.name}
+                start={node ? '/etc/kubernetes' : view.role === 'laptop' ? '/home/user' : '/'}
+              />
             ),
           },
+          { name: 'units', label: machineText.units, content: () => <MachineUnits machine={view.name} /> },
+          { name: 'processes', label: machineText.processes, content: () => <MachineProcesses machine={view.name} /> },
           { name: 'trace', label: text.trace, content: () => <Records lines={inspection.recent} /> },
         ]}
       />

@@ -12,6 +12,7 @@ import { IconButton } from '../../ui/icon-button.tsx'
 import { RecordRow } from '../../ui/record-row.tsx'
 import { Tabs } from '../../ui/tabs.tsx'
 import { highlightYaml } from './highlight-yaml.tsx'
+import { TerminalButton } from './terminal-button.tsx'
 
 export function Head(props: {
   readonly kind: string
@@ -29,6 +30,7 @@ export function Head(props: {
         <h2>{props.name}</h2>
       </div>
       {props.badge}
+      <TerminalButton />
       {record !== undefined && record > 0 && (
         <Button size="small" icon={<CircleHelp />} onClick={() => askWhy(record)}>
           {text.why}

@@ -1,6 +1,8 @@
 // What a person can do with the terminal, for the palette. Light: the terminal itself does not load here.
 import type { Action } from '../../state/action.ts'
-import { runInTerminal } from '../../state/command-request.ts'
+import { runInNewTab, runInTerminal } from '../../state/command-request.ts'
+import { useSelection } from '../../state/selection.ts'
+import { shellCommandFor } from '../../state/terminal-target.ts'
 
 const commands = [
   'kubectl get pods -A -o wide',
@@ -14,9 +16,20 @@ const commands = [
   'kubectl delete deployment web',
 ] as const
 
-export const terminalActions: readonly Action[] = commands.map((command) => ({
-  name: `run-${command}`,
-  label: () => command,
-  group: 'terminal',
-  perform: () => runInTerminal(command),
-}))
+export const terminalActions: readonly Action[] = [
+  {
+    name: 'open-terminal',
+    label: (text) => text.terminal.actionOpen,
+    keys: 't',
+    group: 'terminal',
+    perform: () => runInNewTab(shellCommandFor(useSelection.getState().target) ?? ''),
+  },
+  ...commands.map(
+    (command): Action => ({
+      name: `run-${command}`,
+      label: () => command,
+      group: 'terminal',
+      perform: () => runInTerminal(command),
+    }),
+  ),
+]

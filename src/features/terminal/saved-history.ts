@@ -14,9 +14,10 @@ export function loadHistory(): string[] {
   }
 }
 
-export function saveHistory(history: readonly string[]): void {
+/** Appends to what is stored, because every terminal tab and browser tab writes here. */
+export function appendHistory(line: string): void {
   try {
-    localStorage.setItem(key, JSON.stringify(history.filter(isLine).slice(-mostLines)))
+    localStorage.setItem(key, JSON.stringify([...loadHistory(), line].filter(isLine).slice(-mostLines)))
   } catch {
     // No storage: the history lives as long as the page.
   }

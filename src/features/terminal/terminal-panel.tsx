@@ -1,141 +1,133 @@
-import { CircleStop, Eraser, Search } from 'lucide-react'
-import { lazy, Suspense, useEffect, useRef, useState } from 'react'
+import { Tabs } from 'radix-ui'
+import { type KeyboardEvent, lazy, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useText } from '../../i18n/text.ts'
-import { runInTerminal, takeCommands, useCommandRequests } from '../../state/command-request.ts'
+import { takeCommands, useCommandRequests } from '../../state/command-request.ts'
 import { usePlayback } from '../../state/playback.ts'
-import { isMotionReduced, usePreferences } from '../../state/preferences.ts'
+import { usePreferences } from '../../state/preferences.ts'
+import { useWorkspace } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
-import { IconButton } from '../../ui/icon-button.tsx'
+import { classNames } from '../../ui/class-names.ts'
+import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
+import { TerminalBar } from './terminal-bar.tsx'
 import type { TerminalScreen } from './terminal-screen.ts'
 import { TerminalSearch } from './terminal-search.tsx'
-import { useTerminalStatus } from './terminal-status.ts'
+import { activeTab, focusTab, hostOf, type TerminalTab, useTerminal } from './terminal-store.ts'
+import { closeTab, openTab, runRequest, screenOf, selectNeighbor, startTerminals } from './terminal-tabs.ts'
+import { useMaximized } from './use-maximized.ts'
 import './terminal-panel.css'
 
-const suggestions = [
-  'kubectl get nodes',
-  'kubectl create deployment web --image=nginx --replicas=3',
-  'kubectl get pods -A',
-]
-const TerminalEditor = lazy(async () => ({ default: (await import('./terminal-editor.tsx')).TerminalEditor }))
-const interruptByte = '\x03'
-const clearByte = '\x0c'
+const TerminalEditor = lazy(async () => ({ default: (await import('./editor/terminal-editor.tsx')).TerminalEditor }))
 
-/** The laptop's shell. */
-export function TerminalPanel() {
+/** Tabs with a shell each. */
+export function TerminalPanel(): ReactNode {
   const text = useText('terminal')
-  const app = useText('app')
-  const host = useRef<HTMLDivElement>(null)
-  const [screen, setScreen] = useState<TerminalScreen>()
-  const [hasFailed, setHasFailed] = useState(false)
-  const { running, isSearching, bells, hasRun, edited } = useTerminalStatus()
-  const { isTerminalRead } = usePreferences()
-  const terminalSize = usePreferences(({ terminalSize: size, scale }) => Math.round(size * scale))
+  const tab = useTerminal(activeTab)
+  const screen = tab && screenOf(tab.id)
+  useEffect(() => {
+    // xterm measures its cells once, so the font has to be there first.
+    const font = getComputedStyle(document.documentElement).getPropertyValue('--font-code')
+    void document.fonts.load(`1em ${font}`).then(startTerminals, startTerminals)
+  }, [])
+  return tab && screen ? <Panel tab={tab} screen={screen} /> : <p className="panel-note">{text.loading}</p>
+}
+
+type Props = { readonly tab: TerminalTab; readonly screen: TerminalScreen }
+
+function Panel({ tab, screen }: Props): ReactNode {
+  const text = useText('terminal')
+  const panel = useRef<HTMLDivElement>(null)
   const isPaused = usePlayback((playback) => !playback.playing)
   const waiting = useCommandRequests((state) => state.waiting)
-
+  // The dock is too low for a file, so editors open maximized until the user restores one.
+  const [maximized, setMaximized] = useState({ shell: false, editor: true })
+  const isMaximized = maximized.shell || (tab.file !== undefined && maximized.editor)
+  useMaximized(panel, isMaximized)
   useEffect(() => {
-    let detach: (() => void) | undefined
-    let isGone = false
-    const load = async () => {
-      const { terminalScreen } = await import('./terminal-screen.ts')
-      // The font must be there before the cells are measured.
-      await document.fonts.ready
-      if (isGone || host.current === null) return
-      const loaded = terminalScreen()
-      loaded.setFontSize(terminalSizeNow())
-      detach = loaded.attach(host.current)
-      setScreen(loaded)
+    if (waiting.length > 0) for (const request of takeCommands()) runRequest(request)
+  }, [waiting])
+  useEffect(
+    () =>
+      // Make way for a panel that the user asks for.
+      useWorkspace.subscribe(({ phone }, before) => {
+        if (phone !== before.phone && phone !== 'terminal') setMaximized((sizes) => ({ ...sizes, shell: false }))
+      }),
+    [],
+  )
+  const toggleSize = (): void => {
+    setMaximized(tab.file ? { shell: false, editor: !isMaximized } : { ...maximized, shell: !isMaximized })
+    focusTab(tab.id)
+  }
+  const onShortcut = (event: KeyboardEvent): void => {
+    const shortcuts: Readonly<Record<string, () => unknown>> = {
+      KeyN: openTab,
+      KeyW: () => closeTab(tab.id),
+      KeyM: toggleSize,
+      ArrowLeft: () => selectNeighbor(-1),
+      ArrowRight: () => selectNeighbor(1),
     }
-    load().catch(() => {
-      if (!isGone) setHasFailed(true)
-    })
-    return () => {
-      isGone = true
-      detach?.()
-    }
-  }, [])
-  useEffect(() => screen?.setLabel(text.input, text.tooMuchOutput), [screen, text])
-  useEffect(() => screen?.setFontSize(terminalSize), [screen, terminalSize])
-  useEffect(() => screen?.setScreenReader(isTerminalRead), [screen, isTerminalRead])
-  useEffect(() => {
-    if (screen === undefined || waiting.length === 0) return
-    for (const line of takeCommands()) typeOut(screen, line)
-    screen.focus()
-  }, [screen, waiting])
-
+    const perform = event.altKey && event.shiftKey && !event.ctrlKey && shortcuts[event.code]
+    if (!perform) return
+    event.preventDefault()
+    event.stopPropagation()
+    perform()
+  }
   return (
-    <div className="terminal-panel" data-running={running}>
-      {!hasRun && (
-        <div className="terminal-welcome">
-          <span>{text.welcome}</span>
-          {suggestions.map((command) => (
-            <Button
-              key={command}
-              size="small"
-              className="terminal-try"
-              aria-label={text.tryIt(command)}
-              onClick={() => runInTerminal(command)}
-            >
-              <code>{command}</code>
-            </Button>
-          ))}
-        </div>
-      )}
-      <div className="terminal-body">
-        <div className="terminal-host" ref={host} data-typing />
-        {bells > 0 && <span key={bells} className="terminal-bell" aria-hidden="true" />}
-        {screen === undefined && <p className="panel-note">{hasFailed ? text.loadFailed : text.loading}</p>}
-        <div className="terminal-tools">
-          {running !== '' && (
-            <IconButton
-              size="small"
-              label={text.interrupt}
-              icon={<CircleStop />}
-              onClick={() => screen?.session.type(interruptByte)}
-            />
-          )}
-          <IconButton
-            size="small"
-            label={text.search}
-            keys="Ctrl Shift F"
-            icon={<Search />}
-            onClick={() => useTerminalStatus.setState({ isSearching: true })}
-          />
-          <IconButton
-            size="small"
-            label={text.clear}
-            keys="Ctrl L"
-            icon={<Eraser />}
-            onClick={() => screen?.session.type(clearByte)}
-          />
-        </div>
-        {edited !== undefined && screen !== undefined && (
-          <Suspense>
-            <TerminalEditor
-              key={edited.path}
-              request={edited}
-              reply={(answer) => screen.session.answerEditor(answer)}
-            />
-          </Suspense>
-        )}
-        {isSearching && screen !== undefined && <TerminalSearch screen={screen} closeLabel={app.close} />}
-      </div>
-      {running !== '' && isPaused && (
+    <Tabs.Root
+      ref={panel}
+      className={classNames('terminal-panel', isMaximized && 'is-maximized')}
+      data-running={tab.running}
+      value={String(tab.id)}
+      onValueChange={(id) => useTerminal.setState({ selectedId: Number(id) })}
+      onKeyDownCapture={onShortcut}
+    >
+      <TerminalBar active={tab} isMaximized={isMaximized} onToggleSize={toggleSize} />
+      <Body tab={tab} screen={screen} />
+      {tab.running !== '' && isPaused && (
         <p className="terminal-paused" role="status">
           {text.paused}
         </p>
       )}
-      <KeyRow label={text.keys} type={(bytes) => screen?.session.type(bytes)} focus={() => screen?.focus()} />
+      {!tab.file && <KeyRow screen={screen} />}
       <p className="sr-only" role="status">
-        {running === '' ? '' : text.running(running)}
+        {tab.running === '' ? '' : text.running(tab.running.slice(0, 200))}
       </p>
-    </div>
+    </Tabs.Root>
+  )
+}
+
+function Body({ tab: { id, file, running }, screen }: Props): ReactNode {
+  const text = useText('terminal')
+  const host = useRef<HTMLDivElement>(null)
+  const { isSearching, bells, focusRequests } = useTerminal()
+  const isTerminalRead = usePreferences((preferences) => preferences.isTerminalRead)
+  const fontSize = usePreferences(({ terminalSize, scale }) => Math.round(terminalSize * scale))
+  const handledRequests = useRef(focusRequests)
+  useLayoutEffect(() => screen.setFontSize(fontSize), [screen, fontSize])
+  useLayoutEffect(() => (host.current ? screen.attach(host.current) : undefined), [screen])
+  useEffect(() => screen.setLabel(text.input, text.tooMuchOutput), [screen, text])
+  useEffect(() => screen.setScreenReader(isTerminalRead), [screen, isTerminalRead])
+  useLayoutEffect(() => {
+    if (handledRequests.current !== focusRequests && !file) screen.focus()
+    handledRequests.current = focusRequests
+  }, [screen, file, focusRequests])
+  return (
+    <Tabs.Content value={String(id)} className="terminal-body" tabIndex={-1}>
+      <div className="terminal-host" ref={host} data-typing />
+      {bells > 0 && <span key={bells} className="terminal-bell" aria-hidden="true" />}
+      {file && (
+        <LazyBoundary key={id} onError={() => file.quit(1)}>
+          <TerminalEditor file={file} host={hostOf({ running })} />
+        </LazyBoundary>
+      )}
+      {isSearching && <TerminalSearch screen={screen} closeLabel={text.searchClose} />}
+    </Tabs.Content>
   )
 }
 
 const keys = [
   ['Tab', '\t'],
-  ['Ctrl C', interruptByte],
+  ['Ctrl C', '\x03'],
+  ['Ctrl D', '\x04'],
   ['↑', '\x1b[A'],
   ['↓', '\x1b[B'],
   ['←', '\x1b[D'],
@@ -143,16 +135,16 @@ const keys = [
 ] as const
 
 /** Keys that a touch keyboard lacks; shown on touch screens. */
-function KeyRow(props: { readonly label: string; readonly type: (bytes: string) => void; readonly focus: () => void }) {
+function KeyRow({ screen }: Pick<Props, 'screen'>): ReactNode {
   return (
     <fieldset className="terminal-keys">
-      <legend className="sr-only">{props.label}</legend>
+      <legend className="sr-only">{useText('terminal').keys}</legend>
       {keys.map(([name, bytes]) => (
         <Button
           key={name}
           onClick={() => {
-            props.type(bytes)
-            props.focus()
+            screen.session.type(bytes)
+            screen.focus()
           }}
         >
           {name}
@@ -160,28 +152,4 @@ function KeyRow(props: { readonly label: string; readonly type: (bytes: string) 
       ))}
     </fieldset>
   )
-}
-
-/** Types a line as a quick person would, so that it is seen, and runs it. */
-function typeOut(screen: TerminalScreen, line: string): void {
-  const { session } = screen
-  if (isMotionReduced() || !session.isEmpty || line.length > 120) {
-    session.run(line)
-    return
-  }
-  const characters = [...line]
-  const step = () => {
-    const next = characters.shift()
-    if (next === undefined) session.type('\r')
-    else {
-      session.type(next)
-      setTimeout(step, 14)
-    }
-  }
-  step()
-}
-
-function terminalSizeNow(): number {
-  const { terminalSize, scale } = usePreferences.getState()
-  return Math.round(terminalSize * scale)
 }

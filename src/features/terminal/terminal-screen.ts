@@ -1,19 +1,18 @@
-// The terminal itself: xterm with a session behind it. There is one for the page; it keeps its lines and what runs in it
-// while the panel is closed. Loaded when the terminal is first shown.
+// The screen of one terminal tab: xterm with a session behind it.
 import { FitAddon } from '@xterm/addon-fit'
 import { SearchAddon } from '@xterm/addon-search'
 import { Unicode11Addon } from '@xterm/addon-unicode11'
 import { WebLinksAddon } from '@xterm/addon-web-links'
 import { type ITheme, Terminal } from '@xterm/xterm'
 import '@xterm/xterm/css/xterm.css'
+import type { TerminalId } from '../../../workers/contract.ts'
 import { complete, exec, input, interrupt } from '../../bridge/commands.ts'
-import { onTerminalOutput } from '../../bridge/terminal-output.ts'
-import { useConnection } from '../../state/connection.ts'
 import { isMotionReduced } from '../../state/preferences.ts'
 import { followTheme } from '../../ui/token-colours.ts'
-import { loadHistory, saveHistory } from './saved-history.ts'
+import { completeRemotely } from './remote-completion.ts'
+import { appendHistory, loadHistory } from './saved-history.ts'
 import { TerminalSession } from './terminal-session.ts'
-import { useTerminalStatus } from './terminal-status.ts'
+import { focusTab, updateTab, useTerminal } from './terminal-store.ts'
 
 export type TerminalScreen = {
   readonly session: TerminalSession
@@ -26,20 +25,14 @@ export type TerminalScreen = {
   /** Looks for text; false: not found. */
   find(text: string, direction: 'next' | 'previous'): boolean
   endFind(): void
+  dispose(): void
 }
 
 /** Tables need room: on a screen narrower than the first they get the second, and are looked at by moving sideways. */
 const narrowColumns = 80
 const tableColumns = 110
 
-let screen: TerminalScreen | undefined
-
-export function terminalScreen(): TerminalScreen {
-  screen ??= createScreen()
-  return screen
-}
-
-function createScreen(): TerminalScreen {
+export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScreen {
   const terminal = new Terminal({
     fontFamily: getComputedStyle(document.documentElement).getPropertyValue('--font-code'),
     lineHeight: 1.25,
@@ -61,31 +54,42 @@ function createScreen(): TerminalScreen {
       write: (bytes) => terminal.write(bytes),
       columns: () => terminal.cols,
       clear: () => terminal.write('\x1b[H\x1b[2J\x1b[3J'),
-      bell: () => useTerminalStatus.setState(({ bells }) => ({ bells: bells + 1 })),
+      bell: () => useTerminal.setState(({ bells }) => ({ bells: bells + 1 })),
     },
-    { exec, interrupt, input, complete },
+    {
+      exec: (line) => exec(line, id),
+      interrupt: () => interrupt(id),
+      input: (text) => input(text, id),
+      complete: (line, cursor, prompt) =>
+        prompt === undefined ? complete(line, cursor, id) : completeRemotely(prompt, line, cursor, id),
+    },
     loadHistory(),
     {
-      onRunning: (running) =>
-        useTerminalStatus.setState(running === undefined ? { running: '' } : { running, hasRun: true }),
-      onEdit: (edited) => {
-        useTerminalStatus.setState({ edited })
-        if (edited === undefined && document.activeElement?.closest('.terminal-editor')) terminal.focus()
+      onRunning: (running) => updateTab(id, running === undefined ? { running: '' } : { running, hasShell: true }),
+      onEdit: (file) => {
+        updateTab(id, { file })
+        const { activeElement } = document
+        const hadFocus =
+          document.hasFocus() && (activeElement === document.body || activeElement?.closest('.terminal-editor'))
+        if (!file && holder.isConnected && hadFocus) focusTab(id)
       },
-      onHistory: saveHistory,
+      onHistory: appendHistory,
+      onExit,
     },
   )
   const holder = document.createElement('div')
   holder.className = 'terminal-holder'
-  let isOpen = false
+  let stopFollowingTheme: (() => void) | undefined
 
   terminal.onData((data) => session.type(data))
-  terminal.onResize(() => session.resized())
+  terminal.onResize(() => session.draw())
   terminal.attachCustomKeyEventHandler((event) => handlesKey(event, terminal, session))
-  followOutput(session, terminal)
+  // Bracketed paste distinguishes pasted text from typed text.
+  terminal.write('\x1b[?2004h')
+  session.draw()
   const fitIn = () => {
-    const size = fit.proposeDimensions()
-    if (size === undefined || holder.clientHeight === 0) return
+    const size = holder.clientHeight === 0 ? undefined : fit.proposeDimensions()
+    if (size === undefined) return
     terminal.resize(size.cols < narrowColumns ? tableColumns : size.cols, size.rows)
   }
   const resizing = new ResizeObserver(fitIn)
@@ -95,16 +99,12 @@ function createScreen(): TerminalScreen {
     session,
     attach(host) {
       host.append(holder)
-      if (!isOpen) {
-        isOpen = true
+      if (!stopFollowingTheme) {
         terminal.open(holder)
-        followTheme((_, colour) => {
+        stopFollowingTheme = followTheme((_, colour) => {
           terminal.options.theme = themeOf(colour)
         })
         fitIn()
-        // Bracketed paste: what is pasted can be told from what is typed.
-        terminal.write('\x1b[?2004h')
-        session.start()
       }
       resizing.observe(host)
       requestAnimationFrame(fitIn)
@@ -128,29 +128,16 @@ function createScreen(): TerminalScreen {
     },
     focus: () => terminal.focus(),
     find: (text, direction) => (direction === 'next' ? search.findNext(text) : search.findPrevious(text)),
+    dispose() {
+      stopFollowingTheme?.()
+      holder.remove()
+      terminal.dispose()
+    },
     endFind() {
       search.clearDecorations()
       terminal.clearSelection()
     },
   }
-}
-
-/** Output of a run that is being brought back has been on the screen before. */
-function followOutput(session: TerminalSession, terminal: Terminal): void {
-  let isBringingBack = false
-  useConnection.subscribe(({ connection }, before) => {
-    if (connection.phase === before.connection.phase) return
-    isBringingBack = connection.phase === 'restarting'
-    if (isBringingBack) session.reset()
-    if (connection.phase === 'starting') {
-      terminal.reset()
-      terminal.write('\x1b[?2004h')
-      session.startOver()
-    }
-  })
-  onTerminalOutput(({ text }) => {
-    if (!isBringingBack) session.output(text)
-  })
 }
 
 /** What the terminal leaves to the browser: leaving by Tab, copying a selection, pasting. */
@@ -163,7 +150,7 @@ function handlesKey(event: KeyboardEvent, terminal: Terminal, session: TerminalS
   if (key === 'v') return false
   if (key === 'c' && (event.shiftKey || terminal.hasSelection())) return false
   if (key === 'f' && event.shiftKey) {
-    if (event.type === 'keydown') useTerminalStatus.setState({ isSearching: true })
+    if (event.type === 'keydown') useTerminal.setState({ isSearching: true })
     event.preventDefault()
     return false
   }

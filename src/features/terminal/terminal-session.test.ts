@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
+import type { EditedFile } from './edited-file.ts'
 import { type SessionEvents, TerminalSession } from './terminal-session.ts'
 
-type Running = { readonly line: string; end(code?: number): Promise<void> }
+type Running = { readonly line: string; fail(error: Error): void; end(code?: number): Promise<void> }
 
 /** What a terminal of 80 columns shows after these bytes, row by row. */
 function screenOf(bytes: string): string {
@@ -31,7 +32,7 @@ function setup(history: readonly string[] = [], candidates: Record<string, strin
   const ran: Running[] = []
   const inputs: string[] = []
   let interrupts = 0
-  const session = new TerminalSession(
+  const session: TerminalSession = new TerminalSession(
     {
       write: (bytes) => {
         written += bytes
@@ -46,15 +47,9 @@ function setup(history: readonly string[] = [], candidates: Record<string, strin
     },
     {
       exec: (line) =>
-        new Promise((resolve) => {
-          ran.push({
-            line,
-            end: async (code = 0) => {
-              resolve(code)
-              await Promise.resolve()
-              await Promise.resolve()
-            },
-          })
+        new Promise((_, fail) => {
+          session.follow({ type: 'exec', line })
+          ran.push({ line, fail, end: async (code = 0) => session.follow({ type: 'exit', code }) })
         }),
       interrupt: async () => {
         interrupts++
@@ -70,7 +65,7 @@ function setup(history: readonly string[] = [], candidates: Record<string, strin
     history,
     events,
   )
-  session.start()
+  session.draw()
   return {
     session,
     ran,
@@ -143,7 +138,7 @@ it('lines of a run that is shown anew are not run again', async () => {
   const t = setup()
   t.session.type('cat\rread by cat\r')
   await t.ran[0]?.end()
-  t.session.startOver()
+  t.session.reset()
   t.session.output('\x1b]777;unread;"kubectl delete pod web\\n"\x07')
   expect(t.ran).toHaveLength(1)
 })
@@ -220,13 +215,24 @@ it('a cluster started anew gives the prompt back, and the late answer changes no
   t.session.reset()
   expect(t.session.running).toBeUndefined()
   t.session.type('echo hi\r')
-  await t.ran[0]?.end()
+  t.ran[0]?.fail(new Error('stopped'))
+  await settle()
   expect(t.session.running).toBe('echo hi')
 })
 
 it('an editor hands its file over, and gets what was done with it, until it ends', async () => {
+  let file: EditedFile | undefined
   const edits: (string | undefined)[] = []
-  const { session, ran, inputs, shown } = setup([], {}, { onEdit: (request) => edits.push(request?.path) })
+  const { session, ran, inputs, shown } = setup(
+    [],
+    {},
+    {
+      onEdit: (opened) => {
+        file ??= opened
+        edits.push(opened?.path)
+      },
+    },
+  )
   const request = '\x1b]777;edit;00ff;{"editor":"vi","path":"a.yaml","text":"a\\nb\\n","isNew":false}\x07'
   session.output(request)
   expect(edits).toEqual([])
@@ -235,13 +241,51 @@ it('an editor hands its file over, and gets what was done with it, until it ends
   expect(edits).toEqual(['a.yaml'])
   expect(shown()).toContain('before')
   expect(shown()).not.toContain('777')
-  session.answerEditor({ save: 'c\n' })
+  void file?.write('c\n', 'a.yaml', false)
   expect(edits).toEqual(['a.yaml'])
-  session.answerEditor({ quit: true })
+  file?.quit()
   expect(edits).toEqual(['a.yaml', undefined])
   session.type('kubectl apply -f a.yaml\r')
-  expect(inputs).toEqual(['{"save":"c\\n"}\n', '{"quit":true}\n'])
+  expect(inputs).toEqual(['{"save":"c\\n","path":"a.yaml"}\n', '{"quit":true}\n'])
   await ran[0]?.end()
   await settle()
   expect(session.running).toBe('kubectl apply -f a.yaml')
+})
+
+it('a rejected command shows the reason and returns to the prompt', async () => {
+  const t = setup()
+  t.session.type('cat\r')
+  t.ran[0]?.fail(new Error('too long'))
+  await settle()
+  expect(t.shown()).toBe(`${prompt} cat\ntoo long\n${prompt}`)
+})
+
+it('a replay ends inside ssh, where the line can be edited and recalled', () => {
+  const t = setup()
+  t.session.follow({ type: 'exec', line: 'ssh a #\x1b[2J' })
+  t.session.output('root@a:~# ')
+  t.session.follow({ type: 'stdin', text: 'true\n' })
+  t.session.output('root@a:~# ')
+  t.session.type('s\x01l\r')
+  t.session.follow({ type: 'stdin', text: 'ls\n' })
+  t.session.output('root@a:~# ')
+  t.session.type('\x1b[A -l\r\x04')
+  expect(t.inputs).toEqual(['ls\n', 'ls -l\n', '\x04'])
+  expect(t.shown()).toBe(`${prompt} ssh a #^[[2J\nroot@a:~# true\nroot@a:~# ls\nroot@a:~# ls -l\n`)
+})
+
+it('commands pasted into a remote shell wait for its prompts', () => {
+  const t = setup()
+  t.session.type('ssh a\r')
+  t.session.output('# ')
+  t.session.type('\x1b[200~cat <<E\nx\nE\nls\n\x1b[201~')
+  expect(t.inputs).toEqual(['cat <<E\nx\nE\n'])
+  for (const text of ['> ', '> ', 'x\n# ']) t.session.output(text)
+  expect(t.shown()).toBe(`${prompt} ssh a\n# cat <<E\nx\nE\nx\n# ls\n`)
+})
+
+it('the prompt shows the working directory', () => {
+  const t = setup()
+  t.session.output('\x1b]777;cwd;"/tmp"\x07')
+  expect(t.shown()).toBe('user@laptop:/tmp$')
 })

@@ -1,429 +1,356 @@
-// One shell on the laptop as a person sees it: a prompt, the line being typed, what runs, what it prints. It knows no DOM
-// and no xterm: it writes bytes to a screen and asks a shell to run, complete and interrupt.
-import { textWidth } from './character-width.ts'
-import { type EditRequest, takeEditRequest } from './edit-request.ts'
+// One terminal tab as the user sees it: the prompt, the line being typed, and what runs. It knows neither the DOM nor xterm.
+// What runs follows from the shell's events, so a replay rebuilds a session, even in the middle of ssh or vi.
+import type { Completion, TerminalEvent } from '../../../workers/contract.ts'
+import { EditedFile } from './edited-file.ts'
 import { type Key, readKeys } from './keys.ts'
-import { editLine, emptyLine, insert, type LineState } from './line-editor.ts'
-import { drawPrompt, erasePrompt, leavePrompt, type PromptView } from './prompt-layout.ts'
+import { LineDisplay, type Prompt, plainPrompt, type Screen } from './line-display.ts'
+import { editLine, emptyLine, type LineState } from './line-editor.ts'
 import { goesOn, joinLines, takeCommands } from './shell-input.ts'
-import { takeUnread } from './unread-input.ts'
-import { visibleOutput } from './visible-output.ts'
-
-export type Screen = {
-  write(bytes: string): void
-  columns(): number
-  clear(): void
-  bell(): void
-}
+import { type EditRequest, parseShellOutput } from './shell-messages.ts'
 
 export type Shell = {
-  exec(line: string): Promise<number>
+  exec(line: string): Promise<unknown>
   interrupt(): Promise<void>
   input(text: string): Promise<void>
-  complete(
-    line: string,
-    cursor: number,
-  ): Promise<{ from: number; candidates: readonly { text: string; hint: string }[] }>
+  /** `remotePrompt` is set when another shell than the laptop's reads the line. */
+  complete(line: string, cursor: number, remotePrompt: string | undefined): Promise<Completion>
 }
 
 export type SessionEvents = {
-  /** A command begins (its line) or has ended (undefined). */
+  /** A command has started (its line) or ended (undefined). */
   onRunning?(line: string | undefined): void
-  /** An editor hands over a file to be edited, or has ended (undefined). */
-  onEdit?(request: EditRequest | undefined): void
-  /** The history has grown. */
-  onHistory?(history: readonly string[]): void
+  /** An editor has opened or closed (undefined). */
+  onEdit?(file: EditedFile | undefined): void
+  /** A line was added to the history. */
+  onHistory?(line: string): void
+  /** `exit` or Ctrl-D at the laptop's prompt. Returns whether that closed the tab. */
+  onExit?(): boolean
 }
 
-const historyLimit = 500
-const candidateLimit = 200
-/** Output a second beyond which nobody reads; the rest is dropped and said so. */
-const outputLimit = 200_000
+/** A line sent to the shell. It is confirmed by its `exec` event. */
+type Command = { readonly line: string; isConfirmed: boolean }
+
+const maxHistory = 500
+const shellPrompt = /[$#>] $/
+const endOfInput = '\x04'
 
 export class TerminalSession {
   readonly #screen: Screen
+  readonly #display: LineDisplay
   readonly #shell: Shell
   readonly #events: SessionEvents
   #history: string[]
   #line: LineState
-  /** Rows already entered of a command that goes on. */
+  /** The rows already entered of a command that continues. */
   #before = ''
-  #drawn: PromptView | undefined
-  #running: string | undefined
-  /** What is typed while a program runs: its next line of standard input. */
-  #typedAhead = ''
+  /** The running command, then those queued in the shell. */
+  #commands: Command[] = []
+  /** Pasted or typed-ahead commands. Each runs at the next prompt. */
   #waiting: string[] = []
-  /** An editor that was left reads no more, though it may take a moment to end. */
-  #hasLeftEditor = false
-  /** Since the last note about lines that were not read: only then such a note is news. */
+  /** Kept until the next prompt after it closes, because an editor that is exiting would swallow input. */
+  #file: EditedFile | undefined
+  /** Input that is on the screen already, and whose `stdin` event is still to come. */
+  #echoed: string[] = []
+  /** Output that would repeat what is on the screen: a remote shell's ^C and continuation prompts. */
+  #redundantOutput = ''
+  /** Unread lines run only if the user typed them, not when they are replayed. */
   #hasSentInput = false
-  #atLineStart = true
-  #completing = 0
+  #completionId = 0
   #lastWasTab = false
   #exitCode = 0
+  #directory = '~'
 
   constructor(screen: Screen, shell: Shell, history: readonly string[], events: SessionEvents = {}) {
     this.#screen = screen
+    this.#display = new LineDisplay(screen)
     this.#shell = shell
     this.#events = events
-    this.#history = history.slice(-historyLimit)
+    this.#history = history.slice(-maxHistory)
     this.#line = emptyLine(this.#history)
   }
 
-  start(): void {
-    this.#draw()
-  }
-
   get running(): string | undefined {
-    return this.#running
+    return this.#commands[0]?.line
   }
 
+  /** Whether nothing is typed at a shell's prompt. */
   get isEmpty(): boolean {
-    return this.#line.text === '' && this.#before === '' && this.#running === undefined
+    return this.#line.text === '' && this.#before === '' && this.#isAtPrompt
+  }
+
+  /** Whether a program is waiting for the user: an editor, or a shell on another machine. */
+  get isInteractive(): boolean {
+    return this.running !== undefined && (this.#isAtPrompt || this.#file?.isOpen === true)
+  }
+
+  /** At the laptop's prompt, or at that of a shell behind ssh, sudo or kubectl exec. */
+  get #isAtPrompt(): boolean {
+    return this.running === undefined || shellPrompt.test(this.#display.tail)
   }
 
   /** Bytes from the keyboard or the clipboard. */
   type(data: string): void {
-    for (const key of readKeys(data)) {
-      if (this.#running !== undefined) this.#typeToProgram(key)
-      else this.#typeToPrompt(key)
-    }
+    for (const key of readKeys(data))
+      if (!this.#file?.isOpen || (key.type === 'press' && key.name === 'interrupt')) this.#press(key)
   }
 
-  /** Runs a line as if it had been typed. What is being typed is kept for the next prompt. */
+  /** Runs a line at the next prompt. What is being typed is kept. */
   run(line: string): void {
-    if (this.#running !== undefined) {
-      this.#waiting.push(line)
-      return
-    }
-    this.#typedAhead = this.#line.text
-    this.#line = { ...emptyLine(this.#history), text: line, cursor: line.length }
-    this.#draw()
-    this.#submit()
+    this.#waiting.push(line)
+    this.#advance()
   }
 
-  /** What programs printed. It stands above the prompt if there is one. */
-  output(all: string): void {
-    const { rest, unread } = takeUnread(all)
-    const { rest: text, request } = takeEditRequest(rest)
-    if (request !== undefined && this.#running !== undefined) {
-      this.#events.onEdit?.(request)
-      this.#hasLeftEditor = false
+  output(output: string): void {
+    for (const message of parseShellOutput(output)) {
+      if (message.type === 'text') this.#print(message.text)
+      else if (message.type === 'edit') this.#edit(message.request)
+      else if (message.type === 'written') this.#file?.onWritten(message.error)
+      else if (message.type === 'cwd') this.#directory = message.directory
+      else if (this.#hasSentInput) {
+        this.#hasSentInput = false
+        this.#waiting.push(...message.lines)
+      }
     }
-    if (text !== '') this.#print(text)
-    this.#takeBack(unread)
+    this.#advance()
+  }
+
+  /** Follows the shell. Input that did not come from this keyboard, as in a replay, is shown as if typed. */
+  follow(event: TerminalEvent): void {
+    if (event.type === 'exec') this.#confirm(event.line)
+    else if (event.type === 'exit' && this.#commands[0]?.isConfirmed) this.#finish(this.#commands[0], event.code)
+    else if (event.type === 'stdin') {
+      if (this.#echoed[0] === event.text) this.#echoed.shift()
+      else if (this.#file?.isOpen) this.#file.replay(event.text)
+      else if (event.text !== endOfInput) this.#display.print(event.text)
+    }
+  }
+
+  /** Clears the screen for a new worker. What is being typed is kept. */
+  reset(): void {
+    this.#commands = []
+    this.#waiting = []
+    this.#echoed = []
+    this.#hasSentInput = false
+    this.#directory = '~'
+    this.#exitCode = 0
+    this.#dropEditor()
+    this.#events.onRunning?.(undefined)
+    this.#display.endOutput()
+    this.#display.clear()
+    this.draw()
+  }
+
+  draw(text: string = this.#line.text, cursor: number = this.#line.cursor): void {
+    if (this.running === undefined) this.#display.endOutput()
+    this.#display.draw(text, cursor, this.#prompt())
   }
 
   #print(text: string): void {
-    const drawn = this.#drawn
-    if (drawn !== undefined) {
-      this.#screen.write(erasePrompt(drawn, this.#screen.columns()))
-      this.#drawn = undefined
+    const redundant = this.#redundantOutput
+    const skipped = redundant.startsWith(text) ? text.length : text.startsWith(redundant) ? redundant.length : 0
+    this.#redundantOutput = skipped > 0 ? redundant.slice(skipped) : ''
+    this.#display.print(text.slice(skipped))
+    if (this.#isAtPrompt) this.#dropEditor()
+  }
+
+  #edit(request: EditRequest): void {
+    if (this.running === undefined) return
+    const show = (): void => {
+      if (this.#file === file) this.#events.onEdit?.(file.isOpen ? file : undefined)
     }
-    const bounded = text.length > outputLimit ? `${text.slice(0, outputLimit)}\n…\n` : text
-    this.#screen.write(visibleOutput(bounded))
-    this.#atLineStart = bounded.endsWith('\n')
-    if (drawn !== undefined) this.#draw()
+    const file: EditedFile = new EditedFile(request, (line) => this.#send(line), show)
+    this.#file?.onEnd?.()
+    this.#file = file
+    this.#display.endOutput()
+    show()
   }
 
-  /** Runs what a program was given and did not read. The note may come after the prompt, and again when all is shown anew. */
-  #takeBack(lines: readonly string[]): void {
-    if (lines.length === 0 || !this.#hasSentInput) return
-    this.#hasSentInput = false
-    this.#waiting.push(...lines)
-    if (this.#running === undefined) this.run(this.#waiting.shift() ?? '')
+  #dropEditor(): void {
+    if (this.#file?.isOpen) this.#events.onEdit?.(undefined)
+    this.#file?.onEnd?.()
+    this.#file = undefined
   }
 
-  /** What a person did with a file that was handed over. */
-  answerEditor(answer: { readonly save?: string; readonly quit?: boolean }): void {
-    if (this.#running === undefined) return
-    if (answer.quit) {
-      this.#events.onEdit?.(undefined)
-      this.#hasLeftEditor = true
+  #press(key: Key): void {
+    if (key.type !== 'press' || key.name !== 'tab') {
+      this.#lastWasTab = false
+      this.#completionId++
     }
-    void this.#shell.input(`${JSON.stringify(answer)}\n`).catch(() => undefined)
+    if (key.type === 'paste') this.#paste(key.text)
+    else {
+      const { state, effect } = editLine(this.#line, key, this.#history)
+      this.#line = state
+      if (effect === 'submit') {
+        this.#line = emptyLine(this.#history)
+        this.#submit(state.text)
+      } else if (effect === 'interrupt') this.#interrupt()
+      else if (effect === 'clear') this.#display.clear()
+      else if (effect === 'complete' && this.#isAtPrompt) void this.#complete()
+      else if (effect === 'leave' && this.running !== undefined) this.#sendOrReport(endOfInput)
+      else if (effect !== 'none' && !(effect === 'leave' && this.#events.onExit?.())) this.#screen.bell()
+    }
+    this.#advance()
   }
 
-  /** The cluster was started anew: nothing runs any more. */
-  reset(): void {
-    if (this.#running === undefined) return
-    this.#finish(this.#running, 130)
+  #paste(pasted: string): void {
+    const { text, cursor } = this.#line
+    const clean = pasted.replaceAll('\t', '    ').replace(/[^\P{Cc}\n]/gu, '')
+    const lines = (text.slice(0, cursor) + clean).split('\n')
+    let rest = lines.at(-1) ?? ''
+    if (lines.length > 1 && !this.#isAtPrompt) this.#submit(lines.slice(0, -1).join('\n'))
+    else if (lines.length > 1) {
+      const taken = takeCommands(this.#before === '' ? lines : [...this.#before.split('\n'), ...lines])
+      this.#before = ''
+      this.#waiting = this.#waiting.concat(taken.commands)
+      rest = taken.rest
+    }
+    this.#line = { ...emptyLine(this.#history), text: rest + text.slice(cursor), cursor: rest.length }
   }
 
-  /** Another run has begun on an empty screen. */
-  startOver(): void {
-    this.#running = undefined
-    this.#drawn = undefined
+  #interrupt(): void {
+    this.#commit(`${this.#line.text}^C`)
+    this.#line = emptyLine(this.#history)
     this.#before = ''
     this.#waiting = []
-    this.#hasSentInput = false
-    this.#typedAhead = ''
-    this.#atLineStart = true
-    this.#events.onEdit?.(undefined)
-    this.#events.onRunning?.(undefined)
-    this.#next()
+    if (this.running === undefined) return
+    this.#redundantOutput = '^C\n'
+    this.#shell.interrupt().catch((error: Error) => this.output(`${error.message}\n`))
   }
 
-  resized(): void {
-    if (this.#drawn !== undefined) this.#draw()
+  #commit(text: string): void {
+    this.draw(text, text.length)
+    this.#display.commit()
   }
 
-  #typeToPrompt(key: Key): void {
-    const completing = key.type === 'press' && key.name === 'tab' && this.#line.search === undefined
-    if (!completing) {
-      this.#lastWasTab = false
-      this.#completing++
-    }
-    if (key.type === 'paste') {
-      this.#paste(key.text)
-      return
-    }
-    const { state, effect } = editLine(this.#line, key, this.#history)
-    this.#line = state
-    switch (effect) {
-      case 'none':
-        this.#draw()
-        break
-      case 'bell':
-        this.#screen.bell()
-        break
-      case 'submit':
-        this.#draw()
-        this.#submit()
-        break
-      case 'interrupt':
-        this.#abandonLine()
-        break
-      case 'clear':
-        this.#drawn = undefined
-        this.#screen.clear()
-        this.#draw()
-        break
-      case 'leave':
-        this.#screen.bell()
-        break
-      case 'complete':
-        void this.#complete()
-        break
-    }
+  #submit(text: string): void {
+    if (this.#file) this.#waiting.push(text)
+    else if (this.#isAtPrompt && this.#before === '' && text.trim() === 'clear') {
+      this.#remember(text)
+      this.#display.clear()
+    } else if (this.running === undefined) this.#submitToShell(text)
+    else this.#submitToProgram(text)
   }
 
-  #paste(text: string): void {
-    const clean = text.replaceAll('\t', '    ').replace(/[^\P{Cc}\n]/gu, '')
-    const lines = clean.split('\n')
-    if (lines.length === 1 || this.#line.search !== undefined) {
-      this.#line = insert(this.#line, clean.replaceAll('\n', ' '))
-      this.#draw()
-      return
+  #submitToProgram(text: string): void {
+    if (this.#isAtPrompt) {
+      this.#remember(text)
+      this.#redundantOutput = '> '.repeat(text.split('\n').length - 1)
     }
-    const { text: typed, cursor } = this.#line
-    lines[0] = typed.slice(0, cursor) + lines[0]
-    lines[lines.length - 1] += typed.slice(cursor)
-    const { commands, rest } = takeCommands(this.#before === '' ? lines : [...this.#before.split('\n'), ...lines])
-    this.#before = ''
-    const next = rest.split('\n')
-    const [first, ...others] = commands
-    if (first === undefined) {
-      this.#before = next.slice(0, -1).join('\n')
-      this.#line = { ...emptyLine(this.#history), text: next.at(-1) ?? '', cursor: next.at(-1)?.length ?? 0 }
-      this.#draw()
-      return
-    }
-    this.#waiting.push(...others)
-    this.#typedAhead = rest
-    this.#line = { ...emptyLine(this.#history), text: first, cursor: first.length }
-    this.#draw()
-    this.#submit()
+    const { tail } = this.#display
+    this.#commit(text)
+    this.#hasSentInput = true
+    this.#sendOrReport(`${text}\n`, tail)
   }
 
-  #abandonLine(): void {
-    const drawn = this.#drawn
-    this.#line = { ...this.#line, cursor: this.#line.text.length }
-    this.#draw()
-    this.#screen.write('^C')
-    if (drawn !== undefined) this.#screen.write('\r\n')
-    this.#drawn = undefined
-    this.#before = ''
-    this.#line = emptyLine(this.#history)
-    this.#draw()
-  }
-
-  #submit(): void {
-    const whole = this.#before === '' ? this.#line.text : `${this.#before}\n${this.#line.text}`
-    const drawn = this.#drawn
-    if (drawn !== undefined) this.#screen.write(leavePrompt(drawn, this.#screen.columns()))
-    this.#drawn = undefined
-    this.#atLineStart = true
-    if (goesOn(whole)) {
-      this.#before = whole
-      this.#line = emptyLine(this.#history)
-      this.#draw()
-      return
-    }
-    this.#before = ''
+  #submitToShell(text: string): void {
+    this.#commit(text)
+    const whole = this.#before === '' ? text : `${this.#before}\n${text}`
+    this.#before = goesOn(whole) ? whole : ''
+    if (this.#before !== '' || whole.trim() === '') return
     this.#remember(whole)
-    this.#line = emptyLine(this.#history)
-    const command = joinLines(whole)
-    if (command.trim() === '') {
-      this.#next()
-      return
-    }
-    if (/^\s*clear\s*$/.test(command)) {
-      this.#screen.clear()
-      this.#next()
-      return
-    }
-    void this.#exec(command)
-  }
-
-  async #exec(command: string): Promise<void> {
-    this.#running = command
-    this.#events.onRunning?.(command)
-    try {
-      this.#finish(command, await this.#shell.exec(command))
-    } catch (error) {
-      this.output(`${error instanceof Error ? error.message : String(error)}\n`)
+    if (/^\s*(exit|logout)\s*$/.test(whole) && this.#events.onExit?.()) return
+    const command: Command = { line: joinLines(whole), isConfirmed: false }
+    this.#commands.push(command)
+    this.#events.onRunning?.(command.line)
+    this.#shell.exec(command.line).catch((error: Error) => {
+      if (!this.#commands.includes(command)) return
+      this.#display.print(`${error.message}\n`)
       this.#finish(command, 1)
+    })
+  }
+
+  async #send(text: string): Promise<void> {
+    this.#echoed.push(text)
+    try {
+      await this.#shell.input(text)
+    } catch (error) {
+      this.#echoed = this.#echoed.filter((other) => other !== text)
+      throw error
     }
   }
 
-  #finish(command: string, exitCode: number): void {
-    // A reset has come before the answer: there is a prompt already.
-    if (this.#running !== command) return
-    this.#exitCode = exitCode
-    this.#running = undefined
-    this.#hasLeftEditor = false
-    this.#events.onEdit?.(undefined)
-    this.#events.onRunning?.(undefined)
-    this.#next()
+  /** A program that never got the line does not prompt again, so `prompt` is repeated after the error. */
+  #sendOrReport(text: string, prompt = ''): void {
+    this.#send(text).catch((error: Error) => this.output(`${error.message}\n${prompt}`))
   }
 
-  /** The next prompt, with what was typed meanwhile; or the next of several pasted commands. */
-  #next(): void {
-    const waiting = this.#waiting.shift()
-    if (waiting !== undefined) {
-      this.#line = { ...emptyLine(this.#history), text: waiting, cursor: waiting.length }
-      this.#draw()
-      this.#submit()
+  #confirm(line: string): void {
+    const own = this.#commands.find((command) => !command.isConfirmed)
+    if (own?.line === line) {
+      own.isConfirmed = true
       return
     }
-    const ahead = this.#typedAhead.split('\n')
-    this.#typedAhead = ''
-    this.#before = ahead.slice(0, -1).join('\n')
-    const text = ahead.at(-1) ?? ''
-    this.#line = { ...emptyLine(this.#history), text, cursor: text.length }
-    this.#draw()
+    this.#display.echo(this.#laptopPrompt(), line)
+    this.#commands.splice(own ? this.#commands.indexOf(own) : this.#commands.length, 0, { line, isConfirmed: true })
+    this.#events.onRunning?.(this.running)
   }
 
-  #typeToProgram(key: Key): void {
-    if (key.type !== 'press') {
-      this.#typedAhead += key.text
-      this.#screen.write(visibleOutput(key.text))
-      this.#atLineStart = false
-    } else if (key.name === 'interrupt') {
-      this.#screen.write('^C\r\n')
-      this.#atLineStart = true
-      this.#typedAhead = ''
-      this.#waiting = []
-      void this.#shell.interrupt().catch(() => undefined)
-    } else if (key.name === 'enter') {
-      const text = this.#typedAhead
-      this.#typedAhead = ''
-      this.#screen.write('\r\n')
-      this.#atLineStart = true
-      if (this.#hasLeftEditor) this.#waiting.push(text)
-      else {
-        this.#hasSentInput = true
-        void this.#shell.input(`${text}\n`).catch(() => undefined)
-      }
-    } else if (key.name === 'backspace' && this.#typedAhead !== '') {
-      const last = [...this.#typedAhead].at(-1) ?? ''
-      this.#typedAhead = this.#typedAhead.slice(0, -last.length)
-      const cells = textWidth(last)
-      this.#screen.write('\b'.repeat(cells) + ' '.repeat(cells) + '\b'.repeat(cells))
-    }
+  #finish(command: Command, exitCode: number): void {
+    this.#commands = this.#commands.filter((other) => other !== command)
+    this.#exitCode = exitCode
+    this.#redundantOutput = ''
+    this.#dropEditor()
+    this.#events.onRunning?.(this.running)
+    this.#advance()
+  }
+
+  /** Runs waiting commands while there is a prompt, then shows the line being typed. */
+  #advance(): void {
+    while (this.#waiting.length > 0 && this.#isAtPrompt && !this.#file) this.#submit(this.#waiting.shift() ?? '')
+    this.draw()
   }
 
   async #complete(): Promise<void> {
     const { text, cursor } = this.#line
-    const asked = ++this.#completing
-    const again = this.#lastWasTab
+    const id = ++this.#completionId
+    const isSecondTab = this.#lastWasTab
     this.#lastWasTab = true
     const { from, candidates } = await this.#shell
-      .complete(text, cursor)
+      .complete(text, cursor, this.running === undefined ? undefined : this.#display.tail)
       .catch(() => ({ from: cursor, candidates: [] }))
-    // Something else was typed before the answer came.
-    if (asked !== this.#completing || this.#running !== undefined || this.#line.text !== text) return
+    // The user has typed on.
+    if (id !== this.#completionId || !this.#isAtPrompt) return
     const words = candidates.map((candidate) => candidate.text)
     const typed = text.slice(from, cursor)
-    const [only] = words
-    if (only === undefined) {
-      this.#screen.bell()
-      return
-    }
-    const common = words.reduce(commonStart)
-    const filled = words.length === 1 ? `${only}${/[\s/=:]$/.test(only) ? '' : ' '}` : common
-    if (filled.length > typed.length && filled.startsWith(typed)) {
+    const common = words.reduce(commonPrefix, words[0] ?? '')
+    const filled = words.length === 1 && !/[\s/=:]$/.test(common) ? `${common} ` : common
+    if (filled.length > typed.length && filled.startsWith(typed))
       this.#line = {
         ...this.#line,
         text: text.slice(0, from) + filled + text.slice(cursor),
         cursor: from + filled.length,
       }
-      this.#draw()
-    } else if (again && words.length > 1) {
-      this.#listCandidates(words)
-    } else {
-      this.#screen.bell()
-    }
-  }
-
-  #listCandidates(words: readonly string[]): void {
-    const drawn = this.#drawn
-    if (drawn !== undefined) this.#screen.write(leavePrompt(drawn, this.#screen.columns()))
-    this.#drawn = undefined
-    const shown = words.slice(0, candidateLimit).map((word) => visibleOutput(word))
-    const cell = Math.max(...shown.map(textWidth)) + 2
-    const perRow = Math.max(1, Math.floor(this.#screen.columns() / cell))
-    const rows = Math.ceil(shown.length / perRow)
-    for (let row = 0; row < rows; row++) {
-      const line = Array.from({ length: perRow }, (_, column) => shown[column * rows + row] ?? '')
-      const text = line.map((word) => word + ' '.repeat(cell - textWidth(word))).join('')
-      this.#screen.write(`${text.trimEnd()}\r\n`)
-    }
-    if (words.length > shown.length) this.#screen.write(`… ${words.length - shown.length}\r\n`)
-    this.#draw()
+    else if (isSecondTab && words.length > 1) this.#display.list(words)
+    else this.#screen.bell()
+    this.draw()
   }
 
   #remember(line: string): void {
     if (line.trim() === '' || line.startsWith(' ') || this.#history.at(-1) === line) return
-    this.#history = [...this.#history, line].slice(-historyLimit)
-    this.#events.onHistory?.(this.#history)
+    this.#history = [...this.#history, line].slice(-maxHistory)
+    this.#line = { ...this.#line, at: this.#history.length }
+    this.#events.onHistory?.(line)
   }
 
-  #draw(): void {
-    if (!this.#atLineStart) {
-      this.#screen.write('\r\n')
-      this.#atLineStart = true
-    }
-    const columns = this.#screen.columns()
-    const view: PromptView = { ...this.#prompt(), text: this.#line.text, cursor: this.#line.cursor }
-    this.#screen.write(drawPrompt(this.#drawn, view, columns))
-    this.#drawn = view
-  }
-
-  #prompt(): { prompt: string; promptWidth: number } {
+  /** Undefined while a program runs: it prints its own. */
+  #prompt(): Prompt | undefined {
     const { search } = this.#line
-    if (search !== undefined) {
-      const plain = `(${search.failed ? 'failed ' : ''}reverse-i-search)\`${visibleOutput(search.query)}': `
-      return { prompt: plain, promptWidth: textWidth(plain) }
+    if (search) return plainPrompt(`(${search.failed ? 'failed ' : ''}reverse-i-search)\`${search.query}': `)
+    if (this.running !== undefined) return undefined
+    return this.#before === '' ? this.#laptopPrompt() : plainPrompt('> ')
+  }
+
+  #laptopPrompt(): Prompt {
+    const { prompt: directory, promptWidth } = plainPrompt(this.#directory)
+    const color = this.#exitCode === 0 ? '\x1b[34m' : '\x1b[31m'
+    return {
+      prompt: `\x1b[1;32muser@laptop\x1b[0m:${color}${directory}\x1b[0m$ `,
+      promptWidth: 'user@laptop:$ '.length + promptWidth,
     }
-    if (this.#before !== '') return { prompt: '> ', promptWidth: 2 }
-    const mark = this.#exitCode === 0 ? '\x1b[34m' : '\x1b[31m'
-    return { prompt: `\x1b[1;32muser@laptop\x1b[0m:${mark}~\x1b[0m$ `, promptWidth: 'user@laptop:~$ '.length }
   }
 }
 
-function commonStart(a: string, b: string): string {
+function commonPrefix(a: string, b: string): string {
   let length = 0
   while (length < a.length && a[length] === b[length]) length++
   return a.slice(0, length)

@@ -1,0 +1,27 @@
+import { useEffect, useState } from 'react'
+import type { MachineDetails, MachineQuery } from '../../../../workers/contract.ts'
+import { machineDetails } from '../../../bridge/commands.ts'
+
+const refreshMs = 700
+
+/** Polls a machine. Undefined until the first response to this query. */
+export function useMachineDetails(machine: string, type: MachineQuery['type'], path = '/'): MachineDetails | undefined {
+  const key = `${machine} ${type} ${path}`
+  const [response, setResponse] = useState<{ readonly key: string; readonly details: MachineDetails }>()
+  useEffect(() => {
+    let isCurrent = true
+    const poll = async (): Promise<void> => {
+      if (!isCurrent) return
+      const details = await machineDetails(machine, type === 'path' ? { type, path } : { type }).catch(
+        ({ message }: Error): MachineDetails => ({ type: 'error', message }),
+      )
+      if (isCurrent) setResponse({ key, details })
+      setTimeout(() => void poll(), refreshMs)
+    }
+    void poll()
+    return () => {
+      isCurrent = false
+    }
+  }, [key, machine, type, path])
+  return response?.key === key ? response.details : undefined
+}

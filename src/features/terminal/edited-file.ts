@@ -1,0 +1,71 @@
+// The page's side of a running vi or nano: the file as it is on the simulated disk, and the commands that write it.
+import { type EditRequest, parseJson } from './shell-messages.ts'
+
+type Command = { readonly save?: string; readonly path?: string; readonly quit?: boolean; readonly code?: number }
+type Write = { readonly command: Command; readonly done?: (error: string | undefined) => void }
+
+export class EditedFile {
+  readonly request: EditRequest
+  readonly #send: (line: string) => Promise<void>
+  readonly #onChange: () => void
+  #writes: Write[] = []
+  path: string
+  savedText: string
+  /** False as soon as the user quits, so that the next keys go to the shell. True again if the last write fails. */
+  isOpen = true
+  /** Called when the editor's process is gone. */
+  onEnd: (() => void) | undefined
+
+  constructor(request: EditRequest, send: (line: string) => Promise<void>, onChange: () => void) {
+    this.request = request
+    this.path = request.path
+    this.savedText = request.text
+    this.#send = send
+    this.#onChange = onChange
+  }
+
+  /** Resolves with the reason if the write failed. */
+  write(text: string, path: string, quit: boolean): Promise<string | undefined> {
+    return new Promise((done) => this.#issue({ command: { save: text, path, ...(quit && { quit }) }, done }))
+  }
+
+  quit(code = 0): void {
+    this.#issue({ command: { quit: true, ...(code !== 0 && { code }) } })
+  }
+
+  /** Follows a recorded command during a replay. */
+  replay(line: string): void {
+    const { save, path, quit } = (parseJson(line) ?? {}) as Record<string, unknown>
+    if (typeof save === 'string' && typeof path === 'string') this.#writes.push({ command: { save, path } })
+    else if (typeof save === 'string') this.savedText = save
+    if (quit === true) this.#setOpen(false)
+  }
+
+  onWritten(error: string | undefined): void {
+    const write = this.#writes[0]
+    if (write) this.#settle(write, error)
+  }
+
+  #issue(write: Write): void {
+    if (write.command.save !== undefined) this.#writes.push(write)
+    if (write.command.quit) this.#setOpen(false)
+    this.#send(`${JSON.stringify(write.command)}\n`).catch((error: Error) => this.#settle(write, error.message))
+  }
+
+  #settle(write: Write, error: string | undefined): void {
+    const { save = '', path = '' } = write.command
+    this.#writes = this.#writes.filter((other) => other !== write)
+    if (error !== undefined) this.#setOpen(true)
+    // Saving under another name renames the buffer in nano. Vim writes a copy.
+    else if (path === this.path || this.path === '' || this.request.editor === 'nano') {
+      this.path = path
+      this.savedText = save
+    }
+    write.done?.(error)
+  }
+
+  #setOpen(isOpen: boolean): void {
+    this.isOpen = isOpen
+    this.#onChange()
+  }
+}

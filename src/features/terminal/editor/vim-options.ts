@@ -1,0 +1,34 @@
+import type { BufferOptions } from './editor-buffer.ts'
+
+const abbreviations: ReadonlyMap<string, keyof BufferOptions> = new Map([
+  ['nu', 'number'],
+  ['ai', 'autoindent'],
+  ['et', 'expandtab'],
+  ['ts', 'tabstop'],
+  ['sw', 'shiftwidth'],
+  ['sts', 'softtabstop'],
+])
+const maxWidth = 64
+
+type SetResult = { readonly change: Partial<BufferOptions> } | { readonly message: string; readonly isError: boolean }
+
+/** Evaluates one argument of `:set`: `nu`, `nonu`, `nu!`, `ts=2` or `ts?`. */
+export function evaluateSet(argument: string, options: BufferOptions): SetResult {
+  const [, negation, given = '', suffix] = /^(no)?([a-z]+)([!?]|=.*)?$/.exec(argument) ?? []
+  const name = abbreviations.get(given) ?? given
+  if (!Object.hasOwn(options, name))
+    return {
+      message: `"${argument}" is not supported. Supported options: ${Object.keys(options).join(', ')}`,
+      isError: true,
+    }
+  const value = options[name as keyof BufferOptions]
+  const invalid: SetResult = { message: `E474: Invalid argument: ${argument}`, isError: true }
+  if (typeof value === 'boolean') {
+    if (suffix === '?') return { message: `${value ? '' : 'no'}${name}`, isError: false }
+    return suffix?.startsWith('=') ? invalid : { change: { [name]: suffix === '!' ? !value : !negation } }
+  }
+  if (negation) return invalid
+  if (suffix === undefined || suffix === '?') return { message: `${name}=${value}`, isError: false }
+  const width = Number(/^=(\d+)$/.exec(suffix)?.[1])
+  return width >= (name === 'tabstop' ? 1 : 0) && width <= maxWidth ? { change: { [name]: width } } : invalid
+}

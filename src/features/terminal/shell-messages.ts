@@ -1,0 +1,57 @@
+// The shell talks to the page in private escape sequences (OSC 777). It escapes them in all other output.
+
+/** A file that vi or nano hands to the editor pane. */
+export type EditRequest = {
+  /** The name that the editor was called by. */
+  readonly editor: string
+  /** Empty for a buffer without a name. */
+  readonly path: string
+  readonly text: string
+  readonly isNew: boolean
+  /** From `vi +12 FILE`. */
+  readonly line?: number
+}
+
+export type ShellMessage =
+  | { readonly type: 'text'; readonly text: string }
+  | { readonly type: 'edit'; readonly request: EditRequest }
+  /** The result of the editor's oldest unanswered write. */
+  | { readonly type: 'written'; readonly error: string | undefined }
+  /** Lines that were typed while a program ran, and that it did not read. */
+  | { readonly type: 'unread'; readonly lines: readonly string[] }
+  | { readonly type: 'cwd'; readonly directory: string }
+
+const [start, end] = ['\x1b', '\x07']
+const sequence = new RegExp(`${start}\\]777;(\\w+);(?:[0-9a-f]+;)?([^${end}]*)${end}`, 'g')
+
+export function* parseShellOutput(output: string): Generator<ShellMessage> {
+  let offset = 0
+  for (const { 0: whole, 1: type = '', 2: json = '', index } of output.matchAll(sequence)) {
+    if (index > offset) yield { type: 'text', text: output.slice(offset, index) }
+    yield parseMessage(type, json) ?? { type: 'text', text: whole }
+    offset = index + whole.length
+  }
+  if (offset < output.length) yield { type: 'text', text: output.slice(offset) }
+}
+
+function parseMessage(type: string, json: string): ShellMessage | undefined {
+  const value = parseJson(json)
+  if (typeof value === 'string') {
+    if (type === 'cwd') return { type, directory: value }
+    if (type === 'unread') return { type, lines: value.replace(/\n$/, '').split('\n') }
+  }
+  if (type !== 'edit') return undefined
+  const { editor, path, text, isNew, line, written, error } = (value ?? {}) as Record<string, unknown>
+  if (typeof written === 'string') return { type: 'written', error: typeof error === 'string' ? error : undefined }
+  if (typeof editor !== 'string' || typeof path !== 'string' || typeof text !== 'string') return undefined
+  return { type, request: { editor, path, text, isNew: isNew === true, ...(typeof line === 'number' && { line }) } }
+}
+
+/** Undefined for invalid JSON. */
+export function parseJson(json: string): unknown {
+  try {
+    return JSON.parse(json)
+  } catch {
+    return undefined
+  }
+}

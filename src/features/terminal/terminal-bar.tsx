@@ -1,0 +1,101 @@
+import { CircleStop, Eraser, Maximize2, Minimize2, Plus, Search, X } from 'lucide-react'
+import { Tabs } from 'radix-ui'
+import { type ReactNode, useEffect, useRef } from 'react'
+import { useText } from '../../i18n/text.ts'
+import { runInTerminal } from '../../state/command-request.ts'
+import { Button } from '../../ui/button.tsx'
+import { IconButton } from '../../ui/icon-button.tsx'
+import { focusTab, hostOf, type TerminalTab, useTerminal } from './terminal-store.ts'
+import { closeTab, openTab, screenOf } from './terminal-tabs.ts'
+
+const suggestions = [
+  'kubectl get nodes',
+  'kubectl create deployment web --image=nginx --replicas=3',
+  'kubectl get pods -A',
+]
+
+type Props = { readonly active: TerminalTab; readonly isMaximized: boolean; readonly onToggleSize: () => void }
+
+/** The row of tabs, first commands to try, and the tools of the active tab. */
+export function TerminalBar({ active, isMaximized, onToggleSize }: Props): ReactNode {
+  const text = useText('terminal')
+  const tabs = useTerminal((state) => state.tabs)
+  const list = useRef<HTMLDivElement>(null)
+  const index = tabs.indexOf(active)
+  useEffect(() => {
+    const tab = list.current?.children[index]
+    if (tab instanceof HTMLElement) list.current?.scrollTo({ left: tab.offsetLeft - 40 })
+  }, [index])
+  const type = (bytes: string): void => {
+    screenOf(active.id)?.session.type(bytes)
+    focusTab(active.id)
+  }
+  return (
+    <div className="terminal-bar">
+      <Tabs.List ref={list} className="terminal-tabs" aria-label={text.tabs}>
+        {tabs.map((tab, i) => (
+          <Tabs.Trigger
+            key={tab.id}
+            value={String(tab.id)}
+            data-tooltip={tab.running.slice(0, 120) || undefined}
+            onClick={() => focusTab(tab.id)}
+            onAuxClick={(event) => event.button === 1 && closeTab(tab.id)}
+            onKeyDown={(event) => event.key === 'Delete' && closeTab(tab.id)}
+          >
+            {i + 1}: {hostOf(tab)}
+          </Tabs.Trigger>
+        ))}
+      </Tabs.List>
+      <IconButton size="small" label={text.newTab} keys="Alt Shift N" icon={<Plus />} onClick={openTab} />
+      {(tabs.length > 1 || active.running !== '') && (
+        <IconButton
+          size="small"
+          label={text.closeTab}
+          keys="Alt Shift W"
+          icon={<X />}
+          onClick={() => closeTab(active.id)}
+        />
+      )}
+      <div className="terminal-welcome">
+        {!tabs.some((tab) => tab.hasShell) && (
+          <>
+            <span>{text.welcome}</span>
+            {suggestions.map((command) => (
+              <Button
+                key={command}
+                size="small"
+                className="terminal-try"
+                aria-label={text.tryIt(command)}
+                onClick={() => runInTerminal(command)}
+              >
+                <code>{command}</code>
+              </Button>
+            ))}
+          </>
+        )}
+      </div>
+      {!active.file && (
+        <>
+          {active.running !== '' && (
+            <IconButton size="small" label={text.interrupt} icon={<CircleStop />} onClick={() => type('\x03')} />
+          )}
+          <IconButton
+            size="small"
+            label={text.search}
+            keys="Ctrl Shift F"
+            icon={<Search />}
+            onClick={() => useTerminal.setState({ isSearching: true })}
+          />
+          <IconButton size="small" label={text.clear} keys="Ctrl L" icon={<Eraser />} onClick={() => type('\x0c')} />
+        </>
+      )}
+      <IconButton
+        size="small"
+        label={isMaximized ? text.restore : text.maximize}
+        keys="Alt Shift M"
+        icon={isMaximized ? <Minimize2 /> : <Maximize2 />}
+        onClick={onToggleSize}
+      />
+    </div>
+  )
+}

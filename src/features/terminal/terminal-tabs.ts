@@ -1,0 +1,114 @@
+// Opens and closes tabs, and routes the shells' output to them. Tabs keep their screens while the panel is hidden.
+import type { TerminalId, TerminalOutput } from '../../../workers/contract.ts'
+import { closeTerminal } from '../../bridge/commands.ts'
+import { onTerminalOutput } from '../../bridge/terminal-output.ts'
+import { currentText } from '../../i18n/text.ts'
+import type { CommandRequest } from '../../state/command-request.ts'
+import { useConnection } from '../../state/connection.ts'
+import { usePageProblems } from '../../state/page-problems.ts'
+import { createScreen, type TerminalScreen } from './terminal-screen.ts'
+import { activeTab, focusTab, hostOf, type TerminalTab, useTerminal } from './terminal-store.ts'
+
+/** Terminals with higher ids run scripts, such as the walkthroughs', and get no tab. */
+const maxVisibleId = 89
+const maxTabs = 12
+const screens = new Map<TerminalId, TerminalScreen>()
+/** Closed here, but the worker has not confirmed it: their last output must not reopen them. */
+const closing = new Set<TerminalId>()
+
+/** Creates the tabs of the current run, the first time it is called. */
+export function startTerminals(): void {
+  if (screens.size > 0) return
+  addTab(0)
+  useConnection.subscribe(({ connection }, before) => {
+    if (connection === before.connection || (connection.phase !== 'starting' && connection.phase !== 'restarting'))
+      return
+    for (const { session } of screens.values()) session.reset()
+  })
+  onTerminalOutput(route)
+}
+
+export function screenOf(id: TerminalId): TerminalScreen | undefined {
+  return screens.get(id)
+}
+
+export function openTab(): TerminalId | undefined {
+  if (screens.size >= maxTabs) {
+    usePageProblems.setState({ rejection: currentText().terminal.tooManyTabs(maxTabs) })
+    return undefined
+  }
+  const id = freeId()
+  addTab(id)
+  focusTab(id)
+  return id
+}
+
+/** Ends the tab's shell. The last tab is replaced by a new one. */
+export function closeTab(id: TerminalId): void {
+  if (useTerminal.getState().tabs.some((tab) => tab.id === id && tab.hasShell)) {
+    closing.add(id)
+    closeTerminal(id).catch(() => closing.delete(id))
+  }
+  removeTab(id)
+  focusTab(activeTab()?.id ?? 0)
+}
+
+export function selectNeighbor(offset: 1 | -1): void {
+  const { tabs } = useTerminal.getState()
+  const next = tabs.at((tabs.findIndex(({ id }) => id === activeTab()?.id) + offset) % tabs.length)
+  if (next) focusTab(next.id)
+}
+
+/** Runs a command for another part of the page, always from the laptop's shell. */
+export function runRequest({ line, isNewTab }: CommandRequest): void {
+  const free = isNewTab
+    ? undefined
+    : [activeTab(), ...useTerminal.getState().tabs].find((tab) => tab && !isOccupied(tab))
+  const id = free?.id ?? openTab()
+  if (id === undefined) return
+  focusTab(id)
+  if (line !== '') screens.get(id)?.session.run(line)
+}
+
+/** Whether a command queued in this tab would wait until the user ends something. */
+function isOccupied(tab: TerminalTab): boolean {
+  const isEndless = /^watch |\s(-w|--watch|--follow|port-forward|proxy)\b|\b(logs|tail)\s(.*\s)?-f\b/.test(tab.running)
+  return isEndless || hostOf(tab) !== 'laptop' || screens.get(tab.id)?.session.isInteractive === true
+}
+
+function route({ terminal: id = 0, text, event }: TerminalOutput): void {
+  if (event?.type === 'close') {
+    closing.delete(id)
+    removeTab(id)
+  } else if (!closing.has(id)) {
+    const screen = screens.get(id) ?? (event?.type === 'exec' && id <= maxVisibleId ? addTab(id) : undefined)
+    if (event) screen?.session.follow(event)
+    else screen?.session.output(text)
+  }
+}
+
+function addTab(id: TerminalId): TerminalScreen {
+  const screen = createScreen(id, () => {
+    if (screens.size === 1) return false
+    // After the key that asked for it has been handled.
+    queueMicrotask(() => closeTab(id))
+    return true
+  })
+  screens.set(id, screen)
+  useTerminal.setState(({ tabs }) => ({ tabs: [...tabs, { id, running: '', file: undefined, hasShell: false }] }))
+  return screen
+}
+
+function removeTab(id: TerminalId): void {
+  if (!screens.has(id)) return
+  if (screens.size === 1) addTab(freeId())
+  screens.get(id)?.dispose()
+  screens.delete(id)
+  useTerminal.setState(({ tabs }) => ({ tabs: tabs.filter((tab) => tab.id !== id) }))
+}
+
+function freeId(): TerminalId {
+  let id = 0
+  while (screens.has(id) || closing.has(id)) id++
+  return id
+}

@@ -1,0 +1,28 @@
+import { type RefObject, useLayoutEffect } from 'react'
+
+/** Lays an element over the page's main area, or over the whole widget, and makes what it covers inert. */
+export function useMaximized(ref: RefObject<HTMLElement | null>, isMaximized: boolean): void {
+  useLayoutEffect(() => {
+    const element = ref.current
+    if (!element || !isMaximized) return
+    const area = element.closest('.app-main') ?? document.body
+    const place = (): void => {
+      const { top, bottom } = area === document.body ? { top: 0, bottom: innerHeight } : area.getBoundingClientRect()
+      const zoom = element.currentCSSZoom ?? 1
+      element.style.inset = `${top / zoom}px 0 ${(innerHeight - bottom) / zoom}px`
+    }
+    const covered: Element[] = []
+    for (let inner = element; inner !== area && inner.parentElement; inner = inner.parentElement)
+      for (const sibling of inner.parentElement.children)
+        if (sibling !== inner && !sibling.matches('.notice, [inert]')) covered.push(sibling)
+    for (const sibling of covered) sibling.setAttribute('inert', '')
+    place()
+    const observer = new ResizeObserver(place)
+    observer.observe(area)
+    return () => {
+      observer.disconnect()
+      element.style.inset = ''
+      for (const sibling of covered) sibling.removeAttribute('inert')
+    }
+  }, [ref, isMaximized])
+}
