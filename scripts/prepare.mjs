@@ -20,6 +20,13 @@ function node(...args) {
 }
 
 node('scripts/format-1/unpack-engine.mjs')
+// npm passes --global on to the install inside its temporary clone, which it marks with this variable. It would report
+// success and leave a link to that clone, which it then deletes.
+if (process.env._PACOTE_NO_PREPARE_ && isGlobal === 'true' && process.env.npm_config_install_links !== 'true') {
+  console.error('npm cannot install this package globally from git. Run "npm pack GIT_URL", then install the archive.')
+  process.exit(1)
+}
+
 if (!isOwnInstall) {
   if (!existsSync(join(root, 'node_modules', 'vite'))) node('scripts/setup.mjs')
   if (!isSiteCurrent()) node('scripts/build.mjs')
