@@ -17,7 +17,11 @@ export function PanelTabs(props: { readonly dock: Dock; readonly aside: ReactNod
     <section className="dock" aria-label={props.dock === 'right' ? text.rightPanels : text.bottomPanels}>
       <Tabs
         label={props.dock === 'right' ? text.rightPanels : text.bottomPanels}
-        tabs={docked.map((panel) => ({ name: panel.name, label: panel.label(currentText()), icon: panel.icon }))}
+        tabs={docked.map((panel) => ({
+          name: panel.name,
+          label: panel.label(currentText()),
+          icon: props.dock === 'bottom' && panel.icon,
+        }))}
         selected={selected.name}
         onSelect={(name) => showPanel(props.dock, name)}
         aside={props.aside}

@@ -1,4 +1,5 @@
-import { type KeyboardEvent, type ReactNode, useId, useRef } from 'react'
+import { Tabs as Radix } from 'radix-ui'
+import type { ReactNode } from 'react'
 import './tabs.css'
 
 export type Tab = {
@@ -20,52 +21,40 @@ export function Tabs(props: {
   readonly children?: ReactNode
   readonly position?: 'top' | 'bottom'
 }) {
-  const id = useId()
-  const row = useRef<HTMLDivElement>(null)
-  const onKeyDown = (event: KeyboardEvent) => {
-    const index = props.tabs.findIndex((tab) => tab.name === props.selected)
-    const count = props.tabs.length
-    const next = { ArrowRight: index + 1, ArrowLeft: index - 1, Home: 0, End: count - 1 }[event.key]
-    const tab = next === undefined ? undefined : props.tabs[(next + count) % count]
-    if (!tab) return
-    event.preventDefault()
-    props.onSelect(tab.name)
-    row.current?.querySelector<HTMLElement>(`[data-tab="${tab.name}"]`)?.focus()
-  }
   const strip = (
     <div className="ui-tabs-row">
-      <div role="tablist" aria-label={props.label} ref={row} className="ui-tabs-list" onKeyDown={onKeyDown}>
+      <Radix.List aria-label={props.label} className="ui-tabs-list">
         {props.tabs.map((tab) => (
-          <button
-            type="button"
-            role="tab"
+          <Radix.Trigger
             key={tab.name}
-            id={`${id}-${tab.name}`}
+            value={tab.name}
             data-tab={tab.name}
             className="ui-tab"
-            aria-selected={tab.name === props.selected}
-            aria-controls={tab.name === props.selected && props.children ? `${id}-panel` : undefined}
-            tabIndex={tab.name === props.selected ? 0 : -1}
+            {...((tab.name !== props.selected || !props.children) && { 'aria-controls': undefined })}
+            // Radix reports only changes, but a click on the selected tab opens a collapsed panel.
             onClick={() => props.onSelect(tab.name)}
+            // Select on release: opening a panel on press would move the tab away from under the pointer.
+            onMouseDown={(event) => event.preventDefault()}
+            onMouseUp={(event) => event.currentTarget.focus()}
           >
             {tab.icon}
             <span>{tab.label}</span>
             {tab.badge}
-          </button>
+          </Radix.Trigger>
         ))}
-      </div>
+      </Radix.List>
       {props.aside && <div className="ui-tabs-aside">{props.aside}</div>}
     </div>
   )
   return (
-    <div className="ui-tabs">
+    <Radix.Root className="ui-tabs" value={props.selected} onValueChange={props.onSelect}>
       {props.position !== 'bottom' && strip}
       {props.children && (
-        <div role="tabpanel" id={`${id}-panel`} aria-labelledby={`${id}-${props.selected}`} className="ui-tabs-panel">
+        <Radix.Content value={props.selected} tabIndex={undefined} className="ui-tabs-panel">
           {props.children}
-        </div>
+        </Radix.Content>
       )}
       {props.position === 'bottom' && strip}
-    </div>
+    </Radix.Root>
   )
 }

@@ -5,6 +5,7 @@ import { createMirror } from '../../../state/mirror.ts'
 import { emptyFrame } from '../../../state/testing/empty-frame.ts'
 import { layOut } from '../layout/layout.ts'
 import type { PlacedMachine } from '../layout/model.ts'
+import { panes } from '../layout/testing/panes.ts'
 import { OverviewWorker } from './overview-worker.ts'
 
 const machine = { name: 'worker-1', role: 'worker', on: true, partition: 'none' } as MachineView
@@ -12,7 +13,7 @@ const node = (ready: string) => ({ uid: 'n', plural: 'nodes', name: 'worker-1', 
 
 test('from afar a ship is painted anew when its node is no longer Ready or is gone, and not when nothing changed', () => {
   const mirror = createMirror()
-  const ship = new OverviewWorker(layOut([machine], 'wide').machines.get('worker-1') as PlacedMachine)
+  const ship = new OverviewWorker(layOut([machine], panes.wide).machines.get('worker-1') as PlacedMachine)
   const filter = { grouping: 'machine', search: '', group: undefined } as const
   const after = (change: Partial<Frame>) => {
     foldFrame(mirror, { ...emptyFrame(), ...change })

@@ -2,9 +2,10 @@ import { describe, expect, it } from 'vitest'
 import { overlaps, rect } from '../layout/geometry.ts'
 import { layOut } from '../layout/layout.ts'
 import { podGrid, slotBox } from '../layout/pod-grid.ts'
-import { cellColors, cellIndexAt, cellsOf, codeOf, paintCells, pixelsOf, stateOf } from './pod-cells.ts'
+import { panes } from '../layout/testing/panes.ts'
+import { blockZoom, cellColors, cellIndexAt, cellsOf, codeOf, paintCells, pixelsOf, stateOf } from './pod-cells.ts'
 
-const layout = layOut([{ name: 'worker-1', role: 'worker' }], 'wide')
+const layout = layOut([{ name: 'worker-1', role: 'worker' }], panes.wide)
 const worker = layout.machines.get('worker-1') as NonNullable<ReturnType<typeof layout.machines.get>>
 const owners = { ...Object.fromEntries(Array.from({ length: 11 }, (_, i) => [i, '#0072b2'])), system: '#6b7b84' }
 const colours = cellColors(owners, '#c01722', '#ffffff', false)
@@ -14,7 +15,7 @@ const podList = (count: number) => ({ uids: Array.from({ length: count }, (_, i)
 function painted(codes: readonly number[], zoom: number) {
   const pixels = { data: new Uint32Array(400 * 400), width: 400, height: 400 }
   const view = { x: -worker.x * zoom, y: -worker.y * zoom, zoom }
-  paintCells(pixels, cellsOf(worker, podList(codes.length), zoom), Uint8Array.from(codes), colours, view)
+  paintCells(pixels, cellsOf(worker, podList(codes.length), zoom < blockZoom), Uint8Array.from(codes), colours, view)
   const counts = new Map<number, number>()
   for (const pixel of pixels.data) if (pixel !== 0) counts.set(pixel, (counts.get(pixel) ?? 0) + 1)
   return { counts, pixels }
@@ -37,13 +38,12 @@ describe('pods from afar', () => {
     expect(counts.get(colours[codeOf(0, 'broken', false)] ?? 0)).toBeGreaterThanOrEqual(1)
   })
 
-  it('lie where their cards lie, as long as a hold can be seen', () => {
-    const zoom = 0.3
-    const grid = podGrid(worker.podArea, 20)
-    const cells = cellsOf(worker, podList(20), zoom)
+  it('are found in the same slots as their tiles', () => {
+    const cells = cellsOf(worker, podList(20), false)
+    const grid = podGrid(cells.area, 20)
     for (const place of [0, 7, 19]) {
-      const card = slotBox(worker.podArea, grid, place)
-      const [x, y] = [worker.podArea.x + card.x + card.width / 2, worker.podArea.y + card.y + card.height / 2]
+      const card = slotBox(cells.area, grid, place)
+      const [x, y] = [cells.area.x + card.x + card.width / 2, cells.area.y + card.y + card.height / 2]
       expect(cellIndexAt(cells, x, y)).toBe(place)
     }
     expect(cellIndexAt(cells, worker.x, worker.y)).toBe(-1)
@@ -60,7 +60,7 @@ describe('pods from afar', () => {
   it('leave nothing at the edge of the picture when they lie beyond it', () => {
     const pixels = { data: new Uint32Array(400 * 400), width: 400, height: 400 }
     const view = { x: -(worker.podArea.x + 150) * 0.3, y: -worker.y * 0.3, zoom: 0.3 }
-    paintCells(pixels, cellsOf(worker, podList(1), 0.3), Uint8Array.of(codeOf(3, 'fine', false)), colours, view)
+    paintCells(pixels, cellsOf(worker, podList(1), false), Uint8Array.of(codeOf(3, 'fine', false)), colours, view)
     expect(pixels.data.some((pixel) => pixel !== 0)).toBe(false)
   })
 

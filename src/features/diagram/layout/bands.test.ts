@@ -5,13 +5,14 @@ import { center } from './geometry.ts'
 import { layOut } from './layout.ts'
 import type { SceneSource } from './model.ts'
 import { podBox, servicesOf } from './scene.ts'
+import { panes } from './testing/panes.ts'
 
 const layout = layOut(
   [
     { name: 'control-plane', role: 'control-plane' },
     ...Array.from({ length: 9 }, (_, i) => ({ name: `worker-${i + 1}`, role: 'worker' as const })),
   ],
-  'wide',
+  panes.wide,
 )
 const service: ServiceView = {
   type: 'ClusterIP',

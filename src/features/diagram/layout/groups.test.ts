@@ -17,12 +17,20 @@ const places = ['a', 'b', '', 'c', 'd']
 
 describe('what lies in a hold', () => {
   test('keeps its places as long as nothing is grouped, and where machines are', () => {
-    expect(podListOf({ objects }, 'machine', places)).toEqual({ uids: places, groups: [] })
-    expect(podListOf({ objects }, 'zone', places).uids).toEqual(places)
+    expect(podListOf({ objects }, { grouping: 'machine', showsSystem: true }, places)).toEqual({
+      uids: places,
+      groups: [],
+    })
+    expect(podListOf({ objects }, { grouping: 'zone', showsSystem: true }, places).uids).toEqual(places)
+  })
+
+  test('mutes system pods unless they are asked for', () => {
+    const list = podListOf({ objects }, { grouping: 'machine', showsSystem: false }, places)
+    expect(list).toMatchObject({ uids: ['b', 'a', '', 'c', 'd'], mutedCount: 1 })
   })
 
   test('lies by namespace, that of the system first', () => {
-    const { uids, groups } = podListOf({ objects }, 'namespace', places)
+    const { uids, groups } = podListOf({ objects }, { grouping: 'namespace', showsSystem: true }, places)
     expect(groups.map(({ name, count }) => [name, count])).toEqual([
       ['kube-system', 1],
       ['shop', 3],
@@ -31,14 +39,15 @@ describe('what lies in a hold', () => {
   })
 
   test('lies by the topmost owner, under its name', () => {
-    const { uids, groups } = podListOf({ objects }, 'owner', places)
+    const { uids, groups } = podListOf({ objects }, { grouping: 'owner', showsSystem: true }, places)
     expect(groups.map(({ name }) => name)).toEqual(['kube-proxy', 'api', 'web'])
     expect(uids).toEqual(['b', 'c', 'a', 'd'])
   })
 
   test('has the very same boxes on every machine with as many pods in as many groups', () => {
     const hold = rect(0, 0, 208, 112)
-    const boxes = (list: readonly string[]) => arrangePods(hold, podListOf({ objects }, 'namespace', list)).boxes
+    const boxes = (list: readonly string[]) =>
+      arrangePods(hold, podListOf({ objects }, { grouping: 'namespace', showsSystem: true }, list)).boxes
     expect(boxes(['d', 'b', 'c', 'a'])).toBe(boxes(places))
   })
 })

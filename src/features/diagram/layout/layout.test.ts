@@ -3,7 +3,7 @@ import type { MachineRole } from '../../../../workers/contract.ts'
 import { overlaps, type Rect, rect } from './geometry.ts'
 import { layOut } from './layout.ts'
 import { podGrid, slotBox } from './pod-grid.ts'
-import { fleet } from './worker-grid.ts'
+import { panes } from './testing/panes.ts'
 
 const machine = (name: string, role: MachineRole) => ({ name, role })
 const cluster = (workers: number) => [
@@ -20,17 +20,23 @@ const isInside = (box: Rect, area: Rect) =>
 
 describe('where machines lie', () => {
   test.each(['wide', 'narrow'] as const)(
-    'a worker that joins moves no machine that is there already (%s)',
+    'workers are in natural reading order, and all machines are in view (%s)',
     (variant) => {
-      for (let workers = 1; workers < 40; workers++) {
-        const [before, after] = [layOut(cluster(workers), variant), layOut(cluster(workers + 1), variant)]
-        for (const [name, placed] of before.machines) expect(after.machines.get(name)).toEqual(placed)
+      const pane = panes[variant]
+      for (let count = 1; count <= 100; count++) {
+        const { machines, zoom } = layOut(cluster(count).toReversed(), pane)
+        const workers = [...machines.values()].filter(({ role }) => role === 'worker')
+        expect(workers.toSorted((a, b) => a.y - b.y || a.x - b.x).map(({ name }) => name)).toEqual(
+          workers.map((_, i) => `worker-${i + 1}`),
+        )
+        const view = rect(0, 0, pane.width / zoom, pane.height / zoom)
+        expect([...machines.values()].filter((placed) => !isInside(placed, view))).toEqual([])
       }
     },
   )
 
   test.each(['wide', 'narrow'] as const)(
-    'no two machines lie on each other, nor on the anchorage or the Services (%s)',
+    'no two machines lie on each other, nor on the unscheduled pods or the Services (%s)',
     (variant) => {
       const planes = ['control-plane-2', 'control-plane-3'].map((name) => machine(name, 'control-plane'))
       const members = ['etcd-1', 'etcd-2', 'etcd-3'].map((name) => machine(name, 'etcd'))
@@ -38,8 +44,8 @@ describe('where machines lie', () => {
       const cloud = [machine('cloud', 'cloud')]
       const topologies = [planes.slice(1), [...planes, balancer], [...planes.slice(1), balancer, ...members], cloud]
       for (const more of topologies) {
-        const layout = layOut([...cluster(23), ...more], variant)
-        const boxes: Rect[] = [...layout.machines.values(), layout.anchorage, layout.services]
+        const layout = layOut([...cluster(23), ...more], panes[variant])
+        const boxes: Rect[] = [...layout.machines.values(), layout.unscheduled as Rect, layout.objects as Rect]
         const clashes = boxes.flatMap((a, i) => boxes.slice(i + 1).filter((b) => overlaps(a, b)))
         expect(clashes).toEqual([])
       }
@@ -49,8 +55,8 @@ describe('where machines lie', () => {
   test.each(['wide', 'narrow'] as const)(
     "every program's card and the hold lie on their machine, clear of each other (%s)",
     (variant) => {
-      const atHome = layOut(cluster(3), variant)
-      const atProvider = layOut([...cluster(3), machine('cloud', 'cloud')], variant)
+      const atHome = layOut(cluster(3), panes[variant])
+      const atProvider = layOut([...cluster(3), machine('cloud', 'cloud')], panes[variant])
       for (const placed of [...atHome.machines.values(), ...atProvider.machines.values()]) {
         const parts = [
           ...Object.values(placed.cards),
@@ -63,29 +69,23 @@ describe('where machines lie', () => {
     },
   )
 
-  test.each(['wide', 'narrow'] as const)(
-    'people outside stand where the registry is, clear of its card (%s)',
-    (variant) => {
-      const members = ['etcd-1', 'etcd-2'].map((name) => machine(name, 'etcd'))
-      for (const more of [[], members]) {
-        const { machines } = layOut([...cluster(3), ...more, machine('visitors', 'visitors')], variant)
-        const [registry, visitors] = [machines.get('registry'), machines.get('visitors')]
-        if (!registry || !visitors) throw new Error('they have no place')
-        expect(isInside(visitors.podArea, registry)).toBe(true)
-        expect(overlaps(visitors.podArea, registry.podArea)).toBe(false)
-      }
-    },
-  )
+  test.each(['wide', 'narrow'] as const)('clients have a card of their own, clear of the registry (%s)', (variant) => {
+    const members = ['etcd-1', 'etcd-2'].map((name) => machine(name, 'etcd'))
+    for (const more of [[], members]) {
+      const { machines } = layOut([...cluster(3), ...more, machine('visitors', 'visitors')], panes[variant])
+      const [registry, visitors] = [machines.get('registry'), machines.get('visitors')]
+      if (!registry || !visitors) throw new Error('they have no place')
+      expect(isInside(visitors.podArea, visitors)).toBe(true)
+      expect(overlaps(visitors.podArea, registry.podArea)).toBe(false)
+    }
+  })
 
-  test('a fleet keeps about the shape of a screen', () => {
+  test('a large cluster keeps about the shape of its pane', () => {
     for (const count of [30, 100, 1000, 5000]) {
-      const berths = fleet(count)
-      expect(new Set(berths.map(({ column, row }) => `${column} ${row}`)).size).toBe(count)
-      const columns = Math.max(...berths.map((berth) => berth.column)) + 1
-      const rows = Math.max(...berths.map((berth) => berth.row)) + 1
-      const ratio = (columns * 400) / (402 + rows * 340)
-      expect(ratio).toBeGreaterThan(1.2)
-      expect(ratio).toBeLessThan(2.1)
+      const { machines, bounds } = layOut(cluster(count), { width: 960, height: 540 })
+      expect(new Set([...machines.values()].map(({ x, y }) => `${x} ${y}`)).size).toBe(count + 3)
+      expect(bounds.width / bounds.height).toBeGreaterThan(1.2)
+      expect(bounds.width / bounds.height).toBeLessThan(2.1)
     }
   })
 })
@@ -111,26 +111,26 @@ describe('where pods lie in a hold', () => {
     for (let i = 0; i < 4; i++) expect(slotBox(hold, after, i)).toEqual(slotBox(hold, before, i))
   })
 
-  test('three control-plane machines that stack are low and broad, so that the chart keeps the shape of a screen', () => {
+  test('three control-plane machines keep the shape of a screen', () => {
     const planes = ['control-plane-1', 'control-plane-2', 'control-plane-3'].map((name) =>
       machine(name, 'control-plane'),
     )
     const { bounds, machines } = layOut(
       [...cluster(3).filter(({ role }) => role !== 'control-plane'), ...planes],
-      'wide',
+      panes.wide,
     )
     expect(bounds.width / bounds.height).toBeGreaterThan(1.3)
-    for (const { cards, hold } of machines.values()) {
-      const boxes = [...Object.values(cards), hold]
+    for (const { cards, podArea, role } of machines.values()) {
+      const boxes = [...Object.values(cards), ...(role === 'worker' || role === 'control-plane' ? [podArea] : [])]
       for (const [i, a] of boxes.entries())
         for (const b of boxes.slice(i + 1)) expect(a === b || !overlaps(a, b)).toBe(true)
     }
   })
 
-  test('stacks control planes and members of etcd upwards, and gives those of etcd their card alone', () => {
+  test('keeps control planes and members of etcd apart, and gives those of etcd their card alone', () => {
     const names = ['control-plane-1', 'control-plane-2', 'etcd-1', 'etcd-2', 'etcd-3', 'load-balancer'] as const
     const machines = names.map((name) => machine(name, name.replace(/-\d$/, '') as MachineRole))
-    const layout = layOut([machine('laptop', 'laptop'), ...machines, machine('registry', 'registry')], 'wide')
+    const layout = layOut([machine('laptop', 'laptop'), ...machines, machine('registry', 'registry')], panes.wide)
     const boxes = [...layout.machines.values()]
     for (const [index, a] of boxes.entries())
       for (const b of boxes.slice(index + 1)) {

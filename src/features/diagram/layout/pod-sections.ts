@@ -33,7 +33,7 @@ const sizes: readonly Size[] = [
 const gap = 3
 const edge = 3
 const sectionGap = 4
-/** PodArrangement are not worth it when pods become that much smaller than they would be side by side. */
+/** Sections are not worth it when pods become that much smaller than they would be side by side. */
 const worthwhile = 0.35
 
 type Hold = Pick<Rect, 'width' | 'height'>
@@ -77,7 +77,7 @@ function shelfHeight(size: Size, rows: number): number {
   return size.nameHeight + 2 * edge + rows * (size.height + gap) - gap
 }
 
-/** PodArrangement beside each other and, where there is room, above each other; undefined: they are too many for this size. */
+/** Sections beside each other and, where there is room, above each other; undefined: they are too many for this size. */
 function shelve(hold: Hold, counts: readonly number[], size: Size, rows: number): readonly Shelf[] | undefined {
   const most = Math.floor((hold.height + sectionGap) / (shelfHeight(size, rows) + sectionGap))
   const shelves: Part[][] = [[]]

@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest'
+import type { Rect } from './geometry.ts'
 import { layOut } from './layout.ts'
 import type { SceneSource } from './model.ts'
-import { endOf, neighbor, podBox, selectablesOf, serviceBox } from './scene.ts'
+import { neighbor } from './neighbor.ts'
+import { endOf, podBox, selectablesOf, serviceBox } from './scene.ts'
+import { panes } from './testing/panes.ts'
 import { pointAt } from './wire-path.ts'
 import { pathBetween } from './wires.ts'
 
@@ -12,8 +15,9 @@ const layout = layOut(
     ...Array.from({ length: 12 }, (_, i) => ({ name: `worker-${i + 1}`, role: 'worker' as const })),
     { name: 'registry', role: 'registry' },
   ],
-  'wide',
+  panes.wide,
 )
+const [unscheduled, objects] = [layout.unscheduled as Rect, layout.objects as Rect]
 const source: SceneSource = {
   holds: new Map([
     ['', ['waiting']],
@@ -29,9 +33,9 @@ const source: SceneSource = {
 }
 
 describe('the scene', () => {
-  test('a Pod without a node waits in the anchorage, one with a node lies in its hold', () => {
+  test('a Pod without a node waits among the unscheduled pods, and one with a node is on it', () => {
     const waiting = podBox(layout, source, 'waiting')
-    expect(waiting && waiting.x >= layout.anchorage.x && waiting.y >= layout.anchorage.y).toBe(true)
+    expect(waiting && waiting.x >= unscheduled.x && waiting.y >= unscheduled.y).toBe(true)
     const worker = layout.machines.get('worker-1')
     const box = podBox(layout, source, 'c')
     expect(box && worker && box.x >= worker.podArea.x && box.y >= worker.podArea.y).toBe(true)
@@ -48,12 +52,13 @@ describe('the scene', () => {
     expect(keys).not.toContain('object:')
   })
 
-  test('the Services on the quay lie on it', () => {
+  test('Services stay within their card', () => {
     for (const count of [3, 4, 5, 8, 30])
       for (let i = 0; i < count; i++) {
-        const { x, y, width, height } = serviceBox(layout, i, count)
-        expect(y + height).toBeLessThanOrEqual(layout.services.y + layout.services.height)
-        expect(x + width).toBeLessThanOrEqual(layout.services.x + layout.services.width)
+        const byPlural = new Map([['services', Array.from({ length: count }, (_, uid) => `${uid}`)]])
+        const { x, y, width, height } = serviceBox(layout, { ...source, byPlural }, `${i}`) as Rect
+        expect(y + height).toBeLessThanOrEqual(objects.y + objects.height + 1e-9)
+        expect(x + width).toBeLessThanOrEqual(objects.x + objects.width + 1e-9)
       }
   })
 })
@@ -103,7 +108,7 @@ describe('the paths of messages', () => {
         if (from === to) continue
         const [a, b] = [endOf(layout, source, from), endOf(layout, source, to)]
         if (!a || !b) throw new Error(`${from} ${to}`)
-        const way = pathBetween(layout, a, b)
+        const way = pathBetween(a, b)
         expect(way.length, `${from} ${to}`).toBeGreaterThan(5)
         for (const point of way.points) expect(Number.isFinite(point.x + point.y)).toBe(true)
         expect(pointAt(way, 0)).toEqual(way.points[0])
@@ -117,7 +122,7 @@ describe('the paths of messages', () => {
       endOf(layout, source, 'control-plane/kube-apiserver'),
     ]
     if (!kubelet || !hub) throw new Error('no ends')
-    const [there, back] = [pathBetween(layout, kubelet, hub), pathBetween(layout, hub, kubelet)]
+    const [there, back] = [pathBetween(kubelet, hub), pathBetween(hub, kubelet)]
     expect(there.length).toBeCloseTo(back.length, 3)
   })
 

@@ -1,11 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import { overlaps, type Rect } from './geometry.ts'
 import { layOut } from './layout.ts'
+import { panes } from './testing/panes.ts'
 
 const layout = (zones: readonly string[], variant: 'wide' | 'narrow') => {
   const workers = zones.map((_, index) => ({ name: `worker-${index + 1}`, role: 'worker' as const }))
   const machines = [{ name: 'control-plane', role: 'control-plane' as const }, ...workers]
-  return layOut(machines, variant, 'zone', new Map(workers.map(({ name }, index) => [name, zones[index] ?? ''])))
+  return layOut(machines, panes[variant], {
+    grouping: 'zone',
+    zones: new Map(workers.map(({ name }, index) => [name, zones[index] ?? ''])),
+  })
 }
 const isInside = (box: Rect, area: Rect) =>
   box.x >= area.x &&
@@ -35,15 +39,16 @@ describe.each(['wide', 'narrow'] as const)('machines by zone (%s)', (variant) =>
   })
 })
 
-test('a node that joins a zone moves none that is in it already', () => {
-  const [before, after] = [layout(['a', 'b', 'a', 'b', 'a'], 'wide'), layout(['a', 'b', 'a', 'b', 'a', 'a'], 'wide')]
-  for (const name of ['worker-1', 'worker-3', 'worker-5'])
-    expect(after.machines.get(name)).toEqual(before.machines.get(name))
+test('a node that joins a zone comes after those that are in it already', () => {
+  const { machines, zones } = layout(['a', 'b', 'a', 'b', 'a', 'a'], 'wide')
+  const members = [...machines.values()].filter((placed) => isInside(placed, zones[0] as Rect))
+  const names = members.toSorted((a, b) => a.y - b.y || a.x - b.x).map(({ name }) => name)
+  expect(names).toEqual(['worker-1', 'worker-3', 'worker-5', 'worker-6'])
 })
 
 test('without a label there is no zone, and the machines lie as they do by themselves', () => {
   const { zones, machines } = layout(['', '', ''], 'wide')
-  const plain = layOut([...machines.values()], 'wide')
+  const plain = layOut([...machines.values()], panes.wide)
   expect(zones).toEqual([])
   expect(machines).toEqual(plain.machines)
 })

@@ -1,4 +1,4 @@
-// Of a large fleet only the mounted in visible are cards. What is in visible changes in steps, so that a small move changes
+// Of a large cluster only the workers in view are cards. What is in view changes in steps, so that a small move changes
 // nothing. Pure, but for the hooks.
 import { type RefObject, useEffect, useMemo, useState } from 'react'
 import { sizeOf } from '../../../ui/size-of.ts'
@@ -10,7 +10,7 @@ import { useViewport, type Viewport } from './viewport.ts'
 const step = 100
 const maxUnseen = 10
 
-/** The machines that are drawn as cards: all of a small fleet; of a large one those in visible, and far out no mounted at all. */
+/** The machines that are drawn as cards: all of a small cluster; of a large one those in view, and far out no workers at all. */
 export function useVisibleMachines(layout: Layout, root: RefObject<HTMLElement | null>): readonly PlacedMachine[] {
   const isCulled = isLarge(layout)
   const visible = useViewport((view) => (isCulled ? viewKey(layout, view, root.current) : ''))
@@ -36,7 +36,7 @@ export function machinesIn(layout: Layout, visible: string | undefined): readonl
   return machines.filter((machine) => machine.role !== 'worker' || overlaps(machine, seen))
 }
 
-/** Ships of a large fleet become cards one in each frame: a row of them at once would bring the chart to a halt. */
+/** Ships of a large cluster become cards one in each frame: a row of them at once would bring the diagram to a halt. */
 export function useOneByOne(layout: Layout, wanted: readonly PlacedMachine[]): readonly PlacedMachine[] {
   const isCulled = isLarge(layout)
   const [mounted, setMounted] = useState<readonly string[]>([])
@@ -58,8 +58,8 @@ export function useOneByOne(layout: Layout, wanted: readonly PlacedMachine[]): r
 }
 
 /**
- * The mounted that are cards, the oldest first, after one more has come of those in visible; the same list when there is nothing
- * to do. Some that are out of visible stay, for whoever moves the chart back.
+ * The workers that are cards, the oldest first, after one more has come of those in view; the same list when there is nothing
+ * to do. Some that are out of view stay, for whoever moves the diagram back.
  */
 export function oneMore(mounted: readonly string[], inView: readonly string[]): readonly string[] {
   const next = inView.find((name) => !mounted.includes(name))

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { center, overlaps, type Rect } from '../../layout/geometry.ts'
 import { layOut } from '../../layout/layout.ts'
+import { panes } from '../../layout/testing/panes.ts'
 import { LabelPlaces, labelHeight, mergeLabels } from './label-places.ts'
 
 const layout = layOut(
@@ -9,7 +10,7 @@ const layout = layOut(
     { name: 'control-plane', role: 'control-plane' },
     { name: 'worker-1', role: 'worker' },
   ],
-  'wide',
+  panes.wide,
 )
 
 describe('the words of messages', () => {
