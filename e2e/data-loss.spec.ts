@@ -23,8 +23,6 @@ async function savedLines(page: Page) {
 
 const create = 'kubectl run web --image=nginx'
 
-test.use({ serviceWorkers: 'block' })
-
 test('an input that crashes the worker can be saved and dropped, also after a reload', async ({ page }) => {
   await poisonWorker(page, 'throw new Error("a bug")')
   await visit(page)

@@ -1,7 +1,5 @@
 import { clusterIsUp, expect, test } from './visit.ts'
 
-test.use({ serviceWorkers: 'block' })
-
 test('Copy and the presenter work on plain http', async ({ page, context, baseURL, troubles: _ }) => {
   // Loopback addresses count as secure contexts, so the test server gets a name, as it would on a classroom LAN.
   await context.route(/classroom\.test/, async (route) => {

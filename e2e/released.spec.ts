@@ -9,8 +9,6 @@ const read = (name: string) => readFileSync(pathOf(name), 'utf8').trim()
 const storage = JSON.parse(read('browser-storage.json'))
 const converter = /assets\/convert-/
 
-test.use({ serviceWorkers: 'block' })
-
 /** All four hold the same run, whose commands name pods and addresses. */
 async function expectWholeRun(page: Page) {
   await expect(pods(page, 'web-7887448d46-gdm7g').first()).toBeAttached({ timeout: 60_000 })

@@ -1,4 +1,4 @@
-import { AxeBuilder } from '@axe-core/playwright'
+import { violationsOf } from './axe.ts'
 import type { Page } from '@playwright/test'
 import { diagram, exec, expect, openTerminal, pods, run, test, visit } from './visit.ts'
 
@@ -15,10 +15,6 @@ async function keys(page: Page, text: string) {
 async function edit(page: Page, command: string) {
   await keys(page, `${command}\n`)
   await expect(buffer(page)).toBeFocused()
-}
-
-async function expectAccessible(page: Page, selector: string) {
-  expect((await new AxeBuilder({ page }).include(selector).analyze()).violations).toEqual([])
 }
 
 test('tabs have their own shells, can be maximized, and survive a reload', async ({ page, troubles: _ }) => {
@@ -67,7 +63,7 @@ test('a machine shows its files, units and processes, and a machine or pod opens
   await expect(inspector.getByRole('table')).toContainText('containerd')
   await inspector.getByRole('tab', { name: 'Files' }).click()
   await expect(inspector.getByRole('row', { name: /note/ })).toContainText('0644')
-  await expectAccessible(page, '.inspector, .terminal-panel')
+  expect(await violationsOf(page)).toEqual([])
   await inspector.getByRole('button', { name: 'note' }).click()
   await tabs(page).last().click()
   await edit(page, 'vi /etc/kubernetes/note')
@@ -87,7 +83,7 @@ test('vi is modal, and keeps its text over a failed write and a reload', async (
   await expect(status(page)).toContainText('E37')
   await keys(page, ':wq /proc/no/a\n')
   await expect(status(page)).toContainText('E212')
-  await expectAccessible(page, '.terminal-panel')
+  expect(await violationsOf(page)).toEqual([])
   await page.reload()
   await expect(status(page)).toContainText('recovered')
   await expect(page.locator('.notice')).toHaveCount(0)
