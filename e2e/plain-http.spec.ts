@@ -23,7 +23,7 @@ test('Copy and the presenter work on plain http', async ({ page, context, baseUR
 
   await search.fill('presenter')
   const popup = page.waitForEvent('popup')
-  await page.getByRole('option', { name: /presenter/i }).click()
+  await page.getByRole('option', { name: /^Open .*presenter/i }).click()
   const presenter = await popup
   await presenter.getByRole('button', { name: 'Play' }).click()
   await expect(presenter.getByRole('button', { name: 'Pause' })).toBeVisible()

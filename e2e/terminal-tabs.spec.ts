@@ -1,5 +1,5 @@
-import { violationsOf } from './axe.ts'
 import type { Page } from '@playwright/test'
+import { violationsOf } from './axe.ts'
 import { diagram, exec, expect, openTerminal, pods, run, test, visit } from './visit.ts'
 
 const tabs = (page: Page) => page.getByRole('tablist', { name: 'Shells' }).getByRole('tab')

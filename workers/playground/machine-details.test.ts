@@ -49,6 +49,7 @@ it('follows units and processes', async () => {
     description: expect.stringContaining('Node Agent'),
   }
   expect(look('worker-1', { type: 'units' })).toMatchObject({ units: including(stopped) })
+  expect(look('worker-1', { type: 'units' })).not.toMatchObject({ units: including({ name: 'sshd.service' }) })
   machine('worker-2').powerOff()
   expect(look('worker-2', { type: 'units' })).toMatchObject({ units: including(stopped) })
   expect(look('worker-2', { type: 'processes' })).toMatchObject({ processes: [] })

@@ -65,7 +65,7 @@ function describeFile(fs: FileSystem, path: string, name: string): FileView {
 function unitsOf({ init, disk: { fs } }: Machine): UnitView[] {
   const loaded = init instanceof Systemd ? init.units : undefined
   return [...new Set([...(loaded?.keys() ?? []), ...listUnitFiles(fs)])]
-    .filter((name) => !name.endsWith('.target'))
+    .filter((name) => !name.endsWith('.target') && (loaded?.has(name) || !isAlias(fs, name)))
     .sort()
     .map((name) => {
       const unit = loaded?.get(name)
@@ -78,6 +78,12 @@ function unitsOf({ init, disk: { fs } }: Machine): UnitView[] {
         ...(unit?.main?.alive && { pid: unit.main.pid }),
       }
     })
+}
+
+/** sshd.service is a symlink to ssh.service, not a second unit. */
+function isAlias(fs: FileSystem, name: string): boolean {
+  const { state, paths } = loadUnitFile(fs, name)
+  return state === 'loaded' && !fs.realpath(paths[0] ?? '').endsWith(`/${name}`)
 }
 
 /** Depth first, like `ps --forest`. */

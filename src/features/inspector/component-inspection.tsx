@@ -1,10 +1,11 @@
-import { lazy, Suspense } from 'react'
+import { lazy } from 'react'
 import type { Inspection } from '../../../workers/contract.ts'
 import { Explanation } from '../../explain/explanation.tsx'
 import { useText } from '../../i18n/text.ts'
 import { useComponent } from '../../state/cluster-store.ts'
 import { inspectTarget } from '../../state/selection.ts'
 import { Badge } from '../../ui/badge.tsx'
+import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
 import { Counters } from './counters.tsx'
 import { FaultButtons } from './fault-buttons.tsx'
 import { Facts, Head, Pages, Records } from './sections.tsx'
@@ -56,9 +57,9 @@ export function ComponentInspection({ inspection }: { readonly inspection: OfCom
                 />
                 <FaultButtons target={{ type: 'component', id: view.id }} />
                 {view.name === 'etcd' && (
-                  <Suspense>
+                  <LazyBoundary>
                     <EtcdRaft />
-                  </Suspense>
+                  </LazyBoundary>
                 )}
                 <Counters component={view} />
               </>

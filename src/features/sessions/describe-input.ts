@@ -12,7 +12,9 @@ export function describeInput(input: RecordedInput | undefined): string {
     case 'exec':
       return input.line.slice(0, maxLength)
     case 'stdin':
-      return input.text.trim().slice(0, maxLength)
+      // vi and nano send their commands as JSON.
+      if (input.text.startsWith('{"save":')) return ':w'
+      return input.text.startsWith('{"quit":') ? ':q' : input.text.trim().slice(0, maxLength)
     case 'chaos':
       return `${input.fault.type} ${'node' in input.fault ? input.fault.node : input.fault.machine}`
     case 'request':

@@ -1,6 +1,7 @@
-import { lazy, Suspense } from 'react'
+import { lazy } from 'react'
 import type { Workings } from '../../../../workers/contract.ts'
 import { useLateText } from '../../../i18n/late-text.ts'
+import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
 import type { Page } from '../sections.tsx'
 
 const WorkingsPage = lazy(async () => ({ default: (await import('./workings-page.tsx')).WorkingsPage }))
@@ -12,9 +13,9 @@ export function useWorkingsPage(workings: Workings | undefined): readonly Page[]
   const text = useLateText('workings')
   if (!workings || !text) return []
   const content = () => (
-    <Suspense>
+    <LazyBoundary>
       <WorkingsPage workings={workings} />
-    </Suspense>
+    </LazyBoundary>
   )
   return [{ name: 'workings', label: text[labels[workings.type]], content }]
 }

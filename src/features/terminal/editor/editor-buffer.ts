@@ -73,7 +73,7 @@ export class EditorBuffer {
   options: BufferOptions
 
   constructor(file: EditedFile, host: string, keys: (buffer: EditorBuffer) => Extension) {
-    const isYaml = /\.ya?ml$/.test(file.path)
+    const isYaml = /\.ya?ml$/.test(file.path) || file.savedText.startsWith('apiVersion:')
     const indent = isYaml ? 2 : 8
     this.file = file
     this.#draftName = `${host}:${file.path}`
