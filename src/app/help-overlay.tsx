@@ -1,6 +1,6 @@
 import { MessageSign, PodSign } from '../features/diagram/overlays/legend.tsx'
 import { HelpDialog } from '../features/help/help-dialog.tsx'
-import type { OverlayProps } from './overlays.tsx'
+import type { OverlayProps } from './overlay-props.ts'
 
 /** Help, with the signs as the diagram draws them. */
 export function HelpOverlay(props: OverlayProps) {

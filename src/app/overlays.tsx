@@ -1,11 +1,9 @@
 // The dialogs that lie over the page, as data: opened by name through the workspace, loaded when first opened.
 import { type ComponentType, lazy } from 'react'
-import type { Action } from '../state/action.ts'
 import { closeOverlay, useWorkspace } from '../state/workspace.ts'
 import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { actions } from './actions.ts'
-
-export type OverlayProps = { readonly actions: readonly Action[]; readonly onClose: () => void }
+import type { OverlayProps } from './overlay-props.ts'
 
 type OverlaySpec = { readonly name: string; readonly Overlay: ComponentType<OverlayProps> }
 

@@ -3,7 +3,7 @@ import { EmbedPanel } from '../features/share/embed-panel.tsx'
 import { ShareDialog, type ShareTab } from '../features/share/share-dialog.tsx'
 import { useLateText } from '../i18n/late-text.ts'
 import { useSession } from '../state/session.ts'
-import type { OverlayProps } from './overlays.tsx'
+import type { OverlayProps } from './overlay-props.ts'
 
 export function ShareOverlay({ onClose }: OverlayProps) {
   const text = useLateText('embed')
