@@ -198,14 +198,14 @@ function roomOf(path: string): string | undefined {
   return Object.keys(allowed).find((room) => path === room || path.startsWith(`${room}/`))
 }
 
-/** A circle of imports that are there at run time, or nothing. */
+/** An import cycle, or nothing. In the page and the widget, type-only and lazy imports count too. */
 function findCircle(): string[] {
   const done = new Set<string>()
   const visit = (path: string, trail: readonly string[]): string[] => {
     if (trail.includes(path)) return [...trail.slice(trail.indexOf(path)), path]
     if (done.has(path)) return []
     for (const { to, typeOnly } of byPath.get(path)?.imports ?? []) {
-      if (typeOnly || !byPath.has(to)) continue
+      if ((typeOnly && !/^(src|embed)\//.test(path)) || !byPath.has(to)) continue
       const circle = visit(to, [...trail, path])
       if (circle.length > 0) return circle
     }
@@ -225,7 +225,7 @@ function read(path: string): Source {
   const lazy = text.matchAll(/\bimport\(\s*['"]([^'"]+)['"]\s*\)/g)
   const imports = [
     ...[...statements].map((match) => ({ to: resolve(path, match[2] ?? ''), typeOnly: match[1] !== undefined })),
-    // Loaded when first needed: it counts for who may know whom, but makes no circle.
+    // A lazy import is treated like a type-only one.
     ...[...lazy].map((match) => ({ to: resolve(path, match[1] ?? ''), typeOnly: true })),
   ]
   const code = text.replace(/\/\*[\s\S]*?\*\//g, '').replace(/\/\/.*$/gm, '')

@@ -1,17 +1,13 @@
 // Which run a visitor finds: what the address holds, what was open in this tab before it was loaded again, or a fresh
 // cluster. What it takes to read the first two is loaded only when it is needed.
-import type { Recording, Replayed } from '../../workers/contract.ts'
+
+import type { Recording } from '../../workers/contract.ts'
 import { snapshot } from '../bridge/commands.ts'
 import { keepSession, lastWrites } from '../features/sessions/keep-session.ts'
 import { currentPageView } from '../state/page-view.ts'
 import { forgetTab, lastSession, rememberTab, sessionOfTab, setRunNotice, useSession } from '../state/session.ts'
 import { defaultRecording } from './default-recording.ts'
-
-export type FirstRun = {
-  readonly recording: Recording
-  /** To be done when the cluster is up. */
-  readonly settle?: (replayed: Replayed) => Promise<void>
-}
+import type { FirstRun } from './restore-run.ts'
 
 export async function firstRun(): Promise<FirstRun> {
   addEventListener('pagehide', leaveRun)

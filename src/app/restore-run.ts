@@ -1,5 +1,5 @@
 // Runs that were there before this page was: in the browser's storage, or in the link that brought the reader here.
-import type { Recording } from '../../workers/contract.ts'
+import type { Recording, Replayed } from '../../workers/contract.ts'
 import { NotARecording, readRecording } from '../bridge/read-recording.ts'
 import { takeSession } from '../features/sessions/keep-session.ts'
 import { openRun, preserveOriginal, settleOn } from '../features/sessions/open-run.ts'
@@ -8,7 +8,12 @@ import { unpackRun } from '../features/share/run-link.ts'
 import { restoreFutures } from '../state/futures.ts'
 import { readPageView } from '../state/page-view.ts'
 import { type LeftRun, newSessionId, setRunNotice } from '../state/session.ts'
-import type { FirstRun } from './first-run.ts'
+
+export type FirstRun = {
+  readonly recording: Recording
+  /** To be done when the cluster is up. */
+  readonly settle?: (replayed: Replayed) => Promise<void>
+}
 
 /** The session that was open in this tab, as it was left; undefined: it is gone. */
 export async function runOfSession(id: string, left: LeftRun): Promise<FirstRun | undefined> {

@@ -15,7 +15,7 @@ import { preferences } from './ko/preferences.ts'
 import { recovery } from './ko/recovery.ts'
 import { terminal } from './ko/terminal.ts'
 import { timeline } from './ko/timeline.ts'
-import type { Messages } from './text.ts'
+import type { Messages } from './messages.ts'
 
 export const ko: Messages = {
   app,

@@ -1,18 +1,11 @@
 // The frame of all visible text: catalogs by feature, typed by the English one. Korean is fetched when it is first needed.
+
 import { create } from 'zustand'
 import { en } from './en.ts'
 import type { Language } from './language.ts'
+import type { Messages, Translated } from './messages.ts'
 
-/** The shape of a catalog: texts, and functions that put values into a text. */
-export type Translated<T> = {
-  readonly [K in keyof T]: T[K] extends string
-    ? string
-    : T[K] extends (...values: infer A) => string
-      ? (...values: A) => string
-      : Translated<T[K]>
-}
-
-export type Messages = Translated<typeof en>
+export type { Messages, Translated }
 
 type Spoken = {
   readonly language: Language

@@ -1,12 +1,10 @@
 import { GitMerge } from 'lucide-react'
 import type { Inspection, MergeView, Target } from '../../../workers/contract.ts'
 import { useInspection } from '../../bridge/use-inspection.ts'
-import { type LateMessages, useLateText } from '../../i18n/late-text.ts'
+import { useLateText } from '../../i18n/late-text.ts'
 import { useSelection } from '../../state/selection.ts'
-import { MergeTable } from './merge-table.tsx'
+import { MergeTable, type MergeText } from './merge-table.tsx'
 import './merge.css'
-
-export type MergeText = LateMessages['merge']
 
 /** What `kubectl apply` made of the selected thing, or would make of it now, field by field. */
 export function MergePanel() {

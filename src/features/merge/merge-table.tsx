@@ -1,8 +1,10 @@
 import { ChevronRight } from 'lucide-react'
 import { useState } from 'react'
 import type { MergedField, MergeFate, MergeView } from '../../../workers/contract.ts'
+import type { LateMessages } from '../../i18n/late-text.ts'
 import { classNames } from '../../ui/class-names.ts'
-import type { MergeText } from './merge-panel.tsx'
+
+export type MergeText = LateMessages['merge']
 
 /** What is worth a look, in this order; the rest is folded away. */
 const loud: readonly MergeFate[] = ['conflict', 'removed', 'changed', 'added', 'kept']

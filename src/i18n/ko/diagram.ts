@@ -1,4 +1,4 @@
-import type { Messages } from '../text.ts'
+import type { Messages } from '../messages.ts'
 
 const numbers = new Intl.NumberFormat('ko')
 const count = (value: unknown): string => (typeof value === 'number' ? numbers.format(value) : '0')

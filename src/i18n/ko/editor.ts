@@ -1,4 +1,4 @@
-import type { Messages } from '../text.ts'
+import type { Messages } from '../messages.ts'
 import { josa } from './josa.ts'
 
 export const editor: Messages['editor'] = {

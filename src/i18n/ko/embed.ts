@@ -1,6 +1,7 @@
-import type { LateMessages } from '../late-text.ts'
+import type { embed as english } from '../en/embed.ts'
+import type { Translated } from '../messages.ts'
 
-export const embed: LateMessages['embed'] = {
+export const embed: Translated<typeof english> = {
   tab: '삽입',
   label: '쿠버네티스 클러스터',
   shows: '보여 줄 것',

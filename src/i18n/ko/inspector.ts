@@ -1,4 +1,4 @@
-import type { Messages } from '../text.ts'
+import type { Messages } from '../messages.ts'
 
 export const inspector: Messages['inspector'] = {
   nothing: '선택한 항목이 없습니다',

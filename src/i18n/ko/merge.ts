@@ -1,7 +1,8 @@
-import type { LateMessages } from '../late-text.ts'
+import type { merge as english } from '../en/merge.ts'
+import type { Translated } from '../messages.ts'
 import { josa } from './josa.ts'
 
-export const merge: LateMessages['merge'] = {
+export const merge: Translated<typeof english> = {
   title: '적용 시 병합 결과',
   nothing: '적용할 때는 마지막으로 적용한 구성, 현재 오브젝트, 내 파일을 비교합니다.',
   nothingHint: '편집기에서 드라이런이나 적용을 누르고 결과를 열거나, 이미 적용한 오브젝트를 선택하세요.',

@@ -1,6 +1,7 @@
-import type { LateMessages } from '../late-text.ts'
+import type { message as english } from '../en/message.ts'
+import type { Translated } from '../messages.ts'
 
-export const message: LateMessages['message'] = {
+export const message: Translated<typeof english> = {
   asks: '요청 내용',
   requestLine: '요청',
   headers: '헤더',

@@ -1,4 +1,4 @@
-import type { Messages } from '../text.ts'
+import type { Messages } from '../messages.ts'
 
 export const picture: Messages['picture'] = {
   title: 'Wheelhouse의 쿠버네티스 클러스터',

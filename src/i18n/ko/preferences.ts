@@ -1,4 +1,4 @@
-import type { Messages } from '../text.ts'
+import type { Messages } from '../messages.ts'
 
 export const preferences: Messages['preferences'] = {
   title: '환경 설정',

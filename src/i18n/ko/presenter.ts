@@ -1,6 +1,7 @@
-import type { LateMessages } from '../late-text.ts'
+import type { presenter as english } from '../en/presenter.ts'
+import type { Translated } from '../messages.ts'
 
-export const presenter: LateMessages['presenter'] = {
+export const presenter: Translated<typeof english> = {
   title: '발표자',
   waiting: '기본 창에 연결하는 중…',
   waitingHint: '클러스터가 표시된 창을 열어 두세요. 이 창에서 원격으로 제어합니다.',

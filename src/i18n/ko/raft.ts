@@ -1,6 +1,7 @@
-import type { LateMessages } from '../late-text.ts'
+import type { raft as english } from '../en/raft.ts'
+import type { Translated } from '../messages.ts'
 
-export const raft: LateMessages['raft'] = {
+export const raft: Translated<typeof english> = {
   title: 'Raft',
   quorum: (up, of, need) => `멤버 ${of}대 중 ${up}대가 정상입니다. 쿼럼은 ${need}대입니다.`,
   noQuorum: (up, of, need) => `멤버 ${of}대 중 ${up}대만 정상입니다. 쿼럼 ${need}대에 못 미쳐 쓰기가 실패합니다.`,

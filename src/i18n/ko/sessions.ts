@@ -1,7 +1,8 @@
-import type { LateMessages } from '../late-text.ts'
+import type { sessions as english } from '../en/sessions.ts'
+import type { Translated } from '../messages.ts'
 import { josa } from './josa.ts'
 
-export const sessions: LateMessages['sessions'] = {
+export const sessions: Translated<typeof english> = {
   title: '세션',
   close: '닫기',
   current: '현재 실행 기록',

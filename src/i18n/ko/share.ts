@@ -1,7 +1,8 @@
-import type { LateMessages } from '../late-text.ts'
+import type { share as english } from '../en/share.ts'
+import type { Translated } from '../messages.ts'
 import { josa } from './josa.ts'
 
-export const share: LateMessages['share'] = {
+export const share: Translated<typeof english> = {
   title: '실행 기록 공유',
   close: '닫기',
   ways: '공유 방법',

@@ -1,4 +1,4 @@
-import type { Messages } from '../text.ts'
+import type { Messages } from '../messages.ts'
 
 export const terminal: Messages['terminal'] = {
   panel: '터미널',

@@ -1,7 +1,8 @@
-import type { LateMessages } from '../late-text.ts'
+import type { time as english } from '../en/time.ts'
+import type { Translated } from '../messages.ts'
 import { josa } from './josa.ts'
 
-export const time: LateMessages['time'] = {
+export const time: Translated<typeof english> = {
   timeline: '타임라인',
   track: '재생 위치',
   at: (time) => `${time} 시점`,

@@ -1,7 +1,8 @@
-import type { LateMessages } from '../late-text.ts'
+import type { workings as english } from '../en/workings.ts'
+import type { Translated } from '../messages.ts'
 import { josa } from './josa.ts'
 
-export const workings: LateMessages['workings'] = {
+export const workings: Translated<typeof english> = {
   rollout: '롤아웃',
   endpoints: '엔드포인트',
   eviction: '축출',

@@ -5,7 +5,7 @@ import { timeText } from '../../../state/time-text.ts'
 import { Facts } from '../sections.tsx'
 import { NextStep } from './next-step.tsx'
 import { lengthText, useSecondsUntil } from './time-left.ts'
-import type { WorkingsText } from './workings-page.tsx'
+import type { WorkingsText } from './workings-text.ts'
 
 type Props = { readonly rollout: DeploymentRollout; readonly text: WorkingsText }
 

@@ -4,7 +4,7 @@ import { useObject } from '../../../state/cluster-store.ts'
 import { Section } from '../sections.tsx'
 import { PodLine } from './pod-line.tsx'
 import { lengthText, useSecondsUntil } from './time-left.ts'
-import type { WorkingsText } from './workings-page.tsx'
+import type { WorkingsText } from './workings-text.ts'
 
 const mostPods = 8
 

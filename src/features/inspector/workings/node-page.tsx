@@ -5,7 +5,7 @@ import { timeText } from '../../../state/time-text.ts'
 import { Section } from '../sections.tsx'
 import { PodLine } from './pod-line.tsx'
 import { lengthText, useSecondsSince, useSecondsUntil } from './time-left.ts'
-import type { WorkingsText } from './workings-page.tsx'
+import type { WorkingsText } from './workings-text.ts'
 
 type Props = { readonly node: NodeWorkings; readonly text: WorkingsText }
 

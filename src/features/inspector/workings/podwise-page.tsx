@@ -2,7 +2,7 @@ import type { PodwiseRollout } from '../../../../workers/contract.ts'
 import { useCluster } from '../../../state/cluster-store.ts'
 import { NextStep } from './next-step.tsx'
 import { PodLine } from './pod-line.tsx'
-import type { WorkingsText } from './workings-page.tsx'
+import type { WorkingsText } from './workings-text.ts'
 
 type Props = { readonly rollout: PodwiseRollout; readonly text: WorkingsText }
 type Place = PodwiseRollout['places'][number]

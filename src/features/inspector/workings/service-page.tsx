@@ -7,7 +7,7 @@ import { inspectTarget } from '../../../state/selection.ts'
 import { Button } from '../../../ui/button.tsx'
 import { PodLine } from './pod-line.tsx'
 import { RuleLines } from './rule-lines.tsx'
-import type { WorkingsText } from './workings-page.tsx'
+import type { WorkingsText } from './workings-text.ts'
 
 type Props = { readonly service: ServiceWorkings; readonly text: WorkingsText }
 

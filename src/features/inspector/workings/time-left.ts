@@ -1,6 +1,6 @@
 import { useCluster } from '../../../state/cluster-store.ts'
 import { timeText } from '../../../state/time-text.ts'
-import type { WorkingsText } from './workings-page.tsx'
+import type { WorkingsText } from './workings-text.ts'
 
 /** Whole seconds until a moment, counted down as time passes; 0 when it has come. */
 export function useSecondsUntil(atMs: number): number {

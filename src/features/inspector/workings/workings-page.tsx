@@ -1,13 +1,11 @@
 // How a thing comes to be as it is: a rollout's arithmetic, a Service's endpoints, what a node's silence leads to.
 import type { Workings } from '../../../../workers/contract.ts'
-import { type LateMessages, useLateText } from '../../../i18n/late-text.ts'
+import { useLateText } from '../../../i18n/late-text.ts'
 import { DeploymentPage } from './deployment-page.tsx'
 import { NodePage } from './node-page.tsx'
 import { PodwisePage } from './podwise-page.tsx'
 import { ServicePage } from './service-page.tsx'
 import './workings.css'
-
-export type WorkingsText = LateMessages['workings']
 
 export function WorkingsPage({ workings }: { readonly workings: Workings }) {
   const text = useLateText('workings')

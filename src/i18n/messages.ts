@@ -1,0 +1,13 @@
+// The types of the catalogs. Translations import them from here, because text.ts imports the translations.
+import type { en } from './en.ts'
+
+/** The shape of a catalog: texts, and functions that put values into a text. */
+export type Translated<T> = {
+  readonly [K in keyof T]: T[K] extends string
+    ? string
+    : T[K] extends (...values: infer A) => string
+      ? (...values: A) => string
+      : Translated<T[K]>
+}
+
+export type Messages = Translated<typeof en>
