@@ -95,6 +95,7 @@ const frameActions: readonly Action[] = [
   {
     name: 'system',
     label: (text) => text.diagram.showSystem,
+    keys: 'h',
     group: 'view',
     perform: () => changeWorkspace({ showsSystem: !useWorkspace.getState().showsSystem }),
   },
@@ -170,7 +171,10 @@ const panelActions: readonly Action[] = panels.map((panel) => ({
   name: `show-${panel.name}`,
   label: (text) => text.app.actionShow(panel.label(text)),
   group: 'panels',
-  perform: () => showPanel(panel.dock, panel.name),
+  perform: () => {
+    setStage(false)
+    showPanel(panel.dock, panel.name)
+  },
 }))
 
 export const actions: readonly Action[] = [

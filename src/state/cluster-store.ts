@@ -59,7 +59,7 @@ export function followCluster(frame: Frame, wallMs: number = performance.now()):
 
 /** Stepping shows every message, because a step may consist of nothing else. */
 function withoutMutedMessages(frame: Frame): Frame {
-  if (frame.rate === 0 || useWorkspace.getState().showsSystem) return frame
+  if ((frame.rate === 0 && frame.number > 1) || useWorkspace.getState().showsSystem) return frame
   return { ...frame, messages: frame.messages.filter((message) => !isBackgroundTraffic(message)) }
 }
 

@@ -3,7 +3,7 @@ import { create } from 'zustand'
 import type { DocumentResult } from '../../../workers/contract.ts'
 import { apply } from '../../bridge/commands.ts'
 import { revealSteps } from '../../bridge/walkthrough.ts'
-import { showPanel } from '../../state/workspace.ts'
+import { changeWorkspace, showPanel } from '../../state/workspace.ts'
 import { manifestFiles } from './manifest-files.ts'
 
 export type Applied = {
@@ -31,6 +31,8 @@ export async function applyActiveFile(dryRun: boolean): Promise<void> {
   if (file === undefined || useApplied.getState().applying !== '') return
   useApplied.setState({ applying: file.id })
   manifestFiles.keep(file.id)
+  // A phone shows one view at a time. An error switches back to the editor.
+  if (!dryRun) changeWorkspace({ phone: 'diagram' })
   let results: readonly DocumentResult[] = []
   let failure = ''
   try {
@@ -39,6 +41,7 @@ export async function applyActiveFile(dryRun: boolean): Promise<void> {
     if (results.some(({ outcome }) => outcome === 'invalid' || outcome === 'failed')) showPanel('right', 'editor')
   } catch (error) {
     failure = error instanceof Error ? error.message : String(error)
+    showPanel('right', 'editor')
   }
   const applied = new Map(useApplied.getState().applied).set(file.id, { dryRun, text: file.text, results, failure })
   useApplied.setState({ applying: '', applied })

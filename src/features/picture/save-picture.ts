@@ -5,7 +5,7 @@ import { faces } from './faces.ts'
 export type PictureFormat = 'svg' | 'png'
 
 /** What floats over the chart is no part of the picture. */
-const notDrawn = '.diagram-tools, .diagram-corner, .diagram-search, .legend, .focus-ring, .sr-only'
+const notDrawn = '.react-flow__minimap, .focus-ring, .sr-only'
 /** A PNG has that many px for each px of the screen. */
 const sharpness = 2
 
@@ -23,7 +23,7 @@ export function diagramSvg(session: string): string | undefined {
 }
 
 function diagramOnPage(): HTMLElement | undefined {
-  return document.getElementById('diagram') ?? undefined
+  return document.querySelector<HTMLElement>('#diagram .diagram-pane') ?? undefined
 }
 
 async function png(svg: string, { clientWidth, clientHeight }: HTMLElement): Promise<Blob> {

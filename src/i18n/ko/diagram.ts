@@ -24,8 +24,8 @@ export const diagram: Messages['diagram'] = {
     'kube-controller-manager': '의도한 상태 유지',
     'cloud-controller-manager': '클라우드 API 호출',
     kubelet: '파드 실행',
-    containerd: '런타임',
-    'kube-proxy': '라우팅',
+    containerd: '컨테이너 실행',
+    'kube-proxy': '트래픽 라우팅',
     registry: '이미지 보관',
   },
   workloads: {
@@ -45,17 +45,13 @@ export const diagram: Messages['diagram'] = {
   },
   services: '서비스',
   more: (n) => `외 ${n}개`,
-  endpoints: (n) => `엔드포인트 ${n}개`,
   laptop: '내 노트북',
   registry: '이미지 레지스트리',
   cloud: '클라우드 제공자',
-  outside: '클러스터 외부',
   visitors: '클라이언트',
-  controlPlane: '컨트롤 플레인',
   off: '전원 꺼짐',
   ready: 'Ready',
   notReady: 'NotReady',
-  unknown: 'Unknown',
   notANode: '등록되지 않음',
   cordoned: 'SchedulingDisabled',
   cut: '네트워크 단절',
@@ -73,7 +69,7 @@ export const diagram: Messages['diagram'] = {
   oldRevision: '이전 리비전',
   ghost: 'API에 마지막으로 보고된 상태',
   orphan: '여기서 실행 중이지만 API에는 없음',
-  pulling: (percent) => `풀링 ${percent} %`,
+  pulling: (percent) => `받는 중 ${percent}%`,
   gone: (seconds) => `${seconds}초`,
   machine: (name) => `머신 ${name}`,
   component: (name, machine, state) => `${machine}의 ${name}. ${state}`,
@@ -137,7 +133,7 @@ export const diagram: Messages['diagram'] = {
     queued: (n) => `큐에 ${count(n)}개`,
     kubelet: (s) => `파드 ${count(s['pods'])}개`,
     containerd: (s) => `컨테이너 ${count(s['containers'])}개`,
-    pulling: (image) => `${image} 풀링 중`,
+    pulling: (image) => `${image} 받는 중`,
     proxy: (s) => `서비스 ${count(s['services'])}개`,
     cloud: (s) =>
       Array.isArray(s['loadBalancers']) && s['loadBalancers'].length > 0
@@ -147,8 +143,8 @@ export const diagram: Messages['diagram'] = {
       !s['service']
         ? '트래픽 없음'
         : Number(s['failed']) > 0
-          ? `최근 ${count(s['last'])}회 중 ${count(s['failed'])}회 실패`
+          ? `${count(s['last'])}회 중 ${count(s['failed'])}회 실패`
           : `${count(s['answered'])}회 성공`,
-    loadBalancer: (up, all) => `API 서버 ${all}대 중 ${up}대 정상`,
+    loadBalancer: (up, all) => `서버 ${up}/${all} 정상`,
   },
 }

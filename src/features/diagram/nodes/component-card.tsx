@@ -91,7 +91,7 @@ export const ComponentCard = memo(function ComponentCard(props: {
       {hasLargeIcon && <span className="component-icon">{icon}</span>}
       <span className="component-words">
         <span className="component-name">
-          {!hasLargeIcon && (label === undefined || labelWidth + 19 <= room) && icon}
+          {!hasLargeIcon && (label === undefined || Math.max(labelWidth, 70) + 19 <= room) && icon}
           {label && <span>{label}</span>}
         </span>
         {hasLine && <span className="component-line">{isLive ? status : role}</span>}

@@ -87,7 +87,11 @@ function obstaclesOf(layout: Layout): readonly Rect[] {
 
 function textBoxesOf(machine: PlacedMachine): readonly Rect[] {
   const { nameplate } = machine.parts
-  return [...Object.values(machine.cards), machine.podArea, ...(nameplate ? [move(nameplate, machine)] : [])]
+  return [
+    ...Object.values(machine.cards),
+    machine.podArea,
+    ...(nameplate ? [move({ ...nameplate, x: 0, width: machine.parts.width }, machine)] : []),
+  ]
 }
 
 const longest = 40

@@ -3,6 +3,7 @@ import { currentCluster, onFrame, shownCluster } from '../../../../state/cluster
 import { shownMs, usePlayback } from '../../../../state/playback.ts'
 import { isMotionReduced, useColouring, usePreferences } from '../../../../state/preferences.ts'
 import { useSelection } from '../../../../state/selection.ts'
+import { useSpotlight } from '../../../../state/spotlight.ts'
 import type { Layout } from '../../layout/model.ts'
 import type { WirePath } from '../../layout/wire-path.ts'
 import { onViewport, viewport } from '../../viewport/viewport.ts'
@@ -51,6 +52,7 @@ export function MessageLayer({
       sprites.begin(view, pixelRatio())
       const { target } = useSelection.getState()
       const { playing, rate } = usePlayback.getState()
+      const { keys, isDimmed } = useSpotlight.getState()
       const nowMs = shownMs()
       const result = drawMessages(context, layout, cluster, paths, {
         nowMs,
@@ -60,6 +62,7 @@ export function MessageLayer({
         palette,
         sprites,
         isLabelled: !playing || rate < readableRate,
+        spotlight: isDimmed ? keys : undefined,
         isMotionReduced: isMotionReduced(),
         selectedMessage: target?.type === 'message' ? target.id : -1,
       })
@@ -78,6 +81,7 @@ export function MessageLayer({
       }),
       onViewport(soon),
       useSelection.subscribe(soon),
+      useSpotlight.subscribe(soon),
       usePlayback.subscribe(soon),
       usePreferences.subscribe(soon),
     ]
