@@ -1,7 +1,10 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { followPlayback, resetPlayback } from './playback.ts'
-import { onShownTime } from './shown-time.ts'
 import { emptyFrame } from './testing/empty-frame.ts'
+
+// Another test file may have left a listener on the shared timer.
+vi.resetModules()
+const { followPlayback, resetPlayback } = await import('./playback.ts')
+const { onShownTime } = await import('./shown-time.ts')
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] }))
 afterEach(() => {

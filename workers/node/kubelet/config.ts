@@ -3,6 +3,7 @@ import { parseFlags } from '../../apimachinery/flags.ts'
 import type { Taint } from '../../apis/core/types.ts'
 import { readYaml } from '../../client-go/read-yaml.ts'
 import type { Host } from '../../simulation/host.ts'
+import { type EvictionConfig, evictionConfig } from './eviction/eviction-config.ts'
 
 export type KubeletConfig = {
   readonly nodeName: string
@@ -22,6 +23,7 @@ export type KubeletConfig = {
   readonly syncFrequencyMs: number
   readonly systemReserved: Readonly<Record<string, string>>
   readonly kubeReserved: Readonly<Record<string, string>>
+  readonly eviction: EvictionConfig
   readonly allowedUnsafeSysctls: readonly string[]
 }
 
@@ -50,6 +52,7 @@ export async function loadConfig(host: Host): Promise<KubeletConfig> {
     syncFrequencyMs: durationMs(file['syncFrequency'], 60_000),
     systemReserved: stringMap(file['systemReserved']),
     kubeReserved: stringMap(file['kubeReserved']),
+    eviction: evictionConfig(host.machine, file, durationMs),
     allowedUnsafeSysctls: stringsOf(file['allowedUnsafeSysctls']),
   }
 }

@@ -1,5 +1,5 @@
 // The kubelet: the agent of a node. It registers the machine, watches the pods that are bound to it, and has the
-// container runtime run them. Eviction under pressure, devices and attached storage are not simulated.
+// container runtime run them. Devices and attached storage are not simulated.
 
 import { releaseOf } from '../../apimachinery/release.ts'
 import { defaultPod } from '../../apis/core/pod/defaults.ts'
@@ -14,6 +14,7 @@ import { Late } from '../../simulation/late.ts'
 import { type KubeletConfig, loadConfig } from './config.ts'
 import { ContainerStarter } from './container-starter.ts'
 import { CriClient } from './cri-client.ts'
+import { EvictionManager } from './eviction/eviction-manager.ts'
 import { ImageManager } from './image-manager.ts'
 import { MirrorPods } from './mirror-pods.ts'
 import { resourcesOf } from './node-object.ts'
@@ -146,6 +147,7 @@ function assemble(host: Host, config: KubeletConfig, kubeconfig: ClientConfig) {
     config,
     recorder,
     runtimeProblem: () => runtime.problem,
+    pressure: () => eviction.conditions,
     onNetworkReady: () => manager.wakeAll(),
     onRegistered: () => {
       mirrors.syncAll()
@@ -164,6 +166,7 @@ function assemble(host: Host, config: KubeletConfig, kubeconfig: ClientConfig) {
     mirrors,
     node: () => nodeStatus.node,
     allocatable: () => allocatable,
+    pressureRejection: (pod) => eviction.rejectionOf(pod),
     onGone: (uid) => {
       starter.forget(uid)
       statuses.forget(uid)
@@ -191,6 +194,10 @@ function assemble(host: Host, config: KubeletConfig, kubeconfig: ClientConfig) {
     onFinished: (worker) => manager.finished(worker),
     onActivity: card,
   }
+  const eviction: EvictionManager = new EvictionManager(tools, manager.workers, (resource) => {
+    const node = { reference: { kind: 'Node', name: config.nodeName } }
+    recorder.event(node, 'Warning', 'EvictionThresholdMet', `Attempting to reclaim ${resource}`)
+  })
   return { manager, factory, nodeStatus, runtime, informers, cri, statuses }
 }
 

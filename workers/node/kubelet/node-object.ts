@@ -6,10 +6,10 @@ import type { Image } from '../../protocols/cri.ts'
 import type { MachineFacts } from '../../simulation/host.ts'
 import { hashText } from '../../simulation/random.ts'
 import type { KubeletConfig } from './config.ts'
+import { reservedBytes } from './eviction/eviction-config.ts'
 
 /** nodeStatusMaxImages. */
 const maxImages = 50
-const evictionMemoryBytes = 100 * 1024 * 1024
 
 export type NodeFacts = {
   readonly machine: MachineFacts
@@ -19,6 +19,8 @@ export type NodeFacts = {
   readonly runtimeVersion: string
   /** What keeps the node from being ready; empty: nothing. */
   readonly problems: readonly string[]
+  /** The types of the pressure conditions that are true. */
+  readonly pressure: readonly string[]
   readonly now: string
 }
 
@@ -121,23 +123,28 @@ function kibibytes(bytes: number): string {
 /** Capacity without what is reserved, and without the memory below which pods would be evicted. */
 function allocatableOf(
   capacity: Readonly<Record<string, string>>,
-  { systemReserved, kubeReserved }: KubeletConfig,
+  { systemReserved, kubeReserved, eviction }: KubeletConfig,
 ): Record<string, string> {
   const reserved = (name: string, value: (text: string | undefined) => number) =>
     value(systemReserved[name]) + value(kubeReserved[name])
   const cpu = milliValue(capacity['cpu']) - reserved('cpu', milliValue)
-  const memory = integerValue(capacity['memory']) - reserved('memory', integerValue) - evictionMemoryBytes
+  const memory =
+    integerValue(capacity['memory']) - reserved('memory', integerValue) - reservedBytes(eviction, 'memory.available')
   const storage = integerValue(capacity['ephemeral-storage'])
   return {
     ...capacity,
     cpu: formatQuantity(quantityOfMillis(cpu)),
-    // A tenth of the disk is where eviction begins.
-    'ephemeral-storage': `${Math.floor(storage * 0.9)}`,
-    memory: kibibytes(memory),
+    'ephemeral-storage': `${Math.max(0, storage - reservedBytes(eviction, 'nodefs.available'))}`,
+    memory: kibibytes(Math.max(0, memory)),
   }
 }
 
-function conditionsOf({ problems, now }: NodeFacts, old: readonly NodeCondition[]): NodeCondition[] {
+const underPressure: Readonly<Record<string, { readonly reason: string; readonly message: string }>> = {
+  MemoryPressure: { reason: 'KubeletHasInsufficientMemory', message: 'kubelet has insufficient memory available' },
+  DiskPressure: { reason: 'KubeletHasDiskPressure', message: 'kubelet has disk pressure' },
+}
+
+function conditionsOf({ problems, pressure, now }: NodeFacts, old: readonly NodeCondition[]): NodeCondition[] {
   const ready =
     problems.length === 0
       ? { type: 'Ready', status: 'True', reason: 'KubeletReady', message: 'kubelet is posting ready status' }
@@ -162,7 +169,7 @@ function conditionsOf({ problems, now }: NodeFacts, old: readonly NodeCondition[
       message: 'kubelet has sufficient PID available',
     },
     ready,
-  ]
+  ].map((one) => (pressure.includes(one.type) ? { ...one, status: 'True', ...underPressure[one.type] } : one))
   const foreign = old.filter((one) => !own.some(({ type }) => type === one.type))
   return [
     ...foreign,

@@ -31,6 +31,7 @@ export class NodeStatusUpdater {
   readonly #recorder: EventRecorder
   /** What is wrong with the container runtime, if anything. */
   readonly #runtimeProblem: () => string | undefined
+  readonly #pressure: () => readonly string[]
   readonly #onNetworkReady: () => void
   readonly #onRegistered: () => void
   #node: Node | undefined
@@ -57,6 +58,7 @@ export class NodeStatusUpdater {
     readonly config: KubeletConfig
     readonly recorder: EventRecorder
     runtimeProblem(): string | undefined
+    pressure(): readonly string[]
     onNetworkReady(): void
     onRegistered(): void
   }) {
@@ -68,6 +70,7 @@ export class NodeStatusUpdater {
     this.#config = options.config
     this.#recorder = options.recorder
     this.#runtimeProblem = options.runtimeProblem
+    this.#pressure = options.pressure
     this.#onNetworkReady = options.onNetworkReady
     this.#onRegistered = options.onRegistered
   }
@@ -209,12 +212,20 @@ export class NodeStatusUpdater {
     const node = this.#node
     if (!node) return
     const isDue = clock.nowMs() - this.#lastReportMs >= this.#config.nodeStatusReportMs
-    const seen = [node, this.#images, this.#networkReady, this.#runtimeProblem(), this.#runtimeVersion]
+    const seen = [
+      node,
+      this.#images,
+      this.#networkReady,
+      this.#runtimeProblem(),
+      this.#runtimeVersion,
+      this.#pressure().join(),
+    ]
     if (!isDue && seen.every((one, i) => one === this.#lastSeen[i])) return
     this.#lastSeen = seen
     const next = nodeStatus(this.#facts(), node.status ?? {})
     if (!isDue && deepEqual(withoutHeartbeats(next), withoutHeartbeats(node.status ?? {}))) return
     this.#noteReady(readyCondition(next.conditions ?? [])?.status === 'True')
+    this.#notePressure(node.status?.conditions ?? [], next.conditions ?? [])
     try {
       const patch = statusChanges(node.status ?? {}, next)
       this.#node = await this.#heartbeat.patch<Node>(
@@ -292,7 +303,17 @@ export class NodeStatusUpdater {
       kubeletVersion: this.#kubeletVersion,
       runtimeVersion: this.#runtimeVersion,
       problems,
+      pressure: this.#pressure(),
       now: this.#host.clock.timestamp(),
+    }
+  }
+
+  #notePressure(before: readonly NodeCondition[], after: readonly NodeCondition[]): void {
+    for (const { type, status, reason = '' } of after) {
+      const wasTrue = before.some((one) => one.type === type && one.status === 'True')
+      const event = reason.replace('Kubelet', 'Node')
+      if (type.endsWith('Pressure') && wasTrue !== (status === 'True'))
+        this.#event(event, `Node ${this.#config.nodeName} status is now: ${event}`)
     }
   }
 

@@ -4,6 +4,7 @@ import { keyOf } from '../../apimachinery/object.ts'
 import type { Node, Pod } from '../../apis/core/types.ts'
 import { type Rejection, rejectionOf } from './admission.ts'
 import { changedResources, givenBefore, withResources } from './allocation.ts'
+import { isCritical, podsToPreempt } from './critical-pods.ts'
 import { isMirrorPod, type MirrorPods } from './mirror-pods.ts'
 import type { ResizeProblem } from './pod-resize.ts'
 import { rejectedStatus } from './pod-status.ts'
@@ -14,6 +15,7 @@ export type PodManagerOptions = {
   readonly mirrors: MirrorPods
   node(): Node | undefined
   allocatable(): Readonly<Record<string, string>>
+  pressureRejection(pod: Pod): Rejection | undefined
   /** A pod's object is gone from the API, and everything of it from the node. */
   onGone(uid: string): void
 }
@@ -70,12 +72,14 @@ export class PodManager {
   }
 
   setStaticPods(pods: readonly Pod[]): void {
-    this.#staticPods = pods
     const wanted = new Set(pods.map((pod) => pod.metadata.uid))
+    for (const { uid = '' } of this.#staticPods.map(({ metadata }) => metadata))
+      if (!wanted.has(uid) && this.#rejected.delete(uid)) this.#options.onGone(uid)
+    this.#staticPods = pods
     for (const worker of this.#workers.values()) if (worker.isStatic && !wanted.has(worker.uid)) worker.terminate()
     for (const pod of pods)
       if (!this.#workers.has(pod.metadata.uid ?? '') && !this.#nameTaken(pod)) this.#admit(pod, true)
-    this.#options.mirrors.want(pods)
+    this.#options.mirrors.want(pods.filter(({ metadata }) => !this.#rejected.has(metadata.uid ?? '')))
   }
 
   apiPodChanged(pod: Pod): void {
@@ -198,16 +202,18 @@ export class PodManager {
 
   /** `otherwise`: why it may not come in although it fits. */
   #judge(pod: Pod, isStatic: boolean, otherwise: Rejection | undefined): void {
-    const { tools, node, allocatable } = this.#options
+    const { tools, pressureRejection } = this.#options
     const uid = pod.metadata.uid ?? ''
     const { host, statuses, events, runtime } = tools()
     // What ran here before the kubelet was restarted has been let in already.
     const isKnown = runtime.get(uid).sandboxes.length > 0 || (pod.status?.containerStatuses?.length ?? 0) > 0
-    const others = this.#admitted()
-    const rejection = isKnown || isStatic ? undefined : (rejectionOf(pod, others, node(), allocatable()) ?? otherwise)
+    if (this.#rejected.has(uid)) return
+    const rejection = isKnown ? undefined : (pressureRejection(pod) ?? otherwise ?? this.#makeRoom(pod))
     if (rejection) {
-      if (this.#rejected.has(uid)) return
       this.#rejected.add(uid)
+      host.stdio.stderr(
+        `I predicate.go:212] "Failed to admit pod" pod="${keyOf(pod)}" err=${JSON.stringify(rejection.message)}\n`,
+      )
       events.warning(pod, '', rejection.reason, rejection.message)
       statuses.set(
         uid,
@@ -226,6 +232,22 @@ export class PodManager {
     this.#workers.set(uid, worker)
     worker.start()
     if (given.size > 0) this.#resize(worker)
+  }
+
+  /** Undefined if the pod fits, if necessary after it has displaced others. */
+  #makeRoom(pod: Pod): Rejection | undefined {
+    const { node, allocatable } = this.#options
+    const check = (others: readonly Pod[]) => rejectionOf(pod, others, node(), allocatable())
+    const rejection = check(this.#admitted())
+    const victims = rejection && isCritical(pod) && podsToPreempt(this.#admitted(), (others) => !check(others))
+    if (!victims) return rejection
+    for (const { metadata, spec } of victims) {
+      const grace = spec.terminationGracePeriodSeconds ?? 30
+      this.#workers
+        .get(metadata.uid ?? '')
+        ?.evict('Preempting', 'Preempted in order to admit critical pod', grace, true)
+    }
+    return undefined
   }
 
   /** A pod that never got a worker, or whose worker is long done, may go at once. */

@@ -165,8 +165,8 @@ const ownConditions = [
 ]
 
 /** Whether nobody but the kubelet writes the condition. Like PodConditionByKubelet. */
-export function isKubelets({ type }: PodCondition): boolean {
-  return ownConditions.includes(type)
+export function isKubelets({ type, reason }: PodCondition): boolean {
+  return ownConditions.includes(type) || reason === 'TerminationByKubelet'
 }
 
 function conditionsOf(
@@ -183,6 +183,7 @@ function conditionsOf(
   if (resize?.actual) resizing.push({ type: 'PodResizeInProgress', status: 'True' })
   const containersReady = containersReadyOf(pod, phase, init, main)
   const next: Draft[] = [
+    ...before.filter(({ reason }) => reason === 'TerminationByKubelet'),
     ...resizing,
     { type: 'PodReadyToStartContainers', status: readySandbox(runtime) ? 'True' : 'False' },
     initializedOf(pod, phase, init, main),

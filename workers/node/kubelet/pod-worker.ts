@@ -146,6 +146,30 @@ export class PodWorker {
     this.wake()
   }
 
+  /** Fails the pod. `isDisruption`: the node is the cause, not the pod's own limits. */
+  evict(reason: string, message: string, graceSeconds: number, isDisruption = false): void {
+    if (this.#stage !== 'syncing') return
+    const { host, statuses, events } = this.#tools
+    const { conditions = [], ...status } = statuses.get(this.uid) ?? {}
+    const lastTransitionTime = host.clock.timestamp()
+    const target = {
+      type: 'DisruptionTarget',
+      status: 'True',
+      reason: 'TerminationByKubelet',
+      message,
+      lastTransitionTime,
+    }
+    events.warning(this.#pod, '', reason, message)
+    statuses.set(this.uid, {
+      ...status,
+      phase: 'Failed',
+      reason,
+      message,
+      conditions: isDisruption ? [target, ...conditions] : conditions,
+    })
+    this.terminate(graceSeconds)
+  }
+
   /** Something that matters to the pod has changed: it is synced now, or once more after the sync in hand. */
   wake(): void {
     if (this.#stage === 'finished') return
@@ -406,8 +430,9 @@ export class PodWorker {
       statuses.set(this.uid, terminatedStatus(this.#pod, status))
     }
     const isGoing = this.isStatic || this.#pod.metadata.deletionTimestamp !== undefined
+    // An evicted pod gives its disk space back at once.
+    if (isGoing || statuses.get(this.uid)?.reason === 'Evicted') await (await killer.get()).removeSandboxes(current)
     if (!isGoing) return
-    await (await killer.get()).removeSandboxes(current)
     this.#stage = 'finished'
     statuses.finish(this.uid)
     this.#tools.onFinished(this)

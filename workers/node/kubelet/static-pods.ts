@@ -1,4 +1,5 @@
 // Pods that a machine runs by itself, from manifests on its disk: they need no API server. Like pkg/kubelet/config/file.go.
+import { keyOf } from '../../apimachinery/object.ts'
 import type { Pod } from '../../apis/core/types.ts'
 import { readYaml } from '../../client-go/read-yaml.ts'
 import type { Host } from '../../simulation/host.ts'
@@ -21,7 +22,8 @@ export async function watchStaticPods(
 ): Promise<void> {
   const known = new Map<string, { readonly content: unknown; readonly pod: Pod | undefined }>()
   const read = async () => {
-    const paths = host.disk.list(`${folder}/`).filter((path) => /\.(yaml|yml|json)$/.test(path))
+    // Every file counts, backups too, unless it is hidden or in a subdirectory.
+    const paths = host.disk.list(`${folder}/`).filter((path) => /^\/*[^./][^/]*$/.test(path.slice(folder.length)))
     for (const path of [...known.keys()]) if (!paths.includes(path)) known.delete(path)
     for (const path of paths) {
       const content = host.disk.read(path)
@@ -30,7 +32,9 @@ export async function watchStaticPods(
       known.set(path, { content, pod })
       if (!pod) (await host.load(() => import('./manifest-problem.ts'))).tellProblem(host, path, content)
     }
-    onChange([...known.values()].flatMap(({ pod }) => (pod ? [pod] : [])))
+    // Of two files that define the same pod, the last by name wins.
+    const pods = paths.flatMap((path) => known.get(path)?.pod ?? [])
+    onChange([...new Map(pods.map((pod) => [keyOf(pod), pod])).values()])
   }
   host.disk.watch(`${folder}/`, () => host.clock.after(0, () => host.spawn(read)))
   await read()

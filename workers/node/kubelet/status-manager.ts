@@ -167,9 +167,7 @@ function merged(status: PodStatus, known: PodStatus): PodStatus {
   const { nominatedNodeName: _node, resourceClaimStatuses: _claims, resize: _resize, ...others } = status
   const { nominatedNodeName, qosClass = status.qosClass, resourceClaimStatuses, resize } = known
   const own = (status.conditions ?? []).filter(isKubelets)
-  const foreign = (known.conditions ?? []).filter(
-    (one) => !isResize(one) && !(isKubelets(one) && own.some(({ type }) => type === one.type)),
-  )
+  const foreign = (known.conditions ?? []).filter((one) => !isResize(one) && !own.some(({ type }) => type === one.type))
   return {
     ...(nominatedNodeName === undefined ? {} : { nominatedNodeName }),
     ...(resourceClaimStatuses === undefined ? {} : { resourceClaimStatuses }),

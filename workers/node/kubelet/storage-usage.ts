@@ -76,7 +76,7 @@ export function ephemeralUsage(host: Host, pod: Pod): readonly DiskUsage[] {
     .map((volume) => volumeUsage(host, pod, volume))
 }
 
-function volumeUsage({ fs }: Host, pod: Pod, volume: Volume): DiskUsage {
+export function volumeUsage({ fs }: Host, pod: Pod, volume: Volume): DiskUsage {
   const path = volumeFolder(pod, volume)
   return isInMemory(volume) && fs.access(path) ? usageOf(fs.locate(path).inode, 0) : fs.usage(path)
 }
