@@ -175,3 +175,12 @@ it('reopens whatever it accepts, and records nothing that it rejects', async () 
   const run = await TestRun.open({ ...recording, inputs: [...recording.inputs, ...interrupts] })
   expect(await run.sh('wc -c < big')).toBe('212001')
 })
+
+it('autosaves the effect of a command that was still running at the last checkpoint', async () => {
+  const first = await TestRun.start(1)
+  await first.api.submit({ type: 'exec', line: 'sleep 1; echo finished > result' })
+  await first.api.recording(undefined, 'recent')
+  await first.api.runUntil(first.frame.headMs + 2000)
+  const run = await TestRun.restore(await first.api.recording(undefined, 'recent'))
+  expect(await run.sh('cat result')).toBe('finished')
+})

@@ -15,7 +15,7 @@ export class RunSaver {
   readonly #realMs: () => number
   readonly #giveWay: GiveWay
   #checkpoint: Promise<Checkpoint | undefined> = Promise.resolve(undefined)
-  #last = { atMs: -1, inputCount: -1, startedAtMs: 0, tookMs: 0 }
+  #last = { atMs: -1, inputCount: -1, running: [] as readonly number[], startedAtMs: 0, tookMs: 0 }
 
   constructor(run: Run, realMs: () => number, giveWay: GiveWay) {
     this.#run = run
@@ -31,10 +31,13 @@ export class RunSaver {
   }
 
   #isDue({ inputs, untilMs, base }: Recording, freshness: 'fresh' | 'recent'): boolean {
-    const { atMs, inputCount, startedAtMs, tookMs } = this.#last
+    const { atMs, inputCount, running, startedAtMs, tookMs } = this.#last
     if (atMs === untilMs && inputCount === inputs.length) return false
     if (inputs.length === 0 && !base && this.#run.replayCost < trivialReplayCost) return false
-    const rest = restFactor[inputCount === inputs.length ? 'idle' : 'active']
+    // A restored run has none of the commands that were running, so their later effects need a new checkpoint.
+    const hasStdin = inputs.slice(Math.max(0, inputCount)).some(({ type }) => type === 'stdin')
+    if (running.some((index) => hasStdin || inputs[index]?.result !== undefined)) return true
+    const rest = restFactor[inputCount === inputs.length && running.length === 0 ? 'idle' : 'active']
     const isFarBehind = untilMs - atMs > 600_000
     return freshness === 'fresh' || this.#realMs() - startedAtMs >= tookMs * (isFarBehind ? restFactor.active : rest)
   }
@@ -42,7 +45,14 @@ export class RunSaver {
   async #takeCheckpoint(): Promise<void> {
     const startedAtMs = this.#realMs()
     const capture = await captureRun(this.#run, this.#giveWay)
-    const last = { atMs: capture.atMs, inputCount: capture.inputCount, startedAtMs, tookMs: Number.POSITIVE_INFINITY }
+    const running = this.#run.runningInputs
+    const last = {
+      atMs: capture.atMs,
+      inputCount: capture.inputCount,
+      running,
+      startedAtMs,
+      tookMs: Number.POSITIVE_INFINITY,
+    }
     const previous = this.#checkpoint
     this.#last = last
     // If the state has grown too large, the previous checkpoint and the inputs since then still describe the run.

@@ -84,6 +84,14 @@ export class Run {
     return this.cluster.simulation.trace.count - this.#bootRecords
   }
 
+  /** The indexes of the inputs that have no result yet. */
+  get runningInputs(): readonly number[] {
+    const first = this.#base?.inputCount ?? 0
+    return this.recorder.inputs.flatMap(({ type, result }, index) =>
+      index >= first && result === undefined && ['exec', 'apply', 'request'].includes(type) ? [index] : [],
+    )
+  }
+
   get linkFaults(): readonly Fault[] {
     return activeLinkFaults(this.#baseFaults, this.recorder.inputs.slice(this.#base?.inputCount))
   }
