@@ -107,3 +107,9 @@ export function mendAll({ simulation }: Cluster): void {
     }
   })
 }
+
+export type Timed = {
+  /** Virtual ms after the cluster has come up. */
+  readonly atMs: number
+  readonly action: Action
+}

@@ -2,8 +2,7 @@
 import { etcdMachines } from '../../workers/cluster/kubeadm-files.ts'
 import type { Topology, TopologyMachine } from '../../workers/contract.ts'
 import type { Random } from '../../workers/simulation/random.ts'
-import type { Fault } from './action.ts'
-import type { Timed } from './plan.ts'
+import type { Fault, Timed } from './action.ts'
 
 export const faultKinds = [
   'loss',

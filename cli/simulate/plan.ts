@@ -1,17 +1,12 @@
 // What will happen in a run, drawn from its seed before it begins: which machines there are, which work they are given and
 // which faults strike when. Each seed leaves out some sorts of work and of faults (swarm testing): what is always there
 // hides what happens without it.
+
 import { Random } from '../../workers/simulation/random.ts'
-import type { Action } from './action.ts'
+import type { Timed } from './action.ts'
 import { drawFaults, type FaultKind, faultKinds } from './faults.ts'
 import { drawShape, type Shape, topologyOfShape } from './shape.ts'
 import { drawWork } from './work.ts'
-
-export type Timed = {
-  /** Virtual ms after the cluster has come up. */
-  readonly atMs: number
-  readonly action: Action
-}
 
 export type Plan = {
   readonly seed: number

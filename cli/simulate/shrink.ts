@@ -1,6 +1,8 @@
 // Makes a failing plan as short as it gets: leaves out actions as long as the same thing still goes wrong. Like Zeller's
 // delta debugging.
-import type { Plan, Timed } from './plan.ts'
+
+import type { Timed } from './action.ts'
+import type { Plan } from './plan.ts'
 import { type RunOptions, type RunResult, runPlan } from './run-plan.ts'
 
 export type Shrunk = { readonly plan: Plan; readonly violation: string; readonly runs: number }

@@ -2,9 +2,8 @@
 // and nodes that are drained. Each seed has some sorts of it.
 import type { Topology } from '../../workers/contract.ts'
 import type { Random } from '../../workers/simulation/random.ts'
-import type { Work } from './action.ts'
+import type { Timed, Work } from './action.ts'
 import { devicesManifest, type Habits, manifestOf, type WorkloadKind, workloadKinds } from './manifests.ts'
-import type { Timed } from './plan.ts'
 
 /** So many of a sort that work never stops, and few enough that all of them fit. */
 const namesPerKind = 2

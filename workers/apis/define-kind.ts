@@ -6,7 +6,6 @@ import type { KubeObject } from '../apimachinery/object.ts'
 import type { MergeType } from '../apimachinery/structured-merge/merge-type.ts'
 import type { JSONSchemaProps, WebhookConversion } from './apiextensions/types.ts'
 import type { Decoded } from './decode.ts'
-import { type GivenNames, withUsualNames } from './kind-names.ts'
 
 /** A column of `kubectl get`. Priority 0 is always shown, 1 only by `-o wide`. */
 export type Column<T> = {
@@ -177,4 +176,25 @@ export function conversionOf(kind: Kind): Conversion | undefined {
 /** `apps/v1`, or `v1` for the core group. */
 export function apiVersionOf(kind: { readonly group: string; readonly version: string }): string {
   return kind.group === '' ? kind.version : `${kind.group}/${kind.version}`
+}
+
+/** What nearly all kinds have in common may be left out. */
+export type GivenNames = Pick<KindNames, 'group' | 'kind' | 'plural' | 'namespaced'> & Partial<KindNames>
+
+const usualVerbs = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch']
+
+export function withUsualNames(given: GivenNames): KindNames {
+  const { group, version = 'v1', kind, plural } = given
+  return {
+    version,
+    singular: kind.toLowerCase(),
+    shortNames: [],
+    categories: [],
+    verbs: usualVerbs,
+    subresources: [],
+    storagePrefix: `/registry/${plural}`,
+    // `rbac.authorization.k8s.io` is `rbac` in the table of types.
+    schema: `${group === '' ? 'core' : group.split('.')[0]}.${version}.${kind}`,
+    ...given,
+  }
 }

@@ -3,7 +3,7 @@
 import type { KubeObject } from '../apimachinery/object.ts'
 import type { TypeTable } from '../apimachinery/schema.ts'
 import type { Kind, KindDoor } from './define-kind.ts'
-import { type GivenNames, withUsualNames } from './kind-names.ts'
+import { type GivenNames, withUsualNames } from './define-kind.ts'
 import { openapi } from './openapi.ts'
 
 /** A late kind's `kind.ts` exports this as `door`. */

@@ -7,9 +7,9 @@ import { workingsOf } from '../cluster/workings/workings-of.ts'
 import type { Inspection, Target, TraceLine, Workings } from '../contract.ts'
 import { epochMs } from '../simulation/process-host.ts'
 import type { Simulation } from '../simulation/simulation.ts'
+import type { KnownObject } from './known-object.ts'
 import { lastLease } from './last-lease.ts'
 import { openMessage } from './message-inspection.ts'
-import type { KnownObject } from './picture.ts'
 import type { Projector } from './projector.ts'
 
 const maxLines = 60

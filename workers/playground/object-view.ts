@@ -6,7 +6,7 @@ import type { DaemonSet, StatefulSet } from '../apis/apps/types.ts'
 import type { Node, Pod, Service, ServicePort } from '../apis/core/types.ts'
 import type { NodeView, ObjectView, PodLook, PodView, ServiceView } from '../contract.ts'
 import { epochMs } from '../simulation/process-host.ts'
-import type { KnownObject } from './picture.ts'
+import type { KnownObject } from './known-object.ts'
 import type { ServiceEndpoints } from './service-endpoints.ts'
 import type { ShownKind, ShownKinds } from './shown-kinds.ts'
 

@@ -3,6 +3,7 @@ import { defaultTopology } from '../cluster/topology.ts'
 import type { TraceEntry, TraceRecord } from '../simulation/trace.ts'
 import { Changes } from './changes.ts'
 import { Picture } from './picture.ts'
+import { addDifference } from './picture-difference.ts'
 
 function pictured() {
   const picture = Picture.of(defaultTopology())
@@ -96,7 +97,7 @@ describe('the picture', () => {
     write('Pod', 'b', { node: 'worker-1' })
     expect(copy.berths.in('worker-1')).toEqual(['uid-a'])
     const changes = new Changes()
-    changes.addDifference(copy, picture)
+    addDifference(changes, copy, picture)
     expect([[...changes.objects], [...changes.berths]]).toEqual([['uid-b'], ['uid-b']])
   })
 })

@@ -1,5 +1,6 @@
 // What the page shows of one moment: a pure fold over the trace, record by record, so that it is the same however that
 // moment was reached. It neither knows the page nor remembers how things were before.
+
 import { type KubeObject, keyOf } from '../apimachinery/object.ts'
 import type { Pod } from '../apis/core/types.ts'
 import type { ComponentView, Fault, MachineView, SandboxView, SchedulingView, Topology } from '../contract.ts'
@@ -7,6 +8,7 @@ import type { TraceRecord } from '../simulation/trace.ts'
 import { Berths } from './berths.ts'
 import type { Changes } from './changes.ts'
 import { isComponent, isOneShot } from './end-names.ts'
+import type { KnownObject } from './known-object.ts'
 import { rootOf } from './object-view.ts'
 import { nextSandbox } from './sandbox-view.ts'
 import { ServiceEndpoints } from './service-endpoints.ts'
@@ -14,18 +16,6 @@ import { ServiceEndpoints } from './service-endpoints.ts'
 /** Owners are told apart by colour; after so many the colours begin anew. */
 const colourCount = 11
 const maxVerdicts = 2_000
-
-/** The newest state of an object, with what is known about it beside the object itself. */
-export type KnownObject = {
-  readonly object: KubeObject
-  /** Of its last write. */
-  readonly record: number
-  readonly atMs: number
-  readonly group: string
-  readonly resourceVersion: number
-  /** uid of the topmost owner, or its own. */
-  readonly root: string
-}
 
 type Write = Extract<TraceRecord, { type: 'write' }>
 

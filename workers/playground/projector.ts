@@ -1,5 +1,6 @@
 // Tells the page in frames what it does not know yet. It folds the trace into the picture of now, keeps what was, and
 // shows either of the two.
+
 import type {
   ComponentView,
   Frame,
@@ -15,11 +16,13 @@ import { CauseArchive } from './cause-archive.ts'
 import { Changes, isTold } from './changes.ts'
 import { EndNames, isComponent } from './end-names.ts'
 import { History } from './history.ts'
+import type { KnownObject } from './known-object.ts'
 import { Landmarks } from './landmarks.ts'
 import { isBallot, messageView, screenMsOf } from './message-view.ts'
 import { viewObject } from './object-view.ts'
 import type { Tale } from './pacer.ts'
-import { type KnownObject, Picture } from './picture.ts'
+import { Picture } from './picture.ts'
+import { addDifference } from './picture-difference.ts'
 import { RecordRoots } from './record-roots.ts'
 import { type ShownKind, ShownKinds } from './shown-kinds.ts'
 import { Silences } from './silences.ts'
@@ -171,7 +174,7 @@ export class Projector {
   }
 
   #show(picture: Picture): void {
-    this.#changes.addDifference(this.#shown, picture)
+    addDifference(this.#changes, this.#shown, picture)
     this.#shown = picture
   }
 

@@ -2,7 +2,7 @@
 import type { KubeObject } from '../apimachinery/object.ts'
 import type { RunOutcome } from '../contract.ts'
 import type { Simulation } from '../simulation/simulation.ts'
-import type { KnownObject } from './picture.ts'
+import type { KnownObject } from './known-object.ts'
 import type { Projector } from './projector.ts'
 
 const mostObjects = 3_000

@@ -1,11 +1,10 @@
 // What is wrong with an expression, in the words and the form of cel-go.
+
 import type { ASTNode, TypeError as CelTypeError, ParseError } from '@marcbachmann/cel-js'
 import { newCelEnvironment } from './environment.ts'
+import type { Mistake } from './syntax-error.ts'
 import { syntaxMistakes } from './syntax-error.ts'
 import type { WrongType } from './type-check.ts'
-
-/** One mistake, and where in the text it is. */
-export type Mistake = { readonly message: string; readonly offset: number }
 
 /**
  * ```

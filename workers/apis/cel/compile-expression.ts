@@ -1,8 +1,9 @@
 // Makes an expression ready to run, or says why it cannot be, in the words of cel-go.
 import type { ASTNode, Environment, ParseError, ParseResult } from '@marcbachmann/cel-js'
-import { describeMistakes, describeSyntaxError, type Mistake, placeOf, typeMistakesOf } from './compile-error.ts'
+import { describeMistakes, describeSyntaxError, placeOf, typeMistakesOf } from './compile-error.ts'
 import { literalMistakes, preparationError, wrongKey } from './literal-mistakes.ts'
 import { parseExpression } from './parse-expression.ts'
+import type { Mistake } from './syntax-error.ts'
 import { nodesIn } from './syntax-tree.ts'
 import { checkTypes } from './type-check.ts'
 

@@ -1,6 +1,7 @@
 // What is wrong with a constant text that is to be filled in. Like the validator of cel-go/ext/formatting.go.
 import type { ASTNode } from '@marcbachmann/cel-js'
-import { type Mistake, placeOf, typeOf } from './compile-error.ts'
+import { placeOf, typeOf } from './compile-error.ts'
+import type { Mistake } from './syntax-error.ts'
 
 /** What a clause takes, and how a mistake is told. */
 type Clause = { readonly takes: readonly string[]; readonly message: string }

@@ -2,8 +2,9 @@
 // mixed types, keys that a map cannot have, and constants that a function does not take. Like cel-go/cel/validator.go.
 import type { ASTNode } from '@marcbachmann/cel-js'
 import { goRegExpError } from '../../lib/go-regexp.ts'
-import { type Mistake, placeOf, typeOf } from './compile-error.ts'
+import { placeOf, typeOf } from './compile-error.ts'
 import { formatMistake } from './format-mistake.ts'
+import type { Mistake } from './syntax-error.ts'
 import { childrenOf, nodesIn } from './syntax-tree.ts'
 
 export function literalMistakes(ast: ASTNode): readonly Mistake[] {

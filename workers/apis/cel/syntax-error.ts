@@ -1,6 +1,5 @@
 // Where an expression stops being one, as the parser of cel-go tells it: what it cannot read, and what it meets instead of
 // what it expects.
-import type { Mistake } from './compile-error.ts'
 
 /** What may begin an operand. */
 const operands =
@@ -65,3 +64,6 @@ function closingOf(before: string): string {
   }
   return open.at(-1) ?? '<EOF>'
 }
+
+/** One mistake, and where in the text it is. */
+export type Mistake = { readonly message: string; readonly offset: number }

@@ -1,7 +1,9 @@
 // Invariants that hold in every run, whatever happens: they watch the trace and report what breaks them.
 // They check the simulated cluster's own promises, not what users did to it.
+
 import type { Simulation } from '../../simulation/simulation.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
+import type { Checker, Report } from './checker.ts'
 import { machinesThatAreOffAreSilent } from './machines-that-are-off-are-silent.ts'
 import { nodesAreNotOvercommitted } from './nodes-are-not-overcommitted.ts'
 import { phasesAreLegal } from './phases-are-legal.ts'
@@ -12,11 +14,6 @@ import { raftKeepsItsPromises } from './raft-keeps-its-promises.ts'
 import { resourceVersionsRise } from './resource-versions-rise.ts'
 import { storedFactsStay } from './stored-facts-stay.ts'
 import { watchesGoForward } from './watches-go-forward.ts'
-
-/** Sees every record once, in order; costs the same however big the cluster is. */
-export type Checker = (record: TraceRecord) => void
-/** Tells of a violation. */
-export type Report = (text: string) => void
 
 const mostViolations = 100
 

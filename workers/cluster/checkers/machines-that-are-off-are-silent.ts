@@ -1,7 +1,7 @@
 // A machine without power sends nothing, decides nothing and hears nothing: whatever is delivered there would show in a
 // record of one of its programs.
 import type { TraceRecord } from '../../simulation/trace.ts'
-import type { Checker, Report } from './checkers.ts'
+import type { Checker, Report } from './checker.ts'
 
 export function machinesThatAreOffAreSilent(report: Report): Checker {
   const off = new Set<string>()

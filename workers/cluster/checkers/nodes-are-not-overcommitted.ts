@@ -2,7 +2,7 @@
 // its doing, but take room like all others.
 import { integerValue, milliValue } from '../../apimachinery/quantity.ts'
 import type { Node, Pod } from '../../apis/core/types.ts'
-import type { Checker, Report } from './checkers.ts'
+import type { Checker, Report } from './checker.ts'
 
 type Amounts = { readonly milliCpu: number; readonly memory: number; readonly pods: number }
 type Placed = { readonly node: string; readonly amounts: Amounts }

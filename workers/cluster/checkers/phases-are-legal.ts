@@ -1,6 +1,6 @@
 // A pod's phase goes one way only, and what has ended stays ended.
 import type { Pod } from '../../apis/core/types.ts'
-import type { Checker, Report } from './checkers.ts'
+import type { Checker, Report } from './checker.ts'
 
 const next: Readonly<Record<string, readonly string[]>> = {
   '': ['Pending', 'Running', 'Succeeded', 'Failed'],

@@ -1,7 +1,7 @@
 // No two pods that run have the same address. Pods in their machine's network share its address by design. A machine that
 // gets an empty disk forgets which addresses it has given away: what the API still shows of its earlier pods does not count.
 import type { Pod } from '../../apis/core/types.ts'
-import type { Checker, Report } from './checkers.ts'
+import type { Checker, Report } from './checker.ts'
 
 export function podAddressesAreUnique(report: Report): Checker {
   const owners = new Map<string, string>()

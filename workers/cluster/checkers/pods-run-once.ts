@@ -3,7 +3,7 @@
 import { controllerOf } from '../../apimachinery/object.ts'
 import type { Pod } from '../../apis/core/types.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
-import type { Checker, Report } from './checkers.ts'
+import type { Checker, Report } from './checker.ts'
 
 type Placed = { readonly node: string; readonly isStateful: boolean }
 type Runtime = Extract<TraceRecord, { type: 'runtime' }>

@@ -1,5 +1,5 @@
 // A program that ends by an error of its own is a fault of this project; being killed or exiting is not.
-import type { Checker, Report } from './checkers.ts'
+import type { Checker, Report } from './checker.ts'
 
 export function programsDoNotPanic(report: Report): Checker {
   return (record) => {

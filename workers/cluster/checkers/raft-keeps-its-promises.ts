@@ -4,7 +4,7 @@
 // that has lost the disks of a majority.
 import type { RaftMessage } from '../../protocols/raft.ts'
 import type { MessageRecord } from '../../simulation/trace.ts'
-import type { Checker, Report } from './checkers.ts'
+import type { Checker, Report } from './checker.ts'
 
 type Member = { term: number; commit: number; applied: number }
 type Told = {

@@ -2,7 +2,7 @@
 // version gets a later one. Writes that were under way at the same time may be told of in any order, by several API servers
 // or by answers that overtake each other.
 import type { KubeObject } from '../../apimachinery/object.ts'
-import type { Checker, Report } from './checkers.ts'
+import type { Checker, Report } from './checker.ts'
 
 type Told = { readonly version: number; readonly atMs: number }
 

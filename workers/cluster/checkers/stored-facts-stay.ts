@@ -3,7 +3,7 @@
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Job } from '../../apis/batch/types.ts'
 import type { Pod } from '../../apis/core/types.ts'
-import type { Checker, Report } from './checkers.ts'
+import type { Checker, Report } from './checker.ts'
 
 type Facts = {
   readonly created: string

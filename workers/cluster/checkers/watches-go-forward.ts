@@ -2,7 +2,7 @@
 // stored.
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { KubeApi } from '../../protocols/kube-api.ts'
-import type { Checker, Report } from './checkers.ts'
+import type { Checker, Report } from './checker.ts'
 
 export function watchesGoForward(report: Report): Checker {
   /** The last version that each open watch told, by exchange. */

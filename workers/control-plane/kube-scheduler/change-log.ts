@@ -1,11 +1,10 @@
 // Which nodes changed, in order, for those who keep sums over all of them.
-import type { NodeInfo } from './node-info.ts'
 
 /** More than these are not remembered: who is further behind counts anew. */
 const mostRemembered = 4096
 
-export class ChangeLog {
-  #nodes: NodeInfo[] = []
+export class ChangeLog<Node> {
+  #nodes: Node[] = []
   #begin = 0
 
   /** Where the log ends now. */
@@ -13,7 +12,7 @@ export class ChangeLog {
     return this.#begin + this.#nodes.length
   }
 
-  add(node: NodeInfo): void {
+  add(node: Node): void {
     this.#nodes.push(node)
     if (this.#nodes.length <= mostRemembered) return
     const half = mostRemembered / 2
@@ -25,7 +24,7 @@ export class ChangeLog {
     return position >= this.#begin
   }
 
-  since(position: number): readonly NodeInfo[] {
+  since(position: number): readonly Node[] {
     return this.#nodes.slice(position - this.#begin)
   }
 }

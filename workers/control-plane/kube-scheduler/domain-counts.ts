@@ -1,12 +1,13 @@
 // How many pods of a sort each domain of a topology has (each zone, each node …), kept while pods come and go: only nodes that
 // have changed since are looked at again.
-import type { NodeCache } from './node-cache.ts'
+
 import type { NodeInfo } from './node-info.ts'
+import type { NodeList } from './node-list.ts'
 
 type Counted = { readonly domain: string | undefined; readonly pods: number }
 
 export class DomainCounts {
-  readonly #cache: NodeCache
+  readonly #cache: NodeList
   readonly #topologyKey: string
   readonly #keys: readonly string[]
   readonly #matching: (node: NodeInfo) => number
@@ -19,7 +20,7 @@ export class DomainCounts {
   #least = Number.NaN
 
   /** Of the nodes that have all of `keys`. */
-  constructor(cache: NodeCache, topologyKey: string, keys: readonly string[], matching: (node: NodeInfo) => number) {
+  constructor(cache: NodeList, topologyKey: string, keys: readonly string[], matching: (node: NodeInfo) => number) {
     this.#cache = cache
     this.#topologyKey = topologyKey
     this.#keys = keys

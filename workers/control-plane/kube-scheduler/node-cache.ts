@@ -38,7 +38,7 @@ export class NodeCache {
   /** Nodes with pods that have pod affinity or anti-affinity of any sort. */
   readonly nodesWithAffinity = new Set<NodeInfo>()
   readonly memos = new NodeMemos()
-  readonly changes = new ChangeLog()
+  readonly changes = new ChangeLog<NodeInfo>()
   readonly domains = new AllDomainCounts()
   /** Rises when nodes come, go or change places. */
   listVersion = 0

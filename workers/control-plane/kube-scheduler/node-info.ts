@@ -36,9 +36,9 @@ export class NodeInfo {
   /** Rises with every change of the node or its pods. */
   generation = ++lastGeneration
   /** Where changes are noted. */
-  readonly #changes: ChangeLog | undefined
+  readonly #changes: ChangeLog<NodeInfo> | undefined
 
-  constructor(name: string, index: number | undefined, changes?: ChangeLog) {
+  constructor(name: string, index: number | undefined, changes?: ChangeLog<NodeInfo>) {
     this.name = name
     this.index = index
     this.#changes = changes

@@ -1,5 +1,6 @@
 // Makes room for an important pod by removing less important ones: which node, and whom? Pure: the caller evicts.
 // Like plugins/defaultpreemption and framework/preemption.
+
 import { fromLabelSelector, matchesSelector } from '../../apimachinery/label-selector.ts'
 import type { PodDisruptionBudget } from '../../apis/policy/types.ts'
 import { Diagnosis } from './diagnosis.ts'
@@ -8,14 +9,7 @@ import { type NodeFilter, type Rejection, runFilters } from './framework.ts'
 import type { NodeInfo } from './node-info.ts'
 import { isTerminating, type PodInfo } from './pod-info.ts'
 import type { PreemptionOptions } from './preemption-options.ts'
-import type { Scheduler } from './schedule-one.ts'
-
-export type Preemption = {
-  readonly node: string
-  readonly victims: readonly PodInfo[]
-  /** How many of the victims go against what their budgets allow. */
-  readonly violations: number
-}
+import type { Preemption, Scheduler } from './schedule-one.ts'
 
 type Result = {
   readonly preemption: Preemption | undefined

@@ -1,5 +1,5 @@
 // How pods that name a scheduler are scheduled. There is one profile unless a configuration says otherwise.
-import type { Plugin } from './framework.ts'
+import type { Plugin } from './plugin.ts'
 import { plugins } from './plugins/registry.ts'
 import { defaultPreemptionOptions, type PreemptionOptions } from './preemption-options.ts'
 

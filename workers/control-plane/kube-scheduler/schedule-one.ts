@@ -4,13 +4,13 @@ import type { PodDisruptionBudget } from '../../apis/policy/types.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Random } from '../../simulation/random.ts'
 import { Diagnosis } from './diagnosis.ts'
-import { isRejection, type NodeFilter, type NodeScorer, type Plugin, type Rejection, runFilters } from './framework.ts'
+import { isRejection, type NodeFilter, type NodeScorer, type Rejection, runFilters } from './framework.ts'
 import type { NodeCache } from './node-cache.ts'
 import type { NodeInfo } from './node-info.ts'
 import type { NodeMemo } from './node-memo.ts'
 import type { Nominator } from './nominator.ts'
+import type { Plugin } from './plugin.ts'
 import type { PodInfo } from './pod-info.ts'
-import type { Preemption } from './preemption.ts'
 import type { Profile } from './profile.ts'
 
 export type Scheduler = {
@@ -237,4 +237,11 @@ function chosen(
 ): Outcome {
   const rest = { filters: undefined, message: '', preemption: undefined, nominatedNode: undefined }
   return { node: node.name, feasible, scores, totals, diagnosis, ...rest }
+}
+
+export type Preemption = {
+  readonly node: string
+  readonly victims: readonly PodInfo[]
+  /** How many of the victims go against what their budgets allow. */
+  readonly violations: number
 }

@@ -2,45 +2,18 @@
 // in failed-scheduling.ts. Like pkg/scheduler/schedule_one.go ScheduleOne.
 
 import { claimsOf } from '../../apis/core/pod/volume-claims.ts'
-import type { Pod } from '../../apis/core/types.ts'
 import { pods } from '../../apis/resources.ts'
-import type { EventSeriesRecorder } from '../../client-go/event-series-recorder.ts'
-import { ApiError, type RestClient } from '../../client-go/rest-client.ts'
 import type { Host } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
-import { NetworkError } from '../../simulation/network-error.ts'
-import type { Budgets } from './budgets.ts'
-import type { Devices } from './devices/devices.ts'
 import type { FailedScheduling } from './failed-scheduling.ts'
 import { PluginError } from './framework.ts'
-import type { LateCache } from './late-cache.ts'
-import type { NodeCache } from './node-cache.ts'
-import type { Nominator } from './nominator.ts'
+import { isExpected } from './is-expected.ts'
+import type { LoopOptions } from './loop-options.ts'
 import type { PodInfo } from './pod-info.ts'
-import { type Scheduler, schedulePod } from './schedule-one.ts'
-import type { QueuedPod, SchedulingQueue } from './scheduling-queue.ts'
+import { schedulePod } from './schedule-one.ts'
+import type { QueuedPod } from './scheduling-queue.ts'
 import { recordVerdict } from './verdict.ts'
-import type { VolumeBinder } from './volume-binder.ts'
 import { needsVolumes } from './volumes.ts'
-
-export type LoopOptions = {
-  /** How the pod is scheduled, by its `schedulerName`. */
-  schedulerFor(pod: PodInfo): Scheduler
-  readonly cache: NodeCache
-  readonly nominator: Nominator
-  readonly queue: SchedulingQueue
-  readonly client: RestClient
-  recorderFor(pod: PodInfo): EventSeriesRecorder
-  /** UIDs of pods whose victims are being evicted: they do not queue meanwhile. */
-  readonly preempting: Set<string>
-  /** For preemption. */
-  readonly budgets: Budgets
-  /** For pods with claims of volumes, and of devices. */
-  readonly volumes: LateCache<VolumeBinder>
-  readonly devices: LateCache<Devices>
-  /** The pod as the informer has it. */
-  currentPod(key: string): Pod | undefined
-}
 
 /** What a cycle costs in time; upstream manages about as many pods a second. */
 const cycleMs = 1
@@ -160,8 +133,4 @@ export class SchedulingLoop {
     if (volumes.part !== undefined && info !== undefined && claimsOf(pod.pod).length > 0)
       await volumes.part.bind(pod.pod, info, schedulerFor(pod).profile?.volumeBindTimeoutMs)
   }
-}
-
-export function isExpected(error: unknown): error is Error {
-  return error instanceof PluginError || error instanceof ApiError || error instanceof NetworkError
 }

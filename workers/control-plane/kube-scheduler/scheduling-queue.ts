@@ -1,6 +1,7 @@
 // Pods that wait for a node: active (to be tried now), in back-off (soon), unschedulable (when something changes).
 // Like pkg/scheduler/backend/queue. Time comes in as an argument, so the queue itself waits for nothing.
-import { type ClusterEvent, concerns, mayHelp, type Plugin, type Rejection } from './framework.ts'
+import type { ClusterEvent, Rejection } from './framework.ts'
+import { concerns, mayHelp, type Plugin } from './plugin.ts'
 import { PodHeap } from './pod-heap.ts'
 import type { PodInfo } from './pod-info.ts'
 

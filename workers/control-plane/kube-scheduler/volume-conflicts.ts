@@ -3,11 +3,11 @@
 
 import { claimsOf } from '../../apis/core/pod/volume-claims.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '../../apis/core/types.ts'
+import type { CSINode, StorageClass } from '../../apis/storage/types.ts'
 import type { NodeFilter, Rejection } from './framework.ts'
-import type { NodeCache } from './node-cache.ts'
 import type { NodeInfo } from './node-info.ts'
+import type { NodeList } from './node-list.ts'
 import type { PodInfo } from './pod-info.ts'
-import type { Storage } from './volume-filter.ts'
 import { isExclusiveDisk } from './volumes.ts'
 
 const diskTaken: Rejection = {
@@ -34,11 +34,7 @@ const tooManyVolumes: Rejection = {
 }
 
 /** Disks that only one may have, and claims that only one pod may have. Undefined: the pod has neither. */
-export function restrictionsOf(
-  { pod, namespace }: PodInfo,
-  storage: Storage,
-  cache: NodeCache,
-): NodeFilter | undefined {
+export function restrictionsOf({ pod, namespace }: PodInfo, storage: Storage, cache: NodeList): NodeFilter | undefined {
   const disks = (pod.spec.volumes ?? []).filter(isExclusiveDisk)
   const claims = claimsOf(pod)
     .map((name) => `${namespace}/${name}`)
@@ -144,4 +140,16 @@ function boundVolumes(pod: Pod, namespace: string, storage: Storage): Persistent
 
 function volumeOf({ spec }: PersistentVolumeClaim, storage: Storage): PersistentVolume | undefined {
   return spec.volumeName ? storage.volume(spec.volumeName) : undefined
+}
+
+/** What is known of the cluster's storage. */
+export type Storage = {
+  /** By `namespace/name`. */
+  claim(key: string): PersistentVolumeClaim | undefined
+  volume(name: string): PersistentVolume | undefined
+  volumes(): readonly PersistentVolume[]
+  storageClass(name: string): StorageClass | undefined
+  csiNode(name: string): CSINode | undefined
+  /** Whether the volume was given to a claim and does not say so yet. */
+  isAssumed(volume: string): boolean
 }

@@ -1,16 +1,18 @@
 // Where the volumes of a pod allow it to run: the nodes that bound volumes reach, and those where volumes for the others can
 // be had. Reads only. Like pkg/scheduler/framework/plugins/volumebinding.
+
 import { matchesLabelSelector } from '../../apimachinery/label-selector.ts'
 import { integerValue } from '../../apimachinery/quantity.ts'
 import { matchesTerm, nodeTerm } from '../../apis/core/node-selector.ts'
 import { ephemeralClaimsOf, foreignClaimProblem } from '../../apis/core/pod/ephemeral-volumes.ts'
 import { claimsOf } from '../../apis/core/pod/volume-claims.ts'
 import type { PersistentVolume, PersistentVolumeClaim } from '../../apis/core/types.ts'
-import type { CSINode, StorageClass } from '../../apis/storage/types.ts'
+import type { StorageClass } from '../../apis/storage/types.ts'
 import type { NodeFilter, Rejection } from './framework.ts'
-import type { NodeCache } from './node-cache.ts'
 import type { NodeInfo } from './node-info.ts'
+import type { NodeList } from './node-list.ts'
 import type { PodInfo } from './pod-info.ts'
+import type { Storage } from './volume-conflicts.ts'
 import { limitsOf, restrictionsOf, zonesOf } from './volume-conflicts.ts'
 
 const name = 'VolumeBinding'
@@ -21,18 +23,6 @@ const noProvisioner = 'kubernetes.io/no-provisioner'
 const nodeConflict = rejection("node(s) didn't match PersistentVolume's node affinity")
 const bindConflict = rejection("node(s) didn't find available persistent volumes to bind")
 
-/** What is known of the cluster's storage. */
-export type Storage = {
-  /** By `namespace/name`. */
-  claim(key: string): PersistentVolumeClaim | undefined
-  volume(name: string): PersistentVolume | undefined
-  volumes(): readonly PersistentVolume[]
-  storageClass(name: string): StorageClass | undefined
-  csiNode(name: string): CSINode | undefined
-  /** Whether the volume was given to a claim and does not say so yet. */
-  isAssumed(volume: string): boolean
-}
-
 export class VolumeFilter {
   readonly storage: Storage
 
@@ -41,7 +31,7 @@ export class VolumeFilter {
   }
 
   /** For VolumeRestrictions, VolumeZone and NodeVolumeLimits. */
-  restrictions(pod: PodInfo, cache: NodeCache): NodeFilter | undefined {
+  restrictions(pod: PodInfo, cache: NodeList): NodeFilter | undefined {
     return restrictionsOf(pod, this.storage, cache)
   }
 

@@ -1,6 +1,6 @@
 // What follows when the application has applied entries or a snapshot: a leader leaves a joint configuration by itself, if
 // that was asked for.
-import { leaveJoint } from './conf-change.ts'
+import { leaveJoint } from './conf-change-payload.ts'
 import type { Snapshot } from './message.ts'
 import { propose } from './proposal.ts'
 import type { Raft } from './raft.ts'

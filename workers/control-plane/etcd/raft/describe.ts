@@ -1,5 +1,6 @@
 // Raft's own words for what it tells and stores. Like util.go.
-import { type ConfChangeType, type ConfChangeV2, type ConfState, confChangeOf } from './conf-change.ts'
+import type { ConfChangeType, ConfChangeV2, ConfState } from './conf-change.ts'
+import { confChangeOf } from './conf-change-payload.ts'
 import { hex } from './logger.ts'
 import { appendThread, applyThread, type Entry, type Message, none, type Snapshot } from './message.ts'
 import type { Ready } from './ready.ts'

@@ -1,14 +1,16 @@
 // How a member takes over a changed group, once the change has been applied: a leader brings its log to those who came.
-import { asV2, type ConfChange, type ConfChangeV2, type ConfState, entersJoint, leavesJoint } from './conf-change.ts'
+
+import { type ConfChange, type ConfChangeV2, type ConfState, entersJoint, leavesJoint } from './conf-change.ts'
+import { asV2 } from './conf-change-payload.ts'
 import { type BeginProgress, changed, changeSimply, enterJoint, leaveJoint, type Membership } from './group-change.ts'
 import { hex } from './logger.ts'
 import { none } from './message.ts'
 import { isVoter } from './quorum/joint.ts'
-import type { Raft } from './raft.ts'
+import type { RaftCore } from './raft-core.ts'
 import { broadcastAppend, maybeCommit, sendEntries } from './replication.ts'
 import { confStateOf, describeGroup } from './tracker/group.ts'
 
-export function applyConfChange(raft: Raft, change: ConfChange | ConfChangeV2): ConfState {
+export function applyConfChange(raft: RaftCore, change: ConfChange | ConfChangeV2): ConfState {
   const whole = asV2(change)
   const { transition, changes } = whole
   const begin = beginProgress(raft)
@@ -21,7 +23,7 @@ export function applyConfChange(raft: Raft, change: ConfChange | ConfChangeV2): 
 }
 
 /** A newcomer is probed from the end of the log, and counts as heard of, so that a leader does not step down for its sake. */
-export function beginProgress(raft: Raft): BeginProgress {
+export function beginProgress(raft: RaftCore): BeginProgress {
   const next = Math.max(raft.log.lastIndex, 1)
   return (isLearner) => {
     const progress = raft.tracker.newProgress(next, isLearner)
@@ -30,7 +32,7 @@ export function beginProgress(raft: Raft): BeginProgress {
   }
 }
 
-export function switchTo(raft: Raft, { group, progress }: Membership): ConfState {
+export function switchTo(raft: RaftCore, { group, progress }: Membership): ConfState {
   const { id, tracker } = raft
   tracker.adopt(group, progress)
   raft.logger.info(`${hex(id)} switched to configuration ${describeGroup(group)}`)
@@ -44,7 +46,7 @@ export function switchTo(raft: Raft, { group, progress }: Membership): ConfState
   return confState
 }
 
-function bringLogToAll(raft: Raft): void {
+function bringLogToAll(raft: RaftCore): void {
   const { progress, group } = raft.tracker
   // With fewer voters, more may be committed.
   if (maybeCommit(raft)) broadcastAppend(raft)

@@ -1,5 +1,6 @@
 // How a leader takes proposals into its log. A change of the group waits until the one before it has been applied.
-import { type ConfChangeV2, confChangeOf } from './conf-change.ts'
+import type { ConfChangeV2 } from './conf-change.ts'
+import { confChangeOf } from './conf-change-payload.ts'
 import { describeConfChange } from './describe.ts'
 import { hex } from './logger.ts'
 import { none, type Payload } from './message.ts'

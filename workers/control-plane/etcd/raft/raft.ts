@@ -1,6 +1,7 @@
 // A member's state and how it changes from one role to another. What a message does to it is in step.ts and the files of the
 // roles. No I/O, no clock, no luck of its own: messages and ticks go in, messages and what is to be stored come out. Like
 // raft.go.
+
 import type { WholeConfig } from './config.ts'
 import { payloadSize } from './entry-size.ts'
 import { restoreGroup } from './group-change.ts'
@@ -20,10 +21,10 @@ import {
   type Payload,
 } from './message.ts'
 import { jointMembers } from './quorum/joint.ts'
+import type { Role } from './raft-core.ts'
 import { ReadOnly } from './read-only.ts'
 import { ProgressTracker } from './tracker/tracker.ts'
 
-export type Role = 'StateFollower' | 'StateCandidate' | 'StateLeader' | 'StatePreCandidate'
 /** What a member knows that it need not store. */
 export type SoftState = { readonly lead: number; readonly role: Role }
 /** A read that was asked for may show the state at `index` or later. */

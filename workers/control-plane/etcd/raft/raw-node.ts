@@ -1,6 +1,7 @@
 // A member of a group as its application drives it: messages and ticks go in, what is to be stored, sent and applied comes out
 // of `ready`, and `advance` tells that it has been done. Like rawnode.go RawNode.
-import { type ConfChange, type ConfChangeV2, type ConfState, confChangePayload } from './conf-change.ts'
+import type { ConfChange, ConfChangeV2, ConfState } from './conf-change.ts'
+import { confChangePayload } from './conf-change-payload.ts'
 import { type RaftConfig, wholeConfig } from './config.ts'
 import { encodedSize } from './entry-size.ts'
 import { applyConfChange } from './membership.ts'

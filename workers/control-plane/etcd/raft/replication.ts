@@ -1,29 +1,30 @@
 // How a leader brings its log to the others: appends as far as each may be sent to, a snapshot where the entries are gone,
 // and the commit index that follows from what they have.
+
 import { payloadSize } from './entry-size.ts'
 import { hex } from './logger.ts'
 import { type Entry, newMessage } from './message.ts'
-import type { Raft } from './raft.ts'
+import type { RaftCore } from './raft-core.ts'
 import type { Progress } from './tracker/progress.ts'
 
 /** Everybody gets what is new, or the commit index at least. */
-export function broadcastAppend(raft: Raft): void {
+export function broadcastAppend(raft: RaftCore): void {
   for (const [id, progress] of raft.tracker.progress) if (id !== raft.id) sendAppend(raft, id, progress)
 }
 
 /** One append, empty if there is nothing to send; false when the member may not be sent to now. */
-export function sendAppend(raft: Raft, to: number, progress: Progress): boolean {
+export function sendAppend(raft: RaftCore, to: number, progress: Progress): boolean {
   return maybeSendAppend(raft, to, progress, true)
 }
 
 /** One append if there are entries for it. */
-export function sendEntries(raft: Raft, to: number, progress: Progress): boolean {
+export function sendEntries(raft: RaftCore, to: number, progress: Progress): boolean {
   return maybeSendAppend(raft, to, progress, false)
 }
 
 const nothing: readonly Entry[] = []
 
-function maybeSendAppend(raft: Raft, to: number, progress: Progress, evenIfEmpty: boolean): boolean {
+function maybeSendAppend(raft: RaftCore, to: number, progress: Progress, evenIfEmpty: boolean): boolean {
   if (progress.isPaused) return false
   const { log, config } = raft
   const index = progress.next - 1
@@ -46,7 +47,7 @@ function maybeSendAppend(raft: Raft, to: number, progress: Progress, evenIfEmpty
 }
 
 /** A member that was not heard of would not get it. */
-function sendSnapshot(raft: Raft, to: number, progress: Progress): boolean {
+function sendSnapshot(raft: RaftCore, to: number, progress: Progress): boolean {
   const { id, log, logger } = raft
   if (!progress.recentActive) {
     logger.debug(`ignore sending snapshot to ${hex(to)} since it is not recently active`)
@@ -69,7 +70,7 @@ function sendSnapshot(raft: Raft, to: number, progress: Progress): boolean {
 }
 
 /** It tells no commit index that the member may not have the entry for. It confirms the reads that wait, if any do. */
-export function broadcastHeartbeat(raft: Raft): void {
+export function broadcastHeartbeat(raft: RaftCore): void {
   const context = raft.readOnly.position
   for (const [to, progress] of raft.tracker.progress) {
     if (to === raft.id) continue
@@ -80,6 +81,6 @@ export function broadcastHeartbeat(raft: Raft): void {
 }
 
 /** Commits what a quorum has; false when that is no news. */
-export function maybeCommit(raft: Raft): boolean {
+export function maybeCommit(raft: RaftCore): boolean {
   return raft.log.maybeCommit(raft.tracker.committed(), raft.term)
 }

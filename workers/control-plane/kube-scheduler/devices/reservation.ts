@@ -8,11 +8,16 @@ import type { EventSeriesRecorder } from '../../../client-go/event-series-record
 import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { PluginError } from '../framework.ts'
+import { isExpected } from '../is-expected.ts'
 import type { PodInfo } from '../pod-info.ts'
-import { isExpected } from '../scheduling-loop.ts'
 import { needsPreparation, readiness } from './binding-conditions.ts'
-import type { Devices } from './devices.ts'
 import { claimText } from './requests.ts'
+
+type ClaimCache = {
+  claim(key: string): ResourceClaim | undefined
+  noteWritten(claim: ResourceClaim): void
+  release(claim: ResourceClaim): void
+}
 
 /** How often, and for how long at most, devices are waited for that have to be made ready. */
 const readinessMs = 5000
@@ -24,7 +29,7 @@ class ClaimError extends Error {}
 export class Reservation {
   readonly #host: Host
   readonly #client: RestClient
-  readonly #devices: Devices
+  readonly #devices: ClaimCache
   readonly #pod: PodInfo
   readonly #allocations: ReadonlyMap<ResourceClaim, AllocationResult>
   /** As they were last written. */
@@ -33,7 +38,7 @@ export class Reservation {
   constructor(
     host: Host,
     client: RestClient,
-    devices: Devices,
+    devices: ClaimCache,
     pod: PodInfo,
     claims: readonly ResourceClaim[],
     allocations: ReadonlyMap<ResourceClaim, AllocationResult>,

@@ -1,5 +1,5 @@
 // Keeps a pod out of the queue while its victims are being evicted. Like the PreEnqueue of plugins/defaultpreemption.
-import type { Plugin } from '../framework.ts'
+import type { Plugin } from '../plugin.ts'
 
 /** `preempting` holds the UIDs of such pods. */
 export function asyncPreemption(preempting: ReadonlySet<string>): Plugin {

@@ -1,6 +1,6 @@
 // Lets a pod run only where the devices that it claims can be had. Like plugins/dynamicresources; what that takes is in
 // devices/, which is fetched for the first pod with claims.
-import type { Plugin } from '../framework.ts'
+import type { Plugin } from '../plugin.ts'
 
 export const dynamicResources: Plugin = {
   name: 'DynamicResources',

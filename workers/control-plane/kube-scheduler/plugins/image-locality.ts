@@ -1,5 +1,6 @@
 // Prefers nodes that have the pod's images already, less so for images that few nodes have. Like plugins/imagelocality.
-import { maxNodeScore, type Plugin } from '../framework.ts'
+import { maxNodeScore } from '../framework.ts'
+import type { Plugin } from '../plugin.ts'
 
 const megabyte = 1024 * 1024
 const leastBytes = 23 * megabyte

@@ -1,14 +1,8 @@
 // Keeps pods together or apart, as their affinity and that of the pods already there demands. Like plugins/interpodaffinity.
-import {
-  isOwnChange,
-  maxNodeScore,
-  type NodeFilter,
-  type NodeScorer,
-  type Plugin,
-  type Rejection,
-} from '../framework.ts'
+import { isOwnChange, maxNodeScore, type NodeFilter, type NodeScorer, type Rejection } from '../framework.ts'
 import type { NodeCache } from '../node-cache.ts'
 import type { NodeInfo } from '../node-info.ts'
+import type { Plugin } from '../plugin.ts'
 import { type AffinityTerm, matchesAffinityTerm, type PodInfo, podInfo } from '../pod-info.ts'
 
 const name = 'InterPodAffinity'

@@ -9,8 +9,9 @@ import {
   requiredNodeAffinity,
 } from '../../../apis/core/node-selector.ts'
 import type { Node, NodeAffinity, NodeSelectorTerm } from '../../../apis/core/types.ts'
-import { type NodeFilter, normalizeToHighest, type Plugin, type Rejection } from '../framework.ts'
+import { type NodeFilter, normalizeToHighest, type Rejection } from '../framework.ts'
 import { asText } from '../node-memo.ts'
+import type { Plugin } from '../plugin.ts'
 import type { PodInfo } from '../pod-info.ts'
 
 const name = 'NodeAffinity'

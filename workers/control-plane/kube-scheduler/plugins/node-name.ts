@@ -1,5 +1,6 @@
 // Lets a pod that names its node run nowhere else. Like plugins/nodename.
-import type { NodeFilter, Plugin, Rejection } from '../framework.ts'
+import type { NodeFilter, Rejection } from '../framework.ts'
+import type { Plugin } from '../plugin.ts'
 
 const name = 'NodeName'
 

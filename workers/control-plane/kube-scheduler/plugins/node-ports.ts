@@ -1,7 +1,8 @@
 // Lets no two pods have the same port of a node. Like plugins/nodeports.
-import type { NodeFilter, Plugin, Rejection } from '../framework.ts'
+import type { NodeFilter, Rejection } from '../framework.ts'
 import type { NodeInfo } from '../node-info.ts'
 import { asText } from '../node-memo.ts'
+import type { Plugin } from '../plugin.ts'
 import { type HostPort, hostPorts } from '../pod-info.ts'
 
 const name = 'NodePorts'

@@ -1,7 +1,8 @@
 // Prefers nodes whose resources the pod would use up evenly: CPU and memory, unless others are configured.
 // Like plugins/noderesources balanced_allocation.go.
-import { maxNodeScore, type Plugin } from '../framework.ts'
+import { maxNodeScore } from '../framework.ts'
 import type { NodeInfo } from '../node-info.ts'
+import type { Plugin } from '../plugin.ts'
 import type { PodInfo } from '../pod-info.ts'
 
 /** How much of a resource is asked for and there; `text` tells choices of resources apart. */

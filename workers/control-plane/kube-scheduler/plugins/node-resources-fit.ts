@@ -1,8 +1,9 @@
 // Lets a pod run only where what is left suffices, and prefers nodes with much left (or as it is configured).
 // Like plugins/noderesources fit.go and least_allocated.go.
 import type { Node, Pod } from '../../../apis/core/types.ts'
-import { isOwnChange, maxNodeScore, type NodeFilter, type Plugin, type Rejection } from '../framework.ts'
+import { isOwnChange, maxNodeScore, type NodeFilter, type Rejection } from '../framework.ts'
 import type { NodeInfo } from '../node-info.ts'
+import type { Plugin } from '../plugin.ts'
 import type { PodInfo } from '../pod-info.ts'
 import { nodeResources, type Resources, takenByPod } from '../resources.ts'
 

@@ -1,6 +1,7 @@
 // Keeps pods off cordoned nodes unless they tolerate that. Like plugins/nodeunschedulable.
 import type { Taint } from '../../../apis/core/types.ts'
-import { isOwnChange, type NodeFilter, type Plugin, type Rejection } from '../framework.ts'
+import { isOwnChange, type NodeFilter, type Rejection } from '../framework.ts'
+import type { Plugin } from '../plugin.ts'
 import { isTolerated } from './taint-toleration.ts'
 
 const name = 'NodeUnschedulable'

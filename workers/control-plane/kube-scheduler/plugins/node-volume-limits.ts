@@ -1,5 +1,5 @@
 // Lets no node have more volumes of a driver than its CSINode says. Like plugins/nodevolumelimits.
-import type { Plugin } from '../framework.ts'
+import type { Plugin } from '../plugin.ts'
 
 export const nodeVolumeLimits: Plugin = {
   name: 'NodeVolumeLimits',

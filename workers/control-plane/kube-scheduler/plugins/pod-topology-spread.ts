@@ -4,17 +4,11 @@ import { formatSelector, fromLabelSelector, matchesSelector } from '../../../api
 import { matchesRequired } from '../../../apis/core/node-selector.ts'
 import type { Node, Pod, TopologySpreadConstraint } from '../../../apis/core/types.ts'
 import { DomainCounts, leastOf } from '../domain-counts.ts'
-import {
-  isOwnChange,
-  maxNodeScore,
-  type NodeFilter,
-  type NodeScorer,
-  type Plugin,
-  type Rejection,
-} from '../framework.ts'
+import { isOwnChange, maxNodeScore, type NodeFilter, type NodeScorer, type Rejection } from '../framework.ts'
 import type { NodeCache, SpreadSelector } from '../node-cache.ts'
 import type { NodeInfo } from '../node-info.ts'
 import type { NodeMemo } from '../node-memo.ts'
+import type { Plugin } from '../plugin.ts'
 import { isTerminating, type PodInfo } from '../pod-info.ts'
 import { isTolerated } from './taint-toleration.ts'
 

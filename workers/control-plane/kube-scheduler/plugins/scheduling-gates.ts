@@ -1,5 +1,5 @@
 // Keeps a pod out of the queue until its gates are gone. Like plugins/schedulinggates.
-import type { Plugin } from '../framework.ts'
+import type { Plugin } from '../plugin.ts'
 
 export const schedulingGates: Plugin = {
   name: 'SchedulingGates',

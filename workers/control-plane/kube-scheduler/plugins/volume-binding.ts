@@ -2,7 +2,8 @@
 // volume-binder.ts's business.
 
 import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
-import type { NodeFilter, Plugin, Rejection } from '../framework.ts'
+import type { NodeFilter, Rejection } from '../framework.ts'
+import type { Plugin } from '../plugin.ts'
 
 export const volumeBinding: Plugin = {
   name: 'VolumeBinding',

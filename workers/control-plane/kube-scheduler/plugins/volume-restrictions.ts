@@ -2,7 +2,7 @@
 // volume-conflicts.ts's business.
 
 import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
-import type { Plugin } from '../framework.ts'
+import type { Plugin } from '../plugin.ts'
 
 export const volumeRestrictions: Plugin = {
   name: 'VolumeRestrictions',

@@ -1,5 +1,5 @@
 // Holds pods to the zones that their volumes are in. Like plugins/volumezone.
-import type { Plugin } from '../framework.ts'
+import type { Plugin } from '../plugin.ts'
 
 export const volumeZone: Plugin = {
   name: 'VolumeZone',

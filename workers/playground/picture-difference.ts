@@ -1,0 +1,28 @@
+import { type Changes, isTold } from './changes.ts'
+import type { Picture } from './picture.ts'
+
+/** Notes in what another picture differs, however far apart in time the two are. */
+export function addDifference(changes: Changes, before: Picture, after: Picture): void {
+  addDifferent(before.machines, after.machines, changes.machines)
+  addDifferent(before.components, after.components, changes.components)
+  addDifferent(before.objects, after.objects, changes.objects, isTold)
+  addDifferent(before.sandboxes, after.sandboxes, changes.sandboxes)
+  addDifferent(before.colours, after.colours, changes.colours)
+  addDifferent(new Map(before.berths.entries()), new Map(after.berths.entries()), changes.berths)
+  const services = new Set<string>()
+  addDifferent(before.endpoints.slices, after.endpoints.slices, services)
+  for (const service of services) {
+    const uid = after.services.get(service)
+    if (uid !== undefined) changes.objects.add(uid)
+  }
+}
+
+function addDifferent<Value>(
+  before: ReadonlyMap<string, Value>,
+  after: ReadonlyMap<string, Value>,
+  into: Set<string>,
+  isWanted: (value: Value) => boolean = () => true,
+): void {
+  for (const [name, value] of after) if (before.get(name) !== value && isWanted(value)) into.add(name)
+  for (const [name, value] of before) if (!after.has(name) && isWanted(value)) into.add(name)
+}
