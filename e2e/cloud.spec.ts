@@ -9,15 +9,15 @@ test('at a cloud provider a Service gets a load balancer, and people come throug
   const provider = diagram(page).getByRole('button', { name: /^cloud on cloud/ })
   await expect(provider).toContainText('4 machines')
   await expect(diagram(page).getByRole('button', { name: /^cloud-controller-manager on/ })).not.toContainText(
-    'not running',
+    'Not running',
   )
   await inspectNewService(page)
   await page.getByRole('button', { name: 'Expose as LoadBalancer' }).click()
   await expect(provider).toContainText('1 load balancer')
   await page.getByRole('button', { name: 'Send traffic to web' }).click()
-  const visitors = diagram(page).getByRole('button', { name: /^Visitors/ })
-  await expect(visitors).toContainText(/\d+ had an answer/)
+  const visitors = diagram(page).getByRole('button', { name: /^Clients/ })
+  await expect(visitors).toContainText(/\d+ served/)
   await exec(page, 'kubectl delete service web')
   await expect(provider).not.toContainText('balancer')
-  await expect(visitors).toContainText(/\d+ of 20 turned away/)
+  await expect(visitors).toContainText(/\d+ of 20 failed/)
 })

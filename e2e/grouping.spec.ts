@@ -27,7 +27,7 @@ test('pods lie by namespace or owner, machines by zone, and a reload keeps it', 
   await expect(page.getByRole('button', { name: 'cart, 3 pods' })).toBeVisible()
   await page.keyboard.press('g')
   await expect(page.getByText(`No node has the label ${zoneLabel}`)).toBeVisible()
-  await page.getByRole('button', { name: 'Label them' }).click()
+  await page.getByRole('button', { name: 'Label the nodes' }).click()
   await expect(page.locator('.zone')).toHaveText(['zone-a1 machine', 'zone-b1 machine', 'zone-c1 machine'])
 
   // It is kept with the view of the page.

@@ -1,4 +1,4 @@
-import { apply, expect, test, visit } from './visit.ts'
+import { apply, diagram, expect, test, visit } from './visit.ts'
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
@@ -6,6 +6,8 @@ test('on a phone a manifest is applied, and the terminal is usable', async ({ pa
   await visit(page)
   await page.getByRole('tab', { name: 'Manifests' }).click()
   await apply(page)
+  await expect(diagram(page)).toBeVisible()
+  await page.getByRole('tab', { name: 'Manifests' }).click()
   await expect(page.getByRole('region', { name: 'Result of Apply' })).toContainText('2 created', { timeout: 30_000 })
   await page.getByRole('tab', { name: 'Terminal' }).click()
   await expect(page.locator('.xterm-rows')).toContainText('user@laptop:~$')

@@ -32,10 +32,14 @@ export async function* measureCrowd(only: string | undefined): AsyncGenerator<Me
     yield await timed(page, 'frame while pods change, grouped by namespace', async () => undefined)
     yield await timed(page, 'frame while it is panned, grouped by namespace', () => pan(page))
     // So near that a dozen ships are in sight, with 360 pods.
-    await zoom(page, 16, -120)
+    while ((await currentZoom(page)) < 0.9) await zoom(page, 1, -120)
     await page.locator('.ship .pod-tile').nth(200).waitFor()
     yield await timed(page, 'frame while its cards are panned', () => pan(page))
   })
+}
+
+function currentZoom(page: Page): Promise<number> {
+  return page.locator('#diagram .react-flow__viewport').evaluate((plane) => new DOMMatrix(plane.style.transform).a)
 }
 
 async function timed(page: Page, what: string, act: () => Promise<unknown>): Promise<Measure> {
@@ -44,14 +48,14 @@ async function timed(page: Page, what: string, act: () => Promise<unknown>): Pro
 }
 
 async function pan(page: Page): Promise<void> {
-  await page.mouse.move(500, 300)
+  await page.mouse.move(400, 450)
   await page.mouse.down()
-  for (let i = 0; i < 160; i++) await page.mouse.move(500 + 150 * Math.sin(i / 8), 300 + 100 * Math.cos(i / 9))
-  await page.mouse.move(500, 300)
+  for (let i = 0; i < 160; i++) await page.mouse.move(400 + 150 * Math.sin(i / 8), 450 + 100 * Math.cos(i / 9))
+  await page.mouse.move(400, 450)
   await page.mouse.up()
 }
 
 async function zoom(page: Page, turns: number, by?: number): Promise<void> {
-  await page.mouse.move(500, 300)
+  await page.mouse.move(400, 450)
   for (let i = 0; i < turns; i++) await page.mouse.wheel(0, by ?? (i % 40 < 20 ? -60 : 60))
 }

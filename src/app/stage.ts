@@ -4,11 +4,17 @@ import { useWorkspace } from '../state/workspace.ts'
 export function setStage(isStage: boolean): void {
   if (isStage === useWorkspace.getState().isStage) return
   useWorkspace.setState({ isStage })
+  if (!isStage) return
   // The control that has the focus may be hidden.
-  if (isStage) document.getElementById('diagram')?.focus()
+  document.getElementById('diagram')?.focus()
   // Without permission for full screen, the stage fills the window.
-  if (isStage) document.documentElement.requestFullscreen?.().catch(() => undefined)
-  else if (document.fullscreenElement) void document.exitFullscreen()
+  document.documentElement.requestFullscreen?.().catch(() => undefined)
+  // Opening a bottom panel, for a command from the presenter for example, also ends the stage.
+  const stop = useWorkspace.subscribe((workspace) => {
+    if (workspace.isStage) return
+    stop()
+    if (document.fullscreenElement) void document.exitFullscreen()
+  })
   document.addEventListener('fullscreenchange', leaveWithFullScreen)
 }
 

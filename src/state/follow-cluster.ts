@@ -204,7 +204,10 @@ function foldFlights(mirror: Mirror, { nowMs, rate }: Frame): void {
   const landedBefore = nowMs - behindMs * rate
   // A flight that began in fast time would hang in the air when time slows down.
   const hangsBeyond = rate > 0 ? nowMs + 3 * flightMs * rate : Infinity
-  const isInTheAir = ({ endsAtMs }: Flight) => endsAtMs >= landedBefore && endsAtMs <= hangsBeyond
+  // At high speed a pod is Ready before its flight ends. A paused diagram shows it on its node.
+  const hasLanded = (uid: string): boolean => rate === 0 && mirror.objects.get(uid)?.pod?.look === 'ready'
+  const isInTheAir = ({ uid, endsAtMs }: Flight) =>
+    !hasLanded(uid) && endsAtMs >= landedBefore && endsAtMs <= hangsBeyond
   if (!mirror.flights.every(isInTheAir)) mirror.flights = mirror.flights.filter(isInTheAir)
 }
 

@@ -47,7 +47,7 @@ export const useWorkspace = create<Workspace>(() => ({
 export function showPanel(dock: Dock, name: string, staysBehind = false): void {
   change({
     ...(!staysBehind && { phone: name }),
-    ...(dock === 'right' ? { right: name, isRightOpen: true } : { bottom: name, isBottomOpen: true }),
+    ...(dock === 'right' ? { right: name, isRightOpen: true } : { bottom: name, isBottomOpen: true, isStage: false }),
   })
 }
 

@@ -47,7 +47,11 @@ export function Tabs(props: {
     </div>
   )
   return (
-    <Radix.Root className="ui-tabs" value={props.selected} onValueChange={props.onSelect}>
+    <Radix.Root
+      className={props.children ? 'ui-tabs' : 'ui-tabs is-collapsed'}
+      value={props.selected}
+      onValueChange={props.onSelect}
+    >
       {props.position !== 'bottom' && strip}
       {props.children && (
         <Radix.Content value={props.selected} tabIndex={undefined} className="ui-tabs-panel">

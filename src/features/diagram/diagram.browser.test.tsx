@@ -55,7 +55,7 @@ test('every machine, program and Pod is on the diagram with its name and state',
   ])
     expect(byName(name), String(name)).toBeTruthy()
   expect(byName(/^kube-apiserver on control-plane\. 3 in flight/)).toBeTruthy()
-  expect(byName(/^kubelet on worker-3\. not running/)).toBeTruthy()
+  expect(byName(/^kubelet on worker-3\. Not running/)).toBeTruthy()
   expect(byName(/^Pod .*: CrashLoopBackOff/)).toBeTruthy()
   expect(byName(/^Pod big-.*: Pending/)).toBeTruthy()
   const pods = currentCluster().byPlural.get('pods') ?? []

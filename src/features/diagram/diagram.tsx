@@ -1,10 +1,11 @@
-import { lazy, type MouseEvent, type ReactNode, Suspense, useRef, useState } from 'react'
+import { lazy, type MouseEvent, type ReactNode, useRef, useState } from 'react'
 import { useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { inspectTarget, select, useSelection } from '../../state/selection.ts'
 import { useSpotlight } from '../../state/spotlight.ts'
 import { usePlayedVerdict } from '../../state/verdict.ts'
 import { classNames } from '../../ui/class-names.ts'
+import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
 import { Backdrop } from './canvas/backdrop.tsx'
 import { hitTest } from './canvas/hit-test.ts'
 import type { Drawn } from './canvas/messages/draw-messages.ts'
@@ -82,10 +83,10 @@ export function Diagram({ surface: Surface, view = 'cluster', caption, controls 
       onPointerOver={onPointerOver}
       onPointerLeave={onPointerOver}
     >
-      <Suspense>{hasStarted && layout.grouping !== 'machine' && <GroupKey layout={layout} />}</Suspense>
+      <LazyBoundary>{hasStarted && layout.grouping !== 'machine' && <GroupKey layout={layout} />}</LazyBoundary>
       <div ref={pane} className="diagram-pane" onClickCapture={onClickCapture}>
         {hasStarted && <Backdrop layout={layout} machines={machines} />}
-        <Suspense>{hasBands && <BandLayer layout={layout} services={services} />}</Suspense>
+        <LazyBoundary>{hasBands && <BandLayer layout={layout} services={services} />}</LazyBoundary>
         <Surface
           layout={layout}
           cards={cards}
@@ -96,11 +97,11 @@ export function Diagram({ surface: Surface, view = 'cluster', caption, controls 
         >
           <OverlayScale layout={layout}>
             {active !== '' && <FocusRing active={active} camera={camera} />}
-            <Suspense>{hasBands && <EndpointMarks layout={layout} services={services} />}</Suspense>
-            <Suspense>{hasVerdict && <VerdictLayer layout={layout} />}</Suspense>
+            <LazyBoundary>{hasBands && <EndpointMarks layout={layout} services={services} />}</LazyBoundary>
+            <LazyBoundary>{hasVerdict && <VerdictLayer layout={layout} />}</LazyBoundary>
           </OverlayScale>
         </Surface>
-        <Suspense>{isFar && <OverviewLayer layout={layout} hasHulls={isLarge(layout)} />}</Suspense>
+        <LazyBoundary>{isFar && <OverviewLayer layout={layout} hasHulls={isLarge(layout)} />}</LazyBoundary>
         {hasStarted ? <MessageLayer layout={layout} drawn={drawn} /> : <Starting />}
       </div>
       {(view === 'cluster' || caption) && (

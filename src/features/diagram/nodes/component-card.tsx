@@ -69,9 +69,12 @@ export const ComponentCard = memo(function ComponentCard(props: {
   const isLeader = isAlive && component !== undefined && leadsOthers(component)
   const title = name === 'visitors' ? text.visitors : name
 
-  const room = box.width - padding
+  const room = box.width - (name === 'etcd' ? 1 : padding)
   const fontSize = Math.max(13, minFont)
-  const names = detail === 'full' || detail === 'names' ? [title, title.replace(/^kube-/, '')] : []
+  const names =
+    detail === 'full' || detail === 'names'
+      ? [title, title.replace(/^kube-/, ''), title.replace('kube-controller-manager', 'controllers')]
+      : []
   const label = names.find((each) => textWidth(each, fontSize) <= room)
   const roleWidth = textWidth(role ?? '', 10.8)
   const isLive = !isAlive || layout.showsSystem || role === undefined

@@ -1,7 +1,8 @@
-import { lazy, Suspense } from 'react'
+import { lazy } from 'react'
 import { useText } from '../../../i18n/text.ts'
 import { useSelection } from '../../../state/selection.ts'
 import { classNames } from '../../../ui/class-names.ts'
+import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
 import { boxStyle } from '../layout/geometry.ts'
 import type { PlacedMachine } from '../layout/model.ts'
 import { fittingName } from '../layout/text-width.ts'
@@ -56,9 +57,9 @@ export function ControlPlaneCard({ placed: { name, parts } }: { readonly placed:
       {outage && (
         <OutagePlate outage={outage} style={{ inset: parts.form === 'row' ? '4px 8px auto 136px' : 'auto 0 -8px' }} />
       )}
-      <Suspense>
+      <LazyBoundary>
         {layout.showsSystem && isManagerSelected && manager && <ControllerList machine={name} box={manager} />}
-      </Suspense>
+      </LazyBoundary>
     </div>
   )
 }

@@ -42,7 +42,7 @@ export function WorkerCard({ placed: { name, parts } }: { readonly placed: Place
         <Ship size={parts} bridge={bridge} isCordoned={isCordoned} />
         <button type="button" {...button} style={boxStyle(hull)}>
           {fontSize <= hull.height * 1.2 && (
-            <strong style={{ fontSize }}>{fittingName(name, width * 1.04, fontSize)}</strong>
+            <strong style={{ fontSize }}>{fittingName(name, width * 1.08, fontSize)}</strong>
           )}
         </button>
       </div>

@@ -1,5 +1,5 @@
 import { Activity, Boxes, Group, LandPlot, Map as MapIcon, Minus, Plus, Scan, Search, Ship, X } from 'lucide-react'
-import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from 'react'
+import { lazy, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useText } from '../../../i18n/text.ts'
 import { useCluster } from '../../../state/cluster-store.ts'
 import { search, useSelection } from '../../../state/selection.ts'
@@ -7,6 +7,7 @@ import { useViewRequest } from '../../../state/view-request.ts'
 import { changeWorkspace, type Grouping, groupings, useWorkspace } from '../../../state/workspace.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
+import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
 import { Menu } from '../../../ui/menu.tsx'
 import { matches } from '../layout/search.ts'
 import type { Camera } from '../viewport/use-camera.ts'
@@ -45,7 +46,7 @@ export function DiagramTools({ camera }: { readonly camera: Camera }) {
           onClick={() => setHasLegend(!hasLegend)}
         />
       </div>
-      <Suspense>{hasLegend && <Legend onClose={() => setHasLegend(false)} />}</Suspense>
+      <LazyBoundary>{hasLegend && <Legend onClose={() => setHasLegend(false)} />}</LazyBoundary>
       <DiagramSearch />
     </>
   )

@@ -42,12 +42,9 @@ export function drawLabels(
   places: LabelPlaces,
   options: DrawOptions,
 ): void {
-  const { selectedMessage, spotlight } = options
-  const isSpotlit = (end: string): boolean =>
-    spotlight?.has(end.startsWith('pod:') ? `object:${end.slice(4)}` : `component:${end}`) ?? true
+  const { selectedMessage } = options
   const alike = new Map<string, ShownMessage[]>()
   for (const message of messages) {
-    if (message.id !== selectedMessage && !(isSpotlit(message.from) && isSpotlit(message.to))) continue
     const key = message.id === selectedMessage ? '' : message.route.stream
     const list = alike.get(key)
     if (list) list.push(message)

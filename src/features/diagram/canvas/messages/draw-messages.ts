@@ -47,7 +47,7 @@ export function drawMessages(
   paths: Map<string, WirePath>,
   options: DrawOptions,
 ): { readonly drawn: readonly Drawn[]; readonly isMoving: boolean } {
-  const { singles, wires } = inFlight(scene.messages.values(), options.nowMs, options.rate)
+  const { singles, wires } = inFlight(withinSpotlight(scene.messages.values(), options), options.nowMs, options.rate)
   const pathOf = (message: ShownMessage) => cachedPath(layout, scene, paths, message)
   lightWires(context, [...singles, ...wires.flatMap(([stream]) => stream?.[0] ?? [])], pathOf, options)
   const places = new LabelPlaces(layout, labelScale(options.zoom))
@@ -65,6 +65,17 @@ export function drawMessages(
   if (options.isLabelled) drawLabels(context, singles, new Map(drawn.map(({ id, at }) => [id, at])), places, options)
   for (const flight of scene.flights) drawFlight(context, layout, scene, flight, options)
   return { drawn, isMoving: drawn.length > 0 || wires.length > 0 || scene.flights.length > 0 }
+}
+
+function withinSpotlight(
+  messages: Iterable<ShownMessage>,
+  { spotlight, selectedMessage }: DrawOptions,
+): Iterable<ShownMessage> {
+  if (!spotlight) return messages
+  // A load balancer only relays, so it needs no spotlight of its own.
+  const has = (end: string): boolean =>
+    end.endsWith('/haproxy') || spotlight.has(end.startsWith('pod:') ? `object:${end.slice(4)}` : `component:${end}`)
+  return [...messages].filter(({ id, from, to }) => id === selectedMessage || (has(from) && has(to)))
 }
 
 function cachedPath(

@@ -14,7 +14,7 @@ export type DrawOptions = {
   readonly sprites: Sprites
   /** Says the words on each message: when time is slow enough to read them. */
   readonly isLabelled: boolean
-  /** While a spotlight dims the diagram, only messages between these target keys are labeled. */
+  /** While a spotlight dims the diagram, only messages between these target keys are drawn. */
   readonly spotlight: ReadonlySet<string> | undefined
   readonly isMotionReduced: boolean
   readonly selectedMessage: number

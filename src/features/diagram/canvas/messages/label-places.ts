@@ -1,11 +1,11 @@
 // Where the words of messages stand: beside their message, clear of cards, pods and each other; those that say much the same
 // are said once. Pure.
 
-import { move, type Point, type Rect, rect } from '../../layout/geometry.ts'
+import { move, type Point, type Rect, rect, type Size } from '../../layout/geometry.ts'
 import type { Layout, PlacedMachine } from '../../layout/model.ts'
 
 /** Height of a label on the chart. */
-export const labelHeight = 18
+export const labelHeight = 16
 /** From a message to the label beside it. */
 const aside = 13
 const step = 7
@@ -35,7 +35,14 @@ export class LabelPlaces {
     const reach = size.width / 2 + aside * this.#scale
     const span = 2 * reach + size.width
     const near = this.#obstacles.filter((box) => isNear(rect(at.x - span, at.y - span, 2 * span, 2 * span), box))
-    for (const { x, y } of around(reach, size.width, step * this.#scale, isOnWire)) {
+    // The gaps between rows of cards are barely higher than a label, so fixed steps would miss them.
+    const gaps = near
+      .map((box) => box.y + box.height + 1.5 * apart + size.height / 2 - at.y)
+      .filter((y) => Math.abs(y) < 3 * size.height)
+    const offsets = [...new Set([...gaps, ...rows.map((row) => row * step * this.#scale)])].sort(
+      (a, b) => Math.abs(a) - Math.abs(b),
+    )
+    for (const { x, y } of around(reach, size, offsets, isOnWire)) {
       const middle = { x: at.x + x, y: at.y + y }
       const box = rect(middle.x - size.width / 2, middle.y - size.height / 2, size.width, size.height)
       if (this.#isCut(box)) continue
@@ -53,20 +60,25 @@ export class LabelPlaces {
 }
 
 /** Right and left of a point, level with it first, then higher and lower; at last beyond another label. */
-function* around(reach: number, width: number, rowStep: number, isOnWire: boolean): Generator<Point> {
+function* around(
+  reach: number,
+  { width, height }: Size,
+  offsets: readonly number[],
+  isOnWire: boolean,
+): Generator<Point> {
   if (isOnWire) yield { x: 0, y: 0 }
-  yield* beside(reach, rowStep)
-  for (const row of rows) if (Math.abs(row) > 2) yield { x: 0, y: row * rowStep }
-  yield* beside(reach + width + 4 * apart, rowStep)
+  yield* beside(reach, offsets)
+  for (const y of offsets) if (Math.abs(y) > height) yield { x: 0, y }
+  yield* beside(reach + width + 4 * apart, offsets)
 }
 
 /** 0, 1, -1, 2, -2 … */
 const rows = Array.from({ length: 17 }, (_, index) => (index % 2 === 0 ? -index / 2 : (index + 1) / 2))
 
-function* beside(x: number, rowStep: number): Generator<Point> {
-  for (const row of rows) {
-    yield { x, y: row * rowStep }
-    yield { x: -x, y: row * rowStep }
+function* beside(x: number, offsets: readonly number[]): Generator<Point> {
+  for (const y of offsets) {
+    yield { x, y }
+    yield { x: -x, y }
   }
 }
 
@@ -82,7 +94,12 @@ function isNear(a: Rect, b: Rect): boolean {
 /** Everything with words on it. */
 function obstaclesOf(layout: Layout): readonly Rect[] {
   const machines = [...layout.machines.values()].filter(({ role }) => role !== 'worker' || layout.scale < 2)
-  return [...[layout.unscheduled, layout.objects].flatMap((box) => box ?? []), ...machines.flatMap(textBoxesOf)]
+  return [
+    ...[layout.unscheduled, layout.objects, layout.scale < 2 ? undefined : layout.workerBounds].flatMap(
+      (box) => box ?? [],
+    ),
+    ...machines.flatMap(textBoxesOf),
+  ]
 }
 
 function textBoxesOf(machine: PlacedMachine): readonly Rect[] {

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { useText } from '../../../../i18n/text.ts'
-import { currentCluster, useCluster, useObject, useObjectsOf } from '../../../../state/cluster-store.ts'
+import { currentCluster, useCluster, useMachine, useObject, useObjectsOf } from '../../../../state/cluster-store.ts'
 import { inspectTarget } from '../../../../state/selection.ts'
 import { classNames } from '../../../../ui/class-names.ts'
 import { boxStyle, center } from '../../layout/geometry.ts'
@@ -123,8 +123,10 @@ function OwnedPods({ uid, box }: ObjectRow) {
 
 function PodMark({ uid }: { readonly uid: string }) {
   const object = useObject(uid)
+  const isOff = useMachine(object?.pod?.node ?? '')?.on === false
   if (!object?.pod) return null
-  const { look, status, node } = object.pod
+  const { status, node } = object.pod
+  const look = isOff && object.pod.look !== 'terminating' ? 'unknown' : object.pod.look
   return (
     <button
       type="button"
