@@ -75,7 +75,8 @@ test('nodes, the minimap, menus and separators work by keyboard', async ({ page,
   expect(await violationsOf(page)).toEqual([])
   await page.keyboard.press('Escape')
   await expect(menuButton).toBeFocused()
-  await expect(page.locator('.ui-tooltip')).toContainText('Group by')
+  await page.keyboard.press('Shift+Tab')
+  await expect(page.locator('.ui-tooltip')).toContainText('Fit to view')
 
   const savedWidth = () => page.evaluate(() => JSON.parse(localStorage['wheelhouse.workspace']).rightSize as number)
   const before = await savedWidth()

@@ -8,7 +8,7 @@ import { drawBackdrop } from './draw-backdrop.ts'
 import { drawWires, wiresPath } from './draw-wires.ts'
 import { readPalette } from './palette.ts'
 
-/** The canvas under the cards: the chart and its wires. Drawn again only when one of them changed. */
+/** The canvas under the cards: the background, and the wires of a large cluster. */
 export function Backdrop({
   layout,
   machines,
@@ -30,7 +30,7 @@ export function Backdrop({
   useEffect(() => {
     const element = canvas.current
     if (!element) return
-    // Nothing shines through the chart: what lies under it need not be drawn.
+    // An opaque canvas is cheaper to composite.
     element.getContext('2d', { alpha: false })
     let palette = readPalette(element)
     let frame = 0
@@ -49,7 +49,7 @@ export function Backdrop({
     const stop = onViewport(soon)
     const resized = new ResizeObserver(soon)
     resized.observe(element)
-    // The theme's colours are on the page one frame after the attribute has changed.
+    // The theme's colors are on the page one frame after the attribute has changed.
     const themed = requestAnimationFrame(() => {
       palette = readPalette(element)
       draw()

@@ -1,4 +1,4 @@
-// A canvas over the whole diagram, drawn in the chart's coordinates.
+// A canvas over the whole diagram, drawn in the diagram's coordinates.
 
 import { sizeOf } from '../../../ui/size-of.ts'
 import type { Rect } from '../layout/geometry.ts'
@@ -9,7 +9,7 @@ export function pixelRatio(): number {
   return Math.min(devicePixelRatio || 1, 2)
 }
 
-/** Clears the canvas, sizes it to its box and sets the chart's coordinates; undefined when it has no size. */
+/** Clears the canvas, sizes it to its box and sets the diagram's coordinates; undefined when it has no size. */
 export function beginDrawing(canvas: HTMLCanvasElement, viewport: Viewport): CanvasRenderingContext2D | undefined {
   const size = sizeOf(canvas)
   const context = canvas.getContext('2d')
@@ -27,7 +27,7 @@ export function beginDrawing(canvas: HTMLCanvasElement, viewport: Viewport): Can
   return context
 }
 
-/** The part of the chart that is in visible. */
+/** The visible part of the diagram. */
 export function visibleRect(canvas: HTMLCanvasElement, viewport: Viewport): Rect {
   const { width, height } = sizeOf(canvas)
   return {

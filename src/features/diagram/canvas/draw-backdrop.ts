@@ -1,5 +1,5 @@
-// The chart under everything: land with the shore stations, the sea with its depth lines, the graticule and a compass
-// rose. Drawn on a canvas in the chart's own coordinates.
+// The nautical background: land behind the control plane, the sea with its depth lines, a grid and a compass
+// rose. Drawn on a canvas in the diagram's own coordinates.
 
 import { move, type Rect } from '../layout/geometry.ts'
 import type { Layout } from '../layout/model.ts'
@@ -15,7 +15,7 @@ const depths: readonly (readonly [offset: number, swell: number])[] = [
   [270, 0.4],
 ]
 
-/** Draws the part of the chart that is in visible. */
+/** Draws the visible part of the background. */
 export function drawBackdrop(
   context: CanvasRenderingContext2D,
   layout: Layout,
@@ -143,7 +143,7 @@ function rose(context: CanvasRenderingContext2D, layout: Layout, visible: Rect, 
 
 function trace(context: CanvasRenderingContext2D, visible: Rect, y: (x: number) => number): void {
   context.beginPath()
-  // From afar a step is longer, but never finer than can be seen.
+  // Fewer points when zoomed out.
   const step = coastStep * Math.max(1, 2 ** Math.floor(Math.log2(visible.width / 6000)))
   const start = Math.floor(visible.x / step) * step
   context.moveTo(start - step, y(start - step))

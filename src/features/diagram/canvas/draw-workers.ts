@@ -11,7 +11,7 @@ import type { Palette } from './palette.ts'
 /** All workers of a layout share their parts, and so their outline. */
 const outlines = new WeakMap<PlacedMachine['parts'], Path2D>()
 
-/** What of a machine and its node is to be told from afar. */
+/** The node states that the overview distinguishes. */
 export type WorkerState = 'fine' | 'cordoned' | 'bad' | 'off'
 
 export function workerStateOf(machine: MachineView | undefined, node: NodeView | undefined): WorkerState {

@@ -14,8 +14,8 @@ import { type Palette, readPalette } from './palette.ts'
 import { blockZoom, cellColors, type Pixels, paintBox, paintCells, paintShip, pixelOf, pixelsOf } from './pod-cells.ts'
 
 /**
- * Far out, the pods of all machines in visible as coloured cells, painted into pixels; with `hasHulls` the ships too. Near,
- * nothing: there they are cards. Of a machine in which nothing changed nothing is painted again.
+ * Paints the pods of all visible workers as colored cells when zoomed out, and with `hasHulls` the ships too.
+ * Only workers that changed are repainted.
  */
 export function OverviewLayer({ layout, hasHulls }: { readonly layout: Layout; readonly hasHulls: boolean }) {
   const ships = useRef<HTMLCanvasElement>(null)
@@ -32,7 +32,7 @@ export function OverviewLayer({ layout, hasHulls }: { readonly layout: Layout; r
     ]
     const resized = new ResizeObserver(() => overview.soon('all'))
     resized.observe(cells.current)
-    // The theme's colours are on the page one frame after the attribute has changed.
+    // The theme's colors are on the page one frame after the attribute has changed.
     const themed = requestAnimationFrame(() => overview.readColors())
     return () => {
       for (const stop of stops) stop()

@@ -5,7 +5,7 @@ import { isDimmed, type PodFilter } from '../layout/pod-filter.ts'
 import { type WorkerState, workerStateOf } from './draw-workers.ts'
 import { type Cells, cellsOf, codeOf, stateOf, systemOwner } from './pod-cells.ts'
 
-/** What is painted of a ship from afar, kept ready: to move the chart, nothing has to be looked up. */
+/** Caches what the overview paints of a worker, so that panning needs no lookups. */
 export class OverviewWorker {
   readonly placed: PlacedMachine
   state: WorkerState = 'fine'

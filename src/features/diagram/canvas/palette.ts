@@ -1,4 +1,4 @@
-// The colours of the canvases, read from the tokens of the theme in force.
+// The colors of the canvases, read from the tokens of the theme in force.
 import type { MessageShape } from '../../../../workers/contract.ts'
 import { messageShapes } from './messages/shapes.ts'
 

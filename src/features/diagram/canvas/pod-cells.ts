@@ -8,12 +8,12 @@ import type { PlacedMachine } from '../layout/model.ts'
 import { overviewShape } from '../layout/ship-shape.ts'
 import type { Viewport } from '../viewport/viewport.ts'
 
-/** Farther out than this a hold is but a few pixels: the whole ship is its hold. */
+/** Below this zoom, the workers of a large cluster are plain blocks of pods. */
 export const blockZoom = 0.2
-/** So many places at least are kept apart far out, so that few pods are still small cells, all of one size. */
+/** A block has at least this many slots, so that cells have one size. */
 const minPlaces = 48
 
-/** Where a machine's pods lie at a zoom: the area, and the box of each from its corner. */
+/** A machine's pod area, and each pod's box relative to it. */
 export type Cells = { readonly area: Rect; readonly boxes: readonly Rect[] }
 
 export function cellsOf(machine: PlacedMachine, podList: PodList, isBlock: boolean): Cells {
@@ -23,11 +23,11 @@ export function cellsOf(machine: PlacedMachine, podList: PodList, isBlock: boole
   }
   const { x, y, width, height } = machine
   const area = { x: x + 12, y: y + 12, width: width - 24, height: height - 40 }
-  // There is no room to part groups: their colours lie beside each other.
+  // There is no room for sections.
   return { area, boxes: arrangePods(area, { uids: podList.uids, groups: [] }, minPlaces).boxes }
 }
 
-/** Which of the cells is at a point of the chart, or -1. */
+/** Which of the cells is at a point of the diagram, or -1. */
 export function cellIndexAt({ area, boxes }: Cells, x: number, y: number): number {
   const [left, top] = [x - area.x, y - area.y]
   const isAt = (box: Rect) =>
@@ -35,7 +35,7 @@ export function cellIndexAt({ area, boxes }: Cells, x: number, y: number): numbe
   return boxes.findIndex(isAt)
 }
 
-/** What of a pod's state is to be told from afar. */
+/** The pod states that a cell distinguishes. */
 export type CellState = 'fine' | 'moving' | 'broken' | 'done'
 const states: readonly CellState[] = ['fine', 'moving', 'broken', 'done']
 
@@ -96,7 +96,7 @@ export function cellColors(
 
 export type Pixels = { readonly data: Uint32Array; readonly width: number; readonly height: number }
 
-/** The pixels of a box of the chart; equal boxes have equally many, wherever they lie. They may lie beyond the edge. */
+/** The pixels of a box of the diagram; equal boxes have equally many, wherever they lie. They may lie beyond the edge. */
 export function pixelsOf({ x, y, width, height }: Rect, view: Viewport): Rect {
   const { zoom } = view
   return {
@@ -107,7 +107,7 @@ export function pixelsOf({ x, y, width, height }: Rect, view: Viewport): Rect {
   }
 }
 
-/** A ship farthest out: a deck, which is all hold, on a strip of hull. */
+/** A worker as a block: a deck on a strip of hull. */
 export function paintShip(pixels: Pixels, { x, y, width, height }: Rect, deck: number, hull: number): void {
   const strip = Math.max(1, Math.round(height / 11))
   paintBox(pixels, x, y, width, height - strip, deck)

@@ -1,4 +1,4 @@
-// How a Service is tied to its endpoints: a band from the quay to each machine, and from there to its pods. Pure geometry.
+// Routes the band from a Service to each machine, and from there to its endpoints.
 import type { ServiceView } from '../../../../workers/contract.ts'
 import { center, type Point, type Rect } from './geometry.ts'
 import type { Layout, PlacedMachine, SceneSource } from './model.ts'
@@ -15,7 +15,7 @@ const maxTied = 300
 const laneOffset = 10
 const bandStep = 3
 
-/** The pods behind a Service that are on the chart. */
+/** The pods behind a Service that are on the diagram. */
 export function endpointsOf(layout: Layout, source: SceneSource, service: ServiceView): readonly Endpoint[] {
   const endpoint = (isReady: boolean) => (uid: string) => {
     const box = podBox(layout, source, uid)
@@ -25,7 +25,7 @@ export function endpointsOf(layout: Layout, source: SceneSource, service: Servic
   return [...service.endpoints.flatMap(endpoint(true)), ...service.unready.flatMap(endpoint(false))]
 }
 
-/** The lines of a Service's band. `order`: the how-manieth band it is, so that several lie beside each other. */
+/** The lines of a Service's band. `order` offsets it from the bands of other Services. */
 export function bandOf(layout: Layout, source: SceneSource, uid: string, order: number): Band {
   const service = source.objects.get(uid)?.service
   const start = serviceBox(layout, source, uid)
@@ -59,7 +59,7 @@ function toMachine({ objects, scale }: Layout, start: Rect, machine: PlacedMachi
   return toWirePath([center(start), { x, y }, { x, y: laneY }, { x: end.x, y: laneY }, end]).points
 }
 
-/** Along the hold and then between the pods to one of them. */
+/** Along the pod area, then between the tiles to one pod. */
 function toPod(machine: PlacedMachine, box: Rect): Line {
   const gutter = box.x - 1.5
   const header = headerOf(machine)

@@ -1,4 +1,4 @@
-// Which pods belong together: those of a namespace, or of a topmost owner. Pure, and reckoned once for each list of places.
+// Groups pods by namespace or top-level owner. Results are cached per list of slots.
 import type { ObjectView, ServiceView } from '../../../../workers/contract.ts'
 import type { ReadonlyMirror } from '../../../state/cluster-store.ts'
 import { isSystemNamespace } from '../../../state/namespaces.ts'
@@ -10,7 +10,7 @@ import { divide, type PodArrangement, undivided } from './pod-sections.ts'
 /** `key` is the namespace, or the topmost owner's uid. */
 export type Group = { readonly key: string; readonly name: string; readonly isSystem: boolean; readonly count: number }
 
-/** What lies in a hold, in order: `uids` with `''` for places that are free. */
+/** A machine's pods in order; `''` is a free slot. */
 export type PodList = {
   readonly uids: readonly string[]
   readonly groups: readonly Group[]
@@ -18,7 +18,7 @@ export type PodList = {
   readonly mutedCount?: number
 }
 
-/** Whether pods lie by groups within their machine. */
+/** Whether a machine's pods are divided into sections. */
 export function isSectioned(grouping: Grouping): grouping is 'namespace' | 'owner' {
   return grouping === 'namespace' || grouping === 'owner'
 }
@@ -91,7 +91,7 @@ export function colorOf(
   return grouping === 'namespace' ? namespaceColours.get(pod.namespace) : colours.get(pod.root)
 }
 
-/** Whether a pod is of an older edition than its workload wants: it will make room for a new one. */
+/** Whether a pod belongs to an older revision than its workload's. */
 export function isOutdated({ objects }: Pick<ReadonlyMirror, 'objects'>, pod: ObjectView | undefined): boolean {
   const owner = objects.get(pod?.owner ?? '')
   // A Deployment's pods are as old as their ReplicaSet is.
@@ -137,7 +137,7 @@ function withMutedRow({ width, height }: Size, mutedCount: number, slots: number
   return { ...others, boxes: [...marks, ...others.boxes.map((box) => move(box, rest))] }
 }
 
-/** The system's first: it is there before anything else, and so nothing moves when the reader's own comes. */
+/** System groups come first, so that they do not move when the user adds pods. */
 export function inOrder(a: Group, b: Group): number {
   if (a.isSystem !== b.isSystem) return a.isSystem ? -1 : 1
   return a.name === b.name ? (a.key < b.key ? -1 : 1) : a.name < b.name ? -1 : 1

@@ -3,7 +3,7 @@ import type { Grouping } from '../../../state/workspace.ts'
 import { groupOf } from './groups.ts'
 import { matches } from './search.ts'
 
-/** How pods lie together, and which are looked for. */
+/** The current grouping, search and highlighted group. */
 export type PodFilter = {
   readonly grouping: Grouping
   readonly showsSystem?: boolean

@@ -1,10 +1,10 @@
-// A hold divided into sections: pods of one group lie together, with the name of the group over them. Pure.
+// Divides a pod area into one titled section per group.
 import { type Rect, rect } from './geometry.ts'
 import { type PodGrid, podGrid, slotBox } from './pod-grid.ts'
 
 export type PodArrangement = {
   readonly detail: PodGrid['detail']
-  /** Of each group, in their order; none where there is no room to part them: they lie side by side all the same. */
+  /** One per group; empty if there is no room for sections. */
   readonly sections: readonly Rect[]
   /** Room for the name at the top of each bay. */
   readonly nameHeight: number
@@ -20,7 +20,7 @@ type Size = {
   readonly nameHeight: number
 }
 
-/** What pods are drawn as, the largest first. Their width gives way to what has to lie beside them. */
+/** Tile sizes, the largest first. */
 const sizes: readonly Size[] = [
   { detail: 'words', least: 62, most: 101, height: 34, nameHeight: 14 },
   { detail: 'word', least: 44, most: 74, height: 24, nameHeight: 14 },
@@ -38,7 +38,7 @@ const worthwhile = 0.35
 
 type Hold = Pick<Rect, 'width' | 'height'>
 
-/** Where so many pods of each group lie, from the corner of the hold. */
+/** Arranges `counts` pods per group, relative to the area. */
 export function divide(hold: Hold, counts: readonly number[]): PodArrangement {
   const count = counts.reduce((sum, each) => sum + each, 0)
   const close = undivided(hold, count)
@@ -59,7 +59,7 @@ function areaOf({ boxes: [box] }: PodArrangement): number {
   return box ? box.width * box.height : 0
 }
 
-/** So many pods beside each other in a hold without sections. */
+/** Arranges pods without sections. */
 export function undivided(hold: Hold, count: number): PodArrangement {
   const grid = podGrid(hold, Math.max(1, count))
   const boxes = Array.from({ length: count }, (_, index) => slotBox(hold, grid, index))

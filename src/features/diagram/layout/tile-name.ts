@@ -1,6 +1,6 @@
 /**
  * A pod's name as far as a tile has room for it: what its owner and its machine say already is left out. The ending is what
- * tells it from its brothers: `web-7c9d8f6b5-k2x4p` of Deployment `web` is `web` and `-k2x4p`, the static pod
+ * tells it from its siblings: `web-7c9d8f6b5-k2x4p` of Deployment `web` is `web` and `-k2x4p`, the static pod
  * `kube-apiserver-control-plane` of Node `control-plane` is `apiserver`.
  */
 export function tileName(

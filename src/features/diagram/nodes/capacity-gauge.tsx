@@ -9,7 +9,7 @@ type Amounts = readonly (readonly [name: string, amount: number])[]
 type Stacked = { readonly allocatable: number; readonly parts: Amounts; readonly owners: Amounts }
 type Resource = 'cpu' | 'memory'
 
-/** So many owners are named when somebody asks who it is. */
+/** How many owners the tooltip lists. */
 const maxOwners = 6
 
 /** Requests of a machine's pods, stacked by owner on what can be allocated. */

@@ -1,4 +1,4 @@
-// One line of a program's inner state for its card.
+// The status lines on a component's card.
 import type { ComponentView } from '../../../../workers/contract.ts'
 import type { Messages } from '../../../i18n/text.ts'
 
@@ -46,7 +46,7 @@ function inHand(text: Text, key: unknown, unschedulable: unknown): string {
   return typeof unschedulable === 'number' && unschedulable > 0 ? text.state.unschedulable(unschedulable) : text.idle
 }
 
-/** The key that a controller has in hand, and how much waits in all queues. */
+/** The total queue depth, and the key that a controller is processing. */
 function controllers(text: Text, all: unknown): readonly [string, string] {
   let depth = 0
   let hand = ''

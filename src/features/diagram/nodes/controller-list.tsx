@@ -7,7 +7,7 @@ const maxShown = 7
 
 type Row = { readonly name: string; readonly depth: number; readonly hand: string }
 
-/** The controller manager opened: its controllers with what waits in their queues and the key in hand, the busiest first. */
+/** The controllers with their queue depth and current key, active ones first. */
 export function ControllerList({ machine, box }: { readonly machine: string; readonly box: Rect }) {
   const text = useText('diagram')
   const component = useComponent(`${machine}/kube-controller-manager`)

@@ -14,7 +14,7 @@ import type { Camera } from '../viewport/use-camera.ts'
 
 const Legend = lazy(async () => ({ default: (await import('./legend.tsx')).Legend }))
 
-/** What floats over the chart: zoom, legend and search. */
+/** The diagram's buttons, legend and search field. */
 export function DiagramTools({ camera }: { readonly camera: Camera }) {
   const text = useText('diagram')
   const showsSystem = useWorkspace((workspace) => workspace.showsSystem)
@@ -59,7 +59,7 @@ const icons: Readonly<Record<Grouping, ReactNode>> = {
   zone: <LandPlot />,
 }
 
-/** What lies together on the diagram. */
+/** Chooses how pods and machines are grouped. */
 function GroupingMenu() {
   const text = useText('diagram').grouping
   const grouping = useWorkspace((workspace) => workspace.grouping)

@@ -12,7 +12,7 @@ import './group-key.css'
 
 const everyMs = 400
 
-/** What the colours of a grouping stand for; a group that is pointed at or pressed stands out on the diagram. */
+/** What the colors of a grouping stand for; a group that is pointed at or pressed stands out on the diagram. */
 export function GroupKey({ layout }: { readonly layout: Layout }) {
   const { grouping, zones } = layout
   if (grouping === 'zone') return zones.length === 0 && <NoZones layout={layout} />

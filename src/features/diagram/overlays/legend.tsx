@@ -18,7 +18,7 @@ const looks: readonly PodLook[] = [
   'unknown',
 ]
 
-/** What the shapes, colours and glyphs mean. */
+/** What the shapes, colors and glyphs mean. */
 export function Legend({ onClose }: { readonly onClose: () => void }) {
   const text = useText('diagram')
   return (

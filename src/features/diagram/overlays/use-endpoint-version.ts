@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import { currentCluster, onFrame } from '../../../state/cluster-store.ts'
 
-/** A number that is another whenever the Services changed, or where the pods behind them lie. */
+/** A counter that increases when the Services or the positions of their pods change. */
 export function useEndpointVersion(services: string): { readonly uids: readonly string[]; readonly version: number } {
   const uids = useMemo(() => services.split(','), [services])
   const [version, setVersion] = useState(0)

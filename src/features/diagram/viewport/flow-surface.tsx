@@ -12,7 +12,7 @@ import {
   ViewportPortal,
 } from 'reactflow'
 import { useText } from '../../../i18n/text.ts'
-import { inspectTarget } from '../../../state/selection.ts'
+import { inspectTarget, useSelection } from '../../../state/selection.ts'
 import { isLarge } from './detail.ts'
 import { type Card, type SurfaceProps, zoomRange } from './surface.ts'
 import { useViewport, type Viewport } from './viewport.ts'
@@ -52,11 +52,15 @@ function Flow({ layout, cards, wires, handle, onUserMove, onPaneClick, children 
   useImperativeHandle(handle, () => ({
     moveTo: (view, duration) => void flow.setViewport(view, { duration, interpolate: 'linear' }),
   }))
+  const selected = useSelection(({ target }) => (target?.type === 'machine' ? target.name : ''))
   const nodes = useMemo(() => {
     // Workers that are painted on a canvas appear on the minimap as one area.
     const area = isLarge(layout) ? [{ id: 'workers', box: layout.workerBounds, content: null }] : []
-    return [...area, ...cards].map((card) => nodeOf(card, layout.machines.size <= maxTabStops))
-  }, [cards, layout])
+    return [...area, ...cards].map((card) => ({
+      ...nodeOf(card, layout.machines.size <= maxTabStops),
+      selected: card.id === `machine:${selected}`,
+    }))
+  }, [cards, layout, selected])
   const edges = useMemo(
     () =>
       wires.map(

@@ -7,7 +7,7 @@ import { useViewport, type Viewport, viewport } from './viewport.ts'
 import './light-surface.css'
 
 const wheelStep = 0.0018
-/** A wheel that tells lines instead of pixels: so many px a line. */
+/** Px per line, for wheels that report lines. */
 const lineHeight = 20
 /** A pointer that moved less has clicked. */
 const clickPx = 4
@@ -123,7 +123,7 @@ export function LightSurface({ layout, cards, wires, handle, onUserMove, onPaneC
   )
 }
 
-/** The end of a drag is no click on whatever lies under it. */
+/** The end of a drag must not click the element under the pointer. */
 function swallowClick(): void {
   const swallow = (event: Event) => event.stopPropagation()
   window.addEventListener('click', swallow, { capture: true, once: true })
@@ -135,7 +135,7 @@ function between(from: Viewport, to: Viewport, part: number): Viewport {
   return { x: mix(from.x, to.x), y: mix(from.y, to.y), zoom: mix(from.zoom, to.zoom) }
 }
 
-/** Closer by a factor, with the point (left, top) of the diagram staying where it is. */
+/** Zooms by a factor around the point (left, top). */
 function zoomedAt(layout: Layout, left: number, top: number, factor: number): Viewport {
   const { x, y, zoom } = viewport()
   const to = Math.min(zoomRange(layout).max, Math.max(zoomRange(layout).min, zoom * factor))

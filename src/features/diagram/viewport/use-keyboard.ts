@@ -15,7 +15,7 @@ const directions: Readonly<Record<string, Direction>> = {
   ArrowDown: 'down',
 }
 
-/** Moves about the chart with the arrow keys; Enter selects, plus and minus go closer and farther. */
+/** Arrow keys move the focus, Enter selects, plus and minus zoom. */
 export function useKeyboard(
   layout: Layout,
   active: string,

@@ -23,7 +23,7 @@ export function drawCount(
   places: LabelPlaces,
   options: DrawOptions,
 ): void {
-  // While time flies the hum of the cluster is not worth counting.
+  // Background traffic is not counted at high speed.
   const counted = streams.filter(([first]) => first.root !== 0 || options.rate <= 2)
   const [largest] = counted.toSorted((a, b) => b.length - a.length)
   const way = largest && pathOf(largest[0])

@@ -1,4 +1,4 @@
-// Draws what is under way at a virtual time: messages as typed shapes on their wires, streams where they are many, pods
+// Draws what is in flight at a virtual time: messages as typed shapes on their wires, streams where they are many, pods
 // on their flight. The picture is a function of the mirror and that time alone.
 import type { MessageShape } from '../../../../../workers/contract.ts'
 import type { Flight, ShownMessage } from '../../../../state/mirror.ts'
@@ -39,7 +39,7 @@ const halo = 1.75
 /** Farther out a message is less than a pixel: only its wire is seen to glow. */
 const minZoom = 0.06
 
-/** Draws everything and tells where the messages are; an empty list and no flights: nothing is under way. */
+/** Draws everything, and returns the positions of the messages and whether anything is moving. */
 export function drawMessages(
   context: CanvasRenderingContext2D,
   layout: Layout,
@@ -167,7 +167,7 @@ function drawMessage(context: CanvasRenderingContext2D, placed: Placed, options:
   context.save()
   context.translate(at.x, at.y)
   if (message.shape === 'watch' || message.shape === 'packet') context.rotate(directionAt(way, part))
-  // The hum of the cluster stays behind what a person set off.
+  // Background traffic is fainter than what the user caused.
   // Standing still, what has just arrived is still to be seen.
   const fade = options.rate === 0 ? 1 : Math.min(progress * 12, (1 - progress) * 12 + 0.25)
   context.globalAlpha = Math.min(message.root !== 0 || options.rate === 0 ? 1 : backgroundAlpha(options.rate), fade)
@@ -248,7 +248,7 @@ function drawStream(
   const width = first.root === 0 ? 2.6 : Math.min(7, 3 + 0.6 * Math.log2(stream.length))
   const period = dashStep * of
   const offset = ((nowMs / first.shownForMs) * way.length + place * dashStep) % period
-  // Rectangles, as in wire-glow.ts; in a bend nobody sees that they do not turn.
+  // Rectangles are cheaper than a dashed path; see wire-glow.ts.
   for (let gone = offset; gone + dash < way.length; gone += period) {
     const a = pointAt(way, gone / way.length)
     if (!isSeen(a, options)) continue

@@ -2,13 +2,13 @@ import type { Rect } from '../../layout/geometry.ts'
 import type { Palette } from '../palette.ts'
 import type { Sprites } from './sprites.ts'
 
-/** How what is under way is drawn. */
+/** How messages in flight are drawn. */
 export type DrawOptions = {
   readonly nowMs: number
   /** Virtual ms a real ms. */
   readonly rate: number
   readonly zoom: number
-  /** The part of the chart that is seen. */
+  /** The part of the diagram that is seen. */
   readonly visible: Rect
   readonly palette: Palette
   readonly sprites: Sprites

@@ -4,7 +4,7 @@
 import { move, type Point, type Rect, rect, type Size } from '../../layout/geometry.ts'
 import type { Layout, PlacedMachine } from '../../layout/model.ts'
 
-/** Height of a label on the chart. */
+/** Height of a label on the diagram. */
 export const labelHeight = 16
 /** From a message to the label beside it. */
 const aside = 13
@@ -20,7 +20,7 @@ export class LabelPlaces {
   readonly #scale: number
   readonly #bounds: Rect
 
-  /** `scale`: how much larger labels are than the chart, when it is seen from afar. */
+  /** `scale` enlarges labels when the diagram is zoomed out. */
   constructor(layout: Layout, scale: number) {
     const obstacles = known.get(layout) ?? obstaclesOf(layout)
     known.set(layout, obstacles)
@@ -53,7 +53,7 @@ export class LabelPlaces {
     return undefined
   }
 
-  /** On a phone the chart reaches from edge to edge. */
+  /** On a phone the diagram reaches from edge to edge. */
   #isCut({ x, y, width }: Rect): boolean {
     return y < this.#bounds.y || x < this.#bounds.x || x + width > this.#bounds.x + this.#bounds.width
   }

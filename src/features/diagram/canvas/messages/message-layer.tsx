@@ -16,8 +16,8 @@ import { Sprites } from './sprites.ts'
 const readableRate = 0.12
 
 /**
- * The canvas over the cards on which messages move and pods fly. It draws only while something is under way and time passes.
- * `drawn` tells where the messages are, to find one under the pointer.
+ * The canvas over the cards on which messages move and pods fly. It draws only while something is in flight and time passes.
+ * `drawn` receives the positions of the messages, for hit testing.
  */
 export function MessageLayer({
   layout,
@@ -45,7 +45,7 @@ export function MessageLayer({
       const view = viewport()
       const context = beginDrawing(element, view)
       if (!context) return
-      // Ways to pods change with the holds; there are few of them, so that all are found anew.
+      // Pods move between slots, so their few paths are recomputed.
       if (paths.size > 2000 || holds !== cluster.holds) paths = new Map()
       else for (const key of paths.keys()) if (key.includes('pod:')) paths.delete(key)
       holds = cluster.holds

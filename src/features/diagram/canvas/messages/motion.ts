@@ -15,7 +15,7 @@ export function eased(progress: number): number {
   return progress < 0.5 ? 2 * progress * progress : 1 - (-2 * progress + 2) ** 2 / 2
 }
 
-/** Where a pod is on its flight from the anchorage to its machine: along an arc, for a moment larger. There it stays. */
+/** A pod's box on its arc from the unscheduled pods to its machine. */
 export function flightBox(flight: Flight, from: Rect, to: Rect, nowMs: number): Rect | undefined {
   const progress = Math.min(1, (nowMs - flight.startedAtMs) / Math.max(1e-6, flight.endsAtMs - flight.startedAtMs))
   if (progress < 0) return undefined
@@ -30,14 +30,14 @@ export function flightBox(flight: Flight, from: Rect, to: Rect, nowMs: number): 
   return { x: middle.x - width / 2, y: middle.y - height / 2, width, height }
 }
 
-/** Messages on the same way and of the same shape, when they are too many to be told apart. */
+/** Messages of one route and shape that are too many to draw individually. */
 export type Stream = readonly [ShownMessage, ...ShownMessage[]]
 
 const fewEnough = 6
 /** What the cluster does of its own accord is left out once time has slowed down so much that it would hang in the air. */
 const hangsForMs = 4000
 
-/** Parts what is under way at a time into single messages and streams, these by the wire that they share, to and fro. */
+/** Splits the messages in flight into single ones and streams, with the streams grouped by wire. */
 export function inFlight(
   messages: Iterable<ShownMessage>,
   nowMs: number,

@@ -4,7 +4,7 @@
 import type { Point } from '../../layout/geometry.ts'
 import type { Viewport } from '../../viewport/viewport.ts'
 
-/** How far a sprite reaches from its middle, on the chart. */
+/** How far a sprite reaches from its middle, on the diagram. */
 export type Reach = { readonly x: number; readonly y: number }
 
 type Paint = (context: OffscreenCanvasRenderingContext2D) => void
@@ -16,9 +16,9 @@ export class Sprites {
   readonly #pen = new OffscreenCanvas(1, 1)
   readonly #pictures = new Map<string, ImageBitmap>()
   readonly #widths = new Map<string, number>()
-  /** Px of the canvas to a length of 1 on the chart. */
+  /** Px of the canvas to a length of 1 on the diagram. */
   #density = 1
-  /** The chart's point (0, 0), in px of the canvas. */
+  /** The diagram's point (0, 0), in px of the canvas. */
   #origin: Point = { x: 0, y: 0 }
 
   /** For a frame of a canvas that draws `ratio` px for one of the page. Sprites of another density are forgotten. */
@@ -37,7 +37,7 @@ export class Sprites {
     this.#widths.clear()
   }
 
-  /** Draws around (0, 0) what `paint` paints there; `key` names it, colours and all. */
+  /** Draws around (0, 0) what `paint` paints there; `key` names it, colors and all. */
   draw(context: CanvasRenderingContext2D, key: string, reach: Reach, paint: Paint): void {
     const picture = this.#pictures.get(key) ?? this.#paint(key, reach, paint)
     const [width, height] = [picture.width / this.#density, picture.height / this.#density]
@@ -45,7 +45,7 @@ export class Sprites {
   }
 
   /**
-   * Draws around a point of the chart, pixel on pixel as words have to be to be sharp. The context must be in pixels too:
+   * Draws around a point of the diagram, pixel on pixel as words have to be to be sharp. The context must be in pixels too:
    * many sprites are then drawn without a change of coordinates.
    */
   stamp(context: CanvasRenderingContext2D, key: string, at: Point, reach: Reach, paint: Paint): void {
@@ -54,7 +54,7 @@ export class Sprites {
     context.drawImage(picture, Math.round(x) - picture.width / 2, Math.round(y) - picture.height / 2)
   }
 
-  /** A length on the chart, as near as pixels come. */
+  /** A length on the diagram, as near as pixels come. */
   inWholePixels(length: number): number {
     return Math.round(length * this.#density) / this.#density
   }

@@ -1,5 +1,5 @@
 // The paths that glow in one color. Without a graphics card a path costs by the area that it spans, however thin it is,
-// and a rectangle only by its own: so the straight runs are told from the bends. Pure.
+// and a rectangle only by its own, so straight runs are separated from bends.
 
 import { type Point, type Rect, rect } from '../../layout/geometry.ts'
 import type { WirePath } from '../../layout/wire-path.ts'

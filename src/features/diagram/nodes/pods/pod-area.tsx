@@ -14,7 +14,7 @@ import './pod-area.css'
 
 const nothing: readonly string[] = []
 
-/** The pods of one machine, or of the anchorage (machine ''). `box` is relative to the card that it lies on. */
+/** The pods of one machine, or the unscheduled pods (machine ''). `box` is in card coordinates. */
 export const PodArea = memo(function PodArea(props: {
   readonly machine: string
   readonly box: Rect

@@ -21,7 +21,7 @@ const tightWidth = 100
 
 type Look = PodLook | 'orphan'
 
-/** A pod as a container in the hold: its owner is the color, its state the outline, the fill, a glyph and a word. */
+/** A pod. The color shows its owner; the outline, fill, glyph and text show its state. */
 export const PodTile = memo(function PodTile(props: {
   readonly uid: string
   readonly machine: string

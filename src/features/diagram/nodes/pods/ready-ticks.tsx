@@ -10,8 +10,8 @@ import { isDimmed } from '../../layout/pod-filter.ts'
 const side = 16
 
 /**
- * The ticks of all ready pods of a full hold, over their tiles, as one drawing: a browser goes through each drawing of the
- * chart whenever anything on it changes.
+ * The check marks of all ready pods in a crowded area as one SVG, because the browser visits every SVG in the
+ * diagram whenever anything on it changes.
  */
 export function ReadyTicks(props: {
   readonly machine: string
