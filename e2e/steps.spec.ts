@@ -1,0 +1,89 @@
+import type { Page } from '@playwright/test'
+import { violationsOf } from './axe.ts'
+import { apply, exec, expect, pods, test, visit } from './visit.ts'
+
+const caption = (page: Page) => page.getByRole('region', { name: 'Caption' })
+const press = (page: Page, name: string | RegExp) => caption(page).getByRole('button', { name }).click()
+const titles = (page: Page) => page.locator('.step-list .step-title')
+const currentTitle = (page: Page) => page.locator('[aria-current="step"] .step-title')
+
+test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }))
+
+test('Next and Back follow one pod from Apply to Ready, with a spotlight on each step', async ({
+  page,
+  troubles: _,
+}) => {
+  await visit(page, { theme: 'light' })
+  await page.getByRole('button', { name: 'Pause', exact: true }).click()
+  await apply(page)
+  const steps = [
+    ['kubectl sends the request', 'kubectl'],
+    ['The API server checks it', 'kube-apiserver'],
+    ['etcd stores it', 'etcd'],
+    ['A controller creates a ReplicaSet', 'kube-controller-manager'],
+    ['A controller creates the pod', 'kube-controller-manager'],
+    ['The scheduler filters and scores', 'kube-scheduler'],
+    ['The scheduler binds the pod', 'kube-scheduler'],
+    ['The kubelet takes over', 'kubelet'],
+    ['containerd pulls the image', 'containerd'],
+    ['The container starts', 'containerd'],
+    ['The pod is Ready', 'kubelet'],
+  ] as const
+  for (const [title, component] of steps) {
+    await press(page, 'Next')
+    await expect(currentTitle(page)).toHaveText(title)
+    await expect(page.locator(`[data-spotlit][id$="/${component}"]`)).toHaveCount(1)
+  }
+  await expect(pods(page, 'hello-web').and(page.locator('[data-spotlit]'))).toHaveCount(1)
+  await press(page, 'Back')
+  await expect(currentTitle(page)).toHaveText('The container starts')
+  for (let presses = 0; presses < 7; presses++) await page.keyboard.press(',')
+  await expect(currentTitle(page)).toHaveText('etcd stores it')
+  await expect(pods(page, 'hello-web', '')).toHaveCount(0)
+  await expect(titles(page)).toHaveText(steps.map(([title]) => title))
+
+  await press(page, 'desired state')
+  await expect(page.getByRole('dialog', { name: 'desired state' })).toContainText('What you declare')
+  expect(await violationsOf(page)).toEqual([])
+  await page.getByRole('button', { name: 'Open the glossary' }).click()
+  await page.getByRole('searchbox', { name: 'Search the glossary' }).fill('quorum')
+  await expect(page.locator('.help-glossary dt')).toHaveText(['quorum'])
+  expect(await violationsOf(page)).toEqual([])
+})
+
+test('a rolling update, a request, a deleted pod and a node failure each have a step list', async ({
+  page,
+  troubles: _,
+}) => {
+  await visit(page)
+  await exec(page, 'kubectl create deployment web --image=nginx:1.29 --replicas=3')
+  await expect(pods(page, 'web-')).toHaveCount(3)
+  await page.getByRole('tab', { name: 'Steps' }).click()
+  const start = (name: string) => page.locator('.steps-scenarios').getByRole('button', { name }).click()
+  for (const [name, count, title] of [
+    ['Rolling update', 12, 'The rollout is complete'],
+    ['Request to a Service', 6, 'The pod responds'],
+    ['Deleted pod', 9, 'A controller creates a replacement'],
+  ] as const) {
+    await start(name)
+    const list = page.getByRole('list', { name })
+    await expect(list).toBeVisible()
+    await page.evaluate(() => window.wheelhouse.setSpeed(10))
+    await expect(list.getByRole('listitem')).toHaveCount(count)
+    await expect(list).toContainText(title)
+  }
+
+  await start('Node failure')
+  const outage = page.locator('.step-list .outage')
+  await expect(outage.locator('strong')).toHaveText(['Powered off', 'Ready'])
+  await page.evaluate(() => window.wheelhouse.pause())
+  await expect(outage).toContainText('0 pods running')
+  expect(await violationsOf(page)).toEqual([])
+  await press(page, /^NotReady within \d:\d\d Skip the wait/)
+  await expect(outage.locator('strong')).toHaveText(['Powered off', 'NotReady'])
+  await press(page, /^Eviction in 5:0\d Skip the wait/)
+  await expect(currentTitle(page)).toHaveText('A pod is evicted')
+  await expect(pods(page, 'web-', 'Terminating')).not.toHaveCount(0)
+  await press(page, 'Next')
+  await expect(currentTitle(page)).toHaveText('A controller creates a replacement')
+})
