@@ -61,7 +61,10 @@ export function startNarrator(): () => void {
 
 /** A step list follows one pod. Narrating the rest of its action would interleave the others, so only failures are. */
 function isCoveredByList({ root, fact: { key, values } }: CauseStep): boolean {
-  const list = useWalkthrough.getState().view.lists.find(({ id }) => id === root)
+  const { lists, isStarting } = useWalkthrough.getState().view
+  // The write that starts a list can arrive before the list does.
+  if (isStarting && key === 'created' && /^(Pod|Deployment)$|Set$|Job$/.test(String(values['kind']))) return true
+  const list = lists.find(({ id }) => id === root)
   const isCrash = list?.kind === 'pod' && key === 'exited' && values['exitCode'] !== 0
   if (!list || isCrash || key === 'pull-failed' || key === 'unschedulable') return false
   return usePlayback.getState().playing || useStepKind.getState().kind === 'walkthrough'

@@ -28,8 +28,8 @@ export function spotlightOf(stop: (typeof stops)[number], cluster: ReadonlyMirro
     case 'kubectl':
       return ['component:laptop/kubectl']
     case 'coredns':
-      return objectsOf(cluster, 'pods')
-        .filter((pod) => componentInPod(pod) === stop)
+      return [...objectsOf(cluster, 'pods'), ...objectsOf(cluster, 'services')]
+        .filter((object) => componentInPod(object) === stop || object.name === 'kube-dns')
         .map(({ uid }) => `object:${uid}`)
     case 'finish':
       return []

@@ -52,7 +52,7 @@ export const tour = {
     },
     coredns: {
       name: 'CoreDNS',
-      text: 'The cluster’s DNS server, which itself runs in pods. It lets applications find a Service by name.',
+      text: 'Lets applications find a Service by name. It runs in system pods (the small gray boxes), behind kube-dns.',
     },
     finish: {
       name: 'See them work together',

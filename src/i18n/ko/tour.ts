@@ -51,7 +51,7 @@ export const tour: typeof english = {
     },
     coredns: {
       name: 'CoreDNS',
-      text: '파드로 실행되는 클러스터의 DNS 서버입니다. 애플리케이션이 이름으로 서비스를 찾게 해 줍니다.',
+      text: '이름으로 서비스를 찾게 해 줍니다. kube-dns 뒤의 시스템 파드(작은 회색 상자)에서 실행됩니다.',
     },
     finish: {
       name: '함께 동작하는 모습 보기',
