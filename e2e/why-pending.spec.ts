@@ -14,7 +14,7 @@ test('a pod that asks for too much: why it waits, what would help, and the help 
   // Why: from what was typed, over the decision, to the condition.
   await page.locator('.inspector-head').getByRole('button', { name: 'Why?' }).click()
   const chain = page.getByRole('list', { name: 'Chain of causes' })
-  await expect(chain.getByRole('listitem').first()).toContainText('You ran `kubectl set resources')
+  await expect(chain.getByRole('listitem').first()).toContainText('You ran “kubectl set resources')
   await expect(chain).toContainText('The scheduler found no node for Pod big-')
   // In detail there is more of it, and with the code the function that does it.
   const simply = await chain.getByRole('listitem').count()

@@ -1,5 +1,5 @@
 import { CircleHelp } from 'lucide-react'
-import { lazy, type ReactNode, Suspense, useEffect, useState } from 'react'
+import { lazy, type ReactNode, useEffect, useState } from 'react'
 import type { CauseStep } from '../../workers/contract.ts'
 import { followWalkthrough } from '../bridge/walkthrough.ts'
 import { useLateText } from '../i18n/late-text.ts'
@@ -12,6 +12,7 @@ import { sentenceOf } from '../state/telling.ts'
 import { useWalkthrough } from '../state/walkthrough.ts'
 import { showPanel } from '../state/workspace.ts'
 import { IconButton } from '../ui/icon-button.tsx'
+import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { SkipWait } from './node-outage.tsx'
 import { StepButtons } from './step-buttons.tsx'
 import './caption.css'
@@ -99,9 +100,9 @@ function EventCaption({ event, isEmbedded }: { readonly event: CauseStep; readon
 function Sentence({ children, isEmbedded }: { readonly children: string; readonly isEmbedded: boolean }): ReactNode {
   return (
     <p className="caption-text">
-      <Suspense fallback={children}>
+      <LazyBoundary fallback={children}>
         <GlossaryText isEmbedded={isEmbedded}>{children}</GlossaryText>
-      </Suspense>
+      </LazyBoundary>
     </p>
   )
 }

@@ -56,7 +56,7 @@ const change: Readonly<Record<string, string>> = {
 
 export const facts = {
   applied: one((v) => `You applied ${v['file']}.`),
-  typed: one((v) => `You ran \`${v['line']}\`.`),
+  typed: one((v) => `You ran “${v['line']}”.`),
   stdin: one(() => 'You sent input to a running command.'),
   interrupted: one(() => 'You pressed Ctrl-C.'),
   'file-put': one((v) => `You uploaded ${v['file']} to the laptop.`),

@@ -61,7 +61,7 @@ function scaled(v: Values): string {
 
 export const facts = {
   applied: one((v) => `${v['file']} 파일을 적용했습니다.`),
-  typed: one((v) => `\`${v['line']}\` 명령을 실행했습니다.`),
+  typed: one((v) => `“${v['line']}” 명령을 실행했습니다.`),
   stdin: one(() => '실행 중인 명령에 입력했습니다.'),
   interrupted: one(() => 'Ctrl-C를 눌렀습니다.'),
   'file-put': one((v) => `${v['file']} 파일을 노트북에 업로드했습니다.`),
