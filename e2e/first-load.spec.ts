@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib'
-import { expect, test, visit } from './visit.ts'
+import { clusterIsUp, expect, test } from './visit.ts'
 
 const kibibyte = 1024
 const maxPageKib = 260
@@ -16,7 +16,10 @@ test('the first load is small: no editor, terminal or schema before they are nee
     if (text !== undefined) loaded.set(name, text)
   })
   // At the speed of life: what happens later is no first load.
-  await visit(page, { speed: 1 })
+  // No clicks either: opening a menu loads its code.
+  await page.goto('?seed=1')
+  await clusterIsUp(page)
+  await page.evaluate(() => window.wheelhouse.setSpeed(1))
   await page.waitForTimeout(1500)
   const names = [...loaded.keys()]
   expect(names.join('\n')).not.toMatch(/code-editor|terminal-screen|schema\.json|yaml\.worker|fake-cluster/)

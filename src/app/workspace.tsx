@@ -19,18 +19,16 @@ export function Workspace() {
   // Panels that are drawn larger take more room.
   const scale = usePanelScale()
   const { isStage, rightSize, bottomSize, ...docks } = useWorkspace()
-  // The right dock grows only as far as it must, so that the diagram's text can grow too.
-  const widthScale = Math.max(1, scale * 0.8)
   const isRightOpen = docks.isRightOpen && !isStage
   const isBottomOpen = docks.isBottomOpen && !isStage
   return (
     <SplitView
       label={text.resizeRight}
       direction="row"
-      size={isRightOpen ? rightSize * widthScale : undefined}
+      size={isRightOpen ? rightSize * scale : undefined}
       min={260}
       max={1400}
-      onResize={(size) => changeWorkspace({ rightSize: size / widthScale })}
+      onResize={(size) => changeWorkspace({ rightSize: size / scale })}
       second={isRightOpen ? <PanelTabs dock="right" aside={<Collapse dock="right" isOpen />} /> : null}
       first={
         <SplitView

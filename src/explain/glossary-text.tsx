@@ -1,4 +1,4 @@
-import { Popover } from 'radix-ui'
+import * as Popover from 'radix-ui/popover'
 import { type ReactNode, useEffect, useMemo } from 'react'
 import { pause, play } from '../bridge/commands.ts'
 import { useLateText } from '../i18n/late-text.ts'

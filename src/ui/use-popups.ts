@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react'
 type Popups = typeof import('./popups.tsx')
 
 /** By then the first load is over. Prefetching keeps menus working if the network goes away. */
-const prefetchMs = 8000
+const prefetchMs = 30_000
 
 /** The popup components, once they have loaded. A failed load leaves the rest of the page running. */
 export function usePopups(isNeeded: boolean): Popups | undefined {

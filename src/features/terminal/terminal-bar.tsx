@@ -1,5 +1,5 @@
 import { CircleStop, Eraser, Maximize2, Minimize2, Plus, Search, X } from 'lucide-react'
-import { Tabs } from 'radix-ui'
+import * as Tabs from 'radix-ui/tabs'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useText } from '../../i18n/text.ts'
 import { runInTerminal } from '../../state/command-request.ts'
