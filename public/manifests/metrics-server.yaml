@@ -96,7 +96,10 @@ spec:
         - name: metrics-server
           image: registry.k8s.io/metrics-server/metrics-server:v0.8.0
           args:
+            - --cert-dir=/tmp
             - --secure-port=10250
+            # kubeadm's kubelets sign their own serving certificates.
+            - --kubelet-insecure-tls
             - --kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname
             - --kubelet-use-node-status-port
             - --metric-resolution=15s

@@ -7,3 +7,19 @@ export function memoize<Key extends object, Value>(find: (key: Key) => Value): (
     return value
   }
 }
+
+/** Caches a pure function of a string. The cache is emptied when it reaches `maxEntries`. */
+export function memoizeText<Value extends object | string>(
+  compute: (text: string) => Value,
+  maxEntries: number,
+): (text: string) => Value {
+  const cache = new Map<string, Value>()
+  return (text) => {
+    let value = cache.get(text)
+    if (value === undefined) {
+      if (cache.size >= maxEntries) cache.clear()
+      cache.set(text, (value = compute(text)))
+    }
+    return value
+  }
+}

@@ -1,7 +1,8 @@
 // The loop every controller runs: take a key, reconcile it, and try again later if that failed.
+import { klog } from '../component-base/klog.ts'
 import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
-import { ApiError } from './rest-client.ts'
+import { ApiError, isApiError } from './rest-client.ts'
 import type { WorkQueue } from './work-queue.ts'
 
 export type ControllerOptions = {
@@ -34,6 +35,12 @@ async function work(host: Host, { name, queue, reconcile, onChange }: Controller
       if (!isRetriable(error)) throw error
       if (!(error instanceof RetryLater))
         host.trace.decision('retry', undefined, { controller: name, key, error: error.message })
+      // Conflicts are routine, and upstream does not log them at the default verbosity.
+      if (!(error instanceof RetryLater) && !isApiError(error, 'Conflict'))
+        klog(host, 'E', 'controller.go:150', 'Unhandled Error', {
+          err: `sync "${key}" failed with ${error.message}`,
+          logger: `${name}-controller`,
+        })
       queue.addRateLimited(key)
     }
     queue.done(key)

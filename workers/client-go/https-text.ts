@@ -29,7 +29,7 @@ export async function askOverHttps(
 async function askApiServer(
   host: Host,
   address: string,
-  { method, path, headers, body }: HttpRequest,
+  { method, path, headers, body, handshake }: HttpRequest,
   onText: (text: string) => void,
   timeoutMs: number,
 ): Promise<HttpResponse> {
@@ -40,6 +40,7 @@ async function askApiServer(
     method: method === 'HEAD' ? 'GET' : asMethod(method),
     path,
     headers,
+    handshake,
     ...(body === '' ? {} : { body: parsed(body) }),
   }
   const stream = host.network.open<KubeApi>(
@@ -62,6 +63,7 @@ async function askApiServer(
   await over.wait()
   stream.close()
   if (!response) throw failure ?? new Error('a stream without an answer ended well')
+  if (response.status === 0) return { status: 0, headers: {}, body: '', certificate: response.certificate }
   const text = textOf(response.body)
   const type = typeof response.body === 'string' ? 'text/plain; charset=utf-8' : 'application/json'
   const warned = Object.fromEntries(Object.entries(response.headers).filter(([name]) => name !== 'warning'))

@@ -1,13 +1,15 @@
 // A local mirror of one resource, kept up by one list and then a watch. Like client-go's reflector and shared informer,
 // in one. Handlers are called synchronously, under the cause of the watch event. Objects are shared by reference.
+
 import { type KubeList, type KubeObject, keyOf } from '../apimachinery/object.ts'
 import type { Resource } from '../apimachinery/resource.ts'
+import { klog } from '../component-base/klog.ts'
 import type { WatchEvent } from '../protocols/kube-api.ts'
 import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
 import { BackOff } from './back-off.ts'
 import { Indexer, type Indexers } from './indexer.ts'
-import { ApiError, isApiError, type RestClient } from './rest-client.ts'
+import { ApiError, isApiError, pathOf, type RestClient } from './rest-client.ts'
 
 export type EventHandler<T> = {
   onAdd?(object: T, isInInitialList: boolean): void
@@ -130,6 +132,12 @@ export class Informer<T extends KubeObject = KubeObject> {
       return true
     } catch (error) {
       if (!isExpected(error)) throw error
+      const { plural } = this.resource
+      const reason = this.#client.describeError('Get', pathOf(this.resource, namespace), error)
+      klog(this.#host, 'E', 'reflector.go:205', 'Failed to watch', {
+        err: `failed to list ${plural}: ${reason}`,
+        logger: 'UnhandledError',
+      })
       return false
     }
   }
@@ -232,6 +240,6 @@ function afterError(error: NetworkError | ApiError): WatchEnd {
   return isApiError(error, 'TooManyRequests') ? 'retry' : 'relist'
 }
 
-function isExpected(error: unknown): boolean {
+function isExpected(error: unknown): error is Error {
   return error instanceof NetworkError || error instanceof ApiError
 }

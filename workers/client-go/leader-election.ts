@@ -1,11 +1,13 @@
 // Lets one of several instances of a program work at a time: it holds a Lease and renews it. Like
 // client-go/tools/leaderelection. A leader that cannot renew in time must end itself: `onStoppedLeading` sees to it.
+
 import type { KubeObject } from '../apimachinery/object.ts'
 import type { Lease } from '../apis/coordination/types.ts'
 import { leases } from '../apis/resources.ts'
+import { klog } from '../component-base/klog.ts'
 import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
-import { ApiError, isApiError, type RestClient } from './rest-client.ts'
+import { ApiError, isApiError, pathOf, type RestClient } from './rest-client.ts'
 
 export type LeaderElectionOptions = {
   readonly namespace: string
@@ -30,11 +32,14 @@ export type LeaderElectionOptions = {
 export async function runLeaderElection(host: Host, client: RestClient, options: LeaderElectionOptions): Promise<void> {
   const { renewDeadlineMs = 10_000, retryPeriodMs = 2_000 } = options
   const elector = new Elector(host, client, options)
+  const lock = `${options.namespace}/${options.name}`
+  klog(host, 'I', 'leaderelection.go:257', `attempting to acquire leader lease ${lock}...`)
   for (;;) {
     host.cause = 0
     if (await elector.tryAcquireOrRenew()) break
     await host.clock.sleep(retryPeriodMs * (1 + 1.2 * host.random.unit()))
   }
+  klog(host, 'I', 'leaderelection.go:271', `successfully acquired lease ${lock}`)
   options.onStartedLeading()
   let renewedMs = host.clock.nowMs()
   for (;;) {
@@ -43,6 +48,7 @@ export async function runLeaderElection(host: Host, client: RestClient, options:
     if (await elector.tryAcquireOrRenew()) renewedMs = host.clock.nowMs()
     else if (host.clock.nowMs() - renewedMs >= renewDeadlineMs) break
   }
+  klog(host, 'I', 'leaderelection.go:297', `failed to renew lease ${lock}: context deadline exceeded`)
   options.onStoppedLeading()
 }
 
@@ -67,8 +73,11 @@ class Elector {
       this.#reportLeader()
       return held
     } catch (error) {
-      if (error instanceof ApiError || error instanceof NetworkError) return false
-      throw error
+      if (!(error instanceof ApiError || error instanceof NetworkError)) throw error
+      const { namespace, name } = this.#options
+      const reason = this.#client.describeError('Get', pathOf(leases, namespace, name), error)
+      klog(this.#host, 'E', 'leaderelection.go:448', `error retrieving resource lock ${namespace}/${name}: ${reason}`)
+      return false
     }
   }
 

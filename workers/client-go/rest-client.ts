@@ -1,7 +1,10 @@
 // A client of the API server: builds requests, limits its own rate, and turns refusals into errors. Like client-go/rest.
+
 import type { Status } from '../apimachinery/meta-types.ts'
 import type { KubeList, KubeObject } from '../apimachinery/object.ts'
 import type { Resource } from '../apimachinery/resource.ts'
+import { checkHandshake, withHandshake } from '../component-base/handshake.ts'
+import type { Handshake } from '../protocols/http.ts'
 import type { KubeApi, KubeApiRequest, KubeApiResponse, WatchEvent } from '../protocols/kube-api.ts'
 import type { ClientStream, Host, StreamHandlers } from '../simulation/host.ts'
 import type { NetworkError } from '../simulation/network-error.ts'
@@ -14,6 +17,8 @@ export type RestConfig = {
   readonly userAgent: string
   /** Headers that tell who is calling: `authorization` or `x-client-cert`. */
   readonly identity: Readonly<Record<string, string>>
+  /** How to verify the server; undefined: not at all. */
+  readonly handshake?: Handshake | undefined
   /** Requests a second and burst, as client-go limits them (5 and 10); 0: no limit. */
   readonly qps?: number
   readonly burst?: number
@@ -217,7 +222,7 @@ export class RestClient {
       'kube-api',
       this.#config.server,
       this.#request(method, path, undefined, headers),
-      handlers,
+      withHandshake(handlers),
     )
   }
 
@@ -242,7 +247,14 @@ export class RestClient {
       timeoutMs === undefined ? {} : { timeoutMs },
     )
     host.cause = theirs
-    return answer
+    return checkHandshake(await answer)
+  }
+
+  /** An error as client-go prints it: network errors start with the request. */
+  describeError(verb: 'Get' | 'Post' | 'Put' | 'Patch', path: string, error: Error): string {
+    return error instanceof ApiError
+      ? error.message
+      : `${verb} "https://${this.#config.server}${path}": ${error.message}`
   }
 
   async #body<T>(
@@ -262,9 +274,10 @@ export class RestClient {
     body: unknown,
     headers: Readonly<Record<string, string>>,
   ): KubeApiRequest {
+    const { handshake } = this.#config
     return body === undefined
-      ? { method, path, headers: this.#headers('', headers) }
-      : { method, path, headers: this.#headers('application/json', headers), body }
+      ? { method, path, headers: this.#headers('', headers), handshake }
+      : { method, path, headers: this.#headers('application/json', headers), body, handshake }
   }
 
   /** The same headers are the same object: most requests of a client differ in nothing but path and body. */

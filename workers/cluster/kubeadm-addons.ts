@@ -141,6 +141,7 @@ mode: iptables
 kind: Config
 clusters:
 - cluster:
+    certificate-authority: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt
     server: https://${server}
   name: default
 contexts:

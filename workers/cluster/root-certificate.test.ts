@@ -1,18 +1,20 @@
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { makeCertificate, readCertificate, readCertificateRequest } from '../lib/x509/certificate.ts'
+import { readCertificate, readCertificateRequest } from '../lib/x509/certificate.ts'
+import { makeCertificate } from '../lib/x509/issue.ts'
 import { epochMs } from '../simulation/process-host.ts'
 import { rootCertificate } from './root-certificate.ts'
 
 const dayMs = 24 * 3600 * 1000
 
 it('the cluster’s authority has a certificate of its own, for ten years', () => {
-  expect(readCertificate(rootCertificate)).toEqual({
+  expect(readCertificate(rootCertificate)).toMatchObject({
     subject: { commonName: 'kubernetes', organizations: [] },
     notBeforeMs: epochMs - 5 * 60 * 1000,
     notAfterMs: epochMs + 3650 * dayMs,
-    usages: ['digital signature', 'key encipherment'],
+    usages: ['digital signature', 'key encipherment', 'cert sign'],
+    isCa: true,
     isSigned: true,
   })
   const { ca, subject, issuer, subjectAltName } = new X509Certificate(rootCertificate)
@@ -30,7 +32,7 @@ it('certificates that the cluster issues name that authority, and its key', () =
   )
   if (!request) throw new Error('no request')
   const issue = { serial: [1], notBeforeMs: epochMs, notAfterMs: epochMs + dayMs, usages: ['client auth'] }
-  const issued = new X509Certificate(makeCertificate(request, issue))
+  const issued = new X509Certificate(makeCertificate(request, { ...issue, signer: readCertificate(rootCertificate) }))
   // OpenSSL compares the issuer's name, and the identifier of its key.
   expect(issued.checkIssued(new X509Certificate(rootCertificate))).toBe(true)
 })

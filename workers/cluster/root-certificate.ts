@@ -1,5 +1,5 @@
 // The certificate of the cluster's own authority, as `kubeadm init` makes it: for ten years from when virtual time begins.
-// It is the same in every cluster: what kubeadm would draw is drawn once, and its key is no secret (apimachinery/x509).
+// It is the same in every cluster: what kubeadm would draw is drawn once, and its key is no secret (lib/x509).
 
 export const rootCertificate = `-----BEGIN CERTIFICATE-----
 MIIDBTCCAe2gAwIBAgIIGjfbecd9xPEwDQYJKoZIhvcNAQELBQAwFTETMBEGA1UE

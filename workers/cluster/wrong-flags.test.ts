@@ -48,5 +48,7 @@ it('etcd does not start with a flag that it does not have', async () => {
   const { said, code } = await startWith(etcd, ['--name=a', '--wal-dirr=/wal'])
   expect(said).toMatch(/^flag provided but not defined: -wal-dirr\nUsage:\n/)
   expect(code).toBe(2)
-  expect((await startWith(etcd, ['--name=default', '--max-wals=3', '--experimental-x=1'])).code).toBeUndefined()
+  expect(
+    (await startWith(etcd, ['--name=default', '--max-wals=3', '--experimental-initial-corrupt-check=true'])).code,
+  ).toBeUndefined()
 })

@@ -1,7 +1,11 @@
 // Which server this command talks to, as whom, and in which namespace: from the kubeconfig and the global flags.
 // Like clientcmd.DeferredLoadingClientConfig.
-import { decodeBase64 } from '../apimachinery/base64.ts'
+
+import { type KubeconfigEntry, transportOf } from '../client-go/transport.ts'
+import { readFile } from '../component-base/files.ts'
+import { ConfigError } from '../component-base/run.ts'
 import { type Flags, parseDuration } from '../lib/flags/pflag.ts'
+import type { Handshake } from '../protocols/http.ts'
 import type { Host } from '../simulation/host.ts'
 import { CommandError, fail } from './errors.ts'
 import { type JsonObject, stringAt } from './json-value.ts'
@@ -13,6 +17,7 @@ export type ClientConfig = {
   /** `192.168.1.10:6443`. */
   readonly server: string
   readonly identity: Readonly<Record<string, string>>
+  readonly handshake?: Handshake | undefined
   readonly namespace: string
   /** Whether the namespace was asked for by flag: then a manifest's own must not differ. */
   readonly namespaceGiven: boolean
@@ -35,10 +40,17 @@ export function clientConfig(host: Host, flags: Flags): ClientConfig {
     '',
   )
   const withScheme = /^https?:\/\//.test(serverUrl) ? serverUrl : `http://${serverUrl}`
+  const { identity, handshake } = transport(
+    host,
+    withScheme,
+    { name: askedCluster || stringAt(context, 'cluster'), fields: withOverrides(cluster, flags) },
+    { name: askedUser || stringAt(context, 'user'), fields: withOverrides(user, flags) },
+  )
   return {
     serverUrl: withScheme,
     server: addressOf(withScheme),
-    identity: identity(host, flags, user),
+    identity: { ...identity, ...impersonation(flags, user) },
+    handshake,
     namespace: flags.string('namespace') || stringAt(context, 'namespace') || 'default',
     namespaceGiven: flags.string('namespace') !== '',
     timeoutMs: timeoutOf(flags.string('request-timeout')),
@@ -68,26 +80,40 @@ function addressOf(url: string): string {
   return rest.includes(':') ? rest : `${rest}:${scheme === 'https' ? 443 : 80}`
 }
 
-function identity(host: Host, flags: Flags, user: JsonObject): Readonly<Record<string, string>> {
-  return { ...credentials(host, flags, user), ...impersonation(flags) }
+/** A flag replaces both the file and the embedded form of its field. */
+function withOverrides(entry: JsonObject, flags: Flags): JsonObject {
+  const fields: Record<string, unknown> = { ...entry }
+  if (flags.bool('insecure-skip-tls-verify') || flags.has('certificate-authority')) {
+    fields['insecure-skip-tls-verify'] = flags.bool('insecure-skip-tls-verify')
+    fields['certificate-authority'] = fields['certificate-authority-data'] = ''
+  }
+  for (const name of ['certificate-authority', 'client-certificate', 'client-key', 'tls-server-name', 'token']) {
+    if (flags.string(name) === '') continue
+    fields[name] = flags.string(name)
+    fields[name === 'token' ? 'tokenFile' : `${name}-data`] = ''
+  }
+  return fields
 }
 
-function credentials(host: Host, flags: Flags, user: JsonObject): Readonly<Record<string, string>> {
-  const file = stringAt(user, 'tokenFile')
-  const token =
-    flags.string('token') || (file ? (host.disk.readText(absolutePath(host, file)) ?? '') : stringAt(user, 'token'))
-  if (token) return { authorization: `Bearer ${token.trim()}` }
-  const given = flags.string('client-certificate')
-  const data = given ? '' : stringAt(user, 'client-certificate-data')
-  const path = given || stringAt(user, 'client-certificate')
-  const certificate = data ? decodeBase64(data) : path ? host.disk.readText(absolutePath(host, path)) : undefined
-  return certificate ? { 'x-client-cert': certificate.trim() } : {}
+function transport(
+  host: Host,
+  url: string,
+  cluster: KubeconfigEntry,
+  user: KubeconfigEntry,
+): ReturnType<typeof transportOf> {
+  try {
+    return transportOf(url, cluster, user, (path) => readFile(host, absolutePath(host, path)))
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error
+    return fail(error.message.replace('invalid configuration: ', ''))
+  }
 }
 
-function impersonation(flags: Flags): Readonly<Record<string, string>> {
-  const groups = flags.all('as-group')
+function impersonation(flags: Flags, user: JsonObject): Readonly<Record<string, string>> {
+  const name = flags.string('as') || stringAt(user, 'as')
+  const groups = flags.has('as-group') ? flags.all('as-group') : ([user['as-groups'] ?? []].flat() as string[])
   return {
-    ...(flags.string('as') ? { 'impersonate-user': flags.string('as') } : {}),
+    ...(name ? { 'impersonate-user': name } : {}),
     ...(groups.length > 0 ? { 'impersonate-group': groups.join(',') } : {}),
     ...Object.fromEntries(flags.all('as-user-extra').map(extraHeader)),
     ...(flags.string('as-uid') ? { 'impersonate-uid': flags.string('as-uid') } : {}),

@@ -57,10 +57,11 @@ export class Client {
     this.config = config
     this.#err = err
     this.#warningsAreErrors = warningsAreErrors
-    const { server, identity, timeoutMs } = config
+    const { server, identity, handshake, timeoutMs } = config
     this.#rest = new RestClient(host, {
       server: server.replace(/^localhost:/, '127.0.0.1:'),
       identity,
+      handshake,
       userAgent,
       qps: 50,
       burst: 300,

@@ -26,8 +26,7 @@ export const globalFlags: FlagTable = {
   'tls-server-name': {
     type: 'string',
     value: '',
-    unsupported: true,
-    help: 'Not supported: certificates are not checked by name',
+    help: 'Server name to use for server certificate validation',
   },
   user: { type: 'string', value: '', help: 'The name of the kubeconfig user to use' },
   username: { type: 'string', value: '', unsupported: true, help: 'Not supported: the API server knows no passwords' },

@@ -1,11 +1,14 @@
 // A message opened: what it says, who sent it and by which rule they may, what the server made of it, and what it took.
 // Read from the trace when somebody looks; nothing of it is kept.
+
 import { stringify } from 'yaml'
 import { decodeBase64 } from '../apimachinery/base64.ts'
 import type { KubeObject } from '../apimachinery/object.ts'
 import { allowedBy } from '../cluster/allowed-by.ts'
 import type { Inspection } from '../contract.ts'
 import { unifiedHunks } from '../lib/diff.ts'
+import { readCertificate } from '../lib/x509/certificate.ts'
+import { subjectOfIdentity } from '../lib/x509/legacy.ts'
 import type { KubeApiRequest, KubeApiResponse } from '../protocols/kube-api.ts'
 import type { MessageRecord, TraceRecord } from '../simulation/trace.ts'
 import { addedTo } from './added-fields.ts'
@@ -115,10 +118,9 @@ function userOf(headers: Readonly<Record<string, string>>): {
   readonly groups: readonly string[]
 } {
   const certificate = headers['x-client-cert']
-  if (certificate !== undefined && !certificate.startsWith('-----')) {
-    const [name = '', organizations = ''] = certificate.split(';', 2)
-    const groups = organizations.split(',').flatMap((part) => (part.startsWith('O=') ? [part.slice(2)] : []))
-    return { name, groups: [...groups, 'system:authenticated'] }
+  if (certificate !== undefined) {
+    const { commonName, organizations } = readCertificate(certificate)?.subject ?? subjectOfIdentity(certificate)
+    return { name: commonName, groups: [...organizations, 'system:authenticated'] }
   }
   const claims = /^Bearer +[^.]+\.([^.]+)/i.exec(headers['authorization'] ?? '')?.[1]
   const sub = claims === undefined ? undefined : subjectIn(claims)

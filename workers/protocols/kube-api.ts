@@ -1,5 +1,7 @@
 // What travels between the API server and its clients: HTTP with JSON bodies. Bodies are values, shared by reference.
+
 import type { Status } from '../apimachinery/meta-types.ts'
+import type { Handshake } from './http.ts'
 
 export type KubeApiRequest = {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
@@ -8,6 +10,8 @@ export type KubeApiRequest = {
   /** Names in lower case: `content-type`, `accept`, `authorization`, `user-agent`, `impersonate-user`. */
   readonly headers: Readonly<Record<string, string>>
   readonly body?: unknown
+  /** The server evaluates the client's certificate checks, which saves a round trip. */
+  readonly handshake?: Handshake | undefined
 }
 
 export type KubeApiResponse = {
@@ -16,6 +20,8 @@ export type KubeApiResponse = {
   readonly headers: Readonly<Record<string, string>>
   /** An object, a list, a Table, a `Status`, or text. A watch that was accepted has none. */
   readonly body: unknown
+  /** The server's certificate, if the handshake failed. The status is then 0 and the body is the error. */
+  readonly certificate?: string
 }
 
 /** One line of a watch. An ERROR carries a {@link Status}; a BOOKMARK an object with nothing but a resourceVersion. */
@@ -26,7 +32,7 @@ export type WatchEvent<T = unknown> =
 /** A piece of a stream that is no watch: a log line, output of exec. */
 export type StreamChunk = { readonly channel: 'stdout' | 'stderr' | 'error'; readonly text: string }
 
-/** Client certificates and tokens are told by the headers; `authorization: Bearer …` or `x-client-cert: CN;O=a,O=b`. */
+/** Credentials are headers: `authorization: Bearer TOKEN`, or `x-client-cert` with a PEM certificate or `name;O=group`. */
 export type KubeApi = {
   readonly name: 'kube-api'
   readonly request: KubeApiRequest

@@ -1,6 +1,6 @@
 // What travels between the members of etcd, on port 2380: Raft's messages on a stream in each direction, snapshots apart from
 // them, and what one member has to ask of another. Like server/etcdserver/api/rafthttp.
-import type { EtcdError, EtcdMember, EtcdResult } from './etcd.ts'
+import type { EtcdCaller, EtcdError, EtcdMember, EtcdResult } from './etcd.ts'
 
 /** A message of Raft as everybody may read it; the members know more of it. Members are numbers here. */
 export type RaftMessage = {
@@ -21,7 +21,12 @@ export type RaftPeer = { readonly from: string; readonly clusterId: string }
 
 export type RaftRequest =
   /** Opens a stream of messages to `to`, who may not know yet where the caller is to be found. */
-  | ({ readonly type: 'stream'; readonly to: string; readonly peerUrls: readonly string[] } & RaftPeer)
+  | ({
+      readonly type: 'stream'
+      readonly to: string
+      readonly peerUrls: readonly string[]
+      readonly caller: EtcdCaller
+    } & RaftPeer)
   | ({ readonly type: 'snapshot'; readonly to: string; readonly message: RaftMessage } & RaftPeer)
   /** Who belongs to the group: for one that starts without knowing. */
   | { readonly type: 'members' }

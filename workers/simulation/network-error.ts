@@ -7,6 +7,7 @@ export type NetworkErrorCode =
   | 'unreachable'
   | 'in-use'
   | 'denied'
+  | 'tls'
 
 /** A failure of the network, worded as Go's net package words it. */
 export class NetworkError extends Error {

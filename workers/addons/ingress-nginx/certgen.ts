@@ -1,5 +1,6 @@
 // kube-webhook-certgen: a Job of it makes the certificate that a webhook serves with, another writes who signed it into the
 // webhook's configuration. Like ingress-nginx' images/kube-webhook-certgen.
+
 import { encodeBase64 } from '../../apimachinery/base64.ts'
 import { parseFlags } from '../../apimachinery/flags.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
@@ -9,7 +10,8 @@ import type { Secret } from '../../apis/core/types.ts'
 import { secrets } from '../../apis/resources.ts'
 import { inClusterConfig } from '../../client-go/kubeconfig.ts'
 import { isApiError, RestClient } from '../../client-go/rest-client.ts'
-import { certificatePem, privateKeyPem } from '../../lib/x509/simple-certificate.ts'
+import { readCertificate } from '../../lib/x509/certificate.ts'
+import { issueKeyPair } from '../../lib/x509/issue.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 
@@ -45,12 +47,17 @@ async function create(host: Host, client: RestClient, flags: Flags): Promise<voi
   if (await authorityIn(client, flags)) return log(host, 'info', 'secret already exists')
   log(host, 'info', 'creating new secret')
   const names = (flags['host'] ?? '').split(',')
-  const issuer = 'O=nil1'
-  const data = {
-    ca: certificatePem({ subject: issuer, issuer, names: [] }),
-    [flags['cert-name'] ?? 'cert']: certificatePem({ subject: 'O=nil2', issuer, names }),
-    [flags['key-name'] ?? 'key']: privateKeyPem('O=nil2'),
+  const notBeforeMs = host.clock.unixMs() - 300_000
+  const template = {
+    dnsNames: names,
+    notBeforeMs,
+    notAfterMs: notBeforeMs + 36_500 * 86_400_000,
+    usages: ['server auth'],
   }
+  const subject = (organization: string) => ({ commonName: '', organizations: [organization] })
+  const ca = issueKeyPair({ ...template, subject: subject('nil1'), isCa: true }, `ca ${notBeforeMs}`).certificate
+  const pair = issueKeyPair({ ...template, subject: subject('nil2'), signer: readCertificate(ca) }, `${notBeforeMs}`)
+  const data = { ca, [flags['cert-name'] ?? 'cert']: pair.certificate, [flags['key-name'] ?? 'key']: pair.key }
   const { 'secret-name': name = '', namespace = '' } = flags
   await client.create(secrets, namespace, {
     apiVersion: 'v1',

@@ -1,10 +1,9 @@
 // What the controller reads in Secrets: certificates for hosts, and passwords. Like createServers in controller.go, and store.
+
 import { decodeBase64 } from '../../apimachinery/base64.ts'
 import type { Secret } from '../../apis/core/types.ts'
 import type { Ingress } from '../../apis/networking/types.ts'
-import { makeCertificate, readCertificateRequest } from '../../lib/x509/certificate.ts'
-import { toPem } from '../../lib/x509/der.ts'
-import { drawn, makePrivateKey, makeRequest, modulusOf } from '../../lib/x509/keys.ts'
+import { issueKeyPair } from '../../lib/x509/issue.ts'
 import { isCertificateFor, readServerCertificate } from '../../lib/x509/server-certificate.ts'
 
 /** As PEM, by host, and what is wrong with those that are not there. */
@@ -50,20 +49,12 @@ export function passwordsIn(secret: Secret | undefined, isMap: boolean): string 
 
 /** What nginx shows where it has no certificate for a host. */
 export function makeFakeCertificate(nowMs: number): string {
-  const key = toPem(makePrivateKey(2048, 'fake'), 'PRIVATE KEY')
-  const subject = [
-    { oid: '2.5.4.10', value: 'Acme Co' },
-    { oid: '2.5.4.3', value: 'Kubernetes Ingress Controller Fake Certificate' },
-  ]
-  const names = [{ type: 'DNS', value: 'ingress.local' }] as const
-  const request = toPem(makeRequest(modulusOf(key) ?? new Uint8Array(), subject, names), 'CERTIFICATE REQUEST')
-  const read = readCertificateRequest(request)
-  if (!read) throw new Error('a request made here cannot be read')
-  return makeCertificate(read, {
-    serial: [...drawn('fake', 16)],
+  const template = {
+    subject: { commonName: 'Kubernetes Ingress Controller Fake Certificate', organizations: ['Acme Co'] },
+    dnsNames: ['ingress.local'],
     notBeforeMs: nowMs,
     notAfterMs: nowMs + 365 * 86_400_000,
     usages: ['digital signature', 'key encipherment', 'server auth'],
-    ownSignature: drawn('signature of the fake', 256),
-  })
+  }
+  return issueKeyPair(template, 'fake').certificate
 }

@@ -1,11 +1,18 @@
 // The server put together: it looks at nodes and pods, scrapes, and answers. Like sigs.k8s.io/metrics-server/pkg/server.
-import { parseFlags } from '../../apimachinery/flags.ts'
-import { klogDate } from '../../apimachinery/log-dates.ts'
+
+import { kubeletEndpoint } from '../../apis/core/node/kubelet-endpoint.ts'
 import type { Node, Pod } from '../../apis/core/types.ts'
 import { nodes, pods } from '../../apis/resources.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
 import { type ClientConfig, inClusterConfig } from '../../client-go/kubeconfig.ts'
 import { RestClient } from '../../client-go/rest-client.ts'
+import { loadCaBundle } from '../../component-base/files.ts'
+import { checkPeriod, parseComponentFlags } from '../../component-base/flags.ts'
+import { checkHandshake } from '../../component-base/handshake.ts'
+import { klog } from '../../component-base/klog.ts'
+import { failConfig } from '../../component-base/run.ts'
+import { flagTable } from '../../lib/flags/flag-table.ts'
+import type { Flags } from '../../lib/flags/pflag.ts'
 import type { KubeApi } from '../../protocols/kube-api.ts'
 import type { Kubelet } from '../../protocols/kubelet.ts'
 import type { Host } from '../../simulation/host.ts'
@@ -14,14 +21,26 @@ import { MetricsApi } from './metrics-api.ts'
 import { MetricsStore } from './metrics-store.ts'
 import { readMetrics, type Scraped } from './resource-metrics.ts'
 
-const usualResolutionMs = 15_000
-const scrapeTimeoutMs = 10_000
+const implemented = flagTable(`cert-dir kubelet-certificate-authority kubelet-insecure-tls:bool kubelet-port:int=10250
+  kubelet-preferred-address-types:list=Hostname,InternalIP,ExternalIP kubelet-request-timeout:duration=10s
+  kubelet-use-node-status-port:bool metric-resolution:duration=1m secure-port:int=443`)
+const catalog = {
+  harmless: 'logtostderr:bool profiling:bool tls-cipher-suites tls-min-version v vmodule',
+  unsupported: `authentication-kubeconfig authorization-always-allow-paths authorization-kubeconfig bind-address=0.0.0.0
+    client-ca-file kubeconfig kubelet-client-certificate kubelet-client-key node-selector requestheader-client-ca-file
+    tls-cert-file tls-private-key-file`,
+}
 const cardMs = 1000
 
 export async function runMetricsServer(host: Host): Promise<number> {
   const config = clusterConfig(host)
   if (!config) return 1
-  const flags = parseFlags(host.args)
+  const flags = await parseComponentFlags(host, {
+    name: 'metrics-server',
+    implemented,
+    catalog: async () => ({ catalog }),
+  })
+  const authorities = kubeletAuthorities(host, flags, config)
   const client = new RestClient(host, { ...config, userAgent: 'metrics-server/v0.8.0', qps: 0 })
   const informers = new InformerFactory(host, client)
   const nodeInformer = informers.informer<Node>(nodes)
@@ -30,51 +49,69 @@ export async function runMetricsServer(host: Host): Promise<number> {
   informers.start()
   await informers.waitForSync()
   const api = new MetricsApi(host, store, nodeInformer, podInformer)
-  const port = Number(flags['secure-port'] ?? 443)
+  const port = flags.int('secure-port')
   host.network.listen<KubeApi>('kube-api', port, (exchange) => api.answer(exchange))
+  klog(host, 'I', 'secure_serving.go:211', `Serving securely on [::]:${port}`)
   const scrapeAll = () => {
     const all = nodeInformer.list()
     store.keepOnly(new Set(all.map(({ metadata }) => metadata.name)))
     for (const node of all)
       host.spawn(async () => {
-        const found = await scrape(host, node)
+        const found = await scrape(host, node, flags, config, authorities)
         if (found) store.add(node.metadata.name, found, host.clock.unixMs())
       })
     host.clock.after(cardMs, () => host.trace.state({ nodes: store.nodeCount, pods: store.podCount }))
   }
   scrapeAll()
-  host.clock.every(resolutionMs(flags['metric-resolution']), scrapeAll)
+  host.clock.every(checkPeriod('--metric-resolution', flags.duration('metric-resolution')), scrapeAll)
   await host.signal().wait()
   return 0
 }
 
-async function scrape(host: Host, { metadata, status }: Node): Promise<Scraped | undefined> {
-  const address = status?.addresses?.find(({ type }) => type === 'InternalIP')?.address
-  const port = status?.daemonEndpoints?.kubeletEndpoint?.Port ?? 10250
-  if (address === undefined) return undefined
+/** The CAs that kubelets are verified against; undefined skips verification. */
+function kubeletAuthorities(host: Host, flags: Flags, config: ClientConfig): string | undefined {
+  const path = flags.string('kubelet-certificate-authority')
+  const isInsecure = flags.bool('kubelet-insecure-tls')
+  if (path !== '' && isInsecure)
+    failConfig('cannot use both --kubelet-certificate-authority and --kubelet-insecure-tls')
+  // The manifest in format 1 saved runs has neither flag. The real image does not start without --cert-dir.
+  const isLegacy = !flags.has('cert-dir') && !flags.has('kubelet-insecure-tls')
+  return loadCaBundle(host, path) ?? (isInsecure || isLegacy ? undefined : config.handshake?.authorities)
+}
+
+async function scrape(
+  host: Host,
+  node: Node,
+  flags: Flags,
+  { identity }: ClientConfig,
+  authorities: string | undefined,
+): Promise<Scraped | undefined> {
+  const failed = (err: string): undefined => {
+    klog(host, 'E', 'scraper.go:149', 'Failed to scrape node', { err, node: node.metadata.name })
+  }
+  const types = flags.all('kubelet-preferred-address-types')
+  const endpoint = kubeletEndpoint(node, types)
+  if (!endpoint) return failed(`no address matched types [${types.join(' ')}]`)
+  const port = flags.bool('kubelet-use-node-status-port') ? endpoint.port : flags.int('kubelet-port')
   try {
-    const headers = { 'user-agent': 'metrics-server/v0.8.0' }
-    const request = { method: 'GET', path: '/metrics/resource', headers } as const
-    const options = { timeoutMs: scrapeTimeoutMs }
-    const answer = await host.network.call<Kubelet>('kubelet', `${address}:${port}`, request, options)
-    if (answer.status === 200) return readMetrics(String(answer.body))
-    tell(host, metadata.name, `request failed, status: "${answer.status}"`)
+    const headers = { 'user-agent': 'metrics-server/v0.8.0', ...identity }
+    const request = {
+      method: 'GET',
+      path: '/metrics/resource',
+      headers,
+      handshake: { serverName: endpoint.name, authorities },
+    } as const
+    const options = { timeoutMs: flags.duration('kubelet-request-timeout') }
+    const answer = checkHandshake(
+      await host.network.call<Kubelet>('kubelet', `${endpoint.ip}:${port}`, request, options),
+    )
+    return answer.status === 200
+      ? readMetrics(String(answer.body))
+      : failed(`request failed, status: "${answer.status}"`)
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error
-    tell(host, metadata.name, `Get "https://${address}:${port}/metrics/resource": ${error.message}`)
+    return failed(`Get "https://${endpoint.name}:${port}/metrics/resource": ${error.message}`)
   }
-  return undefined
-}
-
-function tell(host: Host, node: string, problem: string): void {
-  host.stdio.stderr(
-    `E${klogDate(host.clock.microTimestamp())} 1 scraper.go:149] "Failed to scrape node" err=${JSON.stringify(problem)} node="${node}"\n`,
-  )
-}
-
-function resolutionMs(text: string | undefined): number {
-  const match = /^(\d+)(s|m)$/.exec(text ?? '')
-  return match ? Number(match[1]) * (match[2] === 'm' ? 60_000 : 1000) : usualResolutionMs
 }
 
 /** Undefined, and said so, when the pod was not given what it takes to reach the API. */

@@ -1,15 +1,26 @@
 // Starts the controllers on shared caches once this instance holds the Lease. Like k8s.io/cloud-provider/app.
-import { durationMs, flagsBesides, parseFlags } from '../../apimachinery/flags.ts'
+
 import { releaseOf } from '../../apimachinery/release.ts'
 import type { Node, Service } from '../../apis/core/types.ts'
 import { nodes, services } from '../../apis/resources.ts'
 import { type ControllerOptions, runController } from '../../client-go/controller.ts'
+import {
+  controllerClientConfig,
+  controllerFlags,
+  leaseSettings,
+  prepareSecurePort,
+} from '../../client-go/controller-options.ts'
 import { ControllerStates } from '../../client-go/controller-states.ts'
 import { EventRecorder } from '../../client-go/event-recorder.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
-import { type ClientConfig, inClusterConfig, loadKubeconfig } from '../../client-go/kubeconfig.ts'
+import type { ClientConfig } from '../../client-go/kubeconfig.ts'
 import { runLeaderElection } from '../../client-go/leader-election.ts'
 import { RestClient } from '../../client-go/rest-client.ts'
+import { checkPeriod, parseComponentFlags } from '../../component-base/flags.ts'
+import { klog } from '../../component-base/klog.ts'
+import { component } from '../../component-base/run.ts'
+import { flagTable } from '../../lib/flags/flag-table.ts'
+import type { Flags } from '../../lib/flags/pflag.ts'
 import type { Http } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import { CloudClient, readCloudConfig } from './cloud-client.ts'
@@ -17,54 +28,66 @@ import type { ControllerContext } from './controller-context.ts'
 import { startCloudNodeController } from './controllers/cloud-node.ts'
 import { startCloudNodeLifecycleController } from './controllers/cloud-node-lifecycle.ts'
 import { startServiceController } from './controllers/service.ts'
-import { flagNames } from './flag-names.ts'
 
 const program = 'cloud-controller-manager'
-const healthzPort = 10258
 
-type Flags = Readonly<Record<string, string>>
+const implemented = {
+  ...flagTable(`${controllerFlags} cloud-config cloud-provider kube-api-burst:int=30 kube-api-qps:float=20
+    leader-elect-resource-name=cloud-controller-manager node-monitor-period:duration=5s
+    node-status-update-frequency:duration=5m secure-port:int=10258`),
+  ...flagTable('configure-cloud-routes:bool', { unsupported: true }),
+}
 
-/** Ends with an exit code when it was not told what it needs, else not by itself. */
-export async function runControllerManager(host: Host): Promise<number> {
-  const [unknown] = flagsBesides(flagNames, host.args)
-  if (unknown !== undefined) return refuse(host, `Error: unknown flag: --${unknown}`)
-  const flags = parseFlags(host.args)
-  const { 'cloud-provider': provider = '', 'cloud-config': configFile = '' } = flags
+export const runControllerManager = component(async (host) => {
+  const flags = await parseComponentFlags(host, {
+    name: program,
+    implemented,
+    catalog: () => import('./flag-catalog.ts'),
+  })
+  for (const name of ['node-monitor-period', 'node-status-update-frequency'])
+    checkPeriod(`--${name}`, flags.duration(name))
+  const [provider, configFile] = [flags.string('cloud-provider'), flags.string('cloud-config')]
   if (provider === '') return refuse(host, '--cloud-provider cannot be empty')
   const endpoint = readCloudConfig(host, provider, configFile)
   if (endpoint instanceof Error) return refuse(host, `Cloud provider could not be initialized: ${endpoint.message}`)
-  const config = flags['kubeconfig'] ? await loadKubeconfig(host, flags['kubeconfig']) : inClusterConfig(host)
-  serveHealth(host)
+  const config = await controllerClientConfig(host, flags)
+  serveHealth(host, await prepareSecurePort(host, flags))
+  klog(host, 'I', 'controllermanager.go:160', `Version: ${releaseOf(host.disk, program)}`)
   const states = new ControllerStates(host)
   const start = () => startControllers(host, flags, config, new CloudClient(host, endpoint), states)
-  if (flags['leader-elect'] === 'false') start()
-  else await lead(host, config, states, start)
+  if (!flags.bool('leader-elect')) start()
+  else await lead(host, flags, config, states, start)
   await host.signal().wait()
   return 0
-}
+})
 
 function refuse(host: Host, why: string): number {
   host.stdio.stderr(`${why}\n`)
   return 1
 }
 
-function clientOf(host: Host, config: ClientConfig, user: string, flags: Flags = {}): RestClient {
+function clientOf(host: Host, config: ClientConfig, user: string, flags: Flags): RestClient {
   return new RestClient(host, {
     ...config,
     userAgent: `${program}/${releaseOf(host.disk, program)} (linux/amd64) kubernetes/${user}`,
-    qps: Number(flags['kube-api-qps'] ?? 20),
-    burst: Number(flags['kube-api-burst'] ?? 30),
+    qps: flags.float('kube-api-qps'),
+    burst: flags.int('kube-api-burst'),
     timeoutMs: user === 'leader-election' ? 5_000 : 60_000,
   })
 }
 
-async function lead(host: Host, config: ClientConfig, states: ControllerStates, start: () => void): Promise<void> {
-  const client = clientOf(host, config, 'leader-election')
+async function lead(
+  host: Host,
+  flags: Flags,
+  config: ClientConfig,
+  states: ControllerStates,
+  start: () => void,
+): Promise<void> {
+  const client = clientOf(host, config, 'leader-election', flags)
   const recorder = new EventRecorder(host, client, program)
   const identity = `${host.machine.name}_${host.random.uuid()}`
   await runLeaderElection(host, client, {
-    namespace: 'kube-system',
-    name: program,
+    ...leaseSettings(flags),
     identity,
     onNewLeader: (leader) => states.noteLeader(leader),
     onAcquired: (lease) => recorder.event(lease, 'Normal', 'LeaderElection', `${identity} became leader`),
@@ -88,8 +111,8 @@ function startControllers(
     cloud,
     nodes: informers.informer<Node>(nodes),
     services: informers.informer<Service>(services),
-    nodeStatusUpdateMs: durationMs(flags['node-status-update-frequency'], 300_000),
-    nodeMonitorMs: durationMs(flags['node-monitor-period'], 5_000),
+    nodeStatusUpdateMs: flags.duration('node-status-update-frequency'),
+    nodeMonitorMs: flags.duration('node-monitor-period'),
     client: (user) => clientOf(host, config, user, flags),
     recorder: (component, client) => new EventRecorder(host, client, component),
     run: (options) => {
@@ -101,6 +124,8 @@ function startControllers(
   startCloudNodeController(context)
   startCloudNodeLifecycleController(context)
   startServiceController(context)
+  for (const name of ['cloud-node', 'cloud-node-lifecycle', 'service-lb'])
+    klog(host, 'I', 'controllermanager.go:329', `Started "${name}-controller"`)
   informers.start()
   host.spawn(async () => {
     await informers.waitForSync()
@@ -110,7 +135,7 @@ function startControllers(
   })
 }
 
-function serveHealth(host: Host): void {
+function serveHealth(host: Host, healthzPort: number): void {
   host.network.listen<Http>('http', healthzPort, (exchange) => {
     const isKnown = exchange.request.path.split('?')[0] === '/healthz'
     exchange.respond({ status: isKnown ? 200 : 404, headers: {}, body: isKnown ? 'ok' : '404 page not found\n' })

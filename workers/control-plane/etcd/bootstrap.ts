@@ -1,5 +1,6 @@
 // How a member begins: with what its disk has, as a founder of a new group, or as one who joins a group that is there.
 // Like server/etcdserver/bootstrap.go.
+import { ConfigError } from '../../component-base/run.ts'
 import type { EtcdMember } from '../../protocols/etcd.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { EtcdConfig } from './config.ts'
@@ -14,7 +15,7 @@ import type { Recovered, WriteAheadLog } from './write-ahead-log.ts'
 export type Start = { readonly recovered: Recovered; readonly known: readonly EtcdMember[] }
 
 /** Why a member does not start; the rest of the message is etcd's own. */
-export class StartError extends Error {}
+export class StartError extends ConfigError {}
 
 export async function bootstrap(host: Host, config: EtcdConfig, log: WriteAheadLog): Promise<Start> {
   const recovered = log.recover()

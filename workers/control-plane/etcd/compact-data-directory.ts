@@ -1,4 +1,5 @@
 // Reduces a member's data directory to the current version of each key, without a running server. Used for checkpoints.
+import { Flags } from '../../lib/flags/pflag.ts'
 import type { KeyValue } from '../../protocols/etcd.ts'
 import { ServicesState } from './api/late-state.ts'
 import { raftIdOf } from './member-id.ts'
@@ -55,7 +56,12 @@ function apply(machine: StateMachine, entry: Entry): void {
   }
   if (entry.type !== 'EntryNormal' || entry.data === undefined) return
   if (!machine.late && (machine.lateSnapshot !== undefined || isForLatePart(entry))) {
-    const member = { guard: undefined, machine, members: membership.members, config: { flags: {} } }
+    const member = {
+      guard: undefined,
+      machine,
+      members: membership.members,
+      config: { flags: new Flags({}, new Map(), []) },
+    }
     machine.late = new ServicesState(member, machine.lateSnapshot)
   }
   machine.apply((entry.data as { readonly proposal: Proposal }).proposal, 0)

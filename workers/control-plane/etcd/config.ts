@@ -1,6 +1,11 @@
 // How a member of etcd is told to behave: its flags. Like server/embed/config.go.
-import { parseFlags } from '../../apimachinery/flags.ts'
+import { loadCaBundle, loadKeyPair } from '../../component-base/files.ts'
+import { bindError, checkPeriod } from '../../component-base/flags.ts'
+import { failConfig } from '../../component-base/run.ts'
+import { flagTable } from '../../lib/flags/flag-table.ts'
+import type { Flags } from '../../lib/flags/pflag.ts'
 import type { Host } from '../../simulation/host.ts'
+import { createLog, type Log, logLevels } from './log.ts'
 
 export type EtcdConfig = {
   /** Of etcd itself: `3.6.4`. */
@@ -30,40 +35,79 @@ export type EtcdConfig = {
   readonly maxTxnOps: number
   readonly quotaBytes: number
   /** All flags, for what has few readers. */
-  readonly flags: Readonly<Record<string, string>>
+  readonly flags: Flags
+  readonly log: Log
+  /** Undefined: the port is not encrypted. */
+  readonly clientTls: ListenerTls | undefined
+  readonly peerTls: ListenerTls | undefined
 }
 
-const localhost = 'http://localhost'
+/** In PEM. With `authorities`, clients must present a certificate. */
+type ListenerTls = { readonly certificate: string; readonly authorities: string | undefined }
 
-export function etcdConfig(host: Host, version: string): EtcdConfig {
-  const flags = parseFlags(host.args)
-  const name = flags['name'] ?? 'default'
-  const advertisePeerUrls = listOf(flags['initial-advertise-peer-urls'] ?? `${localhost}:2380`)
-  const tickMs = Number(flags['heartbeat-interval'] ?? 100)
+export const implementedFlags =
+  flagTable(`advertise-client-urls:list=http://localhost:2379 auto-compaction-mode=periodic
+  auto-compaction-retention=0 cert-file client-cert-auth:bool data-dir=/var/lib/etcd election-timeout:uint=1000 enable-v2:bool
+  force-new-cluster:bool heartbeat-interval:uint=100 initial-advertise-peer-urls:list=http://localhost:2380 initial-cluster
+  initial-cluster-state=new initial-cluster-token=etcd-cluster key-file listen-client-urls:list=http://localhost:2379
+  listen-metrics-urls:list listen-peer-urls:list=http://localhost:2380 log-level=info max-request-bytes:uint=1572864
+  max-txn-ops:uint=128 name=default peer-cert-file peer-client-cert-auth:bool peer-key-file peer-trusted-ca-file
+  pre-vote:bool=true quota-backend-bytes:int snapshot-catchup-entries:uint=5000 snapshot-count:uint=10000
+  strict-reconfig-check:bool=true trusted-ca-file version:bool watch-progress-notify-interval:duration=10m`)
+
+export function etcdConfig(host: Host, flags: Flags, version: string): EtcdConfig {
+  const choices: Readonly<Record<string, readonly string[]>> = {
+    'log-level': logLevels,
+    'initial-cluster-state': ['new', 'existing'],
+    'auto-compaction-mode': ['periodic', 'revision'],
+  }
+  for (const [flag, values] of Object.entries(choices))
+    if (!values.includes(flags.string(flag))) failConfig(`invalid value "${flags.string(flag)}" for flag -${flag}`)
+  const name = flags.string('name')
+  const advertisePeerUrls = flags.all('initial-advertise-peer-urls')
+  const tickMs = flags.int('heartbeat-interval')
+  if (tickMs === 0) failConfig('--heartbeat-interval must be >0 (set to 0ms)')
   return {
     version,
     name,
-    dataDir: absolute(host, flags['data-dir'] ?? '/var/lib/etcd'),
-    token: flags['initial-cluster-token'] ?? 'etcd-cluster',
-    initialCluster: clusterOf(flags['initial-cluster'] ?? advertisePeerUrls.map((url) => `${name}=${url}`).join(',')),
-    isNewCluster: (flags['initial-cluster-state'] ?? 'new') === 'new',
+    dataDir: absolute(host, flags.string('data-dir')),
+    token: flags.string('initial-cluster-token'),
+    initialCluster: clusterOf(
+      flags.string('initial-cluster') || advertisePeerUrls.map((url) => `${name}=${url}`).join(','),
+    ),
+    isNewCluster: flags.string('initial-cluster-state') === 'new',
     advertisePeerUrls,
-    advertiseClientUrls: listOf(flags['advertise-client-urls'] ?? `${localhost}:2379`),
-    clientPort: portOf(flags['listen-client-urls']) ?? 2379,
-    peerPort: portOf(flags['listen-peer-urls']) ?? 2380,
-    metricsPort: portOf(flags['listen-metrics-urls']),
-    snapshotCount: Number(flags['snapshot-count'] ?? 10_000),
-    catchUpEntries: Number(flags['snapshot-catchup-entries'] ?? 5000),
+    advertiseClientUrls: flags.all('advertise-client-urls'),
+    clientPort: portOf(host, flags.all('listen-client-urls')) ?? 2379,
+    peerPort: portOf(host, flags.all('listen-peer-urls')) ?? 2380,
+    metricsPort: portOf(host, flags.all('listen-metrics-urls')),
+    snapshotCount: flags.int('snapshot-count'),
+    catchUpEntries: flags.int('snapshot-catchup-entries'),
     tickMs,
-    electionTicks: Math.max(2, Math.floor(Number(flags['election-timeout'] ?? 1000) / tickMs)),
-    preVote: flags['pre-vote'] !== 'false',
-    strictReconfigCheck: flags['strict-reconfig-check'] !== 'false',
-    progressNotifyMs: durationMs(flags['watch-progress-notify-interval'] ?? '10m'),
-    maxRequestBytes: Number(flags['max-request-bytes'] ?? 1.5 * 1024 * 1024),
-    maxTxnOps: Number(flags['max-txn-ops'] ?? 128),
-    quotaBytes: Number(flags['quota-backend-bytes'] ?? 0) || 2 * 1024 ** 3,
+    electionTicks: Math.max(2, Math.floor(flags.int('election-timeout') / tickMs)),
+    preVote: flags.bool('pre-vote'),
+    strictReconfigCheck: flags.bool('strict-reconfig-check'),
+    progressNotifyMs: checkPeriod('--watch-progress-notify-interval', flags.duration('watch-progress-notify-interval')),
+    maxRequestBytes: flags.int('max-request-bytes'),
+    maxTxnOps: flags.int('max-txn-ops'),
+    quotaBytes: flags.int('quota-backend-bytes') || 2 * 1024 ** 3,
     flags,
+    log: createLog(host, flags.string('log-level')),
+    clientTls: listenerTls(host, flags, 'listen-client-urls', ''),
+    peerTls: listenerTls(host, flags, 'listen-peer-urls', 'peer-'),
   }
+}
+
+function listenerTls(host: Host, flags: Flags, urlsFlag: string, prefix: string): ListenerTls | undefined {
+  const url = flags.all(urlsFlag).find((one) => one.startsWith('https:'))
+  if (url === undefined) return undefined
+  const certificate =
+    loadKeyPair(host, flags.string(`${prefix}cert-file`), flags.string(`${prefix}key-file`)) ??
+    failConfig(
+      `TLS key/cert (--${prefix}cert-file, --${prefix}key-file) must be provided for url ${url} with HTTPS scheme`,
+    )
+  const authorities = loadCaBundle(host, flags.string(`${prefix}trusted-ca-file`))
+  return { certificate, authorities: authorities ?? (flags.bool(`${prefix}client-cert-auth`) ? '' : undefined) }
 }
 
 /** `10.0.0.1:2380` of `https://10.0.0.1:2380`. */
@@ -91,14 +135,11 @@ function clusterOf(text: string): ReadonlyMap<string, readonly string[]> {
 }
 
 /** The port of the first URL of a list such as `https://127.0.0.1:2379,https://192.168.1.10:2379`. */
-function portOf(urls: string | undefined): number | undefined {
-  const port = /:(\d+)\/?$/.exec(urls?.split(',')[0] ?? '')?.[1]
-  return port === undefined ? undefined : Number(port)
-}
-
-/** `500ms`, `5s`, `10m` or `1h` in milliseconds. */
-function durationMs(text: string): number {
-  const [, number = '600', unit = 's'] = /^(\d+)(ms|s|m|h)$/.exec(text) ?? []
-  const units: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 }
-  return Number(number) * (units[unit] ?? 1000)
+function portOf(host: Host, urls: readonly string[]): number | undefined {
+  return urls.map((url) => {
+    const [, address = '', port] =
+      /^https?:\/\/(.*):(\d+)\/?$/.exec(url) ?? failConfig(`URL address does not have the form "host:port": ${url}`)
+    const error = bindError(host, address, Number(port))
+    return error ? failConfig(error) : Number(port)
+  })[0]
 }

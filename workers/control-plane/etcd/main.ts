@@ -1,13 +1,18 @@
 // etcd: the store of the whole cluster. One member of a group, for clients that speak protocols/etcd.ts on port 2379, for the
 // other members on 2380, and for probes where it is told to. It knows keys, revisions and leases, and nothing of Kubernetes.
-import { flagsBesides } from '../../apimachinery/flags.ts'
+
+import { parseComponentFlags } from '../../component-base/flags.ts'
+import { ConfigError, failConfig, UsageError } from '../../component-base/run.ts'
 import type { Etcd, EtcdMember } from '../../protocols/etcd.ts'
 import type { Http } from '../../protocols/http.ts'
 import type { Host, Program, ServerExchange } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
-import { bootstrap, StartError } from './bootstrap.ts'
-import { etcdConfig } from './config.ts'
+import { NetworkError } from '../../simulation/network-error.ts'
+import { bootstrap } from './bootstrap.ts'
+import { addressOf, type EtcdConfig, etcdConfig, implementedFlags } from './config.ts'
 import { etcdError } from './etcd-error.ts'
+import { createLog } from './log.ts'
+import { raftIdOf } from './member-id.ts'
 import { none } from './raft/message.ts'
 import { EtcdServer } from './server.ts'
 import { WriteAheadLog } from './write-ahead-log.ts'
@@ -17,60 +22,53 @@ const readyMs = 5000
 /** Of the time of an election: so long nobody may lead before watches are told. */
 const leaderlessElections = 3
 
-/** What kubeadm writes. */
-const usualFlags: ReadonlySet<string> = new Set([
-  'advertise-client-urls',
-  'cert-file',
-  'client-cert-auth',
-  'data-dir',
-  'initial-advertise-peer-urls',
-  'initial-cluster',
-  'initial-cluster-state',
-  'key-file',
-  'listen-client-urls',
-  'listen-metrics-urls',
-  'listen-peer-urls',
-  'name',
-  'peer-cert-file',
-  'peer-client-cert-auth',
-  'peer-key-file',
-  'peer-trusted-ca-file',
-  'snapshot-count',
-  'trusted-ca-file',
-])
-
 /** What kubeadm sets up. */
 export const etcd: Program = etcdOf('3.6.4')
 
 /** etcd in another version: the v2 API, texts and limits differ. */
 export function etcdOf(version: string): Program {
   return async (host) => {
-    if (!host.args.includes('--version')) {
-      if (flagsBesides(usualFlags, host.args).length > 0 && !(await hasOnlyKnownFlags(host))) return 2
-      return run(host, version)
+    const log = createLog(host)
+    try {
+      const warn = (message: string) => log('warn', 'etcdmain/config.go:270', message)
+      const flags = await parseComponentFlags(host, {
+        name: 'etcd',
+        implemented: implementedFlags,
+        catalog: () => import('./flag-catalog.ts'),
+        warn,
+      })
+      if (flags.bool('version')) (await host.load(() => import('./version.ts'))).printVersion(host, version)
+      else await run(host, etcdConfig(host, flags, version))
+      return 0
+    } catch (error) {
+      if (error instanceof UsageError) {
+        const message = error.message.replace('unknown flag: -', 'flag provided but not defined: ')
+        host.stdio.stderr(`${message}\nUsage:\n\n  etcd [flags]\n    Start an etcd server.\n\n`)
+        return 2
+      }
+      if (!(error instanceof ConfigError || error instanceof NetworkError)) throw error
+      log('fatal', 'etcdmain/etcd.go:183', 'discovery failed', { error: error.message })
+      return 1
     }
-    const { printVersion } = await host.load(() => import('./version.ts'))
-    printVersion(host, version)
   }
 }
 
-/** Says so and is false if there is a flag that etcd does not have. */
-async function hasOnlyKnownFlags(host: Host): Promise<boolean> {
-  const { flagNames } = await host.load(() => import('./flag-names.ts'))
-  const unknown = flagsBesides(flagNames, host.args).find((name) => !name.startsWith('experimental-'))
-  if (unknown === undefined) return true
-  host.stdio.stderr(
-    `flag provided but not defined: -${unknown}\nUsage:\n\n  etcd [flags]\n    Start an etcd server.\n\n`,
-  )
-  return false
-}
-
-async function run(host: Host, version: string): Promise<void> {
-  const config = etcdConfig(host, version)
+async function run(host: Host, config: EtcdConfig): Promise<void> {
+  config.log('info', 'etcdmain/etcd.go:64', 'Running: ', { args: ['etcd', ...host.args] })
+  config.log('info', 'embed/etcd.go:323', 'starting an etcd server', {
+    'etcd-version': config.version,
+    name: config.name,
+    'data-dir': config.dataDir,
+  })
   const log = new WriteAheadLog(host.disk, config.dataDir)
-  const { recovered, known } = await bootstrap(host, config, log).catch((error: unknown) => fail(host, error))
+  const { recovered, known } = await bootstrap(host, config, log)
   const server = new EtcdServer(host, config, log, recovered)
   await server.recoverLateState()
+  // With a single member there is no membership to discard.
+  if (config.flags.bool('force-new-cluster') && config.initialCluster.size + server.members.length > 2)
+    failConfig(
+      '--force-new-cluster is not supported in this simulation for several members: restore a snapshot instead',
+    )
   server.onRemoved = () => leaveGroup(server)
   server.onGroupChange = () => {
     if (server.members.length > 1 && !server.peers) host.spawn(() => connect(server, []))
@@ -81,23 +79,17 @@ async function run(host: Host, version: string): Promise<void> {
   host.onTerminate(() => handOver(server, () => stopped.notify()))
   serveClients(server)
   // Off unless it is asked for: API servers see to it themselves.
-  if (Number.parseFloat(config.flags['auto-compaction-retention'] ?? '0') > 0) host.spawn(() => startCompaction(server))
+  if (Number.parseFloat(config.flags.string('auto-compaction-retention')) > 0) host.spawn(() => startCompaction(server))
   server.raft.start()
   hastenElection(server)
   await stopped.wait()
-}
-
-function fail(host: Host, error: unknown): never {
-  if (!(error instanceof StartError)) throw error
-  const line = { level: 'fatal', ts: host.clock.microTimestamp(), msg: 'discovery failed', error: error.message }
-  host.stdio.stderr(`${JSON.stringify(line)}\n`)
-  return host.exit(1)
+  config.log('info', 'embed/etcd.go:428', 'closed etcd server', { name: config.name })
 }
 
 async function startCompaction(server: EtcdServer): Promise<void> {
   const { compactByItself } = await server.host.load(() => import('./auto-compaction.ts'))
   const { flags } = server.config
-  compactByItself(server, flags['auto-compaction-mode'] ?? 'periodic', flags['auto-compaction-retention'] ?? '')
+  compactByItself(server, flags.string('auto-compaction-mode'), flags.string('auto-compaction-retention'))
 }
 
 /** Only who is not alone needs what talks to others. */
@@ -150,7 +142,21 @@ function publish(server: EtcdServer, done: () => void): void {
   const { memberId: id, config } = server
   const { name, advertiseClientUrls: clientUrls } = config
   server.propose({ type: 'member-attributes', id, name, clientUrls }, (result) => {
-    if (result.type === 'error') return publish(server, done)
+    if (result.type === 'error') {
+      config.log('warn', 'etcdserver/server.go:1814', 'failed to publish local member to cluster through raft', {
+        'local-member-id': id,
+        error: result.message,
+      })
+      return publish(server, done)
+    }
+    config.log('info', 'etcdserver/server.go:1804', 'published local member to cluster through raft', {
+      'local-member-id': id,
+      'cluster-id': server.clusterId,
+    })
+    config.log('info', 'embed/serve.go:138', 'ready to serve client requests')
+    const how = config.clientTls ? 'securely' : 'insecurely; this is strongly discouraged!'
+    for (const url of config.flags.all('listen-client-urls'))
+      config.log('info', 'embed/serve.go:283', `serving client traffic ${how}`, { address: addressOf(url) })
     if (server.isLeader && server.machine.version === '')
       server.propose({ type: 'cluster-version', version: config.version.replace(/\.\d+$/, '.0') }, () => {})
     done()
@@ -161,7 +167,11 @@ function publish(server: EtcdServer, done: () => void): void {
 function watchLeader(server: EtcdServer): void {
   const { host } = server
   let isWatching = false
+  let lastLeader: number = none
   server.onRoleChange = () => {
+    const { lead } = server.raft.soft
+    if (lead !== lastLeader) logLeaderChange(server, lastLeader, lead)
+    lastLeader = lead
     if (server.raft.soft.lead !== none || isWatching) return
     isWatching = true
     host.cause = 0
@@ -170,6 +180,14 @@ function watchLeader(server: EtcdServer): void {
       if (server.raft.soft.lead === none) server.watches.cancelLeaderless()
     })
   }
+}
+
+function logLeaderChange({ config, members, memberId, header }: EtcdServer, before: number, now: number): void {
+  const idOf = (raftId: number) => members.find(({ id }) => raftIdOf(id) === raftId)?.id ?? raftId.toString(16)
+  const change = now === none ? `lost leader ${idOf(before)}` : `elected leader ${idOf(now)}`
+  config.log('info', 'raft/node.go:370', `raft.node: ${memberId} ${change} at term ${header.raftTerm}`, {
+    logger: 'raft',
+  })
 }
 
 function serve(server: EtcdServer, exchange: ServerExchange<Etcd>): void {
@@ -224,12 +242,8 @@ function handOver(server: EtcdServer, done: () => void): void {
 /** A member that was removed answers once more, then ends for good. */
 function leaveGroup(server: EtcdServer): void {
   const { host } = server
-  const line = {
-    level: 'warn',
-    ts: host.clock.microTimestamp(),
-    msg: 'server error',
+  server.config.log('warn', 'etcdserver/server.go:860', 'server error', {
     error: 'the member has been permanently removed from the cluster',
-  }
-  host.stdio.stderr(`${JSON.stringify(line)}\n`)
+  })
   host.clock.after(1000, () => host.exit(0))
 }

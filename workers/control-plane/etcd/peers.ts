@@ -1,9 +1,11 @@
 // The other members: a stream of Raft's messages to each, dialled again whenever it breaks, snapshots on connections of their
 // own, and what one member asks another. What cannot be sent is dropped, and Raft is told. Like
 // server/etcdserver/api/rafthttp.
+
 import type { EtcdMember } from '../../protocols/etcd.ts'
 import type { RaftProtocol, RaftRequest } from '../../protocols/raft.ts'
 import type { ClientStream, ServerExchange } from '../../simulation/host.ts'
+import { handshake } from './api/connect.ts'
 import { addressOf } from './config.ts'
 import { etcdError } from './etcd-error.ts'
 import { raftIdOf } from './member-id.ts'
@@ -130,6 +132,7 @@ export class Peers {
     const over = () => {
       if (dialling.isOver) return
       dialling.isOver = true
+      if (peer.isActive) this.#logLost(peer)
       peer.isActive = false
       peer.stream = undefined
       if (this.#peers.get(peer.raftId) !== peer) return
@@ -142,12 +145,20 @@ export class Peers {
     peer.stream = host.network.open<RaftProtocol>(
       'raft',
       addressOfPeer(peer),
-      { type: 'stream', from: memberId, to: peer.member.id, clusterId, peerUrls: config.advertisePeerUrls },
+      {
+        type: 'stream',
+        from: memberId,
+        to: peer.member.id,
+        clusterId,
+        peerUrls: config.advertisePeerUrls,
+        caller: config.peerTls ? { tls: true, certificate: config.peerTls.certificate } : {},
+      },
       {
         onResponse: (response) => {
           if (response.type === 'refused' && response.reason === 'removed') return this.#server.onRemoved?.()
           if (response.type !== 'accepted') return
           peer.isActive = true
+          config.log('info', 'rafthttp/peer_status.go:53', 'peer became active', { 'peer-id': peer.member.id })
           peer.activeSinceMs = host.clock.nowMs()
           peer.unansweredMs = Number.POSITIVE_INFINITY
           peer.redialMs = redialMs
@@ -163,12 +174,22 @@ export class Peers {
     const { clock } = this.#server.host
     for (const peer of this.#peers.values()) {
       if (!peer.isActive || clock.nowMs() - peer.unansweredMs <= silentMs) continue
+      this.#logLost(peer)
       peer.stream?.close()
       peer.isActive = false
       peer.stream = undefined
       this.#server.raft.node.reportUnreachable(peer.raftId)
       this.#dial(peer)
     }
+  }
+
+  #logLost({ member }: Peer): void {
+    this.#server.config.log(
+      'warn',
+      'rafthttp/peer_status.go:66',
+      'peer became inactive (message send to peer failed)',
+      { 'peer-id': member.id },
+    )
   }
 
   #sendSnapshot(peer: Peer, message: Message): void {
@@ -189,7 +210,9 @@ export class Peers {
 
   #serve(exchange: ServerExchange<RaftProtocol>): void {
     const { request } = exchange
-    const { clusterId, memberId, machine, leases } = this.#server
+    const { clusterId, memberId, machine, leases, config, host } = this.#server
+    if (request.type === 'stream' && handshake(config, 'peer', request.caller, host.clock.unixMs()).type === 'error')
+      return exchange.end()
     const { membership } = machine
     const answer: Reply = (result) => exchange.respond({ type: 'answer', result })
     switch (request.type) {

@@ -1,9 +1,11 @@
 // One member of etcd as a server: takes requests, has what changes something agreed on by the group, applies what was
 // agreed on, and answers. Raft decides the order (raft-loop.ts); it knows nothing of connections. Like
 // server/etcdserver/server.go and v3_server.go.
+
 import type { EtcdError, EtcdHeader, EtcdMember, EtcdRequest, EtcdResponse, TxnRequest } from '../../protocols/etcd.ts'
 import type { Host } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
+import { handshake } from './api/connect.ts'
 import type { EtcdConfig } from './config.ts'
 import { databaseBytes, databaseBytesInUse } from './database-size.ts'
 import { type EtcdErrorName, etcdError } from './etcd-error.ts'
@@ -176,6 +178,8 @@ export class EtcdServer implements RaftApplication {
     if (this.#database > this.config.quotaBytes && grows(request))
       return this.#services.use((part) => part.noSpace(this, reply))
     switch (request.type) {
+      case 'connect':
+        return reply(handshake(this.config, 'client', request.caller, this.host.clock.unixMs()))
       case 'range':
         return request.serializable === true
           ? reply(this.#machine.range(request))

@@ -33,7 +33,7 @@ export const admissionPlugins: readonly AdmissionPlugin[] = [
   taintNodesByCondition,
   latePlugin('PodSecurity', ['validate'], concernsPodSecurity, () => import('./admission/pod-security.ts')),
   priority,
-  defaultTolerationSeconds,
+  defaultTolerationSeconds(),
   latePlugin('Certificates', ['validate'], concernsCertificates, () => import('./admission/certificates.ts')),
   latePlugin('DefaultStorageClass', ['admit'], concernsClaims, () => import('./admission/default-storage-class.ts')),
   latePlugin(

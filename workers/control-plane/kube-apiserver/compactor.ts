@@ -4,10 +4,10 @@
 import type { Host } from '../../simulation/host.ts'
 import type { EtcdClient } from './etcd-client.ts'
 
-const intervalMs = 300_000
 const key = 'compact_rev_key'
 
-export function startCompactor(host: Host, etcd: EtcdClient): void {
+export function startCompactor(host: Host, etcd: EtcdClient, intervalMs: number): void {
+  if (intervalMs <= 0) return
   let version = 0
   let revision = 0
   host.clock.every(intervalMs, () => {

@@ -1,17 +1,22 @@
 // The API server's connections to the members of etcd, in turn: nobody else in the cluster has one. Like clientv3 with its
 // retries: what could not be sent is tried again; what was sent and not answered may have happened, so that only reads are
 // asked again.
+
+import { failConfig } from '../../component-base/run.ts'
+import type { Flags } from '../../lib/flags/pflag.ts'
 import type {
   Etcd,
   EtcdError,
   EtcdHeader,
   EtcdRequest,
+  EtcdResponse,
   EtcdResult,
   EtcdWatchResponse,
   WatchRequest,
 } from '../../protocols/etcd.ts'
 import type { ClientStream, Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
+import { EtcdConnections } from './etcd-connections.ts'
 import type { Metrics } from './metrics.ts'
 
 type Result<T extends EtcdRequest['type']> = Extract<EtcdResult, { type: T }>
@@ -22,6 +27,7 @@ export type EtcdAnswer<T extends EtcdRequest['type']> = {
 
 /** How long a request waits for an etcd that is down, as the API server's own requests do. */
 const patienceMs = 60_000
+const dialTimeoutMs = 20_000
 const retryMs = 250
 /** A read that no member can answer now is asked again so soon. */
 const rereadMs = 25
@@ -33,6 +39,7 @@ const healthMs = 2000
 export class EtcdClient {
   readonly #host: Host
   readonly #addresses: readonly string[]
+  readonly #connections: EtcdConnections
   readonly #metrics: Metrics
   /** Until when members are left alone that could not be reached. */
   readonly #shunned = new Map<string, number>()
@@ -41,10 +48,43 @@ export class EtcdClient {
   /** Since when etcd owes an answer; undefined: it owes none. */
   #owesSinceMs: number | undefined
 
-  constructor(host: Host, addresses: readonly string[], metrics: Metrics) {
+  constructor(host: Host, flags: Flags, metrics: Metrics) {
     this.#host = host
-    this.#addresses = addresses
+    this.#connections = new EtcdConnections(host, flags)
+    this.#addresses = [...this.#connections.urls.keys()]
     this.#metrics = metrics
+  }
+
+  /** Waits for a connection to any member. Throws a ConfigError after the dial timeout. */
+  async connect(): Promise<void> {
+    const { clock } = this.#host
+    const connections = this.#connections
+    connections.loadCertificates()
+    const done = this.#host.signal()
+    const dial = (address: string): void => {
+      if (connections.established.size === 0)
+        connections.connect(
+          address,
+          () => done.notify(),
+          () => clock.after(retryMs, () => dial(address)),
+        )
+    }
+    for (const address of this.#addresses) dial(address)
+    const timeout = clock.after(dialTimeoutMs, () => done.notify())
+    await done.wait()
+    timeout.cancel()
+    if (connections.established.size === 0) failConfig('context deadline exceeded')
+  }
+
+  #ask(
+    address: string,
+    request: EtcdRequest,
+    answered: (response: EtcdResponse) => void,
+    failed: (error: NetworkError) => void,
+  ): void {
+    if (this.#connections.established.has(address))
+      this.#host.network.ask<Etcd>('etcd', address, request, answered, failed)
+    else this.#connections.connect(address, () => this.#ask(address, request, answered, failed), failed)
   }
 
   /** Whether etcd answered when it was last asked, and in time. */
@@ -69,13 +109,12 @@ export class EtcdClient {
     failed: (error: NetworkError) => void,
     deadlineMs = this.#host.clock.nowMs() + patienceMs,
   ): void {
-    const { network, clock } = this.#host
+    const { clock } = this.#host
     const startedMs = clock.nowMs()
     const address = this.#nextAddress()
     const again = (afterMs: number) => clock.after(afterMs, () => this.call(request, done, failed, deadlineMs))
     this.#owesSinceMs ??= startedMs
-    network.ask<Etcd>(
-      'etcd',
+    this.#ask(
       address,
       request,
       (response) => {
@@ -91,6 +130,7 @@ export class EtcdClient {
       },
       (error) => {
         this.#isWell = false
+        this.#connections.established.delete(address)
         this.#owesSinceMs = undefined
         if (this.#addresses.length > 1) this.#shunned.set(address, clock.nowMs() + shunMs)
         const mayRepeat = !wasSent(error) || request.type === 'range'
@@ -105,6 +145,7 @@ export class EtcdClient {
     return this.#host.network.open<Etcd>('etcd', address, request, {
       onEvent: onEvents,
       onEnd: (error) => {
+        if (error) this.#connections.established.delete(address)
         if (error && this.#addresses.length > 1) this.#shunned.set(address, this.#host.clock.nowMs() + shunMs)
         onEnd()
       },

@@ -1,11 +1,13 @@
 // What every request passes through, in order: what does it ask for, who asks, may they, and then its handler.
 // Like apiserver/pkg/server/config.go DefaultBuildHandlerChain.
+
 import { internalErrorStatus, methodNotAllowedStatus, pathNotFoundStatus } from '../../apimachinery/status-error.ts'
 import { apiVersionOf } from '../../apis/define-kind.ts'
+import { acceptHandshake } from '../../component-base/handshake.ts'
 import type { KubeApi, KubeApiRequest, KubeApiResponse } from '../../protocols/kube-api.ts'
 import type { ServerExchange } from '../../simulation/host.ts'
 import { Pause } from './admission.ts'
-import { actingUser } from './authentication.ts'
+import { actingUser, authenticate } from './authentication.ts'
 import { authorize } from './authorization.ts'
 import { serveDiscovery } from './discovery.ts'
 import { serveHealth } from './health.ts'
@@ -16,7 +18,10 @@ import { serveResource } from './resource-handlers.ts'
 import type { Server } from './server.ts'
 import { StatusError } from './status-error.ts'
 
-export function handle(server: Server, securePort: number, exchange: ServerExchange<KubeApi>): void {
+export function handle(server: Server, securePort: number, connection: ServerExchange<KubeApi>): void {
+  if (!acceptHandshake(server.host, connection, server.credentials.serving)) return
+  const audit = server.auditor?.begin(connection)
+  const exchange = audit?.exchange ?? connection
   const { request } = exchange
   const isRead = request.method === 'GET'
   server.countRequest(isRead)
@@ -29,6 +34,7 @@ export function handle(server: Server, securePort: number, exchange: ServerExcha
     if (answered) return
     answered = true
     server.countAnswer(isRead, info, status, clock.nowMs() - startedMs)
+    audit?.responded(info, status, body)
     const { accept } = request.headers
     const told = headersOf(headers, warnings)
     if (takesJson(accept)) exchange.respond({ status, headers: told, body })
@@ -45,8 +51,12 @@ export function handle(server: Server, securePort: number, exchange: ServerExcha
   const proceed = () => {
     try {
       info = requestInfo(request)
-      const user = actingUser(server, request)
+      const caller = authenticate(server, request)
+      audit?.received(info, caller)
+      const user = actingUser(server, caller, request)
+      audit?.authorizing(user)
       authorize(server, user, info, request.method)
+      audit?.authorized()
       serve(server, securePort, {
         request: readable(server, request, info),
         info,

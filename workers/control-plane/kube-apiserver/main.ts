@@ -1,9 +1,14 @@
 // kube-apiserver: the front door of the cluster, and etcd's only client. It authenticates, admits, validates and stores
 // objects, and tells watchers of every change. It decides nothing about what objects lead to: that is the controllers'.
-import { flagsBesides, hasOnlyKnownFlags, parseFlags } from '../../apimachinery/flags.ts'
+import { releaseOf } from '../../apimachinery/release.ts'
 import { kinds } from '../../apis/kinds.ts'
+import { securePortOf } from '../../component-base/flags.ts'
+import { klog } from '../../component-base/klog.ts'
+import { ConfigError, component, failConfig } from '../../component-base/run.ts'
+import type { Flags } from '../../lib/flags/pflag.ts'
 import type { KubeApi } from '../../protocols/kube-api.ts'
 import type { Host, Program } from '../../simulation/host.ts'
+import type { AdmissionPlugin } from './admission.ts'
 import { admissionPlugins } from './admission-plugins.ts'
 import { followApiServices } from './aggregated-apis.ts'
 import { ClusterIpAllocator, NodePortAllocator } from './allocators.ts'
@@ -11,39 +16,48 @@ import { startCompactor } from './compactor.ts'
 import { definitionHooks, followDefinitions } from './custom-resource-definitions.ts'
 import { handle } from './handler-chain.ts'
 import { namespaceHooks } from './namespace-deletion.ts'
+import { loadCredentials } from './options/credentials.ts'
+import { readFlags } from './options/flags.ts'
 import { startPostStartHooks } from './post-start-hooks.ts'
 import { Server } from './server.ts'
 import { followServices, serviceHooks } from './service-allocation.ts'
 
-/** What kubeadm writes. */
-const usualFlags: ReadonlySet<string> = new Set([
-  'advertise-address',
-  'allow-privileged',
-  'authorization-mode',
-  'enable-admission-plugins',
-  'etcd-cafile',
-  'etcd-certfile',
-  'etcd-keyfile',
-  'etcd-servers',
-  'secure-port',
-  'service-cluster-ip-range',
-])
-
-export const kubeApiserver: Program = async (host) => {
-  const isUsual = flagsBesides(usualFlags, host.args).length === 0
-  if (!isUsual && !(await hasOnlyKnownFlags(host, () => import('./flag-names.ts')))) return 1
-  const flags = parseFlags(host.args)
-  const securePort = Number(flags['secure-port'] ?? 6443)
-  const range = flags['service-cluster-ip-range'] ?? '10.96.0.0/16'
+export const kubeApiserver: Program = component(async (host) => {
+  const { flags, isLegacy } = await readFlags(host)
+  const address = flags.string('advertise-address') || host.address
+  klog(host, 'I', 'options.go:263', `external host was not specified, using ${address}`)
+  klog(host, 'I', 'server.go:150', `Version: ${releaseOf(host.disk, 'kube-apiserver')}`)
+  const securePort = securePortOf(host, flags)
+  const credentials = loadCredentials(host, flags)
+  const plugins = await pluginsOf(host, flags, isLegacy)
+  const isAudited = flags.has('audit-policy-file') || flags.has('audit-log-path')
+  const auditor = isAudited
+    ? (await host.load(() => import('./audit/auditor.ts'))).createAuditor(host, flags)
+    : undefined
+  const range = flags.string('service-cluster-ip-range')
   const ips = new ClusterIpAllocator(range, host.choices)
-  const ports = new NodePortAllocator(flags['service-node-port-range'] ?? '30000-32767', host.choices)
+  const ports = new NodePortAllocator(flags.string('service-node-port-range'), host.choices)
   const hooks = new Map([
     ['services', serviceHooks(ips, ports, (code) => server.parts.need(code))],
     ['namespaces', namespaceHooks],
     ['customresourcedefinitions', definitionHooks],
   ])
-  const etcdAddresses = addressesOf(flags['etcd-servers'] ?? 'http://127.0.0.1:2379')
-  const server = new Server(host, { etcdAddresses, kinds, plugins: admissionPlugins, hooks })
+  const server = new Server(host, { flags, credentials, auditor, kinds, plugins, hooks })
+  if (flags.bool('anonymous-auth') && !server.allowsAnonymous)
+    klog(
+      host,
+      'W',
+      'authentication.go:815',
+      'AnonymousAuth is not allowed with the AlwaysAllow authorizer. Resetting AnonymousAuth to false. You should use a different authorizer',
+    )
+  klog(host, 'I', 'instance.go:239', 'Using reconciler: lease')
+  try {
+    await server.etcd.connect()
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error
+    klog(host, 'F', 'instance.go:232', `Error creating leases: error creating storage factory: ${error.message}`)
+    return 255
+  }
   const filled = host.signal()
   server.start(() => filled.notify())
   await filled.wait()
@@ -51,19 +65,26 @@ export const kubeApiserver: Program = async (host) => {
   followApiServices(server)
   followServices(server, ips, ports)
   host.network.listen<KubeApi>('kube-api', securePort, (exchange) => handle(server, securePort, exchange))
-  const address = flags['advertise-address'] ?? host.address
+  klog(host, 'I', 'secure_serving.go:211', `Serving securely on [::]:${securePort}`)
   startPostStartHooks(server, { clusterIp: ips.first, range, address, securePort })
-  startCompactor(host, server.etcd)
+  startCompactor(host, server.etcd, flags.duration('etcd-compaction-interval'))
   await untilStopped(host)
+  klog(host, 'I', 'secure_serving.go:259', `Stopped listening on [::]:${securePort}`)
+  return 0
+})
+
+async function pluginsOf(host: Host, flags: Flags, isLegacy: boolean): Promise<readonly AdmissionPlugin[]> {
+  const isDefault =
+    flags.bool('allow-privileged') &&
+    flags.all('enable-admission-plugins').join() === 'NodeRestriction' &&
+    !flags.given().some(([name]) => name === 'disable-admission-plugins' || name.endsWith('-toleration-seconds'))
+  if (isDefault) return admissionPlugins
+  const { configuredPlugins } = await host.load(() => import('./options/admission-options.ts'))
+  return configuredPlugins(flags, isLegacy ? (message) => klog(host, 'W', 'plugins.go:157', message) : failConfig)
 }
 
 async function untilStopped(host: Host): Promise<void> {
   const stopped = host.signal()
   host.onTerminate(() => stopped.notify())
   await stopped.wait()
-}
-
-/** `127.0.0.1:2379` of `https://127.0.0.1:2379`, of each URL. */
-function addressesOf(urls: string): readonly string[] {
-  return urls.split(',').map((url) => url.replace(/^https?:\/\//, '').replace(/\/$/, ''))
 }

@@ -7,7 +7,6 @@ import type { KubeObject } from '../../apimachinery/object.ts'
 import { formatTime } from '../../apimachinery/time.ts'
 import type { Lease } from '../../apis/coordination/types.ts'
 import { sha256 } from '../../lib/hash.ts'
-import type { Host } from '../../simulation/host.ts'
 import { ownWrite } from './own-write.ts'
 import type { Server } from './server.ts'
 import { StatusError } from './status-error.ts'
@@ -16,24 +15,26 @@ import type { Failed } from './storage.ts'
 const namespace = 'kube-system'
 const leaseSeconds = 3600
 const renewMs = 10_000
-const caFile = '/etc/kubernetes/pki/ca.crt'
-const frontProxyCaFile = '/etc/kubernetes/pki/front-proxy-ca.crt'
 
 export function writeOwnObjects(server: Server, advertised: string): void {
-  for (const [name, data] of Object.entries(configMaps(server.host))) {
+  for (const [name, data] of Object.entries(configMaps(server))) {
     const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data } as unknown as KubeObject
     create(server, '', 'configmaps', object)
   }
   keepLease(server, advertised)
 }
 
-function configMaps({ disk, clock }: Host): Readonly<Record<string, Readonly<Record<string, string>>>> {
-  const authority = disk.readText(caFile) ?? ''
+function configMaps({
+  credentials,
+  flags,
+  host: { clock },
+}: Server): Readonly<Record<string, Readonly<Record<string, string>>>> {
+  const authority = credentials.clientCa ?? ''
   return {
     'extension-apiserver-authentication': {
       'client-ca-file': authority,
-      'requestheader-allowed-names': '["front-proxy-client"]',
-      'requestheader-client-ca-file': disk.readText(frontProxyCaFile) ?? authority,
+      'requestheader-allowed-names': JSON.stringify(flags.all('requestheader-allowed-names')),
+      'requestheader-client-ca-file': credentials.frontProxyCa ?? authority,
       'requestheader-extra-headers-prefix': '["X-Remote-Extra-"]',
       'requestheader-group-headers': '["X-Remote-Group"]',
       'requestheader-username-headers': '["X-Remote-User"]',

@@ -1,13 +1,8 @@
-// What is served beside resources and health: the list of all paths, what is counted, and with which key tokens are signed.
-// Fetched when somebody first asks. Like apiserver/pkg/server/routes and pkg/routes/openidmetadata.go.
-import { parseFlags } from '../../apimachinery/flags.ts'
-import { sha256 } from '../../lib/hash.ts'
 import { type GroupVersion, groupVersionsOf } from './discovery.ts'
 import { checksOf } from './health-checks.ts'
 import type { RequestContext } from './request-context.ts'
 import { metricsText } from './serve-metrics.ts'
 import type { Server } from './server.ts'
-import { issuer, keyId } from './service-account-token.ts'
 
 const plain = { 'content-type': 'text/plain; charset=utf-8' }
 const metricsType = { 'content-type': 'text/plain; version=0.0.4; charset=utf-8; escaping=underscores' }
@@ -15,7 +10,7 @@ const cached = { 'cache-control': 'public, max-age=3600' }
 
 /** Whether the path was one of these. */
 export function servePath(server: Server, securePort: number, { info, respond }: RequestContext): boolean {
-  const address = `${parseFlags(server.host.args)['advertise-address'] ?? server.host.address}:${securePort}`
+  const address = `${server.flags.string('advertise-address') || server.host.address}:${securePort}`
   switch (info.path) {
     case '/':
     case '':
@@ -28,10 +23,10 @@ export function servePath(server: Server, securePort: number, { info, respond }:
       respond(200, indicators(server), metricsType)
       return true
     case '/.well-known/openid-configuration':
-      respond(200, openidConfiguration(address), cached)
+      respond(200, openidConfiguration(server, address), cached)
       return true
     case '/openid/v1/jwks':
-      respond(200, keySet(), { ...cached, 'content-type': 'application/jwk-set+json' })
+      respond(200, keySet(server), { ...cached, 'content-type': 'application/jwk-set+json' })
       return true
     case '/flagz':
       respond(200, `${notice('flags')}${server.host.args.map((arg) => `${arg.replace(/^--/, '')}\n`).join('')}`, plain)
@@ -69,9 +64,9 @@ function indicators(server: Server): string {
   return `# HELP ${name} [STABLE] Whether a check passes.\n# TYPE ${name} gauge\n${samples.sort().join('')}`
 }
 
-function openidConfiguration(address: string): object {
+function openidConfiguration(server: Server, address: string): object {
   return {
-    issuer,
+    issuer: server.credentials.tokens.issuers[0],
     jwks_uri: `https://${address}/openid/v1/jwks`,
     response_types_supported: ['id_token'],
     subject_types_supported: ['public'],
@@ -80,13 +75,17 @@ function openidConfiguration(address: string): object {
 }
 
 /** Unlike Kubernetes: the number is no product of primes, for tokens here bear no signature that anybody could check. */
-function keySet(): object {
-  const bytes = Array.from({ length: 8 }, (_, i) => sha256(`${keyId} ${i}`)).join('')
-  const digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
-  const bits = [...bytes].map((digit) => Number.parseInt(digit, 16).toString(2).padStart(4, '0')).join('')
-  const sixes = bits.match(/.{1,6}/g) ?? []
-  const n = sixes.map((part) => digits.charAt(Number.parseInt(part.padEnd(6, '0'), 2))).join('')
-  return { keys: [{ use: 'sig', kty: 'RSA', kid: keyId, alg: 'RS256', n, e: 'AQAB' }] }
+function keySet({ credentials }: Server): object {
+  return {
+    keys: credentials.tokens.publicKeys.map(({ kid, n }) => ({
+      use: 'sig',
+      kty: 'RSA',
+      kid,
+      alg: 'RS256',
+      n,
+      e: 'AQAB',
+    })),
+  }
 }
 
 function notice(what: string): string {

@@ -2,17 +2,20 @@
 
 import { releaseOf } from '../../apimachinery/release.ts'
 import type { Kind } from '../../apis/define-kind.ts'
+import type { Flags } from '../../lib/flags/pflag.ts'
 import type { Host } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
 import { AdmissionChain, type AdmissionPlugin } from './admission.ts'
 import { admissionLookup } from './admission-lookup.ts'
 import type { AggregatedApis } from './aggregated-apis.ts'
+import type { Auditor } from './audit/auditor.ts'
 import { Authorizer } from './authorization/authorizer.ts'
 import { EtcdClient } from './etcd-client.ts'
 import { versionOf } from './health.ts'
 import { LateParts } from './late-parts.ts'
 import { LeaseManager } from './lease-manager.ts'
 import { Metrics } from './metrics.ts'
+import type { Credentials } from './options/credentials.ts'
 import { Reflector } from './reflector.ts'
 import { Registry, type RegistryHooks } from './registry.ts'
 import type { RequestInfo } from './request-info.ts'
@@ -20,7 +23,9 @@ import { etcdFailure, type Failed, Storage, unreachable } from './storage.ts'
 import { WatchCache } from './watch-cache.ts'
 
 export type ServerConfig = {
-  readonly etcdAddresses: readonly string[]
+  readonly flags: Flags
+  readonly credentials: Credentials
+  readonly auditor: Auditor | undefined
   readonly kinds: readonly Kind[]
   readonly plugins: readonly AdmissionPlugin[]
   /** What is special about a kind, by its plural name. */
@@ -32,6 +37,10 @@ const forgetMs = 60_000
 
 export class Server {
   readonly host: Host
+  readonly flags: Flags
+  readonly credentials: Credentials
+  readonly auditor: Auditor | undefined
+  readonly allowsAnonymous: boolean
   readonly etcd: EtcdClient
   readonly authorizer: Authorizer
   readonly parts: LateParts
@@ -61,11 +70,14 @@ export class Server {
 
   constructor(host: Host, config: ServerConfig) {
     this.host = host
+    this.flags = config.flags
+    this.credentials = config.credentials
+    this.auditor = config.auditor
     this.#kinds = config.kinds
     this.parts = new LateParts(host)
     this.startedAtMs = host.clock.unixMs()
     this.version = versionOf(releaseOf(host.disk, 'kube-apiserver'))
-    this.etcd = new EtcdClient(host, config.etcdAddresses, this.metrics)
+    this.etcd = new EtcdClient(host, config.flags, this.metrics)
     this.apply = new Late(host, () => import('./serve-apply.ts'))
     this.openapi = new Late(host, () => import('./openapi/serve-openapi.ts'))
     this.paths = new Late(host, () => import('./serve-paths.ts'))
@@ -81,6 +93,7 @@ export class Server {
     }
     for (const kind of config.kinds) if (kind.storedAs) this.#addVersion(kind, kind.storedAs, config.hooks)
     this.authorizer = new Authorizer(this)
+    this.allowsAnonymous = config.flags.bool('anonymous-auth') && !this.authorizer.allowsAll
   }
 
   /** Serves objects of the kind `stored` in another version, or in another group. */

@@ -1,8 +1,11 @@
 // Tokens of service accounts: JSON Web Tokens, without a signature that could be checked outside of the simulation.
 // Like pkg/serviceaccount/jwt.go.
-import { decodeBase64, encodeBase64 } from '../../apimachinery/base64.ts'
+import { bytesToBase64, decodeBase64, encodeBase64 } from '../../apimachinery/base64.ts'
 
 export type TokenClaims = {
+  /** The encoded JWT header, which names the signing key. */
+  readonly header: string
+  readonly issuer: string
   readonly namespace: string
   readonly serviceAccount: string
   readonly uid: string
@@ -16,6 +19,7 @@ export type TokenClaims = {
 type Ref = { readonly name: string; readonly uid: string }
 type Payload = {
   readonly aud?: unknown
+  readonly iss?: unknown
   readonly exp: number
   readonly jti?: unknown
   readonly 'kubernetes.io': {
@@ -27,10 +31,36 @@ type Payload = {
   }
 }
 
-export const issuer = 'https://kubernetes.default.svc.cluster.local'
+export type TokenSettings = {
+  /** New tokens name the first. */
+  readonly issuers: readonly string[]
+  readonly audiences: readonly string[]
+  readonly signingHeader: string
+  readonly acceptedHeaders: readonly string[]
+  /** As JSON Web Keys. */
+  readonly publicKeys: readonly { readonly kid: string; readonly n: string }[]
+}
 
-export const keyId = 'wheelhouse'
-const head = base64Url(`{"alg":"RS256","kid":"${keyId}"}`)
+/** Tokens in format 1 saved runs name this key. */
+const legacyKeyId = 'wheelhouse'
+
+/** Keys are given by their modulus. */
+export function tokenSettings(
+  issuers: readonly string[],
+  audiences: readonly string[],
+  signingKey: Uint8Array | undefined,
+  keys: readonly Uint8Array[],
+): TokenSettings {
+  const keyIdOf = (modulus: Uint8Array) => urlSafe(bytesToBase64(modulus.subarray(-32)))
+  const headerOf = (kid: string) => base64Url(`{"alg":"RS256","kid":"${kid}"}`)
+  return {
+    issuers,
+    audiences: audiences.length > 0 ? audiences : issuers,
+    signingHeader: headerOf(signingKey ? keyIdOf(signingKey) : legacyKeyId),
+    acceptedHeaders: [...keys.map(keyIdOf), legacyKeyId].map(headerOf),
+    publicKeys: keys.map((key) => ({ kid: keyIdOf(key), n: urlSafe(bytesToBase64(key.subarray(1))) })),
+  }
+}
 
 export type BoundTo =
   | {
@@ -44,6 +74,7 @@ export type BoundTo =
 
 /** Makes a token that is good until `expiresAtMs`. */
 export function makeToken(
+  settings: TokenSettings,
   account: { readonly namespace: string; readonly name: string; readonly uid: string },
   audiences: readonly string[],
   issuedAtMs: number,
@@ -53,10 +84,10 @@ export function makeToken(
 ): string {
   const seconds = (ms: number) => Math.floor(ms / 1000)
   const payload = {
-    aud: audiences.length > 0 ? audiences : [issuer],
+    aud: audiences.length > 0 ? audiences : settings.audiences,
     exp: seconds(expiresAtMs),
     iat: seconds(issuedAtMs),
-    iss: issuer,
+    iss: settings.issuers[0],
     jti: id,
     'kubernetes.io': {
       namespace: account.namespace,
@@ -67,7 +98,7 @@ export function makeToken(
     nbf: seconds(issuedAtMs),
     sub: `system:serviceaccount:${account.namespace}:${account.name}`,
   }
-  return `${head}.${base64Url(JSON.stringify(payload))}.${id.replaceAll('-', '')}`
+  return `${settings.signingHeader}.${base64Url(JSON.stringify(payload))}.${id.replaceAll('-', '')}`
 }
 
 /** What a token says; undefined when it is none of ours. */
@@ -79,6 +110,8 @@ export function readToken(token: string): TokenClaims | undefined {
     const { namespace, serviceaccount, pod, node, secret } = payload['kubernetes.io']
     const bindings = { pods: pod, secrets: secret, nodes: pod ? undefined : node }
     return {
+      header: parts[0] ?? '',
+      issuer: String(payload.iss),
       namespace: String(namespace),
       serviceAccount: String(serviceaccount.name),
       uid: String(serviceaccount.uid),
@@ -106,7 +139,11 @@ function named(kind: string, { name, uid }: { name: string; uid: string }): Reco
 }
 
 function base64Url(text: string): string {
-  return encodeBase64(text).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
+  return urlSafe(encodeBase64(text))
+}
+
+function urlSafe(base64: string): string {
+  return base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
 }
 
 function fromBase64Url(text: string): string {

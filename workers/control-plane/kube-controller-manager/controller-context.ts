@@ -29,6 +29,7 @@ export type ControllerContext = {
 }
 
 export type StartController = (context: ControllerContext) => void
+export type NamedController = { readonly name: string; readonly start: StartController }
 
 /** The name of an object in the trace. */
 export function traceRef(object: KubeObject): ObjectRef {

@@ -1,4 +1,5 @@
 // Starts the controllers on shared caches and tells what each of them has in hand.
+
 import { releaseOf } from '../../apimachinery/release.ts'
 import { type ControllerOptions, runController } from '../../client-go/controller.ts'
 import { ControllerStates } from '../../client-go/controller-states.ts'
@@ -6,9 +7,9 @@ import { EventRecorder } from '../../client-go/event-recorder.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
 import type { ClientConfig } from '../../client-go/kubeconfig.ts'
 import { RestClient } from '../../client-go/rest-client.ts'
+import { klog } from '../../component-base/klog.ts'
 import type { Host } from '../../simulation/host.ts'
-import type { ControllerContext, StartController } from './controller-context.ts'
-import { controllers } from './controllers.ts'
+import type { ControllerContext, NamedController, StartController } from './controller-context.ts'
 import type { ManagerFlags } from './manager-flags.ts'
 
 export class ControllerManager {
@@ -30,8 +31,10 @@ export class ControllerManager {
     this.#states.noteLeader(identity)
   }
 
-  start(): void {
-    this.#launch(controllers)
+  start(controllers: readonly NamedController[]): void {
+    this.#launch(controllers.map(({ start }) => start))
+    for (const { name } of controllers)
+      klog(this.#host, 'I', 'controllermanager.go:781', 'Started controller', { controller: `${name}-controller` })
   }
 
   /** Starts controllers, and their workers once all caches are filled. */

@@ -25,7 +25,7 @@ import {
   validatingAdmissionPolicies,
   volumeAttributesClasses,
 } from '../../apis/resources.ts'
-import type { StartController } from './controller-context.ts'
+import type { NamedController } from './controller-context.ts'
 import { startDaemonSetController } from './controllers/daemon-set/daemon-set.ts'
 import { startDeploymentController } from './controllers/deployment/deployment.ts'
 import { startEndpointSliceController } from './controllers/endpoint-slice/endpoint-slice.ts'
@@ -40,11 +40,11 @@ import { startServiceAccountController } from './controllers/service-account.ts'
 import { lateController } from './late-controller.ts'
 import { noExecuteTaints } from './node-taints.ts'
 
-export const controllers: readonly StartController[] = [
-  startServiceAccountController,
-  startRootCaPublisher,
-  startNodeIpamController,
-  startNodeLifecycleController,
+export const controllers: readonly NamedController[] = [
+  { name: 'serviceaccount', start: startServiceAccountController },
+  { name: 'root-ca-cert-publisher', start: startRootCaPublisher },
+  { name: 'nodeipam', start: startNodeIpamController },
+  { name: 'nodelifecycle', start: startNodeLifecycleController },
   lateController({
     name: 'taint-eviction',
     wokenBy: [{ resource: nodes, concerns: (node) => noExecuteTaints(node as Node).length > 0 }],
@@ -55,14 +55,14 @@ export const controllers: readonly StartController[] = [
     wokenBy: [{ resource: namespaces, concerns: isBeingDeleted }],
     load: async () => (await import('./controllers/namespace.ts')).startNamespaceController,
   }),
-  startDeploymentController,
-  startReplicaSetController,
+  { name: 'deployment', start: startDeploymentController },
+  { name: 'replicaset', start: startReplicaSetController },
   lateController({
     name: 'replicationcontroller',
     wokenBy: [{ resource: replicationControllers }],
     load: async () => (await import('./controllers/replication-controller.ts')).startReplicationControllerController,
   }),
-  startDaemonSetController,
+  { name: 'daemonset', start: startDaemonSetController },
   lateController({
     name: 'job',
     wokenBy: [{ resource: jobs }, { resource: pods, concerns: (pod) => controllerOf(pod)?.kind === 'Job' }],
@@ -95,15 +95,15 @@ export const controllers: readonly StartController[] = [
     wokenBy: [{ resource: podDisruptionBudgets }],
     load: async () => (await import('./controllers/disruption/disruption.ts')).startDisruptionController,
   }),
-  startEndpointsController,
-  startEndpointSliceController,
+  { name: 'endpoint', start: startEndpointsController },
+  { name: 'endpointslice', start: startEndpointSliceController },
   lateController({
     name: 'endpointslicemirroring',
     wokenBy: [{ resource: services, concerns: selectsNothing }],
     load: async () => (await import('./controllers/endpoint-slice-mirroring.ts')).startEndpointSliceMirroringController,
   }),
-  startGarbageCollector,
-  startPodGarbageCollector,
+  { name: 'garbagecollector', start: startGarbageCollector },
+  { name: 'podgc', start: startPodGarbageCollector },
   lateController({
     name: 'persistentvolume-binder',
     wokenBy: [{ resource: persistentVolumeClaims }, { resource: persistentVolumes }],

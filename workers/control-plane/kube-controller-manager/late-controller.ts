@@ -2,7 +2,7 @@
 // up; it then hears of that object as if it had been there from the start.
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Resource } from '../../apimachinery/resource.ts'
-import type { ControllerContext, StartController } from './controller-context.ts'
+import type { ControllerContext, NamedController, StartController } from './controller-context.ts'
 
 type LateController = {
   /** As on the program's card. */
@@ -17,8 +17,8 @@ type LateController = {
 /** By then the garbage collector has found out what there is. */
 const lateMs = 10_000
 
-export function lateController({ name, wokenBy, load, listensLate }: LateController): StartController {
-  return (context: ControllerContext) => {
+export function lateController({ name, wokenBy, load, listensLate }: LateController): NamedController {
+  const start = (context: ControllerContext) => {
     let isAsleep = true
     const wake = () => {
       if (!isAsleep) return
@@ -42,4 +42,5 @@ export function lateController({ name, wokenBy, load, listensLate }: LateControl
       })
     })
   }
+  return { name, start }
 }

@@ -1,9 +1,13 @@
 // The flags of kube-controller-manager that this one knows, with upstream's defaults.
-import { durationMs, parseFlags } from '../../apimachinery/flags.ts'
+import { controllerFlags, isLegacyManifest } from '../../client-go/controller-options.ts'
+import { flagTable } from '../../lib/flags/flag-table.ts'
+import { type Flags, parseLine } from '../../lib/flags/pflag.ts'
 
 export type ManagerFlags = {
-  readonly kubeconfig: string
-  readonly leaderElect: boolean
+  readonly signingCertFile: string
+  readonly signingDurationMs: number
+  readonly autoscalerSyncMs: number
+  readonly downscaleStabilizationMs: number
   readonly rootCaFile: string
   readonly allocateNodeCidrs: boolean
   readonly clusterCidr: string
@@ -19,28 +23,52 @@ export type ManagerFlags = {
   readonly burst: number
 }
 
+export const implementedFlags = {
+  ...flagTable(`${controllerFlags} allocate-node-cidrs:bool cluster-cidr cluster-signing-cert-file
+    cluster-signing-duration:duration=8760h cluster-signing-key-file controllers:list=*
+    horizontal-pod-autoscaler-downscale-stabilization:duration=5m horizontal-pod-autoscaler-sync-period:duration=15s
+    kube-api-burst:int=30 kube-api-qps:float=20 large-cluster-size-threshold:int=50
+    leader-elect-resource-name=kube-controller-manager node-cidr-mask-size:int=24 node-eviction-rate:float=0.1
+    node-monitor-grace-period:duration=50s node-monitor-period:duration=5s root-ca-file
+    secondary-node-eviction-rate:float=0.01 secure-port:int=10257 service-account-private-key-file service-cluster-ip-range
+    terminated-pod-gc-threshold:int=12500 unhealthy-zone-threshold:float=0.55`),
+  ...flagTable('cloud-provider=external use-service-account-credentials:bool=true', { unsupported: true }),
+}
+
+/** For explanations, which read the mirror pod: takes each valid `--name=value` and skips everything else. */
 export function parseManagerFlags(args: readonly string[]): ManagerFlags {
-  const flags = parseFlags(args)
-  const number = (name: string, byDefault: number) => {
-    const value = Number(flags[name] ?? byDefault)
-    if (!Number.isFinite(value)) throw new Error(`invalid argument "${flags[name]}" for "--${name}" flag`)
-    return value
+  const parse = (words: readonly string[]) => parseLine(words, implementedFlags, (message) => new Error(message)).flags
+  const isValid = (arg: string): boolean => {
+    try {
+      return parse([arg]).given().length > 0
+    } catch {
+      return false
+    }
   }
+  return managerFlags(parse(args.filter(isValid)))
+}
+
+export function managerFlags(flags: Flags): ManagerFlags {
+  const rootCaFile = flags.string('root-ca-file')
+  // Manifests in format 1 saved runs name no signer and imply the root CA.
+  const impliedSigner = isLegacyManifest(flags) ? rootCaFile : ''
   return {
-    kubeconfig: flags['kubeconfig'] ?? '/etc/kubernetes/controller-manager.conf',
-    leaderElect: flags['leader-elect'] !== 'false',
-    rootCaFile: flags['root-ca-file'] ?? '',
-    allocateNodeCidrs: flags['allocate-node-cidrs'] === 'true',
-    clusterCidr: flags['cluster-cidr'] ?? '',
-    nodeCidrMaskSize: number('node-cidr-mask-size', 24),
-    nodeMonitorPeriodMs: durationMs(flags['node-monitor-period'], 5_000),
-    nodeMonitorGracePeriodMs: durationMs(flags['node-monitor-grace-period'], 50_000),
-    nodeEvictionRate: number('node-eviction-rate', 0.1),
-    secondaryNodeEvictionRate: number('secondary-node-eviction-rate', 0.01),
-    unhealthyZoneThreshold: number('unhealthy-zone-threshold', 0.55),
-    largeClusterSizeThreshold: number('large-cluster-size-threshold', 50),
-    terminatedPodGcThreshold: number('terminated-pod-gc-threshold', 12_500),
-    qps: number('kube-api-qps', 20),
-    burst: number('kube-api-burst', 30),
+    rootCaFile,
+    signingCertFile: flags.string('cluster-signing-cert-file') || impliedSigner,
+    signingDurationMs: flags.duration('cluster-signing-duration'),
+    autoscalerSyncMs: flags.duration('horizontal-pod-autoscaler-sync-period'),
+    downscaleStabilizationMs: flags.duration('horizontal-pod-autoscaler-downscale-stabilization'),
+    allocateNodeCidrs: flags.bool('allocate-node-cidrs'),
+    clusterCidr: flags.string('cluster-cidr'),
+    nodeCidrMaskSize: flags.int('node-cidr-mask-size'),
+    nodeMonitorPeriodMs: flags.duration('node-monitor-period'),
+    nodeMonitorGracePeriodMs: flags.duration('node-monitor-grace-period'),
+    nodeEvictionRate: flags.float('node-eviction-rate'),
+    secondaryNodeEvictionRate: flags.float('secondary-node-eviction-rate'),
+    unhealthyZoneThreshold: flags.float('unhealthy-zone-threshold'),
+    largeClusterSizeThreshold: flags.int('large-cluster-size-threshold'),
+    terminatedPodGcThreshold: flags.int('terminated-pod-gc-threshold'),
+    qps: flags.float('kube-api-qps'),
+    burst: flags.int('kube-api-burst'),
   }
 }

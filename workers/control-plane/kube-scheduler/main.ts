@@ -1,16 +1,25 @@
 // kube-scheduler: finds a node for every pod that has none. It chooses and binds; it starts nothing and moves nothing.
 
-import { flagsBesides, hasOnlyKnownFlags, parseFlags } from '../../apimachinery/flags.ts'
 import { releaseOf } from '../../apimachinery/release.ts'
 import type { ReplicaSet } from '../../apis/apps/types.ts'
 import type { Namespace, Pod, Service } from '../../apis/core/types.ts'
 import { namespaces, pods, replicaSets, services } from '../../apis/resources.ts'
+import {
+  controllerClientConfig,
+  controllerFlags,
+  isLegacyManifest,
+  prepareSecurePort,
+} from '../../client-go/controller-options.ts'
 import { EventRecorder } from '../../client-go/event-recorder.ts'
 import { EventSeriesRecorder } from '../../client-go/event-series-recorder.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
-import { type ClientConfig, inClusterConfig, loadKubeconfig } from '../../client-go/kubeconfig.ts'
 import { runLeaderElection } from '../../client-go/leader-election.ts'
 import { RestClient } from '../../client-go/rest-client.ts'
+import { parseComponentFlags } from '../../component-base/flags.ts'
+import { klog } from '../../component-base/klog.ts'
+import { component, failConfig } from '../../component-base/run.ts'
+import { flagTable } from '../../lib/flags/flag-table.ts'
+import type { Flags } from '../../lib/flags/pflag.ts'
 import type { Http } from '../../protocols/http.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { Budgets } from './budgets.ts'
@@ -26,26 +35,29 @@ import { defaultProfile, defaultSchedulerName, type Profile } from './profile.ts
 import type { Scheduler } from './schedule-one.ts'
 import { SchedulingLoop } from './scheduling-loop.ts'
 import { SchedulingQueue } from './scheduling-queue.ts'
-import { type SchedulerFlags, type Settings, settingsOfFlags } from './settings.ts'
+import { type Settings, settingsOfFlags } from './settings.ts'
 import { defaultSpreadSelector } from './spread-selector.ts'
 import type { VolumeBinder } from './volume-binder.ts'
 
-const securePort = 10259
 const flushBackoffMs = 1000
 const flushUnschedulableMs = 30_000
 /** Half of the deadline for renewing the lease. */
 const leaseTimeoutMs = 5000
 
-/** What kubeadm writes. */
-const usualFlags: ReadonlySet<string> = new Set(['bind-address', 'kubeconfig', 'leader-elect'])
+const implemented = flagTable(`${controllerFlags} config kube-api-burst:int=100 kube-api-qps:float=50
+  leader-elect-resource-name=kube-scheduler secure-port:int=10259`)
 
-export const kubeScheduler: Program = async (host) => {
-  const isUsual = flagsBesides(usualFlags, host.args).length === 0
-  if (!isUsual && !(await hasOnlyKnownFlags(host, () => import('./flag-names.ts')))) return 1
-  const flags = parseFlags(host.args)
-  const settings = await orSay(host, () => readSettings(host, flags))
-  const kubeconfig = settings && (await orSay(host, () => readKubeconfig(host, settings.kubeconfig)))
-  if (!settings || !kubeconfig) return 1
+export const kubeScheduler: Program = component(async (host) => {
+  const flags = await parseComponentFlags(host, {
+    name: 'kube-scheduler',
+    implemented,
+    catalog: () => import('./flag-catalog.ts'),
+    isLegacy: isLegacyManifest,
+  })
+  const port = await prepareSecurePort(host, flags)
+  const settings = await readSettings(host, flags)
+  const kubeconfig = await controllerClientConfig(host, flags, settings.kubeconfig)
+  klog(host, 'I', 'server.go:175', 'Starting Kubernetes Scheduler', { version: releaseOf(host.disk, 'kube-scheduler') })
   const userAgent = `kube-scheduler/${releaseOf(host.disk, 'kube-scheduler')} (linux/amd64)`
   const client = (timeoutMs?: number): RestClient => {
     const { qps, burst } = settings
@@ -54,7 +66,8 @@ export const kubeScheduler: Program = async (host) => {
   }
   const informers = new InformerFactory(host, client())
   const health = { ready: false }
-  serveHealth(host, health)
+  serveHealth(host, port, health)
+  klog(host, 'I', 'secure_serving.go:211', `Serving securely on ${flags.string('bind-address')}:${port}`)
 
   const preempting = new Set<string>()
   const gate = asyncPreemption(preempting)
@@ -114,29 +127,13 @@ export const kubeScheduler: Program = async (host) => {
   }
   await lead(host, client(leaseTimeoutMs), loop, settings)
   return 1
-}
+})
 
-/** What was asked for; undefined, and said so, when it cannot be had. */
-async function orSay<T>(host: Host, get: () => Promise<T>): Promise<T | undefined> {
-  try {
-    return await get()
-  } catch (error) {
-    host.stdio.stderr(
-      `"command failed" err=${JSON.stringify(error instanceof Error ? error.message : String(error))}\n`,
-    )
-    return undefined
-  }
-}
-
-async function readSettings(host: Host, flags: SchedulerFlags): Promise<Settings> {
-  const path = flags['config']
-  if (path === undefined) return settingsOfFlags(flags)
+async function readSettings(host: Host, flags: Flags): Promise<Settings> {
+  const path = flags.string('config')
+  if (path === '') return settingsOfFlags(flags)
   const { configuredSettings } = await host.load(() => import('./config/configured-settings.ts'))
-  return configuredSettings(host, path, flags)
-}
-
-async function readKubeconfig(host: Host, path: string): Promise<ClientConfig> {
-  return path === '' ? inClusterConfig(host) : loadKubeconfig(host, path)
+  return configuredSettings(host, path, flags).catch((error: Error) => failConfig(error.message))
 }
 
 type Way = { readonly scheduler: Scheduler; readonly recorder: EventSeriesRecorder }
@@ -184,7 +181,7 @@ function lead(host: Host, client: RestClient, loop: SchedulingLoop, { lease }: S
     ...lease,
     identity,
     onStartedLeading: () => loop.lead(),
-    onStoppedLeading: () => host.stdio.stderr('leaderelection lost\n'),
+    onStoppedLeading: () => klog(host, 'E', 'server.go:337', 'Leaderelection lost', {}),
     onAcquired: (held) => recorder.event(held, 'Normal', 'LeaderElection', `${identity} became leader`),
   })
 }
@@ -218,7 +215,7 @@ function lookupsOf(
   }
 }
 
-function serveHealth(host: Host, health: { readonly ready: boolean }): void {
+function serveHealth(host: Host, securePort: number, health: { readonly ready: boolean }): void {
   const headers = { 'content-type': 'text/plain; charset=utf-8' }
   host.network.listen<Http>('http', securePort, (exchange) => {
     const path = exchange.request.path.split('?')[0]

@@ -1,4 +1,6 @@
 // What kube-scheduler was started with. Unless it is given a configuration, flags say all there is to say.
+import { type LeaseSettings, leaseSettings } from '../../client-go/controller-options.ts'
+import type { Flags } from '../../lib/flags/pflag.ts'
 import { defaultProfile, type Profile } from './profile.ts'
 import { type Backoff, defaultBackoff } from './scheduling-queue.ts'
 
@@ -11,31 +13,17 @@ export type Settings = {
   readonly qps: number
   readonly burst: number
   readonly leaderElect: boolean
-  readonly lease: {
-    readonly namespace: string
-    readonly name: string
-    readonly leaseDurationMs: number
-    readonly renewDeadlineMs: number
-    readonly retryPeriodMs: number
-  }
+  readonly lease: LeaseSettings
 }
 
-export type SchedulerFlags = Readonly<Record<string, string | undefined>>
-
-export function settingsOfFlags(flags: SchedulerFlags): Settings {
+export function settingsOfFlags(flags: Flags): Settings {
   return {
     profiles: [defaultProfile],
     backoff: defaultBackoff,
-    kubeconfig: flags['kubeconfig'] ?? '/etc/kubernetes/scheduler.conf',
-    qps: 50,
-    burst: 100,
-    leaderElect: flags['leader-elect'] !== 'false',
-    lease: {
-      namespace: 'kube-system',
-      name: 'kube-scheduler',
-      leaseDurationMs: 15_000,
-      renewDeadlineMs: 10_000,
-      retryPeriodMs: 2000,
-    },
+    kubeconfig: flags.string('kubeconfig'),
+    qps: flags.float('kube-api-qps'),
+    burst: flags.int('kube-api-burst'),
+    leaderElect: flags.bool('leader-elect'),
+    lease: leaseSettings(flags),
   }
 }

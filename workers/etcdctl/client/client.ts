@@ -219,7 +219,7 @@ export class Client {
       const { result } = await this.host.network.call<Etcd>('etcd', endpoint.address, request, options)
       if (result.type === 'error') return result.message
       const presented = result.type === 'connect' ? result.certificate : ''
-      const problem = tls ? verifyServer(presented, trust, endpoint, this.release) : undefined
+      const problem = tls ? verifyServer(presented, trust, endpoint, this.release, this.host.clock.unixMs()) : undefined
       return problem === undefined ? { endpoint, tls } : `transport: authentication handshake failed: ${problem}`
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error

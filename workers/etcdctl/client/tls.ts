@@ -1,6 +1,5 @@
 // The client's side of TLS: its certificate, and whom it trusts. Like client/pkg/transport.
-// Unlike etcd: a certificate here is its subject and issuer as text, so that a handshake is a comparison.
-import { certificateText, isKeyOf } from '../../lib/x509/read-certificate.ts'
+import { keyPairError } from '../../lib/x509/verify.ts'
 import type { Host } from '../../simulation/host.ts'
 import { exitCodes, Failure } from '../cobra/command.ts'
 
@@ -27,7 +26,8 @@ export function readTls(host: Host, { cert, key, ca, isInsecure, skipsVerify }: 
     throw new Failure(exitCodes.arguments, `KeyFile and CertFile must both be present[key: ${key}, cert: ${cert}]`)
   const authorities = ca === '' ? '' : read(host, ca)
   const certificate = cert === '' ? '' : read(host, cert)
-  if (cert !== '') checkPair(certificate, read(host, key))
+  const error = cert !== '' && keyPairError(certificate, read(host, key))
+  if (error) throw new Failure(exitCodes.arguments, error)
   return { certificate, authorities, skipsVerify }
 }
 
@@ -36,12 +36,4 @@ function read(host: Host, path: string): string {
   const text = host.disk.readText(path.startsWith('/') ? path : `${folder}/${path}`)
   if (text === undefined) throw new Failure(exitCodes.arguments, `open ${path}: no such file or directory`)
   return text
-}
-
-function checkPair(pem: string, key: string): void {
-  const certificate = certificateText(pem)
-  if (!certificate) throw new Failure(exitCodes.arguments, 'tls: failed to find any PEM data in certificate input')
-  if (!/-----BEGIN [A-Z ]*PRIVATE KEY-----/.test(key))
-    throw new Failure(exitCodes.arguments, 'tls: failed to find any PEM data in key input')
-  if (!isKeyOf(key, certificate)) throw new Failure(exitCodes.arguments, 'tls: private key does not match public key')
 }

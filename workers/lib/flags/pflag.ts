@@ -71,6 +71,10 @@ export class Flags {
     return Number(this.string(name) || 0)
   }
 
+  float(name: string): number {
+    return Number(this.string(name))
+  }
+
   /** A duration in ms. */
   duration(name: string): number {
     return parseDuration(this.string(name)) ?? 0
@@ -261,4 +265,17 @@ export function missingFlags(table: FlagTable, flags: Flags): string[] {
   return Object.keys(table)
     .filter((name) => table[name]?.required && !flags.has(name))
     .sort()
+}
+
+/** The unsupported flags that were given a value other than their default. */
+export function unsupportedFlags(table: FlagTable, flags: Flags): string[] {
+  return flags
+    .given()
+    .filter(([name, value]) => table[name]?.unsupported && !isDefault(table[name], value))
+    .map(([name]) => name)
+}
+
+function isDefault({ type, value = '' }: FlagSpec, given: string): boolean {
+  if (type === 'bool') return parseBool(given) === (value === 'true')
+  return type === 'duration' ? parseDuration(given) === parseDuration(value || '0') : given === value
 }

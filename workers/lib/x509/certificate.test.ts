@@ -1,7 +1,8 @@
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { makeCertificate, readCertificate, readCertificateRequest } from './certificate.ts'
+import { readCertificate, readCertificateRequest } from './certificate.ts'
+import { makeCertificate } from './issue.ts'
 
 const request = readFileSync(new URL('./testdata/dave.csr', import.meta.url), 'utf8')
 const ofWorker = readFileSync(new URL('./testdata/worker.csr', import.meta.url), 'utf8')

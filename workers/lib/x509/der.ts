@@ -1,5 +1,8 @@
 // ASN.1 in its distinguished encoding, as far as certificates need it, and the PEM text around it.
 
+import { base64ToBinary, binaryString, bytesToBase64 } from '../../apimachinery/base64.ts'
+import { memoizeText } from '../../apimachinery/memoize.ts'
+
 export type Der = {
   readonly tag: number
   /** The whole element, head and content. */
@@ -38,72 +41,54 @@ export function partsOf(element: Der | undefined): readonly Der[] {
   return (element && readAll(element.content)) ?? []
 }
 
-export function write(tag: number, ...parts: readonly Uint8Array[]): Uint8Array {
-  const content = join(parts)
-  const { length } = content
-  const sizes: number[] = []
-  for (let rest = length; rest > 0; rest = Math.floor(rest / 256)) sizes.unshift(rest % 256)
-  const head = length < 0x80 ? [tag, length] : [tag, 0x80 | sizes.length, ...sizes]
-  return join([Uint8Array.from(head), content])
-}
-
-export function join(parts: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0))
-  let at = 0
+/** Encodes one element. Content is limited to 16 MiB. */
+export function write(tag: number, ...parts: readonly ArrayLike<number>[]): Uint8Array {
+  let length = 0
+  for (const part of parts) length += part.length
+  const lengthBytes = length < 0x80 ? 0 : length < 0x100 ? 1 : length < 0x10000 ? 2 : 3
+  const element = new Uint8Array(2 + lengthBytes + length)
+  element[0] = tag
+  element[1] = lengthBytes === 0 ? length : 0x80 | lengthBytes
+  let at = 2
+  for (let shift = (lengthBytes - 1) * 8; shift >= 0; shift -= 8) element[at++] = length >> shift
   for (const part of parts) {
-    whole.set(part, at)
+    element.set(part, at)
     at += part.length
   }
-  return whole
+  return element
 }
 
 export function ascii(text: string): Uint8Array {
-  return Uint8Array.from(text, (char) => char.charCodeAt(0) & 0xff)
+  const bytes = new Uint8Array(text.length)
+  for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i)
+  return bytes
 }
 
-export function textOf(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')
+export function textOf(bytes: Uint8Array | undefined): string {
+  return bytes ? binaryString(bytes) : ''
 }
 
-/** `2.5.4.3` of the few whose numbers are small. */
-export function oid(text: string): Uint8Array {
+/** Encodes an object identifier such as `2.5.4.3`. */
+export const oid = memoizeText((text): Uint8Array => {
   const [first = 0, second = 0, ...rest] = text.split('.').map(Number)
   const bytes = rest.flatMap((number) => {
     const digits = [number & 0x7f]
     for (let left = number >> 7; left > 0; left >>= 7) digits.unshift(0x80 | (left & 0x7f))
     return digits
   })
-  return write(tags.oid, Uint8Array.from([first * 40 + second, ...bytes]))
-}
+  return write(tags.oid, [first * 40 + second], bytes)
+}, 100)
 
-const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
-
-/** The bytes between `-----BEGIN label-----` and its end; undefined when there are none. */
+/** The bytes of the first PEM block with this label. */
 export function fromPem(pem: string, label: string): Uint8Array | undefined {
-  const body = new RegExp(`-----BEGIN ${label}-----([A-Za-z0-9+/=\\s]*)-----END ${label}-----`).exec(pem)?.[1]
-  if (body === undefined) return undefined
-  const bytes: number[] = []
-  let bits = 0
-  let held = 0
-  for (const digit of body) {
-    const value = alphabet.indexOf(digit)
-    if (value < 0) continue
-    bits = ((bits << 6) | value) & 0xffff
-    held += 6
-    if (held < 8) continue
-    held -= 8
-    bytes.push((bits >> held) & 255)
-  }
-  return Uint8Array.from(bytes)
+  const header = `-----BEGIN ${label}-----`
+  const start = pem.indexOf(header)
+  const end = start < 0 ? -1 : pem.indexOf(`-----END ${label}-----`, start)
+  const binary = end < 0 ? undefined : base64ToBinary(pem.slice(start + header.length, end).replace(/\s/g, ''))
+  return binary === undefined ? undefined : ascii(binary)
 }
 
 export function toPem(bytes: Uint8Array, label: string): string {
-  let digits = ''
-  for (let i = 0; i < bytes.length; i += 3) {
-    const bits = ((bytes[i] as number) << 16) | ((bytes[i + 1] ?? 0) << 8) | (bytes[i + 2] ?? 0)
-    for (const shift of [18, 12, 6, 0]) digits += alphabet[(bits >> shift) & 63]
-  }
-  const padding = (3 - (bytes.length % 3)) % 3
-  const text = padding === 0 ? digits : digits.slice(0, -padding) + '='.repeat(padding)
-  return `-----BEGIN ${label}-----\n${text.replace(/(.{64})(?=.)/g, '$1\n')}\n-----END ${label}-----\n`
+  const lines = bytesToBase64(bytes).match(/.{1,64}/g) ?? []
+  return [`-----BEGIN ${label}-----`, ...lines, `-----END ${label}-----\n`].join('\n')
 }

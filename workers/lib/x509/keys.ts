@@ -1,35 +1,61 @@
-// RSA keys and requests for certificates, as somebody makes them who asks the cluster for one.
-// Unlike real ones: the numbers of a key are drawn, and no product of primes. Nobody here could tell, nor has to.
-import { drawnBytes } from '../drawn-bytes.ts'
-import { ascii, fromPem, join, oid, partsOf, readAll, tags, write } from './der.ts'
+// RSA keys and certificate requests. The encodings are real; the numbers are pseudo-random and useless for cryptography.
+import { fnv32a } from '../../apimachinery/fnv.ts'
+import { utf8Bytes } from '../../apimachinery/utf8.ts'
+import { ipBytes, parseIp } from '../ip.ts'
+import { ascii, type Der, fromPem, oid, partsOf, readAll, tags, textOf, write } from './der.ts'
 
 export type NamePart = { readonly oid: string; readonly value: string }
 export type AlternativeName = { readonly type: 'DNS' | 'IP'; readonly value: string }
 
-const rsaOid = '1.2.840.113549.1.1.1'
-const sha256WithRsaOid = '1.2.840.113549.1.1.11'
-const extensionRequestOid = '1.2.840.113549.1.9.14'
-const alternativeNamesOid = '2.5.29.17'
-const countryOid = '2.5.4.6'
-const emailOid = '1.2.840.113549.1.9.1'
-const exponent = Uint8Array.from([1, 0, 1])
+export const oids = {
+  commonName: '2.5.4.3',
+  country: '2.5.4.6',
+  organization: '2.5.4.10',
+  email: '1.2.840.113549.1.9.1',
+  extensionRequest: '1.2.840.113549.1.9.14',
+  subjectKeyId: '2.5.29.14',
+  keyUsage: '2.5.29.15',
+  alternativeNames: '2.5.29.17',
+  basicConstraints: '2.5.29.19',
+  authorityKeyId: '2.5.29.35',
+  extendedKeyUsage: '2.5.29.37',
+} as const
 
-/** A private key of that many bits, drawn from `seed`: PKCS #8, in DER. */
-export function makePrivateKey(bits: number, seed: string): Uint8Array {
-  const number = (name: string, length: number) => integer(drawn(`${seed} ${name}`, length))
-  const half = bits / 16
-  const key = write(
-    tags.sequence,
-    integer(Uint8Array.from([0])),
-    number('modulus', bits / 8),
-    integer(exponent),
-    number('private exponent', bits / 8),
-    ...['prime1', 'prime2', 'exponent1', 'exponent2', 'coefficient'].map((name) => number(name, half)),
-  )
-  return write(tags.sequence, integer(Uint8Array.from([0])), rsaAlgorithm(), write(tags.octetString, key))
+export const sha256WithRsa = write(tags.sequence, oid('1.2.840.113549.1.1.11'), write(tags.null))
+const rsa = write(tags.sequence, oid('1.2.840.113549.1.1.1'), write(tags.null))
+const exponent = write(tags.integer, [1, 0, 1])
+const version = write(tags.integer, [0])
+
+/** The content of the DER integer, including its leading zero. A modulus identifies a key pair. */
+export function newModulus(seed: string, bits = 2048): Uint8Array {
+  const modulus = new Uint8Array(bits / 8 + 1)
+  modulus.set(drawn(seed, bits / 8), 1)
+  return modulus
 }
 
-/** The modulus of a private key's PEM text; undefined when it is none. */
+/** PKCS #1, as in `RSA PRIVATE KEY`. */
+export function encodePrivateKey(modulus: Uint8Array): Uint8Array {
+  const seed = textOf(modulus.subarray(0, 9))
+  const size = modulus.length - 1
+  const numbers = [0, 1, 2, 3, 4, 5].map((i) => write(tags.integer, [0], drawn(seed + i, i === 0 ? size : size >> 1)))
+  return write(tags.sequence, version, write(tags.integer, modulus), exponent, ...numbers)
+}
+
+/** PKCS #8, as in `PRIVATE KEY`. */
+export function makePrivateKey(bits: number, seed: string): Uint8Array {
+  return write(tags.sequence, version, rsa, write(tags.octetString, encodePrivateKey(newModulus(seed, bits))))
+}
+
+/** SubjectPublicKeyInfo, as in `PUBLIC KEY`. */
+export function encodePublicKey(modulus: Uint8Array): Uint8Array {
+  return write(
+    tags.sequence,
+    rsa,
+    write(tags.bitString, [0], write(tags.sequence, write(tags.integer, modulus), exponent)),
+  )
+}
+
+/** The modulus of the private key in a PEM text. */
 export function modulusOf(pem: string): Uint8Array | undefined {
   const pkcs8 = fromPem(pem, 'PRIVATE KEY')
   const inner = pkcs8 ? partsOf(readAll(pkcs8)?.[0])[2]?.content : fromPem(pem, 'RSA PRIVATE KEY')
@@ -37,63 +63,53 @@ export function modulusOf(pem: string): Uint8Array | undefined {
   return modulus?.tag === tags.integer ? modulus.content : undefined
 }
 
-/** A request, in DER. */
+export function modulusOfPublicKey(publicKey: Der | undefined): Uint8Array | undefined {
+  const bits = partsOf(publicKey)[1]
+  return bits && partsOf(readAll(bits.content.subarray(1))?.[0])[0]?.content
+}
+
+/** PKCS #10, as in `CERTIFICATE REQUEST`. */
 export function makeRequest(
   modulus: Uint8Array,
   subject: readonly NamePart[],
   names: readonly AlternativeName[],
 ): Uint8Array {
-  const publicKey = write(tags.sequence, write(tags.integer, modulus), integer(exponent))
-  const body = write(
-    tags.sequence,
-    integer(Uint8Array.from([0])),
-    write(tags.sequence, ...subject.map(namePart)),
-    write(tags.sequence, rsaAlgorithm(), write(tags.bitString, Uint8Array.from([0]), publicKey)),
-    write(0xa0, ...(names.length === 0 ? [] : [extensionRequest(names)])),
-  )
-  const algorithm = write(tags.sequence, oid(sha256WithRsaOid), write(tags.null))
-  const signature = drawn(`signature of ${Array.from(body).join()}`, 256)
-  return write(tags.sequence, body, algorithm, write(tags.bitString, Uint8Array.from([0]), signature))
+  const attributes = write(0xa0, names.length === 0 ? [] : extensionRequest(names))
+  const body = write(tags.sequence, version, encodeName(subject), encodePublicKey(modulus), attributes)
+  return write(tags.sequence, body, sha256WithRsa, write(tags.bitString, [0], drawn(textOf(body), 256)))
 }
 
-function namePart({ oid: id, value }: NamePart): Uint8Array {
-  // A country is a PrintableString, an address of mail an IA5String, all else UTF-8.
-  const tag = id === countryOid ? 0x13 : id === emailOid ? 0x16 : 0x0c
-  const bytes = ascii(unescapeUtf8(value))
-  return write(tags.set, write(tags.sequence, oid(id), write(tag, bytes)))
+export function encodeName(parts: readonly NamePart[]): Uint8Array {
+  const sets = parts.map(({ oid: id, value }) => {
+    // PrintableString, IA5String or UTF8String.
+    const tag = id === oids.country ? 0x13 : id === oids.email ? 0x16 : 0x0c
+    return write(tags.set, write(tags.sequence, oid(id), write(tag, utf8Bytes(value))))
+  })
+  return write(tags.sequence, ...sets)
+}
+
+export function encodeAlternativeName({ type, value }: AlternativeName): Uint8Array {
+  const ip = type === 'IP' && parseIp(value)
+  return ip ? write(0x87, ipBytes(ip)) : write(0x82, ascii(value))
 }
 
 function extensionRequest(names: readonly AlternativeName[]): Uint8Array {
-  const all = names.map(({ type, value }) =>
-    type === 'DNS' ? write(0x82, ascii(value)) : write(0x87, Uint8Array.from(value.split('.').map(Number))),
-  )
-  const value = write(tags.octetString, write(tags.sequence, ...all))
-  const extension = write(tags.sequence, oid(alternativeNamesOid), value)
-  return write(tags.sequence, oid(extensionRequestOid), write(tags.set, write(tags.sequence, extension)))
+  const value = write(tags.octetString, write(tags.sequence, ...names.map(encodeAlternativeName)))
+  const extension = write(tags.sequence, oid(oids.alternativeNames), value)
+  return write(tags.sequence, oid(oids.extensionRequest), write(tags.set, write(tags.sequence, extension)))
 }
 
-function rsaAlgorithm(): Uint8Array {
-  return write(tags.sequence, oid(rsaOid), write(tags.null))
-}
-
-/** A number above zero: its first bit would make it one below. */
-function integer(bytes: Uint8Array): Uint8Array {
-  return write(tags.integer, (bytes[0] ?? 0) >= 0x80 ? join([Uint8Array.from([0]), bytes]) : bytes)
-}
-
-/** Bytes that look like chance; the first bit and the last are set, as those of keys are. */
+/** Pseudo-random bytes with the first and last bit set. Uses xorshift, not a hash: every node needs two keys at boot. */
 export function drawn(seed: string, length: number): Uint8Array {
-  const bytes = drawnBytes(seed, length)
-  if (length > 0) {
-    bytes[0] = (bytes[0] ?? 0) | 0x80
-    bytes[length - 1] = (bytes[length - 1] ?? 0) | 1
+  const bytes = new Uint8Array(length)
+  let state = fnv32a(seed) | 0 || 1
+  for (let i = 0; i < length; i++) {
+    state ^= state << 13
+    state ^= state >>> 17
+    state ^= state << 5
+    bytes[i] = state >>> 24
   }
+  bytes[0] = (bytes[0] ?? 0) | 0x80
+  bytes[length - 1] = (bytes[length - 1] ?? 0) | 1
   return bytes
-}
-
-/** A character for each byte of the text in UTF-8. */
-function unescapeUtf8(text: string): string {
-  return encodeURIComponent(text).replace(/%([0-9A-F]{2})/g, (_, hex: string) =>
-    String.fromCharCode(Number.parseInt(hex, 16)),
-  )
 }

@@ -1,4 +1,5 @@
 // What a client finds in the certificate that a server shows, and what it has against it.
+import { certificateBlocks, readCertificate } from './certificate.ts'
 import { partsOf, readAll, textOf } from './der.ts'
 import { parse } from './parse.ts'
 
@@ -45,8 +46,11 @@ export function certificateProblem(pem: string, host: string, authorities: strin
   const unknown = 'SSL certificate problem: unable to get local issuer certificate'
   if (!certificate) return unknown
   const { subject, commonName, issuer, notAfterMs, names } = certificate
-  const blocks = authorities.match(/-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g) ?? []
-  const isTrusted = blocks.some((block) => readServerCertificate(block)?.subject === issuer)
+  // Certificates from outside the simulation have real signatures, so only names and key identifiers are compared.
+  const keyId = readCertificate(pem)?.authorityKeyId
+  const isTrusted = certificateBlocks(authorities).some(
+    (block) => readServerCertificate(block)?.subject === issuer && (!keyId || readCertificate(block)?.keyId === keyId),
+  )
   if (!isTrusted) return subject === issuer ? 'SSL certificate problem: self-signed certificate' : unknown
   if (notAfterMs < nowMs) return 'SSL certificate problem: certificate has expired'
   if (isCertificateFor(certificate, host)) return undefined

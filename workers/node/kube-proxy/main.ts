@@ -1,7 +1,6 @@
 // kube-proxy: teaches the node's kernel where traffic to Services goes. It forwards nothing itself, and what it has taught
 // stays when it dies. Like cmd/kube-proxy in iptables mode.
 
-import { parseFlags } from '../../apimachinery/flags.ts'
 import { keyOf } from '../../apimachinery/object.ts'
 import { releaseOf } from '../../apimachinery/release.ts'
 import type { Node, Service } from '../../apis/core/types.ts'
@@ -12,6 +11,12 @@ import { InformerFactory } from '../../client-go/informer-factory.ts'
 import { type ClientConfig, loadKubeconfig } from '../../client-go/kubeconfig.ts'
 import { readYaml } from '../../client-go/read-yaml.ts'
 import { RestClient } from '../../client-go/rest-client.ts'
+import { readFile } from '../../component-base/files.ts'
+import { parseComponentFlags } from '../../component-base/flags.ts'
+import { klog } from '../../component-base/klog.ts'
+import { component, failConfig, withErrorPrefix } from '../../component-base/run.ts'
+import { flagTable } from '../../lib/flags/flag-table.ts'
+import type { Flags } from '../../lib/flags/pflag.ts'
 import type { Http } from '../../protocols/http.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
@@ -28,18 +33,21 @@ const defaultMinSyncMs = 1000
 const labelSelector = '!service.kubernetes.io/headless,!service.kubernetes.io/service-proxy-name'
 const serviceNameLabel = 'kubernetes.io/service-name'
 
-export const kubeProxy: Program = async (host) => {
-  const flags = parseFlags(host.args)
-  let config: Config
-  try {
-    config = await readConfig(host, flags['config'])
-  } catch (error) {
-    host.stdio.stderr(`Error: ${error instanceof Error ? error.message : String(error)}\n`)
-    return 1
-  }
-  const nodeName = flags['hostname-override'] || host.machine.name
+const implemented = flagTable('config hostname-override kubeconfig master proxy-mode')
+
+export const kubeProxy: Program = component(async (host) => {
+  const flags = await parseComponentFlags(host, {
+    name: 'kube-proxy',
+    implemented,
+    catalog: () => import('./flag-catalog.ts'),
+  })
+  const config = await readConfig(host, flags)
+  klog(host, 'I', 'server_linux.go:132', 'Using iptables Proxier', {})
+  klog(host, 'I', 'server.go:527', 'Version info', { version: releaseOf(host.disk, 'kube-proxy') })
+  klog(host, 'I', 'shared_informer.go:349', 'Waiting for caches to sync', { controller: 'service config' })
+  const nodeName = flags.string('hostname-override') || host.machine.name
   const client = new RestClient(host, {
-    ...config.client,
+    ...config,
     userAgent: `kube-proxy/${releaseOf(host.disk, 'kube-proxy')} (linux/amd64)`,
   })
   const informers = new InformerFactory(host, client)
@@ -55,20 +63,30 @@ export const kubeProxy: Program = async (host) => {
   )
   informers.start()
   await informers.waitForSync()
+  klog(host, 'I', 'shared_informer.go:356', 'Caches are synced', { controller: 'service config' })
   proxier.start()
   await host.signal().wait()
   return 0
-}
+})
 
-type Config = { readonly client: ClientConfig }
+type ProxyConfiguration = { readonly mode?: string; readonly clientConnection?: { readonly kubeconfig?: string } }
 
-async function readConfig(host: Host, path: string | undefined): Promise<Config> {
-  const text = path === undefined ? '' : host.disk.readText(path)
-  if (text === undefined) throw new Error(`failed complete: open ${path}: no such file or directory`)
-  const config = ((await readYaml(host, text)) ?? {}) as { mode?: string; clientConnection?: { kubeconfig?: string } }
+/** As upstream, --config takes precedence over --proxy-mode and --kubeconfig. */
+async function readConfig(host: Host, flags: Flags): Promise<ClientConfig> {
+  let config: ProxyConfiguration = {
+    mode: flags.string('proxy-mode'),
+    clientConnection: { kubeconfig: flags.string('kubeconfig') },
+  }
+  if (flags.has('config')) {
+    const text = withErrorPrefix('failed complete', () => readFile(host, flags.string('config')))
+    config =
+      (await readYaml(host, text).catch((error: Error) =>
+        failConfig(`failed complete: failed to decode: ${error.message}`),
+      )) ?? {}
+  }
   const mode = config.mode || 'iptables'
-  if (mode !== 'iptables') throw new Error(`proxy mode ${JSON.stringify(mode)} is not simulated: only iptables is`)
-  return { client: await loadKubeconfig(host, config.clientConnection?.kubeconfig ?? defaultKubeconfig) }
+  if (mode !== 'iptables') failConfig(`proxy mode ${JSON.stringify(mode)} is not simulated: only iptables is`)
+  return loadKubeconfig(host, String(config.clientConnection?.kubeconfig || defaultKubeconfig), flags.string('master'))
 }
 
 /** Keeps the rules of every Service, works out again those that changed, and installs all at most once a second. */

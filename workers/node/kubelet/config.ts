@@ -1,14 +1,26 @@
 // How a kubelet is told what to do: its flags, and the KubeletConfiguration on its disk.
-import { parseFlags } from '../../apimachinery/flags.ts'
+
 import type { Taint } from '../../apis/core/types.ts'
 import { readYaml } from '../../client-go/read-yaml.ts'
+import { failConfig } from '../../component-base/run.ts'
+import { containerdEndpoint } from '../../lib/cri-endpoint.ts'
+import type { Flags } from '../../lib/flags/pflag.ts'
 import type { Host } from '../../simulation/host.ts'
 import { type EvictionConfig, evictionConfig } from './eviction/eviction-config.ts'
+import { overriddenFields } from './flags.ts'
 
 export type KubeletConfig = {
   readonly nodeName: string
   readonly nodeIp: string
   readonly kubeconfig: string
+  readonly runtimeEndpoint: string
+  readonly failSwapOn: boolean
+  readonly clientCaFile: string
+  readonly allowsAnonymous: boolean
+  readonly certDir: string
+  readonly tlsCertFile: string
+  readonly tlsKeyFile: string
+  readonly serverTlsBootstrap: boolean
   readonly clusterDns: readonly string[]
   readonly clusterDomain: string
   readonly staticPodPath: string
@@ -27,24 +39,39 @@ export type KubeletConfig = {
   readonly allowedUnsafeSysctls: readonly string[]
 }
 
+type Authentication = {
+  readonly anonymous?: { readonly enabled?: boolean }
+  readonly x509?: { readonly clientCAFile?: string }
+}
+
 /** Throws in the kubelet's words when the configuration cannot be read. */
-export async function loadConfig(host: Host): Promise<KubeletConfig> {
-  const flags = parseFlags(host.args)
-  const path = flags['config'] ?? '/var/lib/kubelet/config.yaml'
-  const file = await readConfiguration(host, path)
+export async function loadConfig(host: Host, flags: Flags): Promise<KubeletConfig> {
+  const file = { ...(await readConfiguration(host, flags.string('config'))), ...overriddenFields(flags) }
+  const authentication = file['authentication'] as Authentication | undefined
   const text = (key: string, otherwise: string) => (typeof file[key] === 'string' ? (file[key] as string) : otherwise)
   return {
-    nodeName: flags['hostname-override'] ?? host.machine.name,
-    nodeIp: flags['node-ip'] ?? host.machine.address,
-    kubeconfig: flags['kubeconfig'] ?? '/etc/kubernetes/kubelet.conf',
+    nodeName: flags.string('hostname-override') || host.machine.name,
+    nodeIp: flags.string('node-ip') || host.machine.address,
+    kubeconfig: flags.string('kubeconfig'),
+    runtimeEndpoint: text('containerRuntimeEndpoint', '') || containerdEndpoint,
+    failSwapOn: file['failSwapOn'] !== false,
+    clientCaFile: flags.string('client-ca-file') || String(authentication?.x509?.clientCAFile ?? ''),
+    allowsAnonymous:
+      flags.has('anonymous-auth') || !authentication
+        ? flags.bool('anonymous-auth')
+        : authentication.anonymous?.enabled === true,
+    certDir: flags.string('cert-dir'),
+    tlsCertFile: text('tlsCertFile', ''),
+    tlsKeyFile: text('tlsPrivateKeyFile', ''),
+    serverTlsBootstrap: file['serverTLSBootstrap'] === true,
     clusterDns: stringsOf(file['clusterDNS']),
     clusterDomain: text('clusterDomain', ''),
     staticPodPath: text('staticPodPath', ''),
-    nodeLabels: pairsOf(flags['node-labels'] ?? ''),
-    taints: flags['register-with-taints']
-      ? taintsOf(flags['register-with-taints'])
+    nodeLabels: pairsOf(flags.all('node-labels').join()),
+    taints: flags.has('register-with-taints')
+      ? taintsOf(flags.all('register-with-taints').join())
       : taintList(file['registerWithTaints']),
-    isCloudExternal: flags['cloud-provider'] === 'external',
+    isCloudExternal: flags.string('cloud-provider') === 'external',
     maxPods: typeof file['maxPods'] === 'number' ? file['maxPods'] : 110,
     serializeImagePulls: file['serializeImagePulls'] !== false,
     nodeStatusUpdateMs: durationMs(file['nodeStatusUpdateFrequency'], 10_000),
@@ -76,7 +103,7 @@ function pairsOf(text: string): Record<string, string> {
 function taintsOf(text: string): Taint[] {
   return text.split(',').flatMap((part) => {
     const match = /^([^=:]+)(?:=([^:]*))?:(NoSchedule|PreferNoSchedule|NoExecute)$/.exec(part)
-    if (!match) return []
+    if (!match) return part === '' ? [] : failConfig(`invalid taint spec: ${part}`)
     const [, key = '', value = '', effect] = match
     return [{ key, ...(value === '' ? {} : { value }), effect: effect as Taint['effect'] }]
   })

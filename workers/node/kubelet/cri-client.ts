@@ -3,8 +3,6 @@ import type { Cri, CriRequest, CriResponse } from '../../protocols/cri.ts'
 import type { CallOptions, ClientStream, Host, StreamHandlers } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 
-export const runtimeSocket = 'unix:/run/containerd/containerd.sock'
-
 /** The runtime said no, or could not be reached. The message reads `rpc error: code = … desc = …`. */
 export class CriError extends Error {
   readonly code: string
@@ -22,8 +20,10 @@ type Method = Exclude<CriResponse['type'], 'OK' | 'error'>
 
 export class CriClient {
   readonly #host: Host
+  readonly #address: string
 
-  constructor(host: Host) {
+  constructor(host: Host, address: string) {
+    this.#address = address
     this.#host = host
   }
 
@@ -41,13 +41,13 @@ export class CriClient {
   }
 
   stream(request: CriRequest, handlers: StreamHandlers<Cri>): ClientStream<Cri> {
-    return this.#host.network.open<Cri>('cri', runtimeSocket, request, handlers)
+    return this.#host.network.open<Cri>('cri', this.#address, request, handlers)
   }
 
   async #send(request: CriRequest, options?: CallOptions): Promise<CriResponse> {
     let response: CriResponse
     try {
-      response = await this.#host.network.call<Cri>('cri', runtimeSocket, request, options)
+      response = await this.#host.network.call<Cri>('cri', this.#address, request, options)
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
       if (error.code === 'timeout') throw new CriError('DeadlineExceeded', error.message)

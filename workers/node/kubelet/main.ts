@@ -9,12 +9,16 @@ import { EventRecorder } from '../../client-go/event-recorder.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
 import { type ClientConfig, loadKubeconfig } from '../../client-go/kubeconfig.ts'
 import { RestClient } from '../../client-go/rest-client.ts'
+import { klog } from '../../component-base/klog.ts'
+import { component, failConfig, withErrorPrefix } from '../../component-base/run.ts'
+import { criAddress } from '../../lib/cri-endpoint.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
 import { type KubeletConfig, loadConfig } from './config.ts'
 import { ContainerStarter } from './container-starter.ts'
 import { CriClient } from './cri-client.ts'
 import { EvictionManager } from './eviction/eviction-manager.ts'
+import { readFlags } from './flags.ts'
 import { ImageManager } from './image-manager.ts'
 import { MirrorPods } from './mirror-pods.ts'
 import { resourcesOf } from './node-object.ts'
@@ -29,6 +33,7 @@ import { ServiceAccountTokens } from './service-account-tokens.ts'
 import { ServiceEnvironment } from './service-environment.ts'
 import { watchStaticPods } from './static-pods.ts'
 import { StatusManager } from './status-manager.ts'
+import { loadServerTls } from './tls/server-tls.ts'
 import { VolumeManager } from './volume-manager.ts'
 import { WatchedObjects } from './watched-objects.ts'
 
@@ -36,14 +41,22 @@ const csiNodeMs = 20_000
 const cardMs = 100
 const driverFolder = '/var/lib/kubelet/plugins_registry/'
 
-export const kubelet: Program = async (host) => {
-  // When the cluster is made all is as kubeadm left it; later somebody may have broken it.
-  if (host.clock.nowMs() > 0) {
-    const code = await (await host.load(() => import('./start-checks.ts'))).endBeforeStart(host)
-    if (code !== undefined) return code
-  }
-  const config = await loadConfig(host)
-  const parts = assemble(host, config, await loadKubeconfig(host, config.kubeconfig))
+export const kubelet: Program = component(async (host) => {
+  const flags = await readFlags(host)
+  const checks = host.clock.nowMs() > 0 ? await host.load(() => import('./start-checks.ts')) : undefined
+  if (flags.has('config')) checks?.checkConfigFile(host, flags.string('config'))
+  const config = await loadConfig(host, flags).catch((error: Error) =>
+    failConfig(`failed to validate kubelet configuration, error: ${error.message}`),
+  )
+  const tls = withErrorPrefix('failed to construct kubelet dependencies', () => loadServerTls(host, config))
+  await checks?.checkMachine(host, flags, config)
+  const kubeconfig = await loadKubeconfig(host, config.kubeconfig).catch((error: Error) =>
+    failConfig(`failed to run Kubelet: invalid kubeconfig: ${error.message}`),
+  )
+  klog(host, 'I', 'server.go:529', 'Kubelet version', { kubeletVersion: releaseOf(host.disk, 'kubelet') })
+  if (config.staticPodPath !== '')
+    klog(host, 'I', 'kubelet.go:376', 'Adding static pod path', { path: config.staticPodPath })
+  const parts = assemble(host, config, kubeconfig)
   const { manager, factory, nodeStatus, runtime, informers } = parts
   informers.pods.addHandler({
     onAdd: (pod) => manager.apiPodChanged(pod),
@@ -62,14 +75,23 @@ export const kubelet: Program = async (host) => {
     )
   factory.start()
   nodeStatus.start()
-  serveKubelet(host, parts.cri, {
+  serveKubelet(host, parts.cri, tls, {
     pods: () => [...manager.workers.values()].map((worker) => worker.pod),
     runtimeOf: (pod) => runtime.get(pod.metadata.uid ?? ''),
     statusOf: (pod) => parts.statuses.get(pod.metadata.uid ?? ''),
     nodeName: config.nodeName,
   })
+  klog(host, 'I', 'server.go:1262', 'Started kubelet', {})
+  if (tls.certificate === undefined) {
+    const { bootstrapServingCertificate } = await host.load(() => import('./tls/serving-bootstrap.ts'))
+    tls.certificate = await bootstrapServingCertificate(
+      host,
+      config,
+      new RestClient(host, { ...kubeconfig, userAgent: 'kubelet' }),
+    )
+  }
   await host.signal().wait()
-}
+})
 
 function assemble(host: Host, config: KubeletConfig, kubeconfig: ClientConfig) {
   const connect = (qps: number, burst: number) =>
@@ -82,8 +104,8 @@ function assemble(host: Host, config: KubeletConfig, kubeconfig: ClientConfig) {
     })
   const client = connect(50, 100)
   const recorder = new EventRecorder(host, connect(50, 100), 'kubelet', config.nodeName)
-  const events = new PodEvents(recorder)
-  const cri = new CriClient(host)
+  const events = new PodEvents(host, recorder)
+  const cri = new CriClient(host, criAddress(config.runtimeEndpoint))
   const factory = new InformerFactory(host, client)
   const informers = {
     pods: factory.informer<Pod>(pods, { fieldSelector: `spec.nodeName=${config.nodeName}` }),

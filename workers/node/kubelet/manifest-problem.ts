@@ -1,14 +1,14 @@
 // Says in the kubelet's log why it runs no pod from a file. Like pkg/kubelet/config/common.go tryDecodeSinglePod.
+
 import { readYamlDocuments } from '../../apimachinery/yaml-reader.ts'
 import { decode } from '../../apis/decode.ts'
+import { klog } from '../../component-base/klog.ts'
 import type { Host } from '../../simulation/host.ts'
 
-export function tellProblem({ stdio }: Host, path: string, content: unknown): void {
+export function tellProblem(host: Host, path: string, content: unknown): void {
   const text = typeof content === 'string' ? content : JSON.stringify(content)
   const problem = `${path}: couldn't parse as pod(${problemOf(text)}), please check config file`
-  stdio.stderr(
-    `E file.go:187] "Could not process manifest file" err=${JSON.stringify(problem)} path=${JSON.stringify(path)}\n`,
-  )
+  klog(host, 'E', 'file.go:187', 'Could not process manifest file', { err: problem, path })
 }
 
 function problemOf(text: string): string {

@@ -8,6 +8,7 @@ import type { Node, NodeCondition, NodeStatus } from '../../apis/core/types.ts'
 import { leases, nodes } from '../../apis/resources.ts'
 import type { EventRecorder } from '../../client-go/event-recorder.ts'
 import { ApiError, isApiError, type RestClient } from '../../client-go/rest-client.ts'
+import { klog } from '../../component-base/klog.ts'
 import type { Image } from '../../protocols/cri.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
@@ -157,7 +158,7 @@ export class NodeStatusUpdater {
       await this.#host.clock.sleep(retryMs)
       await this.#look()
     }
-    this.#host.stdio.stderr('registered\n')
+    klog(this.#host, 'I', 'kubelet_node_status.go:78', 'Successfully registered node', { node: this.#config.nodeName })
     this.#onRegistered()
     this.#event('Starting', 'Starting kubelet.')
     this.#event('NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods')
@@ -176,7 +177,7 @@ export class NodeStatusUpdater {
     } catch (error) {
       if (isApiError(error, 'AlreadyExists')) return this.#takeUp()
       if (!isApiError(error) && !(error instanceof NetworkError)) throw error
-      this.#log('register', error)
+      this.#log('kubelet_node_status.go:107', 'Unable to register node with API server', error)
       return false
     }
   }
@@ -241,6 +242,7 @@ export class NodeStatusUpdater {
       this.#lastSeen = []
       if (isApiError(error, 'NotFound')) return this.#registerAgain()
       if (!(error instanceof ApiError) && !(error instanceof NetworkError)) throw error
+      this.#log('kubelet_node_status.go:486', 'Error updating node status, will retry', error)
     }
   }
 
@@ -267,7 +269,11 @@ export class NodeStatusUpdater {
       else this.#lease = await this.#createLease(name, spec)
     } catch (error) {
       if (!isApiError(error) && !(error instanceof NetworkError)) throw error
-      this.#log(this.#lease ? 'renew' : 'lease', error)
+      this.#log(
+        'controller.go:145',
+        this.#lease ? 'Failed to update lease' : 'Failed to ensure lease exists, will retry',
+        error,
+      )
       this.#lease = undefined
     }
   }
@@ -285,9 +291,8 @@ export class NodeStatusUpdater {
     }
   }
 
-  /** In short; journalctl writes it out (debian/journal-lines.ts). */
-  #log(what: string, { message }: Error): void {
-    this.#host.stdio.stderr(`${what} ${message}\n`)
+  #log(source: string, message: string, error: Error): void {
+    klog(this.#host, 'E', source, message, { err: error.message, node: this.#config.nodeName })
   }
 
   #facts(): NodeFacts {

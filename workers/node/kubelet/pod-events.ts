@@ -1,11 +1,16 @@
 // The Events that a kubelet writes about its pods, with the field path of the container that each is about.
+
 import type { Pod } from '../../apis/core/types.ts'
 import type { EventRecorder } from '../../client-go/event-recorder.ts'
+import { klog } from '../../component-base/klog.ts'
+import type { Host } from '../../simulation/host.ts'
 
 export class PodEvents {
   readonly #recorder: EventRecorder
+  readonly #host: Host
 
-  constructor(recorder: EventRecorder) {
+  constructor(host: Host, recorder: EventRecorder) {
+    this.#host = host
     this.#recorder = recorder
   }
 
@@ -15,6 +20,12 @@ export class PodEvents {
   }
 
   warning(pod: Pod, container: string, reason: string, message: string): void {
+    // Without an API server, the journal is the only record of a failing static pod.
+    if (reason === 'BackOff' || reason.startsWith('Failed'))
+      klog(this.#host, 'E', 'pod_workers.go:1324', 'Error syncing pod, skipping', {
+        err: message,
+        pod: `${pod.metadata.namespace}/${pod.metadata.name}`,
+      })
     this.#recorder.event(pod, 'Warning', reason, message, fieldPathOf(pod, container))
   }
 }

@@ -1,6 +1,7 @@
 // Hears from the runtime what happens to containers and keeps the kubelet's picture of every pod. Like pkg/kubelet/pleg.
 // Unlike Kubernetes, nothing is polled: whoever hears of an end waits until the time of the next look. After the stream
 // broke everything is listed anew.
+import { klog } from '../../component-base/klog.ts'
 import type { Container, CriEvent, PodSandbox } from '../../protocols/cri.ts'
 import type { Host } from '../../simulation/host.ts'
 import { type CriClient, CriError } from './cri-client.ts'
@@ -69,7 +70,9 @@ export class PodLifecycleEvents {
         onEnd: () => {
           if (this.#healthy) {
             this.#lostAtMs = this.#host.clock.nowMs()
-            this.#host.stdio.stderr('runtime\n')
+            klog(this.#host, 'E', 'kubelet.go:2451', 'Skipping pod synchronization', {
+              err: 'container runtime is down',
+            })
           }
           this.#healthy = false
           this.#host.clock.after(reconnectMs, () => this.start())

@@ -1,17 +1,27 @@
 // The kubelet's own server on port 10250: logs, commands, the pods it knows, what they use; and /healthz on 10248.
+
+import { acceptHandshake } from '../../component-base/handshake.ts'
+import { klog } from '../../component-base/klog.ts'
 import type { Http } from '../../protocols/http.ts'
 import type { Kubelet } from '../../protocols/kubelet.ts'
 import type { Host } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
 import type { CriClient } from './cri-client.ts'
 import type { ServerSources } from './server-answers.ts'
+import type { ServerTls } from './tls/server-tls.ts'
+import { isAuthenticated } from './tls/server-tls.ts'
 
-export function serveKubelet(host: Host, cri: CriClient, sources: ServerSources): void {
+export function serveKubelet(host: Host, cri: CriClient, tls: ServerTls, sources: ServerSources): void {
   host.network.listen<Http>('http', 10248, (exchange) =>
     exchange.respond({ status: exchange.request.path === '/healthz' ? 200 : 404, headers: {}, body: 'ok' }),
   )
   const answers = new Late(host, () => import('./server-answers.ts'))
-  host.network.listen<Kubelet>('kubelet', 10250, (exchange) =>
-    answers.use(({ answer }) => answer(host, cri, sources, exchange)),
-  )
+  host.network.listen<Kubelet>('kubelet', 10250, (exchange) => {
+    if (!acceptHandshake(host, exchange, tls.certificate)) return
+    if (isAuthenticated(host, tls, exchange.request))
+      return answers.use(({ answer }) => answer(host, cri, sources, exchange))
+    exchange.respond({ status: 401, headers: {}, body: 'Unauthorized' })
+    exchange.end()
+  })
+  klog(host, 'I', 'server.go:180', 'Starting to listen', { address: '0.0.0.0', port: 10250 })
 }

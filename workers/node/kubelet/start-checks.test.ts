@@ -1,6 +1,7 @@
 // A kubelet that is started again with something amiss: it ends at once and says why, in the words of kubelet 1.34.
 
 import { expect, it } from 'vitest'
+import { rootCertificate } from '../../cluster/root-certificate.ts'
 import { installService } from '../../os/systemd/install-service.ts'
 import { Simulation } from '../../simulation/simulation.ts'
 import { settle } from '../../simulation/testing/settle.ts'
@@ -28,7 +29,7 @@ async function start(args: readonly string[], files: Readonly<Record<string, str
   const idle = new Map([['containerd', async (host: Parameters<typeof kubelet>[0]) => host.signal().wait()]])
   const machine = simulation.addMachine(spec, idle)
   if (hasRuntime) installService(machine, { name: 'containerd', executable: 'containerd', args: [], restartMs: 1 })
-  const all = { [configFile]: config, '/ca.crt': 'x', '/kubelet.conf': kubeconfig, ...files }
+  const all = { [configFile]: config, '/ca.crt': rootCertificate, '/kubelet.conf': kubeconfig, ...files }
   for (const [path, text] of Object.entries(all)) if (text !== '') machine.disk.install(path, text)
   machine.powerOn()
   await simulation.run(1000)
@@ -40,7 +41,7 @@ async function start(args: readonly string[], files: Readonly<Record<string, str
     code = status.code
   })
   await simulation.run(1100)
-  const [, problem = said] = /^E run\.go:72\] "command failed" err=(".*")\n$/.exec(said) ?? []
+  const [, problem = said] = /^E0101 [\d:.]+ +\d+ run\.go:72\] "command failed" err=(".*")\n$/.exec(said) ?? []
   return { code, problem: problem.startsWith('"') ? JSON.parse(problem) : problem }
 }
 

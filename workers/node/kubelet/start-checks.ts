@@ -1,31 +1,23 @@
-// What a kubelet looks at before it begins, and why it gives up. As kubeadm has left a machine all of that is in order, so that
-// only a kubelet that is started again looks. Like cmd/kubelet/app/server.go.
-import { parseFlags } from '../../apimachinery/flags.ts'
+// Checks that a restarted kubelet makes; a preset machine passes them at first boot. Like cmd/kubelet/app/server.go.
+
+import { formatTime } from '../../apimachinery/time.ts'
 import { readYamlDocuments } from '../../apimachinery/yaml-reader.ts'
 import { loadKubeconfig } from '../../client-go/kubeconfig.ts'
+import { klog } from '../../component-base/klog.ts'
+import { failConfig } from '../../component-base/run.ts'
+import { containerdEndpoint, criAddress } from '../../lib/cri-endpoint.ts'
+import type { Flags } from '../../lib/flags/pflag.ts'
+import { readCertificate } from '../../lib/x509/certificate.ts'
 import type { Host } from '../../simulation/host.ts'
-import { flagNames } from './flag-names.ts'
+import type { KubeletConfig } from './config.ts'
+import { CriClient } from './cri-client.ts'
 
-const socket = '/run/containerd/containerd.sock'
-
-/** The exit code, if it does not go on. */
-export async function endBeforeStart(host: Host): Promise<number | undefined> {
-  const problem = flagProblem(host.args) ?? (await configProblem(host)) ?? (await runProblem(host))
-  if (problem === undefined) return undefined
-  host.stdio.stderr(`E run.go:72] "command failed" err=${JSON.stringify(problem)}\n`)
-  return 1
+export function checkConfigFile(host: Host, path: string): void {
+  const error = configError(host, path)
+  if (error) failConfig(error)
 }
 
-function flagProblem(args: readonly string[]): string | undefined {
-  const unknown = Object.keys(parseFlags(args)).find((name) => !flagNames.has(name.replaceAll('_', '-')))
-  if (unknown !== undefined) return `failed to parse kubelet flag: unknown flag: --${unknown}`
-  const word = args.find((arg, index) => !arg.startsWith('-') && !/^--[^=]+$/.test(args[index - 1] ?? ''))
-  return word === undefined ? undefined : `unknown command ${word}`
-}
-
-async function configProblem({ args, disk }: Host): Promise<string | undefined> {
-  const path = parseFlags(args)['config']
-  if (path === undefined) return undefined
+function configError({ disk }: Host, path: string): string | undefined {
   const failed = (why: string) =>
     `failed to load kubelet config file, path: ${path}, error: failed to load Kubelet config file ${path}, error ${why}`
   const text = disk.readText(path)
@@ -35,10 +27,7 @@ async function configProblem({ args, disk }: Host): Promise<string | undefined> 
   if (errors[0]) return failed(`failed to decode: ${errors[0].message}`)
   const value = documents[0]?.value
   const why = typeof value === 'object' && value !== null ? decodeProblem(value) : notAnObject(value)
-  if (why !== undefined) return failed(`failed to decode: ${why}`)
-  const file = clientCaFile(value)
-  if (file === '' || disk.has(file)) return undefined
-  return `failed to construct kubelet dependencies: unable to load client CA file ${file}: open ${file}: no such file or directory`
+  return why && failed(`failed to decode: ${why}`)
 }
 
 function notAnObject(value: unknown): string {
@@ -80,22 +69,37 @@ function jsonTypeOf(type: string): string {
   return type === 'int32' ? 'number' : type
 }
 
-function clientCaFile(value: unknown): string {
-  const { authentication } = value as { authentication?: { x509?: { clientCAFile?: unknown } } }
-  const file = authentication?.x509?.clientCAFile
-  return typeof file === 'string' ? file : ''
+export async function checkMachine(host: Host, flags: Flags, config: KubeletConfig): Promise<void> {
+  const error = (await credentialsError(host, flags)) ?? (await runtimeError(host, config.runtimeEndpoint))
+  if (error) failConfig(`failed to run Kubelet: ${error}`)
+  if (config.failSwapOn && host.fs.tryRead('/proc/swaps')?.trim().includes('\n'))
+    failConfig(
+      'failed to run Kubelet: running with swap on is not supported, please disable swap or set --fail-swap-on flag to false',
+    )
 }
 
-async function runProblem(host: Host): Promise<string | undefined> {
-  const flags = parseFlags(host.args)
-  const { kubeconfig = '', 'bootstrap-kubeconfig': bootstrap = '' } = flags
-  if (bootstrap !== '' && !host.disk.has(kubeconfig) && !host.disk.has(bootstrap))
-    return `failed to run Kubelet: unable to load bootstrap kubeconfig: stat ${bootstrap}: no such file or directory`
-  try {
-    await loadKubeconfig(host, kubeconfig)
-  } catch (error) {
-    return `failed to run Kubelet: invalid kubeconfig: ${error instanceof Error ? error.message : String(error)}`
+async function credentialsError(host: Host, flags: Flags): Promise<string | undefined> {
+  const [kubeconfig, bootstrap] = [flags.string('kubeconfig'), flags.string('bootstrap-kubeconfig')]
+  if (bootstrap === '') return undefined
+  if (host.disk.has(kubeconfig)) {
+    // The caller reports an invalid kubeconfig.
+    const config = await loadKubeconfig(host, kubeconfig).catch(() => undefined)
+    const certificate = readCertificate(config?.identity?.['x-client-cert'] ?? '')
+    if (!certificate || certificate.notAfterMs >= host.clock.unixMs()) return undefined
+    const err = `part of the existing bootstrap client certificate in ${kubeconfig} is expired: ${formatTime(certificate.notAfterMs)}`
+    klog(host, 'E', 'bootstrap.go:266', 'Unhandled Error', { err })
   }
-  if (host.processes.isActive('containerd')) return undefined
-  return `failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint "unix://${socket}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${socket}: connect: no such file or directory"`
+  if (host.disk.has(bootstrap)) return 'TLS bootstrapping of client certificates is not simulated'
+  return `unable to load bootstrap kubeconfig: stat ${bootstrap}: no such file or directory`
+}
+
+async function runtimeError(host: Host, endpoint: string): Promise<string | undefined> {
+  const address = criAddress(endpoint)
+  // At boot containerd starts in the same instant and may not listen yet.
+  if (address === criAddress(containerdEndpoint) && host.processes.isActive('containerd')) return undefined
+  return new CriClient(host, address).act({ type: 'Version' }).then(
+    () => undefined,
+    (error: Error) =>
+      `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": ${error.message}`,
+  )
 }

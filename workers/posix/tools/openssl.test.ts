@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { makeCertificate, readCertificate, readCertificateRequest } from '../../lib/x509/certificate.ts'
+import { readCertificate, readCertificateRequest } from '../../lib/x509/certificate.ts'
+import { makeCertificate } from '../../lib/x509/issue.ts'
 import { openssl } from './openssl.ts'
 
 const dave = readFileSync(new URL('../../lib/x509/testdata/dave.csr', import.meta.url), 'utf8')

@@ -3,8 +3,9 @@
 
 import { fromUtf8 } from '../../apimachinery/utf8.ts'
 import { apr1 } from '../../lib/apr1.ts'
-import { makeCertificate, readCertificate, readCertificateRequest } from '../../lib/x509/certificate.ts'
+import { readCertificate, readCertificateRequest } from '../../lib/x509/certificate.ts'
 import { toPem } from '../../lib/x509/der.ts'
+import { makeCertificate } from '../../lib/x509/issue.ts'
 import {
   type AlternativeName,
   drawn,
@@ -168,7 +169,7 @@ function selfSigned(io: ToolIo, pem: string, days: string): string {
     notBeforeMs: io.nowMs,
     notAfterMs: io.nowMs + Number(days) * 86_400_000,
     usages: [],
-    ownSignature: drawn(`signature of ${pem}`, 256),
+    isCa: true,
   })
 }
 

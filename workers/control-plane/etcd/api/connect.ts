@@ -1,33 +1,34 @@
-// The handshake of a connection: TLS where --listen-client-urls says https, and a client's certificate where it is asked for.
-import { certificateText, isSignedByOneOf } from '../../../lib/x509/read-certificate.ts'
-import type { EtcdCaller, EtcdError } from '../../../protocols/etcd.ts'
-import type { EtcdServer } from '../server.ts'
+// The server side of TLS handshakes with clients and peers.
+import { verifyError } from '../../../lib/x509/verify.ts'
+import type { EtcdCaller, EtcdError, EtcdResult } from '../../../protocols/etcd.ts'
+import type { EtcdConfig } from '../config.ts'
 
-/** What a client with these credentials is refused with, in the words that its own library puts to it; undefined: it may. */
-export function handshakeRefusal(server: EtcdServer, caller: EtcdCaller | undefined): EtcdError | undefined {
-  const { flags } = server.config
-  const isEncrypted = (flags['cert-file'] ?? '') !== ''
-  if (!isEncrypted)
-    return caller?.tls === true
-      ? refused('transport: authentication handshake failed: tls: first record does not look like a TLS handshake')
-      : undefined
-  if (caller?.tls !== true) return refused('error reading server preface: EOF')
-  if (flags['client-cert-auth'] !== 'true') return undefined
-  const certificate = caller.certificate ? certificateText(caller.certificate) : undefined
-  const [, minor = 6] = server.config.version.split('.').map(Number)
-  const [missing, bad] =
-    minor < 5 ? ['bad certificate', 'bad certificate'] : ['certificate required', 'unknown certificate authority']
-  if (!certificate) return refused(`error reading server preface: remote error: tls: ${missing}`)
-  const authorities = server.host.disk.readText(flags['trusted-ca-file'] ?? '') ?? ''
-  if (isSignedByOneOf(certificate, authorities)) return undefined
-  return refused(`error reading server preface: remote error: tls: ${bad}`)
+/** Errors are worded as the client's gRPC library reports them. */
+export function handshake(
+  config: EtcdConfig,
+  endpoint: 'client' | 'peer',
+  caller: EtcdCaller | undefined,
+  nowMs: number,
+): EtcdResult | EtcdError {
+  const tls = endpoint === 'client' ? config.clientTls : config.peerTls
+  const notTls = 'tls: first record does not look like a TLS handshake'
+  const reject = (error: string, message: string): EtcdResult | EtcdError => {
+    config.log('warn', 'embed/config_logging.go:188', `rejected connection on ${endpoint} endpoint`, { error })
+    return { type: 'error', code: 'Unavailable', message }
+  }
+  const alert = (text: string) =>
+    `error reading server preface: remote error: tls: ${config.version.startsWith('3.4.') ? 'bad certificate' : text}`
+  if (!tls && caller?.tls) return reject(notTls, `transport: authentication handshake failed: ${notTls}`)
+  if (tls && !caller?.tls) return reject(notTls, 'error reading server preface: EOF')
+  if (tls?.authorities !== undefined) {
+    if (!caller?.certificate) return reject("tls: client didn't provide a certificate", alert('certificate required'))
+    const error = verifyError(caller.certificate, tls.authorities, nowMs, 'client auth')
+    if (error) return reject(`tls: failed to verify certificate: ${error}`, alert(alertFor(error)))
+  }
+  return { type: 'connect', certificate: tls?.certificate ?? '' }
 }
 
-/** The certificate that it presents, in PEM. */
-export function serverCertificate({ host, config }: EtcdServer): string {
-  return host.disk.readText(config.flags['cert-file'] ?? '') ?? ''
-}
-
-function refused(message: string): EtcdError {
-  return { type: 'error', code: 'Unavailable', message }
+function alertFor(error: string): string {
+  if (error.includes('unknown authority')) return 'unknown certificate authority'
+  return error.includes('expired') ? 'expired certificate' : 'bad certificate'
 }

@@ -1,6 +1,6 @@
 // Who may ask what, once users have to log in: a request is refused before it is looked at. Like
 // server/etcdserver/apply/apply_auth.go and server/etcdserver/api/v3rpc/maintenance.go.
-import { certificateText, commonNameOf } from '../../../lib/x509/read-certificate.ts'
+import { readCertificate } from '../../../lib/x509/certificate.ts'
 import type { EtcdCaller, EtcdError, EtcdRequest, RequestOp } from '../../../protocols/etcd.ts'
 import type { StateMachine } from '../state-machine.ts'
 import { apiError } from './api-error.ts'
@@ -23,8 +23,8 @@ export function guardOf(
 /** Empty: nobody; undefined: somebody whose token is worth nothing. */
 function userOf(auth: AuthStore, caller: EtcdCaller | undefined, clientCertAuth: boolean): string | undefined {
   if (caller?.token !== undefined) return auth.userOfToken(caller.token)
-  const certificate = clientCertAuth && caller?.certificate ? certificateText(caller.certificate) : undefined
-  return certificate ? commonNameOf(certificate) : ''
+  const certificate = clientCertAuth && caller?.certificate ? readCertificate(caller.certificate) : undefined
+  return certificate?.subject.commonName ?? ''
 }
 
 function refusal(auth: AuthStore, machine: StateMachine, user: string, request: EtcdRequest): EtcdError | undefined {

@@ -17,8 +17,8 @@ const json = { 'content-type': 'application/json' }
 export function serveHttp(server: EtcdServer, exchange: ServerExchange<Http>): void {
   const { request } = exchange
   const respond = (response: HttpResponse) => exchange.respond(response)
-  const { version, flags } = server.config
-  if ((flags['cert-file'] ?? '') !== '')
+  const { version } = server.config
+  if (server.config.clientTls)
     return respond({ status: 400, headers: text, body: 'Client sent an HTTP request to an HTTPS server.\n' })
   const minor = Number(version.split('.')[1])
   const path = request.path.split('?', 1)[0] ?? ''
@@ -38,7 +38,7 @@ export function serveHttp(server: EtcdServer, exchange: ServerExchange<Http>): v
   if (path === '/metrics') return respond({ status: 200, headers: text, body: metricsOf(server) })
   if (path.startsWith('/v3/')) return handleGateway(server, request, minor, respond)
   const notFound = () => respond({ status: 404, headers: text, body: '404 page not found\n' })
-  const hasV2 = minor < 6 && server.config.flags['enable-v2'] === 'true'
+  const hasV2 = minor < 6 && server.config.flags.bool('enable-v2')
   if (!hasV2 || !path.startsWith('/v2/')) return notFound()
   if (path === '/v2/keys' || path.startsWith('/v2/keys/'))
     return handleKeys(server, stateOf(server), request, respond, (handler) => exchange.onClose(handler))

@@ -30,7 +30,7 @@ export class ServicesState implements LateState {
     this.auth = new AuthStore(snapshot?.auth)
     this.#alarms = [...(snapshot?.alarms ?? [])]
     if (snapshot?.v2) this.#v2 = new V2Store(snapshot.v2)
-    const clientCertAuth = server.config.flags['client-cert-auth'] === 'true'
+    const clientCertAuth = server.config.flags.bool('client-cert-auth')
     server.guard = guardOf(this.auth, () => server.machine, clientCertAuth)
   }
 

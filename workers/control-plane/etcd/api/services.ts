@@ -5,16 +5,11 @@ import type { EtcdServer } from '../server.ts'
 import type { LateState } from '../state-machine.ts'
 import { apiError } from './api-error.ts'
 import { handleCluster } from './cluster-service.ts'
-import { handshakeRefusal, serverCertificate } from './connect.ts'
 import { ServicesState } from './late-state.ts'
 import { handleMaintenance } from './maintenance-service.ts'
 
 export function handleService(server: EtcdServer, request: EtcdRequest, reply: Reply): void {
   switch (request.type) {
-    case 'connect': {
-      const refusal = handshakeRefusal(server, request.caller)
-      return reply(refusal ?? { type: 'connect', certificate: serverCertificate(server) })
-    }
     case 'status':
       return reply(statusOf(server))
     case 'member-list':
@@ -40,6 +35,7 @@ export function handleService(server: EtcdServer, request: EtcdRequest, reply: R
     case 'lease-keep-alive':
     case 'lease-time-to-live':
     case 'lease-leases':
+    case 'connect':
     case 'health':
     case 'watch':
       return reply({ type: 'error', code: 'Unimplemented', message: `unknown method ${request.type}` })

@@ -4,27 +4,30 @@ import { joined } from '../../../apimachinery/share.ts'
 import type { Pod, Toleration } from '../../../apis/core/types.ts'
 import type { AdmissionPlugin } from '../admission.ts'
 
-const tolerationOf = (key: string): Toleration => ({
+const tolerationOf = (key: string, tolerationSeconds: number): Toleration => ({
   key,
   operator: 'Exists',
   effect: 'NoExecute',
-  tolerationSeconds: 300,
+  tolerationSeconds,
 })
-const notReady = tolerationOf('node.kubernetes.io/not-ready')
-const unreachable = tolerationOf('node.kubernetes.io/unreachable')
-const both: readonly Toleration[] = [notReady, unreachable]
 
-export const defaultTolerationSeconds: AdmissionPlugin = {
-  name: 'DefaultTolerationSeconds',
-  admit: ({ kind, subresource }, object) => {
-    if (kind.group !== '' || kind.plural !== 'pods' || subresource !== '') return object
-    const pod = object as Pod
-    const tolerations = pod.spec?.tolerations
-    const missing = tolerations?.length ? both.filter(({ key }) => !tolerates(tolerations, key ?? '')) : both
-    if (missing.length === 0) return object
-    const all = tolerations?.length ? [...tolerations, ...missing] : both
-    return { ...pod, spec: joined(pod.spec ?? {}, { tolerations: all }) }
-  },
+export function defaultTolerationSeconds(notReadySeconds = 300, unreachableSeconds = 300): AdmissionPlugin {
+  const both = [
+    tolerationOf('node.kubernetes.io/not-ready', notReadySeconds),
+    tolerationOf('node.kubernetes.io/unreachable', unreachableSeconds),
+  ]
+  return {
+    name: 'DefaultTolerationSeconds',
+    admit: ({ kind, subresource }, object) => {
+      if (kind.group !== '' || kind.plural !== 'pods' || subresource !== '') return object
+      const pod = object as Pod
+      const tolerations = pod.spec?.tolerations
+      const missing = tolerations?.length ? both.filter(({ key }) => !tolerates(tolerations, key ?? '')) : both
+      if (missing.length === 0) return object
+      const all = tolerations?.length ? [...tolerations, ...missing] : both
+      return { ...pod, spec: joined(pod.spec ?? {}, { tolerations: all }) }
+    },
+  }
 }
 
 function tolerates(tolerations: readonly Toleration[], taint: string): boolean {

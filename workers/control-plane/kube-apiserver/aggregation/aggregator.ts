@@ -1,7 +1,9 @@
 // The parts of the API that other servers have: requests are passed on to the Services that APIServices name, as long as
 // those are available. Like kube-aggregator/pkg/apiserver.
+
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { APIService, APIServiceCondition } from '../../../apis/apiregistration/types.ts'
+import { klog } from '../../../component-base/klog.ts'
 import type { KubeApi } from '../../../protocols/kube-api.ts'
 import { type AggregatedApis, isAdded } from '../aggregated-apis.ts'
 import { ownWrite } from '../own-write.ts'
@@ -10,6 +12,7 @@ import type { RequestContext } from '../request-context.ts'
 import type { Server } from '../server.ts'
 import { StatusError } from '../status-error.ts'
 import { addressOf, availabilityOf, type Checked } from './availability.ts'
+import { frontProxyError } from './front-proxy.ts'
 import {
   type ApiResource,
   aggregatedVersion,
@@ -165,6 +168,11 @@ export class Aggregator implements AggregatedApis {
     const { exchange, request, user } = context
     const address = addressOf(this.#server, service)
     if (typeof address !== 'string') return unavailable(context, address.message)
+    const err = frontProxyError(this.#server)
+    if (err !== undefined) {
+      klog(this.#server.host, 'E', 'handler_proxy.go:143', 'Extension API server rejected the proxy client', { err })
+      return unavailable(context, err)
+    }
     const { accept, 'content-type': type, 'user-agent': agent } = request.headers
     const headers: Record<string, string> = { 'x-remote-user': user.name, 'x-remote-group': user.groups.join(',') }
     if (accept !== undefined) headers['accept'] = isDiscovery ? 'application/json' : accept

@@ -1,5 +1,6 @@
-// The authorizers in the order in which they are asked, as of --authorization-mode=Node,RBAC: who allows ends it.
+// The authorizers that --authorization-mode enables. A request passes if any of them allows it.
 // Like apiserver/pkg/authorization/union and authorizerfactory's privileged groups.
+import { failConfig } from '../../../component-base/run.ts'
 import type { Server } from '../server.ts'
 import type { Attributes } from './attributes.ts'
 import { NodeAuthorizer } from './node-authorizer.ts'
@@ -7,19 +8,32 @@ import { Rbac } from './rbac.ts'
 
 export class Authorizer {
   readonly rbac: Rbac
-  readonly #node: NodeAuthorizer
+  readonly #node: NodeAuthorizer | undefined
+  readonly #usesRbac: boolean
+  readonly allowsAll: boolean
 
   constructor(server: Server) {
     this.rbac = new Rbac(server)
-    this.#node = new NodeAuthorizer(server)
+    const modes = server.flags.all('authorization-mode')
+    for (const mode of modes) {
+      if (mode === 'ABAC' || mode === 'Webhook')
+        failConfig(`authorization-mode "${mode}" is not supported in this simulation`)
+      if (!['AlwaysAllow', 'AlwaysDeny', 'Node', 'RBAC'].includes(mode))
+        failConfig(`authorization-mode "${mode}" is not a valid mode`)
+    }
+    this.allowsAll = modes.length === 0 || modes.includes('AlwaysAllow')
+    this.#usesRbac = modes.includes('RBAC')
+    this.#node = modes.includes('Node') ? new NodeAuthorizer(server) : undefined
   }
 
   allows(attributes: Attributes): boolean {
-    return this.allowsUnasked(attributes) || this.rbac.allows(attributes)
+    return this.allowsUnasked(attributes) || (this.#usesRbac && this.rbac.allows(attributes))
   }
 
   /** Without a look at roles: the powerful, and nodes in what is theirs. */
   allowsUnasked(attributes: Attributes): boolean {
-    return attributes.user.groups.includes('system:masters') || this.#node.allows(attributes)
+    return (
+      this.allowsAll || attributes.user.groups.includes('system:masters') || this.#node?.allows(attributes) === true
+    )
   }
 }

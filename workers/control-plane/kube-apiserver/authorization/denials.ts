@@ -26,7 +26,16 @@ export function describe({
 export function reasonToRefuse(server: Server, attributes: Attributes): string {
   const { errors } = server.authorizer.rbac.rulesFor(attributes.user, attributes.namespace)
   const ofRoles = errors.length === 0 ? '' : `RBAC: ${aggregate(errors)}`
-  return [nodeReason(attributes), ofRoles].filter((reason) => reason !== '').join('\n')
+  const reasons: Readonly<Record<string, string>> = {
+    Node: nodeReason(attributes),
+    RBAC: ofRoles,
+    AlwaysDeny: 'Everything is forbidden.',
+  }
+  return server.flags
+    .all('authorization-mode')
+    .map((mode) => reasons[mode])
+    .filter(Boolean)
+    .join('\n')
 }
 
 /** What the Node authorizer has against it; '' when that is not about nodes, or needs no words. */

@@ -18,7 +18,6 @@ import { decodeBody } from '../decode-body.ts'
 import { updatedManagedFields } from '../managed-fields.ts'
 import type { RequestContext, User } from '../request-context.ts'
 import type { Server } from '../server.ts'
-import { issuer } from '../service-account-token.ts'
 import { refuse } from '../status-error.ts'
 import { writeOptionsOf } from '../write-options.ts'
 import type { Attributes } from './attributes.ts'
@@ -152,7 +151,7 @@ function rulesOf(server: Server, user: User, namespace: string) {
 }
 
 function reviewToken(server: Server, spec: TokenReview['spec']): Answer {
-  const audiences = spec.audiences?.length ? spec.audiences : [issuer]
+  const audiences = spec.audiences?.length ? spec.audiences : server.credentials.tokens.audiences
   const user = userOfToken(server, spec.token, audiences)
   if (!user) return { spec, status: { user: {}, error: 'invalid bearer token' } }
   return { spec, status: { authenticated: true, user: userInfo(user), audiences } }

@@ -13,12 +13,12 @@ import {
 } from '../../../apimachinery/status-error.ts'
 import type { Container, Node, Pod } from '../../../apis/core/types.ts'
 import { mustNotBeNegative } from '../../../apis/object-meta-validation.ts'
-import type { Kubelet } from '../../../protocols/kubelet.ts'
 import type { NetworkError } from '../../../simulation/network-error.ts'
 import type { Registry } from '../registry.ts'
 import type { RequestContext } from '../request-context.ts'
 import type { Server } from '../server.ts'
 import { refuse, StatusError } from '../status-error.ts'
+import { endpointOfNode, openKubeletStream } from './kubelet-client.ts'
 
 export function serveLog(server: Server, pods: Registry, context: RequestContext): void {
   if (context.info.verb !== 'get') refuse(methodNotAllowedStatus())
@@ -108,15 +108,15 @@ function proxy(
   describe: (address: string, error: NetworkError) => string,
 ): void {
   const { exchange, request } = context
-  const address = kubeletAddress(server, pod)
+  const endpoint = endpointOfNode(server, nodeOfPod(server, pod))
+  const address = `${endpoint.name}:${endpoint.port}`
   let responded = false
-  const stream = server.host.network.open<Kubelet>(
-    'kubelet',
-    address,
+  const stream = openKubeletStream(
+    server,
+    endpoint,
     {
       method: request.method,
       path,
-      headers: { 'user-agent': 'kube-apiserver' },
       ...(request.body === undefined ? {} : { body: request.body }),
     },
     {
@@ -140,6 +140,13 @@ function proxy(
 /** Like genericrest.GenericHttpResponseChecker. */
 function kubeletRefusal(code: number, text: string): Status {
   if (code === 400) return badRequestStatus(text)
+  if (code === 401)
+    return {
+      ...plainErrorStatus('the server has asked for the client to provide credentials'),
+      code,
+      reason: 'Unauthorized',
+    }
+  if (code === 403) return { ...plainErrorStatus(text), code, reason: 'Forbidden' }
   if (code === 500) return internalErrorStatus(text)
   const message = code === 404 ? `the server could not find the requested resource (${text})` : text
   return { ...plainErrorStatus(message), code, ...(code === 404 ? { reason: 'NotFound' } : {}) }
@@ -171,21 +178,11 @@ function containerOf(pod: Pod, { info }: RequestContext): string {
 }
 
 /** Where the node says that its kubelet listens. */
-function kubeletAddress(server: Server, pod: Pod): string {
+function nodeOfPod(server: Server, pod: Pod): Node {
   const name = pod.spec?.nodeName ?? ''
   const node = server.registry('', 'nodes')?.storage.peek(name) as Node | undefined
   if (!node) refuse(notFoundStatus({ group: '', plural: 'nodes' }, name))
-  return addressOfNode(node)
-}
-
-export function addressOfNode(node: Node): string {
-  const addresses = node.status?.addresses ?? []
-  const preferred = ['InternalIP', 'ExternalIP']
-  const address = preferred
-    .map((type) => addresses.find((one) => one.type === type)?.address)
-    .find((one) => one !== undefined)
-  if (address === undefined) refuse(plainErrorStatus(`no preferred addresses found; known addresses: []`))
-  return `${address}:${node.status?.daemonEndpoints?.kubeletEndpoint?.Port || 10250}`
+  return node
 }
 
 function passedOn({ info }: RequestContext, names: readonly string[]): string {

@@ -6,12 +6,11 @@ import { badRequestStatus, notFoundStatus, type plainErrorStatus } from '../../.
 import type { Node, Pod, Service } from '../../../apis/core/types.ts'
 import type { EndpointSlice } from '../../../apis/discovery/types.ts'
 import type { Http } from '../../../protocols/http.ts'
-import type { Kubelet } from '../../../protocols/kubelet.ts'
 import type { Registry } from '../registry.ts'
 import type { RequestContext } from '../request-context.ts'
 import type { Server } from '../server.ts'
 import { refuse, StatusError } from '../status-error.ts'
-import { addressOfNode } from './kubelet-proxy.ts'
+import { endpointOfNode, openKubeletStream } from './kubelet-client.ts'
 
 /** `https:web:http`: a scheme and a port are not needed. Like utilnet.SplitSchemeNamePort. */
 type Target = { readonly name: string; readonly port: string }
@@ -42,15 +41,14 @@ export function serveServiceProxy(server: Server, services: Registry, context: R
 
 export function serveNodeProxy(server: Server, nodes: Registry, context: RequestContext): void {
   const { name, port } = targetOf(context, 'node')
-  const kubelet = addressOfNode(found<Node>(nodes, context, name))
-  const [host, own] = kubelet.split(':')
-  if (port !== '' && port !== own) return pass(server, context, `${host}:${port}`)
+  const kubelet = endpointOfNode(server, found<Node>(nodes, context, name))
+  if (port !== '' && Number(port) !== kubelet.port) return pass(server, context, `${kubelet.ip}:${port}`)
   const { exchange, request } = context
   let responded = false
-  const stream = server.host.network.open<Kubelet>(
-    'kubelet',
+  const stream = openKubeletStream(
+    server,
     kubelet,
-    { method: request.method, path: pathOf(context), headers: { 'user-agent': 'kube-apiserver' } },
+    { method: request.method, path: pathOf(context) },
     {
       onResponse: ({ status, body, headers }) => {
         responded = true

@@ -56,7 +56,15 @@ export function serveToken(server: Server, accounts: Registry, context: RequestC
   const { name, uid = '' } = account.metadata
   const audiences = spec.audiences ?? []
   const id = server.host.random.uuid()
-  const token = makeToken({ namespace: info.namespace, name, uid }, audiences, nowMs, expiresAtMs, boundTo, id)
+  const token = makeToken(
+    server.credentials.tokens,
+    { namespace: info.namespace, name, uid },
+    audiences,
+    nowMs,
+    expiresAtMs,
+    boundTo,
+    id,
+  )
   const { manager } = writeOptionsOf(context, 'CreateOptions')
   const by = { manager, subresource: 'token', time: formatTime(nowMs) }
   const asked = { metadata: {}, spec: { ...spec, expirationSeconds: seconds } } as unknown as KubeObject
@@ -66,7 +74,7 @@ export function serveToken(server: Server, accounts: Registry, context: RequestC
     apiVersion: 'authentication.k8s.io/v1',
     metadata: { name, namespace: info.namespace, uid: id, creationTimestamp: formatTime(nowMs), managedFields },
     spec: {
-      audiences: audiences.length > 0 ? audiences : ['https://kubernetes.default.svc.cluster.local'],
+      audiences: audiences.length > 0 ? audiences : server.credentials.tokens.audiences,
       expirationSeconds: seconds,
       ...(spec.boundObjectRef ? { boundObjectRef: spec.boundObjectRef } : { boundObjectRef: null }),
     },

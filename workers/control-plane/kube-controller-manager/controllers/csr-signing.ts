@@ -1,16 +1,18 @@
 // Signs certificates that were approved, for the signers that Kubernetes itself has, as the cluster's authority.
 // Like pkg/controller/certificates/signer.
+
 import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
 import { formatTime } from '../../../apimachinery/time.ts'
 import type { CertificateSigningRequest } from '../../../apis/certificates/types.ts'
 import { certificateSigningRequests } from '../../../apis/resources.ts'
 import { WorkQueue } from '../../../client-go/work-queue.ts'
-import { type CertificateRequest, makeCertificate, readCertificateRequest } from '../../../lib/x509/certificate.ts'
+import { klog } from '../../../component-base/klog.ts'
+import { readCertificate, readCertificateRequest } from '../../../lib/x509/certificate.ts'
+import { inGoOrder, makeCertificate } from '../../../lib/x509/issue.ts'
+import type { CertificateRequest } from '../../../lib/x509/types.ts'
 import type { ControllerContext } from '../controller-context.ts'
 import { clientAuth, keyUsages, problemOfKubeletClient, problemOfKubeletServing } from './kubelet-requests.ts'
 
-/** As of --cluster-signing-duration. */
-const signingMs = 8760 * 3600 * 1000
 /** Clocks differ: a certificate is good from a little before it was made. */
 const backdateMs = 5 * 60 * 1000
 /** Nobody gets less, and what lasts less than a working day is not shortened by that little. */
@@ -20,7 +22,11 @@ const shortMs = 8 * 3600 * 1000
 const prefix = 'kubernetes.io/'
 
 export function startCsrSigningController(context: ControllerContext): void {
-  const { host } = context
+  const { host, flags } = context
+  const signingMs = flags.signingDurationMs
+  const signer = readCertificate(host.disk.readText(flags.signingCertFile) ?? '')
+  if (!signer)
+    return klog(host, 'I', 'certificates.go:55', 'Skipping CSR signer controller because no csr cert/key was specified')
   const client = context.client('certificate-controller')
   const queue = new WorkQueue(host, 'certificate')
   const informer = context.informers.informer<CertificateSigningRequest>(certificateSigningRequests)
@@ -49,7 +55,10 @@ export function startCsrSigningController(context: ControllerContext): void {
     const notAfterMs = (lastsMs < shortMs ? nowMs : notBeforeMs) + lastsMs
     const serial = Array.from({ length: 16 }, () => host.random.below(256))
     const usages = request.spec.usages ?? []
-    const pem = makeCertificate(asked, { serial, notBeforeMs, notAfterMs, usages })
+    const pem = makeCertificate(
+      { ...asked, subjectBytes: inGoOrder(asked.subjectBytes) },
+      { signer, serial, notBeforeMs, notAfterMs, usages },
+    )
     const certificate = encodeBase64(pem)
     await client.updateStatus(certificateSigningRequests, { ...request, status: { ...request.status, certificate } })
   }

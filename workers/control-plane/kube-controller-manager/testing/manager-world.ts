@@ -5,6 +5,7 @@ import type { Resource } from '../../../apimachinery/resource.ts'
 import type { Event } from '../../../apis/core/types.ts'
 import { events, namespaces } from '../../../apis/resources.ts'
 import { type DeleteRequest, isApiError, RestClient } from '../../../client-go/rest-client.ts'
+import { rootCertificate } from '../../../cluster/root-certificate.ts'
 import { installService } from '../../../os/systemd/install-service.ts'
 import type { Host } from '../../../simulation/host.ts'
 import type { Machine } from '../../../simulation/machine.ts'
@@ -51,7 +52,7 @@ export class ManagerWorld {
     const programs = { etcd, 'kube-apiserver': kubeApiserver, 'kube-controller-manager': kubeControllerManager }
     this.machine = this.simulation.addMachine(spec, new Map(Object.entries(programs)))
     this.machine.disk.write('/etc/kubernetes/controller-manager.conf', JSON.stringify(kubeconfig))
-    this.machine.disk.write('/etc/kubernetes/pki/ca.crt', 'the certificate')
+    this.machine.disk.write('/etc/kubernetes/pki/ca.crt', rootCertificate)
     for (const name of Object.keys(programs)) {
       const args = name === 'kube-controller-manager' ? [...flags, ...(options.flags ?? [])] : []
       installService(this.machine, { name, executable: name, args, restartMs: 1000 })

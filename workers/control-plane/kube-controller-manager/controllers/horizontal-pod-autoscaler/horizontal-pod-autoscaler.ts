@@ -29,9 +29,6 @@ import { MetricsReader, type Proposal } from './metrics-reader.ts'
 import { type Allowed, ScalingHistory } from './scaling-rules.ts'
 import { SelectingAutoscalers } from './selecting-autoscalers.ts'
 
-/** How often every autoscaler is looked at; the first time is that long after it came, too. */
-const syncMs = 15_000
-
 /** What is mostly scaled need not be looked up. */
 const wellKnown: Readonly<Record<string, Resource>> = {
   'apps/Deployment': deployments,
@@ -58,12 +55,14 @@ class AutoscalerController {
   readonly #metrics: MetricsReader
   readonly #selecting: SelectingAutoscalers
   readonly #autoscalers: Informer<HorizontalPodAutoscaler>
+  readonly #flags: ControllerContext['flags']
   readonly #written = new WrittenVersions()
   readonly #histories = new Map<string, ScalingHistory>()
 
   constructor(context: ControllerContext) {
     const { host, informers } = context
     this.#host = host
+    this.#flags = context.flags
     this.#client = context.client('horizontal-pod-autoscaler')
     this.#recorder = context.recorder('horizontal-pod-autoscaler', this.#client)
     this.#metrics = new MetricsReader(host, this.#client, informers)
@@ -71,7 +70,7 @@ class AutoscalerController {
     this.queue = new WorkQueue(host, 'horizontal-pod-autoscaler')
     this.#autoscalers = informers.informer<HorizontalPodAutoscaler>(horizontalPodAutoscalers)
     this.#autoscalers.addHandler({
-      onAdd: (autoscaler) => this.queue.addAfter(keyOf(autoscaler), syncMs),
+      onAdd: (autoscaler) => this.queue.addAfter(keyOf(autoscaler), this.#flags.autoscalerSyncMs),
       onDelete: (autoscaler) => {
         this.#written.forget(autoscaler)
         this.#selecting.forget(autoscaler)
@@ -87,7 +86,7 @@ class AutoscalerController {
       await this.#sync(autoscaler)
     } finally {
       // Counted from the end: a change of scale is then as old as the shortest period of a policy.
-      this.queue.addAfter(key, syncMs)
+      this.queue.addAfter(key, this.#flags.autoscalerSyncMs)
     }
   }
 
@@ -157,7 +156,7 @@ class AutoscalerController {
 
   #historyOf(autoscaler: HorizontalPodAutoscaler): ScalingHistory {
     const key = keyOf(autoscaler)
-    const known = this.#histories.get(key) ?? new ScalingHistory()
+    const known = this.#histories.get(key) ?? new ScalingHistory(this.#flags.downscaleStabilizationMs / 1000)
     this.#histories.set(key, known)
     return known
   }

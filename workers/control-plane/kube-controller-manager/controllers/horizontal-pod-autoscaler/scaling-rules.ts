@@ -25,7 +25,6 @@ const usualUp: HPAScalingRules = {
   ],
 }
 const usualDown: HPAScalingRules = {
-  stabilizationWindowSeconds: downWindowSeconds,
   selectPolicy: 'Max',
   policies: [{ type: 'Percent', value: 100, periodSeconds: 15 }],
 }
@@ -64,6 +63,11 @@ export class ScalingHistory {
   #recommendations: readonly Recommendation[] = []
   #ups: readonly ScaleEvent[] = []
   #downs: readonly ScaleEvent[] = []
+  readonly #downWindowSeconds: number
+
+  constructor(defaultWindowSeconds = downWindowSeconds) {
+    this.#downWindowSeconds = defaultWindowSeconds
+  }
 
   /** The size that an autoscaler finds counts as recommended. */
   begin(replicas: number, nowMs: number): void {
@@ -91,7 +95,7 @@ export class ScalingHistory {
 
   /** Without `behavior`: down late, up at most to double or four. */
   #byHabit(recommended: number, { current, min, max }: Bounds, nowMs: number): Allowed {
-    const sinceMs = nowMs - downWindowSeconds * 1000
+    const sinceMs = nowMs - this.#downWindowSeconds * 1000
     const lately = this.#recommendations.filter(({ atMs }) => atMs >= sinceMs)
     const stable = Math.max(recommended, ...lately.map(({ replicas }) => replicas))
     this.#recommendations = [...lately, { atMs: nowMs, replicas: recommended }]
@@ -111,7 +115,7 @@ export class ScalingHistory {
   ): Allowed {
     const { current } = bounds
     const upMs = (scaleUp.stabilizationWindowSeconds ?? 0) * 1000
-    const downMs = (scaleDown.stabilizationWindowSeconds ?? downWindowSeconds) * 1000
+    const downMs = (scaleDown.stabilizationWindowSeconds ?? this.#downWindowSeconds) * 1000
     const since = (ms: number) => this.#recommendations.filter(({ atMs }) => atMs > nowMs - ms)
     const lowest = Math.min(recommended, ...since(upMs).map(({ replicas }) => replicas))
     const highest = Math.max(recommended, ...since(downMs).map(({ replicas }) => replicas))

@@ -1,0 +1,78 @@
+// Applies the admission flags when they differ from kubeadm's. Like pkg/kubeapiserver/options/admission.go.
+import { forbidden } from '../../../apimachinery/field-error.ts'
+import { invalidStatus } from '../../../apimachinery/status-error.ts'
+import type { Container, Pod, PodSpec } from '../../../apis/core/types.ts'
+import { failConfig } from '../../../component-base/run.ts'
+import type { Flags } from '../../../lib/flags/pflag.ts'
+import { defaultTolerationSeconds } from '../admission/default-toleration-seconds.ts'
+import type { AdmissionPlugin } from '../admission.ts'
+import { admissionPlugins } from '../admission-plugins.ts'
+import { refuse } from '../status-error.ts'
+import { defaultPlugins } from './flag-catalog.ts'
+
+const optional = ['AlwaysAdmit', 'AlwaysPullImages', 'NodeRestriction']
+const unsupported = `AlwaysDeny DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration ImagePolicyWebhook
+  LimitPodHardAntiAffinityTopology NamespaceAutoProvision NamespaceExists OwnerReferencesPermissionEnforcement
+  PodNodeSelector PodTolerationRestriction`.split(/\s+/)
+
+/** `onUnsupported` receives the message for each setting that is not simulated. */
+export function configuredPlugins(flags: Flags, onUnsupported: (message: string) => void): readonly AdmissionPlugin[] {
+  const [enabled, disabled] = [
+    pluginNames(flags, 'enable-admission-plugins'),
+    pluginNames(flags, 'disable-admission-plugins'),
+  ]
+  const both = enabled.filter((name) => disabled.includes(name))
+  if (both.length > 0)
+    failConfig(`[${both.join(' ')}] in enable-admission-plugins and disable-admission-plugins overlapped`)
+  for (const name of enabled)
+    if (unsupported.includes(name)) onUnsupported(`admission plugin "${name}" is not supported in this simulation`)
+  for (const name of disabled)
+    if (name.startsWith('Certificate'))
+      onUnsupported(`disabling admission plugin "${name}" is not supported in this simulation`)
+  const tolerations = defaultTolerationSeconds(
+    flags.int('default-not-ready-toleration-seconds'),
+    flags.int('default-unreachable-toleration-seconds'),
+  )
+  return [alwaysPullImages, ...(flags.bool('allow-privileged') ? [] : [denyPrivileged]), ...admissionPlugins]
+    .filter(({ name }) => (optional.includes(name) ? enabled.includes(name) : !disabled.includes(name)))
+    .map((plugin) => (plugin.name === tolerations.name ? tolerations : plugin))
+}
+
+function pluginNames(flags: Flags, flag: string): readonly string[] {
+  const unknown = flags.all(flag).find((name) => ![...defaultPlugins, ...optional, ...unsupported].includes(name))
+  return unknown === undefined ? flags.all(flag) : failConfig(`${flag} plugin "${unknown}" is unknown`)
+}
+
+const alwaysPullImages: AdmissionPlugin = {
+  name: 'AlwaysPullImages',
+  admit: ({ kind, operation, subresource }, object) => {
+    if (kind.group !== '' || kind.plural !== 'pods' || operation !== 'CREATE' || subresource !== '') return object
+    const spec: Partial<PodSpec> = (object as Partial<Pod>).spec ?? {}
+    const pulled = (containers: readonly Container[] = []) =>
+      containers.map((one) => ({ ...one, imagePullPolicy: 'Always' }))
+    return {
+      ...object,
+      spec: {
+        ...spec,
+        containers: pulled(spec.containers),
+        ...(spec.initContainers && { initContainers: pulled(spec.initContainers) }),
+      },
+    }
+  },
+}
+
+/** Unlike Kubernetes, which checks --allow-privileged in validation: templates pass, and their pods are rejected. */
+const denyPrivileged: AdmissionPlugin = {
+  name: 'DenyPrivileged',
+  validate: ({ kind, operation, subresource, name, object }) => {
+    if (kind.group !== '' || kind.plural !== 'pods' || operation !== 'CREATE' || subresource !== '') return
+    const errors = (['containers', 'initContainers'] as const).flatMap((list) =>
+      ((object as Pod).spec[list] ?? []).flatMap(({ securityContext }, i) =>
+        securityContext?.privileged
+          ? [forbidden(`spec.${list}[${i}].securityContext.privileged`, 'disallowed by cluster policy')]
+          : [],
+      ),
+    )
+    if (errors.length > 0) refuse(invalidStatus(kind, name, errors))
+  },
+}

@@ -1,0 +1,48 @@
+import { klog } from '../../component-base/klog.ts'
+import { failConfig } from '../../component-base/run.ts'
+import type { Host } from '../../simulation/host.ts'
+import type { NamedController } from './controller-context.ts'
+
+/** Upstream names that differ from ours by more than hyphens and the `-controller` suffix. */
+const aliases = new Map([
+  ['certificatesigningrequestapproving', 'csrapproving'],
+  ['certificatesigningrequestcleaner', 'csrcleaner'],
+  ['certificatesigningrequestsigning', 'csrsigning'],
+  ['endpoints', 'endpoint'],
+  ['horizontalpodautoscaling', 'horizontalpodautoscaler'],
+  ['persistentvolumeclaimprotection', 'pvcprotection'],
+  ['persistentvolumeprotection', 'pvprotection'],
+  ['podgarbagecollector', 'podgc'],
+  ['rootcacertificatepublisher', 'rootcacertpublisher'],
+])
+
+const notSimulated = `attachdetach bootstrapsigner cloudnodelifecycle legacyserviceaccounttokencleaner noderoute
+  persistentvolumeattachdetach route selinuxwarning service servicecidr servicelb tokencleaner ttl`.split(/\s+/)
+
+/** Applies --controllers: `*` for all, `name` to enable one, `-name` to disable one. */
+export function selectControllers(
+  host: Host,
+  all: readonly NamedController[],
+  selectors: readonly string[],
+): readonly NamedController[] {
+  for (const selector of selectors) {
+    if (selector === '*' || all.some(({ name }) => keyOf(name) === keyOf(selector))) continue
+    const name = selector.replace(/^-/, '')
+    if (!notSimulated.includes(keyOf(name))) failConfig(`"${name}" is not in the list of known controllers`)
+    klog(host, 'W', 'controllermanager.go:733', `Controller "${name}" is not simulated`)
+  }
+  return all.filter(({ name }) => {
+    const selector = selectors.find((one) => keyOf(one) === keyOf(name))
+    const isEnabled = selector === undefined ? selectors.includes('*') : !selector.startsWith('-')
+    if (!isEnabled)
+      klog(host, 'I', 'controllermanager.go:744', 'Warning: controller is disabled', {
+        controller: `${name}-controller`,
+      })
+    return isEnabled
+  })
+}
+
+function keyOf(name: string): string {
+  const key = name.replace(/-controller$|-/g, '')
+  return aliases.get(key) ?? key
+}

@@ -1,0 +1,41 @@
+// The kubelet's files, as the `kubelet-start` and `kubelet-finalize` phases leave them.
+import { serviceAddress } from './certs.ts'
+import { manifestDirectory, type PhaseContext } from './context.ts'
+import { issueClient, kubeconfigSubject, kubeconfigText } from './kubeconfig.ts'
+
+/** Unlike kubeadm: `syncFrequency` is 10s, not a minute (docs/decisions/0020). */
+export function writeKubeletConfig({ config, files }: PhaseContext): void {
+  files.set(
+    '/var/lib/kubelet/config.yaml',
+    `apiVersion: kubelet.config.k8s.io/v1beta1
+kind: KubeletConfiguration
+authentication:
+  anonymous:
+    enabled: false
+  webhook:
+    enabled: true
+  x509:
+    clientCAFile: ${config.certificatesDir}/ca.crt
+authorization:
+  mode: Webhook
+cgroupDriver: systemd
+clusterDNS:
+- ${serviceAddress(config, 10)}
+clusterDomain: ${config.dnsDomain}
+containerRuntimeEndpoint: unix:///run/containerd/containerd.sock
+staticPodPath: ${manifestDirectory}
+syncFrequency: 10s
+`,
+  )
+}
+
+/** The result of TLS bootstrapping: a client certificate and a kubeconfig that refers to it. */
+export function writeKubeletCredentials(context: PhaseContext, server: string): void {
+  const { config, files } = context
+  const path = '/var/lib/kubelet/pki/kubelet-client-current.pem'
+  const subject = kubeconfigSubject('kubelet', config)
+  const { certificate, key } = issueClient(context, subject)
+  files.set(path, certificate + key)
+  const credentials = [`client-certificate: ${path}`, `client-key: ${path}`]
+  files.set(`${config.kubeconfigDir}/kubelet.conf`, kubeconfigText(context, server, subject.commonName, credentials))
+}

@@ -1,0 +1,10 @@
+// The upstream flags of kube-proxy that are not implemented.
+import type { FlagCatalog } from '../../component-base/flag-catalog.ts'
+
+export const catalog: FlagCatalog = {
+  harmless: `conntrack-max-per-core conntrack-min oom-score-adj profiling:bool v vmodule`,
+  unsupported: `bind-address cleanup:bool cluster-cidr config-sync-period detect-local-mode feature-gates
+    healthz-bind-address init-only:bool iptables-min-sync-period iptables-sync-period ipvs-scheduler
+    ipvs-strict-arp kube-api-burst kube-api-qps logging-format=text masquerade-all:bool metrics-bind-address
+    nodeport-addresses write-config-to`,
+}

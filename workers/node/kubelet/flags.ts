@@ -1,0 +1,69 @@
+// The kubelet's flags. Most override a field of the KubeletConfiguration.
+import { parseComponentFlags } from '../../component-base/flags.ts'
+import { failConfig, UsageError } from '../../component-base/run.ts'
+import { flagTable } from '../../lib/flags/flag-table.ts'
+import type { Flags } from '../../lib/flags/pflag.ts'
+import type { Host } from '../../simulation/host.ts'
+
+const overrides = flagTable(`allowed-unsafe-sysctls:list cluster-dns:list cluster-domain container-runtime-endpoint
+  eviction-hard eviction-max-pod-grace-period:int eviction-pressure-transition-period:duration eviction-soft
+  eviction-soft-grace-period:map fail-swap-on:bool=true kube-reserved:map max-pods:int=110
+  node-status-update-frequency:duration=10s pod-manifest-path rotate-server-certificates:bool
+  serialize-image-pulls:bool=true sync-frequency:duration=1m system-reserved:map tls-cert-file tls-private-key-file`)
+
+const implemented = {
+  ...overrides,
+  ...flagTable(`anonymous-auth:bool=true bootstrap-kubeconfig cert-dir=/var/lib/kubelet/pki client-ca-file cloud-provider
+    config=/var/lib/kubelet/config.yaml hostname-override kubeconfig=/etc/kubernetes/kubelet.conf node-ip node-labels:list
+    register-with-taints:list`),
+}
+
+/** The other fields are named like their flags, in camel case. */
+const fieldNames: Readonly<Record<string, string>> = {
+  'cluster-dns': 'clusterDNS',
+  'pod-manifest-path': 'staticPodPath',
+  'rotate-server-certificates': 'serverTLSBootstrap',
+}
+
+export async function readFlags(host: Host): Promise<Flags> {
+  const isLegacy = (flags: Flags) =>
+    host.disk.readText(flags.string('kubeconfig'))?.includes('certificate-authority') === false
+  try {
+    return await parseComponentFlags(host, {
+      name: 'kubelet',
+      implemented,
+      catalog: () => import('./flag-catalog.ts'),
+      isLegacy,
+    })
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error
+    const word = /any arguments, got \["([^"]*)/.exec(error.message)?.[1]
+    return failConfig(word ? `unknown command ${word}` : `failed to parse kubelet flag: ${error.message}`)
+  }
+}
+
+/** The configuration fields that the given flags set. */
+export function overriddenFields(flags: Flags): Record<string, unknown> {
+  const fields: Record<string, unknown> = {}
+  for (const [name] of flags.given())
+    if (overrides[name])
+      fields[fieldNames[name] ?? name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase())] = fieldValue(
+        flags,
+        name,
+      )
+  return fields
+}
+
+function fieldValue(flags: Flags, name: string): unknown {
+  const type = overrides[name]?.type
+  if (type === 'map' || name === 'eviction-hard' || name === 'eviction-soft')
+    return Object.fromEntries(
+      flags
+        .string(name)
+        .split(',')
+        .filter(Boolean)
+        .map((pair) => pair.split(/[=<]/)),
+    )
+  if (type === 'list') return flags.all(name)
+  return type === 'int' || type === 'bool' ? flags[type](name) : flags.string(name)
+}
