@@ -3,6 +3,7 @@ import { daemonSets } from '../apis/resources.ts'
 import { type ClusterView, releaseOfPod } from './cluster-view.ts'
 
 export async function upgradeAddons(view: ClusterView, release: string): Promise<void> {
+  if (view.skips('perform action UPDATE on resource "daemonsets" in API group "apps/v1"')) return
   const behind = (await view.podsOf('kube-apiserver')).filter((pod) => releaseOfPod(pod) !== release)
   if (behind.length > 0) {
     const names = behind.map(({ spec }) => spec.nodeName).join(' ')

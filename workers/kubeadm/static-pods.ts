@@ -1,15 +1,19 @@
 // One machine's control plane gets another release: its manifests are written anew, one after the other, and the kubelet
 // restarts what they name. Like kubeadm's phases/upgrade/staticpods.go.
+import { containerdEndpoint, criAddress } from '../lib/cri-endpoint.ts'
 import type { Cri } from '../protocols/cri.ts'
+import { renew } from './certificates.ts'
 import { type ClusterView, manifestFolder } from './cluster-view.ts'
+import { hostContext } from './host-context.ts'
 import { KubeadmError } from './kubeadm-error.ts'
 
 const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
-const runtimeSocket = 'unix:/run/containerd/containerd.sock'
+const runtimeSocket = criAddress(containerdEndpoint)
 const hashAnnotation = 'kubernetes.io/config.hash'
 
 /** Images first: a machine should be without its API server for a moment only. */
 export async function pullImages(view: ClusterView, release: string): Promise<void> {
+  if (view.skips("pull the required images (like 'kubeadm config images pull')")) return
   const tell = (text: string) => view.say(`[upgrade/preflight] ${text}`)
   tell('Pulling images required for setting up a Kubernetes cluster')
   tell('This might take a minute or two, depending on the speed of your internet connection')
@@ -26,11 +30,14 @@ export async function upgradeStaticPods(view: ClusterView, release: string): Pro
   const time = new Date(view.host.clock.unixMs()).toISOString().slice(0, 19).replaceAll(/[T:]/g, '-')
   const backup = `/etc/kubernetes/tmp/kubeadm-backup-manifests-${time}`
   view.say(`[upgrade/staticpods] Writing new Static Pod manifests to "${folder}"`)
-  if (view.host.disk.has(`${manifestFolder}/etcd.yaml`)) {
+  if (view.flags.bool('etcd-upgrade') && view.host.disk.has(`${manifestFolder}/etcd.yaml`)) {
     view.say('[upgrade/staticpods] Preparing for "etcd" upgrade')
     view.say('[upgrade/staticpods] Current and new manifests of etcd are equal, skipping upgrade')
   }
+  if (view.flags.bool('certificate-renewal') && !view.skips('renew the certificates of the control plane'))
+    renew({ ...hostContext({ host: view.host, flags: view.flags, args: [] }), print: () => {} }, 'all')
   for (const component of components) await upgradeComponent(view, component, release, backup)
+  if (view.flags.bool('dry-run')) return
   view.say('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!')
 }
 
@@ -45,6 +52,7 @@ async function upgradeComponent(view: ClusterView, component: string, release: s
     view.say(`[upgrade/staticpods] Current and new manifests of ${component} are equal, skipping upgrade`)
     return
   }
+  if (view.skips(`write file "${path}" with content:\n${after}`)) return
   const saved = `${backup}/${component}.yaml`
   view.say(`[upgrade/staticpods] Moving new manifest to "${path}" and backing up old manifest to "${saved}"`)
   const hashBefore = await hashOf(view, component)

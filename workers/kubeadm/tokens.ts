@@ -1,46 +1,66 @@
 // kubeadm token: tokens with which machines may join, as Secrets that the API server knows callers by. Like
 // cmd/kubeadm/app/cmd/token.go.
+
 import { decodeBase64, encodeBase64 } from '../apimachinery/base64.ts'
+import { releaseOf } from '../apimachinery/release.ts'
 import { alignRows } from '../apimachinery/tab-writer.ts'
 import type { Secret } from '../apis/core/types.ts'
 import { secrets } from '../apis/resources.ts'
 import { loadKubeconfig } from '../client-go/kubeconfig.ts'
 import { RestClient } from '../client-go/rest-client.ts'
+import { readFile } from '../component-base/files.ts'
+import { withErrorPrefix } from '../component-base/run.ts'
 import { sha256 } from '../lib/hash.ts'
 import { fromPem, partsOf, readAll } from '../lib/x509/der.ts'
 import type { Host } from '../simulation/host.ts'
-import { KubeadmError } from './kubeadm-error.ts'
+import type { Commands, Invocation } from './command.ts'
+import { fail, KubeadmError } from './kubeadm-error.ts'
 
 const namespace = 'kube-system'
 const type = 'bootstrap.kubernetes.io/token'
 const groups = 'system:bootstrappers:kubeadm:default-node-token'
-const dayMs = 86_400_000
 const pattern = /^([a-z0-9]{6})\.([a-z0-9]{16})$/
-const adminConfig = '/etc/kubernetes/admin.conf'
+const common = 'dry-run:bool kubeconfig=/etc/kubernetes/admin.conf'
 
-export async function runToken(host: Host, release: string): Promise<void> {
-  const [, subcommand = '', given] = host.args.filter((arg) => !arg.startsWith('-'))
-  if (subcommand === 'generate') return host.stdio.stdout(`${drawToken(host)}\n`)
-  if (!['create', 'list', 'delete'].includes(subcommand))
-    throw new KubeadmError(
-      subcommand === ''
-        ? 'missing subcommand; "token" is not meant to be run on its own'
-        : `unknown command "${subcommand}" for "kubeadm token"`,
-    )
-  if (!host.disk.has(adminConfig))
-    throw new KubeadmError(`failed to load admin kubeconfig: open ${adminConfig}: no such file or directory`)
-  const config = await loadKubeconfig(host, adminConfig)
-  const userAgent = `kubeadm/${release} (linux/amd64) kubernetes`
-  const client = new RestClient(host, { ...config, userAgent, qps: 0, timeoutMs: 10_000 })
-  if (subcommand === 'list') return list(host, client)
-  if (subcommand === 'create') return create(host, client, given ?? drawToken(host), config.server)
-  const id = (given ?? '').split('.')[0] ?? ''
-  if (!/^[a-z0-9]{6}$/.test(id))
-    throw new KubeadmError(
-      `given token "${given ?? ''}" didn't match pattern "^([a-z0-9]{6})$" or "^([a-z0-9]{6})\\\\.([a-z0-9]{16})$"`,
-    )
-  await client.delete(secrets, namespace, `bootstrap-token-${id}`)
-  host.stdio.stdout(`bootstrap token "${id}" deleted\n`)
+export const tokenCommands: Commands = {
+  'token create': {
+    flags: `${common} description groups:list=${groups} print-join-command:bool ttl:duration=24h usages:list=signing,authentication`,
+    unsupported: 'certificate-key config',
+    maxArgs: 1,
+    run: create,
+  },
+  'token delete': { flags: common, maxArgs: Number.POSITIVE_INFINITY, run: remove },
+  'token generate': { run: ({ host }) => host.stdio.stdout(`${drawToken(host)}\n`) },
+  'token list': {
+    flags: common,
+    unsupported: 'o|output=text',
+    run: async (call) => list(call.host, (await connect(call)).client),
+  },
+}
+
+async function connect({ host, flags }: Invocation): Promise<{ readonly client: RestClient; readonly server: string }> {
+  const path = flags.string('kubeconfig')
+  withErrorPrefix('failed to load admin kubeconfig', () => readFile(host, path))
+  const config = await loadKubeconfig(host, path)
+  const userAgent = `kubeadm/${releaseOf(host.disk, 'kubeadm')} (linux/amd64) kubernetes`
+  return { client: new RestClient(host, { ...config, userAgent, qps: 0, timeoutMs: 10_000 }), server: config.server }
+}
+
+function dryRunLine(action: string): string {
+  return `[dryrun] Would perform action ${action} on resource "secrets" in API group "core/v1"\n`
+}
+
+async function remove(call: Invocation): Promise<void> {
+  const { host, flags, args } = call
+  if (args.length === 0) fail('missing argument; \'token delete\' is missing token of form "^([a-z0-9]{6})$"')
+  const { client } = await connect(call)
+  for (const given of args) {
+    const id =
+      /^([a-z0-9]{6})(\.[a-z0-9]{16})?$/.exec(given)?.[1] ??
+      fail(`given token "${given}" didn't match pattern "^([a-z0-9]{6})$" or "^([a-z0-9]{6})\\\\.([a-z0-9]{16})$"`)
+    if (!flags.bool('dry-run')) await client.delete(secrets, namespace, `bootstrap-token-${id}`)
+    host.stdio.stdout(flags.bool('dry-run') ? dryRunLine('DELETE') : `bootstrap token "${id}" deleted\n`)
+  }
 }
 
 function drawToken({ random, choices }: Host): string {
@@ -49,29 +69,37 @@ function drawToken({ random, choices }: Host): string {
   return choices.choose('token', 'bootstrap', `${draw(6)}.${draw(16)}`)
 }
 
-async function create(host: Host, client: RestClient, token: string, server: string): Promise<void> {
+async function create(call: Invocation): Promise<void> {
+  const { host, flags, args } = call
+  const { client, server } = await connect(call)
+  const token = args[0] ?? drawToken(host)
   const [, id, secret] = pattern.exec(token) ?? []
   if (id === undefined || secret === undefined)
     throw new KubeadmError(
       `the bootstrap token "${token}" was not of the form "\\\\A([a-z0-9]{6})\\\\.([a-z0-9]{16})\\\\z"`,
     )
-  const ttl = /--ttl[= ](\d+)([hms]?)/.exec(host.args.join(' '))
-  const unitMs = { h: 3_600_000, m: 60_000, s: 1000, '': 1 }[ttl?.[2] ?? 'h'] ?? 1
-  const ttlMs = ttl ? Number(ttl[1]) * unitMs : dayMs
+  for (const usage of flags.all('usages'))
+    if (usage !== 'signing' && usage !== 'authentication')
+      fail(`invalid bootstrap token usage string: ${usage}, valid usage options: signing,authentication`)
+  for (const group of flags.all('groups'))
+    if (!group.startsWith('system:bootstrappers:'))
+      fail(`bootstrap group "${group}" is invalid (must start with system:bootstrappers:)`)
+  const ttlMs = flags.duration('ttl')
   const expiration = `${new Date(host.clock.unixMs() + ttlMs).toISOString().slice(0, 19)}Z`
   const fields = {
-    'auth-extra-groups': groups,
+    'auth-extra-groups': flags.all('groups').join(),
+    ...(flags.has('description') && { description: flags.string('description') }),
     ...(ttlMs === 0 ? {} : { expiration }),
     'token-id': id,
     'token-secret': secret,
-    'usage-bootstrap-authentication': 'true',
-    'usage-bootstrap-signing': 'true',
+    ...Object.fromEntries(flags.all('usages').map((usage) => [`usage-bootstrap-${usage}`, 'true'])),
   }
   const data = Object.fromEntries(Object.entries(fields).map(([key, value]) => [key, encodeBase64(value)]))
   const metadata = { name: `bootstrap-token-${id}`, namespace }
-  await client.create<Secret>(secrets, namespace, { apiVersion: 'v1', kind: 'Secret', metadata, type, data })
+  if (flags.bool('dry-run')) host.stdio.stdout(dryRunLine('CREATE'))
+  else await client.create<Secret>(secrets, namespace, { apiVersion: 'v1', kind: 'Secret', metadata, type, data })
   host.stdio.stdout(
-    host.args.includes('--print-join-command')
+    flags.bool('print-join-command')
       ? `kubeadm join ${server} --token ${token} --discovery-token-ca-cert-hash sha256:${authorityHash(host)} \n`
       : `${token}\n`,
   )

@@ -5,9 +5,8 @@ import type { ClusterView } from './cluster-view.ts'
 import { KubeadmError } from './kubeadm-error.ts'
 import { pullImages, upgradeStaticPods } from './static-pods.ts'
 
-export type ApplyOptions = { readonly yes: boolean; readonly force: boolean }
-
-export async function applyUpgrade(view: ClusterView, asked: string, { yes, force }: ApplyOptions): Promise<void> {
+export async function applyUpgrade(view: ClusterView, asked: string): Promise<void> {
+  const [force, isDryRun] = [view.flags.bool('force'), view.flags.bool('dry-run')]
   if (asked === '') throw new KubeadmError('missing one or more required arguments. Required arguments: [version]')
   if (!view.isControlPlane) throw new KubeadmError('this machine is no control plane: use "kubeadm upgrade node"')
   const release = asked.startsWith('v') ? asked : `v${asked}`
@@ -19,7 +18,7 @@ export async function applyUpgrade(view: ClusterView, asked: string, { yes, forc
   view.say(`[upgrade/versions] Cluster version: ${before}`)
   view.say(`[upgrade/versions] kubeadm version: ${view.release}`)
   checkSkew(view, release, before, force)
-  if (!yes && !force && !(await isSure(view)))
+  if (!view.flags.bool('yes') && !isDryRun && !force && !(await isSure(view)))
     throw new KubeadmError("won't proceed; the user didn't answer (Y|y) in order to continue")
   await pullImages(view, release)
   view.say(
@@ -31,16 +30,21 @@ export async function applyUpgrade(view: ClusterView, asked: string, { yes, forc
     '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace',
   )
   await upgradeAddons(view, release)
+  if (isDryRun) return view.say('[upgrade/successful] Finished dryrunning successfully!')
   view.say(`\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to "${release}".`)
   view.say('\n[upgrade] Now please proceed with upgrading the rest of the nodes by following the right order.')
 }
 
-async function checkHealth(view: ClusterView): Promise<void> {
+export async function checkHealth(view: ClusterView): Promise<void> {
   const sick = (await view.nodes())
     .filter(({ metadata }) => 'node-role.kubernetes.io/control-plane' in (metadata.labels ?? {}))
     .filter(({ status }) => !status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True'))
   if (sick.length === 0) return
   const names = sick.map(({ metadata }) => metadata.name).join(' ')
+  if (view.flags.all('ignore-preflight-errors').some((check) => /^(all|ControlPlaneNodesReady)$/i.test(check)))
+    return view.host.stdio.stderr(
+      `\t[WARNING ControlPlaneNodesReady]: there are NotReady control-planes in the cluster: [${names}]\n`,
+    )
   throw new KubeadmError(
     `[preflight] Some fatal errors occurred:\n\t[ERROR ControlPlaneNodesReady]: there are NotReady control-planes in the cluster: [${names}]\n[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\``,
   )
