@@ -140,8 +140,7 @@ function driverFor({ seed, topology }: Recording, clockOffsetMs: number): RunDri
   let cluster: Cluster
   return {
     createCluster: (startMs) => {
-      cluster = new Cluster({ seed, topology, startMs, settle, traceCapacity })
-      for (const machine of cluster.simulation.machines) machine.clockOffsetMs = clockOffsetMs
+      cluster = new Cluster({ seed, topology, startMs, settle, traceCapacity, clockOffsetMs })
       return cluster
     },
     createLaptop: async (_, shells) => new Laptop(cluster, { names: () => [] }, () => {}, shells),

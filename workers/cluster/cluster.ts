@@ -14,6 +14,8 @@ import { provision } from './provision.ts'
 
 export type ClusterOptions = SimulationOptions & {
   readonly topology: Topology
+  /** Shifts the calendar of every machine, and the validity of its certificates. */
+  readonly clockOffsetMs?: number
   /** Programs of the laptop, if they are at hand; see {@link Cluster.installClients}. */
   readonly clients?: ReadonlyMap<string, Program>
   /** Programs in place of those of the same names: the simulation's own tests plant bugs that must be found. */
@@ -32,7 +34,7 @@ export class Cluster {
     this.simulation = new Simulation(options)
     this.#boot = new BootWatch(this.simulation.trace, options.topology)
     this.#onNodes = options.programs ? new Map([...programCatalog, ...options.programs]) : programCatalog
-    for (const machine of options.topology.machines) this.#install(machine)
+    for (const machine of options.topology.machines) this.#install(machine, options.clockOffsetMs ?? 0)
     if (options.clients) this.installClients(options.clients)
     for (const { name, role } of options.topology.machines) if (role === 'cloud') this.#tellPower(name)
   }
@@ -74,7 +76,7 @@ export class Cluster {
     for (const { name } of others) this.simulation.machine(name)?.start('kubeadm', kubeadmJoin)
   }
 
-  #install(spec: TopologyMachine): void {
+  #install(spec: TopologyMachine, clockOffsetMs: number): void {
     const programs = spec.role === 'laptop' ? this.#onLaptop : this.#onNodes
     const machine = this.simulation.addMachine(
       { ...spec, diskBytes: 100 * 1024 ** 3 },
@@ -82,6 +84,7 @@ export class Cluster {
       imageFor(spec.role, this.topology),
     )
     machine.init = new Systemd(machine)
-    provision(machine, spec, this.topology)
+    machine.clockOffsetMs = clockOffsetMs
+    provision(machine, spec, this.topology, clockOffsetMs)
   }
 }

@@ -1,5 +1,7 @@
 // Prepares the disk of a preset machine: what differs from its base image before the first boot.
+
 import type { MachineRole, Topology, TopologyMachine } from '../contract.ts'
+import { epochMs } from '../os/fs/file-system.ts'
 import { installService } from '../os/systemd/install-service.ts'
 import type { Machine } from '../simulation/machine.ts'
 import { etcdFlags, isInCloud, isNode, kubeadmFiles } from './kubeadm-files.ts'
@@ -15,11 +17,11 @@ const daemons: Partial<Record<MachineRole, string>> = {
   visitors: 'visitors',
 }
 
-export function provision(machine: Machine, spec: TopologyMachine, topology: Topology): void {
+export function provision(machine: Machine, spec: TopologyMachine, topology: Topology, clockOffsetMs = 0): void {
   const { disk } = machine
   disk.fs.storage.usedBytes += systemDiskBytes
   disk.install('/etc/hostname', `${spec.name}\n`)
-  for (const [path, text] of Object.entries(kubeadmFiles(spec, topology)))
+  for (const [path, text] of Object.entries(kubeadmFiles(spec, topology, epochMs + clockOffsetMs)))
     disk.install(path, text, privateFile.test(path) ? { mode: 0o600 } : {})
   if (isNode(spec))
     disk.install(

@@ -1,5 +1,5 @@
 // openssl, as far as somebody needs it who asks the cluster for a certificate: keys, requests, and what is in certificates.
-// Like OpenSSL 3.0. It signs nothing but what signs itself (`req -x509`): the rest is the cluster's, by CertificateSigningRequests.
+// Like OpenSSL 3.0.
 
 import { fromUtf8 } from '../../apimachinery/utf8.ts'
 import { apr1 } from '../../lib/apr1.ts'
@@ -15,6 +15,7 @@ import {
   type NamePart,
 } from '../../lib/x509/keys.ts'
 import { oidOf, type Parsed, parse } from '../../lib/x509/parse.ts'
+import { keyPairError, verifyError } from '../../lib/x509/verify.ts'
 import { writtenOut } from '../../lib/x509/written-out.ts'
 import { saltOf } from './htpasswd.ts'
 import { hexOf, wholeText } from './openssl-text.ts'
@@ -208,10 +209,7 @@ function alternativeNames(text: string): AlternativeName[] {
 }
 
 async function certificate(io: ToolIo, { options }: Words): Promise<number> {
-  if (options.has('req') || options.has('CA'))
-    throw new ToolProblem(
-      'x509: signing is not simulated here: create a CertificateSigningRequest and approve it with kubectl certificate approve',
-    )
+  if (options.has('req') || options.has('CA')) return sign(io, options)
   const text = await textIn(io, options.get('in'), 'certificate')
   const pem = writtenOut(text) ?? text
   const parsed = parse(pem, 'CERTIFICATE')
@@ -259,14 +257,37 @@ async function rsa(io: ToolIo, { options }: Words): Promise<number> {
   return put(io, options.get('out'), pem)
 }
 
-async function verify(io: ToolIo, { rest }: Words): Promise<number> {
+async function sign(io: ToolIo, options: Words['options']): Promise<number> {
+  const caPath = options.get('CA')
+  if (!options.has('req') || caPath === undefined) throw new ToolProblem('x509: signing needs both -req and -CA here')
+  const pem = await textIn(io, options.get('in'), 'certificate request')
+  const request = readCertificateRequest(pem)
+  if (!request) throw new ToolProblem('Unable to load certificate request input')
+  const ca = await textIn(io, caPath, 'CA certificate')
+  if (keyPairError(ca, await textIn(io, options.get('CAkey') ?? caPath, 'CA private key')))
+    throw new ToolProblem('CA certificate and CA private key do not match')
+  const days = options.get('days') ?? '30'
+  if (!/^(-1|\d{1,6})$/.test(days)) throw new ToolProblem(`x509: Can't parse "${days}" as a number`)
+  io.err(`Certificate request self-signature ok\nsubject=${parse(pem, 'CERTIFICATE REQUEST')?.subject}\n`)
+  const validity = { notBeforeMs: io.nowMs, notAfterMs: io.nowMs + Number(days) * 86_400_000 }
+  const issue = { ...validity, serial: [...drawn(`${io.nowMs} ${pem}`, 19)], usages: [], signer: readCertificate(ca) }
+  // OpenSSL does not copy a request's extensions.
+  return put(io, options.get('out'), makeCertificate({ ...request, alternativeNames: [] }, issue))
+}
+
+async function verify(io: ToolIo, { options, rest }: Words): Promise<number> {
+  const authorities = options.has('CAfile') ? await textIn(io, options.get('CAfile'), 'trusted certificates') : ''
   let status = 0
   for (const path of rest) {
-    const text = await textIn(io, path, 'certificate file')
-    const found = readCertificate(writtenOut(text) ?? text)
-    if (found?.isSigned) io.out(`${path}: OK\n`)
+    const error = verifyError(await textIn(io, path, 'certificate file'), authorities, io.nowMs)
+    if (error === undefined) io.out(`${path}: OK\n`)
     else {
-      io.err(`error ${path}: verification failed\n`)
+      const [code, reason] = error.includes(' is after ')
+        ? [10, 'certificate has expired']
+        : error.includes(' is before ')
+          ? [9, 'certificate is not yet valid']
+          : [20, 'unable to get local issuer certificate']
+      io.err(`error ${code} at 0 depth lookup: ${reason}\nerror ${path}: verification failed\n`)
       status = 2
     }
   }
