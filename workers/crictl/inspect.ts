@@ -1,11 +1,10 @@
 // crictl inspect, inspecti and inspectp: what the runtime knows of one container, image or pod, as JSON.
-import type { Host } from '../simulation/host.ts'
-import { ask, CrictlError, findContainer, findSandbox } from './runtime.ts'
+import { ask, CrictlError, findContainer, findSandbox, type Runtime } from './runtime.ts'
 
 const runtimeType = 'io.containerd.runc.v2'
 
-export async function inspectContainer(host: Host, id: string): Promise<unknown> {
-  const { config, ...container } = await findContainer(host, id)
+export async function inspectContainer(runtime: Runtime, id: string): Promise<unknown> {
+  const { config, ...container } = await findContainer(runtime, id)
   const { command, args, envs, image, workingDir } = config
   return {
     info: {
@@ -33,8 +32,8 @@ export async function inspectContainer(host: Host, id: string): Promise<unknown>
   }
 }
 
-export async function inspectSandbox(host: Host, id: string): Promise<unknown> {
-  const { config, state, createdAtMs, ip, ...sandbox } = await findSandbox(host, id)
+export async function inspectSandbox(runtime: Runtime, id: string): Promise<unknown> {
+  const { config, state, createdAtMs, ip, ...sandbox } = await findSandbox(runtime, id)
   const { annotations, labels, metadata } = config
   return {
     info: { runtimeType },
@@ -42,8 +41,8 @@ export async function inspectSandbox(host: Host, id: string): Promise<unknown> {
   }
 }
 
-export async function inspectImage(host: Host, name: string): Promise<unknown> {
-  const { image } = await ask<'ImageStatus'>(host, { type: 'ImageStatus', image: name })
+export async function inspectImage(runtime: Runtime, name: string): Promise<unknown> {
+  const { image } = await ask<'ImageStatus'>(runtime, { type: 'ImageStatus', image: name })
   if (!image) throw new CrictlError(`no such image "${name}" present`)
   const { id, repoDigests, repoTags, sizeBytes } = image
   return { status: { id, pinned: false, repoDigests, repoTags, size: `${sizeBytes}` } }

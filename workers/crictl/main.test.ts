@@ -6,7 +6,7 @@ import { installService } from '../os/systemd/install-service.ts'
 import type { Program } from '../simulation/host.ts'
 import { Simulation } from '../simulation/simulation.ts'
 import { settle } from '../simulation/testing/settle.ts'
-import { crictl } from './main.ts'
+import { commands, crictl } from './main.ts'
 
 const spec = (name: string, address: string) => ({ name, address, cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 1e11 })
 
@@ -54,7 +54,34 @@ describe('crictl', () => {
       code: 1,
       text: 'E: rpc error: code = NotFound desc = an error occurred when try to find container "abc": not found\n',
     })
-    expect((await run('crictl --timeout 3 runp x')).text).toMatch(/^crictl: runp is not simulated: exec, /)
+    expect((await run('crictl --timeout 3 runp x')).text).toMatch(
+      /^E: "runp" is not supported. Supported commands: exec, /,
+    )
+  })
+
+  it('rejects unknown and unsupported flags by name', async () => {
+    const run = await machine()
+    for (const name of Object.keys(commands))
+      expect(await run(`crictl ${name} --bogus`)).toEqual({
+        code: 1,
+        text: 'E: flag provided but not defined: -bogus\n',
+      })
+    expect((await run('crictl pull --creds a:b nginx')).text).toContain('--creds is not supported')
+  })
+
+  it('connects to the endpoint that it is given', async () => {
+    const run = await machine()
+    expect((await run('crictl -r unix:///var/run/containerd/containerd.sock version')).text).toContain('RuntimeName')
+    for (const line of ['-r unix:///run/x.sock ps', '--image-endpoint unix:///run/x.sock images'])
+      expect((await run(`crictl ${line}`)).text).toContain('dial unix /run/x.sock: connect: no such file or directory')
+    expect((await run('crictl --config /none ps')).text).toContain('stat /none: no such file or directory')
+  })
+
+  it('prunes unused images', async () => {
+    const run = await machine()
+    await run('crictl pull busybox:1.37')
+    expect((await run('crictl rmi --prune')).text).toContain('Deleted: docker.io/library/busybox:1.37\n')
+    expect((await run('crictl images -q busybox')).text).toBe('')
   })
 })
 

@@ -1,79 +1,75 @@
-// crictl: what the container runtime of a machine runs, whatever the API says. What it stops, the kubelet starts again.
-import type { Cri } from '../protocols/cri.ts'
+// crictl: a client of a machine's container runtime. It works without the API server. Like kubernetes-sigs/cri-tools.
+import { printYaml } from '../apimachinery/yaml-printer.ts'
+import type { ParsedLine } from '../lib/flags/pflag.ts'
 import type { Host, Program } from '../simulation/host.ts'
-import { type Arguments, readArguments } from './arguments.ts'
 import { inspectContainer, inspectImage, inspectSandbox } from './inspect.ts'
+import {
+  forEachTarget,
+  pullImage,
+  removeContainers,
+  removeImages,
+  removeSandboxes,
+  stopContainers,
+  stopSandboxes,
+} from './lifecycle.ts'
 import { listContainers, listImages, listPods } from './lists.ts'
-import { ask, CrictlError, findContainer, findSandbox, socket } from './runtime.ts'
+import { type FlagLists, flagHelp, globalFlags, parseArguments, runtimeOf } from './options.ts'
+import { ask, CrictlError, type Runtime } from './runtime.ts'
+import { exec, logs } from './streams.ts'
 
-type Command = (host: Host, args: Arguments) => Promise<number | undefined>
+type Command = FlagLists & {
+  readonly usesImageService?: true
+  readonly run: (runtime: Runtime, line: ParsedLine) => Promise<number>
+}
 
-const commands: Readonly<Record<string, Command>> = {
-  exec,
-  image: listImages,
-  images: listImages,
-  img: listImages,
-  inspect: async (host, { rest }) => show(host, await each(rest, (id) => inspectContainer(host, id))),
-  inspecti: async (host, { rest }) => show(host, await each(rest, (id) => inspectImage(host, id))),
-  inspectp: async (host, { rest }) => show(host, await each(rest, (id) => inspectSandbox(host, id))),
-  logs,
-  pods: listPods,
-  ps: listContainers,
-  pull: async (host, { rest }) =>
-    tell(host, rest, async (image) => {
-      const { imageRef } = await ask<'PullImage'>(host, { type: 'PullImage', image })
-      return `Image is up to date for ${imageRef}`
-    }),
-  rm: async (host, { rest }) =>
-    tell(host, rest, async (id) => {
-      const { id: containerId, state } = await findContainer(host, id)
-      if (state === 'CONTAINER_RUNNING') throw new CrictlError(`container "${id}" is running, please stop it first`)
-      await ask(host, { type: 'RemoveContainer', containerId })
-      return id
-    }),
-  rmi: async (host, { rest }) =>
-    tell(host, rest, async (image) => {
-      const { image: found } = await ask<'ImageStatus'>(host, { type: 'ImageStatus', image })
-      if (!found) throw new CrictlError(`no such image ${image}`)
-      await ask(host, { type: 'RemoveImage', image: found.id })
-      return found.repoTags.map((tag) => `Deleted: ${tag}`).join('\n')
-    }),
-  rmp: async (host, { rest }) =>
-    tell(host, rest, async (id) => {
-      await ask(host, { type: 'RemovePodSandbox', sandboxId: (await findSandbox(host, id)).id })
-      return `Removed sandbox ${id}`
-    }),
-  stop: async (host, { rest, flags }) =>
-    tell(host, rest, async (id) => {
-      const timeoutSeconds = Number(flags.get('timeout') ?? 0)
-      await ask(host, { type: 'StopContainer', containerId: (await findContainer(host, id)).id, timeoutSeconds })
-      return id
-    }),
-  stopp: async (host, { rest }) =>
-    tell(host, rest, async (id) => {
-      await ask(host, { type: 'StopPodSandbox', sandboxId: (await findSandbox(host, id)).id })
-      return `Stopped sandbox ${id}`
-    }),
-  version: async (host) => {
-    const { runtimeName, runtimeVersion } = await ask<'Version'>(host, { type: 'Version' })
-    host.stdio.stdout(
-      `Version:  0.1.0\nRuntimeName:  ${runtimeName}\nRuntimeVersion:  ${runtimeVersion}\nRuntimeApiVersion:  v1\n`,
-    )
-    return 0
+const filters = 'id label:list l|latest:bool n|last:int name namespace no-trunc:bool q|quiet:bool s|state'
+const formats = 'o|output=table v|verbose:bool'
+const images: Command = {
+  run: listImages,
+  usesImageService: true,
+  flags: 'no-trunc:bool q|quiet:bool',
+  unsupported: `${formats} digests:bool f|filter pinned:bool`,
+}
+
+export const commands: Readonly<Record<string, Command>> = {
+  exec: {
+    run: exec,
+    flags: 'i|interactive:bool t|tty:bool',
+    unsupported: 's|sync:bool timeout name label p|pod l|latest:bool',
   },
+  image: images,
+  images,
+  img: images,
+  inspect: inspector(inspectContainer),
+  inspecti: { ...inspector(inspectImage), usesImageService: true },
+  inspectp: inspector(inspectSandbox),
+  logs: {
+    run: logs,
+    flags: 'f|follow:bool p|previous:bool since tail:int=-1 t|timestamps:bool',
+    unsupported: 'limit-bytes r|reopen:bool s|stream',
+  },
+  pods: { run: listPods, flags: filters, unsupported: formats },
+  ps: {
+    run: listContainers,
+    flags: `a|all:bool p|pod ${filters}`,
+    unsupported: `${formats} image r|resolve-image-path:bool`,
+  },
+  pull: {
+    run: pullImage,
+    usesImageService: true,
+    unsupported: 'a|annotation auth creds pod-config pull-timeout u|username',
+  },
+  rm: { run: removeContainers, flags: 'a|all:bool f|force:bool', unsupported: 'k|keep-logs:bool' },
+  rmi: { run: removeImages, usesImageService: true, flags: 'a|all:bool q|prune:bool' },
+  rmp: { run: removeSandboxes, flags: 'a|all:bool f|force:bool' },
+  stop: { run: stopContainers, flags: 'a|all:bool t|timeout:int' },
+  stopp: { run: stopSandboxes },
+  version: { run: version },
 }
 
 export const crictl: Program = async (host) => {
-  const { rest } = readArguments(host.args, 1)
-  const [name = '', ...args] = rest
-  const command = Object.hasOwn(commands, name) ? commands[name] : undefined
-  if (!command) {
-    const what = name === '' ? 'which command?' : `${name} is not simulated`
-    host.stdio.stderr(`crictl: ${what}: ${Object.keys(commands).join(', ')} are\n`)
-    return 1
-  }
   try {
-    return await command(host, readArguments(args, name === 'exec' ? 1 : undefined))
+    return await run(host)
   } catch (error) {
     if (!(error instanceof CrictlError)) throw error
     host.stdio.stderr(`E: ${error.message}\n`)
@@ -81,72 +77,51 @@ export const crictl: Program = async (host) => {
   }
 }
 
-async function each<T>(ids: readonly string[], act: (id: string) => Promise<T>): Promise<T[]> {
-  if (ids.length === 0) throw new CrictlError('ID cannot be empty')
-  const found: T[] = []
-  for (const id of ids) found.push(await act(id))
-  return found
+async function run(host: Host): Promise<number> {
+  const {
+    flags,
+    args: [name, ...words],
+  } = parseArguments(host.args, globalFlags, false)
+  const names = Object.keys(commands).join(', ')
+  if (flags.bool('version')) return print(host, 'crictl version v1.36.0\n')
+  if (name === undefined || name === 'help' || flags.bool('help'))
+    return print(
+      host,
+      `USAGE:\n   crictl [global options] command [command options]\n\nCOMMANDS:\n   ${names}\n\nGLOBAL OPTIONS:\n${flagHelp(globalFlags)}`,
+    )
+  const command = Object.hasOwn(commands, name) ? commands[name] : undefined
+  if (!command) throw new CrictlError(`"${name}" is not supported. Supported commands: ${names}.`)
+  const line = parseArguments(words, command, name !== 'exec')
+  if (line.flags.bool('help'))
+    return print(host, `USAGE:\n   crictl ${name} [command options]\n\nOPTIONS:\n${flagHelp(command)}`)
+  return command.run(runtimeOf(host, flags, command.usesImageService === true), line)
 }
 
-async function tell({ stdio }: Host, ids: readonly string[], act: (id: string) => Promise<string>): Promise<number> {
-  await each(ids, async (id) => stdio.stdout(`${await act(id)}\n`))
-  return 0
-}
-
-function show({ stdio }: Host, found: readonly unknown[]): number {
-  for (const one of found) stdio.stdout(`${JSON.stringify(one, null, 2)}\n`)
-  return 0
-}
-
-/** What a container wrote, also when no API server is there to ask for it. */
-async function logs(host: Host, { rest, flags }: Arguments): Promise<number> {
-  const { id: containerId } = await findContainer(host, rest[0] ?? '')
-  const follow = flags.has('f') || flags.has('follow')
-  const ended = host.signal()
-  const { stdout, stderr } = host.stdio
-  host.network.open<Cri>(
-    'cri',
-    socket,
-    { type: 'ReadLogs', containerId, follow, tail: Number(flags.get('tail') ?? -1), sinceMs: 0 },
-    {
-      onEvent: (event) => {
-        if (event.type === 'log') (event.stream === 'stderr' ? stderr : stdout)(`${event.text}\n`)
-      },
-      onEnd: () => ended.notify(),
+function inspector(inspect: (runtime: Runtime, id: string) => Promise<unknown>): Command {
+  return {
+    flags: 'o|output=json',
+    unsupported: 'q|quiet:bool template name label l|latest:bool',
+    run: (runtime, line) => {
+      const format = line.flags.string('output')
+      if (format !== 'json' && format !== 'yaml')
+        throw new CrictlError(`--output ${format} is not supported. Supported formats: json, yaml.`)
+      return forEachTarget(runtime, line, async (id) => {
+        const value = await inspect(runtime, id)
+        return format === 'yaml' ? printYaml(value) : JSON.stringify(value, null, 2)
+      })
     },
-  )
-  await ended.wait()
-  return 0
+  }
 }
 
-/** `exec -it ID COMMAND…`. */
-async function exec(host: Host, { rest, flags }: Arguments): Promise<number> {
-  const [id = '', ...command] = rest
-  if (id === '' || command.length === 0) throw new CrictlError('exec needs an ID and a command')
-  const { id: containerId } = await findContainer(host, id)
-  const [stdin, tty] = [flags.has('i') || flags.has('interactive'), flags.has('t') || flags.has('tty')]
-  const ended = host.signal()
-  let code = 0
-  const { stdout, stderr } = host.stdio
-  const stream = host.network.open<Cri>(
-    'cri',
-    socket,
-    { type: 'Exec', containerId, command, tty, stdin },
-    {
-      onResponse: (answer) => {
-        if (answer.type !== 'error') return
-        stderr(`E: execing command in container: ${answer.message}\n`)
-        code = 1
-        ended.notify()
-      },
-      onEvent: (event) => {
-        if (event.type === 'output') (event.stream === 'stderr' ? stderr : stdout)(event.text)
-        if (event.type === 'exit') code = event.code
-      },
-      onEnd: () => ended.notify(),
-    },
+async function version(runtime: Runtime): Promise<number> {
+  const { runtimeName, runtimeVersion } = await ask<'Version'>(runtime, { type: 'Version' })
+  return print(
+    runtime.host,
+    `Version:  0.1.0\nRuntimeName:  ${runtimeName}\nRuntimeVersion:  ${runtimeVersion}\nRuntimeApiVersion:  v1\n`,
   )
-  if (stdin) host.stdio.onStdin((text) => stream.upload({ text: text ?? '' }))
-  await ended.wait()
-  return code
+}
+
+function print({ stdio }: Host, text: string): number {
+  stdio.stdout(text)
+  return 0
 }

@@ -82,12 +82,14 @@ function globalFlags({ minor }: Release): readonly FlagSpec[] {
   const sizes: readonly FlagSpec[] = [
     {
       name: 'max-request-bytes',
+      unsupported: true,
       type: 'int',
       value: '0',
       usage: 'client-side request send limit in bytes (if 0, it defaults to 2.0 MiB (2 * 1024 * 1024).)',
     },
     {
       name: 'max-recv-bytes',
+      unsupported: true,
       type: 'int',
       value: '0',
       usage: 'client-side response receive limit in bytes (if 0, it defaults to "math.MaxInt32")',

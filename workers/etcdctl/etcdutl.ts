@@ -63,8 +63,8 @@ const backupCommand: Command = {
     { name: 'data-dir', type: 'string', value: '', usage: 'Path to the etcd data dir' },
     { name: 'wal-dir', type: 'string', value: '', usage: 'Path to the etcd wal dir' },
     { name: 'backup-dir', type: 'string', value: '', usage: 'Path to the backup dir' },
-    { name: 'backup-wal-dir', type: 'string', value: '', usage: 'Path to the backup wal dir' },
-    { name: 'with-v3', type: 'bool', value: 'true', usage: 'Backup v3 backend data' },
+    { name: 'backup-wal-dir', unsupported: true, type: 'string', value: '', usage: 'Path to the backup wal dir' },
+    { name: 'with-v3', unsupported: true, type: 'bool', value: 'true', usage: 'Backup v3 backend data' },
   ],
   required: ['data-dir', 'backup-dir'],
   async run(): Promise<never> {
@@ -85,6 +85,7 @@ const migrateCommand: Command = {
     },
     {
       name: 'force',
+      unsupported: true,
       type: 'bool',
       value: 'false',
       usage: 'Ignore migration failure and forcefully override storage version. Not recommended.',

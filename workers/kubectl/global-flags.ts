@@ -34,5 +34,10 @@ export const globalFlags: FlagTable = {
   vmodule: { type: 'string', value: '', inHelp: '', help: 'Accepted, without effect' },
   'warnings-as-errors': { type: 'bool', value: 'false', help: 'Treat warnings from the server as errors' },
   'insecure-skip-tls-verify': { type: 'bool', value: 'false', help: 'Do not check the server certificate' },
-  'match-server-version': { type: 'bool', value: 'false', help: 'Require server version to match client version' },
+  'match-server-version': {
+    type: 'bool',
+    value: 'false',
+    unsupported: true,
+    help: 'Not supported: compare with kubectl version',
+  },
 }

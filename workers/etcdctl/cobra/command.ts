@@ -13,6 +13,8 @@ export type FlagSpec = {
   readonly type: FlagType
   readonly value: string
   readonly usage: string
+  /** Any value but the default is rejected. */
+  readonly unsupported?: true
 }
 
 export type Command = {

@@ -1,7 +1,6 @@
-// Flags of a line, read and checked. Like spf13/pflag.
+// The flags of a command, from its line and from ETCDCTL_ variables.
 
-import { goQuote } from '../../apimachinery/go-string.ts'
-import { durationProblem, parseDuration } from '../durations.ts'
+import { parseBool, parseDuration, parseLine, unsupportedFlags } from '../../lib/flags/pflag.ts'
 import type { FlagSpec } from './command.ts'
 
 /** What is wrong with a flag, in pflag's words. */
@@ -15,11 +14,22 @@ export class Flags {
     this.specs = new Map(specs.map((spec) => [spec.name, spec]))
   }
 
-  /** Throws a {@link FlagError} when the value is none of the flag's type; `shown` is how the flag was written. */
-  set(spec: FlagSpec, text: string, shown = `--${spec.name}`): void {
-    const problem = problemOf(spec, text)
-    if (problem !== undefined)
-      throw new FlagError(`invalid argument ${goQuote(text)} for ${goQuote(shown)} flag: ${problem}`)
+  /** Throws a {@link FlagError} if the value is invalid. */
+  set({ name }: FlagSpec, text: string): void {
+    this.parse([`--${name}=${text}`])
+  }
+
+  /** Returns the arguments. Throws a {@link FlagError}. */
+  parse(words: readonly string[]): string[] {
+    const table = Object.fromEntries(this.specs)
+    const { flags, args } = parseLine(words, table, (message) => new FlagError(message))
+    const [rejected] = unsupportedFlags(table, flags)
+    if (rejected) throw new FlagError(`--${rejected} is not supported in this simulation`)
+    for (const [name, text] of flags.given()) this.#store(table[name] as FlagSpec, text)
+    return [...args]
+  }
+
+  #store(spec: FlagSpec, text: string): void {
     const before = this.#values.get(spec.name)
     this.#values.set(spec.name, spec.type === 'list' && before !== undefined ? `${before},${text}` : text)
   }
@@ -34,7 +44,7 @@ export class Flags {
   }
 
   bool(name: string): boolean {
-    return isTrue(this.string(name))
+    return parseBool(this.string(name)) === true
   }
 
   number(name: string): number {
@@ -49,89 +59,4 @@ export class Flags {
   durationMs(name: string): number {
     return parseDuration(this.string(name)) ?? 0
   }
-}
-
-/** Reads flags until there are none left; answers with the other words. */
-export function parseWords(words: readonly string[], flags: Flags): string[] {
-  const args: string[] = []
-  for (let i = 0; i < words.length; i++) {
-    const word = words[i] as string
-    if (word === '--') {
-      args.push(...words.slice(i + 1))
-      break
-    }
-    if (!word.startsWith('-') || word === '-') args.push(word)
-    else i += word.startsWith('--') ? readLong(word, words[i + 1], flags) : readShort(word, words[i + 1], flags)
-  }
-  return args
-}
-
-/** Answers with how many further words it took. */
-function readLong(word: string, next: string | undefined, flags: Flags): number {
-  const equals = word.indexOf('=')
-  const name = word.slice(2, equals < 0 ? undefined : equals)
-  if (name === '' || name.startsWith('-') || name.startsWith('=')) throw new FlagError(`bad flag syntax: ${word}`)
-  const spec = flags.specs.get(name)
-  if (!spec) throw new FlagError(`unknown flag: --${name}`)
-  if (equals >= 0) flags.set(spec, word.slice(equals + 1), shownAs(spec))
-  else if (spec.type === 'bool') flags.set(spec, 'true')
-  else if (next === undefined) throw new FlagError(`flag needs an argument: --${name}`)
-  else {
-    flags.set(spec, next, shownAs(spec))
-    return 1
-  }
-  return 0
-}
-
-function readShort(word: string, next: string | undefined, flags: Flags): number {
-  for (let at = 1; at < word.length; at++) {
-    const letter = word[at] as string
-    const spec = [...flags.specs.values()].find(({ short }) => short === letter)
-    if (!spec) throw new FlagError(`unknown shorthand flag: '${letter}' in -${word.slice(1)}`)
-    const rest = word.slice(at + 1)
-    if (rest.startsWith('=')) flags.set(spec, rest.slice(1), shownAs(spec))
-    else if (spec.type === 'bool') {
-      flags.set(spec, 'true')
-      continue
-    } else if (rest !== '') flags.set(spec, rest, shownAs(spec))
-    else if (next === undefined) throw new FlagError(`flag needs an argument: '${letter}' in -${word.slice(1)}`)
-    else {
-      flags.set(spec, next, shownAs(spec))
-      return 1
-    }
-    return 0
-  }
-  return 0
-}
-
-function shownAs({ name, short }: FlagSpec): string {
-  return short === undefined ? `--${name}` : `-${short}, --${name}`
-}
-
-function problemOf(spec: FlagSpec, text: string): string | undefined {
-  switch (spec.type) {
-    case 'bool':
-      return /^(1|0|t|f|T|F|true|false|TRUE|FALSE|True|False)$/.test(text)
-        ? undefined
-        : `strconv.ParseBool: parsing ${goQuote(text)}: invalid syntax`
-    case 'int':
-      return problemOfInteger('ParseInt', text, /^[+-]?\d+$/)
-    case 'uint':
-      return problemOfInteger('ParseUint', text, /^\d+$/)
-    case 'duration':
-      return durationProblem(text)
-    default:
-      return undefined
-  }
-}
-
-function problemOfInteger(parser: string, text: string, shape: RegExp): string | undefined {
-  if (!shape.test(text)) return `strconv.${parser}: parsing ${goQuote(text)}: invalid syntax`
-  if (BigInt.asIntN(64, BigInt(text)) !== BigInt(text))
-    return `strconv.${parser}: parsing ${goQuote(text)}: value out of range`
-  return undefined
-}
-
-export function isTrue(text: string): boolean {
-  return /^(1|t|T|true|TRUE|True)$/.test(text)
 }

@@ -5,7 +5,7 @@ import { clientConfig } from '../client/client-config.ts'
 import { makePrinter, type Printer } from '../printers/printer.ts'
 import type { Release } from '../release.ts'
 import { type Command, type Context, Exit, exitCodes, Failure, type FlagSpec, nameOf } from './command.ts'
-import { FlagError, Flags, parseWords } from './flag-set.ts'
+import { FlagError, Flags } from './flag-set.ts'
 import { Input } from './input.ts'
 import { plainUsageOf } from './plain-usage.ts'
 import { inheritedFlags, localFlags, usageOf } from './usage.ts'
@@ -34,7 +34,7 @@ export async function execute(host: Host, release: Release, root: Command, style
   const flags = new Flags([...localFlags(command), ...inheritedFlags(path)])
   let args: string[]
   try {
-    args = parseWords(rest, flags)
+    args = flags.parse(rest)
   } catch (error) {
     if (!(error instanceof FlagError)) throw error
     tellUsage(error.message)

@@ -74,8 +74,14 @@ export const migrateCommand: Command = {
   flags: [
     { name: 'data-dir', type: 'string', value: '', usage: 'Path to the data directory' },
     { name: 'wal-dir', type: 'string', value: '', usage: 'Path to the WAL directory' },
-    { name: 'transformer', type: 'string', value: '', usage: 'Path to the user-provided transformer program' },
-    { name: 'no-ttl', type: 'bool', value: 'false', usage: 'Do not convert TTL keys' },
+    {
+      name: 'transformer',
+      unsupported: true,
+      type: 'string',
+      value: '',
+      usage: 'Path to the user-provided transformer program',
+    },
+    { name: 'no-ttl', unsupported: true, type: 'bool', value: 'false', usage: 'Do not convert TTL keys' },
   ],
   async run(): Promise<never> {
     throw new Failure(exitCodes.feature, 'migrate is not supported here: copy keys with etcdctl of both APIs')

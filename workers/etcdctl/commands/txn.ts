@@ -3,7 +3,7 @@
 import { goQuote, goUnquote } from '../../apimachinery/go-string.ts'
 import type { Compare, RequestOp } from '../../protocols/etcd.ts'
 import { type Command, type Context, Exit, exitCodes, Failure, nameOf } from '../cobra/command.ts'
-import { FlagError, Flags, parseWords } from '../cobra/flag-set.ts'
+import { FlagError, Flags } from '../cobra/flag-set.ts'
 import type { Release } from '../release.ts'
 import { delCommand, deleteRequest } from './del.ts'
 import { getCommand, rangeRequest } from './get.ts'
@@ -112,7 +112,7 @@ async function parseRequest(line: string, context: Context): Promise<RequestOp> 
   let args: string[]
   try {
     if (!command) throw new FlagError('unknown command')
-    args = parseWords(rest, flags)
+    args = flags.parse(rest)
   } catch (error) {
     if (!(error instanceof FlagError)) throw error
     throw new Failure(exitCodes.input, `invalid txn request: ${line}`)

@@ -6,7 +6,7 @@ import type { EtcdWatchResponse } from '../../protocols/etcd.ts'
 import { runChild } from '../child-process.ts'
 import type { Client } from '../client/client.ts'
 import { type Command, type Context, exitCodes, Failure, type FlagSpec } from '../cobra/command.ts'
-import { FlagError, Flags, parseWords } from '../cobra/flag-set.ts'
+import { FlagError, Flags } from '../cobra/flag-set.ts'
 import type { Release } from '../release.ts'
 import { prefixEnd } from '../values.ts'
 import { argify } from './txn.ts'
@@ -106,7 +106,7 @@ function watchedByTyping(words: readonly string[], release: Release, fromEnviron
   if (dashes >= 0 && dashes === words.length - 1) bad(badSeparator)
   const typed = new Flags(release.minor < 5 ? flags : [...flags, progressFlag])
   try {
-    const args = parseWords(dashes < 0 ? words : words.slice(0, dashes), typed)
+    const args = typed.parse(dashes < 0 ? words : words.slice(0, dashes))
     if (fromEnvironment.length > 0 && args.length > 0) bad(badConflict)
     const keys = [...fromEnvironment, ...args]
     if (keys.length === 0) bad(badNumber)

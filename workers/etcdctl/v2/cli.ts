@@ -1,5 +1,6 @@
 // The v2 client's commands and flags as words: how a line is read, and what help looks like. Like urfave/cli, as etcdctl of 3.4 uses
 // it.
+import { parseBool, parseLine } from '../../lib/flags/pflag.ts'
 
 export type V2Flag = {
   /** `recursive, r`: the first name is the one that is asked for. */
@@ -7,6 +8,7 @@ export type V2Flag = {
   readonly type: 'bool' | 'int' | 'string' | 'duration'
   readonly value?: string
   readonly usage: string
+  readonly unsupported?: true
 }
 
 export type V2Command<Context> = {
@@ -37,7 +39,7 @@ export class V2Flags {
   }
 
   bool(name: string): boolean {
-    return this.#values.get(name) === 'true'
+    return parseBool(this.string(name)) === true
   }
 
   int(name: string): number {
@@ -51,31 +53,27 @@ export function readFlags(
   flags: readonly V2Flag[],
   anywhere: boolean,
 ): { flags: V2Flags; rest: string[] } {
+  const byName = new Map(flags.flatMap((flag) => namesOf(flag.names).map((name) => [name, flag] as const)))
+  const line = parseLine(words, Object.fromEntries(byName), usageError, { interspersed: anywhere, singleDash: true })
   const values = new Map<string, string>()
-  const rest: string[] = []
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at] as string
-    if (word === '--') {
-      // Without a flag before it the separator is not kept.
-      rest.push(...words.slice(values.size > 0 && rest.length > 0 ? at : at + 1))
-      break
-    }
-    if (!word.startsWith('-') || word === '-') {
-      rest.push(word)
-      if (anywhere) continue
-      rest.push(...words.slice(at + 1))
-      break
-    }
-    const [, name = '', , inline] = /^--?([^=]*)(=(.*))?$/s.exec(word) ?? []
-    const flag = flags.find(({ names }) => namesOf(names).includes(name))
-    if (!flag) throw new V2UsageError(`flag provided but not defined: -${name}`)
-    const value = flag.type === 'bool' ? (inline ?? 'true') : (inline ?? words[++at])
-    if (value === undefined) throw new V2UsageError(`flag needs an argument: -${name}`)
-    if (flag.type === 'int' && !/^-?\d+$/.test(value))
-      throw new V2UsageError(`invalid value "${value}" for flag -${name}: parse error`)
+  for (const [name, value] of line.flags.given()) {
+    const flag = byName.get(name) as V2Flag
+    if (flag.unsupported) throw new V2UsageError(`-${name} is not supported in this simulation`)
     values.set(namesOf(flag.names)[0] ?? '', value)
   }
+  // Without a flag before it the separator is not kept.
+  const rest = values.size > 0 && line.dashAt > 0 ? line.args.toSpliced(line.dashAt, 0, '--') : [...line.args]
   return { flags: new V2Flags(values), rest }
+}
+
+/** pflag's message as Go's flag package words it. */
+function usageError(message: string): V2UsageError {
+  return new V2UsageError(
+    message
+      .replace(/^unknown (?:flag: -|shorthand flag: '.' in )([^=]*).*/, 'flag provided but not defined: $1')
+      .replace('argument: --', 'argument: -')
+      .replace(/^invalid argument (".*") for "-(.*?)" flag: .*/, 'invalid value $1 for flag $2: parse error'),
+  )
 }
 
 function namesOf(names: string): string[] {

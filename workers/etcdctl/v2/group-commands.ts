@@ -28,7 +28,7 @@ export const backupCommand: Command = {
     { names: 'data-dir', type: 'string', usage: 'Path to the etcd data dir' },
     { names: 'wal-dir', type: 'string', usage: 'Path to the etcd wal dir' },
     { names: 'backup-dir', type: 'string', usage: 'Path to the backup dir' },
-    { names: 'backup-wal-dir', type: 'string', usage: 'Path to the backup wal dir' },
+    { names: 'backup-wal-dir', unsupported: true, type: 'string', usage: 'Path to the backup wal dir' },
     { names: 'with-v3', type: 'bool', usage: 'Backup v3 backend data' },
   ],
   run: backup,

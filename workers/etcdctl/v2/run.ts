@@ -1,7 +1,8 @@
 // etcdctl for the v2 API: its commands and global flags. Like etcdctl/ctlv2/ctl.go of etcd 3.4.
+
+import { parseDuration } from '../../lib/flags/pflag.ts'
 import type { Host } from '../../simulation/host.ts'
 import { Input } from '../cobra/input.ts'
-import { parseDuration } from '../durations.ts'
 import type { Release } from '../release.ts'
 import { appHelp, commandHelp, readFlags, type V2Command, type V2Flag, type V2Flags, V2UsageError } from './cli.ts'
 import { keyCommands } from './commands.ts'
@@ -54,11 +55,22 @@ const globalFlags: readonly V2Flag[] = [
     value: defaultEndpoints,
     usage: 'a comma-delimited list of machine addresses in the cluster',
   },
-  { names: 'cert-file', type: 'string', usage: 'identify HTTPS client using this SSL certificate file' },
-  { names: 'key-file', type: 'string', usage: 'identify HTTPS client using this SSL key file' },
-  { names: 'ca-file', type: 'string', usage: 'verify certificates of HTTPS-enabled servers using this CA bundle' },
+  {
+    names: 'cert-file',
+    unsupported: true,
+    type: 'string',
+    usage: 'identify HTTPS client using this SSL certificate file',
+  },
+  { names: 'key-file', unsupported: true, type: 'string', usage: 'identify HTTPS client using this SSL key file' },
+  {
+    names: 'ca-file',
+    unsupported: true,
+    type: 'string',
+    usage: 'verify certificates of HTTPS-enabled servers using this CA bundle',
+  },
   {
     names: 'username, u',
+    unsupported: true,
     type: 'string',
     usage: 'provide username[:password] and prompt if password is not supplied.',
   },

@@ -54,7 +54,11 @@ export const apply: Command = {
       help: 'Seconds given to terminate gracefully; with --prune or --force',
     },
     cascade: { type: 'string', value: 'background', bare: 'background', help: 'background, orphan or foreground' },
-    'openapi-patch': { type: 'bool', value: 'true', help: 'Merge lists by the schema of the server' },
+    'openapi-patch': {
+      type: 'bool',
+      value: 'true',
+      help: 'Accepted, without effect: the built-in schema is that of the server',
+    },
     overwrite: { type: 'bool', value: 'true', help: 'Resolve conflicts in favour of the manifest' },
     subresource: { type: 'string', value: '', help: 'Apply to this part of the object; with --server-side' },
     timeout: { type: 'duration', value: '0s', help: 'How long to wait before giving up on a deletion' },

@@ -15,7 +15,7 @@ export const cp: Command = {
   flags: {
     container: { type: 'string', short: 'c', value: '', help: 'Container name' },
     'no-preserve': { type: 'bool', value: 'false', help: "Don't keep ownership and permissions" },
-    retries: { type: 'int', value: '0', help: 'How often to try again' },
+    retries: { type: 'int', value: '0', unsupported: true, help: 'Not supported: a broken copy is not resumed' },
   },
   async run(context) {
     const { args } = context

@@ -30,7 +30,7 @@ export const diff: Command = {
     ...selectorFlags,
     ...serverSideFlags,
     ...pruneFlags,
-    concurrency: { type: 'int', value: '1', help: 'How many objects to look at at once' },
+    concurrency: { type: 'int', value: '1', help: 'Accepted, without effect' },
     'show-managed-fields': { type: 'bool', value: 'false', help: 'Keep managedFields' },
     'show-secrets': { type: 'bool', value: 'false', help: 'Show what Secrets hold' },
   },

@@ -35,7 +35,7 @@ export const proxy: Command = {
     'unix-socket': { type: 'string', short: 'u', value: '', unsupported: true, help: 'Not supported' },
     www: { type: 'string', short: 'w', value: '', unsupported: true, help: 'Not supported: no static files' },
     'www-prefix': { type: 'string', short: 'P', value: '/static/', unsupported: true, help: 'Not supported' },
-    'api-prefix': { type: 'string', value: '/', help: 'Prefix to serve the proxied API under' },
+    'api-prefix': { type: 'string', value: '/', unsupported: true, help: 'Not supported: the API is served at /' },
   },
   async run(context) {
     const { host, flags } = context

@@ -17,7 +17,7 @@ const common = {
   'no-headers': { type: 'bool', value: 'false', help: 'Print output without headers' },
   'sort-by': { type: 'string', value: '', help: 'cpu or memory' },
   'show-swap': { type: 'bool', value: 'false', help: 'Print swap usage', unsupported: true },
-  'use-protocol-buffers': { type: 'bool', value: 'true', help: 'Use protocol buffers to access the metrics API' },
+  'use-protocol-buffers': { type: 'bool', value: 'true', help: 'Accepted, without effect' },
 } as const
 
 /** In our own words: what it is for, and where its numbers come from. */
