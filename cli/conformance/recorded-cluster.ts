@@ -1,6 +1,7 @@
 // The cluster that the recordings were made on: node-1..3 whose containers are fakes, a control plane on a machine of
 // its own that is no node, and a laptop with kubectl. No CoreDNS, no kube-proxy, no storage class, no metrics.
 
+import { rootCertificate } from '../../workers/cluster/root-certificate.ts'
 import { etcd } from '../../workers/control-plane/etcd/main.ts'
 import { kubeApiserver } from '../../workers/control-plane/kube-apiserver/main.ts'
 import { kubeControllerManager } from '../../workers/control-plane/kube-controller-manager/main.ts'
@@ -17,10 +18,7 @@ import { hollowKubelet } from './hollow-kubelet.ts'
 const GiB = 1024 ** 3
 export const apiServer = '192.0.2.10:16443'
 /** `CN=kubernetes`, and as long as the recorded one: `describe` tells its length. */
-const certificate = `-----BEGIN CERTIFICATE-----
-Q049a3ViZXJuZXRlcw==${'='.repeat(1040)}
------END CERTIFICATE-----
-`
+const certificate = rootCertificate.replace('\n', '\n'.repeat(1116 - rootCertificate.length))
 /** The recordings began about a minute after the cluster did. */
 const bootMs = 60_000
 const traceCapacity = 1000
@@ -150,7 +148,7 @@ users:
 const loggingProxy: Program = async (host) => {
   for (const port of [18090, 16443])
     host.network.listen<KubeApi>('kube-api', port, (exchange) => {
-      const request = { ...exchange.request, headers: { ...exchange.request.headers } }
+      const request = { ...exchange.request, handshake: undefined, headers: { ...exchange.request.headers } }
       const token = /^Bearer (\w+)$/.exec(request.headers['authorization'] ?? '')?.[1] ?? ''
       const user = Object.hasOwn(users, token) ? users[token] : undefined
       if (user) delete (request.headers as Record<string, string>)['authorization']

@@ -102,6 +102,7 @@ describe('a disk that is replaced', () => {
       '/var/lib/dpkg/status',
       '/var/lib/kubelet/config.yaml',
       '/var/lib/kubelet/kubeadm-flags.env',
+      '/var/lib/kubelet/pki/kubelet-client-current.pem',
     ])
   })
 })

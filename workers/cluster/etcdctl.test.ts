@@ -65,7 +65,7 @@ describe('etcdctl in the container of etcd', () => {
       desc: wrapped('error reading server preface: remote error: tls: certificate required'),
       end,
     })
-    expect(await error(`--cacert ${pki}/server.crt --cert ${pki}/server.crt --key ${pki}/server.key`)).toEqual({
+    expect(await error(`--cacert ${pki}/peer.crt --cert ${pki}/server.crt --key ${pki}/server.key`)).toEqual({
       desc: wrapped(
         'transport: authentication handshake failed: tls: failed to verify certificate: x509: certificate signed by unknown authority',
       ),

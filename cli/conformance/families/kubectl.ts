@@ -2,6 +2,7 @@
 // between them as virtual time.
 
 import { clients } from '../../../workers/cluster/clients.ts'
+import { rootCertificate } from '../../../workers/cluster/root-certificate.ts'
 import { type ShellSession, shell } from '../../../workers/shell/main.ts'
 import type { Machine } from '../../../workers/simulation/machine.ts'
 import type { Simulation } from '../../../workers/simulation/simulation.ts'
@@ -83,6 +84,7 @@ export async function replayServerSession(
   const { simulation, laptop } = cluster
   installFiles(laptop, session)
   laptop.disk.install(`${home}/.kube/config`, recordedKubeconfig(session.namespace ?? 'default', home))
+  laptop.disk.install(`${home}/pki/ca.crt`, rootCertificate)
   await cluster.boot()
   const runner = new LaptopShell(simulation, laptop)
   await prepare(runner, session)

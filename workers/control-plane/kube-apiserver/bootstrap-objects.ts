@@ -2,6 +2,7 @@
 // the range of cluster IPs. They are known to be right, so they go straight to storage; nobody is booked as the owner of
 // their fields. Like kube-apiserver/app/aggregator.go, apiserver/pkg/apis/flowcontrol/bootstrap and the ServiceCIDR
 // controller's default.
+
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { APIServiceSpec } from '../../apis/apiregistration/types.ts'
 import {
@@ -17,6 +18,7 @@ import type {
   PriorityLevelConfigurationSpec,
   Subject,
 } from '../../apis/flowcontrol/types.ts'
+import { klog } from '../../component-base/klog.ts'
 import { keepIpAddresses } from './ip-addresses.ts'
 import { keepConditions } from './own-conditions.ts'
 import type { Server } from './server.ts'
@@ -59,7 +61,12 @@ function ensure(server: Server, { group, plural, kind, name, spec, status, ...re
   const object = { kind, apiVersion: `${group}/v1`, metadata, spec, status } as KubeObject
   const failed = (error: unknown) => {
     if (error instanceof StatusError && error.reason === 'AlreadyExists') return
-    host.stdio.stderr(`unable to create ${plural} ${name}: ${error instanceof Error ? error.message : String(error)}\n`)
+    klog(
+      host,
+      'E',
+      'controller.go:195',
+      `unable to create ${plural} ${name}: ${error instanceof Error ? error.message : String(error)}`,
+    )
   }
   registry.storage.create(name, object, { manager, dryRun: false }, () => {}, failed)
 }

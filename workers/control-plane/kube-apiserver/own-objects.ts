@@ -6,6 +6,7 @@ import { base32 } from '../../apimachinery/base32.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import { formatTime } from '../../apimachinery/time.ts'
 import type { Lease } from '../../apis/coordination/types.ts'
+import { klog } from '../../component-base/klog.ts'
 import { sha256 } from '../../lib/hash.ts'
 import { ownWrite } from './own-write.ts'
 import type { Server } from './server.ts'
@@ -82,7 +83,7 @@ function create(server: Server, group: string, plural: string, object: KubeObjec
   const failed: Failed = (error) => {
     if (error instanceof StatusError && error.reason === 'AlreadyExists') return
     const reason = error instanceof Error ? error.message : String(error)
-    server.host.stdio.stderr(`unable to create ${plural} ${object.metadata.name}: ${reason}\n`)
+    klog(server.host, 'E', 'controller.go:195', `unable to create ${plural} ${object.metadata.name}: ${reason}`)
   }
   registry.create(ownWrite(object.metadata.name, '', namespace), registry.kind.defaults(object), () => {}, failed)
 }

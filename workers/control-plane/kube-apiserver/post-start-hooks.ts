@@ -1,6 +1,8 @@
 // What the API server makes for itself once it runs: the system namespaces, the system priority classes, and the
 // `kubernetes` Service that leads pods to it. Like pkg/controlplane/controller and pkg/registry/scheduling/rest.
+
 import type { KubeObject } from '../../apimachinery/object.ts'
+import { klog } from '../../component-base/klog.ts'
 import { writeBootstrapRoles } from './authorization/bootstrap-roles.ts'
 import { ownWrite } from './own-write.ts'
 import type { Registry } from './registry.ts'
@@ -78,9 +80,13 @@ function ensure(server: Server, { group, plural, namespace, object }: OwnObject)
 }
 
 function reportUnlessTaken(server: Server, { kind }: Registry, error: unknown): void {
-  if (error instanceof StatusError && error.reason === 'AlreadyExists') return
-  server.host.stdio.stderr(
-    `unable to create required ${kind.plural}: ${error instanceof Error ? error.message : String(error)}\n`,
+  // NotFound: at first boot the namespace is still being created, and the next pass succeeds.
+  if (error instanceof StatusError && ['AlreadyExists', 'NotFound'].includes(error.reason)) return
+  klog(
+    server.host,
+    'E',
+    'controller.go:163',
+    `unable to create required ${kind.plural}: ${error instanceof Error ? error.message : String(error)}`,
   )
 }
 

@@ -67,7 +67,10 @@ async function decideAll(context: Context, decision: Decision): Promise<void> {
   if (context.args.length > 0 && files.length > 0)
     fail('resource/name arguments cannot be provided when a path is specified')
   const fromFiles = files.length > 0 ? await infosFromFiles(context, files) : { infos: [] as Info[], errors: [] }
-  const names = [...context.args, ...fromFiles.infos.map(({ name }) => name)]
+  const given = context.args.map((arg) =>
+    arg.replace(/^(csr|certificatesigningrequests?)(\.certificates\.k8s\.io)?\//, ''),
+  )
+  const names = [...given, ...fromFiles.infos.map(({ name }) => name)]
   const errors: unknown[] = [...fromFiles.errors]
   if (names.length > 0) await context.client().discovery.find(requests.plural)
   else if (errors.length === 0) context.out('No resources found\n')

@@ -97,9 +97,10 @@ async function runtimeError(host: Host, endpoint: string): Promise<string | unde
   const address = criAddress(endpoint)
   // At boot containerd starts in the same instant and may not listen yet.
   if (address === criAddress(containerdEndpoint) && host.processes.isActive('containerd')) return undefined
+  // A runtime that is not running leaves no socket.
   return new CriClient(host, address).act({ type: 'Version' }).then(
     () => undefined,
     (error: Error) =>
-      `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": ${error.message}`,
+      `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": ${error.message.replace('connection refused', 'no such file or directory')}`,
   )
 }

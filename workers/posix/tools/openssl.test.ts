@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { rootCertificate } from '../../cluster/root-certificate.ts'
 import { readCertificate, readCertificateRequest } from '../../lib/x509/certificate.ts'
-import { makeCertificate } from '../../lib/x509/issue.ts'
+import { inGoOrder, makeCertificate } from '../../lib/x509/issue.ts'
+import { verifyError } from '../../lib/x509/verify.ts'
 import { openssl } from './openssl.ts'
 
 const dave = readFileSync(new URL('../../lib/x509/testdata/dave.csr', import.meta.url), 'utf8')
@@ -63,7 +65,7 @@ describe('openssl', () => {
     expect((await run(...shown)).out).toBe(
       'subject=CN = my-nginx, O = my-nginx\nissuer=CN = my-nginx, O = my-nginx\nnotAfter=Jan  1 00:00:00 2027 GMT\n',
     )
-    expect(readCertificate(files['c'] ?? '')?.isSigned).toBe(false)
+    expect(verifyError(files['c'] ?? '', rootCertificate, Date.UTC(2026, 0, 2))).toContain('unknown authority')
     expect(await run('x509', '-in', 'c', '-noout', '-text')).toMatchObject({ code: 0 })
   })
 
@@ -101,7 +103,13 @@ describe('openssl', () => {
       notAfterMs: Date.parse('2026-01-02T00:00:00Z'),
       usages: ['client auth'],
     }
-    const { run } = laptop({ 'dave.crt': makeCertificate(request, issue) })
+    const { run } = laptop({
+      ca: rootCertificate,
+      'dave.crt': makeCertificate(
+        { ...request, subjectBytes: inGoOrder(request.subjectBytes) },
+        { ...issue, signer: readCertificate(rootCertificate) },
+      ),
+    })
     expect((await run('x509', '-in', 'dave.crt', '-noout', '-subject', '-issuer', '-dates')).out).toBe(
       'subject=O = dev, CN = dave\nissuer=CN = kubernetes\nnotBefore=Jan  1 00:00:00 2026 GMT\nnotAfter=Jan  2 00:00:00 2026 GMT\n',
     )
@@ -112,10 +120,11 @@ describe('openssl', () => {
     expect(out).not.toContain('X509v3 Key Usage')
     expect(await run('x509', '-in', 'dave.crt', '-noout', '-checkend', '3600')).toMatchObject({ code: 0 })
     expect(await run('x509', '-in', 'dave.crt', '-noout', '-checkend', '864000')).toMatchObject({ code: 1 })
-    expect((await run('verify', 'dave.crt')).out).toBe('dave.crt: OK\n')
+    expect((await run('verify', 'dave.crt')).code).toBe(2)
+    expect((await run('verify', '-CAfile', 'ca', 'dave.crt')).out).toBe('dave.crt: OK\n')
   })
 
-  it('says what it cannot read, and what it leaves to the cluster', async () => {
+  it('says what it cannot read', async () => {
     const { run } = laptop({
       junk: 'x',
       csr: '-----BEGIN CERTIFICATE REQUEST-----\n/////w==\n-----END CERTIFICATE REQUEST-----',
@@ -125,7 +134,9 @@ describe('openssl', () => {
     )
     expect((await run('x509', '-in', 'junk')).err).toContain('Unable to load certificate')
     expect((await run('req', '-in', 'csr', '-text')).err).toBe('Unable to load X509 request\n')
-    expect((await run('x509', '-req', '-in', 'csr', '-CA', 'ca.crt')).err).toContain('kubectl certificate approve')
+    expect((await run('x509', '-req', '-in', 'csr', '-CA', 'ca.crt')).err).toContain(
+      'Unable to load certificate request',
+    )
     expect((await run('req', '-new', '-key', 'junk', '-subj', '/CN=x')).err).toBe(
       'Could not read private key from junk\n',
     )

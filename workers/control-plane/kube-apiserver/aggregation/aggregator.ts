@@ -112,7 +112,7 @@ export class Aggregator implements AggregatedApis {
       }) as KubeObject
     const failed = (error: unknown) => {
       const isStale = error instanceof StatusError && ['Conflict', 'NotFound'].includes(error.reason)
-      if (!isStale) this.#server.host.stdio.stderr(`${name}: ${String(error)}\n`)
+      if (!isStale) klog(this.#server.host, 'E', 'remote_available_controller.go:462', `${name}: ${String(error)}`)
     }
     const update = () =>
       this.#registry.update(ownWrite(name, 'status'), kind.status?.strategy ?? kind.strategy, change, () => {}, failed)

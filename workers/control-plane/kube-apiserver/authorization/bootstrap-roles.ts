@@ -2,9 +2,11 @@
 // they go straight to storage, so that a cluster boots without what it takes to check them.
 // Unlike Kubernetes: those of a kind have one resourceVersion.
 // Like pkg/registry/rbac/rest PostStartHook.
+
 import type { ManagedFieldsEntry } from '../../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Kind } from '../../../apis/define-kind.ts'
+import { klog } from '../../../component-base/klog.ts'
 import { ownEntry, updatedManagedFields } from '../managed-fields.ts'
 import type { Registry } from '../registry.ts'
 import type { Server } from '../server.ts'
@@ -53,9 +55,10 @@ function writeMissing(server: Server, registry: Registry, objects: readonly Kube
     },
     ({ result }) => {
       // Another server has begun to write them: what then is still missing is written when this one starts again.
-      if (result.type === 'error') host.stdio.stderr(`unable to initialize ${kind.plural}: ${result.message}\n`)
+      if (result.type === 'error')
+        klog(host, 'E', 'storage_rbac.go:187', `unable to initialize ${kind.plural}: ${result.message}`)
     },
-    (error) => host.stdio.stderr(`unable to initialize ${kind.plural}: ${error.message}\n`),
+    (error) => klog(host, 'E', 'storage_rbac.go:187', `unable to initialize ${kind.plural}: ${error.message}`),
   )
 }
 

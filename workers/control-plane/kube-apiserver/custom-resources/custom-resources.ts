@@ -1,10 +1,12 @@
 // Serves what CustomResourceDefinitions define: accepts their names, establishes them, and empties them when they go.
 // Like apiextensions-apiserver/pkg/controller/{status,establish,finalizer} and customresource_handler.go.
+
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { customKind } from '../../../apis/apiextensions/custom-kind.ts'
 import type { CustomResourceDefinition } from '../../../apis/apiextensions/types.ts'
 import type { Kind } from '../../../apis/define-kind.ts'
+import { klog } from '../../../component-base/klog.ts'
 import { deleteObject } from '../deletion.ts'
 import { ownWrite } from '../own-write.ts'
 import type { Registry } from '../registry.ts'
@@ -101,7 +103,7 @@ export class CustomResources {
       this.#writing.delete(name)
       then(false)
       const isStale = error instanceof StatusError && ['Conflict', 'NotFound'].includes(error.reason)
-      if (!isStale) this.#server.host.stdio.stderr(`${name}: ${String(error)}\n`)
+      if (!isStale) klog(this.#server.host, 'E', 'naming_controller.go:335', `${name}: ${String(error)}`)
       this.#server.host.clock.after(isStale ? 0 : retryMs, () => this.look())
     }
     const { kind } = this.#registry

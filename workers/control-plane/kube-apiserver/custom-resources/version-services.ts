@@ -1,9 +1,11 @@
 // An APIService for each version that a definition has served, put right again when somebody changes it or takes it away.
 // Like pkg/controlplane/controller/crdregistration and kube-aggregator/pkg/controllers/autoregister.
+
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { CustomResourceDefinition } from '../../../apis/apiextensions/types.ts'
 import type { APIService, APIServiceSpec } from '../../../apis/apiregistration/types.ts'
+import { klog } from '../../../component-base/klog.ts'
 import { deleteObject } from '../deletion.ts'
 import { ownWrite } from '../own-write.ts'
 import type { Registry } from '../registry.ts'
@@ -79,7 +81,7 @@ export class VersionServices {
       done()
       // Somebody else was quicker: of that the cache will tell.
       if (error instanceof StatusError && ['AlreadyExists', 'Conflict', 'NotFound'].includes(error.reason)) return
-      this.#server.host.stdio.stderr(`${name}: ${String(error)}\n`)
+      klog(this.#server.host, 'E', 'autoregister_controller.go:195', `${name}: ${String(error)}`)
     }
     const { open } = this.#registry.kind
     if (open) this.#server.parts.use(open, () => act(done, failed))

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ConfigMap, Namespace, ServiceAccount } from '../../../apis/core/types.ts'
 import { configMaps, deployments, namespaces, serviceAccounts, services } from '../../../apis/resources.ts'
+import { rootCertificate } from '../../../cluster/root-certificate.ts'
 import { ManagerWorld } from '../testing/manager-world.ts'
 import { deployment, service } from '../testing/workloads.ts'
 
@@ -13,7 +14,7 @@ describe('a namespace', () => {
     await world.pass(500)
     expect(await world.get<ServiceAccount>(serviceAccounts, 'default', 't1')).toBeDefined()
     const map = await world.get<ConfigMap>(configMaps, 'kube-root-ca.crt', 't1')
-    expect(map?.data).toEqual({ 'ca.crt': 'the certificate' })
+    expect(map?.data).toEqual({ 'ca.crt': rootCertificate })
     expect(map?.metadata.annotations?.['kubernetes.io/description']).toMatch(/^Contains a CA bundle/)
     await world.delete(configMaps, 'kube-root-ca.crt', {}, 't1')
     await world.pass(500)

@@ -147,7 +147,7 @@ describe('kube-scheduler with a configuration', () => {
     await cluster.runTo(1)
     cluster.addPod('web', '1')
     await cluster.runTo(2)
-    expect(cluster.complaints).toBe('')
+    expect(cluster.complaints).toMatch(/^(I0101 .*\n)+$/)
     expect(cluster.pod('web')?.spec.nodeName).toBe('half')
   })
 

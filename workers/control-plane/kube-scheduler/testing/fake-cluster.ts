@@ -55,7 +55,10 @@ export class FakeCluster {
     const stderr = (text: string): void => {
       this.complaints += text
     }
-    return machine.start('kube-scheduler', kubeScheduler, { args: ['--leader-elect=false', ...args], stderr })
+    return machine.start('kube-scheduler', kubeScheduler, {
+      args: ['--leader-elect=false', '--kubeconfig=/etc/kubernetes/scheduler.conf', ...args],
+      stderr,
+    })
   }
 
   async runTo(seconds: number): Promise<void> {
