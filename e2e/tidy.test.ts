@@ -22,7 +22,7 @@ const programs = [
   'workers/control-plane/kube-controller-manager',
   'workers/control-plane/cloud-controller-manager',
   'workers/node/kubelet',
-  'workers/node/containerd',
+  'workers/runtime/containerd',
   'workers/node/debian',
   'workers/node/kube-proxy',
   'workers/addons/cloud',
@@ -35,12 +35,12 @@ const programs = [
   'workers/addons/metrics-server',
   'workers/addons/registry',
   'workers/addons/visitors',
-  'workers/kubectl',
-  'workers/crictl',
-  'workers/etcdctl',
-  'workers/kubeadm',
-  'workers/shell',
-  'workers/ssh',
+  'workers/clients/kubectl',
+  'workers/clients/crictl',
+  'workers/clients/etcdctl',
+  'workers/clients/kubeadm',
+  'workers/os/shell',
+  'workers/clients/ssh',
 ]
 const floors = [
   'workers/os',
@@ -82,10 +82,10 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   'workers/cluster': [...programs, ...floors, 'workers/contract.ts'],
   'workers/playground': [
     'workers/cluster',
-    'workers/shell',
-    'workers/kubectl/manifest-reader.ts',
-    'workers/kubectl/apply-manifest.ts',
-    'workers/kubectl/completion.ts',
+    'workers/os/shell',
+    'workers/clients/kubectl/manifest-reader.ts',
+    'workers/clients/kubectl/apply-manifest.ts',
+    'workers/clients/kubectl/completion.ts',
     ...floors,
     'workers/contract.ts',
   ],
@@ -100,8 +100,8 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   'workers/control-plane/etcd': floors.filter((floor) => floor !== 'workers/apis' && floor !== 'workers/client-go'),
   'workers/control-plane/kube-apiserver': floors.filter((floor) => floor !== 'workers/client-go'),
   // The manifest reader and `apply` tell their results in the page's vocabulary.
-  'workers/kubectl': [...floors, 'workers/contract.ts'],
-  'workers/shell': [...floors, 'workers/contract.ts'],
+  'workers/clients/kubectl': [...floors, 'workers/contract.ts'],
+  'workers/os/shell': [...floors, 'workers/contract.ts'],
 }
 
 describe('the house', () => {

@@ -2,7 +2,7 @@
 // exist in this tool only; no build of the page has them.
 import { etcd } from '../../workers/control-plane/etcd/main.ts'
 import { kubeControllerManager } from '../../workers/control-plane/kube-controller-manager/main.ts'
-import { containerd } from '../../workers/node/containerd/main.ts'
+import { containerd } from '../../workers/runtime/containerd/main.ts'
 import type { Host, HostDisk, HostNetwork, Program } from '../../workers/simulation/host.ts'
 
 type Canary = { readonly says: string; readonly programs: ReadonlyMap<string, Program> }

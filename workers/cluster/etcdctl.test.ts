@@ -1,6 +1,6 @@
 // The store under a cluster, looked into with etcd's own client: in the member's container and from the laptop.
 import { describe, expect, it } from 'vitest'
-import { type ShellSession, shell } from '../shell/main.ts'
+import { type ShellSession, shell } from '../os/shell/main.ts'
 import { settle } from '../simulation/testing/settle.ts'
 import { clients } from './clients.ts'
 import { Cluster } from './cluster.ts'

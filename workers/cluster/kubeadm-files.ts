@@ -2,12 +2,12 @@
 
 import { memoize } from '../apimachinery/memoize.ts'
 import type { Topology, TopologyMachine } from '../contract.ts'
-import { certificateSpecs, ensureCertificate } from '../kubeadm/phases/certs.ts'
-import { defaultConfig, type KubeadmConfig, type PhaseContext } from '../kubeadm/phases/context.ts'
-import { controlPlaneComponents, writeManifest } from '../kubeadm/phases/control-plane.ts'
-import { etcdArgs, localEtcdManifest } from '../kubeadm/phases/etcd.ts'
-import { ensureKubeconfig, kubeconfigNames } from '../kubeadm/phases/kubeconfig.ts'
-import { writeKubeletConfig, writeKubeletCredentials } from '../kubeadm/phases/kubelet.ts'
+import { certificateSpecs, ensureCertificate } from '../clients/kubeadm/phases/certs.ts'
+import { defaultConfig, type KubeadmConfig, type PhaseContext } from '../clients/kubeadm/phases/context.ts'
+import { controlPlaneComponents, writeManifest } from '../clients/kubeadm/phases/control-plane.ts'
+import { etcdArgs, localEtcdManifest } from '../clients/kubeadm/phases/etcd.ts'
+import { ensureKubeconfig, kubeconfigNames } from '../clients/kubeadm/phases/kubeconfig.ts'
+import { writeKubeletConfig, writeKubeletCredentials } from '../clients/kubeadm/phases/kubelet.ts'
 import { epochMs } from '../simulation/process-host.ts'
 import { presetPki } from './preset-pki.ts'
 

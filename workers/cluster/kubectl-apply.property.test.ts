@@ -5,7 +5,7 @@ import { kinds } from '../apis/kinds.ts'
 import type { NamedObject } from '../apis/testing/random-object.ts'
 import { ApiWorld } from '../control-plane/kube-apiserver/testing/api-world.ts'
 import { Collection } from '../control-plane/kube-apiserver/testing/collection.ts'
-import { kubectl } from '../kubectl/main.ts'
+import { kubectl } from '../clients/kubectl/main.ts'
 import { Random } from '../simulation/random.ts'
 import { caseCount } from '../simulation/testing/soak.ts'
 

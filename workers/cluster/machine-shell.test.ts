@@ -1,6 +1,6 @@
 // Somebody types into a machine's shell, as in a terminal.
 import { expect, it } from 'vitest'
-import { type ShellSession, shell } from '../shell/main.ts'
+import { type ShellSession, shell } from '../os/shell/main.ts'
 import type { Program } from '../simulation/host.ts'
 import { settle } from '../simulation/testing/settle.ts'
 import { clients } from './clients.ts'

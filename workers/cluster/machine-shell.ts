@@ -1,4 +1,4 @@
-import { bash } from '../shell/main.ts'
+import { bash } from '../os/shell/main.ts'
 import type { Program } from '../simulation/host.ts'
 
 export const machineShell: Program = async (host) => {

@@ -16,9 +16,9 @@ import { etcd, etcdOf } from '../control-plane/etcd/main.ts'
 import { kubeApiserver } from '../control-plane/kube-apiserver/main.ts'
 import { kubeControllerManager } from '../control-plane/kube-controller-manager/main.ts'
 import { kubeScheduler } from '../control-plane/kube-scheduler/main.ts'
-import { etcdctl, etcdctlOf, etcdutl } from '../etcdctl/main.ts'
-import { containerd } from '../node/containerd/main.ts'
-import { sshd } from '../node/debian/sshd.ts'
+import { etcdctl, etcdctlOf, etcdutl } from '../clients/etcdctl/main.ts'
+import { containerd } from '../runtime/containerd/main.ts'
+import { sshd } from '../os/net/sshd.ts'
 import { kubeProxy } from '../node/kube-proxy/main.ts'
 import { kubelet } from '../node/kubelet/main.ts'
 import { adminPrograms } from '../os/admin/catalog.ts'
@@ -74,13 +74,13 @@ const programs: Readonly<Record<string, Program>> = {
   [`${oldEtcdDirectory}/etcd`]: etcdOf(oldEtcd),
   [`${oldEtcdDirectory}/etcdctl`]: etcdctlOf(oldEtcd),
   bash: lazy(async () => (await import('./machine-shell.ts')).machineShell),
-  crictl: lazy(async () => (await import('../crictl/main.ts')).crictl),
+  crictl: lazy(async () => (await import('../clients/crictl/main.ts')).crictl),
   iptables: lazy(async () => (await import('../node/kube-proxy/iptables.ts')).iptables),
   'iptables-save': lazy(async () => (await import('../node/kube-proxy/iptables.ts')).iptablesSaveCommand),
-  kubeadm: lazy(async () => (await import('../kubeadm/main.ts')).kubeadm),
-  kubectl: lazy(async () => (await import('../kubectl/main.ts')).kubectl),
-  scp: lazy(async () => (await import('../ssh/main.ts')).scp),
-  ssh: lazy(async () => (await import('../ssh/main.ts')).ssh),
+  kubeadm: lazy(async () => (await import('../clients/kubeadm/main.ts')).kubeadm),
+  kubectl: lazy(async () => (await import('../clients/kubectl/main.ts')).kubectl),
+  scp: lazy(async () => (await import('../clients/ssh/main.ts')).scp),
+  ssh: lazy(async () => (await import('../clients/ssh/main.ts')).ssh),
 }
 
 export const programCatalog: ReadonlyMap<string, Program> = new Map([...adminPrograms, ...Object.entries(programs)])

@@ -1,6 +1,6 @@
 // Finds the line of a manifest that asked for something: the document that a request came from, and in it the field that
 // the last record of a chain is about, when that is known.
-import { readManifests } from '../kubectl/manifest-reader.ts'
+import { readManifests } from '../clients/kubectl/manifest-reader.ts'
 import type { KubeApiRequest } from '../protocols/kube-api.ts'
 import type { TraceRecord } from '../simulation/trace.ts'
 import { parseRequestPath } from './request-path.ts'

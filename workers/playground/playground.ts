@@ -25,7 +25,7 @@ import type {
   WalkthroughView,
   Why,
 } from '../contract.ts'
-import type { CompletionSource } from '../shell/completion.ts'
+import type { CompletionSource } from '../os/shell/completion.ts'
 import { columnsOf } from './columns-of.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
 import type { OutsideHandlers } from './outside-client.ts'

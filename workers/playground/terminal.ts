@@ -1,9 +1,9 @@
 // One terminal tab: a shell process on the laptop, and the user's input to it.
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Completion, TerminalEvent, TerminalOutput } from '../contract.ts'
-import { completeKubectl } from '../kubectl/completion.ts'
-import type { CompletionSource } from '../shell/completion.ts'
-import { type ShellSession, shell } from '../shell/main.ts'
+import { completeKubectl } from '../clients/kubectl/completion.ts'
+import type { CompletionSource } from '../os/shell/completion.ts'
+import { type ShellSession, shell } from '../os/shell/main.ts'
 import type { Process } from '../simulation/process.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
 

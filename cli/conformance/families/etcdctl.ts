@@ -3,9 +3,9 @@
 
 import { clients } from '../../../workers/cluster/clients.ts'
 import { etcdOf } from '../../../workers/control-plane/etcd/main.ts'
-import { etcdctlOf, etcdutlOf } from '../../../workers/etcdctl/main.ts'
+import { etcdctlOf, etcdutlOf } from '../../../workers/clients/etcdctl/main.ts'
 import { installService } from '../../../workers/os/systemd/install-service.ts'
-import { type ShellSession, shell } from '../../../workers/shell/main.ts'
+import { type ShellSession, shell } from '../../../workers/os/shell/main.ts'
 import type { Program } from '../../../workers/simulation/host.ts'
 import { Simulation } from '../../../workers/simulation/simulation.ts'
 import { settle } from '../../settle.ts'

@@ -3,7 +3,7 @@
 
 import { clients } from '../../../workers/cluster/clients.ts'
 import { rootCertificate } from '../../../workers/cluster/root-certificate.ts'
-import { type ShellSession, shell } from '../../../workers/shell/main.ts'
+import { type ShellSession, shell } from '../../../workers/os/shell/main.ts'
 import type { Machine } from '../../../workers/simulation/machine.ts'
 import type { Simulation } from '../../../workers/simulation/simulation.ts'
 import { normaliseJson } from '../normalise-json.ts'

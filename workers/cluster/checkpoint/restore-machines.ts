@@ -1,5 +1,5 @@
 // Brings the machines of a checkpoint back. Every program starts again and recovers from its files.
-import { markForResume } from '../../node/containerd/resume.ts'
+import { markForResume } from '../../runtime/containerd/resume.ts'
 import type { Cluster } from '../cluster.ts'
 import { upgradeLegacyDisk } from '../legacy-disk.ts'
 import { installEtcd } from './etcd-files.ts'

@@ -3,7 +3,7 @@ import type { Pod, Service, ServicePort } from '../../apis/core/types.ts'
 import type { ServiceTrouble } from '../../contract.ts'
 import { isPodActive, isPodReady } from '../../control-plane/kube-controller-manager/pod-state.ts'
 import { selectsPod, targetPortOf } from '../../control-plane/kube-controller-manager/services-of-pods.ts'
-import { distance } from '../../kubectl/suggestions.ts'
+import { distance } from '../../clients/kubectl/suggestions.ts'
 
 /** So many letters may be wrong in a value that was meant to be another. */
 const mostSlips = 2

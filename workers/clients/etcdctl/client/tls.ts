@@ -1,0 +1,39 @@
+// The client's side of TLS: its certificate, and whom it trusts. Like client/pkg/transport.
+import { keyPairError } from '../../../lib/x509/verify.ts'
+import type { Host } from '../../../simulation/host.ts'
+import { exitCodes, Failure } from '../cobra/command.ts'
+
+export type Tls = {
+  /** The client's certificate in PEM; empty: it has none. */
+  readonly certificate: string
+  /** Certificates of authorities in PEM; empty: those that every machine trusts, which signed none of etcd's. */
+  readonly authorities: string
+  readonly skipsVerify: boolean
+}
+
+type TlsFlags = {
+  readonly cert: string
+  readonly key: string
+  readonly ca: string
+  readonly isInsecure: boolean
+  readonly skipsVerify: boolean
+}
+
+/** Undefined: nothing asks for an encrypted connection. */
+export function readTls(host: Host, { cert, key, ca, isInsecure, skipsVerify }: TlsFlags): Tls | undefined {
+  if (cert === '' && key === '' && ca === '' && isInsecure) return undefined
+  if ((cert === '') !== (key === ''))
+    throw new Failure(exitCodes.arguments, `KeyFile and CertFile must both be present[key: ${key}, cert: ${cert}]`)
+  const authorities = ca === '' ? '' : read(host, ca)
+  const certificate = cert === '' ? '' : read(host, cert)
+  const error = cert !== '' && keyPairError(certificate, read(host, key))
+  if (error) throw new Failure(exitCodes.arguments, error)
+  return { certificate, authorities, skipsVerify }
+}
+
+function read(host: Host, path: string): string {
+  const folder = host.env['PWD'] ?? '/'
+  const text = host.disk.readText(path.startsWith('/') ? path : `${folder}/${path}`)
+  if (text === undefined) throw new Failure(exitCodes.arguments, `open ${path}: no such file or directory`)
+  return text
+}

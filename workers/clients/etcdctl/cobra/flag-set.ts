@@ -1,0 +1,62 @@
+// The flags of a command, from its line and from ETCDCTL_ variables.
+
+import { parseBool, parseDuration, parseLine, unsupportedFlags } from '../../../lib/flags/pflag.ts'
+import type { FlagSpec } from './command.ts'
+
+/** What is wrong with a flag, in pflag's words. */
+export class FlagError extends Error {}
+
+export class Flags {
+  readonly specs: ReadonlyMap<string, FlagSpec>
+  readonly #values = new Map<string, string>()
+
+  constructor(specs: readonly FlagSpec[]) {
+    this.specs = new Map(specs.map((spec) => [spec.name, spec]))
+  }
+
+  /** Throws a {@link FlagError} if the value is invalid. */
+  set({ name }: FlagSpec, text: string): void {
+    this.parse([`--${name}=${text}`])
+  }
+
+  /** Returns the arguments. Throws a {@link FlagError}. */
+  parse(words: readonly string[]): string[] {
+    const table = Object.fromEntries(this.specs)
+    const { flags, args } = parseLine(words, table, (message) => new FlagError(message))
+    const [rejected] = unsupportedFlags(table, flags)
+    if (rejected) throw new FlagError(`--${rejected} is not supported in this simulation`)
+    for (const [name, text] of flags.given()) this.#store(table[name] as FlagSpec, text)
+    return [...args]
+  }
+
+  #store(spec: FlagSpec, text: string): void {
+    const before = this.#values.get(spec.name)
+    this.#values.set(spec.name, spec.type === 'list' && before !== undefined ? `${before},${text}` : text)
+  }
+
+  /** Whether it was given at all. */
+  changed(name: string): boolean {
+    return this.#values.has(name)
+  }
+
+  string(name: string): string {
+    return this.#values.get(name) ?? this.specs.get(name)?.value ?? ''
+  }
+
+  bool(name: string): boolean {
+    return parseBool(this.string(name)) === true
+  }
+
+  number(name: string): number {
+    return Number(this.string(name))
+  }
+
+  list(name: string): string[] {
+    const text = this.string(name).replace(/^\[(.*)\]$/, '$1')
+    return text === '' ? [] : text.split(',').map((part) => part.trim())
+  }
+
+  durationMs(name: string): number {
+    return parseDuration(this.string(name)) ?? 0
+  }
+}

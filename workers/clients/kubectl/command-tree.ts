@@ -1,0 +1,65 @@
+// The commands as a tree, and the way that a line's words lead through it. Like cobra's Find.
+
+import type { FlagTable } from '../../lib/flags/pflag.ts'
+import type { Command } from './command.ts'
+import { commands, suggestible } from './commands.ts'
+import { CommandError } from './errors.ts'
+import { globalFlags } from './global-flags.ts'
+import { suggestionsFor } from './suggestions.ts'
+
+export const root: Command = {
+  name: 'kubectl',
+  short: 'kubectl controls the Kubernetes cluster manager.',
+  usage: '[flags] [options]',
+  subcommands: commands,
+}
+
+export type Found = { readonly command: Command; readonly path: string; readonly rest: readonly string[] }
+
+/** Follows the words that are neither flags nor flags' values down to a command. */
+export function findCommand(words: readonly string[]): Found {
+  let command = root
+  let path = 'kubectl'
+  let rest = words
+  for (;;) {
+    const { subcommands = [] } = command
+    if (subcommands.length === 0) return { command, path, rest }
+    const at = firstWord(rest, tableOf(command))
+    if (at < 0) return { command, path, rest }
+    const word = rest[at] ?? ''
+    const next = subcommands.find(({ name, aliases }) => name === word || aliases?.includes(word))
+    if (!next) {
+      if (command === root) throw unknownCommand(word)
+      return { command, path, rest }
+    }
+    path = `${path} ${next.name}`
+    rest = [...rest.slice(0, at), ...rest.slice(at + 1)]
+    command = next
+  }
+}
+
+/** Index of the first word that is no flag and no flag's value; -1 when there is none. */
+function firstWord(words: readonly string[], table: FlagTable): number {
+  for (let i = 0; i < words.length; i++) {
+    const word = words[i] ?? ''
+    if (word === '--') return -1
+    if (!word.startsWith('-') || word === '-') return i
+    const name = word.startsWith('--')
+      ? word.slice(2)
+      : (Object.keys(table).find((key) => table[key]?.short === word.slice(1)) ?? '')
+    const spec = Object.hasOwn(table, name) ? table[name] : undefined
+    if (spec && spec.type !== 'bool' && spec.bare === undefined) i++
+  }
+  return -1
+}
+
+function unknownCommand(word: string): CommandError {
+  const suggestions = suggestionsFor(word, suggestible)
+  const hint =
+    suggestions.length > 0 ? `\n\nDid you mean this?\n${suggestions.map((name) => `\t${name}\n`).join('')}` : ''
+  return new CommandError(`error: unknown command "${word}" for "kubectl"${hint}`)
+}
+
+export function tableOf(command: Command): FlagTable {
+  return { ...globalFlags, ...command.flags, help: { type: 'bool', short: 'h', value: 'false' } }
+}

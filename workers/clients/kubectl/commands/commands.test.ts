@@ -1,0 +1,537 @@
+import { describe, expect, it } from 'vitest'
+import { fromUtf8 } from '../../../apimachinery/utf8.ts'
+import type { Program } from '../../../simulation/host.ts'
+import { discoveryAnswer } from '../testing/discovery.ts'
+import { type Answer, Laptop } from '../testing/laptop.ts'
+
+type Sent = { readonly method: string; readonly path: string; readonly body: unknown }
+
+/** A laptop whose server has these objects by path, and gives back what is sent. */
+function laptopWith(objects: Readonly<Record<string, unknown>>): { laptop: Laptop; sent: Sent[] } {
+  const sent: Sent[] = []
+  const laptop = new Laptop({}, ({ method, path, body }): Answer => {
+    const discovered = discoveryAnswer(path)
+    if (discovered) return { status: 200, body: discovered }
+    const [place = ''] = path.split('?')
+    if (method !== 'GET') {
+      sent.push({ method, path: place, body })
+      return { status: 201, body }
+    }
+    const found = objects[place]
+    return found ? { status: 200, body: found } : { status: 404, body: undefined }
+  })
+  return { laptop, sent }
+}
+
+const named = (kind: string, name: string, more: object = {}) => ({
+  apiVersion: kind === 'Pod' ? 'v1' : 'batch/v1',
+  kind,
+  metadata: { name, namespace: 'default', uid: 'u1' },
+  ...more,
+})
+const pod = named('Pod', 'p', {
+  spec: { containers: [{ name: 'c', image: 'nginx' }], nodeName: 'worker-1' },
+  status: {},
+})
+
+describe('create job --from', () => {
+  it('makes the Job that the CronJob would start, and tells who owns it', async () => {
+    const template = { metadata: { annotations: { a: 'b' } }, spec: { completions: 2 } }
+    const { laptop, sent } = laptopWith({
+      '/apis/batch/v1/namespaces/default/cronjobs/cj': named('CronJob', 'cj', { spec: { jobTemplate: template } }),
+    })
+    expect(await laptop.run('create job now --from=cronjob/cj')).toEqual({
+      stdout: 'job.batch/now created\n',
+      stderr: '',
+      exit: 0,
+    })
+    expect(sent[0]?.body).toMatchObject({
+      metadata: {
+        annotations: { 'cronjob.kubernetes.io/instantiate': 'manual', a: 'b' },
+        ownerReferences: [{ kind: 'CronJob', name: 'cj', uid: 'u1', controller: true }],
+      },
+      spec: { completions: 2 },
+    })
+  })
+
+  it('takes either an image or a CronJob', async () => {
+    const { laptop } = laptopWith({})
+    const refused = 'error: either --image or --from must be specified\n'
+    expect((await laptop.run('create job now')).stderr).toBe(refused)
+    expect((await laptop.run('create job now --image=a --from=cronjob/cj')).stderr).toBe(refused)
+  })
+})
+
+describe('debug', () => {
+  it('adds an ephemeral container to a pod', async () => {
+    const { laptop, sent } = laptopWith({ '/api/v1/namespaces/default/pods/p': pod })
+    await laptop.run('debug p --image=busybox -c dbg --target=c -- sleep 1')
+    expect(sent[0]?.path).toBe('/api/v1/namespaces/default/pods/p/ephemeralcontainers')
+    expect(JSON.stringify(sent[0]?.body)).toContain('"targetContainerName":"c"')
+  })
+
+  it('runs a pod on a node', async () => {
+    const { laptop, sent } = laptopWith({ '/api/v1/nodes/worker-1': { kind: 'Node', metadata: { name: 'worker-1' } } })
+    await laptop.run('debug node/worker-1 --image=busybox -- sleep 1')
+    expect(sent[0]?.body).toMatchObject({ spec: { nodeName: 'worker-1', hostNetwork: true, restartPolicy: 'Never' } })
+  })
+})
+
+describe('a request for something that is not there', () => {
+  it('tells what it asked for when the server says nothing', async () => {
+    const { laptop } = laptopWith({})
+    expect((await laptop.run('get deploy')).stderr).toBe(
+      'Error from server (NotFound): Unable to list "apps/v1, Resource=deployments": the server could not find the requested resource (get deployments.apps)\n',
+    )
+  })
+})
+
+describe('global flags', () => {
+  it('are listed by kubectl options, and refused where nothing is behind them', async () => {
+    const { laptop } = laptopWith({})
+    expect((await laptop.run('options')).stdout).toContain("\n    --client-certificate='':\n")
+    expect((await laptop.run('get pods --username=me')).stderr).toBe(
+      'error: --username is not supported by this kubectl: see kubectl options\n',
+    )
+  })
+
+  it('name the extra attributes of who is impersonated', async () => {
+    const { laptop } = laptopWith({})
+    await laptop.run('get pods --as=me --as-user-extra=Team=a')
+    expect(laptop.requests.at(-1)?.headers).toMatchObject({ 'impersonate-user': 'me', 'impersonate-extra-team': 'a' })
+  })
+})
+
+describe('api-resources', () => {
+  it('are one list without a version of its own as JSON and YAML', async () => {
+    const { laptop } = laptopWith({})
+    expect(JSON.parse((await laptop.run('api-resources --api-group=batch -o json')).stdout)).toMatchObject({
+      kind: 'APIResourceList',
+      apiVersion: 'v1',
+      groupVersion: '',
+      resources: [
+        { name: 'cronjobs', namespaced: true, group: 'batch', version: 'v1', kind: 'CronJob', shortNames: ['cj'] },
+        { name: 'jobs', kind: 'Job' },
+      ],
+    })
+    expect((await laptop.run('api-resources --api-group=nope -o yaml')).stdout).toBe(
+      'apiVersion: v1\ngroupVersion: ""\nkind: APIResourceList\nresources: null\n',
+    )
+  })
+})
+
+describe('scale --current-replicas', () => {
+  it('tries again when a controller has written in between', async () => {
+    const body = { metadata: { name: 'web', resourceVersion: '7' }, spec: { replicas: 2 } }
+    let conflicts = 2
+    const laptop = new Laptop({}, ({ method, path }): Answer => {
+      const discovered = discoveryAnswer(path)
+      if (discovered) return { status: 200, body: discovered }
+      if (method !== 'PUT' || conflicts-- === 0) return { status: 200, body }
+      return { status: 409, body: { kind: 'Status', status: 'Failure', reason: 'Conflict', code: 409, message: 'no' } }
+    })
+    expect(await laptop.run('scale --current-replicas=2 --replicas=3 deployment/web')).toEqual({
+      stdout: 'deployment.apps/web scaled\n',
+      stderr: '',
+      exit: 0,
+    })
+  })
+})
+
+describe('get --sort-by', () => {
+  it('sorts one answer, and finds the field in none when there are several', async () => {
+    const { laptop } = laptopWith({
+      '/api/v1/namespaces/default/pods/p': pod,
+      '/api/v1/namespaces/default/pods/q': { ...pod, metadata: { ...pod.metadata, name: 'q' } },
+    })
+    expect((await laptop.run('get pods p --sort-by=.metadata.name')).exit).toBe(0)
+    expect(await laptop.run('get pods p q --sort-by=.metadata.name')).toEqual({
+      stdout: '',
+      stderr: `error: couldn't find any field with path "{.metadata.name}" in the list of objects\n`,
+      exit: 1,
+    })
+  })
+})
+
+describe('scale', () => {
+  const deployment = { ...named('Deployment', 'web', { spec: { replicas: 1 } }), apiVersion: 'apps/v1' }
+  const place = '/apis/apps/v1/namespaces/default/deployments/web'
+  const scaled = (there: number) =>
+    laptopWith({ [place]: deployment, [`${place}/scale`]: { spec: { replicas: 3 }, status: { replicas: there } } })
+
+  it('waits for as long as it may until there are as many', async () => {
+    const command = 'scale deploy web --replicas=3 --timeout=5s'
+    expect(await scaled(3).laptop.run(command)).toMatchObject({ stdout: 'deployment.apps/web scaled\n', stderr: '' })
+    const { laptop } = scaled(1)
+    expect(await laptop.run(command)).toEqual({
+      stdout: '',
+      stderr: 'error: timed out waiting for "web" to be synced\n',
+      exit: 1,
+    })
+    // Once a second.
+    expect(laptop.requests.filter(({ path }) => path.endsWith('/scale')).length).toBeGreaterThan(4)
+  })
+})
+
+describe('get --sort-by', () => {
+  it('gives up on fields that have no order', async () => {
+    const rows = ['a', 'b'].map((name) => ({ metadata: { name, labels: { name } } }))
+    const { laptop } = laptopWith({ '/api/v1/namespaces/default/pods': { items: rows } })
+    expect(await laptop.run('get pods -o name --sort-by=.metadata.labels')).toEqual({
+      stdout: '',
+      stderr: expect.stringMatching(
+        /^F0101 .* sorter.go:329\] Field {.metadata.labels} in \*unstructured.Unstructured is an unsortable type: interface, err: unsortable type: map\[string\]interface {}\n$/,
+      ),
+      exit: 1,
+    })
+  })
+})
+
+describe('label --list', () => {
+  it('shows labels as they would be, and changes none', async () => {
+    const { laptop, sent } = laptopWith({ '/api/v1/namespaces/default/pods/p': pod })
+    expect((await laptop.run('label pod p a=b --list')).stdout).toBe('a=b\n')
+    expect(sent).toEqual([])
+  })
+})
+
+describe('manifests of commands that know the types of Kubernetes', () => {
+  const refusal = async (command: string, manifest: string) => {
+    const laptop = new Laptop({ 'm.yaml': manifest }, ({ path }) => ({ status: 200, body: discoveryAnswer(path) }))
+    return (await laptop.run(command)).stderr
+  }
+  const wrong = 'apiVersion: v1\nkind: Pod\nmetadata: {name: p}\nspec: {containers: 3}\n'
+  const strange = 'apiVersion: example.com/v1\nkind: Bee\nmetadata: {name: b}\n'
+
+  it.each(['set image -f m.yaml a=b', 'set env -f m.yaml --local A=b', 'expose -f m.yaml', 'rollout status -f m.yaml'])(
+    'are refused for a wrong type or a strange kind before a server is asked: %s',
+    async (command) => {
+      expect(await refusal(command, wrong)).toBe(
+        'error: unable to decode "m.yaml": json: cannot unmarshal number into Go struct field PodSpec.spec.containers of type []v1.Container\n',
+      )
+      expect(await refusal(command, strange)).toBe(
+        'error: unable to decode "m.yaml": no kind "Bee" is registered for version "example.com/v1" in scheme "pkg/scheme/scheme.go:28"\n',
+      )
+    },
+  )
+})
+
+describe('create service', () => {
+  it('wants a target port to be a number or a name of a port', async () => {
+    const refusal = async (tcp: string) =>
+      (await new Laptop().run(`create service clusterip s --tcp=${tcp} --dry-run=client`)).stderr
+    expect(await refusal('80:90000')).toBe('error: must be between 1 and 65535, inclusive\n')
+    expect(await refusal('80:')).toContain('must contain at least one letter (a-z)\n')
+    expect(await refusal('80:http')).toBe('')
+  })
+})
+
+describe('a kubeconfig', () => {
+  it('may have a context whose cluster is missing, but not one that a flag asks for', async () => {
+    const config = 'contexts: [{name: a, context: {cluster: gone, user: gone}}]\ncurrent-context: a\n'
+    const laptop = new Laptop({ '.kube/config': config })
+    expect((await laptop.run('get pods')).stderr).toContain('The connection to the server localhost:8080 was refused')
+    expect((await laptop.run('get pods --cluster=b')).stderr).toBe('error: no server found for cluster "b"\n')
+    expect((await laptop.run('get pods --user=b')).stderr).toBe('error: auth info "b" does not exist\n')
+  })
+})
+
+describe('--raw', () => {
+  it.each([
+    ['x', 'parse "x": invalid URI for request'],
+    ['/%zz', 'parse "/%zz": invalid URL escape "%zz"'],
+  ])('wants a path: %s', async (path, reason) => {
+    const { stderr } = await laptopWith({}).laptop.run(`get --raw ${path}`)
+    expect(stderr).toBe(`error: --raw must be a valid URL path: ${reason}\n`)
+  })
+})
+
+describe('taint', () => {
+  it('takes names or all nodes or those of a selector, beside which names count for nothing', async () => {
+    const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'worker-1' }, spec: {} }
+    const { laptop } = laptopWith({ '/api/v1/nodes': { items: [node] } })
+    const refusal = async (rest: string) => (await laptop.run(`taint node ${rest} a:NoSchedule`)).stderr
+    expect(await refusal('')).toBe(
+      "error: at least one resource name must be specified since 'all' parameter is not set\n",
+    )
+    expect(await refusal('--all -l a=b')).toBe(
+      "error: setting 'all' parameter with a non empty selector is prohibited\n",
+    )
+    expect((await laptop.run('taint node other -l a=b a:NoSchedule --dry-run=client')).stdout).toBe(
+      'node/worker-1 tainted\n',
+    )
+  })
+
+  it('reads the taints before it looks at what is to be tainted', async () => {
+    const { laptop } = laptopWith({})
+    expect((await laptop.run('taint nope a=b')).stderr).toContain('invalid taint spec: a=b')
+    expect((await laptop.run('taint nope a=b:NoSchedule')).stderr).toBe(
+      `the server doesn't have a resource type "nope"\n`,
+    )
+    expect((await laptop.run('taint node n a=b:NoExecute a-')).stderr).toBe(
+      'error: can not both modify and remove the following taint(s) in the same command: a=\n',
+    )
+    expect((await laptop.run('taint pods p a=b:NoSchedule')).stderr).toBe(
+      'error: invalid resource type pods, only node types are supported\n',
+    )
+  })
+})
+
+describe('rollout restart', () => {
+  it('restarts all of a kind when no name is given', async () => {
+    const items = ['a', 'b'].map((name) => ({
+      metadata: { name, namespace: 'default' },
+      spec: { template: { spec: {} } },
+    }))
+    const { laptop } = laptopWith({ '/apis/apps/v1/namespaces/default/deployments': { items } })
+    expect((await laptop.run('rollout restart deploy')).stdout).toBe(
+      'deployment.apps/a restarted\ndeployment.apps/b restarted\n',
+    )
+  })
+})
+
+describe('rollout history -o', () => {
+  it("writes a Deployment's ReplicaSets, and of a DaemonSet what it was", async () => {
+    const owned = (name: string) => ({
+      name,
+      namespace: 'default',
+      annotations: { 'deployment.kubernetes.io/revision': '1' },
+      ownerReferences: [{ apiVersion: 'apps/v1', kind: 'x', name: 'a', uid: 'u1', controller: true }],
+    })
+    const app = (kind: string, template: object) => ({
+      apiVersion: 'apps/v1',
+      kind,
+      metadata: { name: 'a', namespace: 'default', uid: 'u1' },
+      spec: { selector: { matchLabels: { a: 'b' } }, template },
+    })
+    const old = { spec: { containers: [{ name: 'c', image: 'old' }] } }
+    const { laptop } = laptopWith({
+      '/apis/apps/v1/namespaces/default/deployments/a': app('Deployment', {}),
+      '/apis/apps/v1/namespaces/default/replicasets': { items: [{ metadata: owned('a-1'), spec: { template: old } }] },
+      '/apis/apps/v1/namespaces/default/daemonsets/a': app('DaemonSet', {}),
+      '/apis/apps/v1/namespaces/default/controllerrevisions': {
+        items: [{ metadata: owned('a-1'), revision: 1, data: { spec: { template: { $patch: 'replace', ...old } } } }],
+      },
+    })
+    expect((await laptop.run('rollout history deploy/a -o yaml')).stdout).toContain('kind: ReplicaSet\n')
+    const { stdout, stderr } = await laptop.run('rollout history ds/a --revision=1 -o json')
+    expect(stderr).toBe('')
+    expect(JSON.parse(stdout)).toEqual(app('DaemonSet', old))
+    expect((await laptop.run('rollout history ds/a --revision=2 -o json')).stderr).toBe(
+      'error: unable to find the specified revision\n',
+    )
+  })
+})
+
+describe('wait --for=jsonpath', () => {
+  it('compares one value only, and neither lists nor objects', async () => {
+    const { laptop } = laptopWith({ '/api/v1/namespaces/default/pods': { items: [pod] } })
+    const waiting = async (path: string) => (await laptop.run(`wait pods --all --for=jsonpath=${path}`)).stderr
+    expect(await waiting('{.spec.containers}=1')).toBe(
+      'error: jsonpath leads to a nested object or list which is not supported\n',
+    )
+    expect(await waiting('{.spec.containers[*].*}=1')).toBe(
+      'error: given jsonpath expression matches more than one value\n',
+    )
+    expect(await waiting('{.spec.nodeName}=worker-1')).toBe('')
+  })
+})
+
+describe('wait --timeout=0', () => {
+  it('looks once, and says that the condition is not met', async () => {
+    const { laptop } = laptopWith({ '/api/v1/namespaces/default/pods/p': pod })
+    expect((await laptop.run('wait pod/p --for=condition=Ready --timeout=0')).stderr).toBe(
+      'error: condition not met for pods/p\n',
+    )
+  })
+})
+
+describe('an object that was got from a server', () => {
+  it('can be made again: its version is left out', async () => {
+    const { laptop, sent } = laptopWith({})
+    const map = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, resourceVersion: "7", uid: u}\n'
+    for (const command of ['create', 'apply', 'replace --force'])
+      expect((await laptop.runArgs([...command.split(' '), '-f', '-', '--validate=false'], map)).exit).toBe(0)
+    const made = sent.filter(({ method }) => method === 'POST').map(({ body }) => body as typeof pod)
+    expect(made.map(({ metadata }) => 'resourceVersion' in metadata)).toEqual([false, false, false])
+  })
+})
+
+describe('--template', () => {
+  it("is one of Go's when no format is given", async () => {
+    const { laptop } = laptopWith({ '/api/v1/namespaces/default/pods/p': pod })
+    expect((await laptop.run(`get pod p --template='{{.kind}}'`)).stdout).toBe('Pod')
+  })
+})
+
+describe('describe pod', () => {
+  it('shows what a storage driver and an image volume are told', async () => {
+    const volumes = [
+      { name: 'a', csi: { driver: 'x', volumeAttributes: { b: 'c', d: 'e' } } },
+      { name: 'f', image: { reference: 'g:1', pullPolicy: 'Always' } },
+    ]
+    const { laptop } = laptopWith({
+      '/api/v1/namespaces/default/pods/p': { ...pod, spec: { containers: [], volumes } },
+      '/api/v1/namespaces/default/events': { items: [] },
+    })
+    const { stdout } = await laptop.run('describe pod p')
+    expect(stdout).toContain('    VolumeAttributes:      b=c\n                           d=e\n')
+    expect(stdout).toMatch(
+      /Image \(a container image or OCI artifact\)\n {4}Reference: +g:1\n {4}PullPolicy: +Always\n/,
+    )
+  })
+})
+
+describe('describe pod', () => {
+  it('shows volumes of types that few clusters have', async () => {
+    const volumes = [
+      {
+        name: 'a',
+        iscsi: { targetPortal: 'x:1', iqn: 'iqn.y', lun: 0, iscsiInterface: 'default', secretRef: { name: 's' } },
+      },
+      {
+        name: 'b',
+        ephemeral: { volumeClaimTemplate: { spec: { storageClassName: 'fast', volumeMode: 'Filesystem' } } },
+      },
+      { name: 'c', gitRepo: { repository: 'r' } },
+    ]
+    const { laptop } = laptopWith({
+      '/api/v1/namespaces/default/pods/p': { ...pod, spec: { containers: [], volumes } },
+      '/api/v1/namespaces/default/events': { items: [] },
+    })
+    const { stdout } = await laptop.run('describe pod p')
+    expect(stdout).toMatch(/SecretRef: +&LocalObjectReference\{Name:s,\}\n {4}InitiatorName: +<none>\n/)
+    expect(stdout).toMatch(/EphemeralVolume \(.*\)\n {4}StorageClass: +fast\n {4}Volume: +\n {4}Labels: +<none>\n/)
+    expect(stdout).toMatch(/GitRepo \(.*\)\n {4}Repository: +r\n {4}Revision: +\n/)
+  })
+})
+
+describe('drain', () => {
+  it('looks at the selector of pods before it cordons anything', async () => {
+    const { laptop, sent } = laptopWith({})
+    const refused = 'error: --pod-selector=<pod_selector> must be a valid label selector\n'
+    expect((await laptop.run("drain worker-1 --pod-selector 'a in'")).stderr).toBe(refused)
+    expect((await laptop.run("drain --pod-selector 'a in'")).stderr).toContain('USAGE: drain')
+    expect(sent).toEqual([])
+  })
+})
+
+describe('events --watch', () => {
+  it('ends without a complaint when the time for requests is up', async () => {
+    const laptop = new Laptop({}, ({ path }, exchange): Answer | undefined => {
+      const discovered = discoveryAnswer(path)
+      if (discovered) return { status: 200, body: discovered }
+      exchange.respond({ status: 200, headers: {}, body: undefined })
+      return undefined
+    })
+    expect(await laptop.run('events --watch --request-timeout=2s', 10_000)).toEqual({ stdout: '', stderr: '', exit: 0 })
+  })
+})
+
+describe('create --edit', () => {
+  it('creates what an editor has made of a manifest, and nothing when it was left alone', async () => {
+    const files = { 'p.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n' }
+    const answer = ({ path, body }: { path: string; body?: unknown }): Answer => {
+      const discovered = discoveryAnswer(path)
+      return discovered ? { status: 200, body: discovered } : { status: 201, body }
+    }
+    // It is called as `bash -c 'KUBE_EDITOR FILE'`.
+    const editor = (change: (text: string) => string): Program => {
+      return async ({ args, disk }) => {
+        const file = args[1]?.split(' ').at(-1) ?? ''
+        disk.write(file, change(disk.readText(file) ?? ''))
+      }
+    }
+    const untouched = new Laptop(files, answer, {}, { bash: editor((text) => text) })
+    expect((await untouched.run('create --edit -f p.yaml')).stderr).toBe('Edit cancelled, no changes made.\n')
+    const changed = new Laptop(files, answer, {}, { bash: editor((text) => text.replace('name: a', 'name: b')) })
+    expect((await changed.run('create --edit -f p.yaml')).stdout).toBe('configmap/b created\n')
+  })
+})
+
+describe('files', () => {
+  it('of bytes that are no text become binaryData of a ConfigMap, and data of a Secret as any', async () => {
+    const laptop = new Laptop({
+      'logo.png': fromUtf8([0x50, 0x4e, 0x47, 0xff, 0, 1]),
+      'env.txt': fromUtf8([0x61, 0x3d, 0xff]),
+      't.txt': 'hello',
+    })
+    const printed = async (line: string) => (await laptop.run(`create ${line} --dry-run=client -o yaml`)).stdout
+    expect(await printed('configmap a --from-file=logo.png --from-file=t.txt')).toBe(`apiVersion: v1
+binaryData:
+  logo.png: UE5H/wAB
+data:
+  t.txt: hello
+kind: ConfigMap
+metadata:
+  name: a
+`)
+    expect(await printed('configmap a --from-file=logo.png --append-hash')).toContain('name: a-dbctg94hf7\n')
+    expect(await printed('configmap a --append-hash')).toContain('name: a-586ff7h6km\n')
+    expect(await printed('secret generic a --from-file=logo.png --append-hash')).toBe(`apiVersion: v1
+data:
+  logo.png: UE5H/wAB
+kind: Secret
+metadata:
+  name: a-bkt99dbg6g
+`)
+    expect((await laptop.run('create configmap a --from-env-file=env.txt')).stderr).toBe(
+      'error: env file env.txt contains invalid utf8 bytes at line 1: [97 61 255]\n',
+    )
+  })
+
+  it('behind a URL are not to be had, and the reader is told what to do', async () => {
+    const { stderr } = await new Laptop().run('apply -f https://k8s.io/examples/pods/simple-pod.yaml')
+    expect(stderr).toContain('copy it into a file (vi simple-pod.yaml), then use -f simple-pod.yaml\n')
+  })
+})
+
+describe('logs', () => {
+  it('refuses amounts and times that are none', async () => {
+    const { laptop } = laptopWith({ '/api/v1/namespaces/default/pods/p': pod })
+    const refusal = async (flag: string) => (await laptop.run(`logs p ${flag}`)).stderr.split('\n').at(-2)
+    expect(await refusal('--limit-bytes=-1')).toBe('error: --limit-bytes must be greater than 0')
+    expect(await refusal('--since=-1s')).toBe('error: --since must be greater than 0')
+    expect(await refusal('--since-time=x')).toBe(
+      'error: parsing time "x" as "2006-01-02T15:04:05Z07:00": cannot parse "x" as "2006"',
+    )
+  })
+})
+
+describe('get --server-print=false', () => {
+  it('asks for no table, and shows names and ages', async () => {
+    const laptop = new Laptop({}, ({ path, headers }): Answer => {
+      const found = headers['accept']?.includes('as=Table') ? { kind: 'Table' } : { items: [pod] }
+      return { status: 200, body: discoveryAnswer(path) ?? found }
+    })
+    expect((await laptop.run('get pods --server-print=false')).stdout).toMatch(/^NAME +AGE\np /)
+  })
+})
+
+describe('drain --skip-wait-for-delete-timeout', () => {
+  it('gives up on pods that should have gone long ago', async () => {
+    const stuck = (name: string) => ({
+      ...pod,
+      metadata: { ...pod.metadata, name, deletionTimestamp: '2020-01-01T00:00:00Z' },
+    })
+    const { laptop } = laptopWith({
+      '/api/v1/nodes/n': { apiVersion: 'v1', kind: 'Node', metadata: { name: 'n' }, spec: { unschedulable: true } },
+      '/api/v1/pods': { metadata: {}, items: [pod, stuck('old')] },
+      '/api/v1/namespaces/default/pods/p': stuck('p'),
+    })
+    expect(await laptop.run('drain n --force --timeout=5s --skip-wait-for-delete-timeout=60')).toMatchObject({
+      stdout: 'node/n already cordoned\nevicting pod default/p\nnode/n drained\n',
+      exit: 0,
+    })
+  })
+})
+
+it.each(['top node --show-swap', 'edit pod p --windows-line-endings'])(
+  '%s is refused, for nothing is behind it',
+  async (line) => {
+    expect(await laptopWith({}).laptop.run(line)).toMatchObject({
+      stderr: expect.stringContaining('not supported'),
+      exit: 1,
+    })
+  },
+)

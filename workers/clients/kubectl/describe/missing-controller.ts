@@ -1,0 +1,37 @@
+// Unlike kubectl: who describes an Ingress or a NetworkPolicy at a terminal is told when nothing acts on it. On a plain cluster
+// nothing does, and only an empty address hints at that.
+import type { Pod } from '../../../apis/core/types.ts'
+import { pods } from '../../../apis/resources.ts'
+import { isApiError } from '../../../client-go/rest-client.ts'
+import type { Client } from '../client.ts'
+import type { Info } from '../selection.ts'
+
+const controllers = [
+  {
+    plural: 'ingresses',
+    image: '/ingress-nginx/controller',
+    note: 'no Ingress controller is at work, so Ingresses lead nowhere. The example ingress-controller.yaml installs ingress-nginx.',
+  },
+  {
+    plural: 'networkpolicies',
+    image: '/kube-network-policies',
+    note: 'nothing enforces NetworkPolicies, so all traffic passes. The example network-policy.yaml installs kube-network-policies.',
+  },
+]
+
+/** A line for each controller that the objects lack; none for somebody who may not see what runs. */
+export async function missingControllers(client: Client, infos: readonly Info[]): Promise<readonly string[]> {
+  const needed = controllers.filter(({ plural }) =>
+    infos.some(({ resource }) => resource.group === 'networking.k8s.io' && resource.plural === plural),
+  )
+  if (needed.length === 0) return []
+  try {
+    const running = await client.list<Pod>(pods, '', { fieldSelector: 'status.phase=Running' })
+    const images = running.flatMap(({ spec }) => spec.containers.map(({ image = '' }) => image))
+    const missing = needed.filter(({ image }) => !images.some((one) => one.includes(image)))
+    return missing.map(({ note }) => `Wheelhouse: ${note}\n`)
+  } catch (error) {
+    if (isApiError(error, 'Forbidden')) return []
+    throw error
+  }
+}

@@ -1,0 +1,91 @@
+// Generators and transformers that stand in files of their own, and helm charts. What comes with kustomize does what fields of a
+// kustomization do, so that it becomes one; all else runs programs, and the original refuses that too unless flags allow it.
+// Like kustomize/api/internal/plugins/loader.
+import { printYaml } from '../../../apimachinery/yaml-printer.ts'
+import { fail } from '../errors.ts'
+import { at, isObject, type JsonObject, stringAt } from '../json-value.ts'
+import { sortKeys } from '../printers/json-printer.ts'
+import { type FieldConfig, type FieldSpec, specOf } from './field-specs.ts'
+import { objects, texts } from './kustomization.ts'
+
+/** A kustomization that does the same, and where it does it. */
+export type Plugin = { readonly value: JsonObject; readonly fields: Partial<FieldConfig> }
+
+type Maker = (config: JsonObject, specs: readonly FieldSpec[]) => Plugin
+
+const generator =
+  (field: string): Maker =>
+  (config) => {
+    const { apiVersion: _, kind: __, metadata, ...rest } = config
+    const placed = { name: stringAt(metadata, 'name'), namespace: stringAt(metadata, 'namespace') }
+    return { value: { [field]: [{ ...rest, ...placed }] }, fields: {} }
+  }
+
+const makers: Readonly<Record<string, Maker>> = {
+  AnnotationsTransformer: ({ annotations = {} }, specs) => ({
+    value: { commonAnnotations: annotations },
+    fields: { commonAnnotations: specs },
+  }),
+  ConfigMapGenerator: generator('configMapGenerator'),
+  // Names have their hashes at the end, whoever asks for it.
+  HashTransformer: () => ({ value: {}, fields: {} }),
+  ImageTagTransformer: ({ imageTag }, specs) => ({ value: { images: [imageTag ?? {}] }, fields: { images: specs } }),
+  LabelTransformer: ({ labels = {} }, specs) => ({ value: { commonLabels: labels }, fields: { commonLabels: specs } }),
+  NamespaceTransformer: (config, specs) => ({
+    value: { namespace: stringAt(config, 'metadata', 'namespace') || stringAt(config, 'namespace') },
+    fields: { namespace: specs },
+  }),
+  PatchJson6902Transformer: ({ target = {}, path, jsonOp }) => ({
+    value: { patchesJson6902: [{ target, ...(path ? { path } : { patch: jsonOp ?? '' }) }] },
+    fields: {},
+  }),
+  PatchStrategicMergeTransformer: (config) => {
+    const patches = stringAt(config, 'patches')
+    const inline = patches === '' ? [] : [`${patches}\n`]
+    return { value: { patchesStrategicMerge: [...texts(config, 'paths'), ...inline] }, fields: {} }
+  },
+  PatchTransformer: ({ apiVersion: _, kind: __, metadata: ___, ...patch }) => ({
+    value: { patches: [patch] },
+    fields: {},
+  }),
+  PrefixTransformer: ({ prefix = '' }, specs) => ({ value: { namePrefix: prefix }, fields: { namePrefix: specs } }),
+  ReplacementTransformer: ({ replacements = [] }) => ({ value: { replacements }, fields: {} }),
+  ReplicaCountTransformer: ({ replica = {} }, specs) => ({
+    value: { replicas: [replica] },
+    fields: { replicas: specs },
+  }),
+  SecretGenerator: generator('secretGenerator'),
+  SuffixTransformer: ({ suffix = '' }, specs) => ({ value: { nameSuffix: suffix }, fields: { nameSuffix: specs } }),
+}
+
+const notSimulated = ['IAMPolicyGenerator', 'LegacyOrderTransformer', 'SortOrderTransformer', 'ValueAddTransformer']
+
+export function pluginOf(config: JsonObject): Plugin {
+  const [apiVersion, kind] = [stringAt(config, 'apiVersion'), stringAt(config, 'kind')]
+  if (apiVersion !== 'builtin') return fail(`external plugins disabled; unable to load external plugin '${kind}'`)
+  const make = Object.hasOwn(makers, kind) ? makers[kind] : undefined
+  if (make) return make(config, objects(config, 'fieldSpecs').map(specOf))
+  if (notSimulated.includes(kind)) return fail(`kustomize: the builtin ${kind} is not supported here`)
+  return fail(`unable to load builtin ${kind}.builtin.[noGrp]`)
+}
+
+/** Charts are only inflated where a flag allows it, and there is no helm here. */
+export function checkCharts(value: JsonObject): void {
+  const older = objects(value, 'helmChartInflationGenerator').map(
+    ({ chartName, chartRepoUrl, chartVersion, ...rest }) => ({
+      ...rest,
+      name: chartName,
+      repo: chartRepoUrl,
+      version: chartVersion,
+    }),
+  )
+  const [chart] = [...older, ...objects(value, 'helmCharts')]
+  if (!chart) return
+  const shared = at(value, 'helmGlobals')
+  const all = { ...(isObject(shared) ? shared : {}), ...chart }
+  const told = Object.entries(all).filter(([, one]) => one !== undefined && one !== '' && one !== false)
+  const config = printYaml(sortKeys(Object.fromEntries(told)))
+  fail(
+    `trouble configuring builtin HelmChartInflationGenerator with config: \`\n${config}\`: must specify --enable-helm`,
+  )
+}

@@ -1,0 +1,47 @@
+// The objects that a file among the `resources` holds, which need a kind and a name each.
+import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
+import { fail } from '../errors.ts'
+import { isObject, type JsonObject, stringAt } from '../json-value.ts'
+import { goText } from '../printers/go-text.ts'
+import { pairsAt } from './kustomization.ts'
+
+/** Annotations are texts, whatever YAML takes them for. */
+export function isAnnotation(field: string): boolean {
+  return /^(?:items\[\d+\]\.)*metadata\.annotations\./.test(field)
+}
+
+/** What the documents of a file are, be they objects or not. */
+export function documentsOf(text: string, source: string): readonly unknown[] {
+  const { documents, errors } = readYamlDocuments(text, 'yaml.v3', isAnnotation)
+  const [error] = errors
+  if (error) {
+    const reason = error.message.replace(/^error converting YAML to JSON: /, '')
+    fail(`accumulating resources from '${source}': MalformedYAMLError: ${reason} in File: ${source}`)
+  }
+  return documents.map(({ value }) => value)
+}
+
+/** The objects of a document, also those of a List. */
+export function objectsOf(document: unknown): readonly JsonObject[] {
+  if (!isObject(document)) return fail('missing Resource metadata')
+  const isList = stringAt(document, 'kind').endsWith('List')
+  if (isList && Object.hasOwn(document, 'items')) {
+    const items = document['items']
+    return Array.isArray(items) ? items.filter(isObject).flatMap(objectsOf) : []
+  }
+  const { apiVersion, kind, metadata } = document
+  if ([apiVersion, kind, metadata].every((field) => field === undefined)) fail('missing Resource metadata')
+  if (!kind) fail(`missing kind in object ${shown(document)}`)
+  if (!isList && !(isObject(metadata) && metadata['name'])) fail(`missing metadata.name in object ${shown(document)}`)
+  return [document]
+}
+
+/** As Go prints its ResourceMeta. */
+function shown(object: JsonObject): string {
+  const [type, name] = [
+    ['apiVersion', 'kind'].map((field) => stringAt(object, field)),
+    ['name', 'namespace'].map((field) => stringAt(object, 'metadata', field)),
+  ]
+  const [labels, annotations] = ['labels', 'annotations'].map((field) => goText(pairsAt(object['metadata'], field)))
+  return `{{${type.join(' ')}} {{${name.join(' ')}} ${labels} ${annotations}}}`
+}

@@ -1,0 +1,47 @@
+// Which objects a patch or a replacement is for. Names, namespaces and kinds are patterns that have to match as a whole.
+// Like kustomize/api/types/selector.go.
+
+import { matchesSelector, parseSelector } from '../../../apimachinery/label-selector.ts'
+import { type GoRegExp, goRegExp, goRegExpError } from '../../../lib/go-regexp.ts'
+import { fail } from '../errors.ts'
+import { at, type JsonObject, stringAt } from '../json-value.ts'
+import { type Built, currentId, effectiveNamespace, type Id, originalId } from './built.ts'
+import { pairsAt } from './kustomization.ts'
+
+/** By what an object was called first, or is now. */
+export function isTarget(built: Built, target: JsonObject): boolean {
+  const ids = [originalId(built), currentId(built)]
+  return (
+    isOfPattern(currentId(built), target, ['group', 'version', 'kind']) &&
+    ids.some((id) => matches(stringAt(target, 'namespace'), effectiveNamespace(id))) &&
+    ids.some((id) => matches(stringAt(target, 'name'), id.name)) &&
+    hasPairs(built, target)
+  )
+}
+
+export function isOfPattern(
+  id: Id,
+  pattern: JsonObject,
+  fields: readonly (keyof Id)[] = ['group', 'version', 'kind', 'name', 'namespace'],
+): boolean {
+  return fields.every((field) => matches(stringAt(pattern, field), id[field]))
+}
+
+/** Whether its labels and annotations are those that the selectors ask for. */
+export function hasPairs({ object }: Built, target: JsonObject): boolean {
+  return (['label', 'annotation'] as const).every((what) => {
+    const text = stringAt(target, `${what}Selector`)
+    if (text === '') return true
+    const parsed = parseSelector(text)
+    if ('error' in parsed) return fail(parsed.error)
+    return matchesSelector(parsed.selector, pairsAt(at(object, 'metadata'), `${what}s`))
+  })
+}
+
+function matches(pattern: string, text: string): boolean {
+  return pattern === '' || patternOf(`^(?:${pattern})$`).test(text)
+}
+
+export function patternOf(pattern: string): GoRegExp {
+  return goRegExp(pattern) ?? fail(goRegExpError(pattern) ?? pattern)
+}

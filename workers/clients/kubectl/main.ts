@@ -1,0 +1,179 @@
+// kubectl: the user's tool on the laptop. Finds the command, parses its flags, runs it, and ends with its exit code.
+
+import { type Flags, type FlagTable, missingFlags, parseLine } from '../../lib/flags/pflag.ts'
+import type { Host, Program } from '../../simulation/host.ts'
+import { Client, failOnWarnings } from './client.ts'
+import { clientConfig } from './client-config.ts'
+import { type Command, type Context, kustomizedFile } from './command.ts'
+import { type Found, findCommand, root, tableOf } from './command-tree.ts'
+import { commandGroups } from './commands.ts'
+import { CommandError, describeError, fail } from './errors.ts'
+import { globalFlags } from './global-flags.ts'
+import { helpOf } from './help.ts'
+import { homeFolder } from './kubeconfig.ts'
+import type { Preferred } from './kuberc/apply-preferences.ts'
+
+export const kubectl: Program = async (host) => {
+  const { stdout: out, stderr: err } = host.stdio
+  return runCommand(host, host.args, out, err)
+}
+
+/** Runs one command line and resolves with the exit code. */
+export async function runCommand(
+  host: Host,
+  typed: readonly string[],
+  out: (text: string) => void,
+  err: (text: string) => void,
+): Promise<number> {
+  try {
+    const { words, path: alias } = await preferred(host, typed, err)
+    if (words[0] === '__complete' || words[0] === '__completeNoDesc') {
+      const { completeLine } = await host.load(() => import('./complete/complete-line.ts'))
+      return await completeLine(host, words.slice(1), words[0] === '__complete', out, err)
+    }
+    if (words[0] === 'help') return explainCommand(words.slice(1), out, err)
+    const { command, path, rest } = asAlias(findCommand(words), alias)
+    await run(host, command, path, rest, out, err)
+    return 0
+  } catch (error) {
+    const { text, code } = describeError(error)
+    if (text !== '') err(text.endsWith('\n') ? text : `${text}\n`)
+    return code
+  }
+}
+
+/** The line as the kuberc file makes it; the code for that is not needed where nobody has one. */
+async function preferred(host: Host, words: readonly string[], err: (text: string) => void): Promise<Preferred> {
+  const isOff = host.env['KUBECTL_KUBERC']?.toLowerCase() === 'false'
+  const named = host.env['KUBERC'] ?? words.find((word) => word.startsWith('--kuberc'))
+  const isThere = named !== undefined || host.disk.has(`${host.env['HOME'] ?? homeFolder}/.kube/kuberc`)
+  if (words.length === 0 || isOff || !isThere) return { words }
+  const { applyPreferences } = await host.load(() => import('./kuberc/apply-preferences.ts'))
+  return applyPreferences(host, words, err)
+}
+
+/** The command as help tells of it under another name. */
+function asAlias(found: Found, path: string | undefined): Found {
+  if (path === undefined) return found
+  const { aliases: _, ...command } = found.command
+  return { ...found, path, command: { ...command, name: path.slice(path.lastIndexOf(' ') + 1) } }
+}
+
+/** `kubectl help rollout undo`; words that lead nowhere are passed over, but for the first. */
+function explainCommand(words: readonly string[], out: (text: string) => void, err: (text: string) => void): number {
+  const topics = words.filter((word) => !word.startsWith('-'))
+  const [first = ''] = topics
+  if (first === '') out(rootHelp())
+  else if (first === 'help') out(helpOf(help, 'kubectl help'))
+  else if (root.subcommands?.some(({ name, aliases }) => name === first || aliases?.includes(first))) {
+    const { command, path } = findCommand(topics)
+    if (!command.hidden) out(helpOf(command, path))
+  } else err(`Unknown help topic [\`${topics.join('` `')}\`]\n\n\n${rootHelp()}`)
+  return 0
+}
+
+const help: Command = {
+  name: 'help',
+  short: 'What a command is for and how it is called.',
+  usage: '[command] [flags] [options]',
+}
+
+function rootHelp(): string {
+  return helpOf(root, 'kubectl', commandGroups)
+}
+
+async function run(
+  host: Host,
+  command: Command,
+  path: string,
+  words: readonly string[],
+  out: (text: string) => void,
+  err: (text: string) => void,
+): Promise<void> {
+  const table = tableOf(command)
+  const parsed = parseLine(words, table, (message) => flagError(command, path, message))
+  const { args, dashAt } = parsed
+  const folder = parsed.flags.string('kustomize')
+  const flags = folder === '' ? parsed.flags : parsed.flags.with('filename', kustomizedFile)
+  if (command === root) return out(rootHelp())
+  if (flags.bool('help')) return out(helpOf(command, path))
+  if (!command.run) return showGroup(command, path, args, out)
+  checkFlags(table, flags, path, err)
+  let client: Client | undefined
+  const wantsTemplate = /^(?:go-template|template)/.test(
+    flags.string('output') || (flags.string('template') && 'template'),
+  )
+  const templates = wantsTemplate ? await host.load(() => import('./printers/go-template.ts')) : undefined
+  const level = flags.int('v')
+  const log = level < 6 ? undefined : (await host.load(() => import('./request-log.ts'))).requestLog(host, level, err)
+  const context: Context = {
+    ...(templates ? { goTemplate: templates.goTemplate } : {}),
+    host,
+    path,
+    args,
+    flags,
+    dashAt,
+    out,
+    err,
+    help: () => helpOf(command, path),
+    async kustomized() {
+      // The code for that is rarely needed.
+      const { buildKustomization } = await host.load(() => import('./kustomize/build.ts'))
+      return buildKustomization(host, folder, err)
+    },
+    readInput: () => readInput(host),
+    client: () =>
+      (client ??= new Client(
+        host,
+        // `create rolebinding --user` names somebody else than `--user` of the client does.
+        clientConfig(host, flags.only(globalFlags, command.flags ?? {})),
+        flags.string('cache-dir'),
+        flags.bool('warnings-as-errors'),
+        err,
+        log,
+      )),
+  }
+  await command.run(context)
+  if (client) failOnWarnings(client)
+}
+
+/** A command that only has subcommands, without one of them. */
+function showGroup(command: Command, path: string, args: readonly string[], out: (text: string) => void): void {
+  const text = helpOf(command, path)
+  if (command.bare === 'help') return out(text)
+  if (args.length > 0)
+    throw new CommandError(
+      `error: unknown command ${JSON.stringify(args.join(' '))}\nSee '${path} -h' for help and examples`,
+    )
+  if (command.bare !== 'output') throw new CommandError(text)
+  out(text)
+  throw new CommandError('')
+}
+
+/** Warns of what will go, refuses what nothing is behind, and asks for what has to be there. */
+function checkFlags(table: FlagTable, flags: Flags, path: string, err: (text: string) => void): void {
+  for (const [name, { deprecated }] of Object.entries(table))
+    if (deprecated !== undefined && flags.has(name)) err(`Flag --${name} has been deprecated, ${deprecated}\n`)
+  for (const [name, { unsupported, value = '' }] of Object.entries(table))
+    if (unsupported && flags.has(name) && flags.string(name) !== value)
+      fail(`--${name} is not supported by this kubectl: see ${globalFlags[name] ? 'kubectl options' : `${path} -h`}`)
+  const missing = missingFlags(table, flags)
+  if (missing.length > 0)
+    throw new CommandError(`error: required flag(s) ${missing.map((name) => `"${name}"`).join(', ')} not set`)
+}
+
+function flagError({ flagError: own }: Command, path: string, message: string): CommandError {
+  return own?.(path, message) ?? new CommandError(`error: ${message}\nSee '${path} --help' for usage.`)
+}
+
+/** Reads standard input to its end. */
+async function readInput(host: Host): Promise<string> {
+  const ended = host.signal()
+  let text = ''
+  host.stdio.onStdin((piece) => {
+    if (piece === undefined) ended.notify()
+    else text += piece
+  })
+  await ended.wait()
+  return text
+}

@@ -1,0 +1,47 @@
+// What the files of an image do when they are run: the part of a container that the simulation has to know.
+import type { FileSystem } from '../os/fs/file-system.ts'
+import type { ImageFiles } from '../os/fs/image.ts'
+import type { Distribution } from '../os/packages/system-image.ts'
+import type { PodSandboxConfig } from '../protocols/cri.ts'
+import type { Program } from '../simulation/host.ts'
+
+/** The container around a running program. */
+export type ContainerContext = {
+  readonly sandbox: PodSandboxConfig
+  /** `docker.io/library/nginx:1.29`. */
+  readonly image: string
+  /** Ports that the pod declares for the container. */
+  readonly ports: readonly number[]
+  readonly uid: number
+  /** For reading at startup. Unlike `host.fs`, it does not make the runtime build the container's root. */
+  readonly readOnlyFiles: FileSystem
+  /** For writing at startup. If the root is not built yet, the change cannot be denied and waits until then. */
+  changeFiles(change: (fs: FileSystem) => void): void
+  /** Says how much memory the program now uses; above the limit the kernel kills the container. */
+  chargeMemory(bytes: number): void
+  chargeCpu(millis: number): void
+}
+
+/** Makes the program for `argv` (the command itself first). */
+export type Behaviour = (argv: readonly string[], context: ContainerContext) => Program
+
+/** Which everyday commands an image has: those of busybox, those of a Debian, or none at all. */
+type Userland = 'busybox' | 'debian' | 'none'
+
+export type ImageBehaviour = {
+  readonly repositories: readonly string[]
+  readonly userland: Userland
+  /** Programs by their file name: `nginx`. */
+  readonly commands: Readonly<Record<string, Behaviour>>
+  /** Where those programs are installed; default: /usr/local/bin. */
+  readonly binDirectory?: string
+  /** Programs of the catalog that it has beyond its userland. */
+  readonly tools?: readonly string[]
+  readonly distribution?: Distribution
+  readonly files?: ImageFiles
+  /** What the container uses when idle. */
+  readonly memoryBytes: number
+  readonly idleCpuMillis?: number
+  /** Processor time that it takes to serve one request. */
+  readonly requestCpuMs?: number
+}

@@ -1,0 +1,47 @@
+// What web servers have in common: files under a document root, status pages, an access log.
+import type { FileSystem } from '../os/fs/file-system.ts'
+import type { Http, HttpRequest, HttpResponse } from '../protocols/http.ts'
+import type { Host } from '../simulation/host.ts'
+
+export type SiteOptions = {
+  readonly port: number
+  readonly documentRoot: string
+  readonly server: string
+  /** The files as the server's workers may read them. */
+  files(): FileSystem
+  errorPage(status: number, text: string): string
+  accessLog(request: HttpRequest, response: HttpResponse, clientAddress: string): string
+}
+
+/** Serves files of the document root; throws what listen throws when the port is taken. */
+export function serveSite(host: Host, options: SiteOptions): void {
+  host.network.listen<Http>('http', options.port, (exchange) => {
+    const response = answer(options, exchange.request)
+    exchange.respond(response)
+    const client = exchange.peer.address.replace(/:\d+$/, '')
+    host.stdio.stdout(options.accessLog(exchange.request, response, client))
+  })
+}
+
+function answer({ documentRoot, server, files, errorPage }: SiteOptions, request: HttpRequest): HttpResponse {
+  const reply = (status: number, body: string): HttpResponse => ({
+    status,
+    headers: { server, 'content-type': 'text/html', 'content-length': `${body.length}` },
+    body: request.method === 'HEAD' ? '' : body,
+  })
+  if (request.method !== 'GET' && request.method !== 'HEAD') return reply(405, errorPage(405, 'Not Allowed'))
+  const path = request.path.replace(/[?#].*$/, '')
+  if (path.split('/').includes('..')) return reply(400, errorPage(400, 'Bad Request'))
+  const file = path.endsWith('/') ? `${path}index.html` : path
+  const fs = files()
+  const page = fs.tryRead(documentRoot + file)
+  if (page !== undefined) return reply(200, page)
+  // An unreadable file, or a directory without an index.
+  const isForbidden = fs.access(documentRoot + path) || fs.walk(documentRoot + path) === 'EACCES'
+  return isForbidden ? reply(403, errorPage(403, 'Forbidden')) : reply(404, errorPage(404, 'Not Found'))
+}
+
+/** A server that starts as root runs its workers as another user. */
+export function asWorker(fs: FileSystem, uid: number): FileSystem {
+  return fs.credentials.uid === 0 ? fs.with({ credentials: { ...fs.credentials, uid, gid: uid, groups: [] } }) : fs
+}

@@ -1,0 +1,271 @@
+// The running side of a container: its namespaces, root file system, cgroup and processes. Like containerd-shim with runc,
+// it outlives containerd.
+
+import type { Credentials } from '../../os/fs/credentials.ts'
+import { attempt, ErrnoError } from '../../os/fs/errno.ts'
+import { defaultPath, resolveCommand } from '../../os/fs/executable.ts'
+import type { FileSystem } from '../../os/fs/file-system.ts'
+import { buildImage } from '../../os/fs/image.ts'
+import { newMountNamespace } from '../../os/fs/mounts.ts'
+import { mountProc, type ProcView } from '../../os/kernel/procfs.ts'
+import { mountSys } from '../../os/kernel/sysfs.ts'
+import { findUser } from '../../os/users/accounts.ts'
+import type { ContainerConfig, PodSandbox } from '../../protocols/cri.ts'
+import type { ChildProcess, ContainerScope, Host, PidNamespace, Program, StartOptions } from '../../simulation/host.ts'
+import { containerCredentials, defaultCredentials } from './container-credentials.ts'
+import { execProblem, runtimeFiles } from './container-program.ts'
+import { CpuAccount } from './cpu-account.ts'
+import type { ImageContents } from './image-contents.ts'
+import type { StoredImage } from './image-store.ts'
+import type { ContainerContext } from '../../images/behaviour.ts'
+import { buildRootFs, InitError } from './root-fs.ts'
+import { containerTool } from '../../os/shell/container/catalog.ts'
+
+export type Output = (stream: 'stdout' | 'stderr', text: string) => void
+
+type Bundle = {
+  readonly id: string
+  readonly sandbox: PodSandbox
+  readonly image: StoredImage
+  readonly contents: ImageContents
+}
+
+/** Mounts that every pod has. They hide nothing of an image. */
+const standardMount = /^\/(dev\/termination-log|var\/run\/secrets\/kubernetes\.io\/serviceaccount)$/
+const usualRequestCpuMs = 0.3
+
+export function writableLayerPath(id: string): string {
+  return `/var/lib/containerd/rootfs/${id}`
+}
+
+export class Shim implements ContainerScope, ContainerContext {
+  readonly pids: PidNamespace | undefined
+  readonly cpu: CpuAccount
+  config: ContainerConfig
+  hostname: string
+  memoryBytes: number
+  oomKilled = false
+  /** Receive the output of the first process. */
+  listeners: readonly Output[] = []
+  readonly #host: Host
+  readonly #bundle: Bundle
+  readonly #credentials: Credentials
+  readonly #parameters: ProcView['pod']
+  #fs: FileSystem | undefined
+  #pendingChanges: readonly ((fs: FileSystem) => void)[] = []
+
+  /** `siblings` are the shims of the pod's other containers. Throws an {@link InitError}. */
+  constructor(host: Host, bundle: Bundle, config: ContainerConfig, siblings: readonly Shim[]) {
+    const { sandbox, contents, image, id } = bundle
+    const { idleCpuMillis = 0, requestCpuMs = usualRequestCpuMs } = contents
+    this.#host = host
+    this.#bundle = bundle
+    this.config = config
+    this.hostname = sandbox.config.hostname
+    this.memoryBytes = contents.memoryBytes
+    this.cpu = new CpuAccount(config.cpuLimitMillis, host.clock.nowMs(), idleCpuMillis, requestCpuMs)
+    this.pids = this.#pidNamespace(siblings)
+    this.#credentials = containerCredentials(this.readOnlyFiles, config, image)
+    const sysctl = { 'net.ipv4.ip_unprivileged_port_start': '0', ...sandbox.config.sysctls }
+    if (sandbox.ip !== '')
+      this.#parameters = siblings[0] ? siblings[0].#parameters : { modules: host.kernel.state.modules, sysctl }
+    // Most containers see exactly their image and cannot fail to start. Their root is built when a process first needs it.
+    const isPlain =
+      this.#credentials === defaultCredentials &&
+      !config.readonlyRootfs &&
+      this.#workingDir === '/' &&
+      config.mounts.every(({ containerPath }) => standardMount.test(containerPath)) &&
+      !host.fs.access(writableLayerPath(id))
+    if (!isPlain) this.#files()
+  }
+
+  get sandbox(): PodSandbox['config'] {
+    return this.#bundle.sandbox.config
+  }
+
+  get image(): string {
+    return this.#bundle.image.repoTags[0] ?? this.#bundle.image.repository
+  }
+
+  get ports(): number[] {
+    return this.config.ports.filter(({ protocol }) => protocol === 'TCP').map(({ containerPort }) => containerPort)
+  }
+
+  get uid(): number {
+    return this.#credentials.uid
+  }
+
+  get appArmorLabel(): string {
+    return this.config.privileged
+      ? 'unconfined'
+      : `${this.config.confinement?.appArmor ?? 'cri-containerd.apparmor.d'} (enforce)`
+  }
+
+  get component(): string | undefined {
+    return this.#bundle.contents.component
+  }
+
+  get initHandlesSignals(): boolean {
+    return this.component !== undefined
+  }
+
+  get readOnlyFiles(): FileSystem {
+    if (this.#fs) return this.#fs
+    const { root, assumeProgram } = this.#bundle.contents
+    const view = newMountNamespace(this.#host.fs, root, assumeProgram)
+    view.root.mount.readOnly = true
+    return view
+  }
+
+  changeFiles(change: (fs: FileSystem) => void): void {
+    if (this.#fs) change(this.#fs)
+    else this.#pendingChanges = [...this.#pendingChanges, change]
+  }
+
+  program(name: string): Program | undefined {
+    const { commands } = this.#bundle.contents
+    const behavior = Object.hasOwn(commands, name) ? commands[name] : undefined
+    if (!behavior) return containerTool(name)
+    return (host) => {
+      // Servers handle these even as PID 1, for which the kernel has no default action.
+      const terminate = () => host.processes.kill(host.pid, 'TERM')
+      if (host.pid === 1) host.onTerminate(() => host.exit(143))
+      host.onSignal('INT', terminate)
+      host.onSignal('QUIT', terminate)
+      return behavior([host.calledAs, ...host.args], this)(host)
+    }
+  }
+
+  /** Starts a process in the container as a child of `parent`. Throws an {@link InitError}. */
+  spawn(parent: Host, name: string, command: readonly string[], output: Output, options: StartOptions): ChildProcess {
+    const { sandbox } = this.#bundle
+    if (this.config.confinement?.mayExecute === false)
+      throw new InitError(`exec ${command[0]}: operation not permitted`)
+    const found = attempt(() => resolveCommand(this.readOnlyFiles, command, this.#variables()['PATH']))
+    const argv = found instanceof ErrnoError ? command : found.argv
+    const start: StartOptions = {
+      ...options,
+      calledAs: argv[0],
+      args: argv.slice(1),
+      container: this,
+      uid: this.uid,
+      fs: () => this.#files(),
+      env: () => ({ HOME: findUser(this.readOnlyFiles, this.uid)?.home ?? '/', ...this.#variables() }),
+      address: sandbox.ip || parent.address,
+      stdout: (text) => output('stdout', text),
+      stderr: (text) => output('stderr', text),
+    }
+    if (found instanceof ErrnoError) return parent.processes.run(name, this.#failedExec(command[0] ?? '', found), start)
+    const own = this.#isAboveLimit() ? this.#outOfMemory() : this.program(found.program)
+    if (own) return parent.processes.run(name, own, start)
+    if (!parent.processes.has(found.program)) throw new InitError(`exec ${found.path}: exec format error`)
+    // The diagram knows a component by the name of its process.
+    return parent.processes.start(found.program, {
+      ...start,
+      name: found.program === this.component ? found.program : name,
+    })
+  }
+
+  /** runc checks the file before the container starts. A missing interpreter or `#!` line shows only afterwards. */
+  #failedExec(command: string, error: ErrnoError): Program {
+    const problem = execProblem(this.readOnlyFiles, command, this.#variables()['PATH'])
+    if (problem) throw new InitError(problem)
+    return async ({ stdio }) => {
+      stdio.stderr(`exec ${command}: ${error.message.toLowerCase()}\n`)
+      return 255
+    }
+  }
+
+  #outOfMemory(): Program {
+    return async ({ clock }) => {
+      await clock.sleep(50)
+      this.chargeMemory(this.memoryBytes)
+    }
+  }
+
+  /** Also ends those of other containers that joined its PID namespace. */
+  killAll(): void {
+    const { kernel, processes } = this.#host
+    for (const { container, pid } of [...kernel.machine.processes])
+      if (container === this || (!this.config.pidNamespace && container?.pids === this.pids))
+        processes.find(pid)?.kill()
+  }
+
+  /** The OOM killer takes this container if it exceeds its limit, or the largest one if the node is out of memory. */
+  chargeMemory(bytes: number): void {
+    this.memoryBytes = bytes
+    const { machine } = this.#host.kernel
+    if (!this.#isAboveLimit() && machine.usedMemoryBytes <= machine.facts.memoryBytes) return
+    const candidates = [...machine.processes].flatMap(({ container }) =>
+      container instanceof Shim && !container.component ? [container] : [],
+    )
+    const [victim] = this.#isAboveLimit() ? [this] : candidates.sort((a, b) => b.memoryBytes - a.memoryBytes)
+    if (victim) victim.oomKilled = true
+    victim?.killAll()
+  }
+
+  chargeCpu(millis: number): void {
+    this.cpu.use(millis, this.#host.clock.nowMs())
+  }
+
+  #isAboveLimit(): boolean {
+    return this.config.memoryLimitBytes > 0 && this.memoryBytes > this.config.memoryLimitBytes
+  }
+
+  get #workingDir(): string {
+    return this.config.workingDir || this.#bundle.image.config.WorkingDir || '/'
+  }
+
+  #pidNamespace(siblings: readonly Shim[]): PidNamespace | undefined {
+    const mode = this.config.pidNamespace
+    if (mode === 'node') return undefined
+    if (mode === 'pod') return siblings[0]?.pids ?? { lastPid: 6, first: { uid: 65_535, argv: ['/pause'] } }
+    return siblings.find((one) => one.#bundle.id === mode?.targetId)?.pids ?? { lastPid: 0 }
+  }
+
+  #variables(): Record<string, string> {
+    const env: Record<string, string> = { PATH: defaultPath }
+    for (const entry of this.#bundle.image.config.Env ?? [])
+      env[entry.slice(0, entry.indexOf('='))] = entry.slice(entry.indexOf('=') + 1)
+    env['HOSTNAME'] = this.sandbox.hostname
+    for (const { key, value } of this.config.envs) env[key] = value
+    return env
+  }
+
+  #files(): FileSystem {
+    if (this.#fs) return this.#fs
+    const { id, sandbox, contents } = this.#bundle
+    const { disk, kernel, address } = this.#host
+    const { machine } = kernel
+    const fs = buildRootFs(disk, {
+      path: writableLayerPath(id),
+      image: buildImage(runtimeFiles(disk.fs, sandbox), contents.root),
+      mounts: this.config.mounts,
+      workingDir: this.#workingDir,
+      readOnly: this.config.readonlyRootfs === true,
+      assumeProgram: contents.assumeProgram,
+      mountKernelFiles: (view) => {
+        mountProc(view, {
+          machine,
+          container: this,
+          pod: this.#parameters,
+          protectsParameters: !this.config.privileged,
+        })
+        mountSys(view, machine, { address: sandbox.ip || address, cgroup: () => this.#cgroupFiles() })
+      },
+    }).with({ credentials: this.#credentials })
+    this.#fs = fs
+    for (const change of this.#pendingChanges) change(fs)
+    this.#pendingChanges = []
+    return fs
+  }
+
+  #cgroupFiles(): Record<string, string | number> {
+    return {
+      'cpu.max': `${this.config.cpuLimitMillis * 100 || 'max'} 100000`,
+      'cpu.stat': `usage_usec ${Math.round(this.cpu.usedMs(this.#host.clock.nowMs()) * 1000)}`,
+      'memory.current': this.memoryBytes,
+      'memory.max': this.config.memoryLimitBytes || 'max',
+    }
+  }
+}
