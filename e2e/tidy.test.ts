@@ -83,7 +83,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   'workers/playground': [
     'workers/cluster',
     'workers/os/shell',
-    'workers/clients/kubectl/manifest-reader.ts',
+    'workers/clients/kubectl/resource/manifest-reader.ts',
     'workers/clients/kubectl/apply-manifest.ts',
     'workers/clients/kubectl/completion.ts',
     ...floors,

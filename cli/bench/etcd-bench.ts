@@ -1,10 +1,10 @@
 // etcd with its client's own benchmark: `etcdctl check perf` at its highest load, on a simulated machine.
 
+import { etcdctlOf } from '../../workers/clients/etcdctl/main.ts'
 import { clients } from '../../workers/cluster/clients.ts'
 import { etcdOf } from '../../workers/control-plane/etcd/main.ts'
-import { etcdctlOf } from '../../workers/clients/etcdctl/main.ts'
-import { installService } from '../../workers/os/systemd/install-service.ts'
 import { type ShellSession, shell } from '../../workers/os/shell/main.ts'
+import { installService } from '../../workers/os/systemd/install-service.ts'
 import type { Program } from '../../workers/simulation/host.ts'
 import { Simulation } from '../../workers/simulation/simulation.ts'
 import { settle } from '../settle.ts'

@@ -3,7 +3,7 @@
 import { performance } from 'node:perf_hooks'
 import type { OutsideRequest } from '../../workers/contract.ts'
 import type { OutsideHandlers, OutsideInput } from '../../workers/playground/outside-client.ts'
-import { Pacer } from '../../workers/playground/pacer.ts'
+import { Pacer } from '../../workers/playground/playback/pacer.ts'
 import type { Simulation } from '../../workers/simulation/simulation.ts'
 
 export type WorldOptions = {

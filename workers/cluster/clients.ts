@@ -1,10 +1,11 @@
 // The programs of the user's laptop. Apart from the cluster, so that a page can load them while the cluster boots.
-import { etcd, etcdOf } from '../control-plane/etcd/main.ts'
+
 import { etcdctl, etcdctlOf, etcdutl } from '../clients/etcdctl/main.ts'
 import { kubectl } from '../clients/kubectl/main.ts'
+import { scp, ssh } from '../clients/ssh/main.ts'
+import { etcd, etcdOf } from '../control-plane/etcd/main.ts'
 import { bash } from '../os/shell/main.ts'
 import type { Program } from '../simulation/host.ts'
-import { scp, ssh } from '../clients/ssh/main.ts'
 
 /** An older etcd, unpacked in the home directory: it still has the v2 API. */
 const oldEtcd = '3.4.23'

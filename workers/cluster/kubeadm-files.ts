@@ -1,13 +1,13 @@
 // The files that `kubeadm init` and `kubeadm join` leave on the disks of machines before anything runs.
 
 import { memoize } from '../apimachinery/memoize.ts'
-import type { Topology, TopologyMachine } from '../contract.ts'
 import { certificateSpecs, ensureCertificate } from '../clients/kubeadm/phases/certs.ts'
 import { defaultConfig, type KubeadmConfig, type PhaseContext } from '../clients/kubeadm/phases/context.ts'
 import { controlPlaneComponents, writeManifest } from '../clients/kubeadm/phases/control-plane.ts'
 import { etcdArgs, localEtcdManifest } from '../clients/kubeadm/phases/etcd.ts'
 import { ensureKubeconfig, kubeconfigNames } from '../clients/kubeadm/phases/kubeconfig.ts'
 import { writeKubeletConfig, writeKubeletCredentials } from '../clients/kubeadm/phases/kubelet.ts'
+import type { Topology, TopologyMachine } from '../contract.ts'
 import { epochMs } from '../simulation/process-host.ts'
 import { presetPki } from './preset-pki.ts'
 

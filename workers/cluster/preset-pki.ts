@@ -1,7 +1,12 @@
 // The CAs and the service account key that all machines of a preset cluster share. They depend only on the creation time,
 // so credentials in saved runs stay valid.
 import { memoizeText } from '../apimachinery/memoize.ts'
-import { certificateSpecs, ensureCertificate, ensureServiceAccountKey, writeKeyPair } from '../clients/kubeadm/phases/certs.ts'
+import {
+  certificateSpecs,
+  ensureCertificate,
+  ensureServiceAccountKey,
+  writeKeyPair,
+} from '../clients/kubeadm/phases/certs.ts'
 import { defaultConfig, type PhaseContext } from '../clients/kubeadm/phases/context.ts'
 import { readCertificate } from '../lib/x509/certificate.ts'
 import { ascii } from '../lib/x509/der.ts'

@@ -1,9 +1,10 @@
 // Cassandra as Kubernetes' tutorial runs it: nodes find each other through their seeds, and nodetool shows the ring.
 // Unlike the original: it holds no data.
+
+import { lookUp } from '../os/net/name-lookup.ts'
 import type { Tcp } from '../protocols/http.ts'
 import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
-import { lookUp } from '../os/net/name-lookup.ts'
 import type { Behaviour, ImageBehaviour } from './behaviour.ts'
 import { type Ring, readRing, withNews } from './cassandra-ring.ts'
 import { listenTcp, stopOnTerminate } from './serve.ts'

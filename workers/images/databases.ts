@@ -2,11 +2,11 @@
 // them, by mysql too, is no more than whether they are there.
 import { attempt, ErrnoError } from '../os/fs/errno.ts'
 import { dirname } from '../os/fs/path.ts'
+import { lookUp } from '../os/net/name-lookup.ts'
+import { processInput } from '../os/shell/container/command.ts'
 import type { Tcp } from '../protocols/http.ts'
 import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
-import { processInput } from '../os/shell/container/command.ts'
-import { lookUp } from '../os/net/name-lookup.ts'
 import type { Behaviour, ImageBehaviour } from './behaviour.ts'
 import { runCommandLine } from './entrypoint.ts'
 import { listenTcp, stopOnTerminate } from './serve.ts'

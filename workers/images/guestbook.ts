@@ -1,9 +1,9 @@
 // The guestbook of Kubernetes' tutorials: a front end, a store's leader and its followers.
 
+import { lookUp } from '../os/net/name-lookup.ts'
 import type { Http, HttpResponse, Tcp } from '../protocols/http.ts'
 import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
-import { lookUp } from '../os/net/name-lookup.ts'
 import type { Behaviour, ImageBehaviour } from './behaviour.ts'
 import { runRedis } from './redis.ts'
 import { decodeReply, showReply } from './redis-commands.ts'

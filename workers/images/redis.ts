@@ -1,10 +1,10 @@
 // redis: keys and values over lines on port 6379, alone or following a leader; and memcached beside it.
 
+import { lookUp } from '../os/net/name-lookup.ts'
+import { processInput } from '../os/shell/container/command.ts'
 import type { Tcp } from '../protocols/http.ts'
 import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
-import { processInput } from '../os/shell/container/command.ts'
-import { lookUp } from '../os/net/name-lookup.ts'
 import type { Behaviour, ContainerContext, ImageBehaviour } from './behaviour.ts'
 import { runCommandLine } from './entrypoint.ts'
 import { decodeReply, encodeReply, execute, type Reply, showReply, type Values, valuesIn } from './redis-commands.ts'

@@ -1,7 +1,8 @@
 // Small web servers of tutorials: whoami, http-echo, hello-app, a greeter and its front end, echoserver, the HPA's php-apache.
+
+import { lookUp } from '../os/net/name-lookup.ts'
 import type { Http } from '../protocols/http.ts'
 import { NetworkError } from '../simulation/network-error.ts'
-import { lookUp } from '../os/net/name-lookup.ts'
 import type { Behaviour, ImageBehaviour } from './behaviour.ts'
 import { clientOf, listenHttp, stopOnTerminate, textResponse } from './serve.ts'
 

@@ -1,9 +1,10 @@
 // ZooKeeper as Kubernetes' tutorial runs it: an ensemble that takes writes while most of its servers are there.
 // Unlike the original: no leader is elected; every server hands what it takes to all the others.
+
+import { lookUp } from '../os/net/name-lookup.ts'
 import type { Tcp } from '../protocols/http.ts'
 import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
-import { lookUp } from '../os/net/name-lookup.ts'
 import type { Behaviour, ImageBehaviour } from './behaviour.ts'
 import { listenTcp, stopOnTerminate } from './serve.ts'
 import { execute, readTree, type Tree } from './zookeeper-tree.ts'

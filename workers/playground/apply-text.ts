@@ -1,7 +1,8 @@
 // The editor's Apply: its text lands as a file on the laptop, and kubectl applies it.
+
+import { applyManifest } from '../clients/kubectl/apply-manifest.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { DocumentResult } from '../contract.ts'
-import { applyManifest } from '../clients/kubectl/apply-manifest.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
 
 const home = '/home/user'

@@ -26,16 +26,16 @@ import type {
   Why,
 } from '../contract.ts'
 import type { CompletionSource } from '../os/shell/completion.ts'
-import { columnsOf } from './columns-of.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
 import type { OutsideHandlers } from './outside-client.ts'
-import { Projector } from './projector.ts'
+import { type Surroundings, Timekeeper } from './playback/timekeeper.ts'
+import { columnsOf } from './projection/columns-of.ts'
+import { Projector } from './projection/projector.ts'
 import type { Input } from './recorder.ts'
 import { openRun } from './saved/open-run.ts'
 import type { Run } from './saved/run.ts'
 import type { RunDriver } from './saved/run-driver.ts'
 import type { RunSaver } from './saved/run-saver.ts'
-import { type Surroundings, Timekeeper } from './timekeeper.ts'
 import type { WalkthroughPlayer } from './walkthrough/walkthrough-player.ts'
 
 export class Playground implements ClusterApi {
@@ -187,18 +187,18 @@ export class Playground implements ClusterApi {
 
   async inspect(target: Target): Promise<Inspection | undefined> {
     const { cluster, projector, time } = this.#running()
-    const { inspect } = await import('./inspect.ts')
+    const { inspect } = await import('./explain/inspect.ts')
     return inspect(target, cluster.simulation, projector, time.shownMs)
   }
 
   async why(record: number): Promise<Why> {
     const { projector } = this.#running()
-    const { whyOf } = await import('./causes.ts')
+    const { whyOf } = await import('./explain/causes.ts')
     return whyOf(record, projector, this.#run?.recorder.inputs ?? [])
   }
 
   async tell(record: number): Promise<CauseStep | undefined> {
-    const { tell } = await import('./causes.ts')
+    const { tell } = await import('./explain/causes.ts')
     return tell(record, this.#running().projector)
   }
 

@@ -3,7 +3,7 @@ import { clients } from '../cluster/clients.ts'
 import { Cluster } from '../cluster/cluster.ts'
 import { defaultTopology } from '../cluster/topology.ts'
 import { settle } from '../simulation/testing/settle.ts'
-import { Projector } from './projector.ts'
+import { Projector } from './projection/projector.ts'
 import { outcomeOf } from './run-outcome.ts'
 import { Terminal } from './terminal.ts'
 

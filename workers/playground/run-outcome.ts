@@ -3,7 +3,7 @@ import type { KubeObject } from '../apimachinery/object.ts'
 import type { RunOutcome } from '../contract.ts'
 import type { Simulation } from '../simulation/simulation.ts'
 import type { KnownObject } from './known-object.ts'
-import type { Projector } from './projector.ts'
+import type { Projector } from './projection/projector.ts'
 
 const mostObjects = 3_000
 const mostEvents = 3_000

@@ -1,7 +1,8 @@
 // One terminal tab: a shell process on the laptop, and the user's input to it.
+
+import { completeKubectl } from '../clients/kubectl/completion.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Completion, TerminalEvent, TerminalOutput } from '../contract.ts'
-import { completeKubectl } from '../clients/kubectl/completion.ts'
 import type { CompletionSource } from '../os/shell/completion.ts'
 import { type ShellSession, shell } from '../os/shell/main.ts'
 import type { Process } from '../simulation/process.ts'

@@ -1,11 +1,11 @@
 // The SDK's cluster: a Playground, as the page has one, whose virtual time moves only as far as each call needs.
 import { encodeBase64 } from '../apimachinery/base64.ts'
 import type { DocumentResult, TerminalOutput } from '../contract.ts'
-import { EndNames } from '../playground/end-names.ts'
+import type { Surroundings } from '../playground/playback/timekeeper.ts'
 import { Playground } from '../playground/playground.ts'
+import { EndNames } from '../playground/projection/end-names.ts'
+import { traceLine } from '../playground/projection/trace-line.ts'
 import type { Input } from '../playground/recorder.ts'
-import type { Surroundings } from '../playground/timekeeper.ts'
-import { traceLine } from '../playground/trace-line.ts'
 import type { Simulation } from '../simulation/simulation.ts'
 import type {
   ApiObject,

@@ -1,11 +1,11 @@
 // Recorded etcdctl sessions: one etcd with all defaults on a machine of its own, and the lines of a file run in its shell, one
 // after the other. Sessions of one version ran against one etcd: those that came before are run first.
 
+import { etcdctlOf, etcdutlOf } from '../../../workers/clients/etcdctl/main.ts'
 import { clients } from '../../../workers/cluster/clients.ts'
 import { etcdOf } from '../../../workers/control-plane/etcd/main.ts'
-import { etcdctlOf, etcdutlOf } from '../../../workers/clients/etcdctl/main.ts'
-import { installService } from '../../../workers/os/systemd/install-service.ts'
 import { type ShellSession, shell } from '../../../workers/os/shell/main.ts'
+import { installService } from '../../../workers/os/systemd/install-service.ts'
 import type { Program } from '../../../workers/simulation/host.ts'
 import { Simulation } from '../../../workers/simulation/simulation.ts'
 import { settle } from '../../settle.ts'

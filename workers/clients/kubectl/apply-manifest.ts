@@ -7,13 +7,13 @@ import type { Host, Program } from '../../simulation/host.ts'
 import { applyObject } from './apply/apply-object.ts'
 import type { ApplyOptions } from './apply/apply-options.ts'
 import { Client } from './client.ts'
-import { clientConfig } from './client-config.ts'
-import { shownName } from './discovery.ts'
+import { clientConfig } from './config/client-config.ts'
 import { describeError, plainMessage } from './errors.ts'
 import { globalFlags } from './global-flags.ts'
 import { isObject, listAt, stringAt } from './json-value.ts'
-import { type ManifestDocument, type ManifestError, readError, readManifests } from './manifest-reader.ts'
-import { infoFromManifest } from './selection.ts'
+import { shownName } from './resource/discovery.ts'
+import { type ManifestDocument, type ManifestError, readError, readManifests } from './resource/manifest-reader.ts'
+import { infoFromManifest } from './resource/selection.ts'
 
 export type ApplyRequest = {
   readonly text: string

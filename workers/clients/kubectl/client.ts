@@ -7,10 +7,10 @@ import { ApiError, isApiError, pathOf, RestClient, type WatchHandlers, withQuery
 import type { KubeApi, KubeApiRequest, KubeApiResponse, StreamChunk } from '../../protocols/kube-api.ts'
 import type { ClientStream, Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
-import type { ClientConfig } from './client-config.ts'
-import { Discovery } from './discovery.ts'
+import type { ClientConfig } from './config/client-config.ts'
 import { CommandError, ConnectionError, withPrefix } from './errors.ts'
 import type { RequestLog } from './request-log.ts'
+import { Discovery } from './resource/discovery.ts'
 
 export type Query = Readonly<Record<string, string | number | boolean | undefined>>
 type Method = KubeApiRequest['method']

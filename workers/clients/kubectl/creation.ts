@@ -6,12 +6,12 @@ import type { Host } from '../../simulation/host.ts'
 import { lastAppliedAnnotation } from './apply/last-applied.ts'
 import { recorded } from './change-cause.ts'
 import type { Command, Context } from './command.ts'
-import type { Named } from './discovery.ts'
 import { CommandError, fail, failUsage, plainMessage } from './errors.ts'
 import { dryRunFlags, managerFlags, outputFlags, validateFlags } from './flag-sets.ts'
 import { byBytes, goEscapes, isObject, type JsonObject, stringAt, withAt } from './json-value.ts'
 import { DonePrinter, type DryRun, dryRunOf } from './printers/printer.ts'
 import { randomSuffix } from './random-suffix.ts'
+import type { Named } from './resource/discovery.ts'
 
 export type Generator = {
   readonly name: string

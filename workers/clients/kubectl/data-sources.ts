@@ -7,9 +7,9 @@ import { utf8Bytes } from '../../apimachinery/utf8.ts'
 import type { FlagTable } from '../../lib/flags/pflag.ts'
 import { shortHash } from '../../lib/hash.ts'
 import type { Context } from './command.ts'
+import { absolutePath } from './config/kubeconfig.ts'
 import { fail } from './errors.ts'
 import { canonicalJson, type JsonObject, stringAt, withAt } from './json-value.ts'
-import { absolutePath } from './kubeconfig.ts'
 
 export const dataFlags: FlagTable = {
   'from-literal': { type: 'array', help: 'A key and literal value (mykey=somevalue)' },

@@ -2,7 +2,7 @@
 import { isApiError, pathOf } from '../../client-go/rest-client.ts'
 import type { Client, Query } from './client.ts'
 import { at, type JsonObject, stringAt } from './json-value.ts'
-import type { Info } from './selection.ts'
+import type { Info } from './resource/selection.ts'
 
 export async function deleteAndWait(client: Client, info: Info): Promise<void> {
   const answer = await sendDelete(client, info, { propagationPolicy: 'Background' })

@@ -3,14 +3,14 @@
 import { type Flags, type FlagTable, missingFlags, parseLine } from '../../lib/flags/pflag.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { Client, failOnWarnings } from './client.ts'
-import { clientConfig } from './client-config.ts'
 import { type Command, type Context, kustomizedFile } from './command.ts'
 import { type Found, findCommand, root, tableOf } from './command-tree.ts'
 import { commandGroups } from './commands.ts'
+import { clientConfig } from './config/client-config.ts'
+import { homeFolder } from './config/kubeconfig.ts'
 import { CommandError, describeError, fail } from './errors.ts'
 import { globalFlags } from './global-flags.ts'
 import { helpOf } from './help.ts'
-import { homeFolder } from './kubeconfig.ts'
 import type { Preferred } from './kuberc/apply-preferences.ts'
 
 export const kubectl: Program = async (host) => {

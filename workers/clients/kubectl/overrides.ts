@@ -5,7 +5,7 @@ import type { Context } from './command.ts'
 import { fail } from './errors.ts'
 import { isObject, type JsonObject } from './json-value.ts'
 import { applyJsonPatch, applyMergePatch } from './patch-objects.ts'
-import { asTyped } from './typed-object.ts'
+import { asTyped } from './resource/typed-object.ts'
 
 export const overrideFlags: FlagTable = {
   overrides: { type: 'string', value: '', help: 'Inline JSON that overrides the generated object' },

@@ -1,7 +1,7 @@
 // Paths asked for as they are written, without a look at what they are of (`--raw`). Like kubectl/pkg/rawhttp.
 import type { Context } from './command.ts'
+import { absolutePath } from './config/kubeconfig.ts'
 import { fail } from './errors.ts'
-import { absolutePath } from './kubeconfig.ts'
 
 /** Shows whatever comes from a path, a watch's events too, to its end. */
 export async function getRaw(context: Context): Promise<void> {

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Kind } from '../../apis/define-kind.ts'
 import { kinds } from '../../apis/kinds.ts'
-import { updatedManagedFields } from './managed-fields.ts'
-import { fieldsOf } from './pending-entry.ts'
-import { applyConfiguration } from './server-side-apply.ts'
+import { updatedManagedFields } from './field-manager/managed-fields.ts'
+import { fieldsOf } from './field-manager/pending-entry.ts'
+import { applyConfiguration } from './field-manager/server-side-apply.ts'
 import { StatusError } from './status-error.ts'
 
 type Json = Readonly<Record<string, unknown>>

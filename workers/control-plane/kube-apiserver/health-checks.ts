@@ -1,6 +1,6 @@
 // What /healthz, /livez and /readyz check, told one by one: to who asks for it, and when something is wrong.
 // Like apiserver/pkg/server/healthz.
-import type { RequestContext } from './request-context.ts'
+import type { RequestContext } from './endpoints/request-context.ts'
 import type { Server } from './server.ts'
 
 const text = { 'content-type': 'text/plain; charset=utf-8' }

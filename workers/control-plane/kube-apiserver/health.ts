@@ -1,6 +1,6 @@
 // /healthz, /livez and /readyz while all is well, and /version.
 // Like apiserver/pkg/server/healthz.
-import type { RequestContext } from './request-context.ts'
+import type { RequestContext } from './endpoints/request-context.ts'
 import type { Server } from './server.ts'
 
 const text = { 'content-type': 'text/plain; charset=utf-8' }

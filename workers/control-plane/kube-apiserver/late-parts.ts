@@ -1,7 +1,7 @@
 // Parts of the server that few clusters need, by the code that brings them.
 import type { Host } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
-import { Pause } from './admission.ts'
+import { Pause } from './admission/admission.ts'
 
 export class LateParts {
   readonly #host: Host

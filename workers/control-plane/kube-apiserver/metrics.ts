@@ -2,7 +2,7 @@
 // is in serve-metrics.ts.
 
 import type { EtcdRequest } from '../../protocols/etcd.ts'
-import type { RequestInfo } from './request-info.ts'
+import type { RequestInfo } from './endpoints/request-info.ts'
 
 /** Upper bounds of the buckets, in seconds; whatever took longer is in the last one. */
 export const bounds = [

@@ -5,22 +5,22 @@ import type { Kind } from '../../apis/define-kind.ts'
 import type { Flags } from '../../lib/flags/pflag.ts'
 import type { Host } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
-import { AdmissionChain, type AdmissionPlugin } from './admission.ts'
-import { admissionLookup } from './admission-lookup.ts'
-import type { AggregatedApis } from './aggregated-apis.ts'
+import { AdmissionChain, type AdmissionPlugin } from './admission/admission.ts'
+import { admissionLookup } from './admission/admission-lookup.ts'
+import type { AggregatedApis } from './aggregation/aggregated-apis.ts'
 import type { Auditor } from './audit/auditor.ts'
 import { Authorizer } from './authorization/authorizer.ts'
-import { EtcdClient } from './etcd-client.ts'
+import type { RequestInfo } from './endpoints/request-info.ts'
 import { versionOf } from './health.ts'
 import { LateParts } from './late-parts.ts'
-import { LeaseManager } from './lease-manager.ts'
 import { Metrics } from './metrics.ts'
 import type { Credentials } from './options/credentials.ts'
-import { Reflector } from './reflector.ts'
-import { Registry, type RegistryHooks } from './registry.ts'
-import type { RequestInfo } from './request-info.ts'
-import { etcdFailure, type Failed, Storage, unreachable } from './storage.ts'
-import { WatchCache } from './watch-cache.ts'
+import { Registry, type RegistryHooks } from './registry/registry.ts'
+import { EtcdClient } from './storage/etcd-client.ts'
+import { LeaseManager } from './storage/lease-manager.ts'
+import { Reflector } from './storage/reflector.ts'
+import { etcdFailure, type Failed, Storage, unreachable } from './storage/storage.ts'
+import { WatchCache } from './storage/watch-cache.ts'
 
 export type ServerConfig = {
   readonly flags: Flags
@@ -45,9 +45,9 @@ export class Server {
   readonly authorizer: Authorizer
   readonly parts: LateParts
   /** Few clusters need it. */
-  readonly apply: Late<typeof import('./serve-apply.ts')>
+  readonly apply: Late<typeof import('./endpoints/serve-apply.ts')>
   readonly openapi: Late<typeof import('./openapi/serve-openapi.ts')>
-  readonly paths: Late<typeof import('./serve-paths.ts')>
+  readonly paths: Late<typeof import('./endpoints/serve-paths.ts')>
   readonly metrics = new Metrics()
   readonly startedAtMs: number
   readonly version: ReturnType<typeof versionOf>
@@ -78,9 +78,9 @@ export class Server {
     this.startedAtMs = host.clock.unixMs()
     this.version = versionOf(releaseOf(host.disk, 'kube-apiserver'))
     this.etcd = new EtcdClient(host, config.flags, this.metrics)
-    this.apply = new Late(host, () => import('./serve-apply.ts'))
+    this.apply = new Late(host, () => import('./endpoints/serve-apply.ts'))
     this.openapi = new Late(host, () => import('./openapi/serve-openapi.ts'))
-    this.paths = new Late(host, () => import('./serve-paths.ts'))
+    this.paths = new Late(host, () => import('./endpoints/serve-paths.ts'))
     const stored = config.kinds.filter(({ isVirtual, storedAs }) => !isVirtual && !storedAs)
     this.#unready = stored.length
     this.#leases = new LeaseManager(host, this.etcd)

@@ -4,10 +4,10 @@ import { parseImageReference } from '../../apimachinery/image-reference.ts'
 import type { Container, Pod } from '../../apis/core/types.ts'
 import type { PodSandboxConfig } from '../../protocols/cri.ts'
 import type { Host, Signal } from '../../simulation/host.ts'
-import type { WaitingReason } from './container-status.ts'
 import { type CriClient, CriError } from './cri-client.ts'
 import { ItemBackOff } from './item-back-off.ts'
-import type { PodEvents } from './pod-events.ts'
+import type { PodEvents } from './pod/pod-events.ts'
+import type { WaitingReason } from './status/container-status.ts'
 
 /** The image's name on the machine, or why there is none. */
 export type ImageOutcome = { readonly image: string } | { readonly failure: WaitingReason }

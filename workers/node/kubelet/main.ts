@@ -15,26 +15,26 @@ import { criAddress } from '../../lib/cri-endpoint.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
 import { type KubeletConfig, loadConfig } from './config.ts'
-import { ContainerStarter } from './container-starter.ts'
 import { CriClient } from './cri-client.ts'
 import { EvictionManager } from './eviction/eviction-manager.ts'
 import { readFlags } from './flags.ts'
 import { ImageManager } from './image-manager.ts'
-import { MirrorPods } from './mirror-pods.ts'
-import { resourcesOf } from './node-object.ts'
-import { NodeStatusUpdater } from './node-status.ts'
-import { PodEvents } from './pod-events.ts'
-import { PodLifecycleEvents } from './pod-lifecycle-events.ts'
-import { PodManager } from './pod-manager.ts'
-import type { PodTools } from './pod-worker.ts'
-import { Prober } from './prober.ts'
+import { ContainerStarter } from './pod/container-starter.ts'
+import { MirrorPods } from './pod/mirror-pods.ts'
+import { PodEvents } from './pod/pod-events.ts'
+import { PodLifecycleEvents } from './pod/pod-lifecycle-events.ts'
+import { PodManager } from './pod/pod-manager.ts'
+import type { PodTools } from './pod/pod-worker.ts'
+import { ServiceEnvironment } from './pod/service-environment.ts'
+import { watchStaticPods } from './pod/static-pods.ts'
+import { Prober } from './prober/prober.ts'
 import { serveKubelet } from './server.ts'
-import { ServiceAccountTokens } from './service-account-tokens.ts'
-import { ServiceEnvironment } from './service-environment.ts'
-import { watchStaticPods } from './static-pods.ts'
-import { StatusManager } from './status-manager.ts'
+import { resourcesOf } from './status/node-object.ts'
+import { NodeStatusUpdater } from './status/node-status.ts'
+import { StatusManager } from './status/status-manager.ts'
 import { loadServerTls } from './tls/server-tls.ts'
-import { VolumeManager } from './volume-manager.ts'
+import { ServiceAccountTokens } from './volumes/service-account-tokens.ts'
+import { VolumeManager } from './volumes/volume-manager.ts'
 import { WatchedObjects } from './watched-objects.ts'
 
 const csiNodeMs = 20_000
@@ -127,7 +127,7 @@ function assemble(host: Host, config: KubeletConfig, kubeconfig: ClientConfig) {
   }
   const volumes = new VolumeManager(host, sources, events, client)
   const killer = new Late(host, async () => {
-    const { PodKiller } = await import('./pod-killer.ts')
+    const { PodKiller } = await import('./pod/pod-killer.ts')
     return new PodKiller(host, cri, events, config.nodeIp)
   })
   const images = new ImageManager(host, cri, events, config.serializeImagePulls, () => nodeStatus.noteImages())
@@ -205,11 +205,11 @@ function assemble(host: Host, config: KubeletConfig, kubeconfig: ClientConfig) {
     volumes,
     prober,
     killer,
-    resizer: new Late(host, () => import('./pod-resize.ts')),
+    resizer: new Late(host, () => import('./pod/pod-resize.ts')),
     starter,
     devices,
     runtimeHandler: async (pod) => {
-      const { runtimeHandlerOf } = await host.load(() => import('./runtime-class.ts'))
+      const { runtimeHandlerOf } = await host.load(() => import('./pod/runtime-class.ts'))
       return runtimeHandlerOf(pod, objects)
     },
     networkReady: () => nodeStatus.networkReady,
@@ -225,7 +225,7 @@ function assemble(host: Host, config: KubeletConfig, kubeconfig: ClientConfig) {
 
 async function introduceStorage(host: Host, client: RestClient, node: Node | undefined): Promise<void> {
   if (!node) return
-  const { writeCsiNode } = await host.load(() => import('./csi-node.ts'))
+  const { writeCsiNode } = await host.load(() => import('./volumes/csi-node.ts'))
   await writeCsiNode(host, client, node)
 }
 

@@ -4,7 +4,7 @@ import type { CriRequest } from '../../protocols/cri.ts'
 import type { Kubelet } from '../../protocols/kubelet.ts'
 import type { Host, ServerExchange } from '../../simulation/host.ts'
 import { type CriClient, CriError } from './cri-client.ts'
-import { latestRun, type PodRuntime, runsOf } from './pod-runtime.ts'
+import { latestRun, type PodRuntime, runsOf } from './pod/pod-runtime.ts'
 import { forwardPort } from './port-forward.ts'
 
 export type ServerSources = {

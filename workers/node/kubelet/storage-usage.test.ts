@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import type { Pod } from '../../apis/core/types.ts'
 import { Simulation } from '../../simulation/simulation.ts'
 import { settle } from '../../simulation/testing/settle.ts'
-import { writeAtomically } from './atomic-writer.ts'
 import { ephemeralUsage, fileSystem, volumeStats, wholeOf } from './storage-usage.ts'
+import { writeAtomically } from './volumes/atomic-writer.ts'
 
 const pod = {
   metadata: { name: 'p', namespace: 'default', uid: 'u' },

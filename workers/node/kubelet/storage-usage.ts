@@ -6,9 +6,9 @@ import { containerLogPath } from '../../lib/container-log-path.ts'
 import { type Usage as DiskUsage, sumOfUsage, usageOf } from '../../os/fs/usage.ts'
 import type { Container as RuntimeContainer } from '../../protocols/cri.ts'
 import type { Host } from '../../simulation/host.ts'
-import { runtimeLabels } from './pod-runtime.ts'
-import { volumeFolder } from './volume-manager.ts'
-import { isInMemory, tmpfsBytes } from './volume-mounts.ts'
+import { runtimeLabels } from './pod/pod-runtime.ts'
+import { volumeFolder } from './volumes/volume-manager.ts'
+import { isInMemory, tmpfsBytes } from './volumes/volume-mounts.ts'
 
 export type FsStats = DiskUsage & {
   readonly time: string

@@ -1,7 +1,8 @@
 // What a command that the shell itself brings along gets, and how it answers.
-import type { Script } from './grammar/syntax.ts'
+
 import type { Host } from '../../simulation/host.ts'
 import type { FileSystem } from './file-system.ts'
+import type { Script } from './grammar/syntax.ts'
 import type { Job } from './running.ts'
 import type { TextPipe } from './text-pipe.ts'
 

@@ -1,9 +1,10 @@
 // A shell that somebody types into who has come from another one: by ssh, or with `sudo -i`. It asks for each line, and Ctrl-C
 // ends what runs in it and not the shell itself.
+
+import { Leave, type ShellSession, type Streams } from './builtin.ts'
 import { parseInput } from './grammar/parser.ts'
 import type { Script } from './grammar/syntax.ts'
 import { ExpansionProblem } from './grammar/word-expansion.ts'
-import { Leave, type ShellSession, type Streams } from './builtin.ts'
 import { Interrupted, Job } from './running.ts'
 
 /** Resolves with the exit code once `exit` was typed, or Ctrl-D. */

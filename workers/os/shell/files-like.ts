@@ -1,6 +1,7 @@
 // Files that fit a pattern such as `*.yaml`, part by part of the path.
-import { hasPattern, matchesPattern } from './grammar/pattern.ts'
+
 import type { FileSystem } from './file-system.ts'
+import { hasPattern, matchesPattern } from './grammar/pattern.ts'
 
 export function filesLike(pattern: string, files: FileSystem): readonly string[] {
   const parts = pattern.split('/')

@@ -1,5 +1,14 @@
 // Runs what was parsed: lists, pipelines whose commands run side by side, loops, functions, substitutions and programs.
 // A shell like bash without job control.
+
+import type { Host } from '../../simulation/host.ts'
+import { unfoldAlias } from './aliases.ts'
+import { expandBraces } from './braces.ts'
+import { type Builtin, Leave, type ShellSession, type Streams } from './builtin.ts'
+import { builtins } from './builtins.ts'
+import { converse } from './conversation.ts'
+import { FileSystem } from './file-system.ts'
+import { filesLike } from './files-like.ts'
 import type { ParsedInput } from './grammar/parser.ts'
 import { parseInput } from './grammar/parser.ts'
 import { matchesPattern } from './grammar/pattern.ts'
@@ -12,14 +21,6 @@ import {
   expandText,
   expandWord,
 } from './grammar/word-expansion.ts'
-import type { Host } from '../../simulation/host.ts'
-import { unfoldAlias } from './aliases.ts'
-import { expandBraces } from './braces.ts'
-import { type Builtin, Leave, type ShellSession, type Streams } from './builtin.ts'
-import { builtins } from './builtins.ts'
-import { converse } from './conversation.ts'
-import { FileSystem } from './file-system.ts'
-import { filesLike } from './files-like.ts'
 import { redirect } from './redirect.ts'
 import { Interrupted, Job } from './running.ts'
 import { TextPipe } from './text-pipe.ts'

@@ -1,10 +1,10 @@
 // The shell on the user's laptop: runs what is typed into the terminal, one line after the other.
 import type { Completion } from '../../contract.ts'
-import { parseInput } from './grammar/parser.ts'
-import { paneVariable } from '../tools/pane-variable.ts'
 import type { Program } from '../../simulation/host.ts'
+import { paneVariable } from '../tools/pane-variable.ts'
 import { type Completer, type CompletionSource, completeWord } from './completion.ts'
 import { converse } from './conversation.ts'
+import { parseInput } from './grammar/parser.ts'
 import { Interpreter } from './interpreter.ts'
 import { Job } from './running.ts'
 import { sanitize, sanitizeBut } from './sanitize.ts'

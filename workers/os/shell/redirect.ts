@@ -1,10 +1,10 @@
 // Redirections of a command: its streams led to and from files, texts and each other.
 
-import { readDevice } from './devices.ts'
-import type { Redirect, Word } from './grammar/syntax.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Streams } from './builtin.ts'
+import { readDevice } from './devices.ts'
 import type { FileSystem } from './file-system.ts'
+import type { Redirect, Word } from './grammar/syntax.ts'
 import { TextPipe } from './text-pipe.ts'
 
 /** The streams with their redirections; the reason when a file cannot be read or written. */

@@ -98,7 +98,8 @@ function changeLinks(change: (request: Request, name: string) => string[], job?:
   return forEachUnit(async (request, { name }) => {
     const { systemd, options, verb, warn } = request
     requireRoot(request, `${verb} unit`)
-    if (!verb.endsWith('mask') && !systemd.has(name)) return warn(`Failed to ${verb} unit: Unit file ${name} does not exist.`)
+    if (!verb.endsWith('mask') && !systemd.has(name))
+      return warn(`Failed to ${verb} unit: Unit file ${name} does not exist.`)
     for (const message of change(request, name)) if (!options.has('q')) warn(message, 0)
     systemd.reload()
     if (job && options.has('now')) await runJob(request, systemd.unit(name), job)

@@ -1,10 +1,10 @@
 // vi's line mode, ex: an editor for terminals that send whole lines. Edits one file by commands such as 3d or :%s/a/b/.
 // Like vim -e, the commands that its help names.
 import { isUtf8 } from '../../apimachinery/bytes-in-text.ts'
-import { Regex, RegexProblem } from './regex/regex.ts'
 import { editInPane } from './editor-pane.ts'
 import { paneVariable } from './pane-variable.ts'
-import { sed } from './sed.ts'
+import { Regex, RegexProblem } from './regex/regex.ts'
+import { sed } from './sed/sed.ts'
 import { guarded, LineReader, type Tool, type ToolIo, ToolProblem } from './tool.ts'
 
 const help = `Commands, with or without a colon; N is a line, N,M lines, % all, $ the last, . the current, /text/ a line with it:

@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Fault } from '../../contract.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
-import type { Projector } from '../projector.ts'
+import type { Projector } from '../projection/projector.ts'
 import { startFromFault } from './node-steps.ts'
 import { startFromMessage } from './request-steps.ts'
 import type { StepList } from './step-list.ts'

@@ -1,10 +1,10 @@
 // Compares each machine's real state with its Node object, and predicts the control plane's next reaction.
 import type { Node } from '../../apis/core/types.ts'
-import { nodeWorkings } from '../../cluster/workings/node.ts'
+import { nodeWorkings } from '../../cluster/explain/node.ts'
 import type { MachineView, NodeOutage, NodeWorkings } from '../../contract.ts'
 import { epochMs } from '../../simulation/process-host.ts'
-import { lastLease } from '../last-lease.ts'
-import type { Projector } from '../projector.ts'
+import { lastLease } from '../explain/last-lease.ts'
+import type { Projector } from '../projection/projector.ts'
 import { isReady } from './pod-steps.ts'
 
 /** Each countdown scans all objects. */

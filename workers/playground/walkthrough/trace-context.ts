@@ -2,7 +2,7 @@
 import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
 import type { KubeApiRequest } from '../../protocols/kube-api.ts'
 import type { MessageRecord, TraceRecord } from '../../simulation/trace.ts'
-import type { Projector } from '../projector.ts'
+import type { Projector } from '../projection/projector.ts'
 import { parseRequestPath } from '../request-path.ts'
 
 export type Write = Extract<TraceRecord, { type: 'write' }>

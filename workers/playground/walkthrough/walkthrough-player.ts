@@ -1,8 +1,8 @@
 // The current step of the current list. Moves time from step to step, and at Auto speed holds each step long enough to read.
 import type { WalkthroughMove, WalkthroughView } from '../../contract.ts'
 import type { Trace, TraceRecord } from '../../simulation/trace.ts'
-import type { Projector } from '../projector.ts'
-import type { Timekeeper } from '../timekeeper.ts'
+import type { Timekeeper } from '../playback/timekeeper.ts'
+import type { Projector } from '../projection/projector.ts'
 import { ListRecorder } from './list-recorder.ts'
 import { nodeOutages } from './node-outages.ts'
 import { isReady } from './pod-steps.ts'

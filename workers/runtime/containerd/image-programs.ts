@@ -1,12 +1,13 @@
 // The contents of images that are not cluster components. Loaded when the first such container starts.
+
+import { genericImage, serveDeclaredPorts } from '../../images/generic.ts'
+import { behaviourOf } from '../../images/images.ts'
+import { alpine } from '../../images/operating-systems.ts'
 import { binaries } from '../../os/fs/executable.ts'
 import { buildImage } from '../../os/fs/image.ts'
 import { debian } from '../../os/packages/system-image.ts'
 import { busybox, cachedContents, entrypointFile, type ImageContents, ownProgram, userlands } from './image-contents.ts'
 import type { StoredImage } from './image-store.ts'
-import { genericImage, serveDeclaredPorts } from '../../images/generic.ts'
-import { behaviourOf } from '../../images/images.ts'
-import { alpine } from '../../images/operating-systems.ts'
 
 export { withMachineParts } from './confinement.ts'
 

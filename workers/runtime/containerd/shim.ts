@@ -1,6 +1,7 @@
 // The running side of a container: its namespaces, root file system, cgroup and processes. Like containerd-shim with runc,
 // it outlives containerd.
 
+import type { ContainerContext } from '../../images/behaviour.ts'
 import type { Credentials } from '../../os/fs/credentials.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import { defaultPath, resolveCommand } from '../../os/fs/executable.ts'
@@ -9,6 +10,7 @@ import { buildImage } from '../../os/fs/image.ts'
 import { newMountNamespace } from '../../os/fs/mounts.ts'
 import { mountProc, type ProcView } from '../../os/kernel/procfs.ts'
 import { mountSys } from '../../os/kernel/sysfs.ts'
+import { containerTool } from '../../os/shell/container/catalog.ts'
 import { findUser } from '../../os/users/accounts.ts'
 import type { ContainerConfig, PodSandbox } from '../../protocols/cri.ts'
 import type { ChildProcess, ContainerScope, Host, PidNamespace, Program, StartOptions } from '../../simulation/host.ts'
@@ -17,9 +19,7 @@ import { execProblem, runtimeFiles } from './container-program.ts'
 import { CpuAccount } from './cpu-account.ts'
 import type { ImageContents } from './image-contents.ts'
 import type { StoredImage } from './image-store.ts'
-import type { ContainerContext } from '../../images/behaviour.ts'
 import { buildRootFs, InitError } from './root-fs.ts'
-import { containerTool } from '../../os/shell/container/catalog.ts'
 
 export type Output = (stream: 'stdout' | 'stderr', text: string) => void
 

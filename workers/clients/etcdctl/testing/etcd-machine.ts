@@ -2,8 +2,8 @@
 
 import { clients } from '../../../cluster/clients.ts'
 import { etcdOf } from '../../../control-plane/etcd/main.ts'
-import { installService } from '../../../os/systemd/install-service.ts'
 import { type ShellSession, shell } from '../../../os/shell/main.ts'
+import { installService } from '../../../os/systemd/install-service.ts'
 import type { Program } from '../../../simulation/host.ts'
 import { Simulation } from '../../../simulation/simulation.ts'
 import { settle } from '../../../simulation/testing/settle.ts'

@@ -1,7 +1,7 @@
 // How objects are applied, whoever merges them: kubectl or the server.
 import { at, type JsonObject } from '../json-value.ts'
 import type { DryRun } from '../printers/printer.ts'
-import type { Info } from '../selection.ts'
+import type { Info } from '../resource/selection.ts'
 
 export type ApplyOptions = {
   readonly dryRun: DryRun

@@ -3,11 +3,11 @@
 import { alignRows, tableColumns } from '../../../apimachinery/tab-writer.ts'
 import type { FlagSpec } from '../../../lib/flags/pflag.ts'
 import type { Command } from '../command.ts'
-import { type ApiResource, apiVersionOf, preferred, qualifiedName } from '../discovery.ts'
 import { ConnectionError, fail, failUsage } from '../errors.ts'
 import { outputFlags } from '../flag-sets.ts'
 import type { JsonObject } from '../json-value.ts'
 import { objectPrinter } from '../printers/printer.ts'
+import { type ApiResource, apiVersionOf, preferred, qualifiedName } from '../resource/discovery.ts'
 
 export const apiResources: Command = {
   name: 'api-resources',

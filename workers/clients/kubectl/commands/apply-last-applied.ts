@@ -8,15 +8,15 @@ import { describeInfo } from '../apply/apply-object.ts'
 import { lastApplied, lastAppliedAnnotation, lastAppliedText } from '../apply/last-applied.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'
-import { shownName } from '../discovery.ts'
 import { editText, withoutComments } from '../editing.ts'
 import { fail, failUsage, throwAll, withSource } from '../errors.ts'
 import { dryRunFlags, fileFlags, managerFlags, outputFlags, selectorFlags, validateFlags } from '../flag-sets.ts'
 import { canonicalJson, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
-import { readManifests } from '../manifest-reader.ts'
 import { printSortedJson } from '../printers/json-printer.ts'
 import { DonePrinter, dryRunOf } from '../printers/printer.ts'
-import { failNothing, getObject, type Info, infosFromFiles, selectObjects } from '../selection.ts'
+import { shownName } from '../resource/discovery.ts'
+import { readManifests } from '../resource/manifest-reader.ts'
+import { failNothing, getObject, type Info, infosFromFiles, selectObjects } from '../resource/selection.ts'
 
 export const viewLastApplied: Command = {
   name: 'view-last-applied',

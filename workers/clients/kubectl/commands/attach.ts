@@ -1,8 +1,9 @@
 // kubectl attach: the streams of a container's own process. Like kubectl/pkg/cmd/attach.
-import { attachTo } from '../attaching.ts'
+
 import type { Command } from '../command.ts'
 import { fail } from '../errors.ts'
-import { podsBehind } from '../pod-target.ts'
+import { attachTo } from '../streams/attaching.ts'
+import { podsBehind } from '../streams/pod-target.ts'
 
 export const attach: Command = {
   name: 'attach',

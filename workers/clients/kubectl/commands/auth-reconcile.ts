@@ -9,7 +9,7 @@ import { dryRunFlags, fileFlags, outputFlags } from '../flag-sets.ts'
 import { at, isObject, type JsonObject, jsonEqual, listAt, stringAt, withAt } from '../json-value.ts'
 import { goText } from '../printers/go-text.ts'
 import { checkOutput, DonePrinter, dryRunOf } from '../printers/printer.ts'
-import { gather, type Info, infosFromFiles, typeCheck } from '../selection.ts'
+import { gather, type Info, infosFromFiles, typeCheck } from '../resource/selection.ts'
 
 export const reconcile: Command = {
   name: 'reconcile',

@@ -4,11 +4,11 @@ import { alignRows, tableColumns } from '../../../apimachinery/tab-writer.ts'
 import type { PolicyRule } from '../../../apis/rbac/types.ts'
 import type { Command, Context } from '../command.ts'
 import { compactRules, ruleCells } from '../describe/rbac.ts'
-import type { ApiResource } from '../discovery.ts'
 import { CommandError, ConnectionError, fail } from '../errors.ts'
 import { allNamespacesFlags, outputFlags } from '../flag-sets.ts'
 import { at, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
 import { objectPrinter } from '../printers/printer.ts'
+import type { ApiResource } from '../resource/discovery.ts'
 import { reconcile } from './auth-reconcile.ts'
 
 export const auth: Command = {

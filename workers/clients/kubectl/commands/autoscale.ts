@@ -5,12 +5,12 @@ import { ApiError, pathOf } from '../../../client-go/rest-client.ts'
 import { withLastApplied } from '../apply/last-applied.ts'
 import { recorded, recordFlags } from '../change-cause.ts'
 import type { Command, Context } from '../command.ts'
-import { apiVersionOf } from '../discovery.ts'
 import { CommandError, fail } from '../errors.ts'
 import { dryRunFlags, fileFlags, managerFlags, outputFlags } from '../flag-sets.ts'
 import type { JsonObject } from '../json-value.ts'
 import { DonePrinter, dryRunOf } from '../printers/printer.ts'
-import { type Info, selectObjects } from '../selection.ts'
+import { apiVersionOf } from '../resource/discovery.ts'
+import { type Info, selectObjects } from '../resource/selection.ts'
 
 export const autoscale: Command = {
   name: 'autoscale',

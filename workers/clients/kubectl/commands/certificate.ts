@@ -5,7 +5,7 @@ import { CommandError, fail, throwAll } from '../errors.ts'
 import { fileFlags, outputFlags } from '../flag-sets.ts'
 import { type JsonObject, listAt, stringAt, withAt } from '../json-value.ts'
 import { DonePrinter } from '../printers/printer.ts'
-import { gather, type Info, infosFromFiles } from '../selection.ts'
+import { gather, type Info, infosFromFiles } from '../resource/selection.ts'
 
 const requests = {
   group: 'certificates.k8s.io',

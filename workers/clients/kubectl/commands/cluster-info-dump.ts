@@ -14,13 +14,13 @@ import {
 } from '../../../apis/resources.ts'
 import { pathOf } from '../../../client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
+import { absolutePath } from '../config/kubeconfig.ts'
 import { plainMessage } from '../errors.ts'
 import { outputFlags } from '../flag-sets.ts'
 import { isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
-import { absolutePath } from '../kubeconfig.ts'
-import { followLogs } from '../log-stream.ts'
 import { printSortedJson } from '../printers/json-printer.ts'
 import { objectPrinter, withoutManagedFields } from '../printers/printer.ts'
+import { followLogs } from '../streams/log-stream.ts'
 
 const replicationControllers = { group: '', version: 'v1', plural: 'replicationcontrollers', namespaced: true }
 

@@ -2,10 +2,10 @@
 // Like kubectl/pkg/cmd/config/set_cluster.go and its neighbours.
 import { encodeBase64 } from '../../../apimachinery/base64.ts'
 import type { Command, Context } from '../command.ts'
+import { absolutePath, readKubeconfig, withEntry, writeKubeconfig } from '../config/kubeconfig.ts'
+import { fileFields, type Section } from '../config/kubeconfig-entry.ts'
 import { fail } from '../errors.ts'
 import { isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
-import { absolutePath, readKubeconfig, withEntry, writeKubeconfig } from '../kubeconfig.ts'
-import { fileFields, type Section } from '../kubeconfig-entry.ts'
 import { failWithHelp } from './config-property.ts'
 
 export const setCluster: Command = {

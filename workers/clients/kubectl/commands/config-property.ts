@@ -3,10 +3,10 @@
 import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
 import { parseBool } from '../../../lib/flags/pflag.ts'
 import type { Command, Context } from '../command.ts'
+import { type Kubeconfig, readKubeconfig, withEntry, writeKubeconfig } from '../config/kubeconfig.ts'
+import { entryFields, type Section, sections } from '../config/kubeconfig-entry.ts'
 import { fail } from '../errors.ts'
 import { withAt } from '../json-value.ts'
-import { type Kubeconfig, readKubeconfig, withEntry, writeKubeconfig } from '../kubeconfig.ts'
-import { entryFields, type Section, sections } from '../kubeconfig-entry.ts'
 
 export const configSet: Command = {
   name: 'set',

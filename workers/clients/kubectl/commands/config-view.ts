@@ -1,11 +1,17 @@
 // kubectl config view: the kubeconfig files as one, without what is secret. Like kubectl/pkg/cmd/config/view.go.
 import { encodeBase64 } from '../../../apimachinery/base64.ts'
 import type { Command, Context } from '../command.ts'
+import {
+  absolutePath,
+  type Kubeconfig,
+  kubeconfigObject,
+  kubeconfigWithPaths,
+  readKubeconfig,
+} from '../config/kubeconfig.ts'
+import { fileFields, withoutSecrets } from '../config/kubeconfig-entry.ts'
 import { fail, failUsage } from '../errors.ts'
 import { outputFlags } from '../flag-sets.ts'
 import { type JsonObject, stringAt } from '../json-value.ts'
-import { absolutePath, type Kubeconfig, kubeconfigObject, kubeconfigWithPaths, readKubeconfig } from '../kubeconfig.ts'
-import { fileFields, withoutSecrets } from '../kubeconfig-entry.ts'
 import { objectPrinter } from '../printers/printer.ts'
 
 export const configView: Command = {

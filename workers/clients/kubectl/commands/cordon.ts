@@ -6,7 +6,7 @@ import { failUsage, throwAll } from '../errors.ts'
 import { dryRunFlags, selectorFlags } from '../flag-sets.ts'
 import { at } from '../json-value.ts'
 import { DonePrinter, dryRunOf } from '../printers/printer.ts'
-import { gather, type Info, type Selected, selectObjects } from '../selection.ts'
+import { gather, type Info, type Selected, selectObjects } from '../resource/selection.ts'
 
 export const cordon = cordonCommand('cordon', 'Mark node as unschedulable.', true)
 export const uncordon = cordonCommand('uncordon', 'Mark node as schedulable.', false)

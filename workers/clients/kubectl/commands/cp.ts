@@ -3,10 +3,10 @@ import type { Pod } from '../../../apis/core/types.ts'
 import { pods } from '../../../apis/resources.ts'
 import { readTar, type TarEntry, writeTar } from '../../../lib/tar.ts'
 import type { Command, Context } from '../command.ts'
-import { streamContainer } from '../container-stream.ts'
+import { absolutePath } from '../config/kubeconfig.ts'
 import { CommandError, fail } from '../errors.ts'
-import { absolutePath } from '../kubeconfig.ts'
-import { chooseContainer } from '../pod-target.ts'
+import { streamContainer } from '../streams/container-stream.ts'
+import { chooseContainer } from '../streams/pod-target.ts'
 
 export const cp: Command = {
   name: 'cp',

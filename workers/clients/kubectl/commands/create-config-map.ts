@@ -1,7 +1,7 @@
 // kubectl create configmap.
 import { generator } from '../creation.ts'
 import { configMapData, dataFlags, readData, withAppendedHash } from '../data-sources.ts'
-import { configMapKind } from '../kinds.ts'
+import { configMapKind } from '../resource/kinds.ts'
 
 export const createConfigMap = generator({
   name: 'configmap',

@@ -1,7 +1,7 @@
 // kubectl create deployment.
 import { commandAfterDash, generator, uniqueContainerNameFor } from '../creation.ts'
 import { fail } from '../errors.ts'
-import { deploymentKind } from '../kinds.ts'
+import { deploymentKind } from '../resource/kinds.ts'
 
 export const createDeployment = generator({
   name: 'deployment',

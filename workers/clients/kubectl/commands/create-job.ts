@@ -3,8 +3,8 @@ import type { Context } from '../command.ts'
 import { commandAfterDash, generator } from '../creation.ts'
 import { fail } from '../errors.ts'
 import { at, type JsonObject, stringAt } from '../json-value.ts'
-import { jobKind } from '../kinds.ts'
-import { selectObjects } from '../selection.ts'
+import { jobKind } from '../resource/kinds.ts'
+import { selectObjects } from '../resource/selection.ts'
 
 export const createJob = generator({
   name: 'job',

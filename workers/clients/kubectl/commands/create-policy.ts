@@ -4,7 +4,7 @@
 import { parseAmounts } from '../amounts.ts'
 import { generator } from '../creation.ts'
 import { fail } from '../errors.ts'
-import { labelSelectorOf } from '../selector-text.ts'
+import { labelSelectorOf } from '../resource/selector-text.ts'
 
 export const createQuota = generator({
   name: 'quota',

@@ -4,7 +4,7 @@ import type { Command, Context } from '../command.ts'
 import { type Generator, generator } from '../creation.ts'
 import { fail } from '../errors.ts'
 import type { JsonObject } from '../json-value.ts'
-import { serviceKind } from '../kinds.ts'
+import { serviceKind } from '../resource/kinds.ts'
 
 const tcpFlag = { tcp: { type: 'list', help: 'Ports as <port> or <port>:<targetPort>' } } as const
 

@@ -1,6 +1,6 @@
 // kubectl create namespace, serviceaccount, priorityclass: kinds with hardly any fields.
 import { generator } from '../creation.ts'
-import { namespaceKind, priorityClassKind, serviceAccountKind } from '../kinds.ts'
+import { namespaceKind, priorityClassKind, serviceAccountKind } from '../resource/kinds.ts'
 
 export const createNamespace = generator({
   name: 'namespace',

@@ -6,8 +6,8 @@ import { nameFromArgs } from '../creation.ts'
 import { CommandError, fail, plainMessage } from '../errors.ts'
 import { outputFlags } from '../flag-sets.ts'
 import { type JsonObject, stringAt } from '../json-value.ts'
-import { serviceAccountKind } from '../kinds.ts'
 import { objectPrinter } from '../printers/printer.ts'
+import { serviceAccountKind } from '../resource/kinds.ts'
 
 export const createToken: Command = {
   name: 'token',

@@ -3,9 +3,9 @@ import { applyStrategicMergePatch } from '../../../apimachinery/strategic-merge-
 import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
 import { completeOpenapi } from '../../../apis/complete-openapi.ts'
 import type { Context } from '../command.ts'
+import { absolutePath } from '../config/kubeconfig.ts'
 import { fail, plainMessage } from '../errors.ts'
 import { isObject, type JsonObject } from '../json-value.ts'
-import { absolutePath } from '../kubeconfig.ts'
 import { type Debugged, withContainer } from './debug-profiles.ts'
 
 const fixed = ['name', 'command', 'image', 'lifecycle', 'volumeDevices']

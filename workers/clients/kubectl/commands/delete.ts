@@ -3,13 +3,13 @@
 import { isApiError } from '../../../client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { sendDelete, uidOf, waitUntilGone } from '../deletion.ts'
-import { shownName } from '../discovery.ts'
 import { fail, failUsage, throwAll, withSource } from '../errors.ts'
 import { allNamespacesFlags, dryRunFlags, fileFlags, selectorFlags } from '../flag-sets.ts'
 import type { JsonObject } from '../json-value.ts'
 import { type DryRun, dryRunOf } from '../printers/printer.ts'
 import { sendRaw } from '../raw-request.ts'
 import { readAnswer } from '../read-answer.ts'
+import { shownName } from '../resource/discovery.ts'
 import {
   failNothing,
   gather,
@@ -19,7 +19,7 @@ import {
   refuseArgsWithFiles,
   refuseNamesWithSelector,
   wantedFromArgs,
-} from '../selection.ts'
+} from '../resource/selection.ts'
 
 export const deleteCommand: Command = {
   name: 'delete',

@@ -19,7 +19,7 @@ import {
   selectObjects,
   wantedFromArgs,
   withType,
-} from '../selection.ts'
+} from '../resource/selection.ts'
 
 export const describe: Command = {
   name: 'describe',

@@ -13,9 +13,9 @@ import { CommandError, describeError, fail, throwAll } from '../errors.ts'
 import { fileFlags, selectorFlags } from '../flag-sets.ts'
 import { at, isObject, type JsonObject, stringAt, withAt } from '../json-value.ts'
 import { logWarning } from '../klog.ts'
-import { matchesLabels } from '../label-match.ts'
 import { withoutManagedFields } from '../printers/printer.ts'
-import { getObject, type Info, infosFromFiles, requireFiles } from '../selection.ts'
+import { matchesLabels } from '../resource/label-match.ts'
+import { getObject, type Info, infosFromFiles, requireFiles } from '../resource/selection.ts'
 import { fieldManagerOf, pruneFlags, serverSideFlags, warnOfDefaults } from './apply.ts'
 
 /** How often an object is looked at that changes meanwhile. */

@@ -7,8 +7,8 @@ import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { CommandError, fail, plainMessage, throwAll } from '../errors.ts'
 import { dryRunFlags, selectorFlags } from '../flag-sets.ts'
-import { podKind } from '../kinds.ts'
 import { DonePrinter, dryRunOf } from '../printers/printer.ts'
+import { podKind } from '../resource/kinds.ts'
 import { nodesFor, setUnschedulable } from './cordon.ts'
 
 export const drain: Command = {

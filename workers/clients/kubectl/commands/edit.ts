@@ -8,14 +8,14 @@ import { twoWayPatch } from '../apply/strategic-diff.ts'
 import { recordFlags } from '../change-cause.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'
-import { apiVersionOf, shownName } from '../discovery.ts'
 import { editText, heading, withoutComments } from '../editing.ts'
 import { CommandError, fail, plainMessage, throwAll } from '../errors.ts'
 import { fileFlags, managerFlags, outputFlags, validateFlags } from '../flag-sets.ts'
 import { isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
-import { readManifests } from '../manifest-reader.ts'
 import { objectPrinter, withoutManagedFields } from '../printers/printer.ts'
-import { failNothing, type Info, selectObjects } from '../selection.ts'
+import { apiVersionOf, shownName } from '../resource/discovery.ts'
+import { readManifests } from '../resource/manifest-reader.ts'
+import { failNothing, type Info, selectObjects } from '../resource/selection.ts'
 
 export const edit: Command = {
   name: 'edit',

@@ -6,12 +6,12 @@ import { events as eventsResource } from '../../../apis/resources.ts'
 import { pathOf } from '../../../client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { eventAge } from '../describe/describer.ts'
-import { apiVersionOf } from '../discovery.ts'
 import { fail } from '../errors.ts'
 import { allNamespacesFlags, outputFlags } from '../flag-sets.ts'
 import type { JsonObject } from '../json-value.ts'
 import { objectPrinter } from '../printers/printer.ts'
-import { withType } from '../selection.ts'
+import { apiVersionOf } from '../resource/discovery.ts'
+import { withType } from '../resource/selection.ts'
 
 export const events: Command = {
   name: 'events',

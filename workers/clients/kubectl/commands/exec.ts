@@ -1,11 +1,11 @@
 // kubectl exec: runs a command in a container. Like kubectl/pkg/cmd/exec.
 
 import type { Command, Context } from '../command.ts'
-import { hasTerminal, streamContainer } from '../container-stream.ts'
 import { fail, throwAll } from '../errors.ts'
 import { fileFlags } from '../flag-sets.ts'
-import { chooseContainer, podsBehind } from '../pod-target.ts'
-import { infosFromFiles } from '../selection.ts'
+import { infosFromFiles } from '../resource/selection.ts'
+import { hasTerminal, streamContainer } from '../streams/container-stream.ts'
+import { chooseContainer, podsBehind } from '../streams/pod-target.ts'
 
 export const exec: Command = {
   name: 'exec',

@@ -2,10 +2,10 @@
 // kubectl/pkg/explain/v2.
 
 import type { Command, Context } from '../command.ts'
-import { type ApiResource, apiVersionOf, qualifiedName } from '../discovery.ts'
 import { CommandError, fail } from '../errors.ts'
 import { supportedResources } from '../help.ts'
 import { at, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
+import { type ApiResource, apiVersionOf, qualifiedName } from '../resource/discovery.ts'
 
 export const explain: Command = {
   name: 'explain',

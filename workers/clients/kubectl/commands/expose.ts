@@ -5,10 +5,10 @@ import { create, inNamespace, parseLabels, withSavedConfig } from '../creation.t
 import { fail, throwAll } from '../errors.ts'
 import { dryRunFlags, fileFlags, managerFlags, outputFlags } from '../flag-sets.ts'
 import { at, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
-import { serviceKind } from '../kinds.ts'
 import { overrideFlags, withOverrides } from '../overrides.ts'
 import { DonePrinter, dryRunOf } from '../printers/printer.ts'
-import { gather, type Info, selectObjects } from '../selection.ts'
+import { serviceKind } from '../resource/kinds.ts'
+import { gather, type Info, selectObjects } from '../resource/selection.ts'
 import { podSpecPath } from '../workload-objects.ts'
 import { targetOf } from './create-service.ts'
 

@@ -1,14 +1,14 @@
 // kubectl get -w: prints a line for every change of what was listed. Like kubectl/pkg/cmd/get watch.
 import { pathOf } from '../../../client-go/rest-client.ts'
 import type { Context } from '../command.ts'
-import type { ApiResource } from '../discovery.ts'
-import { shownName } from '../discovery.ts'
 import { fail } from '../errors.ts'
 import { at, isObject, stringAt } from '../json-value.ts'
-import { acceptForTables, ageOf, selectors } from '../list-request.ts'
 import { objectPrinter, outputOf } from '../printers/printer.ts'
 import { printTable, type Table, type TableOptions, tableOf } from '../printers/table-printer.ts'
-import { wantedFromArgs } from '../selection.ts'
+import type { ApiResource } from '../resource/discovery.ts'
+import { shownName } from '../resource/discovery.ts'
+import { acceptForTables, ageOf, selectors } from '../resource/list-request.ts'
+import { wantedFromArgs } from '../resource/selection.ts'
 
 export async function watchTables(context: Context, options: TableOptions): Promise<void> {
   const client = context.client()

@@ -3,19 +3,19 @@
 import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
 import type { Client } from '../client.ts'
 import type { Command, Context } from '../command.ts'
-import { type ApiResource, shownName } from '../discovery.ts'
+import { absolutePath } from '../config/kubeconfig.ts'
 import { CommandError, ErrorList, fail, throwAll } from '../errors.ts'
 import { allNamespacesFlags, fileFlags, outputFlags, selectorFlags } from '../flag-sets.ts'
 import { supportedResources } from '../help.ts'
 import { type JsonObject, stringAt } from '../json-value.ts'
 import { exitWith, FatalLog } from '../klog.ts'
-import { absolutePath } from '../kubeconfig.ts'
-import { acceptForTables, ageOf, selectors } from '../list-request.ts'
 import { parseColumnsFile, parseCustomColumns, printCustomColumns } from '../printers/custom-columns.ts'
 import { printList } from '../printers/list-printer.ts'
 import { isFormat, type ObjectPrinter, objectPrinter, outputOf, splitOutput } from '../printers/printer.ts'
 import { printTable, type Table, type TableOptions, tableOf } from '../printers/table-printer.ts'
 import { getRaw } from '../raw-request.ts'
+import { type ApiResource, shownName } from '../resource/discovery.ts'
+import { acceptForTables, ageOf, selectors } from '../resource/list-request.ts'
 import {
   gather,
   infosFromFiles,
@@ -23,7 +23,7 @@ import {
   refuseNamesWithSelector,
   wantedFromArgs,
   withType,
-} from '../selection.ts'
+} from '../resource/selection.ts'
 import { failWithoutField, sortedBy } from '../sorting.ts'
 import { watchTables } from './get-watch.ts'
 

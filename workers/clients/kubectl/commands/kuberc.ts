@@ -3,9 +3,9 @@
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import type { Flags, FlagTable } from '../../../lib/flags/pflag.ts'
 import type { Command, Context } from '../command.ts'
+import { absolutePath } from '../config/kubeconfig.ts'
 import { CommandError, fail } from '../errors.ts'
 import { outputFlags } from '../flag-sets.ts'
-import { absolutePath } from '../kubeconfig.ts'
 import {
   type Alias,
   type AllowlistEntry,

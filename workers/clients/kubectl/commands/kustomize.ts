@@ -2,8 +2,8 @@
 
 import type { FlagTable } from '../../../lib/flags/pflag.ts'
 import type { Command } from '../command.ts'
+import { absolutePath } from '../config/kubeconfig.ts'
 import { fail } from '../errors.ts'
-import { absolutePath } from '../kubeconfig.ts'
 
 /** Generators and functions that run programs, and helm charts: nothing of the kind is built here. */
 const notBuilt: FlagTable = {

@@ -10,7 +10,7 @@ import { allNamespacesFlags, dryRunFlags, fileFlags, managerFlags, outputFlags, 
 import { supportedResources } from '../help.ts'
 import { at, isObject, type JsonObject, withAt } from '../json-value.ts'
 import { checkOutput, DonePrinter, dryRunOf } from '../printers/printer.ts'
-import { gather, type Info, selectObjects } from '../selection.ts'
+import { gather, type Info, selectObjects } from '../resource/selection.ts'
 import { checkLocalDryRun } from './set-template.ts'
 
 type Kind = { readonly name: 'label' | 'annotate'; readonly field: 'labels' | 'annotations'; readonly word: string }

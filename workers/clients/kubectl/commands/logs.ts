@@ -6,8 +6,8 @@ import { isApiError } from '../../../client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { CommandError, fail, plainMessage } from '../errors.ts'
 import { selectorFlags } from '../flag-sets.ts'
-import { followLogs, type LogOptions } from '../log-stream.ts'
-import { allContainers, chooseContainer, podsBehind } from '../pod-target.ts'
+import { followLogs, type LogOptions } from '../streams/log-stream.ts'
+import { allContainers, chooseContainer, podsBehind } from '../streams/pod-target.ts'
 
 const usage = `expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.
 POD or TYPE/NAME is a required argument for the logs command`

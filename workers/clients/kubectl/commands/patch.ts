@@ -5,13 +5,13 @@ import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
 import { recordChange, recordFlags } from '../change-cause.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'
+import { absolutePath } from '../config/kubeconfig.ts'
 import { fail, plainMessage, throwAll } from '../errors.ts'
 import { dryRunFlags, fileFlags, managerFlags, outputFlags } from '../flag-sets.ts'
 import { isObject, type JsonObject, jsonEqual, stringAt } from '../json-value.ts'
-import { absolutePath } from '../kubeconfig.ts'
-import { readManifests } from '../manifest-reader.ts'
 import { applyJsonPatch, applyMergePatch } from '../patch-objects.ts'
 import { DonePrinter, dryRunOf } from '../printers/printer.ts'
+import { readManifests } from '../resource/manifest-reader.ts'
 import {
   failNothing,
   gather,
@@ -20,7 +20,7 @@ import {
   refuseArgsWithFiles,
   selectObjects,
   wantedFromArgs,
-} from '../selection.ts'
+} from '../resource/selection.ts'
 
 export const patch: Command = {
   name: 'patch',

@@ -8,8 +8,8 @@ import { NetworkError } from '../../../simulation/network-error.ts'
 import type { Command, Context } from '../command.ts'
 import { fail, failUsage } from '../errors.ts'
 import { logError } from '../klog.ts'
-import { podsBehind } from '../pod-target.ts'
-import { sendThrough } from '../port-tunnel.ts'
+import { podsBehind } from '../streams/pod-target.ts'
+import { sendThrough } from '../streams/port-tunnel.ts'
 
 export const portForward: Command = {
   name: 'port-forward',

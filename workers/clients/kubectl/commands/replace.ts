@@ -10,7 +10,7 @@ import { dryRunFlags, fileFlags, managerFlags, outputFlags, validateFlags } from
 import { at, type JsonObject, withAt } from '../json-value.ts'
 import { DonePrinter, dryRunOf } from '../printers/printer.ts'
 import { sendRaw } from '../raw-request.ts'
-import { gather, getObject, type Info, infosFromFiles, toCreate } from '../selection.ts'
+import { gather, getObject, type Info, infosFromFiles, toCreate } from '../resource/selection.ts'
 import { explainUnreachable, fieldValidationOf } from './apply.ts'
 
 export const replace: Command = {

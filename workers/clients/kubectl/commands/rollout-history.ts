@@ -15,12 +15,12 @@ import { patchTypes } from '../client.ts'
 import type { Context } from '../command.ts'
 import { DescribeWriter } from '../describe/describe-writer.ts'
 import { writePodTemplate } from '../describe/pod-parts.ts'
-import { shownName } from '../discovery.ts'
 import { fail } from '../errors.ts'
 import { at, isObject, type JsonObject, jsonEqual, withAt } from '../json-value.ts'
 import { DonePrinter, dryRunOf, objectPrinter } from '../printers/printer.ts'
 import { revisionAnnotation, revisionOf, withoutHash } from '../replica-sets.ts'
-import type { Info } from '../selection.ts'
+import { shownName } from '../resource/discovery.ts'
+import type { Info } from '../resource/selection.ts'
 
 type Revision = {
   readonly number: number

@@ -4,7 +4,7 @@ import { pathOf } from '../../../client-go/rest-client.ts'
 import type { Context } from '../command.ts'
 import { CommandError, fail } from '../errors.ts'
 import { isObject, stringAt } from '../json-value.ts'
-import type { Info } from '../selection.ts'
+import type { Info } from '../resource/selection.ts'
 
 type Progress = { readonly text: string; readonly done: boolean }
 

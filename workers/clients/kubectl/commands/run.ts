@@ -2,19 +2,19 @@
 
 import { parseImageReference } from '../../../apimachinery/image-reference.ts'
 import type { Pod } from '../../../apis/core/types.ts'
-import { attachOrShowLogs, showLogs } from '../attaching.ts'
 import { recordFlags } from '../change-cause.ts'
 import type { Command, Context } from '../command.ts'
 import { create, inNamespace, meta, parseLabels, withSavedConfig } from '../creation.ts'
 import { sendDelete } from '../deletion.ts'
-import type { Named } from '../discovery.ts'
 import { CommandError, fail, failUsage } from '../errors.ts'
 import { dryRunFlags, managerFlags, outputFlags } from '../flag-sets.ts'
 import { at, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
-import { podKind, serviceKind } from '../kinds.ts'
 import { overrideFlags, withOverrides } from '../overrides.ts'
-import { waitForPod } from '../pod-wait.ts'
 import { DonePrinter, dryRunOf, splitOutput } from '../printers/printer.ts'
+import type { Named } from '../resource/discovery.ts'
+import { podKind, serviceKind } from '../resource/kinds.ts'
+import { attachOrShowLogs, showLogs } from '../streams/attaching.ts'
+import { waitForPod } from '../streams/pod-wait.ts'
 import { deleteOptions } from './delete.ts'
 
 export const run: Command = {

@@ -8,7 +8,7 @@ import { fail, throwAll } from '../errors.ts'
 import { dryRunFlags, fileFlags, outputFlags, selectorFlags } from '../flag-sets.ts'
 import { at, type JsonObject, stringAt } from '../json-value.ts'
 import { DonePrinter, dryRunOf } from '../printers/printer.ts'
-import { type Info, selectObjects } from '../selection.ts'
+import { type Info, selectObjects } from '../resource/selection.ts'
 
 export const scale: Command = {
   name: 'scale',

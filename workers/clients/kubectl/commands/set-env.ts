@@ -7,7 +7,7 @@ import { CommandError, fail, plainMessage, throwAll } from '../errors.ts'
 import { selectorFlags } from '../flag-sets.ts'
 import { at, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
 import { checkOutput } from '../printers/printer.ts'
-import { type Info, selectObjects } from '../selection.ts'
+import { type Info, selectObjects } from '../resource/selection.ts'
 import { podSpecPath, withContainer } from '../workload-objects.ts'
 import {
   checkLocalDryRun,

@@ -9,9 +9,9 @@ import { dryRunFlags, managerFlags, outputFlags, plainFileFlags } from '../flag-
 import { at, isObject, type JsonObject, listAt, stringAt, withAt } from '../json-value.ts'
 import { goText } from '../printers/go-text.ts'
 import { checkOutput, DonePrinter, dryRunOf } from '../printers/printer.ts'
-import { gather, type Info, selectObjects } from '../selection.ts'
-import { labelSelectorOf } from '../selector-text.ts'
-import { asTyped } from '../typed-object.ts'
+import { gather, type Info, selectObjects } from '../resource/selection.ts'
+import { labelSelectorOf } from '../resource/selector-text.ts'
+import { asTyped } from '../resource/typed-object.ts'
 
 export const setSelector: Command = {
   name: 'selector',

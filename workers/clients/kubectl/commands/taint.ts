@@ -8,7 +8,7 @@ import { CommandError, fail, failUsage, throwAll } from '../errors.ts'
 import { dryRunFlags, managerFlags, outputFlags, selectorFlags, validateFlags } from '../flag-sets.ts'
 import { type JsonObject, listAt, withAt } from '../json-value.ts'
 import { DonePrinter, dryRunOf } from '../printers/printer.ts'
-import { gather, type Info, selectObjects } from '../selection.ts'
+import { gather, type Info, selectObjects } from '../resource/selection.ts'
 import { fieldValidationOf } from './apply.ts'
 
 export const taint: Command = {

@@ -8,7 +8,7 @@ import { allNamespacesFlags, outputFlags, plainFileFlags, selectorFlags } from '
 import { at, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
 import { findPath, parseRelaxedPath, show } from '../printers/json-path.ts'
 import { DonePrinter } from '../printers/printer.ts'
-import { categoriesOf, gather, type Info, selectObjects } from '../selection.ts'
+import { categoriesOf, gather, type Info, selectObjects } from '../resource/selection.ts'
 
 export const wait: Command = {
   name: 'wait',

@@ -4,10 +4,10 @@
 import type { Flags, FlagTable } from '../../../lib/flags/pflag.ts'
 import type { Host } from '../../../simulation/host.ts'
 import type { Client } from '../client.ts'
-import { preferred, qualifiedName } from '../discovery.ts'
+import { readKubeconfig } from '../config/kubeconfig.ts'
 import { type JsonObject, listAt, stringAt } from '../json-value.ts'
-import { readKubeconfig } from '../kubeconfig.ts'
-import { podsBehind } from '../pod-target.ts'
+import { preferred, qualifiedName } from '../resource/discovery.ts'
+import { podsBehind } from '../streams/pod-target.ts'
 
 /** Bits that tell the shell what to do with the candidates. */
 export const directives = { NoSpace: 2, NoFileComp: 4, FilterFileExt: 8 } as const

@@ -1,6 +1,13 @@
 // kubectl describe configmap, secret, serviceaccount, namespace and priorityclass.
 import { decodeBase64 } from '../../../apimachinery/base64.ts'
-import type { ConfigMap, LimitRange, Namespace, ResourceQuota, Secret, ServiceAccount } from '../../../apis/core/types.ts'
+import type {
+  ConfigMap,
+  LimitRange,
+  Namespace,
+  ResourceQuota,
+  Secret,
+  ServiceAccount,
+} from '../../../apis/core/types.ts'
 import type { PriorityClass } from '../../../apis/scheduling/types.ts'
 import { ApiError } from '../../../client-go/rest-client.ts'
 import { formatLabels } from '../printers/table-printer.ts'

@@ -4,7 +4,7 @@ import type { Pod } from '../../../apis/core/types.ts'
 import { pods } from '../../../apis/resources.ts'
 import { isApiError } from '../../../client-go/rest-client.ts'
 import type { Client } from '../client.ts'
-import type { Info } from '../selection.ts'
+import type { Info } from '../resource/selection.ts'
 
 const controllers = [
   {

@@ -2,10 +2,10 @@
 
 import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
 import type { Host } from '../../../simulation/host.ts'
+import { absolutePath, homeFolder } from '../config/kubeconfig.ts'
 import { fail } from '../errors.ts'
-import { readStruct, type Shape, type Struct, StructError } from '../go-struct.ts'
 import { isObject, type JsonObject, stringAt } from '../json-value.ts'
-import { absolutePath, homeFolder } from '../kubeconfig.ts'
+import { readStruct, type Shape, type Struct, StructError } from '../resource/go-struct.ts'
 
 export type Option = { readonly name: string; readonly default: string }
 export type CommandDefaults = { readonly command: string; readonly options?: readonly Option[] }

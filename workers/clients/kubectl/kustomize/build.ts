@@ -3,10 +3,10 @@
 
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import type { Host } from '../../../simulation/host.ts'
+import { absolutePath } from '../config/kubeconfig.ts'
 import { CommandError, fail, within } from '../errors.ts'
 import { at, type JsonObject, stringAt, withAt } from '../json-value.ts'
-import { absolutePath } from '../kubeconfig.ts'
-import { readManifests } from '../manifest-reader.ts'
+import { readManifests } from '../resource/manifest-reader.ts'
 import { annotated, joined, withGenerators, withTransformers } from './build-metadata.ts'
 import { type Built, fromObject, remembering } from './built.ts'
 import { withCrds } from './crds.ts'

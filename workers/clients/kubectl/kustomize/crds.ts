@@ -4,7 +4,7 @@ import { jsonFindings } from '../../../apimachinery/json-findings.ts'
 import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
 import { fail, within } from '../errors.ts'
 import { at, isObject, type JsonObject, stringAt } from '../json-value.ts'
-import { readManifests } from '../manifest-reader.ts'
+import { readManifests } from '../resource/manifest-reader.ts'
 import { type FieldConfig, fieldConfigOf, mergedFields } from './field-specs.ts'
 import type { Folder } from './folder.ts'
 

@@ -1,5 +1,5 @@
 // What a kustomization file may hold, and of which type. Like kustomize/api/types/kustomization.go.
-import type { Shape, Struct } from '../go-struct.ts'
+import type { Shape, Struct } from '../resource/go-struct.ts'
 
 const words: Shape = { list: 'string' }
 const structs = (struct: string, fields: Struct['fields']): Shape => ({ list: { struct: `types.${struct}`, fields } })

@@ -1,9 +1,9 @@
 // Reads a kustomization file: which fields it may have, those that are out of date, and those that are not supported here.
 // Like kustomize/api/types/kustomization.go.
 import { fail } from '../errors.ts'
-import { readStruct, StructError } from '../go-struct.ts'
 import { at, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
-import { readManifests } from '../manifest-reader.ts'
+import { readStruct, StructError } from '../resource/go-struct.ts'
+import { readManifests } from '../resource/manifest-reader.ts'
 import { kustomizationShape } from './kustomization-shape.ts'
 
 export const fileNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']

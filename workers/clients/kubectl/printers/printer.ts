@@ -3,11 +3,11 @@
 
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import type { Context } from '../command.ts'
-import { type Named, shownName } from '../discovery.ts'
+import { absolutePath } from '../config/kubeconfig.ts'
 import { fail } from '../errors.ts'
 import { at, isObject, type JsonObject, withAt } from '../json-value.ts'
 import { logWarning } from '../klog.ts'
-import { absolutePath } from '../kubeconfig.ts'
+import { type Named, shownName } from '../resource/discovery.ts'
 import { parseJsonPath, printJsonPath } from './json-path.ts'
 import { printJson, printSortedJson, sortKeys } from './json-printer.ts'
 import { printKyaml } from './kyaml-printer.ts'

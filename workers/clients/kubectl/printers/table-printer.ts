@@ -1,8 +1,8 @@
 // Prints the Tables that the server makes of objects. Like cli-runtime's table printer.
 
 import { alignRows } from '../../../apimachinery/tab-writer.ts'
-import { type ApiResource, shownName } from '../discovery.ts'
 import { at, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
+import { type ApiResource, shownName } from '../resource/discovery.ts'
 
 export type Table = {
   readonly columns: readonly {

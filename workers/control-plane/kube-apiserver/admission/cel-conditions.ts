@@ -8,7 +8,7 @@ import { type Answering, CelAuthorizer } from '../../../apis/cel/authorizer-libr
 import { newCelEnvironment } from '../../../apis/cel/environment.ts'
 import { parseExpression } from '../../../apis/cel/parse-expression.ts'
 import { apiVersionOf } from '../../../apis/define-kind.ts'
-import type { Attributes, Lookup } from '../admission.ts'
+import type { Attributes, Lookup } from './admission.ts'
 
 export type Values = Readonly<Record<string, unknown>>
 export type Outcome = { readonly value: unknown } | { readonly error: string }

@@ -2,8 +2,8 @@
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Node, Pod } from '../../../apis/core/types.ts'
 import type { RoleRef } from '../../../apis/rbac/types.ts'
-import type { Attributes, Lookup } from '../admission.ts'
 import { nodeOf } from '../authorization/node-authorizer.ts'
+import type { Attributes, Lookup } from './admission.ts'
 
 /**
  * No plugin upstream: the registries of roles and bindings look whether somebody hands out more than he has. Whoever has

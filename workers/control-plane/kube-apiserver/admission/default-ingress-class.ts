@@ -1,7 +1,7 @@
 // An Ingress that names no class gets the default one. Like plugin/pkg/admission/network/defaultingressclass.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Ingress } from '../../../apis/networking/types.ts'
-import type { AdmissionPlugin } from '../admission.ts'
+import type { AdmissionPlugin } from './admission.ts'
 import { newestDefault } from './default-storage-class.ts'
 
 const group = 'networking.k8s.io'

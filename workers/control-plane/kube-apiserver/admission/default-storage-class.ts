@@ -2,7 +2,7 @@
 // Like plugin/pkg/admission/storage/storageclass/setdefault.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { PersistentVolumeClaim } from '../../../apis/core/types.ts'
-import type { AdmissionPlugin } from '../admission.ts'
+import type { AdmissionPlugin } from './admission.ts'
 
 const marks = ['storageclass.kubernetes.io/is-default-class', 'storageclass.beta.kubernetes.io/is-default-class']
 

@@ -2,7 +2,7 @@
 // Like plugin/pkg/admission/defaulttolerationseconds.
 import { joined } from '../../../apimachinery/share.ts'
 import type { Pod, Toleration } from '../../../apis/core/types.ts'
-import type { AdmissionPlugin } from '../admission.ts'
+import type { AdmissionPlugin } from './admission.ts'
 
 const tolerationOf = (key: string, tolerationSeconds: number): Toleration => ({
   key,

@@ -3,8 +3,8 @@
 import { forbidden } from '../../../apimachinery/field-error.ts'
 import { invalidStatus } from '../../../apimachinery/status-error.ts'
 import type { ResourceClaim, ResourceClaimTemplate } from '../../../apis/resource/types.ts'
-import type { AdmissionPlugin } from '../admission.ts'
 import { refuse } from '../status-error.ts'
+import type { AdmissionPlugin } from './admission.ts'
 
 const label = 'resource.kubernetes.io/admin-access'
 

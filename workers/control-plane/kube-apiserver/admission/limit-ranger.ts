@@ -5,8 +5,8 @@ import { compareQuantities, formatQuantity, type Quantity } from '../../../apima
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import { type Amounts, amountsOf, podAmounts } from '../../../apis/core/pod/pod-amounts.ts'
 import type { Container, LimitRange, LimitRangeItem, PersistentVolumeClaim, Pod } from '../../../apis/core/types.ts'
-import type { AdmissionPlugin, Attributes, Lookup } from '../admission.ts'
 import { refuse } from '../status-error.ts'
+import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 
 const annotation = 'kubernetes.io/limit-ranger'
 

@@ -2,7 +2,7 @@
 import { matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
 import type { LabelSelector } from '../../../apimachinery/meta-types.ts'
 import type { MatchResources, NamedRuleWithOperations } from '../../../apis/admissionregistration/types.ts'
-import type { Attributes, Lookup } from '../admission.ts'
+import type { Attributes, Lookup } from './admission.ts'
 
 /** These are never looked at, so that nobody can lock himself out. */
 export function isExempt({ kind }: Attributes): boolean {

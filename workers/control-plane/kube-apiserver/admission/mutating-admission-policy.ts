@@ -11,9 +11,9 @@ import type {
   MutatingAdmissionPolicyBinding,
   Mutation,
 } from '../../../apis/admissionregistration/types.ts'
-import type { AdmissionPlugin, Attributes, Lookup } from '../admission.ts'
-import { mergeTypeOfKind } from '../field-changes.ts'
+import { mergeTypeOfKind } from '../field-manager/field-changes.ts'
 import { refuse } from '../status-error.ts'
+import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 import { evaluate, meets, toCel, type Values, valuesOf } from './cel-conditions.ts'
 import { isExempt, matchesResources } from './matching.ts'
 import { objectExpression } from './object-expression.ts'

@@ -2,8 +2,8 @@
 // Like apiserver/pkg/admission/plugin/namespace/lifecycle.
 import { forbiddenStatus, notFoundStatus } from '../../../apimachinery/status-error.ts'
 import type { Namespace } from '../../../apis/core/types.ts'
-import type { AdmissionPlugin, Attributes, Lookup } from '../admission.ts'
 import { refuse } from '../status-error.ts'
+import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 
 const immortal: ReadonlySet<string> = new Set(['default', 'kube-system', 'kube-public'])
 const namespaces = { group: '', plural: 'namespaces' }

@@ -4,10 +4,10 @@ import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { forbiddenStatus, notFoundStatus } from '../../../apimachinery/status-error.ts'
 import type { Node, PersistentVolumeClaim, Pod } from '../../../apis/core/types.ts'
-import type { AdmissionPlugin, Attributes, Lookup } from '../admission.ts'
 import { nodeOf } from '../authorization/node-authorizer.ts'
 import { refersToConfigMap, refersToSecret } from '../authorization/pod-references.ts'
 import { refuse } from '../status-error.ts'
+import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 
 export const plugin: Omit<AdmissionPlugin, 'name'> = {
   admit: (attributes, object, lookup) => {

@@ -2,8 +2,8 @@
 import { parseQuantity } from '../../../apimachinery/quantity.ts'
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import type { PersistentVolumeClaim } from '../../../apis/core/types.ts'
-import type { AdmissionPlugin } from '../admission.ts'
 import { refuse } from '../status-error.ts'
+import type { AdmissionPlugin } from './admission.ts'
 
 export const plugin: Omit<AdmissionPlugin, 'name'> = {
   validate: ({ kind, operation, subresource, object, old, name }, lookup) => {

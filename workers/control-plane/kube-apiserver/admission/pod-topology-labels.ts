@@ -2,7 +2,7 @@
 // from its binding on. Like plugin/pkg/admission/podtopologylabels.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Pod } from '../../../apis/core/types.ts'
-import type { AdmissionPlugin } from '../admission.ts'
+import type { AdmissionPlugin } from './admission.ts'
 
 export const podTopologyLabels: AdmissionPlugin = {
   name: 'PodTopologyLabels',

@@ -3,7 +3,7 @@
 import { matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { ParamKind, ParamRef, Variable } from '../../../apis/admissionregistration/types.ts'
-import type { Attributes, Lookup } from '../admission.ts'
+import type { Attributes, Lookup } from './admission.ts'
 import { evaluate, type Values } from './cel-conditions.ts'
 
 /** Each is worked out when it is first used, and may use those before it. */

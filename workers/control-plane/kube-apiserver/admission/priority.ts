@@ -5,8 +5,8 @@ import { joined } from '../../../apimachinery/share.ts'
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import type { Pod } from '../../../apis/core/types.ts'
 import type { PriorityClass } from '../../../apis/scheduling/types.ts'
-import type { AdmissionPlugin, Attributes, Lookup } from '../admission.ts'
 import { refuse } from '../status-error.ts'
+import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 
 type Priority = { readonly className: string; readonly value: number; readonly preemptionPolicy: string }
 

@@ -2,7 +2,7 @@
 // and fills in the defaults that come with these rules.
 import { hasRareFields, openRareFieldRules } from '../../../apis/core/pod/rare-fields.ts'
 import type { Pod, PodSpec } from '../../../apis/core/types.ts'
-import type { AdmissionPlugin } from '../admission.ts'
+import type { AdmissionPlugin } from './admission.ts'
 import { podMakers, templates } from './concerns.ts'
 
 type Part = { readonly [field: string]: Part | undefined }

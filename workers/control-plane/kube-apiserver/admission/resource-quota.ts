@@ -7,8 +7,8 @@ import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import { type Amounts, amountsOf } from '../../../apis/core/pod/pod-amounts.ts'
 import { computeUsage, concernedNames, quotaMatches, usageOf } from '../../../apis/core/resource-quota/usage.ts'
 import type { Pod, ResourceQuota } from '../../../apis/core/types.ts'
-import type { AdmissionPlugin, Attributes, Lookup } from '../admission.ts'
 import { refuse, StatusError } from '../status-error.ts'
+import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 
 /** How often a charge is tried when quotas change meanwhile. */
 const mostAttempts = 4

@@ -5,8 +5,8 @@ import type { KubeObject } from '../../../apimachinery/object.ts'
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import type { Pod } from '../../../apis/core/types.ts'
 import type { RuntimeClass } from '../../../apis/node/types.ts'
-import type { AdmissionPlugin, Attributes, Lookup } from '../admission.ts'
 import { refuse } from '../status-error.ts'
+import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 
 export const plugin: Omit<AdmissionPlugin, 'name'> = {
   admit: (attributes, object, lookup) => {

@@ -1,6 +1,6 @@
 // Claims, volumes and VolumeAttributesClasses stay until nobody uses them: the controllers take the finalizers away.
 // Like plugin/pkg/admission/storage/storageobjectinuseprotection.
-import type { AdmissionPlugin } from '../admission.ts'
+import type { AdmissionPlugin } from './admission.ts'
 
 /** By group and plural. */
 const finalizers: Readonly<Record<string, string>> = {

@@ -1,7 +1,7 @@
 // A new node is tainted as not ready: nothing is scheduled on it before its kubelet says that it is.
 // Like plugin/pkg/admission/nodetaint.
 import type { Node } from '../../../apis/core/types.ts'
-import type { AdmissionPlugin } from '../admission.ts'
+import type { AdmissionPlugin } from './admission.ts'
 
 const notReady = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' }
 

@@ -7,9 +7,9 @@ import type {
   ValidatingAdmissionPolicyBinding,
   Validation,
 } from '../../../apis/admissionregistration/types.ts'
-import type { AdmissionPlugin, Attributes, Lookup } from '../admission.ts'
-import { warn } from '../request-context.ts'
+import { warn } from '../endpoints/request-context.ts'
 import { refuse } from '../status-error.ts'
+import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 import { evaluate, meets, toCel, type Values, valuesOf } from './cel-conditions.ts'
 import { isExempt, matchesResources } from './matching.ts'
 import { paramsOf, variablesOf } from './policy-parameters.ts'

@@ -13,12 +13,12 @@ import type {
   ValidatingWebhook,
   ValidatingWebhookConfiguration,
 } from '../../../apis/admissionregistration/types.ts'
-import type { AdmissionPlugin, Attributes, Lookup } from '../admission.ts'
-import { warn } from '../request-context.ts'
+import { warn } from '../endpoints/request-context.ts'
 import { refuse } from '../status-error.ts'
-import { type Answer, callWebhook, readReview } from '../webhook-client.ts'
+import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 import { meets, requestOf, typed, valuesOf } from './cel-conditions.ts'
 import { isExempt, matchesRule, matchesSelectors } from './matching.ts'
+import { type Answer, callWebhook, readReview } from './webhook-client.ts'
 
 type Hook = MutatingWebhook | ValidatingWebhook
 type Review = {

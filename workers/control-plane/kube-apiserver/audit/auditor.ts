@@ -6,8 +6,8 @@ import { ConfigError, failConfig, withErrorPrefix } from '../../../component-bas
 import type { Flags } from '../../../lib/flags/pflag.ts'
 import type { KubeApi } from '../../../protocols/kube-api.ts'
 import type { Host, ServerExchange } from '../../../simulation/host.ts'
-import type { User } from '../request-context.ts'
-import type { RequestInfo } from '../request-info.ts'
+import type { User } from '../endpoints/request-context.ts'
+import type { RequestInfo } from '../endpoints/request-info.ts'
 import { openAuditLog } from './log-backend.ts'
 import { type AuditRule, parsePolicy, ruleFor } from './policy.ts'
 

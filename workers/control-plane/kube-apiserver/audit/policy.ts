@@ -1,8 +1,8 @@
 // Loads an audit policy and finds the rule for a request. Like apiserver/pkg/audit/policy.
 import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
 import { failConfig } from '../../../component-base/run.ts'
-import type { User } from '../request-context.ts'
-import type { RequestInfo } from '../request-info.ts'
+import type { User } from '../endpoints/request-context.ts'
+import type { RequestInfo } from '../endpoints/request-info.ts'
 
 const levels = ['None', 'Metadata', 'Request', 'RequestResponse']
 const stages = ['RequestReceived', 'ResponseStarted', 'ResponseComplete', 'Panic']

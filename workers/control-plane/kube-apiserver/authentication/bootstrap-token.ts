@@ -2,7 +2,7 @@
 // Like plugin/pkg/auth/authenticator/token/bootstrap.
 import { decodeBase64 } from '../../../apimachinery/base64.ts'
 import type { Secret } from '../../../apis/core/types.ts'
-import type { User } from '../request-context.ts'
+import type { User } from '../endpoints/request-context.ts'
 import type { Server } from '../server.ts'
 
 export function userOfBootstrapToken(server: Server, token: string): User | undefined {

@@ -4,7 +4,7 @@ import { sha256 } from '../../../lib/hash.ts'
 import { readCertificate } from '../../../lib/x509/certificate.ts'
 import { fromPem } from '../../../lib/x509/der.ts'
 import { subjectOfIdentity } from '../../../lib/x509/legacy.ts'
-import type { User } from '../request-context.ts'
+import type { User } from '../endpoints/request-context.ts'
 
 /** Takes PEM, which the caller must verify, or a plain identity. Equal input gives the same object. */
 export const userOfCertificate = memoizeText((text): User => {

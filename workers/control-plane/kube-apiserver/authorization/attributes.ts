@@ -1,5 +1,5 @@
 // What is asked of an authorizer: who wants to do what. Like apiserver/pkg/authorization/authorizer Attributes.
-import type { User } from '../request-context.ts'
+import type { User } from '../endpoints/request-context.ts'
 
 export type Attributes = {
   readonly user: User

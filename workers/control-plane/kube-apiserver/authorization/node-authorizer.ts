@@ -4,7 +4,7 @@
 
 import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
 import type { PersistentVolumeClaim, Pod } from '../../../apis/core/types.ts'
-import type { User } from '../request-context.ts'
+import type { User } from '../endpoints/request-context.ts'
 import type { Server } from '../server.ts'
 import type { Attributes } from './attributes.ts'
 import { nodeRules } from './bootstrap-policy.ts'

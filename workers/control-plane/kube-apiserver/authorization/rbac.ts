@@ -8,7 +8,7 @@ import type {
   RoleBinding,
   Subject,
 } from '../../../apis/rbac/types.ts'
-import type { User } from '../request-context.ts'
+import type { User } from '../endpoints/request-context.ts'
 import type { Server } from '../server.ts'
 import type { Attributes } from './attributes.ts'
 import { rbacGroup } from './bootstrap-policy.ts'

@@ -7,8 +7,8 @@ import { plainErrorStatus } from '../../../apimachinery/status-error.ts'
 import type { WebhookConversion } from '../../../apis/apiextensions/types.ts'
 import { decode } from '../../../apis/decode.ts'
 import { validateAnnotations, validateLabels } from '../../../apis/object-meta-validation.ts'
+import { type Answer, type Caller, callWebhook, readReview } from '../admission/webhook-client.ts'
 import { StatusError } from '../status-error.ts'
-import { type Answer, type Caller, callWebhook, readReview } from '../webhook-client.ts'
 
 export type Converted = readonly KubeObject[] | StatusError
 /** Calls `done` at once when all objects are in that version as they are. */

@@ -2,7 +2,7 @@
 // /openapi/v2, all in one. Fetched when a client first asks. Like kube-openapi/pkg/handler3 and pkg/handler.
 import { plainErrorStatus } from '../../../apimachinery/status-error.ts'
 import { hashText } from '../../../simulation/random.ts'
-import type { RequestContext } from '../request-context.ts'
+import type { RequestContext } from '../endpoints/request-context.ts'
 import type { Server } from '../server.ts'
 import { refuse } from '../status-error.ts'
 import { type GroupVersion, kindsOf, openapiOfPath, openapiV2, openapiV3 } from './documents.ts'

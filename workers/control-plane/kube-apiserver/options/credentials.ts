@@ -7,7 +7,7 @@ import { fromPem, readAll } from '../../../lib/x509/der.ts'
 import { issueKeyPair } from '../../../lib/x509/issue.ts'
 import { modulusOf, modulusOfPublicKey } from '../../../lib/x509/keys.ts'
 import type { Host } from '../../../simulation/host.ts'
-import { type TokenSettings, tokenSettings } from '../service-account-token.ts'
+import { type TokenSettings, tokenSettings } from '../authentication/service-account-token.ts'
 
 /** Certificates are PEM. The mutable ones follow their files. */
 export type Credentials = {

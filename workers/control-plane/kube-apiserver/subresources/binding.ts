@@ -12,14 +12,14 @@ import {
 } from '../../../apimachinery/status-error.ts'
 import type { Binding, Node, Pod } from '../../../apis/core/types.ts'
 import { topologyLabelsOf } from '../admission/pod-topology-labels.ts'
-import { decodePart } from '../decode-body.ts'
-import type { Registry } from '../registry.ts'
-import type { RequestContext } from '../request-context.ts'
+import { decodePart } from '../endpoints/decode-body.ts'
+import type { RequestContext } from '../endpoints/request-context.ts'
+import { writeRequest } from '../endpoints/verb-handlers.ts'
+import { writeOptionsOf } from '../endpoints/write-options.ts'
+import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 import { refuse, StatusError } from '../status-error.ts'
-import { type Change, preconditionConflict } from '../storage.ts'
-import { writeRequest } from '../verb-handlers.ts'
-import { writeOptionsOf } from '../write-options.ts'
+import { type Change, preconditionConflict } from '../storage/storage.ts'
 
 const bindingResource = { group: '', plural: 'pods/binding' }
 const podsResource = { group: '', plural: 'pods' }

@@ -6,7 +6,7 @@ import type { KubeObject } from '../../../apimachinery/object.ts'
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import type { Pod } from '../../../apis/core/types.ts'
 import type { PodDisruptionBudget } from '../../../apis/policy/types.ts'
-import type { Registry, WriteRequest } from '../registry.ts'
+import type { Registry, WriteRequest } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 import { refuse, StatusError } from '../status-error.ts'
 

@@ -4,12 +4,12 @@ import type { KubeObject } from '../../../apimachinery/object.ts'
 import { methodNotAllowedStatus } from '../../../apimachinery/status-error.ts'
 import { namespaceFinalizeStrategy } from '../../../apis/core/namespace/kind.ts'
 import type { Strategy } from '../../../apis/define-kind.ts'
-import type { Registry } from '../registry.ts'
-import { representationOf } from '../representation.ts'
-import type { RequestContext } from '../request-context.ts'
+import { representationOf } from '../endpoints/representation.ts'
+import type { RequestContext } from '../endpoints/request-context.ts'
+import { serveUpdate } from '../endpoints/verb-handlers.ts'
+import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 import { refuse } from '../status-error.ts'
-import { serveUpdate } from '../verb-handlers.ts'
 
 export function serveFinalize(server: Server, registry: Registry, context: RequestContext): void {
   if (context.info.verb !== 'update') refuse(methodNotAllowedStatus())

@@ -4,13 +4,13 @@ import { methodNotAllowedStatus } from '../../../apimachinery/status-error.ts'
 import { ephemeralContainersStrategy } from '../../../apis/core/pod/ephemeral-containers.ts'
 import { resizeStrategy } from '../../../apis/core/pod/resize.ts'
 import type { Strategy } from '../../../apis/define-kind.ts'
-import type { Registry } from '../registry.ts'
-import { representationOf } from '../representation.ts'
-import type { RequestContext } from '../request-context.ts'
-import { serveGet } from '../serve-list.ts'
+import { representationOf } from '../endpoints/representation.ts'
+import type { RequestContext } from '../endpoints/request-context.ts'
+import { serveGet } from '../endpoints/serve-list.ts'
+import { servePatch, serveUpdate } from '../endpoints/verb-handlers.ts'
+import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 import { refuse } from '../status-error.ts'
-import { servePatch, serveUpdate } from '../verb-handlers.ts'
 
 export function serveEphemeralContainers(server: Server, registry: Registry, context: RequestContext): void {
   servePart(server, registry, context, ephemeralContainersStrategy as unknown as Strategy<KubeObject>)

@@ -2,13 +2,13 @@
 // `approval` of certificate requests, which is a part of their status that has a right of its own.
 import { methodNotAllowedStatus, pathNotFoundStatus } from '../../../apimachinery/status-error.ts'
 import type { Kind } from '../../../apis/define-kind.ts'
-import type { Registry } from '../registry.ts'
-import { representationOf } from '../representation.ts'
-import type { RequestContext } from '../request-context.ts'
-import { serveGet } from '../serve-list.ts'
+import { representationOf } from '../endpoints/representation.ts'
+import type { RequestContext } from '../endpoints/request-context.ts'
+import { serveGet } from '../endpoints/serve-list.ts'
+import { servePatch, serveUpdate } from '../endpoints/verb-handlers.ts'
+import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 import { refuse } from '../status-error.ts'
-import { servePatch, serveUpdate } from '../verb-handlers.ts'
 
 export function serveStatus(server: Server, registry: Registry, context: RequestContext): void {
   servePart(server, registry, context, registry.kind.status)

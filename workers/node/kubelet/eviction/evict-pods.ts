@@ -2,10 +2,10 @@
 import { formatQuantity, integerValue, quantityOf } from '../../../apimachinery/quantity.ts'
 import { sumOfUsage } from '../../../os/fs/usage.ts'
 import type { ContainerStats } from '../../../protocols/cri.ts'
-import { requestOf } from '../admission.ts'
 import { CriError } from '../cri-client.ts'
-import { podResources } from '../pod-resources.ts'
-import type { PodTools, PodWorker } from '../pod-worker.ts'
+import { requestOf } from '../pod/admission.ts'
+import { podResources } from '../pod/pod-resources.ts'
+import type { PodTools, PodWorker } from '../pod/pod-worker.ts'
 import { ephemeralUsage, logUsage, volumeUsage } from '../storage-usage.ts'
 import type { StarvedResource, Threshold } from './eviction-config.ts'
 

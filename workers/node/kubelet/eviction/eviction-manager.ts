@@ -1,9 +1,9 @@
 // Watches the node's memory and disk, and evicts pods when they run low. Like pkg/kubelet/eviction/eviction_manager.go.
 // Unlike Kubernetes, it does not delete unused images first.
 import type { Pod } from '../../../apis/core/types.ts'
-import type { Rejection } from '../admission.ts'
-import { isCritical } from '../critical-pods.ts'
-import type { PodTools, PodWorker } from '../pod-worker.ts'
+import type { Rejection } from '../pod/admission.ts'
+import { isCritical } from '../pod/critical-pods.ts'
+import type { PodTools, PodWorker } from '../pod/pod-worker.ts'
 import type { StarvedResource, Threshold } from './eviction-config.ts'
 
 type Pressure = 'MemoryPressure' | 'DiskPressure'

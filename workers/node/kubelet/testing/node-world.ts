@@ -3,9 +3,9 @@
 import { registry } from '../../../addons/registry/main.ts'
 import { adminPrograms } from '../../../os/admin/catalog.ts'
 import { installService } from '../../../os/systemd/install-service.ts'
+import { containerd } from '../../../runtime/containerd/main.ts'
 import { Simulation } from '../../../simulation/simulation.ts'
 import { settle } from '../../../simulation/testing/settle.ts'
-import { containerd } from '../../../runtime/containerd/main.ts'
 import { kubelet } from '../main.ts'
 import { FakeApi } from './fake-api.ts'
 

@@ -3,11 +3,11 @@
 import { encodeBase64 } from '../../../apimachinery/base64.ts'
 import { askOverHttps } from '../../../client-go/https-text.ts'
 import { certificateProblem, readServerCertificate } from '../../../lib/x509/server-certificate.ts'
-import { addressIn } from '../../net/hosts-file.ts'
 import type { Http, HttpRequest, HttpResponse } from '../../../protocols/http.ts'
 import { nginxStatusText } from '../../../protocols/http-status.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
+import { addressIn } from '../../net/hosts-file.ts'
 import type { BuiltinContext } from '../builtin.ts'
 
 const withValue = new Set([

@@ -1,8 +1,8 @@
 // Commands about files: ls, cat, rm, mkdir, touch, cp, mv, tee, find.
 import { byteLength } from '../../../apimachinery/bytes-in-text.ts'
-import { matchesPattern } from '../grammar/pattern.ts'
 import type { Builtin, BuiltinContext } from '../builtin.ts'
 import type { FileSystem } from '../file-system.ts'
+import { matchesPattern } from '../grammar/pattern.ts'
 import { readable } from '../redirect.ts'
 import { optionsOf } from './options.ts'
 

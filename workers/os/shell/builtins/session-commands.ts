@@ -1,6 +1,7 @@
 // Commands that change the shell itself: cd, export, set, read, eval, exit, wait, kill and their like.
-import { ArithmeticProblem, evaluate as arithmetic } from '../grammar/arithmetic.ts'
+
 import { type Builtin, type BuiltinContext, Leave, type Streams } from '../builtin.ts'
+import { ArithmeticProblem, evaluate as arithmetic } from '../grammar/arithmetic.ts'
 import { quote } from './options.ts'
 
 export const pwd: Builtin = ({ shell, out }) => {

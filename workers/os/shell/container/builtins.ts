@@ -1,7 +1,7 @@
 // Commands that the shell does itself, because they change it.
 
-import { parseScript } from '../grammar/parser.ts'
 import { unescapeFormat } from '../../tools/printf.ts'
+import { parseScript } from '../grammar/parser.ts'
 import type { Streams } from './command.ts'
 import { absolutePath } from './command.ts'
 import { isFolder, readFile } from './file-tree.ts'

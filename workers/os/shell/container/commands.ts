@@ -13,7 +13,7 @@ import { lateTool, tar } from './text-tool.ts'
 const common: Readonly<Record<string, ShellCommand>> = {
   '[': (args, scope) => testExpression(args, scope, '['),
   arch: system.arch,
-  awk: lateTool(async () => (await import('../../tools/awk.ts')).awk),
+  awk: lateTool(async () => (await import('../../tools/awk/awk.ts')).awk),
   base64: lateTool(async () => (await import('../../tools/text-filters.ts')).base64),
   basename: files.basename,
   cat: files.cat,
@@ -48,7 +48,7 @@ const common: Readonly<Record<string, ShellCommand>> = {
   pwd: system.pwd,
   rev: lateTool(async () => (await import('../../tools/text-filters.ts')).rev),
   rm: files.rm,
-  sed: lateTool(async () => (await import('../../tools/sed.ts')).sed),
+  sed: lateTool(async () => (await import('../../tools/sed/sed.ts')).sed),
   seq: text.seq,
   sha1sum: lateTool(async () => (await import('../../tools/checksum.ts')).sha1sum),
   sha256sum: lateTool(async () => (await import('../../tools/checksum.ts')).sha256sum),

@@ -2,9 +2,9 @@
 import type { Http, HttpResponse, Tcp } from '../../../protocols/http.ts'
 import { nginxStatusText } from '../../../protocols/http-status.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
+import { askServers, candidates, dnsOf, lookUp } from '../../net/name-lookup.ts'
 import type { CommandScope, ShellCommand } from './command.ts'
 import { writeFile } from './file-tree.ts'
-import { askServers, candidates, dnsOf, lookUp } from '../../net/name-lookup.ts'
 
 type Url = { readonly isSecure: boolean; readonly host: string; readonly port: number; readonly path: string }
 type Fetched =

@@ -1,7 +1,8 @@
 // Runs a tool of a container image in a process.
+
+import type { Host } from '../../../simulation/host.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import { resolveCommand } from '../../fs/executable.ts'
-import type { Host } from '../../../simulation/host.ts'
 import type { Behaviour, ContainerContext } from './command.ts'
 import { findCommand } from './commands.ts'
 

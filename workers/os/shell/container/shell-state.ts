@@ -1,7 +1,7 @@
 // What a running shell holds, and how `exit` and its like leave it.
 
-import type { Command, Script } from '../grammar/syntax.ts'
 import type { Host } from '../../../simulation/host.ts'
+import type { Command, Script } from '../grammar/syntax.ts'
 import type { CommandScope, ContainerContext, Streams } from './command.ts'
 
 /** `exit`, `return`, `break` and `continue` on their way out. */

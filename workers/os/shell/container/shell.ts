@@ -1,6 +1,7 @@
 // The shell of containers: runs scripts as busybox' sh does, in virtual time. A command takes a moment, so that even a
 // loop without a sleep lets the rest of the world go on.
 
+import type { Host } from '../../../simulation/host.ts'
 import { parseScript } from '../grammar/parser.ts'
 import { hasPattern, matchesPattern } from '../grammar/pattern.ts'
 import type { Assignment, Command, Pipeline, Redirect, Script } from '../grammar/syntax.ts'
@@ -13,7 +14,6 @@ import {
   expandText,
   expandWord,
 } from '../grammar/word-expansion.ts'
-import type { Host } from '../../../simulation/host.ts'
 import { builtins } from './builtins.ts'
 import type { Behaviour, Streams } from './command.ts'
 import { absolutePath, type CommandScope, processInput, textInput } from './command.ts'

@@ -1,8 +1,8 @@
 // grep, head, tail, wc, sort, uniq, cut, tr, seq, printf, expr and rev: what scripts do with lines.
 import { byteLength, sliceBytes } from '../../../apimachinery/bytes-in-text.ts'
+import { unescapeFormat } from '../../tools/printf.ts'
 import { readDevice } from '../devices.ts'
 import { ArithmeticProblem, evaluate } from '../grammar/arithmetic.ts'
-import { unescapeFormat } from '../../tools/printf.ts'
 import type { CommandScope, ShellCommand } from './command.ts'
 import { absolutePath } from './command.ts'
 import { readFile } from './file-tree.ts'

@@ -1,0 +1,136 @@
+// Which server this command talks to, as whom, and in which namespace: from the kubeconfig and the global flags.
+// Like clientcmd.DeferredLoadingClientConfig.
+
+import { type KubeconfigEntry, transportOf } from '../../../client-go/transport.ts'
+import { readFile } from '../../../component-base/files.ts'
+import { ConfigError } from '../../../component-base/run.ts'
+import { type Flags, parseDuration } from '../../../lib/flags/pflag.ts'
+import type { Handshake } from '../../../protocols/http.ts'
+import type { Host } from '../../../simulation/host.ts'
+import { CommandError, fail } from '../errors.ts'
+import { type JsonObject, stringAt } from '../json-value.ts'
+import { absolutePath, type Kubeconfig, usableKubeconfig } from './kubeconfig.ts'
+
+export type ClientConfig = {
+  /** `https://192.168.1.10:6443`. */
+  readonly serverUrl: string
+  /** `192.168.1.10:6443`. */
+  readonly server: string
+  readonly identity: Readonly<Record<string, string>>
+  readonly handshake?: Handshake | undefined
+  readonly namespace: string
+  /** Whether the namespace was asked for by flag: then a manifest's own must not differ. */
+  readonly namespaceGiven: boolean
+  readonly timeoutMs: number
+}
+
+export function clientConfig(host: Host, flags: Flags): ClientConfig {
+  const config = usableKubeconfig(host, flags.string('kubeconfig'))
+  const context = chosenContext(config, flags)
+  const [askedUser, askedCluster] = [flags.string('user'), flags.string('cluster')]
+  const user = entry(config.users, askedUser, stringAt(context, 'user'), `auth info "${askedUser}" does not exist`)
+  const cluster = entry(
+    config.clusters,
+    askedCluster,
+    stringAt(context, 'cluster'),
+    `no server found for cluster "${askedCluster}"`,
+  )
+  const serverUrl = (flags.string('server') || stringAt(cluster, 'server') || 'http://localhost:8080').replace(
+    /\/+$/,
+    '',
+  )
+  const withScheme = /^https?:\/\//.test(serverUrl) ? serverUrl : `http://${serverUrl}`
+  const { identity, handshake } = transport(
+    host,
+    withScheme,
+    { name: askedCluster || stringAt(context, 'cluster'), fields: withOverrides(cluster, flags) },
+    { name: askedUser || stringAt(context, 'user'), fields: withOverrides(user, flags) },
+  )
+  return {
+    serverUrl: withScheme,
+    server: addressOf(withScheme),
+    identity: { ...identity, ...impersonation(flags, user) },
+    handshake,
+    namespace: flags.string('namespace') || stringAt(context, 'namespace') || 'default',
+    namespaceGiven: flags.string('namespace') !== '',
+    timeoutMs: timeoutOf(flags.string('request-timeout')),
+  }
+}
+
+function chosenContext(config: Kubeconfig, flags: Flags): JsonObject {
+  const name = flags.string('context') || config.currentContext
+  const found = config.contexts.get(name)
+  if (name !== '' && !found)
+    throw new CommandError(`Error in configuration: context was not found for specified context: ${name}`)
+  return found ?? {}
+}
+
+/** Only what a flag asks for has to be there: a context may name what is not. */
+function entry(
+  entries: ReadonlyMap<string, JsonObject>,
+  asked: string,
+  ofContext: string,
+  missing: string,
+): JsonObject {
+  return entries.get(asked || ofContext) ?? (asked === '' ? {} : fail(missing))
+}
+
+function addressOf(url: string): string {
+  const [, scheme = 'http', rest = ''] = /^(https?):\/\/([^/]*)/.exec(url) ?? []
+  return rest.includes(':') ? rest : `${rest}:${scheme === 'https' ? 443 : 80}`
+}
+
+/** A flag replaces both the file and the embedded form of its field. */
+function withOverrides(entry: JsonObject, flags: Flags): JsonObject {
+  const fields: Record<string, unknown> = { ...entry }
+  if (flags.bool('insecure-skip-tls-verify') || flags.has('certificate-authority')) {
+    fields['insecure-skip-tls-verify'] = flags.bool('insecure-skip-tls-verify')
+    fields['certificate-authority'] = fields['certificate-authority-data'] = ''
+  }
+  for (const name of ['certificate-authority', 'client-certificate', 'client-key', 'tls-server-name', 'token']) {
+    if (flags.string(name) === '') continue
+    fields[name] = flags.string(name)
+    fields[name === 'token' ? 'tokenFile' : `${name}-data`] = ''
+  }
+  return fields
+}
+
+function transport(
+  host: Host,
+  url: string,
+  cluster: KubeconfigEntry,
+  user: KubeconfigEntry,
+): ReturnType<typeof transportOf> {
+  try {
+    return transportOf(url, cluster, user, (path) => readFile(host, absolutePath(host, path)))
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error
+    return fail(error.message.replace('invalid configuration: ', ''))
+  }
+}
+
+function impersonation(flags: Flags, user: JsonObject): Readonly<Record<string, string>> {
+  const name = flags.string('as') || stringAt(user, 'as')
+  const groups = flags.has('as-group') ? flags.all('as-group') : ([user['as-groups'] ?? []].flat() as string[])
+  return {
+    ...(name ? { 'impersonate-user': name } : {}),
+    ...(groups.length > 0 ? { 'impersonate-group': groups.join(',') } : {}),
+    ...Object.fromEntries(flags.all('as-user-extra').map(extraHeader)),
+    ...(flags.string('as-uid') ? { 'impersonate-uid': flags.string('as-uid') } : {}),
+  }
+}
+
+function extraHeader(text: string): readonly [string, string] {
+  const [, key = '', value = ''] =
+    /^([^=]+)=(.*)$/s.exec(text) ?? fail(`invalid --as-user-extra ${text}: want key=value`)
+  return [`impersonate-extra-${key.toLowerCase()}`, value]
+}
+
+function timeoutOf(text: string): number {
+  const ms = /^\d+$/.test(text) ? Number(text) * 1000 : parseDuration(text)
+  if (ms === undefined)
+    fail(
+      `Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)`,
+    )
+  return ms ?? 0
+}

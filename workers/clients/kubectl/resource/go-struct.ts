@@ -1,0 +1,86 @@
+// Reads a value as Go reads JSON into a struct: keys in any case, fields of one type, and its words for what does not fit.
+
+import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
+import { byBytes, isObject, type JsonObject } from '../json-value.ts'
+
+export type Shape =
+  | 'string'
+  | 'bool'
+  | 'int'
+  | 'int64'
+  /** Taken as it is. */
+  | 'any'
+  /** A map of texts. */
+  | 'map[string]string'
+  | { readonly list: Shape }
+  | Struct
+export type Struct = { readonly struct: string; readonly fields: Readonly<Record<string, Shape>> }
+
+export type Reading = {
+  /** Hears of fields that the struct does not have, each by its path and its name. */
+  unknown?(path: string, name: string): void
+  /** Whether numbers and booleans do for texts, as they do where YAML is read for a struct. */
+  readonly isLenient?: boolean
+}
+
+/** What does not fit into the struct. */
+export class StructError extends Error {}
+
+/** Keys come out as the struct has them; null is the same as nothing. */
+export function readStruct(value: unknown, struct: Struct, reading: Reading): JsonObject {
+  return structOf(value, struct, { struct: '', path: '', reading }) as JsonObject
+}
+
+type Place = { readonly struct: string; readonly path: string; readonly reading: Reading }
+
+function shaped(value: unknown, shape: Shape, place: Place): unknown {
+  if (value === null || shape === 'any') return value
+  if (shape === 'map[string]string') {
+    if (!isObject(value)) return mismatch(value, shape, place)
+    return Object.fromEntries(
+      Object.entries(value)
+        .sort(([a], [b]) => byBytes(a, b))
+        .map(([key, one]) => [key, one === null ? '' : scalarOf(one, 'string', place)]),
+    )
+  }
+  if (typeof shape === 'string') return scalarOf(value, shape, place)
+  if ('struct' in shape) return structOf(value, shape, place)
+  if (!Array.isArray(value)) return mismatch(value, typeName(shape), place)
+  return value.map((item: unknown, index) => shaped(item, shape.list, { ...place, path: `${place.path}[${index}]` }))
+}
+
+function structOf(value: unknown, shape: Struct, place: Place): unknown {
+  if (value === null) return {}
+  if (!isObject(value)) return mismatch(value, shape.struct, place)
+  const names = new Map(Object.keys(shape.fields).map((name) => [name.toLowerCase(), name]))
+  const struct = shape.struct.replace(/^.*\./, '')
+  const read: Record<string, unknown> = {}
+  // Go sees the keys sorted, as JSON that was made of YAML has them.
+  for (const key of Object.keys(value).sort(byBytes)) {
+    const name = names.get(key.toLowerCase())
+    const path = `${place.path === '' ? '' : `${place.path}.`}${name ?? key}`
+    if (name === undefined) place.reading.unknown?.(path, key)
+    else if (value[key] !== null)
+      read[name] = shaped(value[key], shape.fields[name] ?? 'any', { ...place, struct, path })
+  }
+  return read
+}
+
+function scalarOf(value: unknown, type: 'string' | 'bool' | 'int' | 'int64', place: Place): unknown {
+  const wanted = type === 'string' ? 'string' : type === 'bool' ? 'boolean' : 'number'
+  if (typeof value === wanted) return value
+  return type === 'string' && place.reading.isLenient && typeof value !== 'object'
+    ? String(value)
+    : mismatch(value, type, place)
+}
+
+function typeName(shape: Shape): string {
+  if (typeof shape === 'string') return shape
+  return 'struct' in shape ? shape.struct : `[]${typeName(shape.list)}`
+}
+
+function mismatch(value: unknown, type: string, { struct, path }: Place): never {
+  const kind = jsonTypeOf(value)
+  const where = path === '' ? 'Go value' : `Go struct field ${struct}.${path.replace(/\[\d+\]/g, '')}`
+  throw new StructError(`json: cannot unmarshal ${kind} into ${where} of type ${type}`)
+}

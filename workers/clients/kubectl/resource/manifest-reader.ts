@@ -1,0 +1,53 @@
+// Reads manifests: the YAML or JSON documents of a file. Pure: the editor's diagnostics and Apply read with it too.
+import { jsonFindings } from '../../../apimachinery/json-findings.ts'
+import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
+import {
+  readYamlDocuments,
+  type YamlDocument,
+  type YamlError,
+  type YamlLibrary,
+} from '../../../apimachinery/yaml-reader.ts'
+import { isObject, type JsonObject } from '../json-value.ts'
+
+export type ManifestDocument = Omit<YamlDocument, 'value'> & { readonly value: JsonObject }
+
+/** What cannot be read. `message` is worded as kubectl words it, without the name of the file: see `readError`. */
+export type ManifestError = YamlError
+
+/** With the name of the file, as kubectl says it. */
+export function readError({ message }: ManifestError, source: string): string {
+  return message.startsWith('json: ')
+    ? `unable to decode "${source}": ${message}`
+    : `error parsing ${source}: ${message}`
+}
+
+export type ManifestFile = {
+  readonly documents: readonly ManifestDocument[]
+  readonly errors: readonly ManifestError[]
+}
+
+export function readManifests(
+  text: string,
+  library?: YamlLibrary,
+  isText?: (field: string, text: string) => boolean,
+): ManifestFile {
+  const { documents, errors: problems } = readYamlDocuments(text, library, isText)
+  const errors = problems.map((error) => (error.index === 0 && isCutOff(text) ? { ...error, message: cutOff } : error))
+  const manifests = documents.filter((document): document is ManifestDocument => isObject(document.value))
+  const others = documents.filter(({ value }) => !isObject(value))
+  const wrong = others.map(({ index, line, value }) => ({ index, line, message: notAnObject(value) }))
+  const all = [...errors, ...wrong].sort((a, b) => a.index - b.index)
+  return { documents: manifests, errors: all }
+}
+
+const cutOff = 'unexpected EOF'
+
+/** Whether it is JSON that ends too early. Go reads JSON with another parser than YAML. */
+function isCutOff(text: string): boolean {
+  return text.trimStart().startsWith('{') && jsonFindings(text).error === 'unexpected end of JSON input'
+}
+
+function notAnObject(value: unknown): string {
+  const kind = jsonTypeOf(value)
+  return `json: cannot unmarshal ${kind} into Go value of type unstructured.detector`
+}

@@ -1,0 +1,23 @@
+// Manifests of commands that know Go's types, such as `set`, `rollout` and `expose`: kinds of others are unknown to them,
+// and fields have to be of the right type before a server hears of it.
+import { parseApiVersion } from '../../../apimachinery/object.ts'
+import { completeOpenapi } from '../../../apis/complete-openapi.ts'
+import { decode } from '../../../apis/decode.ts'
+import { openapi } from '../../../apis/openapi.ts'
+import { fail } from '../errors.ts'
+import { type JsonObject, stringAt } from '../json-value.ts'
+
+export function checkTyped(object: JsonObject, source: string): void {
+  const [apiVersion, kind] = [stringAt(object, 'apiVersion'), stringAt(object, 'kind')]
+  if (kind === '') return
+  const { group, version } = parseApiVersion(apiVersion)
+  const type = `${group === '' ? 'core' : group.split('.')[0]}.${version}.${kind}`
+  if (!Object.hasOwn(completeOpenapi, type))
+    fail(
+      `unable to decode "${source}": no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/scheme/scheme.go:28"`,
+    )
+  // The types of rarer kinds are only with the API server.
+  if (!Object.hasOwn(openapi, type)) return
+  const decoded = decode(type, object)
+  if ('error' in decoded) fail(`unable to decode "${source}": ${decoded.error}`)
+}

@@ -1,0 +1,50 @@
+// One connection through the API server and the kubelet to a port of a pod: an HTTP request goes into the stream as text,
+// and the answer comes out of it. Like client-go/tools/portforward.
+import { byteLength } from '../../../apimachinery/bytes-in-text.ts'
+import type { HttpRequest, HttpResponse } from '../../../protocols/http.ts'
+import type { Client } from '../client.ts'
+import { plainMessage } from '../errors.ts'
+
+/** What came back, or why nothing did. */
+export type Tunnelled = { readonly response: HttpResponse } | { readonly error: string }
+
+/** `path` is that of the pod's portforward endpoint. */
+export function sendThrough(
+  client: Client,
+  path: string,
+  port: number,
+  request: HttpRequest,
+  done: (result: Tunnelled) => void,
+): void {
+  let [text, error] = ['', '']
+  const stream = client.streamText('GET', path, [['ports', `${port}`]], {
+    onChunk(chunk) {
+      if (chunk.channel === 'error') error ||= chunk.text
+      else text += chunk.text
+    },
+    onEnd(problem) {
+      if (problem) error ||= plainMessage(problem)
+      const response = error === '' ? responseOf(text) : undefined
+      done(response ? { response } : { error: error || 'lost connection to pod' })
+    },
+  })
+  stream.upload({ channel: 'stdin', text: written(request) })
+}
+
+/** The stream is to end with the answer, which says that it is whole. */
+function written({ method, path, headers, body }: HttpRequest): string {
+  const all = { host: 'localhost', ...headers, connection: 'close', 'content-length': `${byteLength(body)}` }
+  const lines = Object.entries(all).map(([name, value]) => `${name}: ${value}\r\n`)
+  return `${method} ${path} HTTP/1.1\r\n${lines.join('')}\r\n${body}`
+}
+
+function responseOf(text: string): HttpResponse | undefined {
+  const [, status = '', head = '', body = ''] =
+    /^HTTP\/1\.1 (\d+)[^\r]*\r\n((?:[^\r]+\r\n)*)\r\n(.*)$/s.exec(text) ?? []
+  if (status === '') return undefined
+  const headers = head
+    .split('\r\n')
+    .filter((line) => line !== '')
+    .map((line) => [line.slice(0, line.indexOf(':')), line.slice(line.indexOf(':') + 1).trim()])
+  return { status: Number(status), headers: Object.fromEntries(headers), body }
+}

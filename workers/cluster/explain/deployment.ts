@@ -1,0 +1,110 @@
+// The arithmetic of a Deployment's rollout: how many pods there may be, how many have to be available, and what the
+// controller does next, or waits for.
+import type { KubeObject } from '../../apimachinery/object.ts'
+import type { Deployment, ReplicaSet } from '../../apis/apps/types.ts'
+import type { Pod } from '../../apis/core/types.ts'
+import type { Deadline, DeploymentRollout, RolloutStep } from '../../contract.ts'
+import { DeploymentSync } from '../../control-plane/kube-controller-manager/controllers/deployment/deployment-sync.ts'
+import {
+  findNewReplicaSet,
+  revisionOf,
+} from '../../control-plane/kube-controller-manager/controllers/deployment/revisions.ts'
+import {
+  byAge,
+  fenceposts,
+  isRollingUpdate,
+  replicasOf,
+} from '../../control-plane/kube-controller-manager/controllers/deployment/rollout-plan.ts'
+import {
+  conditionOf,
+  hasProgressDeadline,
+  isComplete,
+} from '../../control-plane/kube-controller-manager/controllers/deployment/status.ts'
+import { parseTime } from '../../control-plane/kube-controller-manager/pod-state.ts'
+import { epochMs } from '../../simulation/process-host.ts'
+import { withHandsTied } from './dry-run.ts'
+import { boundOf, ownedBy } from './owned.ts'
+import { waitFor } from './waited-for.ts'
+
+/** `objects` is all that the API server has, at `nowMs` of Unix time. */
+export async function deploymentRollout(
+  deployment: Deployment,
+  objects: readonly KubeObject[],
+  nowMs: number,
+): Promise<DeploymentRollout> {
+  const { uid } = deployment.metadata
+  const owned = ownedBy<ReplicaSet>(objects, 'ReplicaSet', uid).sort(byAge)
+  const newest = findNewReplicaSet(deployment, owned)
+  const { maxSurge, maxUnavailable } = fenceposts(deployment)
+  const replicas = replicasOf(deployment)
+  const rolling = deployment.spec.strategy?.rollingUpdate
+  const deadline = deadlineOf(deployment)
+  const replicaSets = viewsOf(owned, newest)
+  return {
+    type: 'deployment',
+    strategy: isRollingUpdate(deployment) ? 'RollingUpdate' : 'Recreate',
+    replicas,
+    maxSurge: boundOf(rolling?.maxSurge, replicas, maxSurge),
+    maxUnavailable: boundOf(rolling?.maxUnavailable, replicas, maxUnavailable),
+    most: replicas + maxSurge,
+    least: replicas - maxUnavailable,
+    there: replicaSets.reduce((sum, { there }) => sum + there, 0),
+    available: replicaSets.reduce((sum, { available }) => sum + available, 0),
+    replicaSets,
+    next: await nextStep(deployment, owned, newest, objects, nowMs),
+    ...(deadline ? { deadline } : {}),
+  }
+}
+
+function viewsOf(owned: readonly ReplicaSet[], newest: ReplicaSet | undefined): DeploymentRollout['replicaSets'] {
+  return owned
+    .filter((each) => each === newest || replicasOf(each) > 0 || (each.status?.replicas ?? 0) > 0)
+    .sort((a, b) => Number(b === newest) - Number(a === newest) || revisionOf(b) - revisionOf(a))
+    .map((each) => ({
+      uid: each.metadata.uid ?? '',
+      name: each.metadata.name,
+      revision: revisionOf(each),
+      isNew: each === newest,
+      wanted: replicasOf(each),
+      there: each.status?.replicas ?? 0,
+      ready: each.status?.readyReplicas ?? 0,
+      available: each.status?.availableReplicas ?? 0,
+    }))
+}
+
+async function nextStep(
+  deployment: Deployment,
+  owned: readonly ReplicaSet[],
+  newest: ReplicaSet | undefined,
+  objects: readonly KubeObject[],
+  nowMs: number,
+): Promise<RolloutStep> {
+  const podsOf = (uid: string) => ownedBy<Pod>(objects, 'Pod', uid)
+  const { decisions, ...tools } = withHandsTied(nowMs)
+  await new DeploymentSync({ ...tools, podsOf, wrote: () => undefined }, deployment, owned).run()
+  if (decisions.length > 0) return { type: 'scale', changes: (decisions as readonly Scaling[]).map(changeOf) }
+  const isDone = isComplete(deployment, deployment.status)
+  if (deployment.spec.paused && !isDone) return { type: 'paused' }
+  if (isDone) return { type: 'done' }
+  const old = owned.filter((each) => each !== newest).flatMap(({ metadata }) => podsOf(metadata.uid ?? ''))
+  const failure = conditionOf(deployment.status, 'ReplicaFailure')?.message ?? ''
+  if (!isRollingUpdate(deployment) && old.length > 0) return waitFor('gone', old, 0, nowMs, failure)
+  const fresh = newest ? podsOf(newest.metadata.uid ?? '') : []
+  return waitFor('available', fresh, deployment.spec.minReadySeconds ?? 0, nowMs, failure)
+}
+
+type Scaling = { readonly replicaSet: string; readonly from: number; readonly to: number }
+
+function changeOf({ replicaSet, from, to }: Scaling) {
+  return { name: replicaSet, from, to }
+}
+
+/** None when nothing is to progress, or when nobody set one. */
+function deadlineOf(deployment: Deployment): Deadline | undefined {
+  const seconds = deployment.spec.progressDeadlineSeconds ?? 0
+  const condition = conditionOf(deployment.status, 'Progressing')
+  if (!condition || !hasProgressDeadline(deployment) || deployment.spec.paused) return undefined
+  if (condition.reason === 'NewReplicaSetAvailable') return undefined
+  const atMs = parseTime(condition.lastUpdateTime) + seconds * 1000 - epochMs
+  return { atMs, seconds, isPassed: condition.reason === 'ProgressDeadlineExceeded' }
+}

@@ -1,0 +1,138 @@
+// What `kubectl apply` makes of an object, field by field: what was applied last, what is there, what the file says, and
+// what comes of the three.
+
+import { applyMergePatch } from '../../apimachinery/merge-patch.ts'
+import type { ManagedFieldsEntry } from '../../apimachinery/meta-types.ts'
+import type { KubeObject } from '../../apimachinery/object.ts'
+import { applyStrategicMergePatch } from '../../apimachinery/strategic-merge-patch.ts'
+import { mergeTypeOf } from '../../apimachinery/structured-merge/merge-type.ts'
+import { pathText } from '../../apimachinery/structured-merge/path-element.ts'
+import { completeOpenapi } from '../../apis/complete-openapi.ts'
+import { lastApplied, lastAppliedText } from '../../clients/kubectl/apply/last-applied.ts'
+import { threeWayMergePatch } from '../../clients/kubectl/apply/merge-diff.ts'
+import { patchTypeOf } from '../../clients/kubectl/apply/patch-schema.ts'
+import { threeWayPatch } from '../../clients/kubectl/apply/strategic-diff.ts'
+import type { MergedField, MergeFate, MergeView } from '../../contract.ts'
+import { fieldsOf } from '../../control-plane/kube-apiserver/field-manager/pending-entry.ts'
+import { type Leaf, leavesOf } from './leaves.ts'
+
+/** `kubectl apply` is known to the API server by this name. */
+export const clientSideManager = 'kubectl-client-side-apply'
+
+const longestValue = 200
+/** Nobody applies these: they name the object, or the API server keeps them. */
+const leftOut =
+  /^(apiVersion|kind|status\b.*|metadata\.(name|namespace|uid|resourceVersion|generation|creationTimestamp|selfLink|managedFields\b.*|annotations\.kubectl\.kubernetes\.io\/last-applied-configuration))$/
+
+export type Merge = Pick<MergeView, 'way' | 'outcome' | 'manager'> & {
+  /** As it was before. */
+  readonly live: KubeObject
+  readonly wanted: object
+  /** As it is afterwards; undefined: it was refused. */
+  readonly result: object | undefined
+  /** Paths that the server would not give up, as it writes them. */
+  readonly conflicts?: readonly string[]
+}
+
+export function mergeView(merge: Merge): MergeView {
+  const { way, outcome, manager, live, wanted, result } = merge
+  const { apiVersion = '', kind = '' } = live
+  const type = mergeTypeOf(completeOpenapi, typeName(apiVersion, kind))
+  const leaves = (value: object | undefined) => leavesOf(type, value ?? {})
+  const [before, said, after] = [leaves(live), leaves(wanted), leaves(result ?? live)]
+  const was = way === 'client' ? leaves(lastApplied(live)) : new Map<string, Leaf>()
+  const conflicts = new Set(merge.conflicts?.map((path) => path.replace(/^\./, '')))
+  const paths = [...new Set([...said.keys(), ...was.keys(), ...before.keys(), ...after.keys()])]
+  const fields = paths
+    .filter((path) => !leftOut.test(path))
+    .map((path): MergedField => {
+      const steps = (before.get(path) ?? after.get(path) ?? said.get(path) ?? was.get(path))?.path ?? []
+      const owners = ownersOf(live, steps, (entry) => !isApplier(entry, manager)).map(nameOf)
+      const wasSaid =
+        way === 'client' ? was.has(path) : ownersOf(live, steps, (entry) => isApplier(entry, manager)).length > 0
+      const fate = conflicts.has(path)
+        ? 'conflict'
+        : fateOf(before.get(path), after.get(path), said.has(path), wasSaid, owners.length > 0)
+      return {
+        path,
+        name: pathText(steps.slice(-1)).replace(/^\./, ''),
+        fate,
+        ...textOf('applied', was.get(path)),
+        ...textOf('live', before.get(path)),
+        ...textOf('wanted', said.get(path)),
+        ...textOf('result', after.get(path)),
+        owners,
+      }
+    })
+  return { way, kind, name: live.metadata.name, outcome, manager, fields }
+}
+
+/** The file that a patch was made from: kubectl has the object remember it, and says so only when it is another. */
+export function fileBehind(patch: KubeObject, live: KubeObject): object {
+  return lastApplied(lastAppliedText(patch as never) === undefined ? (live as never) : (patch as never))
+}
+
+/** What applying the last file again would do to an object as it is now; undefined: it was never applied. */
+export function nextApply(live: KubeObject): MergeView | undefined {
+  if (lastAppliedText(live as never) === undefined) return undefined
+  const { apiVersion = '', kind = '' } = live
+  const wanted = lastApplied(live as never)
+  const type = patchTypeOf(apiVersion, kind)
+  const result = type
+    ? applyStrategicMergePatch(
+        live,
+        threeWayPatch(wanted, wanted, live as never, type),
+        completeOpenapi,
+        typeName(apiVersion, kind),
+      )
+    : applyMergePatch(live, threeWayMergePatch(wanted, wanted, live as never))
+  return mergeView({
+    way: 'client',
+    outcome: 'next',
+    manager: clientSideManager,
+    live,
+    wanted,
+    result: result as object,
+  })
+}
+
+function fateOf(
+  before: Leaf | undefined,
+  after: Leaf | undefined,
+  isSaid: boolean,
+  wasSaid: boolean,
+  isOwned: boolean,
+): MergeFate {
+  if (before?.text === after?.text) return isSaid ? 'same' : isOwned ? 'kept' : 'default'
+  if (isSaid) return before === undefined ? 'added' : 'changed'
+  // The API server may have put its default in the place of what was taken out.
+  return wasSaid || after === undefined ? 'removed' : 'default'
+}
+
+function ownersOf(
+  { metadata }: KubeObject,
+  path: readonly string[],
+  isMeant: (entry: ManagedFieldsEntry) => boolean,
+): readonly ManagedFieldsEntry[] {
+  return (metadata.managedFields ?? []).filter((entry) => isMeant(entry) && fieldsOf(entry).has(path))
+}
+
+function isApplier({ manager, subresource }: ManagedFieldsEntry, applier: string): boolean {
+  return manager === applier && !subresource
+}
+
+function nameOf({ manager = '', subresource }: ManagedFieldsEntry): string {
+  return subresource ? `${manager} (${subresource})` : manager
+}
+
+function textOf<Name extends string>(name: Name, leaf: Leaf | undefined): { readonly [N in Name]?: string } {
+  if (leaf === undefined) return {}
+  const { text } = leaf
+  return { [name]: text.length > longestValue ? `${text.slice(0, longestValue)}…` : text } as never
+}
+
+/** `apps.v1.Deployment`, as the table of types has it. */
+function typeName(apiVersion: string, kind: string): string {
+  const [group, version] = apiVersion.includes('/') ? apiVersion.split('/') : ['core', apiVersion]
+  return `${(group ?? '').split('.')[0]}.${version}.${kind}`
+}

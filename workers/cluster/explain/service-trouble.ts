@@ -1,0 +1,102 @@
+// Why nobody answers behind a Service, and what would help: told only when trying it shows that it does.
+import type { Pod, Service, ServicePort } from '../../apis/core/types.ts'
+import { distance } from '../../clients/kubectl/suggestions.ts'
+import type { ServiceTrouble } from '../../contract.ts'
+import { isPodActive, isPodReady } from '../../control-plane/kube-controller-manager/pod-state.ts'
+import { selectsPod, targetPortOf } from '../../control-plane/kube-controller-manager/services-of-pods.ts'
+
+/** So many letters may be wrong in a value that was meant to be another. */
+const mostSlips = 2
+const mostNamed = 4
+
+type Labels = Readonly<Record<string, string>>
+
+/** Labels that tell one revision's pods from another's: nobody selects by them. */
+const revisionLabels = new Set(['pod-template-hash', 'controller-revision-hash', 'pod-template-generation'])
+
+/** `pods` are those that the selector matches, `neighbours` all of the namespace. Undefined: somebody is there to answer. */
+export function troubleOf(
+  service: Service,
+  pods: readonly Pod[],
+  neighbours: readonly Pod[],
+): ServiceTrouble | undefined {
+  const active = pods.filter(isPodActive)
+  if (active.length === 0) return noMatch(service, neighbours.filter(isPodActive))
+  for (const [index, port] of (service.spec.ports ?? []).entries()) {
+    const trouble = portTrouble(service, port, index, active)
+    if (trouble) return trouble
+  }
+  return active.some(isPodReady) || service.spec.publishNotReadyAddresses ? undefined : { type: 'none-ready', fix: '' }
+}
+
+function noMatch(service: Service, pods: readonly Pod[]): ServiceTrouble {
+  const { selector = {} } = service.spec
+  const meant = meantSelector(selector, pods)
+  const changed = { ...service, spec: { ...service.spec, selector: meant } }
+  const isFound = Object.keys(meant).length > 0 && pods.some((pod) => selectsPod(changed, pod))
+  if (!isFound) return { type: 'no-match', has: valuesOf(Object.keys(selector), pods), fix: '' }
+  const has = Object.entries(meant).map(labelText).join(',')
+  const fix = `kubectl set selector service ${service.metadata.name} ${has}${inNamespace(service)}`
+  return { type: 'no-match', has, fix }
+}
+
+/** What the selector was likely meant to be: a value mistyped, or the right one under another key. */
+function meantSelector(wanted: Labels, pods: readonly Pod[]): Labels {
+  let best: Labels = {}
+  for (const { metadata } of pods) {
+    const meant = Object.entries(metadata.labels ?? {}).filter(([key, value]) => {
+      if (revisionLabels.has(key)) return false
+      const own = wanted[key]
+      return own === undefined ? Object.values(wanted).includes(value) : isSimilar(own, value)
+    })
+    if (meant.length > Object.keys(best).length) best = Object.fromEntries(meant)
+  }
+  return best
+}
+
+function isSimilar(a: string, b: string): boolean {
+  return a.includes(b) || b.includes(a) || distance(a, b) <= mostSlips
+}
+
+/** What pods have under the wanted keys. */
+function valuesOf(keys: readonly string[], pods: readonly Pod[]): string {
+  const labels = pods.flatMap(({ metadata }) =>
+    Object.entries(metadata.labels ?? {}).filter(([key]) => keys.includes(key)),
+  )
+  return [...new Set(labels.map(labelText))].slice(0, mostNamed).join(', ')
+}
+
+function labelText([key, value]: readonly [string, string]): string {
+  return `${key}=${value}`
+}
+
+/** A name that no container gives to a port, or a number that none of them names though they name others. */
+function portTrouble(
+  service: Service,
+  port: ServicePort,
+  index: number,
+  pods: readonly Pod[],
+): ServiceTrouble | undefined {
+  const { targetPort = port.port, protocol = 'TCP' } = port
+  const named = pods.flatMap(({ spec }) => spec.containers.flatMap(({ ports = [] }) => ports))
+  const own = named.filter((each) => (each.protocol ?? 'TCP') === protocol)
+  const isName = typeof targetPort === 'string'
+  const isFound = isName
+    ? pods.some((pod) => targetPortOf(pod, port) !== undefined)
+    : own.length === 0 || own.some(({ containerPort }) => containerPort === targetPort)
+  if (isFound) return undefined
+  const has = [...new Set(own.map(({ name, containerPort }) => (isName && name ? name : String(containerPort))))]
+  const [only] = has
+  const fix = has.length === 1 && only !== undefined ? retarget(service, index, only) : ''
+  return { type: isName ? 'no-port' : 'other-port', port: String(targetPort), has: has.join(', '), fix }
+}
+
+function retarget(service: Service, index: number, target: string): string {
+  const value = /^\d+$/.test(target) ? Number(target) : target
+  const patch = JSON.stringify([{ op: 'replace', path: `/spec/ports/${index}/targetPort`, value }])
+  return `kubectl patch service ${service.metadata.name} --type=json -p '${patch}'${inNamespace(service)}`
+}
+
+function inNamespace({ metadata: { namespace = 'default' } }: Service): string {
+  return namespace === 'default' ? '' : ` -n ${namespace}`
+}

@@ -1,0 +1,91 @@
+// A StatefulSet's rollout, ordinal by ordinal: which pods are of the new template, which the partition holds back, and
+// what the controller does next, or waits for.
+import type { KubeObject } from '../../apimachinery/object.ts'
+import type { ControllerRevision, StatefulSet } from '../../apis/apps/types.ts'
+import type { Pod } from '../../apis/core/types.ts'
+import type { PodwiseRollout, RolloutStep } from '../../contract.ts'
+import {
+  firstOrdinal,
+  isTerminating,
+  ordinalOf,
+  podNameOf,
+  revisionLabel,
+} from '../../control-plane/kube-controller-manager/controllers/stateful-set/stateful-pods.ts'
+import { syncRevisions } from '../../control-plane/kube-controller-manager/controllers/stateful-set/stateful-revisions.ts'
+import { StatefulSync } from '../../control-plane/kube-controller-manager/controllers/stateful-set/stateful-sync.ts'
+import { scaledValue } from '../../control-plane/kube-controller-manager/int-or-percent.ts'
+import { isPodAvailable } from '../../control-plane/kube-controller-manager/pod-state.ts'
+import { withHandsTied } from './dry-run.ts'
+import { boundOf, ownedBy } from './owned.ts'
+import { waitedFor, waitFor } from './waited-for.ts'
+
+/** Claims that are all there. */
+const claims = { createMissing: async () => undefined, applyRetention: async () => undefined } as never
+
+/** `objects` is all that the API server has, at `nowMs` of Unix time. */
+export async function statefulSetRollout(
+  set: StatefulSet,
+  objects: readonly KubeObject[],
+  nowMs: number,
+): Promise<PodwiseRollout> {
+  const { replicas = 1, minReadySeconds = 0, updateStrategy, podManagementPolicy } = set.spec
+  const { partition = 0, maxUnavailable } = updateStrategy?.rollingUpdate ?? {}
+  const pods = ownedBy<Pod>(objects, 'Pod', set.metadata.uid)
+  const { decisions, ...tools } = withHandsTied(nowMs)
+  const known = ownedBy<ControllerRevision>(objects, 'ControllerRevision', set.metadata.uid)
+  const revisions = await syncRevisions(tools.client, set, known)
+  await new StatefulSync({ ...tools, claims }, set, revisions, pods).run()
+  const isNew = (pod: Pod) => pod.metadata.labels?.[revisionLabel] === revisions.update.metadata.name
+  const first = firstOrdinal(set)
+  const last = Math.max(first + replicas - 1, ...pods.map((pod) => ordinalOf(set, pod)))
+  const ordinals = Array.from({ length: last - first + 1 }, (_, i) => first + i)
+  const strategy = updateStrategy?.type === 'OnDelete' ? 'OnDelete' : 'RollingUpdate'
+  const old = pods.filter((pod) => !isNew(pod) && ordinalOf(set, pod) - first >= partition)
+  return {
+    type: 'podwise',
+    kind: 'StatefulSet',
+    strategy,
+    replicas,
+    maxUnavailable: boundOf(
+      maxUnavailable ?? 1,
+      replicas,
+      Math.max(1, scaledValue(maxUnavailable ?? 1, replicas, 'up')),
+    ),
+    partition,
+    isOrdered: podManagementPolicy !== 'Parallel',
+    places: ordinals.map((ordinal) => ({
+      name: podNameOf(set, ordinal),
+      isHeld: ordinal - first < partition,
+      pods: pods
+        .filter((pod) => ordinalOf(set, pod) === ordinal)
+        .map((pod) => ({
+          uid: pod.metadata.uid ?? '',
+          isNew: isNew(pod),
+          isAvailable: isPodAvailable(pod, minReadySeconds, nowMs),
+          isTerminating: isTerminating(pod),
+        })),
+    })),
+    next: nextStep(decisions as readonly Replacing[], strategy, old, pods, minReadySeconds, nowMs),
+  }
+}
+
+type Replacing = { readonly create?: string; readonly delete?: string }
+
+function nextStep(
+  decisions: readonly Replacing[],
+  strategy: PodwiseRollout['strategy'],
+  old: readonly Pod[],
+  pods: readonly Pod[],
+  minReadySeconds: number,
+  nowMs: number,
+): RolloutStep {
+  const names = (key: keyof Replacing) => decisions.flatMap((decision) => decision[key] ?? [])
+  if (decisions.length > 0) return { type: 'replace', create: names('create'), delete: names('delete') }
+  const leaving = pods.filter(isTerminating)
+  if (leaving.length > 0) return waitFor('gone', leaving, minReadySeconds, nowMs)
+  if (pods.some((pod) => !isPodAvailable(pod, minReadySeconds, nowMs)))
+    return waitFor('available', pods, minReadySeconds, nowMs)
+  if (strategy === 'OnDelete' && old.length > 0)
+    return { type: 'by-hand', pods: old.map((pod) => waitedFor(pod, minReadySeconds)) }
+  return { type: 'done' }
+}

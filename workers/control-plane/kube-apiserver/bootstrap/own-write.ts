@@ -1,0 +1,7 @@
+import type { WriteRequest } from '../registry/registry.ts'
+
+/** What the server itself writes: it may do everything. */
+export function ownWrite(name: string, subresource = '', namespace = ''): WriteRequest {
+  const user = { name: 'system:apiserver', groups: ['system:masters', 'system:authenticated'], extra: {} }
+  return { context: { user, warnings: [] }, namespace, name, subresource, manager: 'kube-apiserver', dryRun: false }
+}

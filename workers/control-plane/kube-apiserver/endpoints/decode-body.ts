@@ -1,0 +1,237 @@
+// Turns the body of a request into an object of its kind: decoded, checked for fields that the kind does not have, with
+// defaults filled in. Like apiserver/pkg/endpoints/handlers create.go with its decoder.
+import { invalid } from '../../../apimachinery/field-error.ts'
+import { goJson } from '../../../apimachinery/go-json.ts'
+import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
+import type { OwnerReference } from '../../../apimachinery/meta-types.ts'
+import type { KubeObject } from '../../../apimachinery/object.ts'
+import { joined } from '../../../apimachinery/share.ts'
+import { badRequestStatus, invalidStatus, unsupportedMediaTypeStatus } from '../../../apimachinery/status-error.ts'
+import { type Decoded, decode, strictDecodingError, unknownField } from '../../../apis/decode.ts'
+import { apiVersionOf, type Kind } from '../../../apis/define-kind.ts'
+import { kinds } from '../../../apis/kinds.ts'
+import { PendingEntry } from '../field-manager/pending-entry.ts'
+import type { Server } from '../server.ts'
+import { refuse } from '../status-error.ts'
+import { mediaTypes } from './media-types.ts'
+import type { Findings } from './read-body.ts'
+import { type RequestContext, warnOf } from './request-context.ts'
+import type { FieldValidation } from './write-options.ts'
+
+const bodies = () => import('./read-body.ts')
+
+/** The object in the body. */
+export function decodeBody(
+  server: Server,
+  kind: Kind,
+  context: RequestContext,
+  validation: FieldValidation,
+): KubeObject {
+  const { body, headers } = context.request
+  const type = mediaTypeOfBody(headers, kind.custom !== undefined)
+  if (typeof body !== 'string' && body !== undefined)
+    return decodeObject(
+      kind,
+      mapping(kind, body, () => JSON.stringify(body)),
+      context,
+      validation,
+    )
+  const { readJson, readYaml } = server.parts.need(bodies)
+  const text = body ?? ''
+  const isYaml = type === mediaTypes.yaml
+  const { value, findings } = isYaml ? readYaml(text, kind.kind) : readJson(text, kind.kind, kind.custom !== undefined)
+  return decodeObject(
+    kind,
+    mapping(kind, value ?? {}, () => text),
+    context,
+    validation,
+    undefined,
+    findings,
+  )
+}
+
+/** In what form the body is; one that the server does not read is refused. */
+export function mediaTypeOfBody(headers: RequestContext['request']['headers'], isCustom: boolean): string {
+  const said = headers['content-type'] ?? mediaTypes.json
+  if (said === mediaTypes.json) return said
+  const type = said.split(';', 1)[0]?.trim().toLowerCase() || mediaTypes.json
+  const types = Object.values(mediaTypes)
+  if (types.includes(type) && (type !== mediaTypes.protobuf || !isCustom)) return type
+  const message = `the body of the request was in an unknown format - accepted media types include: ${types.join(', ')}`
+  return refuse(unsupportedMediaTypeStatus(message))
+}
+
+/** Decodes a value and fills in defaults. What it shares with `known`, an object of the kind, has been decoded before. */
+export function decodeObject(
+  kind: Kind,
+  value: Readonly<Record<string, unknown>>,
+  context: Pick<RequestContext, 'warnings'>,
+  validation: FieldValidation,
+  known?: KubeObject,
+  findings?: Findings,
+): KubeObject {
+  if (kind.custom) checkCustomKind(kind, value, known !== undefined)
+  else checkKind(kind, value)
+  const decoded = decodeAs(kind, value, known)
+  if ('error' in decoded) refuse(badRequestStatus(cannotBeHandled(kind, kind.kind, decoded.error)))
+  if (validation !== 'Ignore' && (decoded.unknownFields.length > 0 || findings)) {
+    const unknownFields = known ? parentsFirst(decoded.unknownFields) : decoded.unknownFields
+    const found = findings ? findings(unknownFields) : unknownFields.map(unknownField)
+    if (validation === 'Strict' && found.length > 0)
+      refuse(badRequestStatus(cannotBeHandled(kind, kind.kind, strictDecodingError(found))))
+    warnOf(context, found)
+  }
+  const object = decoded.value as KubeObject
+  const isComplete = object.apiVersion !== undefined && object.kind !== undefined && object.metadata !== undefined
+  const typed: KubeObject = isComplete
+    ? object
+    : { ...object, apiVersion: apiVersionOf(kind), kind: kind.kind, metadata: object.metadata ?? { name: '' } }
+  const named = withEachOwnerOnce(typed, context)
+  return kind.defaults(forgetsOwners(value) ? { ...named, metadata: { ...named.metadata, managedFields: [] } } : named)
+}
+
+/** Like dedupOwnerReferencesAndAddWarning. */
+function withEachOwnerOnce(object: KubeObject, context: Pick<RequestContext, 'warnings'>): KubeObject {
+  const { ownerReferences = [] } = object.metadata
+  if (ownerReferences.length < 2) return object
+  const known = new Map<string, OwnerReference>()
+  const twice = new Set<string>()
+  for (const reference of ownerReferences) {
+    const text = goJson(reference)
+    if (known.has(text)) twice.add(reference.uid)
+    else known.set(text, reference)
+  }
+  if (twice.size === 0) return object
+  const advice =
+    'API server dedups owner references in 1.20+, and may reject such requests as early as 1.24; please fix your requests'
+  const uids = `duplicate UID(s) observed: ${[...twice].join(', ')}`
+  warnOf(context, [`.metadata.ownerReferences contains duplicate entries; ${advice}; ${uids}`])
+  return { ...object, metadata: { ...object.metadata, ownerReferences: [...known.values()] } }
+}
+
+/** An empty list says something here, which the decoder leaves out as it does all empty lists. */
+function forgetsOwners({ metadata }: Readonly<Record<string, unknown>>): boolean {
+  const owners = (metadata as Readonly<Record<string, unknown>> | null | undefined)?.['managedFields']
+  return Array.isArray(owners) && owners.length === 0
+}
+
+function decodeAs(kind: Kind, value: Readonly<Record<string, unknown>>, known: KubeObject | undefined): Decoded {
+  if (kind.custom) return kind.custom.decode(value)
+  if (known) return decodeChanged(kind, value, known)
+  const metadata = value['metadata']
+  if (typeof metadata !== 'object' || metadata === null || !('managedFields' in metadata))
+    return decode(kind.schema, value)
+  const { managedFields, ...rest } = metadata
+  if (!isOfServer(managedFields)) return decode(kind.schema, value)
+  const decoded = decode(kind.schema, { ...value, metadata: rest })
+  if ('error' in decoded) return decoded
+  const object = decoded.value as KubeObject
+  return { ...decoded, value: { ...object, metadata: { ...object.metadata, managedFields } } }
+}
+
+/** What this server has handed out need not be read: to look at it would be to find out what nobody has asked for. */
+function isOfServer(managedFields: unknown): boolean {
+  return Array.isArray(managedFields) && managedFields.some((entry) => entry instanceof PendingEntry)
+}
+
+/** Of a patched object its maps are looked at one by one, and only then what is in them. */
+function parentsFirst(fields: readonly string[]): readonly string[] {
+  const depth = (field: string) => field.split('.').length
+  return [...fields].sort((a, b) => depth(a) - depth(b))
+}
+
+/** Decodes the fields of the object that are not those of `known`, and adds the others as they are. */
+function decodeChanged(kind: Kind, value: Readonly<Record<string, unknown>>, known: KubeObject): Decoded {
+  const old = known as Readonly<Record<string, unknown>>
+  const isKnown = ([key, one]: readonly [string, unknown]) =>
+    one !== undefined && Object.hasOwn(old, key) && old[key] === one
+  const fields = Object.entries(value)
+  const same = fields.filter(isKnown)
+  if (same.length === 0) return decode(kind.schema, value)
+  const decoded = decode(kind.schema, Object.fromEntries(fields.filter((field) => !isKnown(field))))
+  if ('error' in decoded) return decoded
+  return { ...decoded, value: joined(decoded.value as object, Object.fromEntries(same)) }
+}
+
+/** What is no object is refused as what decides what it is does. */
+function mapping(kind: Kind, value: unknown, text: () => string): Readonly<Record<string, unknown>> {
+  const error = typeMetaError(value)
+  if (error !== undefined) unrecognized(kind, error, text())
+  const fields = value as Readonly<Record<string, unknown>>
+  if (kind.custom && !fields['kind']) unrecognized(kind, `Object 'Kind' is missing in '${text()}'`, text())
+  return fields
+}
+
+/** Why nobody can say what an object is: looked for are its version and kind, and nothing else. */
+export function typeMetaError(value: unknown): string | undefined {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
+    const type =
+      'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }'
+    return unreadable(`${jsonTypeOf(value)} into Go value of type ${type}`)
+  }
+  const fields = value as Readonly<Record<string, unknown>>
+  const wrong = ['apiVersion', 'kind'].find(
+    (name) => Object.hasOwn(fields, name) && typeof (fields[name] ?? '') !== 'string',
+  )
+  return wrong && unreadable(`${jsonTypeOf(fields[wrong])} into Go struct field .${wrong} of type string`)
+}
+
+function unreadable(mismatch: string): string {
+  return `couldn't get version/kind; json parse error: json: cannot unmarshal ${mismatch}`
+}
+
+function unrecognized(kind: Kind, error: string, text: string): never {
+  const shown = text.length > 30 ? `${text.slice(0, 30)} ...` : text
+  const message = `the object provided is unrecognized (must be of type ${kind.kind}): ${error} (${shown})`
+  return refuse(badRequestStatus(message))
+}
+
+type NamedType = Pick<Kind, 'group' | 'version' | 'kind'>
+
+/** The small object that a subresource takes. */
+export function decodePart<T>(type: NamedType & Pick<Kind, 'schema'>, body: unknown): Partial<T> {
+  if (typeof body === 'object' && body !== null) checkKind(type, body as Readonly<Record<string, unknown>>)
+  const decoded = decode(type.schema, body)
+  if ('error' in decoded) refuse(badRequestStatus(cannotBeHandled(type, type.kind, decoded.error)))
+  return decoded.value as Partial<T>
+}
+
+/** A custom resource says itself what it is, and is not taken for another. Like schemaCoercingDecoder. */
+function checkCustomKind(kind: Kind, fields: Readonly<Record<string, unknown>>, isPatched: boolean): void {
+  const { apiVersion = '', kind: sentKind = '', metadata } = fields as Partial<KubeObject>
+  const expected = apiVersionOf(kind)
+  const mustBe = (field: string, value: string, wanted: string) => {
+    const error = invalid(field, value, `must be ${wanted}`)
+    refuse(invalidStatus({ group: kind.group, kind: sentKind }, metadata?.name ?? '', [error]))
+  }
+  if (apiVersion !== expected && isPatched) mustBe('apiVersion', apiVersion, expected)
+  if (apiVersion !== expected) {
+    const message = `the API version in the data (${apiVersion}) does not match the expected API version (${expected})`
+    refuse(badRequestStatus(message))
+  }
+  if (sentKind !== kind.kind) mustBe('kind', sentKind, kind.kind)
+}
+
+/** The body may leave out what it is, but not say something else. */
+export function checkKind(kind: NamedType, { apiVersion, kind: name }: Readonly<Record<string, unknown>>): void {
+  const expected = apiVersionOf(kind)
+  if (
+    (apiVersion === undefined || apiVersion === '' || apiVersion === expected) &&
+    (name === undefined || name === '' || name === kind.kind)
+  )
+    return
+  const sentKind = typeof name === 'string' && name !== '' ? name : kind.kind
+  const sentVersion = typeof apiVersion === 'string' && apiVersion !== '' ? apiVersion : expected
+  const { group, version } = kind
+  const isOther = kinds.some((one) => one.group === group && one.version === version && one.kind === sentKind)
+  const reason =
+    sentVersion === expected && isOther
+      ? `converting (${kind.version}.${sentKind}) to (${kind.group === '' ? 'core' : kind.group.split('.')[0]}.${kind.kind}): unknown conversion`
+      : `no kind "${sentKind}" is registered for version "${sentVersion}" in scheme "pkg/api/legacyscheme/scheme.go:30"`
+  const sentIn = sentVersion.slice(sentVersion.indexOf('/') + 1)
+  refuse(badRequestStatus(cannotBeHandled({ ...kind, version: sentIn }, sentKind, reason)))
+}
+
+function cannotBeHandled(kind: NamedType, sentKind: string, reason: string): string {
+  return `${sentKind} in version ${JSON.stringify(kind.version)} cannot be handled as a ${kind.kind}: ${reason}`
+}

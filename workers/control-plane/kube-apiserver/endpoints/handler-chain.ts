@@ -1,0 +1,192 @@
+// What every request passes through, in order: what does it ask for, who asks, may they, and then its handler.
+// Like apiserver/pkg/server/config.go DefaultBuildHandlerChain.
+
+import { internalErrorStatus, methodNotAllowedStatus, pathNotFoundStatus } from '../../../apimachinery/status-error.ts'
+import { apiVersionOf } from '../../../apis/define-kind.ts'
+import { acceptHandshake } from '../../../component-base/handshake.ts'
+import type { KubeApi, KubeApiRequest, KubeApiResponse } from '../../../protocols/kube-api.ts'
+import type { ServerExchange } from '../../../simulation/host.ts'
+import { Pause } from '../admission/admission.ts'
+import { actingUser, authenticate } from '../authentication/authentication.ts'
+import { authorize } from '../authorization/authorization.ts'
+import { serveHealth } from '../health.ts'
+import type { Server } from '../server.ts'
+import { StatusError } from '../status-error.ts'
+import { serveDiscovery } from './discovery.ts'
+import { mediaTypes, takesJson } from './media-types.ts'
+import { type RequestContext, toldWarnings } from './request-context.ts'
+import { isServedMethod, type RequestInfo, requestInfo } from './request-info.ts'
+import { serveResource } from './resource-handlers.ts'
+
+export function handle(server: Server, securePort: number, connection: ServerExchange<KubeApi>): void {
+  if (!acceptHandshake(server.host, connection, server.credentials.serving)) return
+  const audit = server.auditor?.begin(connection)
+  const exchange = audit?.exchange ?? connection
+  const { request } = exchange
+  const isRead = request.method === 'GET'
+  server.countRequest(isRead)
+  const { clock } = server.host
+  const startedMs = clock.nowMs()
+  let info: RequestInfo | undefined
+  const warnings: string[] = []
+  let answered = false
+  const respond = (status: number, body: unknown, headers?: Readonly<Record<string, string>>) => {
+    if (answered) return
+    answered = true
+    server.countAnswer(isRead, info, status, clock.nowMs() - startedMs)
+    audit?.responded(info, status, body)
+    const { accept } = request.headers
+    const told = headersOf(headers, warnings)
+    if (takesJson(accept)) exchange.respond({ status, headers: told, body })
+    else encode(server, request, { status, headers: told, body }, (response) => exchange.respond(response))
+  }
+  const fail = (error: unknown) => {
+    const status = statusOf(server, error)
+    respond(
+      status.code ?? 500,
+      status,
+      status.details?.retryAfterSeconds ? { 'retry-after': String(status.details.retryAfterSeconds) } : {},
+    )
+  }
+  const proceed = () => {
+    try {
+      info = requestInfo(request)
+      const caller = authenticate(server, request)
+      audit?.received(info, caller)
+      const user = actingUser(server, caller, request)
+      audit?.authorizing(user)
+      authorize(server, user, info, request.method)
+      audit?.authorized()
+      serve(server, securePort, {
+        request: readable(server, request, info),
+        info,
+        user,
+        warnings,
+        exchange,
+        respond,
+        fail,
+      })
+    } catch (error) {
+      if (error instanceof Pause) error.until(proceed)
+      else fail(error)
+    }
+  }
+  proceed()
+}
+
+const bodies = () => import('./read-body.ts')
+const negotiation = () => import('./negotiation.ts')
+const yamlPrinter = () => import('../../../apimachinery/yaml-printer.ts')
+
+/**
+ * Says what is answered in the form that the client likes best. Like responsewriters.WriteObjectNegotiated. Protobuf, as
+ * JSON, is told by its name and travels as a value.
+ */
+function encode(
+  server: Server,
+  { headers: { accept }, path }: KubeApiRequest,
+  response: KubeApiResponse,
+  done: (response: KubeApiResponse) => void,
+): void {
+  const { headers, status, body } = response
+  if (headers['content-type'] !== mediaTypes.json || path.startsWith('/version')) return done(response)
+  server.parts.use(negotiation, ({ acceptedEncoding }) => {
+    const encoding = acceptedEncoding(accept, isCustom(server, body))
+    if (encoding === undefined || encoding === 'json') return done(response)
+    const type = body === undefined && status === 200 ? `${mediaTypes[encoding]};stream=watch` : mediaTypes[encoding]
+    const encoded = { ...response, headers: { ...headers, 'content-type': type } }
+    if (encoding === 'protobuf') return done(encoded)
+    server.parts.use(yamlPrinter, ({ printYaml }) => done({ ...encoded, body: printYaml(body) }))
+  })
+}
+
+function isCustom({ kinds }: Server, body: unknown): boolean {
+  const apiVersion = typeof body === 'object' && body !== null && 'apiVersion' in body ? body.apiVersion : undefined
+  return kinds.some((kind) => kind.custom !== undefined && apiVersionOf(kind) === apiVersion)
+}
+
+const withValues = new Set(['binding', 'bindings', 'eviction', 'token'])
+
+/**
+ * Clients in the simulation send values, others text. Whoever stores an object reads the text itself, to find fields that
+ * come twice; of options and small requests the value is enough.
+ */
+function readable(server: Server, request: KubeApiRequest, { resource, subresource }: RequestInfo): KubeApiRequest {
+  const { body, method } = request
+  if (
+    typeof body !== 'string' ||
+    method === 'PATCH' ||
+    !(method === 'DELETE' || withValues.has(subresource || resource))
+  )
+    return request
+  if (request.headers['content-type']?.startsWith(mediaTypes.yaml))
+    return { ...request, body: server.parts.need(bodies).readYamlText(body).value }
+  try {
+    return { ...request, body: JSON.parse(body) as unknown }
+  } catch {
+    return request
+  }
+}
+
+function serve(server: Server, securePort: number, context: RequestContext): void {
+  try {
+    if (server.aggregated?.serve(context)) return
+    if (context.info.isResource) {
+      if (!isServedMethod(context.request.method)) throw new StatusError(methodNotAllowedStatus())
+      serveResource(server, context)
+    } else serveOther(server, securePort, context)
+  } catch (error) {
+    if (error instanceof Pause) error.until(() => serve(server, securePort, context))
+    else context.fail(error)
+  }
+}
+
+const readOnlyPaths = () => import('./read-only-paths.ts')
+
+function serveOther(server: Server, securePort: number, context: RequestContext): void {
+  if (context.request.method !== 'GET' && server.parts.need(readOnlyPaths).isReadOnly(server, context.info.path))
+    throw new StatusError(methodNotAllowedStatus())
+  if (serveHealth(server, context) || serveDiscovery(server, securePort, context)) return
+  if (!context.info.path.startsWith('/openapi/')) {
+    return server.paths.use(({ servePath }) => {
+      if (!servePath(server, securePort, context)) notFound(server, context)
+    })
+  }
+  server.openapi.use(({ serveOpenapi }) => {
+    try {
+      if (!serveOpenapi(server, context)) notFound(server, context)
+    } catch (error) {
+      context.fail(error)
+    }
+  })
+}
+
+const versionRoot = /^\/(?:api|apis\/([^/]+))\/[^/]+\/?$/
+
+/** Where another version of a group could be, a Status is told; elsewhere nobody but Go's own server answers. */
+function notFound(server: Server, context: RequestContext): void {
+  const { path } = context.info
+  const [isVersion, group = ''] = versionRoot.exec(path) ?? []
+  if (isVersion && server.kinds.some((kind) => kind.group === group && !kind.custom))
+    context.fail(new StatusError(pathNotFoundStatus()))
+  else context.respond(404, '404 page not found\n', plainText)
+}
+
+const plainText = { 'content-type': 'text/plain; charset=utf-8', 'x-content-type-options': 'nosniff' }
+const jsonHeaders = { 'content-type': mediaTypes.json }
+
+function headersOf(
+  more: Readonly<Record<string, string>> | undefined,
+  warnings: readonly string[],
+): Readonly<Record<string, string>> {
+  if (warnings.length === 0) return more === undefined ? jsonHeaders : { ...jsonHeaders, ...more }
+  const told = toldWarnings(warnings).map((text) => `299 - ${JSON.stringify(text)}`)
+  return { ...jsonHeaders, ...more, warning: told.join('\n') }
+}
+
+/** What is no refusal is a fault of ours: the request gets a panic's answer, and the log the rest. */
+function statusOf({ host }: Server, error: unknown) {
+  if (error instanceof StatusError) return error.status
+  host.stdio.stderr(`${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`)
+  return internalErrorStatus('This request caused apiserver to panic. Look in the logs for details.')
+}

@@ -1,0 +1,186 @@
+// Patches: JSON patch, merge patch and strategic merge patch, applied to an object as it is at the moment of the write.
+// Like apiserver/pkg/endpoints/handlers/patch.go.
+import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
+import { applyMergePatch } from '../../../apimachinery/merge-patch.ts'
+import type { KubeObject } from '../../../apimachinery/object.ts'
+import { PatchError } from '../../../apimachinery/patch-error.ts'
+import {
+  badRequestStatus,
+  internalErrorStatus,
+  plainErrorStatus,
+  rejectedRequestStatus,
+  tooLargeRequestStatus,
+  unsupportedMediaTypeStatus,
+} from '../../../apimachinery/status-error.ts'
+import { applyStrategicMergePatch } from '../../../apimachinery/strategic-merge-patch.ts'
+import { strictDecodingError, unknownField } from '../../../apis/decode.ts'
+import type { Kind } from '../../../apis/define-kind.ts'
+import { openapi } from '../../../apis/openapi.ts'
+import type { Server } from '../server.ts'
+import { refuse, StatusError } from '../status-error.ts'
+import { decodeObject } from './decode-body.ts'
+import { type RequestContext, warnOf } from './request-context.ts'
+import type { FieldValidation } from './write-options.ts'
+
+const noStrategicMerge =
+  'the body of the request was in an unknown format - accepted media types include: application/json-patch+json, application/merge-patch+json, application/apply-patch+yaml'
+
+/** Makes the next state of an object out of the present one. Throws a StatusError. */
+export type Patcher = (existing: KubeObject) => KubeObject
+
+type Plain = Readonly<Record<string, unknown>>
+
+export function patcherOf(server: Server, kind: Kind, context: RequestContext, validation: FieldValidation): Patcher {
+  const apply = patchOf(server, kind, context)
+  const found = validation === 'Ignore' ? [] : findingsIn(server, context)
+  return (existing) => {
+    const patched = applied(apply, existing)
+    if (patched === existing && found.length === 0) return existing
+    if (typeof patched !== 'object' || patched === null || Array.isArray(patched))
+      server.parts.need(refusals).refusePatched(patched)
+    return decodePatched(server, kind, patched as Plain, existing, context, validation, found)
+  }
+}
+
+const strategicMerge = 'application/strategic-merge-patch+json'
+
+/** What a strict decoder finds in the patch itself. */
+function findingsIn(server: Server, { request }: RequestContext): readonly string[] {
+  const { body } = request
+  const isJsonPatch = mediaTypeOf(request) === 'application/json-patch+json'
+  const duplicates = typeof body === 'string' ? server.parts.need(findings).jsonFindings(body).duplicates : []
+  const twice = duplicates.map((path) => `duplicate field ${JSON.stringify(path)}`)
+  if (!isJsonPatch) return twice
+  const operations = bodyOf(server, body, 'error decoding patch: ')
+  const unknown = server.parts.need(refusals).unknownFields(operations)
+  return [...unknown, ...twice].map((one) => `json patch ${one}`)
+}
+
+function mediaTypeOf({ headers }: RequestContext['request']): string {
+  return (headers['content-type'] ?? '').split(';', 1)[0]?.trim() ?? ''
+}
+
+/** Nobody has said how lists of custom resources are merged. */
+export function checkPatchType(kind: Pick<Kind, 'custom'>, { request }: RequestContext): void {
+  if (kind.custom && mediaTypeOf(request) === strategicMerge) refuse(unsupportedMediaTypeStatus(noStrategicMerge))
+}
+
+const jsonPatch = () => import('../../../apimachinery/json-patch.ts')
+
+/** How the body changes a value of the type `schema`. */
+export function patchOf(
+  server: Server,
+  kind: Pick<Kind, 'schema' | 'custom'>,
+  context: RequestContext,
+): (value: unknown) => unknown {
+  const { request } = context
+  const type = mediaTypeOf(request)
+  const body = bodyOf(server, request.body, type === strategicMerge ? '' : 'error decoding patch: ')
+  switch (type) {
+    case 'application/json-patch+json': {
+      const { applyJsonPatch, readJsonPatch } = server.parts.need(jsonPatch)
+      const operations = reading(() => readJsonPatch(body ?? []))
+      return (value) => applyJsonPatch(value, operations)
+    }
+    case 'application/merge-patch+json':
+      if (body === null) refuse(badRequestStatus('Invalid JSON Patch'))
+      checkIsObject(body, 'error decoding patch: ')
+      return (value) => applyMergePatch(value, body)
+    case strategicMerge:
+      checkPatchType(kind, context)
+      if (body === null) return (value) => value
+      checkIsObject(body, '')
+      return (value) => applyStrategicMergePatch(value as Plain, withoutType(body), openapi, kind.schema)
+    default:
+      return refuse({ ...unsupportedMediaTypeStatus('415: Unsupported Media Type'), details: {} })
+  }
+}
+
+/** The type of the object is known by the URL: such a patch may say another, and nobody looks. */
+function withoutType(patch: Plain): Plain {
+  const isIgnored = ([key, value]: readonly [string, unknown]) =>
+    (key === 'apiVersion' || key === 'kind') && (typeof value === 'string' || value === null)
+  const entries = Object.entries(patch)
+  return entries.some(isIgnored) ? Object.fromEntries(entries.filter((entry) => !isIgnored(entry))) : patch
+}
+
+function bodyOf(server: Server, body: unknown = '', prefix = ''): unknown {
+  if (typeof body !== 'string') return body
+  const { error } = server.parts.need(findings).jsonFindings(body)
+  if (error !== undefined) refuse(badRequestStatus(`${prefix}${error}`))
+  return JSON.parse(body) as unknown
+}
+
+const findings = () => import('../../../apimachinery/json-findings.ts')
+
+function checkIsObject(body: unknown, prefix: string): asserts body is Plain {
+  if (typeof body === 'object' && body !== null && !Array.isArray(body)) return
+  const what = jsonTypeOf(body)
+  refuse(badRequestStatus(`${prefix}json: cannot unmarshal ${what} into Go value of type map[string]interface {}`))
+}
+
+function applied(apply: (value: unknown) => unknown, existing: KubeObject): unknown {
+  return reading(() => apply(existing))
+}
+
+function reading<T>(run: () => T): T {
+  try {
+    return run()
+  } catch (error) {
+    if (!(error instanceof PatchError)) throw error
+    if (error.kind === 'bad-request') refuse(badRequestStatus(error.message))
+    if (error.kind === 'too-large') refuse(tooLargeRequestStatus(error.message))
+    if (error.kind === 'unprocessable') refuse(rejectedRequestStatus())
+    return refuse(plainErrorStatus(error.message))
+  }
+}
+
+/** What does not decode after the patch is told with all of it; of a strategic merge patch, with the patch. */
+function decodePatched(
+  server: Server,
+  kind: Kind,
+  patched: Plain,
+  existing: KubeObject,
+  context: RequestContext,
+  validation: FieldValidation,
+  found: readonly string[],
+): KubeObject {
+  const told = (unknown: readonly string[]) => [...found, ...unknown.map(unknownField)]
+  if (!kind.custom && !patched['apiVersion'] && mediaTypeOf(context.request) !== strategicMerge) {
+    const unknown = validation === 'Ignore' ? [] : told(fieldsWithoutVersion(patched))
+    if (validation === 'Strict') refusePatch(server, kind, context, existing, patched, strictDecodingError(unknown))
+    warnOf(context, unknown)
+    return { apiVersion: '', kind: kind.kind, metadata: { name: '' } }
+  }
+  if (kind.custom && !patched['kind']) return refusePatch(server, kind, context, existing, patched, undefined)
+  if (kind.custom && !patched['apiVersion'])
+    refuse(internalErrorStatus("Object 'apiVersion' is missing in 'object has no apiVersion field'"))
+  try {
+    return decodeObject(kind, patched, context, validation, existing, told)
+  } catch (error) {
+    if (!(error instanceof StatusError) || error.status.reason === 'Invalid') throw error
+    // Of a custom resource, the metadata is what is said to be wrong only when it was sent as it is.
+    const reason = /cannot be handled as a [A-Za-z]+: (?:metadata: .*(?=json: ))?(.*)$/s.exec(error.message)?.[1]
+    return refusePatch(server, kind, context, existing, patched, reason ?? error.message)
+  }
+}
+
+/** An object of no version has no fields that anybody knows, its name neither. */
+function fieldsWithoutVersion(patched: Plain): readonly string[] {
+  const fields = Object.keys(patched).filter((name) => name !== 'apiVersion' && name !== 'kind')
+  return fields.sort()
+}
+
+function refusePatch(
+  server: Server,
+  kind: Kind,
+  { request }: RequestContext,
+  existing: KubeObject,
+  patched: Plain,
+  reason: string | undefined,
+): never {
+  const sent = mediaTypeOf(request) === strategicMerge ? bodyOf(server, request.body) : undefined
+  return server.parts.need(refusals).refusePatch(kind, sent, existing, patched, reason)
+}
+
+const refusals = () => import('./patch-refusals.ts')

@@ -1,0 +1,76 @@
+// From a resource's path to who serves it: its verbs, or one of its subresources.
+import { forbiddenStatus, methodNotAllowedStatus, pathNotFoundStatus } from '../../../apimachinery/status-error.ts'
+import { hasOldAnnotations, openOldAnnotationRules } from '../../../apis/core/pod/old-annotations.ts'
+import type { CustomType } from '../../../apis/define-kind.ts'
+import type { Registry } from '../registry/registry.ts'
+import type { Server } from '../server.ts'
+import { refuse } from '../status-error.ts'
+import { serveBinding } from '../subresources/binding.ts'
+import { type SubresourceHandler, subresourceOf } from '../subresources/subresources.ts'
+import { type RequestContext, warn } from './request-context.ts'
+import { serveVerb } from './verb-handlers.ts'
+
+export function serveResource(server: Server, context: RequestContext): void {
+  const { info } = context
+  if (info.group === '' && info.version === 'v1' && info.resource === 'bindings') return serveBindings(server, context)
+  const registry = server.registry(info.group, info.resource, info.version)
+  if (!registry) return server.parts.need(virtualResources).serveVirtual(server, context)
+  const { kind } = registry
+  if (!kind.namespaced && info.namespace !== '' && info.resource !== 'namespaces') refuse(pathNotFoundStatus())
+  if (kind.namespaced && info.namespace === '' && info.name !== '') refuse(pathNotFoundStatus())
+  if (info.subresource === '' && !kind.custom && !kind.verbs.includes(info.verb)) refuse(methodNotAllowedStatus())
+  const handler = info.subresource === '' ? serveVerb : subresourceOf(kind, info)
+  const serve = kind.custom?.webhook ? server.parts.need(webhookConversion).withConversion(handler) : handler
+  if (kind.custom) warn(context, kind.custom.deprecation)
+  if (kind.custom && info.verb === 'create') return serveNewCustom(server, registry, context, serve)
+  if (kind.open && (kind.storedAs || !isPlain(context))) server.parts.need(kind.open)
+  if (kind.openForUpdate && isUpdate(context)) server.parts.need(kind.openForUpdate)
+  if (hasOldAnnotations(context.request.body)) server.parts.need(openOldAnnotationRules)
+  serve(server, registry, context)
+}
+
+const webhookConversion = () => import('../custom-resources/webhook-conversion.ts')
+const virtualResources = () => import('../registry/virtual-resources.ts')
+
+/** Another server may not know yet of a kind that was just defined: creations of it wait. Like crdHandler.serveResource. */
+const youngMs = 2_000
+
+function serveNewCustom(server: Server, registry: Registry, context: RequestContext, serve: SubresourceHandler): void {
+  const { establishedAtMs, isTerminating } = registry.kind.custom as CustomType
+  if (isTerminating) {
+    const detail = 'create not allowed while custom resource definition is terminating'
+    refuse(forbiddenStatus(registry.kind, context.info.name, detail))
+  }
+  const { clock } = server.host
+  if (clock.unixMs() - establishedAtMs >= youngMs) return serve(server, registry, context)
+  clock.after(youngMs, () => {
+    try {
+      serve(server, registry, context)
+    } catch (error) {
+      context.fail(error)
+    }
+  })
+}
+
+/** Verbs on many objects that need nothing of a kind but its names, until there are any that have to be changed. */
+const plainVerbs = ['list', 'watch', 'deletecollection']
+
+/** Whether a request needs nothing of a kind but its names: it is about whole objects, whatever is in them. */
+function isPlain({ info, request }: RequestContext): boolean {
+  if (info.subresource !== '' || request.headers['accept']?.includes('as=Table')) return false
+  if (info.verb === 'get') return true
+  // At their end comes an empty object of the kind.
+  if (info.query.has('sendInitialEvents')) return false
+  return plainVerbs.includes(info.verb) && info.name === '' && !info.query.get('fieldSelector')
+}
+
+function isUpdate({ info }: RequestContext): boolean {
+  return info.subresource === '' && (info.verb === 'update' || info.verb === 'patch')
+}
+
+/** `POST …/bindings`: the old way to bind a pod; its name is in the body. */
+function serveBindings(server: Server, context: RequestContext): void {
+  const pods = server.registry('', 'pods')
+  if (!pods || context.info.name !== '') refuse(pathNotFoundStatus())
+  serveBinding(server, pods, context)
+}

@@ -1,0 +1,147 @@
+// Who has which cluster IP and which node port. Known from the Services there are; nothing else is stored.
+// Like pkg/registry/core/service/ipallocator and portallocator.
+
+import { ipv4Range, ipv4ToNumber, numberToIpv4 } from '../../../lib/ip.ts'
+import type { Host } from '../../../simulation/host.ts'
+import type { Random } from '../../../simulation/random.ts'
+
+/** Numbers of a range, each given out once. The lower part is left to those who ask for a certain one, while it lasts. */
+class NumberAllocator {
+  readonly first: number
+  readonly size: number
+  readonly #dynamicFrom: number
+  readonly #random: Random
+  readonly #taken = new Set<number>()
+
+  constructor(first: number, size: number, dynamicFrom: number, random: Random) {
+    this.first = first
+    this.size = size
+    this.#dynamicFrom = dynamicFrom
+    this.#random = random
+  }
+
+  has(number: number): boolean {
+    return number >= this.first && number < this.first + this.size
+  }
+
+  /** Whether it was free. */
+  take(number: number): boolean {
+    if (this.#taken.has(number)) return false
+    this.#taken.add(number)
+    return true
+  }
+
+  isFree(number: number): boolean {
+    return this.has(number) && !this.#taken.has(number)
+  }
+
+  /** Any free number, or undefined when all are taken. */
+  findFree(): number | undefined {
+    return this.#findIn(this.#dynamicFrom, this.size) ?? this.#findIn(0, this.#dynamicFrom)
+  }
+
+  release(number: number): void {
+    this.#taken.delete(number)
+  }
+
+  #findIn(from: number, to: number): number | undefined {
+    const count = to - from
+    const start = this.#random.below(count)
+    for (let i = 0; i < count; i++) {
+      const number = this.first + from + ((start + i) % count)
+      if (!this.#taken.has(number)) return number
+    }
+    return undefined
+  }
+}
+
+export class ClusterIpAllocator {
+  readonly #choices: Host['choices']
+  readonly #numbers: NumberAllocator
+
+  /** `cidr` as in --service-cluster-ip-range. */
+  constructor(cidr: string, choices: Host['choices']) {
+    this.#choices = choices
+    const range = ipv4Range(cidr)
+    if (!range) throw new Error(`invalid CIDR address: ${cidr}`)
+    const { base, size } = range
+    // The network's own address is never given out, nor its broadcast address.
+    const usable = Math.max(1, size - 2)
+    const dynamicFrom = Math.min(Math.max(16, Math.floor(size / 16)), 256)
+    this.#numbers = new NumberAllocator(
+      base + 1,
+      usable,
+      Math.min(dynamicFrom, usable) - 1,
+      choices.random('cluster-ip'),
+    )
+  }
+
+  /** The API server's own Service has the first address. */
+  get first(): string {
+    return numberToIpv4(this.#numbers.first)
+  }
+
+  has(address: string): boolean {
+    return this.#numbers.has(ipv4ToNumber(address))
+  }
+
+  take(address: string): boolean {
+    return this.#numbers.take(ipv4ToNumber(address))
+  }
+
+  takeAny(service: string): string | undefined {
+    const free = this.#numbers.findFree()
+    if (free === undefined) return undefined
+    const address = this.#choices.choose('cluster-ip', service, numberToIpv4(free), (ip) =>
+      this.#numbers.isFree(ipv4ToNumber(ip)),
+    )
+    this.take(address)
+    return address
+  }
+
+  release(address: string): void {
+    this.#numbers.release(ipv4ToNumber(address))
+  }
+}
+
+export class NodePortAllocator {
+  readonly #choices: Host['choices']
+  readonly #numbers: NumberAllocator
+  readonly range: string
+
+  /** `range` as in --service-node-port-range. */
+  constructor(range: string, choices: Host['choices']) {
+    this.#choices = choices
+    this.range = range
+    const [first = 30_000, last = 32_767] = range.split('-').map(Number)
+    const size = last - first + 1
+    this.#numbers = new NumberAllocator(
+      first,
+      size,
+      Math.min(Math.max(16, Math.floor(size / 32)), 128),
+      choices.random('node-port'),
+    )
+  }
+
+  has(port: number): boolean {
+    return this.#numbers.has(port)
+  }
+
+  take(port: number): boolean {
+    return this.#numbers.take(port)
+  }
+
+  takeAny(service: string): number | undefined {
+    const free = this.#numbers.findFree()
+    if (free === undefined) return undefined
+    const port = Number(
+      this.#choices.choose('node-port', service, `${free}`, (one) => this.#numbers.isFree(Number(one))),
+    )
+    this.take(port)
+    return port
+  }
+
+  release(port: number): void {
+    this.#numbers.release(port)
+  }
+}

@@ -1,0 +1,30 @@
+// Resources that are answers, not objects.
+import {
+  methodNotAllowedStatus,
+  methodNotSupportedStatus,
+  pathNotFoundStatus,
+} from '../../../apimachinery/status-error.ts'
+import type { RequestContext } from '../endpoints/request-context.ts'
+import type { Server } from '../server.ts'
+import { refuse } from '../status-error.ts'
+
+/** What is not stored: reviews of tokens and of who may do what, and how the parts of the control plane are. */
+export function serveVirtual(server: Server, context: RequestContext): void {
+  const { group, version, resource, verb, name, namespace } = context.info
+  const kind = server.kinds.find((one) => one.isVirtual && one.plural === resource && one.group === group)
+  const isCreated = kind?.verbs.includes('create') === true
+  const isBuiltIn = server.kinds.some((one) => !one.custom && one.group === group)
+  // As if it were the path of nothing at all.
+  if (!kind && !isBuiltIn)
+    return context.respond(404, '404 page not found\n', { 'content-type': 'text/plain; charset=utf-8' })
+  if (!kind || kind.version !== version || (isCreated && name !== '') || kind.namespaced !== (namespace !== ''))
+    refuse(pathNotFoundStatus())
+  if (verb === 'watch' && !isCreated) refuse(methodNotSupportedStatus(kind, verb))
+  if (!kind.verbs.includes(verb)) refuse(methodNotAllowedStatus())
+  if (kind.open) server.parts.need(kind.open)
+  if (isCreated) server.parts.need(reviews).serveReview(server, kind, context)
+  else server.parts.need(componentStatuses).serveComponentStatuses(server, kind, context)
+}
+
+const reviews = () => import('../authorization/reviews.ts')
+const componentStatuses = () => import('./component-statuses.ts')

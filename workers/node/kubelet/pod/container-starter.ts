@@ -1,0 +1,190 @@
+// Starts one container: pulls its image, works out its configuration, creates it, starts it and runs its postStart hook.
+// Like kuberuntime startContainer, with the back-off of containers that keep crashing.
+import type { Container, Pod } from '../../../apis/core/types.ts'
+import type { PodSandboxConfig, Container as RuntimeContainer } from '../../../protocols/cri.ts'
+import type { Host } from '../../../simulation/host.ts'
+import type { Late } from '../../../simulation/late.ts'
+import { type CriClient, CriError } from '../cri-client.ts'
+import type { DynamicResources } from '../dynamic-resources.ts'
+import type { ImageManager } from '../image-manager.ts'
+import { ItemBackOff } from '../item-back-off.ts'
+import type { WaitingReason } from '../status/container-status.ts'
+import { containerConfig } from './container-config.ts'
+import { ConfigError, containerEnvironment, type EnvironmentSources } from './container-environment.ts'
+import { type PodEvents, podText } from './pod-events.ts'
+import type { PodKiller } from './pod-killer.ts'
+
+export type StartRequest = {
+  readonly pod: Pod
+  readonly container: Container
+  readonly sandbox: { readonly id: string; readonly config: PodSandboxConfig; readonly ip: string }
+  /** The last run that had ended when the pod was looked at: not one that was killed for this start. */
+  readonly lastEnded: RuntimeContainer | undefined
+  readonly attempt: number
+  /** For an ephemeral container: the one that it is aimed at. */
+  readonly targetId?: string
+  isCancelled(): boolean
+  onStarted(containerId: string): void
+}
+
+/** MaxContainerBackOff, and where it begins. */
+const initialBackOffMs = 10_000
+const maxBackOffMs = 300_000
+
+export class ContainerStarter {
+  readonly #host: Host
+  readonly #cri: CriClient
+  readonly #events: PodEvents
+  readonly #images: ImageManager
+  readonly #killer: Late<PodKiller>
+  readonly #devices: Late<DynamicResources>
+  readonly #sources: EnvironmentSources
+  readonly #backOff = new ItemBackOff(initialBackOffMs, maxBackOffMs)
+
+  constructor(
+    host: Host,
+    cri: CriClient,
+    events: PodEvents,
+    images: ImageManager,
+    killer: Late<PodKiller>,
+    devices: Late<DynamicResources>,
+    sources: EnvironmentSources,
+  ) {
+    this.#host = host
+    this.#cri = cri
+    this.#events = events
+    this.#images = images
+    this.#killer = killer
+    this.#devices = devices
+    this.#sources = sources
+  }
+
+  /** Undefined when the container runs, or why it does not. */
+  async start(request: StartRequest): Promise<WaitingReason | undefined> {
+    const { pod, container, sandbox, lastEnded, isCancelled } = request
+    const waiting = this.#backingOff(pod, container, lastEnded)
+    if (waiting) return waiting
+    const outcome = await this.#images.ensureImage(pod, container, sandbox.config)
+    if ('failure' in outcome) return this.#fail(pod, container, outcome.failure, outcome.failure.reason)
+    if (isCancelled()) return undefined
+    let containerId: string
+    try {
+      const env = await containerEnvironment(this.#sources, pod, container, sandbox.ip || this.#sources.nodeAddress)
+      if (isCancelled()) return undefined
+      if (mayNotBeRoot(pod, container)) await this.#verifyNonRoot(pod, container, outcome.image)
+      if (isCancelled()) return undefined
+      const config = {
+        ...containerConfig(this.#host, pod, container, outcome.image, request.attempt, env, request.targetId),
+        ...(container.resources?.claims && { cdiDevices: (await this.#devices.get()).cdiDevices(pod, container) }),
+      }
+      const request_ = { type: 'CreateContainer', sandboxId: sandbox.id, config } as const
+      containerId = (await this.#cri.call<'CreateContainer'>(request_)).containerId
+    } catch (error) {
+      return this.#notCreated(pod, container, error)
+    }
+    this.#events.normal(pod, container.name, 'Created', 'Container created')
+    return this.#run(request, containerId)
+  }
+
+  /** Forgets how often the containers of a pod have crashed. */
+  forget(uid: string): void {
+    this.#backOff.forget(`${uid}_`)
+    this.#images.forget(uid)
+  }
+
+  async #run(request: StartRequest, containerId: string): Promise<WaitingReason | undefined> {
+    const { pod, container } = request
+    try {
+      await this.#cri.act({ type: 'StartContainer', containerId })
+    } catch (error) {
+      if (!(error instanceof CriError)) throw error
+      return this.#fail(pod, container, { reason: 'RunContainerError', message: error.description }, error.description)
+    }
+    request.onStarted(containerId)
+    this.#events.normal(pod, container.name, 'Started', 'Container started')
+    return container.lifecycle?.postStart ? this.#postStart(request, containerId) : undefined
+  }
+
+  async #postStart({ pod, container, sandbox }: StartRequest, containerId: string): Promise<WaitingReason | undefined> {
+    const hook = container.lifecycle?.postStart ?? {}
+    const { runHook } = await this.#host.load(() => import('./lifecycle-hooks.ts'))
+    const failure = await runHook(
+      this.#host,
+      this.#cri,
+      pod,
+      container,
+      { id: containerId },
+      hook,
+      sandbox.ip || this.#sources.nodeAddress,
+    )
+    if (failure === undefined) return undefined
+    this.#events.warning(pod, container.name, 'FailedPostStartHook', 'PostStartHook failed')
+    const run = await this.#runOf(containerId)
+    const grace = pod.spec.terminationGracePeriodSeconds ?? 30
+    if (run) await (await this.#killer.get()).killContainer(pod, run, 'FailedPostStartHook', grace)
+    return { reason: 'PostStartHookError', message: failure }
+  }
+
+  /** Undefined: the runtime has stopped to answer, and maybe the hook has failed for that. */
+  async #runOf(containerId: string): Promise<RuntimeContainer | undefined> {
+    try {
+      return (await this.#cri.call<'ContainerStatus'>({ type: 'ContainerStatus', containerId })).container
+    } catch (error) {
+      if (error instanceof CriError) return undefined
+      throw error
+    }
+  }
+
+  /** Like doBackOff. */
+  #backingOff(pod: Pod, container: Container, lastEnded: RuntimeContainer | undefined): WaitingReason | undefined {
+    if (!lastEnded) return undefined
+    const nowMs = this.#host.clock.unixMs()
+    const key = `${pod.metadata.uid}_${container.name}_${container.image}`
+    if (this.#backOff.isInBackOffSince(key, lastEnded.finishedAtMs, nowMs)) {
+      const { name, namespace, uid } = pod.metadata
+      const text = `Back-off restarting failed container ${container.name} in pod ${name}_${namespace}(${uid})`
+      this.#events.warning(pod, container.name, 'BackOff', text)
+      const waitMs = this.#backOff.get(key)
+      return {
+        reason: 'CrashLoopBackOff',
+        message: `back-off ${goSeconds(waitMs)} restarting failed container=${container.name} pod=${podText(pod)}`,
+        untilMs: lastEnded.finishedAtMs + waitMs,
+      }
+    }
+    this.#backOff.next(key, lastEnded.finishedAtMs, nowMs)
+    return undefined
+  }
+
+  async #verifyNonRoot(pod: Pod, container: Container, image: string): Promise<void> {
+    const { verifyNonRoot } = await this.#host.load(() => import('./non-root.ts'))
+    verifyNonRoot(pod, container, (await this.#cri.call<'ImageStatus'>({ type: 'ImageStatus', image })).image)
+  }
+
+  #notCreated(pod: Pod, container: Container, error: unknown): WaitingReason {
+    if (error instanceof ConfigError)
+      return this.#fail(pod, container, { reason: 'CreateContainerConfigError', message: error.message }, error.message)
+    if (error instanceof CriError)
+      return this.#fail(
+        pod,
+        container,
+        { reason: 'CreateContainerError', message: error.description },
+        error.description,
+      )
+    throw error
+  }
+
+  #fail(pod: Pod, container: Container, failure: WaitingReason, text: string): WaitingReason {
+    this.#events.warning(pod, container.name, 'Failed', `Error: ${text}`)
+    return failure
+  }
+}
+
+function mayNotBeRoot({ spec }: Pod, container: Container): boolean {
+  return container.securityContext?.runAsNonRoot ?? spec.securityContext?.runAsNonRoot ?? false
+}
+
+/** `10s`, `1m20s`, `5m0s`. */
+function goSeconds(ms: number): string {
+  const seconds = Math.round(ms / 1000)
+  return seconds < 60 ? `${seconds}s` : `${Math.floor(seconds / 60)}m${seconds % 60}s`
+}

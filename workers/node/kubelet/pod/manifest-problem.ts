@@ -1,0 +1,26 @@
+// Says in the kubelet's log why it runs no pod from a file. Like pkg/kubelet/config/common.go tryDecodeSinglePod.
+
+import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
+import { decode } from '../../../apis/decode.ts'
+import { klog } from '../../../component-base/klog.ts'
+import type { Host } from '../../../simulation/host.ts'
+
+export function tellProblem(host: Host, path: string, content: unknown): void {
+  const text = typeof content === 'string' ? content : JSON.stringify(content)
+  const problem = `${path}: couldn't parse as pod(${problemOf(text)}), please check config file`
+  klog(host, 'E', 'file.go:187', 'Could not process manifest file', { err: problem, path })
+}
+
+function problemOf(text: string): string {
+  const { documents, errors } = readYamlDocuments(text)
+  if (errors[0]) return errors[0].message
+  const value = documents[0]?.value
+  if (typeof value !== 'object' || value === null) return "couldn't get version/kind; json parse error"
+  const { apiVersion, kind } = value as Readonly<Record<string, unknown>>
+  if (kind === undefined || kind === '') return `Object 'Kind' is missing in '${JSON.stringify(value)}'`
+  if (kind !== 'Pod') return `invalid pod: it is a ${String(kind)}`
+  if (apiVersion !== 'v1')
+    return `no kind "Pod" is registered for version "${String(apiVersion)}" in scheme "pkg/api/legacyscheme/scheme.go:30"`
+  const decoded = decode('core.v1.Pod', value)
+  return 'error' in decoded ? decoded.error : 'invalid pod: it has no name or no containers'
+}

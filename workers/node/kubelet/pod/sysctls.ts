@@ -1,0 +1,16 @@
+// Kernel parameters that a pod may ask for: those that touch no other pod, and what the node's configuration lets pass.
+// Like pkg/kubelet/sysctl.
+import type { Pod } from '../../../apis/core/types.ts'
+import type { Rejection } from './admission.ts'
+
+const safe =
+  /^(kernel\.shm_rmid_forced|net\.ipv4\.(ip_local_(port_range|reserved_ports)|ip_unprivileged_port_start|ping_group_range|tcp_(syncookies|fin_timeout|[rw]mem|keepalive_(time|intvl|probes))))$/
+
+/** `allowed`: names, or beginnings as `kernel.msg*`. */
+export function sysctlRejection({ spec }: Pod, allowed: readonly string[]): Rejection | undefined {
+  const isAllowed = (name: string) =>
+    safe.test(name) ||
+    allowed.some((one) => (one.endsWith('*') ? name.startsWith(one.slice(0, -1)) : one.replaceAll('/', '.') === name))
+  const forbidden = spec.securityContext?.sysctls?.find(({ name }) => !isAllowed(name.replaceAll('/', '.')))
+  return forbidden && { reason: 'SysctlForbidden', message: `forbidden sysctl: "${forbidden.name}" not allowlisted` }
+}

@@ -1,0 +1,27 @@
+// A probe by the health service that gRPC servers have, grpc.health.v1.Health. Like pkg/probe/grpc.
+import type { Probe } from '../../../apis/core/types.ts'
+import type { Http } from '../../../protocols/http.ts'
+import type { Host } from '../../../simulation/host.ts'
+import { NetworkError } from '../../../simulation/network-error.ts'
+
+/** What is wrong; undefined: the service is healthy. */
+export async function checkHealth(
+  host: Host,
+  podIp: string,
+  { port, service }: NonNullable<Probe['grpc']>,
+  timeoutMs: number,
+): Promise<string | undefined> {
+  const address = `${podIp}:${port}`
+  const headers = { 'content-type': 'application/grpc', 'user-agent': 'kube-probe/1.36' }
+  const request = { method: 'POST', path: '/grpc.health.v1.Health/Check', headers, body: service ?? '' }
+  // Whoever does not speak gRPC is tried again until the time is up.
+  const unreached = `timeout: failed to connect service "${address}" within ${timeoutMs / 1000}s: context deadline exceeded`
+  try {
+    const answer = await host.network.call<Http>('http', address, request, { timeoutMs })
+    if (answer.headers['grpc-status'] !== '0') return unreached
+    return answer.body === 'SERVING' ? undefined : `service unhealthy (responded with ${JSON.stringify(answer.body)})`
+  } catch (error) {
+    if (!(error instanceof NetworkError)) throw error
+    return unreached
+  }
+}

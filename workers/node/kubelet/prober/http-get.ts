@@ -1,0 +1,43 @@
+// HTTP requests of the kubelet to containers: probes and lifecycle hooks.
+import type { Container, HTTPGetAction, HTTPHeader } from '../../../apis/core/types.ts'
+import type { Http } from '../../../protocols/http.ts'
+import type { KubeApi } from '../../../protocols/kube-api.ts'
+
+/** What a GET of the kubelet may be spoken in. */
+export type Get = Http | KubeApi
+
+export type HttpTarget = { readonly url: string; readonly address: string; readonly path: string }
+
+/** The number of a port given as a number or by its name in the container; undefined when there is none. */
+export function portNumber(container: Container, port: number | string): number | undefined {
+  if (typeof port === 'number') return port
+  const named = container.ports?.find((one) => one.name === port)?.containerPort
+  return named ?? (/^\d+$/.test(port) ? Number(port) : undefined)
+}
+
+/** Where a request goes, or what is wrong with it. */
+export function targetOf(container: Container, action: HTTPGetAction, podIp: string): HttpTarget | string {
+  const port = portNumber(container, action.port)
+  if (port === undefined) return `couldn't find port: ${JSON.stringify(action.port)} in container ${container.name}`
+  const path = action.path ?? '/'
+  const rooted = path.startsWith('/') ? path : `/${path}`
+  const host = action.host || podIp
+  const address = `${host}:${port}`
+  return { url: `${(action.scheme ?? 'HTTP').toLowerCase()}://${address}${rooted}`, address, path: rooted }
+}
+
+/** Where servers of the API listen: kube-apiserver, and those that serve a part of it behind a Service. */
+const apiPort = /:(6443|10250)$/
+
+/** Only servers of the API speak its protocol; TLS is not simulated for others. */
+export function getRequest(
+  { url, address, path }: HttpTarget,
+  headers: readonly HTTPHeader[],
+  userAgent: string,
+): { readonly protocol: Get['name']; readonly request: Get['request'] } {
+  const all: Record<string, string> = { 'user-agent': userAgent, accept: '*/*' }
+  for (const { name, value } of headers) all[name.toLowerCase()] = value
+  const request = { method: 'GET', path, headers: all } as const
+  if (url.startsWith('https:') && apiPort.test(address)) return { protocol: 'kube-api', request }
+  return { protocol: 'http', request: { ...request, body: '' } }
+}

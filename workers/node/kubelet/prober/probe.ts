@@ -1,0 +1,38 @@
+// One probe of one container: a request, a connection or a command. Like pkg/probe.
+import type { Probe } from '../../../apis/core/types.ts'
+import type { Host } from '../../../simulation/host.ts'
+import type { NetworkError } from '../../../simulation/network-error.ts'
+import type { CriClient } from '../cri-client.ts'
+import { type Get, getRequest, targetOf } from './http-get.ts'
+import { failure, type ProbeOutcome, type ProbeTarget, success, unknown } from './probe-outcome.ts'
+
+type Done = (outcome: ProbeOutcome) => void
+
+/** Returns what makes the probe once, after which `done` is told. Half of an idle cluster's requests are probes. */
+export function prepareProbe(host: Host, cri: CriClient, target: ProbeTarget, probe: Probe, done: Done): () => void {
+  if (probe.httpGet) return httpProbe(host, target, probe.httpGet, (probe.timeoutSeconds ?? 1) * 1000, done)
+  return () =>
+    host.spawn(async () => {
+      const { runOtherProbe } = await host.load(() => import('./other-probes.ts'))
+      done(await runOtherProbe(host, cri, target, probe))
+    })
+}
+
+function httpProbe(
+  host: Host,
+  { container, podIp }: ProbeTarget,
+  action: NonNullable<Probe['httpGet']>,
+  timeoutMs: number,
+  done: Done,
+): () => void {
+  const target = targetOf(container, action, podIp)
+  if (typeof target === 'string') return () => done(unknown(target))
+  const { protocol, request } = getRequest(target, action.httpHeaders ?? [], 'kube-probe/1.36')
+  const answered = ({ status }: Get['response']) =>
+    done(status >= 200 && status < 400 ? success : failure(`HTTP probe failed with statuscode: ${status}`))
+  const failed = ({ code, message }: NetworkError) => {
+    const late = code === 'timeout' ? ' (Client.Timeout exceeded while awaiting headers)' : ''
+    done(failure(`Get "${target.url}": ${message}${late}`))
+  }
+  return () => host.network.ask<Get>(protocol, target.address, request, answered, failed, { timeoutMs })
+}

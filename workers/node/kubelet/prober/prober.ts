@@ -1,0 +1,224 @@
+// Probes containers for as long as they run and remembers what came of it. Like pkg/kubelet/prober.
+import type { Container, Pod, Probe } from '../../../apis/core/types.ts'
+import type { Timer } from '../../../simulation/agenda.ts'
+import type { Host } from '../../../simulation/host.ts'
+import type { CriClient } from '../cri-client.ts'
+import { containerRuns } from '../pod/container-runs.ts'
+import type { PodEvents } from '../pod/pod-events.ts'
+import type { PodRuntime } from '../pod/pod-runtime.ts'
+import { prepareProbe } from './probe.ts'
+import type { ProbeKind, ProbeOutcome, ProbeTarget } from './probe-outcome.ts'
+
+/** The probes of one run of a container. */
+type Watch = {
+  readonly uid: string
+  readonly startedAtMs: number
+  readonly timers: Map<ProbeKind, Timer>
+  started: boolean
+  ready: boolean
+  failed: 'liveness' | 'startup' | undefined
+  /** The pod is on its way out: only whether it is ready still matters. */
+  isLeaving: boolean
+}
+
+type Streak = { last: string; length: number }
+
+export type ProberOptions = {
+  readonly host: Host
+  readonly cri: CriClient
+  readonly events: PodEvents
+  readonly nodeAddress: string
+  /** In how many ms the runtime is looked at next: a second change within a short time is taken in only then. */
+  nextLookMs(): number
+  onChange(uid: string): void
+}
+
+export class Prober {
+  readonly #options: ProberOptions
+  readonly #host: Host
+  readonly #bornMs: number
+  /** What has run since before this moment was looked after by the kubelet before this one. Like kubeletRestartGracePeriod. */
+  readonly #inheritedBeforeMs: number
+  readonly #watches = new Map<string, Watch>()
+  /** When the probes of a pod began to tick. */
+  readonly #sinceMs = new Map<string, number>()
+
+  constructor(options: ProberOptions) {
+    this.#options = options
+    this.#host = options.host
+    this.#bornMs = options.host.clock.nowMs()
+    this.#inheritedBeforeMs = options.host.clock.unixMs() - 10_000
+  }
+
+  /** The pod's containers are about to be started: from here on its probes tick, and find nothing at first. Like AddPod. */
+  begin(pod: Pod): void {
+    const { uid = '' } = pod.metadata
+    if (isProbed(pod) && !this.#sinceMs.has(uid)) this.#sinceMs.set(uid, this.#host.clock.nowMs())
+  }
+
+  /** Starts to probe what runs now and stops to probe what has ended. */
+  follow(pod: Pod, runtime: PodRuntime): void {
+    if (!isProbed(pod)) return
+    for (const [container, run] of containerRuns(pod, runtime)) {
+      if (!hasProbe(container)) continue
+      const watch = this.#watches.get(run.id)
+      if (run.state !== 'CONTAINER_RUNNING') this.#stop(run.id)
+      else if (!watch) this.#start(pod, container, run.id, run.startedAtMs, runtime)
+    }
+  }
+
+  isStarted(container: Container, containerId: string): boolean {
+    return container.startupProbe === undefined || (this.#watches.get(containerId)?.started ?? false)
+  }
+
+  isReady(container: Container, containerId: string): boolean {
+    return !hasProbe(container) || (this.#watches.get(containerId)?.ready ?? false)
+  }
+
+  failedProbe(containerId: string): 'liveness' | 'startup' | undefined {
+    return this.#watches.get(containerId)?.failed
+  }
+
+  /** A pod is being taken down: nobody asks any more whether it lives. Like StopLivenessAndStartup. */
+  leave(uid: string): void {
+    for (const watch of this.#watches.values()) if (watch.uid === uid) watch.isLeaving = true
+  }
+
+  /** Nothing of the pod runs any more. */
+  remove(uid: string): void {
+    this.#sinceMs.delete(uid)
+    for (const [id, watch] of this.#watches) if (watch.uid === uid) this.#stop(id)
+  }
+
+  #start(pod: Pod, container: Container, containerId: string, startedAtMs: number, runtime: PodRuntime): void {
+    const podIp = runtime.sandboxes[0]?.sandbox.ip || this.#options.nodeAddress
+    const { startupProbe, livenessProbe, readinessProbe } = container
+    // A restart of the kubelet makes no container unready, nor has it started again.
+    const isInherited = startedAtMs < this.#inheritedBeforeMs
+    const started = startupProbe === undefined || isInherited
+    const watch: Watch = {
+      uid: pod.metadata.uid ?? '',
+      startedAtMs,
+      timers: new Map(),
+      started,
+      ready: readinessProbe === undefined ? started : isInherited && isReady(pod),
+      failed: undefined,
+      isLeaving: false,
+    }
+    this.#watches.set(containerId, watch)
+    const target = { pod, container, containerId, podIp }
+    if (startupProbe && !started)
+      this.#repeat(watch, target, 'Startup', startupProbe, this.#nextTickMs(watch, startupProbe))
+    if (livenessProbe) this.#repeat(watch, target, 'Liveness', livenessProbe, this.#nextTickMs(watch, livenessProbe))
+    if (readinessProbe && started) this.#repeat(watch, target, 'Readiness', readinessProbe, this.#soonMs())
+  }
+
+  /** Probes tick from when the pod's containers were first to be started, or a little later when the kubelet is new. */
+  #nextTickMs({ uid }: Watch, { periodSeconds = 10 }: Probe): number {
+    const periodMs = periodSeconds * 1000
+    const nowMs = this.#host.clock.nowMs()
+    const sinceMs = this.#sinceMs.get(uid) ?? nowMs
+    const isNew = sinceMs - this.#bornMs < periodMs
+    const shiftMs = isNew ? this.#host.random.below(periodMs) : 0
+    return periodMs - ((nowMs - sinceMs + periodMs - shiftMs) % periodMs)
+  }
+
+  #soonMs(): number {
+    return this.#host.random.between(5, 50)
+  }
+
+  #repeat(
+    watch: Watch,
+    target: ProbeTarget,
+    kind: ProbeKind,
+    probe: Probe,
+    firstMs: number,
+    streak = newStreak(),
+  ): void {
+    const { periodSeconds = 10, initialDelaySeconds = 0 } = probe
+    let busy = false
+    const run = prepareProbe(this.#host, this.#options.cri, target, probe, (outcome) => {
+      this.#takeIn(watch, target, kind, probe, streak, outcome)
+      busy = false
+    })
+    const tick = () => {
+      if (busy || watch.failed || (kind === 'Startup' ? watch.started : !watch.started)) return
+      if (watch.isLeaving && kind !== 'Readiness') return
+      if (Math.floor((this.#host.clock.unixMs() - watch.startedAtMs) / 1000) < initialDelaySeconds) return
+      busy = true
+      run()
+    }
+    watch.timers.get(kind)?.cancel()
+    watch.timers.set(kind, this.#host.clock.every(periodSeconds * 1000, tick, firstMs))
+  }
+
+  #takeIn(
+    watch: Watch,
+    target: ProbeTarget,
+    kind: ProbeKind,
+    probe: Probe,
+    streak: Streak,
+    { result, output }: ProbeOutcome,
+  ): void {
+    const { events } = this.#options
+    if (this.#watches.get(target.containerId) !== watch) return
+    const { pod, container } = target
+    if (result === 'failure') events.warning(pod, container.name, 'Unhealthy', `${kind} probe failed: ${output}`)
+    if (result === 'unknown') {
+      const text = `${kind} probe errored and resulted in unknown state: ${output}`
+      events.warning(pod, container.name, 'Unhealthy', text)
+      return
+    }
+    const isFirst = streak.last === ''
+    if (streak.last === result) streak.length += 1
+    else Object.assign(streak, { last: result, length: 1 })
+    const threshold = result === 'success' ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3)
+    if (streak.length >= threshold) this.#settle(watch, target, kind, result === 'success', isFirst)
+    // That a container is not ready is news at first, and what is told of an unready one has it probed at once.
+    if (isFirst && kind === 'Readiness' && result === 'failure')
+      this.#repeat(watch, target, kind, probe, this.#options.nextLookMs(), streak)
+  }
+
+  #settle(watch: Watch, target: ProbeTarget, kind: ProbeKind, passed: boolean, isFirst: boolean): void {
+    const { started, ready, failed } = watch
+    if (kind === 'Readiness') watch.ready = passed
+    else if (!passed) watch.failed = kind === 'Startup' ? 'startup' : 'liveness'
+    else if (kind === 'Startup') {
+      watch.started = true
+      this.#host.clock.after(isFirst ? this.#options.nextLookMs() : 1, () => this.#afterStartup(watch, target))
+    }
+    if (watch.started !== started || watch.ready !== ready || watch.failed !== failed) this.#options.onChange(watch.uid)
+  }
+
+  /** A container that has started is ready, unless it is to be asked: that is done at once. */
+  #afterStartup(watch: Watch, target: ProbeTarget): void {
+    if (this.#watches.get(target.containerId) !== watch) return
+    const { readinessProbe } = target.container
+    if (readinessProbe) return this.#repeat(watch, target, 'Readiness', readinessProbe, this.#soonMs())
+    watch.ready = true
+    this.#options.onChange(watch.uid)
+  }
+
+  #stop(containerId: string): void {
+    const watch = this.#watches.get(containerId)
+    if (!watch) return
+    for (const timer of watch.timers.values()) timer.cancel()
+    this.#watches.delete(containerId)
+  }
+}
+
+function newStreak(): Streak {
+  return { last: '', length: 0 }
+}
+
+function isReady({ status }: Pod): boolean {
+  return status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') ?? false
+}
+
+function isProbed({ spec }: Pod): boolean {
+  return spec.containers.some(hasProbe) || (spec.initContainers?.some(hasProbe) ?? false)
+}
+
+function hasProbe({ startupProbe, livenessProbe, readinessProbe }: Container): boolean {
+  return startupProbe !== undefined || livenessProbe !== undefined || readinessProbe !== undefined
+}

@@ -1,0 +1,71 @@
+// Volumes of a pod that are claims: which folder of the machine each one is. Like the volume manager's desired state of
+// the world populator, and pkg/volume/local and hostpath. Volumes that lie elsewhere than on the node are not simulated.
+
+import { foreignClaimProblem } from '../../../apis/core/pod/ephemeral-volumes.ts'
+import { claimOf } from '../../../apis/core/pod/volume-claims.ts'
+import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '../../../apis/core/types.ts'
+import { persistentVolumeClaims, persistentVolumes } from '../../../apis/resources.ts'
+import type { RestClient } from '../../../client-go/rest-client.ts'
+import { isApiError } from '../../../client-go/rest-client.ts'
+import type { FileSystem } from '../../../os/fs/file-system.ts'
+import { NetworkError } from '../../../simulation/network-error.ts'
+import { MountError } from './mount-error.ts'
+
+/** The volume as a folder of the machine. Rejects with a {@link MountError}. */
+export async function setUpClaim(client: RestClient, fs: FileSystem, pod: Pod, volume: Volume): Promise<Volume> {
+  try {
+    return await find(client, fs, pod, volume)
+  } catch (error) {
+    if (isApiError(error) || error instanceof NetworkError) throw new MountError(error.message)
+    throw error
+  }
+}
+
+async function find(client: RestClient, fs: FileSystem, pod: Pod, volume: Volume): Promise<Volume> {
+  const claimName = claimOf(pod, volume) ?? ''
+  const namespace = pod.metadata.namespace ?? ''
+  const claim = await client.get<PersistentVolumeClaim>(persistentVolumeClaims, namespace, claimName)
+  const problem = foreignClaimProblem(pod, claim)
+  if (problem) throw new MountError(problem)
+  const { volumeName } = claim.spec
+  if (!volumeName || claim.status?.phase !== 'Bound') throw new MountError('PVC is not bound')
+  const { spec, metadata } = await client.get<PersistentVolume>(persistentVolumes, '', volumeName)
+  const { claimRef, local, hostPath } = spec
+  if (claimRef?.uid !== claim.metadata.uid) throw new MountError('PVC is not bound')
+  const path = local?.path ?? hostPath?.path
+  if (path === undefined) throw new MountError(`persistent volumes of type ${sourceOf(spec)} are not simulated`)
+  const isProvisioned = metadata.annotations?.['pv.kubernetes.io/provisioned-by'] === 'rancher.io/local-path'
+  if ((local || isProvisioned) && !fs.access(path)) {
+    fs.mkdir(path, { recursive: true })
+    // Upstream, the provisioner's helper pod does this.
+    if (isProvisioned) fs.chmod(path, 0o777)
+  }
+  const fsGroup = pod.spec.securityContext?.fsGroup
+  if (local && fsGroup !== undefined) setGroup(fs, path, fsGroup)
+  return { ...volume, hostPath: { path, type: hostPath?.type ?? 'DirectoryOrCreate' } }
+}
+
+/** Like volume.SetVolumeOwnership. */
+function setGroup(fs: FileSystem, path: string, gid: number): void {
+  const { type, mode } = fs.lstat(path)
+  if (type === 'symlink') return
+  fs.chown(path, undefined, gid)
+  fs.chmod(path, mode | (type === 'directory' ? 0o2770 : 0o660))
+  for (const name of fs.tryReaddir(path)) setGroup(fs, `${path}/${name}`, gid)
+}
+
+const notSources: ReadonlySet<string> = new Set([
+  'capacity',
+  'accessModes',
+  'claimRef',
+  'mountOptions',
+  'nodeAffinity',
+  'persistentVolumeReclaimPolicy',
+  'storageClassName',
+  'volumeAttributesClassName',
+  'volumeMode',
+])
+
+function sourceOf(spec: PersistentVolume['spec']): string {
+  return Object.keys(spec).find((key) => !notSources.has(key)) ?? 'unknown'
+}

@@ -1,0 +1,224 @@
+// Sets up the volumes that a pod's containers mount, and says why when it can't. Files lie under the pod's folder on the
+// machine's disk; claims are folders of the machine itself. Storage that has to be attached (NFS, cloud disks) is refused.
+
+import type { Container, Pod, Volume } from '../../../apis/core/types.ts'
+import type { RestClient } from '../../../client-go/rest-client.ts'
+import { ErrnoError } from '../../../os/fs/errno.ts'
+import { epochMs } from '../../../os/fs/file-system.ts'
+import type { Timer } from '../../../simulation/agenda.ts'
+import type { Host } from '../../../simulation/host.ts'
+import type { PodEvents } from '../pod/pod-events.ts'
+import { NotSyncedError } from '../watched-objects.ts'
+import { writeAtomically } from './atomic-writer.ts'
+import { MountError } from './mount-error.ts'
+import { type ContentSources, volumeContent } from './volume-content.ts'
+
+/** Who knows the pod as it is now: files made anew show that, whatever it was when they were first made. */
+type PodSource = { readonly pod: Pod }
+type Mounted = { readonly names: readonly string[]; readonly source: PodSource; refresh: Timer | undefined }
+/** The folder that each claim of a pod is, by the name of the volume. */
+type Claimed = Map<string, Volume>
+
+/** Claims are looked up by a loop of their own. Like desiredStateOfWorldPopulatorLoopSleepPeriod. */
+const populatorMs = 100
+const firstRetryMs = 500
+const maxRetryMs = 122_000
+/** A changed ConfigMap reaches its volumes with the next sync of the pod. */
+const remountWithinMs = 60_000
+
+export class VolumeManager {
+  readonly #host: Host
+  readonly #sources: ContentSources
+  readonly #events: PodEvents
+  readonly #mounted = new Map<string, Mounted>()
+  readonly #claimed = new Map<string, Claimed>()
+  readonly #client: RestClient
+
+  constructor(host: Host, sources: ContentSources, events: PodEvents, client: RestClient) {
+    this.#client = client
+    this.#host = host
+    this.#sources = sources
+    this.#events = events
+  }
+
+  isMounted(pod: Pod): boolean {
+    const mounted = this.#mounted.get(pod.metadata.uid ?? '')
+    if (!mounted || !pod.spec.ephemeralContainers?.length) return mounted !== undefined
+    return mountedVolumes(pod).every(({ name }) => mounted.names.includes(name))
+  }
+
+  /** The pod with its claims as the folders that they are on this machine. */
+  resolved(pod: Pod): Pod {
+    const claimed = this.#claimed.get(pod.metadata.uid ?? '')
+    if (claimed === undefined) return pod
+    const volumes = pod.spec.volumes?.map((volume) => claimed.get(volume.name) ?? volume)
+    return { ...pod, spec: { ...pod.spec, volumes } }
+  }
+
+  /** Resolves when all volumes are there, or `isCancelled`. Each failure is told by a FailedMount event. */
+  async mount(source: PodSource, isCancelled: () => boolean): Promise<void> {
+    const { pod } = source
+    const waiting = new Set(mountedVolumes(pod))
+    let retryMs = firstRetryMs
+    for (;;) {
+      for (const volume of waiting) if (await this.#tryMount(pod, volume)) waiting.delete(volume)
+      if (isCancelled()) return
+      if (waiting.size === 0) break
+      await this.#host.clock.sleep(retryMs)
+      if (isCancelled()) return
+      retryMs = Math.min(retryMs * 2, maxRetryMs)
+    }
+    const uid = pod.metadata.uid ?? ''
+    this.#mounted.set(uid, { names: mountedVolumes(pod).map((volume) => volume.name), source, refresh: undefined })
+    this.#planTokenRefresh(uid)
+  }
+
+  /** Something that the pod's volumes show has changed. */
+  refreshSoon(uid: string): void {
+    this.#planRefresh(uid, this.#host.random.between(1, remountWithinMs))
+  }
+
+  /** Rewrites downward API files that show labels, annotations or resources. */
+  podChanged({ metadata, spec }: Pod): void {
+    const sources =
+      spec.volumes?.flatMap<Pick<Volume, 'downwardAPI'>>((volume) => volume.projected?.sources ?? [volume]) ?? []
+    const items = sources.flatMap(({ downwardAPI }) => downwardAPI?.items ?? [])
+    if (items.some(({ fieldRef }) => !fieldRef || /labels|annotations/.test(fieldRef.fieldPath)))
+      this.#planRefresh(metadata.uid ?? '', populatorMs)
+  }
+
+  /** Takes away what was set up for the pod, if there is any. */
+  unmount(uid: string): boolean {
+    const mounted = this.#mounted.get(uid)
+    mounted?.refresh?.cancel()
+    this.#mounted.delete(uid)
+    this.#claimed.delete(uid)
+    this.#host.disk.remove(podFolder(uid))
+    this.#sources.objects.release(uid)
+    this.#sources.tokens.release(uid)
+    return mounted !== undefined && mounted.names.length > 0
+  }
+
+  #planTokenRefresh(uid: string): void {
+    const atMs = this.#sources.tokens.refreshAtMs(uid)
+    if (atMs !== undefined)
+      this.#planRefresh(uid, atMs - this.#host.clock.unixMs() + this.#host.random.between(0, remountWithinMs))
+  }
+
+  #planRefresh(uid: string, delayMs: number): void {
+    const mounted = this.#mounted.get(uid)
+    if (!mounted || (mounted.refresh && mounted.refresh.atMs <= this.#host.clock.nowMs() + delayMs)) return
+    mounted.refresh?.cancel()
+    mounted.refresh = this.#host.clock.after(delayMs, () => this.#host.spawn(() => this.#refresh(uid, mounted)))
+  }
+
+  async #refresh(uid: string, mounted: Mounted): Promise<void> {
+    this.#host.cause = 0
+    mounted.refresh = undefined
+    const { pod } = mounted.source
+    for (const volume of mountedVolumes(pod)) {
+      if (this.#mounted.get(uid) !== mounted) return
+      await this.#tryMount(pod, volume)
+    }
+    this.#planTokenRefresh(uid)
+  }
+
+  async #tryMount(pod: Pod, volume: Volume): Promise<boolean> {
+    try {
+      await this.#setUp(pod, volume)
+      return true
+    } catch (error) {
+      if (!(error instanceof MountError || error instanceof NotSyncedError || error instanceof ErrnoError)) throw error
+      const reason = error instanceof ErrnoError ? `${error.path}: ${error.message.toLowerCase()}` : error.message
+      const text = `MountVolume.SetUp failed for volume "${volume.name}" : ${reason}`
+      this.#events.warning(pod, '', 'FailedMount', text)
+      return false
+    }
+  }
+
+  async #setUp(pod: Pod, volume: Volume): Promise<void> {
+    if (volume.emptyDir) return this.#createDirectory(pod, volume)
+    if (volume.hostPath) return this.#checkHostPath(volume.hostPath.path, volume.hostPath.type ?? '')
+    if (volume.persistentVolumeClaim || volume.ephemeral) return this.#setUpClaim(pod, volume)
+    if (!isProjection(volume)) throw new MountError(`volumes of type ${sourceOf(volume)} are not simulated`)
+    const payload = await volumeContent(this.#sources, pod, volume)
+    const { fs, clock } = this.#host
+    this.#createDirectory(pod, volume)
+    writeAtomically(fs, volumeFolder(pod, volume), payload, clock.microTimestamp(), pod.spec.securityContext?.fsGroup)
+  }
+
+  async #setUpClaim(pod: Pod, volume: Volume): Promise<void> {
+    await this.#host.clock.sleep(this.#host.random.below(populatorMs))
+    const { setUpClaim } = await this.#host.load(() => import('./claim-volumes.ts'))
+    const folder = await setUpClaim(this.#client, this.#host.fs, pod, volume)
+    this.#checkHostPath(folder.hostPath?.path ?? '', folder.hostPath?.type ?? '')
+    const uid = pod.metadata.uid ?? ''
+    const claimed = this.#claimed.get(uid) ?? new Map<string, Volume>()
+    this.#claimed.set(uid, claimed.set(volume.name, folder))
+  }
+
+  #createDirectory(pod: Pod, volume: Volume): void {
+    const { fs, disk, machine } = this.#host
+    const path = volumeFolder(pod, volume)
+    const existing = fs.tryStat(path)
+    const isTmpfs = volume.emptyDir?.medium === 'Memory'
+    // Memory does not survive a reboot.
+    if (existing && !(isTmpfs && existing.mtimeMs < epochMs + machine.bootedAtMs)) return
+    if (existing) disk.remove(path)
+    const fsGroup = pod.spec.securityContext?.fsGroup
+    fs.mkdir(path, { recursive: true })
+    fs.chmod(path, 0o777 | (isTmpfs ? 0o1000 : 0) | (fsGroup === undefined ? 0 : 0o2000))
+    if (fsGroup !== undefined) fs.chown(path, undefined, fsGroup)
+  }
+
+  /** Like pkg/volume/hostpath checkType. What it creates belongs to root, whatever the pod's fsGroup. */
+  #checkHostPath(path: string, type: string): void {
+    if (type === '') return
+    const { fs } = this.#host
+    const wanted = type === 'CharDevice' ? 'device' : type.replace('OrCreate', '').toLowerCase()
+    if (type === 'Socket' || type === 'BlockDevice')
+      throw new MountError(`hostPath volumes of type ${type} are not simulated`)
+    if (type === 'DirectoryOrCreate' && !fs.access(path)) fs.mkdir(path, { recursive: true })
+    if (type === 'FileOrCreate' && !fs.access(path)) fs.writeFile(path, '')
+    if (fs.tryStat(path)?.type !== wanted)
+      throw new MountError(
+        `hostPath type check failed: ${path} is not a ${wanted === 'device' ? 'character device' : wanted}`,
+      )
+  }
+}
+
+/** Whether the kubelet writes the volume's files from API objects. */
+export function isProjection({ configMap, secret, downwardAPI, projected }: Volume): boolean {
+  return (configMap ?? secret ?? downwardAPI ?? projected) !== undefined
+}
+
+/** Where a volume lies on the machine's disk. */
+export function volumeFolder(pod: Pod, volume: Volume): string {
+  if (volume.hostPath) return volume.hostPath.path.length > 1 ? volume.hostPath.path.replace(/\/$/, '') : ''
+  const plugins = {
+    configMap: 'configmap',
+    secret: 'secret',
+    downwardAPI: 'downward-api',
+    projected: 'projected',
+  } as const
+  const source = sourceOf(volume)
+  const plugin = source in plugins ? plugins[source as keyof typeof plugins] : 'empty-dir'
+  return `${podFolder(pod.metadata.uid ?? '')}/volumes/kubernetes.io~${plugin}/${volume.name}`
+}
+
+/** The volumes that a container of the pod mounts; the others are of no interest to a node. */
+function mountedVolumes({ spec }: Pod): Volume[] {
+  const containers = [...(spec.initContainers ?? []), ...spec.containers, ...(spec.ephemeralContainers ?? [])]
+  const names = new Set(
+    (containers as readonly Container[]).flatMap((one) => one.volumeMounts?.map((mount) => mount.name) ?? []),
+  )
+  return (spec.volumes ?? []).filter((volume) => names.has(volume.name))
+}
+
+function sourceOf(volume: Volume): string {
+  return Object.keys(volume).find((key) => key !== 'name') ?? 'emptyDir'
+}
+
+export function podFolder(uid: string): string {
+  return `/var/lib/kubelet/pods/${uid}`
+}

@@ -1,0 +1,78 @@
+// The mounts that the runtime makes for a container. Like the kubelet's makeMounts.
+import { integerValue } from '../../../apimachinery/quantity.ts'
+import type { Container, Pod, Volume } from '../../../apis/core/types.ts'
+import { attempt, ErrnoError } from '../../../os/fs/errno.ts'
+import type { FileSystem } from '../../../os/fs/file-system.ts'
+import { dirname } from '../../../os/fs/path.ts'
+import type { Mount } from '../../../protocols/cri.ts'
+import type { Host } from '../../../simulation/host.ts'
+import { ConfigError } from '../pod/container-environment.ts'
+import { isProjection, podFolder, volumeFolder } from './volume-manager.ts'
+
+export function volumeMounts(host: Host, pod: Pod, container: Container, expand: (text: string) => string): Mount[] {
+  return (container.volumeMounts ?? []).map((mount, index) => {
+    const volume = pod.spec.volumes?.find((one) => one.name === mount.name)
+    if (!volume) throw new ConfigError(`cannot find volume "${mount.name}" to mount into container "${container.name}"`)
+    const subPath = mount.subPathExpr ? expand(mount.subPathExpr) : (mount.subPath ?? '')
+    const pin = `${podFolder(pod.metadata.uid ?? '')}/volume-subpaths/${volume.name}/${container.name}/${index}`
+    const directory = volumeFolder(pod, volume)
+    const hostPath =
+      subPath === ''
+        ? directory
+        : attempt(() => prepareSubPath(host.fs, directory, subPath, isProjection(volume) && pin))
+    if (hostPath instanceof ErrnoError)
+      throw new ConfigError(
+        `failed to prepare subPath for volumeMount "${mount.name}" of container "${container.name}"`,
+      )
+    return {
+      containerPath: mount.mountPath.length > 1 ? mount.mountPath.replace(/\/$/, '') : mount.mountPath,
+      hostPath,
+      readonly: mount.readOnly === true || isProjection(volume) || volume.persistentVolumeClaim?.readOnly === true,
+      ...(isInMemory(volume) && { tmpfsBytes: tmpfsBytes(host, pod, volume) }),
+    }
+  })
+}
+
+/** A missing subPath becomes a directory. `pin` keeps a projected file as it is now, whatever later replaces it. */
+function prepareSubPath(fs: FileSystem, directory: string, subPath: string, pin: string | false): string {
+  if (subPath.startsWith('/') || subPath.split('/').includes('..')) throw new ErrnoError('EINVAL')
+  const top = fs.realpath(`${directory}/`)
+  let path = top
+  for (const name of subPath.split('/')) {
+    if (!fs.access(`${path}/${name}`)) fs.with({ umask: 0 }).mkdir(`${path}/${name}`, { mode: fs.stat(top).mode })
+    path = fs.realpath(`${path}/${name}`)
+    // A symlink must not lead out of the volume.
+    if (top !== '/' && !`${path}/`.startsWith(`${top}/`)) throw new ErrnoError('EINVAL')
+  }
+  if (!pin) return path
+  fs.removeAll(pin)
+  fs.mkdir(dirname(pin), { recursive: true })
+  linkTree(fs, path, pin)
+  return pin
+}
+
+function linkTree(fs: FileSystem, from: string, to: string): void {
+  if (fs.lstat(from).type !== 'directory') return fs.link(from, to)
+  fs.mkdir(to)
+  for (const name of fs.readdir(from)) linkTree(fs, `${from}/${name}`, `${to}/${name}`)
+}
+
+export function isInMemory(volume: Volume): boolean {
+  return volume.emptyDir?.medium === 'Memory' || (isProjection(volume) && !volume.configMap)
+}
+
+/** The smallest of the volume's size limit, the pod's memory limit and the node's memory. */
+export function tmpfsBytes({ machine }: Host, pod: Pod, volume: Volume): number {
+  return Math.min(
+    ...[integerValue(volume.emptyDir?.sizeLimit), podMemoryLimit(pod), machine.memoryBytes].filter(
+      (bytes) => bytes > 0,
+    ),
+  )
+}
+
+/** 0 unless the pod, or each of its containers, has a limit. */
+export function podMemoryLimit({ spec }: Pod): number {
+  const limited = spec.resources?.limits?.['memory'] ? [spec] : spec.containers
+  const limits = limited.map(({ resources }) => integerValue(resources?.limits?.['memory']))
+  return limits.includes(0) ? 0 : limits.reduce((sum, limit) => sum + limit, 0)
+}

@@ -1,0 +1,21 @@
+// Leases as they were last renewed: they are written too often to be kept among the objects, but the API server's answers
+// to those who renew them are remembered.
+import type { Lease } from '../../apis/coordination/types.ts'
+import type { KubeApiResponse } from '../../protocols/kube-api.ts'
+import type { History } from '../playback/history.ts'
+
+/** So many records are looked through: some hours of a small cluster. */
+const mostRecords = 250_000
+
+/** The Lease called `namespace/name` as it was at `atMs`; undefined: its last renewal is forgotten. */
+export function lastLease(history: History, atMs: number, name: string): Lease | undefined {
+  let seen = 0
+  for (const record of history.backwards(atMs)) {
+    if (++seen > mostRecords) return undefined
+    if (record.type !== 'message' || record.part !== 'response' || record.protocol !== 'kube-api') continue
+    const lease = (record.payload as KubeApiResponse).body as Partial<Lease> | undefined
+    if (lease?.kind === 'Lease' && `${lease.metadata?.namespace}/${lease.metadata?.name}` === name)
+      return lease as Lease
+  }
+  return undefined
+}

@@ -1,0 +1,354 @@
+// All that moves virtual time: playing at a pace, stepping, running ahead, and going back over what was recorded. It
+// decides when things are run and shown, never what happens. Looking at the past moves nothing: the cluster stands
+// still meanwhile.
+import type { Cluster } from '../../cluster/cluster.ts'
+import type { Frame, Speed, StepGoal, TerminalOutput } from '../../contract.ts'
+import type { Projector } from '../projection/projector.ts'
+import { Pacer } from './pacer.ts'
+
+/** What the surrounding JavaScript host lends: real time, and a way to let other work in. */
+export type Surroundings = {
+  /** Resolves after all pending microtasks have run, as soon as possible. */
+  settle(): Promise<void>
+  /** Real time in ms. */
+  nowMs(): number
+  /** Resolves after about `ms` of real time, and after waiting messages have been handled. */
+  pause(ms: number): Promise<void>
+  /** The cluster cannot go on: whoever has it open is to be told. */
+  fail(error: unknown): void
+  /** Called with each new cluster before it is powered on, for hosts that read its trace or clock. */
+  onCluster?(cluster: Cluster): void
+}
+
+/** A slice of work ends after this much real time, so that the worker stays answerable. */
+const sliceMs = 8
+const frameMs = 16
+/**
+ * While a cluster only hums at the speed of life, frames come this far apart: waking up costs more than its work, and the page
+ * moves messages on by itself. They get there little by little, since the page expects each gap to be as the last one.
+ */
+const quietFrameMs = 64
+const slowerByMs = 0.25
+/** A cluster that cannot keep its pace works for so many slices before it tells a frame, and does not rest. */
+const mostSlicesPerFrame = 4
+/** The clock is not looked at after each instant, most of which are over sooner than that is. */
+const instantsPerLook = 16
+/** How often it is told how far a run in haste has come. */
+const hasteFrameMs = 200
+/** A step gives up when for this long, in virtual time, no message arrived, or what else it waits for did not come. */
+const stepLimitMs = { message: 60_000, decision: 600_000, change: 600_000 }
+/** Frames that the page has not taken in yet: a page that sleeps is not buried under them. */
+const mostUnseen = 6
+
+export class Timekeeper {
+  readonly pacer = new Pacer()
+  readonly #surroundings: Surroundings
+  #cluster: Cluster
+  #projector: Projector
+  readonly #onFrame: (frame: Frame) => unknown
+  readonly #terminal: TerminalOutput[] = []
+  #playing = false
+  /** The moment of the past that is shown; undefined: now. */
+  #pastMs: number | undefined
+  #goalMs: number | undefined
+  /** While a format 1 run is converted: how far it is, and when that was last reported, in real time. */
+  #conversion: { readonly fraction: number; readonly reportedAtMs: number } | undefined
+  #isCancelled = false
+  #isJump = false
+  #frameNumber = 0
+  #unseen = 0
+  #gapMs = frameMs
+  #wake: (() => void) | undefined
+  /** In real time. */
+  #gaveWayAtMs = 0
+  /** Everything that moves virtual time or acts on the cluster goes through here, one after the other. */
+  #turn: Promise<unknown> = Promise.resolve()
+
+  constructor(
+    surroundings: Surroundings,
+    cluster: Cluster,
+    projector: Projector,
+    { speed, playing }: { readonly speed: Speed; readonly playing: boolean },
+    onFrame: (frame: Frame) => unknown,
+  ) {
+    this.#surroundings = surroundings
+    this.#cluster = cluster
+    this.#projector = projector
+    this.#onFrame = onFrame
+    this.pacer.speed = speed
+    this.#playing = playing
+  }
+
+  /** Continues with another cluster. Frames start again at 1, which makes the page forget the one before. */
+  attach(cluster: Cluster, projector: Projector): void {
+    this.#cluster = cluster
+    this.#projector = projector
+    this.#terminal.length = 0
+    this.#frameNumber = 0
+  }
+
+  /** Runs the task that opens a run. Frames report the progress toward `untilMs` meanwhile. */
+  open<T>(untilMs: number, task: () => Promise<T>): Promise<T> {
+    return this.inTurn(async () => {
+      this.#goalMs = untilMs > 0 ? untilMs : undefined
+      const opening = task()
+      this.sendFrame()
+      const result = await opening
+      this.#isJump ||= untilMs > 0
+      this.#goalMs = undefined
+      this.sendFrame()
+      return result
+    })
+  }
+
+  reportConversion(fraction: number): void {
+    const nowMs = this.#surroundings.nowMs()
+    if (this.#conversion && nowMs - this.#conversion.reportedAtMs < hasteFrameMs) return
+    this.#conversion = { fraction, reportedAtMs: nowMs }
+    this.sendFrame()
+  }
+
+  get shownMs(): number {
+    return this.#pastMs ?? this.headMs
+  }
+
+  get headMs(): number {
+    return this.#cluster.simulation.agenda.nowMs
+  }
+
+  get isPlaying(): boolean {
+    return this.#playing
+  }
+
+  get isInPast(): boolean {
+    return this.#pastMs !== undefined
+  }
+
+  print(output: TerminalOutput): void {
+    this.#terminal.push(output)
+  }
+
+  inTurn<T>(task: () => Promise<T>): Promise<T> {
+    const turn = this.#turn.then(task)
+    this.#turn = turn.catch(() => undefined)
+    return turn
+  }
+
+  play(): Promise<void> {
+    if (!this.#playing) this.pacer.reset(this.#surroundings.nowMs())
+    this.#playing = true
+    this.#wake?.()
+    return this.inTurn(async () => this.sendFrame())
+  }
+
+  pause(): Promise<void> {
+    this.#playing = false
+    this.#isCancelled = true
+    return this.inTurn(async () => this.sendFrame())
+  }
+
+  async cancel(): Promise<void> {
+    this.#isCancelled = true
+  }
+
+  step(goal: StepGoal): Promise<boolean> {
+    this.#playing = false
+    return this.inTurn(async () => {
+      const { nextMoment } = await import('./moments.ts')
+      const next = this.#pastMs === undefined ? undefined : nextMoment(this.#projector.history, this.#pastMs, goal)
+      let isThere = true
+      if (this.#pastMs !== undefined && next !== undefined && next <= this.headMs) this.#goOn(this.#pastMs, next)
+      else {
+        this.#toLive()
+        isThere = await this.#runToMoment(goal)
+      }
+      this.sendFrame()
+      return isThere
+    })
+  }
+
+  stepBack(goal: StepGoal): Promise<boolean> {
+    this.#playing = false
+    return this.inTurn(async () => {
+      const { momentBefore } = await import('./moments.ts')
+      const before = momentBefore(this.#projector.history, this.shownMs, goal)
+      if (before !== undefined) this.#toPast(before)
+      this.sendFrame()
+      return before !== undefined
+    })
+  }
+
+  seek(atMs: number): Promise<number> {
+    return this.inTurn(async () => {
+      const wasPlaying = this.#playing
+      this.#isCancelled = false
+      if (atMs < this.headMs) {
+        this.#playing = false
+        this.#toPast(Math.max(atMs, this.#projector.history.fromMs))
+      } else {
+        this.#toLive()
+        if (atMs > this.headMs) await this.runAhead(atMs)
+        this.pacer.reset(this.#surroundings.nowMs())
+        // Paused meanwhile: that holds.
+        this.#playing = wasPlaying && this.#playing
+      }
+      this.sendFrame()
+      return this.shownMs
+    })
+  }
+
+  /** Runs on as fast as can be, telling how far it has come. */
+  async runAhead(untilMs: number): Promise<void> {
+    this.#goalMs = untilMs
+    this.#isCancelled = false
+    try {
+      await this.runTo(untilMs, () => this.#isCancelled)
+    } finally {
+      this.#goalMs = undefined
+      this.#isJump = true
+    }
+  }
+
+  /** Runs in slices, with a frame now and then, until `untilMs` or until `isDone`. */
+  async runTo(untilMs: number, isDone: () => boolean = () => false): Promise<void> {
+    this.#conversion = undefined
+    let lastFrame = this.#surroundings.nowMs()
+    while (!(await this.#slice(untilMs, isDone))) {
+      if (this.#surroundings.nowMs() - lastFrame > hasteFrameMs) {
+        this.#isJump = true
+        this.sendFrame()
+        lastFrame = this.#surroundings.nowMs()
+      }
+      await this.#surroundings.pause(0)
+    }
+  }
+
+  /** False: it was used up before `untilMs`, or before `isDone`. */
+  async #slice(untilMs: number, isDone: () => boolean): Promise<boolean> {
+    const endMs = this.#surroundings.nowMs() + sliceMs
+    let instants = 0
+    const isUsedUp = () => ++instants % instantsPerLook === 0 && this.#surroundings.nowMs() > endMs
+    return (await this.#cluster.simulation.run(untilMs, () => isDone() || isUsedUp())) || isDone()
+  }
+
+  /** Slices end between instants; one that is long, as when a thousand machines are switched on, lets the page's questions in. */
+  giveWay(): Promise<void> | undefined {
+    const nowMs = this.#surroundings.nowMs()
+    if (nowMs - this.#gaveWayAtMs < sliceMs) return undefined
+    this.#gaveWayAtMs = nowMs
+    return this.#surroundings.pause(0)
+  }
+
+  /** Plays for ever, whenever it is to be played. */
+  async loop(): Promise<void> {
+    this.pacer.reset(this.#surroundings.nowMs())
+    for (;;) {
+      if (!this.#playing) await new Promise<void>((resolve) => (this.#wake = resolve))
+      const beganMs = this.#surroundings.nowMs()
+      await this.inTurn(() => this.#playFrame())
+      const usedMs = this.#surroundings.nowMs() - beganMs
+      if (usedMs > frameMs) this.#gapMs = frameMs
+      await this.#surroundings.pause(Math.max(0, this.#gapMs - usedMs))
+    }
+  }
+
+  async #playFrame(): Promise<void> {
+    if (!this.#playing) return
+    const projector = this.#projector
+    const targetMs = this.pacer.target(this.shownMs, this.#surroundings.nowMs(), projector.tale)
+    const before = projector.tale
+    // A story stops where a new message sets out, to be slow from there on.
+    const isTold = () => this.pacer.speed === 'story' && projector.tale !== before
+    if (this.#pastMs === undefined) await this.#keepUp(targetMs, isTold)
+    else this.#goOn(this.#pastMs, Math.min(targetMs, this.headMs), isTold)
+    if (this.#unseen < mostUnseen) this.sendFrame()
+  }
+
+  async #keepUp(targetMs: number, isDone: () => boolean): Promise<void> {
+    for (let slices = 0; slices < mostSlicesPerFrame; slices++) {
+      if (await this.#slice(targetMs, isDone)) return
+      await this.#surroundings.pause(0)
+    }
+  }
+
+  /** Lets the past go on; where it reaches the present, the present is shown. */
+  #goOn(fromMs: number, untilMs: number, isDone?: () => boolean): void {
+    const reachedMs = this.#projector.goOn(fromMs, untilMs, isDone)
+    const isOver = reachedMs >= this.headMs
+    this.#pastMs = isOver ? undefined : reachedMs
+    if (isOver) this.#projector.showLive()
+  }
+
+  async #runToMoment(goal: StepGoal): Promise<boolean> {
+    const { momentOf } = await import('./moments.ts')
+    const { simulation } = this.#cluster
+    const moments = goal.type === 'message' ? this.#projector.arrivalsAfter(this.headMs) : []
+    const unsubscribe = simulation.trace.subscribe((record) => {
+      const atMs = momentOf(record, goal)
+      if (atMs !== undefined) moments.push(atMs)
+    })
+    const isThere = () => moments.some((atMs) => atMs <= this.headMs)
+    this.#isCancelled = false
+    try {
+      await this.runTo(this.headMs + stepLimitMs[goal.type], () => isThere() || this.#isCancelled)
+    } catch (error) {
+      this.#surroundings.fail(error)
+      throw error
+    } finally {
+      unsubscribe()
+    }
+    this.#isJump = false
+    return isThere()
+  }
+
+  #toPast(atMs: number): void {
+    this.#projector.showPast(atMs)
+    this.#pastMs = atMs
+    this.#isJump = true
+  }
+
+  #toLive(): void {
+    if (this.#pastMs === undefined) return
+    this.#pastMs = undefined
+    this.#projector.showLive()
+    this.#isJump = true
+  }
+
+  sendFrame(): void {
+    const { simulation, booted } = this.#cluster
+    this.#frameNumber += 1
+    this.#unseen += 1
+    const nowMs = this.shownMs
+    if (this.#goalMs !== undefined) this.#projector.tellNoMessages()
+    else if (this.#isJump) this.#projector.tellUnderWay(nowMs)
+    const frame: Frame = {
+      number: this.#frameNumber,
+      nowMs,
+      headMs: this.headMs,
+      recordedFromMs: this.#projector.history.fromMs,
+      ...(this.#goalMs === undefined ? {} : { goalMs: this.#goalMs }),
+      ...(this.#conversion && { converted: this.#conversion.fraction }),
+      ...(this.#isJump ? { isJump: true } : {}),
+      rate: this.#playing ? this.pacer.rate(nowMs, this.#projector.tale) : 0,
+      playing: this.#playing,
+      speed: this.pacer.speed,
+      seed: simulation.seed,
+      booted,
+      ...this.#projector.takeChanges(),
+      terminal: this.#terminal.splice(0),
+    }
+    this.#gapMs = isQuiet(frame) ? Math.min(quietFrameMs, this.#gapMs + slowerByMs) : frameMs
+    this.#isJump = false
+    // The page answers each frame when it has taken it in.
+    Promise.resolve(this.#onFrame(frame)).then(
+      () => {
+        this.#unseen -= 1
+      },
+      () => undefined,
+    )
+  }
+}
+
+function isQuiet({ rate, objects, terminal, messages }: Frame): boolean {
+  return rate === 1 && objects.length === 0 && terminal.length === 0 && messages.every(({ root }) => root === 0)
+}

@@ -1,0 +1,62 @@
+// What is behind each Service, and what of it is ready, by the EndpointSlices.
+import { type KubeObject, keyOf } from '../../apimachinery/object.ts'
+import type { Endpoint, EndpointSlice } from '../../apis/discovery/types.ts'
+
+type Behind = {
+  /** uids of pods that are ready, and of those that are not. */
+  readonly pods: readonly string[]
+  readonly unready: readonly string[]
+  /** Those that are ready. */
+  readonly addresses: readonly string[]
+  /** As `name 8080`: where the Service's port of that name leads. */
+  readonly ports: readonly string[]
+}
+
+export class ServiceEndpoints {
+  /** Per Service (`namespace/name`): its slices' uids and what is behind each. */
+  readonly slices: Map<string, ReadonlyMap<string, Behind>>
+
+  constructor(from?: ServiceEndpoints) {
+    this.slices = new Map(from?.slices)
+  }
+
+  /** Takes in a slice and returns the Service that it belongs to as `namespace/name`, or ''. */
+  see(object: KubeObject, deleted: boolean): string {
+    const slice = object as EndpointSlice
+    const { namespace = '', labels, uid = '' } = slice.metadata
+    const name = labels?.['kubernetes.io/service-name']
+    if (!name) return ''
+    const service = `${namespace}/${name}`
+    const slices = new Map(this.slices.get(service))
+    if (deleted) slices.delete(uid)
+    else slices.set(uid, behind(slice))
+    if (slices.size > 0) this.slices.set(service, slices)
+    else this.slices.delete(service)
+    return service
+  }
+
+  of(service: KubeObject): Behind {
+    const slices = [...(this.slices.get(keyOf(service))?.values() ?? [])]
+    const all = (part: keyof Behind) => [...new Set(slices.flatMap((slice) => slice[part]))]
+    return { pods: all('pods'), unready: all('unready'), addresses: all('addresses'), ports: all('ports') }
+  }
+}
+
+function behind({ endpoints, ports }: EndpointSlice): Behind {
+  const ready = (endpoints ?? []).filter(isReady)
+  const unready = (endpoints ?? []).filter((endpoint) => !isReady(endpoint))
+  return {
+    pods: ready.flatMap(podOf),
+    unready: unready.flatMap(podOf),
+    addresses: ready.flatMap(({ addresses }) => addresses),
+    ports: (ports ?? []).map(({ name, port }) => `${name ?? ''} ${port}`),
+  }
+}
+
+function isReady({ conditions }: Endpoint): boolean {
+  return conditions?.ready !== false
+}
+
+function podOf({ targetRef }: Endpoint): readonly string[] {
+  return targetRef?.kind === 'Pod' && targetRef.uid ? [targetRef.uid] : []
+}
