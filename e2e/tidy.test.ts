@@ -1,6 +1,6 @@
-// The rules of the house as a test: who may import whom, no wall clock and no unseeded dice in the simulation, no
-// import circles. docs/architecture.md says why.
-import { readdirSync, readFileSync } from 'node:fs'
+// Enforces the rules of docs/architecture.md: the import layers, no import cycles, and no wall clock or unseeded
+// randomness in the simulation.
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, normalize } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
@@ -14,54 +14,30 @@ type Source = { readonly path: string; readonly code: string; readonly imports: 
 const sources = tops.flatMap((top) => filesUnder(top)).map(read)
 const byPath = new Map(sources.map((source) => [source.path, source]))
 
-/** Rooms of the cluster, the deepest path first: the first that a path starts with is its room. */
-const programs = [
-  'workers/control-plane/etcd',
-  'workers/control-plane/kube-apiserver',
-  'workers/control-plane/kube-scheduler',
-  'workers/control-plane/kube-controller-manager',
-  'workers/control-plane/cloud-controller-manager',
-  'workers/node/kubelet',
-  'workers/runtime/containerd',
-  'workers/node/debian',
-  'workers/node/kube-proxy',
-  'workers/addons/cloud',
-  'workers/addons/coredns',
-  'workers/addons/dra-example-driver',
-  'workers/addons/haproxy',
-  'workers/addons/ingress-nginx',
-  'workers/addons/kube-network-policies',
-  'workers/addons/local-path-provisioner',
-  'workers/addons/metrics-server',
-  'workers/addons/registry',
-  'workers/addons/visitors',
-  'workers/clients/kubectl',
-  'workers/clients/crictl',
-  'workers/clients/etcdctl',
-  'workers/clients/kubeadm',
-  'workers/os/shell',
-  'workers/clients/ssh',
-]
-const floors = [
+/** Each directory in these is one program, which imports no other. */
+const programs = ['control-plane', 'node', 'runtime', 'cni', 'addons', 'clients']
+  .map((parent) => `workers/${parent}`)
+  .filter((parent) => existsSync(join(root, parent)))
+  .flatMap((parent) => readdirSync(join(root, parent)).map((name) => `${parent}/${name}`))
+const shared = [
   'workers/os',
   'workers/lib',
   'workers/simulation',
-  'workers/posix',
   'workers/apimachinery',
   'workers/protocols',
   'workers/apis',
   'workers/client-go',
   'workers/component-base',
 ]
+const contract = 'workers/contract'
 
-/** What each room may import beside itself. Files directly under workers/ are `contract` (types) and the doors. */
+/** What each module may import besides itself. A file belongs to the first module that contains it. */
 const allowed: Readonly<Record<string, readonly string[]>> = {
   'workers/os/fs': [],
-  'workers/os': floors,
+  'workers/os': [...shared, contract],
   'workers/simulation': ['workers/os/fs'],
   'workers/lib': ['workers/apimachinery'],
   'workers/apimachinery': [],
-  'workers/posix': ['workers/lib', 'workers/apimachinery'],
   'workers/protocols': ['workers/apimachinery'],
   'workers/apis': ['workers/lib', 'workers/apimachinery'],
   'workers/component-base': [
@@ -79,32 +55,33 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     'workers/apis',
     'workers/apimachinery',
   ],
-  'workers/cluster': [...programs, ...floors, 'workers/contract.ts'],
+  'workers/images': shared,
+  'workers/cluster': [...programs, 'workers/images', ...shared, contract],
   'workers/playground': [
     'workers/cluster',
-    'workers/os/shell',
     'workers/clients/kubectl/resource/manifest-reader.ts',
     'workers/clients/kubectl/apply-manifest.ts',
     'workers/clients/kubectl/completion.ts',
-    ...floors,
-    'workers/contract.ts',
+    ...shared,
+    contract,
   ],
-  'workers/sdk': ['workers/playground', 'workers/cluster', ...floors, 'workers/contract.ts'],
+  'workers/lessons': ['workers/sdk', 'workers/playground', 'workers/cluster', ...shared, contract],
+  'workers/sdk': ['workers/playground', 'workers/cluster', ...shared, contract],
   'workers/browser-sdk.ts': ['workers/sdk'],
-  'workers/contract.ts': [],
-  'workers/cluster.worker.ts': ['workers/playground', 'workers/contract.ts', 'workers/settle.worker.ts'],
+  [contract]: [],
+  'workers/cluster.worker.ts': ['workers/playground', 'workers/lessons', contract, 'workers/settle.worker.ts'],
   'workers/settle.worker.ts': [],
   'workers/editor.worker.ts': [],
   'workers/yaml.worker.ts': [],
-  ...Object.fromEntries(programs.map((program) => [program, floors])),
-  'workers/control-plane/etcd': floors.filter((floor) => floor !== 'workers/apis' && floor !== 'workers/client-go'),
-  'workers/control-plane/kube-apiserver': floors.filter((floor) => floor !== 'workers/client-go'),
-  // The manifest reader and `apply` tell their results in the page's vocabulary.
-  'workers/clients/kubectl': [...floors, 'workers/contract.ts'],
-  'workers/os/shell': [...floors, 'workers/contract.ts'],
+  ...Object.fromEntries(programs.map((program) => [program, shared])),
+  'workers/runtime/containerd': [...shared, 'workers/images'],
+  'workers/control-plane/etcd': shared.filter((module) => module !== 'workers/apis' && module !== 'workers/client-go'),
+  'workers/control-plane/kube-apiserver': shared.filter((module) => module !== 'workers/client-go'),
+  // The manifest reader and `apply` report their results in the contract's types.
+  'workers/clients/kubectl': [...shared, contract],
 }
 
-describe('the house', () => {
+describe('the architecture', () => {
   it('keeps to the import table', () => {
     const breaches = sources
       .filter(({ path }) => path.startsWith('workers/'))
@@ -119,8 +96,8 @@ describe('the house', () => {
       .filter(({ path }) => path.startsWith('src/') || path.startsWith('embed/'))
       .flatMap(({ path, imports }) =>
         imports
-          .filter(({ to, typeOnly }) => to.startsWith('workers/') && !(typeOnly && to === 'workers/contract.ts'))
-          // The door's address, not what is behind it.
+          .filter(({ to, typeOnly }) => to.startsWith('workers/') && !(typeOnly && to.startsWith(`${contract}/`)))
+          // The worker's URL, not its code.
           .filter(({ to }) => !(path === 'src/bridge/connect.ts' && to === 'workers/cluster.worker.ts?worker&url'))
           .map(({ to }) => `${path} -> ${to}`),
       )
@@ -153,7 +130,7 @@ describe('the house', () => {
     expect(users.sort()).toEqual(['src/bridge/connect.ts', 'workers/cluster.worker.ts'])
   })
 
-  it('knows no wall clock and no unseeded dice in the simulation', () => {
+  it('knows no wall clock and no unseeded randomness in the simulation', () => {
     const banned =
       /\b(Date\.now|new Date\(\)|Math\.random|setTimeout|setInterval|performance\.now|queueMicrotask|crypto(?!\/))\b/
     const breaches = sources.filter(
@@ -181,40 +158,40 @@ describe('the house', () => {
     expect(breaches.map(({ path }) => path)).toEqual([])
   })
 
-  it('has no import circles', () => {
-    expect(findCircle()).toEqual([])
+  it('has no import cycles', () => {
+    expect(findCycle()).toEqual([])
   })
 })
 
 function isBreach(from: string, to: string): boolean {
   if (!to.startsWith('workers/') && !to.startsWith('src/')) return false
-  const room = roomOf(from)
-  if (room === undefined || to.startsWith('src/')) return true
-  if (to === room || to.startsWith(`${room}/`)) return false
-  return !(allowed[room] ?? []).some((place) => to === place || to.startsWith(`${place}/`))
+  const module = moduleOf(from)
+  if (module === undefined || to.startsWith('src/')) return true
+  if (to === module || to.startsWith(`${module}/`)) return false
+  return !(allowed[module] ?? []).some((place) => to === place || to.startsWith(`${place}/`))
 }
 
-function roomOf(path: string): string | undefined {
-  return Object.keys(allowed).find((room) => path === room || path.startsWith(`${room}/`))
+function moduleOf(path: string): string | undefined {
+  return Object.keys(allowed).find((module) => path === module || path.startsWith(`${module}/`))
 }
 
 /** An import cycle, or nothing. In the page and the widget, type-only and lazy imports count too. */
-function findCircle(): string[] {
+function findCycle(): string[] {
   const done = new Set<string>()
   const visit = (path: string, trail: readonly string[]): string[] => {
     if (trail.includes(path)) return [...trail.slice(trail.indexOf(path)), path]
     if (done.has(path)) return []
     for (const { to, typeOnly } of byPath.get(path)?.imports ?? []) {
       if ((typeOnly && !/^(src|embed)\//.test(path)) || !byPath.has(to)) continue
-      const circle = visit(to, [...trail, path])
-      if (circle.length > 0) return circle
+      const cycle = visit(to, [...trail, path])
+      if (cycle.length > 0) return cycle
     }
     done.add(path)
     return []
   }
   for (const { path } of sources) {
-    const circle = visit(path, [])
-    if (circle.length > 0) return circle
+    const cycle = visit(path, [])
+    if (cycle.length > 0) return cycle
   }
   return []
 }

@@ -1,6 +1,6 @@
 import * as commands from '../src/bridge/commands.ts'
 import { usePlayback } from '../src/state/playback.ts'
-import type { Recording } from '../workers/contract.ts'
+import type { Recording } from '../workers/contract/recording.ts'
 
 /** Out of sight for so long, a widget gives its worker and its picture up. */
 const sleepAfterMs = 4000

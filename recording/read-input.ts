@@ -1,5 +1,6 @@
 // Validates one input, both when a user submits it and when a saved run is opened.
-import type { Fault, OutsideRequest, RecordedInput } from '../workers/contract.ts'
+import type { Fault } from '../workers/contract/fault.ts'
+import type { OutsideRequest, RecordedInput } from '../workers/contract/recording.ts'
 import { address, base64At, fail, flagAt, numberAt, own, recordAt, textAt } from './fields.ts'
 import { limits } from './limits.ts'
 

@@ -1,12 +1,6 @@
 // Validates a recording from a file, a link or browser storage. Unknown fields are dropped.
-import type {
-  Checkpoint,
-  MachineRole,
-  RecordedChoice,
-  Recording,
-  Topology,
-  TopologyMachine,
-} from '../workers/contract.ts'
+import type { Checkpoint, RecordedChoice, Recording } from '../workers/contract/recording.ts'
+import type { MachineRole, Topology, TopologyMachine } from '../workers/contract/topology.ts'
 import { address, fail, numberAt, recordAt, textAt } from './fields.ts'
 import { limits } from './limits.ts'
 import { readInput } from './read-input.ts'

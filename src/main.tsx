@@ -1,5 +1,6 @@
 import { createRoot } from 'react-dom/client'
-import type { Frame, Recording } from '../workers/contract.ts'
+import type { Frame } from '../workers/contract/frame.ts'
+import type { Recording } from '../workers/contract/recording.ts'
 import { App } from './app/app.tsx'
 import { listenToDrops } from './app/dropped-run.ts'
 import { firstRun, keepRun, listenToLinks } from './app/first-run.ts'

@@ -2,7 +2,7 @@
 // compressed for whom understands that. Like apiserver/pkg/endpoints/handlers/responsewriters.
 import type { ServerResponse } from 'node:http'
 import { gzip } from 'node:zlib'
-import type { OutsideRequest } from '../../workers/contract.ts'
+import type { OutsideRequest } from '../../workers/contract/recording.ts'
 import type { KubeApiResponse, StreamChunk, WatchEvent } from '../../workers/protocols/kube-api.ts'
 import { bytesOfText } from './bytes-as-text.ts'
 import { protobufType } from './protobuf-types.ts'

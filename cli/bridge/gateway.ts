@@ -1,4 +1,4 @@
-import type { OutsideRequest } from '../../workers/contract.ts'
+import type { OutsideRequest } from '../../workers/contract/recording.ts'
 import type { OutsideHandlers } from '../../workers/playground/outside-client.ts'
 
 /** How the HTTP bridge reaches the simulated API server. */

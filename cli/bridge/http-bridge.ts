@@ -3,7 +3,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import { unescape as percentDecode } from 'node:querystring'
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire'
-import type { OutsideRequest } from '../../workers/contract.ts'
+import type { OutsideRequest } from '../../workers/contract/recording.ts'
 import { isStream } from '../../workers/playground/outside-client.ts'
 import type { KubeApiResponse } from '../../workers/protocols/kube-api.ts'
 import { AccessPolicy } from './access-policy.ts'

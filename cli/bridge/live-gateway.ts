@@ -2,7 +2,7 @@
 // of latency to each request; this loop wakes when the next event is due.
 import { performance } from 'node:perf_hooks'
 import { clearTimeout, setImmediate, setTimeout } from 'node:timers'
-import type { OutsideRequest } from '../../workers/contract.ts'
+import type { OutsideRequest } from '../../workers/contract/recording.ts'
 import type { OutsideHandlers } from '../../workers/playground/outside-client.ts'
 import type { Input } from '../../workers/playground/recorder.ts'
 import type { ListenTarget } from '../../workers/sdk/session.ts'

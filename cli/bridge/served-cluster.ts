@@ -2,7 +2,7 @@
 import { performance } from 'node:perf_hooks'
 import { Cluster } from '../../workers/cluster/cluster.ts'
 import { type TopologyKind, topologyOf } from '../../workers/cluster/topology.ts'
-import type { Recording } from '../../workers/contract.ts'
+import type { Recording } from '../../workers/contract/recording.ts'
 import { Laptop } from '../../workers/playground/laptop.ts'
 import type { OutsideHandlers, OutsideInput } from '../../workers/playground/outside-client.ts'
 import { openRun } from '../../workers/playground/saved/open-run.ts'

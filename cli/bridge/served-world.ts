@@ -1,7 +1,7 @@
 // A simulation that runs against the wall clock and takes requests from outside between two instants, each of them noted
 // with its virtual time: what came in that way can be had again by replaying it.
 import { performance } from 'node:perf_hooks'
-import type { OutsideRequest } from '../../workers/contract.ts'
+import type { OutsideRequest } from '../../workers/contract/recording.ts'
 import type { OutsideHandlers, OutsideInput } from '../../workers/playground/outside-client.ts'
 import { Pacer } from '../../workers/playground/playback/pacer.ts'
 import type { Simulation } from '../../workers/simulation/simulation.ts'

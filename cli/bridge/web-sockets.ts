@@ -3,7 +3,7 @@
 import { type IncomingMessage, type Server, STATUS_CODES } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { type RawData, type WebSocket, WebSocketServer } from 'ws'
-import type { OutsideRequest } from '../../workers/contract.ts'
+import type { OutsideRequest } from '../../workers/contract/recording.ts'
 import type { StreamChunk, WatchEvent } from '../../workers/protocols/kube-api.ts'
 import type { AccessPolicy } from './access-policy.ts'
 import { bytesOfText } from './bytes-as-text.ts'

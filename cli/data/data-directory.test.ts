@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { topologyOf } from '../../workers/cluster/topology.ts'
-import type { Recording } from '../../workers/contract.ts'
+import type { Recording } from '../../workers/contract/recording.ts'
 import { BridgedCluster } from '../bridge/testing/bridged-cluster.ts'
 import { DataDirectory } from './data-directory.ts'
 

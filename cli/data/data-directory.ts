@@ -4,7 +4,7 @@ import { appendFileSync, copyFileSync, existsSync, mkdirSync, readFileSync, rena
 import { join } from 'node:path'
 import { NotARecording } from '../../recording/fields.ts'
 import { readRecording } from '../../recording/read-recording.ts'
-import type { RecordedInput, Recording } from '../../workers/contract.ts'
+import type { RecordedInput, Recording } from '../../workers/contract/recording.ts'
 import { lockDirectory } from './directory-lock.ts'
 import { formatLog, mergeLog, parseLog } from './input-log.ts'
 

@@ -1,6 +1,6 @@
 // Which faults strike in a run, and when. Of the sorts that are allowed each seed has some, each at a rate of its own.
 import { etcdMachines } from '../../workers/cluster/kubeadm-files.ts'
-import type { Topology, TopologyMachine } from '../../workers/contract.ts'
+import type { Topology, TopologyMachine } from '../../workers/contract/topology.ts'
 import type { Random } from '../../workers/simulation/random.ts'
 import type { Fault, Timed } from './action.ts'
 

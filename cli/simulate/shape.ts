@@ -1,6 +1,6 @@
 // Which machines a simulated cluster has: so many of the control plane, so many workers.
 import { type TopologyKind, topologyOf } from '../../workers/cluster/topology.ts'
-import type { Topology } from '../../workers/contract.ts'
+import type { Topology } from '../../workers/contract/topology.ts'
 import type { Random } from '../../workers/simulation/random.ts'
 
 /** Machines with a control plane and members of etcd: together, or, after a `+`, on machines of their own. */

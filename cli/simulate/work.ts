@@ -1,6 +1,6 @@
 // Which work a cluster is given in a run: objects of several sorts that are made, changed, rolled out, scaled and deleted,
 // and nodes that are drained. Each seed has some sorts of it.
-import type { Topology } from '../../workers/contract.ts'
+import type { Topology } from '../../workers/contract/topology.ts'
 import type { Random } from '../../workers/simulation/random.ts'
 import type { Timed, Work } from './action.ts'
 import { devicesManifest, type Habits, manifestOf, type WorkloadKind, workloadKinds } from './manifests.ts'

@@ -1,6 +1,6 @@
 // Compares a reopened run with the outcome that its release recorded: the objects outside the system namespaces.
 import { readFileSync } from 'node:fs'
-import type { RunOutcome } from '../../workers/contract.ts'
+import type { RunOutcome } from '../../workers/contract/timeline.ts'
 
 type Summary = { readonly kind: string; readonly namespace: string; readonly name: string; readonly stem?: string }
 type Fields = {

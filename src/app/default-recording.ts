@@ -1,6 +1,7 @@
 // The cluster that a visitor finds: one control-plane machine and three workers, seeded by the address or at random. Others
 // have their control plane on several machines.
-import type { Recording, Topology, TopologyMachine } from '../../workers/contract.ts'
+import type { Recording } from '../../workers/contract/recording.ts'
+import type { Topology, TopologyMachine } from '../../workers/contract/topology.ts'
 
 const gibibyte = 2 ** 30
 

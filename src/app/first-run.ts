@@ -1,7 +1,7 @@
 // Which run a visitor finds: what the address holds, what was open in this tab before it was loaded again, or a fresh
 // cluster. What it takes to read the first two is loaded only when it is needed.
 
-import type { Recording } from '../../workers/contract.ts'
+import type { Recording } from '../../workers/contract/recording.ts'
 import { snapshot } from '../bridge/commands.ts'
 import { keepSession, lastWrites } from '../features/sessions/keep-session.ts'
 import { currentPageView } from '../state/page-view.ts'

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect } from 'react'
-import type { WalkthroughStep } from '../../workers/contract.ts'
+import type { WalkthroughStep } from '../../workers/contract/walkthrough.ts'
 import { startNarrator } from '../bridge/narrator.ts'
 import { followWalkthrough } from '../bridge/walkthrough.ts'
 import { useLateText } from '../i18n/late-text.ts'

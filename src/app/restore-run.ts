@@ -1,5 +1,5 @@
 // Runs that were there before this page was: in the browser's storage, or in the link that brought the reader here.
-import type { Recording, Replayed } from '../../workers/contract.ts'
+import type { Recording, Replayed } from '../../workers/contract/recording.ts'
 import { NotARecording, readRecording } from '../bridge/read-recording.ts'
 import { takeSession } from '../features/sessions/keep-session.ts'
 import { openRun, preserveOriginal, settleOn } from '../features/sessions/open-run.ts'

@@ -1,27 +1,18 @@
 // What the page may ask of the cluster. Everything a person does goes through here, so that it is recorded and can be
 // replayed. Promises reject with an Error whose message can be shown.
-import type {
-  CauseStep,
-  ClusterApi,
-  Completion,
-  DocumentResult,
-  Fault,
-  Inspection,
-  MachineDetails,
-  MachineQuery,
-  Recording,
-  Replayed,
-  RunOutcome,
-  SchedulingFix,
-  Speed,
-  StepGoal,
-  Target,
-  TerminalId,
-  TimelineView,
-  WalkthroughMove,
-  WalkthroughView,
-  Why,
-} from '../../workers/contract.ts'
+import type { CauseStep, Why } from '../../workers/contract/causes.ts'
+import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
+import type { DocumentResult } from '../../workers/contract/documents.ts'
+import type { Fault } from '../../workers/contract/fault.ts'
+import type { Inspection } from '../../workers/contract/inspection.ts'
+import type { MachineDetails, MachineQuery } from '../../workers/contract/machine-details.ts'
+import type { Speed, StepGoal } from '../../workers/contract/playback.ts'
+import type { Recording, Replayed } from '../../workers/contract/recording.ts'
+import type { SchedulingFix } from '../../workers/contract/scheduling.ts'
+import type { Target } from '../../workers/contract/target.ts'
+import type { Completion, TerminalId } from '../../workers/contract/terminal.ts'
+import type { RunOutcome, TimelineView } from '../../workers/contract/timeline.ts'
+import type { WalkthroughMove, WalkthroughView } from '../../workers/contract/walkthrough.ts'
 import { type StopReason, useConnection } from '../state/connection.ts'
 import { usePageProblems } from '../state/page-problems.ts'
 import { usePlayback } from '../state/playback.ts'

@@ -2,7 +2,10 @@
 // a worker that hangs or crashes can be replaced, and the run can be saved without one.
 import { proxy, wrap } from 'comlink'
 import clusterWorker from '../../workers/cluster.worker.ts?worker&url'
-import type { ClusterApi, Frame, RecordedInput, Recording, Replayed, Speed } from '../../workers/contract.ts'
+import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
+import type { Frame } from '../../workers/contract/frame.ts'
+import type { Speed } from '../../workers/contract/playback.ts'
+import type { RecordedInput, Recording, Replayed } from '../../workers/contract/recording.ts'
 import { type StopReason, setConnection, useConnection } from '../state/connection.ts'
 import { type GuardedLink, guardLink, WorkerStoppedError } from './guarded-link.ts'
 import { moduleWorker } from './module-worker.ts'

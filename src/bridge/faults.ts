@@ -1,7 +1,9 @@
 // What can be broken and mended about a thing, as data: the chaos panel, the palette and the diagram all offer it. A fault
 // that costs more than a moment is asked about first.
 import { create } from 'zustand'
-import type { Fault, ServiceView, Target } from '../../workers/contract.ts'
+import type { Fault } from '../../workers/contract/fault.ts'
+import type { Target } from '../../workers/contract/target.ts'
+import type { ServiceView } from '../../workers/contract/views.ts'
 import type { Messages } from '../i18n/text.ts'
 import { currentCluster } from '../state/cluster-store.ts'
 import { openOverlay } from '../state/workspace.ts'

@@ -1,6 +1,6 @@
 // Going back and on from there in another way: the run up to that moment is had again in a fresh worker, and what it had
 // become is kept as another future.
-import type { Recording, Replayed } from '../../workers/contract.ts'
+import type { Recording, Replayed } from '../../workers/contract/recording.ts'
 import { currentCluster } from '../state/cluster-store.ts'
 import { type Future, leaveFuture, swapFuture } from '../state/futures.ts'
 import { outcome, play, recording, startOver } from './commands.ts'

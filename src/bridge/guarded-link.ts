@@ -1,5 +1,5 @@
 // comlink never settles a call to a worker that hangs, crashes or is terminated. This wrapper rejects such calls.
-import type { ClusterApi } from '../../workers/contract.ts'
+import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
 import { currentText } from '../i18n/text.ts'
 
 export class WorkerStoppedError extends Error {

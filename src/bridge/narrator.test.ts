@@ -1,5 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { CauseStep, Frame, TraceLine } from '../../workers/contract.ts'
+import type { CauseStep } from '../../workers/contract/causes.ts'
+import type { Frame } from '../../workers/contract/frame.ts'
+import type { TraceLine } from '../../workers/contract/views.ts'
 import { followCluster } from '../state/cluster-store.ts'
 import { fallSilent, useNarration } from '../state/narration.ts'
 import { emptyFrame } from '../state/testing/empty-frame.ts'

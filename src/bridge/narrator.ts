@@ -1,6 +1,7 @@
 // Picks what is worth a sentence: the newest of what a person set off, and while time stands, of whatever the last step
 // brought. It asks for few records and leaves each sentence time to be read.
-import type { CauseStep, TraceLine } from '../../workers/contract.ts'
+import type { CauseStep } from '../../workers/contract/causes.ts'
+import type { TraceLine } from '../../workers/contract/views.ts'
 import { currentCluster, onFrame, type ReadonlyMirror } from '../state/cluster-store.ts'
 import { fallSilent, narrate, useNarration } from '../state/narration.ts'
 import { usePlayback } from '../state/playback.ts'

@@ -1,5 +1,5 @@
 // What the shell of the laptop printed, passed on to whoever shows it; what came before they listened is kept for them.
-import type { TerminalOutput } from '../../workers/contract.ts'
+import type { TerminalOutput } from '../../workers/contract/terminal.ts'
 
 const maxKept = 2000
 

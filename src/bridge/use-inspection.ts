@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
-import type { Inspection, Target } from '../../workers/contract.ts'
+import type { Inspection } from '../../workers/contract/inspection.ts'
+import type { Target } from '../../workers/contract/target.ts'
 import { currentCluster } from '../state/cluster-store.ts'
 import { targetKey } from '../state/selection.ts'
 import { inspect } from './commands.ts'

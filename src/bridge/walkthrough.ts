@@ -1,5 +1,5 @@
 // Mirrors the worker's step lists and node outages into the stores, and moves between steps.
-import type { WalkthroughMove, WalkthroughView } from '../../workers/contract.ts'
+import type { WalkthroughMove, WalkthroughView } from '../../workers/contract/walkthrough.ts'
 import { currentCluster, onFrame } from '../state/cluster-store.ts'
 import { useNodeOutages } from '../state/node-outages.ts'
 import { usePlayback } from '../state/playback.ts'

@@ -1,5 +1,6 @@
 // One sentence about what a component, node or object is doing at the time shown.
-import type { ComponentView, NodeOutage, ObjectView } from '../../workers/contract.ts'
+import type { ComponentView, ObjectView } from '../../workers/contract/views.ts'
+import type { NodeOutage } from '../../workers/contract/walkthrough.ts'
 import type { explanation } from '../i18n/en/explanation.ts'
 import type { ReadonlyMirror } from '../state/cluster-store.ts'
 import { objectsOf, runningPodCount } from './cluster-queries.ts'

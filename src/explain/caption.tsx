@@ -1,6 +1,6 @@
 import { CircleHelp } from 'lucide-react'
 import { lazy, type ReactNode, useEffect, useState } from 'react'
-import type { CauseStep } from '../../workers/contract.ts'
+import type { CauseStep } from '../../workers/contract/causes.ts'
 import { followWalkthrough } from '../bridge/walkthrough.ts'
 import { useLateText } from '../i18n/late-text.ts'
 import { useNarration } from '../state/narration.ts'

@@ -1,5 +1,5 @@
 // Lookups in the page's mirror of the cluster.
-import type { ComponentView, ObjectView } from '../../workers/contract.ts'
+import type { ComponentView, ObjectView } from '../../workers/contract/views.ts'
 import type { ReadonlyMirror } from '../state/cluster-store.ts'
 
 export function objectsOf({ byPlural, objects }: ReadonlyMirror, plural: string): readonly ObjectView[] {

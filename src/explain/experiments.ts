@@ -1,5 +1,7 @@
 // For each subject: a way to take it away (or bring it back), and a command that shows it at work.
-import type { ComponentView, Fault, MachineView, ObjectView } from '../../workers/contract.ts'
+
+import type { Fault } from '../../workers/contract/fault.ts'
+import type { ComponentView, MachineView, ObjectView } from '../../workers/contract/views.ts'
 import type { explanation } from '../i18n/en/explanation.ts'
 import type { Subject } from './subject.ts'
 

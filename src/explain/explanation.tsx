@@ -1,6 +1,6 @@
 import { HeartPulse, Play, Zap } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
-import type { Target } from '../../workers/contract.ts'
+import type { Target } from '../../workers/contract/target.ts'
 import { chaos } from '../bridge/commands.ts'
 import { followWalkthrough, resumeCluster } from '../bridge/walkthrough.ts'
 import { type LateMessages, useLateText } from '../i18n/late-text.ts'

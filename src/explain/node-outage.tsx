@@ -1,6 +1,6 @@
 import { FastForward } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { NodeOutage } from '../../workers/contract.ts'
+import type { NodeOutage } from '../../workers/contract/walkthrough.ts'
 import { moveWalkthrough } from '../bridge/walkthrough.ts'
 import { useLateText } from '../i18n/late-text.ts'
 import { useCluster } from '../state/cluster-store.ts'

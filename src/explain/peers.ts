@@ -1,5 +1,7 @@
 // What a component talks to, and which components and objects act on an object.
-import type { ObjectView, Target } from '../../workers/contract.ts'
+
+import type { Target } from '../../workers/contract/target.ts'
+import type { ObjectView } from '../../workers/contract/views.ts'
 import type { ReadonlyMirror } from '../state/cluster-store.ts'
 import { componentsNamed } from './cluster-queries.ts'
 import type { Subject } from './subject.ts'

@@ -1,6 +1,8 @@
 // What each "Start a walkthrough" button does to the cluster as it is now.
 import { create } from 'zustand'
-import type { Fault, ObjectView, WalkthroughKind } from '../../workers/contract.ts'
+import type { Fault } from '../../workers/contract/fault.ts'
+import type { ObjectView } from '../../workers/contract/views.ts'
+import type { WalkthroughKind } from '../../workers/contract/walkthrough.ts'
 import * as commands from '../bridge/commands.ts'
 import { resumeCluster } from '../bridge/walkthrough.ts'
 import { currentCluster, type ReadonlyMirror } from '../state/cluster-store.ts'

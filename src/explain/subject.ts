@@ -1,5 +1,7 @@
 // What an explanation is about: a component, a node or an object.
-import type { ComponentView, MachineView, ObjectView, Target } from '../../workers/contract.ts'
+
+import type { Target } from '../../workers/contract/target.ts'
+import type { ComponentView, MachineView, ObjectView } from '../../workers/contract/views.ts'
 import type { glossary } from '../i18n/en/glossary.ts'
 import type { ReadonlyMirror } from '../state/cluster-store.ts'
 

@@ -1,4 +1,4 @@
-import type { MessageView } from '../../workers/contract.ts'
+import type { MessageView } from '../../workers/contract/views.ts'
 
 const heartbeat = /\/leases\/|^\w+ Lease |^MsgHeartbeat|^BOOKMARK/
 const userObjectChange =

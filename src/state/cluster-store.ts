@@ -2,7 +2,8 @@
 // frame; words and cards, which cost a layout of the page, some times a second.
 
 import { create } from 'zustand'
-import type { ComponentView, Frame, MachineView, ObjectView, SandboxView } from '../../workers/contract.ts'
+import type { Frame } from '../../workers/contract/frame.ts'
+import type { ComponentView, MachineView, ObjectView, SandboxView } from '../../workers/contract/views.ts'
 import { isBackgroundTraffic } from './background-traffic.ts'
 import { foldFrame } from './follow-cluster.ts'
 import { createMirror, type Mirror } from './mirror.ts'

@@ -1,5 +1,6 @@
 // Folds frames into the mirror: what changed since the frame before.
-import type { Frame, SandboxView } from '../../workers/contract.ts'
+import type { Frame } from '../../workers/contract/frame.ts'
+import type { SandboxView } from '../../workers/contract/views.ts'
 import type { Flight, Mirror } from './mirror.ts'
 import { isSystemNamespace } from './namespaces.ts'
 import { routeOf } from './route.ts'

@@ -1,7 +1,8 @@
 // What became of the run before somebody went back and on from there in another way: each such future is kept, to return to
 // it or to compare it. The run in hand is one of them too, by its name.
 import { create } from 'zustand'
-import type { Recording, RunOutcome } from '../../workers/contract.ts'
+import type { Recording } from '../../workers/contract/recording.ts'
+import type { RunOutcome } from '../../workers/contract/timeline.ts'
 
 export type Future = {
   /** `A`, `B`…, in order of appearance. */

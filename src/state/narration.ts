@@ -1,6 +1,6 @@
 // What just happened, as the page tells it: one step at a time, the newest last.
 import { create } from 'zustand'
-import type { CauseStep } from '../../workers/contract.ts'
+import type { CauseStep } from '../../workers/contract/causes.ts'
 
 const mostSteps = 3
 

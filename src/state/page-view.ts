@@ -1,6 +1,6 @@
 // How the page is looked at, as far as a session or a link keeps it: camera, panels, the file in hand, what is selected.
 // Each part is known by whoever shows it; they meet here.
-import type { Target } from '../../workers/contract.ts'
+import type { Target } from '../../workers/contract/target.ts'
 import { select, targetKey, useSelection } from './selection.ts'
 import { changeWorkspace, type Grouping, isGrouping, useWorkspace } from './workspace.ts'
 

@@ -1,6 +1,7 @@
 // How time passes in the cluster, and the virtual time that the page shows.
 import { create } from 'zustand'
-import type { Frame, Speed } from '../../workers/contract.ts'
+import type { Frame } from '../../workers/contract/frame.ts'
+import type { Speed } from '../../workers/contract/playback.ts'
 import { followClock, startClock, type VirtualClock, virtualNow } from './virtual-clock.ts'
 
 export type Playback = {

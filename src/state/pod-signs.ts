@@ -1,4 +1,4 @@
-import type { PodLook } from '../../workers/contract.ts'
+import type { PodLook } from '../../workers/contract/views.ts'
 
 /** A sign for each state of a pod, so that colour alone tells nothing: lines in a square of 16. */
 export const podSigns: Readonly<Record<PodLook | 'orphan', string>> = {

@@ -1,4 +1,4 @@
-import type { MessageView } from '../../workers/contract.ts'
+import type { MessageView } from '../../workers/contract/views.ts'
 
 /** What a message has in common with others, as keys: thousands are sorted by them for every picture. */
 export type Route = {

@@ -1,6 +1,6 @@
 // What is selected: one thing for the whole page, and what the diagram should look for.
 import { create } from 'zustand'
-import type { Target } from '../../workers/contract.ts'
+import type { Target } from '../../workers/contract/target.ts'
 import { changeWorkspace, showPanel, useWorkspace } from './workspace.ts'
 
 /** Causes and verdicts need room to be read, in px. */

@@ -1,6 +1,6 @@
 // The session that this tab works on: a run with a name, kept in the browser's storage when there is any.
 import { create } from 'zustand'
-import type { Replayed } from '../../workers/contract.ts'
+import type { Replayed } from '../../workers/contract/recording.ts'
 
 export type SessionHead = {
   readonly id: string

@@ -1,6 +1,6 @@
 // What time is stepped by: the steps of a list, messages, choices, or changes of what is selected.
 import { create } from 'zustand'
-import type { StepGoal } from '../../workers/contract.ts'
+import type { StepGoal } from '../../workers/contract/playback.ts'
 import { useSelection } from './selection.ts'
 
 export const stepKinds = ['walkthrough', 'message', 'decision', 'change'] as const

@@ -1,5 +1,5 @@
 // Which steps of a chain are told at which depth, and in which words. Pure.
-import type { CauseStep, FactKey } from '../../workers/contract.ts'
+import type { CauseStep, FactKey } from '../../workers/contract/causes.ts'
 import type { LateMessages } from '../i18n/late-text.ts'
 import type { Depth } from './preferences.ts'
 

@@ -1,5 +1,7 @@
 // The command that opens a shell on something in the diagram. It is typed in full, so that the user learns it.
-import type { MachineRole, Target } from '../../workers/contract.ts'
+
+import type { Target } from '../../workers/contract/target.ts'
+import type { MachineRole } from '../../workers/contract/topology.ts'
 import { currentCluster } from './cluster-store.ts'
 
 /** The others stand for services and people outside the cluster. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { SchedulingView } from '../../workers/contract.ts'
+import type { SchedulingView } from '../../workers/contract/scheduling.ts'
 import { markAt, stagesOf } from './verdict.ts'
 
 const score = (plugin: string, normalized: number, weight: number) => ({ plugin, raw: normalized, normalized, weight })

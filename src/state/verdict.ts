@@ -1,7 +1,7 @@
 // A verdict of the scheduler as it is played on the machines: filter after filter, then score after score, then the winner.
 // What is shown of a node is a pure function of the verdict and of how far it was played.
 import { create } from 'zustand'
-import type { SchedulingView } from '../../workers/contract.ts'
+import type { SchedulingView } from '../../workers/contract/scheduling.ts'
 
 export type Stage =
   | { readonly type: 'filter'; readonly plugin: string }

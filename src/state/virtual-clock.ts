@@ -1,5 +1,5 @@
 // Virtual time between frames, as a pure function of the last frames and the wall clock.
-import type { Frame } from '../../workers/contract.ts'
+import type { Frame } from '../../workers/contract/frame.ts'
 
 /** The picture goes from one virtual time to another while some real time passes, and then waits for the next frame. */
 export type VirtualClock = {

@@ -1,6 +1,6 @@
 // Tells when a cluster has come up, from the objects that the API server stores.
 import type { Node, Pod } from '../apis/core/types.ts'
-import type { Topology } from '../contract.ts'
+import type { Topology } from '../contract/topology.ts'
 import type { Trace, TraceRecord } from '../simulation/trace.ts'
 import { etcdMachines, isInCloud } from './kubeadm-files.ts'
 

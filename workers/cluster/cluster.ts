@@ -1,7 +1,7 @@
 // A cluster: the machines of a topology with everything installed on them.
 
 import { powerFile } from '../addons/cloud/main.ts'
-import type { Topology, TopologyMachine } from '../contract.ts'
+import type { Topology, TopologyMachine } from '../contract/topology.ts'
 import { Systemd } from '../os/systemd/systemd.ts'
 import type { Program } from '../simulation/host.ts'
 import { Simulation, type SimulationOptions } from '../simulation/simulation.ts'

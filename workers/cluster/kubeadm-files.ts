@@ -7,7 +7,7 @@ import { controlPlaneComponents, writeManifest } from '../clients/kubeadm/phases
 import { etcdArgs, localEtcdManifest } from '../clients/kubeadm/phases/etcd.ts'
 import { ensureKubeconfig, kubeconfigNames } from '../clients/kubeadm/phases/kubeconfig.ts'
 import { writeKubeletConfig, writeKubeletCredentials } from '../clients/kubeadm/phases/kubelet.ts'
-import type { Topology, TopologyMachine } from '../contract.ts'
+import type { Topology, TopologyMachine } from '../contract/topology.ts'
 import { epochMs } from '../simulation/process-host.ts'
 import { presetPki } from './preset-pki.ts'
 

@@ -1,6 +1,6 @@
 // The base images of the preset machines. All machines of a role share one.
 import { memoize } from '../apimachinery/memoize.ts'
-import type { MachineRole, Topology } from '../contract.ts'
+import type { MachineRole, Topology } from '../contract/topology.ts'
 import { adminPrograms } from '../os/admin/catalog.ts'
 import { binaries, binary } from '../os/fs/executable.ts'
 import { buildImage, type ImageFiles } from '../os/fs/image.ts'

@@ -1,6 +1,6 @@
 // Prepares the disk of a preset machine: what differs from its base image before the first boot.
 
-import type { MachineRole, Topology, TopologyMachine } from '../contract.ts'
+import type { MachineRole, Topology, TopologyMachine } from '../contract/topology.ts'
 import { epochMs } from '../os/fs/file-system.ts'
 import { installService } from '../os/systemd/install-service.ts'
 import type { Machine } from '../simulation/machine.ts'

@@ -1,7 +1,7 @@
 // What would let a pod fit, asked from outside of the cluster: no message is sent for it, and nothing changes.
 import type { KubeObject } from '../apimachinery/object.ts'
 import type { Pod } from '../apis/core/types.ts'
-import type { SchedulingFix } from '../contract.ts'
+import type { SchedulingFix } from '../contract/scheduling.ts'
 import { whatWouldFit } from '../control-plane/kube-scheduler/fixes/what-would-fit.ts'
 
 /** Undefined: it has a node, or has ended, or is on its way out. `objects` is all that the API server has. */

@@ -1,6 +1,6 @@
 // Which machines there are. The default is the cluster that the page opens with; bigger ones are for measuring, and those
 // with several control planes are for losing one.
-import type { MachineRole, Topology, TopologyMachine } from '../contract.ts'
+import type { MachineRole, Topology, TopologyMachine } from '../contract/topology.ts'
 
 const GiB = 1024 ** 3
 

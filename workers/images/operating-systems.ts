@@ -1,8 +1,8 @@
 // Base images: a userland and nothing that runs by itself. Their shells end at once when nobody types into them.
 import { binaries } from '../os/fs/executable.ts'
 import { type Distribution, debian } from '../os/packages/system-image.ts'
-import { busybox } from '../runtime/containerd/image-contents.ts'
 import type { ImageBehaviour } from './behaviour.ts'
+import { busybox } from './image-contents.ts'
 
 function base(
   name: string,

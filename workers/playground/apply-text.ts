@@ -2,7 +2,7 @@
 
 import { applyManifest } from '../clients/kubectl/apply-manifest.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import type { DocumentResult } from '../contract.ts'
+import type { DocumentResult } from '../contract/documents.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
 
 const home = '/home/user'

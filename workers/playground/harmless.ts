@@ -1,4 +1,4 @@
-import type { Fault } from '../contract.ts'
+import type { Fault } from '../contract/fault.ts'
 
 /** What is asked for among the faults, but breaks nothing. */
 export function isHarmless({ type }: Pick<Fault, 'type'>): boolean {

@@ -1,7 +1,7 @@
 // Breaks things on purpose, or mends them. A cordon is no fault: it goes through the API, as kubectl does it.
 import type { Cluster } from '../cluster/cluster.ts'
 import { sendVisitors } from '../cluster/send-visitors.ts'
-import type { Fault } from '../contract.ts'
+import type { Fault } from '../contract/fault.ts'
 import type { Outcome } from './outcome.ts'
 
 export function inject(cluster: Cluster, fault: Fault): Outcome<void> {

@@ -3,7 +3,7 @@
 import { clients } from '../cluster/clients.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { apiServerAddress } from '../cluster/kubeadm-files.ts'
-import type { Completion, TerminalId, TerminalOutput } from '../contract.ts'
+import type { Completion, TerminalId, TerminalOutput } from '../contract/terminal.ts'
 import type { CompletionSource } from '../os/shell/completion.ts'
 import { applyText } from './apply-text.ts'
 import { inject } from './inject.ts'

@@ -1,6 +1,6 @@
 // A machine's files, units and processes for the inspector. Looking is not an input, so nothing here may change state.
 import { isUtf8 } from '../apimachinery/bytes-in-text.ts'
-import type { FileView, MachineDetails, MachineQuery, ProcessView, UnitView } from '../contract.ts'
+import type { FileView, MachineDetails, MachineQuery, ProcessView, UnitView } from '../contract/machine-details.ts'
 import { ErrnoError } from '../os/fs/errno.ts'
 import type { FileSystem } from '../os/fs/file-system.ts'
 import { enablementOf, listUnitFiles } from '../os/systemd/enablement.ts'

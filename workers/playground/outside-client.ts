@@ -1,6 +1,6 @@
 // A client outside of the simulation, such as a real kubectl over `npm run serve`, as the simulation sees it: a program on
 // the laptop whose requests travel to the API server like all others. It knows nothing of HTTP.
-import type { OutsideRequest } from '../contract.ts'
+import type { OutsideRequest } from '../contract/recording.ts'
 import type { KubeApi, KubeApiRequest, KubeApiResponse, StreamChunk, WatchEvent } from '../protocols/kube-api.ts'
 import type { ClientStream, Host } from '../simulation/host.ts'
 import type { NetworkError } from '../simulation/network-error.ts'

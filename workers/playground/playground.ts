@@ -2,29 +2,20 @@
 // what changed. Inputs are taken in only between two instants, so that a replay finds them at the same place.
 import type { Pod } from '../apis/core/types.ts'
 import { Cluster } from '../cluster/cluster.ts'
-import type {
-  CauseStep,
-  ClusterApi,
-  Completion,
-  DocumentResult,
-  Fault,
-  Frame,
-  Inspection,
-  MachineDetails,
-  MachineQuery,
-  Recording,
-  Replayed,
-  RunOutcome,
-  SchedulingFix,
-  Speed,
-  StepGoal,
-  Target,
-  TerminalId,
-  TimelineView,
-  WalkthroughMove,
-  WalkthroughView,
-  Why,
-} from '../contract.ts'
+import type { CauseStep, Why } from '../contract/causes.ts'
+import type { ClusterApi } from '../contract/cluster-api.ts'
+import type { DocumentResult } from '../contract/documents.ts'
+import type { Fault } from '../contract/fault.ts'
+import type { Frame } from '../contract/frame.ts'
+import type { Inspection } from '../contract/inspection.ts'
+import type { MachineDetails, MachineQuery } from '../contract/machine-details.ts'
+import type { Speed, StepGoal } from '../contract/playback.ts'
+import type { Recording, Replayed } from '../contract/recording.ts'
+import type { SchedulingFix } from '../contract/scheduling.ts'
+import type { Target } from '../contract/target.ts'
+import type { Completion, TerminalId } from '../contract/terminal.ts'
+import type { RunOutcome, TimelineView } from '../contract/timeline.ts'
+import type { WalkthroughMove, WalkthroughView } from '../contract/walkthrough.ts'
 import type { CompletionSource } from '../os/shell/completion.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
 import type { OutsideHandlers } from './outside-client.ts'

@@ -2,7 +2,9 @@
 import { NotARecording } from '../../recording/fields.ts'
 import { limits } from '../../recording/limits.ts'
 import { readInput } from '../../recording/read-input.ts'
-import type { DocumentResult, RecordedInput, Topology } from '../contract.ts'
+import type { DocumentResult } from '../contract/documents.ts'
+import type { RecordedInput } from '../contract/recording.ts'
+import type { Topology } from '../contract/topology.ts'
 
 export type Input = RecordedInput extends infer I ? (I extends unknown ? Omit<I, 'atMs' | 'result'> : never) : never
 

@@ -1,6 +1,6 @@
 // How a run stands: its objects without what differs from run to run, and its Events, for comparing two runs.
 import type { KubeObject } from '../apimachinery/object.ts'
-import type { RunOutcome } from '../contract.ts'
+import type { RunOutcome } from '../contract/timeline.ts'
 import type { Simulation } from '../simulation/simulation.ts'
 import type { KnownObject } from './known-object.ts'
 import type { Projector } from './projection/projector.ts'

@@ -2,7 +2,7 @@
 
 import { completeKubectl } from '../clients/kubectl/completion.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import type { Completion, TerminalEvent, TerminalOutput } from '../contract.ts'
+import type { Completion, TerminalEvent, TerminalOutput } from '../contract/terminal.ts'
 import type { CompletionSource } from '../os/shell/completion.ts'
 import { type ShellSession, shell } from '../os/shell/main.ts'
 import type { Process } from '../simulation/process.ts'

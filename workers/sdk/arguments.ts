@@ -2,7 +2,7 @@
 import { NotARecording } from '../../recording/fields.ts'
 import { readRecording } from '../../recording/read-recording.ts'
 import { topologyKind, topologyOf } from '../cluster/topology.ts'
-import type { Recording } from '../contract.ts'
+import type { Recording } from '../contract/recording.ts'
 import type { Simulation } from '../simulation/simulation.ts'
 import type { ClusterOptions, Duration, Fault } from './api.ts'
 

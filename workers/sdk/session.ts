@@ -1,6 +1,7 @@
 // The SDK's cluster: a Playground, as the page has one, whose virtual time moves only as far as each call needs.
 import { encodeBase64 } from '../apimachinery/base64.ts'
-import type { DocumentResult, TerminalOutput } from '../contract.ts'
+import type { DocumentResult } from '../contract/documents.ts'
+import type { TerminalOutput } from '../contract/terminal.ts'
 import type { Surroundings } from '../playground/playback/timekeeper.ts'
 import { Playground } from '../playground/playground.ts'
 import { EndNames } from '../playground/projection/end-names.ts'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { MessageShape, PodLook } from '../../../workers/contract.ts'
+import type { MessageShape, PodLook } from '../../../workers/contract/views.ts'
 import { useText } from '../../i18n/text.ts'
 
 /** How the diagram draws its signs: given by the page, which knows the diagram. */

@@ -1,5 +1,5 @@
 import { lazy } from 'react'
-import type { Inspection } from '../../../workers/contract.ts'
+import type { Inspection } from '../../../workers/contract/inspection.ts'
 import { Explanation } from '../../explain/explanation.tsx'
 import { useText } from '../../i18n/text.ts'
 import { useComponent } from '../../state/cluster-store.ts'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { ComponentView } from '../../../workers/contract.ts'
+import type { ComponentView } from '../../../workers/contract/views.ts'
 import { useLateText } from '../../i18n/late-text.ts'
 import { Facts, Section } from './sections.tsx'
 

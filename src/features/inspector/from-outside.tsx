@@ -1,4 +1,4 @@
-import type { ObjectView } from '../../../workers/contract.ts'
+import type { ObjectView } from '../../../workers/contract/views.ts'
 import { useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { runInTerminal } from '../../state/command-request.ts'

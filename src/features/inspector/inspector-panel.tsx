@@ -1,4 +1,5 @@
-import type { Inspection, Target } from '../../../workers/contract.ts'
+import type { Inspection } from '../../../workers/contract/inspection.ts'
+import type { Target } from '../../../workers/contract/target.ts'
 import { useInspection } from '../../bridge/use-inspection.ts'
 import { useText } from '../../i18n/text.ts'
 import { useSelection } from '../../state/selection.ts'

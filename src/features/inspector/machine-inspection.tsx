@@ -1,4 +1,4 @@
-import type { Inspection } from '../../../workers/contract.ts'
+import type { Inspection } from '../../../workers/contract/inspection.ts'
 import { Explanation } from '../../explain/explanation.tsx'
 import { useText } from '../../i18n/text.ts'
 import { useCluster, useMachine } from '../../state/cluster-store.ts'

@@ -1,4 +1,4 @@
-import type { ApiExchange, Inspection } from '../../../workers/contract.ts'
+import type { ApiExchange, Inspection } from '../../../workers/contract/inspection.ts'
 import { type LateMessages, useLateText } from '../../i18n/late-text.ts'
 import { useText } from '../../i18n/text.ts'
 import { currentCluster } from '../../state/cluster-store.ts'

@@ -1,4 +1,5 @@
-import type { Inspection, ObjectView } from '../../../workers/contract.ts'
+import type { Inspection } from '../../../workers/contract/inspection.ts'
+import type { ObjectView } from '../../../workers/contract/views.ts'
 import { Explanation } from '../../explain/explanation.tsx'
 import { useText } from '../../i18n/text.ts'
 import { useCluster, useObject } from '../../state/cluster-store.ts'

@@ -1,5 +1,5 @@
 import { Check, Radar, X } from 'lucide-react'
-import type { SchedulingView } from '../../../workers/contract.ts'
+import type { SchedulingView } from '../../../workers/contract/scheduling.ts'
 import { useText } from '../../i18n/text.ts'
 import { openVerdict } from '../../state/selection.ts'
 import { Badge } from '../../ui/badge.tsx'

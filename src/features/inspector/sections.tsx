@@ -2,7 +2,7 @@
 
 import { Check, CircleHelp, Copy } from 'lucide-react'
 import { Fragment, type ReactNode, useState } from 'react'
-import type { TraceLine } from '../../../workers/contract.ts'
+import type { TraceLine } from '../../../workers/contract/views.ts'
 import { useText } from '../../i18n/text.ts'
 import { askWhy, inspectTarget, openPage, useSelection } from '../../state/selection.ts'
 import { timeText } from '../../state/time-text.ts'

@@ -1,6 +1,6 @@
 // What came of applying each file: for the marks in the text, the strip below it and the announcement.
 import { create } from 'zustand'
-import type { DocumentResult } from '../../../workers/contract.ts'
+import type { DocumentResult } from '../../../workers/contract/documents.ts'
 import { apply } from '../../bridge/commands.ts'
 import { revealSteps } from '../../bridge/walkthrough.ts'
 import { changeWorkspace, showPanel } from '../../state/workspace.ts'

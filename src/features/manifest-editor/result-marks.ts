@@ -1,5 +1,5 @@
 // The marks that an Apply leaves in the text: at each document what came of it, and at each refused field the reason.
-import type { DocumentResult } from '../../../workers/contract.ts'
+import type { DocumentResult } from '../../../workers/contract/documents.ts'
 import { currentText } from '../../i18n/text.ts'
 import type { Applied } from './apply-results.ts'
 import { monaco } from './monaco.ts'

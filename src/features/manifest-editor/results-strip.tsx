@@ -1,6 +1,6 @@
 import { Crosshair, GitMerge, X } from 'lucide-react'
 import { useStore } from 'zustand'
-import type { DocumentResult } from '../../../workers/contract.ts'
+import type { DocumentResult } from '../../../workers/contract/documents.ts'
 import { type Messages, useText } from '../../i18n/text.ts'
 import { currentCluster } from '../../state/cluster-store.ts'
 import { openMerge, select, targetKey } from '../../state/selection.ts'

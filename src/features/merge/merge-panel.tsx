@@ -1,5 +1,7 @@
 import { GitMerge } from 'lucide-react'
-import type { Inspection, MergeView, Target } from '../../../workers/contract.ts'
+import type { Inspection } from '../../../workers/contract/inspection.ts'
+import type { MergeView } from '../../../workers/contract/merge.ts'
+import type { Target } from '../../../workers/contract/target.ts'
 import { useInspection } from '../../bridge/use-inspection.ts'
 import { useLateText } from '../../i18n/late-text.ts'
 import { useSelection } from '../../state/selection.ts'

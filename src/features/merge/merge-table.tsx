@@ -1,6 +1,6 @@
 import { ChevronRight } from 'lucide-react'
 import { useState } from 'react'
-import type { MergedField, MergeFate, MergeView } from '../../../workers/contract.ts'
+import type { MergedField, MergeFate, MergeView } from '../../../workers/contract/merge.ts'
 import type { LateMessages } from '../../i18n/late-text.ts'
 import { classNames } from '../../ui/class-names.ts'
 

@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react'
 import { useDeferredValue, useMemo, useState } from 'react'
-import type { ObjectView } from '../../../workers/contract.ts'
+import type { ObjectView } from '../../../workers/contract/views.ts'
 import { kindEntry } from '../../explain/subject.ts'
 import { useLateText } from '../../i18n/late-text.ts'
 import { useText } from '../../i18n/text.ts'

@@ -1,5 +1,5 @@
 // What the page and the presenter's window say to each other, over a channel that only these two know the name of.
-import type { Speed } from '../../../workers/contract.ts'
+import type { Speed } from '../../../workers/contract/playback.ts'
 
 /** From the presenter to the page. */
 export type Wish =

@@ -1,5 +1,5 @@
 import { Handle, type NodeProps, Position } from 'reactflow'
-import type { ObjectView } from '../../../workers/contract.ts'
+import type { ObjectView } from '../../../workers/contract/views.ts'
 import { type LateMessages, useLateText } from '../../i18n/late-text.ts'
 import { useCluster, useObject } from '../../state/cluster-store.ts'
 import { podSigns } from '../../state/pod-signs.ts'

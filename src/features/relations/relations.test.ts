@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ObjectView, PodView } from '../../../workers/contract.ts'
+import type { ObjectView, PodView } from '../../../workers/contract/views.ts'
 import { type Arrow, cardSize, layOut, neighbourOf } from './layout.ts'
 import { type Known, mostCards, relationsOf } from './relations.ts'
 

@@ -1,6 +1,6 @@
 // What an object belongs to, as cards and links: the owners up to the topmost, all that this one owns, the Services that
 // lead to its pods, and the nodes that they are on. Only what the API says; nothing is drawn here.
-import type { ObjectView } from '../../../workers/contract.ts'
+import type { ObjectView } from '../../../workers/contract/views.ts'
 
 /** More cards of one kind of column than this are one card that says how many. */
 export const mostCards = 60

@@ -1,6 +1,7 @@
 import { LoaderCircle, Wrench } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import type { ObjectView, SchedulingFix } from '../../../workers/contract.ts'
+import type { SchedulingFix } from '../../../workers/contract/scheduling.ts'
+import type { ObjectView } from '../../../workers/contract/views.ts'
 import { schedulingFixes } from '../../bridge/commands.ts'
 import type { LateMessages } from '../../i18n/late-text.ts'
 import { runInTerminal } from '../../state/command-request.ts'

@@ -1,6 +1,7 @@
 import { Radar } from 'lucide-react'
 import { useEffect } from 'react'
-import type { ObjectView, SchedulingView } from '../../../workers/contract.ts'
+import type { SchedulingView } from '../../../workers/contract/scheduling.ts'
+import type { ObjectView } from '../../../workers/contract/views.ts'
 import { type LateMessages, useLateText } from '../../i18n/late-text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { makeRoom, useSelection } from '../../state/selection.ts'

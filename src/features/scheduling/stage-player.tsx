@@ -1,6 +1,6 @@
 import { ChevronLeft, ChevronRight, Play, Square } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import type { SchedulingView } from '../../../workers/contract.ts'
+import type { SchedulingView } from '../../../workers/contract/scheduling.ts'
 import type { LateMessages } from '../../i18n/late-text.ts'
 import { isMotionReduced } from '../../state/preferences.ts'
 import { showVerdict, stagesOf, usePlayedVerdict } from '../../state/verdict.ts'

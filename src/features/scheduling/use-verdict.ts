@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
-import type { ObjectView, SchedulingView } from '../../../workers/contract.ts'
+import type { SchedulingView } from '../../../workers/contract/scheduling.ts'
+import type { ObjectView } from '../../../workers/contract/views.ts'
 import { inspect } from '../../bridge/commands.ts'
 
 type Answer = { readonly uid: string; readonly verdict: SchedulingView | undefined }

@@ -1,5 +1,5 @@
 import { Check, Crown, Minus, X } from 'lucide-react'
-import type { SchedulingView } from '../../../workers/contract.ts'
+import type { SchedulingView } from '../../../workers/contract/scheduling.ts'
 import type { LateMessages } from '../../i18n/late-text.ts'
 import { currentCluster } from '../../state/cluster-store.ts'
 import { targetKey } from '../../state/selection.ts'

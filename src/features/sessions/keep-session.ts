@@ -1,5 +1,5 @@
 // Autosave: stores the current run after every input and every few seconds. A run without inputs or a name is not stored.
-import type { Recording } from '../../../workers/contract.ts'
+import type { Recording } from '../../../workers/contract/recording.ts'
 import { useFutures } from '../../state/futures.ts'
 import { usePageProblems } from '../../state/page-problems.ts'
 import { currentPageView } from '../../state/page-view.ts'

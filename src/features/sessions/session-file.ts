@@ -1,7 +1,7 @@
 // A session as a file, to keep it elsewhere or to hand it on. The recording that `npm run serve` writes is read as well.
 
 import { limits } from '../../../recording/limits.ts'
-import type { Recording } from '../../../workers/contract.ts'
+import type { Recording } from '../../../workers/contract/recording.ts'
 import { NotARecording, readRecording } from '../../bridge/read-recording.ts'
 import { type PageView, readPageView } from '../../state/page-view.ts'
 

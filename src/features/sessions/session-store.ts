@@ -1,6 +1,6 @@
 // Sessions in IndexedDB: heads for the list, and the runs themselves apart from them. What is read back is checked like
 // anything from outside: an older version may have written it.
-import type { Recording } from '../../../workers/contract.ts'
+import type { Recording } from '../../../workers/contract/recording.ts'
 import { readRecording } from '../../bridge/read-recording.ts'
 import type { Future, SavedFutures } from '../../state/futures.ts'
 import { type PageView, readPageView } from '../../state/page-view.ts'

@@ -1,6 +1,7 @@
 // A run as a link: everything that is needed to have it again, packed into what stands behind the `#`, so that it never
 // leaves the browser on its way to a server. `#w1:` says how it is packed; another letter or number will be another way.
-import type { RecordedChoice, Recording, Topology } from '../../../workers/contract.ts'
+import type { RecordedChoice, Recording } from '../../../workers/contract/recording.ts'
+import type { Topology } from '../../../workers/contract/topology.ts'
 import { defaultTopology } from '../../app/default-recording.ts'
 import { NotARecording, readRecording } from '../../bridge/read-recording.ts'
 import { type PageView, readPageView } from '../../state/page-view.ts'

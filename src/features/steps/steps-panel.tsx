@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef } from 'react'
-import type { WalkthroughKind } from '../../../workers/contract.ts'
+import type { WalkthroughKind } from '../../../workers/contract/walkthrough.ts'
 import { chaos } from '../../bridge/commands.ts'
 import { resumeCluster } from '../../bridge/walkthrough.ts'
 import { scenarioOf, startScenario, useScenario } from '../../explain/scenarios.ts'

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react'
-import type { RunOutcome } from '../../../workers/contract.ts'
+import type { RunOutcome } from '../../../workers/contract/timeline.ts'
 import { outcome } from '../../bridge/commands.ts'
 import { type LateMessages, useLateText } from '../../i18n/late-text.ts'
 import { useFutures } from '../../state/futures.ts'

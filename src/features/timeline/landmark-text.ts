@@ -1,4 +1,4 @@
-import type { Landmark } from '../../../workers/contract.ts'
+import type { Landmark } from '../../../workers/contract/timeline.ts'
 import type { LateMessages } from '../../i18n/late-text.ts'
 
 /** What a landmark says, in the reader's language. */

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useRef } from 'react'
-import type { Landmark, TimelineView } from '../../../workers/contract.ts'
+import type { Landmark, TimelineView } from '../../../workers/contract/timeline.ts'
 import { useLateText } from '../../i18n/late-text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { timeText } from '../../state/time-text.ts'

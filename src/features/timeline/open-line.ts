@@ -1,4 +1,4 @@
-import type { TraceLine } from '../../../workers/contract.ts'
+import type { TraceLine } from '../../../workers/contract/views.ts'
 import { currentCluster } from '../../state/cluster-store.ts'
 import { inspectTarget } from '../../state/selection.ts'
 

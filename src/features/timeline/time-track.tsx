@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react'
-import type { TimelineView } from '../../../workers/contract.ts'
+import type { TimelineView } from '../../../workers/contract/timeline.ts'
 import { useLateText } from '../../i18n/late-text.ts'
 import { currentCluster, useCluster } from '../../state/cluster-store.ts'
 import { shownMs, usePlayback } from '../../state/playback.ts'

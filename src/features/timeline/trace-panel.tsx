@@ -1,6 +1,6 @@
 import { CircleHelp } from 'lucide-react'
 import { useDeferredValue, useEffect, useMemo, useState } from 'react'
-import type { TraceLine } from '../../../workers/contract.ts'
+import type { TraceLine } from '../../../workers/contract/views.ts'
 import { useText } from '../../i18n/text.ts'
 import { currentCluster, onFrame } from '../../state/cluster-store.ts'
 import { askWhy, useSelection } from '../../state/selection.ts'

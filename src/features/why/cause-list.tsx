@@ -1,5 +1,5 @@
 import { FileCode2, ScanSearch, TimerReset, VolumeX } from 'lucide-react'
-import type { CauseStep, FactKey, Why } from '../../../workers/contract.ts'
+import type { CauseStep, FactKey, Why } from '../../../workers/contract/causes.ts'
 import type { LateMessages } from '../../i18n/late-text.ts'
 import type { Depth } from '../../state/preferences.ts'
 import { inspectTarget, useSelection } from '../../state/selection.ts'

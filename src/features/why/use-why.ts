@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { Why } from '../../../workers/contract.ts'
+import type { Why } from '../../../workers/contract/causes.ts'
 import { why } from '../../bridge/commands.ts'
 
 type Answer = { readonly record: number; readonly why: Why | undefined }

@@ -1,6 +1,6 @@
 import { Maximize, Minus, Plus } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
-import type { CauseSpan } from '../../../workers/contract.ts'
+import type { CauseSpan } from '../../../workers/contract/causes.ts'
 import type { LateMessages } from '../../i18n/late-text.ts'
 import { useSelection } from '../../state/selection.ts'
 import { classNames } from '../../ui/class-names.ts'

@@ -1,6 +1,6 @@
 import { CircleHelp, X } from 'lucide-react'
 import { useState } from 'react'
-import type { CauseStep, Why } from '../../../workers/contract.ts'
+import type { CauseStep, Why } from '../../../workers/contract/causes.ts'
 import { type LateMessages, useLateText } from '../../i18n/late-text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { type Depth, setPreference, usePreferences } from '../../state/preferences.ts'

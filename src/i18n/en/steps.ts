@@ -1,4 +1,5 @@
-import type { Fact, WalkthroughStepKey } from '../../../workers/contract.ts'
+import type { Fact } from '../../../workers/contract/causes.ts'
+import type { WalkthroughStepKey } from '../../../workers/contract/walkthrough.ts'
 
 type Step = { readonly title: string; readonly text: (v: Fact['values']) => string }
 

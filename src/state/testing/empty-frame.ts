@@ -1,4 +1,4 @@
-import type { Frame } from '../../../workers/contract.ts'
+import type { Frame } from '../../../workers/contract/frame.ts'
 
 /** A frame that tells of no change. */
 export function emptyFrame(): Frame {

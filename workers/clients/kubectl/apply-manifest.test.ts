@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { DocumentResult } from '../../contract.ts'
+import type { DocumentResult } from '../../contract/documents.ts'
 import type { KubeApi, KubeApiResponse } from '../../protocols/kube-api.ts'
 import { Simulation } from '../../simulation/simulation.ts'
 import { settle } from '../../simulation/testing/settle.ts'

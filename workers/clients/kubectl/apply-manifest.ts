@@ -1,7 +1,7 @@
 // Applies the text of the editor as `kubectl apply -f` would, with the same requests, and tells for every document what
 // became of it and which of its lines are at fault.
 import { ApiError } from '../../client-go/rest-client.ts'
-import type { DocumentResult } from '../../contract.ts'
+import type { DocumentResult } from '../../contract/documents.ts'
 import { Flags } from '../../lib/flags/pflag.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { applyObject } from './apply/apply-object.ts'

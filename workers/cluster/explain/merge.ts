@@ -12,7 +12,7 @@ import { lastApplied, lastAppliedText } from '../../clients/kubectl/apply/last-a
 import { threeWayMergePatch } from '../../clients/kubectl/apply/merge-diff.ts'
 import { patchTypeOf } from '../../clients/kubectl/apply/patch-schema.ts'
 import { threeWayPatch } from '../../clients/kubectl/apply/strategic-diff.ts'
-import type { MergedField, MergeFate, MergeView } from '../../contract.ts'
+import type { MergedField, MergeFate, MergeView } from '../../contract/merge.ts'
 import { fieldsOf } from '../../control-plane/kube-apiserver/field-manager/pending-entry.ts'
 import { type Leaf, leavesOf } from './leaves.ts'
 

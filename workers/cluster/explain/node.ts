@@ -3,7 +3,8 @@
 import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
 import type { Lease } from '../../apis/coordination/types.ts'
 import type { Node, Pod, Taint } from '../../apis/core/types.ts'
-import type { NodeWorkings, PodFate } from '../../contract.ts'
+import type { PodFate } from '../../contract/walkthrough.ts'
+import type { NodeWorkings } from '../../contract/workings.ts'
 import {
   readyCondition,
   zoneOf,

@@ -1,7 +1,7 @@
 // Why nobody answers behind a Service, and what would help: told only when trying it shows that it does.
 import type { Pod, Service, ServicePort } from '../../apis/core/types.ts'
 import { distance } from '../../clients/kubectl/suggestions.ts'
-import type { ServiceTrouble } from '../../contract.ts'
+import type { ServiceTrouble } from '../../contract/workings.ts'
 import { isPodActive, isPodReady } from '../../control-plane/kube-controller-manager/pod-state.ts'
 import { selectsPod, targetPortOf } from '../../control-plane/kube-controller-manager/services-of-pods.ts'
 

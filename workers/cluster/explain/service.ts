@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Node, Pod, Service, ServicePort } from '../../apis/core/types.ts'
 import type { EndpointSlice } from '../../apis/discovery/types.ts'
-import type { ServiceWorkings } from '../../contract.ts'
+import type { ServiceWorkings } from '../../contract/workings.ts'
 import { serviceNameLabel } from '../../control-plane/kube-controller-manager/controllers/endpoint-slice/slice-plan.ts'
 import { isPodReady, isPodTerminal } from '../../control-plane/kube-controller-manager/pod-state.ts'
 import { selectsPod, targetPortOf } from '../../control-plane/kube-controller-manager/services-of-pods.ts'

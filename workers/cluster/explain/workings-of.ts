@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { DaemonSet, Deployment, StatefulSet } from '../../apis/apps/types.ts'
 import type { Node, Service } from '../../apis/core/types.ts'
-import type { Workings } from '../../contract.ts'
+import type { Workings } from '../../contract/workings.ts'
 import { daemonSetRollout } from './daemon-set.ts'
 import { deploymentRollout } from './deployment.ts'
 import { type Leases, nodeWorkings } from './node.ts'

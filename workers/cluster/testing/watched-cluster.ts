@@ -1,5 +1,5 @@
 // A cluster with people outside, a kubectl that says what it was told, and what programs tell of themselves.
-import type { TopologyMachine } from '../../contract.ts'
+import type { TopologyMachine } from '../../contract/topology.ts'
 import { settle } from '../../simulation/testing/settle.ts'
 import { clients } from '../clients.ts'
 import { Cluster } from '../cluster.ts'

@@ -1,5 +1,5 @@
 // Completion at the prompt: commands, files, and what a program's own completer offers. Pure: it asks nobody.
-import type { Completion } from '../../contract.ts'
+import type { Completion } from '../../contract/terminal.ts'
 import type { ShellSession } from './builtin.ts'
 import { commandNames } from './interpreter.ts'
 

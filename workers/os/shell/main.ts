@@ -1,5 +1,5 @@
 // The shell on the user's laptop: runs what is typed into the terminal, one line after the other.
-import type { Completion } from '../../contract.ts'
+import type { Completion } from '../../contract/terminal.ts'
 import type { Program } from '../../simulation/host.ts'
 import { paneVariable } from '../tools/pane-variable.ts'
 import { type Completer, type CompletionSource, completeWord } from './completion.ts'

@@ -1,6 +1,8 @@
 // `why?`: walks from a record back along its causes, tells each as a fact, and lays the way there, with what else went on,
 // on a clock. Only reads.
-import type { CauseSpan, CauseStep, Fault, Target, Why } from '../../contract.ts'
+import type { CauseSpan, CauseStep, Why } from '../../contract/causes.ts'
+import type { Fault } from '../../contract/fault.ts'
+import type { Target } from '../../contract/target.ts'
 import type { KubeApiRequest } from '../../protocols/kube-api.ts'
 import type { MessageRecord, TraceRecord } from '../../simulation/trace.ts'
 import { isHarmless } from '../harmless.ts'

@@ -2,7 +2,7 @@
 // in the reader's language; nothing here is shown as it is.
 
 import type { Pod } from '../../apis/core/types.ts'
-import type { Fact, FactKey } from '../../contract.ts'
+import type { Fact, FactKey } from '../../contract/causes.ts'
 import type { CriRequest } from '../../protocols/cri.ts'
 import type { EtcdRequest } from '../../protocols/etcd.ts'
 import type { KubeApiRequest } from '../../protocols/kube-api.ts'

@@ -2,7 +2,7 @@
 import type { Status } from '../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import { clientSideManager, fileBehind, mergeView, nextApply } from '../../cluster/explain/merge.ts'
-import type { MergeView } from '../../contract.ts'
+import type { MergeView } from '../../contract/merge.ts'
 import type { KubeApiRequest, KubeApiResponse } from '../../protocols/kube-api.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import { type Asked, parseRequestPath } from '../request-path.ts'

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { defaultTopology } from '../../cluster/topology.ts'
-import type { Frame, Recording } from '../../contract.ts'
+import type { Frame } from '../../contract/frame.ts'
+import type { Recording } from '../../contract/recording.ts'
 import { settle } from '../../simulation/testing/settle.ts'
 import { Playground } from '../playground.ts'
 

@@ -1,7 +1,8 @@
 // What one finds one's way through a run by: what a person did, what broke, rollouts, and pods and nodes that became ready
 // or ceased to be. Beside that, how busy the cluster was. Bounded; it outlives the records themselves.
 import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
-import type { Fault, Landmark } from '../../contract.ts'
+import type { Fault } from '../../contract/fault.ts'
+import type { Landmark } from '../../contract/timeline.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import { Activity } from '../activity.ts'
 import { isHarmless } from '../harmless.ts'

@@ -1,6 +1,7 @@
 // The moments that time is stepped by, in what was recorded: when messages arrive, when programs choose, when one thing
 // changes.
-import type { StepGoal, Target } from '../../contract.ts'
+import type { StepGoal } from '../../contract/playback.ts'
+import type { Target } from '../../contract/target.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import { isComponent } from '../projection/end-names.ts'
 import type { History } from './history.ts'

@@ -1,6 +1,6 @@
 // Wall clock to virtual time: how far to run in each slice of real time. It decides only when things are shown, never
 // what happens: the trace is the same at every pace.
-import type { Speed } from '../../contract.ts'
+import type { Speed } from '../../contract/playback.ts'
 
 /**
  * What the pacer must know of the tale in progress: the newest message that goes back to a person's action, how long it

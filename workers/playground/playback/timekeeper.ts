@@ -2,7 +2,9 @@
 // decides when things are run and shown, never what happens. Looking at the past moves nothing: the cluster stands
 // still meanwhile.
 import type { Cluster } from '../../cluster/cluster.ts'
-import type { Frame, Speed, StepGoal, TerminalOutput } from '../../contract.ts'
+import type { Frame } from '../../contract/frame.ts'
+import type { Speed, StepGoal } from '../../contract/playback.ts'
+import type { TerminalOutput } from '../../contract/terminal.ts'
 import type { Projector } from '../projection/projector.ts'
 import { Pacer } from './pacer.ts'
 

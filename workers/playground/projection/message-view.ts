@@ -1,5 +1,5 @@
 // How a message is drawn: its shape, its two ends, a short label, and the object that it is about.
-import type { MessageShape, MessageView } from '../../contract.ts'
+import type { MessageShape, MessageView } from '../../contract/views.ts'
 import type { CriRequest } from '../../protocols/cri.ts'
 import type { DnsRequest } from '../../protocols/dns.ts'
 import type { EtcdRequest } from '../../protocols/etcd.ts'

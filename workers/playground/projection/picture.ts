@@ -3,7 +3,10 @@
 
 import { type KubeObject, keyOf } from '../../apimachinery/object.ts'
 import type { Pod } from '../../apis/core/types.ts'
-import type { ComponentView, Fault, MachineView, SandboxView, SchedulingView, Topology } from '../../contract.ts'
+import type { Fault } from '../../contract/fault.ts'
+import type { SchedulingView } from '../../contract/scheduling.ts'
+import type { Topology } from '../../contract/topology.ts'
+import type { ComponentView, MachineView, SandboxView } from '../../contract/views.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import type { KnownObject } from '../known-object.ts'
 import { Berths } from './berths.ts'

@@ -1,16 +1,10 @@
 // Tells the page in frames what it does not know yet. It folds the trace into the picture of now, keeps what was, and
 // shows either of the two.
 
-import type {
-  ComponentView,
-  Frame,
-  MachineView,
-  MessageView,
-  ObjectView,
-  SchedulingView,
-  Topology,
-  TraceLine,
-} from '../../contract.ts'
+import type { Frame } from '../../contract/frame.ts'
+import type { SchedulingView } from '../../contract/scheduling.ts'
+import type { Topology } from '../../contract/topology.ts'
+import type { ComponentView, MachineView, MessageView, ObjectView, TraceLine } from '../../contract/views.ts'
 import type { MessageRecord, Trace, TraceRecord } from '../../simulation/trace.ts'
 import { CauseArchive } from '../explain/cause-archive.ts'
 import { RecordRoots } from '../explain/record-roots.ts'

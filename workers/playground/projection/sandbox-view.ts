@@ -1,5 +1,5 @@
 // What a machine's container runtime makes of a pod: its sandbox after each of the runtime's records.
-import type { SandboxView } from '../../contract.ts'
+import type { SandboxView } from '../../contract/views.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 
 type RuntimeRecord = Extract<TraceRecord, { type: 'runtime' }>

@@ -1,5 +1,5 @@
 // One line of the trace list for a record.
-import type { TraceLine } from '../../contract.ts'
+import type { TraceLine } from '../../contract/views.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import type { EndNames } from './end-names.ts'
 import { labelOf } from './message-view.ts'

@@ -1,4 +1,4 @@
-import type { Recording } from '../../contract.ts'
+import type { Recording } from '../../contract/recording.ts'
 import type { Run } from './run.ts'
 import { bootLimitMs, type RunDriver } from './run-driver.ts'
 

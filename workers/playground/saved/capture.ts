@@ -1,6 +1,6 @@
 // Takes a checkpoint in two steps. Only the first, which collects references to immutable data, stops the simulation.
 import { captureMachine, type MachineState } from '../../cluster/checkpoint/machine-state.ts'
-import type { Checkpoint } from '../../contract.ts'
+import type { Checkpoint } from '../../contract/recording.ts'
 import type { GiveWay } from '../../simulation/agenda.ts'
 import type { Run } from './run.ts'
 import type { SavedState } from './saved-state.ts'

@@ -1,6 +1,6 @@
 // Selects the choices that are worth storing. Most UIDs and container IDs matter to nobody and would not fit in a link.
 import { limits } from '../../../recording/limits.ts'
-import type { RecordedChoice, RecordedInput } from '../../contract.ts'
+import type { RecordedChoice, RecordedInput } from '../../contract/recording.ts'
 
 /** The UIDs of claims and Jobs are not among these: they end up in names and labels. */
 const onlyIfMentioned = /^(uid (?!persistentvolumeclaims\/|jobs\/)|container-id |name volumes\/|resource-version )/

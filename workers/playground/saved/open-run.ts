@@ -1,4 +1,4 @@
-import type { Recording } from '../../contract.ts'
+import type { Recording } from '../../contract/recording.ts'
 import { bootRun } from './boot-run.ts'
 import type { OpenedRun } from './reopen-run.ts'
 import type { RunDriver } from './run-driver.ts'

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import type { Recording } from '../../contract.ts'
+import type { Recording } from '../../contract/recording.ts'
 import { TestRun } from './testing/test-run.ts'
 
 const manifest = `

@@ -1,5 +1,5 @@
 // Opens a saved run: by replay, which keeps its history, or from its checkpoint when replay diverges or would be slow.
-import type { Checkpoint, Recording, Replayed } from '../../contract.ts'
+import type { Checkpoint, Recording, Replayed } from '../../contract/recording.ts'
 import { bootRun } from './boot-run.ts'
 import { captureRun } from './capture.ts'
 import { findDivergence } from './find-divergence.ts'

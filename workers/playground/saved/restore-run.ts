@@ -1,5 +1,5 @@
 import { restoreMachines } from '../../cluster/checkpoint/restore-machines.ts'
-import type { Checkpoint, Recording } from '../../contract.ts'
+import type { Checkpoint, Recording } from '../../contract/recording.ts'
 import { inject } from '../inject.ts'
 import { Run } from './run.ts'
 import type { RunDriver } from './run-driver.ts'

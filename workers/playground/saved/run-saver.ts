@@ -1,5 +1,5 @@
 // Produces recordings with a checkpoint, and limits the time that autosaves spend on checkpoints.
-import type { Checkpoint, Recording } from '../../contract.ts'
+import type { Checkpoint, Recording } from '../../contract/recording.ts'
 import type { GiveWay } from '../../simulation/agenda.ts'
 import type { Outcome } from '../outcome.ts'
 import { captureRun, encodeCapture } from './capture.ts'

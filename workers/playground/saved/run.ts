@@ -1,6 +1,7 @@
 // A cluster that is up, with the laptop that sends it inputs and everything that is needed to save it.
 import type { Cluster } from '../../cluster/cluster.ts'
-import type { Checkpoint, Fault, RecordedChoice, Recording } from '../../contract.ts'
+import type { Fault } from '../../contract/fault.ts'
+import type { Checkpoint, RecordedChoice, Recording } from '../../contract/recording.ts'
 import type { Laptop } from '../laptop.ts'
 import type { Outcome } from '../outcome.ts'
 import type { OutsideHandlers } from '../outside-client.ts'

@@ -1,5 +1,6 @@
 import type { MachineState } from '../../cluster/checkpoint/machine-state.ts'
-import type { Fault, RecordedInput } from '../../contract.ts'
+import type { Fault } from '../../contract/fault.ts'
+import type { RecordedInput } from '../../contract/recording.ts'
 
 /** The decoded content of a checkpoint. */
 export type SavedState = {

@@ -1,6 +1,6 @@
 // Reads the trace and keeps a step list for each recent user action that has one. It only observes the simulation.
 import type { KubeObject } from '../../apimachinery/object.ts'
-import type { Fault } from '../../contract.ts'
+import type { Fault } from '../../contract/fault.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import type { Projector } from '../projection/projector.ts'
 import { startFromFault } from './node-steps.ts'

@@ -1,7 +1,9 @@
 // Compares each machine's real state with its Node object, and predicts the control plane's next reaction.
 import type { Node } from '../../apis/core/types.ts'
 import { nodeWorkings } from '../../cluster/explain/node.ts'
-import type { MachineView, NodeOutage, NodeWorkings } from '../../contract.ts'
+import type { MachineView } from '../../contract/views.ts'
+import type { NodeOutage } from '../../contract/walkthrough.ts'
+import type { NodeWorkings } from '../../contract/workings.ts'
 import { epochMs } from '../../simulation/process-host.ts'
 import { lastLease } from '../explain/last-lease.ts'
 import type { Projector } from '../projection/projector.ts'

@@ -1,7 +1,8 @@
 // Follows a node failure: missed heartbeats, NotReady, the taint, an eviction and the replacement pod.
 import { controllerOf } from '../../apimachinery/object.ts'
 import type { Node, Pod } from '../../apis/core/types.ts'
-import type { Fault, NodeOutage } from '../../contract.ts'
+import type { Fault } from '../../contract/fault.ts'
+import type { NodeOutage } from '../../contract/walkthrough.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import { watchEndpointRemoval } from './endpoint-steps.ts'
 import { followWorkload, isReady } from './pod-steps.ts'

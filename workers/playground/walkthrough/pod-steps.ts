@@ -2,7 +2,7 @@
 import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
 import type { ReplicaSet } from '../../apis/apps/types.ts'
 import type { Event, Pod } from '../../apis/core/types.ts'
-import type { SchedulingView } from '../../contract.ts'
+import type { SchedulingView } from '../../contract/scheduling.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import type { StepList } from './step-list.ts'
 import type { TraceContext, Write } from './trace-context.ts'

@@ -1,7 +1,7 @@
 // Follows a Deployment's rollout: the new ReplicaSet grows as the old one shrinks.
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Deployment } from '../../apis/apps/types.ts'
-import type { WalkthroughStepKey } from '../../contract.ts'
+import type { WalkthroughStepKey } from '../../contract/walkthrough.ts'
 import { isReady, replicasOf, watchWarnings } from './pod-steps.ts'
 import type { StepList } from './step-list.ts'
 import type { TraceContext, Write } from './trace-context.ts'

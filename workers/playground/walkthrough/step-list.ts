@@ -1,6 +1,7 @@
 // One walkthrough while it is being recorded. Steps are only ever appended, in time order, so their numbers are stable.
 import type { KubeObject } from '../../apimachinery/object.ts'
-import type { Fact, WalkthroughKind, WalkthroughStep, WalkthroughStepKey } from '../../contract.ts'
+import type { Fact } from '../../contract/causes.ts'
+import type { WalkthroughKind, WalkthroughStep, WalkthroughStepKey } from '../../contract/walkthrough.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 
 /** Sees each later record, and for a write the object it replaced. Returns true when it has nothing more to wait for. */

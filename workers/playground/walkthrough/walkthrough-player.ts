@@ -1,5 +1,5 @@
 // The current step of the current list. Moves time from step to step, and at Auto speed holds each step long enough to read.
-import type { WalkthroughMove, WalkthroughView } from '../../contract.ts'
+import type { WalkthroughMove, WalkthroughView } from '../../contract/walkthrough.ts'
 import type { Trace, TraceRecord } from '../../simulation/trace.ts'
 import type { Timekeeper } from '../playback/timekeeper.ts'
 import type { Projector } from '../projection/projector.ts'

@@ -1,7 +1,7 @@
 // Starts the walkthrough for a write by kubectl: a new workload, a new pod template or a deleted pod.
 import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
 import type { Pod } from '../../apis/core/types.ts'
-import type { WalkthroughKind } from '../../contract.ts'
+import type { WalkthroughKind } from '../../contract/walkthrough.ts'
 import type { KubeApiRequest } from '../../protocols/kube-api.ts'
 import { followDeletion } from './deletion-steps.ts'
 import { followPod, followWorkload, replicasOf } from './pod-steps.ts'

@@ -1,12 +1,12 @@
 // One container: its process, its record on disk, and those who wait for its end.
 
+import type { ImageContents } from '../../images/image-contents.ts'
+import type { StoredImage } from '../../images/stored-image.ts'
 import { basename } from '../../os/fs/path.ts'
 import type { Container, PodSandbox } from '../../protocols/cri.ts'
 import type { ChildProcess, ExitStatus, Host } from '../../simulation/host.ts'
 import { ContainerLog } from './container-log.ts'
 import { argvOf } from './container-program.ts'
-import type { ImageContents } from './image-contents.ts'
-import type { StoredImage } from './image-store.ts'
 import { InitError } from './root-fs.ts'
 import { type Output, Shim, writableLayerPath } from './shim.ts'
 

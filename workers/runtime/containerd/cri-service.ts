@@ -1,5 +1,6 @@
 // The CRI as containerd serves it: one method a request, with the time that each really takes.
 
+import { componentContents, type ImageContents } from '../../images/image-contents.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import type {
   Container,
@@ -15,7 +16,6 @@ import type { Host, ServerExchange } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
 import { ContainerError, RunningContainer, type SavedContainer } from './container.ts'
 import { argvOf } from './container-program.ts'
-import { componentContents, type ImageContents } from './image-contents.ts'
 import { PullError, pullImage } from './image-puller.ts'
 import { ImageStore } from './image-store.ts'
 import { logLine } from './log-line.ts'

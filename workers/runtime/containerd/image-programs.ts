@@ -1,13 +1,20 @@
 // The contents of images that are not cluster components. Loaded when the first such container starts.
 
 import { genericImage, serveDeclaredPorts } from '../../images/generic.ts'
+import {
+  busybox,
+  cachedContents,
+  entrypointFile,
+  type ImageContents,
+  ownProgram,
+  userlands,
+} from '../../images/image-contents.ts'
 import { behaviourOf } from '../../images/images.ts'
 import { alpine } from '../../images/operating-systems.ts'
+import type { StoredImage } from '../../images/stored-image.ts'
 import { binaries } from '../../os/fs/executable.ts'
 import { buildImage } from '../../os/fs/image.ts'
 import { debian } from '../../os/packages/system-image.ts'
-import { busybox, cachedContents, entrypointFile, type ImageContents, ownProgram, userlands } from './image-contents.ts'
-import type { StoredImage } from './image-store.ts'
 
 export { withMachineParts } from './confinement.ts'
 

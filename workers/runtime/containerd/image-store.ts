@@ -1,19 +1,8 @@
 // The images on a machine's disk. They stay there until they are removed: across restarts and power cuts.
+
 import { formatImageReference, parseImageReference } from '../../apimachinery/image-reference.ts'
-import type { Image } from '../../protocols/cri.ts'
+import type { StoredImage } from '../../images/stored-image.ts'
 import type { Host } from '../../simulation/host.ts'
-
-/** What an image says of how to run it. Like the config part of the OCI image config. */
-export type ImageConfig = {
-  readonly Entrypoint?: readonly string[]
-  readonly Cmd?: readonly string[]
-  readonly Env?: readonly string[]
-  readonly WorkingDir?: string
-  readonly User?: string
-  readonly ExposedPorts?: Readonly<Record<string, unknown>>
-}
-
-export type StoredImage = Image & { readonly repository: string; readonly config: ImageConfig }
 
 const folder = '/var/lib/containerd/images/'
 /** One sparse file for each image, which takes its disk space. */

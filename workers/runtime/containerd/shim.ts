@@ -2,6 +2,8 @@
 // it outlives containerd.
 
 import type { ContainerContext } from '../../images/behaviour.ts'
+import type { ImageContents } from '../../images/image-contents.ts'
+import type { StoredImage } from '../../images/stored-image.ts'
 import type { Credentials } from '../../os/fs/credentials.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import { defaultPath, resolveCommand } from '../../os/fs/executable.ts'
@@ -17,8 +19,6 @@ import type { ChildProcess, ContainerScope, Host, PidNamespace, Program, StartOp
 import { containerCredentials, defaultCredentials } from './container-credentials.ts'
 import { execProblem, runtimeFiles } from './container-program.ts'
 import { CpuAccount } from './cpu-account.ts'
-import type { ImageContents } from './image-contents.ts'
-import type { StoredImage } from './image-store.ts'
 import { buildRootFs, InitError } from './root-fs.ts'
 
 export type Output = (stream: 'stdout' | 'stderr', text: string) => void

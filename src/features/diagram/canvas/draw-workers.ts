@@ -1,6 +1,6 @@
 // Ships far out, on a canvas: a hull for each, its name where there is room, and a ring around what is selected.
 
-import type { MachineView, NodeView } from '../../../../workers/contract.ts'
+import type { MachineView, NodeView } from '../../../../workers/contract/views.ts'
 import type { Rect } from '../layout/geometry.ts'
 import type { PlacedMachine } from '../layout/model.ts'
 import { hullPath, overviewShape } from '../layout/ship-shape.ts'

@@ -1,5 +1,5 @@
 // Finds what a click hit on the canvases, which take no pointer events themselves.
-import type { Target } from '../../../../workers/contract.ts'
+import type { Target } from '../../../../workers/contract/target.ts'
 import { currentCluster } from '../../../state/cluster-store.ts'
 import { usePlayback } from '../../../state/playback.ts'
 import { contains, type Point } from '../layout/geometry.ts'

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Frame, MachineView, ObjectView } from '../../../../workers/contract.ts'
+import type { Frame } from '../../../../workers/contract/frame.ts'
+import type { MachineView, ObjectView } from '../../../../workers/contract/views.ts'
 import { foldFrame } from '../../../state/follow-cluster.ts'
 import { createMirror } from '../../../state/mirror.ts'
 import { emptyFrame } from '../../../state/testing/empty-frame.ts'

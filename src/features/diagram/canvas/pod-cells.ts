@@ -1,7 +1,7 @@
 // Pods as bare cells of color, painted straight into pixels: a hundred thousand of them in a frame. The same places as the
 // cards have; only what is drawn there is less. Pure.
 
-import type { PodLook } from '../../../../workers/contract.ts'
+import type { PodLook } from '../../../../workers/contract/views.ts'
 import { move, type Rect } from '../layout/geometry.ts'
 import { arrangePods, type PodList } from '../layout/groups.ts'
 import type { PlacedMachine } from '../layout/model.ts'

@@ -1,5 +1,5 @@
 // The permanent connections between components. Each points from the client to the server.
-import type { MachineRole } from '../../../../workers/contract.ts'
+import type { MachineRole } from '../../../../workers/contract/topology.ts'
 import type { End, Layout, PlacedMachine } from './model.ts'
 import type { WirePath } from './wire-path.ts'
 import { pathBetween } from './wires.ts'

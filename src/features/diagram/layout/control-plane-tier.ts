@@ -1,5 +1,5 @@
 // Places every machine that is not a worker: control planes side by side, external machines to their left or above them.
-import type { MachineRole } from '../../../../workers/contract.ts'
+import type { MachineRole } from '../../../../workers/contract/topology.ts'
 import { center, type Point, type Rect, right } from './geometry.ts'
 import { controlPlaneParts, externalParts } from './machine-parts.ts'
 import type { Machine, MachineParts } from './model.ts'

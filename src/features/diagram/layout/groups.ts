@@ -1,5 +1,5 @@
 // Groups pods by namespace or top-level owner. Results are cached per list of slots.
-import type { ObjectView, ServiceView } from '../../../../workers/contract.ts'
+import type { ObjectView, ServiceView } from '../../../../workers/contract/views.ts'
 import type { ReadonlyMirror } from '../../../state/cluster-store.ts'
 import { isSystemNamespace } from '../../../state/namespaces.ts'
 import type { Grouping } from '../../../state/workspace.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { MachineRole } from '../../../../workers/contract.ts'
+import type { MachineRole } from '../../../../workers/contract/topology.ts'
 import { overlaps, type Rect, rect } from './geometry.ts'
 import { layOut } from './layout.ts'
 import { podGrid, slotBox } from './pod-grid.ts'

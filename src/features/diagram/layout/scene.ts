@@ -1,5 +1,5 @@
 // Where each machine, component and object is drawn. Cards, canvases and keyboard navigation share these boxes.
-import type { ServiceView } from '../../../../workers/contract.ts'
+import type { ServiceView } from '../../../../workers/contract/views.ts'
 import { move, type Rect } from './geometry.ts'
 import { arrangePods, podListOf } from './groups.ts'
 import type { End, Layout, SceneSource } from './model.ts'

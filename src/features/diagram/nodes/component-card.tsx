@@ -16,7 +16,7 @@ import {
   Warehouse,
 } from 'lucide-react'
 import { memo, type ReactNode } from 'react'
-import type { ComponentView } from '../../../../workers/contract.ts'
+import type { ComponentView } from '../../../../workers/contract/views.ts'
 import { useText } from '../../../i18n/text.ts'
 import { useComponent } from '../../../state/cluster-store.ts'
 import { classNames } from '../../../ui/class-names.ts'

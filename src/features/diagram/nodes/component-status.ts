@@ -1,5 +1,5 @@
 // The status lines on a component's card.
-import type { ComponentView } from '../../../../workers/contract.ts'
+import type { ComponentView } from '../../../../workers/contract/views.ts'
 import type { Messages } from '../../../i18n/text.ts'
 
 type Text = Messages['diagram']

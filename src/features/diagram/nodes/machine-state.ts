@@ -1,4 +1,4 @@
-import type { NodeOutage } from '../../../../workers/contract.ts'
+import type { NodeOutage } from '../../../../workers/contract/walkthrough.ts'
 import { useText } from '../../../i18n/text.ts'
 import { useMachine, useNode } from '../../../state/cluster-store.ts'
 import { useNodeOutage } from '../../../state/node-outages.ts'

@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react'
-import type { NodeOutage } from '../../../../workers/contract.ts'
+import type { NodeOutage } from '../../../../workers/contract/walkthrough.ts'
 import { useText } from '../../../i18n/text.ts'
 import { useShown } from './use-shown.ts'
 import './outage-plate.css'

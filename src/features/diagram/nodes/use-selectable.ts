@@ -1,5 +1,5 @@
 import type { MouseEvent } from 'react'
-import type { Target } from '../../../../workers/contract.ts'
+import type { Target } from '../../../../workers/contract/target.ts'
 import { inspectTarget, targetKey, useSelection } from '../../../state/selection.ts'
 import { useSpotlight } from '../../../state/spotlight.ts'
 

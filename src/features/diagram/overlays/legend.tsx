@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import type { MessageShape, PodLook } from '../../../../workers/contract.ts'
+import type { MessageShape, PodLook } from '../../../../workers/contract/views.ts'
 import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'

@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react'
-import type { Target } from '../../../../workers/contract.ts'
+import type { Target } from '../../../../workers/contract/target.ts'
 import { currentCluster } from '../../../state/cluster-store.ts'
 import { inspectTarget, targetKey, useSelection } from '../../../state/selection.ts'
 import type { Layout } from '../layout/model.ts'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { MachineDetails } from '../../../../workers/contract.ts'
+import type { MachineDetails } from '../../../../workers/contract/machine-details.ts'
 import { useText } from '../../../i18n/text.ts'
 import { usePlayback } from '../../../state/playback.ts'
 import './machine.css'

@@ -1,5 +1,5 @@
 import { type ReactNode, useRef, useState } from 'react'
-import type { FileView } from '../../../../workers/contract.ts'
+import type { FileView } from '../../../../workers/contract/machine-details.ts'
 import { useText } from '../../../i18n/text.ts'
 import { Code } from '../sections.tsx'
 import { DetailsFrame, DetailsTable } from './details-frame.tsx'

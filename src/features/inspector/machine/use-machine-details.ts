@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { MachineDetails, MachineQuery } from '../../../../workers/contract.ts'
+import type { MachineDetails, MachineQuery } from '../../../../workers/contract/machine-details.ts'
 import { machineDetails } from '../../../bridge/commands.ts'
 
 const refreshMs = 700

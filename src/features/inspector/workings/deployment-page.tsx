@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react'
-import type { Bound, DeploymentRollout } from '../../../../workers/contract.ts'
+import type { Bound, DeploymentRollout } from '../../../../workers/contract/workings.ts'
 import { inspectTarget } from '../../../state/selection.ts'
 import { timeText } from '../../../state/time-text.ts'
 import { Facts } from '../sections.tsx'

@@ -1,5 +1,5 @@
 import { StepForward } from 'lucide-react'
-import type { RolloutStep, WaitedFor } from '../../../../workers/contract.ts'
+import type { RolloutStep, WaitedFor } from '../../../../workers/contract/workings.ts'
 import { useObject } from '../../../state/cluster-store.ts'
 import { Section } from '../sections.tsx'
 import { PodLine } from './pod-line.tsx'

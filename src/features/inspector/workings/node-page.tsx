@@ -1,6 +1,7 @@
 import { TriangleAlert } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { NodeWorkings, PodFate } from '../../../../workers/contract.ts'
+import type { PodFate } from '../../../../workers/contract/walkthrough.ts'
+import type { NodeWorkings } from '../../../../workers/contract/workings.ts'
 import { timeText } from '../../../state/time-text.ts'
 import { Section } from '../sections.tsx'
 import { PodLine } from './pod-line.tsx'

@@ -1,4 +1,4 @@
-import type { PodwiseRollout } from '../../../../workers/contract.ts'
+import type { PodwiseRollout } from '../../../../workers/contract/workings.ts'
 import { useCluster } from '../../../state/cluster-store.ts'
 import { NextStep } from './next-step.tsx'
 import { PodLine } from './pod-line.tsx'

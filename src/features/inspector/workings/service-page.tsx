@@ -1,6 +1,6 @@
 import { TriangleAlert, Wrench } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { ServiceTrouble, ServiceWorkings } from '../../../../workers/contract.ts'
+import type { ServiceTrouble, ServiceWorkings } from '../../../../workers/contract/workings.ts'
 import { useObject } from '../../../state/cluster-store.ts'
 import { runInTerminal } from '../../../state/command-request.ts'
 import { inspectTarget } from '../../../state/selection.ts'

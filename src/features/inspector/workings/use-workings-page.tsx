@@ -1,5 +1,5 @@
 import { lazy } from 'react'
-import type { Workings } from '../../../../workers/contract.ts'
+import type { Workings } from '../../../../workers/contract/workings.ts'
 import { useLateText } from '../../../i18n/late-text.ts'
 import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
 import type { Page } from '../sections.tsx'

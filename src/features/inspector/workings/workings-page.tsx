@@ -1,5 +1,5 @@
 // How a thing comes to be as it is: a rollout's arithmetic, a Service's endpoints, what a node's silence leads to.
-import type { Workings } from '../../../../workers/contract.ts'
+import type { Workings } from '../../../../workers/contract/workings.ts'
 import { useLateText } from '../../../i18n/late-text.ts'
 import { DeploymentPage } from './deployment-page.tsx'
 import { NodePage } from './node-page.tsx'

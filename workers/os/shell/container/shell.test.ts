@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { busybox, userlands } from '../../../images/image-contents.ts'
 import type { Http } from '../../../protocols/http.ts'
 import type { KubeApi } from '../../../protocols/kube-api.ts'
-import { busybox, userlands } from '../../../runtime/containerd/image-contents.ts'
 import type { Program } from '../../../simulation/host.ts'
 import { Simulation } from '../../../simulation/simulation.ts'
 import { settle } from '../../../simulation/testing/settle.ts'

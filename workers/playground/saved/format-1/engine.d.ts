@@ -1,5 +1,5 @@
 // The frozen engine of release 0.1.0. engine.js is unpacked from engine.js.gz during set-up; see scripts/format-1.
-import type { RecordedChoice, RecordedInput, Recording } from '../../../contract.ts'
+import type { RecordedChoice, RecordedInput, Recording } from '../../../contract/recording.ts'
 import type { GiveWay } from '../../../simulation/agenda.ts'
 
 export type Format1Simulation = {

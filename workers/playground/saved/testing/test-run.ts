@@ -2,7 +2,8 @@
 import { settle } from '../../../../cli/settle.ts'
 import { readRecording } from '../../../../recording/read-recording.ts'
 import { type TopologyKind, topologyOf } from '../../../cluster/topology.ts'
-import type { Frame, Recording, Replayed } from '../../../contract.ts'
+import type { Frame } from '../../../contract/frame.ts'
+import type { Recording, Replayed } from '../../../contract/recording.ts'
 import { Playground } from '../../playground.ts'
 
 export class TestRun {

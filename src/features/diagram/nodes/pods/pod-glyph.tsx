@@ -1,4 +1,4 @@
-import type { PodLook } from '../../../../../workers/contract.ts'
+import type { PodLook } from '../../../../../workers/contract/views.ts'
 import { podSigns } from '../../../../state/pod-signs.ts'
 import { Glyph } from '../../../../ui/glyph.tsx'
 

@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import type { PodLook, SandboxView } from '../../../../../workers/contract.ts'
+import type { PodLook, SandboxView } from '../../../../../workers/contract/views.ts'
 import { type Messages, useText } from '../../../../i18n/text.ts'
 import { currentCluster, useCluster, useObject, useSandbox } from '../../../../state/cluster-store.ts'
 import { useSelection } from '../../../../state/selection.ts'

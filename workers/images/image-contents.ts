@@ -1,13 +1,13 @@
 // An unpacked image: its files and the programs behind its executables. All containers of an image share one.
-import { memoize } from '../../apimachinery/memoize.ts'
-import type { ImageBehaviour } from '../../images/behaviour.ts'
-import { binaries, binary } from '../../os/fs/executable.ts'
-import { buildImage, type ImageFiles } from '../../os/fs/image.ts'
-import type { Inode } from '../../os/fs/inode.ts'
-import { absolutePath, basename } from '../../os/fs/path.ts'
-import { type Distribution, debian, systemImage } from '../../os/packages/system-image.ts'
-import { toolNames } from '../../os/shell/container/catalog.ts'
-import type { StoredImage } from './image-store.ts'
+import { memoize } from '../apimachinery/memoize.ts'
+import type { ImageBehaviour } from './behaviour.ts'
+import { binaries, binary } from '../os/fs/executable.ts'
+import { buildImage, type ImageFiles } from '../os/fs/image.ts'
+import type { Inode } from '../os/fs/inode.ts'
+import { absolutePath, basename } from '../os/fs/path.ts'
+import { type Distribution, debian, systemImage } from '../os/packages/system-image.ts'
+import { toolNames } from '../os/shell/container/catalog.ts'
+import type { StoredImage } from './stored-image.ts'
 
 export type ImageContents = Pick<ImageBehaviour, 'commands' | 'memoryBytes' | 'idleCpuMillis' | 'requestCpuMs'> & {
   readonly root: Inode

@@ -1,0 +1,18 @@
+// The result of applying manifests.
+
+export type DocumentResult = {
+  /** 0 for the first document of the file. */
+  readonly document: number
+  /** Line on which it begins, from 1. */
+  readonly line: number
+  readonly kind: string
+  readonly name: string
+  readonly namespace: string
+  readonly outcome: 'created' | 'configured' | 'unchanged' | 'invalid' | 'failed'
+  /** kubectl's line for it, or its error. */
+  readonly message: string
+  /** The message of the API server that settled it; 0: it was not asked. */
+  readonly record: number
+  /** What is wrong with which line, when known. */
+  readonly problems: readonly { readonly line: number; readonly field: string; readonly message: string }[]
+}

@@ -1,0 +1,85 @@
+// What the inspector shows.
+
+import type { MergeView } from './merge.ts'
+import type { SchedulingView } from './scheduling.ts'
+import type { ComponentView, MachineView, TraceLine } from './views.ts'
+import type { Workings } from './workings.ts'
+
+export type Inspection =
+  | {
+      readonly type: 'object'
+      readonly yaml: string
+      readonly conditions: readonly {
+        readonly type: string
+        readonly status: string
+        readonly reason: string
+        readonly message: string
+      }[]
+      readonly events: readonly {
+        readonly type: string
+        readonly reason: string
+        readonly message: string
+        readonly count: number
+        readonly atMs: number
+        readonly source: string
+      }[]
+      /** From the object itself up to its topmost owner. */
+      readonly owners: readonly { readonly uid: string; readonly kind: string; readonly name: string }[]
+      readonly history: readonly TraceLine[]
+      /** Of a pod that was scheduled or could not be: verdicts of the last attempt. */
+      readonly scheduling?: SchedulingView
+      readonly workings?: Workings
+      /** Of what was applied: what applying it again would do. */
+      readonly merge?: MergeView
+    }
+  | { readonly type: 'component'; readonly view: ComponentView; readonly recent: readonly TraceLine[] }
+  | {
+      readonly type: 'machine'
+      readonly view: MachineView
+      readonly recent: readonly TraceLine[]
+      /** Of the node that the machine is, if there is one. */
+      readonly workings?: Workings
+    }
+  | {
+      readonly type: 'message'
+      readonly line: TraceLine
+      readonly protocol: string
+      /** `request`, `response`, `event`… */
+      readonly part: string
+      readonly title: string
+      /** Bodies; of other protocols the whole message. */
+      readonly request: string
+      readonly response: string
+      /** Ids of components, or `pod:` and a uid. */
+      readonly from: string
+      readonly to: string
+      readonly addresses: string
+      readonly latencyMs: number
+      /** From sending the request until the answer has arrived. */
+      readonly answeredAfterMs?: number
+      readonly api?: ApiExchange
+    }
+
+/** A request to the API server, with what the server knew and did about it. */
+export type ApiExchange = {
+  readonly method: string
+  readonly path: string
+  /** HTTP status; 0: not answered yet. */
+  readonly status: number
+  readonly headers: readonly (readonly [name: string, value: string])[]
+  readonly user: { readonly name: string; readonly groups: readonly string[] }
+  /** By the roles as they are now. */
+  readonly allowedBy:
+    | { readonly type: 'masters' }
+    | { readonly type: 'node'; readonly node: string }
+    | { readonly type: 'rbac'; readonly binding: string; readonly role: string; readonly rule: string }
+    | { readonly type: 'nothing' }
+  /** etcd revision that it was stored or read at; 0: none. */
+  readonly revision: number
+  /** Hunks of a unified diff of what was stored before and after; '' when nothing was replaced. */
+  readonly diff: string
+  /** Fields that the server added to what was sent, and which part of it did. */
+  readonly added: readonly { readonly path: string; readonly value: string; readonly by: string }[]
+  /** Of `kubectl apply`. */
+  readonly merge?: MergeView
+}

@@ -1,0 +1,69 @@
+// Saved runs.
+
+import type { Fault } from './fault.ts'
+import type { TerminalId } from './terminal.ts'
+import type { Topology } from './topology.ts'
+
+/**
+ * How a saved run was opened.
+ * - `same`: replayed to an identical trace.
+ * - `equivalent`: replayed with different timing to the same results and state.
+ * - `restored`: restored from its checkpoint; history begins at `Frame.recordedFromMs`.
+ * - `different`: the replay diverged, and there was no usable checkpoint.
+ * - `unknown`: there was nothing to compare with.
+ */
+export type Replayed = 'same' | 'equivalent' | 'restored' | 'different' | 'unknown'
+
+/** What a person did, and when, in virtual ms. */
+export type RecordedInput = {
+  readonly atMs: number
+  /** 0 for success, else the exit code, the number of rejected documents or the HTTP status. Absent until it is known. */
+  readonly result?: number
+} & (
+  | { readonly type: 'apply'; readonly text: string; readonly file: string; readonly dryRun: boolean }
+  | { readonly type: 'file'; readonly name: string; readonly base64: string }
+  | { readonly type: 'exec'; readonly line: string; readonly terminal?: TerminalId }
+  | { readonly type: 'interrupt'; readonly terminal?: TerminalId }
+  | { readonly type: 'stdin'; readonly text: string; readonly terminal?: TerminalId }
+  | { readonly type: 'close-terminal'; readonly terminal?: TerminalId }
+  | { readonly type: 'chaos'; readonly fault: Fault }
+  /** A client outside of the simulation, over `npm run serve`: its requests leave from the laptop. */
+  | { readonly type: 'request'; readonly id: number; readonly request: OutsideRequest }
+  | { readonly type: 'upload'; readonly id: number; readonly channel: string; readonly text: string }
+  | { readonly type: 'hang-up'; readonly id: number }
+)
+/** An HTTP request to the API server. Names of headers are in lower case; the body is its text, or the value it was. */
+export type OutsideRequest = {
+  readonly method: string
+  readonly path: string
+  readonly headers: Readonly<Record<string, string>>
+  readonly body?: unknown
+}
+export type Recording = {
+  /** Format 1 has no results, choices or checkpoints, and is converted when it is opened. */
+  readonly version: 1 | 2
+  readonly seed: number
+  readonly topology: Topology
+  readonly inputs: readonly RecordedInput[]
+  /** Virtual ms up to which to run before the first frame; 0: until the cluster is up. */
+  readonly untilMs: number
+  /** The trace's hash at `untilMs`, to see whether a replay comes out the same. */
+  readonly hash?: string
+  readonly choices?: readonly RecordedChoice[]
+  /** The checkpoint that this run was restored from: its history begins there. */
+  readonly base?: Checkpoint
+  /** The latest checkpoint. One that is later than `untilMs` or than the last input is ignored, and so is such a `base`. */
+  readonly checkpoint?: Checkpoint
+}
+/** A decision that later inputs may depend on: `[25700, 'name pods/default/web-', 'x7k2p']`. */
+export type RecordedChoice = readonly [atMs: number, key: string, value: string]
+/** The state of every machine at one moment. */
+export type Checkpoint = {
+  readonly atMs: number
+  /** How many inputs had been performed. */
+  readonly inputCount: number
+  /** The number of trace records that a replay to this moment produces after booting. */
+  readonly replayCost: number
+  /** JSON Lines, gzipped, as base64. */
+  readonly state: string
+}

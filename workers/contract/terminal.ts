@@ -1,0 +1,24 @@
+// Terminal input and output.
+
+/** A terminal tab, 0 to 99. Each has its own shell, which starts with its first command. Omitted means 0. */
+export type TerminalId = number
+
+export type TerminalOutput = {
+  readonly stream: 'stdout' | 'stderr'
+  readonly text: string
+  readonly terminal?: TerminalId
+  /** Comes with empty text. Lets the page rebuild its tabs, and what runs in them, from a replay. */
+  readonly event?: TerminalEvent
+}
+
+export type TerminalEvent =
+  | { readonly type: 'exec'; readonly line: string }
+  | { readonly type: 'stdin'; readonly text: string }
+  | { readonly type: 'exit'; readonly code: number }
+  | { readonly type: 'close' }
+
+export type Completion = {
+  /** Where in the line the candidates begin. */
+  readonly from: number
+  readonly candidates: readonly { readonly text: string; readonly hint: string }[]
+}

@@ -1,0 +1,113 @@
+// Step lists and node outages.
+import type { Fact } from './causes.ts'
+
+export type WalkthroughKind = 'pod' | 'rollout' | 'deletion' | 'request' | 'node-failure'
+
+export type WalkthroughStepKey =
+  | 'send'
+  | 'admit'
+  | 'store'
+  | 'create-replica-set'
+  | 'create-job'
+  | 'create-pod'
+  | 'schedule'
+  | 'unschedulable'
+  | 'bind'
+  | 'kubelet'
+  | 'pull'
+  | 'image-present'
+  | 'init'
+  | 'start'
+  | 'ready'
+  | 'finished'
+  | 'warning'
+  | 'new-replica-set'
+  | 'scale-up'
+  | 'new-pod-ready'
+  | 'scale-down'
+  | 'repeat'
+  | 'rollout-complete'
+  | 'send-delete'
+  | 'terminating'
+  | 'endpoint-removed'
+  | 'stop'
+  | 'removed'
+  | 'not-replaced'
+  | 'replace'
+  | 'dns-query'
+  | 'dns-response'
+  | 'connect'
+  | 'connect-outside'
+  | 'endpoints'
+  | 'route'
+  | 'respond'
+  | 'no-endpoints'
+  | 'request-failed'
+  | 'node-off'
+  | 'node-partitioned'
+  | 'node-kubelet-down'
+  | 'heartbeats-stop'
+  | 'not-ready'
+  | 'taint'
+  | 'evict'
+  | 'stranded'
+  | 'node-restored'
+
+/** `key` selects a sentence in the reader's language, and `values` go into it. */
+export type WalkthroughStep = {
+  readonly key: WalkthroughStepKey
+  readonly values: Fact['values']
+  readonly record: number
+  readonly atMs: number
+  /** Component IDs, in the order in which information flows. */
+  readonly path: readonly string[]
+  /** `component:ID`, `object:UID` and `machine:NAME`. */
+  readonly spotlight: readonly string[]
+}
+
+/** `id` is the trace record of the input that started the list. */
+type WalkthroughTitle = { readonly id: number; readonly kind: WalkthroughKind; readonly subject: string }
+
+export type WalkthroughView = {
+  /** Oldest first. */
+  readonly lists: readonly WalkthroughTitle[]
+  readonly current?: WalkthroughTitle & {
+    readonly steps: readonly WalkthroughStep[]
+    /** -1 before the first step. */
+    readonly index: number
+    readonly isDone: boolean
+    /** Whether the step at `index` still describes what the diagram shows. */
+    readonly isActive: boolean
+    readonly isSpotlit: boolean
+  }
+  /** The last input is expected to start a list. */
+  readonly isStarting: boolean
+  readonly outages: readonly NodeOutage[]
+}
+
+export type WalkthroughMove =
+  /** With `orMessage`, moves by one message where no list applies. */
+  | { readonly type: 'next' | 'back'; readonly orMessage?: boolean }
+  | { readonly type: 'go'; readonly list: number; readonly index: number }
+  /** Runs to the end of a node's countdown. */
+  | { readonly type: 'skip-wait'; readonly node: string }
+  /** Auto speed holds the steps of the next command, as it does those of Apply. */
+  | { readonly type: 'pace-next-command' }
+
+/** A node whose kubelet no longer reaches the API server. */
+export type NodeOutage = {
+  readonly node: string
+  /** The real state of the machine. Its containers keep running unless it is `off`. */
+  readonly actual: 'off' | 'partitioned' | 'kubelet-down'
+  /** The STATUS that `kubectl get nodes` prints. */
+  readonly reported: 'Ready' | 'NotReady'
+  /** The control plane's next reaction, due by `atMs`. Absent when none is scheduled. */
+  readonly next?: { readonly type: 'not-ready' | 'eviction'; readonly atMs: number }
+}
+
+export type PodFate =
+  | { readonly type: 'stays'; readonly why: 'daemon' | 'static' | 'tolerates' }
+  /** So long after the taint that has pods leave; `atMs` once the node has it. */
+  | { readonly type: 'leaves'; readonly afterSeconds: number; readonly atMs?: number }
+  /** Deleted; it is there until its kubelet says that it has ended. */
+  | { readonly type: 'leaving' }
