@@ -1,6 +1,7 @@
 // How large what a schema describes can be: what the cost of a rule is estimated from.
 // Like apiserver/pkg/cel/common SchemaDeclType.
 import type { Schema } from '../schema/json.ts'
+import { escaped } from './schema-types.ts'
 
 export type Extent = {
   /** Elements of a list or map, bytes of a text; 0 of all else. */
@@ -56,7 +57,8 @@ function objectExtent(schema: Schema): Extent | undefined {
   for (const [name, property] of Object.entries(properties)) {
     const extent = extentOf(property, isEmbedded(property))
     if (extent === undefined) continue
-    fields.set(name, extent)
+    // Rules name a field by its escaped form: `namespace` is `__namespace__`.
+    fields.set(name, extent).set(escaped(name) ?? name, extent)
     if (required.includes(name) && property.default === undefined) leastBytes += name.length + extent.leastBytes + 4
   }
   return { most: 0, leastBytes, fields }

@@ -164,7 +164,7 @@ const escapes: Readonly<Record<string, string>> = {
 }
 
 /** What a property is called in an expression; undefined when it cannot be. Like apiserver/pkg/cel Escape. */
-function escaped(name: string): string | undefined {
+export function escaped(name: string): string | undefined {
   if (name === '' || /^\d/.test(name)) return undefined
   if (reserved.has(name)) return `__${name}__`
   if (/[^A-Za-z0-9_./-]/.test(name)) return undefined
