@@ -1,6 +1,6 @@
 // Validates a recording from a file, a link or browser storage. Unknown fields are dropped.
 import type { Checkpoint, RecordedChoice, Recording } from '../workers/contract/recording.ts'
-import type { MachineRole, Topology, TopologyMachine } from '../workers/contract/topology.ts'
+import type { MachineImage, MachineRole, Topology, TopologyMachine } from '../workers/contract/topology.ts'
 import { address, fail, numberAt, recordAt, textAt } from './fields.ts'
 import { limits } from './limits.ts'
 import { readInput } from './read-input.ts'
@@ -15,6 +15,7 @@ const roles: readonly string[] = [
   'visitors',
   'cloud',
 ]
+const image = /^debian$/
 const name = /^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$/
 
 export function readRecording(value: unknown): Recording {
@@ -49,7 +50,8 @@ export function readRecording(value: unknown): Recording {
 }
 
 function readTopology(value: unknown): Topology {
-  const { machines: list } = recordAt(value, 'topology')
+  const topology = recordAt(value, 'topology')
+  const { machines: list } = topology
   if (!Array.isArray(list) || list.length > limits.machines) fail('topology.machines')
   const machines = (list as readonly unknown[]).map((one, index): TopologyMachine => {
     const at = `topology.machines[${index}]`
@@ -62,13 +64,15 @@ function readTopology(value: unknown): Topology {
       address: textAt(machine, 'address', at, 15, address),
       cpuMillis: numberAt(machine, 'cpuMillis', `${at}.cpuMillis`, 1, 1e9),
       memoryBytes: numberAt(machine, 'memoryBytes', `${at}.memoryBytes`, 1, 2 ** 50),
+      ...('image' in machine && { image: textAt(machine, 'image', at, 20, image) as MachineImage }),
     }
   })
   for (const key of ['name', 'address'] as const)
     if (new Set(machines.map((machine) => machine[key])).size !== machines.length) fail(`topology.machines: ${key}`)
   for (const role of ['laptop', 'control-plane', 'registry'])
     if (!machines.some((machine) => machine.role === role)) fail(`topology.machines: ${role}`)
-  return { machines }
+  if (!('kubernetesVersion' in topology)) return { machines }
+  return { machines, kubernetesVersion: textAt(topology, 'kubernetesVersion', 'topology', 4, /^1\.3[3-6]$/) }
 }
 
 function readChoices(value: unknown): readonly RecordedChoice[] {

@@ -18,6 +18,7 @@ export type ServedOptions = {
   readonly seed: number
   readonly nodes: number
   readonly topology: TopologyKind
+  readonly kubernetesVersion?: string
   readonly speed: number
   readonly data: string | undefined
   failed(error: unknown): void
@@ -64,7 +65,7 @@ export class ServedCluster {
       const recording: Recording = data?.read() ?? {
         version: 2,
         seed,
-        topology: topologyOf(nodes, topology),
+        topology: topologyOf(nodes, topology, options.kubernetesVersion),
         inputs: [],
         untilMs,
       }

@@ -7,21 +7,25 @@ const gibibyte = 2 ** 30
 
 export function defaultRecording(search: string): Recording {
   const query = new URLSearchParams(search)
+  const [kubernetesVersion] = /^1\.3[3-6]$/.exec(query.get('kubernetes') ?? '') ?? []
   return {
     version: 2,
     seed: numberIn(query, 'seed', 1, 2 ** 32 - 1) ?? crypto.getRandomValues(new Uint32Array(1))[0] ?? 1,
-    topology: defaultTopology(numberIn(query, 'workers', 1, 5000) ?? 3, controlPlaneIn(query)),
+    topology: {
+      ...defaultTopology(numberIn(query, 'workers', 1, 5000) ?? 3, controlPlaneIn(query)),
+      ...(kubernetesVersion && { kubernetesVersion }),
+    },
     inputs: [],
     untilMs: 0,
   }
 }
 
 /** As in the address: `?topology=stacked`. Like workers/cluster/topology.ts. */
-export type ControlPlane = 'single' | 'stacked' | 'external' | 'cloud'
+export type ControlPlane = 'single' | 'stacked' | 'external' | 'cloud' | 'bare'
 
 function controlPlaneIn(query: URLSearchParams): ControlPlane {
   const wanted = query.get('topology')
-  return wanted === 'stacked' || wanted === 'external' || wanted === 'cloud' ? wanted : 'single'
+  return wanted === 'stacked' || wanted === 'external' || wanted === 'cloud' || wanted === 'bare' ? wanted : 'single'
 }
 
 /** The machines of a cluster with so many workers. */
@@ -41,7 +45,9 @@ export function defaultTopology(workers: number, controlPlane: ControlPlane = 's
     { name: 'registry', role: 'registry', address: '203.0.113.10', cpuMillis: 8000, memoryBytes: 16 * gibibyte },
     { name: 'visitors', role: 'visitors', address: '198.51.100.7', cpuMillis: 8000, memoryBytes: 16 * gibibyte },
   ]
-  return { machines }
+  const bare = (one: TopologyMachine): TopologyMachine =>
+    one.role === 'control-plane' || one.role === 'worker' ? { ...one, image: 'debian' } : one
+  return { machines: controlPlane === 'bare' ? machines.map(bare) : machines }
 }
 
 function controlPlaneMachines(kind: ControlPlane): readonly TopologyMachine[] {
@@ -51,7 +57,7 @@ function controlPlaneMachines(kind: ControlPlane): readonly TopologyMachine[] {
       return { name: `${role}-${at + 1}`, role, address: `192.168.1.${from + at}`, ...size }
     })
   const single = { name: 'control-plane', role: 'control-plane', address: '192.168.1.10', ...size } as const
-  if (kind === 'single') return [single]
+  if (kind === 'single' || kind === 'bare') return [single]
   if (kind === 'cloud') return [single, { name: 'cloud', role: 'cloud', address: '203.0.113.20', ...size }]
   const door = { name: 'load-balancer', role: 'load-balancer', address: '192.168.1.5', ...size } as const
   return kind === 'stacked'

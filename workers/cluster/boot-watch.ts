@@ -15,12 +15,15 @@ export class BootWatch {
   done = false
 
   constructor(trace: Trace, topology: Topology) {
-    const controlPlanes = topology.machines.filter(({ role }) => role === 'control-plane')
-    const stacked = etcdMachines(topology).filter(({ role }) => role === 'control-plane')
-    this.#nodes = controlPlanes.length + topology.machines.filter(({ role }) => role === 'worker').length
+    const presets = topology.machines.filter(({ image }) => !image)
+    const controlPlanes = presets.filter(({ role }) => role === 'control-plane')
+    const stacked = etcdMachines(topology).filter(({ role, image }) => role === 'control-plane' && !image)
+    this.#nodes = controlPlanes.length + presets.filter(({ role }) => role === 'worker').length
     // Per node: kube-proxy. Per control plane: its programs. Besides: two of CoreDNS.
     this.#pods = this.#nodes + (isInCloud(topology) ? 4 : 3) * controlPlanes.length + stacked.length + 2
     this.#unsubscribe = trace.subscribe((record) => this.#see(record))
+    // Bare machines have no cluster to wait for.
+    if (controlPlanes.length === 0) this.finish()
   }
 
   #see(record: TraceRecord): void {

@@ -3,7 +3,6 @@
 import type { KubeObject } from '../apimachinery/object.ts'
 import type { Resource } from '../apimachinery/resource.ts'
 import { clusterRoleBindings, configMaps, daemonSets, serviceAccounts } from '../apis/resources.ts'
-import { kubernetesVersion } from './kubeadm-files.ts'
 
 const name = 'cloud-controller-manager'
 const namespace = 'kube-system'
@@ -50,7 +49,7 @@ const spec = {
       containers: [
         {
           name,
-          image: `registry.k8s.io/provider-harbour/${name}:${kubernetesVersion}`,
+          image: `registry.k8s.io/provider-harbour/${name}:v1.36.2`,
           command: [
             `/${name}`,
             '--cloud-provider=harbour',

@@ -69,7 +69,7 @@ export class Cluster {
   /** Switches every machine on, and has kubeadm apply the addons. */
   powerOn(): void {
     for (const machine of this.simulation.machines) machine.powerOn()
-    const [first, ...others] = this.topology.machines.filter(({ role }) => role === 'control-plane')
+    const [first, ...others] = this.topology.machines.filter(({ role, image }) => role === 'control-plane' && !image)
     const server = apiServerAddress(this.topology)
     const provider = this.topology.machines.find(({ role }) => role === 'cloud')
     if (first) this.simulation.machine(first.name)?.start('kubeadm', kubeadmInit(server, provider?.address))
@@ -81,7 +81,7 @@ export class Cluster {
     const machine = this.simulation.addMachine(
       { ...spec, diskBytes: 100 * 1024 ** 3 },
       programs,
-      imageFor(spec.role, this.topology),
+      imageFor(spec, this.topology),
     )
     machine.init = new Systemd(machine)
     machine.clockOffsetMs = clockOffsetMs

@@ -3,21 +3,21 @@ import { kubeadmCorefile } from '../addons/coredns/main.ts'
 import type { KubeObject } from '../apimachinery/object.ts'
 import type { Resource } from '../apimachinery/resource.ts'
 import { configMaps, daemonSets, deployments, serviceAccounts, services } from '../apis/resources.ts'
-import { clusterDnsAddress, kubernetesVersion } from './kubeadm-files.ts'
+import { clusterDnsAddress } from './kubeadm-files.ts'
 
 type Addon = { readonly resource: Resource; readonly object: KubeObject & Readonly<Record<string, unknown>> }
 
 /** The objects in the order in which kubeadm creates them; `server` is the API server's address. */
-export function kubeadmAddons(server: string): readonly Addon[] {
+export function kubeadmAddons(server: string, release: string): readonly Addon[] {
   return [
-    { resource: configMaps, object: kubeadmConfig },
+    { resource: configMaps, object: kubeadmConfig(release) },
     { resource: serviceAccounts, object: serviceAccount('coredns') },
     { resource: configMaps, object: corefile },
     { resource: deployments, object: coreDns },
     { resource: services, object: kubeDns },
     { resource: serviceAccounts, object: serviceAccount('kube-proxy') },
     { resource: configMaps, object: kubeProxyConfig(server) },
-    { resource: daemonSets, object: kubeProxy },
+    { resource: daemonSets, object: kubeProxy(release) },
   ]
 }
 
@@ -27,7 +27,7 @@ const inKubeSystem = (name: string, labels?: Readonly<Record<string, string>>) =
   ...(labels ? { labels } : {}),
 })
 
-const kubeadmConfig = {
+const kubeadmConfig = (kubernetesVersion: string) => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: inKubeSystem('kubeadm-config'),
@@ -42,7 +42,7 @@ networking:
   serviceSubnet: 10.96.0.0/16
 `,
   },
-}
+})
 
 function serviceAccount(name: string) {
   return { apiVersion: 'v1', kind: 'ServiceAccount', metadata: inKubeSystem(name) }
@@ -160,7 +160,7 @@ users:
   }
 }
 
-const kubeProxy = {
+const kubeProxy = (kubernetesVersion: string) => ({
   apiVersion: 'apps/v1',
   kind: 'DaemonSet',
   metadata: inKubeSystem('kube-proxy', { 'k8s-app': 'kube-proxy' }),
@@ -193,4 +193,4 @@ const kubeProxy = {
       },
     },
   },
-}
+})

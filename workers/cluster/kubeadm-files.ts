@@ -1,6 +1,7 @@
 // The files that `kubeadm init` and `kubeadm join` leave on the disks of machines before anything runs.
 
 import { memoize } from '../apimachinery/memoize.ts'
+import { presetMinors } from '../apimachinery/release.ts'
 import { certificateSpecs, ensureCertificate } from '../clients/kubeadm/phases/certs.ts'
 import { defaultConfig, type KubeadmConfig, type PhaseContext } from '../clients/kubeadm/phases/context.ts'
 import { controlPlaneComponents, writeManifest } from '../clients/kubeadm/phases/control-plane.ts'
@@ -11,8 +12,11 @@ import type { Topology, TopologyMachine } from '../contract/topology.ts'
 import { epochMs } from '../simulation/process-host.ts'
 import { presetPki } from './preset-pki.ts'
 
-/** The version of every Kubernetes component. */
-export const kubernetesVersion = 'v1.36.2'
+/** The version of every Kubernetes component on machines that are not bare. */
+export function presetRelease({ kubernetesVersion = presetMinors[0] }: Topology): string {
+  return `v${kubernetesVersion}.2`
+}
+
 const apiServerPort = 6443
 export const etcdManifestFile = '/etc/kubernetes/manifests/etcd.yaml'
 export const clusterDnsAddress = '10.96.0.10'
@@ -32,7 +36,7 @@ export function kubeadmFiles(machine: TopologyMachine, topology: Topology, nowMs
   }
   switch (machine.role) {
     case 'laptop':
-      return { ...laptopFiles(context), '/etc/hosts': hostsFile(topology) }
+      return { ...(hasPresetCluster(topology) && laptopFiles(context)), '/etc/hosts': hostsFile(topology) }
     case 'control-plane':
       return controlPlaneFiles(context, machine, topology)
     case 'worker':
@@ -54,6 +58,10 @@ export function kubeadmFiles(machine: TopologyMachine, topology: Topology, nowMs
 
 export function isNode({ role }: TopologyMachine): boolean {
   return role === 'control-plane' || role === 'worker'
+}
+
+function hasPresetCluster({ machines }: Topology): boolean {
+  return machines.some(({ role, image }) => role === 'control-plane' && !image)
 }
 
 /** Whether nodes are machines of a provider: what runs on them is told so. */
@@ -121,7 +129,7 @@ function kubeadmConfigOf({ name, address }: TopologyMachine, topology: Topology)
     nodeName: name,
     advertiseAddress: address,
     controlPlaneEndpoint: apiServerAddress(topology),
-    kubernetesVersion,
+    kubernetesVersion: presetRelease(topology),
     serviceSubnet: '10.96.0.0/16',
     podSubnet: podCidrOf(topology),
     externalEtcd: externalEtcdUrls(topology),

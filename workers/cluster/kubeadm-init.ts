@@ -1,5 +1,6 @@
 // The last phase of `kubeadm init`, a program that runs once on the first control-plane machine: it waits for the API
 // server, applies the addons, and ends.
+import { releaseOf } from '../apimachinery/release.ts'
 import { nodes } from '../apis/resources.ts'
 import { loadKubeconfig } from '../client-go/kubeconfig.ts'
 import { isApiError, RestClient } from '../client-go/rest-client.ts'
@@ -26,7 +27,7 @@ export function kubeadmInit(server: string, cloud?: string): (host: Host) => Pro
     }
     await markControlPlane(host, admin)
     await make(kubeadmRoles)
-    await make(kubeadmAddons(server))
+    await make(kubeadmAddons(server, releaseOf(host.disk, 'kubeadm')))
     if (cloud !== undefined)
       await make((await host.load(() => import('./cloud-controller-manager.ts'))).cloudControllerManager(cloud))
     await make(localPathStorage)

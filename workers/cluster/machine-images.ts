@@ -1,6 +1,6 @@
 // The base images of the preset machines. All machines of a role share one.
 import { memoize } from '../apimachinery/memoize.ts'
-import type { MachineRole, Topology } from '../contract/topology.ts'
+import type { MachineImage, MachineRole, Topology, TopologyMachine } from '../contract/topology.ts'
 import { adminPrograms } from '../os/admin/catalog.ts'
 import { binaries, binary } from '../os/fs/executable.ts'
 import { buildImage, type ImageFiles } from '../os/fs/image.ts'
@@ -16,7 +16,7 @@ import {
 import { criToolsPackage, kubernetesPackages, kubernetesRepository } from '../os/packages/kubernetes-packages.ts'
 import { aptListPath, type Package } from '../os/packages/package.ts'
 import { debian, systemImage } from '../os/packages/system-image.ts'
-import { kubernetesVersion } from './kubeadm-files.ts'
+import { presetRelease } from './kubeadm-files.ts'
 import { oldEtcdDirectory } from './program-catalog.ts'
 
 /** Commands of other distributions, and those that packages install. */
@@ -28,21 +28,16 @@ const programs = [
   ...'etcd etcdctl etcdutl iptables iptables-save scp ssh'.split(' '),
 ]
 
-const kubernetes = kubernetesPackages(kubernetesVersion)
-const kubectl = kubernetes.filter(({ name }) => name === 'kubectl')
-
-function machineImage(packages: readonly Package[], files: ImageFiles): Inode {
+function machineImage(packages: readonly Package[], files: ImageFiles, tools = programs): Inode {
   const common: ImageFiles = {
     ...binaries('/usr/sbin', ['nologin']),
     ...directories('/etc/default /etc/modules-load.d /etc/sysctl.d /etc/systemd/system'),
-    '/etc/apt/sources.list.d/kubernetes.list': `deb ${kubernetesRepository}/deb/ /\n`,
     [aptListPath(debianRepository)]: '',
-    [aptListPath(`${kubernetesRepository}/deb`)]: '',
     '/etc/fstab': '/dev/sda1 / ext4 defaults 0 1\n',
     '/etc/resolv.conf': '# The simulated network has no name server outside the cluster.\n',
     '/etc/sysctl.conf': '',
   }
-  return buildImage({ ...common, ...files }, systemImage(debian, programs, [sudoPackage, ...packages]))
+  return buildImage({ ...common, ...files }, systemImage(debian, tools, [sudoPackage, ...packages]))
 }
 
 const user = { uid: 1000, gid: 1000 }
@@ -73,25 +68,45 @@ const nodeFiles: ImageFiles = {
 }
 
 /** Per topology, because /etc/hosts names every machine. */
-const imagesOf = memoize(({ machines }: Topology): Partial<Record<MachineRole, Inode>> => {
+const imagesOf = memoize((topology: Topology): Partial<Record<MachineRole | MachineImage, Inode>> => {
+  const { machines } = topology
+  const release = presetRelease(topology)
+  const kubernetes = kubernetesPackages(release)
+  const kubectl = kubernetes.filter(({ name }) => name === 'kubectl')
+  const repository = `${kubernetesRepository(release)}/deb`
   const hosts = {
     '/etc/hosts': `127.0.0.1\tlocalhost\n${machines.map(({ name, address }) => `${address}\t${name}\n`).join('')}`,
   }
-  const node = machineImage([sshServerPackage, appArmorPackage, containerdPackage, criToolsPackage, ...kubernetes], {
+  const preset = {
     ...hosts,
-    ...nodeFiles,
-  })
+    '/etc/apt/sources.list.d/kubernetes.list': `deb ${repository}/ /\n`,
+    [aptListPath(repository)]: '',
+  }
+  const node = machineImage(
+    [sshServerPackage, appArmorPackage, containerdPackage, criToolsPackage(release), ...kubernetes],
+    {
+      ...preset,
+      ...nodeFiles,
+    },
+  )
   const hasServers = machines.some(({ role }) => role === 'etcd' || role === 'load-balancer')
-  const server = hasServers && machineImage([sshServerPackage, ...kubectl], hosts)
+  const server = hasServers && machineImage([sshServerPackage, ...kubectl], preset)
   return {
     'control-plane': node,
     worker: node,
-    laptop: machineImage(kubectl, { ...hosts, ...laptopFiles }),
+    laptop: machineImage(kubectl, { ...preset, ...laptopFiles }),
+    ...(machines.some(({ image }) => image === 'debian') && {
+      debian: machineImage(
+        [sshServerPackage, appArmorPackage],
+        hosts,
+        programs.filter((name) => !name.startsWith('etcd')),
+      ),
+    }),
     ...(server && { etcd: server, 'load-balancer': server }),
   }
 })
 
 /** Machines without a login, such as the registry, have no tools. */
-export function imageFor(role: MachineRole, topology: Topology): Inode {
-  return imagesOf(topology)[role] ?? skeleton
+export function imageFor({ image, role }: TopologyMachine, topology: Topology): Inode {
+  return imagesOf(topology)[image ?? role] ?? skeleton
 }

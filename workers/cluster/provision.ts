@@ -2,6 +2,7 @@
 
 import type { MachineRole, Topology, TopologyMachine } from '../contract/topology.ts'
 import { epochMs } from '../os/fs/file-system.ts'
+import { swapSignature } from '../os/kernel/fstab.ts'
 import { installService } from '../os/systemd/install-service.ts'
 import type { Machine } from '../simulation/machine.ts'
 import { etcdFlags, isInCloud, isNode, kubeadmFiles } from './kubeadm-files.ts'
@@ -21,6 +22,7 @@ export function provision(machine: Machine, spec: TopologyMachine, topology: Top
   const { disk } = machine
   disk.fs.storage.usedBytes += systemDiskBytes
   disk.install('/etc/hostname', `${spec.name}\n`)
+  if (spec.image) return installSwapFile(machine)
   for (const [path, text] of Object.entries(kubeadmFiles(spec, topology, epochMs + clockOffsetMs)))
     disk.install(path, text, privateFile.test(path) ? { mode: 0o600 } : {})
   if (isNode(spec))
@@ -31,6 +33,12 @@ export function provision(machine: Machine, spec: TopologyMachine, topology: Top
   if (spec.role === 'etcd') installEtcd(machine, etcdFlags(spec, topology))
   const name = daemons[spec.role]
   if (name) installService(machine, { name, executable: name, args: [], restartMs: 1000 })
+}
+
+function installSwapFile({ disk }: Machine): void {
+  disk.install('/swapfile', swapSignature, { mode: 0o600 })
+  disk.fs.truncate('/swapfile', 2 ** 30)
+  disk.install('/etc/fstab', `${disk.readText('/etc/fstab')}/swapfile none swap defaults 0 0\n`)
 }
 
 export function installEtcd(machine: Machine, args: readonly string[]): void {

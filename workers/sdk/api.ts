@@ -17,9 +17,11 @@ export type ClusterOptions = {
   readonly nodes?: number
   /** The same seed and calls give the same run. Default: 1. */
   readonly seed?: number
-  /** Layout of the control plane. Default: `single`. */
-  readonly topology?: 'single' | 'stacked' | 'external' | 'cloud'
-  /** A saved run to continue: the result of `save()`, or the text of a session file. Excludes the three options above. */
+  /** Layout of the control plane, or `bare` for machines with nothing installed. Default: `single`. */
+  readonly topology?: 'single' | 'stacked' | 'external' | 'cloud' | 'bare'
+  /** The installed release, `1.33` to `1.36` (default). The API is always that of 1.36. */
+  readonly kubernetesVersion?: string
+  /** A saved run to continue: the result of `save()`, or the text of a session file. Excludes the options above. */
   readonly restore?: string
   /** Receives every message, write and decision, from power-on. */
   readonly onTrace?: (entry: TraceEntry) => void

@@ -1,6 +1,7 @@
 // Checks the SDK's arguments, which may come from untyped JavaScript or from command-line flags.
 import { NotARecording } from '../../recording/fields.ts'
 import { readRecording } from '../../recording/read-recording.ts'
+import { presetMinors } from '../apimachinery/release.ts'
 import { topologyKind, topologyOf } from '../cluster/topology.ts'
 import type { Recording } from '../contract/recording.ts'
 import type { Simulation } from '../simulation/simulation.ts'
@@ -31,19 +32,23 @@ export function durationMs(name: string, duration: Duration): number {
 }
 
 export function initialRecording(options: ClusterOptions): Recording {
-  checkKeys(options, ['nodes', 'seed', 'topology', 'restore', 'onTrace'])
-  const { nodes = 3, seed = 1, topology = 'single', restore, onTrace } = options
+  checkKeys(options, ['nodes', 'seed', 'topology', 'kubernetesVersion', 'restore', 'onTrace'])
+  const { nodes = 3, seed = 1, topology = 'single', kubernetesVersion, restore, onTrace } = options
   if (onTrace !== undefined && typeof onTrace !== 'function') invalid('onTrace', 'a function', onTrace)
   if (restore !== undefined) {
-    if ((options.nodes ?? options.seed ?? options.topology) !== undefined)
-      throw new TypeError('restore cannot be combined with nodes, seed or topology: the saved run has its own')
+    if ((options.nodes ?? options.seed ?? options.topology ?? kubernetesVersion) !== undefined)
+      throw new TypeError(
+        'restore cannot be combined with nodes, seed, topology or kubernetesVersion: the saved run has its own',
+      )
     return parseSavedRun(restore)
   }
   if (!Number.isInteger(nodes) || nodes < 0 || nodes > maxNodes)
     invalid('nodes', `an integer from 0 to ${maxNodes}`, nodes)
   if (!Number.isSafeInteger(seed)) invalid('seed', 'an integer', seed)
-  const kind = topologyKind(topology) ?? invalid('topology', 'single, stacked, external or cloud', topology)
-  return { version: 2, seed, topology: topologyOf(nodes, kind), inputs: [], untilMs: 0 }
+  const kind = topologyKind(topology) ?? invalid('topology', 'single, stacked, external, cloud or bare', topology)
+  if (kubernetesVersion !== undefined && !presetMinors.some((minor) => minor === kubernetesVersion))
+    invalid('kubernetesVersion', `one of ${presetMinors.join(', ')}`, kubernetesVersion)
+  return { version: 2, seed, topology: topologyOf(nodes, kind, kubernetesVersion), inputs: [], untilMs: 0 }
 }
 
 function parseSavedRun(text: string): Recording {

@@ -19,8 +19,8 @@ import './sessions.css'
 
 type Text = LateMessages['sessions']
 /** How the control plane of a new cluster is laid out. */
-type FreshTopology = 'single' | 'stacked' | 'external' | 'cloud'
-const freshTopologies: readonly FreshTopology[] = ['single', 'stacked', 'external', 'cloud']
+type FreshTopology = 'single' | 'stacked' | 'external' | 'cloud' | 'bare'
+const freshTopologies: readonly FreshTopology[] = ['single', 'stacked', 'external', 'cloud', 'bare']
 
 /** The run in hand, and those before it: open, name, save, delete. */
 export function SessionsDialog(props: {

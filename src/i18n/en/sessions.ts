@@ -18,6 +18,7 @@ export const sessions = {
     stacked: 'High availability: 3 control plane nodes, stacked etcd',
     external: 'High availability: 2 control plane nodes, external etcd',
     cloud: 'Cloud provider with load balancers',
+    bare: 'Bare machines: install Kubernetes with kubeadm',
   },
   list: 'Saved runs',
   empty: 'No saved runs yet.',

@@ -6,7 +6,6 @@ import { dirname } from '../fs/path.ts'
 import { configLines } from '../kernel/config-files.ts'
 import { removeAll, unpackAndConfigure } from './dpkg.ts'
 import { Installer } from './installer.ts'
-import { kubernetesRepository } from './kubernetes-packages.ts'
 import { aptListPath, type InstalledPackage, type Package } from './package.ts'
 import { packagesAt } from './repositories.ts'
 
@@ -134,7 +133,7 @@ const update: Verb = (invocation, installer) => {
     if (exists) fs.writeFile(path, '')
     else
       warn(
-        `E: The repository '${url}' is outside this simulation. Available: Debian and ${kubernetesRepository}/deb`,
+        `E: The repository '${url}' is outside this simulation. Available: Debian and https://pkgs.k8s.io/core:/stable:/v1.MINOR/deb`,
         100,
       )
   }

@@ -3,7 +3,14 @@ import { binaries } from '../fs/executable.ts'
 import { serviceUnit } from '../systemd/install-service.ts'
 import type { Package } from './package.ts'
 
-export const kubernetesRepository = 'https://pkgs.k8s.io/core:/stable:/v1.36'
+/** Each minor release has its own repository. `release` is, for example, `v1.36.2`. */
+export function kubernetesRepository(release: string): string {
+  return `https://pkgs.k8s.io/core:/stable:/v${minorOf(release)}`
+}
+
+function minorOf(release: string): string {
+  return release.replace(/^v|\.\d+$/g, '')
+}
 
 const unitPath = '/usr/lib/systemd/system/kubelet.service'
 const unit = serviceUnit(
@@ -23,11 +30,13 @@ ExecStart=
 ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
 `
 
-export const criToolsPackage: Package = {
-  name: 'cri-tools',
-  version: '1.36.0-1.1',
-  description: 'container runtime client',
-  files: binaries('/usr/bin', ['crictl']),
+export function criToolsPackage(release: string): Package {
+  return {
+    name: 'cri-tools',
+    version: `${minorOf(release)}.0-1.1`,
+    description: 'container runtime client',
+    files: binaries('/usr/bin', ['crictl']),
+  }
 }
 
 /** `release` is, for example, `v1.36.2`. */

@@ -1,5 +1,4 @@
 // The simulated package repositories, by URL.
-import { newestRelease, parseRelease } from '../../apimachinery/release.ts'
 import {
   appArmorPackage,
   containerdPackage,
@@ -7,18 +6,14 @@ import {
   sudoPackage,
   toolPackages,
 } from './distribution-packages.ts'
-import { criToolsPackage, kubernetesPackages, kubernetesRepository } from './kubernetes-packages.ts'
+import { allKubernetesPackages, kubernetesPackagesAt } from './kubernetes-repositories.ts'
 import type { Package, PackageFormat } from './package.ts'
 
 export type Candidate = Package & { readonly repository: string }
 
 const distribution = [...toolPackages, appArmorPackage, containerdPackage, sshServerPackage, sudoPackage]
-const patches = Array.from({ length: (parseRelease(newestRelease)?.patch ?? 0) + 1 }, (_, patch) =>
-  newestRelease.replace(/\d+$/, `${patch}`),
-)
-const kubernetes = [criToolsPackage, ...patches.reverse().flatMap(kubernetesPackages)]
 
-export const allPackages: readonly Package[] = [...distribution, ...kubernetes]
+export const allPackages: readonly Package[] = [...distribution, ...allKubernetesPackages]
 
 /** Virtual packages, and the names in other distributions. */
 const providers: ReadonlyMap<string, string> = new Map(
@@ -51,12 +46,7 @@ const mirrors: Readonly<Record<PackageFormat, RegExp>> = {
 /** Newest versions first. Undefined if the URL is outside the simulation. */
 export function packagesAt(url: string, format: PackageFormat): Candidate[] | undefined {
   const repository = url.replace(/\/+$/, '')
-  const packages =
-    repository === `${kubernetesRepository}/${format}`
-      ? kubernetes
-      : mirrors[format].test(url)
-        ? distribution
-        : undefined
+  const packages = kubernetesPackagesAt(repository, format) ?? (mirrors[format].test(url) ? distribution : undefined)
   return packages
     ?.filter(({ name }) => format === 'deb' || !/^(apt|dpkg)/.test(name))
     .map((one) => ({ ...one, repository }))
