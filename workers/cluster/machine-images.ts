@@ -16,6 +16,7 @@ import {
 import { criToolsPackage, kubernetesPackages, kubernetesRepository } from '../os/packages/kubernetes-packages.ts'
 import { aptListPath, type Package } from '../os/packages/package.ts'
 import { debian, systemImage } from '../os/packages/system-image.ts'
+import { publicNameServers } from '../protocols/internet.ts'
 import { presetRelease } from './kubeadm-files.ts'
 import { oldEtcdDirectory } from './program-catalog.ts'
 
@@ -34,7 +35,7 @@ function machineImage(packages: readonly Package[], files: ImageFiles, tools = p
     ...directories('/etc/default /etc/modules-load.d /etc/sysctl.d /etc/systemd/system'),
     [aptListPath(debianRepository)]: '',
     '/etc/fstab': '/dev/sda1 / ext4 defaults 0 1\n',
-    '/etc/resolv.conf': '# The simulated network has no name server outside the cluster.\n',
+    '/etc/resolv.conf': `nameserver ${publicNameServers[0]}\n`,
     '/etc/sysctl.conf': '',
   }
   return buildImage({ ...common, ...files }, systemImage(debian, tools, [sudoPackage, ...packages]))

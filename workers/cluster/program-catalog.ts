@@ -5,6 +5,7 @@ import { coredns } from '../addons/coredns/main.ts'
 import { draExampleDriver } from '../addons/dra-example-driver/main.ts'
 import { haproxy } from '../addons/haproxy/main.ts'
 import { ingressController, webhookCertgen } from '../addons/ingress-nginx/main.ts'
+import { withInternet } from '../addons/internet/main.ts'
 import { kubeNetworkPolicies } from '../addons/kube-network-policies/main.ts'
 import { localPathProvisioner } from '../addons/local-path-provisioner/main.ts'
 import { metricsServer } from '../addons/metrics-server/main.ts'
@@ -66,7 +67,7 @@ const programs: Readonly<Record<string, Program>> = {
   'nginx-ingress-controller': ingressController,
   cloud,
   haproxy,
-  registry,
+  registry: withInternet(registry),
   sshd,
   visitors,
   containerd: daemon('containerd', containerd, () => 'containerd github.com/containerd/containerd/v2 v2.1.5'),

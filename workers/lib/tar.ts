@@ -7,6 +7,8 @@ export type TarEntry = {
   readonly isFolder: boolean
   readonly text: string
   readonly unixMs: number
+  /** Default: 0o644, or 0o755 for a directory. */
+  readonly mode?: number
 }
 
 const block = 512
@@ -17,21 +19,26 @@ export function writeTar(entries: readonly TarEntry[]): string {
   return entries.map(written).join('') + '\0'.repeat(2 * block)
 }
 
-function written({ path, isFolder, text, unixMs }: TarEntry): string {
+function written({ path, isFolder, text, unixMs, mode }: TarEntry): string {
   const name = isFolder && !path.endsWith('/') ? `${path}/` : path
   const size = isFolder ? 0 : byteLength(text)
   const long = byteLength(name) > 100
   const head = long
     ? header('././@LongLink', 'L', byteLength(name) + 1, 0) + padded(`${name}\0`, byteLength(name) + 1)
     : ''
-  const own = header(long ? name.slice(0, 50) : name, isFolder ? '5' : '0', size, Math.floor(unixMs / 1000))
+  const own = header(long ? name.slice(0, 50) : name, isFolder ? '5' : '0', size, Math.floor(unixMs / 1000), mode)
   return head + own + (isFolder ? '' : padded(text, size))
 }
 
-function header(name: string, type: string, size: number, seconds: number): string {
+function header(
+  name: string,
+  type: string,
+  size: number,
+  seconds: number,
+  mode = type === '5' ? 0o755 : 0o644,
+): string {
   const octal = (value: number, width: number) => `${value.toString(8).padStart(width - 1, '0')}\0`
   const field = (text: string, width: number) => text + '\0'.repeat(Math.max(0, width - byteLength(text)))
-  const mode = type === '5' ? 0o755 : 0o644
   const front = field(name, 100) + octal(mode, 8) + octal(0, 8) + octal(0, 8) + octal(size, 12) + octal(seconds, 12)
   const rest = type + field('', 100) + field('ustar\x0000', 8) + field('root', 32) + field('root', 32) + field('', 183)
   const sum = checksum(front) + checksum(rest) + 8 * 32

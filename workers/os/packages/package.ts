@@ -22,6 +22,15 @@ export const databasePaths = {
 } as const
 export type PackageFormat = keyof typeof databasePaths
 
+/** Several repositories may match one URL, which then offers the packages of all. */
+export type PackageRepository = {
+  /** Matched against the URL without its final slash. */
+  readonly url: RegExp
+  readonly format: PackageFormat
+  /** The versions of a package, newest first. */
+  readonly packages: readonly Package[]
+}
+
 export function formatDatabase(packages: readonly InstalledPackage[]): string {
   const stanzas = packages.map(
     ({ name, version, description, isHeld }) =>

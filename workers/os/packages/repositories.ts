@@ -6,14 +6,26 @@ import {
   sudoPackage,
   toolPackages,
 } from './distribution-packages.ts'
-import { allKubernetesPackages, kubernetesPackagesAt } from './kubernetes-repositories.ts'
-import type { Package, PackageFormat } from './package.ts'
+import { kubernetesRepositories } from './kubernetes-repositories.ts'
+import type { Package, PackageFormat, PackageRepository } from './package.ts'
 
 export type Candidate = Package & { readonly repository: string }
 
 const distribution = [...toolPackages, appArmorPackage, containerdPackage, sshServerPackage, sudoPackage]
 
-export const allPackages: readonly Package[] = [...distribution, ...allKubernetesPackages]
+const withoutDebianTools = distribution.filter(({ name }) => !/^(apt|dpkg)/.test(name))
+
+const repositories: readonly PackageRepository[] = [
+  { url: /^https?:\/\/[\w.]+\.(debian\.org|ubuntu\.com)\//, format: 'deb', packages: distribution },
+  { url: /^https?:\/\/\w+\.centos\.org\//, format: 'rpm', packages: withoutDebianTools },
+  { url: /^https?:\/\/[\w-]+\.alpinelinux\.org\//, format: 'apk', packages: withoutDebianTools },
+  // Container runtimes
+
+  // Kubernetes
+  ...kubernetesRepositories,
+]
+
+export const allPackages: readonly Package[] = repositories.flatMap(({ packages }) => packages)
 
 /** Virtual packages, and the names in other distributions. */
 const providers: ReadonlyMap<string, string> = new Map(
@@ -37,19 +49,13 @@ export function providerOf(name: string): string {
   return providers.get(name) ?? name
 }
 
-const mirrors: Readonly<Record<PackageFormat, RegExp>> = {
-  deb: /^https?:\/\/[\w.]+\.(debian\.org|ubuntu\.com)\//,
-  rpm: /^https?:\/\/\w+\.centos\.org\//,
-  apk: /^https?:\/\/[\w-]+\.alpinelinux\.org\//,
-}
-
 /** Newest versions first. Undefined if the URL is outside the simulation. */
 export function packagesAt(url: string, format: PackageFormat): Candidate[] | undefined {
   const repository = url.replace(/\/+$/, '')
-  const packages = kubernetesPackagesAt(repository, format) ?? (mirrors[format].test(url) ? distribution : undefined)
-  return packages
-    ?.filter(({ name }) => format === 'deb' || !/^(apt|dpkg)/.test(name))
-    .map((one) => ({ ...one, repository }))
+  const found = repositories.filter((one) => one.format === format && one.url.test(repository))
+  return found.length === 0
+    ? undefined
+    : found.flatMap(({ packages }) => packages.map((one) => ({ ...one, repository })))
 }
 
 /** Compares the numbers in two versions from left to right. */

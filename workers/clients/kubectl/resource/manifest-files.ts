@@ -1,5 +1,6 @@
 // Finds and reads the files behind `-f`: single files, directories, standard input.
 import { shownText } from '../../../apimachinery/bytes-in-text.ts'
+import { DownloadError, download } from '../../../os/net/download.ts'
 import { type Context, kustomizedFile } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { CommandError, fail } from '../errors.ts'
@@ -38,23 +39,28 @@ export async function loadManifests(
   if (checked) for (const { source, document } of documents) checkTypeGiven(source, document)
   // A single file means a single thing, whatever is in it.
   const [only = ''] = files
-  const isFile = only === kustomizedFile || context.host.disk.has(absolutePath(context.host, only))
+  const isFile =
+    only === kustomizedFile || /^https?:\/\//.test(only) || context.host.disk.has(absolutePath(context.host, only))
   return { documents, errors, singular: files.length === 1 && isFile }
 }
 
-/** Whoever follows a page of the documentation has the manifest in sight there. */
-function unreachable(url: string): string {
-  const name = /([^/?#]+\.(?:ya?ml|json))(?:[?#].*)?$/.exec(url)?.[1] ?? 'manifest.yaml'
-  const rest = /metrics-server.*components\.yaml$/.test(url)
-    ? 'metrics-server.yaml is among the examples of the editor'
-    : `open it in your browser and copy it into a file (vi ${name}), then use -f ${name}`
-  return `error: unable to read URL "${url}": the laptop of this cluster has no way to the internet: ${rest}`
+async function downloadManifest({ host }: Context, url: string): Promise<string> {
+  try {
+    return shownText(await download(host, url))
+  } catch (error) {
+    if (!(error instanceof DownloadError)) throw error
+    const message =
+      error.reason === 'status'
+        ? `error: unable to read URL "${url}", server reported ${error.message}, status code=${error.status}`
+        : `Unable to connect to the server: ${error.message.replace(/^Get "[^"]*": /, '')}`
+    throw new CommandError(error.notice ? `${message}\n${error.notice}` : message)
+  }
 }
 
 async function texts(context: Context, file: string, recursive: boolean): Promise<{ source: string; text: string }[]> {
   if (file === kustomizedFile) return [{ source: context.flags.string('kustomize'), text: await context.kustomized() }]
   if (file === '-') return [{ source: 'STDIN', text: await context.readInput() }]
-  if (/^https?:\/\//.test(file)) throw new CommandError(unreachable(file))
+  if (/^https?:\/\//.test(file)) return [{ source: file, text: await downloadManifest(context, file) }]
   const { disk } = context.host
   const path = absolutePath(context.host, file)
   const text = disk.readText(path)

@@ -1,0 +1,46 @@
+// An entry of the catalog of well-known URLs, and how a URL is matched against it.
+
+/** The values of a URL pattern's placeholders. */
+export type Parameters = Readonly<Record<string, string>> & { readonly version: string }
+
+export type Download = {
+  /**
+   * The URL without its scheme and query. `{version}` matches `1.2.3` or `1.2.3-rc.1`, `{name}` any text without a slash,
+   * `{name*}` any text and `(a|b)` either. A name that occurs twice must match the same text.
+   */
+  readonly url: string
+  /** The version behind GitHub's `releases/latest/download/` and behind a branch name, and the default of `version`. */
+  readonly latest?: string
+  /** Undefined: not found. `await import(…)` keeps a large file out of the catalog's own chunk. */
+  readonly body: (parameters: Parameters, query: string) => string | undefined | Promise<string | undefined>
+}
+
+const versionPattern = String.raw`\d+\.\d+\.\d+(?:-(?:alpha|beta|rc)\.?\d*)?`
+
+function compile(pattern: string): RegExp {
+  const seen = new Set<string>()
+  const source = pattern.replace(/\{(\w+)(\*?)\}|[.+?*$^[\]\\]|\(/g, (text, name?: string, star?: string) => {
+    if (name === undefined) return text === '(' ? '(?:' : `\\${text}`
+    if (seen.has(name)) return `\\k<${name}>`
+    seen.add(name)
+    return `(?<${name}>${name === 'version' ? versionPattern : star ? '.*' : '[^/]+'})`
+  })
+  return new RegExp(`^${source}$`, 'i')
+}
+
+/** `url` has no scheme and no query. */
+export function matchDownload({ url: pattern, latest }: Download, url: string): Parameters | undefined {
+  const candidates = [url]
+  if (latest !== undefined && url.includes('/releases/latest/download/'))
+    for (const tag of [`v${latest}`, latest]) candidates.push(url.replace('/latest/download/', `/download/${tag}/`))
+  const expression = compile(pattern)
+  const match = candidates.map((one) => expression.exec(one)).find((one) => one !== null)
+  if (!match) return undefined
+  const tagged = new RegExp(versionPattern).exec(match.groups?.['ref'] ?? '')?.[0]
+  return { ...match.groups, version: match.groups?.['version'] ?? tagged ?? latest ?? '' }
+}
+
+/** The host names that a pattern stands for. */
+export function hostPattern({ url }: Download): RegExp {
+  return compile(url.replace(/\/.*/, ''))
+}

@@ -1,0 +1,84 @@
+// Responds to DNS queries and HTTP requests from the catalog.
+import { byteLength } from '../../apimachinery/bytes-in-text.ts'
+import { utf8Bytes } from '../../apimachinery/utf8.ts'
+import { sha256 } from '../../lib/hash.ts'
+import type { Dns } from '../../protocols/dns.ts'
+import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
+import { noticeHeader, outsideNotice, registryAddress, webAddress } from '../../protocols/internet.ts'
+import type { Host, ServerExchange } from '../../simulation/host.ts'
+import { catalog } from './catalog.ts'
+import { hostPattern, matchDownload } from './download.ts'
+import { marked } from './marker.ts'
+
+const indexHost = 'wheelhouse.internal'
+const registryHosts = /^(registry\.k8s\.io|(k8s\.)?gcr\.io|(registry-1\.|index\.)?docker\.io|quay\.io|ghcr\.io)$/
+const siteHosts = catalog.map(hostPattern)
+const responseMs = 40
+
+function addressOf(name: string): string | undefined {
+  if (registryHosts.test(name)) return registryAddress
+  return name === indexHost || siteHosts.some((pattern) => pattern.test(name)) ? webAddress : undefined
+}
+
+export function serveQuery(exchange: ServerExchange<Dns>): void {
+  const { question, type } = exchange.request
+  const name = question.toLowerCase().replace(/\.$/, '')
+  const address = addressOf(name)
+  if (address === undefined) return exchange.respond({ rcode: 'NXDOMAIN', answers: [] })
+  exchange.respond({ rcode: 'NOERROR', answers: type === 'A' ? [{ type, name, address, ttlSeconds: 300 }] : [] })
+}
+
+export async function serveRequest(host: Host, exchange: ServerExchange<Http>): Promise<void> {
+  // An entry may load more code.
+  const response = await host.load(() => respond(exchange.request))
+  host.clock.after(responseMs, () => exchange.respond(response))
+}
+
+async function respond({ method, path, headers, handshake }: HttpRequest): Promise<HttpResponse> {
+  const name = (headers['host'] ?? '').toLowerCase().replace(/:\d+$/, '')
+  const [file = '', query = ''] = path.split('?')
+  const url = name + file.replace(/%3A/gi, ':').replace(/\/{2,}/g, '/')
+  const body = name === indexHost ? index() : ((await find(url, query)) ?? (await checksum(url)))
+  if (body === undefined) {
+    const notice = outsideNotice(`${handshake ? 'https' : 'http'}://${name}${file.replace(/\/git-upload-pack$/, '')}`)
+    return { status: 404, headers: { 'content-type': 'text/plain', [noticeHeader]: notice }, body: '404: Not Found\n' }
+  }
+  if (method !== 'GET' && method !== 'HEAD') return { status: 405, headers: { allow: 'GET, HEAD' }, body: '' }
+  return {
+    status: 200,
+    headers: { 'content-type': contentType(body), 'content-length': `${byteLength(body)}`, server: 'wheelhouse' },
+    body: method === 'HEAD' ? '' : body,
+  }
+}
+
+/** The content at a URL without scheme and query. */
+async function find(url: string, query = ''): Promise<string | undefined> {
+  for (const entry of catalog) {
+    const parameters = matchDownload(entry, url)
+    const body = parameters && (await entry.body(parameters, query))
+    if (body !== undefined) return marked(url, body)
+  }
+  return undefined
+}
+
+/** Every file has a `.sha256` with its bare hash and a `.sha256sum` in the format of sha256sum. */
+async function checksum(url: string): Promise<string | undefined> {
+  const [, file = '', name, suffix] = /^(.*\/([^/]+))\.(sha256|sha256sum)$/.exec(url) ?? []
+  const body = suffix && (await find(file))
+  if (!body) return undefined
+  const hash = sha256(Uint8Array.from(utf8Bytes(body)))
+  return suffix === 'sha256' ? hash : `${hash}  ${name}\n`
+}
+
+function contentType(body: string): string {
+  if (body.startsWith('<!doctype html>')) return 'text/html'
+  return ['\x1f', '\x7f', '!<arch>'].some((magic) => body.startsWith(magic)) ? 'application/octet-stream' : 'text/plain'
+}
+
+function index(): string {
+  const lines = catalog
+    // A repository's other URLs follow from these.
+    .filter(({ url }) => !/^github\.com\/.*\/(raw|archive)\/\(refs/.test(url))
+    .map(({ url }) => url.replace('(refs/heads/|refs/tags/|)', '').replace('(.git|)/git-upload-pack', '.git'))
+  return `The URLs in this simulation. {…} stands for any value and (a|b) for either.\n\n${[...new Set(lines)].sort().join('\n')}\n`
+}
