@@ -39,7 +39,7 @@ class Page {
 const upMs = 60_000
 
 const recording: Recording = {
-  version: 1,
+  version: 2,
   seed: 5,
   topology: defaultTopology(),
   inputs: [
@@ -197,7 +197,10 @@ describe('time', () => {
     const again = (run: Recording) =>
       new Playground({ settle, nowMs: () => 0, pause: settle, fail: () => {} }).start(run, () => {})
     expect(await again(taken)).toBe('same')
-    expect(await again({ ...taken, hash: '0123456789abcdef' })).toBe('different')
+    expect(await again({ ...taken, hash: '0123456789abcdef' })).toBe('equivalent')
+    const { checkpoint: _, ...withoutCheckpoint } = taken
+    const inputs = taken.inputs.map((input, i) => (i === 0 ? { ...input, line: 'false' } : input))
+    expect(await again({ ...withoutCheckpoint, inputs })).toBe('different')
     expect(await again({ ...recording, inputs: inputsBy(upMs + 20_000), untilMs: upMs + 20_000 })).toBe('unknown')
   })
 

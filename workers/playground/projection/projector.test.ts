@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { clients } from '../../cluster/clients.ts'
 import { Cluster } from '../../cluster/cluster.ts'
 import { defaultTopology } from '../../cluster/topology.ts'
@@ -103,6 +103,9 @@ describe('the playground', () => {
   })
 
   it('shows cells of a rarely written kind once somebody asks for its columns', async () => {
+    // Another test may have loaded the kind already.
+    vi.resetModules()
+    const { Projector } = await import('./projector.ts')
     const { trace } = new Simulation({ seed: 1, settle })
     const projector = new Projector(trace, { machines: [] })
     const metadata = { name: 'nginx', uid: 'u1', creationTimestamp: '2026-01-01T00:00:00Z' }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { formatFieldError } from '../../../apimachinery/field-error.ts'
 import type { JobSpec } from '../types.ts'
+import { jobKind } from './names.ts'
 import { validateFailurePolicy, validateSuccessPolicy } from './policy-validation.ts'
 
 const job = (more: Partial<JobSpec>): JobSpec => ({
@@ -59,9 +60,11 @@ describe('the rules for success', () => {
     ])
   })
 
-  it('are for Indexed Jobs', () => {
+  it('are for Indexed Jobs', async () => {
+    // The message uses the Go field names, which load with the kind.
+    await jobKind.open()
     expect(check([{ succeededCount: 1 }], { completionMode: 'NonIndexed' })).toEqual([
-      `${path}: Invalid value: {"rules":[{"succeededCount":1}]}: requires indexed completion mode`,
+      `${path}: Invalid value: {"Rules":[{"SucceededIndexes":null,"SucceededCount":1}]}: requires indexed completion mode`,
     ])
   })
 })
