@@ -175,14 +175,14 @@ function moduleOf(path: string): string | undefined {
   return Object.keys(allowed).find((module) => path === module || path.startsWith(`${module}/`))
 }
 
-/** An import cycle, or nothing. In the page and the widget, type-only and lazy imports count too. */
+/** An import cycle, or nothing. Type-only and lazy imports count too. */
 function findCycle(): string[] {
   const done = new Set<string>()
   const visit = (path: string, trail: readonly string[]): string[] => {
     if (trail.includes(path)) return [...trail.slice(trail.indexOf(path)), path]
     if (done.has(path)) return []
-    for (const { to, typeOnly } of byPath.get(path)?.imports ?? []) {
-      if ((typeOnly && !/^(src|embed)\//.test(path)) || !byPath.has(to)) continue
+    for (const { to } of byPath.get(path)?.imports ?? []) {
+      if (!byPath.has(to)) continue
       const cycle = visit(to, [...trail, path])
       if (cycle.length > 0) return cycle
     }

@@ -1,6 +1,6 @@
 // A cluster: the machines of a topology with everything installed on them.
 
-import { powerFile } from '../addons/cloud/main.ts'
+import { powerFile } from '../addons/cloud/power-file.ts'
 import type { Topology, TopologyMachine } from '../contract/topology.ts'
 import { Systemd } from '../os/systemd/systemd.ts'
 import type { Program } from '../simulation/host.ts'

@@ -1,4 +1,5 @@
-import { type Plan, planFile } from '../addons/visitors/main.ts'
+import { planFile } from '../addons/visitors/main.ts'
+import type { Plan } from '../addons/visitors/plan.ts'
 import type { Cluster } from './cluster.ts'
 
 /**

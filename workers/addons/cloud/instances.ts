@@ -2,7 +2,7 @@
 import type { CloudInstance } from '../../protocols/cloud.ts'
 import type { Host } from '../../simulation/host.ts'
 import { hashText } from '../../simulation/random.ts'
-import { powerFile } from './main.ts'
+import { powerFile } from './power-file.ts'
 
 type Ordered = {
   readonly name: string

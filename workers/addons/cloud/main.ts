@@ -2,11 +2,6 @@
 // clusters have one.
 import type { Program } from '../../simulation/host.ts'
 
-/** Where the provider's hypervisors note whether a machine is on. */
-export function powerFile(machine: string): string {
-  return `/var/lib/cloud/power/${machine}`
-}
-
 export const cloud: Program = async (host) => {
   const { serveCloud } = await host.load(() => import('./api.ts'))
   serveCloud(host)

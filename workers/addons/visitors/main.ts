@@ -1,17 +1,10 @@
 // People outside of the cluster who visit a Service: by a name that stands for every node, as such a name does when nobody
 // takes it away from a node that is gone. What they see of a roll-out or of a machine that dies is what users see.
 import type { Program } from '../../simulation/host.ts'
+import type { Plan } from './plan.ts'
 
 /** What they are about to do: a {@link Plan} as JSON. Without it there is nobody. */
 export const planFile = '/etc/visitors.json'
-
-export type Plan = {
-  /** `namespace/name`, for whoever looks at them. */
-  readonly service: string
-  readonly perSecond: number
-  /** Addresses of the nodes with the Service's port. */
-  readonly doors: readonly string[]
-}
 
 export const visitors: Program = async (host) => {
   const plan = host.disk.readText(planFile)

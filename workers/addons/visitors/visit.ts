@@ -1,6 +1,6 @@
 import type { Http } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
-import type { Plan } from './main.ts'
+import type { Plan } from './plan.ts'
 
 /** A visitor turns away when there is no answer by then. */
 const patienceMs = 5_000

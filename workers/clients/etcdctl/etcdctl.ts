@@ -1,6 +1,7 @@
 // etcdctl for the v3 API: its commands and the flags that all of them have. Like etcdctl/ctlv3/ctl.go.
 import type { Host } from '../../simulation/host.ts'
-import type { Command, FlagSpec } from './cobra/command.ts'
+import type { Command } from './cobra/command.ts'
+import type { FlagSpec } from './cobra/flag-spec.ts'
 import { execute } from './cobra/run.ts'
 import { authCommand } from './commands/auth.ts'
 import { checkCommand } from './commands/check.ts'

@@ -1,6 +1,7 @@
 // etcdutl: works on etcd's files, without a running etcd. Like etcdutl/ctl.go.
 import type { Host } from '../../simulation/host.ts'
-import { type Command, exitCodes, Failure } from './cobra/command.ts'
+import type { Command } from './cobra/command.ts'
+import { exitCodes, Failure } from './cobra/exit.ts'
 import { execute } from './cobra/run.ts'
 import { completionCommand, helpCommand, versionCommand } from './commands/small-commands.ts'
 import type { Release } from './release.ts'

@@ -1,6 +1,5 @@
 // How a member begins: with what its disk has, as a founder of a new group, or as one who joins a group that is there.
 // Like server/etcdserver/bootstrap.go.
-import { ConfigError } from '../../component-base/run.ts'
 import type { EtcdMember } from '../../protocols/etcd.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { EtcdConfig } from './config.ts'
@@ -9,13 +8,8 @@ import type { MemberContext } from './membership.ts'
 import type { ConfChange } from './raft/conf-change.ts'
 import { confChangePayload } from './raft/conf-change-payload.ts'
 import { entryAt } from './raft/message.ts'
+import { type Start, StartError } from './start.ts'
 import type { Recovered, WriteAheadLog } from './write-ahead-log.ts'
-
-/** `known` are the members to talk to before the log tells of them. */
-export type Start = { readonly recovered: Recovered; readonly known: readonly EtcdMember[] }
-
-/** Why a member does not start; the rest of the message is etcd's own. */
-export class StartError extends ConfigError {}
 
 export async function bootstrap(host: Host, config: EtcdConfig, log: WriteAheadLog): Promise<Start> {
   const recovered = log.recover()

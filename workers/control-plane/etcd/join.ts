@@ -3,8 +3,8 @@ import type { EtcdMember } from '../../protocols/etcd.ts'
 import type { RaftProtocol, RaftResponse } from '../../protocols/raft.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
-import { type Start, StartError } from './bootstrap.ts'
 import { addressOf, type EtcdConfig } from './config.ts'
+import { type Start, StartError } from './start.ts'
 import type { WriteAheadLog } from './write-ahead-log.ts'
 
 type Group = Extract<RaftResponse, { type: 'members' }>

@@ -4,18 +4,18 @@ import type { EtcdResult } from '../../protocols/etcd.ts'
 import type { RaftRequest } from '../../protocols/raft.ts'
 import type { Timer } from '../../simulation/agenda.ts'
 import { etcdError } from './etcd-error.ts'
+import type { ConnectedMember } from './peers.ts'
 import type { Reply } from './proposals.ts'
-import type { EtcdServer } from './server.ts'
 
 /** The lessor looks so often which leases are due. */
 const periodMs = 500
 
 export class LeaseKeeper {
-  readonly #server: EtcdServer
+  readonly #server: ConnectedMember
   #isPrimary = false
   #expiry: Timer | undefined
 
-  constructor(server: EtcdServer) {
+  constructor(server: ConnectedMember) {
     this.#server = server
   }
 

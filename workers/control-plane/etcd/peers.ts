@@ -8,10 +8,10 @@ import type { ClientStream, ServerExchange } from '../../simulation/host.ts'
 import { handshake } from './api/connect.ts'
 import { addressOf } from './config.ts'
 import { etcdError } from './etcd-error.ts'
+import type { LocalMember } from './local-member.ts'
 import { raftIdOf } from './member-id.ts'
 import type { Reply } from './proposals.ts'
 import type { Message } from './raft/message.ts'
-import type { EtcdServer } from './server.ts'
 
 /** Like rafthttp: how long dialling may take, and how long a connection may be silent while it should not be. */
 const dialMs = 2000
@@ -33,12 +33,19 @@ type Peer = {
   redialMs: number
 }
 
+type PeerServer = LocalMember & {
+  readonly leases: {
+    keepAlive(id: number, reply: Reply): void
+    timeToLive(id: number, withKeys: boolean, reply: Reply): void
+  }
+}
+
 export class Peers {
-  readonly #server: EtcdServer
+  readonly #server: PeerServer
   readonly #peers = new Map<number, Peer>()
   #isStopped = false
 
-  constructor(server: EtcdServer) {
+  constructor(server: PeerServer) {
     this.#server = server
     server.host.network.listen<RaftProtocol>('raft', server.config.peerPort, (exchange) => this.#serve(exchange))
     server.host.clock.every(1000, () => this.#hangUpOnSilence())
@@ -270,3 +277,6 @@ export class Peers {
 function addressOfPeer({ member }: Peer): string {
   return addressOf(member.peerUrls[0] ?? '')
 }
+
+/** A member with the connections to the others, once there are any. */
+export type ConnectedMember = LocalMember & { readonly peers: Peers | undefined }

@@ -1,15 +1,15 @@
 // What a member tells of itself for its card: plain values, by name.
-import type { EtcdServer } from './server.ts'
+import type { ConnectedMember } from './peers.ts'
 
 /** As many as a lane of the page shows. */
 const shownEntries = 16
 
 /** Names are looked up when somebody else leads or was voted for, not for every entry. */
 export class MemberState {
-  readonly #server: EtcdServer
+  readonly #server: ConnectedMember
   readonly #names = new Map<number, string>()
 
-  constructor(server: EtcdServer) {
+  constructor(server: ConnectedMember) {
     this.#server = server
   }
 

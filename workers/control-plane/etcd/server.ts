@@ -21,25 +21,13 @@ import type { ReadState, SoftState } from './raft/raft.ts'
 import { type RaftApplication, RaftLoop } from './raft-loop.ts'
 import { proposalBytes } from './request-size.ts'
 import { MemberState } from './server-state.ts'
+import type { ServerStatus } from './server-status.ts'
 import { malformed, type Proposal, StateMachine, type StateSnapshot } from './state-machine.ts'
 import { WatchHub } from './watch-hub.ts'
 import type { Recovered, WriteAheadLog } from './write-ahead-log.ts'
 
 /** What an entry of the log carries; it is told from others by being itself. */
 type Proposed = { readonly proposal: Proposal }
-/** What this member is, for `endpoint status` and for its card. */
-export type ServerStatus = {
-  /** '' when nobody leads. */
-  readonly leader: string
-  readonly raftTerm: number
-  readonly raftIndex: number
-  readonly raftAppliedIndex: number
-  readonly dbSizeBytes: number
-  readonly dbSizeInUseBytes: number
-  readonly isLearner: boolean
-  readonly errors: readonly string[]
-}
-
 const compactionBatch = 1000
 const compactionSleepMs = 10
 

@@ -22,20 +22,3 @@ export function serveHealth(server: Server, context: RequestContext): boolean {
 }
 
 const checks = () => import('./health-checks.ts')
-
-/** `/version`, of a server of that release. */
-export const versionOf = (gitVersion: string) => ({
-  major: '1',
-  minor: '36',
-  emulationMajor: '1',
-  emulationMinor: '36',
-  minCompatibilityMajor: '1',
-  minCompatibilityMinor: '35',
-  gitVersion,
-  gitCommit: '0123456789abcdef0123456789abcdef01234567',
-  gitTreeState: 'clean',
-  buildDate: '2026-08-20T00:00:00Z',
-  goVersion: 'go1.26.11',
-  compiler: 'gc',
-  platform: 'linux/amd64',
-})

@@ -4,14 +4,12 @@ import { releaseOf } from '../../apimachinery/release.ts'
 import type { Kind } from '../../apis/define-kind.ts'
 import type { Flags } from '../../lib/flags/pflag.ts'
 import type { Host } from '../../simulation/host.ts'
-import { Late } from '../../simulation/late.ts'
 import { AdmissionChain, type AdmissionPlugin } from './admission/admission.ts'
 import { admissionLookup } from './admission/admission-lookup.ts'
-import type { AggregatedApis } from './aggregation/aggregated-apis.ts'
+import type { AggregatedApis } from './aggregation/added-apis.ts'
 import type { Auditor } from './audit/auditor.ts'
 import { Authorizer } from './authorization/authorizer.ts'
 import type { RequestInfo } from './endpoints/request-info.ts'
-import { versionOf } from './health.ts'
 import { LateParts } from './late-parts.ts'
 import { Metrics } from './metrics.ts'
 import type { Credentials } from './options/credentials.ts'
@@ -21,6 +19,7 @@ import { LeaseManager } from './storage/lease-manager.ts'
 import { Reflector } from './storage/reflector.ts'
 import { etcdFailure, type Failed, Storage, unreachable } from './storage/storage.ts'
 import { WatchCache } from './storage/watch-cache.ts'
+import { versionOf } from './version.ts'
 
 export type ServerConfig = {
   readonly flags: Flags
@@ -44,10 +43,6 @@ export class Server {
   readonly etcd: EtcdClient
   readonly authorizer: Authorizer
   readonly parts: LateParts
-  /** Few clusters need it. */
-  readonly apply: Late<typeof import('./endpoints/serve-apply.ts')>
-  readonly openapi: Late<typeof import('./openapi/serve-openapi.ts')>
-  readonly paths: Late<typeof import('./endpoints/serve-paths.ts')>
   readonly metrics = new Metrics()
   readonly startedAtMs: number
   readonly version: ReturnType<typeof versionOf>
@@ -78,9 +73,6 @@ export class Server {
     this.startedAtMs = host.clock.unixMs()
     this.version = versionOf(releaseOf(host.disk, 'kube-apiserver'))
     this.etcd = new EtcdClient(host, config.flags, this.metrics)
-    this.apply = new Late(host, () => import('./endpoints/serve-apply.ts'))
-    this.openapi = new Late(host, () => import('./openapi/serve-openapi.ts'))
-    this.paths = new Late(host, () => import('./endpoints/serve-paths.ts'))
     const stored = config.kinds.filter(({ isVirtual, storedAs }) => !isVirtual && !storedAs)
     this.#unready = stored.length
     this.#leases = new LeaseManager(host, this.etcd)
@@ -92,7 +84,7 @@ export class Server {
       this.#reflectors.set(registry, new Reflector(host, this.etcd, storage, () => this.#kindReady()))
     }
     for (const kind of config.kinds) if (kind.storedAs) this.#addVersion(kind, kind.storedAs, config.hooks)
-    this.authorizer = new Authorizer(this)
+    this.authorizer = new Authorizer(this, config.flags)
     this.allowsAnonymous = config.flags.bool('anonymous-auth') && !this.authorizer.allowsAll
   }
 

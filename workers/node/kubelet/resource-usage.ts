@@ -6,7 +6,7 @@ import { type Usage as DiskUsage, sumOfUsage } from '../../os/fs/usage.ts'
 import type { ContainerStats, Container as RuntimeContainer } from '../../protocols/cri.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { CriClient } from './cri-client.ts'
-import type { ServerSources } from './server-answers.ts'
+import type { ServerSources } from './server-sources.ts'
 import { ephemeralUsage, fileSystem, logUsage, volumeStats, wholeOf } from './storage-usage.ts'
 
 /** What the machine takes for itself: its system, containerd and the kubelet. */

@@ -1,18 +1,12 @@
 // What the kubelet's server answers on port 10250. Fetched at the first request. Like pkg/kubelet/server.
-import type { Pod, PodStatus } from '../../apis/core/types.ts'
+import type { Pod } from '../../apis/core/types.ts'
 import type { CriRequest } from '../../protocols/cri.ts'
 import type { Kubelet } from '../../protocols/kubelet.ts'
 import type { Host, ServerExchange } from '../../simulation/host.ts'
 import { type CriClient, CriError } from './cri-client.ts'
-import { latestRun, type PodRuntime, runsOf } from './pod/pod-runtime.ts'
+import { latestRun, runsOf } from './pod/pod-runtime.ts'
 import { forwardPort } from './port-forward.ts'
-
-export type ServerSources = {
-  pods(): readonly Pod[]
-  runtimeOf(pod: Pod): PodRuntime
-  statusOf(pod: Pod): PodStatus | undefined
-  readonly nodeName: string
-}
+import type { ServerSources } from './server-sources.ts'
 
 type Exchange = ServerExchange<Kubelet>
 

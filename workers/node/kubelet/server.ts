@@ -7,7 +7,7 @@ import type { Kubelet } from '../../protocols/kubelet.ts'
 import type { Host } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
 import type { CriClient } from './cri-client.ts'
-import type { ServerSources } from './server-answers.ts'
+import type { ServerSources } from './server-sources.ts'
 import type { ServerTls } from './tls/server-tls.ts'
 import { isAuthenticated } from './tls/server-tls.ts'
 

@@ -10,7 +10,7 @@ import { fillIn, mapShared, withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineKind } from '../../define-kind.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
-import { validateIp } from '../pod/validation.ts'
+import { validateIp } from '../pod/ip-validation.ts'
 import { validateNonSpecialIp } from '../service/validation.ts'
 import type { EndpointAddress, EndpointPort, EndpointSubset, Endpoints } from '../types.ts'
 

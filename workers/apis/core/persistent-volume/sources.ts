@@ -2,7 +2,8 @@
 // pkg/apis/core/validation; most of them are only stored here.
 import { type FieldError, forbidden, invalid, required, tooLong } from '../../../apimachinery/field-error.ts'
 import { dns1123SubdomainErrors, nameIsDnsLabel, nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
-import { validateHostPath, validateNoBacksteps } from '../pod/volume-validation.ts'
+import { validateNoBacksteps } from '../pod/local-path.ts'
+import { validateHostPath } from '../pod/volume-validation.ts'
 import type { CSIPersistentVolumeSource, PersistentVolumeSpec, SecretReference } from '../types.ts'
 
 /** In upstream's order, which tells the extra source when there is more than one; with the fields each needs. */

@@ -4,7 +4,7 @@ import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import { type FieldError, forbidden, invalid } from '../../../apimachinery/field-error.ts'
 import { joined, mapShared } from '../../../apimachinery/share.ts'
 import type { AppArmorProfile, Container, Pod, PodSpec, SeccompProfile } from '../types.ts'
-import { validateLocalPath } from './volume-validation.ts'
+import { validateLocalPath } from './local-path.ts'
 
 type Annotations = Readonly<Record<string, string>> | undefined
 type Profile = AppArmorProfile | SeccompProfile

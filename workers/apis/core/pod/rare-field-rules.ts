@@ -2,7 +2,7 @@
 import { duplicate, type FieldError, forbidden, invalid, required, tooLong } from '../../../apimachinery/field-error.ts'
 import { nameIsDnsSubdomain, qualifiedNameErrors, searchPathErrors } from '../../../apimachinery/name-validation.ts'
 import type { PodSpec } from '../types.ts'
-import { validateIp } from './validation.ts'
+import { validateIp } from './ip-validation.ts'
 
 export { validateResourceClaims } from './claims-validation.ts'
 export { validateClaimNames, validateEphemeralVolume } from './ephemeral-volumes.ts'

@@ -4,9 +4,9 @@ import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { invalid, notSupported, required, tooLong } from '../../../apimachinery/field-error.ts'
 import { internalObject } from '../../internal-json.ts'
 import type { AppArmorProfile, PodSecurityContext, SeccompProfile, SecurityContext } from '../types.ts'
+import { validateLocalPath } from './local-path.ts'
 import { rareFieldRules } from './rare-fields.ts'
 import type { SharedNamespaces } from './sysctl-validation.ts'
-import { validateLocalPath } from './volume-validation.ts'
 
 const maxId = 2 ** 31 - 1
 

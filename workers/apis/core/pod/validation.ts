@@ -1,10 +1,8 @@
 // What a pod must be like, and what its status may become; what else of it may change is in update-validation.ts.
 // Like ValidatePodCreate and ValidatePodStatusUpdate in pkg/apis/core/validation.
 
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
+import { type FieldError, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
 import { dns1123LabelErrors, nameIsDnsSubdomain, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
-import { parseStrictIp } from '../../../lib/ip.ts'
 import {
   validateAnnotations,
   validateLabels,
@@ -14,6 +12,7 @@ import {
 import { validateOnce } from '../../valid-once.ts'
 import type { ContainerStatus, Pod, PodSpec, PodTemplateSpec } from '../types.ts'
 import { validateContainers, validateEphemeralContainers, validateInitContainers } from './container-validation.ts'
+import { validateIp } from './ip-validation.ts'
 import { oldAnnotationRules } from './old-annotations.ts'
 import { rareFieldRules } from './rare-fields.ts'
 import { validateResources } from './resource-validation.ts'
@@ -154,11 +153,6 @@ function validateNames(spec: PodSpec, path: string): FieldError[] {
     errors.push(...oneOf(spec.preemptionPolicy, ['PreemptLowerPriority', 'Never'], `${path}.preemptionPolicy`))
   }
   return errors
-}
-
-export function validateIp(text: string, path: string): FieldError[] {
-  if (parseStrictIp(text)) return []
-  return [invalid(path, text, 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)')]
 }
 
 export function validatePodAnnotations(pod: Pod): FieldError[] {

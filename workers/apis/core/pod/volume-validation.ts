@@ -1,6 +1,13 @@
 // Volumes and what mounts them. Like ValidateVolumes and ValidateVolumeMounts in pkg/apis/core/validation.
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { duplicate, forbidden, invalid, notFound, notSupported, required } from '../../../apimachinery/field-error.ts'
+import {
+  duplicate,
+  type FieldError,
+  forbidden,
+  invalid,
+  notFound,
+  notSupported,
+  required,
+} from '../../../apimachinery/field-error.ts'
 import { configMapKeyErrors, dns1123LabelErrors, nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import type {
   Container,
@@ -12,6 +19,7 @@ import type {
   VolumeMount,
 } from '../types.ts'
 import { validateFieldRef, validateResourceFieldRef, volumeFieldPaths } from './env-validation.ts'
+import { validateLocalPath, validateNoBacksteps } from './local-path.ts'
 import { rareFieldRules } from './rare-fields.ts'
 import { unsupportedVolume } from './unsupported.ts'
 
@@ -217,22 +225,12 @@ function validateProjected(projected: ProjectedVolumeSource, path: string): Fiel
   return errors
 }
 
-/** Not absolute, and not out of the volume. Like validateLocalDescendingPath. */
-export function validateLocalPath(path: string | undefined, at: string): FieldError[] {
-  const errors = path?.startsWith('/') ? [invalid(at, path, 'must be a relative path')] : []
-  return [...errors, ...validateNoBacksteps(path ?? '', at)]
-}
-
 /** Nor one of the names with which a volume is written at once. Like validateLocalNonReservedPath. */
 function validateFilePath(path: string | undefined, at: string): FieldError[] {
   const errors = validateLocalPath(path, at)
   return path !== undefined && /^\.\.(?!\/)/.test(path)
     ? [...errors, invalid(at, path, "must not start with '..'")]
     : errors
-}
-
-export function validateNoBacksteps(path: string, at: string): FieldError[] {
-  return path.split('/').includes('..') ? [invalid(at, path, "must not contain '..'")] : []
 }
 
 export function validateVolumeMounts(

@@ -8,7 +8,7 @@ import {
   labelValueErrors,
   qualifiedNameErrors,
 } from '../../../apimachinery/name-validation.ts'
-import { validateIp } from '../../core/pod/validation.ts'
+import { validateIp } from '../../core/pod/ip-validation.ts'
 import { validateNonSpecialIp } from '../../core/service/validation.ts'
 import { validateImmutable, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { validateOnce } from '../../valid-once.ts'

@@ -9,7 +9,7 @@ import {
   regexError,
 } from '../../../apimachinery/name-validation.ts'
 import { parseIp } from '../../../lib/ip.ts'
-import { validateIp } from '../../core/pod/validation.ts'
+import { validateIp } from '../../core/pod/ip-validation.ts'
 import type { TypedLocalObjectReference } from '../../core/types.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import type { HTTPIngressPath, Ingress, IngressBackend, IngressRule, IngressSpec, IngressTLS } from '../types.ts'

@@ -1,7 +1,7 @@
 // Where and as whom to connect: from flags, or from the environment where a flag was not given. Like
 // etcdctl/ctlv3/command/global.go.
 import { type Asker, askSecret } from '../cobra/ask-secret.ts'
-import { Exit, exitCodes, Failure } from '../cobra/command.ts'
+import { Exit, exitCodes, Failure } from '../cobra/exit.ts'
 import { FlagError, type Flags } from '../cobra/flag-set.ts'
 import type { Release } from '../release.ts'
 import { logLine, plainLogLine } from './log.ts'

@@ -1,5 +1,5 @@
 // What a call comes to when it fails: gRPC's code and etcd's words.
-import { exitCodes, Failure } from '../cobra/command.ts'
+import { exitCodes, Failure } from '../cobra/exit.ts'
 
 export class RpcError extends Failure {
   /** gRPC's code, such as `FailedPrecondition`; `DeadlineExceeded` when nobody answered in time. */

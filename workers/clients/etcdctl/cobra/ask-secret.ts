@@ -1,7 +1,13 @@
 // Asks for a password. Like bgentry/speakeasy, which has stty silence the terminal; stty complains where there is none.
-import type { Context } from './command.ts'
+import type { Host } from '../../../simulation/host.ts'
 
-export type Asker = Pick<Context, 'host' | 'out' | 'err' | 'readLine' | 'readInput'>
+export type Asker = {
+  readonly host: Host
+  readonly out: (text: string) => void
+  readonly err: (text: string) => void
+  readonly readInput: () => Promise<string>
+  readonly readLine: () => Promise<string | undefined>
+}
 
 /** What was typed, or came through a pipe, up to the end of the line. */
 export async function askSecret({ host, out, err, readLine, readInput }: Asker, prompt: string): Promise<string> {

@@ -4,18 +4,7 @@ import type { Client } from '../client/client.ts'
 import type { Printer } from '../printers/printer.ts'
 import type { Release } from '../release.ts'
 import type { Flags } from './flag-set.ts'
-
-export type FlagType = 'string' | 'bool' | 'int' | 'uint' | 'duration' | 'list'
-
-export type FlagSpec = {
-  readonly name: string
-  readonly short?: string
-  readonly type: FlagType
-  readonly value: string
-  readonly usage: string
-  /** Any value but the default is rejected. */
-  readonly unsupported?: true
-}
+import type { FlagSpec } from './flag-spec.ts'
 
 export type Command = {
   /** `get [options] <key> [range_end]`: its first word is the name. */
@@ -54,26 +43,6 @@ export type Context = {
   /** The next line of standard input with its line break; undefined at the end. */
   readonly readLine: () => Promise<string | undefined>
 }
-
-/** Ends the command with words on standard error. Like cobrautl.ExitWithError. */
-export class Failure extends Error {
-  readonly code: number
-  constructor(code: number, message: string) {
-    super(message)
-    this.code = code
-  }
-}
-
-/** Ends the command with a code and no further words. */
-export class Exit extends Error {
-  readonly code: number
-  constructor(code: number) {
-    super('')
-    this.code = code
-  }
-}
-
-export const exitCodes = { error: 1, connection: 2, input: 3, feature: 4, interrupted: 5, arguments: 128 } as const
 
 export function nameOf(command: Command): string {
   return command.use.split(' ', 1)[0] ?? ''

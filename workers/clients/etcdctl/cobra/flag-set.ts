@@ -1,7 +1,7 @@
 // The flags of a command, from its line and from ETCDCTL_ variables.
 
 import { parseBool, parseDuration, parseLine, unsupportedFlags } from '../../../lib/flags/pflag.ts'
-import type { FlagSpec } from './command.ts'
+import type { FlagSpec } from './flag-spec.ts'
 
 /** What is wrong with a flag, in pflag's words. */
 export class FlagError extends Error {}

@@ -1,6 +1,7 @@
 // Usage and help as cobra makes them when nobody tells it otherwise.
 import type { Release } from '../release.ts'
-import { type Command, type FlagSpec, nameOf } from './command.ts'
+import { type Command, nameOf } from './command.ts'
+import type { FlagSpec } from './flag-spec.ts'
 import { inheritedFlags, localFlags } from './usage.ts'
 
 export function plainUsageOf(path: readonly Command[], _: Release): string {

@@ -1,7 +1,8 @@
 // The usage of a command, in etcd's own shape. Like pkg/cobrautl/help.go.
 import { goQuote } from '../../../apimachinery/go-string.ts'
 import type { Release } from '../release.ts'
-import { type Command, type FlagSpec, nameOf } from './command.ts'
+import { type Command, nameOf } from './command.ts'
+import type { FlagSpec } from './flag-spec.ts'
 import { alignWithTabs } from './tabs.ts'
 
 /** `path` leads from the root to the command, both included. */

@@ -1,6 +1,7 @@
 // etcdctl auth. Like etcdctl/ctlv3/command/auth_command.go.
 import { RpcError } from '../client/rpc-error.ts'
-import { type Command, type Context, exitCodes, Failure } from '../cobra/command.ts'
+import type { Command, Context } from '../cobra/command.ts'
+import { exitCodes, Failure } from '../cobra/exit.ts'
 import type { Release } from '../release.ts'
 
 export function authCommand({ minor }: Release): Command {

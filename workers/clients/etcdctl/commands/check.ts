@@ -2,7 +2,9 @@
 
 import { goQuote } from '../../../apimachinery/go-string.ts'
 import type { Client } from '../client/client.ts'
-import { type Command, type Context, Exit, exitCodes, Failure, type FlagSpec } from '../cobra/command.ts'
+import type { Command, Context } from '../cobra/command.ts'
+import { Exit, exitCodes, Failure } from '../cobra/exit.ts'
+import type { FlagSpec } from '../cobra/flag-spec.ts'
 import type { Release } from '../release.ts'
 import { prefixEnd } from '../values.ts'
 

@@ -2,8 +2,10 @@
 
 import { goQuote } from '../../../apimachinery/go-string.ts'
 import type { DeleteRangeRequest } from '../../../protocols/etcd.ts'
-import { type Command, type Context, exitCodes, Failure, type FlagSpec } from '../cobra/command.ts'
+import type { Command, Context } from '../cobra/command.ts'
+import { exitCodes, Failure } from '../cobra/exit.ts'
 import type { Flags } from '../cobra/flag-set.ts'
+import type { FlagSpec } from '../cobra/flag-spec.ts'
 import type { Release } from '../release.ts'
 import { keyRange } from './get.ts'
 

@@ -1,7 +1,8 @@
 // etcdctl elect: stands for leader, or tells who leads. Like etcdctl/ctlv3/command/elect_command.go.
 import type { EtcdHeader, KeyValue } from '../../../protocols/etcd.ts'
 import type { Client } from '../client/client.ts'
-import { type Command, type Context, exitCodes, Failure } from '../cobra/command.ts'
+import type { Command, Context } from '../cobra/command.ts'
+import { exitCodes, Failure } from '../cobra/exit.ts'
 import { Contender, Session } from '../session.ts'
 import { prefixEnd } from '../values.ts'
 

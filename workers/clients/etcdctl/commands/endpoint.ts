@@ -1,7 +1,8 @@
 // etcdctl endpoint: asks each endpoint for itself. Like etcdctl/ctlv3/command/ep_command.go.
 import type { Client } from '../client/client.ts'
 import { RpcError } from '../client/rpc-error.ts'
-import { type Command, type Context, Exit, exitCodes, Failure } from '../cobra/command.ts'
+import type { Command, Context } from '../cobra/command.ts'
+import { Exit, exitCodes, Failure } from '../cobra/exit.ts'
 import { formatDuration } from '../durations.ts'
 import type { EndpointHash, EndpointHealth, EndpointStatus } from '../printers/printer.ts'
 import type { Release } from '../release.ts'

@@ -1,6 +1,7 @@
 // etcdctl lease. Like etcdctl/ctlv3/command/lease_command.go.
 import { restated } from '../client/rpc-error.ts'
-import { type Command, type Context, exitCodes, Failure } from '../cobra/command.ts'
+import type { Command, Context } from '../cobra/command.ts'
+import { exitCodes, Failure } from '../cobra/exit.ts'
 import { hex16 } from '../go-text.ts'
 import { parseInteger } from '../numbers.ts'
 import type { Release } from '../release.ts'

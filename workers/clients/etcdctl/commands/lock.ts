@@ -2,7 +2,8 @@
 
 import { goQuote } from '../../../apimachinery/go-string.ts'
 import { runChild } from '../child-process.ts'
-import { type Command, type Context, exitCodes, Failure } from '../cobra/command.ts'
+import type { Command, Context } from '../cobra/command.ts'
+import { exitCodes, Failure } from '../cobra/exit.ts'
 import { Contender, Session } from '../session.ts'
 
 export const lockCommand: Command = {

@@ -1,7 +1,9 @@
 // etcdctl member. Like etcdctl/ctlv3/command/member_command.go.
 
 import { goQuote } from '../../../apimachinery/go-string.ts'
-import { type Command, type Context, exitCodes, Failure, type FlagSpec } from '../cobra/command.ts'
+import type { Command, Context } from '../cobra/command.ts'
+import { exitCodes, Failure } from '../cobra/exit.ts'
+import type { FlagSpec } from '../cobra/flag-spec.ts'
 import { parseInteger } from '../numbers.ts'
 import type { Release } from '../release.ts'
 import { isSerializableFlag } from './get.ts'

@@ -1,6 +1,7 @@
 // etcdctl put. Like etcdctl/ctlv3/command/put_command.go.
 import type { PutRequest } from '../../../protocols/etcd.ts'
-import { type Command, type Context, exitCodes, Failure } from '../cobra/command.ts'
+import type { Command, Context } from '../cobra/command.ts'
+import { exitCodes, Failure } from '../cobra/exit.ts'
 import type { Flags } from '../cobra/flag-set.ts'
 import { parseInteger } from '../numbers.ts'
 

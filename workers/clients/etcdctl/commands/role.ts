@@ -1,7 +1,9 @@
 // etcdctl role. Like etcdctl/ctlv3/command/role_command.go.
 
 import type { Permission } from '../../../protocols/etcd.ts'
-import { type Command, type Context, exitCodes, Failure, type FlagSpec } from '../cobra/command.ts'
+import type { Command, Context } from '../cobra/command.ts'
+import { exitCodes, Failure } from '../cobra/exit.ts'
+import type { FlagSpec } from '../cobra/flag-spec.ts'
 import { prefixEnd } from '../values.ts'
 
 const rangeFlags = (verb: string, permission: string): readonly FlagSpec[] => [

@@ -1,5 +1,6 @@
 // etcdctl version, help, completion and what 3.4 had besides.
-import { type Command, type Context, exitCodes, Failure, nameOf } from '../cobra/command.ts'
+import { type Command, type Context, nameOf } from '../cobra/command.ts'
+import { exitCodes, Failure } from '../cobra/exit.ts'
 import { showHelp } from '../cobra/run.ts'
 import { localFlags } from '../cobra/usage.ts'
 import type { Release } from '../release.ts'

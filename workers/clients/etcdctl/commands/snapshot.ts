@@ -2,7 +2,8 @@
 // etcdutl's work since 3.5. Like etcdctl/ctlv3/command/snapshot_command.go.
 import { logLine } from '../client/log.ts'
 import { restated } from '../client/rpc-error.ts'
-import { type Command, type Context, exitCodes, Failure } from '../cobra/command.ts'
+import type { Command, Context } from '../cobra/command.ts'
+import { exitCodes, Failure } from '../cobra/exit.ts'
 import { humanBytes } from '../go-text.ts'
 import type { Release } from '../release.ts'
 import { resolvePath } from '../snapshot/files.ts'

@@ -2,7 +2,8 @@
 
 import { goQuote, goUnquote } from '../../../apimachinery/go-string.ts'
 import type { Compare, RequestOp } from '../../../protocols/etcd.ts'
-import { type Command, type Context, Exit, exitCodes, Failure, nameOf } from '../cobra/command.ts'
+import { type Command, type Context, nameOf } from '../cobra/command.ts'
+import { Exit, exitCodes, Failure } from '../cobra/exit.ts'
 import { FlagError, Flags } from '../cobra/flag-set.ts'
 import type { Release } from '../release.ts'
 import { delCommand, deleteRequest } from './del.ts'

@@ -1,6 +1,7 @@
 // etcdctl user. Like etcdctl/ctlv3/command/user_command.go.
 import { askSecret } from '../cobra/ask-secret.ts'
-import { type Command, type Context, exitCodes, Failure } from '../cobra/command.ts'
+import type { Command, Context } from '../cobra/command.ts'
+import { exitCodes, Failure } from '../cobra/exit.ts'
 
 export const userCommand: Command = {
   use: 'user <subcommand>',

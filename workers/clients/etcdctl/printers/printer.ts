@@ -1,4 +1,4 @@
-// What answers are printed as: --write-out. Like etcdctl/ctlv3/command/printer.go.
+// The interface of an output format.
 import type {
   AlarmMember,
   DeleteRangeResponse,
@@ -11,12 +11,6 @@ import type {
   RangeResponse,
   TxnResponse,
 } from '../../../protocols/etcd.ts'
-import type { Release } from '../release.ts'
-import { FieldsPrinter } from './fields-printer.ts'
-import { JsonPrinter } from './json-printer.ts'
-import { ProtobufPrinter } from './protobuf-printer.ts'
-import { SimplePrinter } from './simple-printer.ts'
-import { TablePrinter } from './table-printer.ts'
 
 export type Io = { readonly out: (text: string) => void; readonly err: (text: string) => void }
 
@@ -78,23 +72,4 @@ export type Printer = {
   /** A change of users or roles whose answer is empty; `text` says in words what was done. */
   changed(header: EtcdHeader, text: string): void
   snapshotStatus(status: SnapshotStatus): void
-}
-
-/** Undefined: there is no such format. Before 3.5, --hex was for simple output alone. */
-export function makePrinter(format: string, hex: boolean, release: Release, io: Io): Printer | undefined {
-  const isHex = hex && (format === 'simple' || release.minor >= 5)
-  switch (format) {
-    case 'simple':
-      return new SimplePrinter(io, isHex, release)
-    case 'fields':
-      return new FieldsPrinter(io, isHex, release)
-    case 'json':
-      return new JsonPrinter(io, isHex, release)
-    case 'protobuf':
-      return new ProtobufPrinter(io)
-    case 'table':
-      return new TablePrinter(io, release)
-    default:
-      return undefined
-  }
 }

@@ -9,7 +9,7 @@ import type {
   RangeResponse,
   TxnResponse,
 } from '../../../protocols/etcd.ts'
-import { exitCodes, Failure } from '../cobra/command.ts'
+import { exitCodes, Failure } from '../cobra/exit.ts'
 import { textOf } from '../values.ts'
 import type { Io, Printer } from './printer.ts'
 import { innerHeaders } from './txn-headers.ts'

@@ -1,5 +1,6 @@
 // Defragments a data directory that no etcd has open. Like etcdutl/etcdutl/defrag_command.go.
-import { type Context, exitCodes, Failure } from '../cobra/command.ts'
+import type { Context } from '../cobra/command.ts'
+import { exitCodes, Failure } from '../cobra/exit.ts'
 import { formatDuration } from '../durations.ts'
 import { humanBytes } from '../go-text.ts'
 import { consoleLine, productionLine } from './console-log.ts'

@@ -1,5 +1,6 @@
 // etcdutl hashkv. Like etcdutl/etcdutl/hashkv_command.go.
-import { type Command, type Context, exitCodes, Failure } from '../cobra/command.ts'
+import type { Command, Context } from '../cobra/command.ts'
+import { exitCodes, Failure } from '../cobra/exit.ts'
 import { readDatabase } from './files.ts'
 
 export const hashKvCommand: Command = {

@@ -2,7 +2,8 @@
 // that the flags name. Like etcdutl/snapshot/v3_snapshot.go Restore.
 import { sha1 } from '../../../lib/hash.ts'
 import type { EtcdDatabase, EtcdMember } from '../../../protocols/etcd.ts'
-import { type Context, exitCodes, Failure } from '../cobra/command.ts'
+import type { Context } from '../cobra/command.ts'
+import { exitCodes, Failure } from '../cobra/exit.ts'
 import type { Fields } from './console-log.ts'
 import { isFolder, readDatabase, resolvePath } from './files.ts'
 

@@ -1,6 +1,8 @@
 // `snapshot status` and `snapshot restore`, which etcdctl had up to 3.5 and etcdutl has since. Like
 // etcdutl/etcdutl/snapshot_command.go and etcdutl/snapshot/v3_snapshot.go.
-import { type Command, type Context, exitCodes, Failure, type FlagSpec } from '../cobra/command.ts'
+import type { Command, Context } from '../cobra/command.ts'
+import { exitCodes, Failure } from '../cobra/exit.ts'
+import type { FlagSpec } from '../cobra/flag-spec.ts'
 import { storageVersion } from '../printers/rows.ts'
 import type { Release } from '../release.ts'
 import { consoleLine, productionLine } from './console-log.ts'

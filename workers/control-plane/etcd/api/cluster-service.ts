@@ -5,9 +5,9 @@ import { newMember } from '../bootstrap.ts'
 import { etcdError } from '../etcd-error.ts'
 import { raftIdOf } from '../member-id.ts'
 import type { MemberContext } from '../membership.ts'
+import type { ConnectedMember } from '../peers.ts'
 import type { Reply } from '../proposals.ts'
 import type { ConfChangeType } from '../raft/conf-change.ts'
-import type { EtcdServer } from '../server.ts'
 
 type Of<T extends ClusterRequest['type']> = Extract<ClusterRequest, { type: T }>
 /** How much of the leader's log a learner must have before it is promoted. */
@@ -15,7 +15,7 @@ const readyShare = 0.9
 /** Members that have been connected for so long count as healthy. */
 const healthMs = 5000
 
-export function handleCluster(server: EtcdServer, request: ClusterRequest, reply: Reply): void {
+export function handleCluster(server: ConnectedMember, request: ClusterRequest, reply: Reply): void {
   switch (request.type) {
     case 'member-list': {
       const list = () => reply({ type: 'member-list', members: server.members })
@@ -38,7 +38,7 @@ export function handleCluster(server: EtcdServer, request: ClusterRequest, reply
   }
 }
 
-function add(server: EtcdServer, { peerUrls, isLearner }: Of<'member-add'>, reply: Reply): void {
+function add(server: ConnectedMember, { peerUrls, isLearner }: Of<'member-add'>, reply: Reply): void {
   if (!areUrls(peerUrls)) return reply(etcdError('member-bad-urls'))
   const { config, host } = server
   const seconds = Math.floor(host.clock.unixMs() / 1000)
@@ -55,7 +55,7 @@ function add(server: EtcdServer, { peerUrls, isLearner }: Of<'member-add'>, repl
   change(server, type, { member, isPromote: false }, 'member-add', reply)
 }
 
-function remove(server: EtcdServer, { id }: Of<'member-remove'>, reply: Reply): void {
+function remove(server: ConnectedMember, { id }: Of<'member-remove'>, reply: Reply): void {
   const member = server.machine.membership.get(id)
   if (server.config.strictReconfigCheck && member?.isLearner !== true) {
     const voters = votersOf(server)
@@ -71,7 +71,7 @@ function remove(server: EtcdServer, { id }: Of<'member-remove'>, reply: Reply): 
 }
 
 /** Only the leader knows how far the learner has come. */
-function promote(server: EtcdServer, { id }: Of<'member-promote'>, reply: Reply): void {
+function promote(server: ConnectedMember, { id }: Of<'member-promote'>, reply: Reply): void {
   if (!server.isLeader) {
     const { leader, peers } = server
     if (!leader || !peers) return reply(etcdError('no-leader'))
@@ -90,7 +90,7 @@ function promote(server: EtcdServer, { id }: Of<'member-promote'>, reply: Reply)
 }
 
 function change(
-  server: EtcdServer,
+  server: ConnectedMember,
   type: ConfChangeType,
   context: MemberContext,
   answer: Exclude<ClusterRequest['type'], 'member-list'>,
@@ -104,7 +104,7 @@ function change(
   })
 }
 
-function votersOf({ members }: EtcdServer): readonly EtcdMember[] {
+function votersOf({ members }: ConnectedMember): readonly EtcdMember[] {
   return members.filter(({ isLearner }) => !isLearner)
 }
 
@@ -117,7 +117,7 @@ function quorumOf(members: number): number {
 }
 
 /** With how many, itself among them, this member has been connected for a while. Like numConnectedSince. */
-function connectedOf({ memberId, peers, host }: EtcdServer, members: readonly EtcdMember[]): number {
+function connectedOf({ memberId, peers, host }: ConnectedMember, members: readonly EtcdMember[]): number {
   const sinceMs = host.clock.nowMs() - healthMs
   return members.filter(({ id }) => id === memberId || peers?.isConnectedSince(raftIdOf(id), sinceMs) === true).length
 }

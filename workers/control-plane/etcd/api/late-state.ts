@@ -1,6 +1,6 @@
 // State that few groups have: users and roles, alarms, and the v2 store. Fetched when the first entry about it is to be applied.
 import type { AlarmMember, EtcdError, EtcdResult } from '../../../protocols/etcd.ts'
-import type { EtcdServer } from '../server.ts'
+import type { ConnectedMember } from '../peers.ts'
 import type { LateProposal, LateState, Proposal } from '../state-machine.ts'
 import { type V2Snapshot, V2Store } from '../v2/store.ts'
 import { apiError } from './api-error.ts'
@@ -14,8 +14,8 @@ type Snapshot = {
 }
 
 /** What this state needs of its server; offline compaction has no running one. */
-type Member = Pick<EtcdServer, 'guard' | 'machine' | 'members'> & {
-  readonly config: Pick<EtcdServer['config'], 'flags'>
+type Member = Pick<ConnectedMember, 'guard' | 'machine' | 'members'> & {
+  readonly config: Pick<ConnectedMember['config'], 'flags'>
 }
 
 export class ServicesState implements LateState {

@@ -3,15 +3,15 @@ import { utf8Bytes } from '../../../apimachinery/utf8.ts'
 import type { EtcdDatabase, EtcdError, EtcdResult, MaintenanceRequest } from '../../../protocols/etcd.ts'
 import { databaseBytes, databaseBytesInUse } from '../database-size.ts'
 import { etcdError } from '../etcd-error.ts'
+import type { ConnectedMember } from '../peers.ts'
 import type { Reply } from '../proposals.ts'
-import type { EtcdServer } from '../server.ts'
 import { apiError } from './api-error.ts'
 import { Crc32c } from './crc32c.ts'
 import { keyValueBytes, revisionBytes, tombstoneBytes } from './wire-bytes.ts'
 
 const lookMs = 10
 
-export function handleMaintenance(server: EtcdServer, request: MaintenanceRequest, reply: Reply): void {
+export function handleMaintenance(server: ConnectedMember, request: MaintenanceRequest, reply: Reply): void {
   switch (request.type) {
     case 'alarm':
       return server.propose(request, reply)
@@ -30,7 +30,7 @@ export function handleMaintenance(server: EtcdServer, request: MaintenanceReques
 }
 
 /** Like KeyValue's HashByRev: what is current at the last compaction, and all after it up to the revision. */
-function hashKv(server: EtcdServer, revision: number): EtcdResult | EtcdError {
+function hashKv(server: ConnectedMember, revision: number): EtcdResult | EtcdError {
   const { store } = server.machine
   if (revision > store.revision) return etcdError('future-revision')
   if (revision > 0 && revision < store.compactRevision) return etcdError('compacted')
@@ -55,7 +55,7 @@ function hashKv(server: EtcdServer, revision: number): EtcdResult | EtcdError {
 }
 
 /** What a file of the member's state would be. */
-function databaseOf(server: EtcdServer): EtcdDatabase {
+function databaseOf(server: ConnectedMember): EtcdDatabase {
   const { machine, config } = server
   const { store, lessor } = machine
   const minor = Number(config.version.split('.')[1])
@@ -76,7 +76,7 @@ function databaseOf(server: EtcdServer): EtcdDatabase {
 }
 
 /** The leader hands over and answers when the other leads. */
-function moveLeader(server: EtcdServer, target: string, reply: Reply): void {
+function moveLeader(server: ConnectedMember, target: string, reply: Reply): void {
   const { host } = server
   if (!server.isLeader) return reply(apiError('not-leader'))
   if (!server.machine.membership.get(target) || server.machine.membership.get(target)?.isLearner)
@@ -94,7 +94,7 @@ function moveLeader(server: EtcdServer, target: string, reply: Reply): void {
 }
 
 function downgrade(
-  { config }: EtcdServer,
+  { config }: ConnectedMember,
   { action, version }: Extract<MaintenanceRequest, { type: 'downgrade' }>,
 ): EtcdResult | EtcdError {
   const [major = 0, minor = 0] = config.version.split('.').map(Number)

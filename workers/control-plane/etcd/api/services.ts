@@ -1,14 +1,14 @@
 // What clients ask beside keys, leases and watches; fetched with the first such request.
 import type { EtcdRequest } from '../../../protocols/etcd.ts'
+import type { ConnectedMember } from '../peers.ts'
 import type { Reply } from '../proposals.ts'
-import type { EtcdServer } from '../server.ts'
 import type { LateState } from '../state-machine.ts'
 import { apiError } from './api-error.ts'
 import { handleCluster } from './cluster-service.ts'
 import { ServicesState } from './late-state.ts'
 import { handleMaintenance } from './maintenance-service.ts'
 
-export function handleService(server: EtcdServer, request: EtcdRequest, reply: Reply): void {
+export function handleService(server: ConnectedMember, request: EtcdRequest, reply: Reply): void {
   switch (request.type) {
     case 'status':
       return reply(statusOf(server))
@@ -45,13 +45,13 @@ export function handleService(server: EtcdServer, request: EtcdRequest, reply: R
 }
 
 /** The database is as large as it may be: tells the whole group, which from then on takes nothing more. */
-export function noSpace(server: EtcdServer, reply: Reply): void {
+export function noSpace(server: ConnectedMember, reply: Reply): void {
   const { memberId } = server
   server.propose({ type: 'alarm', action: 'activate', memberId, alarm: 'NOSPACE' }, () => {})
   reply(apiError('no-space'))
 }
 
-function statusOf(server: EtcdServer): Parameters<Reply>[0] {
+function statusOf(server: ConnectedMember): Parameters<Reply>[0] {
   const { status, config, machine, memberId } = server
   const late = machine.late as ServicesState | undefined
   const alarms = (late?.alarms ?? []).map((one) => `memberID:${BigInt(`0x${one.memberId}`)} alarm:${one.alarm} `)
@@ -60,7 +60,7 @@ function statusOf(server: EtcdServer): Parameters<Reply>[0] {
 }
 
 /** Before 3.6 nobody had given this refusal a code. */
-function asBefore({ config }: EtcdServer, result: Parameters<Reply>[0]): Parameters<Reply>[0] {
+function asBefore({ config }: ConnectedMember, result: Parameters<Reply>[0]): Parameters<Reply>[0] {
   const isOld = Number(config.version.split('.')[1]) < 6
   return isOld && result.type === 'error' && result.message.includes('re-configuration failed')
     ? { ...result, code: 'Unknown' }
@@ -68,6 +68,6 @@ function asBefore({ config }: EtcdServer, result: Parameters<Reply>[0]): Paramet
 }
 
 /** State that few groups have. `snapshot` is what it was when the state was saved, undefined at its beginning. */
-export function lateState(server: EtcdServer, snapshot: unknown): LateState {
+export function lateState(server: ConnectedMember, snapshot: unknown): LateState {
   return new ServicesState(server, snapshot)
 }

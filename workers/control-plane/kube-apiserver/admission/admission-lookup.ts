@@ -1,10 +1,21 @@
 // What admission plugins may ask the server that they run in.
 import type { KubeObject } from '../../../apimachinery/object.ts'
+import type { Kind } from '../../../apis/define-kind.ts'
 import { apiVersionOf } from '../../../apis/define-kind.ts'
+import type { Host } from '../../../simulation/host.ts'
+import type { Authorizer } from '../authorization/authorizer.ts'
 import { comparedManagedFields } from '../field-manager/managed-fields.ts'
-import type { Server } from '../server.ts'
+import type { LateParts } from '../late-parts.ts'
+import type { Registries } from '../registry/registry.ts'
 import type { WatchCache } from '../storage/watch-cache.ts'
 import type { AccessRequest, Attributes, Lookup } from './admission.ts'
+
+type Server = Registries & {
+  readonly host: Host
+  readonly authorizer: Authorizer
+  readonly kinds: readonly Kind[]
+  readonly parts: LateParts
+}
 
 export function admissionLookup(server: Server): Omit<Lookup, 'answer'> {
   const { host } = server

@@ -2,22 +2,8 @@
 // Like kube-aggregator's place in kube-apiserver.
 import type { APIService } from '../../../apis/apiregistration/types.ts'
 import { Late } from '../../../simulation/late.ts'
-import type { RequestContext } from '../endpoints/request-context.ts'
 import type { Server } from '../server.ts'
-import type { Group } from './group-discovery.ts'
-
-/** What other servers add to this one's API. */
-export type AggregatedApis = {
-  /** Whether the request was one for another server. */
-  serve(context: RequestContext): boolean
-  /** All groups as discovery tells them, in its old form or in the aggregated one: the server's own and what is added. */
-  groups(own: readonly Group[], isAggregated: boolean): readonly object[]
-}
-
-/** Whether it is more than the server's word that it serves a version itself. */
-export function isAdded({ metadata, spec }: APIService): boolean {
-  return spec.service !== undefined || !metadata.labels?.['kube-aggregator.kubernetes.io/automanaged']
-}
+import { type AggregatedApis, isAdded } from './added-apis.ts'
 
 export function followApiServices(server: Server): void {
   const registry = server.registry('apiregistration.k8s.io', 'apiservices')

@@ -10,7 +10,7 @@ import type { RequestContext } from '../endpoints/request-context.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 import { StatusError } from '../status-error.ts'
-import { type AggregatedApis, isAdded } from './aggregated-apis.ts'
+import { type AggregatedApis, isAdded } from './added-apis.ts'
 import { addressOf, availabilityOf, type Checked } from './availability.ts'
 import { frontProxyError } from './front-proxy.ts'
 import {

@@ -1,7 +1,8 @@
 // The authorizers that --authorization-mode enables. A request passes if any of them allows it.
 // Like apiserver/pkg/authorization/union and authorizerfactory's privileged groups.
 import { failConfig } from '../../../component-base/run.ts'
-import type { Server } from '../server.ts'
+import type { Flags } from '../../../lib/flags/pflag.ts'
+import type { Registries } from '../registry/registry.ts'
 import type { Attributes } from './attributes.ts'
 import { NodeAuthorizer } from './node-authorizer.ts'
 import { Rbac } from './rbac.ts'
@@ -12,9 +13,9 @@ export class Authorizer {
   readonly #usesRbac: boolean
   readonly allowsAll: boolean
 
-  constructor(server: Server) {
+  constructor(server: Registries, flags: Flags) {
     this.rbac = new Rbac(server)
-    const modes = server.flags.all('authorization-mode')
+    const modes = flags.all('authorization-mode')
     for (const mode of modes) {
       if (mode === 'ABAC' || mode === 'Webhook')
         failConfig(`authorization-mode "${mode}" is not supported in this simulation`)

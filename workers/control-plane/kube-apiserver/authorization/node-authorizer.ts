@@ -5,7 +5,7 @@
 import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
 import type { PersistentVolumeClaim, Pod } from '../../../apis/core/types.ts'
 import type { User } from '../endpoints/request-context.ts'
-import type { Server } from '../server.ts'
+import type { Registries } from '../registry/registry.ts'
 import type { Attributes } from './attributes.ts'
 import { nodeRules } from './bootstrap-policy.ts'
 import { refersToConfigMap, refersToSecret } from './pod-references.ts'
@@ -21,12 +21,12 @@ const reads: ReadonlySet<string> = new Set(['get', 'list', 'watch'])
 const changes: ReadonlySet<string> = new Set(['update', 'patch'])
 
 export class NodeAuthorizer {
-  readonly #server: Server
+  readonly #server: Registries
   readonly #rules = nodeRules()
   /** What the rules say about all nodes alike. */
   readonly #known = new Map<string, boolean>()
 
-  constructor(server: Server) {
+  constructor(server: Registries) {
     this.#server = server
   }
 

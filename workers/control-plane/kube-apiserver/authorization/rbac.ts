@@ -9,7 +9,7 @@ import type {
   Subject,
 } from '../../../apis/rbac/types.ts'
 import type { User } from '../endpoints/request-context.ts'
-import type { Server } from '../server.ts'
+import type { Registries } from '../registry/registry.ts'
 import type { Attributes } from './attributes.ts'
 import { rbacGroup } from './bootstrap-policy.ts'
 import { coversButForNames } from './rules.ts'
@@ -27,10 +27,10 @@ const kinds = ['clusterroles', 'clusterrolebindings', 'roles', 'rolebindings']
 const mostVerdicts = 10_000
 
 export class Rbac {
-  readonly #server: Server
+  readonly #server: Registries
   #known = new WeakMap<User, Known>()
 
-  constructor(server: Server) {
+  constructor(server: Registries) {
     this.#server = server
     const forget = () => {
       this.#known = new WeakMap()

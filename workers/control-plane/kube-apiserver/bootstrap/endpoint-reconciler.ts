@@ -6,7 +6,7 @@ import type { EndpointSlice } from '../../../apis/discovery/types.ts'
 import type { EtcdRequest } from '../../../protocols/etcd.ts'
 import type { Registry, WriteRequest } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
-import type { KubernetesService } from './post-start-hooks.ts'
+import type { KubernetesService } from './kubernetes-service.ts'
 
 const prefix = '/registry/masterleases/'
 const ttlSeconds = 15

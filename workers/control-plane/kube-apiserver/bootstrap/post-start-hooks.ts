@@ -7,6 +7,7 @@ import { writeBootstrapRoles } from '../authorization/bootstrap-roles.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 import { StatusError } from '../status-error.ts'
+import type { KubernetesService } from './kubernetes-service.ts'
 import { ownWrite } from './own-write.ts'
 
 /** How often it looks whether its own objects are still there. Like EndpointReconcilerInterval. */
@@ -16,14 +17,6 @@ const secondLookMs = 250
 /** By then a cluster stands: what the server tells of itself is not waited for. */
 const bootstrapMs = 30_000
 const systemNamespaces = ['kube-system', 'kube-public', 'kube-node-lease', 'default']
-
-export type KubernetesService = {
-  readonly clusterIp: string
-  /** The range that it is taken from. */
-  readonly range: string
-  readonly address: string
-  readonly securePort: number
-}
 
 export function startPostStartHooks(server: Server, service: KubernetesService): void {
   const repair = () => {

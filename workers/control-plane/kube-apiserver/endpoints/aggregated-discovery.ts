@@ -1,8 +1,8 @@
 // All groups, versions and resources in one answer. Like apiserver/pkg/endpoints/discovery/aggregated.
 import type { Kind } from '../../../apis/define-kind.ts'
-import type { AggregatedApis } from '../aggregation/aggregated-apis.ts'
+import type { AggregatedApis } from '../aggregation/added-apis.ts'
 import { subresourcesOf } from '../subresources/subresources.ts'
-import { type GroupVersion, kindsOf, versionsOf } from './discovery.ts'
+import { type GroupVersion, kindsOf, versionsOf } from './group-versions.ts'
 
 export function aggregatedList(kinds: readonly Kind[], groups: readonly string[], more?: AggregatedApis): object {
   const own = groups.map((group) => ({

@@ -8,10 +8,10 @@ import type { Server } from '../server.ts'
 import { refuse } from '../status-error.ts'
 import type { Updated } from '../storage/storage.ts'
 import { deleteOptionsOf } from './delete-options.ts'
-import type { Representation } from './representation.ts'
+import type { Representation } from './plain-representation.ts'
 import { type RequestContext, warn } from './request-context.ts'
 import { readList } from './serve-list.ts'
-import { isNotFound, writeRequest } from './verb-handlers.ts'
+import { isNotFound, writeRequest } from './write-request.ts'
 
 /** Kinds whose deletion answers with the object, whether it is gone or not. Like ReturnDeletedObject. */
 const returnDeleted: ReadonlySet<string> = new Set([

@@ -1,10 +1,10 @@
 // What the server serves: its groups, versions and resources. All of it at once is told by aggregated-discovery.ts.
 // Like apiserver/pkg/endpoints/discovery.
-import { byPriority } from '../../../apimachinery/version-priority.ts'
 import { apiVersionOf, type Kind } from '../../../apis/define-kind.ts'
 import type { Server } from '../server.ts'
 import { storageVersionHash } from '../storage/storage-version-hash.ts'
 import { subresourcesOf } from '../subresources/subresources.ts'
+import { type GroupVersion, kindsOf, versionsOf } from './group-versions.ts'
 import type { RequestContext } from './request-context.ts'
 
 /** Groups in the order in which clients are told of them; the core group comes first and is listed apart. */
@@ -30,8 +30,6 @@ const groupOrder = [
   'resource.k8s.io',
   'flowcontrol.apiserver.k8s.io',
 ]
-
-export type GroupVersion = { readonly group: string; readonly version: string }
 
 /** kubectl and other clients of today ask for it; what boots does not. */
 const aggregatedForm = () => import('./aggregated-discovery.ts')
@@ -83,22 +81,12 @@ function groupsOf(kinds: readonly Kind[]): string[] {
   return [...groupOrder.filter((group) => present.has(group)), ...custom.sort()]
 }
 
-export function versionsOf(kinds: readonly Kind[], group: string): string[] {
-  return [...new Set(kinds.filter((kind) => kind.group === group).map(({ version }) => version))].sort(byPriority)
-}
-
 function groupOf(kinds: readonly Kind[], group: string) {
   const versions = versionsOf(kinds, group).map((version) => ({
     groupVersion: apiVersionOf({ group, version }),
     version,
   }))
   return { name: group, versions, preferredVersion: versions[0] }
-}
-
-export function kindsOf(kinds: readonly Kind[], { group, version }: GroupVersion): Kind[] {
-  return kinds
-    .filter((kind) => kind.group === group && kind.version === version)
-    .sort((a, b) => (a.plural < b.plural ? -1 : 1))
 }
 
 const bindings = { name: 'bindings', singularName: 'binding', namespaced: true, kind: 'Binding', verbs: ['create'] }

@@ -18,6 +18,10 @@ import { type RequestContext, toldWarnings } from './request-context.ts'
 import { isServedMethod, type RequestInfo, requestInfo } from './request-info.ts'
 import { serveResource } from './resource-handlers.ts'
 
+const loadOpenapi = () => import('../openapi/serve-openapi.ts')
+
+const loadPaths = () => import('./serve-paths.ts')
+
 export function handle(server: Server, securePort: number, connection: ServerExchange<KubeApi>): void {
   if (!acceptHandshake(server.host, connection, server.credentials.serving)) return
   const audit = server.auditor?.begin(connection)
@@ -148,11 +152,11 @@ function serveOther(server: Server, securePort: number, context: RequestContext)
     throw new StatusError(methodNotAllowedStatus())
   if (serveHealth(server, context) || serveDiscovery(server, securePort, context)) return
   if (!context.info.path.startsWith('/openapi/')) {
-    return server.paths.use(({ servePath }) => {
+    return server.parts.use(loadPaths, ({ servePath }) => {
       if (!servePath(server, securePort, context)) notFound(server, context)
     })
   }
-  server.openapi.use(({ serveOpenapi }) => {
+  server.parts.use(loadOpenapi, ({ serveOpenapi }) => {
     try {
       if (!serveOpenapi(server, context)) notFound(server, context)
     } catch (error) {

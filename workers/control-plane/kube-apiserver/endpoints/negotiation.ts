@@ -6,7 +6,7 @@ import { badRequestStatus, notAcceptableStatus } from '../../../apimachinery/sta
 import { apiVersionOf, type Column, type Kind } from '../../../apis/define-kind.ts'
 import { refuse } from '../status-error.ts'
 import { type Encoding, mediaTypes } from './media-types.ts'
-import { plain, type Representation } from './representation.ts'
+import { plain, type Representation } from './plain-representation.ts'
 import type { RequestContext } from './request-context.ts'
 
 type IncludeObject = 'None' | 'Metadata' | 'Object'

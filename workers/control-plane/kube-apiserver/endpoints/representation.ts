@@ -1,20 +1,11 @@
 // How an answer is shown: as JSON objects, or as the Accept header asks for it (negotiation.ts).
 // Like apiserver/pkg/endpoints/handlers/response.go.
-import type { KubeList, KubeObject } from '../../../apimachinery/object.ts'
 import { type Conversion, conversionOf, type Kind } from '../../../apis/define-kind.ts'
 import type { Server } from '../server.ts'
 import { takesJson } from './media-types.ts'
 import type { ShownKind } from './negotiation.ts'
+import { plain, type Representation } from './plain-representation.ts'
 import type { RequestContext } from './request-context.ts'
-
-export type Representation = {
-  object(object: KubeObject): unknown
-  list(list: KubeList): unknown
-  /** One object of a watch; `isFirst` until one was sent. */
-  watched(object: KubeObject, isFirst: boolean): unknown
-  /** Whether objects go out just as they are. */
-  readonly isPlain: boolean
-}
 
 const negotiation = () => import('./negotiation.ts')
 
@@ -31,13 +22,6 @@ export function acceptedForm(server: Server, kind: ShownKind, context: RequestCo
   return server.parts.need(negotiation).acceptedRepresentation(kind, context, () => server.host.clock.unixMs())
 }
 
-export const plain: Representation = {
-  object: (object) => object,
-  list: (list) => ({ ...list, items: list.items.map(withoutType) }),
-  watched: (object) => object,
-  isPlain: true,
-}
-
 /** Objects are shown in the version that was asked for. Lists of a custom kind say it of each, and always how they go on. */
 function converted(shown: Representation, { fromStorage }: Conversion, isCustom: boolean): Representation {
   return {
@@ -50,9 +34,4 @@ function converted(shown: Representation, { fromStorage }: Conversion, isCustom:
     watched: (object, isFirst) => shown.watched(fromStorage(object), isFirst),
     isPlain: false,
   }
-}
-
-/** The items of a list don't say what they are: the list does. */
-function withoutType({ apiVersion: _apiVersion, kind: _kind, ...rest }: KubeObject): KubeObject {
-  return rest
 }

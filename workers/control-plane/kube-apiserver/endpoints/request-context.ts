@@ -1,7 +1,7 @@
 // One request on its way through the handler chain, with what the stages before have found out about it.
 import type { KubeApi, KubeApiRequest } from '../../../protocols/kube-api.ts'
 import type { ServerExchange } from '../../../simulation/host.ts'
-import type { Representation } from './representation.ts'
+import type { Representation } from './plain-representation.ts'
 import type { RequestInfo } from './request-info.ts'
 
 export type User = {

@@ -10,13 +10,14 @@ import { checkNamespace, type Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 import { refuse, StatusError } from '../status-error.ts'
 import { type AppliedScale, applyToScale } from '../subresources/scale-owners.ts'
+import { checkName } from './check-name.ts'
 import { decodeObject } from './decode-body.ts'
+import type { Representation } from './plain-representation.ts'
 import { readYamlText } from './read-body.ts'
-import type { Representation } from './representation.ts'
 import { type RequestContext, warnOf } from './request-context.ts'
 import { isTrue } from './request-info.ts'
-import { checkName, isNotFound, writeRequest } from './verb-handlers.ts'
 import { type FieldValidation, writeOptionsOf } from './write-options.ts'
+import { isNotFound, writeRequest } from './write-request.ts'
 
 export function serveApply(
   server: Server,

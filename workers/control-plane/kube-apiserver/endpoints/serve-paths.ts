@@ -1,6 +1,7 @@
 import { checksOf } from '../health-checks.ts'
 import type { Server } from '../server.ts'
-import { type GroupVersion, groupVersionsOf } from './discovery.ts'
+import { groupVersionsOf } from './discovery.ts'
+import type { GroupVersion } from './group-versions.ts'
 import type { RequestContext } from './request-context.ts'
 import { metricsText } from './serve-metrics.ts'
 

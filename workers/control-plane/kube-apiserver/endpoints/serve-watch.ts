@@ -13,7 +13,7 @@ import type { CacheEvent } from '../storage/cache-watchers.ts'
 import { type Selection, selectionOf } from '../storage/selection.ts'
 import { withResourceVersion } from '../storage/watch-cache.ts'
 import { type ListOptions, listOptionsOf } from './list-options.ts'
-import type { Representation } from './representation.ts'
+import type { Representation } from './plain-representation.ts'
 import type { RequestContext } from './request-context.ts'
 
 /** --min-request-timeout: a watch without a time of its own ends after once to twice this long. */

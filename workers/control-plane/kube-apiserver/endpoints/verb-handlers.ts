@@ -1,21 +1,24 @@
 // The verbs on objects: from the request to the registry and back. Like apiserver/pkg/endpoints/handlers.
 
 import type { KubeObject } from '../../../apimachinery/object.ts'
-import { badRequestStatus, methodNotAllowedStatus } from '../../../apimachinery/status-error.ts'
+import { methodNotAllowedStatus } from '../../../apimachinery/status-error.ts'
 import type { Strategy } from '../../../apis/define-kind.ts'
 import { listsSentEmpty } from '../registry/empty-lists.ts'
-import { checkNamespace, type Registry, type WriteRequest } from '../registry/registry.ts'
+import { checkNamespace, type Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 import { refuse } from '../status-error.ts'
-import { mostBytes } from '../storage/storage.ts'
+import { checkName } from './check-name.ts'
 import { decodeBody } from './decode-body.ts'
 import { patcherOf } from './patch.ts'
-import { type Representation, representationOf } from './representation.ts'
+import type { Representation } from './plain-representation.ts'
+import { representationOf } from './representation.ts'
 import { type RequestContext, warn } from './request-context.ts'
-import { isLongerThan } from './request-length.ts'
 import { serveGet, serveList } from './serve-list.ts'
 import { serveWatch } from './serve-watch.ts'
 import { isApply, writeOptionsOf } from './write-options.ts'
+import { isNotFound, writeRequest } from './write-request.ts'
+
+const loadApply = () => import('./serve-apply.ts')
 
 /** What is told to all who still use a kind. */
 const deprecations: Readonly<Record<string, string>> = {
@@ -99,7 +102,7 @@ export function servePatch(
   strategy: Strategy<KubeObject>,
 ): void {
   if (isApply(context.request)) {
-    return server.apply.use(({ serveApply }) => {
+    return server.parts.use(loadApply, ({ serveApply }) => {
       try {
         serveApply(server, registry, context, shown, strategy)
       } catch (error) {
@@ -121,33 +124,4 @@ export function servePatch(
     (updated) => context.respond(200, shown.object(updated.object)),
     context.fail,
   )
-}
-
-export function isNotFound(error: unknown): boolean {
-  return error instanceof Error && 'reason' in error && error.reason === 'NotFound'
-}
-
-/** Namespace and name on the URL are the object's. Like EnsureObjectNamespaceMatchesRequestNamespace and checkName. */
-export function checkName({ info }: RequestContext, { metadata }: KubeObject): void {
-  if (metadata.namespace && info.namespace && metadata.namespace !== info.namespace && info.resource !== 'namespaces')
-    refuse(badRequestStatus('the namespace of the provided object does not match the namespace sent on the request'))
-  if (!metadata.name) {
-    const message = `the name of the object (${info.name} based on URL) was undeterminable: name must be provided`
-    refuse(badRequestStatus(message))
-  }
-  if (metadata.name !== info.name) {
-    const message = `the name of the object (${metadata.name}) does not match the name on the URL (${info.name})`
-    refuse(badRequestStatus(message))
-  }
-}
-
-export function writeRequest(
-  context: RequestContext,
-  options: { readonly manager: string; readonly dryRun: boolean },
-): WriteRequest {
-  const { namespace, name, subresource, resource } = context.info
-  const { manager, dryRun } = options
-  // What is sent about an object's parts is short. Escaped, a text may be several times as long.
-  const isLong = subresource === '' && isLongerThan(mostBytes / 4, context.request.body)
-  return { context, isLong, namespace: resource === 'namespaces' ? '' : namespace, name, subresource, manager, dryRun }
 }

@@ -420,3 +420,6 @@ function isMetadata(key: string): boolean {
 function isBookkeeping(key: string): boolean {
   return key === 'managedFields' || key === 'resourceVersion'
 }
+
+/** Finds the registry of a resource; without a version, that of its storage version. */
+export type Registries = { registry(group: string, plural: string, version?: string): Registry | undefined }

@@ -2,16 +2,14 @@
 // Like pkg/registry/core/service/storage alloc.go.
 import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
 import { type KubeObject, keyOf } from '../../../apimachinery/object.ts'
-import { internalErrorStatus, invalidStatus } from '../../../apimachinery/status-error.ts'
+import { internalErrorStatus } from '../../../apimachinery/status-error.ts'
 import { validateClusterIps } from '../../../apis/core/service/validation.ts'
 import type { Service, ServiceSpec } from '../../../apis/core/types.ts'
 import type { Server } from '../server.ts'
 import { refuse } from '../status-error.ts'
 import type { ClusterIpAllocator, NodePortAllocator } from './allocators.ts'
 import type { RegistryHooks } from './registry.ts'
-
-/** What was taken for a change, and what it no longer needs. */
-export type Ledger = { readonly undo: (() => void)[]; readonly release: (() => void)[] }
+import { type Ledger, needsIp, needsPorts, nodePortsOf, refuseFields } from './service-needs.ts'
 
 /** Gives what few Services need, or lays the write aside until it has come. */
 type Need = <T>(code: () => Promise<T>) => T
@@ -156,24 +154,7 @@ function checkFamilies(service: Service, { ipFamilies, ipFamilyPolicy }: Service
   if (errors.length > 0) refuseFields(service, errors)
 }
 
-export function refuseFields(service: Service, errors: readonly FieldError[]): never {
-  return refuse(invalidStatus({ group: '', kind: 'Service' }, service.metadata.name, errors))
-}
-
 export function ipsOf(spec: ServiceSpec | undefined): readonly string[] {
   if (!spec || !needsIp(spec)) return []
   return (spec.clusterIPs ?? (spec.clusterIP ? [spec.clusterIP] : [])).filter((ip) => ip !== 'None' && ip !== '')
-}
-
-export function nodePortsOf(spec: ServiceSpec | undefined): readonly number[] {
-  const ports = (spec?.ports ?? []).flatMap(({ nodePort }) => (nodePort ? [nodePort] : []))
-  return spec?.healthCheckNodePort ? [...ports, spec.healthCheckNodePort] : ports
-}
-
-export function needsIp({ type = 'ClusterIP' }: ServiceSpec): boolean {
-  return type !== 'ExternalName'
-}
-
-export function needsPorts({ type }: ServiceSpec): boolean {
-  return type === 'NodePort' || type === 'LoadBalancer'
 }

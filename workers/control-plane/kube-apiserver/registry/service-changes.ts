@@ -8,7 +8,7 @@ import { internalErrorStatus } from '../../../apimachinery/status-error.ts'
 import type { Service, ServicePort, ServiceSpec } from '../../../apis/core/types.ts'
 import { refuse } from '../status-error.ts'
 import type { NodePortAllocator } from './allocators.ts'
-import { type Ledger, needsIp, needsPorts, nodePortsOf, refuseFields } from './service-allocation.ts'
+import { type Ledger, needsIp, needsPorts, nodePortsOf, refuseFields } from './service-needs.ts'
 
 /** What an update leaves out and the Service has already, without what it had only because of what it was. */
 export function carriedOver(spec: ServiceSpec, old: ServiceSpec | undefined): ServiceSpec {

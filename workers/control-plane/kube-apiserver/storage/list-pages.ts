@@ -2,9 +2,9 @@
 // at once. Like storage/cacher GetList and storage/etcd3 GetList.
 import type { KubeList, KubeObject } from '../../../apimachinery/object.ts'
 import { expiredStatus } from '../../../apimachinery/status-error.ts'
+import { listCached, listOf, readCache } from '../endpoints/cached-list.ts'
 import type { ListOptions } from '../endpoints/list-options.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
-import { listCached, listOf, readCache } from '../endpoints/serve-list.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 import { StatusError } from '../status-error.ts'

@@ -18,18 +18,22 @@ import {
 import type { Scale as ScaleObject } from '../../../apis/autoscaling/types.ts'
 import { ageColumn } from '../../../apis/columns.ts'
 import type { Column, Kind, Scale } from '../../../apis/define-kind.ts'
+import { checkName } from '../endpoints/check-name.ts'
 import { decodeBody, decodePart } from '../endpoints/decode-body.ts'
 import type { ShownKind } from '../endpoints/negotiation.ts'
 import { checkPatchType, patcherOf } from '../endpoints/patch.ts'
-import { acceptedForm, plain, type Representation } from '../endpoints/representation.ts'
+import { plain, type Representation } from '../endpoints/plain-representation.ts'
+import { acceptedForm } from '../endpoints/representation.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
-import { checkName, writeRequest } from '../endpoints/verb-handlers.ts'
 import { isApply, writeOptionsOf } from '../endpoints/write-options.ts'
+import { writeRequest } from '../endpoints/write-request.ts'
 import { bookChange, type ManagedFields, ownEntry, sortedEntries } from '../field-manager/managed-fields.ts'
 import { fieldsOf } from '../field-manager/pending-entry.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 import { refuse, StatusError } from '../status-error.ts'
+
+const loadApply = () => import('../endpoints/serve-apply.ts')
 
 const schema = 'autoscaling.v1.Scale'
 const replicasPath = ['spec', 'replicas']
@@ -79,7 +83,7 @@ function applyScale(
   context: RequestContext,
   shown: Representation,
 ): void {
-  server.apply.use(({ scaleApplier }) => {
+  server.parts.use(loadApply, ({ scaleApplier }) => {
     try {
       const apply = scaleApplier(server, registry.kind, context)
       setScale(registry, scale, context, shown, 'PatchOptions', (current, object) => {

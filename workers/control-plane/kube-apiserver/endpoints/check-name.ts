@@ -1,0 +1,19 @@
+// Checks that the body and the URL name the same object.
+import type { KubeObject } from '../../../apimachinery/object.ts'
+import { badRequestStatus } from '../../../apimachinery/status-error.ts'
+import { refuse } from '../status-error.ts'
+import type { RequestContext } from './request-context.ts'
+
+/** Namespace and name on the URL are the object's. Like EnsureObjectNamespaceMatchesRequestNamespace and checkName. */
+export function checkName({ info }: RequestContext, { metadata }: KubeObject): void {
+  if (metadata.namespace && info.namespace && metadata.namespace !== info.namespace && info.resource !== 'namespaces')
+    refuse(badRequestStatus('the namespace of the provided object does not match the namespace sent on the request'))
+  if (!metadata.name) {
+    const message = `the name of the object (${info.name} based on URL) was undeterminable: name must be provided`
+    refuse(badRequestStatus(message))
+  }
+  if (metadata.name !== info.name) {
+    const message = `the name of the object (${metadata.name}) does not match the name on the URL (${info.name})`
+    refuse(badRequestStatus(message))
+  }
+}

@@ -1,0 +1,20 @@
+// What all write handlers share.
+import type { WriteRequest } from '../registry/registry.ts'
+import { mostBytes } from '../storage/storage.ts'
+import type { RequestContext } from './request-context.ts'
+import { isLongerThan } from './request-length.ts'
+
+export function isNotFound(error: unknown): boolean {
+  return error instanceof Error && 'reason' in error && error.reason === 'NotFound'
+}
+
+export function writeRequest(
+  context: RequestContext,
+  options: { readonly manager: string; readonly dryRun: boolean },
+): WriteRequest {
+  const { namespace, name, subresource, resource } = context.info
+  const { manager, dryRun } = options
+  // What is sent about an object's parts is short. Escaped, a text may be several times as long.
+  const isLong = subresource === '' && isLongerThan(mostBytes / 4, context.request.body)
+  return { context, isLong, namespace: resource === 'namespaces' ? '' : namespace, name, subresource, manager, dryRun }
+}

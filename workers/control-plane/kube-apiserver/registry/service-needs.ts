@@ -1,0 +1,25 @@
+// The addresses and node ports that a Service needs.
+import type { FieldError } from '../../../apimachinery/field-error.ts'
+import { invalidStatus } from '../../../apimachinery/status-error.ts'
+import type { Service, ServiceSpec } from '../../../apis/core/types.ts'
+import { refuse } from '../status-error.ts'
+
+/** What was taken for a change, and what it no longer needs. */
+export type Ledger = { readonly undo: (() => void)[]; readonly release: (() => void)[] }
+
+export function refuseFields(service: Service, errors: readonly FieldError[]): never {
+  return refuse(invalidStatus({ group: '', kind: 'Service' }, service.metadata.name, errors))
+}
+
+export function nodePortsOf(spec: ServiceSpec | undefined): readonly number[] {
+  const ports = (spec?.ports ?? []).flatMap(({ nodePort }) => (nodePort ? [nodePort] : []))
+  return spec?.healthCheckNodePort ? [...ports, spec.healthCheckNodePort] : ports
+}
+
+export function needsIp({ type = 'ClusterIP' }: ServiceSpec): boolean {
+  return type !== 'ExternalName'
+}
+
+export function needsPorts({ type }: ServiceSpec): boolean {
+  return type === 'NodePort' || type === 'LoadBalancer'
+}
