@@ -35,6 +35,16 @@ function readAction(value: unknown, at: string, machines: ReadonlySet<string>): 
       return { atMs, type, ...terminal }
     case 'stdin':
       return { atMs, type, text: textAt(input, 'text', at, limits.inputLength), ...terminal }
+    case 'script':
+      return {
+        atMs,
+        type,
+        machine: textAt(input, 'machine', at, 63),
+        name: textAt(input, 'name', at, 1000),
+        text: textAt(input, 'text', at, limits.inputLength),
+        isTraced: flagAt(input, 'isTraced', at),
+        timeoutMs: numberAt(input, 'timeoutMs', `${at}.timeoutMs`, 0, limits.untilMs),
+      }
     case 'chaos':
       return { atMs, type, fault: readFault(input['fault'], `${at}.fault`, machines) }
     case 'request':

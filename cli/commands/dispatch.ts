@@ -6,6 +6,7 @@ const commands = new Map<string, () => Promise<Command>>([
   ['serve', async () => (await import('./serve.ts')).serveCommand],
   ['run', async () => (await import('./run.ts')).runManifestsCommand],
   ['simulate', async () => (await import('./simulate.ts')).simulateCommand],
+  ['lesson', async () => (await import('./lesson.ts')).lessonCommand],
   ['export', async () => (await import('./export.ts')).exportCommand],
 ])
 

@@ -26,6 +26,16 @@ export type RecordedInput = {
   | { readonly type: 'interrupt'; readonly terminal?: TerminalId }
   | { readonly type: 'stdin'; readonly text: string; readonly terminal?: TerminalId }
   | { readonly type: 'close-terminal'; readonly terminal?: TerminalId }
+  /** A lesson's set-up or check, which no terminal shows. Only a traced one counts as the cause of what it does. */
+  | {
+      readonly type: 'script'
+      readonly machine: string
+      readonly name: string
+      readonly text: string
+      readonly isTraced: boolean
+      /** 0 lets it run for as long as it wants. */
+      readonly timeoutMs: number
+    }
   | { readonly type: 'chaos'; readonly fault: Fault }
   /** A client outside of the simulation, over `npm run serve`: its requests leave from the laptop. */
   | { readonly type: 'request'; readonly id: number; readonly request: OutsideRequest }

@@ -11,6 +11,7 @@ import type { Outcome } from './outcome.ts'
 import { OutsideClient, type OutsideHandlers } from './outside-client.ts'
 import { putFile } from './put-file.ts'
 import type { Input } from './recorder.ts'
+import { runScript } from './run-script.ts'
 import { Terminal } from './terminal.ts'
 
 /** The outcome of what is done at once. */
@@ -71,6 +72,8 @@ export class Laptop {
         return this.#terminal(input.terminal).input(input.text)
       case 'close-terminal':
         return this.#terminal(input.terminal).close()
+      case 'script':
+        return runScript(this.#cluster, input)
       case 'chaos':
         return inject(this.#cluster, input.fault)
       case 'request':

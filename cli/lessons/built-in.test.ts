@@ -1,0 +1,24 @@
+import { describe, expect, it } from 'vitest'
+import { readLesson } from '../../lesson/read-lesson.ts'
+import { lessonsIn, readLessonDirectory } from './lesson-directory.ts'
+import { builtInLessons, testDirectory } from './test-directory.ts'
+
+/** The English texts anywhere in a value that have no Korean beside them. */
+function untranslated(value: unknown): string[] {
+  if (typeof value !== 'object' || value === null) return []
+  if (!('en' in value)) return Object.values(value).flatMap(untranslated)
+  // Commands and names need no translation.
+  const isProse = /[a-z]+ [a-z]+ /i.test(String(value.en).replace(/`[^`]*`/g, ''))
+  return isProse && !('ko' in value) ? [String(value.en)] : []
+}
+
+describe.each(lessonsIn(builtInLessons))('the lesson $id', (lesson) => {
+  it('is translated', () => {
+    expect(untranslated(readLesson(lesson.id, readLessonDirectory(lesson.directory), 1))).toEqual([])
+  })
+
+  it('fails its checks before the solution and after a wrong one, and passes them after the solution', async () => {
+    const { transcript: _, ...report } = await testDirectory(lesson, 1)
+    expect(report).toEqual({ id: lesson.id, problems: [], setupOk: true, failsBefore: true, passesAfter: true })
+  })
+})

@@ -1,0 +1,76 @@
+import { LessonError } from './lesson-files.ts'
+
+/** A value of untrusted JSON that knows its place, so that an error can name it. */
+export class JsonField {
+  readonly value: unknown
+  readonly path: string
+  readonly #file: string
+
+  constructor(file: string, value: unknown, path = '') {
+    this.#file = file
+    this.value = value ?? undefined
+    this.path = path
+  }
+
+  get isPresent(): boolean {
+    return this.value !== undefined
+  }
+
+  fail(cause: string): never {
+    throw new LessonError(this.#file, `${this.path || 'the top level'} ${cause}`)
+  }
+
+  /** A missing object has no members. */
+  get(key: string): JsonField {
+    const members = this.#members()
+    const value = Object.hasOwn(members, key) ? members[key] : undefined
+    return new JsonField(this.#file, value, this.path === '' ? key : `${this.path}.${key}`)
+  }
+
+  keys(): string[] {
+    return Object.keys(this.#members())
+  }
+
+  /** Rejects misspelled keys. */
+  only(...supported: readonly string[]): this {
+    const unknown = this.keys().find((key) => !supported.includes(key))
+    if (unknown !== undefined) this.get(unknown).fail(`is not supported. Supported keys: ${supported.join(', ')}`)
+    return this
+  }
+
+  items(): JsonField[] {
+    if (!this.isPresent) return []
+    if (!Array.isArray(this.value)) this.fail('must be a list')
+    return this.value.map((item, index) => new JsonField(this.#file, item, `${this.path}[${index}]`))
+  }
+
+  /** A single value counts as a list of one. */
+  oneOrMore(): JsonField[] {
+    return this.isPresent && !Array.isArray(this.value) ? [this] : this.items()
+  }
+
+  string(): string {
+    return typeof this.value === 'string' ? this.value : this.fail(this.isPresent ? 'must be a string' : 'is missing')
+  }
+
+  integer(min: number, max: number): number {
+    const { value } = this
+    if (typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max) return value
+    return this.fail(`must be an integer from ${min} to ${max}`)
+  }
+
+  choice<const T extends string>(choices: readonly T[]): T {
+    return choices.find((choice) => choice === this.value) ?? this.fail(`must be one of ${choices.join(', ')}`)
+  }
+
+  /** Undefined if the value is missing or an empty string. */
+  optional<T>(read: (field: JsonField) => T): T | undefined {
+    return this.isPresent && this.value !== '' ? read(this) : undefined
+  }
+
+  #members(): Readonly<Record<string, unknown>> {
+    if (!this.isPresent) return {}
+    if (typeof this.value !== 'object' || Array.isArray(this.value)) this.fail('must be an object')
+    return this.value as Readonly<Record<string, unknown>>
+  }
+}

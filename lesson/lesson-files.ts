@@ -1,0 +1,64 @@
+// The files of a lesson or a course, wherever they come from.
+import { strFromU8 } from 'fflate'
+
+/** Content by path, relative to the lesson's directory. */
+export type LessonFiles = ReadonlyMap<string, Uint8Array>
+
+export const lessonLimits = {
+  files: 500,
+  /** Bytes in all files of one lesson. */
+  totalBytes: 20_000_000,
+  /** Bytes in index.json, a text or a script. */
+  textBytes: 500_000,
+  /** Bytes of assets on one machine. */
+  assetBytes: 2_000_000,
+  steps: 100,
+} as const
+
+/** A problem with a lesson. The message names the file and the cause. */
+export class LessonError extends Error {
+  constructor(file: string, cause: string) {
+    super(`${file}: ${cause}`)
+  }
+}
+
+export function checkSize(count: number, totalBytes: number, file: string): void {
+  if (count > lessonLimits.files) throw new LessonError(file, `a lesson can have at most ${lessonLimits.files} files`)
+  if (totalBytes > lessonLimits.totalBytes)
+    throw new LessonError(file, `the lesson exceeds the limit of ${lessonLimits.totalBytes / 1e6} MB`)
+}
+
+/** Resolves `.` and `..`. Undefined if the path leaves the root. */
+export function joinPath(directory: string, path: string): string | undefined {
+  const parts: string[] = []
+  for (const part of `${directory}/${path}`.split('/')) {
+    if (part === '..' && parts.pop() === undefined) return undefined
+    if (part !== '' && part !== '.' && part !== '..') parts.push(part)
+  }
+  return parts.join('/')
+}
+
+export function directoryOf(path: string): string {
+  return path.slice(0, Math.max(0, path.lastIndexOf('/')))
+}
+
+export function baseName(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1)
+}
+
+export function decodeText(path: string, bytes: Uint8Array): string {
+  if (bytes.length > lessonLimits.textBytes)
+    throw new LessonError(path, `the file exceeds the limit of ${lessonLimits.textBytes / 1000} kB`)
+  if (bytes.includes(0)) throw new LessonError(path, 'not a UTF-8 text file')
+  return strFromU8(bytes)
+    .replace(/^\uFEFF/, '')
+    .replaceAll('\r\n', '\n')
+}
+
+export function parseJson(path: string, text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch (error) {
+    throw new LessonError(path, `not valid JSON: ${(error as Error).message}`)
+  }
+}

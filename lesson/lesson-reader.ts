@@ -1,0 +1,68 @@
+import type { LessonScript, LessonText, Localized } from '../workers/contract/lesson.ts'
+import type { JsonField } from './json-field.ts'
+import { decodeText, directoryOf, joinPath, type LessonFiles } from './lesson-files.ts'
+import type { Variables } from './variables.ts'
+
+/** Reads the texts and scripts that index.json holds or names. */
+export class LessonReader {
+  readonly #files: LessonFiles
+  readonly #variables: Variables
+
+  constructor(files: LessonFiles, variables: Variables) {
+    this.#files = files
+    this.#variables = variables
+  }
+
+  /** A string, or `{ "en": …, "ko": … }`. */
+  label(field: JsonField): Localized {
+    if (typeof field.value === 'string') return { en: this.#inline(field) }
+    const ko = field.only('en', 'ko').get('ko')
+    return { en: this.#inline(field.get('en')), ...(ko.isPresent && { ko: this.#inline(ko) }) }
+  }
+
+  /** Killercoda's English string, with the translation from our key. */
+  translated(original: JsonField, addition: JsonField): Localized | undefined {
+    const ko = addition.only('ko').get('ko')
+    return original.optional((field) => ({ en: this.#inline(field), ...(ko.isPresent && { ko: this.#inline(ko) }) }))
+  }
+
+  /** A Markdown file. `step1.ko.md` is the translation of `step1.md`. */
+  textFile(field: JsonField): LessonText {
+    const { name, text } = this.file(field)
+    const translation = koreanPath(name)
+    const ko = translation === name ? undefined : this.#read(translation)
+    return { en: text, ...(ko !== undefined && { ko }), directory: directoryOf(name) }
+  }
+
+  /** The name of a Markdown file, or the text itself as in {@link label}. */
+  text(field: JsonField): LessonText {
+    return namesFile(field.value, '.md') ? this.textFile(field) : { ...this.label(field), directory: '' }
+  }
+
+  /** The name of a `.sh` file, or the script itself. */
+  script(field: JsonField): LessonScript {
+    return namesFile(field.value, '.sh') ? this.file(field) : { name: field.path, text: this.#inline(field) }
+  }
+
+  file(field: JsonField): LessonScript {
+    const name = joinPath('', this.#inline(field)) ?? field.fail('names a file outside of the lesson')
+    return { name, text: this.#read(name) ?? field.fail(`names ${name}, which is missing`) }
+  }
+
+  #read(path: string): string | undefined {
+    const bytes = this.#files.get(path)
+    return bytes && this.#variables.fill(path, decodeText(path, bytes))
+  }
+
+  #inline(field: JsonField): string {
+    return this.#variables.fill(`index.json: ${field.path}`, field.string())
+  }
+}
+
+export function koreanPath(path: string): string {
+  return path.replace(/\.md$/, '.ko.md')
+}
+
+function namesFile(value: unknown, extension: string): boolean {
+  return typeof value === 'string' && value.endsWith(extension) && !/\s/.test(value)
+}

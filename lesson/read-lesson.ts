@@ -1,0 +1,156 @@
+// Reads a Killercoda scenario and our additions under the key `wheelhouse`. docs/authoring.md describes the format.
+import { topologyKind } from '../workers/cluster/topology.ts'
+import type { ExamDomain, Lesson, LessonCluster, LessonPage, Quiz } from '../workers/contract/lesson.ts'
+import { readAssets } from './assets.ts'
+import { commandsIn, solutionIn } from './code-blocks.ts'
+import { JsonField } from './json-field.ts'
+import { decodeText, LessonError, type LessonFiles, lessonLimits, parseJson } from './lesson-files.ts'
+import { LessonReader } from './lesson-reader.ts'
+import { lessonTopology } from './lesson-topology.ts'
+import { readVariables } from './variables.ts'
+
+export const examDomains: readonly ExamDomain[] = [
+  'troubleshooting',
+  'architecture',
+  'networking',
+  'workloads',
+  'storage',
+]
+const lessonKeys =
+  'title description minutes topology workers login troubleshooting domain variables intro steps finish'
+const pageKeys = 'title fault solution wrong hints quiz focus notes explanation'
+
+/** Throws a {@link LessonError} that names the file and the cause. */
+export function readLesson(id: string, files: LessonFiles, seed: number): Lesson {
+  const bytes = files.get('index.json')
+  if (!bytes) throw new LessonError('index.json', 'the file is missing')
+  const index = new JsonField('index.json', parseJson('index.json', decodeText('index.json', bytes)))
+  const ours = index.get('wheelhouse').only(...lessonKeys.split(' '))
+  const variables = readVariables(ours.get('variables'), seed)
+  const reader = new LessonReader(files, variables)
+  const details = index.get('details')
+  const steps = details.get('steps').items()
+  if (steps.length > lessonLimits.steps) details.get('steps').fail(`has more than ${lessonLimits.steps} steps`)
+  const additions = ours.get('steps').items()
+  if (additions.length > steps.length) ours.get('steps').fail('has more entries than details.steps')
+  const page = (type: LessonPage['type'], field: JsonField, addition: JsonField): LessonPage[] =>
+    field.isPresent ? [readPage(reader, type, field, addition, ours.isPresent)] : []
+  const none = new JsonField('index.json', undefined)
+  const pages = [
+    ...page('intro', details.get('intro'), ours.get('intro')),
+    ...steps.flatMap((step, at) => page('step', step, additions[at] ?? none)),
+    ...page('finish', details.get('finish'), ours.get('finish')),
+  ]
+  const title = reader.translated(index.get('title'), ours.get('title')) ?? index.get('title').fail('is missing')
+  const description = reader.translated(index.get('description'), ours.get('description')) ?? { en: '' }
+  // A scenario without text is a playground.
+  if (pages.length === 0)
+    pages.push({ ...readPage(reader, 'intro', none, none, false), text: { ...description, directory: '' } })
+  const domain = ours.get('domain').optional((field) => field.choice(examDomains))
+  if (domain && pages.filter(({ verify }) => verify).length !== 1)
+    ours.get('domain').fail('makes the lesson an exam task, which needs exactly one step with a verify script')
+  const troubleshooting = ours.get('troubleshooting')
+  if (troubleshooting.isPresent && typeof troubleshooting.value !== 'boolean')
+    troubleshooting.fail('must be true or false')
+  const backend = index
+    .get('backend')
+    .get('imageid')
+    .optional((field) => field.string())
+  const cluster = readCluster(ours, backend)
+  return {
+    id,
+    seed,
+    title,
+    description,
+    minutes: ours.get('minutes').optional((field) => field.integer(1, 600)),
+    isNative: ours.isPresent,
+    isTroubleshooting: (troubleshooting.value ?? domain === 'troubleshooting') === true,
+    domain,
+    cluster,
+    replacedBackend:
+      cluster.isKillercoda && !/^kubernetes(-kubeadm|-cluster|$|:)/.test(backend ?? '') ? backend : undefined,
+    variables: variables.values,
+    assets: readAssets(details.get('assets'), files, cluster),
+    pages,
+  }
+}
+
+function readCluster(ours: JsonField, backend: string | undefined): LessonCluster {
+  const preset = ours.get('topology').optional((field) => {
+    const name = field.string()
+    return topologyKind(name) ?? field.fail(`names the unknown topology "${name}"`)
+  })
+  const workers = ours.get('workers').optional((field) => field.integer(0, 20))
+  const login = ours.get('login').optional((field) => field.string())
+  const hasWorker = /2nodes|^kubernetes-cluster/.test(backend ?? '')
+  const cluster: LessonCluster =
+    preset === undefined && backend !== undefined
+      ? { preset: 'single', workers: workers ?? Number(hasWorker), isKillercoda: true, login: login ?? 'controlplane' }
+      : { preset: preset ?? 'single', workers: workers ?? 2, isKillercoda: false, login }
+  const names = lessonTopology(cluster).machines.map(({ name }) => name)
+  if (login !== undefined) ours.get('login').choice(names.filter((name) => name !== 'laptop'))
+  return cluster
+}
+
+function readPage(
+  reader: LessonReader,
+  type: LessonPage['type'],
+  field: JsonField,
+  ours: JsonField,
+  isNative: boolean,
+): LessonPage {
+  ours.only(...pageKeys.split(' '))
+  const file = (key: string) => field.get(key).optional((one) => reader.file(one))
+  const script = (key: string) => ours.get(key).optional((one) => reader.script(one))
+  const markdown = (key: string) => ours.get(key).optional((one) => reader.text(one))
+  const text = field.get('text').optional((one) => reader.textFile(one)) ?? { en: '', directory: '' }
+  const commands = commandsIn(text.en)
+  return {
+    type,
+    title: reader.translated(field.get('title'), ours.get('title')),
+    text,
+    // Katacoda calls them courseData and code.
+    setUp: [file('courseData'), file('background')].filter((one) => one !== undefined),
+    fault: script('fault'),
+    foreground: (file('foreground') ?? file('code'))?.text,
+    verify: file('verify'),
+    commands,
+    solution: script('solution')?.text ?? solutionIn(text.en) ?? (isNative ? commands : undefined),
+    wrong: ours
+      .get('wrong')
+      .oneOrMore()
+      .map((one) => reader.script(one)),
+    // A hint inside a section for another value of a variable is empty.
+    hints: ours
+      .get('hints')
+      .oneOrMore()
+      .map((one) => reader.text(one))
+      .filter(({ en }) => en.trim() !== ''),
+    quizzes: ours
+      .get('quiz')
+      .oneOrMore()
+      .map((one) => readQuiz(reader, one)),
+    focus: ours
+      .get('focus')
+      .oneOrMore()
+      .map((one) => reader.label(one).en),
+    notes: markdown('notes'),
+    explanation: markdown('explanation'),
+  }
+}
+
+function readQuiz(reader: LessonReader, field: JsonField): Quiz {
+  field.only('question', 'choices', 'answer', 'explanation')
+  const choices = field
+    .get('choices')
+    .items()
+    .map((choice) => reader.label(choice))
+  if (choices.length < 2) field.get('choices').fail('must list at least two choices')
+  const answers = field
+    .get('answer')
+    .oneOrMore()
+    .map((answer) => answer.integer(0, choices.length - 1))
+  if (answers.length === 0) field.get('answer').fail('is missing')
+  const explanation = field.get('explanation').optional((one) => reader.text(one))
+  return { question: reader.text(field.get('question')), choices, answers, explanation }
+}

@@ -1,0 +1,49 @@
+// Runs a lesson's script out of the learner's sight, with virtual time passing as fast as possible.
+import { shellQuote } from '../../lesson/shell-quote.ts'
+import type { Lesson, LessonScript } from '../contract/lesson.ts'
+import type { Playground } from '../playground/playground.ts'
+import type { ScriptResult } from '../playground/run-script.ts'
+
+export type ScriptOptions = {
+  readonly machine?: string
+  /** Commands that run first. They share the script's first line, so that line numbers in errors stay right. */
+  readonly prelude?: string
+  readonly isTraced?: boolean
+  /** Kills the script after this long. */
+  readonly timeoutMs?: number
+}
+
+/** A script that still runs after this long is left running, as Killercoda leaves a background script. */
+const maxWaitMs = 600_000
+
+/** Undefined if the script is still running. */
+export async function runHidden(
+  playground: Playground,
+  lesson: Lesson,
+  { name, text }: LessonScript,
+  { machine = lesson.cluster.login ?? 'laptop', prelude, isTraced = false, timeoutMs = 0 }: ScriptOptions = {},
+): Promise<ScriptResult | undefined> {
+  const [, interpreter = 'bash', flags] = /^#!\s*(?:\S*\/env\s+)?(?:\S*\/)?(\S+)(?:[ \t]+(-\w+))?/.exec(text) ?? []
+  if (!/^(ba|da|z)?sh$/.test(interpreter)) {
+    const message = `${interpreter} scripts are not supported\n`
+    return { exitCode: 126, output: message, stderr: message }
+  }
+  const variables = Object.entries(lesson.variables).map(([key, value]) => `${key}=${shellQuote(value)}`)
+  const first = [`export ${variables.join(' ')}`, prelude, flags && `set ${flags}`].filter(Boolean).join('; ')
+  const input = { type: 'script', machine, name, text: `${first}; ${text}`, isTraced, timeoutMs } as const
+  let result: ScriptResult | undefined
+  void (await playground.submit(input)).result.then((value) => {
+    result = value as ScriptResult
+  })
+  await advance(playground, maxWaitMs, () => result !== undefined)
+  return result
+}
+
+export async function virtualNow(playground: Playground): Promise<number> {
+  return (await playground.fingerprint()).nowMs
+}
+
+export async function advance(playground: Playground, ms: number, isDone?: () => boolean): Promise<void> {
+  const nowMs = await virtualNow(playground)
+  await playground.runUntil(isDone?.() ? nowMs : nowMs + ms, isDone)
+}

@@ -1,0 +1,36 @@
+import type { Lesson, LessonScript, SetUpProblem, SetUpResult } from '../contract/lesson.ts'
+import type { Playground } from '../playground/playground.ts'
+import { runHidden, type ScriptOptions, virtualNow } from './hidden-script.ts'
+import { unsupportedLines } from './unsupported.ts'
+
+const rootShell = `echo 'alias k=kubectl' >> ~/.bashrc
+if [ -f /etc/kubernetes/admin.conf ]; then mkdir -p ~/.kube && cp /etc/kubernetes/admin.conf ~/.kube/config; fi`
+/** Killercoda's single node takes workloads. */
+const removeTaint = 'kubectl taint node controlplane node-role.kubernetes.io/control-plane-'
+
+export async function setUpPage(playground: Playground, lesson: Lesson, index: number): Promise<SetUpResult> {
+  const problems: SetUpProblem[] = []
+  const run = async (script: LessonScript, options?: ScriptOptions): Promise<void> => {
+    const result = await runHidden(playground, lesson, script, options)
+    if (!result) return
+    const lines = unsupportedLines(result.stderr)
+    for (const message of lines) problems.push({ script: script.name, type: 'unsupported', message })
+    if (lines.length > 0 || result.exitCode === 0) return
+    const last = (result.stderr || result.output).trim().split('\n').slice(-3).join('\n').slice(-600)
+    problems.push({ script: script.name, type: 'failed', message: `${last}\nexit code ${result.exitCode}`.trim() })
+  }
+  if (index === 0) {
+    const { login, isKillercoda, workers } = lesson.cluster
+    const text = isKillercoda && workers === 0 ? `${rootShell}\n${removeTaint}` : rootShell
+    if (login) await run({ name: 'backend', text })
+    for (const { machine, ...script } of lesson.assets)
+      await run(script, { machine }).catch((error: Error) =>
+        problems.push({ script: script.name, type: 'unsupported', message: error.message }),
+      )
+  }
+  const { setUp = [], fault } = lesson.pages[index] ?? {}
+  for (const script of setUp) await run(script)
+  const faultAtMs = fault && (await virtualNow(playground))
+  if (fault) await run(fault, { isTraced: true })
+  return { problems, faultAtMs, readyAtMs: await virtualNow(playground) }
+}

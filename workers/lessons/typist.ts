@@ -1,0 +1,74 @@
+// Types into the first terminal as a learner would: each line at the next prompt, also behind ssh.
+import type { TerminalOutput } from '../contract/terminal.ts'
+import type { Playground } from '../playground/playground.ts'
+import { advance } from './hidden-script.ts'
+import { plainText } from './plain-text.ts'
+
+/** A command that runs longer gets Ctrl-C. */
+const commandLimitMs = 330_000
+/** The same, for a command that is meant to be interrupted. */
+const watchLimitMs = 15_000
+const watches = /^\s*watch |\s(-w|--watch|--follow|port-forward|proxy)\b|\b(logs|tail|journalctl)\s(.*\s)?-f/
+const prompt = /(^|\n)(\S*@\S+[$#]|\S* ?[$#]|>) $/
+const editorRequest = '\x1b]777;edit;'
+
+export class Typist {
+  /** What the terminal has shown. */
+  transcript = ''
+  readonly #playground: Playground
+  /** Output since the last line was typed. */
+  #recent = ''
+  #isRunning = false
+  #isEditing = false
+
+  constructor(playground: Playground) {
+    this.#playground = playground
+  }
+
+  follow(outputs: readonly TerminalOutput[]): void {
+    for (const { text, terminal } of outputs) {
+      if (terminal) continue
+      this.#isEditing ||= text.includes(editorRequest)
+      const plain = plainText(text)
+      this.#recent = (this.#recent + plain).slice(-1000)
+      this.transcript += plain
+    }
+  }
+
+  /** Logs in to `machine` unless a session is open. */
+  async login(machine: string | undefined): Promise<void> {
+    if (machine && !this.#isRunning) await this.type(`ssh ${machine}`)
+  }
+
+  async type(script: string): Promise<void> {
+    for (const line of script.replace(/\n$/, '').split('\n')) {
+      this.transcript += this.#isRunning ? `${line}\n` : `$ ${line}\n`
+      this.#recent = ''
+      if (this.#isRunning) await this.#playground.input(`${line}\n`)
+      else await this.#start(line)
+      if (await this.#waitForPrompt(watches.test(line) ? watchLimitMs : commandLimitMs)) continue
+      if (this.#isEditing) await this.#playground.input('{"quit":true}\n')
+      else await this.#playground.interrupt()
+      this.#isEditing = false
+      await this.#waitForPrompt(watchLimitMs)
+    }
+  }
+
+  async #start(line: string): Promise<void> {
+    this.#isRunning = true
+    void (await this.#playground.submit({ type: 'exec', line })).result.then(() => {
+      this.#isRunning = false
+    })
+  }
+
+  /** Output arrives in frames, so time passes in spans that start short. */
+  async #waitForPrompt(limitMs: number): Promise<boolean> {
+    const isReady = (): boolean => !this.#isRunning || prompt.test(this.#recent)
+    for (let waitedMs = 0, spanMs = 10; waitedMs < limitMs; waitedMs += spanMs, spanMs = Math.min(spanMs * 2, 1000)) {
+      await advance(this.#playground, spanMs, isReady)
+      if (this.#isEditing) return false
+      if (isReady()) return true
+    }
+    return false
+  }
+}
