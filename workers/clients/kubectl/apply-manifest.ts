@@ -1,5 +1,7 @@
 // Applies the text of the editor as `kubectl apply -f` would, with the same requests, and tells for every document what
 // became of it and which of its lines are at fault.
+
+import { isObject, listAt, stringAt } from '../../apimachinery/json-value.ts'
 import { ApiError } from '../../client-go/rest-client.ts'
 import type { DocumentResult } from '../../contract/documents.ts'
 import { Flags } from '../../lib/flags/pflag.ts'
@@ -10,7 +12,6 @@ import { Client } from './client.ts'
 import { clientConfig } from './config/client-config.ts'
 import { describeError, plainMessage } from './errors.ts'
 import { globalFlags } from './global-flags.ts'
-import { isObject, listAt, stringAt } from './json-value.ts'
 import { shownName } from './resource/discovery.ts'
 import { type ManifestDocument, type ManifestError, readError, readManifests } from './resource/manifest-reader.ts'
 import { infoFromManifest } from './resource/selection.ts'

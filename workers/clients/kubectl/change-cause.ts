@@ -1,11 +1,12 @@
 // `--record`: the command line as an annotation of what it changed, which `rollout history` shows.
 // Like cli-runtime's genericclioptions.RecordFlags.
+
+import { type JsonObject, withAt } from '../../apimachinery/json-value.ts'
 import type { Resource } from '../../apimachinery/resource.ts'
 import { pathOf } from '../../client-go/rest-client.ts'
 import type { FlagTable } from '../../lib/flags/pflag.ts'
 import { patchTypes } from './client.ts'
 import type { Context } from './command.ts'
-import { type JsonObject, withAt } from './json-value.ts'
 
 export const changeCause = 'kubernetes.io/change-cause'
 

@@ -1,5 +1,6 @@
 // How the commands that make objects from flags work: build, then create or only show. Like kubectl/pkg/cmd/create.
 
+import { byBytes, goEscapes, isObject, type JsonObject, stringAt, withAt } from '../../apimachinery/json-value.ts'
 import { pathOf } from '../../client-go/rest-client.ts'
 import type { FlagTable } from '../../lib/flags/pflag.ts'
 import type { Host } from '../../simulation/host.ts'
@@ -8,7 +9,6 @@ import { recorded } from './change-cause.ts'
 import type { Command, Context } from './command.ts'
 import { CommandError, fail, failUsage, plainMessage } from './errors.ts'
 import { dryRunFlags, managerFlags, outputFlags, validateFlags } from './flag-sets.ts'
-import { byBytes, goEscapes, isObject, type JsonObject, stringAt, withAt } from './json-value.ts'
 import { DonePrinter, type DryRun, dryRunOf } from './printers/printer.ts'
 import { randomSuffix } from './random-suffix.ts'
 import type { Named } from './resource/discovery.ts'

@@ -2,6 +2,7 @@
 
 import { encodeBase64 } from '../../apimachinery/base64.ts'
 import { isUtf8, joinedBytes, shownText } from '../../apimachinery/bytes-in-text.ts'
+import { canonicalJson, type JsonObject, stringAt, withAt } from '../../apimachinery/json-value.ts'
 import { strictEnvVarNameErrors } from '../../apimachinery/name-validation.ts'
 import { utf8Bytes } from '../../apimachinery/utf8.ts'
 import type { FlagTable } from '../../lib/flags/pflag.ts'
@@ -9,7 +10,6 @@ import { shortHash } from '../../lib/hash.ts'
 import type { Context } from './command.ts'
 import { absolutePath } from './config/kubeconfig.ts'
 import { fail } from './errors.ts'
-import { canonicalJson, type JsonObject, stringAt, withAt } from './json-value.ts'
 
 export const dataFlags: FlagTable = {
   'from-literal': { type: 'array', help: 'A key and literal value (mykey=somevalue)' },

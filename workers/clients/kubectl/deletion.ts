@@ -1,7 +1,8 @@
 // Deletes an object and waits until it is gone. Like kubectl's delete with --wait.
+
+import { at, type JsonObject, stringAt } from '../../apimachinery/json-value.ts'
 import { isApiError, pathOf } from '../../client-go/rest-client.ts'
 import type { Client, Query } from './client.ts'
-import { at, type JsonObject, stringAt } from './json-value.ts'
 import type { Info } from './resource/selection.ts'
 
 export async function deleteAndWait(client: Client, info: Info): Promise<void> {

@@ -1,9 +1,9 @@
 // `--overrides`: a patch over an object that kubectl made itself. Like cmdutil.OverrideOptions.
 
+import { isObject, type JsonObject } from '../../apimachinery/json-value.ts'
 import type { FlagTable } from '../../lib/flags/pflag.ts'
 import type { Context } from './command.ts'
 import { fail } from './errors.ts'
-import { isObject, type JsonObject } from './json-value.ts'
 import { applyJsonPatch, applyMergePatch } from './patch-objects.ts'
 import { asTyped } from './resource/typed-object.ts'
 

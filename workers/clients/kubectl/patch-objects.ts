@@ -2,10 +2,10 @@
 
 import { applyJsonPatch as patchDocument } from '../../apimachinery/json-patch.ts'
 import { jsonTypeOf } from '../../apimachinery/json-type.ts'
+import { isObject, type JsonObject, stringAt } from '../../apimachinery/json-value.ts'
 import { PatchError } from '../../apimachinery/patch-error.ts'
 import { fieldSchema, type PatchType, patchTypeOf } from './apply/patch-schema.ts'
 import { fail } from './errors.ts'
-import { isObject, type JsonObject, stringAt } from './json-value.ts'
 import { goText } from './printers/go-text.ts'
 
 export function applyMergePatch(object: JsonObject, patch: JsonObject, strategic: boolean): JsonObject {

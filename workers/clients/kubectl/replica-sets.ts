@@ -1,7 +1,8 @@
 // The ReplicaSets of a Deployment: which is its newest, which are old, which revision each is. Like deploymentutil.
+
+import { isObject, type JsonObject, jsonEqual, withAt } from '../../apimachinery/json-value.ts'
 import { isControlledBy } from '../../apimachinery/object.ts'
 import type { Deployment, ReplicaSet } from '../../apis/apps/types.ts'
-import { isObject, type JsonObject, jsonEqual, withAt } from './json-value.ts'
 
 const hashLabel = 'pod-template-hash'
 export const revisionAnnotation = 'deployment.kubernetes.io/revision'

@@ -1,5 +1,5 @@
 // Objects that hold a pod template, and how their template is reached.
-import { at, isObject, type JsonObject, listAt, withAt } from './json-value.ts'
+import { at, isObject, type JsonObject, listAt, withAt } from '../../apimachinery/json-value.ts'
 
 /** Where the pod's spec lies in an object of this kind; undefined for kinds that have none. */
 export function podSpecPath(object: JsonObject): readonly string[] | undefined {

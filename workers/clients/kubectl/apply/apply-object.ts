@@ -1,11 +1,12 @@
 // Applies one object: creates it, or patches what is there with the difference to what was applied before.
 // Like kubectl/pkg/cmd/apply.
+
+import { at, canonicalJson, isObject, type JsonObject, jsonEqual, stringAt } from '../../../apimachinery/json-value.ts'
 import { withoutNulls } from '../../../apimachinery/strategic-merge-patch.ts'
 import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
 import { type Client, patchTypes } from '../client.ts'
 import { deleteAndWait } from '../deletion.ts'
 import { fail, withPrefix, withSource } from '../errors.ts'
-import { at, canonicalJson, isObject, type JsonObject, jsonEqual, stringAt } from '../json-value.ts'
 import { apiVersionOf } from '../resource/discovery.ts'
 import { getObject, type Info, toCreate } from '../resource/selection.ts'
 import { applyOnServer } from './apply-on-server.ts'

@@ -1,5 +1,5 @@
 // Computes JSON merge patches, for kinds whose schema is not known. Like apimachinery/pkg/util/jsonmergepatch.
-import { isObject, type JsonObject, jsonEqual } from '../json-value.ts'
+import { isObject, type JsonObject, jsonEqual } from '../../../apimachinery/json-value.ts'
 
 /** Changes from `current`, and removals of what only `original` had. */
 export function threeWayMergePatch(original: JsonObject, modified: JsonObject, current: JsonObject): JsonObject {

@@ -1,8 +1,9 @@
 // kubectl apply --prune: deletes what was applied once, matches the selector, and is not in the manifests any more.
 // Like kubectl/pkg/cmd/apply/prune.go.
+
+import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import type { Client } from '../client.ts'
 import { fail, plainMessage } from '../errors.ts'
-import { type JsonObject, stringAt } from '../json-value.ts'
 import type { ApiResource } from '../resource/discovery.ts'
 import { type Info, infoOf, withType } from '../resource/selection.ts'
 import { wasApplied } from './apply-on-server.ts'

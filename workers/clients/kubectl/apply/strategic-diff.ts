@@ -1,6 +1,6 @@
 // Computes strategic merge patches: what turns one object into another, list items matched by their merge keys.
 // Like apimachinery/pkg/util/strategicpatch.
-import { byBytes, isObject, type JsonObject, jsonEqual } from '../json-value.ts'
+import { byBytes, isObject, type JsonObject, jsonEqual } from '../../../apimachinery/json-value.ts'
 import { fieldSchema, type PatchType } from './patch-schema.ts'
 
 type DiffOptions = {

@@ -1,11 +1,11 @@
 // kubectl api-resources and api-versions: what the server serves. Like kubectl/pkg/cmd/apiresources.
 
+import type { JsonObject } from '../../../apimachinery/json-value.ts'
 import { alignRows, tableColumns } from '../../../apimachinery/tab-writer.ts'
 import type { FlagSpec } from '../../../lib/flags/pflag.ts'
 import type { Command } from '../command.ts'
 import { ConnectionError, fail, failUsage } from '../errors.ts'
 import { outputFlags } from '../flag-sets.ts'
-import type { JsonObject } from '../json-value.ts'
 import { objectPrinter } from '../printers/printer.ts'
 import { type ApiResource, apiVersionOf, preferred, qualifiedName } from '../resource/discovery.ts'
 

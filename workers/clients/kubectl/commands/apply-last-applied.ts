@@ -1,6 +1,7 @@
 // kubectl apply view-last-applied, set-last-applied and edit-last-applied: what the annotation of `kubectl apply` remembers.
 // Like kubectl/pkg/cmd/apply/apply_*_last_applied.go.
 
+import { canonicalJson, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
 import type { FlagSpec } from '../../../lib/flags/pflag.ts'
@@ -11,7 +12,6 @@ import type { Command, Context } from '../command.ts'
 import { editText, withoutComments } from '../editing.ts'
 import { fail, failUsage, throwAll, withSource } from '../errors.ts'
 import { dryRunFlags, fileFlags, managerFlags, outputFlags, selectorFlags, validateFlags } from '../flag-sets.ts'
-import { canonicalJson, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
 import { printSortedJson } from '../printers/json-printer.ts'
 import { DonePrinter, dryRunOf } from '../printers/printer.ts'
 import { shownName } from '../resource/discovery.ts'

@@ -1,5 +1,6 @@
 // kubectl apply: makes objects what a manifest says. Like kubectl/pkg/cmd/apply.
 
+import { canonicalJson, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import { applyObject } from '../apply/apply-object.ts'
 import { serverSideManager } from '../apply/apply-on-server.ts'
 import type { Applied, ApplyOptions } from '../apply/apply-options.ts'
@@ -9,7 +10,6 @@ import type { Command, Context } from '../command.ts'
 import { sendDelete } from '../deletion.ts'
 import { CommandError, ConnectionError, fail, throwAll } from '../errors.ts'
 import { dryRunFlags, fileFlags, managerFlags, outputFlags, selectorFlags, validateFlags } from '../flag-sets.ts'
-import { canonicalJson, type JsonObject, stringAt } from '../json-value.ts'
 import { logWarning } from '../klog.ts'
 import { DonePrinter, dryRunOf, objectPrinter } from '../printers/printer.ts'
 import { matchesLabels } from '../resource/label-match.ts'

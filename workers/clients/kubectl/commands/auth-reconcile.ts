@@ -1,12 +1,13 @@
 // kubectl auth reconcile: makes roles hold at least the rules, and bindings at least the subjects, of a manifest.
 // Like kubectl/pkg/cmd/auth/reconcile.go with component-helpers' reconciliation.
+
+import { at, isObject, type JsonObject, jsonEqual, listAt, stringAt, withAt } from '../../../apimachinery/json-value.ts'
 import type { PolicyRule } from '../../../apis/rbac/types.ts'
 import { namespaces } from '../../../apis/resources.ts'
 import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { fail, throwAll } from '../errors.ts'
 import { dryRunFlags, fileFlags, outputFlags } from '../flag-sets.ts'
-import { at, isObject, type JsonObject, jsonEqual, listAt, stringAt, withAt } from '../json-value.ts'
 import { goText } from '../printers/go-text.ts'
 import { checkOutput, DonePrinter, dryRunOf } from '../printers/printer.ts'
 import { gather, type Info, infosFromFiles, typeCheck } from '../resource/selection.ts'

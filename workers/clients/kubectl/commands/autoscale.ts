@@ -1,5 +1,6 @@
 // kubectl autoscale: makes a HorizontalPodAutoscaler for what can be scaled. Like kubectl/pkg/cmd/autoscale.
 
+import type { JsonObject } from '../../../apimachinery/json-value.ts'
 import { parseQuantity } from '../../../apimachinery/quantity.ts'
 import { ApiError, pathOf } from '../../../client-go/rest-client.ts'
 import { withLastApplied } from '../apply/last-applied.ts'
@@ -7,7 +8,6 @@ import { recorded, recordFlags } from '../change-cause.ts'
 import type { Command, Context } from '../command.ts'
 import { CommandError, fail } from '../errors.ts'
 import { dryRunFlags, fileFlags, managerFlags, outputFlags } from '../flag-sets.ts'
-import type { JsonObject } from '../json-value.ts'
 import { DonePrinter, dryRunOf } from '../printers/printer.ts'
 import { apiVersionOf } from '../resource/discovery.ts'
 import { type Info, selectObjects } from '../resource/selection.ts'

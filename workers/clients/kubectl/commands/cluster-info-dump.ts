@@ -1,5 +1,6 @@
 // kubectl cluster-info dump: nodes, and what runs in some namespaces with its logs. Like clusterinfo_dump.go.
 
+import { isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import type { Resource } from '../../../apimachinery/resource.ts'
 import type { Pod } from '../../../apis/core/types.ts'
 import {
@@ -17,7 +18,6 @@ import type { Command, Context } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { plainMessage } from '../errors.ts'
 import { outputFlags } from '../flag-sets.ts'
-import { isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
 import { printSortedJson } from '../printers/json-printer.ts'
 import { objectPrinter, withoutManagedFields } from '../printers/printer.ts'
 import { followLogs } from '../streams/log-stream.ts'

@@ -1,5 +1,6 @@
 // kubectl config view: the kubeconfig files as one, without what is secret. Like kubectl/pkg/cmd/config/view.go.
 import { encodeBase64 } from '../../../apimachinery/base64.ts'
+import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import type { Command, Context } from '../command.ts'
 import {
   absolutePath,
@@ -11,7 +12,6 @@ import {
 import { fileFields, withoutSecrets } from '../config/kubeconfig-entry.ts'
 import { fail, failUsage } from '../errors.ts'
 import { outputFlags } from '../flag-sets.ts'
-import { type JsonObject, stringAt } from '../json-value.ts'
 import { objectPrinter } from '../printers/printer.ts'
 
 export const configView: Command = {

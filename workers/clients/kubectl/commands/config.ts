@@ -1,10 +1,10 @@
 // kubectl config: looks into and changes the kubeconfig. Like kubectl/pkg/cmd/config.
 
+import { stringAt } from '../../../apimachinery/json-value.ts'
 import { alignRows, tableColumns } from '../../../apimachinery/tab-writer.ts'
 import type { Command, Context } from '../command.ts'
 import { type Kubeconfig, kubeconfigPath, readKubeconfig, withEntry, writeKubeconfig } from '../config/kubeconfig.ts'
 import { CommandError, fail, failUsage, throwAll } from '../errors.ts'
-import { stringAt } from '../json-value.ts'
 import { setCluster, setContext, setCredentials } from './config-entry.ts'
 import { configSet, configUnset, failWithHelp } from './config-property.ts'
 import { configView } from './config-view.ts'

@@ -1,10 +1,11 @@
 // kubectl cordon and uncordon: whether new pods may come to a node. Like kubectl/pkg/cmd/drain.
+
+import { at } from '../../../apimachinery/json-value.ts'
 import { pathOf } from '../../../client-go/rest-client.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'
 import { failUsage, throwAll } from '../errors.ts'
 import { dryRunFlags, selectorFlags } from '../flag-sets.ts'
-import { at } from '../json-value.ts'
 import { DonePrinter, dryRunOf } from '../printers/printer.ts'
 import { gather, type Info, type Selected, selectObjects } from '../resource/selection.ts'
 

@@ -1,8 +1,9 @@
 // kubectl create job: from an image, or at once from a CronJob. Like kubectl/pkg/cmd/create/create_job.go.
+
+import { at, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import type { Context } from '../command.ts'
 import { commandAfterDash, generator } from '../creation.ts'
 import { fail } from '../errors.ts'
-import { at, type JsonObject, stringAt } from '../json-value.ts'
 import { jobKind } from '../resource/kinds.ts'
 import { selectObjects } from '../resource/selection.ts'
 

@@ -1,9 +1,9 @@
 // kubectl create rolebinding and clusterrolebinding. Like kubectl/pkg/cmd/create/create_rolebinding.go.
 
+import type { JsonObject } from '../../../apimachinery/json-value.ts'
 import type { Flags } from '../../../lib/flags/pflag.ts'
 import { generator } from '../creation.ts'
 import { fail } from '../errors.ts'
-import type { JsonObject } from '../json-value.ts'
 
 const rbac = 'rbac.authorization.k8s.io'
 

@@ -1,11 +1,11 @@
 // kubectl create role and clusterrole: rules from verbs and resources that the server knows.
 // Like kubectl/pkg/cmd/create/create_role.go and create_clusterrole.go.
 
+import type { JsonObject } from '../../../apimachinery/json-value.ts'
 import { parsePairs } from '../../../lib/flags/pflag.ts'
 import type { Context } from '../command.ts'
 import { generator } from '../creation.ts'
 import { CommandError, fail } from '../errors.ts'
-import type { JsonObject } from '../json-value.ts'
 
 const rbac = 'rbac.authorization.k8s.io'
 const ruleFlags = {

@@ -1,6 +1,7 @@
 // kubectl create secret generic, tls and docker-registry.
 
 import { encodeBase64 } from '../../../apimachinery/base64.ts'
+import { goEscapes, type JsonObject } from '../../../apimachinery/json-value.ts'
 import { tlsProblem } from '../../../apis/core/secret/tls-problem.ts'
 import type { FlagSpec } from '../../../lib/flags/pflag.ts'
 import type { Command, Context } from '../command.ts'
@@ -8,7 +9,6 @@ import { absolutePath } from '../config/kubeconfig.ts'
 import { generator } from '../creation.ts'
 import { dataFlags, readData, withAppendedHash } from '../data-sources.ts'
 import { fail } from '../errors.ts'
-import { goEscapes, type JsonObject } from '../json-value.ts'
 import { secretKind } from '../resource/kinds.ts'
 
 const typeFlag = { type: { type: 'string', value: '', help: 'The type of secret to create' } } as const

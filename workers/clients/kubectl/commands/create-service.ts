@@ -1,9 +1,10 @@
 // kubectl create service clusterip, nodeport, loadbalancer and externalname.
+
+import type { JsonObject } from '../../../apimachinery/json-value.ts'
 import { dns1123SubdomainErrors, portNameErrors, portNumberErrors } from '../../../apimachinery/name-validation.ts'
 import type { Command, Context } from '../command.ts'
 import { type Generator, generator } from '../creation.ts'
 import { fail } from '../errors.ts'
-import type { JsonObject } from '../json-value.ts'
 import { serviceKind } from '../resource/kinds.ts'
 
 const tcpFlag = { tcp: { type: 'list', help: 'Ports as <port> or <port>:<targetPort>' } } as const

@@ -1,11 +1,11 @@
 // kubectl create token: asks for a token of a service account.
 
+import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import { pathOf } from '../../../client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { nameFromArgs } from '../creation.ts'
 import { CommandError, fail, plainMessage } from '../errors.ts'
 import { outputFlags } from '../flag-sets.ts'
-import { type JsonObject, stringAt } from '../json-value.ts'
 import { objectPrinter } from '../printers/printer.ts'
 import { serviceAccountKind } from '../resource/kinds.ts'
 

@@ -1,5 +1,6 @@
 // kubectl create: makes objects from manifests or flags; fails when they exist. Like kubectl/pkg/cmd/create.
 
+import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import { pathOf } from '../../../client-go/rest-client.ts'
 import { withLastApplied } from '../apply/last-applied.ts'
@@ -8,7 +9,6 @@ import type { Command, Context } from '../command.ts'
 import { editText, heading, withoutComments } from '../editing.ts'
 import { CommandError, fail, failUsage, throwAll, withSource } from '../errors.ts'
 import { dryRunFlags, fileFlags, managerFlags, outputFlags, selectorFlags, validateFlags } from '../flag-sets.ts'
-import { type JsonObject, stringAt } from '../json-value.ts'
 import { checkOutput, DonePrinter, dryRunOf } from '../printers/printer.ts'
 import { sendRaw } from '../raw-request.ts'
 import { matchesLabels } from '../resource/label-match.ts'

@@ -1,11 +1,12 @@
 // kubectl debug --custom: a part of a container spec from a file, laid over what the profile gave. Fetched when asked for.
+
+import { isObject, type JsonObject } from '../../../apimachinery/json-value.ts'
 import { applyStrategicMergePatch } from '../../../apimachinery/strategic-merge-patch.ts'
 import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
 import { completeOpenapi } from '../../../apis/complete-openapi.ts'
 import type { Context } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { fail, plainMessage } from '../errors.ts'
-import { isObject, type JsonObject } from '../json-value.ts'
 import { type Debugged, withContainer } from './debug-profiles.ts'
 
 const fixed = ['name', 'command', 'image', 'lifecycle', 'volumeDevices']

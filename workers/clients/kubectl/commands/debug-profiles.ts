@@ -1,6 +1,7 @@
 // What a profile of kubectl debug gives the debugging container and its pod. Like kubectl/pkg/cmd/debug/profiles.go.
+
+import { at, isObject, type JsonObject, listAt, withAt } from '../../../apimachinery/json-value.ts'
 import { fail } from '../errors.ts'
-import { at, isObject, type JsonObject, listAt, withAt } from '../json-value.ts'
 
 export type Debugged = {
   readonly pod: JsonObject

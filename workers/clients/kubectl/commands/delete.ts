@@ -1,11 +1,11 @@
 // kubectl delete: deletes objects and waits until they are gone. Like kubectl/pkg/cmd/delete.
 
+import type { JsonObject } from '../../../apimachinery/json-value.ts'
 import { isApiError } from '../../../client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { sendDelete, uidOf, waitUntilGone } from '../deletion.ts'
 import { fail, failUsage, throwAll, withSource } from '../errors.ts'
 import { allNamespacesFlags, dryRunFlags, fileFlags, selectorFlags } from '../flag-sets.ts'
-import type { JsonObject } from '../json-value.ts'
 import { type DryRun, dryRunOf } from '../printers/printer.ts'
 import { sendRaw } from '../raw-request.ts'
 import { readAnswer } from '../read-answer.ts'

@@ -1,5 +1,6 @@
 // kubectl describe: all that is known of objects, with their events. Like kubectl/pkg/cmd/describe.
 
+import type { JsonObject } from '../../../apimachinery/json-value.ts'
 import { isApiError } from '../../../client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { describerFor } from '../describe/describers.ts'
@@ -7,7 +8,6 @@ import { missingControllers } from '../describe/missing-controller.ts'
 import { CommandError, ErrorList, throwAll } from '../errors.ts'
 import { allNamespacesFlags, fileFlags, selectorFlags } from '../flag-sets.ts'
 import { supportedResources } from '../help.ts'
-import type { JsonObject } from '../json-value.ts'
 import {
   gather,
   getObject,

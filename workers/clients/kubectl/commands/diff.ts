@@ -1,5 +1,6 @@
 // kubectl diff: what `kubectl apply` would change, as the server would have it. Like kubectl/pkg/cmd/diff.
 
+import { at, isObject, type JsonObject, stringAt, withAt } from '../../../apimachinery/json-value.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
 import { unifiedHunks } from '../../../lib/diff.ts'
@@ -11,7 +12,6 @@ import { prune, prunedByDefault, pruneResourcesOf } from '../apply/prune.ts'
 import type { Command, Context } from '../command.ts'
 import { CommandError, describeError, fail, throwAll } from '../errors.ts'
 import { fileFlags, selectorFlags } from '../flag-sets.ts'
-import { at, isObject, type JsonObject, stringAt, withAt } from '../json-value.ts'
 import { logWarning } from '../klog.ts'
 import { withoutManagedFields } from '../printers/printer.ts'
 import { matchesLabels } from '../resource/label-match.ts'

@@ -1,5 +1,6 @@
 // kubectl edit: objects in an editor; what was changed is sent as a patch. Like kubectl/pkg/cmd/util/editor.
 
+import { isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
 import { threeWayMergePatch } from '../apply/merge-diff.ts'
@@ -11,7 +12,6 @@ import type { Command, Context } from '../command.ts'
 import { editText, heading, withoutComments } from '../editing.ts'
 import { CommandError, fail, plainMessage, throwAll } from '../errors.ts'
 import { fileFlags, managerFlags, outputFlags, validateFlags } from '../flag-sets.ts'
-import { isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
 import { objectPrinter, withoutManagedFields } from '../printers/printer.ts'
 import { apiVersionOf, shownName } from '../resource/discovery.ts'
 import { readManifests } from '../resource/manifest-reader.ts'

@@ -1,5 +1,6 @@
 // kubectl events: what has happened, oldest first. Like kubectl/pkg/cmd/events.
 
+import type { JsonObject } from '../../../apimachinery/json-value.ts'
 import { alignRows } from '../../../apimachinery/tab-writer.ts'
 import type { Event } from '../../../apis/core/types.ts'
 import { events as eventsResource } from '../../../apis/resources.ts'
@@ -8,7 +9,6 @@ import type { Command, Context } from '../command.ts'
 import { eventAge } from '../describe/describer.ts'
 import { fail } from '../errors.ts'
 import { allNamespacesFlags, outputFlags } from '../flag-sets.ts'
-import type { JsonObject } from '../json-value.ts'
 import { objectPrinter } from '../printers/printer.ts'
 import { apiVersionOf } from '../resource/discovery.ts'
 import { withType } from '../resource/selection.ts'

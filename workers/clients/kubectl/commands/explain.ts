@@ -1,10 +1,10 @@
 // kubectl explain: the fields of a kind and their types, read off the server's OpenAPI document. Like
 // kubectl/pkg/explain/v2.
 
+import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import type { Command, Context } from '../command.ts'
 import { CommandError, fail } from '../errors.ts'
 import { supportedResources } from '../help.ts'
-import { at, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
 import { type ApiResource, apiVersionOf, qualifiedName } from '../resource/discovery.ts'
 
 export const explain: Command = {

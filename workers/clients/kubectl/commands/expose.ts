@@ -1,10 +1,11 @@
 // kubectl expose: a Service for the pods of an object. Like kubectl/pkg/cmd/expose.
+
+import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import { recordFlags } from '../change-cause.ts'
 import type { Command, Context } from '../command.ts'
 import { create, inNamespace, parseLabels, withSavedConfig } from '../creation.ts'
 import { fail, throwAll } from '../errors.ts'
 import { dryRunFlags, fileFlags, managerFlags, outputFlags } from '../flag-sets.ts'
-import { at, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
 import { overrideFlags, withOverrides } from '../overrides.ts'
 import { DonePrinter, dryRunOf } from '../printers/printer.ts'
 import { serviceKind } from '../resource/kinds.ts'

@@ -1,8 +1,9 @@
 // kubectl get -w: prints a line for every change of what was listed. Like kubectl/pkg/cmd/get watch.
+
+import { at, isObject, stringAt } from '../../../apimachinery/json-value.ts'
 import { pathOf } from '../../../client-go/rest-client.ts'
 import type { Context } from '../command.ts'
 import { fail } from '../errors.ts'
-import { at, isObject, stringAt } from '../json-value.ts'
 import { objectPrinter, outputOf } from '../printers/printer.ts'
 import { printTable, type Table, type TableOptions, tableOf } from '../printers/table-printer.ts'
 import type { ApiResource } from '../resource/discovery.ts'

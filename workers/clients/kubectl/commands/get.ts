@@ -1,5 +1,6 @@
 // kubectl get: shows objects, as tables made by the server or in full. Like kubectl/pkg/cmd/get.
 
+import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
 import type { Client } from '../client.ts'
 import type { Command, Context } from '../command.ts'
@@ -7,7 +8,6 @@ import { absolutePath } from '../config/kubeconfig.ts'
 import { CommandError, ErrorList, fail, throwAll } from '../errors.ts'
 import { allNamespacesFlags, fileFlags, outputFlags, selectorFlags } from '../flag-sets.ts'
 import { supportedResources } from '../help.ts'
-import { type JsonObject, stringAt } from '../json-value.ts'
 import { exitWith, FatalLog } from '../klog.ts'
 import { parseColumnsFile, parseCustomColumns, printCustomColumns } from '../printers/custom-columns.ts'
 import { printList } from '../printers/list-printer.ts'

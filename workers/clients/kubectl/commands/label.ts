@@ -1,5 +1,6 @@
 // kubectl label and annotate: change one map of an object's metadata. Like kubectl/pkg/cmd/label and annotate.
 
+import { at, isObject, type JsonObject, withAt } from '../../../apimachinery/json-value.ts'
 import { labelValueErrors } from '../../../apimachinery/name-validation.ts'
 import { pathOf } from '../../../client-go/rest-client.ts'
 import { changeCause, recordChange, recordFlags } from '../change-cause.ts'
@@ -8,7 +9,6 @@ import type { Command, Context } from '../command.ts'
 import { CommandError, fail, throwAll } from '../errors.ts'
 import { allNamespacesFlags, dryRunFlags, fileFlags, managerFlags, outputFlags, selectorFlags } from '../flag-sets.ts'
 import { supportedResources } from '../help.ts'
-import { at, isObject, type JsonObject, withAt } from '../json-value.ts'
 import { checkOutput, DonePrinter, dryRunOf } from '../printers/printer.ts'
 import { gather, type Info, selectObjects } from '../resource/selection.ts'
 import { checkLocalDryRun } from './set-template.ts'

@@ -1,6 +1,7 @@
 // kubectl patch: sends a patch as it was typed. Like kubectl/pkg/cmd/patch.
 
 import { jsonFindings } from '../../../apimachinery/json-findings.ts'
+import { isObject, type JsonObject, jsonEqual, stringAt } from '../../../apimachinery/json-value.ts'
 import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
 import { recordChange, recordFlags } from '../change-cause.ts'
 import { patchTypes } from '../client.ts'
@@ -8,7 +9,6 @@ import type { Command, Context } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { fail, plainMessage, throwAll } from '../errors.ts'
 import { dryRunFlags, fileFlags, managerFlags, outputFlags } from '../flag-sets.ts'
-import { isObject, type JsonObject, jsonEqual, stringAt } from '../json-value.ts'
 import { applyJsonPatch, applyMergePatch } from '../patch-objects.ts'
 import { DonePrinter, dryRunOf } from '../printers/printer.ts'
 import { readManifests } from '../resource/manifest-reader.ts'

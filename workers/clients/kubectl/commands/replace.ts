@@ -1,5 +1,6 @@
 // kubectl replace: puts a manifest in the place of an object that exists. Like kubectl/pkg/cmd/replace.
 
+import { at, type JsonObject, withAt } from '../../../apimachinery/json-value.ts'
 import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
 import { withLastApplied } from '../apply/last-applied.ts'
 import { recorded, recordFlags } from '../change-cause.ts'
@@ -7,7 +8,6 @@ import type { Command, Context } from '../command.ts'
 import { deleteAndWait } from '../deletion.ts'
 import { fail, throwAll, withSource } from '../errors.ts'
 import { dryRunFlags, fileFlags, managerFlags, outputFlags, validateFlags } from '../flag-sets.ts'
-import { at, type JsonObject, withAt } from '../json-value.ts'
 import { DonePrinter, dryRunOf } from '../printers/printer.ts'
 import { sendRaw } from '../raw-request.ts'
 import { gather, getObject, type Info, infosFromFiles, toCreate } from '../resource/selection.ts'

@@ -1,6 +1,7 @@
 // kubectl rollout history and undo: revisions of a Deployment are its ReplicaSets, those of a DaemonSet or StatefulSet
 // its ControllerRevisions. Like polymorphichelpers/history.go and rollback.go.
 
+import { at, isObject, type JsonObject, jsonEqual, withAt } from '../../../apimachinery/json-value.ts'
 import { formatSelector, fromLabelSelector } from '../../../apimachinery/label-selector.ts'
 import type { LabelSelector } from '../../../apimachinery/meta-types.ts'
 import { isControlledBy } from '../../../apimachinery/object.ts'
@@ -16,7 +17,6 @@ import type { Context } from '../command.ts'
 import { DescribeWriter } from '../describe/describe-writer.ts'
 import { writePodTemplate } from '../describe/pod-parts.ts'
 import { fail } from '../errors.ts'
-import { at, isObject, type JsonObject, jsonEqual, withAt } from '../json-value.ts'
 import { DonePrinter, dryRunOf, objectPrinter } from '../printers/printer.ts'
 import { revisionAnnotation, revisionOf, withoutHash } from '../replica-sets.ts'
 import { shownName } from '../resource/discovery.ts'

@@ -1,9 +1,10 @@
 // kubectl rollout status: watches until every pod is of the new template. Like polymorphichelpers/rollout_status.go.
+
+import { isObject, stringAt } from '../../../apimachinery/json-value.ts'
 import type { DaemonSet, Deployment, StatefulSet } from '../../../apis/apps/types.ts'
 import { pathOf } from '../../../client-go/rest-client.ts'
 import type { Context } from '../command.ts'
 import { CommandError, fail } from '../errors.ts'
-import { isObject, stringAt } from '../json-value.ts'
 import type { Info } from '../resource/selection.ts'
 
 type Progress = { readonly text: string; readonly done: boolean }

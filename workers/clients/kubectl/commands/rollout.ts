@@ -1,11 +1,11 @@
 // kubectl rollout: how a Deployment's or DaemonSet's roll-out goes on, and back. Like kubectl/pkg/cmd/rollout.
 
+import { at, type JsonObject } from '../../../apimachinery/json-value.ts'
 import { pathOf } from '../../../client-go/rest-client.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'
 import { ErrorList, fail, throwAll } from '../errors.ts'
 import { fileFlags, managerFlags, outputFlags, selectorFlags } from '../flag-sets.ts'
-import { at, type JsonObject } from '../json-value.ts'
 import { DonePrinter } from '../printers/printer.ts'
 import { qualifiedName } from '../resource/discovery.ts'
 import { gather, type Info, type Selected, selectObjects } from '../resource/selection.ts'

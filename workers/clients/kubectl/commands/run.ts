@@ -1,6 +1,7 @@
 // kubectl run: one pod from an image, and a session with it if that is wanted. Like kubectl/pkg/cmd/run.
 
 import { parseImageReference } from '../../../apimachinery/image-reference.ts'
+import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import type { Pod } from '../../../apis/core/types.ts'
 import { recordFlags } from '../change-cause.ts'
 import type { Command, Context } from '../command.ts'
@@ -8,7 +9,6 @@ import { create, inNamespace, meta, parseLabels, withSavedConfig } from '../crea
 import { sendDelete } from '../deletion.ts'
 import { CommandError, fail, failUsage } from '../errors.ts'
 import { dryRunFlags, managerFlags, outputFlags } from '../flag-sets.ts'
-import { at, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
 import { overrideFlags, withOverrides } from '../overrides.ts'
 import { DonePrinter, dryRunOf, splitOutput } from '../printers/printer.ts'
 import type { Named } from '../resource/discovery.ts'

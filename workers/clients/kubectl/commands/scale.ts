@@ -1,12 +1,12 @@
 // kubectl scale: sets a new size through the scale subresource. Like kubectl/pkg/cmd/scale.
 
+import { at, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
 import { recordChange, recordFlags } from '../change-cause.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'
 import { fail, throwAll } from '../errors.ts'
 import { dryRunFlags, fileFlags, outputFlags, selectorFlags } from '../flag-sets.ts'
-import { at, type JsonObject, stringAt } from '../json-value.ts'
 import { DonePrinter, dryRunOf } from '../printers/printer.ts'
 import { type Info, selectObjects } from '../resource/selection.ts'
 

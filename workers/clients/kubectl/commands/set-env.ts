@@ -1,11 +1,11 @@
 // kubectl set env: changes, lists and takes over environment variables. Like kubectl/pkg/cmd/set/set_env.go.
 
 import { decodeBase64 } from '../../../apimachinery/base64.ts'
+import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import { strictEnvVarNameErrors } from '../../../apimachinery/name-validation.ts'
 import type { Command, Context } from '../command.ts'
 import { CommandError, fail, plainMessage, throwAll } from '../errors.ts'
 import { selectorFlags } from '../flag-sets.ts'
-import { at, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
 import { checkOutput } from '../printers/printer.ts'
 import { type Info, selectObjects } from '../resource/selection.ts'
 import { podSpecPath, withContainer } from '../workload-objects.ts'

@@ -1,12 +1,12 @@
 // kubectl set selector: replaces what an object selects by. Like kubectl/pkg/cmd/set/set_selector.go.
 
+import { at, isObject, type JsonObject, listAt, stringAt, withAt } from '../../../apimachinery/json-value.ts'
 import { pathOf } from '../../../client-go/rest-client.ts'
 import { recordFlags } from '../change-cause.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'
 import { fail, throwAll } from '../errors.ts'
 import { dryRunFlags, managerFlags, outputFlags, plainFileFlags } from '../flag-sets.ts'
-import { at, isObject, type JsonObject, listAt, stringAt, withAt } from '../json-value.ts'
 import { goText } from '../printers/go-text.ts'
 import { checkOutput, DonePrinter, dryRunOf } from '../printers/printer.ts'
 import { gather, type Info, selectObjects } from '../resource/selection.ts'

@@ -1,10 +1,11 @@
 // kubectl set subject: adds users, groups and service accounts to role bindings. Like kubectl/pkg/cmd/set/set_subject.go.
+
+import { isObject, type JsonObject, listAt } from '../../../apimachinery/json-value.ts'
 import { pathOf } from '../../../client-go/rest-client.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'
 import { fail, throwAll, VerbatimError } from '../errors.ts'
 import { selectorFlags } from '../flag-sets.ts'
-import { isObject, type JsonObject, listAt } from '../json-value.ts'
 import { DonePrinter, dryRunOf } from '../printers/printer.ts'
 import { gather, type Info } from '../resource/selection.ts'
 import { asTyped } from '../resource/typed-object.ts'

@@ -1,5 +1,7 @@
 // What `kubectl set` does to everything with a pod template: fetches the objects, changes each, and sends what differs.
 // Like kubectl/pkg/cmd/set/helper.go.
+
+import { type JsonObject, jsonEqual } from '../../../apimachinery/json-value.ts'
 import { pathOf } from '../../../client-go/rest-client.ts'
 import type { FlagTable } from '../../../lib/flags/pflag.ts'
 import { patchTypeOf } from '../apply/patch-schema.ts'
@@ -9,7 +11,6 @@ import { patchTypes } from '../client.ts'
 import type { Context } from '../command.ts'
 import { ConnectionError, fail, plainMessage, throwAll, VerbatimError } from '../errors.ts'
 import { dryRunFlags, fileFlags, managerFlags, outputFlags } from '../flag-sets.ts'
-import { type JsonObject, jsonEqual } from '../json-value.ts'
 import { checkOutput, DonePrinter, dryRunOf } from '../printers/printer.ts'
 import { apiVersionOf } from '../resource/discovery.ts'
 import { gather, type Info, selectObjects } from '../resource/selection.ts'

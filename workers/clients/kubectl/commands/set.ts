@@ -1,11 +1,11 @@
 // kubectl set image, resources and serviceaccount: changes to pod templates. Like kubectl/pkg/cmd/set.
 
+import { at, isObject, type JsonObject, withAt } from '../../../apimachinery/json-value.ts'
 import { parseAmounts } from '../amounts.ts'
 import { recordFlags } from '../change-cause.ts'
 import type { Command, Context } from '../command.ts'
 import { CommandError, fail, throwAll } from '../errors.ts'
 import { selectorFlags } from '../flag-sets.ts'
-import { at, isObject, type JsonObject, withAt } from '../json-value.ts'
 import { checkOutput } from '../printers/printer.ts'
 import { containersOf, withContainer } from '../workload-objects.ts'
 import { splitArgs } from './label.ts'

@@ -1,4 +1,6 @@
 // kubectl taint: changes the taints of nodes. Like kubectl/pkg/cmd/taint.
+
+import { type JsonObject, listAt, withAt } from '../../../apimachinery/json-value.ts'
 import { labelValueErrors, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
 import { pathOf } from '../../../client-go/rest-client.ts'
 import { patchTypes } from '../client.ts'
@@ -6,7 +8,6 @@ import type { Command, Context } from '../command.ts'
 import { taintText } from '../describe/node.ts'
 import { CommandError, fail, failUsage, throwAll } from '../errors.ts'
 import { dryRunFlags, managerFlags, outputFlags, selectorFlags, validateFlags } from '../flag-sets.ts'
-import { type JsonObject, listAt, withAt } from '../json-value.ts'
 import { DonePrinter, dryRunOf } from '../printers/printer.ts'
 import { gather, type Info, selectObjects } from '../resource/selection.ts'
 import { fieldValidationOf } from './apply.ts'

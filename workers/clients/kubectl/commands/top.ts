@@ -1,4 +1,6 @@
 // kubectl top: what nodes and pods use, as the metrics API tells it. Like kubectl/pkg/cmd/top.
+
+import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import { milliValue } from '../../../apimachinery/quantity.ts'
 import { alignRows, tableColumns } from '../../../apimachinery/tab-writer.ts'
 import type { Node, Pod } from '../../../apis/core/types.ts'
@@ -7,7 +9,6 @@ import { isApiError } from '../../../client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { CommandError, fail, failUsage } from '../errors.ts'
 import { allNamespacesFlags, selectorFlags } from '../flag-sets.ts'
-import { at, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
 
 /** By then metrics are there, if they ever are. */
 const creationDelayMs = 120_000

@@ -1,9 +1,9 @@
 // kubectl version: of the client and of the server.
 
+import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import type { Command } from '../command.ts'
 import { ConnectionError, fail } from '../errors.ts'
-import { type JsonObject, stringAt } from '../json-value.ts'
 import { printJson } from '../printers/json-printer.ts'
 
 const clientVersion = {

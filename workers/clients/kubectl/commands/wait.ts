@@ -1,11 +1,11 @@
 // kubectl wait: until objects are in a certain state. Like kubectl/pkg/cmd/wait.
 
+import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { waitUntilGone } from '../deletion.ts'
 import { fail, throwAll } from '../errors.ts'
 import { allNamespacesFlags, outputFlags, plainFileFlags, selectorFlags } from '../flag-sets.ts'
-import { at, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
 import { findPath, parseRelaxedPath, show } from '../printers/json-path.ts'
 import { DonePrinter } from '../printers/printer.ts'
 import { categoriesOf, gather, type Info, selectObjects } from '../resource/selection.ts'

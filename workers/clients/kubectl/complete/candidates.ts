@@ -1,11 +1,11 @@
 // What arguments and values of flags can be: kinds, and names that the server or the kubeconfig tells.
 // Like kubectl/pkg/util/completion.
 
+import { type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import type { Flags, FlagTable } from '../../../lib/flags/pflag.ts'
 import type { Host } from '../../../simulation/host.ts'
 import type { Client } from '../client.ts'
 import { readKubeconfig } from '../config/kubeconfig.ts'
-import { type JsonObject, listAt, stringAt } from '../json-value.ts'
 import { preferred, qualifiedName } from '../resource/discovery.ts'
 import { podsBehind } from '../streams/pod-target.ts'
 

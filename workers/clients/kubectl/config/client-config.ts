@@ -1,6 +1,7 @@
 // Which server this command talks to, as whom, and in which namespace: from the kubeconfig and the global flags.
 // Like clientcmd.DeferredLoadingClientConfig.
 
+import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import { type KubeconfigEntry, transportOf } from '../../../client-go/transport.ts'
 import { readFile } from '../../../component-base/files.ts'
 import { ConfigError } from '../../../component-base/run.ts'
@@ -8,7 +9,6 @@ import { type Flags, parseDuration } from '../../../lib/flags/pflag.ts'
 import type { Handshake } from '../../../protocols/http.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { CommandError, fail } from '../errors.ts'
-import { type JsonObject, stringAt } from '../json-value.ts'
 import { absolutePath, type Kubeconfig, usableKubeconfig } from './kubeconfig.ts'
 
 export type ClientConfig = {

@@ -1,6 +1,7 @@
 // kubectl describe of kinds without a describer of their own: every field, with its name in words.
+
+import { at, isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import type { ObjectMeta } from '../../../apimachinery/meta-types.ts'
-import { at, isObject, type JsonObject, stringAt } from '../json-value.ts'
 import { goText } from '../printers/go-text.ts'
 import { DescribeWriter } from './describe-writer.ts'
 import { type DescribeContext, eventsOf, referenceTo, writeEvents } from './describer.ts'

@@ -1,9 +1,9 @@
 // What a describer gets: the object, and the way to what belongs to it.
 import { humanAge } from '../../../apimachinery/duration.ts'
+import { stringAt } from '../../../apimachinery/json-value.ts'
 import type { Event } from '../../../apis/core/types.ts'
 import { events as eventsResource } from '../../../apis/resources.ts'
 import type { Client } from '../client.ts'
-import { stringAt } from '../json-value.ts'
 import type { DescribeWriter } from './describe-writer.ts'
 
 export type DescribeContext = {

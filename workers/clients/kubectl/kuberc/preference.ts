@@ -1,10 +1,10 @@
 // The kuberc file: what somebody wants kubectl's flags to be, and aliases. Like kubectl/pkg/kuberc/marshal.go.
 
+import { isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { absolutePath, homeFolder } from '../config/kubeconfig.ts'
 import { fail } from '../errors.ts'
-import { isObject, type JsonObject, stringAt } from '../json-value.ts'
 import { readStruct, type Shape, type Struct, StructError } from '../resource/go-struct.ts'
 
 export type Option = { readonly name: string; readonly default: string }

@@ -1,11 +1,11 @@
 // kustomize: builds manifests out of a folder with a kustomization, layer by layer, and then once for all layers what
 // hangs on final names. Like kustomize/api/internal/target/kusttarget.go. Refused: helm, programs as plugins, URLs.
 
+import { at, type JsonObject, stringAt, withAt } from '../../../apimachinery/json-value.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { CommandError, fail, within } from '../errors.ts'
-import { at, type JsonObject, stringAt, withAt } from '../json-value.ts'
 import { readManifests } from '../resource/manifest-reader.ts'
 import { annotated, joined, withGenerators, withTransformers } from './build-metadata.ts'
 import { type Built, fromObject, remembering } from './built.ts'

@@ -2,8 +2,8 @@
 // of their Go types, with notes on the fields. Like kustomize/api/internal/accumulator/loadconfigfromcrds.go.
 import { jsonFindings } from '../../../apimachinery/json-findings.ts'
 import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
+import { at, isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import { fail, within } from '../errors.ts'
-import { at, isObject, type JsonObject, stringAt } from '../json-value.ts'
 import { readManifests } from '../resource/manifest-reader.ts'
 import { type FieldConfig, fieldConfigOf, mergedFields } from './field-specs.ts'
 import type { Folder } from './folder.ts'

@@ -1,7 +1,8 @@
 // How kustomize merges the lists of a type: as the API's schema says, or the one that a kustomization names at `openapi`.
 // Like kyaml/openapi.
+
+import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import { fieldSchema, type PatchType, patchTypeOf } from '../apply/patch-schema.ts'
-import { at, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
 
 /** How a list is merged; undefined for one that is replaced. No keys: a set of scalars. */
 export type ListKeys = readonly string[] | undefined

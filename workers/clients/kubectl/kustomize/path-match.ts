@@ -1,10 +1,10 @@
 // Finds and changes what a path such as `spec.containers.[name=web].env.*.value` leads to, also inside of texts that hold
 // YAML or JSON. Like kyaml/yaml/match.go.
 
+import { goEscapes, isObject } from '../../../apimachinery/json-value.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
 import { fail } from '../errors.ts'
-import { goEscapes, isObject } from '../json-value.ts'
 import { type Change, splitPath } from './field-path.ts'
 import { patternOf } from './selection.ts'
 

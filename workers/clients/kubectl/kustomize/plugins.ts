@@ -1,9 +1,10 @@
 // Generators and transformers that stand in files of their own, and helm charts. What comes with kustomize does what fields of a
 // kustomization do, so that it becomes one; all else runs programs, and the original refuses that too unless flags allow it.
 // Like kustomize/api/internal/plugins/loader.
+
+import { at, isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import { fail } from '../errors.ts'
-import { at, isObject, type JsonObject, stringAt } from '../json-value.ts'
 import { sortKeys } from '../printers/json-printer.ts'
 import { type FieldConfig, type FieldSpec, specOf } from './field-specs.ts'
 import { objects, texts } from './kustomization.ts'

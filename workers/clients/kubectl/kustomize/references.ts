@@ -1,8 +1,9 @@
 // Names by which objects refer to each other, changed as the names themselves were: by prefixes, suffixes, hashes and
 // namespaces. Like kustomize/api/filters/nameref.
+
+import { at, isObject, type JsonObject, listAt, stringAt, withAt } from '../../../apimachinery/json-value.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import { fail, within } from '../errors.ts'
-import { at, isObject, type JsonObject, listAt, stringAt, withAt } from '../json-value.ts'
 import {
   type Built,
   currentId,

@@ -1,8 +1,9 @@
 // Replacements: the value of one field written into others, whole or as a part between delimiters.
 // Like kustomize/api/filters/replacement.
+
+import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
 import { fail, within } from '../errors.ts'
-import { at, isObject, type JsonObject, listAt, stringAt } from '../json-value.ts'
 import { anyIds, type Built, effectiveNamespace, type Id, idText, isOfKind } from './built.ts'
 import type { Folder } from './folder.ts'
 import { objects, texts } from './kustomization.ts'

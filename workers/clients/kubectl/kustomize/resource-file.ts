@@ -1,7 +1,8 @@
 // The objects that a file among the `resources` holds, which need a kind and a name each.
+
+import { isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
 import { fail } from '../errors.ts'
-import { isObject, type JsonObject, stringAt } from '../json-value.ts'
 import { goText } from '../printers/go-text.ts'
 import { pairsAt } from './kustomization.ts'
 

@@ -1,6 +1,15 @@
 // What a kustomization changes on all objects: namespaces, names, labels, annotations, images and replicas.
+
+import {
+  at,
+  canonicalJson,
+  isObject,
+  type JsonObject,
+  listAt,
+  stringAt,
+  withAt,
+} from '../../../apimachinery/json-value.ts'
 import { fail } from '../errors.ts'
-import { at, canonicalJson, isObject, type JsonObject, listAt, stringAt, withAt } from '../json-value.ts'
 import {
   anyIds,
   type Built,

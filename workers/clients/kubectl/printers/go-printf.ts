@@ -1,7 +1,7 @@
 // Text from values and a format. Like package fmt: what does not fit is written into the text, as `%!d(string=x)`.
 import { goQuote, goQuoteCharacter } from '../../../apimachinery/go-string.ts'
+import { byBytes, isObject } from '../../../apimachinery/json-value.ts'
 import { utf8Bytes } from '../../../apimachinery/utf8.ts'
-import { byBytes, isObject } from '../json-value.ts'
 import { goFloat } from './go-text.ts'
 import { isNothing, kindOf, numberOf, textOf, typeName } from './go-values.ts'
 

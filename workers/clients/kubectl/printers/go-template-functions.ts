@@ -1,7 +1,7 @@
 // What Go templates can call. Like text/template/funcs.go, with kubectl's `exists` and `base64decode`.
 import { decodeBase64 } from '../../../apimachinery/base64.ts'
+import { byBytes, isObject } from '../../../apimachinery/json-value.ts'
 import { fromUtf8, utf8Bytes } from '../../../apimachinery/utf8.ts'
-import { byBytes, isObject } from '../json-value.ts'
 import { sprint, sprintf } from './go-printf.ts'
 import { isNothing, isTrue, kindOf, missing, numberOf, textOf, typeName } from './go-values.ts'
 

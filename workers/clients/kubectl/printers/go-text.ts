@@ -1,5 +1,5 @@
 // A value as Go's fmt.Sprint writes it: `map[a:b]`, `[x y]`.
-import { byBytes, isObject } from '../json-value.ts'
+import { byBytes, isObject } from '../../../apimachinery/json-value.ts'
 
 export function goText(value: unknown): string {
   if (value === null || value === undefined) return '<nil>'

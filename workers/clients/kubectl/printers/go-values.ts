@@ -1,6 +1,6 @@
 // What Go templates reckon with. Objects come from JSON, whose whole numbers are int64 and others float64. The whole numbers of a
 // template itself are int: here they are bigint.
-import { isObject } from '../json-value.ts'
+import { isObject } from '../../../apimachinery/json-value.ts'
 import { goText } from './go-text.ts'
 
 /** A key that is not there: `<no value>`. */

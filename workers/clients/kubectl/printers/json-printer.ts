@@ -1,5 +1,5 @@
 // Writes a value as kubectl prints JSON: four spaces, keys in the order given or sorted, Go's escapes.
-import { byBytes, goEscapes, isObject } from '../json-value.ts'
+import { byBytes, goEscapes, isObject } from '../../../apimachinery/json-value.ts'
 
 export function printJson(value: unknown, indent = 4): string {
   return `${goEscapes(JSON.stringify(value, undefined, indent) ?? 'null')}\n`

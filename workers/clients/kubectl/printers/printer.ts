@@ -1,11 +1,11 @@
 // Chooses how objects are written for `-o`, and the one line that commands write of what they did.
 // Like cli-runtime's genericclioptions.PrintFlags.
 
+import { at, isObject, type JsonObject, withAt } from '../../../apimachinery/json-value.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import type { Context } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { fail } from '../errors.ts'
-import { at, isObject, type JsonObject, withAt } from '../json-value.ts'
 import { logWarning } from '../klog.ts'
 import { type Named, shownName } from '../resource/discovery.ts'
 import { parseJsonPath, printJsonPath } from './json-path.ts'

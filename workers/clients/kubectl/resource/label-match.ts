@@ -1,7 +1,8 @@
 // Whether an object of a manifest has the labels that `-l` asks for.
+
+import { at, isObject } from '../../../apimachinery/json-value.ts'
 import { matchesSelector, parseSelector } from '../../../apimachinery/label-selector.ts'
 import { fail } from '../errors.ts'
-import { at, isObject } from '../json-value.ts'
 
 export function matchesLabels(selector: string, object: unknown): boolean {
   const parsed = parseSelector(selector)

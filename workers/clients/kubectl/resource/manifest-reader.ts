@@ -1,13 +1,13 @@
 // Reads manifests: the YAML or JSON documents of a file. Pure: the editor's diagnostics and Apply read with it too.
 import { jsonFindings } from '../../../apimachinery/json-findings.ts'
 import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
+import { isObject, type JsonObject } from '../../../apimachinery/json-value.ts'
 import {
   readYamlDocuments,
   type YamlDocument,
   type YamlError,
   type YamlLibrary,
 } from '../../../apimachinery/yaml-reader.ts'
-import { isObject, type JsonObject } from '../json-value.ts'
 
 export type ManifestDocument = Omit<YamlDocument, 'value'> & { readonly value: JsonObject }
 

@@ -1,13 +1,21 @@
 // Which objects a command is about: from arguments, selectors and files. Like cli-runtime's resource.Builder.
 
 import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
+import {
+  at,
+  canonicalJson,
+  isObject,
+  type JsonObject,
+  listAt,
+  stringAt,
+  withAt,
+} from '../../../apimachinery/json-value.ts'
 import { parseApiVersion } from '../../../apimachinery/object.ts'
 import { namespaces } from '../../../apis/resources.ts'
 import { isApiError } from '../../../client-go/rest-client.ts'
 import type { Client } from '../client.ts'
 import type { Context } from '../command.ts'
 import { CommandError, ConnectionError, fail, failUsage } from '../errors.ts'
-import { at, canonicalJson, isObject, type JsonObject, listAt, stringAt, withAt } from '../json-value.ts'
 import { type ApiResource, noMatch } from './discovery.ts'
 import { loadManifests } from './manifest-files.ts'
 import type { ManifestDocument } from './manifest-reader.ts'

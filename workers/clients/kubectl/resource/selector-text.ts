@@ -1,7 +1,8 @@
 // A selector as it is typed (`a=b,c in (d,e)`), as objects hold one. Like metav1.ParseToLabelSelector.
+
+import type { JsonObject } from '../../../apimachinery/json-value.ts'
 import { parseSelector } from '../../../apimachinery/label-selector.ts'
 import { fail } from '../errors.ts'
-import type { JsonObject } from '../json-value.ts'
 
 const operators: Readonly<Record<string, string>> = {
   in: 'In',

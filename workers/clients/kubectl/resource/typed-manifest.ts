@@ -1,11 +1,12 @@
 // Manifests of commands that know Go's types, such as `set`, `rollout` and `expose`: kinds of others are unknown to them,
 // and fields have to be of the right type before a server hears of it.
+
+import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import { parseApiVersion } from '../../../apimachinery/object.ts'
 import { completeOpenapi } from '../../../apis/complete-openapi.ts'
 import { decode } from '../../../apis/decode.ts'
 import { openapi } from '../../../apis/openapi.ts'
 import { fail } from '../errors.ts'
-import { type JsonObject, stringAt } from '../json-value.ts'
 
 export function checkTyped(object: JsonObject, source: string): void {
   const [apiVersion, kind] = [stringAt(object, 'apiVersion'), stringAt(object, 'kind')]

@@ -1,4 +1,6 @@
 // The pod behind an argument: its own name, or an object that selects pods. Like polymorphichelpers.
+
+import { at, isObject } from '../../../apimachinery/json-value.ts'
 import { formatSelector, fromLabelSelector } from '../../../apimachinery/label-selector.ts'
 import type { LabelSelector } from '../../../apimachinery/meta-types.ts'
 import type { Container, Pod } from '../../../apis/core/types.ts'
@@ -6,7 +8,6 @@ import { pods } from '../../../apis/resources.ts'
 import { isApiError } from '../../../client-go/rest-client.ts'
 import type { Client } from '../client.ts'
 import { fail } from '../errors.ts'
-import { at, isObject } from '../json-value.ts'
 import { formatLabels } from '../printers/table-printer.ts'
 import { getObject, wantedFromArgs } from '../resource/selection.ts'
 

@@ -1,8 +1,9 @@
 // Watches one pod until it is as wanted.
+
+import { isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import { pods } from '../../../apis/resources.ts'
 import { pathOf } from '../../../client-go/rest-client.ts'
 import type { Client } from '../client.ts'
-import { isObject, type JsonObject, stringAt } from '../json-value.ts'
 
 /** Resolves with the pod once it `fits`; undefined when it goes before, or when that takes longer than `timeoutMs`. */
 export async function waitForPod(
