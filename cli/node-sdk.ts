@@ -2,7 +2,7 @@
 import { performance } from 'node:perf_hooks'
 import { setImmediate, setTimeout } from 'node:timers/promises'
 import type { createCluster as CreateCluster, Listener, ListenOptions } from '../workers/sdk/api.ts'
-import { checkKeys, invalid } from '../workers/sdk/arguments.ts'
+import { checkKeys, invalid } from '../workers/sdk/invalid-argument.ts'
 import { type ListenTarget, Session } from '../workers/sdk/session.ts'
 import { LiveGateway } from './bridge/live-gateway.ts'
 import { settle } from './settle.ts'

@@ -1,6 +1,8 @@
 // The limits of a saved run. An input is checked against them before it is performed, so whatever was accepted reopens.
 export const limits = {
   machines: 5_100,
+  /** The labels of one machine, and its taints. */
+  machineLabels: 50,
   inputs: 500_000,
   /** Characters in one input: a command line, a manifest, or a file as base64. */
   inputLength: 4_000_000,

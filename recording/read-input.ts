@@ -1,16 +1,21 @@
 // Validates one input, both when a user submits it and when a saved run is opened.
+
 import type { Fault } from '../workers/contract/fault.ts'
 import type { OutsideRequest, RecordedInput } from '../workers/contract/recording.ts'
+import type { MachineChange } from '../workers/contract/topology.ts'
 import { address, base64At, fail, flagAt, numberAt, own, recordAt, textAt } from './fields.ts'
 import { limits } from './limits.ts'
+import { readMachine } from './read-machine.ts'
 
-export function readInput(value: unknown, at: string, machines: ReadonlySet<string>): RecordedInput {
+export type MachineNames = Pick<ReadonlySet<string>, 'has'>
+
+export function readInput(value: unknown, at: string, machines: MachineNames): RecordedInput {
   const input = readAction(value, at, machines)
   const result = own(recordAt(value, at), 'result')
   return typeof result === 'number' && Number.isInteger(result) ? { ...input, result } : input
 }
 
-function readAction(value: unknown, at: string, machines: ReadonlySet<string>): RecordedInput {
+function readAction(value: unknown, at: string, machines: MachineNames): RecordedInput {
   const input = recordAt(value, at)
   const atMs = numberAt(input, 'atMs', `${at}.atMs`, 0, limits.untilMs)
   const { type } = input
@@ -47,6 +52,11 @@ function readAction(value: unknown, at: string, machines: ReadonlySet<string>): 
       }
     case 'chaos':
       return { atMs, type, fault: readFault(input['fault'], `${at}.fault`, machines) }
+    case 'machine': {
+      const change = recordAt(input['change'], `${at}.change`)
+      const action = textAt(change, 'action', `${at}.change`, 6, /^(add|update|remove)$/) as MachineChange['action']
+      return { atMs, type, change: { action, machine: readMachine(change['machine'], `${at}.change.machine`) } }
+    }
     case 'request':
       return { atMs, type, id: id(), request: readRequest(input['request'], `${at}.request`) }
     case 'upload':
@@ -64,7 +74,7 @@ function readAction(value: unknown, at: string, machines: ReadonlySet<string>): 
   }
 }
 
-export function readFault(value: unknown, at: string, machines: ReadonlySet<string>): Fault {
+export function readFault(value: unknown, at: string, machines: MachineNames): Fault {
   const fault = recordAt(value, at)
   const { type } = fault
   const machineIn = (key: 'machine' | 'node') => {

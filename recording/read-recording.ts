@@ -1,22 +1,11 @@
 // Validates a recording from a file, a link or browser storage. Unknown fields are dropped.
+
 import type { Checkpoint, RecordedChoice, Recording } from '../workers/contract/recording.ts'
-import type { MachineImage, MachineRole, Topology, TopologyMachine } from '../workers/contract/topology.ts'
-import { address, fail, numberAt, recordAt, textAt } from './fields.ts'
+import type { Topology } from '../workers/contract/topology.ts'
+import { fail, numberAt, recordAt, textAt } from './fields.ts'
 import { limits } from './limits.ts'
 import { readInput } from './read-input.ts'
-
-const roles: readonly string[] = [
-  'laptop',
-  'control-plane',
-  'worker',
-  'registry',
-  'etcd',
-  'load-balancer',
-  'visitors',
-  'cloud',
-]
-const image = /^debian$/
-const name = /^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$/
+import { readMachine } from './read-machine.ts'
 
 export function readRecording(value: unknown): Recording {
   const record = recordAt(value, 'recording')
@@ -25,12 +14,15 @@ export function readRecording(value: unknown): Recording {
   const seed = numberAt(record, 'seed', 'seed', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)
   if (!Number.isInteger(seed)) fail('seed')
   const topology = readTopology(record['topology'])
-  const machines = new Set(topology.machines.map((machine) => machine.name))
+  const names = new Set(topology.machines.map((machine) => machine.name))
+  // A base checkpoint may hold machines whose inputs were dropped.
+  const machines = { has: (name: string) => base !== undefined || names.has(name) }
   const list = record['inputs']
   if (!Array.isArray(list) || list.length > limits.inputs) fail('inputs')
   let lastMs = 0
   const inputs = (list as readonly unknown[]).map((one, index) => {
     const input = readInput(one, `inputs[${index}]`, machines)
+    if (input.type === 'machine') names.add(input.change.machine.name)
     if (input.atMs < lastMs) fail(`inputs[${index}].atMs`)
     lastMs = input.atMs
     return input
@@ -53,20 +45,7 @@ function readTopology(value: unknown): Topology {
   const topology = recordAt(value, 'topology')
   const { machines: list } = topology
   if (!Array.isArray(list) || list.length > limits.machines) fail('topology.machines')
-  const machines = (list as readonly unknown[]).map((one, index): TopologyMachine => {
-    const at = `topology.machines[${index}]`
-    const machine = recordAt(one, at)
-    const role = textAt(machine, 'role', at, 20)
-    if (!roles.includes(role)) fail(`${at}.role`)
-    return {
-      name: textAt(machine, 'name', at, 63, name),
-      role: role as MachineRole,
-      address: textAt(machine, 'address', at, 15, address),
-      cpuMillis: numberAt(machine, 'cpuMillis', `${at}.cpuMillis`, 1, 1e9),
-      memoryBytes: numberAt(machine, 'memoryBytes', `${at}.memoryBytes`, 1, 2 ** 50),
-      ...('image' in machine && { image: textAt(machine, 'image', at, 20, image) as MachineImage }),
-    }
-  })
+  const machines = (list as readonly unknown[]).map((one, index) => readMachine(one, `topology.machines[${index}]`))
   for (const key of ['name', 'address'] as const)
     if (new Set(machines.map((machine) => machine[key])).size !== machines.length) fail(`topology.machines: ${key}`)
   for (const role of ['laptop', 'control-plane', 'registry'])

@@ -4,7 +4,7 @@ import type { IncomingHttpHeaders } from 'node:http'
 import { isIP } from 'node:net'
 import { hostname } from 'node:os'
 import type { ListenOptions } from '../../workers/sdk/api.ts'
-import { invalid } from '../../workers/sdk/arguments.ts'
+import { invalid } from '../../workers/sdk/invalid-argument.ts'
 
 export class AccessPolicy {
   readonly #hosts: ReadonlySet<string>

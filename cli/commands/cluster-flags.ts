@@ -9,7 +9,7 @@ export const clusterFlags: FlagDefaults = { nodes: '3', topology: 'single', kube
 export const clusterUsage: string = `  --nodes N             Worker nodes, 0 to ${maxNodes} (default 3)
   --topology NAME       single: one control-plane node (default); stacked: three, each with etcd;
                         external: two, with three etcd machines; cloud: one, with a cloud provider;
-                        bare: machines with nothing installed
+                        bare: Debian machines with nothing installed; vagrant: CentOS 7 machines and a Vagrantfile
   --kubernetes MINOR    Release that is installed, ${presetMinors.at(-1)} to ${presetMinors[0]} (default); the API is always ${presetMinors[0]}
   --seed N              Seed of all random choices (default 1)`
 

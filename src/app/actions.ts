@@ -150,6 +150,13 @@ const overlayActions: readonly Action[] = [
     perform: () => openOverlay('sessions'),
   },
   {
+    name: 'builder',
+    label: (text) => text.app.actionBuilder,
+    keys: 'm',
+    group: 'view',
+    perform: () => openOverlay('builder'),
+  },
+  {
     name: 'palette',
     label: (text) => text.palette.action,
     keys: 'Mod K',

@@ -33,6 +33,10 @@ const overlays: readonly OverlaySpec[] = [
     Overlay: lazy(async () => ({ default: (await import('./sessions-overlay.tsx')).SessionsOverlay })),
   },
   {
+    name: 'builder',
+    Overlay: lazy(async () => ({ default: (await import('./builder-overlay.tsx')).BuilderOverlay })),
+  },
+  {
     name: 'compare',
     Overlay: lazy(async () => ({ default: (await import('../features/timeline/compare-dialog.tsx')).CompareDialog })),
   },

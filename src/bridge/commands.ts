@@ -1,5 +1,6 @@
 // What the page may ask of the cluster. Everything a person does goes through here, so that it is recorded and can be
 // replayed. Promises reject with an Error whose message can be shown.
+
 import type { CauseStep, Why } from '../../workers/contract/causes.ts'
 import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
 import type { DocumentResult } from '../../workers/contract/documents.ts'
@@ -12,6 +13,7 @@ import type { SchedulingFix } from '../../workers/contract/scheduling.ts'
 import type { Target } from '../../workers/contract/target.ts'
 import type { Completion, TerminalId } from '../../workers/contract/terminal.ts'
 import type { RunOutcome, TimelineView } from '../../workers/contract/timeline.ts'
+import type { MachineChange } from '../../workers/contract/topology.ts'
 import type { WalkthroughMove, WalkthroughView } from '../../workers/contract/walkthrough.ts'
 import { type StopReason, useConnection } from '../state/connection.ts'
 import { usePageProblems } from '../state/page-problems.ts'
@@ -107,6 +109,8 @@ export const complete = (line: string, cursor: number, terminal?: TerminalId): P
   api().complete(line, cursor, terminal)
 export const chaos = (fault: Fault): Promise<void> =>
   act({ type: 'chaos', fault }, (cluster) => cluster.chaos(fault)).catch(reportRejection)
+export const changeMachine = (change: MachineChange): Promise<string> =>
+  act({ type: 'machine', change }, (cluster) => cluster.changeMachine(change))
 
 const inTab = (terminal: TerminalId | undefined): { terminal?: TerminalId } => (terminal ? { terminal } : {})
 

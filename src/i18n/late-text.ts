@@ -1,6 +1,8 @@
 // Texts of parts that are opened rarely: each comes with the part that shows it, not with the page.
+
 import { useEffect, useMemo } from 'react'
 import { create } from 'zustand'
+import type { builder } from './en/builder.ts'
 import type { embed } from './en/embed.ts'
 import type { explanation } from './en/explanation.ts'
 import type { facts } from './en/facts.ts'
@@ -22,6 +24,7 @@ import type { Language } from './language.ts'
 import { type Translated, useLanguage, useRespelling } from './text.ts'
 
 export type LateMessages = Translated<{
+  builder: typeof builder
   embed: typeof embed
   facts: typeof facts
   merge: typeof merge
@@ -46,6 +49,7 @@ type Loaders = { readonly [P in Part]: () => Promise<LateMessages[P]> }
 /** One line a part and language. */
 const loaders: Readonly<Record<Language, Loaders>> = {
   en: {
+    builder: async () => (await import('./en/builder.ts')).builder,
     embed: async () => (await import('./en/embed.ts')).embed,
     facts: async () => (await import('./en/facts.ts')).facts,
     merge: async () => (await import('./en/merge.ts')).merge,
@@ -65,6 +69,7 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     workings: async () => (await import('./en/workings.ts')).workings,
   },
   ko: {
+    builder: async () => (await import('./ko/builder.ts')).builder,
     embed: async () => (await import('./ko/embed.ts')).embed,
     facts: async () => (await import('./ko/facts.ts')).facts,
     merge: async () => (await import('./ko/merge.ts')).merge,

@@ -1,6 +1,6 @@
 // Folds frames into the mirror: what changed since the frame before.
 import type { Frame } from '../../workers/contract/frame.ts'
-import type { SandboxView } from '../../workers/contract/views.ts'
+import type { MachineView, SandboxView } from '../../workers/contract/views.ts'
 import type { Flight, Mirror } from './mirror.ts'
 import { isSystemNamespace } from './namespaces.ts'
 import { routeOf } from './route.ts'
@@ -47,9 +47,13 @@ function isStep(mirror: Mirror, frame: Frame): boolean {
 }
 
 function foldMachines(mirror: Mirror, frame: Frame): void {
-  const known = mirror.machines.size
+  const specOf = (machine?: MachineView) => JSON.stringify({ ...machine, on: 0, partition: 0, extraLatencyMs: 0 })
+  const isChanged =
+    frame.removedMachines.length > 0 ||
+    frame.machines.some((machine) => specOf(machine) !== specOf(mirror.machines.get(machine.name)))
   for (const machine of frame.machines) mirror.machines.set(machine.name, machine)
-  if (mirror.machines.size !== known) mirror.machineNames = [...mirror.machines.keys()]
+  for (const name of frame.removedMachines) mirror.machines.delete(name)
+  if (isChanged) mirror.machineNames = [...mirror.machines.keys()]
 }
 
 function foldComponents(mirror: Mirror, frame: Frame): void {

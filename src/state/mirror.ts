@@ -23,7 +23,7 @@ export type Mirror = {
   /** Virtual ms a real ms; 0: paused. */
   rate: number
   readonly machines: Map<string, MachineView>
-  /** Names of all machines, in topology order. A new list when it changes. */
+  /** Names of all machines, in topology order. A new list when a machine is added, changed or removed. */
   machineNames: readonly string[]
   readonly components: Map<string, ComponentView>
   /** Ids of the components of a machine. */

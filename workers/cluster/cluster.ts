@@ -4,6 +4,7 @@ import { powerFile } from '../addons/cloud/power-file.ts'
 import type { Topology, TopologyMachine } from '../contract/topology.ts'
 import { Systemd } from '../os/systemd/systemd.ts'
 import type { Program } from '../simulation/host.ts'
+import type { Machine } from '../simulation/machine.ts'
 import { Simulation, type SimulationOptions } from '../simulation/simulation.ts'
 import { BootWatch } from './boot-watch.ts'
 import { apiServerAddress } from './kubeadm-files.ts'
@@ -24,17 +25,22 @@ export type ClusterOptions = SimulationOptions & {
 
 export class Cluster {
   readonly simulation: Simulation
+  /** The machines that the run began with. */
   readonly topology: Topology
+  /** The machines as they are now, by name; see machine-changes.ts. */
+  readonly machines = new Map<string, TopologyMachine>()
+  readonly #clockOffsetMs: number
   readonly #boot: BootWatch
   readonly #onLaptop = new Map(programCatalog)
   readonly #onNodes: ReadonlyMap<string, Program>
 
   constructor(options: ClusterOptions) {
     this.topology = options.topology
+    this.#clockOffsetMs = options.clockOffsetMs ?? 0
     this.simulation = new Simulation(options)
     this.#boot = new BootWatch(this.simulation.trace, options.topology)
     this.#onNodes = options.programs ? new Map([...programCatalog, ...options.programs]) : programCatalog
-    for (const machine of options.topology.machines) this.#install(machine, options.clockOffsetMs ?? 0)
+    for (const machine of options.topology.machines) this.install(machine)
     if (options.clients) this.installClients(options.clients)
     for (const { name, role } of options.topology.machines) if (role === 'cloud') this.#tellPower(name)
   }
@@ -76,7 +82,8 @@ export class Cluster {
     for (const { name } of others) this.simulation.machine(name)?.start('kubeadm', kubeadmJoin)
   }
 
-  #install(spec: TopologyMachine, clockOffsetMs: number): void {
+  /** Adds a machine that is powered off. Its disk depends only on `spec` and the initial topology. */
+  install(spec: TopologyMachine): Machine {
     const programs = spec.role === 'laptop' ? this.#onLaptop : this.#onNodes
     const machine = this.simulation.addMachine(
       { ...spec, diskBytes: 100 * 1024 ** 3 },
@@ -84,7 +91,9 @@ export class Cluster {
       imageFor(spec, this.topology),
     )
     machine.init = new Systemd(machine)
-    machine.clockOffsetMs = clockOffsetMs
-    provision(machine, spec, this.topology, clockOffsetMs)
+    machine.clockOffsetMs = this.#clockOffsetMs
+    provision(machine, spec, this.topology, this.#clockOffsetMs)
+    this.machines.set(spec.name, spec)
+    return machine
   }
 }

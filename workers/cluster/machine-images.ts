@@ -1,4 +1,5 @@
 // The base images of the preset machines. All machines of a role share one.
+
 import { memoize } from '../apimachinery/memoize.ts'
 import type { MachineImage, MachineRole, Topology, TopologyMachine } from '../contract/topology.ts'
 import { adminPrograms } from '../os/admin/catalog.ts'
@@ -17,6 +18,7 @@ import { criToolsPackage, kubernetesPackages, kubernetesRepository } from '../os
 import { aptListPath, type Package } from '../os/packages/package.ts'
 import { debian, systemImage } from '../os/packages/system-image.ts'
 import { publicNameServers } from '../protocols/internet.ts'
+import { centos7, vagrantAccount } from './centos-files.ts'
 import { presetRelease } from './kubeadm-files.ts'
 import { oldEtcdDirectory } from './program-catalog.ts'
 
@@ -29,16 +31,16 @@ const programs = [
   ...'etcd etcdctl etcdutl iptables iptables-save scp ssh'.split(' '),
 ]
 
-function machineImage(packages: readonly Package[], files: ImageFiles, tools = programs): Inode {
+function machineImage(packages: readonly Package[], files: ImageFiles, tools = programs, distribution = debian): Inode {
   const common: ImageFiles = {
     ...binaries('/usr/sbin', ['nologin']),
     ...directories('/etc/default /etc/modules-load.d /etc/sysctl.d /etc/systemd/system'),
-    [aptListPath(debianRepository)]: '',
+    ...(distribution === debian && { [aptListPath(debianRepository)]: '' }),
     '/etc/fstab': '/dev/sda1 / ext4 defaults 0 1\n',
     '/etc/resolv.conf': `nameserver ${publicNameServers[0]}\n`,
     '/etc/sysctl.conf': '',
   }
-  return buildImage({ ...common, ...files }, systemImage(debian, tools, [sudoPackage, ...packages]))
+  return buildImage({ ...common, ...files }, systemImage(distribution, tools, [sudoPackage, ...packages]))
 }
 
 const user = { uid: 1000, gid: 1000 }
@@ -69,17 +71,14 @@ const nodeFiles: ImageFiles = {
 }
 
 /** Per topology, because /etc/hosts names every machine. */
-const imagesOf = memoize((topology: Topology): Partial<Record<MachineRole | MachineImage, Inode>> => {
+const imagesOf = memoize((topology: Topology): Partial<Record<MachineRole, Inode>> => {
   const { machines } = topology
   const release = presetRelease(topology)
   const kubernetes = kubernetesPackages(release)
   const kubectl = kubernetes.filter(({ name }) => name === 'kubectl')
   const repository = `${kubernetesRepository(release)}/deb`
-  const hosts = {
-    '/etc/hosts': `127.0.0.1\tlocalhost\n${machines.map(({ name, address }) => `${address}\t${name}\n`).join('')}`,
-  }
   const preset = {
-    ...hosts,
+    '/etc/hosts': hostsFile(topology),
     '/etc/apt/sources.list.d/kubernetes.list': `deb ${repository}/ /\n`,
     [aptListPath(repository)]: '',
   }
@@ -96,18 +95,32 @@ const imagesOf = memoize((topology: Topology): Partial<Record<MachineRole | Mach
     'control-plane': node,
     worker: node,
     laptop: machineImage(kubectl, { ...preset, ...laptopFiles }),
-    ...(machines.some(({ image }) => image === 'debian') && {
-      debian: machineImage(
-        [sshServerPackage, appArmorPackage],
-        hosts,
-        programs.filter((name) => !name.startsWith('etcd')),
-      ),
-    }),
     ...(server && { etcd: server, 'load-balancer': server }),
   }
 })
 
+function hostsFile({ machines }: Pick<Topology, 'machines'>): string {
+  return `127.0.0.1\tlocalhost\n${machines.map(({ name, address }) => `${address}\t${name}\n`).join('')}`
+}
+
+const bareTools = programs.filter((name) => !name.startsWith('etcd'))
+
+const bareImages: Readonly<Record<MachineImage, (topology: Topology) => Inode>> = {
+  debian: memoize((topology) =>
+    machineImage([sshServerPackage, appArmorPackage], { '/etc/hosts': hostsFile(topology) }, bareTools),
+  ),
+  // As in a Vagrant box, the provisioning scripts have to fill /etc/hosts.
+  'centos-7': memoize(() =>
+    machineImage(
+      [sshServerPackage],
+      { ...vagrantAccount, '/etc/hosts': hostsFile({ machines: [] }) },
+      bareTools.filter((name) => !/^(apt|dpkg)/.test(name)),
+      centos7,
+    ),
+  ),
+}
+
 /** Machines without a login, such as the registry, have no tools. */
 export function imageFor({ image, role }: TopologyMachine, topology: Topology): Inode {
-  return imagesOf(topology)[image ?? role] ?? skeleton
+  return image ? bareImages[image](topology) : (imagesOf(topology)[role] ?? skeleton)
 }

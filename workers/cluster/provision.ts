@@ -11,6 +11,8 @@ import { etcdFlags, isInCloud, isNode, kubeadmFiles } from './kubeadm-files.ts'
 const systemDiskBytes = 2.5 * 2 ** 30
 const privateFile = /\.(key|pem)$|^\/etc\/kubernetes\/.*\.(conf|yaml)$|\/\.kube\/config$/
 
+export const kubeletFlagsPath = '/var/lib/kubelet/kubeadm-flags.env'
+
 const daemons: Partial<Record<MachineRole, string>> = {
   cloud: 'cloud',
   'load-balancer': 'haproxy',
@@ -25,11 +27,7 @@ export function provision(machine: Machine, spec: TopologyMachine, topology: Top
   if (spec.image) return installSwapFile(machine)
   for (const [path, text] of Object.entries(kubeadmFiles(spec, topology, epochMs + clockOffsetMs)))
     disk.install(path, text, privateFile.test(path) ? { mode: 0o600 } : {})
-  if (isNode(spec))
-    disk.install(
-      '/var/lib/kubelet/kubeadm-flags.env',
-      `KUBELET_KUBEADM_ARGS="${kubeletFlags(spec, topology).join(' ')}"\n`,
-    )
+  if (isNode(spec)) disk.install(kubeletFlagsPath, `KUBELET_KUBEADM_ARGS="${kubeletFlags(spec, topology).join(' ')}"\n`)
   if (spec.role === 'etcd') installEtcd(machine, etcdFlags(spec, topology))
   const name = daemons[spec.role]
   if (name) installService(machine, { name, executable: name, args: [], restartMs: 1000 })
@@ -45,11 +43,26 @@ export function installEtcd(machine: Machine, args: readonly string[]): void {
   installService(machine, { name: 'etcd', executable: 'etcd', args, restartMs: 10_000 })
 }
 
-function kubeletFlags({ name, address, role }: TopologyMachine, topology: Topology): string[] {
+function kubeletFlags(spec: TopologyMachine, topology: Topology): string[] {
   return [
-    `--hostname-override=${name}`,
-    `--node-ip=${address}`,
-    ...(role === 'control-plane' ? ['--register-with-taints=node-role.kubernetes.io/control-plane=:NoSchedule'] : []),
+    `--hostname-override=${spec.name}`,
+    `--node-ip=${spec.address}`,
+    ...registrationFlags(spec),
     ...(isInCloud(topology) ? ['--cloud-provider=external'] : []),
+  ]
+}
+
+export function nodeLabels({ zone, labels }: TopologyMachine): Record<string, string> {
+  return { ...labels, ...(zone && { 'topology.kubernetes.io/zone': zone }) }
+}
+
+/** The labels and taints that the kubelet gives its Node when it registers. */
+export function registrationFlags(spec: TopologyMachine): string[] {
+  const labels = Object.entries(nodeLabels(spec)).map((pair) => pair.join('='))
+  const own = spec.role === 'control-plane' ? ['node-role.kubernetes.io/control-plane=:NoSchedule'] : []
+  const taints = [...own, ...(spec.taints ?? [])]
+  return [
+    ...(labels.length > 0 ? [`--node-labels=${labels.join()}`] : []),
+    ...(taints.length > 0 ? [`--register-with-taints=${taints.join()}`] : []),
   ]
 }

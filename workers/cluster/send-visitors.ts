@@ -7,7 +7,7 @@ import type { Cluster } from './cluster.ts'
  * 0 times a second: they leave.
  */
 export function sendVisitors(
-  { topology, simulation }: Cluster,
+  { machines, simulation }: Cluster,
   from: string,
   service: string,
   port: number,
@@ -16,7 +16,7 @@ export function sendVisitors(
 ): void {
   const machine = simulation.machine(from)
   if (!machine?.init?.has('visitors')) throw new Error(`there are no visitors on ${from}`)
-  const nodes = topology.machines.filter(({ role }) => role === 'worker')
+  const nodes = [...machines.values()].filter(({ role }) => role === 'worker')
   const addresses = address === undefined ? nodes.map((node) => node.address) : [address]
   const plan: Plan = { service, perSecond, doors: addresses.map((door) => `${door}:${port}`) }
   machine.disk.install(planFile, perSecond > 0 ? JSON.stringify(plan) : '')

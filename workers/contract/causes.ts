@@ -57,6 +57,7 @@ export type FactKey =
   | 'fault-other'
   | 'cordon'
   | 'visits'
+  | 'builder'
   // Messages.
   | 'request'
   | 'answer'
@@ -69,6 +70,8 @@ export type FactKey =
   | 'cri-answer'
   | 'registry'
   | 'registry-answer'
+  | 'internet'
+  | 'internet-response'
   | 'packet'
   | 'unheard'
   | 'message'
@@ -100,5 +103,6 @@ export type FactKey =
   | 'exited'
   | 'process'
   | 'machine'
+  | 'topology'
   | 'link'
   | 'lost'

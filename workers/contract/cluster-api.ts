@@ -12,6 +12,7 @@ import type { SchedulingFix } from './scheduling.ts'
 import type { Target } from './target.ts'
 import type { Completion, TerminalId } from './terminal.ts'
 import type { RunOutcome, TimelineView } from './timeline.ts'
+import type { MachineChange } from './topology.ts'
 import type { WalkthroughMove, WalkthroughView } from './walkthrough.ts'
 
 /** What the worker exposes. Every promise rejects with a plain Error whose message can be shown. */
@@ -50,6 +51,8 @@ export type ClusterApi = {
   /** What could stand at the cursor, as the shell's completion offers it. */
   complete(line: string, cursor: number, terminal?: TerminalId): Promise<Completion>
   chaos(fault: Fault): Promise<void>
+  /** Resolves once the Node object has been changed too: with kubectl's error if that failed, or else with ''. */
+  changeMachine(change: MachineChange): Promise<string>
   /** The columns that an object's `cells` belong to. */
   columnsOf(
     plural: string,

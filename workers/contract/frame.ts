@@ -27,6 +27,7 @@ export type Frame = {
   /** Whether the cluster has come up: API server answering, all nodes Ready, kube-system running. */
   readonly booted: boolean
   readonly machines: readonly MachineView[]
+  readonly removedMachines: readonly string[]
   readonly components: readonly ComponentView[]
   readonly removedComponents: readonly string[]
   readonly objects: readonly ObjectView[]

@@ -2,7 +2,7 @@
 
 import type { Fault } from './fault.ts'
 import type { TerminalId } from './terminal.ts'
-import type { Topology } from './topology.ts'
+import type { MachineChange, Topology } from './topology.ts'
 
 /**
  * How a saved run was opened.
@@ -37,6 +37,7 @@ export type RecordedInput = {
       readonly timeoutMs: number
     }
   | { readonly type: 'chaos'; readonly fault: Fault }
+  | { readonly type: 'machine'; readonly change: MachineChange }
   /** A client outside of the simulation, over `npm run serve`: its requests leave from the laptop. */
   | { readonly type: 'request'; readonly id: number; readonly request: OutsideRequest }
   | { readonly type: 'upload'; readonly id: number; readonly channel: string; readonly text: string }

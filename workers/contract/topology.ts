@@ -10,7 +10,7 @@ export type MachineRole =
   | 'visitors'
   /** The provider whose machines the nodes are. */
   | 'cloud'
-export type MachineImage = 'debian'
+export type MachineImage = 'debian' | 'centos-7'
 export type TopologyMachine = {
   readonly name: string
   /** For a bare machine, only where the diagram first draws it: what is installed later decides its role. */
@@ -20,7 +20,16 @@ export type TopologyMachine = {
   readonly address: string
   readonly cpuMillis: number
   readonly memoryBytes: number
+  /** The value of the label topology.kubernetes.io/zone. This and the following fields are for nodes that are not bare. */
+  readonly zone?: string
+  readonly labels?: Readonly<Record<string, string>>
+  /** As kubectl writes them: `key=value:NoSchedule`. */
+  readonly taints?: readonly string[]
+  /** Docker Engine behind cri-dockerd. Default: containerd. */
+  readonly runtime?: 'docker'
 }
+/** An update holds the whole machine as it should be. A removal needs only its name to match. */
+export type MachineChange = { readonly action: 'add' | 'update' | 'remove'; readonly machine: TopologyMachine }
 export type Topology = {
   readonly machines: readonly TopologyMachine[]
   /** The minor release on machines that are not bare, such as `1.35`. Default: the newest. */

@@ -1,11 +1,13 @@
 // The user's laptop: what it runs, and what a person, or a client outside of the cluster, does with it. In one chunk that is
 // loaded apart from the cluster.
+
 import { clients } from '../cluster/clients.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { apiServerAddress } from '../cluster/kubeadm-files.ts'
 import type { Completion, TerminalId, TerminalOutput } from '../contract/terminal.ts'
 import type { CompletionSource } from '../os/shell/completion.ts'
 import { applyText } from './apply-text.ts'
+import { changeMachine } from './change-machine.ts'
 import { inject } from './inject.ts'
 import type { Outcome } from './outcome.ts'
 import { OutsideClient, type OutsideHandlers } from './outside-client.ts'
@@ -76,6 +78,8 @@ export class Laptop {
         return runScript(this.#cluster, input)
       case 'chaos':
         return inject(this.#cluster, input.fault)
+      case 'machine':
+        return changeMachine(this.#cluster, input.change)
       case 'request':
       case 'upload':
       case 'hang-up':

@@ -1,5 +1,6 @@
 // The cluster as the page uses it: runs it at a pace, hands it what a person does, records that, and tells in frames
 // what changed. Inputs are taken in only between two instants, so that a replay finds them at the same place.
+
 import type { Pod } from '../apis/core/types.ts'
 import { Cluster } from '../cluster/cluster.ts'
 import type { CauseStep, Why } from '../contract/causes.ts'
@@ -15,6 +16,7 @@ import type { SchedulingFix } from '../contract/scheduling.ts'
 import type { Target } from '../contract/target.ts'
 import type { Completion, TerminalId } from '../contract/terminal.ts'
 import type { RunOutcome, TimelineView } from '../contract/timeline.ts'
+import type { MachineChange } from '../contract/topology.ts'
 import type { WalkthroughMove, WalkthroughView } from '../contract/walkthrough.ts'
 import type { CompletionSource } from '../os/shell/completion.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
@@ -159,6 +161,10 @@ export class Playground implements ClusterApi {
 
   async chaos(fault: Fault): Promise<void> {
     await this.#act({ type: 'chaos', fault })
+  }
+
+  changeMachine(change: MachineChange): Promise<string> {
+    return this.#act({ type: 'machine', change }) as Promise<string>
   }
 
   async complete(line: string, cursor: number, terminal?: TerminalId): Promise<Completion> {

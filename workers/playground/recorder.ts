@@ -1,20 +1,20 @@
 // The inputs of a run, with their times and results. It accepts only what can be saved and opened again.
 import { NotARecording } from '../../recording/fields.ts'
 import { limits } from '../../recording/limits.ts'
-import { readInput } from '../../recording/read-input.ts'
+import { type MachineNames, readInput } from '../../recording/read-input.ts'
 import type { DocumentResult } from '../contract/documents.ts'
 import type { RecordedInput } from '../contract/recording.ts'
-import type { Topology } from '../contract/topology.ts'
 
 export type Input = RecordedInput extends infer I ? (I extends unknown ? Omit<I, 'atMs' | 'result'> : never) : never
 
 export class Recorder {
-  readonly #machines: ReadonlySet<string>
+  readonly #machines: MachineNames
   readonly #inputs: RecordedInput[] = []
   #length = 0
 
-  constructor(topology: Topology, earlier: readonly RecordedInput[]) {
-    this.#machines = new Set(topology.machines.map(({ name }) => name))
+  /** `machines` follows the cluster as it changes. */
+  constructor(machines: MachineNames, earlier: readonly RecordedInput[]) {
+    this.#machines = machines
     for (const input of earlier) this.add(input)
   }
 

@@ -17,10 +17,17 @@ export type ClusterOptions = {
   readonly nodes?: number
   /** The same seed and calls give the same run. Default: 1. */
   readonly seed?: number
-  /** Layout of the control plane, or `bare` for machines with nothing installed. Default: `single`. */
-  readonly topology?: 'single' | 'stacked' | 'external' | 'cloud' | 'bare'
+  /** Layout of the control plane, or `bare` (Debian) or `vagrant` (CentOS 7) for machines with nothing installed. Default: `single`. */
+  readonly topology?: 'single' | 'stacked' | 'external' | 'cloud' | 'bare' | 'vagrant'
   /** The installed release, `1.33` to `1.36` (default). The API is always that of 1.36. */
   readonly kubernetesVersion?: string
+  /**
+   * Changes the topology before it starts. An entry that names one of its machines changes it; any other adds one.
+   *
+   * @example
+   * await createCluster({ machines: [{ name: 'worker-1', zone: 'a' }, { name: 'gpu-1', cpus: 16 }] })
+   */
+  readonly machines?: readonly MachineOptions[]
   /** A saved run to continue: the result of `save()`, or the text of a session file. Excludes the options above. */
   readonly restore?: string
   /** Receives every message, write and decision, from power-on. */
@@ -55,6 +62,20 @@ export type Cluster = {
    * await cluster.chaos({ type: 'power', machine: 'worker-1', on: false })
    */
   chaos(fault: Fault): Promise<void>
+  /** The machines as they are now, including the laptop and others outside the cluster. */
+  machines(): Promise<MachineInfo[]>
+  /**
+   * Adds a machine and powers it on. A worker joins the cluster by itself; the call does not wait for that.
+   *
+   * @example
+   * const { name } = await cluster.addMachine({ cpus: 8, taints: ['dedicated=db:NoSchedule'] })
+   * await cluster.exec(`kubectl wait --for=create node/${name} && kubectl wait --for=condition=Ready node/${name}`)
+   */
+  addMachine(options?: MachineOptions): Promise<MachineInfo>
+  /** Replaces the given settings. A new size reboots the machine, and a new runtime reinstalls it. */
+  updateMachine(name: string, settings: MachineSettings): Promise<MachineInfo>
+  /** Destroys a worker or a bare machine, and deletes its Node object. It is not drained first. */
+  removeMachine(name: string): Promise<void>
   /** Creates or replaces a file in the laptop's home directory. */
   writeFile(name: string, content: string | Uint8Array): Promise<void>
   /** A copy of every stored API object. Makes no request, so it also works while the control plane is down. */
@@ -71,6 +92,37 @@ export type Cluster = {
   listen(options?: ListenOptions): Promise<Listener>
   /** Stops the cluster and its listener. Pending and later calls reject. */
   close(): Promise<void>
+}
+
+/** All but the size are for nodes that are not bare. */
+export type MachineSettings = {
+  /** A whole number, 1 to 256. */
+  readonly cpus?: number
+  /** 512 to 1048576. */
+  readonly memoryMiB?: number
+  /** The value of the label `topology.kubernetes.io/zone`; empty for none. */
+  readonly zone?: string
+  readonly labels?: Readonly<Record<string, string>>
+  /** As kubectl writes them: `key=value:NoSchedule`. */
+  readonly taints?: readonly string[]
+  /** `docker` is Docker Engine behind cri-dockerd. */
+  readonly runtime?: 'containerd' | 'docker'
+}
+
+/** By default a new machine has the size of the last worker, and the next free name and address. */
+export type MachineOptions = MachineSettings & {
+  readonly name?: string
+  readonly address?: string
+  /** Makes it a bare machine, with nothing of Kubernetes installed. */
+  readonly os?: 'debian' | 'centos-7'
+}
+
+export type MachineInfo = MachineOptions & {
+  readonly name: string
+  readonly role: string
+  readonly address: string
+  readonly cpus: number
+  readonly memoryMiB: number
 }
 
 /** Virtual time: milliseconds, or text such as `500ms`, `90s` or `1h30m`. */

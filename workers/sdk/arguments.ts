@@ -1,4 +1,5 @@
 // Checks the SDK's arguments, which may come from untyped JavaScript or from command-line flags.
+
 import { NotARecording } from '../../recording/fields.ts'
 import { readRecording } from '../../recording/read-recording.ts'
 import { presetMinors } from '../apimachinery/release.ts'
@@ -6,20 +7,11 @@ import { topologyKind, topologyOf } from '../cluster/topology.ts'
 import type { Recording } from '../contract/recording.ts'
 import type { Simulation } from '../simulation/simulation.ts'
 import type { ClusterOptions, Duration, Fault } from './api.ts'
+import { checkKeys, invalid } from './invalid-argument.ts'
+import { withMachines } from './machine-options.ts'
 
 export const maxNodes = 1000
 const unitMs: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 }
-
-export function invalid(name: string, expected: string, value: unknown): never {
-  throw new TypeError(`${name} must be ${expected}, got ${typeof value === 'string' ? `"${value}"` : String(value)}`)
-}
-
-export function checkKeys(options: object, supported: readonly string[]): void {
-  if (typeof options !== 'object' || options === null) invalid('options', 'an object', options)
-  const unknown = Object.keys(options).find((key) => !supported.includes(key))
-  if (unknown !== undefined)
-    throw new TypeError(`unknown option "${unknown}". Supported options: ${supported.join(', ')}`)
-}
 
 export function durationMs(name: string, duration: Duration): number {
   const parts = typeof duration === 'string' ? [...duration.matchAll(/(\d+(?:\.\d+)?)(ms|s|m|h)/gy)] : []
@@ -32,23 +24,30 @@ export function durationMs(name: string, duration: Duration): number {
 }
 
 export function initialRecording(options: ClusterOptions): Recording {
-  checkKeys(options, ['nodes', 'seed', 'topology', 'kubernetesVersion', 'restore', 'onTrace'])
-  const { nodes = 3, seed = 1, topology = 'single', kubernetesVersion, restore, onTrace } = options
+  checkKeys(options, ['nodes', 'seed', 'topology', 'kubernetesVersion', 'machines', 'restore', 'onTrace'])
+  const { nodes = 3, seed = 1, topology = 'single', kubernetesVersion, machines = [], restore, onTrace } = options
   if (onTrace !== undefined && typeof onTrace !== 'function') invalid('onTrace', 'a function', onTrace)
   if (restore !== undefined) {
-    if ((options.nodes ?? options.seed ?? options.topology ?? kubernetesVersion) !== undefined)
+    if ((options.nodes ?? options.seed ?? options.topology ?? kubernetesVersion ?? options.machines) !== undefined)
       throw new TypeError(
-        'restore cannot be combined with nodes, seed, topology or kubernetesVersion: the saved run has its own',
+        'restore cannot be combined with nodes, seed, topology, kubernetesVersion or machines: the saved run has its own',
       )
     return parseSavedRun(restore)
   }
   if (!Number.isInteger(nodes) || nodes < 0 || nodes > maxNodes)
     invalid('nodes', `an integer from 0 to ${maxNodes}`, nodes)
   if (!Number.isSafeInteger(seed)) invalid('seed', 'an integer', seed)
-  const kind = topologyKind(topology) ?? invalid('topology', 'single, stacked, external, cloud or bare', topology)
+  const kind =
+    topologyKind(topology) ?? invalid('topology', 'single, stacked, external, cloud, bare or vagrant', topology)
   if (kubernetesVersion !== undefined && !presetMinors.some((minor) => minor === kubernetesVersion))
     invalid('kubernetesVersion', `one of ${presetMinors.join(', ')}`, kubernetesVersion)
-  return { version: 2, seed, topology: topologyOf(nodes, kind, kubernetesVersion), inputs: [], untilMs: 0 }
+  return {
+    version: 2,
+    seed,
+    topology: withMachines(topologyOf(nodes, kind, kubernetesVersion), machines),
+    inputs: [],
+    untilMs: 0,
+  }
 }
 
 function parseSavedRun(text: string): Recording {

@@ -1,7 +1,10 @@
 // The SDK's cluster: a Playground, as the page has one, whose virtual time moves only as far as each call needs.
+
+import { checkChange } from '../../recording/machine-rules.ts'
 import { encodeBase64 } from '../apimachinery/base64.ts'
 import type { DocumentResult } from '../contract/documents.ts'
 import type { TerminalOutput } from '../contract/terminal.ts'
+import type { MachineChange, TopologyMachine } from '../contract/topology.ts'
 import type { Surroundings } from '../playground/playback/timekeeper.ts'
 import { Playground } from '../playground/playground.ts'
 import { EndNames } from '../playground/projection/end-names.ts'
@@ -19,8 +22,13 @@ import type {
   Fault,
   Listener,
   ListenOptions,
+  MachineInfo,
+  MachineOptions,
+  MachineSettings,
 } from './api.ts'
-import { checkFault, checkKeys, durationMs, initialRecording, invalid } from './arguments.ts'
+import { checkFault, durationMs, initialRecording } from './arguments.ts'
+import { checkKeys, invalid } from './invalid-argument.ts'
+import { additionOf, infoOf, machineNamed, updateOf } from './machine-options.ts'
 
 /** What differs between Node and a browser. */
 export type Platform = Pick<Surroundings, 'settle' | 'nowMs' | 'pause'> & {
@@ -47,6 +55,7 @@ export class Session implements Cluster {
   readonly #playground: Playground
   readonly #objects = new Map<string, unknown>()
   #simulation!: Simulation
+  #machines!: ReadonlyMap<string, TopologyMachine>
   #output: TerminalOutput[] | undefined
   #listener: Listener | undefined
   #queue: Promise<unknown> = Promise.resolve()
@@ -58,7 +67,10 @@ export class Session implements Cluster {
     this.#playground = new Playground({
       ...platform,
       fail: (error) => this.#stop(error),
-      onCluster: ({ simulation }) => this.#observe(simulation, onTrace),
+      onCluster: ({ simulation, machines }) => {
+        this.#machines = machines
+        this.#observe(simulation, onTrace)
+      },
     })
   }
 
@@ -123,6 +135,34 @@ export class Session implements Cluster {
     return this.#enqueue(() => {
       checkFault(fault, this.#simulation)
       return this.#playground.chaos({ ...fault })
+    })
+  }
+
+  machines(): Promise<MachineInfo[]> {
+    return this.#enqueue(async () => [...this.#machines.values()].map(infoOf))
+  }
+
+  addMachine(options: MachineOptions = {}): Promise<MachineInfo> {
+    return this.#changeMachine((machines) => additionOf(machines, options))
+  }
+
+  updateMachine(name: string, settings: MachineSettings): Promise<MachineInfo> {
+    return this.#changeMachine((machines) => updateOf(machines, name, settings))
+  }
+
+  async removeMachine(name: string): Promise<void> {
+    await this.#changeMachine((machines) => ({ action: 'remove', machine: machineNamed(machines, name) }))
+  }
+
+  #changeMachine(changeOf: (machines: readonly TopologyMachine[]) => MachineChange): Promise<MachineInfo> {
+    return this.#enqueue(async () => {
+      const machines = [...this.#machines.values()]
+      const change = changeOf(machines)
+      checkChange(machines, change)
+      const running = await this.#submit<string>({ type: 'machine', change })
+      const error = (await this.#waitFor(running, defaultTimeoutMs)) ? await running.result : 'timed out'
+      if (error !== '') throw new Error(`${change.machine.name} was changed, but its Node object was not: ${error}`)
+      return infoOf(change.machine)
     })
   }
 

@@ -49,7 +49,8 @@ function initialKernelState(hostname: string): KernelState {
 }
 
 export class Machine {
-  readonly spec: MachineSpec
+  /** A new size takes effect at the next boot. */
+  spec: MachineSpec
   readonly disk: Disk
   readonly network: Network
   readonly trace: Trace

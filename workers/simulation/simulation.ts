@@ -60,7 +60,18 @@ export class Simulation {
       this.choices,
     )
     this.#machines.set(spec.name, machine)
+    // A machine that is cut off or slow is so for a newcomer too.
+    if (this.#outgoing.size + this.#incoming.size > 0) this.isolate(spec.name, 'both', undefined)
     return machine
+  }
+
+  removeMachine(name: string): void {
+    const machine = this.#machines.get(name)
+    if (!machine) return
+    machine.powerOff()
+    this.isolate(name, 'both', undefined)
+    this.network.removeAddress(machine.spec.address)
+    this.#machines.delete(name)
   }
 
   get machines(): readonly Machine[] {
@@ -82,6 +93,11 @@ export class Simulation {
     this.agenda.cause = this.trace.append({ type: 'input', input, detail }, 0)
     act()
     this.agenda.cause = before
+  }
+
+  /** Whether `isolate` has left a fault on the machine's links. */
+  isIsolated(name: string): boolean {
+    return (this.#outgoing.get(name) ?? this.#incoming.get(name)) !== undefined
   }
 
   /**

@@ -66,6 +66,13 @@ export type TraceEntry =
       readonly detail: string
     }
   | { readonly type: 'machine'; readonly machine: string; readonly change: 'on' | 'off' | 'disk-replaced' }
+  /** A machine was added, changed or removed in mid-run. `spec` describes it for the diagram. */
+  | {
+      readonly type: 'topology'
+      readonly machine: string
+      readonly change: 'added' | 'changed' | 'removed'
+      readonly spec: unknown
+    }
   | { readonly type: 'link'; readonly from: string; readonly to: string; readonly change: string }
   /** Something a person did: the root of a tree of consequences. */
   | { readonly type: 'input'; readonly input: string; readonly detail: unknown }
@@ -261,6 +268,7 @@ function fingerprint(record: TraceRecord, hash: number): number {
     case 'process':
       return mixTexts(hash, record.machine, record.program, record.change, record.detail)
     case 'machine':
+    case 'topology':
       return mixTexts(hash, record.machine, record.change)
     case 'link':
       return mixTexts(hash, record.from, record.to, record.change)

@@ -85,6 +85,7 @@ function fakeApi(kind: string): ClusterApi {
     timeline: async (fromMs, toMs) => ({ fromMs, toMs, landmarks: [], yours: [], others: [] }),
     outcome: async () => ({ nowMs: base.nowMs, hash: '', objects: [], events: [], isCut: false }),
     apply: async () => [],
+    changeMachine: async () => '',
     putFile: async () => undefined,
     exec: () => Promise.reject(new Error('The fake cluster has no shell.')),
     closeTerminal: async () => undefined,

@@ -1,7 +1,7 @@
 import { createRoot } from 'react-dom/client'
 import { expect, test, vi } from 'vitest'
 import { page } from 'vitest/browser'
-import { defaultTopology } from '../../app/default-recording.ts'
+import { topologyOf } from '../../../recording/topologies.ts'
 import { openFakeCluster } from '../../bridge/testing/fake-cluster.ts'
 import { currentCluster, followCluster } from '../../state/cluster-store.ts'
 import { setPreference } from '../../state/preferences.ts'
@@ -20,7 +20,7 @@ test('5,000 nodes with 150,000 pods look as they did', async () => {
   host.dataset['testid'] = 'fleet'
   document.body.append(host)
   const link = openFakeCluster(new URLSearchParams('fake=150000&workers=5000'))
-  const topology = defaultTopology(5000)
+  const topology = topologyOf(5000, 'single', undefined, 'page')
   await link.api.start({ version: 1, seed: 1, topology, inputs: [], untilMs: 0 }, followCluster)
   await link.api.pause()
   const root = createRoot(host)

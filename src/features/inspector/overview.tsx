@@ -1,13 +1,14 @@
-import { FileCode2, SquareTerminal, StepForward, Zap } from 'lucide-react'
+import { FileCode2, Server, SquareTerminal, StepForward, Zap } from 'lucide-react'
 import { useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
-import { showPanel } from '../../state/workspace.ts'
+import { openOverlay, showPanel } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
 import { Facts } from './sections.tsx'
 
 /** Nothing is selected: the cluster in numbers, and what one could do. */
 export function Overview() {
   const text = useText('inspector')
+  const { actionBuilder } = useText('app')
   const counts = useCluster((cluster) => {
     const of = (plural: string) => cluster.byPlural.get(plural) ?? []
     const ready = of('nodes').filter((uid) => cluster.objects.get(uid)?.node?.ready === 'True').length
@@ -40,6 +41,9 @@ export function Overview() {
         </Button>
         <Button icon={<Zap />} onClick={() => showPanel('right', 'chaos')}>
           {text.openChaos}
+        </Button>
+        <Button icon={<Server />} onClick={() => openOverlay('builder')}>
+          {actionBuilder}
         </Button>
       </div>
       <p className="inspector-quiet">

@@ -17,6 +17,8 @@ export function describeInput(input: RecordedInput | undefined): string {
       return input.text.startsWith('{"quit":') ? ':q' : input.text.trim().slice(0, maxLength)
     case 'chaos':
       return `${input.fault.type} ${'node' in input.fault ? input.fault.node : input.fault.machine}`
+    case 'machine':
+      return `${input.change.action} ${input.change.machine.name}`
     case 'request':
       return `${input.request.method} ${input.request.path}`.slice(0, maxLength)
     default:

@@ -1,5 +1,6 @@
 import { Download, FilePlus2, FolderOpen, Pencil, Ship, Trash2 } from 'lucide-react'
 import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react'
+import { type TopologyKind, topologyKinds } from '../../../recording/topologies.ts'
 import { recording } from '../../bridge/commands.ts'
 import { NotARecording } from '../../bridge/read-recording.ts'
 import { type LateMessages, useLateText } from '../../i18n/late-text.ts'
@@ -18,14 +19,11 @@ import { useWhen } from './use-when.ts'
 import './sessions.css'
 
 type Text = LateMessages['sessions']
-/** How the control plane of a new cluster is laid out. */
-type FreshTopology = 'single' | 'stacked' | 'external' | 'cloud' | 'bare'
-const freshTopologies: readonly FreshTopology[] = ['single', 'stacked', 'external', 'cloud', 'bare']
 
 /** The run in hand, and those before it: open, name, save, delete. */
 export function SessionsDialog(props: {
   readonly onClose: () => void
-  readonly onFresh: (topology: FreshTopology) => void
+  readonly onFresh: (topology: TopologyKind) => void
 }) {
   const text = useLateText('sessions')
   const { onClose } = props
@@ -66,7 +64,7 @@ export function SessionsDialog(props: {
             label={text.fresh}
             icon={<FilePlus2 />}
             className="ui-button is-normal is-medium"
-            items={freshTopologies.map((topology) => ({
+            items={topologyKinds.map((topology) => ({
               name: topology,
               label: text.topologies[topology],
               onSelect: () => {

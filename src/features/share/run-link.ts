@@ -1,8 +1,9 @@
 // A run as a link: everything that is needed to have it again, packed into what stands behind the `#`, so that it never
 // leaves the browser on its way to a server. `#w1:` says how it is packed; another letter or number will be another way.
+
+import { topologyOf } from '../../../recording/topologies.ts'
 import type { RecordedChoice, Recording } from '../../../workers/contract/recording.ts'
 import type { Topology } from '../../../workers/contract/topology.ts'
-import { defaultTopology } from '../../app/default-recording.ts'
 import { NotARecording, readRecording } from '../../bridge/read-recording.ts'
 import { type PageView, readPageView } from '../../state/page-view.ts'
 
@@ -72,12 +73,14 @@ export async function unpackRun(hash: string): Promise<SharedRun> {
 /** The default cluster is told by how many workers it has. */
 function shortened(topology: Topology): Topology | number {
   const workers = topology.machines.filter(({ role }) => role === 'worker').length
-  return JSON.stringify(defaultTopology(workers)) === JSON.stringify(topology) ? workers : topology
+  return JSON.stringify(topologyOf(workers, 'single', undefined, 'page')) === JSON.stringify(topology)
+    ? workers
+    : topology
 }
 
 function lengthened(topology: unknown): unknown {
   return typeof topology === 'number' && Number.isInteger(topology) && topology >= 0 && topology <= 5000
-    ? defaultTopology(topology)
+    ? topologyOf(topology, 'single', undefined, 'page')
     : topology
 }
 

@@ -12,6 +12,8 @@ export function landmarkText({ what, values, lane }: Landmark, text: LateMessage
       return text.what.exec(of('line'))
     case 'request':
       return text.what.request(of('path'))
+    case 'machine':
+      return text.what.machine(of('machine'), of('action'))
     case 'power':
       return text.what.power(of('machine'), isSet('on'))
     case 'crash':

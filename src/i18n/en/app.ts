@@ -37,6 +37,7 @@ export const app = {
   actionUndo: 'Undo your last action',
   actionContinue: 'Continue from this point in time',
   actionShare: 'Share this run',
+  actionBuilder: 'Cluster builder',
   actionSessions: 'Sessions',
   actionNow: 'Back to live',
   actionFaster: 'Faster',

@@ -7,7 +7,7 @@ export const chaos = {
   machines: 'Machines',
   roleControlPlane: 'control plane',
   roleWorker: 'worker',
-  roleRegistry: 'image registry',
+  roleRegistry: 'image registry and internet',
   roleCloud: 'cloud provider',
   roleVisitors: 'external clients',
   roleLaptop: 'your laptop',

@@ -28,7 +28,7 @@ export const diagram = {
     kubelet: 'Runs pods',
     containerd: 'Runs containers',
     'kube-proxy': 'Routes traffic',
-    registry: 'Stores images',
+    registry: 'Images and files',
   },
   workloads: {
     title: 'Workloads',
@@ -48,7 +48,7 @@ export const diagram = {
   services: 'Services',
   more: (n: number) => `+${n} more`,
   laptop: 'Your laptop',
-  registry: 'Image registry',
+  registry: 'Internet',
   cloud: 'Cloud provider',
   visitors: 'Clients',
   off: 'Powered off',

@@ -61,6 +61,11 @@ export const facts = {
   interrupted: one(() => 'You pressed Ctrl-C.'),
   'file-put': one((v) => `You uploaded ${v['file']} to the laptop.`),
   'request-from-outside': one((v) => `An external client requested ${v['text']}.`),
+  builder: one(
+    (v) =>
+      `You ${v['action'] === 'add' ? 'added' : v['action'] === 'remove' ? 'removed' : 'changed'} the machine ${v['machine']}.`,
+  ),
+  topology: one((v) => `The machine ${v['machine']} was ${v['change']}.`),
   'fault-power': one((v) => (v['on'] === 1 ? `You powered on ${v['machine']}.` : `You powered off ${v['machine']}.`)),
   'fault-crash': one((v) => `You crashed ${v['program']} on ${v['machine']}.`),
   'fault-unit': one((v) => `You ${v['running'] === 1 ? 'started' : 'stopped'} ${v['unit']} on ${v['machine']}.`),
@@ -116,6 +121,15 @@ export const facts = {
   registry: one(
     () => 'containerd requests the image from the registry.',
     (v) => `containerd asks the registry: ${v['text']}.`,
+  ),
+  internet: one(
+    (v) =>
+      `${where(v['who'])} ${v['protocol'] === 'dns' ? 'asks a public name server for an address' : 'requests a file from the internet'}.`,
+    (v) => `${where(v['who'])} sends to the simulated internet: ${v['text']}.`,
+  ),
+  'internet-response': one(
+    (v) => (v['protocol'] === 'dns' ? 'The public name server responds.' : 'The web site responds.'),
+    (v) => `The simulated internet returns ${v['text']}.`,
   ),
   'registry-answer': one(
     () => 'The registry responds.',

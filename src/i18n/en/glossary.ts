@@ -66,8 +66,9 @@ export const glossary = {
     },
     registry: {
       name: 'registry',
-      what: 'A server outside the cluster that stores container images, like Docker Hub.',
-      without: 'Pods that need to pull an image get stuck in ImagePullBackOff. Running pods are unaffected.',
+      what: 'A server outside the cluster that stores container images, like Docker Hub. Here it also stands for the internet: public DNS, packages and the URLs that “curl wheelhouse.internal” lists.',
+      without:
+        'Pods that need to pull an image get stuck in ImagePullBackOff, and downloads fail. Running pods are unaffected.',
     },
     cloud: {
       name: 'cloud provider',

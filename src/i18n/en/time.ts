@@ -64,6 +64,8 @@ export const time = {
     apply: (file: string) => `Applied ${file}`,
     exec: (line: string) => line,
     request: (path: string) => path,
+    machine: (name: string, action: string) =>
+      `Machine ${name} ${action === 'add' ? 'added' : action === 'remove' ? 'removed' : 'changed'}`,
     power: (machine: string, on: boolean) => `${machine} powered ${on ? 'on' : 'off'}`,
     crash: (program: string, machine: string) => `${program} on ${machine} crashed`,
     unit: (unit: string, machine: string, running: boolean) =>

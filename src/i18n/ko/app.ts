@@ -39,6 +39,7 @@ export const app: Messages['app'] = {
   actionUndo: '마지막 작업 실행 취소',
   actionContinue: '이 시점부터 계속',
   actionShare: '실행 기록 공유',
+  actionBuilder: '클러스터 빌더',
   actionSessions: '세션',
   actionNow: '현재로 돌아가기',
   actionFaster: '더 빠르게',

@@ -10,7 +10,7 @@ export const chaos: Messages['chaos'] = {
   machines: '머신',
   roleControlPlane: '컨트롤 플레인',
   roleWorker: '워커',
-  roleRegistry: '이미지 레지스트리',
+  roleRegistry: '이미지 레지스트리와 인터넷',
   roleCloud: '클라우드 공급자',
   roleVisitors: '외부 클라이언트',
   roleLaptop: '내 노트북',

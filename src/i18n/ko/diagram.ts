@@ -26,7 +26,7 @@ export const diagram: Messages['diagram'] = {
     kubelet: '파드 실행',
     containerd: '컨테이너 실행',
     'kube-proxy': '트래픽 라우팅',
-    registry: '이미지 보관',
+    registry: '이미지와 파일',
   },
   workloads: {
     title: '워크로드',
@@ -46,7 +46,7 @@ export const diagram: Messages['diagram'] = {
   services: '서비스',
   more: (n) => `외 ${n}개`,
   laptop: '내 노트북',
-  registry: '이미지 레지스트리',
+  registry: '인터넷',
   cloud: '클라우드 제공자',
   visitors: '클라이언트',
   off: '전원 꺼짐',

@@ -66,6 +66,14 @@ export const facts = {
   interrupted: one(() => 'Ctrl-C를 눌렀습니다.'),
   'file-put': one((v) => `${v['file']} 파일을 노트북에 업로드했습니다.`),
   'request-from-outside': one((v) => `외부 클라이언트가 요청했습니다: ${v['text']}.`),
+  builder: one(
+    (v) =>
+      `${v['machine']} 머신을 ${v['action'] === 'add' ? '추가' : v['action'] === 'remove' ? '제거' : '변경'}했습니다.`,
+  ),
+  topology: one(
+    (v) =>
+      `${v['machine']} 머신이 ${v['change'] === 'added' ? '추가' : v['change'] === 'removed' ? '제거' : '변경'}되었습니다.`,
+  ),
   'fault-power': one((v) =>
     v['on'] === 1 ? `${v['machine']} 머신의 전원을 켰습니다.` : `${v['machine']} 머신의 전원을 껐습니다.`,
   ),
@@ -125,6 +133,14 @@ export const facts = {
   registry: one(
     () => '레지스트리에 이미지를 요청합니다.',
     (v) => `containerd가 레지스트리에 요청: ${v['text']}`,
+  ),
+  internet: one(
+    (v) => (v['protocol'] === 'dns' ? '공용 네임 서버에 주소를 묻습니다.' : '인터넷에 파일을 요청합니다.'),
+    (v) => `시뮬레이션된 인터넷에 요청: ${v['text']}`,
+  ),
+  'internet-response': one(
+    (v) => (v['protocol'] === 'dns' ? '공용 네임 서버가 응답합니다.' : '웹 사이트가 응답합니다.'),
+    (v) => `시뮬레이션된 인터넷의 응답: ${v['text']}`,
   ),
   'registry-answer': one(
     () => '레지스트리가 응답합니다.',

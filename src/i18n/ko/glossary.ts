@@ -69,8 +69,9 @@ export const glossary: typeof english = {
     },
     registry: {
       name: '레지스트리',
-      what: 'Docker Hub처럼 컨테이너 이미지를 보관하는 클러스터 외부의 서버입니다.',
-      without: '이미지를 내려받아야 하는 파드가 ImagePullBackOff 상태에 머뭅니다. 실행 중인 파드에는 영향이 없습니다.',
+      what: 'Docker Hub처럼 컨테이너 이미지를 보관하는 클러스터 외부의 서버입니다. 여기서는 인터넷 역할도 맡아 공용 DNS, 패키지, “curl wheelhouse.internal”에 나오는 URL을 제공합니다.',
+      without:
+        '이미지를 내려받아야 하는 파드가 ImagePullBackOff 상태에 머물고 다운로드가 실패합니다. 실행 중인 파드에는 영향이 없습니다.',
     },
     cloud: {
       name: '클라우드 공급자',

@@ -67,6 +67,7 @@ export const time: Translated<typeof english> = {
     apply: (file) => `${file} 적용`,
     exec: (line) => line,
     request: (path) => path,
+    machine: (name, action) => `${name} 머신 ${action === 'add' ? '추가' : action === 'remove' ? '제거' : '변경'}`,
     power: (machine, on) => `${machine} 전원 ${on ? '켬' : '끔'}`,
     crash: (program, machine) => `${machine}의 ${program} 강제 종료`,
     unit: (unit, machine, running) => `${machine}의 ${unit} ${running ? '시작' : '중지'}`,

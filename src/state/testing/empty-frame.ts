@@ -13,6 +13,7 @@ export function emptyFrame(): Frame {
     seed: 0,
     booted: false,
     machines: [],
+    removedMachines: [],
     components: [],
     removedComponents: [],
     objects: [],

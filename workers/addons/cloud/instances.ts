@@ -9,6 +9,7 @@ type Ordered = {
   readonly address: string
   readonly cpuMillis: number
   readonly memoryBytes: number
+  readonly zone?: string
 }
 
 const region = 'north-1'
@@ -16,11 +17,19 @@ const zones = ['a', 'b', 'c']
 
 export class Instances {
   readonly #host: Host
-  readonly #ordered: readonly Ordered[]
+  #file = ''
+  #parsed: readonly Ordered[] = []
 
   constructor(host: Host) {
     this.#host = host
-    this.#ordered = JSON.parse(host.disk.readText('/etc/cloud/instances.json') ?? '[]')
+  }
+
+  /** The cluster builder rewrites the file. */
+  get #ordered(): readonly Ordered[] {
+    const file = this.#host.disk.readText('/etc/cloud/instances.json') ?? '[]'
+    if (file !== this.#file) this.#parsed = JSON.parse(file)
+    this.#file = file
+    return this.#parsed
   }
 
   get size(): number {
@@ -38,7 +47,7 @@ export class Instances {
       type: `s${cpuMillis / 1000}.${Math.round(memoryBytes / 2 ** 30)}g`,
       region,
       // Whoever orders several gets them spread over the zones.
-      zone: `${region}${zones[at % zones.length]}`,
+      zone: found.zone ?? `${region}${zones[at % zones.length]}`,
       address,
       state: this.#host.disk.readText(powerFile(name)) === 'on' ? 'running' : 'stopped',
     }

@@ -31,6 +31,7 @@ function machineOf(record: TraceRecord): string | undefined {
     case 'write':
     case 'lost':
     case 'machine':
+    case 'topology':
     case 'link':
     case 'input':
       return undefined

@@ -1,4 +1,5 @@
 // What a checkpoint holds of one machine, and how it is taken from a running one.
+import type { TopologyMachine } from '../../contract/topology.ts'
 import type { DiskEntry } from '../../os/fs/disk-entries.ts'
 import type { Machine, RuntimeState } from '../../simulation/machine.ts'
 import { Cluster } from '../cluster.ts'
@@ -6,6 +7,8 @@ import { type EtcdDirectory, extractEtcd } from './etcd-files.ts'
 
 export type MachineState = {
   readonly name: string
+  /** Present if the machine was added or changed during the run. */
+  readonly spec?: TopologyMachine
   readonly on: boolean
   /** What a reboot would lose. */
   readonly runtime: RuntimeState
@@ -18,7 +21,10 @@ export type MachineState = {
 
 type StockFiles = ReadonlyMap<string, DiskEntry>
 
-const stockByCluster = new WeakMap<Cluster, ReadonlyMap<string, StockFiles>>()
+/** A second cluster that is never powered on, so that a run which is not saved pays nothing. */
+type Stock = { readonly cluster: Cluster; readonly files: WeakMap<TopologyMachine, StockFiles> }
+
+const stockByCluster = new WeakMap<Cluster, Stock>()
 
 /** Kept even if unchanged: with the manifests of another release, the kubelet would replace the control plane. */
 export function isStaticPodManifest(path: string): boolean {
@@ -26,7 +32,8 @@ export function isStaticPodManifest(path: string): boolean {
 }
 
 export function captureMachine(cluster: Cluster, machine: Machine): MachineState {
-  const missing = new Map(stockFilesOf(cluster).get(machine.name))
+  const spec = cluster.machines.get(machine.name)
+  const missing = new Map(spec && stockFilesOf(cluster, spec))
   const changed = machine.disk
     .changes((path) => path.endsWith('/.kube/cache'))
     .filter((entry) => {
@@ -39,26 +46,27 @@ export function captureMachine(cluster: Cluster, machine: Machine): MachineState
     .map((path): DiskEntry => ({ type: 'deleted', path }))
   return {
     name: machine.name,
+    ...(spec && !cluster.topology.machines.includes(spec) && { spec }),
     on: machine.on,
     runtime: machine.runtimeState(),
     ...extractEtcd([...deleted, ...changed]),
   }
 }
 
-/** Read from a second cluster that is never powered on, so that a run which is not saved pays nothing. */
-function stockFilesOf(cluster: Cluster): ReadonlyMap<string, StockFiles> {
-  const known = stockByCluster.get(cluster)
-  if (known) return known
-  const { simulation } = new Cluster({
-    seed: cluster.simulation.seed,
-    topology: cluster.topology,
-    settle: async () => {},
-  })
-  const stock = new Map(
-    simulation.machines.map(({ name, disk }) => [name, new Map(disk.changes().map((entry) => [entry.path, entry]))]),
-  )
+function stockFilesOf(cluster: Cluster, spec: TopologyMachine): StockFiles {
+  const { simulation, topology } = cluster
+  const stock: Stock = stockByCluster.get(cluster) ?? {
+    cluster: new Cluster({ seed: simulation.seed, topology, settle: async () => {} }),
+    files: new WeakMap(),
+  }
   stockByCluster.set(cluster, stock)
-  return stock
+  const known = stock.files.get(spec)
+  if (known) return known
+  const installed = stock.cluster.machines.get(spec.name) === spec && stock.cluster.simulation.machine(spec.name)
+  const { disk } = installed || stock.cluster.install(spec)
+  const files = new Map(disk.changes().map((entry) => [entry.path, entry]))
+  stock.files.set(spec, files)
+  return files
 }
 
 function contentOf(entry: DiskEntry): string {

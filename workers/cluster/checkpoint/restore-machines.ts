@@ -1,7 +1,9 @@
 // Brings the machines of a checkpoint back. Every program starts again and recovers from its files.
+
 import { markForResume } from '../../runtime/containerd/resume.ts'
 import type { Cluster } from '../cluster.ts'
 import { upgradeLegacyDisk } from '../legacy-disk.ts'
+import { restoreTopology } from '../machine-changes.ts'
 import { installEtcd } from './etcd-files.ts'
 import type { MachineState } from './machine-state.ts'
 import { currentKeys, objectOf } from './stored-objects.ts'
@@ -10,6 +12,7 @@ import { currentKeys, objectOf } from './stored-objects.ts'
 export function restoreMachines(cluster: Cluster, states: readonly MachineState[]): void {
   const { simulation } = cluster
   cluster.markBooted()
+  restoreTopology(cluster, states)
   traceObjects(cluster, states)
   for (const { name, on, runtime, files, etcd, isFormat1 } of states) {
     const machine = simulation.machine(name)

@@ -5,6 +5,7 @@ import type { Pod } from '../../apis/core/types.ts'
 import type { Fact, FactKey } from '../../contract/causes.ts'
 import type { CriRequest } from '../../protocols/cri.ts'
 import type { EtcdRequest } from '../../protocols/etcd.ts'
+import { registryAddress } from '../../protocols/internet.ts'
 import type { KubeApiRequest } from '../../protocols/kube-api.ts'
 import type { MessageRecord, ObjectRef, TraceRecord } from '../../simulation/trace.ts'
 import type { EndNames } from '../projection/end-names.ts'
@@ -35,6 +36,8 @@ export function factOf(record: TraceRecord, names: EndNames, request?: KubeApiRe
       })
     case 'machine':
       return fact('machine', { machine: record.machine, change: record.change })
+    case 'topology':
+      return fact('topology', { machine: record.machine, change: record.change })
     case 'link':
       return fact('link', { from: record.from, to: record.to, change: record.change })
     case 'input':
@@ -62,6 +65,8 @@ function ofInput(input: string, detail: unknown): Fact {
       return fact('stdin', { text: String(detail) })
     case 'interrupt':
       return fact('interrupted', {})
+    case 'machine':
+      return fact('builder', { action: textIn(detail, 'action'), machine: textIn(detail, 'machine') })
     case 'chaos':
       return ofFault(detail as Readonly<Record<string, unknown>>)
     default:
@@ -114,12 +119,19 @@ function ofMessage(record: MessageRecord, names: EndNames): Fact {
     case 'http':
     case 'tcp':
     case 'dns':
+      if (isInternet(record.to)) return fact('internet', { who, to, text, protocol: record.protocol })
+      if (isInternet(record.from)) return fact('internet-response', { who, to, text, protocol: record.protocol })
       if (to.endsWith('/registry')) return fact('registry', { who, to, text })
       if (who.endsWith('/registry')) return fact('registry-answer', { who, to, text })
       return fact('packet', { who, to, text })
     default:
       return fact('message', { who, to, text })
   }
+}
+
+/** The registry's process also serves the public name servers and web sites. */
+function isInternet({ program, address }: MessageRecord['to']): boolean {
+  return program === 'registry' && !address.startsWith(registryAddress)
 }
 
 function ofKubeApi({ part, payload }: MessageRecord, who: string, to: string, text: string): Fact {

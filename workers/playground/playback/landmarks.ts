@@ -73,6 +73,7 @@ export class Landmarks {
         values[name] = typeof value === 'boolean' ? Number(value) : value
       this.#add(record, isHarmless(fault) ? 'you' : 'fault', type, values)
     } else if (input === 'apply') this.#add(record, 'you', 'apply', { file: (detail as { file?: string }).file ?? '' })
+    else if (input === 'machine') this.#add(record, 'you', 'machine', detail as Record<string, string>)
     else if (input === 'exec') this.#add(record, 'you', 'exec', { line: String(detail) })
     // Requests of a client outside: what changes something, not what merely looks.
     else if (input === 'request' && !/^(GET|HEAD|OPTIONS) /.test(String(detail)))

@@ -5,7 +5,7 @@ import { type KubeObject, keyOf } from '../../apimachinery/object.ts'
 import type { Pod } from '../../apis/core/types.ts'
 import type { Fault } from '../../contract/fault.ts'
 import type { SchedulingView } from '../../contract/scheduling.ts'
-import type { Topology } from '../../contract/topology.ts'
+import type { Topology, TopologyMachine } from '../../contract/topology.ts'
 import type { ComponentView, MachineView, SandboxView } from '../../contract/views.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import type { KnownObject } from '../known-object.ts'
@@ -77,6 +77,8 @@ export class Picture {
         return this.#seeProcess(record, changes)
       case 'machine':
         return this.#seeMachine(record, changes)
+      case 'topology':
+        return this.#seeTopology(record, changes)
       case 'decision':
         if (record.decision === 'schedule' && record.about) this.#seeVerdict(record.about.uid, record.detail)
         return
@@ -239,6 +241,21 @@ export class Picture {
         this.components.set(id, { ...component, alive: false })
         changes.components.add(id)
       }
+  }
+
+  #seeTopology({ machine: name, change, spec }: Extract<TraceRecord, { type: 'topology' }>, changes: Changes): void {
+    changes.machines.add(name)
+    if (change !== 'removed') {
+      const { on = false, partition = 'none', extraLatencyMs = 0 } = this.machines.get(name) ?? {}
+      this.machines.set(name, { ...(spec as TopologyMachine), on, partition, extraLatencyMs })
+      return
+    }
+    this.machines.delete(name)
+    for (const [id, { machine }] of this.components) {
+      if (machine !== name) continue
+      this.components.delete(id)
+      changes.components.add(id)
+    }
   }
 
   #seeFault(fault: Fault, changes: Changes): void {

@@ -30,6 +30,7 @@ const noTale: Tale = { arrivesAtMs: Number.NEGATIVE_INFINITY, tookMs: 0, screenM
 type Told = Pick<
   Frame,
   | 'machines'
+  | 'removedMachines'
   | 'components'
   | 'removedComponents'
   | 'objects'
@@ -177,7 +178,7 @@ export class Projector {
     const { machines, components, objects, sandboxes, berths, colours, lines } = this.#changes
     const shown = this.#shown
     const told: Told = {
-      machines: [...machines].flatMap((name) => shown.machines.get(name) ?? []),
+      ...namesOf('machines', 'removedMachines', machines, shown.machines, (view) => view),
       ...namesOf('components', 'removedComponents', components, shown.components, (view) => view),
       ...namesOf('objects', 'removedObjects', objects, shown.objects, (known) => this.#viewObject(known)),
       ...namesOf('sandboxes', 'removedSandboxes', sandboxes, shown.sandboxes, (view) => view),
@@ -231,6 +232,7 @@ export class Projector {
         this.names.seeRuntime(record)
         return this.#addLine(record)
       case 'machine':
+      case 'topology':
       case 'decision':
       case 'lost':
       case 'link':

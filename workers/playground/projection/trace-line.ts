@@ -55,6 +55,8 @@ function describe(record: Exclude<TraceRecord, { type: 'state' }>, names: EndNam
       }
     case 'machine':
       return { source: record.machine, text: `power ${record.change}`, about: '' }
+    case 'topology':
+      return { source: record.machine, text: `machine ${record.change}`, about: '' }
     case 'link':
       return { source: record.from, text: `link to ${record.to}: ${record.change}`, about: '' }
     case 'input':

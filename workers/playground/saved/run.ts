@@ -30,7 +30,7 @@ export class Run {
     const { inputs, choices = [] } = saved
     this.cluster = cluster
     this.laptop = laptop
-    this.recorder = new Recorder(cluster.topology, inputs.slice(0, base?.inputCount ?? 0))
+    this.recorder = new Recorder(cluster.machines, inputs.slice(0, base?.inputCount ?? 0))
     this.#base = base
     this.#baseFaults = baseFaults
     this.#needed = new NeededChoices(choices)
@@ -94,14 +94,18 @@ export class Run {
   }
 
   get linkFaults(): readonly Fault[] {
-    return activeLinkFaults(this.#baseFaults, this.recorder.inputs.slice(this.#base?.inputCount))
+    const { simulation } = this.cluster
+    // Removing a machine ends its faults.
+    return activeLinkFaults(this.#baseFaults, this.recorder.inputs.slice(this.#base?.inputCount)).filter(
+      (fault) => 'machine' in fault && simulation.isIsolated(fault.machine),
+    )
   }
 
   /** Drops all inputs in favor of a checkpoint of this moment, so that a server can run without end. */
   truncate(checkpoint: Checkpoint): void {
     this.#baseFaults = this.linkFaults
     this.#base = { ...checkpoint, inputCount: 0 }
-    this.recorder = new Recorder(this.cluster.topology, [])
+    this.recorder = new Recorder(this.cluster.machines, [])
     this.#needed = new NeededChoices([])
   }
 }

@@ -14,10 +14,12 @@ export type SavedState = {
 /** The link faults that are active after `inputs`: the last one of each machine replaces those before it. */
 export function activeLinkFaults(initial: readonly Fault[], inputs: readonly RecordedInput[]): readonly Fault[] {
   const active = new Map<string, Fault>()
-  for (const fault of [...initial, ...inputs.flatMap((input) => (input.type === 'chaos' ? [input.fault] : []))]) {
-    if (fault.type !== 'partition' && fault.type !== 'slow-link') continue
+  const note = (fault: Fault): void => {
+    if (fault.type !== 'partition' && fault.type !== 'slow-link') return
     if (fault.type === 'partition' ? fault.cut : fault.extraMs > 0 || fault.loss > 0) active.set(fault.machine, fault)
     else active.delete(fault.machine)
   }
+  initial.forEach(note)
+  for (const input of inputs) if (input.type === 'chaos') note(input.fault)
   return [...active.values()]
 }

@@ -1,6 +1,9 @@
 // A checkpoint's state as lines of `[tag, value]`. docs/saved-runs.md describes them.
+
 import { fail, flagAt, numberAt, recordAt } from '../../../recording/fields.ts'
+import { isRemovable } from '../../../recording/machine-rules.ts'
 import { readFault } from '../../../recording/read-input.ts'
+import { readMachine } from '../../../recording/read-machine.ts'
 import type { EtcdDirectory } from '../../cluster/checkpoint/etcd-files.ts'
 import type { MachineState } from '../../cluster/checkpoint/machine-state.ts'
 import type { Fault } from '../../contract/fault.ts'
@@ -24,7 +27,8 @@ export async function encodeState(state: SavedState, giveWay: GiveWay): Promise<
 export async function decodeState(text: string, topology: Topology, giveWay: GiveWay): Promise<SavedState> {
   const [packed = '', checksum] = text.split('.')
   if (checksum !== `${hashText(packed)}`) fail('checkpoint.state')
-  const names = new Set(topology.machines.map(({ name }) => name))
+  const initial = new Set(topology.machines.map(({ name }) => name))
+  const names = new Set<string>()
   const state = { machines: [] as MachineState[], linkFaults: [] as Fault[], shells: [] as [number, string][] }
   const values: unknown[] = []
   let [files, etcd, keys]: [DiskEntry[], EtcdDirectory[], KeyValue[]] = [[], [], []]
@@ -44,7 +48,17 @@ export async function decodeState(text: string, topology: Topology, giveWay: Giv
       const machine = withText<MachineState>(value, 'name')
       files = []
       etcd = []
-      state.machines.push({ ...machine, on: flagAt(machine, 'on', 'checkpoint.machine'), files, etcd })
+      const spec = machine.spec && readMachine(machine.spec, 'checkpoint.machine')
+      if (names.has(machine.name) || (spec ? spec.name !== machine.name : !initial.has(machine.name)))
+        fail('checkpoint.machine')
+      names.add(machine.name)
+      state.machines.push({
+        ...machine,
+        ...(spec && { spec }),
+        on: flagAt(machine, 'on', 'checkpoint.machine'),
+        files,
+        etcd,
+      })
     },
     shell: (value) => {
       const shell = withText<{ script: string }>(value, 'script')
@@ -53,8 +67,7 @@ export async function decodeState(text: string, topology: Topology, giveWay: Giv
   }
   for (const [tag, value] of (await unpackLines(packed, giveWay)) as Line[])
     (Object.hasOwn(readers, tag) ? readers[tag] : fail(`checkpoint.${tag}`))(value)
-  if (state.machines.length !== names.size || state.machines.some(({ name }) => !names.has(name)))
-    fail('checkpoint.machine')
+  if (topology.machines.some((machine) => !isRemovable(machine) && !names.has(machine.name))) fail('checkpoint.machine')
   return state
 }
 
