@@ -101,3 +101,14 @@ test('a missing ConfigMap keeps the container from being created, until it is ma
   await expect(pods(page, 'unconfigured')).toBeVisible({ timeout: 40_000 })
   await expect(diagram(page).locator('[aria-label*="CreateContainerConfigError"]')).toHaveCount(0)
 })
+
+test('a manifest pasted from a web page is diagnosed and fixed', async ({ page, troubles: _ }) => {
+  await visit(page)
+  await replaceText(page, '```yaml\napiVersion: v1\nkind: ConfigMap\nmetadata:\n\u00a0\u00a0name:pasted\n```\n')
+  await apply(page)
+  await expect(results(page)).toContainText('Line 1: a Markdown code fence')
+  await expect(results(page)).toContainText('Line 5: a non-breaking or invisible space')
+  await results(page).getByRole('button', { name: 'Fix', exact: true }).click()
+  await apply(page)
+  await expect(results(page)).toContainText('1 created')
+})

@@ -42,10 +42,10 @@ test('a crashed kubelet is started again, a cordoned node takes no new pods', as
       .click()
     await expect(page.getByText(`${worker} is cordoned`)).toBeVisible()
   }
-  await page.getByRole('list', { name: 'Programs: worker-1' }).getByRole('button', { name: 'Crash kubelet' }).click()
+  await page.getByRole('list', { name: 'Components: worker-1' }).getByRole('button', { name: 'Crash kubelet' }).click()
   await expect(page.getByText('kubelet on worker-1 has crashed')).toBeVisible()
   await setSpeed(page, 100)
-  await expect(page.getByRole('list', { name: 'Programs: worker-1' })).toContainText('restarted once', {
+  await expect(page.getByRole('list', { name: 'Components: worker-1' })).toContainText('restarted once', {
     timeout: 30_000,
   })
   await openExample(page, 'Hello, web')

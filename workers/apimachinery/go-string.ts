@@ -14,7 +14,7 @@ const escapes: Readonly<Record<string, string>> = {
 
 /** Like %q. */
 export function goQuote(text: string): string {
-  return `"${text.replace(/["\\\p{Cc}\u2028\u2029\ufeff]/gu, escaped)}"`
+  return `"${text.replace(/["\\\p{Cc}\p{Cf}]|(?! )\p{Z}/gu, escaped)}"`
 }
 
 /** One character, as %q writes a rune. */
@@ -26,7 +26,8 @@ export function goQuoteCharacter(character: string): string {
 function escaped(one: string): string {
   const known = escapes[one]
   if (known !== undefined) return known
-  const code = one.charCodeAt(0)
+  const code = one.codePointAt(0) ?? 0
+  if (code > 0xffff) return `\\U${code.toString(16).padStart(8, '0')}`
   return code < 0x80 ? `\\x${code.toString(16).padStart(2, '0')}` : `\\u${code.toString(16).padStart(4, '0')}`
 }
 

@@ -1,6 +1,7 @@
 // Reads YAML and JSON as Go programs do, with the line of every field. Scalars mean what they mean to sigs.k8s.io/yaml,
 // which reads YAML 1.1 (`yes` is a boolean, `1:20` is not a number). Pure, and bounded in depth and size.
 import { isAlias, isMap, isScalar, isSeq, LineCounter, type Node, parseAllDocuments, type Scalar, visit } from 'yaml'
+import { normalizeLines, toStrictYaml } from './yaml-lines.ts'
 import { momentOf } from './yaml-time.ts'
 
 export type YamlDocument = {
@@ -30,7 +31,7 @@ function isMapping(value: unknown): value is Mapping {
 }
 
 const maxBytes = 3 * 1024 * 1024
-const maxDocuments = 2000
+export const maxDocuments = 2000
 const maxDepth = 100
 const maxNodes = 200_000
 const maxQuotes = 50_000
@@ -45,10 +46,19 @@ export type YamlLibrary = 'yaml.v2' | 'yaml.v3'
 
 /** `isText` says of a field that what stands there is its text, whatever it looks like: `1.10` stays `1.10`. */
 export function readYamlDocuments(
-  text: string,
+  source: string,
   library: YamlLibrary = 'yaml.v2',
   isText: (field: string, text: string) => boolean = () => false,
 ): YamlFile {
+  const text = normalizeLines(source)
+  const file = read(text, library, isText)
+  const strict = file.errors.length > 0 && text.length <= maxBytes ? toStrictYaml(text) : text
+  if (strict === text) return file
+  const lenient = read(strict, library, isText)
+  return lenient.documents.length > file.documents.length ? lenient : file
+}
+
+function read(text: string, library: YamlLibrary, isText: (field: string, text: string) => boolean): YamlFile {
   const refusal = refuse(text)
   if (refusal) return { documents: [], errors: [{ index: 0, line: refusal.line, message: refusal.message }] }
   const documents: YamlDocument[] = []
@@ -66,8 +76,9 @@ export function readYamlDocuments(
   })
   const list = Array.isArray(parsed) ? parsed : []
   for (const [index, document] of list.slice(0, maxDocuments).entries()) {
-    const problems =
-      document.errors.length > 0 ? document.errors : questionsInFlow(document.contents as Node | null, text)
+    // Go accepts a comment directly after a quote or bracket.
+    const found = document.errors.filter(({ message }) => !message.startsWith('Comments must be separated'))
+    const problems = found.length > 0 ? found : questionsInFlow(document.contents as Node | null, text)
     if (problems.length > 0) {
       errors.push({ index, ...syntaxError(problems, lines, text) })
       continue
@@ -213,9 +224,10 @@ class Builder {
   }
 
   #key(node: Node | null, line: number): string {
-    const key = this.build(node, '\0', maxDepth)
+    const key = this.build(node, '\0', maxDepth - 5)
     if (key === null && this.#library === 'yaml.v2') return 'null'
-    if (typeof key === 'object') throw new Unreadable(line, 'error converting YAML to JSON: yaml: invalid map key')
+    if (typeof key === 'object')
+      throw new Unreadable(line, `error converting YAML to JSON: yaml: invalid map key: ${goSyntax(key)}`)
     return this.#library === 'yaml.v3' && typeof key !== 'string' ? `${keyMark}${key}` : String(key)
   }
 
@@ -233,6 +245,15 @@ class Builder {
     const offset = node?.range?.[0]
     return offset === undefined ? 1 : this.#counter.linePos(offset).line
   }
+}
+
+/** Like %#v. */
+function goSyntax(value: unknown): string {
+  if (value === null) return 'interface {}(nil)'
+  if (Array.isArray(value)) return `[]interface {}{${value.map(goSyntax).join(', ')}}`
+  if (!isMapping(value)) return JSON.stringify(value)
+  const entries = Object.entries(value).map(([key, one]) => `${goSyntax(key)}:${goSyntax(one)}`)
+  return `map[interface {}]interface {}{${entries.join(', ')}}`
 }
 
 /** Begins keys that are a number, a boolean or nothing to yaml.v3: what it reads keeps them apart from texts. */
@@ -303,6 +324,7 @@ const syntaxWords: Readonly<Record<string, SyntaxWords>> = {
 function wordsFor(code: string, message: string): SyntaxWords {
   if (message.startsWith('Flow map')) return { text: "did not find expected ',' or '}'", byParser: true }
   if (message.startsWith('Flow sequence')) return { text: "did not find expected ',' or ']'", byParser: true }
+  if (message.startsWith('Block collections')) return { text: 'did not find expected node content', byParser: true }
   if (message.startsWith('Missing closing')) return { text: 'found unexpected end of stream' }
   if (message.startsWith('Implicit map keys need')) return { text: "could not find expected ':'", lineAfter: true }
   return syntaxWords[code] ?? { text: message }

@@ -15,4 +15,15 @@ export type DocumentResult = {
   readonly record: number
   /** What is wrong with which line, when known. */
   readonly problems: readonly { readonly line: number; readonly field: string; readonly message: string }[]
+  /** Likely causes of a failure, in this document's lines. */
+  readonly mistakes?: readonly Mistake[]
+}
+
+export type MistakeCause = 'fence' | 'template' | 'space' | 'tab' | 'quotes' | 'colon'
+
+export type Mistake = {
+  readonly cause: MistakeCause
+  readonly line: number
+  /** The line as it should be, or null to delete it. Absent if only the user can correct it. */
+  readonly corrected?: string | null
 }

@@ -16,7 +16,7 @@ export async function openDroppedFiles(files: FileList, text: Messages['editor']
     const bytes = new Uint8Array(await file.arrayBuffer())
     const content = textOf(bytes)
     if (content !== undefined) {
-      manifestFiles.add(file.name, content.replaceAll('\r\n', '\n'))
+      manifestFiles.add(file.name, content.replace(/\r*\n|\r/g, '\n'))
       continue
     }
     await putFile(file.name, base64Of(bytes))
@@ -27,11 +27,17 @@ export async function openDroppedFiles(files: FileList, text: Messages['editor']
 
 function textOf(bytes: Uint8Array): string | undefined {
   try {
-    const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes)
+    const text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes)
     return text.includes('\0') ? undefined : text
   } catch {
     return undefined
   }
+}
+
+/** Windows PowerShell saves UTF-16 with a byte order mark. */
+function encodingOf([first, second]: Uint8Array): string {
+  if (first === 0xff && second === 0xfe) return 'utf-16le'
+  return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8'
 }
 
 function base64Of(bytes: Uint8Array): string {

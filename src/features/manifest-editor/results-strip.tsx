@@ -9,6 +9,7 @@ import { classNames } from '../../ui/class-names.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { type Applied, clearApplied, useApplied } from './apply-results.ts'
 import { manifestFiles } from './manifest-files.ts'
+import { MistakeList } from './mistake-list.tsx'
 
 /** What came of the last Apply of the file in sight, one line a document, and the same in a sentence for those who listen. */
 export function ResultsStrip({ goTo }: { readonly goTo: (line: number, column: number) => void }) {
@@ -31,6 +32,7 @@ export function ResultsStrip({ goTo }: { readonly goTo: (line: number, column: n
             )}
             <IconButton size="small" label={text.clearResults} icon={<X />} onClick={() => clearApplied(id)} />
           </header>
+          {file?.text === applied.text && <MistakeList fileId={id} applied={applied} goTo={goTo} />}
           {applied.results.length > 0 && (
             <ul>
               {applied.results.map((result) => (

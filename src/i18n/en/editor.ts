@@ -54,6 +54,16 @@ export const editor = {
   announcedDryRun: (file: string, outcomes: string) => `Dry run of ${file}: ${outcomes}`,
   nothingToApply: 'This file contains no objects to apply.',
   applyFailed: (message: string) => `Not applied: ${message}`,
+  mistakeAt: (line: string, cause: string) => `Line ${line}: ${cause}`,
+  fixMistakes: 'Fix',
+  mistakes: {
+    fence: 'a Markdown code fence is not YAML.',
+    template: '{{ }} is template syntax. Render the chart with helm template, or replace it with a value.',
+    space: 'a non-breaking or invisible space, probably from a web page.',
+    tab: 'indented with a tab. YAML needs spaces.',
+    quotes: 'typographic quotes. YAML needs straight ones.',
+    colon: 'a space is missing after the colon.',
+  },
   checks: {
     kindNotServed: (kinds: string) => `Unknown kind. This cluster supports: ${kinds}.`,
     wrongVersion: (version: string) => `This kind requires apiVersion ${version}.`,

@@ -57,6 +57,16 @@ export const editor: Messages['editor'] = {
   announcedDryRun: (file, outcomes) => `${file} 드라이런: ${outcomes}`,
   nothingToApply: '이 파일에는 적용할 오브젝트가 없습니다.',
   applyFailed: (message) => `적용하지 못했습니다: ${message}`,
+  mistakeAt: (line, cause) => `${line}번째 줄: ${cause}`,
+  fixMistakes: '수정',
+  mistakes: {
+    fence: '마크다운 코드 블록 표시는 YAML이 아닙니다.',
+    template: '{{ }}는 템플릿 문법입니다. helm template으로 차트를 렌더링하거나 실제 값으로 바꾸세요.',
+    space: '줄 바꿈 없는 공백이나 보이지 않는 공백이 있습니다. 웹 페이지에서 복사할 때 흔히 생깁니다.',
+    tab: '탭으로 들여썼습니다. YAML은 공백으로 들여씁니다.',
+    quotes: '둥근 따옴표가 있습니다. YAML은 곧은 따옴표를 씁니다.',
+    colon: '콜론 뒤에 공백이 없습니다.',
+  },
   checks: {
     kindNotServed: (kinds) => `이 클러스터에 없는 종류(kind)입니다. 사용할 수 있는 종류: ${kinds}.`,
     wrongVersion: (version) => `이 종류의 apiVersion은 ${version}입니다.`,

@@ -2,6 +2,7 @@
 // became of it and which of its lines are at fault.
 
 import { isObject, listAt, stringAt } from '../../apimachinery/json-value.ts'
+import { normalizeLines } from '../../apimachinery/yaml-lines.ts'
 import { ApiError } from '../../client-go/rest-client.ts'
 import type { DocumentResult } from '../../contract/documents.ts'
 import { Flags } from '../../lib/flags/pflag.ts'
@@ -14,6 +15,7 @@ import { describeError, plainMessage } from './errors.ts'
 import { globalFlags } from './global-flags.ts'
 import { shownName } from './resource/discovery.ts'
 import { type ManifestDocument, type ManifestError, readError, readManifests } from './resource/manifest-reader.ts'
+import { findMistakes } from './resource/mistakes.ts'
 import { infoFromManifest } from './resource/selection.ts'
 
 export type ApplyRequest = {
@@ -34,12 +36,32 @@ export function applyManifest({ text, file, dryRun, done }: ApplyRequest): Progr
     const applier = new Applier(host, file, dryRun)
     for (const document of documents) results.push(await applier.apply(document))
     results.sort((a, b) => a.document - b.document)
-    for (const { message, outcome } of results)
-      (outcome === 'invalid' || outcome === 'failed' ? host.stdio.stderr : host.stdio.stdout)(`${message}\n`)
-    done(results)
-    return results.some(({ outcome }) => outcome === 'invalid' || outcome === 'failed') ? 1 : 0
+    for (const result of results) (hasFailed(result) ? host.stdio.stderr : host.stdio.stdout)(`${result.message}\n`)
+    done(results.some(hasFailed) ? withMistakes(results, text) : results)
+    return results.some(hasFailed) ? 1 : 0
   }
 }
+
+function hasFailed({ outcome }: DocumentResult): boolean {
+  return outcome === 'invalid' || outcome === 'failed'
+}
+
+/** Attaches each mistake to the failed document that contains it. */
+function withMistakes(results: readonly DocumentResult[], text: string): DocumentResult[] {
+  const separators = normalizeLines(text)
+    .split('\n')
+    .flatMap((line, index) => (line.startsWith('---') ? [index + 1] : []))
+  const sectionOf = (line: number): number => separators.findLastIndex((separator) => separator <= line)
+  const all = findMistakes(text).slice(0, 2000)
+  return results.map((result) => {
+    const section = sectionOf(result.line)
+    const mistakes = hasFailed(result) ? all.filter(({ line }) => sectionOf(line) === section) : []
+    return mistakes.length > 0 ? { ...result, mistakes } : result
+  })
+}
+
+/** A List has the first of these outcomes that any of its items has. */
+const outcomeOrder = ['invalid', 'failed', 'created', 'configured'] as const
 
 type Problem = DocumentResult['problems'][number]
 
@@ -75,31 +97,41 @@ class Applier {
       field,
       message: `key "${field}" is already set in this mapping`,
     }))
-    const items = listAt(document.value, 'items').filter(isObject)
-    const objects = stringAt(document.value, 'kind').endsWith('List') && items.length > 0 ? items : [document.value]
+    const items = stringAt(document.value, 'kind').endsWith('List') ? listAt(document.value, 'items') : []
+    const results: DocumentResult[] = []
+    if (!items.some(isObject)) results.push(await this.#applyObject(base, document))
+    for (const [index, value] of items.entries()) {
+      const lineOf = (field: string) => document.lineOf(`items[${index}].${field}`)
+      if (isObject(value)) results.push(await this.#applyObject(base, { ...document, value, lineOf }))
+    }
+    const outcome = outcomeOrder.find((one) => results.some((result) => result.outcome === one)) ?? 'unchanged'
+    return {
+      ...(results.at(-1) ?? base),
+      outcome,
+      message: results.map(({ message }) => message).join('\n'),
+      problems: [...duplicates, ...results.flatMap(({ problems }) => problems)],
+    }
+  }
+
+  async #applyObject(base: DocumentResult, document: ManifestDocument): Promise<DocumentResult> {
     try {
-      const lines: string[] = []
-      let outcome: DocumentResult['outcome'] = 'unchanged'
-      let { namespace } = base
-      for (const object of objects) {
-        const info = await infoFromManifest(this.#connect(), object, this.#file, document)
-        namespace = info.namespace
-        const { operation } = await applyObject(this.#connect(), info, this.#options)
-        lines.push(
-          `${shownName(info.resource, info.name)} ${operation}${this.#options.dryRun === 'server' ? ' (server dry run)' : ''}`,
-        )
-        if (operation === 'created') outcome = 'created'
-        else if (operation !== 'unchanged' && outcome === 'unchanged') outcome = 'configured'
-      }
-      return { ...base, namespace, outcome, message: lines.join('\n'), record: this.#host.cause, problems: duplicates }
-    } catch (error) {
-      const { text } = describeError(error)
-      const problems = [...duplicates, ...problemsOf(error, document)]
-      const refused = !(error instanceof ApiError) || error.status.code === 422 || error.status.code === 400
+      const info = await infoFromManifest(this.#connect(), document.value, this.#file, document)
+      const { operation } = await applyObject(this.#connect(), info, this.#options)
+      const suffix = this.#options.dryRun === 'server' ? ' (server dry run)' : ''
       return {
         ...base,
-        outcome: refused && problems.length > duplicates.length ? 'invalid' : 'failed',
-        message: text.trimEnd(),
+        namespace: info.namespace,
+        outcome: operation === 'created' || operation === 'unchanged' ? operation : 'configured',
+        message: `${shownName(info.resource, info.name)} ${operation}${suffix}`,
+        record: this.#host.cause,
+      }
+    } catch (error) {
+      const problems = problemsOf(error, document)
+      const isRejected = !(error instanceof ApiError) || error.status.code === 422 || error.status.code === 400
+      return {
+        ...base,
+        outcome: isRejected && problems.length > 0 ? 'invalid' : 'failed',
+        message: describeError(error).text.trimEnd(),
         record: this.#host.cause,
         problems,
       }

@@ -44,6 +44,8 @@ export type Context = {
     source: string,
     strict: boolean,
   ) => (value: unknown, ordered: boolean, out: (text: string) => void) => string
+  /** The texts read for `-f`, by name. They are searched for typing mistakes if the command fails. */
+  readonly manifests: Map<string, string>
   /** All of standard input; asked for once. */
   readInput(): Promise<string>
   /** The client of the current context; made when first asked for, since not every command needs a server. */

@@ -25,6 +25,7 @@ export async function runCommand(
   out: (text: string) => void,
   err: (text: string) => void,
 ): Promise<number> {
+  const manifests = new Map<string, string>()
   try {
     const { words, path: alias } = await preferred(host, typed, err)
     if (words[0] === '__complete' || words[0] === '__completeNoDesc') {
@@ -33,11 +34,15 @@ export async function runCommand(
     }
     if (words[0] === 'help') return explainCommand(words.slice(1), out, err)
     const { command, path, rest } = asAlias(findCommand(words), alias)
-    await run(host, command, path, rest, out, err)
+    await run(host, command, path, rest, { out, err, manifests })
     return 0
   } catch (error) {
     const { text, code } = describeError(error)
     if (text !== '') err(text.endsWith('\n') ? text : `${text}\n`)
+    if (manifests.size > 0) {
+      const { describeMistakes } = await host.load(() => import('./resource/mistakes.ts'))
+      for (const [file, source] of manifests) for (const hint of describeMistakes(source, file)) err(`${hint}\n`)
+    }
     return code
   }
 }
@@ -87,8 +92,7 @@ async function run(
   command: Command,
   path: string,
   words: readonly string[],
-  out: (text: string) => void,
-  err: (text: string) => void,
+  { out, err, manifests }: Pick<Context, 'out' | 'err' | 'manifests'>,
 ): Promise<void> {
   const table = tableOf(command)
   const parsed = parseLine(words, table, (message) => flagError(command, path, message))
@@ -115,6 +119,7 @@ async function run(
     dashAt,
     out,
     err,
+    manifests,
     help: () => helpOf(command, path),
     async kustomized() {
       // The code for that is rarely needed.

@@ -1,10 +1,11 @@
 // Finds and reads the files behind `-f`: single files, directories, standard input.
-import { shownText } from '../../../apimachinery/bytes-in-text.ts'
 import { isObject, stringAt } from '../../../apimachinery/json-value.ts'
+
 import { DownloadError, download } from '../../../os/net/download.ts'
 import { type Context, kustomizedFile } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { CommandError, fail } from '../errors.ts'
+import { decodeFile } from './decode-file.ts'
 import { type ManifestDocument, readError, readManifests } from './manifest-reader.ts'
 
 export type LoadedDocument = { readonly source: string; readonly document: ManifestDocument }
@@ -32,6 +33,7 @@ export async function loadManifests(
     for (const { source, text } of await (file === kustomizedFile
       ? texts(context, file, recursive).catch(ofKustomization)
       : texts(context, file, recursive))) {
+      context.manifests.set(source, text)
       const read = readManifests(text)
       for (const document of read.documents) documents.push({ source, document })
       for (const error of read.errors) errors.push(new CommandError(`error: ${readError(error, source)}`))
@@ -46,7 +48,7 @@ export async function loadManifests(
 
 async function downloadManifest({ host }: Context, url: string): Promise<string> {
   try {
-    return shownText(await download(host, url))
+    return decodeFile(await download(host, url))
   } catch (error) {
     if (!(error instanceof DownloadError)) throw error
     const message =
@@ -59,12 +61,12 @@ async function downloadManifest({ host }: Context, url: string): Promise<string>
 
 async function texts(context: Context, file: string, recursive: boolean): Promise<{ source: string; text: string }[]> {
   if (file === kustomizedFile) return [{ source: context.flags.string('kustomize'), text: await context.kustomized() }]
-  if (file === '-') return [{ source: 'STDIN', text: await context.readInput() }]
+  if (file === '-') return [{ source: 'STDIN', text: decodeFile(await context.readInput()) }]
   if (/^https?:\/\//.test(file)) return [{ source: file, text: await downloadManifest(context, file) }]
   const { disk } = context.host
   const path = absolutePath(context.host, file)
   const text = disk.readText(path)
-  if (text !== undefined) return [{ source: file, text: shownText(text) }]
+  if (text !== undefined) return [{ source: file, text: decodeFile(text) }]
   const inside = disk.list(`${path}/`)
   if (inside.length === 0) throw new CommandError(`error: the path "${file}" does not exist`)
   const manifests = inside.filter(
@@ -77,7 +79,7 @@ async function texts(context: Context, file: string, recursive: boolean): Promis
   const prefix = file.endsWith('/') ? file.slice(0, -1) : file
   return manifests.map((name) => ({
     source: prefix + name.slice(path.length),
-    text: shownText(disk.readText(name) ?? ''),
+    text: decodeFile(disk.readText(name) ?? ''),
   }))
 }
 

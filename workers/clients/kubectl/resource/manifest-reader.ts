@@ -2,12 +2,15 @@
 import { jsonFindings } from '../../../apimachinery/json-findings.ts'
 import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
 import { isObject, type JsonObject } from '../../../apimachinery/json-value.ts'
+import { normalizeLines } from '../../../apimachinery/yaml-lines.ts'
 import {
+  maxDocuments,
   readYamlDocuments,
   type YamlDocument,
   type YamlError,
   type YamlLibrary,
 } from '../../../apimachinery/yaml-reader.ts'
+import { splitJsonStream } from './json-stream.ts'
 
 export type ManifestDocument = Omit<YamlDocument, 'value'> & { readonly value: JsonObject }
 
@@ -27,6 +30,34 @@ export type ManifestFile = {
 }
 
 export function readManifests(
+  text: string,
+  library?: YamlLibrary,
+  isText?: (field: string, text: string) => boolean,
+): ManifestFile {
+  const documents: ManifestDocument[] = []
+  const errors: ManifestError[] = []
+  let linesBefore = 0
+  for (const [index, part] of splitJsonStream(normalizeLines(text), maxDocuments).entries()) {
+    const offset = linesBefore
+    const moved = <T extends { index: number; line: number }>(one: T): T => ({
+      ...one,
+      index: one.index + index,
+      line: one.line + offset,
+    })
+    const file = readPart(part, library, isText)
+    for (const one of file.documents)
+      documents.push({
+        ...moved(one),
+        duplicates: one.duplicates.map((key) => ({ ...key, line: key.line + offset })),
+        lineOf: (field) => one.lineOf(field) + offset,
+      })
+    errors.push(...file.errors.map(moved))
+    linesBefore += part.split('\n').length - 1
+  }
+  return { documents, errors }
+}
+
+function readPart(
   text: string,
   library?: YamlLibrary,
   isText?: (field: string, text: string) => boolean,
