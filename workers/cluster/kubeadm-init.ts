@@ -6,8 +6,8 @@ import { loadKubeconfig } from '../client-go/kubeconfig.ts'
 import { isApiError, RestClient } from '../client-go/rest-client.ts'
 import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
-import { kubeadmAddons } from './kubeadm-addons.ts'
-import { adminBinding, kubeadmRoles, type RoleObject } from './kubeadm-roles.ts'
+import { kubeadmAddons } from '../clients/kubeadm/phases/addons.ts'
+import { adminBinding, kubeadmRoles, type RoleObject } from '../clients/kubeadm/phases/roles.ts'
 import { localPathStorage } from './local-path-storage.ts'
 
 const controlPlaneLabels = {

@@ -10,7 +10,7 @@ import {
   serviceAccounts,
   storageClasses,
 } from '../apis/resources.ts'
-import type { RoleObject } from './kubeadm-roles.ts'
+import type { RoleObject } from '../clients/kubeadm/phases/roles.ts'
 
 const namespace = 'local-path-storage'
 const account = 'local-path-provisioner-service-account'

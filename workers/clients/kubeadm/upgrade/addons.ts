@@ -1,5 +1,5 @@
 // kube-proxy follows once every machine of the control plane has the new release. Like cmd/phases/upgrade/apply/addons.go.
-import { daemonSets } from '../../apis/resources.ts'
+import { daemonSets } from '../../../apis/resources.ts'
 import { type ClusterView, releaseOfPod } from './cluster-view.ts'
 
 export async function upgradeAddons(view: ClusterView, release: string): Promise<void> {

@@ -1,11 +1,11 @@
 // One machine's control plane gets another release: its manifests are written anew, one after the other, and the kubelet
 // restarts what they name. Like kubeadm's phases/upgrade/staticpods.go.
-import { containerdEndpoint, criAddress } from '../../lib/cri-endpoint.ts'
-import type { Cri } from '../../protocols/cri.ts'
-import { renew } from './certificates.ts'
+import { containerdEndpoint, criAddress } from '../../../lib/cri-endpoint.ts'
+import type { Cri } from '../../../protocols/cri.ts'
+import { renew } from '../certificates.ts'
 import { type ClusterView, manifestFolder } from './cluster-view.ts'
-import { hostContext } from './host-context.ts'
-import { KubeadmError } from './kubeadm-error.ts'
+import { hostContext } from '../host-context.ts'
+import { KubeadmError } from '../kubeadm-error.ts'
 
 const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
 const runtimeSocket = criAddress(containerdEndpoint)

@@ -1,15 +1,15 @@
 // What kubeadm knows of the cluster that it works on: the API, its own configuration there, and who runs which release.
 
-import { releaseOf } from '../../apimachinery/release.ts'
-import type { ConfigMap, Node, Pod } from '../../apis/core/types.ts'
-import { configMaps, nodes, pods } from '../../apis/resources.ts'
-import { loadKubeconfig } from '../../client-go/kubeconfig.ts'
-import { isApiError, RestClient } from '../../client-go/rest-client.ts'
-import type { Flags } from '../../lib/flags/pflag.ts'
-import type { Host } from '../../simulation/host.ts'
-import { NetworkError } from '../../simulation/network-error.ts'
-import type { Invocation } from './command.ts'
-import { KubeadmError } from './kubeadm-error.ts'
+import { releaseOf } from '../../../apimachinery/release.ts'
+import type { ConfigMap, Node, Pod } from '../../../apis/core/types.ts'
+import { configMaps, nodes, pods } from '../../../apis/resources.ts'
+import { loadKubeconfig } from '../../../client-go/kubeconfig.ts'
+import { isApiError, RestClient } from '../../../client-go/rest-client.ts'
+import type { Flags } from '../../../lib/flags/pflag.ts'
+import type { Host } from '../../../simulation/host.ts'
+import { NetworkError } from '../../../simulation/network-error.ts'
+import type { Invocation } from '../command.ts'
+import { KubeadmError } from '../kubeadm-error.ts'
 
 export const manifestFolder = '/etc/kubernetes/manifests'
 const patienceMs = 5 * 60_000

@@ -1,9 +1,9 @@
 // What `kubeadm init` applies once the API server answers: its own configuration, kube-proxy and CoreDNS.
-import { kubeadmCorefile } from '../addons/coredns/main.ts'
-import type { KubeObject } from '../apimachinery/object.ts'
-import type { Resource } from '../apimachinery/resource.ts'
-import { configMaps, daemonSets, deployments, serviceAccounts, services } from '../apis/resources.ts'
-import { clusterDnsAddress } from './kubeadm-files.ts'
+import { kubeadmCorefile } from '../../../addons/coredns/main.ts'
+import type { KubeObject } from '../../../apimachinery/object.ts'
+import type { Resource } from '../../../apimachinery/resource.ts'
+import { configMaps, daemonSets, deployments, serviceAccounts, services } from '../../../apis/resources.ts'
+import { clusterDnsAddress } from '../../../cluster/kubeadm-files.ts'
 
 type Addon = { readonly resource: Resource; readonly object: KubeObject & Readonly<Record<string, unknown>> }
 

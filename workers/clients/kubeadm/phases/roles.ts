@@ -1,9 +1,9 @@
 // The roles and bindings that `kubeadm init` makes: for the admin, for joining nodes, and for its addons.
 // Like cmd/kubeadm/app/phases/{bootstraptoken,uploadconfig,addons}.
-import type { KubeObject } from '../apimachinery/object.ts'
-import type { Resource } from '../apimachinery/resource.ts'
-import type { PolicyRule, Subject } from '../apis/rbac/types.ts'
-import { clusterRoleBindings, clusterRoles, roleBindings, roles } from '../apis/resources.ts'
+import type { KubeObject } from '../../../apimachinery/object.ts'
+import type { Resource } from '../../../apimachinery/resource.ts'
+import type { PolicyRule, Subject } from '../../../apis/rbac/types.ts'
+import { clusterRoleBindings, clusterRoles, roleBindings, roles } from '../../../apis/resources.ts'
 
 export type RoleObject = { readonly resource: Resource; readonly object: KubeObject }
 

@@ -1,10 +1,10 @@
 // kubeadm upgrade plan: what there is to upgrade to, and what would change. Like cmd/upgrade/plan.go.
 
-import { newestRelease } from '../../apimachinery/release.ts'
-import { alignRows } from '../../apimachinery/tab-writer.ts'
+import { newestRelease } from '../../../apimachinery/release.ts'
+import { alignRows } from '../../../apimachinery/tab-writer.ts'
 import { type ClusterView, releaseOfPod } from './cluster-view.ts'
-import { checkHealth } from './upgrade-apply.ts'
-import { checkRelease } from './version.ts'
+import { checkHealth } from './apply.ts'
+import { checkRelease } from '../version.ts'
 
 type Row = readonly [component: string, node: string, current: string, target: string]
 
