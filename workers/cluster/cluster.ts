@@ -7,7 +7,6 @@ import type { Program } from '../simulation/host.ts'
 import type { Machine } from '../simulation/machine.ts'
 import { Simulation, type SimulationOptions } from '../simulation/simulation.ts'
 import { BootWatch } from './boot-watch.ts'
-import { apiServerAddress } from './kubeadm-files.ts'
 import { kubeadmInit, kubeadmJoin } from './kubeadm-init.ts'
 import { imageFor } from './machine-images.ts'
 import { programCatalog } from './program-catalog.ts'
@@ -76,9 +75,7 @@ export class Cluster {
   powerOn(): void {
     for (const machine of this.simulation.machines) machine.powerOn()
     const [first, ...others] = this.topology.machines.filter(({ role, image }) => role === 'control-plane' && !image)
-    const server = apiServerAddress(this.topology)
-    const provider = this.topology.machines.find(({ role }) => role === 'cloud')
-    if (first) this.simulation.machine(first.name)?.start('kubeadm', kubeadmInit(server, provider?.address))
+    if (first) this.simulation.machine(first.name)?.start('kubeadm', kubeadmInit(first, this.topology))
     for (const { name } of others) this.simulation.machine(name)?.start('kubeadm', kubeadmJoin)
   }
 

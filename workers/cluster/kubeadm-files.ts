@@ -7,7 +7,7 @@ import { defaultConfig, type KubeadmConfig, type PhaseContext } from '../clients
 import { controlPlaneComponents, writeManifest } from '../clients/kubeadm/phases/control-plane.ts'
 import { etcdArgs, localEtcdManifest } from '../clients/kubeadm/phases/etcd.ts'
 import { ensureKubeconfig, kubeconfigNames } from '../clients/kubeadm/phases/kubeconfig.ts'
-import { writeKubeletConfig, writeKubeletCredentials } from '../clients/kubeadm/phases/kubelet.ts'
+import { kubeletConfigFile, kubeletConfigText, writeKubeletCredentials } from '../clients/kubeadm/phases/kubelet.ts'
 import type { Topology, TopologyMachine } from '../contract/topology.ts'
 import { epochMs } from '../simulation/process-host.ts'
 import { presetPki } from './preset-pki.ts'
@@ -19,7 +19,6 @@ export function presetRelease({ kubernetesVersion = presetMinors[0] }: Topology)
 
 const apiServerPort = 6443
 export const etcdManifestFile = '/etc/kubernetes/manifests/etcd.yaml'
-export const clusterDnsAddress = '10.96.0.10'
 
 const pki = defaultConfig.certificatesDir
 
@@ -40,7 +39,7 @@ export function kubeadmFiles(machine: TopologyMachine, topology: Topology, nowMs
     case 'control-plane':
       return controlPlaneFiles(context, machine, topology)
     case 'worker':
-      writeKubeletConfig(context)
+      context.files.set(kubeletConfigFile, kubeletConfigText(context.config))
       writeKubeletCredentials(context, apiServerAddress(topology))
       return filesOf(context, (path) => !path.startsWith(pki) || path === `${pki}/ca.crt`)
     case 'load-balancer':
@@ -123,7 +122,7 @@ const externalEtcdUrls = memoize(({ machines }: Topology) =>
   machines.filter(({ role }) => role === 'etcd').map(({ address }) => `https://${address}:2379`),
 )
 
-function kubeadmConfigOf({ name, address }: TopologyMachine, topology: Topology): KubeadmConfig {
+export function kubeadmConfigOf({ name, address }: TopologyMachine, topology: Topology): KubeadmConfig {
   return {
     ...defaultConfig,
     nodeName: name,
@@ -140,9 +139,10 @@ function kubeadmConfigOf({ name, address }: TopologyMachine, topology: Topology)
 function controlPlaneFiles(context: PresetContext, machine: TopologyMachine, topology: Topology): Files {
   const hasEtcd = context.config.externalEtcd.length === 0
   issueCertificates(context, (file) => hasEtcd || !file.startsWith('etcd/'))
-  writeKubeletConfig(context)
+  context.files.set(kubeletConfigFile, kubeletConfigText(context.config))
   writeKubeletCredentials(context, localServer(machine))
   for (const name of kubeconfigNames) ensureKubeconfig(context, name)
+  context.files.set('/root/.kube/config', context.files.get('/etc/kubernetes/admin.conf') ?? '')
   if (hasEtcd) context.files.set(etcdManifestFile, etcdManifest(machine, topology))
   for (const component of controlPlaneComponents) writeManifest(context, component)
   return filesOf(context, (path) => hasEtcd || path !== `${pki}/etcd/ca.key`)

@@ -4,10 +4,19 @@ import { releaseOf } from '../apimachinery/release.ts'
 import { nodes } from '../apis/resources.ts'
 import { loadKubeconfig } from '../client-go/kubeconfig.ts'
 import { isApiError, RestClient } from '../client-go/rest-client.ts'
-import type { Host } from '../simulation/host.ts'
+import { coreDnsObjects, kubeProxyObjects } from '../clients/kubeadm/phases/addons.ts'
+import {
+  clusterInfoObjects,
+  kubeadmConfigObjects,
+  kubeletConfigObjects,
+} from '../clients/kubeadm/phases/config-maps.ts'
+import type { KubeadmConfig } from '../clients/kubeadm/phases/context.ts'
+import { kubeletConfigText } from '../clients/kubeadm/phases/kubelet.ts'
+import { adminBinding, bootstrapRoles, type ClusterObject } from '../clients/kubeadm/phases/roles.ts'
+import type { Topology, TopologyMachine } from '../contract/topology.ts'
+import type { Host, Program } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
-import { kubeadmAddons } from '../clients/kubeadm/phases/addons.ts'
-import { adminBinding, kubeadmRoles, type RoleObject } from '../clients/kubeadm/phases/roles.ts'
+import { kubeadmConfigOf } from './kubeadm-files.ts'
 import { localPathStorage } from './local-path-storage.ts'
 
 const controlPlaneLabels = {
@@ -15,23 +24,53 @@ const controlPlaneLabels = {
   'node.kubernetes.io/exclude-from-external-load-balancers': '',
 }
 
-/** `server` is the API server's address, `ip:port`; `cloud` that of the provider's API, if the machines are a provider's. */
-export function kubeadmInit(server: string, cloud?: string): (host: Host) => Promise<void> {
+export function kubeadmInit(machine: TopologyMachine, topology: Topology): Program {
+  const config = kubeadmConfigOf(machine, topology)
+  const cloud = topology.machines.find(({ role }) => role === 'cloud')?.address
   return async (host) => {
     const superAdmin = await clientOf(host, 'super-admin.conf')
     await retried(host, () => superAdmin.create(adminBinding.resource, '', adminBinding.object))
     const admin = await clientOf(host, 'admin.conf')
-    const make = async (objects: readonly RoleObject[]) => {
+    const make = async (objects: readonly ClusterObject[]) => {
       for (const { resource, object } of objects)
         await retried(host, () => admin.create(resource, object.metadata.namespace ?? '', object))
     }
     await markControlPlane(host, admin)
-    await make(kubeadmRoles)
-    await make(kubeadmAddons(server, releaseOf(host.disk, 'kubeadm')))
+    await make(bootstrapRoles)
+    await make(
+      clusterInfoObjects(config.controlPlaneEndpoint, host.disk.readText(`${config.certificatesDir}/ca.crt`) ?? ''),
+    )
+    await make(kubeadmConfigObjects(clusterConfiguration(config)))
+    await make(kubeletConfigObjects(kubeletConfigText(config)))
+    await make(coreDnsObjects(config))
+    await make(kubeProxyObjects(config))
     if (cloud !== undefined)
       await make((await host.load(() => import('./cloud-controller-manager.ts'))).cloudControllerManager(cloud))
     await make(localPathStorage)
   }
+}
+
+function clusterConfiguration(config: KubeadmConfig): string {
+  const { controlPlaneEndpoint: endpoint, certificatesDir: pki, externalEtcd } = config
+  const isBalanced = endpoint !== `${config.advertiseAddress}:${config.bindPort}`
+  const cloud = 'controllerManager:\n  extraArgs:\n  - name: cloud-provider\n    value: external\n'
+  const etcd = `etcd:
+  external:
+    caFile: ${pki}/etcd/ca.crt
+    certFile: ${pki}/apiserver-etcd-client.crt
+    endpoints:
+${externalEtcd.map((url) => `    - ${url}\n`).join('')}    keyFile: ${pki}/apiserver-etcd-client.key
+`
+  return `apiVersion: kubeadm.k8s.io/v1beta4
+certificatesDir: ${pki}
+clusterName: kubernetes
+${isBalanced ? `controlPlaneEndpoint: ${endpoint}\n` : ''}${config.isCloudExternal ? cloud : ''}${externalEtcd.length > 0 ? etcd : ''}kind: ClusterConfiguration
+kubernetesVersion: ${config.kubernetesVersion}
+networking:
+  dnsDomain: ${config.dnsDomain}
+  podSubnet: ${config.podSubnet}
+  serviceSubnet: ${config.serviceSubnet}
+`
 }
 
 /** The last phase of `kubeadm join --control-plane`, on every other machine of the control plane. */
@@ -48,7 +87,7 @@ async function markControlPlane(host: Host, admin: RestClient): Promise<void> {
 async function clientOf(host: Host, kubeconfig: string): Promise<RestClient> {
   return new RestClient(host, {
     ...(await loadKubeconfig(host, `/etc/kubernetes/${kubeconfig}`)),
-    userAgent: `kubeadm/v1.36.2 (linux/amd64) kubernetes`,
+    userAgent: `kubeadm/${releaseOf(host.disk, 'kubeadm')} (linux/amd64) kubernetes`,
     qps: 0,
     timeoutMs: 10_000,
   })

@@ -10,7 +10,7 @@ import {
   serviceAccounts,
   storageClasses,
 } from '../apis/resources.ts'
-import type { RoleObject } from '../clients/kubeadm/phases/roles.ts'
+import type { ClusterObject } from '../clients/kubeadm/phases/roles.ts'
 
 const namespace = 'local-path-storage'
 const account = 'local-path-provisioner-service-account'
@@ -19,7 +19,7 @@ const rbac = 'rbac.authorization.k8s.io'
 const labels = { app: 'local-path-provisioner' }
 const watched = ['get', 'list', 'watch']
 
-export const localPathStorage: readonly RoleObject[] = [
+export const localPathStorage: readonly ClusterObject[] = [
   { resource: namespaces, object: object('v1', 'Namespace', { name: namespace }) },
   { resource: serviceAccounts, object: object('v1', 'ServiceAccount', { name: account, namespace }) },
   {

@@ -14,7 +14,12 @@ import {
   sshServerPackage,
   sudoPackage,
 } from '../os/packages/distribution-packages.ts'
-import { criToolsPackage, kubernetesPackages, kubernetesRepository } from '../os/packages/kubernetes-packages.ts'
+import {
+  cniPluginsPackage,
+  criToolsPackage,
+  kubernetesPackages,
+  kubernetesRepository,
+} from '../os/packages/kubernetes-packages.ts'
 import { aptListPath, type Package } from '../os/packages/package.ts'
 import { debian, systemImage } from '../os/packages/system-image.ts'
 import { publicNameServers } from '../protocols/internet.ts'
@@ -83,7 +88,7 @@ const imagesOf = memoize((topology: Topology): Partial<Record<MachineRole, Inode
     [aptListPath(repository)]: '',
   }
   const node = machineImage(
-    [sshServerPackage, appArmorPackage, containerdPackage, criToolsPackage(release), ...kubernetes],
+    [sshServerPackage, appArmorPackage, containerdPackage, criToolsPackage(release), cniPluginsPackage, ...kubernetes],
     {
       ...preset,
       ...nodeFiles,

@@ -5,6 +5,7 @@ import { endpointSlices, namespaces, services } from '../../apis/resources.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
 import { type ClientConfig, inClusterConfig } from '../../client-go/kubeconfig.ts'
 import { RestClient } from '../../client-go/rest-client.ts'
+import { kubeadmCorefile } from '../../lib/kubeadm-corefile.ts'
 import type { Dns } from '../../protocols/dns.ts'
 import type { Http } from '../../protocols/http.ts'
 import type { Host, Program } from '../../simulation/host.ts'
@@ -19,25 +20,6 @@ const lameduckMs = 5000
 const serviceNameLabel = 'kubernetes.io/service-name'
 const corefilePath = '/etc/coredns/Corefile'
 const version = '1.12.1'
-
-/** What kubeadm has CoreDNS do. */
-export const kubeadmCorefile = `.:53 {
-    errors
-    health {
-       lameduck 5s
-    }
-    ready
-    kubernetes cluster.local in-addr.arpa ip6.arpa {
-       pods insecure
-       fallthrough in-addr.arpa ip6.arpa
-       ttl 30
-    }
-    cache 30
-    loop
-    reload
-    loadbalance
-}
-`
 
 export const coredns: Program = async (host) => {
   const corefile = host.disk.readText(corefilePath) ?? kubeadmCorefile

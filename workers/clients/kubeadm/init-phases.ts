@@ -4,7 +4,7 @@ import { loadKubeconfig } from '../../client-go/kubeconfig.ts'
 import type { Commands, Invocation } from './command.ts'
 import { hostContext } from './host-context.ts'
 import { fail } from './kubeadm-error.ts'
-import { certificateSpecs, ensureCertificate, ensureServiceAccountKey } from './phases/certs.ts'
+import { certificateSpecs, ensureCertificate, ensureServiceAccountKey, loadCertificate } from './phases/certs.ts'
 import type { PhaseContext } from './phases/context.ts'
 import { manifestDirectory } from './phases/context.ts'
 import { controlPlaneComponents, writeManifest } from './phases/control-plane.ts'
@@ -83,5 +83,5 @@ async function printUserKubeconfig(call: Invocation): Promise<void> {
     : embeddedCredentials(
         issueClient(context, { commonName, organizations: flags.all('org') }, flags.duration('validity-period')),
       )
-  host.stdio.stdout(kubeconfigText(context, server, commonName, credentials))
+  host.stdio.stdout(kubeconfigText(loadCertificate(context, 'ca').pem, server, commonName, credentials))
 }

@@ -19,13 +19,13 @@ const unit = serviceUnit(
   'Documentation=https://kubernetes.io/docs/\nWants=network-online.target\nAfter=network-online.target\n',
 )
 
-const dropIn = `[Service]
+const dropIn = (extraArgsFile: string) => `[Service]
 Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf"
 Environment="KUBELET_CONFIG_ARGS=--config=/var/lib/kubelet/config.yaml"
 # Written by kubeadm when the node joins
 EnvironmentFile=-/var/lib/kubelet/kubeadm-flags.env
 # For flags of your own: KUBELET_EXTRA_ARGS
-EnvironmentFile=-/etc/default/kubelet
+EnvironmentFile=-${extraArgsFile}
 ExecStart=
 ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
 `
@@ -39,25 +39,42 @@ export function criToolsPackage(release: string): Package {
   }
 }
 
-/** `release` is, for example, `v1.36.2`. */
-export function kubernetesPackages(release: string): Package[] {
+export const cniPluginsPackage: Package = {
+  name: 'kubernetes-cni',
+  version: '1.8.0-1.1',
+  description: 'reference CNI plugins',
+  files: binaries('/opt/cni/bin', ['bandwidth', 'bridge', 'host-local', 'loopback', 'portmap', 'ptp']),
+}
+
+/** `release` is, for example, `v1.36.2`; `revision` ends the package version. */
+export function kubernetesPackages(
+  release: string,
+  revision = '1.1',
+  extraArgsFile = '/etc/default/kubelet',
+): Package[] {
   const define = (name: string, description: string, files = {}): Package => ({
     name,
     description,
-    version: `${release.slice(1)}-1.1`,
+    version: `${release.slice(1)}-${revision}`,
     files: { ...binaries('/usr/bin', [name], release), ...files },
   })
   const kubeletFiles = {
     [unitPath]: unit,
-    '/etc/default/kubelet': 'KUBELET_EXTRA_ARGS=\n',
+    [extraArgsFile]: 'KUBELET_EXTRA_ARGS=\n',
     '/etc/kubernetes/manifests': {},
   }
   return [
     {
-      ...define('kubeadm', 'Kubernetes cluster bootstrap tool', { [`${unitPath}.d/10-kubeadm.conf`]: dropIn }),
+      ...define('kubeadm', 'Kubernetes cluster bootstrap tool', {
+        [`${unitPath}.d/10-kubeadm.conf`]: dropIn(extraArgsFile),
+      }),
       depends: ['cri-tools'],
     },
     define('kubectl', 'Kubernetes command-line client'),
-    { ...define('kubelet', 'Kubernetes node agent', kubeletFiles), depends: ['iptables'], service: 'kubelet.service' },
+    {
+      ...define('kubelet', 'Kubernetes node agent', kubeletFiles),
+      depends: ['iptables', 'kubernetes-cni'],
+      service: 'kubelet.service',
+    },
   ]
 }

@@ -1,23 +1,31 @@
-// What `kubeadm init` applies once the API server answers: its own configuration, kube-proxy and CoreDNS.
-import { kubeadmCorefile } from '../../../addons/coredns/main.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Resource } from '../../../apimachinery/resource.ts'
+// The `addon` phase: CoreDNS and kube-proxy. Like cmd/kubeadm/app/phases/addons.
 import { configMaps, daemonSets, deployments, serviceAccounts, services } from '../../../apis/resources.ts'
-import { clusterDnsAddress } from '../../../cluster/kubeadm-files.ts'
+import { kubeadmCorefile } from '../../../lib/kubeadm-corefile.ts'
+import { serviceAddress } from './certs.ts'
+import type { KubeadmConfig } from './context.ts'
+import { accountBinding, type ClusterObject, clusterRole, configMapReaders, joiningNodes } from './roles.ts'
 
-type Addon = { readonly resource: Resource; readonly object: KubeObject & Readonly<Record<string, unknown>> }
-
-/** The objects in the order in which kubeadm creates them; `server` is the API server's address. */
-export function kubeadmAddons(server: string, release: string): readonly Addon[] {
+export function coreDnsObjects(config: KubeadmConfig): readonly ClusterObject[] {
   return [
-    { resource: configMaps, object: kubeadmConfig(release) },
+    clusterRole('system:coredns', [
+      { verbs: ['list', 'watch'], apiGroups: [''], resources: ['endpoints', 'services', 'pods', 'namespaces'] },
+      { verbs: ['list', 'watch'], apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'] },
+    ]),
+    accountBinding('system:coredns', 'system:coredns', 'coredns'),
     { resource: serviceAccounts, object: serviceAccount('coredns') },
-    { resource: configMaps, object: corefile },
+    { resource: configMaps, object: corefile(config) },
     { resource: deployments, object: coreDns },
-    { resource: services, object: kubeDns },
+    { resource: services, object: kubeDns(config) },
+  ]
+}
+
+export function kubeProxyObjects(config: KubeadmConfig): readonly ClusterObject[] {
+  return [
+    accountBinding('kubeadm:node-proxier', 'system:node-proxier', 'kube-proxy'),
+    ...configMapReaders('kube-system', 'kube-proxy', 'kube-proxy', joiningNodes),
     { resource: serviceAccounts, object: serviceAccount('kube-proxy') },
-    { resource: configMaps, object: kubeProxyConfig(server) },
-    { resource: daemonSets, object: kubeProxy(release) },
+    { resource: configMaps, object: kubeProxyConfig(config) },
+    { resource: daemonSets, object: kubeProxy(config) },
   ]
 }
 
@@ -27,33 +35,16 @@ const inKubeSystem = (name: string, labels?: Readonly<Record<string, string>>) =
   ...(labels ? { labels } : {}),
 })
 
-const kubeadmConfig = (kubernetesVersion: string) => ({
-  apiVersion: 'v1',
-  kind: 'ConfigMap',
-  metadata: inKubeSystem('kubeadm-config'),
-  data: {
-    ClusterConfiguration: `apiVersion: kubeadm.k8s.io/v1beta4
-clusterName: kubernetes
-kind: ClusterConfiguration
-kubernetesVersion: ${kubernetesVersion}
-networking:
-  dnsDomain: cluster.local
-  podSubnet: 10.244.0.0/16
-  serviceSubnet: 10.96.0.0/16
-`,
-  },
-})
-
 function serviceAccount(name: string) {
   return { apiVersion: 'v1', kind: 'ServiceAccount', metadata: inKubeSystem(name) }
 }
 
-const corefile = {
+const corefile = ({ dnsDomain }: KubeadmConfig) => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: inKubeSystem('coredns'),
-  data: { Corefile: kubeadmCorefile },
-}
+  data: { Corefile: kubeadmCorefile.replace('cluster.local', dnsDomain) },
+})
 
 const coreDns = {
   apiVersion: 'apps/v1',
@@ -105,7 +96,7 @@ const coreDns = {
   },
 }
 
-const kubeDns = {
+const kubeDns = (config: KubeadmConfig) => ({
   apiVersion: 'v1',
   kind: 'Service',
   metadata: inKubeSystem('kube-dns', {
@@ -114,7 +105,7 @@ const kubeDns = {
     'kubernetes.io/name': 'CoreDNS',
   }),
   spec: {
-    clusterIP: clusterDnsAddress,
+    clusterIP: serviceAddress(config, 10),
     ports: [
       { name: 'dns', port: 53, protocol: 'UDP', targetPort: 53 },
       { name: 'dns-tcp', port: 53, protocol: 'TCP', targetPort: 53 },
@@ -122,9 +113,9 @@ const kubeDns = {
     ],
     selector: { 'k8s-app': 'kube-dns' },
   },
-}
+})
 
-function kubeProxyConfig(server: string) {
+function kubeProxyConfig({ controlPlaneEndpoint: server, podSubnet }: KubeadmConfig) {
   return {
     apiVersion: 'v1',
     kind: 'ConfigMap',
@@ -133,7 +124,7 @@ function kubeProxyConfig(server: string) {
       'config.conf': `apiVersion: kubeproxy.config.k8s.io/v1alpha1
 clientConnection:
   kubeconfig: /var/lib/kube-proxy/kubeconfig.conf
-clusterCIDR: 10.244.0.0/16
+clusterCIDR: ${podSubnet || '""'}
 kind: KubeProxyConfiguration
 mode: iptables
 `,
@@ -160,7 +151,7 @@ users:
   }
 }
 
-const kubeProxy = (kubernetesVersion: string) => ({
+const kubeProxy = ({ kubernetesVersion }: KubeadmConfig) => ({
   apiVersion: 'apps/v1',
   kind: 'DaemonSet',
   metadata: inKubeSystem('kube-proxy', { 'k8s-app': 'kube-proxy' }),

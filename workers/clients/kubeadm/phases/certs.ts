@@ -118,12 +118,13 @@ export function issue(
   name: string,
   ca: string | undefined,
   template: Omit<CertificateTemplate, 'notBeforeMs' | 'notAfterMs'>,
-  validityMs = ca ? yearMs : 10 * yearMs,
+  validityMs = context.validityMs?.[ca ? 'leaf' : 'ca'] ?? (ca ? yearMs : 10 * yearMs),
 ): KeyPair {
   const { nowMs, config } = context
   const signer = ca ? loadSigner(context, ca) : undefined
   const validity = { notBeforeMs: nowMs - backdateMs, notAfterMs: nowMs + validityMs }
-  return issueKeyPair({ ...template, ...validity, signer, isCa: !ca }, `${config.nodeName} ${name} ${nowMs}`)
+  const seed = (name === 'ca' && context.caSeed?.()) || `${config.nodeName} ${name} ${nowMs}`
+  return issueKeyPair({ ...template, ...validity, signer, isCa: !ca }, seed)
 }
 
 export function writeKeyPair({ config, files }: PhaseContext, file: string, { certificate, key }: KeyPair): void {

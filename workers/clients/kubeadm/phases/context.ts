@@ -39,5 +39,9 @@ export type PhaseContext = {
   readonly files: { get(path: string): string | undefined; set(path: string, text: string): unknown }
   /** Unix time. Together with the node name it also seeds new keys. */
   readonly nowMs: number
+  /** Makes the cluster CA's key, and so the hash that users type to join, independent of the time. */
+  readonly caSeed?: () => string
+  /** Defaults to one year, and ten for a CA. */
+  readonly validityMs?: { readonly ca: number; readonly leaf: number }
   readonly print: (line: string) => void
 }

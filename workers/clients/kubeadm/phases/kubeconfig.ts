@@ -16,7 +16,11 @@ export function kubeconfigSubject(name: KubeconfigName, { nodeName }: KubeadmCon
   return { commonName: `system:kube-${name}`, organizations: [] }
 }
 
-export function ensureKubeconfig(context: PhaseContext, name: KubeconfigName): void {
+export function ensureKubeconfig(
+  context: PhaseContext,
+  name: KubeconfigName,
+  subject = kubeconfigSubject(name, context.config),
+): void {
   const { config, files, print } = context
   const path = `${config.kubeconfigDir}/${name}.conf`
   const existing = files.get(path)
@@ -28,10 +32,14 @@ export function ensureKubeconfig(context: PhaseContext, name: KubeconfigName): v
   }
   // Components use the API server on their own machine.
   const server = name.endsWith('admin') ? config.controlPlaneEndpoint : `${config.advertiseAddress}:${config.bindPort}`
-  const subject = kubeconfigSubject(name, config)
   files.set(
     path,
-    kubeconfigText(context, server, subject.commonName, embeddedCredentials(issueClient(context, subject))),
+    kubeconfigText(
+      loadCertificate(context, 'ca').pem,
+      server,
+      subject.commonName,
+      embeddedCredentials(issueClient(context, subject)),
+    ),
   )
   print(`[kubeconfig] Writing "${name}.conf" kubeconfig file`)
 }
@@ -45,7 +53,7 @@ export function embeddedCredentials({ certificate, key }: KeyPair): readonly str
 }
 
 export function kubeconfigText(
-  context: PhaseContext,
+  caCertificate: string,
   server: string,
   user: string,
   credentials: readonly string[],
@@ -55,7 +63,7 @@ export function kubeconfigText(
   return `apiVersion: v1
 clusters:
 - cluster:
-    certificate-authority-data: ${encodeBase64(loadCertificate(context, 'ca').pem)}
+    certificate-authority-data: ${encodeBase64(caCertificate)}
     server: https://${server}
   name: kubernetes
 contexts:

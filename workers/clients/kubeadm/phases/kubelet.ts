@@ -1,13 +1,15 @@
 // The kubelet's files, as the `kubelet-start` and `kubelet-finalize` phases leave them.
-import { serviceAddress } from './certs.ts'
-import { manifestDirectory, type PhaseContext } from './context.ts'
+import { loadCertificate, serviceAddress } from './certs.ts'
+import { type KubeadmConfig, manifestDirectory, type PhaseContext } from './context.ts'
 import { issueClient, kubeconfigSubject, kubeconfigText } from './kubeconfig.ts'
 
+export const kubeletConfigFile = '/var/lib/kubelet/config.yaml'
+export const kubeletFlagsFile = '/var/lib/kubelet/kubeadm-flags.env'
+export const kubeletClientFile = '/var/lib/kubelet/pki/kubelet-client-current.pem'
+
 /** Unlike kubeadm: `syncFrequency` is 10s, not a minute (docs/decisions/0020). */
-export function writeKubeletConfig({ config, files }: PhaseContext): void {
-  files.set(
-    '/var/lib/kubelet/config.yaml',
-    `apiVersion: kubelet.config.k8s.io/v1beta1
+export function kubeletConfigText(config: KubeadmConfig): string {
+  return `apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
 authentication:
   anonymous:
@@ -25,17 +27,19 @@ clusterDomain: ${config.dnsDomain}
 containerRuntimeEndpoint: unix:///run/containerd/containerd.sock
 staticPodPath: ${manifestDirectory}
 syncFrequency: 10s
-`,
-  )
+`
 }
 
 /** The result of TLS bootstrapping: a client certificate and a kubeconfig that refers to it. */
 export function writeKubeletCredentials(context: PhaseContext, server: string): void {
   const { config, files } = context
-  const path = '/var/lib/kubelet/pki/kubelet-client-current.pem'
+  const path = kubeletClientFile
   const subject = kubeconfigSubject('kubelet', config)
   const { certificate, key } = issueClient(context, subject)
   files.set(path, certificate + key)
   const credentials = [`client-certificate: ${path}`, `client-key: ${path}`]
-  files.set(`${config.kubeconfigDir}/kubelet.conf`, kubeconfigText(context, server, subject.commonName, credentials))
+  files.set(
+    `${config.kubeconfigDir}/kubelet.conf`,
+    kubeconfigText(loadCertificate(context, 'ca').pem, server, subject.commonName, credentials),
+  )
 }

@@ -1,72 +1,70 @@
-// The roles and bindings that `kubeadm init` makes: for the admin, for joining nodes, and for its addons.
-// Like cmd/kubeadm/app/phases/{bootstraptoken,uploadconfig,addons}.
+// Roles and bindings for the administrator and for joining nodes. Like cmd/kubeadm/app/phases/bootstraptoken.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Resource } from '../../../apimachinery/resource.ts'
 import type { PolicyRule, Subject } from '../../../apis/rbac/types.ts'
 import { clusterRoleBindings, clusterRoles, roleBindings, roles } from '../../../apis/resources.ts'
 
-export type RoleObject = { readonly resource: Resource; readonly object: KubeObject }
+export type ClusterObject = {
+  readonly resource: Resource
+  readonly object: KubeObject & Readonly<Record<string, unknown>>
+}
 
 const apiGroup = 'rbac.authorization.k8s.io'
 const apiVersion = `${apiGroup}/v1`
 const admins = 'kubeadm:cluster-admins'
 const group = (name: string): Subject => ({ kind: 'Group', name })
-const account = (name: string): Subject => ({ kind: 'ServiceAccount', name, namespace: 'kube-system' })
-const joining = group('system:bootstrappers:kubeadm:default-node-token')
+const nodeRequests = 'system:certificates.k8s.io:certificatesigningrequests'
 
-/** What lets the admin's certificate do anything: made under the certificate that may do so anyway. */
-export const adminBinding: RoleObject = binding(admins, 'cluster-admin', group(admins))
+export const joiningNodes: Subject = group('system:bootstrappers:kubeadm:default-node-token')
+export const joinedNodes: Subject = group('system:nodes')
 
-/** In the order in which kubeadm makes them. */
-export const kubeadmRoles: readonly RoleObject[] = [
-  ...readable('kube-system', 'kubeadm:nodes-kubeadm-config', 'kubeadm-config', joining, group('system:nodes')),
-  ...readable('kube-system', 'kubeadm:kubelet-config', 'kubelet-config', joining, group('system:nodes')),
-  role('kubeadm:get-nodes', [{ verbs: ['get'], apiGroups: [''], resources: ['nodes'] }]),
-  binding('kubeadm:get-nodes', 'kubeadm:get-nodes', joining),
-  binding('kubeadm:kubelet-bootstrap', 'system:node-bootstrapper', joining),
-  binding(
-    'kubeadm:node-autoapprove-bootstrap',
-    'system:certificates.k8s.io:certificatesigningrequests:nodeclient',
-    joining,
-  ),
-  binding(
-    'kubeadm:node-autoapprove-certificate-rotation',
-    'system:certificates.k8s.io:certificatesigningrequests:selfnodeclient',
-    group('system:nodes'),
-  ),
-  ...readable('kube-public', 'kubeadm:bootstrap-signer-clusterinfo', 'cluster-info', {
-    kind: 'User',
-    name: 'system:anonymous',
-  }),
-  role('system:coredns', [
-    { verbs: ['list', 'watch'], apiGroups: [''], resources: ['endpoints', 'services', 'pods', 'namespaces'] },
-    { verbs: ['list', 'watch'], apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'] },
-  ]),
-  binding('system:coredns', 'system:coredns', account('coredns')),
-  binding('kubeadm:node-proxier', 'system:node-proxier', account('kube-proxy')),
-  ...readable('kube-system', 'kube-proxy', 'kube-proxy', joining),
+/** Gives admin.conf its rights. It is created with super-admin.conf, which bypasses RBAC. */
+export const adminBinding: ClusterObject = binding(admins, 'cluster-admin', group(admins))
+
+export const bootstrapRoles: readonly ClusterObject[] = [
+  clusterRole('kubeadm:get-nodes', [{ verbs: ['get'], apiGroups: [''], resources: ['nodes'] }]),
+  binding('kubeadm:get-nodes', 'kubeadm:get-nodes', joiningNodes),
+  binding('kubeadm:kubelet-bootstrap', 'system:node-bootstrapper', joiningNodes),
+  binding('kubeadm:node-autoapprove-bootstrap', `${nodeRequests}:nodeclient`, joiningNodes),
+  binding('kubeadm:node-autoapprove-certificate-rotation', `${nodeRequests}:selfnodeclient`, joinedNodes),
 ]
 
-function role(name: string, rules: readonly PolicyRule[]): RoleObject {
-  return {
-    resource: clusterRoles,
-    object: { apiVersion, kind: 'ClusterRole', metadata: { name }, rules } as KubeObject,
-  }
+export function clusterRole(name: string, rules: readonly PolicyRule[]): ClusterObject {
+  return { resource: clusterRoles, object: { apiVersion, kind: 'ClusterRole', metadata: { name }, rules } }
 }
 
-function binding(name: string, roleName: string, ...subjects: readonly Subject[]): RoleObject {
+function binding(name: string, roleName: string, subject: Subject): ClusterObject {
   const roleRef = { apiGroup, kind: 'ClusterRole', name: roleName }
-  const object = { apiVersion, kind: 'ClusterRoleBinding', metadata: { name }, roleRef, subjects }
-  return { resource: clusterRoleBindings, object: object as KubeObject }
+  const object = { apiVersion, kind: 'ClusterRoleBinding', metadata: { name }, roleRef, subjects: [subject] }
+  return { resource: clusterRoleBindings, object }
 }
 
-/** A Role to read one ConfigMap, and its binding. */
-function readable(namespace: string, name: string, configMap: string, ...subjects: readonly Subject[]): RoleObject[] {
+/** `account` is a service account in kube-system. */
+export function accountBinding(name: string, roleName: string, account: string): ClusterObject {
+  return binding(name, roleName, { kind: 'ServiceAccount', name: account, namespace: 'kube-system' })
+}
+
+/** A Role with one rule, and its binding. */
+export function boundRole(
+  namespace: string,
+  name: string,
+  rule: PolicyRule,
+  subjects: readonly Subject[],
+): ClusterObject[] {
   const metadata = { name, namespace }
-  const rules = [{ verbs: ['get'], apiGroups: [''], resources: ['configmaps'], resourceNames: [configMap] }]
   const roleRef = { apiGroup, kind: 'Role', name }
   return [
-    { resource: roles, object: { apiVersion, kind: 'Role', metadata, rules } as KubeObject },
-    { resource: roleBindings, object: { apiVersion, kind: 'RoleBinding', metadata, roleRef, subjects } as KubeObject },
+    { resource: roles, object: { apiVersion, kind: 'Role', metadata, rules: [rule] } },
+    { resource: roleBindings, object: { apiVersion, kind: 'RoleBinding', metadata, roleRef, subjects } },
   ]
+}
+
+export function configMapReaders(
+  namespace: string,
+  name: string,
+  configMap: string,
+  ...subjects: readonly Subject[]
+): ClusterObject[] {
+  const rule = { verbs: ['get'], apiGroups: [''], resources: ['configmaps'], resourceNames: [configMap] }
+  return boundRole(namespace, name, rule, subjects)
 }

@@ -1,8 +1,8 @@
 // kubeadm upgrade apply: the first machine of the control plane, and with it the cluster's release. Like cmd/upgrade/apply.go.
 import { parseRelease, type Version } from '../../../apimachinery/release.ts'
+import { KubeadmError } from '../kubeadm-error.ts'
 import { upgradeAddons } from './addons.ts'
 import type { ClusterView } from './cluster-view.ts'
-import { KubeadmError } from '../kubeadm-error.ts'
 import { pullImages, upgradeStaticPods } from './static-pods.ts'
 
 export async function applyUpgrade(view: ClusterView, asked: string): Promise<void> {

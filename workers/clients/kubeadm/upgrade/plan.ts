@@ -2,9 +2,9 @@
 
 import { newestRelease } from '../../../apimachinery/release.ts'
 import { alignRows } from '../../../apimachinery/tab-writer.ts'
-import { type ClusterView, releaseOfPod } from './cluster-view.ts'
-import { checkHealth } from './apply.ts'
 import { checkRelease } from '../version.ts'
+import { checkHealth } from './apply.ts'
+import { type ClusterView, releaseOfPod } from './cluster-view.ts'
 
 type Row = readonly [component: string, node: string, current: string, target: string]
 

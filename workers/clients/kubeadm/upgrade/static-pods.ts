@@ -3,9 +3,9 @@
 import { containerdEndpoint, criAddress } from '../../../lib/cri-endpoint.ts'
 import type { Cri } from '../../../protocols/cri.ts'
 import { renew } from '../certificates.ts'
-import { type ClusterView, manifestFolder } from './cluster-view.ts'
 import { hostContext } from '../host-context.ts'
 import { KubeadmError } from '../kubeadm-error.ts'
+import { type ClusterView, manifestFolder } from './cluster-view.ts'
 
 const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
 const runtimeSocket = criAddress(containerdEndpoint)

@@ -1,0 +1,18 @@
+/** The CoreDNS configuration that kubeadm installs. */
+export const kubeadmCorefile = `.:53 {
+    errors
+    health {
+       lameduck 5s
+    }
+    ready
+    kubernetes cluster.local in-addr.arpa ip6.arpa {
+       pods insecure
+       fallthrough in-addr.arpa ip6.arpa
+       ttl 30
+    }
+    cache 30
+    loop
+    reload
+    loadbalance
+}
+`
