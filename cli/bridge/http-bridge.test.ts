@@ -99,6 +99,11 @@ describe('a client over HTTP', () => {
     })
     expect([code, messages[0]]).toEqual([1000, '1 p\n'])
     expect(messages.at(-1)).toMatch(/^3 .*"Success"/)
+    const first = new WebSocket(url, 'channel.k8s.io')
+    const received: string[] = []
+    first.on('message', (data: Buffer) => received.push(data.toString('utf8')))
+    await new Promise((closed) => first.on('close', closed))
+    expect([first.protocol, received]).toEqual(['channel.k8s.io', ['\x01p\n']])
   })
 })
 

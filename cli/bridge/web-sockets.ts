@@ -16,7 +16,9 @@ import { maxUnreadBytes, type PlainAnswer, type Upgrade } from './upgrade.ts'
 import { canBeFollowed, follow } from './watch-sockets.ts'
 
 const channels = { stdin: 0, stdout: 1, stderr: 2, error: 3, resize: 4, close: 255 } as const
-const protocols = ['v5.channel.k8s.io', 'v4.channel.k8s.io', portForwardProtocol]
+/** It reports a failure as plain text, and success by silence. */
+const firstProtocol = 'channel.k8s.io'
+const protocols = ['v5.channel.k8s.io', 'v4.channel.k8s.io', firstProtocol, portForwardProtocol]
 const chosen = new WeakMap<IncomingMessage, string>()
 const maxMessageBytes = 1024 * 1024
 
@@ -64,7 +66,7 @@ function followOver(upgrade: SocketUpgrade, offered: readonly string[]): void {
 
 /** kubectl tries SPDY when a WebSocket was refused: it gets the API server's reason for that, if there is one. */
 function refuseUpgrade({ world, incoming, headers, refuse }: Upgrade): void {
-  const reason = refusal(400, 'BadRequest', 'only v5.channel.k8s.io and v4.channel.k8s.io are spoken here')
+  const reason = refusal(400, 'BadRequest', `the supported subprotocols are ${protocols.join(', ')}`)
   const request = { method: incoming.method ?? 'GET', path: incoming.url ?? '/', headers }
   const id = world.send(request, {
     onResponse(response) {
@@ -100,7 +102,7 @@ function openSession({ world, sockets, incoming, socket, head, headers, refuse }
         opened.on('error', () => opened.terminate())
         if (chosen.get(incoming) === portForwardProtocol) return tunnel(world, opened, request)
         const session = new RemoteCommand(world, id, request.path, {
-          send: (chunk) => sendChunk(opened, chunk),
+          send: (chunk) => (chosen.get(incoming) === firstProtocol ? sendPlain : sendChunk)(opened, chunk),
           close: () => opened.close(1000),
         })
         command = session
@@ -129,6 +131,12 @@ function tunnel(world: Gateway, client: WebSocket, { path, headers }: Pick<Outsi
 function sendChunk(client: WebSocket, { channel, text }: StreamChunk): void {
   client.send(Buffer.concat([Buffer.from([channels[channel]]), bytesOfText(text)]), { binary: true })
   if (client.bufferedAmount > maxUnreadBytes) client.terminate()
+}
+
+function sendPlain(client: WebSocket, chunk: StreamChunk): void {
+  if (chunk.channel !== 'error') return sendChunk(client, chunk)
+  const { message } = JSON.parse(chunk.text) as { readonly message?: string }
+  if (message !== undefined) sendChunk(client, { channel: 'error', text: message })
 }
 
 function receive(command: RemoteCommand, client: WebSocket, bytes: Buffer): void {

@@ -6,6 +6,8 @@ import { etcd } from '../../workers/control-plane/etcd/main.ts'
 import { kubeApiserver } from '../../workers/control-plane/kube-apiserver/main.ts'
 import { kubeControllerManager } from '../../workers/control-plane/kube-controller-manager/main.ts'
 import { kubeScheduler } from '../../workers/control-plane/kube-scheduler/main.ts'
+import { toPem } from '../../workers/lib/x509/der.ts'
+import { makePrivateKey } from '../../workers/lib/x509/keys.ts'
 import { installService } from '../../workers/os/systemd/install-service.ts'
 import type { KubeApi } from '../../workers/protocols/kube-api.ts'
 import type { Program } from '../../workers/simulation/host.ts'
@@ -23,6 +25,7 @@ const certificate = rootCertificate.replace('\n', '\n'.repeat(1116 - rootCertifi
 const bootMs = 60_000
 const traceCapacity = 1000
 const caFile = '/etc/kubernetes/pki/ca.crt'
+const serviceAccountKey = '/etc/kubernetes/pki/sa.key'
 const nodeNames = ['node-1', 'node-2', 'node-3']
 
 export const admin = { 'x-client-cert': 'kubernetes-admin;O=system:masters', 'x-client-uid': 'uadmin' }
@@ -65,6 +68,7 @@ export class RecordedCluster {
     ])
     const machine = this.#machine('vm', '192.0.2.10', programs)
     machine.disk.install(caFile, certificate)
+    machine.disk.install(serviceAccountKey, toPem(makePrivateKey(2048, 'sa'), 'PRIVATE KEY'))
     for (const program of ['scheduler', 'controller-manager'])
       machine.disk.install(`/etc/kubernetes/${program}.conf`, componentConfig(`system:kube-${program}`))
     for (const [name, args] of Object.entries(controlPlaneArgs))
@@ -93,6 +97,9 @@ const controlPlaneArgs: Readonly<Record<string, readonly string[]>> = {
     '--enable-admission-plugins=NodeRestriction',
     '--etcd-servers=http://127.0.0.1:2379',
     '--secure-port=16443',
+    '--service-account-issuer=https://kubernetes.default.svc.cluster.local',
+    `--service-account-key-file=${serviceAccountKey}`,
+    `--service-account-signing-key-file=${serviceAccountKey}`,
     '--service-cluster-ip-range=10.96.0.0/16',
   ],
   'kube-controller-manager': [

@@ -1,4 +1,5 @@
 // What is wrong with a field of an object, worded as upstream words it. Like apimachinery/pkg/util/validation/field.
+import { goQuote } from './go-string.ts'
 
 type FieldErrorType =
   | 'FieldValueNotFound'
@@ -126,6 +127,7 @@ function withDetail(text: string, detail: string): string {
 /** Strings in quotes; since 1.33 anything larger as Go writes JSON, which escapes what HTML would read. */
 function show(value: unknown): string {
   if (value === undefined) return 'null'
+  if (typeof value === 'string') return goQuote(value)
   const text = JSON.stringify(value)
   if (typeof value !== 'object') return text
   return text.replace(/[<>&]/g, (char) => `\\u00${char.charCodeAt(0).toString(16)}`)

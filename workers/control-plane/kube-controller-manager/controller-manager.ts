@@ -71,11 +71,13 @@ export class ControllerManager {
   #client(serviceAccount: string): RestClient {
     const account = `system:serviceaccount:kube-system:${serviceAccount}`
     const release = releaseOf(this.#host.disk, 'kube-controller-manager')
+    // Emptying a namespace takes a request for every kind. Like startNamespaceController.
+    const isNamespaces = serviceAccount === 'namespace-controller'
     return new RestClient(this.#host, {
       ...this.#config,
       userAgent: `kube-controller-manager/${release} (linux/amd64) kubernetes/${account}`,
-      qps: this.#flags.qps,
-      burst: this.#flags.burst,
+      qps: this.#flags.qps * (isNamespaces ? 20 : 1),
+      burst: this.#flags.burst * (isNamespaces ? 100 : 1),
       timeoutMs: 60_000,
     })
   }

@@ -2,9 +2,9 @@
 // Like kustomize/api/internal/builtins/PatchTransformer.go.
 import { applyJsonPatch, readJsonPatch } from '../../../apimachinery/json-patch.ts'
 import { at, isObject, type JsonObject, stringAt, withAt } from '../../../apimachinery/json-value.ts'
+import { sortKeys } from '../../../apimachinery/sort-keys.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import { fail, plainMessage, within } from '../errors.ts'
-import { sortKeys } from '../printers/json-printer.ts'
 import { readManifests } from '../resource/manifest-reader.ts'
 import { anyIds, type Built, idOfObject, idText, isSameId, remembering } from './built.ts'
 import type { Folder } from './folder.ts'

@@ -3,9 +3,9 @@
 // Like kustomize/api/internal/plugins/loader.
 
 import { at, isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
+import { sortKeys } from '../../../apimachinery/sort-keys.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import { fail } from '../errors.ts'
-import { sortKeys } from '../printers/json-printer.ts'
 import { type FieldConfig, type FieldSpec, specOf } from './field-specs.ts'
 import { objects, texts } from './kustomization.ts'
 

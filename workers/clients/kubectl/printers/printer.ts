@@ -2,6 +2,7 @@
 // Like cli-runtime's genericclioptions.PrintFlags.
 
 import { at, isObject, type JsonObject, withAt } from '../../../apimachinery/json-value.ts'
+import { sortKeys } from '../../../apimachinery/sort-keys.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import type { Context } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
@@ -9,7 +10,7 @@ import { fail } from '../errors.ts'
 import { logWarning } from '../klog.ts'
 import { type Named, shownName } from '../resource/discovery.ts'
 import { parseJsonPath, printJsonPath } from './json-path.ts'
-import { printJson, printSortedJson, sortKeys } from './json-printer.ts'
+import { printJson, printSortedJson } from './json-printer.ts'
 import { printKyaml } from './kyaml-printer.ts'
 
 /** Writes one object; `name` is what `-o name` shows. */

@@ -2,7 +2,7 @@
 // Like pkg/registry/authorization and pkg/registry/authentication.
 import type { ObjectMeta } from '../../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
-import { badRequestStatus, invalidStatus } from '../../../apimachinery/status-error.ts'
+import { badRequestStatus, invalidStatus, notAcceptableStatus } from '../../../apimachinery/status-error.ts'
 import { formatTime } from '../../../apimachinery/time.ts'
 import type { TokenReview } from '../../../apis/authentication/types.ts'
 import type {
@@ -34,6 +34,9 @@ type Answer = {
 }
 
 export function serveReview(server: Server, kind: Kind, context: RequestContext): void {
+  const accepted = context.request.headers['accept']?.split(',')
+  if (accepted?.every((type) => type.includes('as=Table')))
+    refuse(notAcceptableStatus(`the resource ${kind.plural}.${kind.group} does not support being converted to a Table`))
   const options = writeOptionsOf(context, 'CreateOptions')
   const sent = decodeBody(server, kind, context, options.fieldValidation)
   const { namespace } = context.info

@@ -2,6 +2,7 @@
 import { forbiddenStatus, methodNotAllowedStatus, pathNotFoundStatus } from '../../../apimachinery/status-error.ts'
 import { hasOldAnnotations, openOldAnnotationRules } from '../../../apis/core/pod/old-annotations.ts'
 import type { CustomType } from '../../../apis/define-kind.ts'
+import { Pause } from '../admission/admission.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 import { refuse } from '../status-error.ts'
@@ -43,13 +44,15 @@ function serveNewCustom(server: Server, registry: Registry, context: RequestCont
   }
   const { clock } = server.host
   if (clock.unixMs() - establishedAtMs >= youngMs) return serve(server, registry, context)
-  clock.after(youngMs, () => {
+  const proceed = (): void => {
     try {
       serve(server, registry, context)
     } catch (error) {
-      context.fail(error)
+      if (error instanceof Pause) error.until(proceed)
+      else context.fail(error)
     }
-  })
+  }
+  clock.after(youngMs, proceed)
 }
 
 /** Verbs on many objects that need nothing of a kind but its names, until there are any that have to be changed. */

@@ -31,12 +31,14 @@ export function openapiOfPath(release: string, path: string): object {
   return { openapi: '3.0.0', info: infoOf(release), paths: { [`/${path}/`]: { get: { responses } } }, components: {} }
 }
 
+const v2Prefix = '#/definitions/'
+
 export function openapiV2(release: string, kinds: readonly Kind[]): object {
   return {
     swagger: '2.0',
     info: infoOf(release),
     paths: operationsOf(kinds),
-    definitions: schemasOf(kinds, '#/definitions/'),
+    definitions: schemasOf(kinds, v2Prefix),
   }
 }
 
@@ -81,6 +83,8 @@ const typeMeta = {
 
 function customSchema({ custom }: Kind, prefix: string): Schema {
   const schema = (custom?.schema ?? {}) as Schema
+  // In v2 a schema that allows any field is a bare object, or clients would reject fields. Like builder.buildKubeNative.
+  if (prefix === v2Prefix && schema['x-kubernetes-preserve-unknown-fields']) return { type: 'object' }
   const properties = {
     ...((schema['properties'] as object | undefined) ?? {}),
     apiVersion: { type: 'string', description: typeMeta.apiVersion },

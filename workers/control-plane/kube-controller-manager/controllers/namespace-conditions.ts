@@ -3,6 +3,8 @@ import type { NamespaceCondition } from '../../../apis/core/types.ts'
 
 export type Remains = {
   readonly errors: Error[]
+  /** Aggregated APIs that are unavailable, as `group/version`. */
+  readonly failedGroups: string[]
   discoveryError: Error | undefined
   /** How many objects are left, by resource, and how many of them a finalizer holds back. */
   readonly objects: Map<string, number>
@@ -30,13 +32,22 @@ export function namespaceConditions(
   return next
 }
 
-function verdicts({ errors, discoveryError, objects, finalizers }: Remains): Readonly<Record<string, Verdict>> {
+function verdicts({
+  errors,
+  discoveryError,
+  failedGroups,
+  objects,
+  finalizers,
+}: Remains): Readonly<Record<string, Verdict>> {
   const contentErrors = errors.filter((error) => error !== discoveryError)
   const good = (reason: string, message: string): Verdict => ({ isBad: false, reason, message })
   const bad = (reason: string, message: string): Verdict => ({ isBad: true, reason, message })
   return {
     NamespaceDeletionDiscoveryFailure: discoveryError
-      ? bad('DiscoveryFailed', `Discovery failed for some groups, 1 failing: ${discoveryError.message}`)
+      ? bad(
+          'DiscoveryFailed',
+          `Discovery failed for some groups, ${failedGroups.length || 1} failing: ${discoveryError.message}`,
+        )
       : good('ResourcesDiscovered', 'All resources successfully discovered'),
     NamespaceDeletionGroupVersionParsingFailure: good(
       'ParsedGroupVersions',

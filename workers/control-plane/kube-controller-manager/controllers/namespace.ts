@@ -76,18 +76,24 @@ class NamespaceDeletion {
     const remains: Remains = {
       errors: [],
       discoveryError: undefined,
+      failedGroups: [],
       objects: new Map(),
       finalizers: new Map(),
       estimateSeconds: 0,
     }
     let resources: readonly ApiResource[]
     try {
-      resources = await discoverResources(this.#client)
+      resources = await discoverResources(this.#client, undefined, remains.failedGroups)
     } catch (error) {
       if (!isRefusal(error)) throw error
       remains.discoveryError = error
       remains.errors.push(error)
       return remains
+    }
+    if (remains.failedGroups.length > 0) {
+      const causes = remains.failedGroups.map((group) => `${group}: stale GroupVersion discovery: ${group}`)
+      remains.discoveryError = new Error(`unable to retrieve the complete list of server APIs: ${causes.join(', ')}`)
+      remains.errors.push(remains.discoveryError)
     }
     const detail = (left: number) => ({ namespace: this.#name, left })
     const podsLeft = await this.#deletePods(namespace, remains)

@@ -1,6 +1,6 @@
 // Whether a node takes a pod: does it fit, does it want to be here. Pure. Like pkg/kubelet/lifecycle/predicate.go.
 import { integerValue, milliValue } from '../../../apimachinery/quantity.ts'
-import type { Container, Node, Pod } from '../../../apis/core/types.ts'
+import type { Container, ContainerPort, Node, Pod } from '../../../apis/core/types.ts'
 import { matchesNodeSelectorTerms } from './node-affinity.ts'
 
 export type Rejection = { readonly reason: string; readonly message: string }
@@ -30,6 +30,12 @@ export function rejectionOf(
       reason: 'NodeAffinity',
       message: "Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector",
     }
+  const ports = hostPortsOf(pod)
+  if (ports.length > 0 && others.flatMap(hostPortsOf).some((used) => ports.some((port) => conflicts(port, used))))
+    return {
+      reason: 'NodePorts',
+      message: "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports",
+    }
   const taint = node?.spec?.taints?.find(
     (one) => one.effect === 'NoExecute' && !tolerates(pod, one.key, one.value ?? ''),
   )
@@ -51,6 +57,15 @@ export function requestOf({ spec }: Pod, name: string, amountOf: (text: string |
   const sum = spec.containers.reduce((total, container) => total + of(container), sidecars)
   const own = spec.resources?.requests?.[name]
   return (own === undefined ? Math.max(sum, most) : amountOf(own)) + amountOf(spec.overhead?.[name])
+}
+
+function hostPortsOf({ spec }: Pod): ContainerPort[] {
+  return spec.containers.flatMap(({ ports = [] }) => ports.filter(({ hostPort }) => hostPort))
+}
+
+function conflicts(a: ContainerPort, b: ContainerPort): boolean {
+  const overlaps = a.hostIP === b.hostIP || [a, b].some(({ hostIP }) => !hostIP || hostIP === '0.0.0.0')
+  return a.hostPort === b.hostPort && a.protocol === b.protocol && overlaps
 }
 
 function outOf(name: string, requested: number, used: number, capacity: number): Rejection {

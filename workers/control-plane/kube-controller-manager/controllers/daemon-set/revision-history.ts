@@ -1,6 +1,8 @@
 // The revisions of a DaemonSet's template, kept as ControllerRevisions. Like pkg/controller/daemon/update.go
 // constructHistory.
+
 import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
+import { sortKeys } from '../../../../apimachinery/sort-keys.ts'
 import type { ControllerRevision, DaemonSet } from '../../../../apis/apps/types.ts'
 import type { Pod } from '../../../../apis/core/types.ts'
 import { podTemplateHash } from '../../../../apis/pod-template-hash.ts'
@@ -66,7 +68,7 @@ async function createRevision(
       ...(metadata.annotations ? { annotations: metadata.annotations } : {}),
       ownerReferences: [controllerReference(daemonSet)],
     },
-    data,
+    data: sortKeys(data) as typeof data,
     revision,
   }
   try {

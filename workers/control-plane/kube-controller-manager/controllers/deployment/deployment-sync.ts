@@ -15,8 +15,8 @@ import {
   desiredReplicasAnnotation,
   findNewReplicaSet,
   maxReplicasAnnotation,
-  maxRevision,
   newReplicaSetAnnotations,
+  nextRevision,
   podTemplateHashLabel,
   revisionAnnotation,
   revisionOf,
@@ -164,7 +164,7 @@ export class DeploymentSync {
     const newest = this.#newest
     if (!newest) return
     const known = newest.metadata.annotations ?? {}
-    const annotations = newReplicaSetAnnotations(this.#deployment, known, maxRevision(this.#old) + 1)
+    const annotations = newReplicaSetAnnotations(this.#deployment, known, nextRevision(this.#old))
     const { minReadySeconds } = this.#deployment.spec
     if (annotations !== known || (newest.spec.minReadySeconds ?? 0) !== (minReadySeconds ?? 0)) {
       const updated = await this.#updateReplicaSet({
@@ -189,7 +189,7 @@ export class DeploymentSync {
   /** Creates the ReplicaSet of the current template, as big as the rollout allows at once. */
   async #createNewReplicaSet(): Promise<ReplicaSet> {
     const deployment = this.#deployment
-    const revision = maxRevision(this.#old) + 1
+    const revision = nextRevision(this.#old)
     const draft = this.#draftReplicaSet(revision)
     const size = draft.spec.replicas ?? 0
     let created: ReplicaSet
@@ -221,7 +221,7 @@ export class DeploymentSync {
     return created
   }
 
-  #draftReplicaSet(revision: number): ReplicaSet {
+  #draftReplicaSet(revision: bigint): ReplicaSet {
     const { metadata, spec, status } = this.#deployment
     const hash = podTemplateHash(spec.template, status?.collisionCount)
     const labels = { ...spec.template.metadata?.labels, [podTemplateHashLabel]: hash }

@@ -31,8 +31,14 @@ export function revisionOf(object: Deployment | ReplicaSet): number {
   return annotationNumber(object, revisionAnnotation) ?? 0
 }
 
-export function maxRevision(replicaSets: readonly ReplicaSet[]): number {
-  return replicaSets.reduce((max, replicaSet) => Math.max(max, revisionOf(replicaSet)), 0)
+/** Revisions are 64-bit integers. */
+export function nextRevision(replicaSets: readonly ReplicaSet[]): bigint {
+  const revisions = replicaSets.map(({ metadata }) => parseRevision(metadata.annotations?.[revisionAnnotation]))
+  return revisions.reduce((max, revision) => (revision > max ? revision : max), 0n) + 1n
+}
+
+function parseRevision(text = ''): bigint {
+  return /^\d{1,19}$/.test(text) ? BigInt(text) : 0n
 }
 
 /** The ReplicaSet with the Deployment's own template; of several, the oldest. `replicaSets` are sorted by age. */
@@ -53,14 +59,13 @@ function withoutHash(template: PodTemplateSpec): PodTemplateSpec {
 export function newReplicaSetAnnotations(
   deployment: Deployment,
   annotations: Readonly<Record<string, string>>,
-  newRevision: number,
+  newRevision: bigint,
 ): Readonly<Record<string, string>> {
   const next: Record<string, string> = { ...annotations }
   for (const [name, value] of Object.entries(deployment.metadata.annotations ?? {}))
     if (!notInherited.has(name)) next[name] = value
   const oldRevision = annotations[revisionAnnotation]
-  const known = oldRevision !== undefined && /^\d+$/.test(oldRevision) ? Number(oldRevision) : 0
-  if (known < newRevision) {
+  if (parseRevision(oldRevision) < newRevision) {
     next[revisionAnnotation] = String(newRevision)
     if (oldRevision !== undefined) next[revisionHistoryAnnotation] = withRevision(annotations, oldRevision)
   }

@@ -1,8 +1,10 @@
 // The revisions of a StatefulSet's template, kept as ControllerRevisions.
 // Like pkg/controller/statefulset/stateful_set_control.go getStatefulSetRevisions and pkg/controller/history.
+
 import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
 import { fnv32 } from '../../../../apimachinery/fnv.ts'
 import { goJson } from '../../../../apimachinery/go-json.ts'
+import { sortKeys } from '../../../../apimachinery/sort-keys.ts'
 import type { ControllerRevision, StatefulSet } from '../../../../apis/apps/types.ts'
 import type { Pod } from '../../../../apis/core/types.ts'
 import { safeEncode } from '../../../../apis/pod-template-hash.ts'
@@ -77,7 +79,7 @@ async function create(
         ...(metadata.annotations ? { annotations: metadata.annotations } : {}),
         ownerReferences: [controllerReference(set)],
       },
-      data,
+      data: sortKeys(data) as typeof data,
       revision,
     }
     try {
