@@ -3,7 +3,7 @@ import { containerLogPath } from '../lib/container-log-path.ts'
 import type { Disk } from '../os/fs/disk.ts'
 import { binary } from '../os/fs/executable.ts'
 import { databasePaths, formatDatabase, readDatabase } from '../os/packages/package.ts'
-import { RunningContainer, type SavedContainer } from '../runtime/containerd/container.ts'
+import { RunningContainer, type SavedContainer } from '../runtime/containerd/core/container.ts'
 
 const holdFile = '/var/lib/apt/held'
 

@@ -1,6 +1,6 @@
 // Brings the machines of a checkpoint back. Every program starts again and recovers from its files.
 
-import { markForResume } from '../../runtime/containerd/resume.ts'
+import { markForResume } from '../../runtime/containerd/core/resume.ts'
 import type { Cluster } from '../cluster.ts'
 import { upgradeLegacyDisk } from '../legacy-disk.ts'
 import { restoreTopology } from '../machine-changes.ts'

@@ -3,7 +3,7 @@
 
 import type { Cri } from '../../protocols/cri.ts'
 import type { Program } from '../../simulation/host.ts'
-import { CriService } from './cri-service.ts'
+import { CriService } from './cri/cri-service.ts'
 import { logLine } from './log-line.ts'
 
 export const containerd: Program = async (host) => {

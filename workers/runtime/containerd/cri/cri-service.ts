@@ -1,7 +1,7 @@
 // The CRI as containerd serves it: one method a request, with the time that each really takes.
 
-import { componentContents, type ImageContents } from '../../images/image-contents.ts'
-import { attempt, ErrnoError } from '../../os/fs/errno.ts'
+import { componentContents, type ImageContents } from '../../../images/image-contents.ts'
+import { attempt, ErrnoError } from '../../../os/fs/errno.ts'
 import type {
   Container,
   ContainerConfig,
@@ -11,15 +11,15 @@ import type {
   CriResponse,
   PodSandbox,
   PodSandboxConfig,
-} from '../../protocols/cri.ts'
-import type { Host, ServerExchange } from '../../simulation/host.ts'
-import { Late } from '../../simulation/late.ts'
-import { ContainerError, RunningContainer, type SavedContainer } from './container.ts'
-import { argvOf } from './container-program.ts'
-import { PullError, pullImage } from './image-puller.ts'
-import { ImageStore } from './image-store.ts'
-import { logLine } from './log-line.ts'
-import { PodNetwork } from './pod-network.ts'
+} from '../../../protocols/cri.ts'
+import type { Host, ServerExchange } from '../../../simulation/host.ts'
+import { Late } from '../../../simulation/late.ts'
+import { ContainerError, RunningContainer, type SavedContainer } from '../core/container.ts'
+import { argvOf } from '../container-program.ts'
+import { PullError, pullImage } from '../core/image-puller.ts'
+import { ImageStore } from '../core/image-store.ts'
+import { logLine } from '../log-line.ts'
+import { PodNetwork } from '../pod-network.ts'
 
 type Exchange = ServerExchange<Cri>
 type Sandbox = { value: PodSandbox; containers: readonly RunningContainer[] }
@@ -41,9 +41,9 @@ export class CriService {
   readonly #sandboxes = new Map<string, Sandbox>()
   readonly #containers = new Map<string, RunningContainer>()
   readonly #watchers = new Set<Exchange>()
-  readonly #imagePrograms: Late<typeof import('./image-programs.ts')>
-  readonly #exec: Late<typeof import('./exec.ts')>
-  readonly #logs: Late<typeof import('./read-logs.ts')>
+  readonly #imagePrograms: Late<typeof import('../image-programs.ts')>
+  readonly #exec: Late<typeof import('../core/exec.ts')>
+  readonly #logs: Late<typeof import('../core/read-logs.ts')>
   readonly #stats: Late<typeof import('./container-stats.ts')>
   #pulling = 0
   #told = { containers: -1, pulling: -1 }
@@ -54,9 +54,9 @@ export class CriService {
     this.#host = host
     this.#images = new ImageStore(host)
     this.#network = new PodNetwork(host)
-    this.#imagePrograms = new Late(host, () => import('./image-programs.ts'))
-    this.#exec = new Late(host, () => import('./exec.ts'))
-    this.#logs = new Late(host, () => import('./read-logs.ts'))
+    this.#imagePrograms = new Late(host, () => import('../image-programs.ts'))
+    this.#exec = new Late(host, () => import('../core/exec.ts'))
+    this.#logs = new Late(host, () => import('../core/read-logs.ts'))
     this.#stats = new Late(host, () => import('./container-stats.ts'))
   }
 

@@ -1,14 +1,14 @@
 // One container: its process, its record on disk, and those who wait for its end.
 
-import type { ImageContents } from '../../images/image-contents.ts'
-import type { StoredImage } from '../../images/stored-image.ts'
-import { basename } from '../../os/fs/path.ts'
-import type { Container, PodSandbox } from '../../protocols/cri.ts'
-import type { ChildProcess, ExitStatus, Host } from '../../simulation/host.ts'
+import type { ImageContents } from '../../../images/image-contents.ts'
+import type { StoredImage } from '../../../images/stored-image.ts'
+import { basename } from '../../../os/fs/path.ts'
+import type { Container, PodSandbox } from '../../../protocols/cri.ts'
+import type { ChildProcess, ExitStatus, Host } from '../../../simulation/host.ts'
 import { ContainerLog } from './container-log.ts'
-import { argvOf } from './container-program.ts'
-import { InitError } from './root-fs.ts'
-import { type Output, Shim, writableLayerPath } from './shim.ts'
+import { argvOf } from '../container-program.ts'
+import { InitError } from '../root-fs.ts'
+import { type Output, Shim, writableLayerPath } from '../shim.ts'
 
 /** A container's record on disk, from which a restarted containerd finds it again. */
 export type SavedContainer = {

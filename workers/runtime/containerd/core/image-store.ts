@@ -1,8 +1,8 @@
 // The images on a machine's disk. They stay there until they are removed: across restarts and power cuts.
 
-import { formatImageReference, parseImageReference } from '../../apimachinery/image-reference.ts'
-import type { StoredImage } from '../../images/stored-image.ts'
-import type { Host } from '../../simulation/host.ts'
+import { formatImageReference, parseImageReference } from '../../../apimachinery/image-reference.ts'
+import type { StoredImage } from '../../../images/stored-image.ts'
+import type { Host } from '../../../simulation/host.ts'
 
 const folder = '/var/lib/containerd/images/'
 /** One sparse file for each image, which takes its disk space. */

@@ -1,6 +1,6 @@
 // Commands that are run in a container that runs already.
-import type { Cri, CriRequest } from '../../protocols/cri.ts'
-import type { Host, ServerExchange } from '../../simulation/host.ts'
+import type { Cri, CriRequest } from '../../../protocols/cri.ts'
+import type { Host, ServerExchange } from '../../../simulation/host.ts'
 import type { RunningContainer } from './container.ts'
 
 type ExecSyncRequest = Extract<CriRequest, { type: 'ExecSync' }>

@@ -1,6 +1,6 @@
 // Unlike containerd: when a run is restored from a checkpoint, its running containers start again in place. They keep their
 // ID, address and files, so the kubelet sees no restart.
-import type { HostDisk } from '../../simulation/host.ts'
+import type { HostDisk } from '../../../simulation/host.ts'
 import { RunningContainer, type SavedContainer } from './container.ts'
 
 export function markForResume(disk: Pick<HostDisk, 'list' | 'read' | 'write'>): void {

@@ -1,8 +1,8 @@
 // What the containers of a machine use. Loaded on the first request.
-import type { ContainerStats, Cri } from '../../protocols/cri.ts'
-import type { Host, ServerExchange } from '../../simulation/host.ts'
-import type { RunningContainer } from './container.ts'
-import { writableLayerPath } from './shim.ts'
+import type { ContainerStats, Cri } from '../../../protocols/cri.ts'
+import type { Host, ServerExchange } from '../../../simulation/host.ts'
+import type { RunningContainer } from '../core/container.ts'
+import { writableLayerPath } from '../shim.ts'
 
 export function listContainerStats(
   host: Host,

@@ -1,10 +1,10 @@
 // Pulls images: resolves the name to a digest, fetches manifest, configuration and layers (three at a time, as
 // containerd does), and unpacks them. Errors read as containerd 2's.
-import { formatImageReference, type ImageReference, parseImageReference } from '../../apimachinery/image-reference.ts'
-import type { ImageConfig, StoredImage } from '../../images/stored-image.ts'
-import type { Http, HttpResponse } from '../../protocols/http.ts'
-import type { Host } from '../../simulation/host.ts'
-import { NetworkError } from '../../simulation/network-error.ts'
+import { formatImageReference, type ImageReference, parseImageReference } from '../../../apimachinery/image-reference.ts'
+import type { ImageConfig, StoredImage } from '../../../images/stored-image.ts'
+import type { Http, HttpResponse } from '../../../protocols/http.ts'
+import type { Host } from '../../../simulation/host.ts'
+import { NetworkError } from '../../../simulation/network-error.ts'
 
 /** A gRPC error with containerd's text. */
 export class PullError extends Error {
