@@ -56,6 +56,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     'workers/apimachinery',
   ],
   'workers/images': shared,
+  'workers/runtime-client': shared,
   'workers/cluster': [...programs, 'workers/images', ...shared, contract],
   'workers/playground': [
     'workers/cluster',
@@ -74,6 +75,9 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   'workers/editor.worker.ts': [],
   'workers/yaml.worker.ts': [],
   ...Object.fromEntries(programs.map((program) => [program, shared])),
+  ...Object.fromEntries(
+    ['crictl', 'ctr', 'docker'].map((name) => [`workers/clients/${name}`, [...shared, 'workers/runtime-client']]),
+  ),
   'workers/runtime/containerd': [...shared, 'workers/images'],
   'workers/control-plane/etcd': shared.filter((module) => module !== 'workers/apis' && module !== 'workers/client-go'),
   'workers/control-plane/kube-apiserver': shared.filter((module) => module !== 'workers/client-go'),

@@ -23,8 +23,8 @@ import { kubelet } from '../node/kubelet/main.ts'
 import { adminPrograms } from '../os/admin/catalog.ts'
 import { basename } from '../os/fs/path.ts'
 import { sshd } from '../os/net/sshd.ts'
-import { containerd } from '../runtime/containerd/main.ts'
 import type { Host, Program } from '../simulation/host.ts'
+import { runtimePrograms } from './runtime-programs.ts'
 
 /** An older etcd, unpacked in the laptop's home directory: it still has the v2 API. */
 const oldEtcd = '3.4.23'
@@ -70,12 +70,11 @@ const programs: Readonly<Record<string, Program>> = {
   registry: withInternet(registry),
   sshd,
   visitors,
-  containerd: daemon('containerd', containerd, () => 'containerd github.com/containerd/containerd/v2 v2.1.5'),
+  ...runtimePrograms,
   kubelet: daemon('kubelet', kubelet, ({ disk }) => `Kubernetes ${releaseOf(disk, 'kubelet')}`),
   [`${oldEtcdDirectory}/etcd`]: etcdOf(oldEtcd),
   [`${oldEtcdDirectory}/etcdctl`]: etcdctlOf(oldEtcd),
   bash: lazy(async () => (await import('./machine-shell.ts')).machineShell),
-  crictl: lazy(async () => (await import('../clients/crictl/main.ts')).crictl),
   iptables: lazy(async () => (await import('../node/kube-proxy/iptables.ts')).iptables),
   'iptables-save': lazy(async () => (await import('../node/kube-proxy/iptables.ts')).iptablesSaveCommand),
   kubeadm: lazy(async () => (await import('../clients/kubeadm/main.ts')).kubeadm),

@@ -1,13 +1,14 @@
 // An unpacked image: its files and the programs behind its executables. All containers of an image share one.
 import { memoize } from '../apimachinery/memoize.ts'
-import type { ImageBehaviour } from './behaviour.ts'
+import { canonicalRepository } from '../lib/image-aliases.ts'
 import { binaries, binary } from '../os/fs/executable.ts'
 import { buildImage, type ImageFiles } from '../os/fs/image.ts'
 import type { Inode } from '../os/fs/inode.ts'
 import { absolutePath, basename } from '../os/fs/path.ts'
 import { type Distribution, debian, systemImage } from '../os/packages/system-image.ts'
 import { toolNames } from '../os/shell/container/catalog.ts'
-import type { StoredImage } from './stored-image.ts'
+import type { StoredImage } from '../protocols/containerd.ts'
+import type { ImageBehaviour } from './behaviour.ts'
 
 export type ImageContents = Pick<ImageBehaviour, 'commands' | 'memoryBytes' | 'idleCpuMillis' | 'requestCpuMs'> & {
   readonly root: Inode
@@ -92,7 +93,7 @@ const busyboxComponents: Readonly<Record<string, ImageFiles>> = {
 
 /** Undefined for any other image. Unlike the real images, which are mostly distroless, these have a shell. */
 export function componentContents(image: StoredImage): ImageContents | undefined {
-  if (!/^(registry\.k8s\.io|docker\.io\/rancher)\//.test(image.repository)) return undefined
+  if (!/^(registry\.k8s\.io|docker\.io\/rancher)\//.test(canonicalRepository(image.repository))) return undefined
   const found = Object.entries(components).find(([name]) => image.repository.endsWith(`/${name}`))
   if (!found) return undefined
   const [name, [idleCpuMillis, mebibytes, component = name]] = found

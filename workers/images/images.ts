@@ -1,4 +1,5 @@
 // All images that behave in a way of their own; any other serves on the ports that its pod declares.
+import { canonicalRepository } from '../lib/image-aliases.ts'
 import { agnhostImage, hostnameImage } from './agnhost.ts'
 import type { ImageBehaviour } from './behaviour.ts'
 import { cassandraImage } from './cassandra.ts'
@@ -40,5 +41,5 @@ const images: readonly ImageBehaviour[] = [
 const byRepository = new Map(images.flatMap((image) => image.repositories.map((name) => [name, image] as const)))
 
 export function behaviourOf(repository: string): ImageBehaviour {
-  return byRepository.get(repository) ?? genericImage
+  return byRepository.get(repository) ?? byRepository.get(canonicalRepository(repository)) ?? genericImage
 }

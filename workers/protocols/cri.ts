@@ -20,6 +20,8 @@ export type PodSandboxConfig = {
   }
   readonly hosts: readonly { readonly ip: string; readonly hostnames: readonly string[] }[]
   readonly sysctls?: Readonly<Record<string, string>>
+  /** The pod's cgroup in cgroupfs notation, `/kubepods/burstable/pod<uid>`, or a systemd slice. */
+  readonly cgroupParent?: string
   /** Of the pod's cgroup. */
   readonly memoryLimitBytes?: number
   /** Ports of the machine that lead to the pod. */
@@ -108,6 +110,8 @@ export type Container = {
   /** `Completed`, `Error`, `OOMKilled`, `StartError`… */
   readonly reason: string
   readonly message: string
+  /** The scheme of its ID in a pod's status; default: `containerd`. */
+  readonly runtime?: 'docker'
 }
 
 export type Image = {
@@ -118,6 +122,12 @@ export type Image = {
   /** The user of its configuration: a number, or a name that only the image knows. Absent: root. */
   readonly uid?: number
   readonly username?: string
+}
+
+export type ExecOverrides = {
+  readonly env: Readonly<Record<string, string>>
+  readonly workingDir: string
+  readonly user: string
 }
 
 export type CriRequest =
@@ -143,6 +153,8 @@ export type CriRequest =
   | { readonly type: 'ListContainers'; readonly sandboxId?: string }
   | { readonly type: 'ContainerStatus'; readonly containerId: string }
   | { readonly type: 'ListContainerStats' }
+  /** The verbose part of the status of a container or sandbox. */
+  | { readonly type: 'ProcessInfo'; readonly id: string }
   | {
       readonly type: 'ExecSync'
       readonly containerId: string
@@ -176,6 +188,8 @@ export type CriRequest =
       readonly command: readonly string[]
       readonly tty: boolean
       readonly stdin: boolean
+      /** Beyond the CRI, for `docker exec`: changes to the container's own settings. */
+      readonly overrides?: ExecOverrides
     }
   /** A stream: what the container's own process writes from now on, and its input as uploads. */
   | { readonly type: 'Attach'; readonly containerId: string; readonly tty: boolean; readonly stdin: boolean }
@@ -191,7 +205,21 @@ export type ContainerStats = {
 
 export type CriResponse =
   | { readonly type: 'Version'; readonly runtimeName: string; readonly runtimeVersion: string }
-  | { readonly type: 'Status'; readonly runtimeReady: boolean; readonly networkReady: boolean }
+  | {
+      readonly type: 'Status'
+      readonly runtimeReady: boolean
+      readonly networkReady: boolean
+      readonly cgroupDriver?: 'systemd' | 'cgroupfs'
+      readonly sandboxImage?: string
+      readonly runtimeHandlers?: readonly string[]
+    }
+  | {
+      readonly type: 'ProcessInfo'
+      readonly pid: number
+      readonly cgroup: string
+      readonly namespaces: Readonly<Record<string, number | undefined>>
+      readonly argv: readonly string[]
+    }
   /** Unlike the original, the address comes at once: '' for host network. */
   | { readonly type: 'RunPodSandbox'; readonly sandboxId: string; readonly ip: string }
   | { readonly type: 'ListPodSandbox'; readonly items: readonly PodSandbox[] }

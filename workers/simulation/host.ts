@@ -299,14 +299,16 @@ export type ProcessInfo = {
   readonly ppid: number
   readonly uid: number
   readonly argv: readonly string[]
-  /** Undefined for systemd and a pod's pause process. */
+  /** Undefined for systemd. */
   readonly process?: RunningProgram
 }
 
-export type PidNamespace = {
-  lastPid: number
-  /** A PID 1 that runs no program: the pause process of a pod that shares its namespace. */
-  readonly first?: Pick<ProcessInfo, 'uid' | 'argv'>
+export type PidNamespace = { lastPid: number }
+
+export type Isolation = {
+  readonly cgroup: string
+  /** By type, such as `net`: the PID of the process that created the namespace. Undefined: the machine's own. */
+  readonly namespaces: Readonly<Record<string, number | undefined>>
 }
 
 /** What the processes of one container share besides their files. */
@@ -319,6 +321,7 @@ export type ContainerScope = {
   /** PID 1 ignores signals that it has no handler for, unless its language runtime installs default ones, as Go's does. */
   readonly initHandlesSignals?: boolean
   readonly appArmorLabel?: string
+  readonly isolation?: Isolation
   readonly memoryBytes?: number
   chargeCpu?(millis: number): void
 }
@@ -403,6 +406,8 @@ export type StartOptions = {
   readonly unit?: string
   /** Outlives its parent. It still ends with its container or unit. */
   readonly detached?: boolean
+  /** Default: the caller. */
+  readonly parent?: ChildProcess | 'init'
 }
 
 export type ChildProcess = {

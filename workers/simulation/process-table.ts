@@ -83,8 +83,7 @@ export function visibleProcesses(
     const argv = process.title ? [process.title] : [options.calledAs ?? name, ...(options.args ?? [])]
     return { pid: pidOf(process), ppid, uid: process.uid, argv, process }
   })
-  const first = namespace ? namespace.first : { uid: 0, argv: ['/sbin/init'] }
-  return first ? [{ pid: 1, ppid: 0, ...first }, ...listed] : listed
+  return namespace ? listed : [{ pid: 1, ppid: 0, uid: 0, argv: ['/sbin/init'] }, ...listed]
 }
 
 /** The short name of a process, as in /proc/PID/comm. */

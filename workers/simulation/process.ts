@@ -14,6 +14,7 @@ import type {
   ServiceRules,
   StartOptions,
 } from './host.ts'
+import { idleProgram } from './idle-program.ts'
 import type { Network } from './network.ts'
 import type { Connection, NetworkMachine } from './network-endpoints.ts'
 import { defaultAction, signalNames } from './signals.ts'
@@ -29,7 +30,7 @@ export type ProcessMachine = Omit<NetworkMachine & MachineView, 'filter' | 'proc
   filter: ConnectionFilter | undefined
   clockOffsetMs: number
   createHost(process: Process): Host
-  start(name: string, program: Program, options: StartOptions | undefined, parent: Process): Process
+  start(name: string, program: Program, options: StartOptions | undefined, parent: Process | undefined): Process
   process(pid: number): Process | undefined
   executable(name: string): Program | undefined
   addAddress(address: string): void
@@ -129,6 +130,7 @@ export class Process implements ChildProcess {
 
   start(program: Program): void {
     this.#record('started', '')
+    if (program === idleProgram) return
     const { agenda } = this.machine.network
     agenda.soon(() => {
       if (!this.alive) return
@@ -259,11 +261,13 @@ export class Process implements ChildProcess {
   }
 
   startChild(name: string, program: Program, options: StartOptions | undefined): Process {
-    const child = this.machine.start(name, program, options, this)
+    if (options?.parent === 'init') return this.machine.start(name, program, options, undefined)
+    const parent = options?.parent instanceof Process ? options.parent : this
+    const child = this.machine.start(name, program, options, parent)
     if (options?.detached) return child
-    this.#children = this.#children.concat(child)
+    parent.#children = parent.#children.concat(child)
     child.onExit(() => {
-      this.#children = this.#children.filter((one) => one !== child)
+      parent.#children = parent.#children.filter((one) => one !== child)
     })
     return child
   }

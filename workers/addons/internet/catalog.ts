@@ -1,8 +1,10 @@
 // Every URL of the simulated internet. To add some, write a file in sites/ and list it here. The first match is served.
 import type { Download } from './download.ts'
 import { everydaySites } from './sites/everyday.ts'
+import { runtimeSites } from './sites/runtimes.ts'
 
 export const catalog: readonly Download[] = [
   // One line per file.
   ...everydaySites,
+  ...runtimeSites,
 ]

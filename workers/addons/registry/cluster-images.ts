@@ -1,8 +1,8 @@
 // The images that the cluster itself is made of.
 import type { KnownImage } from './catalogue.ts'
 
-/** Of other minor releases there is nothing that could run. */
-const simulated: KnownImage['versions'] = ['1.36', '1.36']
+/** Every release runs the same programs, which report the version of their image. */
+const simulated: KnownImage['versions'] = ['1.16', '1.36']
 
 export const clusterImages: readonly KnownImage[] = [
   {
@@ -12,7 +12,14 @@ export const clusterImages: readonly KnownImage[] = [
     entrypoint: ['/pause'],
     versions: ['2.0', '3.10'],
   },
-  { repository: 'registry.k8s.io/etcd', megabytes: 63.6, layers: 8, entrypoint: [], cmd: [], variants: ['0'] },
+  {
+    repository: 'registry.k8s.io/etcd',
+    megabytes: 63.6,
+    layers: 8,
+    entrypoint: [],
+    cmd: [],
+    variants: ['0', '1', '2'],
+  },
   {
     repository: 'registry.k8s.io/coredns/coredns',
     megabytes: 22.4,
@@ -25,7 +32,7 @@ export const clusterImages: readonly KnownImage[] = [
     megabytes: 21.4,
     layers: 3,
     entrypoint: ['/usr/bin/local-path-provisioner'],
-    versions: ['0.0.1', '0.0.32'],
+    versions: ['0.0.1', '0.0.99'],
   },
   {
     repository: 'registry.k8s.io/metrics-server/metrics-server',
@@ -33,7 +40,7 @@ export const clusterImages: readonly KnownImage[] = [
     layers: 3,
     entrypoint: ['/metrics-server'],
     user: '65534',
-    versions: ['0.3.7', '0.8.0'],
+    versions: ['0.3.7', '0.8.99'],
   },
   {
     repository: 'registry.k8s.io/dra-example-driver/dra-example-driver',

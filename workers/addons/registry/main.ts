@@ -1,5 +1,6 @@
 // The image registry on "the internet": serves manifests and layers over HTTP, at a limited rate per connection. It
 // stands for every registry there is; which one is meant tells the host header. Nothing can be pushed to it.
+import { canonicalRepository } from '../../lib/image-aliases.ts'
 import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import type { Program, ServerExchange } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
@@ -48,7 +49,13 @@ function readRequest({ method, path, headers }: HttpRequest): Asked | undefined 
   if (!match || (method !== 'GET' && method !== 'HEAD')) return undefined
   const [, name = '', part = '', reference = ''] = match
   const { host = '' } = headers
-  return { method, name, repository: `${hubHosts.includes(host) ? 'docker.io' : host}/${name}`, part, reference }
+  return {
+    method,
+    name,
+    repository: canonicalRepository(`${hubHosts.includes(host) ? 'docker.io' : host}/${name}`),
+    part,
+    reference,
+  }
 }
 
 function answer(shelf: Shelf, asked: Asked, image: KnownImage | undefined): Answer {

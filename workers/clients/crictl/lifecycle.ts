@@ -1,15 +1,8 @@
 // The crictl commands that pull, stop and remove.
+
 import type { ParsedLine } from '../../lib/flags/pflag.ts'
-import {
-  ask,
-  CrictlError,
-  containersOf,
-  findContainer,
-  findSandbox,
-  imagesOf,
-  type Runtime,
-  sandboxesOf,
-} from './runtime.ts'
+import { ClientError } from '../../runtime-client/connection.ts'
+import { ask, containersOf, findContainer, findSandbox, imagesOf, type Runtime, sandboxesOf } from './runtime.ts'
 
 export function pullImage(runtime: Runtime, line: ParsedLine): Promise<number> {
   return forEachTarget(
@@ -29,7 +22,7 @@ export async function removeImages(runtime: Runtime, line: ParsedLine): Promise<
     const image =
       unused.find(({ id }) => id === name) ??
       (await ask<'ImageStatus'>(runtime, { type: 'ImageStatus', image: name })).image
-    if (!image) throw new CrictlError(`no such image ${name}`)
+    if (!image) throw new ClientError(`no such image ${name}`)
     await ask(runtime, { type: 'RemoveImage', image: image.id })
     return image.repoTags.map((tag) => `Deleted: ${tag}`).join('\n')
   }
@@ -52,7 +45,7 @@ export async function removeContainers(runtime: Runtime, line: ParsedLine): Prom
   const remove = async (id: string) => {
     const { id: containerId, state } = await findContainer(runtime, id)
     if (state === 'CONTAINER_RUNNING') {
-      if (!line.flags.bool('force')) throw new CrictlError(`container "${id}" is running, please stop it first`)
+      if (!line.flags.bool('force')) throw new ClientError(`container "${id}" is running, please stop it first`)
       await ask(runtime, { type: 'StopContainer', containerId, timeoutSeconds: 0 })
     }
     await ask(runtime, { type: 'RemoveContainer', containerId })
@@ -72,7 +65,7 @@ export async function removeSandboxes(runtime: Runtime, line: ParsedLine): Promi
   const remove = async (id: string) => {
     const { id: sandboxId, state } = await findSandbox(runtime, id)
     if (state === 'SANDBOX_READY') {
-      if (!line.flags.bool('force')) throw new CrictlError(`pod sandbox "${id}" is running, please stop it first`)
+      if (!line.flags.bool('force')) throw new ClientError(`pod sandbox "${id}" is running, please stop it first`)
       await ask(runtime, { type: 'StopPodSandbox', sandboxId })
     }
     await ask(runtime, { type: 'RemovePodSandbox', sandboxId })
@@ -89,13 +82,13 @@ export async function forEachTarget(
   all: readonly { readonly id: string }[] = [],
 ): Promise<number> {
   const isAll = flags.bool('all') || flags.bool('prune')
-  if (!isAll && args.length === 0) throw new CrictlError('ID cannot be empty')
+  if (!isAll && args.length === 0) throw new ClientError('ID cannot be empty')
   let code = 0
   for (const id of isAll ? all.map((one) => one.id) : args) {
     try {
       stdio.stdout(`${await act(id)}\n`)
     } catch (error) {
-      if (!(error instanceof CrictlError)) throw error
+      if (!(error instanceof ClientError)) throw error
       stdio.stderr(`E: ${error.message}\n`)
       code = 1
     }

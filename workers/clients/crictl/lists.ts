@@ -1,16 +1,19 @@
 // crictl ps, pods and images: the tables of what is there, or its ids.
 
 import { alignRows } from '../../apimachinery/tab-writer.ts'
+import { printYaml } from '../../apimachinery/yaml-printer.ts'
 import type { Flags, ParsedLine } from '../../lib/flags/pflag.ts'
 import { goRegExp, goRegExpError } from '../../lib/go-regexp.ts'
 import type { Container, Image, PodSandbox } from '../../protocols/cri.ts'
-import { CrictlError, containersOf, imagesOf, type Runtime, sandboxesOf } from './runtime.ts'
-
-const minMs = 60_000
+import { ClientError } from '../../runtime-client/connection.ts'
+import { decimalSize, humanDuration } from '../../runtime-client/units.ts'
+import { containersOf, imagesOf, type Runtime, sandboxesOf } from './runtime.ts'
 
 type Listing = {
+  /** The field that holds the values in JSON. */
+  readonly key: string
   readonly header: readonly string[]
-  readonly rows: readonly { id: string; cells: readonly string[] }[]
+  readonly rows: readonly { id: string; value: object; cells: readonly string[] }[]
 }
 
 export async function listContainers(runtime: Runtime, { flags, args }: ParsedLine): Promise<number> {
@@ -24,6 +27,7 @@ export async function listContainers(runtime: Runtime, { flags, args }: ParsedLi
       (one) =>
         fits(flags, one, one.config.labels['io.kubernetes.pod.namespace'] ?? '') && one.id.startsWith(args[0] ?? ''),
     )
+    .filter(({ config }) => !flags.has('image') || isOf(config.image, flags.string('image')))
     .filter(({ sandboxId }) => sandboxId.startsWith(flags.string('pod')))
     .sort((a, b) => b.createdAtMs - a.createdAtMs)
   const row = ({ id, imageRef, createdAtMs, state, config, sandboxId }: Container) => {
@@ -32,14 +36,30 @@ export async function listContainers(runtime: Runtime, { flags, args }: ParsedLi
     const what = [
       short(flags, id),
       short(flags, image),
-      `${ago(runtime.host.clock.unixMs() - createdAtMs)} ago`,
+      `${humanDuration(runtime.host.clock.unixMs() - createdAtMs)} ago`,
       stateOf(state),
     ]
     const { name, attempt } = config.metadata
-    return { id, cells: [...what, name, `${attempt}`, short(flags, sandboxId), metadata.name, metadata.namespace] }
+    const { labels, annotations } = config
+    const value = {
+      annotations,
+      createdAt: nanoseconds(createdAtMs),
+      id,
+      image: { image, userSpecifiedImage: config.image },
+      imageRef,
+      labels,
+      metadata: config.metadata,
+      podSandboxId: sandboxId,
+      state,
+    }
+    return {
+      id,
+      value,
+      cells: [...what, name, `${attempt}`, short(flags, sandboxId), metadata.name, metadata.namespace],
+    }
   }
   const header = ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD', 'NAMESPACE']
-  return print(runtime, flags, { header, rows: containers.map(row) })
+  return printListing(runtime, flags, { key: 'containers', header, rows: containers.map(row) })
 }
 
 export async function listPods(runtime: Runtime, { flags }: ParsedLine): Promise<number> {
@@ -47,25 +67,31 @@ export async function listPods(runtime: Runtime, { flags }: ParsedLine): Promise
   const sandboxes = [...(await sandboxesOf(runtime))]
     .filter((one) => fits(flags, one, one.config.metadata.namespace))
     .sort((a, b) => b.createdAtMs - a.createdAtMs)
-  const row = ({ id, createdAtMs, state, config: { metadata } }: PodSandbox) => {
-    const when = `${ago(runtime.host.clock.unixMs() - createdAtMs)} ago`
+  const row = ({ id, createdAtMs, state, config: { metadata, labels, annotations } }: PodSandbox) => {
+    const when = `${humanDuration(runtime.host.clock.unixMs() - createdAtMs)} ago`
     const { name, namespace, attempt } = metadata
-    return { id, cells: [short(flags, id), when, stateOf(state), name, namespace, `${attempt}`, '(default)'] }
+    const value = { annotations, createdAt: nanoseconds(createdAtMs), id, labels, metadata, state }
+    return { id, value, cells: [short(flags, id), when, stateOf(state), name, namespace, `${attempt}`, '(default)'] }
   }
   const header = ['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT', 'RUNTIME']
-  return print(runtime, flags, { header, rows: sandboxes.map(row) })
+  return printListing(runtime, flags, { key: 'items', header, rows: sandboxes.map(row) })
 }
 
 export async function listImages(runtime: Runtime, { flags, args: [wanted = ''] }: ParsedLine): Promise<number> {
-  const row = ({ id, repoTags, sizeBytes }: Image) => {
-    const [, repository = '<none>', tag = '<none>'] = /^(.*):([^:/]+)$/.exec(repoTags[0] ?? '') ?? []
-    return { id, cells: [repository, tag, short(flags, id), `${Number((sizeBytes / 1e6).toPrecision(3))}MB`] }
+  const row = ({ id, repoTags, repoDigests, sizeBytes }: Image) => {
+    const value = { id, repoDigests, repoTags, size: `${sizeBytes}` }
+    const names =
+      repoTags.length > 0 && flags.string('output') === 'table' && !flags.bool('quiet') ? repoTags : [repoTags[0] ?? '']
+    return names.map((name) => {
+      const [, repository = '<none>', tag = '<none>'] = /^(.*):([^:/]+)$/.exec(name) ?? []
+      return { id, value, cells: [repository, tag, short(flags, id), decimalSize(sizeBytes)] }
+    })
   }
   const rows = (await imagesOf(runtime))
     .filter(({ repoTags }) => wanted === '' || repoTags.some((tag) => isOf(tag, wanted)))
-    .map(row)
+    .flatMap(row)
     .sort((a, b) => (a.cells.join() < b.cells.join() ? -1 : 1))
-  return print(runtime, flags, { header: ['IMAGE', 'TAG', 'IMAGE ID', 'SIZE'], rows })
+  return printListing(runtime, flags, { key: 'images', header: ['IMAGE', 'TAG', 'IMAGE ID', 'SIZE'], rows })
 }
 
 /** `nginx` and `nginx:1.29` mean what Docker Hub has under these names. */
@@ -75,7 +101,7 @@ function isOf(tag: string, wanted: string): boolean {
 
 function checkState(flags: Flags, states: readonly string[]): void {
   if (flags.has('state') && !states.includes(flags.string('state').toLowerCase()))
-    throw new CrictlError(`--state should be one of ${states.join(', ')}`)
+    throw new ClientError(`--state should be one of ${states.join(', ')}`)
 }
 
 function fits(flags: Flags, { id, state, config }: Container | PodSandbox, namespace: string): boolean {
@@ -91,15 +117,25 @@ function fits(flags: Flags, { id, state, config }: Container | PodSandbox, names
 
 function matches(pattern: string, text: string): boolean {
   const expression = goRegExp(pattern)
-  if (!expression) throw new CrictlError(goRegExpError(pattern))
+  if (!expression) throw new ClientError(goRegExpError(pattern) ?? `invalid pattern ${pattern}`)
   return expression.test(text)
 }
 
-function print({ host: { stdio } }: Runtime, flags: Flags, { header, rows: all }: Listing): number {
+export function printListing({ host: { stdio } }: Runtime, flags: Flags, { key, header, rows: all }: Listing): number {
   const rows = all.slice(0, flags.bool('latest') ? 1 : flags.int('last') || undefined)
-  if (flags.bool('quiet')) for (const { id } of rows) stdio.stdout(`${id}\n`)
+  const format = flags.string('output')
+  const list = { [key]: rows.map(({ value }) => value) }
+  if (format === 'json' || format === 'yaml')
+    stdio.stdout(format === 'json' ? `${JSON.stringify(list, null, 2)}\n` : printYaml(list))
+  else if (format !== 'table') throw new ClientError(`unsupported output format "${format}"`)
+  else if (flags.bool('quiet')) for (const { id } of rows) stdio.stdout(`${id}\n`)
   else stdio.stdout(alignRows([header, ...rows.map(({ cells }) => cells)], { minWidth: 20, padding: 3 }))
   return 0
+}
+
+/** Protobuf's JSON has 64-bit numbers as strings. */
+function nanoseconds(unixMs: number): string {
+  return `${Math.floor(unixMs)}000000`
 }
 
 function short(flags: Flags, id: string): string {
@@ -109,16 +145,4 @@ function short(flags: Flags, id: string): string {
 function stateOf(state: string): string {
   const word = state.slice(state.indexOf('_') + 1).toLowerCase()
   return word.charAt(0).toUpperCase() + word.slice(1)
-}
-
-/** Like docker/go-units HumanDuration. */
-function ago(ms: number): string {
-  if (ms < 1000) return 'Less than a second'
-  if (ms < 2000) return '1 second'
-  if (ms < minMs) return `${Math.floor(ms / 1000)} seconds`
-  if (ms < 2 * minMs) return 'About a minute'
-  const hours = Math.round(ms / 60 / minMs)
-  if (ms < 46 * minMs) return `${Math.floor(ms / minMs)} minutes`
-  if (hours === 1) return 'About an hour'
-  return hours < 48 ? `${hours} hours` : `${Math.floor(hours / 24)} days`
 }

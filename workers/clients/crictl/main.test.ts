@@ -54,8 +54,8 @@ describe('crictl', () => {
       code: 1,
       text: 'E: rpc error: code = NotFound desc = an error occurred when try to find container "abc": not found\n',
     })
-    expect((await run('crictl --timeout 3 runp x')).text).toMatch(
-      /^E: "runp" is not supported. Supported commands: exec, /,
+    expect((await run('crictl --timeout 3 checkpoint x')).text).toMatch(
+      /^E: "checkpoint" is not supported. Supported commands: attach, /,
     )
   })
 

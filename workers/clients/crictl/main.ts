@@ -1,7 +1,13 @@
 // crictl: a client of a machine's container runtime. It works without the API server. Like kubernetes-sigs/cri-tools.
+
 import { printYaml } from '../../apimachinery/yaml-printer.ts'
 import type { ParsedLine } from '../../lib/flags/pflag.ts'
+import { binaryVersion } from '../../os/packages/binary-version.ts'
+import { type FlagLists, flagHelp, parseArguments } from '../../runtime-client/command-line.ts'
+import { ClientError } from '../../runtime-client/connection.ts'
+import { renderTemplate } from '../../runtime-client/go-format.ts'
 import type { Host, Program } from '../../simulation/host.ts'
+import { createContainer, runContainer, runPod, startContainers } from './create.ts'
 import { inspectContainer, inspectImage, inspectSandbox } from './inspect.ts'
 import {
   forEachTarget,
@@ -13,25 +19,31 @@ import {
   stopSandboxes,
 } from './lifecycle.ts'
 import { listContainers, listImages, listPods } from './lists.ts'
-import { type FlagLists, flagHelp, globalFlags, parseArguments, runtimeOf } from './options.ts'
-import { ask, CrictlError, type Runtime } from './runtime.ts'
-import { exec, logs } from './streams.ts'
+import { globalFlags, runtimeOf } from './options.ts'
+import { ask, type Runtime } from './runtime.ts'
+import { configure, runtimeInfo, stats } from './status.ts'
+import { attach, exec, logs } from './streams.ts'
 
 type Command = FlagLists & {
   readonly usesImageService?: true
   readonly run: (runtime: Runtime, line: ParsedLine) => Promise<number>
 }
 
-const filters = 'id label:list l|latest:bool n|last:int name namespace no-trunc:bool q|quiet:bool s|state'
-const formats = 'o|output=table v|verbose:bool'
+const filters =
+  'id label:list l|latest:bool n|last:int name namespace no-trunc:bool o|output=table q|quiet:bool s|state'
+const formats = 'v|verbose:bool'
 const images: Command = {
   run: listImages,
   usesImageService: true,
-  flags: 'no-trunc:bool q|quiet:bool',
+  flags: 'no-trunc:bool o|output=table q|quiet:bool',
   unsupported: `${formats} digests:bool f|filter pinned:bool`,
 }
 
 export const commands: Readonly<Record<string, Command>> = {
+  attach: { run: attach, flags: 'i|stdin:bool t|tty:bool' },
+  config: { run: configure, flags: 'get list:bool set:list' },
+  // It pulls only with --with-pull.
+  create: { run: createContainer, flags: 'no-pull:bool with-pull:bool', unsupported: 'auth creds u|username' },
   exec: {
     run: exec,
     flags: 'i|interactive:bool t|tty:bool',
@@ -40,6 +52,10 @@ export const commands: Readonly<Record<string, Command>> = {
   image: images,
   images,
   img: images,
+  info: {
+    flags: 'o|output=json template',
+    run: async (runtime, line) => print(runtime.host, `${formatted(line, await runtimeInfo(runtime))}\n`),
+  },
   inspect: inspector(inspectContainer),
   inspecti: { ...inspector(inspectImage), usesImageService: true },
   inspectp: inspector(inspectSandbox),
@@ -51,8 +67,8 @@ export const commands: Readonly<Record<string, Command>> = {
   pods: { run: listPods, flags: filters, unsupported: formats },
   ps: {
     run: listContainers,
-    flags: `a|all:bool p|pod ${filters}`,
-    unsupported: `${formats} image r|resolve-image-path:bool`,
+    flags: `a|all:bool image p|pod ${filters}`,
+    unsupported: `${formats} r|resolve-image-path:bool`,
   },
   pull: {
     run: pullImage,
@@ -62,6 +78,10 @@ export const commands: Readonly<Record<string, Command>> = {
   rm: { run: removeContainers, flags: 'a|all:bool f|force:bool', unsupported: 'k|keep-logs:bool' },
   rmi: { run: removeImages, usesImageService: true, flags: 'a|all:bool q|prune:bool' },
   rmp: { run: removeSandboxes, flags: 'a|all:bool f|force:bool' },
+  run: { run: runContainer, flags: 'no-pull:bool r|runtime', unsupported: 'auth creds u|username' },
+  runp: { run: runPod, flags: 'r|runtime' },
+  start: { run: startContainers },
+  stats: { run: stats, flags: 'id o|output=table p|pod s|seconds:int=1 w|watch:bool', unsupported: 'a|all:bool label' },
   stop: { run: stopContainers, flags: 'a|all:bool t|timeout:int' },
   stopp: { run: stopSandboxes },
   version: { run: version },
@@ -71,7 +91,7 @@ export const crictl: Program = async (host) => {
   try {
     return await run(host)
   } catch (error) {
-    if (!(error instanceof CrictlError)) throw error
+    if (!(error instanceof ClientError)) throw error
     host.stdio.stderr(`E: ${error.message}\n`)
     return 1
   }
@@ -81,17 +101,17 @@ async function run(host: Host): Promise<number> {
   const {
     flags,
     args: [name, ...words],
-  } = parseArguments(host.args, globalFlags, false)
+  } = parseArguments(host.args, globalFlags, { interspersed: false, singleDash: true })
   const names = Object.keys(commands).join(', ')
-  if (flags.bool('version')) return print(host, 'crictl version v1.36.0\n')
+  if (flags.bool('version')) return print(host, `crictl version v${binaryVersion(host, 'crictl') ?? '1.36.0'}\n`)
   if (name === undefined || name === 'help' || flags.bool('help'))
     return print(
       host,
       `USAGE:\n   crictl [global options] command [command options]\n\nCOMMANDS:\n   ${names}\n\nGLOBAL OPTIONS:\n${flagHelp(globalFlags)}`,
     )
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined
-  if (!command) throw new CrictlError(`"${name}" is not supported. Supported commands: ${names}.`)
-  const line = parseArguments(words, command, name !== 'exec')
+  if (!command) throw new ClientError(`"${name}" is not supported. Supported commands: ${names}.`)
+  const line = parseArguments(words, command, { interspersed: name !== 'exec', singleDash: true })
   if (line.flags.bool('help'))
     return print(host, `USAGE:\n   crictl ${name} [command options]\n\nOPTIONS:\n${flagHelp(command)}`)
   return command.run(runtimeOf(host, flags, command.usesImageService === true), line)
@@ -99,18 +119,18 @@ async function run(host: Host): Promise<number> {
 
 function inspector(inspect: (runtime: Runtime, id: string) => Promise<unknown>): Command {
   return {
-    flags: 'o|output=json',
-    unsupported: 'q|quiet:bool template name label l|latest:bool',
-    run: (runtime, line) => {
-      const format = line.flags.string('output')
-      if (format !== 'json' && format !== 'yaml')
-        throw new CrictlError(`--output ${format} is not supported. Supported formats: json, yaml.`)
-      return forEachTarget(runtime, line, async (id) => {
-        const value = await inspect(runtime, id)
-        return format === 'yaml' ? printYaml(value) : JSON.stringify(value, null, 2)
-      })
-    },
+    flags: 'o|output=json template',
+    unsupported: 'q|quiet:bool name label l|latest:bool',
+    run: (runtime, line) => forEachTarget(runtime, line, async (id) => formatted(line, await inspect(runtime, id))),
   }
+}
+
+function formatted({ flags }: ParsedLine, value: unknown): string {
+  const format = flags.string('output')
+  if (format === 'go-template') return renderTemplate(flags.string('template'), value)
+  if (format === 'json' || format === 'yaml')
+    return format === 'yaml' ? printYaml(value) : JSON.stringify(value, null, 2)
+  throw new ClientError(`--output ${format} is not supported. Supported formats: json, yaml, go-template.`)
 }
 
 async function version(runtime: Runtime): Promise<number> {

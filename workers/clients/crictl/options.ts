@@ -1,12 +1,11 @@
-// crictl's command line and its choice of endpoint.
-import { readYamlDocuments } from '../../apimachinery/yaml-reader.ts'
-import { flagTable } from '../../lib/flags/flag-table.ts'
-import { type Flags, type ParsedLine, parseLine, unsupportedFlags } from '../../lib/flags/pflag.ts'
-import type { Host } from '../../simulation/host.ts'
-import { CrictlError, type Runtime } from './runtime.ts'
+// crictl's global flags and its choice of endpoint.
 
-/** In the notation of `flagTable`. */
-export type FlagLists = { readonly flags?: string; readonly unsupported?: string }
+import { readYamlDocuments } from '../../apimachinery/yaml-reader.ts'
+import type { Flags } from '../../lib/flags/pflag.ts'
+import type { FlagLists } from '../../runtime-client/command-line.ts'
+import { ClientError } from '../../runtime-client/connection.ts'
+import type { Host } from '../../simulation/host.ts'
+import type { Runtime } from './runtime.ts'
 
 /** --timeout is harmless: a local socket connects or fails at once. */
 export const globalFlags: FlagLists = {
@@ -14,44 +13,27 @@ export const globalFlags: FlagLists = {
   unsupported: 'D|debug:bool enable-tracing:bool profile-cpu profile-mem',
 }
 
-export function parseArguments(
-  words: readonly string[],
-  { flags = '', unsupported = '' }: FlagLists,
-  interspersed: boolean,
-): ParsedLine {
-  const table = { ...flagTable(`h|help:bool ${flags}`), ...flagTable(unsupported, { unsupported: true }) }
-  const toError = (message: string) =>
-    new CrictlError(message.replace(/^unknown (flag: -|shorthand flag: '.' in )/, 'flag provided but not defined: '))
-  const line = parseLine(words, table, toError, { interspersed, singleDash: true })
-  const [rejected] = unsupportedFlags(table, line.flags)
-  if (rejected) throw new CrictlError(`--${rejected} is not supported in this simulation`)
-  return line
-}
-
-export function flagHelp({ flags = '' }: FlagLists): string {
-  return Object.entries(flagTable(`${flags} h|help:bool`))
-    .map(([name, { short, type }]) => `   --${name}${short ? `, -${short}` : ''}${type === 'bool' ? '' : ' value'}\n`)
-    .join('')
-}
+const defaultSockets = ['/run/containerd/containerd.sock', '/var/run/dockershim.sock', '/var/run/cri-dockerd.sock']
 
 /** A flag takes precedence over the environment, and the environment over the configuration file. */
 export function runtimeOf(host: Host, flags: Flags, usesImageService: boolean): Runtime {
-  const config = readConfig(host, flags.string('config') || host.env['CRI_CONFIG_FILE'])
+  const given = flags.string('config') || host.env['CRI_CONFIG_FILE']
+  const config = readConfig(host, given)
   const setting = (name: string, variable: string) => flags.string(name) || host.env[variable] || config[name]
   const endpoint = String(
     (usesImageService && setting('image-endpoint', 'IMAGE_SERVICE_ENDPOINT')) ||
       setting('runtime-endpoint', 'CONTAINER_RUNTIME_ENDPOINT') ||
-      'unix:///run/containerd/containerd.sock',
+      `unix://${defaultSockets.find((socket) => host.fs.access(socket)) ?? defaultSockets[0]}`,
   )
   const path = endpoint.replace(/^unix:(\/\/)?/, '')
-  if (path.includes('://')) throw new CrictlError('only support unix socket endpoint')
-  return { host, endpoint, address: `unix:${path.replace(/^\/var\/run\//, '/run/')}` }
+  if (path.includes('://')) throw new ClientError('only support unix socket endpoint')
+  return { host, endpoint, configPath: given || '/etc/crictl.yaml' }
 }
 
-function readConfig({ fs }: Host, path: string | undefined): Readonly<Record<string, string | undefined>> {
+export function readConfig({ fs }: Host, path: string | undefined): Readonly<Record<string, string | undefined>> {
   const text = fs.tryRead(path || '/etc/crictl.yaml')
-  if (text === undefined && path) throw new CrictlError(`load config file: stat ${path}: no such file or directory`)
+  if (text === undefined && path) throw new ClientError(`load config file: stat ${path}: no such file or directory`)
   const { documents, errors } = readYamlDocuments(text ?? '')
-  if (errors[0]) throw new CrictlError(`load config file: ${errors[0].message}`)
+  if (errors[0]) throw new ClientError(`load config file: ${errors[0].message}`)
   return (documents[0]?.value ?? {}) as Readonly<Record<string, string>>
 }

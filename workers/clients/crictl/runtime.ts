@@ -1,32 +1,29 @@
 // What crictl asks the container runtime, and how it finds what an id or its beginning stands for.
 
-import type { Container, Cri, CriRequest, CriResponse, Image, PodSandbox } from '../../protocols/cri.ts'
+import type { Container, CriRequest, CriResponse, Image, PodSandbox } from '../../protocols/cri.ts'
+import { ClientError, send } from '../../runtime-client/connection.ts'
 import type { Host } from '../../simulation/host.ts'
-import { NetworkError } from '../../simulation/network-error.ts'
 
 /** A connection to the socket that crictl was given. */
-export type Runtime = { readonly host: Host; readonly endpoint: string; readonly address: string }
-
-/** A refusal of the runtime, or of crictl itself. */
-export class CrictlError extends Error {}
+export type Runtime = { readonly host: Host; readonly endpoint: string; readonly configPath: string }
 
 export async function ask<T extends CriResponse['type']>(
   runtime: Runtime,
   request: CriRequest,
 ): Promise<Extract<CriResponse, { type: T }>> {
-  const { host, endpoint, address } = runtime
-  const answer = await host.network.call<Cri>('cri', address, request).catch((error: unknown) => {
-    if (!(error instanceof NetworkError)) throw error
-    // A runtime that is not running leaves no socket.
-    const reason =
-      error.code === 'refused'
-        ? `dial unix ${endpoint.replace('unix://', '')}: connect: no such file or directory`
-        : error.message
-    throw new CrictlError(
-      `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: ${reason}"`,
+  const { endpoint } = runtime
+  const invalid = (status: string) =>
+    new ClientError(
+      `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": rpc error: ${status}`,
     )
-  })
-  if (answer.type === 'error') throw new CrictlError(`rpc error: code = ${answer.code} desc = ${answer.message}`)
+  const dialError = (reason: string) =>
+    invalid(
+      `code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${endpoint.replace('unix://', '')}: connect: ${reason}"`,
+    )
+  const answer = await send({ ...runtime, dialError }, request)
+  if (answer.type === 'error' && /^Un(implemented|available)$/.test(answer.code))
+    throw invalid(`code = ${answer.code} desc = ${answer.message}`)
+  if (answer.type === 'error') throw new ClientError(`rpc error: code = ${answer.code} desc = ${answer.message}`)
   return answer as Extract<CriResponse, { type: T }>
 }
 
@@ -51,10 +48,10 @@ export async function findSandbox(runtime: Runtime, id: string): Promise<PodSand
 }
 
 function withId<T extends { readonly id: string }>(what: string, id: string, all: readonly T[]): T {
-  if (id === '') throw new CrictlError('ID cannot be empty')
+  if (id === '') throw new ClientError('ID cannot be empty')
   const found = all.find((one) => one.id.startsWith(id))
   if (found) return found
-  throw new CrictlError(
+  throw new ClientError(
     `rpc error: code = NotFound desc = an error occurred when try to find ${what} "${id}": not found`,
   )
 }

@@ -6,6 +6,7 @@ const groups: Readonly<Record<string, () => Promise<{ commands: Commands }>>> = 
   'aa-status apparmor_parser': () => import('./apparmor.ts'),
   'chroot nsenter': () => import('./chroot.ts'),
   ip: () => import('./ip.ts'),
+  lsns: () => import('./lsns.ts'),
   'lsmod modprobe rmmod': () => import('./modprobe.ts'),
   'df findmnt mount mountpoint sync umount': () => import('./mount.ts'),
   'kill killall pgrep pidof pkill': () => import('./kill.ts'),

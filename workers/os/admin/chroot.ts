@@ -1,7 +1,7 @@
 // chroot and nsenter: run a command in another root.
 import type { ErrnoError } from '../fs/errno.ts'
 import { attempt } from '../fs/errno.ts'
-import { type Commands, command, execute, Failure, unsupported } from './command.ts'
+import { type Commands, command, execute, Failure } from './command.ts'
 
 const exitCodeOf = ({ code }: ErrnoError): number => (code === 'ENOENT' ? 127 : 126)
 
@@ -35,7 +35,6 @@ const nsenter = command(
     if (!target) throw new Failure(`nsenter: cannot open /proc/${pid}/ns: No such file or directory`)
     if (!host.fs.can('SYS_ADMIN'))
       throw new Failure('nsenter: reassociate to namespaces failed: Operation not permitted')
-    if (!target.process && target.uid !== 0) throw unsupported('nsenter', 'entering a pause process')
     const own = host.processes.list().find((one) => one.pid === host.pid)?.process?.container
     const other = target.process?.container
     const fs = options.has('a', 'm') ? host.fs.chroot(`/proc/${pid}/root`) : host.fs

@@ -1,5 +1,5 @@
 // The parts of /proc that administrators read. See proc(5).
-import type { ContainerScope, KernelState, MachineView, ProcessInfo, RunningProgram } from '../../simulation/host.ts'
+import type { ContainerScope, KernelState, MachineView, ProcessInfo } from '../../simulation/host.ts'
 import { commandName, visibleProcesses } from '../../simulation/process-table.ts'
 import { type Credentials, hasCapability } from '../fs/credentials.ts'
 import { ErrnoError } from '../fs/errno.ts'
@@ -9,6 +9,7 @@ import { listMounts, mount, mountOptions } from '../fs/mounts.ts'
 import { capabilityMask, capabilityNames } from './capabilities.ts'
 import { directory, type Entries, file, link, tree } from './generated.ts'
 import { kernelRelease, moduleTable } from './modules.ts'
+import { cgroupOf, namespaceInode, namespaceTypes } from './namespaces.ts'
 import { parameterNames, readParameter, writeParameter } from './parameters.ts'
 
 export type ProcView = {
@@ -70,18 +71,17 @@ function parameterEntries({ machine: { kernel }, container, pod, protectsParamet
 function processDirectories({ machine, container }: ProcView, caller: Caller): Entries {
   const entries: Entries = {}
   for (const info of visibleProcesses(machine.processes, container?.pids)) {
-    // systemd lives in the machine's root. A pause process has no files to look at.
-    const fs = () => info.process?.fs ?? (container?.pids ? undefined : machine.disk.fs)
-    entries[info.pid] = () => Object.assign(directory(() => processEntries(info, fs()))(), { uid: info.uid })
+    // systemd lives in the machine's root.
+    const fs = () => info.process?.fs ?? machine.disk.fs
+    entries[info.pid] = () => Object.assign(directory(() => processEntries(info, fs(), container))(), { uid: info.uid })
     if (info.process?.pid === caller.pid) entries['self'] = link(`${info.pid}`)
   }
   return entries
 }
 
-function processEntries(info: ProcessInfo, fs: FileSystem | undefined): Entries {
+function processEntries(info: ProcessInfo, fs: FileSystem, viewer: ContainerScope | undefined): Entries {
   const { process, argv } = info
   const names = { cmdline: file(() => `${argv.join('\0')}\0`), comm: file(() => `${commandName(info)}\n`) }
-  if (!fs) return names
   const environment = (caller: Caller) => {
     if (!mayInspect(caller.credentials, fs.credentials)) throw new ErrnoError('EACCES')
     return Object.entries(process?.env ?? {})
@@ -95,7 +95,14 @@ function processEntries(info: ProcessInfo, fs: FileSystem | undefined): Entries 
   return tree({
     ...names,
     'attr/current': file(() => `${process?.container?.appArmorLabel ?? 'unconfined'}\n`),
-    cgroup: file(() => `0::/${cgroupOf(process)}\n`),
+    // A cgroup namespace makes a container's own cgroup its root.
+    cgroup: file(() => `0::${viewer && viewer === process?.container ? '/' : cgroupOf(process)}\n`),
+    ...Object.fromEntries(
+      namespaceTypes.map((type) => [
+        `ns/${type}`,
+        link(`${type}:[${namespaceInode(process?.container?.isolation, type)}]`),
+      ]),
+    ),
     cwd: into(fs.cwd),
     environ: file(environment),
     'fd/1': stream('stdout'),
@@ -108,11 +115,6 @@ function processEntries(info: ProcessInfo, fs: FileSystem | undefined): Entries 
     root: into('/'),
     status: file(() => status(info, fs.credentials)),
   })
-}
-
-function cgroupOf(process: RunningProgram | undefined): string {
-  if (!process) return 'init.scope'
-  return process.container ? '' : process.unit ? `system.slice/${process.unit}` : 'user.slice'
 }
 
 /** The ptrace access check: the same user with no fewer capabilities, or CAP_SYS_PTRACE. */

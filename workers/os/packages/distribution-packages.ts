@@ -83,13 +83,20 @@ export const appArmorPackage: Package = {
   },
 }
 
+export const nerdctlPackage: Package = {
+  name: 'nerdctl',
+  version: '2.1.6-1',
+  description: 'Docker-compatible client for containerd',
+  files: binaries('/usr/bin', ['nerdctl'], '2.1.6'),
+}
+
 export const containerdPackage: Package = {
   name: 'containerd',
   version: '2.1.5-1',
   description: 'container runtime',
   service: 'containerd.service',
   files: {
-    ...binaries('/usr/bin', ['containerd']),
+    ...binaries('/usr/bin', ['containerd', 'ctr']),
     '/usr/lib/systemd/system/containerd.service': serviceUnit(
       'containerd container runtime',
       'ExecStart=/usr/bin/containerd\nKillMode=process\nRestart=always\nRestartSec=5',

@@ -8,6 +8,7 @@ import {
 } from './distribution-packages.ts'
 import { kubernetesRepositories } from './kubernetes-repositories.ts'
 import type { Package, PackageFormat, PackageRepository } from './package.ts'
+import { runtimeRepositories } from './runtime-packages.ts'
 
 export type Candidate = Package & { readonly repository: string }
 
@@ -20,6 +21,7 @@ const repositories: readonly PackageRepository[] = [
   { url: /^https?:\/\/\w+\.centos\.org\//, format: 'rpm', packages: withoutDebianTools },
   { url: /^https?:\/\/[\w-]+\.alpinelinux\.org\//, format: 'apk', packages: withoutDebianTools },
   // Container runtimes
+  ...runtimeRepositories,
 
   // Kubernetes
   ...kubernetesRepositories,

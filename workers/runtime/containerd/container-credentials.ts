@@ -1,10 +1,10 @@
 // The user and capabilities of a container's processes.
 
-import type { StoredImage } from '../../images/stored-image.ts'
 import type { Credentials } from '../../os/fs/credentials.ts'
 import type { FileSystem } from '../../os/fs/file-system.ts'
 import { capabilityNames } from '../../os/kernel/capabilities.ts'
 import { findGroup, findUser } from '../../os/users/accounts.ts'
+import type { StoredImage } from '../../protocols/containerd.ts'
 import type { ContainerConfig } from '../../protocols/cri.ts'
 
 const defaultCapabilities =

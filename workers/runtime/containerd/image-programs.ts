@@ -11,10 +11,10 @@ import {
 } from '../../images/image-contents.ts'
 import { behaviourOf } from '../../images/images.ts'
 import { alpine } from '../../images/operating-systems.ts'
-import type { StoredImage } from '../../images/stored-image.ts'
 import { binaries } from '../../os/fs/executable.ts'
 import { buildImage } from '../../os/fs/image.ts'
 import { debian } from '../../os/packages/system-image.ts'
+import type { StoredImage } from '../../protocols/containerd.ts'
 
 export { withMachineParts } from './confinement.ts'
 

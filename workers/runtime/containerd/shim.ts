@@ -3,7 +3,6 @@
 
 import type { ContainerContext } from '../../images/behaviour.ts'
 import type { ImageContents } from '../../images/image-contents.ts'
-import type { StoredImage } from '../../images/stored-image.ts'
 import type { Credentials } from '../../os/fs/credentials.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import { defaultPath, resolveCommand } from '../../os/fs/executable.ts'
@@ -14,10 +13,20 @@ import { mountProc, type ProcView } from '../../os/kernel/procfs.ts'
 import { mountSys } from '../../os/kernel/sysfs.ts'
 import { containerTool } from '../../os/shell/container/catalog.ts'
 import { findUser } from '../../os/users/accounts.ts'
-import type { ContainerConfig, PodSandbox } from '../../protocols/cri.ts'
-import type { ChildProcess, ContainerScope, Host, PidNamespace, Program, StartOptions } from '../../simulation/host.ts'
+import type { StoredImage } from '../../protocols/containerd.ts'
+import type { ContainerConfig, ExecOverrides, PodSandbox } from '../../protocols/cri.ts'
+import type {
+  ChildProcess,
+  ContainerScope,
+  Host,
+  Isolation,
+  PidNamespace,
+  Program,
+  StartOptions,
+} from '../../simulation/host.ts'
 import { containerCredentials, defaultCredentials } from './container-credentials.ts'
 import { execProblem, runtimeFiles } from './container-program.ts'
+import { cgroupPath, type Placement } from './core/shim-process.ts'
 import { CpuAccount } from './cpu-account.ts'
 import { buildRootFs, InitError } from './root-fs.ts'
 
@@ -25,6 +34,9 @@ export type Output = (stream: 'stdout' | 'stderr', text: string) => void
 
 type Bundle = {
   readonly id: string
+  /** Names its writable layer. */
+  readonly key: string
+  readonly placement: Placement
   readonly sandbox: PodSandbox
   readonly image: StoredImage
   readonly contents: ImageContents
@@ -51,12 +63,15 @@ export class Shim implements ContainerScope, ContainerContext {
   readonly #bundle: Bundle
   readonly #credentials: Credentials
   readonly #parameters: ProcView['pod']
+  /** The container whose PID namespace it joined. */
+  readonly #pidTarget: Shim | undefined
+  #firstPid = 0
   #fs: FileSystem | undefined
   #pendingChanges: readonly ((fs: FileSystem) => void)[] = []
 
   /** `siblings` are the shims of the pod's other containers. Throws an {@link InitError}. */
   constructor(host: Host, bundle: Bundle, config: ContainerConfig, siblings: readonly Shim[]) {
-    const { sandbox, contents, image, id } = bundle
+    const { sandbox, contents, image, key } = bundle
     const { idleCpuMillis = 0, requestCpuMs = usualRequestCpuMs } = contents
     this.#host = host
     this.#bundle = bundle
@@ -64,7 +79,12 @@ export class Shim implements ContainerScope, ContainerContext {
     this.hostname = sandbox.config.hostname
     this.memoryBytes = contents.memoryBytes
     this.cpu = new CpuAccount(config.cpuLimitMillis, host.clock.nowMs(), idleCpuMillis, requestCpuMs)
-    this.pids = this.#pidNamespace(siblings)
+    const mode = config.pidNamespace
+    this.#pidTarget = typeof mode === 'object' ? siblings.find((one) => one.#bundle.id === mode.targetId) : undefined
+    this.pids =
+      mode === 'node'
+        ? undefined
+        : ((mode === 'pod' ? bundle.placement.podPids : this.#pidTarget?.pids) ?? { lastPid: 0 })
     this.#credentials = containerCredentials(this.readOnlyFiles, config, image)
     const sysctl = { 'net.ipv4.ip_unprivileged_port_start': '0', ...sandbox.config.sysctls }
     if (sandbox.ip !== '')
@@ -75,7 +95,7 @@ export class Shim implements ContainerScope, ContainerContext {
       !config.readonlyRootfs &&
       this.#workingDir === '/' &&
       config.mounts.every(({ containerPath }) => standardMount.test(containerPath)) &&
-      !host.fs.access(writableLayerPath(id))
+      !host.fs.access(writableLayerPath(key))
     if (!isPlain) this.#files()
   }
 
@@ -99,6 +119,26 @@ export class Shim implements ContainerScope, ContainerContext {
     return this.config.privileged
       ? 'unconfined'
       : `${this.config.confinement?.appArmor ?? 'cri-containerd.apparmor.d'} (enforce)`
+  }
+
+  get isolation(): Isolation {
+    const { id, sandbox, placement } = this.#bundle
+    const { pidNamespace, privileged } = this.config
+    const own = this.#firstPid
+    const shared = placement.pause?.pid ?? own
+    const network = sandbox.ip === '' ? undefined : shared
+    const pid = this.#pidTarget ? this.#pidTarget.isolation.namespaces['pid'] : pidNamespace === 'pod' ? shared : own
+    return {
+      cgroup: cgroupPath(placement, sandbox.config.cgroupParent, id),
+      namespaces: {
+        net: network,
+        uts: network,
+        ipc: shared,
+        pid: this.pids && pid,
+        mnt: own,
+        cgroup: privileged ? undefined : own,
+      },
+    }
   }
 
   get component(): string | undefined {
@@ -137,7 +177,40 @@ export class Shim implements ContainerScope, ContainerContext {
   }
 
   /** Starts a process in the container as a child of `parent`. Throws an {@link InitError}. */
-  spawn(parent: Host, name: string, command: readonly string[], output: Output, options: StartOptions): ChildProcess {
+  spawn(
+    parent: Host,
+    name: string,
+    command: readonly string[],
+    output: Output,
+    options: StartOptions,
+    overrides?: ExecOverrides,
+  ): ChildProcess {
+    const process = this.#spawn(parent, name, command, output, options, overrides && this.#overridden(overrides))
+    this.#firstPid ||= process.pid
+    return process
+  }
+
+  #overridden({ env, workingDir, user }: ExecOverrides): StartOptions {
+    const fs = attempt(() => this.#files().chdir(workingDir || this.#workingDir))
+    if (fs instanceof ErrnoError)
+      throw new InitError(`chdir to cwd ("${workingDir}") set in config.json failed: ${fs.message.toLowerCase()}`)
+    const [name = '', group] = user.split(':')
+    const account = findUser(fs, user === '' ? this.uid : name)
+    if (!account && !/^\d*$/.test(name))
+      throw new InitError(`unable to find user ${name}: no matching entries in passwd file`)
+    const ids = { uid: account?.uid ?? Number(name), gid: Number(group) || (account?.gid ?? 0), groups: [] }
+    const credentials = { ...fs.credentials, ...(user !== '' && ids) }
+    return { fs: fs.with({ credentials }), env: { HOME: account?.home ?? '/', ...this.#variables(), ...env } }
+  }
+
+  #spawn(
+    parent: Host,
+    name: string,
+    command: readonly string[],
+    output: Output,
+    options: StartOptions,
+    overridden?: StartOptions,
+  ): ChildProcess {
     const { sandbox } = this.#bundle
     if (this.config.confinement?.mayExecute === false)
       throw new InitError(`exec ${command[0]}: operation not permitted`)
@@ -154,6 +227,7 @@ export class Shim implements ContainerScope, ContainerContext {
       address: sandbox.ip || parent.address,
       stdout: (text) => output('stdout', text),
       stderr: (text) => output('stderr', text),
+      ...overridden,
     }
     if (found instanceof ErrnoError) return parent.processes.run(name, this.#failedExec(command[0] ?? '', found), start)
     const own = this.#isAboveLimit() ? this.#outOfMemory() : this.program(found.program)
@@ -216,13 +290,6 @@ export class Shim implements ContainerScope, ContainerContext {
     return this.config.workingDir || this.#bundle.image.config.WorkingDir || '/'
   }
 
-  #pidNamespace(siblings: readonly Shim[]): PidNamespace | undefined {
-    const mode = this.config.pidNamespace
-    if (mode === 'node') return undefined
-    if (mode === 'pod') return siblings[0]?.pids ?? { lastPid: 6, first: { uid: 65_535, argv: ['/pause'] } }
-    return siblings.find((one) => one.#bundle.id === mode?.targetId)?.pids ?? { lastPid: 0 }
-  }
-
   #variables(): Record<string, string> {
     const env: Record<string, string> = { PATH: defaultPath }
     for (const entry of this.#bundle.image.config.Env ?? [])
@@ -234,11 +301,11 @@ export class Shim implements ContainerScope, ContainerContext {
 
   #files(): FileSystem {
     if (this.#fs) return this.#fs
-    const { id, sandbox, contents } = this.#bundle
+    const { key, sandbox, contents } = this.#bundle
     const { disk, kernel, address } = this.#host
     const { machine } = kernel
     const fs = buildRootFs(disk, {
-      path: writableLayerPath(id),
+      path: writableLayerPath(key),
       image: buildImage(runtimeFiles(disk.fs, sandbox), contents.root),
       mounts: this.config.mounts,
       workingDir: this.#workingDir,

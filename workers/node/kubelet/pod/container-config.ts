@@ -1,5 +1,6 @@
 // What the runtime is told of a container, from the pod's spec. Like kuberuntime generateContainerConfig.
 import { integerValue, milliValue } from '../../../apimachinery/quantity.ts'
+import { podQosClass } from '../../../apis/core/pod/qos-class.ts'
 import type { Container, Pod } from '../../../apis/core/types.ts'
 import { configLines } from '../../../os/kernel/config-files.ts'
 import type { ContainerConfig, PodSandboxConfig } from '../../../protocols/cri.ts'
@@ -111,6 +112,7 @@ export function sandboxConfig(host: Host, pod: Pod, attempt: number, config: Kub
   const { hostNetwork = false, hostname, hostnameOverride, subdomain, setHostnameAsFQDN } = pod.spec
   const sysctls = pod.spec.securityContext?.sysctls
   const memoryLimitBytes = podMemoryLimit(pod)
+  const qosClass = pod.status?.qosClass ?? podQosClass(pod)
   const short = (hostnameOverride || hostname || name).slice(0, 63).replace(/[-.]+$/, '')
   const domain = subdomain && !hostnameOverride ? `${subdomain}.${namespace}.svc.${config.clusterDomain}` : ''
   return {
@@ -120,6 +122,7 @@ export function sandboxConfig(host: Host, pod: Pod, attempt: number, config: Kub
     labels,
     annotations,
     hostNetwork,
+    cgroupParent: `/kubepods/${qosClass === 'Guaranteed' ? '' : `${qosClass.toLowerCase()}/`}pod${uid}`,
     dns: dnsOf(host, pod, config),
     ...(sysctls && { sysctls: Object.fromEntries(sysctls.map((one) => [one.name.replaceAll('/', '.'), one.value])) }),
     ...(memoryLimitBytes > 0 && { memoryLimitBytes }),

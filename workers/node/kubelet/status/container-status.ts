@@ -208,7 +208,7 @@ function terminatedState(run: RuntimeContainer, message: string): ContainerState
 }
 
 export function containerIdOf(run: RuntimeContainer): string {
-  return `containerd://${run.id}`
+  return `${run.runtime ?? 'containerd'}://${run.id}`
 }
 
 function volumeMounts(container: Container): { volumeMounts?: VolumeMountStatus[] } {

@@ -18,26 +18,30 @@ export class ContainerLog {
   readonly #pod: PodSandbox['config']['metadata']
   readonly #container: Container['config']['metadata']
   readonly #id: string
+  /** Set for a container outside of a pod. */
+  readonly #ownPath: string | undefined
 
-  constructor(host: Host, sandbox: PodSandbox, { id, config }: Container) {
+  constructor(host: Host, sandbox: PodSandbox, { id, config }: Container, ownPath?: string) {
     this.#host = host
     this.#pod = sandbox.config.metadata
     this.#container = config.metadata
     this.#id = id
+    this.#ownPath = ownPath
   }
 
   get path(): string {
-    return containerLogPath(this.#pod, this.#container)
+    return this.#ownPath ?? containerLogPath(this.#pod, this.#container)
   }
 
   get #linkPath(): string {
     return `/var/log/containers/${this.#pod.name}_${this.#pod.namespace}_${this.#container.name}-${this.#id}.log`
   }
 
-  /** Creates the file, and its link in /var/log/containers. */
+  /** Creates the file and, for a pod, its link in /var/log/containers. */
   open(): void {
     const { disk, fs } = this.#host
     if (!disk.has(this.path)) disk.write(this.path, '')
+    if (this.#ownPath) return
     disk.write('/var/log/containers/', '')
     attempt(() => fs.symlink(this.path, this.#linkPath))
   }
@@ -85,6 +89,7 @@ export class ContainerLog {
   remove(): void {
     const { disk, fs } = this.#host
     disk.remove(this.path)
+    if (this.#ownPath) return
     disk.remove(this.#linkPath)
     for (const directory of [dirname(this.path), dirname(dirname(this.path))])
       if (fs.tryReaddir(directory).length === 0) disk.remove(directory)

@@ -1,14 +1,15 @@
 // One container: its process, its record on disk, and those who wait for its end.
 
 import type { ImageContents } from '../../../images/image-contents.ts'
-import type { StoredImage } from '../../../images/stored-image.ts'
 import { basename } from '../../../os/fs/path.ts'
-import type { Container, PodSandbox } from '../../../protocols/cri.ts'
+import type { StoredImage } from '../../../protocols/containerd.ts'
+import type { Container, ExecOverrides, PodSandbox } from '../../../protocols/cri.ts'
 import type { ChildProcess, ExitStatus, Host } from '../../../simulation/host.ts'
-import { ContainerLog } from './container-log.ts'
 import { argvOf } from '../container-program.ts'
 import { InitError } from '../root-fs.ts'
 import { type Output, Shim, writableLayerPath } from '../shim.ts'
+import { ContainerLog } from './container-log.ts'
+import type { Placement } from './shim-process.ts'
 
 /** A container's record on disk, from which a restarted containerd finds it again. */
 export type SavedContainer = {
@@ -17,9 +18,21 @@ export type SavedContainer = {
   readonly imageId: string
   /** It was running in a checkpoint, and starts again in place. */
   readonly resume?: true
+  /** Default: `k8s.io`. */
+  readonly namespace?: string
+  /** Set for a container outside of a pod; see standalone-containers.ts. */
+  readonly standalone?: object
+  readonly bootedAtMs?: number
 }
 
-/** A refusal with containerd's words. */
+type Bundle = {
+  readonly namespace: string
+  readonly sandbox: PodSandbox
+  readonly image: StoredImage
+  readonly standalone?: object
+}
+
+/** A gRPC error with containerd's text. */
 export class ContainerError extends Error {
   readonly code: string
   constructor(code: string, message: string) {
@@ -29,6 +42,7 @@ export class ContainerError extends Error {
 }
 
 const folder = '/var/lib/containerd/containers/'
+export const sandboxFolder = '/var/lib/containerd/sandboxes/'
 const exitFolder = '/var/lib/containerd/exits/'
 
 export class RunningContainer {
@@ -39,23 +53,23 @@ export class RunningContainer {
   readonly log: ContainerLog
   /** Undefined until it starts. */
   shim: Shim | undefined
+  readonly #bundle: Bundle
+  /** Names its files. Outside of pods, an ID is unique only within its namespace. */
+  readonly #key: string
   #value: Container
   #process: ChildProcess | undefined
   #endWaiters: (() => void)[] = []
 
-  constructor(
-    host: Host,
-    sandbox: PodSandbox,
-    image: StoredImage,
-    value: Container,
-    onEnd: (container: RunningContainer) => void,
-  ) {
+  constructor(host: Host, bundle: Bundle, value: Container, onEnd: (container: RunningContainer) => void) {
     this.#host = host
+    const { namespace, sandbox, image, standalone } = bundle
+    this.#bundle = bundle
+    this.#key = standalone ? `${namespace}@${value.id}` : value.id
     this.sandbox = sandbox
     this.image = image
     this.#value = value
     this.#onEnd = onEnd
-    this.log = new ContainerLog(host, sandbox, value)
+    this.log = new ContainerLog(host, sandbox, value, standalone && `/var/lib/containerd/logs/${this.#key}`)
   }
 
   static folder = folder
@@ -68,9 +82,21 @@ export class RunningContainer {
     return this.#value.state === 'CONTAINER_RUNNING'
   }
 
+  /** Of its first process; 0 unless it runs. */
+  get pid(): number {
+    return this.#process?.pid ?? 0
+  }
+
   save(): void {
-    const saved: SavedContainer = { container: this.#value, pid: this.#process?.pid ?? 0, imageId: this.image.id }
-    this.#host.disk.write(folder + this.#value.id, saved)
+    const { namespace, standalone } = this.#bundle
+    const saved: SavedContainer = {
+      container: this.#value,
+      pid: this.pid,
+      imageId: this.image.id,
+      ...(namespace !== 'k8s.io' && { namespace }),
+      ...(standalone && { standalone: { ...standalone }, bootedAtMs: this.#host.machine.bootedAtMs }),
+    }
+    this.#host.disk.write(folder + this.#key, saved)
   }
 
   /** Finds the process again after a restart of containerd; one that is gone has ended meanwhile. */
@@ -80,19 +106,19 @@ export class RunningContainer {
     const scope = [...this.#host.kernel.machine.processes].find((one) => one.pid === pid)?.container
     if (scope instanceof Shim) this.shim = scope
     if (process) return this.#watch(process)
-    const exit = this.#host.disk.read(exitFolder + this.#value.id) as ExitStatus | undefined
+    const exit = this.#host.disk.read(exitFolder + this.#key) as ExitStatus | undefined
     if (exit) this.#ended(exit)
     else this.#finish(255, 'Unknown', '')
   }
 
   /** `pod` holds the pod's containers. Throws a {@link ContainerError} if the first process cannot start. */
-  start(contents: ImageContents, pod: readonly RunningContainer[]): void {
+  start(contents: ImageContents, pod: readonly RunningContainer[], placement: Placement): void {
     const { id, config, startedAtMs } = this.#value
     const { sandbox, image, log } = this
     try {
       const shim = new Shim(
         this.#host,
-        { id, sandbox, image, contents },
+        { id, key: this.#key, sandbox, image, contents, placement },
         config,
         pod.flatMap((one) => one.shim ?? []),
       )
@@ -100,7 +126,11 @@ export class RunningContainer {
         log.append(stream, text)
         for (const listener of shim.listeners) listener(stream, text)
       }
-      const options = { detached: true, isTerminal: config.tty, ...(!contents.component && { meter: shim.cpu }) }
+      const options = {
+        parent: placement.shim,
+        isTerminal: config.tty,
+        ...(!contents.component && { meter: shim.cpu }),
+      }
       const process = shim.spawn(this.#host, config.metadata.name, argvOf(config, image), output, options)
       if (!config.stdin) process.stdin(undefined)
       this.shim = shim
@@ -132,17 +162,16 @@ export class RunningContainer {
 
   #watch(process: ChildProcess): void {
     this.#process = process
-    const { id } = this.#value
     process.onExit((status) => {
       // The shim notes the end, whether or not containerd is there to hear of it.
-      this.#host.disk.write(exitFolder + id, status)
+      this.#host.disk.write(exitFolder + this.#key, status)
       this.#host.clock.after(0, () => this.#ended(status))
       this.shim?.killAll()
     })
   }
 
   #ended(status: ExitStatus): void {
-    this.#host.disk.remove(exitFolder + this.#value.id)
+    this.#host.disk.remove(exitFolder + this.#key)
     if (!this.alive) return
     const { code, message } = status
     if (message !== '' && code !== 0) this.log.append('stderr', `panic: ${message}\n`)
@@ -193,10 +222,11 @@ export class RunningContainer {
   }
 
   /** Runs a command beside the first process, or returns runc's error. */
-  exec(argv: readonly string[], isTerminal: boolean, output: Output): ChildProcess | string {
+  exec(argv: readonly string[], isTerminal: boolean, output: Output, overrides?: ExecOverrides): ChildProcess | string {
     try {
       return (
-        this.shim?.spawn(this.#host, basename(argv[0] ?? ''), argv, output, { isTerminal }) ?? 'container not running'
+        this.shim?.spawn(this.#host, basename(argv[0] ?? ''), argv, output, { isTerminal }, overrides) ??
+        'container not running'
       )
     } catch (error) {
       if (error instanceof InitError) return error.message
@@ -207,8 +237,8 @@ export class RunningContainer {
   remove(): void {
     const { disk } = this.#host
     this.log.remove()
-    disk.remove(folder + this.#value.id)
-    disk.remove(writableLayerPath(this.#value.id))
+    disk.remove(folder + this.#key)
+    disk.remove(writableLayerPath(this.#key))
   }
 
   /** Changes the limits of its cgroup. */

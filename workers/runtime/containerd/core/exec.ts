@@ -43,11 +43,14 @@ export function execSync(
 export function execStream(
   exchange: ServerExchange<Cri>,
   container: RunningContainer,
-  { command, tty, stdin }: ExecRequest,
+  { command, tty, stdin, overrides }: ExecRequest,
 ): void {
   if (!container.alive) return refuse(exchange, notRunning(container))
-  const child = container.exec(command, tty, (stream, text) =>
-    exchange.push({ type: 'output', stream: tty ? 'stdout' : stream, text }),
+  const child = container.exec(
+    command,
+    tty,
+    (stream, text) => exchange.push({ type: 'output', stream: tty ? 'stdout' : stream, text }),
+    overrides,
   )
   if (typeof child === 'string')
     return refuse(
@@ -68,7 +71,8 @@ export function execStream(
 export function attachStream(
   exchange: ServerExchange<Cri>,
   container: RunningContainer,
-  { stdin }: Extract<CriRequest, { type: 'Attach' }>,
+  stdin: boolean,
+  reportsExitCode: boolean,
 ): void {
   if (!container.alive) return refuse(exchange, notRunning(container))
   const { config } = container.value
@@ -78,7 +82,7 @@ export function attachStream(
     exchange.push({ type: 'output', stream: config.tty ? 'stdout' : stream, text }),
   )
   const stopWaiting = container.onEnd(() => {
-    exchange.push({ type: 'exit', code: 0 })
+    exchange.push({ type: 'exit', code: reportsExitCode ? container.value.exitCode : 0 })
     exchange.end()
   })
   if (takesInput) exchange.onUpload(({ text }) => typeInto((typed) => container.stdin(typed), text, config.tty))

@@ -1,7 +1,11 @@
 // Pulls images: resolves the name to a digest, fetches manifest, configuration and layers (three at a time, as
 // containerd does), and unpacks them. Errors read as containerd 2's.
-import { formatImageReference, type ImageReference, parseImageReference } from '../../../apimachinery/image-reference.ts'
-import type { ImageConfig, StoredImage } from '../../../images/stored-image.ts'
+import {
+  formatImageReference,
+  type ImageReference,
+  parseImageReference,
+} from '../../../apimachinery/image-reference.ts'
+import type { ImageConfig, StoredImage } from '../../../protocols/containerd.ts'
 import type { Http, HttpResponse } from '../../../protocols/http.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'

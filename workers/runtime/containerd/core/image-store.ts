@@ -1,25 +1,30 @@
-// The images on a machine's disk. They stay there until they are removed: across restarts and power cuts.
+// The images of one namespace. They stay on the disk until they are removed.
 
 import { formatImageReference, parseImageReference } from '../../../apimachinery/image-reference.ts'
-import type { StoredImage } from '../../../images/stored-image.ts'
+import type { StoredImage } from '../../../protocols/containerd.ts'
 import type { Host } from '../../../simulation/host.ts'
 
-const folder = '/var/lib/containerd/images/'
-/** One sparse file for each image, which takes its disk space. */
-const contentDirectory = '/var/lib/containerd/content/'
+export const namespacesDirectory = '/var/lib/containerd/namespaces/'
 
 export class ImageStore {
   readonly #host: Host
+  readonly #recordDirectory: string
+  /** One sparse file for each image, which takes its disk space. */
+  readonly #contentDirectory: string
   readonly #byId = new Map<string, StoredImage>()
-  /** Ids by `repository:tag` and by `repository@digest`. */
+  /** IDs by `repository:tag` and by `repository@digest`. */
   readonly #ids = new Map<string, string>()
 
-  constructor(host: Host) {
+  constructor(host: Host, namespace: string) {
+    // Saved runs have the images of Kubernetes at the top.
+    const root = namespace === 'k8s.io' ? '/var/lib/containerd/' : `${namespacesDirectory}${namespace}/`
     this.#host = host
-    for (const path of host.disk.list(folder)) this.#remember(host.disk.read(path) as StoredImage)
+    this.#recordDirectory = `${root}images/`
+    this.#contentDirectory = `${root}content/`
+    for (const path of host.disk.list(this.#recordDirectory)) this.#remember(host.disk.read(path) as StoredImage)
   }
 
-  /** Finds an image by any of its names, or by its id. */
+  /** Finds an image by any of its names, or by its ID. */
   find(name: string): StoredImage | undefined {
     const direct = this.#byId.get(name) ?? this.#byId.get(this.#ids.get(name) ?? '')
     if (direct) return direct
@@ -34,15 +39,20 @@ export class ImageStore {
     return [...this.#byId.values()]
   }
 
-  /** Throws an ErrnoError if the disk is full. */
+  /** Its tags move to it from other images. Throws an ErrnoError if the disk is full. */
   add(image: StoredImage): void {
-    this.#host.disk.write(contentDirectory, '')
-    this.#host.fs.truncate(contentDirectory + image.id, image.sizeBytes)
+    this.#host.disk.write(this.#contentDirectory, '')
+    this.#host.fs.truncate(this.#contentDirectory + image.id, image.sizeBytes)
+    for (const tag of image.repoTags) if (this.#ids.get(tag) !== image.id) this.untag(tag)
     const before = this.#byId.get(image.id)
-    const merged = before ? { ...before, repoTags: [...new Set([...before.repoTags, ...image.repoTags])] } : image
-    this.#remember(merged)
-    this.#host.disk.write(folder + image.id, merged)
+    this.#save(before ? { ...before, repoTags: [...new Set([...before.repoTags, ...image.repoTags])] } : image)
     this.#host.spawn(() => this.#host.disk.sync())
+  }
+
+  untag(tag: string): void {
+    const image = this.#byId.get(this.#ids.get(tag) ?? '')
+    this.#ids.delete(tag)
+    if (image) this.#save({ ...image, repoTags: image.repoTags.filter((one) => one !== tag) })
   }
 
   remove(name: string): void {
@@ -50,8 +60,13 @@ export class ImageStore {
     if (!image) return
     this.#byId.delete(image.id)
     for (const known of [...image.repoTags, ...image.repoDigests]) this.#ids.delete(known)
-    this.#host.disk.remove(folder + image.id)
-    this.#host.disk.remove(contentDirectory + image.id)
+    this.#host.disk.remove(this.#recordDirectory + image.id)
+    this.#host.disk.remove(this.#contentDirectory + image.id)
+  }
+
+  #save(image: StoredImage): void {
+    this.#remember(image)
+    this.#host.disk.write(this.#recordDirectory + image.id, image)
   }
 
   #remember(image: StoredImage): void {

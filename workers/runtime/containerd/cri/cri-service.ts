@@ -1,7 +1,9 @@
-// The CRI as containerd serves it: one method a request, with the time that each really takes.
+// The CRI plugin: pod sandboxes and their containers on top of a containerd namespace. Each call takes about its real time.
 
-import { componentContents, type ImageContents } from '../../../images/image-contents.ts'
-import { attempt, ErrnoError } from '../../../os/fs/errno.ts'
+import { logLine } from '../../../component-base/logrus.ts'
+import type { ImageContents } from '../../../images/image-contents.ts'
+import { attempt } from '../../../os/fs/errno.ts'
+import type { StoredImage } from '../../../protocols/containerd.ts'
 import type {
   Container,
   ContainerConfig,
@@ -14,34 +16,40 @@ import type {
 } from '../../../protocols/cri.ts'
 import type { Host, ServerExchange } from '../../../simulation/host.ts'
 import { Late } from '../../../simulation/late.ts'
-import { ContainerError, RunningContainer, type SavedContainer } from '../core/container.ts'
 import { argvOf } from '../container-program.ts'
-import { PullError, pullImage } from '../core/image-puller.ts'
-import { ImageStore } from '../core/image-store.ts'
-import { logLine } from '../log-line.ts'
+import { ContainerError, RunningContainer, sandboxFolder } from '../core/container.ts'
+import { PullError } from '../core/image-puller.ts'
+import type { ImageStore } from '../core/image-store.ts'
+import { criNamespace, type Namespace } from '../core/namespace.ts'
+import { type Placement, startPause } from '../core/shim-process.ts'
 import { PodNetwork } from '../pod-network.ts'
+import { type ContainerdConfig, runcType } from '../settings.ts'
+import { builtInPause, isBuiltInPause } from './sandbox-image.ts'
 
 type Exchange = ServerExchange<Cri>
-type Sandbox = { value: PodSandbox; containers: readonly RunningContainer[] }
+type Sandbox = { value: PodSandbox; containers: readonly RunningContainer[]; placement?: Placement | undefined }
+type SavedSandbox = {
+  readonly value: PodSandbox
+  readonly bootedAtMs: number
+  readonly namespace?: string
+  readonly pausePid?: number
+}
 
-const sandboxFolder = '/var/lib/containerd/sandboxes/'
 const networkFile = '/etc/cni/net.d/10-containerd-net.conflist'
 /** runc itself needs this much to start the pause container. */
 const minPodMemoryBytes = 2 ** 19
 const cardMs = 100
 const notReadyNetwork = 'cni plugin not initialized'
 
-/** What /etc/containerd/config.toml has under `runtimes`. */
-const onlyRuntime = 'runc'
-
 export class CriService {
   readonly #host: Host
+  readonly #namespace: Namespace
+  readonly #config: ContainerdConfig
   readonly #images: ImageStore
   readonly #network: PodNetwork
   readonly #sandboxes = new Map<string, Sandbox>()
   readonly #containers = new Map<string, RunningContainer>()
   readonly #watchers = new Set<Exchange>()
-  readonly #imagePrograms: Late<typeof import('../image-programs.ts')>
   readonly #exec: Late<typeof import('../core/exec.ts')>
   readonly #logs: Late<typeof import('../core/read-logs.ts')>
   readonly #stats: Late<typeof import('./container-stats.ts')>
@@ -50,14 +58,27 @@ export class CriService {
   #telling = false
   #syncing = false
 
-  constructor(host: Host) {
+  constructor(host: Host, namespace: Namespace, config: ContainerdConfig) {
     this.#host = host
-    this.#images = new ImageStore(host)
+    this.#namespace = namespace
+    this.#config = config
+    this.#images = namespace.images
     this.#network = new PodNetwork(host)
-    this.#imagePrograms = new Late(host, () => import('../image-programs.ts'))
     this.#exec = new Late(host, () => import('../core/exec.ts'))
     this.#logs = new Late(host, () => import('../core/read-logs.ts'))
     this.#stats = new Late(host, () => import('./container-stats.ts'))
+  }
+
+  get sandboxes(): ReadonlyMap<string, Readonly<Sandbox>> {
+    return this.#sandboxes
+  }
+
+  get containers(): ReadonlyMap<string, RunningContainer> {
+    return this.#containers
+  }
+
+  sandboxImage(): StoredImage {
+    return this.#images.find(this.#config.sandboxImage) ?? builtInPause(this.#config.sandboxImage)
   }
 
   /** Takes up what a containerd before this one left: containers that still run, and the traces of those that don't. */
@@ -66,24 +87,65 @@ export class CriService {
     const podCidr = disk.readText(networkFile)
     if (podCidr !== undefined) this.#network.configure(podCidr)
     for (const path of disk.list(sandboxFolder)) {
-      const saved = disk.read(path) as { value: PodSandbox; bootedAtMs: number }
+      const saved = disk.read(path) as SavedSandbox
+      if ((saved.namespace ?? criNamespace) !== this.#namespace.name) continue
       // After a reboot no sandbox is left; only the record of it is.
       const survived = saved.bootedAtMs === this.#host.machine.bootedAtMs
       const value: PodSandbox = survived ? saved.value : { ...saved.value, state: 'SANDBOX_NOTREADY' }
-      this.#sandboxes.set(value.id, { value, containers: [] })
-      if (value.ip === '' || value.state !== 'SANDBOX_READY') continue
+      const sandbox = { value, containers: [] }
+      this.#sandboxes.set(value.id, sandbox)
+      if (value.state !== 'SANDBOX_READY') continue
+      this.#recoverProcesses(sandbox, saved.pausePid)
+      if (value.ip === '') continue
       this.#network.keep(value.ip)
       this.#mapPorts(value, true)
     }
     const resumed: RunningContainer[] = []
-    for (const path of disk.list(RunningContainer.folder)) {
-      const { container, pid, imageId, resume } = disk.read(path) as SavedContainer
+    for (const { container, pid, imageId, resume, standalone } of this.#namespace.savedContainers()) {
+      if (standalone) continue
       const running = this.#adopt(container, imageId)
       if (running && resume && running.sandbox.state === 'SANDBOX_READY') resumed.push(running)
       else running?.reattach(processes.find(pid) ? pid : 0)
     }
     this.#resume(resumed.sort((a, b) => a.value.startedAtMs - b.value.startedAtMs))
     this.#tell()
+  }
+
+  /** A checkpoint has no processes, so its sandboxes get new ones. */
+  #recoverProcesses(sandbox: Sandbox, pausePid = 0): void {
+    const { kernel, processes, clock } = this.#host
+    const found = [...kernel.machine.processes].find(({ pid }) => pid === pausePid)
+    const [pause, shim] = [processes.find(pausePid), processes.find(found?.parent?.pid ?? 0)]
+    if (pausePid === 0) this.#startProcesses(sandbox)
+    else if (!pause || !shim) clock.after(0, () => this.#pauseEnded(sandbox))
+    else {
+      const { name: namespace, cgroupDriver } = this.#namespace
+      this.#watchPause(sandbox, { namespace, cgroupDriver, shim, pause, podPids: found?.container?.pids })
+    }
+  }
+
+  #startProcesses(sandbox: Sandbox): void {
+    const { value } = sandbox
+    this.#watchPause(sandbox, startPause(this.#host, value, this.#namespace.startShim(value.id)))
+    this.#updateSandbox(sandbox, { ...value, state: 'SANDBOX_READY' })
+  }
+
+  #watchPause(sandbox: Sandbox, placement: Placement): void {
+    sandbox.placement = placement
+    placement.pause?.onExit(() => {
+      if (sandbox.value.state === 'SANDBOX_READY') this.#host.clock.after(0, () => this.#pauseEnded(sandbox))
+    })
+  }
+
+  /** A sandbox is ready only while its pause process runs. The kubelet then stops the containers and creates a new one. */
+  #pauseEnded(sandbox: Sandbox): void {
+    const { value } = sandbox
+    if (value.state !== 'SANDBOX_READY' || !this.#sandboxes.has(value.id)) return
+    this.#releaseNetwork(value)
+    this.#updateSandbox(sandbox, { ...value, state: 'SANDBOX_NOTREADY' })
+    if (!sandbox.containers.some(({ alive }) => alive)) sandbox.placement?.shim.kill()
+    this.#host.trace.runtime(value.config.metadata, '', 'sandbox-stopped')
+    this.#publish(sandbox, value.id, 'stopped')
   }
 
   /** Starts the containers of a checkpoint in place. The kubelet gets no event, because for it they never stopped. */
@@ -94,20 +156,17 @@ export class CriService {
     for (const container of containers) {
       const { metadata, image } = container.value.config
       trace.runtime(container.sandbox.config.metadata, metadata.name, 'created', { image })
-      this.#withContents(container, (contents) => this.#launch(container, contents))
+      this.#namespace.withContents(container.image, (contents) => this.#launch(container, contents))
     }
-  }
-
-  #withContents({ image }: RunningContainer, use: (contents: ImageContents) => void): void {
-    const contents = componentContents(image)
-    if (contents) use(contents)
-    else this.#imagePrograms.use(({ contentsOf }) => use(contentsOf(image)))
   }
 
   #launch(container: RunningContainer, contents: ImageContents): ContainerError | undefined {
     const { sandbox, value } = container
+    const { containers = [], placement } = this.#sandboxes.get(sandbox.id) ?? {}
+    if (!placement?.pause?.alive)
+      return new ContainerError('Unknown', `sandbox container "${sandbox.id}" is not running`)
     try {
-      container.start(contents, this.#sandboxes.get(sandbox.id)?.containers ?? [])
+      container.start(contents, containers, placement)
     } catch (error) {
       if (!(error instanceof ContainerError)) throw error
       logLine(this.#host, 'error', `StartContainer for "${value.id}" failed: ${error.message}`)
@@ -118,8 +177,7 @@ export class CriService {
     return undefined
   }
 
-  handle(exchange: Exchange): void | Promise<void> {
-    const { request } = exchange
+  handle(exchange: Exchange, request: CriRequest): void | Promise<void> {
     switch (request.type) {
       case 'RunPodSandbox':
         return this.#runPodSandbox(exchange, request.config, request.runtimeHandler)
@@ -153,7 +211,7 @@ export class CriService {
         )
       case 'Attach':
         return this.#withContainer(exchange, request.containerId, (one) =>
-          this.#exec.use(({ attachStream }) => attachStream(exchange, one, request)),
+          this.#exec.use(({ attachStream }) => attachStream(exchange, one, request.stdin, false)),
         )
       case 'ListContainerStats':
         return this.#stats.use(({ listContainerStats }) => listContainerStats(this.#host, exchange, this.#containers))
@@ -174,9 +232,18 @@ export class CriService {
   #answer(request: CriRequest): CriResponse {
     switch (request.type) {
       case 'Version':
-        return { type: 'Version', runtimeName: 'containerd', runtimeVersion: 'v2.1.5' }
+        return { type: 'Version', runtimeName: 'containerd', runtimeVersion: `v${this.#config.version}` }
       case 'Status':
-        return { type: 'Status', runtimeReady: true, networkReady: this.#network.ready }
+        return {
+          type: 'Status',
+          runtimeReady: true,
+          networkReady: this.#network.ready,
+          cgroupDriver: this.#namespace.cgroupDriver,
+          sandboxImage: this.#config.sandboxImage,
+          runtimeHandlers: Object.keys(this.#config.runtimes),
+        }
+      case 'ProcessInfo':
+        return this.#processInfo(request.id)
       case 'UpdateRuntimeConfig':
         return this.#updateRuntimeConfig(request.podCidr)
       case 'ListPodSandbox':
@@ -199,6 +266,15 @@ export class CriService {
     }
   }
 
+  #processInfo(id: string): CriResponse {
+    const container = this.#containers.get(id)
+    const pid = container?.pid ?? this.#sandboxes.get(id)?.placement?.pause?.pid
+    const process = [...this.#host.kernel.machine.processes].find((one) => one.pid === pid)
+    const { cgroup = '', namespaces = {} } = process?.container?.isolation ?? {}
+    const argv = container ? argvOf(container.value.config, container.image) : ['/pause']
+    return { type: 'ProcessInfo', pid: process?.pid ?? 0, cgroup, namespaces, argv }
+  }
+
   #updateRuntimeConfig(podCidr: string): CriResponse {
     if (podCidr !== '' && this.#host.disk.readText(networkFile) !== podCidr) {
       this.#host.disk.write(networkFile, podCidr)
@@ -208,13 +284,30 @@ export class CriService {
     return { type: 'OK' }
   }
 
-  #runPodSandbox(exchange: Exchange, config: PodSandboxConfig, runtimeHandler = onlyRuntime): void {
+  #runPodSandbox(exchange: Exchange, config: PodSandboxConfig, runtimeHandler = 'runc'): void | Promise<void> {
+    const { sandboxImage, runtimes } = this.#config
+    if (!this.#images.find(sandboxImage)) {
+      if (isBuiltInPause(sandboxImage)) attempt(() => this.#images.add(builtInPause(sandboxImage)))
+      else
+        return this.#namespace.pull(sandboxImage).then(
+          () => this.#runPodSandbox(exchange, config, runtimeHandler),
+          ({ message }: Error) =>
+            refuse(exchange, 'Unknown', `failed to get sandbox image "${sandboxImage}": ${message}`),
+        )
+    }
     const id = this.#newId(config, '')
-    const { name, namespace, uid, attempt } = config.metadata
-    if (runtimeHandler !== onlyRuntime) {
+    const { name, namespace, uid, attempt: count } = config.metadata
+    if (!Object.hasOwn(runtimes, runtimeHandler)) {
       const detail = `no runtime for ${JSON.stringify(runtimeHandler)} is configured`
       return refuse(exchange, 'Unknown', `unable to get OCI runtime for sandbox "${id}": ${detail}`)
     }
+    const type = runtimes[runtimeHandler]
+    if (type !== runcType)
+      return refuse(
+        exchange,
+        'Unknown',
+        `failed to start sandbox "${id}": failed to create containerd task: failed to start shim: failed to resolve runtime path: runtime "${type}" binary not installed: file does not exist`,
+      )
     if ((config.memoryLimitBytes ?? minPodMemoryBytes) < minPodMemoryBytes)
       return refuse(
         exchange,
@@ -225,11 +318,11 @@ export class CriService {
       return refuse(exchange, 'Unknown', `failed to setup network for sandbox "${id}": ${notReadyNetwork}`)
     for (const { value } of this.#sandboxes.values()) {
       const one = value.config.metadata
-      if (one.uid === uid && one.attempt === attempt)
+      if (one.uid === uid && one.attempt === count)
         return refuse(
           exchange,
           'Unknown',
-          `failed to reserve sandbox name "${name}_${namespace}_${uid}_${attempt}": name is reserved for "${value.id}"`,
+          `failed to reserve sandbox name "${name}_${namespace}_${uid}_${count}": name is reserved for "${value.id}"`,
         )
     }
     const ip = config.hostNetwork ? '' : this.#network.add(`${namespace}/${name}`)
@@ -248,7 +341,7 @@ export class CriService {
     const takesMs = config.hostNetwork ? this.#host.random.between(60, 140) : this.#host.random.between(150, 300)
     this.#host.clock.after(takesMs, () => {
       if (!this.#sandboxes.has(id)) return refuse(exchange, 'NotFound', `sandbox "${id}": not found`)
-      this.#updateSandbox(sandbox, { ...sandbox.value, state: 'SANDBOX_READY' })
+      this.#startProcesses(sandbox)
       this.#mapPorts(sandbox.value, true)
       this.#host.trace.runtime(config.metadata, '', 'sandbox-ready', {
         ip: ip || this.#host.address,
@@ -266,13 +359,13 @@ export class CriService {
 
   #stopPodSandbox(exchange: Exchange, id: string): void {
     const sandbox = this.#sandboxes.get(id)
-    if (!sandbox || sandbox.value.state === 'SANDBOX_NOTREADY') return exchange.respond({ type: 'OK' })
-    for (const container of sandbox.containers) container.kill()
+    for (const container of sandbox?.containers ?? []) container.kill()
+    if (sandbox?.value.state !== 'SANDBOX_READY') {
+      sandbox?.placement?.shim.kill()
+      return exchange.respond({ type: 'OK' })
+    }
     this.#host.clock.after(this.#host.random.between(20, 60), () => {
-      this.#releaseNetwork(sandbox.value)
-      this.#updateSandbox(sandbox, { ...sandbox.value, state: 'SANDBOX_NOTREADY' })
-      this.#host.trace.runtime(sandbox.value.config.metadata, '', 'sandbox-stopped')
-      this.#publish(sandbox, id, 'stopped')
+      this.#pauseEnded(sandbox)
       exchange.respond({ type: 'OK' })
     })
   }
@@ -286,6 +379,7 @@ export class CriService {
       }
       if (sandbox.value.state === 'SANDBOX_READY') this.#releaseNetwork(sandbox.value)
       this.#sandboxes.delete(id)
+      sandbox.placement?.shim.kill()
       this.#host.disk.remove(sandboxFolder + id)
       this.#saveSoon()
       this.#host.trace.runtime(sandbox.value.config.metadata, '', 'sandbox-removed')
@@ -308,7 +402,7 @@ export class CriService {
 
   #createContainer(exchange: Exchange, sandboxId: string, config: ContainerConfig): void {
     if (config.cdiDevices?.length || config.profiles)
-      return this.#imagePrograms.use(({ withMachineParts }) => {
+      return this.#namespace.imagePrograms.use(({ withMachineParts }) => {
         const given = withMachineParts(this.#host.disk, config)
         if (typeof given === 'string') refuse(exchange, 'Unknown', given)
         else this.#createContainer(exchange, sandboxId, given)
@@ -339,6 +433,7 @@ export class CriService {
         exitCode: 0,
         reason: '',
         message: '',
+        ...(this.#namespace.name === 'moby' && { runtime: 'docker' }),
       }
       this.#adopt(container, image.id)?.save()
       this.#saveSoon()
@@ -351,7 +446,7 @@ export class CriService {
   #startContainer(exchange: Exchange, id: string): void {
     this.#withContainer(exchange, id, (container) => {
       this.#host.clock.after(this.#host.random.between(40, 90), () => {
-        this.#withContents(container, (contents) => this.#start(exchange, container, contents))
+        this.#namespace.withContents(container.image, (contents) => this.#start(exchange, container, contents))
       })
     })
   }
@@ -396,13 +491,7 @@ export class CriService {
     try {
       const onPlan = (durationMs: number) =>
         tell('pulling', { image, startedAtMs, endsAtMs: this.#host.clock.nowMs() + durationMs })
-      const stored = await pullImage(this.#host, image, (name) => this.#images.find(name), onPlan)
-      const unpacked = attempt(() => this.#images.add(stored))
-      if (unpacked instanceof ErrnoError)
-        throw new PullError(
-          'Unknown',
-          `failed to pull and unpack image "${image}": failed to extract layer: ${unpacked.message.toLowerCase()}`,
-        )
+      const stored = await this.#namespace.pull(image, onPlan)
       logLine(this.#host, 'info', `PullImage "${image}" returns image reference "${stored.id}"`)
       tell('pulled', { image, sizeBytes: stored.sizeBytes })
       exchange.respond({ type: 'PullImage', imageRef: stored.repoDigests[0] ?? stored.id })
@@ -426,7 +515,12 @@ export class CriService {
     const image = this.#images.find(imageId)
     if (!sandbox || !image) return undefined
     const ended = (one: RunningContainer) => this.#ended(one)
-    const running = new RunningContainer(this.#host, sandbox.value, image, container, ended)
+    const running = new RunningContainer(
+      this.#host,
+      { namespace: this.#namespace.name, sandbox: sandbox.value, image },
+      container,
+      ended,
+    )
     sandbox.containers = sandbox.containers.concat(running)
     this.#containers.set(container.id, running)
     this.#tell()
@@ -453,7 +547,13 @@ export class CriService {
 
   #updateSandbox(sandbox: Sandbox, value: PodSandbox): void {
     sandbox.value = value
-    this.#host.disk.write(sandboxFolder + value.id, { value, bootedAtMs: this.#host.machine.bootedAtMs })
+    const saved: SavedSandbox = {
+      value,
+      bootedAtMs: this.#host.machine.bootedAtMs,
+      namespace: this.#namespace.name,
+      pausePid: sandbox.placement?.pause?.pid ?? 0,
+    }
+    this.#host.disk.write(sandboxFolder + value.id, saved)
     this.#saveSoon()
   }
 

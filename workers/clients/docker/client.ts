@@ -1,0 +1,141 @@
+// What the subcommands of docker and nerdctl have in common: names, lookups and output.
+import { formatImageReference, parseImageReference } from '../../apimachinery/image-reference.ts'
+import { alignRows } from '../../apimachinery/tab-writer.ts'
+import type { Flags, ParsedLine } from '../../lib/flags/pflag.ts'
+import type { ContainerInfo, StoredImage } from '../../protocols/containerd.ts'
+import type { FlagLists } from '../../runtime-client/command-line.ts'
+import {
+  ClientError,
+  type Connection,
+  DaemonError,
+  forEach,
+  listContainers,
+  listImages,
+} from '../../runtime-client/connection.ts'
+import { renderTemplate } from '../../runtime-client/go-format.ts'
+
+export type Client = Connection & { readonly name: 'docker' | 'nerdctl' }
+
+export type Command = FlagLists & {
+  readonly usage?: string
+  /** The least and greatest number of arguments; default: none. */
+  readonly arity?: readonly [min: number, max?: number]
+  /** Its flags end at the first argument, because a command line follows. */
+  readonly takesCommand?: true
+  run(client: Client, line: ParsedLine): Promise<unknown>
+}
+
+export type Commands = Readonly<Record<string, Command>>
+
+export function print({ host }: Client, ...lines: readonly string[]): void {
+  for (const line of lines) host.stdio.stdout(`${line}\n`)
+}
+
+export function report({ host, name }: Pick<Client, 'host' | 'name'>, error: ClientError): void {
+  const message = error.message.replace(/^Error response from daemon: /, '')
+  const fromDaemon = error instanceof DaemonError ? 'Error response from daemon: ' : ''
+  host.stdio.stderr(
+    name === 'docker'
+      ? `${error.exitCode >= 125 ? 'docker: ' : ''}${fromDaemon}${message}\n`
+      : `FATA[0000] ${message}\n`,
+  )
+}
+
+/** Acts on each named container, and prints its name. */
+export function forEachContainer(
+  client: Client,
+  names: readonly string[],
+  act: (container: ContainerInfo) => Promise<unknown>,
+): Promise<number> {
+  const each = async (name: string): Promise<void> => {
+    await act(await findContainer(client, name))
+    print(client, name)
+  }
+  return forEach(names, each, (error) => report(client, error))
+}
+
+/** Each tool has its own way to put the pod into a container's name. */
+export function containerName(client: Client, { name, pod, config }: ContainerInfo): string {
+  if (!pod) return name
+  if (client.name === 'docker') return `k8s_${name}_${pod.name}_${pod.namespace}_${pod.uid}_${config.metadata.attempt}`
+  return `k8s://${pod.namespace}/${pod.name}${pod.isSandbox ? '' : `/${name}`}`
+}
+
+export async function findContainer(client: Client, name: string): Promise<ContainerInfo> {
+  const all = await listContainers(client)
+  const byId = name === '' ? [] : all.filter(({ id }) => id.startsWith(name))
+  const found = all.find((one) => containerName(client, one) === name) ?? (byId.length === 1 ? byId[0] : undefined)
+  if (found) return found
+  if (byId.length > 1) throw new DaemonError(`multiple IDs found with provided prefix: ${name}`)
+  throw new DaemonError(client.name === 'docker' ? `No such container: ${name}` : `no such container: ${name}`)
+}
+
+/** `nginx` is `docker.io/library/nginx:latest`. */
+export function fullName(name: string): string {
+  const reference = parseImageReference(name)
+  if (!reference)
+    throw new ClientError(
+      `invalid reference format${/[A-Z]/.test(name) ? `: repository name (${name}) must be lowercase` : ''}`,
+    )
+  return formatImageReference(reference)
+}
+
+export function familiarName(name: string): string {
+  return name.replace(/^docker\.io\/(library\/)?/, '')
+}
+
+export function shortId(id: string): string {
+  return id.replace('sha256:', '').slice(0, 12)
+}
+
+export async function tryFindImage(client: Client, name: string): Promise<StoredImage | undefined> {
+  const images = await listImages(client)
+  const byId = /^(sha256:)?[0-9a-f]+$/.test(name)
+    ? images.find(({ id }) => id.startsWith(`sha256:${name.replace('sha256:', '')}`))
+    : undefined
+  const full = fullName(name)
+  return (
+    images.find(
+      ({ repoTags, repoDigests }) => repoTags.includes(full) || repoDigests.includes(full.replace(/:[^:/]+@/, '@')),
+    ) ?? byId
+  )
+}
+
+export async function findImage(client: Client, name: string): Promise<StoredImage> {
+  const image = await tryFindImage(client, name)
+  if (!image) throw new DaemonError(`No such image: ${familiarName(fullName(name))}`)
+  return image
+}
+
+type Row = Readonly<Record<string, string>>
+
+/** `headers` has every field that `--format` can name, and `columns` those of the default table. */
+export function printRows(client: Client, flags: Flags, headers: Row, columns: string, rows: readonly Row[]): void {
+  const given = flags.string('format').replaceAll('\\t', '\t').replaceAll('\\n', '\n')
+  if (flags.bool('quiet')) return print(client, ...new Set(rows.map((row) => row['ID'] ?? '')))
+  if (given === 'json') return print(client, ...rows.map((row) => JSON.stringify(row)))
+  if (given !== '' && !given.startsWith('table')) return print(client, ...rows.map((row) => renderTemplate(given, row)))
+  const template = given.slice('table'.length).trim()
+  const cells = (row: Row) =>
+    template === '' ? columns.split(' ').map((field) => row[field] ?? '') : renderTemplate(template, row).split('\t')
+  const options = client.name === 'docker' ? { minWidth: 10, padding: 3 } : { minWidth: 4, padding: 4 }
+  client.host.stdio.stdout(alignRows([headers, ...rows].map(cells), options))
+}
+
+/** Filters of one key are alternatives, and all keys have to match. Labels all have to match. */
+export function filterBy<T>(
+  flags: Flags,
+  items: readonly T[],
+  tests: Readonly<Record<string, (item: T, value: string) => boolean>>,
+): T[] {
+  const filters = flags.all('filter').map((filter) => {
+    const [key = '', ...value] = filter.split('=')
+    const test = Object.hasOwn(tests, key) ? tests[key] : undefined
+    if (!test)
+      throw new ClientError(
+        `filter '${key}' is not supported in this simulation. Supported: ${Object.keys(tests).join(', ')}.`,
+      )
+    return { key: key === 'label' ? filter : key, matches: (item: T) => test(item, value.join('=')) }
+  })
+  return items.filter((item) => filters.every(({ key }) => filters.some((one) => one.key === key && one.matches(item))))
+}

@@ -1,0 +1,7 @@
+/** The repository that a former name or a well-known mirror stands for. */
+export function canonicalRepository(repository: string): string {
+  return repository
+    .replace(/^(k8s\.gcr\.io|(gcr\.io|registry\.aliyuncs\.com)\/google_containers)\//, 'registry.k8s.io/')
+    .replace(/^registry\.k8s\.io\/coredns$/, '$&/coredns')
+    .replace(/^(public\.ecr\.aws\/docker|mirror\.gcr\.io)\/library\//, 'docker.io/library/')
+}

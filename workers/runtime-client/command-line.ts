@@ -1,0 +1,44 @@
+// The flags and help of a subcommand, as crictl, ctr, docker and nerdctl declare them.
+import { flagTable } from '../lib/flags/flag-table.ts'
+import { type ParsedLine, type ParseSettings, parseLine, unsupportedFlags } from '../lib/flags/pflag.ts'
+import { ClientError } from './connection.ts'
+
+/** In the notation of `flagTable`. */
+export type FlagLists = { readonly flags?: string; readonly unsupported?: string }
+
+/** With `singleDash`, errors read as those of Go's flag package. */
+export function parseArguments(
+  words: readonly string[],
+  { flags = '', unsupported = '' }: FlagLists,
+  settings: ParseSettings,
+): ParsedLine {
+  const help = flags.includes('h|hostname') ? 'help:bool' : 'h|help:bool'
+  const table = { ...flagTable(`${help} ${flags}`), ...flagTable(unsupported, { unsupported: true }) }
+  const toError = (message: string) =>
+    new ClientError(
+      settings.singleDash
+        ? message.replace(/^unknown (flag: -|shorthand flag: '.' in )/, 'flag provided but not defined: ')
+        : message,
+    )
+  const line = parseLine(words, table, toError, settings)
+  const [rejected] = unsupportedFlags(table, line.flags)
+  if (rejected) throw new ClientError(`--${rejected} is not supported in this simulation`)
+  return line
+}
+
+export function flagHelp({ flags = '' }: FlagLists): string {
+  return Object.entries(flagTable(`${flags} help:bool`))
+    .map(([name, { short, type }]) => `   --${name}${short ? `, -${short}` : ''}${type === 'bool' ? '' : ' value'}\n`)
+    .join('')
+}
+
+/** The keys of `table` list a command's names: `'list ls'`. */
+export function findCommand<T>(table: Readonly<Record<string, T>>, name: string): T | undefined {
+  return Object.entries(table).find(([names]) => names.split(' ').includes(name))?.[1]
+}
+
+export function commandNames(table: object): string {
+  return Object.keys(table)
+    .map((names) => names.split(' ')[0])
+    .join(', ')
+}

@@ -1,0 +1,82 @@
+// A client's connection to the socket of containerd or dockerd.
+import { isSocketDenied } from '../component-base/unix-socket.ts'
+import { criAddress } from '../lib/cri-endpoint.ts'
+import type {
+  Containerd,
+  ContainerdCall,
+  ContainerdResponse,
+  ContainerInfo,
+  StoredImage,
+} from '../protocols/containerd.ts'
+import type { Host } from '../simulation/host.ts'
+import { NetworkError } from '../simulation/network-error.ts'
+
+/** Ends a command. Each client adds its own prefix. */
+export class ClientError extends Error {
+  readonly exitCode: number
+
+  constructor(message: string, exitCode = 1) {
+    super(message)
+    this.exitCode = exitCode
+  }
+}
+
+/** An error that the daemon returned. */
+export class DaemonError extends ClientError {}
+
+export type Connection = {
+  readonly host: Host
+  readonly endpoint: string
+  readonly namespace: string
+  dialError(reason: 'no such file or directory' | 'permission denied'): ClientError
+}
+
+type Answer<T> = Extract<ContainerdResponse, { readonly type: T }>
+
+export async function send(
+  connection: Omit<Connection, 'namespace'>,
+  request: Containerd['request'],
+): Promise<ContainerdResponse> {
+  const { host, endpoint, dialError } = connection
+  const address = criAddress(endpoint)
+  if (isSocketDenied(host, address.slice('unix:'.length))) throw dialError('permission denied')
+  try {
+    return await host.network.call<Containerd>('cri', address, request)
+  } catch (error) {
+    // A daemon that is not running leaves no socket.
+    throw error instanceof NetworkError ? dialError('no such file or directory') : error
+  }
+}
+
+export async function call<T extends ContainerdCall>(connection: Connection, request: T): Promise<Answer<T['type']>> {
+  const response = await send(connection, { ...request, namespace: connection.namespace })
+  if (response.type === 'error') throw new DaemonError(response.message)
+  return response as Answer<T['type']>
+}
+
+export async function listContainers(connection: Connection): Promise<readonly ContainerInfo[]> {
+  return (await call(connection, { type: 'Containers.List' })).containers
+}
+
+export async function listImages(connection: Connection): Promise<readonly StoredImage[]> {
+  return (await call(connection, { type: 'Images.List' })).images
+}
+
+/** Runs `act` for each target. A failure is reported and does not stop the rest. */
+export async function forEach<T>(
+  targets: readonly T[],
+  act: (target: T) => Promise<unknown>,
+  report: (error: ClientError, target: T) => void,
+): Promise<number> {
+  let code = 0
+  for (const target of targets) {
+    try {
+      await act(target)
+    } catch (error) {
+      if (!(error instanceof ClientError)) throw error
+      report(error, target)
+      code = 1
+    }
+  }
+  return code
+}

@@ -1,0 +1,59 @@
+// A containerd namespace: images and containers that the clients of other namespaces do not see.
+import { componentContents, type ImageContents } from '../../../images/image-contents.ts'
+import { attempt, ErrnoError } from '../../../os/fs/errno.ts'
+import type { StoredImage } from '../../../protocols/containerd.ts'
+import type { Host } from '../../../simulation/host.ts'
+import { Late } from '../../../simulation/late.ts'
+import { RunningContainer, type SavedContainer } from './container.ts'
+import { PullError, pullImage } from './image-puller.ts'
+import { ImageStore } from './image-store.ts'
+import { type CgroupDriver, type Placement, startShim } from './shim-process.ts'
+
+export const criNamespace = 'k8s.io'
+
+export class Namespace {
+  readonly name: string
+  readonly images: ImageStore
+  readonly imagePrograms: Late<typeof import('../image-programs.ts')>
+  /** containerd's configuration sets it for the CRI, and dockerd for its own namespace. */
+  cgroupDriver: CgroupDriver = 'cgroupfs'
+  readonly #host: Host
+  readonly #socket: string
+
+  constructor(host: Host, name: string, socket: string) {
+    this.#host = host
+    this.#socket = socket
+    this.name = name
+    this.images = new ImageStore(host, name)
+    this.imagePrograms = new Late(host, () => import('../image-programs.ts'))
+  }
+
+  /** The containers that an earlier containerd left on the disk. */
+  savedContainers(): SavedContainer[] {
+    const { disk } = this.#host
+    return disk
+      .list(RunningContainer.folder)
+      .map((path) => disk.read(path) as SavedContainer)
+      .filter(({ container, namespace = criNamespace }) => container && namespace === this.name)
+  }
+
+  /** Throws a {@link PullError}. */
+  async pull(name: string, onPlan: (durationMs: number) => void = () => {}): Promise<StoredImage> {
+    const image = await pullImage(this.#host, name, (one) => this.images.find(one), onPlan)
+    const unpacked = attempt(() => this.images.add(image))
+    if (!(unpacked instanceof ErrnoError)) return image
+    const reason = `failed to extract layer: ${unpacked.message.toLowerCase()}`
+    throw new PullError('Unknown', `failed to pull and unpack image "${name}": ${reason}`)
+  }
+
+  withContents(image: StoredImage, use: (contents: ImageContents) => void): void {
+    const contents = componentContents(image)
+    if (contents) use(contents)
+    else this.imagePrograms.use(({ contentsOf }) => use(contentsOf(image)))
+  }
+
+  startShim(id: string): Placement {
+    const { name: namespace, cgroupDriver } = this
+    return { namespace, cgroupDriver, shim: startShim(this.#host, namespace, id, this.#socket) }
+  }
+}

@@ -1,0 +1,42 @@
+// cri-dockerd: dockershim as a service of its own, for kubelets from 1.24 on.
+import { dockerInfo, dockerIsDown, serveDockershim } from '../../component-base/dockershim.ts'
+import { logLine } from '../../component-base/logrus.ts'
+import { criAddress } from '../../lib/cri-endpoint.ts'
+import { flagTable } from '../../lib/flags/flag-table.ts'
+import { parseLine } from '../../lib/flags/pflag.ts'
+import { binaryVersion } from '../../os/packages/binary-version.ts'
+import type { Program } from '../../simulation/host.ts'
+
+const flagDefinitions = flagTable(
+  'container-runtime-endpoint=unix:///var/run/cri-dockerd.sock network-plugin=cni pod-infra-container-image version:bool',
+)
+
+export const criDockerd: Program = async (host) => {
+  const fail = (message: string): never => {
+    logLine(host, 'fatal', message)
+    return host.exit(1)
+  }
+  const { flags, args } = parseLine(host.args, flagDefinitions, fail)
+  const version = binaryVersion(host, 'cri-dockerd')
+  if (flags.bool('version')) return host.stdio.stdout(`cri-dockerd ${version} (HEAD)\n`)
+  if (args[0] !== undefined) fail(`unknown command: ${args[0]}`)
+  if (flags.string('network-plugin') !== 'cni') fail('only --network-plugin=cni is supported in this simulation')
+  if (
+    flags.has('pod-infra-container-image') &&
+    !/\/pause(-amd64)?:[\d.]+$/.test(flags.string('pod-infra-container-image'))
+  )
+    fail('only a pause image is supported as --pod-infra-container-image in this simulation')
+  // `fd://` is the socket of cri-docker.socket.
+  const endpoint = flags.string('container-runtime-endpoint').replace(/^fd:\/\/$/, '/run/cri-dockerd.sock')
+  if (host.fs.credentials.uid !== 0) fail(`failed to listen on "${endpoint}": permission denied`)
+  if (host.processes.isActive('docker')) await host.clock.sleep(200)
+  const docker = (await dockerInfo(host)) ?? fail(`failed to get docker version from dockerd: ${dockerIsDown}`)
+  logLine(host, 'info', `Setting cgroupDriver ${docker.cgroupDriver}`)
+  try {
+    serveDockershim(host, criAddress(endpoint).slice('unix:'.length), docker.version)
+  } catch {
+    fail(`failed to listen on "${endpoint}": address already in use`)
+  }
+  logLine(host, 'info', 'Start cri-dockerd grpc backend')
+  return host.signal().wait()
+}

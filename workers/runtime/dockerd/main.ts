@@ -1,0 +1,104 @@
+// dockerd: the Docker daemon. It keeps its containers in containerd's namespace `moby`.
+// Unlike Docker: containerd also stores its images, and applies its restart policies and networks.
+import { relay } from '../../component-base/dockershim.ts'
+import { logLine } from '../../component-base/logrus.ts'
+import { serveSocket } from '../../component-base/unix-socket.ts'
+import { criAddress } from '../../lib/cri-endpoint.ts'
+import { attempt } from '../../os/fs/errno.ts'
+import { binaryVersion } from '../../os/packages/binary-version.ts'
+import { findGroup } from '../../os/users/accounts.ts'
+import type { Containerd, ContainerdCall, ContainerdResponse } from '../../protocols/containerd.ts'
+import type { Host, Program } from '../../simulation/host.ts'
+import { readDaemonConfig } from './daemon-config.ts'
+
+const systemContainerd = '/run/containerd/containerd.sock'
+const managedDirectory = '/run/docker/containerd'
+const connectAttempts = 50
+
+export const dockerd: Program = async (host) => {
+  const fail = (message: string): never => {
+    host.stdio.stderr(`${message}\n`)
+    return host.exit(1)
+  }
+  const version = binaryVersion(host, 'dockerd') ?? ''
+  const { showsVersion, containerdPath, cgroupDriver, liveRestore, ignored } = readDaemonConfig(host, fail)
+  if (showsVersion) return host.stdio.stdout(`Docker version ${version}, build simulated\n`)
+  if (host.fs.credentials.uid !== 0) fail('dockerd needs to be started with root privileges.')
+  const other = host.processes.list().find(({ process, pid }) => process?.name === 'dockerd' && pid < host.pid)
+  if (other)
+    fail(`failed to start daemon, ensure docker is not running: process with PID ${other.pid} is still running`)
+  logLine(host, 'info', 'Starting up')
+  if (ignored.length > 0)
+    logLine(host, 'warning', `These settings have no effect in this simulation: ${ignored.join(', ')}`)
+  const address = criAddress(
+    containerdPath || (host.fs.access(systemContainerd) ? systemContainerd : startContainerd(host)),
+  )
+  const route = { namespace: 'moby', cgroupDriver }
+  const call = (request: ContainerdCall): Promise<boolean> =>
+    host.network.call<Containerd>('cri', address, { ...request, ...route }).then(
+      () => true,
+      () => false,
+    )
+  const unavailable = `connection error: desc = "transport: Error while dialing: dial ${address}: timeout": unavailable`
+  for (let tries = 0; !(await call({ type: 'Containers.Restore' })); tries++) {
+    if (tries === connectAttempts) fail(`failed to start daemon: failed to dial containerd: ${unavailable}`)
+    await host.clock.sleep(tries * 20)
+  }
+  // Like Docker's bridge driver.
+  attempt(() => host.fs.writeFile('/proc/sys/net/ipv4/ip_forward', '1'))
+  attempt(() => host.processes.exec(['modprobe', '-a', 'overlay', 'br_netfilter'], { quiet: true }))
+  if (!findGroup(host.fs, 'docker')) attempt(() => host.fs.writeFile('/etc/group', 'docker:x:990:\n', { append: true }))
+  serveSocket<Containerd>(
+    host,
+    { protocol: 'cri', path: '/run/docker.sock', gid: findGroup(host.fs, 'docker')?.gid ?? 0 },
+    (exchange) => {
+      const { request } = exchange
+      // A kubelet or crictl that is pointed at this socket speaks gRPC to an HTTP server.
+      if (!('namespace' in request)) {
+        const message = 'connection error: desc = "error reading server preface: http2: frame too large"'
+        return exchange.respond({ type: 'error', code: 'Unavailable', message })
+      }
+      relay(host, exchange, { address, request: { ...request, ...route }, unavailable }, (response) =>
+        response.type === 'Server.Info'
+          ? { ...response, info: { ...response.info, docker: { version, cgroupDriver, liveRestore } } }
+          : inDockerWords(response),
+      )
+    },
+    (exit) =>
+      host.spawn(async () => {
+        if (!liveRestore) await call({ type: 'Tasks.StopAll' })
+        exit()
+      }),
+  )
+  logLine(host, 'info', 'API listen on /run/docker.sock')
+  return host.signal().wait()
+}
+
+/** Without a system containerd, dockerd runs one of its own, with the CRI plugin off. Returns its socket. */
+function startContainerd(host: Host): string {
+  const [config, socket] = [`${managedDirectory}/containerd.toml`, `${managedDirectory}/containerd.sock`]
+  host.disk.write(
+    config,
+    `version = 2\ndisabled_plugins = ["io.containerd.grpc.v1.cri"]\n\n[grpc]\n  address = "${socket}"\n`,
+  )
+  const { stderr } = host.stdio
+  const start = (): void =>
+    host.processes
+      .start('containerd', { args: ['--config', config], stderr })
+      .onExit(() => host.clock.after(1000, start))
+  start()
+  return socket
+}
+
+function inDockerWords(response: ContainerdResponse): ContainerdResponse {
+  if (response.type !== 'error') return response
+  const [, name, reason = ''] =
+    /failed to resolve reference "(?:docker\.io\/(?:library\/)?)?([^"]+)": (.*)/.exec(response.message) ?? []
+  if (name === undefined) return response
+  const message = reason.endsWith('not found')
+    ? `manifest for ${name} not found: manifest unknown: manifest unknown`
+    : reason.startsWith('pull access denied')
+      ? `pull access denied for ${name.replace(/:[^:/]+$/, '')}, repository does not exist or may require 'docker login': denied: requested access to the resource is denied`
+      : reason.replace('failed to do request: ', '')
+  return { type: 'error', code: 'Unknown', message: `Error response from daemon: ${message}` }
+}
