@@ -2,6 +2,7 @@
 
 import { memoize } from '../apimachinery/memoize.ts'
 import type { MachineImage, MachineRole, Topology, TopologyMachine } from '../contract/topology.ts'
+import { presetContainerdConfig } from '../lib/containerd-preset.ts'
 import { adminPrograms } from '../os/admin/catalog.ts'
 import { binaries, binary } from '../os/fs/executable.ts'
 import { buildImage, type ImageFiles } from '../os/fs/image.ts'
@@ -11,6 +12,7 @@ import {
   appArmorPackage,
   containerdPackage,
   debianRepository,
+  nerdctlPackage,
   sshServerPackage,
   sudoPackage,
 } from '../os/packages/distribution-packages.ts'
@@ -22,6 +24,7 @@ import {
 } from '../os/packages/kubernetes-packages.ts'
 import { aptListPath, type Package } from '../os/packages/package.ts'
 import { debian, systemImage } from '../os/packages/system-image.ts'
+import { toolNames } from '../os/tools/catalog.ts'
 import { publicNameServers } from '../protocols/internet.ts'
 import { centos7, vagrantAccount } from './centos-files.ts'
 import { presetRelease } from './kubeadm-files.ts'
@@ -32,6 +35,7 @@ const notPreinstalled = /^(apk|dnf|rpm|yum|aa-status|apparmor_parser|nologin|[gs
 
 const programs = [
   'bash',
+  ...toolNames.machine,
   ...[...adminPrograms.keys()].filter((name) => !notPreinstalled.test(name)),
   ...'etcd etcdctl etcdutl iptables iptables-save scp ssh'.split(' '),
 ]
@@ -68,6 +72,7 @@ const laptopFiles: ImageFiles = {
 }
 
 const nodeFiles: ImageFiles = {
+  '/etc/containerd/config.toml': presetContainerdConfig,
   '/etc/crictl.yaml': 'runtime-endpoint: unix:///run/containerd/containerd.sock\n',
   '/etc/modules-load.d/k8s.conf': 'overlay\nbr_netfilter\n',
   '/etc/sysctl.d/k8s.conf':
@@ -88,7 +93,15 @@ const imagesOf = memoize((topology: Topology): Partial<Record<MachineRole, Inode
     [aptListPath(repository)]: '',
   }
   const node = machineImage(
-    [sshServerPackage, appArmorPackage, containerdPackage, criToolsPackage(release), cniPluginsPackage, ...kubernetes],
+    [
+      sshServerPackage,
+      appArmorPackage,
+      containerdPackage,
+      nerdctlPackage,
+      criToolsPackage(release),
+      cniPluginsPackage,
+      ...kubernetes,
+    ],
     {
       ...preset,
       ...nodeFiles,

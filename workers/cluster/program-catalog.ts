@@ -23,6 +23,7 @@ import { kubelet } from '../node/kubelet/main.ts'
 import { adminPrograms } from '../os/admin/catalog.ts'
 import { basename } from '../os/fs/path.ts'
 import { sshd } from '../os/net/sshd.ts'
+import { toolPrograms } from '../os/tools/catalog.ts'
 import type { Host, Program } from '../simulation/host.ts'
 import { runtimePrograms } from './runtime-programs.ts'
 
@@ -83,4 +84,8 @@ const programs: Readonly<Record<string, Program>> = {
   ssh: lazy(async () => (await import('../clients/ssh/main.ts')).ssh),
 }
 
-export const programCatalog: ReadonlyMap<string, Program> = new Map([...adminPrograms, ...Object.entries(programs)])
+export const programCatalog: ReadonlyMap<string, Program> = new Map([
+  ...adminPrograms,
+  ...toolPrograms,
+  ...Object.entries(programs),
+])

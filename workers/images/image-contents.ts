@@ -6,7 +6,7 @@ import { buildImage, type ImageFiles } from '../os/fs/image.ts'
 import type { Inode } from '../os/fs/inode.ts'
 import { absolutePath, basename } from '../os/fs/path.ts'
 import { type Distribution, debian, systemImage } from '../os/packages/system-image.ts'
-import { toolNames } from '../os/shell/container/catalog.ts'
+import { toolNames } from '../os/tools/catalog.ts'
 import type { StoredImage } from '../protocols/containerd.ts'
 import type { ImageBehaviour } from './behaviour.ts'
 
@@ -24,13 +24,15 @@ export const userlands = {
   busybox: memoize((distribution: Distribution) =>
     systemImage(distribution, [
       ...toolNames.busybox,
-      ...`${adminTools} free ip killall lsmod modprobe netstat pgrep pkill ps rmmod sysctl uptime`.split(' '),
+      ...`${adminTools} ash busybox sh free ip killall lsmod modprobe netstat pgrep pkill ps rmmod sysctl uptime`.split(
+        ' ',
+      ),
     ]),
   ),
   debian: memoize((distribution: Distribution) =>
     systemImage(distribution, [
       ...toolNames.debian,
-      ...`${adminTools} findmnt getent groupadd groupdel useradd userdel usermod`.split(' '),
+      ...`${adminTools} bash dash sh findmnt getent groupadd groupdel useradd userdel usermod`.split(' '),
     ]),
   ),
 }

@@ -9,6 +9,10 @@ export type TarEntry = {
   readonly unixMs: number
   /** Default: 0o644, or 0o755 for a directory. */
   readonly mode?: number
+  readonly uid?: number
+  readonly gid?: number
+  /** Makes the entry a symbolic link. */
+  readonly linkTarget?: string
 }
 
 const block = 512
@@ -19,28 +23,41 @@ export function writeTar(entries: readonly TarEntry[]): string {
   return entries.map(written).join('') + '\0'.repeat(2 * block)
 }
 
-function written({ path, isFolder, text, unixMs, mode }: TarEntry): string {
+function written(entry: TarEntry): string {
+  const { path, isFolder, linkTarget = '' } = entry
   const name = isFolder && !path.endsWith('/') ? `${path}/` : path
-  const size = isFolder ? 0 : byteLength(text)
-  const long = byteLength(name) > 100
-  const head = long
-    ? header('././@LongLink', 'L', byteLength(name) + 1, 0) + padded(`${name}\0`, byteLength(name) + 1)
-    : ''
-  const own = header(long ? name.slice(0, 50) : name, isFolder ? '5' : '0', size, Math.floor(unixMs / 1000), mode)
-  return head + own + (isFolder ? '' : padded(text, size))
+  const type = isFolder ? '5' : linkTarget === '' ? '0' : '2'
+  const text = type === '0' ? entry.text : ''
+  const size = byteLength(text)
+  const short = (value: string): string => (byteLength(value) > 100 ? value.slice(0, 25) : value)
+  // GNU's extension: a long name or link target is the content of an entry of its own.
+  const long = (value: string, kind: string): string =>
+    short(value) === value
+      ? ''
+      : header('././@LongLink', kind, byteLength(value) + 1, { unixMs: 0 }) +
+        padded(`${value}\0`, byteLength(value) + 1)
+  const own = header(short(name), type, size, { ...entry, linkTarget: short(linkTarget) })
+  return long(linkTarget, 'K') + long(name, 'L') + own + padded(text, size)
 }
 
-function header(
-  name: string,
-  type: string,
-  size: number,
-  seconds: number,
-  mode = type === '5' ? 0o755 : 0o644,
-): string {
-  const octal = (value: number, width: number) => `${value.toString(8).padStart(width - 1, '0')}\0`
+type Attributes = Omit<TarEntry, 'path' | 'isFolder' | 'text'>
+
+function defaultMode(type: string): number {
+  return type === '5' ? 0o755 : 0o644
+}
+
+function header(name: string, type: string, size: number, attributes: Attributes): string {
+  const { unixMs, mode = defaultMode(type), uid = 0, gid = 0, linkTarget = '' } = attributes
+  const octal = (value: number, width: number) =>
+    `${value
+      .toString(8)
+      .padStart(width - 1, '0')
+      .slice(1 - width)}\0`
   const field = (text: string, width: number) => text + '\0'.repeat(Math.max(0, width - byteLength(text)))
-  const front = field(name, 100) + octal(mode, 8) + octal(0, 8) + octal(0, 8) + octal(size, 12) + octal(seconds, 12)
-  const rest = type + field('', 100) + field('ustar\x0000', 8) + field('root', 32) + field('root', 32) + field('', 183)
+  const seconds = Math.max(0, Math.floor(unixMs / 1000))
+  const front = field(name, 100) + octal(mode, 8) + octal(uid, 8) + octal(gid, 8) + octal(size, 12) + octal(seconds, 12)
+  const owners = field(uid === 0 ? 'root' : '', 32) + field(gid === 0 ? 'root' : '', 32)
+  const rest = type + field(linkTarget, 100) + field('ustar\x0000', 8) + owners + field('', 183)
   const sum = checksum(front) + checksum(rest) + 8 * 32
   return `${front}${sum.toString(8).padStart(6, '0')}\0 ${rest}`
 }
@@ -53,7 +70,7 @@ function padded(text: string, bytes: number): string {
 export function readTar(text: string): readonly TarEntry[] | string {
   const entries: TarEntry[] = []
   let at = 0
-  let longName: string | undefined
+  let long: { L?: string; K?: string } = {}
   while (entries.length < maxEntries) {
     const head = take(text, at, block)
     if (head === undefined) return entries.length > 0 && text.slice(at).replaceAll('\0', '') === '' ? entries : damaged
@@ -64,18 +81,24 @@ export function readTar(text: string): readonly TarEntry[] | string {
     const content = take(text, at, fields.size)
     if (content === undefined) return damaged
     at = content.end + ((block - (fields.size % block)) % block)
-    const path = longName ?? fields.name
-    longName = undefined
-    if (fields.type === 'L') longName = content.text.replace(/\0.*$/s, '')
-    else if (fields.type === '5' || path.endsWith('/'))
-      entries.push({ path: path.replace(/\/+$/, ''), isFolder: true, text: '', unixMs: fields.unixMs })
-    else if (fields.type === '0' || fields.type === '\0')
-      entries.push({ path, isFolder: false, text: content.text, unixMs: fields.unixMs })
+    const { type, attributes } = fields
+    if (type === 'L' || type === 'K') {
+      long[type] = content.text.replace(/\0.*$/s, '')
+      continue
+    }
+    const [path, linkTarget] = [long.L ?? fields.name, long.K ?? fields.linkTarget]
+    long = {}
+    if (type === '5' || path.endsWith('/'))
+      entries.push({ path: path.replace(/\/+$/, ''), isFolder: true, text: '', ...attributes })
+    else if (type === '2') entries.push({ path, isFolder: false, text: '', linkTarget, ...attributes })
+    else if (type === '0' || type === '\0') entries.push({ path, isFolder: false, text: content.text, ...attributes })
   }
   return 'too many files'
 }
 
-function readHeader(head: string): { name: string; type: string; size: number; unixMs: number } | string {
+type Header = { name: string; type: string; size: number; linkTarget: string; attributes: Attributes }
+
+function readHeader(head: string): Header | string {
   // Fields lie at bytes, and only names have more than one in a character.
   const name = take(head, 0, 100)
   const rest = name && head.slice(name.end)
@@ -86,11 +109,17 @@ function readHeader(head: string): { name: string; type: string; size: number; u
   if (Number.isNaN(size) || sum !== counted) return 'invalid tar header'
   const prefix = rest.slice(245, 400).replace(/\0.*$/s, '')
   const own = (name?.text ?? '').replace(/\0.*$/s, '')
+  const [type, mode, uid, gid] = [rest.charAt(56), octal(100, 108) & 0o7777, octal(108, 116), octal(116, 124)]
   return {
     name: prefix === '' ? own : `${prefix}/${own}`,
-    type: rest.charAt(56),
+    type,
     size,
-    unixMs: octal(136, 148) * 1000,
+    linkTarget: rest.slice(57, 157).replace(/\0.*$/s, ''),
+    attributes: {
+      unixMs: octal(136, 148) * 1000,
+      ...(mode !== defaultMode(type) && { mode }),
+      ...(uid + gid > 0 && { uid, gid }),
+    },
   }
 }
 

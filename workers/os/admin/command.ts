@@ -29,11 +29,15 @@ export type Invocation = {
 
 export type Commands = Readonly<Record<string, Program>>
 
-type Spec = OptionSpec & {
+export type Spec = OptionSpec & {
   /** The operands, for `--help`. Without it, the command takes none. */
   readonly usage?: string
   /** Rewrites arguments that getopt cannot parse, such as `ps aux`. */
   readonly rewrite?: (args: readonly string[]) => readonly string[]
+  /** The exit code for an invalid option or a failed system call; default: 1. */
+  readonly failureCode?: number
+  /** What `--version` prints. */
+  readonly version?: string
 }
 
 /** `run` may return an exit code. */
@@ -54,10 +58,13 @@ export function command(spec: Spec, run: (invocation: Invocation) => unknown): P
       if (typeof result === 'number' && result !== 0) return result
     } catch (error) {
       if (error instanceof OptionError && error.option === '--help') print(...help(name, spec))
+      else if (error instanceof OptionError && /^(--version|-V)$/.test(error.option) && spec.version)
+        print(spec.version)
       else if (error instanceof OptionError)
-        warn(`${name}: ${error.message}\nTry '${name} --help' for the supported options.`)
+        warn(`${name}: ${error.message}\nTry '${name} --help' for the supported options.`, spec.failureCode)
       else if (error instanceof Failure) warn(error.message, error.exitCode)
-      else if (error instanceof ErrnoError) warn(`${name}: ${error.path && `${error.path}: `}${error.message}`)
+      else if (error instanceof ErrnoError)
+        warn(`${name}: ${error.path && `${error.path}: `}${error.message}`, spec.failureCode)
       else throw error
     }
     return code

@@ -77,7 +77,12 @@ async function copyFrom(context: Context, from: Spec, to: string): Promise<void>
 }
 
 /** Puts one file where it belongs under `to`; a folder that is there already does not take the source into it. */
-function unpack({ host, err }: Context, { path, isFolder, text }: TarEntry, prefix: string, to: string): void {
+function unpack(
+  { host, err }: Context,
+  { path, isFolder, text, linkTarget }: TarEntry,
+  prefix: string,
+  to: string,
+): void {
   if (path !== prefix && !path.startsWith(`${prefix}/`) && prefix !== '.' && prefix !== '')
     fail('tar contents corrupted')
   const rest = prefix === '.' || prefix === '' ? path : path.slice(prefix.length)
@@ -85,6 +90,7 @@ function unpack({ host, err }: Context, { path, isFolder, text }: TarEntry, pref
   const target = cleaned(`${base}/${rest}`)
   if (rest.split('/').includes('..'))
     return err(`warning: file ${JSON.stringify(target)} is outside target destination, skipping\n`)
+  if (linkTarget !== undefined) return err(`warning: skipping symlink: "${target}" -> "${linkTarget}"\n`)
   if (isFolder) {
     if (host.disk.list(`${target}/`).length === 0) host.disk.write(`${target}/`, '')
     return

@@ -3,7 +3,9 @@
 export type Syntax = 'basic' | 'extended' | 'perl'
 
 export type Node =
-  | { readonly type: 'empty' | 'start' | 'end' }
+  | { readonly type: 'empty' | 'start' | 'end' | 'keep' }
+  | { readonly type: 'look'; readonly body: Node; readonly isBehind: boolean; readonly negated: boolean }
+  | { readonly type: 'atomic' | 'caseless'; readonly body: Node }
   | { readonly type: 'boundary'; readonly side: 'start' | 'end' | 'either' | 'neither' }
   | {
       readonly type: 'set'
@@ -68,6 +70,7 @@ class RegexParser {
   alternatives = false
   #at = 0
   #nesting = 0
+  #dotMatchesNewline = false
 
   constructor(source: string, syntax: Syntax, problem: (message: string) => Error) {
     this.#source = source
@@ -96,7 +99,8 @@ class RegexParser {
     const parts: Node[] = []
     while (this.#at < this.#source.length && !this.#sees('|') && !(this.#sees(')') && this.#nesting > 1)) {
       const atom = this.#atom(parts.length === 0)
-      parts.push(this.#repeats(atom))
+      // In a basic expression, `*` after the leading `^` is an ordinary character.
+      parts.push(this.#basic && atom.type === 'start' ? atom : this.#repeats(atom))
     }
     if (parts.length === 0) return { type: 'empty' }
     return parts.length === 1 ? (parts[0] as Node) : { type: 'sequence', parts }
@@ -114,11 +118,22 @@ class RegexParser {
   }
 
   #atom(first: boolean): Node {
+    if (this.#perl && this.#skip('(?i)')) return { type: 'caseless', body: this.#alternatives() }
+    if (this.#perl && this.#skip('(?s)')) {
+      this.#dotMatchesNewline = true
+      return { type: 'empty' }
+    }
     if (this.#operator('(')) return this.#group()
     const char = String.fromCodePoint(this.#source.codePointAt(this.#at) ?? 0)
     this.#at += char.length
     if (char === '\\') return this.#escape()
-    if (char === '.') return { type: 'set', ranges: [], classes: [this.#perl ? notNewline : anything], negated: false }
+    if (char === '.')
+      return {
+        type: 'set',
+        ranges: [],
+        classes: [this.#perl && !this.#dotMatchesNewline ? notNewline : anything],
+        negated: false,
+      }
     if (char === '[') return this.#set()
     if (char === '^' && (!this.#basic || first)) return { type: 'start' }
     if (char === '$' && (!this.#basic || this.#at >= this.#source.length || this.#sees(')') || this.#sees('|')))
@@ -129,7 +144,20 @@ class RegexParser {
     return literal(char)
   }
 
+  #skip(text: string): boolean {
+    if (!this.#source.startsWith(text, this.#at)) return false
+    this.#at += text.length
+    return true
+  }
+
   #group(): Node {
+    const special = this.#perl ? ['?=', '?!', '?<=', '?<!', '?>', '?i:'].find((text) => this.#skip(text)) : undefined
+    if (special) {
+      const body = this.#alternatives()
+      if (!this.#operator(')')) throw this.#problem('Unmatched ( or \\(')
+      if (special === '?>' || special === '?i:') return { type: special === '?>' ? 'atomic' : 'caseless', body }
+      return { type: 'look', body, isBehind: special.includes('<'), negated: special.includes('!') }
+    }
     let index = 0
     const named = this.#perl ? /^\?P?<(\w+)>/.exec(this.#source.slice(this.#at, this.#at + 100)) : null
     if (named) {
@@ -138,7 +166,7 @@ class RegexParser {
       this.#at += named[0].length
     } else if (this.#perl && this.#source.startsWith('?:', this.#at)) this.#at += 2
     else if (this.#perl && this.#source.startsWith('?', this.#at))
-      throw this.#problem('look-around and options in groups are not supported')
+      throw this.#problem('this kind of (? group is not supported')
     else index = ++this.groups
     const body = this.#alternatives()
     if (!this.#operator(')')) throw this.#problem('Unmatched ( or \\(')
@@ -152,6 +180,21 @@ class RegexParser {
     if (/[1-9]/.test(char)) {
       if (Number(char) > this.groups) throw this.#problem('Invalid back reference')
       return { type: 'back', index: Number(char) }
+    }
+    const hex = char === 'x' ? /^[\da-f]{2}/i.exec(this.#source.slice(this.#at, this.#at + 2))?.[0] : undefined
+    if (hex !== undefined && this.#skip(hex)) return literal(String.fromCharCode(Number.parseInt(hex, 16)))
+    if (this.#perl) {
+      if (char === 'K') return { type: 'keep' }
+      if ('AzZ'.includes(char)) return { type: char === 'A' ? 'start' : 'end' }
+      if (char === 'h') return { type: 'set', ranges: [], classes: [(one) => ' \t'.includes(one)], negated: false }
+      if (char === 'Q') {
+        const [quoted = ''] = this.#source.slice(this.#at).split('\\E', 1)
+        this.#at = Math.min(this.#source.length, this.#at + quoted.length + 2)
+        return { type: 'sequence', parts: [...quoted].map(literal) }
+      }
+      if (char === '<' || char === '>') return literal(char)
+      if (/[a-z]/i.test(char) && !/[bB]/.test(char) && !(char in escapeClasses) && !(char in controlEscapes))
+        throw this.#problem(`the escape \\${char} is not supported`)
     }
     if (char === 'b') return { type: 'boundary', side: 'either' }
     if (char === 'B') return { type: 'boundary', side: 'neither' }
@@ -222,6 +265,7 @@ class RegexParser {
       const lazy = this.#perl && this.#source[this.#at] === '?'
       if (lazy) this.#at++
       node = { type: 'repeat', body: node, ...range, lazy }
+      if (this.#perl && this.#skip('+')) node = { type: 'atomic', body: node }
     }
   }
 

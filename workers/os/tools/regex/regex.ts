@@ -1,5 +1,5 @@
 // Regular expressions as POSIX tools write them (basic, extended) and as jq does (perl). Matches by backtracking with a
-// bound on its steps, so that no expression can keep a program busy for ever. Not simulated: look-around and collation.
+// bound on its steps, so that no expression can keep a program busy for ever. Collation is not simulated.
 import { type Node, parseRegex, type Syntax } from './regex-parser.ts'
 
 export type RegexMatch = {
@@ -16,7 +16,9 @@ type Next = (at: number) => boolean
 type Matcher = (at: number, next: Next) => boolean
 
 const maxSteps = 2_000_000
+const stepsPerCharacter = 20
 const maxDepth = 4000
+const maxLookBehind = 255
 
 export class Regex {
   readonly groupCount: number
@@ -24,6 +26,10 @@ export class Regex {
   readonly #match: Matcher
   readonly #longest: boolean
   readonly #anchored: boolean
+  /** Text that every match contains. */
+  readonly #required: string
+  readonly #startsWithAnything: boolean
+  #keptFrom = -1
   #text = ''
   #steps = 0
   #depth = 0
@@ -37,7 +43,10 @@ export class Regex {
     this.groupNames = parsed.names
     // POSIX wants the longest match; only alternatives can give a shorter one first.
     this.#longest = syntax !== 'perl' && parsed.alternatives
-    this.#anchored = parsed.node.type === 'start'
+    const parts = parsed.node.type === 'sequence' ? parsed.node.parts : [parsed.node]
+    this.#anchored = parts[0]?.type === 'start'
+    this.#required = ignoreCase ? '' : longestLiteral(parts)
+    this.#startsWithAnything = /^(\\?\()?\.\*/.test(source) && !parsed.alternatives && !/\\\d|\)\\?[*?{]/.test(source)
     this.#match = this.#compile(parsed.node, ignoreCase)
   }
 
@@ -47,14 +56,22 @@ export class Regex {
 
   /** The first match at or after `from`. */
   exec(text: string, from = 0): RegexMatch | undefined {
+    if (!text.includes(this.#required, from)) return undefined
     this.#text = text
-    this.#steps = 0
-    for (let start = from; start <= text.length; start++) {
-      this.#starts.fill(-1)
-      this.#ends.fill(-1)
-      const found = this.#longest ? this.#longestAt(start) : this.#firstAt(start)
-      if (found) return found
-      if (this.#anchored) return undefined
+    this.#steps = -stepsPerCharacter * text.length
+    this.#depth = 0
+    // If `.*x` fails at the first position, it fails at all others.
+    const isAnchored = this.#anchored || (this.#startsWithAnything && !text.includes('\n'))
+    try {
+      for (let start = from; start <= text.length; start += charAt(text, start).length || 1) {
+        this.#starts.fill(-1)
+        this.#ends.fill(-1)
+        this.#keptFrom = -1
+        const found = this.#longest ? this.#longestAt(start) : this.#firstAt(start)
+        if (found || isAnchored) return found
+      }
+    } catch (error) {
+      throw error instanceof RangeError ? new RegexProblem('the regular expression is too complex') : error
     }
     return undefined
   }
@@ -93,7 +110,12 @@ export class Regex {
       const [from, to] = [this.#starts[index + 1] ?? -1, this.#ends[index + 1] ?? -1]
       return from >= 0 && to >= from ? ([from, to] as const) : undefined
     })
-    return { start, end, spans, groups: spans.map((span) => span && this.#text.slice(span[0], span[1])) }
+    return {
+      start: Math.max(start, this.#keptFrom),
+      end,
+      spans,
+      groups: spans.map((span) => span && this.#text.slice(span[0], span[1])),
+    }
   }
 
   #step(): void {
@@ -108,6 +130,32 @@ export class Regex {
         return (at, next) => at === 0 && next(at)
       case 'end':
         return (at, next) => at === this.#text.length && next(at)
+      case 'keep':
+        return (at, next) => {
+          const before = this.#keptFrom
+          this.#keptFrom = at
+          if (next(at)) return true
+          this.#keptFrom = before
+          return false
+        }
+      case 'caseless':
+        return this.#compile(node.body, true)
+      case 'atomic': {
+        const body = this.#compile(node.body, ignoreCase)
+        return (at, next) => {
+          let end = at
+          return body(at, (to) => (end = to) >= 0) && next(end)
+        }
+      }
+      case 'look': {
+        const body = this.#compile(node.body, ignoreCase)
+        const behind = (at: number): boolean => {
+          for (let from = at; from >= Math.max(0, at - maxLookBehind); from--)
+            if (body(from, (to) => to === at)) return true
+          return false
+        }
+        return (at, next) => (node.isBehind ? behind(at) : body(at, () => true)) !== node.negated && next(at)
+      }
       case 'boundary':
         return (at, next) => this.#isBoundary(at, node.side) && next(at)
       case 'set': {
@@ -128,7 +176,10 @@ export class Regex {
       }
       case 'alternatives': {
         const options = node.options.map((option) => this.#compile(option, ignoreCase))
-        return (at, next) => options.some((option) => option(at, next))
+        return (at, next) => {
+          this.#step()
+          return options.some((option) => option(at, next))
+        }
       }
       case 'group':
         return this.#group(node, this.#compile(node.body, ignoreCase))
@@ -175,6 +226,7 @@ export class Regex {
         to += char.length
         ends.push(to)
       }
+      this.#steps += ends.length >> 2
       for (let count = ends.length - 1; count >= min; count--) {
         this.#step()
         if (next(ends[count] ?? at)) return true
@@ -205,6 +257,17 @@ export class Regex {
     if (side === 'end') return before && !after
     return (before !== after) === (side === 'either')
   }
+}
+
+function longestLiteral(parts: readonly Node[]): string {
+  let [longest, run] = ['', '']
+  for (const part of parts) {
+    const isSingle = part.type === 'set' && part.ranges.length === 1 && part.classes.length === 0 && !part.negated
+    const [from, to] = (isSingle && part.ranges[0]) || []
+    run = from !== undefined && from === to ? run + from : ''
+    if (run.length > longest.length) longest = run
+  }
+  return longest
 }
 
 function isWord(char: string | undefined): boolean {

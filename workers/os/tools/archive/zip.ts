@@ -1,0 +1,84 @@
+// zip and unzip.
+import { type Unzipped, unzipSync, zipSync } from 'fflate'
+import { fromUtf8, utf8Bytes } from '../../../apimachinery/utf8.ts'
+import { type Commands, Failure } from '../../admin/command.ts'
+import { epochMs } from '../../fs/file-system.ts'
+import { type Context, tool } from '../context.ts'
+import { maxTextBytes } from '../files/devices.ts'
+import { joinPath, lastComponent, parentPath, walkTree } from '../files/tree-walk.ts'
+import { fnmatch } from '../format/fnmatch.ts'
+
+function readZip(io: Context, path: string): Unzipped {
+  const bytes = Uint8Array.from(utf8Bytes(io.fs.readFile(path)))
+  let total = 0
+  try {
+    const files = unzipSync(bytes, { filter: ({ originalSize }) => (total += originalSize) <= maxTextBytes })
+    if (total <= maxTextBytes) return files
+  } catch {
+    throw io.failure(`${path}: End-of-central-directory signature not found. This file is not a zipfile.`, 9)
+  }
+  throw io.failure(`${path}: expands beyond the limit of 32 MiB`)
+}
+
+const unzip = tool({ usage: 'FILE [MEMBER]...', flags: 'd= l p o n j q', failureCode: 10 }, async (io) => {
+  const { fs, options } = io
+  io.expectOperands(1)
+  const [name = '', ...members] = io.operands
+  const archive = [name, `${name}.zip`].find((path) => fs.tryStat(path)?.type === 'file')
+  if (archive === undefined) throw new Failure(`unzip:  cannot find or open ${name}, ${name}.zip or ${name}.ZIP.`, 9)
+  const say = (line: string): void => void (options.has('q', 'p') || io.print(line))
+  say(`Archive:  ${archive}`)
+  const all = Object.entries(readZip(io, archive))
+  const entries = all.filter(([path]) => members.length === 0 || members.some((member) => fnmatch(member, path)))
+  if (options.has('l')) say('  Length   Name\n---------  ----')
+  for (const [member, bytes] of entries) {
+    const relative = (options.has('j') ? lastComponent(member) : member)
+      .replace(/(^|\/)(\.\.\/)+/g, '$1')
+      .replace(/^\/+/, '')
+    const path = options.has('d') ? joinPath(options.get('d') ?? '', relative) : relative
+    if (options.has('l')) io.print(`${`${bytes.length}`.padStart(9)}  ${member}`)
+    else if (options.has('p')) io.out(fromUtf8(bytes))
+    else if (member.endsWith('/')) {
+      if (
+        !options.has('j') &&
+        !fs.access(path) &&
+        io.try(`cannot create ${path}`, () => fs.mkdir(path, { recursive: true }))
+      )
+        say(`   creating: ${path}`)
+    } else if (!fs.access(path) || options.has('o') || (!options.has('n') && (await io.confirm(`replace ${path}`)))) {
+      const text = fromUtf8(bytes)
+      io.try(`cannot create ${path}`, () => {
+        fs.mkdir(parentPath(path), { recursive: true })
+        // The library does not read modes, so programs are recognized by their content.
+        fs.writeFile(path, text, { mode: text.startsWith('#!') || text.startsWith('\x7fELF') ? 0o777 : 0o666 })
+        say(`  inflating: ${path}`)
+      })
+    }
+  }
+  const missing = members.filter((member) => !all.some(([path]) => fnmatch(member, path)))
+  for (const member of missing) io.err(`caution: filename not matched:  ${member}\n`)
+  return missing.length > 0 ? 11 : 0
+})
+
+const zip = tool({ usage: 'ARCHIVE FILE...', flags: 'r|recurse-paths j|junk-paths q|quiet', failureCode: 12 }, (io) => {
+  const { fs, options } = io
+  io.expectOperands(2)
+  const [name = '', ...paths] = io.operands
+  const archive = lastComponent(name).includes('.') ? name : `${name}.zip`
+  const files = new Map(Object.entries(fs.access(archive) ? readZip(io, archive) : {}))
+  for (const top of paths)
+    for (const [path] of walkTree(io, top, options.has('r'), true)) {
+      const isDirectory = fs.stat(path).type === 'directory'
+      const relative = options.has('j') ? lastComponent(path) : path.replace(/^(\.?\/)+/, '')
+      if (isDirectory && (options.has('j') || /^\.?$/.test(relative))) continue
+      const member = isDirectory ? joinPath(relative, '') : relative
+      if (!options.has('q')) io.print(`${files.has(member) ? 'updating' : '  adding'}: ${member}`)
+      files.set(member, Uint8Array.from(isDirectory ? [] : utf8Bytes(fs.readFile(path))))
+    }
+  if (files.size === 0) throw io.failure(`Nothing to do! (${archive})`)
+  // The library reads dates in the local time zone; a date without a zone gives the same bytes everywhere.
+  const mtime = new Date(epochMs).toISOString().slice(0, -1)
+  fs.writeFile(archive, fromUtf8(zipSync(Object.fromEntries(files), { mtime })))
+})
+
+export const commands: Commands = { unzip, zip }

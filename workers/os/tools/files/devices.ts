@@ -1,0 +1,15 @@
+// The devices that never end. Tools that read a given number of bytes get all of them here.
+import { fromUtf8 } from '../../../apimachinery/utf8.ts'
+import type { Context } from '../context.ts'
+
+export const maxTextBytes = 32 * 1024 ** 2
+
+export function isEndless(path: string): boolean {
+  return /^\/dev\/(zero|u?random)$/.test(path)
+}
+
+export function readEndless(io: Context, path: string, bytes: number): string {
+  if (bytes > maxTextBytes) throw io.failure(`${path}: reading more than 32 MiB is not supported in this simulation`)
+  if (path === '/dev/zero') return '\0'.repeat(bytes)
+  return fromUtf8(Uint8Array.from({ length: bytes }, () => io.host.random.below(256)))
+}

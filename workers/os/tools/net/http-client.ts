@@ -1,0 +1,164 @@
+// One HTTP exchange, for curl and wget.
+import { encodeBase64 } from '../../../apimachinery/base64.ts'
+import { askOverHttps } from '../../../client-go/https-text.ts'
+import { certificateProblem } from '../../../lib/x509/server-certificate.ts'
+import type { Http, HttpRequest, HttpResponse } from '../../../protocols/http.ts'
+import { nginxStatusText } from '../../../protocols/http-status.ts'
+import { noticeHeader, unknownHostNotice } from '../../../protocols/internet.ts'
+import type { Host } from '../../../simulation/host.ts'
+import { NetworkError } from '../../../simulation/network-error.ts'
+import { lookUp } from '../../net/name-lookup.ts'
+
+export type Url = {
+  readonly scheme: string
+  /** `user:password`. */
+  readonly user: string | undefined
+  readonly host: string
+  readonly port: number
+  /** The value of the Host header. */
+  readonly authority: string
+  /** With the query. */
+  readonly path: string
+  readonly href: string
+}
+
+export function parseUrl(text: string): Url | undefined {
+  const match = /^(?:(\w+):\/\/)?(?:([^/@\s]*)@)?([\w.-]+)(?::(\d{0,5}))?([/?][^#\s]*)?(?:#.*)?$/.exec(text)
+  const [, given = 'http', user, host, digits, rest = '/'] = match ?? []
+  if (host === undefined || Number(digits) > 65_535) return undefined
+  const scheme = given.toLowerCase()
+  const usual = scheme === 'https' ? 443 : 80
+  const port = digits ? Number(digits) : usual
+  const [authority, path] = [port === usual ? host : `${host}:${port}`, rest.startsWith('/') ? rest : `/${rest}`]
+  return { scheme, user, host, port, authority, path, href: `${scheme}://${authority}${path}` }
+}
+
+/** Where a response redirects to, if it does. */
+export function redirectTarget(
+  { scheme, authority, path }: Url,
+  { status, headers }: HttpResponse,
+): string | undefined {
+  const location = status >= 300 && status < 400 ? headers['location'] : undefined
+  if (location === undefined || /^\w+:\/\//.test(location)) return location
+  if (location.startsWith('//')) return `${scheme}:${location}`
+  return `${scheme}://${authority}${location.startsWith('/') ? '' : path.replace(/[^/]*(\?.*)?$/, '')}${location}`
+}
+
+/** The last component of the path, without the query. */
+export function remoteName({ path }: Url): string {
+  return /([^/?]*)(\?.*)?$/.exec(path)?.[1] ?? ''
+}
+
+export type Transfer = {
+  readonly url: Url
+  readonly method: string
+  readonly headers: Readonly<Record<string, string>>
+  readonly body: string
+  /** The trusted certificates, as PEM. Undefined trusts any server. */
+  readonly authorities: string | undefined
+  /** `host:port` to connect to, in place of the URL's. */
+  readonly connectTo?: string | undefined
+  /** Zero for no limit. */
+  readonly timeoutMs: number
+  /** Gets a streamed body, such as a watch, as it arrives. */
+  readonly onText: (text: string) => void
+}
+
+export type Outcome =
+  | { readonly type: 'unresolved' }
+  | { readonly type: 'failed'; readonly ip: string; readonly error: NetworkError }
+  | { readonly type: 'untrusted'; readonly ip: string; readonly problem: string }
+  | { readonly type: 'response'; readonly ip: string; readonly response: HttpResponse; readonly request: HttpRequest }
+
+/** Notices about the simulated internet go to standard error, even if the client is told to be quiet. */
+export async function transfer(
+  host: Host,
+  { url, method, body, authorities, timeoutMs, ...rest }: Transfer,
+): Promise<Outcome> {
+  const notify = (notice: string | undefined): void => void (notice && host.stdio.stderr(`${notice}\n`))
+  const [name = url.host, port = url.port] = rest.connectTo?.split(':') ?? []
+  const found = await lookUp(host, name)
+  if (!found.found) {
+    if (found.reason === 'no-such-name') notify(unknownHostNotice(url.href))
+    return { type: 'unresolved' }
+  }
+  const [ip = ''] = found.addresses
+  const isSecure = url.scheme === 'https'
+  const headers = { host: url.authority, ...(url.user && basicAuthorization(url.user)), ...rest.headers }
+  const request = {
+    method,
+    path: url.path,
+    headers,
+    body,
+    ...(isSecure && { handshake: { serverName: url.host, authorities } }),
+  }
+  try {
+    const { headers: received, ...answer } = isSecure
+      ? await askOverHttps(host, `${ip}:${port}`, request, rest.onText, timeoutMs)
+      : await host.network.call<Http>('http', `${ip}:${port}`, request, timeoutMs > 0 ? { timeoutMs } : {})
+    const { [noticeHeader]: notice, ...shown } = received
+    // The public sites of the simulated internet show no certificate and are trusted.
+    const isChecked = isSecure && authorities !== undefined && answer.certificate !== undefined
+    const problem =
+      isChecked && certificateProblem(answer.certificate ?? '', url.host, authorities, host.clock.unixMs())
+    if (problem || answer.status === 0)
+      return {
+        type: 'untrusted',
+        ip,
+        problem: problem || 'SSL certificate problem: unable to get local issuer certificate',
+      }
+    notify(notice)
+    return { type: 'response', ip, request, response: { ...answer, headers: shown } }
+  } catch (error) {
+    if (!(error instanceof NetworkError)) throw error
+    return { type: 'failed', ip, error }
+  }
+}
+
+/** Undefined if the time runs out first. The task keeps running until the process ends. */
+export async function within<T>(host: Host, limitMs: number, task: () => Promise<T>): Promise<T | undefined> {
+  if (limitMs === 0) return task()
+  const done = host.signal()
+  let result: T | undefined
+  const timer = host.clock.after(limitMs, () => done.notify())
+  host.spawn(async () => {
+    result = await task()
+    done.notify()
+  })
+  await done.wait()
+  timer.cancel()
+  return result
+}
+
+export function basicAuthorization(userAndPassword: string): Record<string, string> {
+  return { authorization: `Basic ${encodeBase64(userAndPassword)}` }
+}
+
+/** From lines such as `Accept: text/plain`. */
+export function parseHeaders(lines: readonly string[]): Record<string, string> {
+  const pairs = lines.map((line) => /^([^:]+):(.*)$/s.exec(line)).filter((match) => match !== null)
+  return Object.fromEntries(pairs.map(([, name = '', value = '']) => [name.trim().toLowerCase(), value.trim()]))
+}
+
+export function headerLines(headers: Readonly<Record<string, string>>): string[] {
+  const title = (name: string): string => name.replace(/(?:^|-)[a-z]/g, (letter) => letter.toUpperCase())
+  return Object.entries(headers).map(([name, value]) => `${title(name)}: ${value}`)
+}
+
+/** The status line and the headers. */
+export function responseHead({ status, headers }: HttpResponse): string[] {
+  return [`HTTP/1.1 ${status} ${nginxStatusText(status)}`.trimEnd(), ...headerLines(headers)]
+}
+
+/** The text of strerror(3) for a failed connection. */
+export function connectionErrorText({ code }: NetworkError): string {
+  const texts: Readonly<Record<string, string>> = {
+    refused: 'Connection refused',
+    reset: 'Connection reset by peer',
+    unreachable: 'No route to host',
+    'no-network': 'Network is unreachable',
+  }
+  return texts[code] ?? 'Connection timed out'
+}
+
+export const systemAuthorities = '/etc/ssl/certs/ca-certificates.crt'

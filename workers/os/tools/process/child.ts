@@ -1,0 +1,50 @@
+// Runs another program as a child of a tool.
+import type { ChildProcess, StartOptions } from '../../../simulation/host.ts'
+import type { Failure } from '../../admin/command.ts'
+import { attempt, ErrnoError } from '../../fs/errno.ts'
+import type { Context } from '../context.ts'
+
+export type Child = { readonly process: ChildProcess; wait(): Promise<number> }
+
+/** Exit code 127 for a command that does not exist, and 126 for one that cannot run. */
+export function startFailure(io: Context, what: string, error: ErrnoError): Failure {
+  return io.failure(`${what}: ${error.message}`, error.code === 'ENOENT' ? 127 : 126)
+}
+
+/** The child writes to the tool's output. Its input is empty unless it shares the tool's. */
+export function startChild(
+  io: Context,
+  argv: readonly string[],
+  { sharesInput = false, ...given }: StartOptions & { readonly sharesInput?: boolean } = {},
+): Child | ErrnoError {
+  const { host } = io
+  const { stdout, stderr, isTerminal } = host.stdio
+  io.flush()
+  const options = { stdout, stderr, isOutputTerminal: io.isOutputTerminal && !given.stdout, quiet: true, ...given }
+  const input: StartOptions = {
+    isTerminal,
+    onReadStdin: (isRaw) => host.stdio.onStdin((text) => child.stdin(text), isRaw),
+  }
+  const exec = (words: readonly string[]) =>
+    attempt(() => host.processes.exec(words, { ...options, ...(sharesInput && input) }))
+  let started = exec(argv)
+  // Like execvp(3), hand a script without a `#!` line to the shell.
+  if (started instanceof ErrnoError && started.code === 'ENOEXEC')
+    started = exec(['/bin/sh', started.path, ...argv.slice(1)])
+  if (started instanceof ErrnoError) return started
+  const child: ChildProcess = started
+  if (!sharesInput) child.stdin(undefined)
+  const ended = host.signal()
+  let code = 0
+  child.onExit((status) => {
+    code = status.code
+    ended.notify()
+  })
+  return {
+    process: child,
+    wait: async () => {
+      if (child.alive) await ended.wait()
+      return code
+    },
+  }
+}
