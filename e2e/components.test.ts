@@ -131,7 +131,9 @@ it('changes nothing in a kubeadm dry run, and rejects other flags by name', asyn
   for (const command of ['upgrade apply v1.36.3 -f', 'upgrade node', 'token create', 'init phase control-plane all']) {
     expect(await control(`kubeadm ${command} --dry-run && echo passed`)).toMatch(/\[dryrun\].*passed\n$/s)
     expect(await control(`kubeadm ${command} --nope`)).toContain('unknown flag: --nope')
-    expect(await control(`kubeadm ${command} --config a`)).toContain('--config is not supported')
+    expect(await control(`kubeadm ${command} --config a`)).toMatch(
+      /--config is not supported|unable to read config from "a"/,
+    )
   }
   expect(await state()).toEqual(before)
 })

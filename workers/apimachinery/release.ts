@@ -2,8 +2,6 @@
 // a machine as it was set up has the first.
 
 const firstRelease = 'v1.36.2'
-/** What is simulated is one minor release; this is its newest patch. */
-export const newestRelease = 'v1.36.4'
 
 /** The minor releases that a preset cluster can start at. */
 export const presetMinors = ['1.36', '1.35', '1.34', '1.33'] as const
@@ -42,11 +40,12 @@ export function releasesOf(minor: number): string[] {
 type Files = { readText(path: string): string | undefined }
 
 export function releaseOf(disk: Files, binary: string): string {
-  return /v\d+\.\d+\.\d+\S*/.exec(disk.readText(binaryPath(binary)) ?? '')?.[0] ?? firstRelease
+  return /v\d+\.\d+\.\d+\S*/.exec(disk.readText(binaryPath(disk, binary)) ?? '')?.[0] ?? firstRelease
 }
 
-export function binaryPath(binary: string): string {
-  return `/usr/bin/${binary}`
+/** A downloaded binary comes before a package's, as in PATH. */
+export function binaryPath(disk: Files, binary: string): string {
+  return `/usr/${disk.readText(`/usr/local/bin/${binary}`)?.includes('v1.') ? 'local/' : ''}bin/${binary}`
 }
 
 export type Version = { readonly minor: number; readonly patch: number }

@@ -88,15 +88,27 @@ const contentTypes: Record<PatchType, string> = {
   apply: 'application/apply-patch+yaml',
 }
 
+/** Unlike client-go, a server's name is looked up only in /etc/hosts, and only once. */
+function resolveServer({ fs }: Host, server: string): string {
+  return server.replace(/^[^:]+/, (name) => {
+    const lines = (fs.tryRead('/etc/hosts') ?? '')
+      .split('\n')
+      .map((line) => line.replace(/#.*/, '').trim().split(/\s+/))
+    return lines.find((words) => words.includes(name, 1))?.[0] ?? name
+  })
+}
+
 export class RestClient {
   readonly #host: Host
   readonly #config: RestConfig
+  readonly #address: string
   readonly #limiter: RateLimiter | undefined
   readonly #sharedHeaders = new Map<string, Readonly<Record<string, string>>>()
 
   constructor(host: Host, config: RestConfig) {
     this.#host = host
     this.#config = config
+    this.#address = /^[a-z]/i.test(config.server) ? resolveServer(host, config.server) : config.server
     const qps = config.qps ?? 5
     if (qps > 0) this.#limiter = new RateLimiter(host, qps, config.burst ?? 10)
   }
@@ -220,7 +232,7 @@ export class RestClient {
   ): ClientStream<KubeApi> {
     return this.#host.network.open<KubeApi>(
       'kube-api',
-      this.#config.server,
+      this.#address,
       this.#request(method, path, undefined, headers),
       withHandshake(handlers),
     )
@@ -242,7 +254,7 @@ export class RestClient {
     const { timeoutMs } = this.#config
     const answer = host.network.call<KubeApi>(
       'kube-api',
-      this.#config.server,
+      this.#address,
       this.#request(method, path, body, headers),
       timeoutMs === undefined ? {} : { timeoutMs },
     )

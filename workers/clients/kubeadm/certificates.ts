@@ -7,7 +7,8 @@ import type { KeyPair } from '../../lib/x509/issue.ts'
 import { readLegacyCertificate } from '../../lib/x509/legacy.ts'
 import type { Certificate } from '../../lib/x509/types.ts'
 import type { Commands, Invocation } from './command.ts'
-import { hostContext } from './host-context.ts'
+import { readSettings } from './config/settings.ts'
+import { NodeRun } from './node-run.ts'
 import { issue, writeKeyPair } from './phases/certs.ts'
 import type { PhaseContext } from './phases/context.ts'
 import { embeddedCredentials } from './phases/kubeconfig.ts'
@@ -34,17 +35,19 @@ const known: readonly Known[] = [
 ].map(([name = '', path = '', authority = '', about = '']) => ({ name, path, authority, about }))
 
 const authorities = ['ca', 'etcd-ca', 'front-proxy-ca']
-const options = { flags: 'cert-dir', unsupported: 'config kubeconfig=/etc/kubernetes/admin.conf o|output=text' }
+const options = { flags: 'cert-dir config', unsupported: 'kubeconfig=/etc/kubernetes/admin.conf o|output=text' }
+const runOf = (call: Invocation): NodeRun => new NodeRun(call, readSettings(call))
 
 export const certificateCommands: Commands = {
-  'certs check-expiration': { ...options, run: (call) => checkExpiration(hostContext(call)) },
+  'certs certificate-key': { run: (call) => call.host.stdio.stdout(`${runOf(call).choose('certificate-key', 64)}\n`) },
+  'certs check-expiration': { ...options, run: (call) => checkExpiration(runOf(call).context) },
   ...Object.fromEntries(
     ['all', ...known.map(({ name }) => name)].map((name) => [
       `certs renew ${name}`,
       {
         ...options,
         run: (call: Invocation) => {
-          renew(hostContext(call), name)
+          renew(runOf(call).context, name)
           return call.host.disk.sync()
         },
       },

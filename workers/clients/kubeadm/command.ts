@@ -8,6 +8,8 @@ export type Command = {
   readonly flags?: string
   /** Upstream flags that are rejected unless set to their default. */
   readonly unsupported?: string
+  /** Starts the help text. */
+  readonly about?: string
   readonly maxArgs?: number
   readonly run: (invocation: Invocation) => unknown
 }

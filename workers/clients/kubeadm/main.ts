@@ -1,84 +1,57 @@
-// kubeadm on the machines of a running cluster: upgrades, certificates, tokens and single phases of `init`.
-
-import { isApiError } from '../../client-go/rest-client.ts'
-import { ConfigError } from '../../component-base/run.ts'
+// kubeadm: finds the command, parses its flags and reports errors.
 import { flagTable } from '../../lib/flags/flag-table.ts'
 import { flagUsage } from '../../lib/flags/flag-usage.ts'
-import type { FlagTable } from '../../lib/flags/pflag.ts'
-import { parseLine, unsupportedFlags } from '../../lib/flags/pflag.ts'
-import { ErrnoError } from '../../os/fs/errno.ts'
+import { type FlagTable, parseLine, unsupportedFlags } from '../../lib/flags/pflag.ts'
 import type { Host, Program } from '../../simulation/host.ts'
-import { NetworkError } from '../../simulation/network-error.ts'
 import { certificateCommands } from './certificates.ts'
 import type { Command, Commands } from './command.ts'
-import { phaseCommands } from './init-phases.ts'
+import { configCommands } from './config/commands.ts'
+import { describeError } from './describe-error.ts'
 import { fail, KubeadmError } from './kubeadm-error.ts'
+import { kubeadmRelease, minorOf } from './release-defaults.ts'
 import { tokenCommands } from './tokens.ts'
-import { applyUpgrade } from './upgrade/apply.ts'
-import { ClusterView } from './upgrade/cluster-view.ts'
-import { upgradeNode } from './upgrade/node.ts'
-import { planUpgrade } from './upgrade/plan.ts'
+import { upgradeCommands } from './upgrade/commands.ts'
+import { kubeconfigCommands } from './user-kubeconfig.ts'
 import { versionCommands } from './version.ts'
-
-const upgradeFlags =
-  'certificate-renewal:bool=true dry-run:bool etcd-upgrade:bool=true ignore-preflight-errors:list kubeconfig'
-const planOptions = 'allow-experimental-upgrades:bool allow-release-candidate-upgrades:bool config print-config:bool'
+import { initCommands } from './workflow/init.ts'
+import { joinCommands } from './workflow/join.ts'
+import { resetCommands } from './workflow/reset.ts'
 
 const commands: Commands = {
   ...certificateCommands,
-  ...phaseCommands,
+  ...configCommands,
+  ...initCommands,
+  ...joinCommands,
+  ...kubeconfigCommands,
+  ...resetCommands,
   ...tokenCommands,
+  ...upgradeCommands,
   ...versionCommands,
-  'upgrade apply': {
-    flags: `${upgradeFlags} f|force:bool y|yes:bool`,
-    unsupported: `${planOptions} patches skip-phases`,
-    maxArgs: 1,
-    run: async (call) => applyUpgrade(await ClusterView.open(call), call.args[0] ?? ''),
-  },
-  'upgrade node': {
-    flags: upgradeFlags,
-    unsupported: 'config patches skip-phases',
-    run: async (call) => upgradeNode(await ClusterView.open(call)),
-  },
-  'upgrade plan': {
-    flags: 'ignore-preflight-errors:list kubeconfig',
-    unsupported: `${planOptions} etcd-upgrade:bool=true o|output=text`,
-    maxArgs: 1,
-    run: async (call) => planUpgrade(await ClusterView.open(call), call.args[0]),
-  },
 }
 
 export const kubeadm: Program = async (host) => {
+  const minor = minorOf(kubeadmRelease(host))
   try {
-    await dispatch(host)
+    // Until 1.21, some commands were below `alpha`.
+    await dispatch(host, host.args.slice(minor < 22 && host.args[0] === 'alpha' ? 1 : 0))
     return 0
   } catch (error) {
-    if (
-      !(
-        error instanceof KubeadmError ||
-        error instanceof ConfigError ||
-        error instanceof ErrnoError ||
-        error instanceof NetworkError ||
-        isApiError(error)
-      )
+    const prefix = minor >= 34 ? 'error: ' : ''
+    host.stdio.stderr(
+      `${prefix}${describeError(error)}\nTo see the stack trace of this error execute with --v=5 or higher\n`,
     )
-      throw error
-    const message = error instanceof ErrnoError ? `open ${error.path}: ${error.message.toLowerCase()}` : error.message
-    host.stdio.stderr(`error: ${message}\nTo see the stack trace of this error execute with --v=5 or higher\n`)
     return 1
   }
 }
 
-async function dispatch(host: Host): Promise<void> {
-  const isHelp = host.args[0] === 'help'
-  const { name, rest } = findCommand(host.args.slice(isHelp ? 1 : 0))
+async function dispatch(host: Host, words: readonly string[]): Promise<void> {
+  const isHelp = words[0] === 'help'
+  const { name, rest } = findCommand(words.slice(isHelp ? 1 : 0))
   const command = commands[name]
   const word = rest[0]
   if (!command && word?.startsWith('-') === false)
-    fail(`kubeadm ${`${name} ${word}`.trim()}: not simulated: ${subcommandsOf(name).join(', ')} are`)
-  if (name === 'init' && !isHelp && word !== '--help' && word !== '-h')
     fail(
-      'kubeadm init: not simulated: the cluster was set up when it booted. "kubeadm init phase" repeats single phases',
+      `"${`kubeadm ${name}`.trim()} ${word}" is not supported. Supported commands: ${subcommandsOf(name).join(', ')}`,
     )
   const table = tableOf(command)
   const { flags, args } = parseLine(rest, table, (message) => new KubeadmError(message))
@@ -116,5 +89,5 @@ function usage(name: string, table: FlagTable): string {
   const list = subcommandsOf(name)
     .map((one) => `  ${one}\n`)
     .join('')
-  return `Usage:\n  kubeadm ${name && `${name} `}${list ? `[command]\n\nAvailable Commands:\n${list}` : '[flags]\n'}\nFlags:\n${flagUsage(table)}`
+  return `${commands[name]?.about?.concat('\n') ?? ''}Usage:\n  kubeadm ${name && `${name} `}${list ? `[command]\n\nAvailable Commands:\n${list}` : '[flags]\n'}\nFlags:\n${flagUsage(table)}`
 }

@@ -171,6 +171,16 @@ export const controllers: readonly NamedController[] = [
     load: async () => (await import('./controllers/csr-cleaner.ts')).startCsrCleanerController,
   }),
   lateController({
+    name: 'bootstrapsigner',
+    wokenBy: [{ resource: secrets, concerns: isBootstrapToken }],
+    load: async () => (await import('./controllers/bootstrap-tokens.ts')).startBootstrapSigner,
+  }),
+  lateController({
+    name: 'tokencleaner',
+    wokenBy: [{ resource: secrets, concerns: isBootstrapToken }],
+    load: async () => (await import('./controllers/bootstrap-tokens.ts')).startTokenCleaner,
+  }),
+  lateController({
     name: 'clusterrole-aggregation',
     wokenBy: [{ resource: clusterRoles, concerns: mayAggregate }],
     load: async () => (await import('./controllers/cluster-role-aggregation.ts')).startClusterRoleAggregationController,
@@ -213,6 +223,10 @@ function mayAggregate(role: KubeObject): boolean {
 }
 
 const aggregator = 'clusterrole-aggregation-controller'
+
+function isBootstrapToken({ metadata }: KubeObject): boolean {
+  return metadata.name.startsWith('bootstrap-token-')
+}
 
 function asksForToken(secret: KubeObject): boolean {
   return (secret as { readonly type?: string }).type === 'kubernetes.io/service-account-token'

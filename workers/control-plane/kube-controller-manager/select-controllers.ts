@@ -16,8 +16,8 @@ const aliases = new Map([
   ['rootcacertificatepublisher', 'rootcacertpublisher'],
 ])
 
-const notSimulated = `attachdetach bootstrapsigner cloudnodelifecycle legacyserviceaccounttokencleaner noderoute
-  persistentvolumeattachdetach route selinuxwarning service servicecidr servicelb tokencleaner ttl`.split(/\s+/)
+const notSimulated = `attachdetach cloudnodelifecycle legacyserviceaccounttokencleaner noderoute
+  persistentvolumeattachdetach route selinuxwarning service servicecidr servicelb ttl`.split(/\s+/)
 
 /** Applies --controllers: `*` for all, `name` to enable one, `-name` to disable one. */
 export function selectControllers(

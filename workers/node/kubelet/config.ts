@@ -14,6 +14,7 @@ export type KubeletConfig = {
   readonly nodeIp: string
   readonly kubeconfig: string
   readonly runtimeEndpoint: string
+  readonly cgroupDriver: string
   readonly failSwapOn: boolean
   readonly clientCaFile: string
   readonly allowsAnonymous: boolean
@@ -50,10 +51,11 @@ export async function loadConfig(host: Host, flags: Flags): Promise<KubeletConfi
   const authentication = file['authentication'] as Authentication | undefined
   const text = (key: string, otherwise: string) => (typeof file[key] === 'string' ? (file[key] as string) : otherwise)
   return {
-    nodeName: flags.string('hostname-override') || host.machine.name,
+    nodeName: flags.string('hostname-override') || host.hostname.toLowerCase(),
     nodeIp: flags.string('node-ip') || host.machine.address,
     kubeconfig: flags.string('kubeconfig'),
     runtimeEndpoint: text('containerRuntimeEndpoint', '') || containerdEndpoint,
+    cgroupDriver: text('cgroupDriver', 'cgroupfs'),
     failSwapOn: file['failSwapOn'] !== false,
     clientCaFile: flags.string('client-ca-file') || String(authentication?.x509?.clientCAFile ?? ''),
     allowsAnonymous:

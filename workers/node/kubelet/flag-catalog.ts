@@ -10,7 +10,7 @@ export const catalog: FlagCatalog = {
     pod-infra-container-image registry-burst registry-qps rotate-certificates:bool runtime-cgroups
     system-cgroups tls-cipher-suites tls-min-version v vmodule volume-plugin-dir`,
   unsupported: `address=0.0.0.0 application-metrics-count-limit authentication-token-webhook:bool=true
-    authorization-mode=Webhook boot-id-file cgroup-driver=systemd cgroup-root cgroups-per-qos:bool=true
+    authorization-mode=Webhook boot-id-file cgroup-root cgroups-per-qos:bool=true
     config-dir container-hints container-log-max-files container-log-max-size containerd
     containerd-namespace cpu-cfs-quota:bool cpu-cfs-quota-period cpu-manager-policy
     cpu-manager-policy-options cpu-manager-reconcile-period enable-controller-attach-detach:bool

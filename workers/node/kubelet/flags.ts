@@ -1,11 +1,13 @@
 // The kubelet's flags. Most override a field of the KubeletConfiguration.
+import { releaseOf } from '../../apimachinery/release.ts'
 import { parseComponentFlags } from '../../component-base/flags.ts'
 import { failConfig, UsageError } from '../../component-base/run.ts'
 import { flagTable } from '../../lib/flags/flag-table.ts'
 import type { Flags } from '../../lib/flags/pflag.ts'
 import type { Host } from '../../simulation/host.ts'
 
-const overrides = flagTable(`allowed-unsafe-sysctls:list cluster-dns:list cluster-domain container-runtime-endpoint
+const overrides =
+  flagTable(`allowed-unsafe-sysctls:list cgroup-driver cluster-dns:list cluster-domain container-runtime-endpoint
   eviction-hard eviction-max-pod-grace-period:int eviction-pressure-transition-period:duration eviction-soft
   eviction-soft-grace-period:map fail-swap-on:bool=true kube-reserved:map max-pods:int=110
   node-status-update-frequency:duration=10s pod-manifest-path rotate-server-certificates:bool
@@ -25,13 +27,21 @@ const fieldNames: Readonly<Record<string, string>> = {
   'rotate-server-certificates': 'serverTLSBootstrap',
 }
 
+export function kubeletMinor({ disk }: Host): number {
+  return Number(releaseOf(disk, 'kubelet').split('.')[1])
+}
+
 export async function readFlags(host: Host): Promise<Flags> {
   const isLegacy = (flags: Flags) =>
     host.disk.readText(flags.string('kubeconfig'))?.includes('certificate-authority') === false
+  const minor = kubeletMinor(host)
   try {
     return await parseComponentFlags(host, {
       name: 'kubelet',
-      implemented,
+      implemented: {
+        ...implemented,
+        ...flagTable(`${minor < 27 ? 'container-runtime' : ''} ${minor < 24 ? 'network-plugin' : ''}`),
+      },
       catalog: () => import('./flag-catalog.ts'),
       isLegacy,
     })

@@ -45,11 +45,11 @@ export const kubelet: Program = component(async (host) => {
   const flags = await readFlags(host)
   const checks = host.clock.nowMs() > 0 ? await host.load(() => import('./start-checks.ts')) : undefined
   if (flags.has('config')) checks?.checkConfigFile(host, flags.string('config'))
-  const config = await loadConfig(host, flags).catch((error: Error) =>
+  const loaded = await loadConfig(host, flags).catch((error: Error) =>
     failConfig(`failed to validate kubelet configuration, error: ${error.message}`),
   )
-  const tls = withErrorPrefix('failed to construct kubelet dependencies', () => loadServerTls(host, config))
-  await checks?.checkMachine(host, flags, config)
+  const tls = withErrorPrefix('failed to construct kubelet dependencies', () => loadServerTls(host, loaded))
+  const config = (await checks?.prepareMachine(host, flags, loaded)) ?? loaded
   const kubeconfig = await loadKubeconfig(host, config.kubeconfig).catch((error: Error) =>
     failConfig(`failed to run Kubelet: invalid kubeconfig: ${error.message}`),
   )

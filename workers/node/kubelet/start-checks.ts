@@ -11,6 +11,9 @@ import { readCertificate } from '../../lib/x509/certificate.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { KubeletConfig } from './config.ts'
 import { CriClient } from './cri-client.ts'
+import { kubeletMinor } from './flags.ts'
+import { startLegacyRuntime } from './legacy-runtime.ts'
+import { bootstrapClientCertificate } from './tls/client-bootstrap.ts'
 
 export function checkConfigFile(host: Host, path: string): void {
   const error = configError(host, path)
@@ -69,28 +72,35 @@ function jsonTypeOf(type: string): string {
   return type === 'int32' ? 'number' : type
 }
 
-export async function checkMachine(host: Host, flags: Flags, config: KubeletConfig): Promise<void> {
-  const error = (await credentialsError(host, flags)) ?? (await runtimeError(host, config.runtimeEndpoint))
-  if (error) failConfig(`failed to run Kubelet: ${error}`)
+/** Also obtains a client certificate if there is none. Returns the configuration with the runtime's actual endpoint. */
+export async function prepareMachine(host: Host, flags: Flags, config: KubeletConfig): Promise<KubeletConfig> {
+  const bootstrap = flags.string('bootstrap-kubeconfig')
+  const needsBootstrap = bootstrap !== '' && !(await hasCredentials(host, config.kubeconfig))
+  if (needsBootstrap && !host.disk.has(bootstrap))
+    failConfig(
+      `failed to run Kubelet: unable to load bootstrap kubeconfig: stat ${bootstrap}: no such file or directory`,
+    )
   if (config.failSwapOn && host.fs.tryRead('/proc/swaps')?.trim().includes('\n'))
     failConfig(
       'failed to run Kubelet: running with swap on is not supported, please disable swap or set --fail-swap-on flag to false',
     )
+  const minor = kubeletMinor(host)
+  const runtimeEndpoint = minor < 27 ? await startLegacyRuntime(host, minor, flags, config) : config.runtimeEndpoint
+  const error = await runtimeError(host, runtimeEndpoint)
+  if (error) failConfig(`failed to run Kubelet: ${error}`)
+  if (needsBootstrap) await bootstrapClientCertificate(host, config, bootstrap)
+  return { ...config, runtimeEndpoint }
 }
 
-async function credentialsError(host: Host, flags: Flags): Promise<string | undefined> {
-  const [kubeconfig, bootstrap] = [flags.string('kubeconfig'), flags.string('bootstrap-kubeconfig')]
-  if (bootstrap === '') return undefined
-  if (host.disk.has(kubeconfig)) {
-    // The caller reports an invalid kubeconfig.
-    const config = await loadKubeconfig(host, kubeconfig).catch(() => undefined)
-    const certificate = readCertificate(config?.identity?.['x-client-cert'] ?? '')
-    if (!certificate || certificate.notAfterMs >= host.clock.unixMs()) return undefined
-    const err = `part of the existing bootstrap client certificate in ${kubeconfig} is expired: ${formatTime(certificate.notAfterMs)}`
-    klog(host, 'E', 'bootstrap.go:266', 'Unhandled Error', { err })
-  }
-  if (host.disk.has(bootstrap)) return 'TLS bootstrapping of client certificates is not simulated'
-  return `unable to load bootstrap kubeconfig: stat ${bootstrap}: no such file or directory`
+async function hasCredentials(host: Host, kubeconfig: string): Promise<boolean> {
+  if (!host.disk.has(kubeconfig)) return false
+  // The caller reports an invalid kubeconfig.
+  const config = await loadKubeconfig(host, kubeconfig).catch(() => undefined)
+  const certificate = readCertificate(config?.identity?.['x-client-cert'] ?? '')
+  if (!certificate || certificate.notAfterMs >= host.clock.unixMs()) return true
+  const err = `part of the existing bootstrap client certificate in ${kubeconfig} is expired: ${formatTime(certificate.notAfterMs)}`
+  klog(host, 'E', 'bootstrap.go:266', 'Unhandled Error', { err })
+  return false
 }
 
 async function runtimeError(host: Host, endpoint: string): Promise<string | undefined> {

@@ -1,17 +1,36 @@
-// kube-proxy follows once every machine of the control plane has the new release. Like cmd/phases/upgrade/apply/addons.go.
-import { daemonSets } from '../../../apis/resources.ts'
-import { type ClusterView, releaseOfPod } from './cluster-view.ts'
+// The add-ons follow once every control plane node has the new version. Like cmd/phases/upgrade/apply/addons.go.
+import { daemonSets, deployments } from '../../../apis/resources.ts'
+import { isApiError } from '../../../client-go/rest-client.ts'
+import { imagesOf } from '../config/images.ts'
+import { releaseOfPod, type UpgradeRun } from './upgrade-run.ts'
 
-export async function upgradeAddons(view: ClusterView, release: string): Promise<void> {
-  if (view.skips('perform action UPDATE on resource "daemonsets" in API group "apps/v1"')) return
-  const behind = (await view.podsOf('kube-apiserver')).filter((pod) => releaseOfPod(pod) !== release)
+const addons = [
+  ['CoreDNS', 'coredns', deployments],
+  ['kube-proxy', 'kube-proxy', daemonSets],
+] as const
+
+export async function upgradeAddons(run: UpgradeRun): Promise<void> {
+  if (run.skips('update the images of CoreDNS and kube-proxy')) return
+  const behind = (await run.podsOf('kube-apiserver')).filter(
+    (pod) => releaseOfPod(pod) !== run.config.kubernetesVersion,
+  )
   if (behind.length > 0) {
     const names = behind.map(({ spec }) => spec.nodeName).join(' ')
-    const reason = `because control plane instances [${names}] have not been upgraded`
-    return view.say(`[upgrade/addon] Skipping upgrade of addons ${reason}`)
+    return run.print(
+      `[upgrade/addon] Skipping upgrade of addons because control plane instances [${names}] have not been upgraded`,
+    )
   }
-  const containers = [{ name: 'kube-proxy', image: `registry.k8s.io/kube-proxy:${release}` }]
-  const patch = { spec: { template: { spec: { containers } } } }
-  await view.client.patch(daemonSets, 'kube-system', 'kube-proxy', 'strategic-merge', patch)
-  view.say('[addons] Applied essential addon: kube-proxy')
+  for (const [title, name, resource] of addons) {
+    const image = imagesOf(run.settings.cluster)[name]
+    if (!image) continue
+    try {
+      await run.api.patch(resource, 'kube-system', name, 'strategic-merge', {
+        spec: { template: { spec: { containers: [{ name, image }] } } },
+      })
+      run.print(`[addons] Applied essential addon: ${title}`)
+    } catch (error) {
+      if (!isApiError(error, 'NotFound')) throw error
+      run.print(`[upgrade/addon] Skipping the addon/${name} phase. The addon is not installed.`)
+    }
+  }
 }

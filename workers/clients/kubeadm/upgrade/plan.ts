@@ -1,52 +1,61 @@
-// kubeadm upgrade plan: what there is to upgrade to, and what would change. Like cmd/upgrade/plan.go.
-
-import { newestRelease } from '../../../apimachinery/release.ts'
+// kubeadm upgrade plan: the available upgrades and what they would change. Like cmd/upgrade/plan.go.
+import { releasesOf } from '../../../apimachinery/release.ts'
 import { alignRows } from '../../../apimachinery/tab-writer.ts'
-import { checkRelease } from '../version.ts'
-import { checkHealth } from './apply.ts'
-import { type ClusterView, releaseOfPod } from './cluster-view.ts'
+import { compareVersions } from '../../../os/packages/repositories.ts'
+import { imagesOf } from '../config/images.ts'
+import { minorOf, resolveRelease } from '../release-defaults.ts'
+import { releaseOfPod, tagOf, type UpgradeRun } from './upgrade-run.ts'
 
 type Row = readonly [component: string, node: string, current: string, target: string]
 
 const header: Row = ['COMPONENT', 'NODE', 'CURRENT', 'TARGET']
 const columns = { minWidth: 10, padding: 3 }
-const line = '_____________________________________________________________________'
 
-export async function planUpgrade(view: ClusterView, version = newestRelease): Promise<void> {
-  const target = checkRelease(version)
-  const series = target.slice(0, target.lastIndexOf('.'))
-  const before = await view.clusterRelease()
-  view.say('[upgrade/preflight] Running preflight checks')
-  view.say('[upgrade] Running cluster health checks')
-  await checkHealth(view)
-  view.say('[upgrade] Fetching available versions to upgrade to')
-  view.say(`[upgrade/versions] Cluster version: ${before.slice(1)}`)
-  view.say(`[upgrade/versions] kubeadm version: ${view.release}`)
-  view.say(`[upgrade/versions] Target version: ${target}`)
-  view.say(`[upgrade/versions] Latest version in the ${series} series: ${target}\n`)
-  if (before === target) return view.say("Awesome, you're up-to-date! Enjoy!")
-  view.say(
-    "Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':",
+export async function planUpgrade(run: UpgradeRun, version = 'stable'): Promise<void> {
+  const { print } = run
+  const [before, target] = [run.config.kubernetesVersion, resolveRelease(version, run.release)]
+  const newestPatch = releasesOf(minorOf(before))[0] ?? before
+  await run.checkHealth()
+  print('[upgrade] Fetching available versions to upgrade to')
+  print(`[upgrade/versions] Cluster version: ${before.slice(1)}`)
+  print(`[upgrade/versions] kubeadm version: ${run.release}`)
+  print(`[upgrade/versions] Target version: ${target}`)
+  print(`[upgrade/versions] Latest version in the v1.${minorOf(before)} series: ${newestPatch}\n`)
+  const targets = [...(minorOf(target) > minorOf(before) ? [newestPatch] : []), target].filter(
+    (one) => compareVersions(one, before) > 0,
   )
-  const kubelets = (await view.nodes()).map(({ metadata, status }): Row => {
-    return ['kubelet', metadata.name, status?.nodeInfo?.kubeletVersion ?? '', target]
-  })
-  view.say(alignRows([header, ...kubelets], columns))
-  view.say(`Upgrade to the latest version in the ${series} series:\n`)
-  view.say(alignRows([header, ...(await controlPlaneRows(view, before, target))], columns))
-  view.say(`You can now apply the upgrade by executing the following command:\n\n\tkubeadm upgrade apply ${target}\n`)
-  if (view.release !== target)
-    view.say(`Note: Before you can perform this upgrade, you have to update kubeadm to ${target}.\n`)
-  view.say(`${line}\n`)
+  if (targets.length === 0) print("Awesome, you're up-to-date! Enjoy!")
+  for (const one of targets) await printUpgrade(run, one)
 }
 
-async function controlPlaneRows(view: ClusterView, before: string, target: string): Promise<readonly Row[]> {
+async function printUpgrade(run: UpgradeRun, target: string): Promise<void> {
+  const { print } = run
+  const minor = minorOf(run.config.kubernetesVersion)
+  const kubelets = (await run.nodes()).map(
+    ({ metadata, status }): Row => ['kubelet', metadata.name, status?.nodeInfo?.kubeletVersion ?? '', target],
+  )
+  print(
+    "Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':",
+  )
+  print(alignRows([header, ...kubelets], columns))
+  print(
+    `Upgrade to the latest ${minorOf(target) === minor ? `version in the v1.${minor} series` : 'stable version'}:\n`,
+  )
+  print(alignRows([header, ...(await componentRows(run, target))], columns))
+  print(`You can now apply the upgrade by executing the following command:\n\n\tkubeadm upgrade apply ${target}\n`)
+  if (compareVersions(target, run.release) > 0)
+    print(`Note: Before you can perform this upgrade, you have to update kubeadm to ${target}.\n`)
+  print(`${'_'.repeat(69)}\n`)
+}
+
+async function componentRows(run: UpgradeRun, target: string): Promise<readonly Row[]> {
+  const { cluster } = run.settings
+  const [current, next] = [imagesOf(cluster), imagesOf({ ...cluster, kubernetesVersion: target })]
+  const rowsOf = async (name: string): Promise<Row[]> =>
+    (await run.podsOf(name)).map((pod) => [name, pod.spec.nodeName ?? '', releaseOfPod(pod), tagOf(next[name])])
   const rows: Row[] = []
-  for (const component of ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'])
-    for (const pod of await view.podsOf(component))
-      rows.push([component, pod.spec.nodeName ?? '', releaseOfPod(pod), target])
-  rows.push(['kube-proxy', '', before.slice(1), target])
-  for (const pod of await view.podsOf('etcd'))
-    rows.push(['etcd', pod.spec.nodeName ?? '', releaseOfPod(pod), releaseOfPod(pod)])
-  return rows
+  for (const name of ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']) rows.push(...(await rowsOf(name)))
+  if (next['kube-proxy']) rows.push(['kube-proxy', '', cluster.kubernetesVersion.slice(1), target])
+  if (next['coredns']) rows.push(['CoreDNS', '', tagOf(current['coredns']), tagOf(next['coredns'])])
+  return [...rows, ...(await rowsOf('etcd'))]
 }

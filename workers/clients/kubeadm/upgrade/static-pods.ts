@@ -1,83 +1,83 @@
-// One machine's control plane gets another release: its manifests are written anew, one after the other, and the kubelet
-// restarts what they name. Like kubeadm's phases/upgrade/staticpods.go.
-import { containerdEndpoint, criAddress } from '../../../lib/cri-endpoint.ts'
-import type { Cri } from '../../../protocols/cri.ts'
+// Replaces a node's manifests one by one, and waits for the kubelet to restart each. Like phases/upgrade/staticpods.go.
+
+import { deepEqual } from '../../../apimachinery/deep-equal.ts'
+import type { Pod } from '../../../apis/core/types.ts'
+import { compareVersions } from '../../../os/packages/repositories.ts'
 import { renew } from '../certificates.ts'
-import { hostContext } from '../host-context.ts'
-import { KubeadmError } from '../kubeadm-error.ts'
-import { type ClusterView, manifestFolder } from './cluster-view.ts'
+import { customizeManifest, parseMapping } from '../config/customize.ts'
+import { imagesOf } from '../config/images.ts'
+import { describeError } from '../describe-error.ts'
+import { fail } from '../kubeadm-error.ts'
+import { manifestDirectory } from '../phases/context.ts'
+import { controlPlaneComponents, writeManifest } from '../phases/control-plane.ts'
+import { tagOf, type UpgradeRun } from './upgrade-run.ts'
 
-const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
-const runtimeSocket = criAddress(containerdEndpoint)
-const hashAnnotation = 'kubernetes.io/config.hash'
+const imageLine = /^( *(?:- )?image: )(\S+)$/m
 
-/** Images first: a machine should be without its API server for a moment only. */
-export async function pullImages(view: ClusterView, release: string): Promise<void> {
-  if (view.skips("pull the required images (like 'kubeadm config images pull')")) return
-  const tell = (text: string) => view.say(`[upgrade/preflight] ${text}`)
-  tell('Pulling images required for setting up a Kubernetes cluster')
-  tell('This might take a minute or two, depending on the speed of your internet connection')
-  tell("You can also perform this action beforehand using 'kubeadm config images pull'")
-  for (const component of [...components, 'kube-proxy']) {
-    const image = `registry.k8s.io/${component}:${release}`
-    const answer = await view.host.network.call<Cri>('cri', runtimeSocket, { type: 'PullImage', image })
-    if (answer.type === 'error') throw new KubeadmError(`failed to pull image ${image}: ${answer.message}`)
+export async function upgradeStaticPods(run: UpgradeRun): Promise<void> {
+  const { flags, print } = run
+  const [etcd, images] = [run.files.get(`${manifestDirectory}/etcd.yaml`), imagesOf(run.settings.cluster)]
+  const withImage = (name: string) => (text: string) => text.replace(imageLine, (_, key: string) => key + images[name])
+  if (flags.bool('etcd-upgrade') && etcd !== undefined && images['etcd']) {
+    const isNewer = compareVersions(tagOf(images['etcd']), tagOf(imageLine.exec(etcd)?.[2])) > 0
+    await upgradeComponent(run, 'etcd', isNewer ? withImage('etcd') : (text) => text)
   }
+  if (flags.bool('certificate-renewal') && !run.skips('renew the certificates of the control plane'))
+    renew({ ...run.context, print: () => {} }, 'all')
+  for (const component of controlPlaneComponents) {
+    const files = new Map<string, string>()
+    writeManifest({ ...run.context, files, print: () => {} }, component)
+    const generated = customizeManifest([...files.values()].join(''), run.settings.cluster)
+    // Clusters saved by release 0.1.0 store too little of their configuration to generate manifests from it.
+    await upgradeComponent(
+      run,
+      `kube-${component}`,
+      run.stored['certificatesDir'] ? () => generated : withImage(`kube-${component}`),
+    )
+  }
+  if (!run.isDryRun)
+    print('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!')
 }
 
-export async function upgradeStaticPods(view: ClusterView, release: string): Promise<void> {
-  const folder = `/etc/kubernetes/tmp/kubeadm-upgraded-manifests${Math.floor(view.host.random.between(1e8, 4e9))}`
-  const time = new Date(view.host.clock.unixMs()).toISOString().slice(0, 19).replaceAll(/[T:]/g, '-')
-  const backup = `/etc/kubernetes/tmp/kubeadm-backup-manifests-${time}`
-  view.say(`[upgrade/staticpods] Writing new Static Pod manifests to "${folder}"`)
-  if (view.flags.bool('etcd-upgrade') && view.host.disk.has(`${manifestFolder}/etcd.yaml`)) {
-    view.say('[upgrade/staticpods] Preparing for "etcd" upgrade')
-    view.say('[upgrade/staticpods] Current and new manifests of etcd are equal, skipping upgrade')
-  }
-  if (view.flags.bool('certificate-renewal') && !view.skips('renew the certificates of the control plane'))
-    renew({ ...hostContext({ host: view.host, flags: view.flags, args: [] }), print: () => {} }, 'all')
-  for (const component of components) await upgradeComponent(view, component, release, backup)
-  if (view.flags.bool('dry-run')) return
-  view.say('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!')
+async function upgradeComponent(
+  run: UpgradeRun,
+  component: string,
+  upgraded: (manifest: string) => string,
+): Promise<void> {
+  const say = (text: string): void => run.print(`[upgrade/staticpods] ${text}`)
+  say(`Preparing for "${component}" upgrade`)
+  const path = `${manifestDirectory}/${component}.yaml`
+  const before = run.files.get(path) ?? fail(`open ${path}: no such file or directory`)
+  const after = upgraded(before)
+  if (after === before) return say(`Current and new manifests of ${component} are equal, skipping upgrade`)
+  if (run.skips(`write file "${path}" with content:\n${after}`)) return
+  const backup = `/etc/kubernetes/tmp/kubeadm-backup-manifests-${run.timestamp}/${component}.yaml`
+  say(`Moving new manifest to "${path}" and backing up old manifest to "${backup}"`)
+  run.files.set(backup, before)
+  run.files.set(path, after)
+  await run.host.disk.sync()
+  say('Waiting for the kubelet to restart the component')
+  say(`This can take up to ${run.timeout('upgradeManifests')}`)
+  const count = await run
+    .retry('upgradeManifests', () => countRunning(run, component, after))
+    .catch((error: Error) => {
+      run.files.set(path, before)
+      return fail(
+        `couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: ${describeError(error)}`,
+      )
+    })
+  run.print(`[apiclient] Found ${count} Pods for label selector component=${component}`)
+  say(`Component "${component}" upgraded successfully!`)
 }
 
-async function upgradeComponent(view: ClusterView, component: string, release: string, backup: string): Promise<void> {
-  const { disk } = view.host
-  view.say(`[upgrade/staticpods] Preparing for "${component}" upgrade`)
-  const path = `${manifestFolder}/${component}.yaml`
-  const before = disk.readText(path)
-  if (before === undefined) throw new KubeadmError(`open ${path}: no such file or directory`)
-  const after = before.replace(/^( *image: \S+\/[\w-]+):\S+$/m, `$1:${release}`)
-  if (after === before) {
-    view.say(`[upgrade/staticpods] Current and new manifests of ${component} are equal, skipping upgrade`)
-    return
-  }
-  if (view.skips(`write file "${path}" with content:\n${after}`)) return
-  const saved = `${backup}/${component}.yaml`
-  view.say(`[upgrade/staticpods] Moving new manifest to "${path}" and backing up old manifest to "${saved}"`)
-  const hashBefore = await hashOf(view, component)
-  disk.write(saved, before)
-  disk.write(path, after)
-  await disk.sync()
-  view.say('[upgrade/staticpods] Waiting for the kubelet to restart the component')
-  view.say('[upgrade/staticpods] This can take up to 5m0s')
-  try {
-    await view.until(`the static pod ${component}`, async () => (await hashOf(view, component)) !== hashBefore)
-    await view.until(`pods of ${component}`, () => allRun(view, component))
-  } catch (error) {
-    disk.write(path, before)
-    throw error
-  }
-  view.say(`[apiclient] Found ${(await view.podsOf(component)).length} Pods for label selector component=${component}`)
-  view.say(`[upgrade/staticpods] Component "${component}" upgraded successfully!`)
-}
-
-async function hashOf(view: ClusterView, component: string): Promise<string> {
-  const own = (await view.podsOf(component)).find(({ spec }) => spec.nodeName === view.host.machine.name)
-  return own?.metadata.annotations?.[hashAnnotation] ?? ''
-}
-
-async function allRun(view: ClusterView, component: string): Promise<boolean> {
-  const pods = await view.podsOf(component)
-  return pods.length > 0 && pods.every(({ status }) => status?.phase === 'Running')
+/** Fails unless this node's pod has the image and flags of `manifest`, and all pods of the component run. */
+async function countRunning(run: UpgradeRun, component: string, manifest: string): Promise<number> {
+  const pods = await run.podsOf(component)
+  const wanted = (parseMapping(manifest) as Partial<Pod>).spec?.containers[0]
+  const own = pods.find(({ status }) => status?.hostIP === run.host.machine.address)?.spec.containers[0]
+  if (own?.image !== wanted?.image || !deepEqual(own?.command, wanted?.command))
+    fail(`the static Pod of ${component} did not change`)
+  return pods.every(({ status }) => status?.phase === 'Running')
+    ? pods.length
+    : fail(`not all Pods of ${component} are running`)
 }

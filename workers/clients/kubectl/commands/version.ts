@@ -1,12 +1,13 @@
 // kubectl version: of the client and of the server.
 
 import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
+import { releaseOf } from '../../../apimachinery/release.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import type { Command } from '../command.ts'
 import { ConnectionError, fail } from '../errors.ts'
 import { printJson } from '../printers/json-printer.ts'
 
-const clientVersion = {
+const build = {
   major: '1',
   minor: '36',
   gitVersion: 'v1.36.2',
@@ -31,6 +32,8 @@ export const version: Command = {
     if (context.args.length > 0) fail(`extra arguments: [${context.args.join(' ')}]`)
     const output = context.flags.string('output')
     if (!['', 'yaml', 'json'].includes(output)) fail("--output must be 'yaml' or 'json'")
+    const gitVersion = releaseOf(context.host.disk, 'kubectl')
+    const clientVersion = { ...build, minor: gitVersion.split('.')[1], gitVersion }
     let serverVersion: JsonObject | undefined
     let problem: unknown
     if (!context.flags.bool('client'))
