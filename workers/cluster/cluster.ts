@@ -42,6 +42,20 @@ export class Cluster {
     for (const machine of options.topology.machines) this.install(machine)
     if (options.clients) this.installClients(options.clients)
     for (const { name, role } of options.topology.machines) if (role === 'cloud') this.#tellPower(name)
+    this.simulation.trace.subscribe((record) => {
+      if (record.type === 'write' && record.verb === 'created' && record.ref.kind === 'NetworkPolicy')
+        this.#installPolicyAgent()
+    })
+  }
+
+  #installPolicyAgent(): void {
+    const machine = this.simulation.machines.find(
+      ({ on, name }) => on && this.machines.get(name)?.role === 'control-plane',
+    )
+    const install: Program = async (host) =>
+      (await host.load(() => import('./policy-agent.ts'))).installPolicyAgent(host)
+    if (machine)
+      this.simulation.agenda.soon(() => machine.on && machine.start('kube-addon-manager', install, { quiet: true }))
   }
 
   /**

@@ -165,13 +165,8 @@ function issueCertificates(context: PhaseContext, isWanted: (file: string) => bo
 }
 
 function filesOf({ files }: PresetContext, isWanted: (path: string) => boolean): Files {
-  return Object.fromEntries([...files, cniConfig].filter(([path]) => isWanted(path)))
+  return Object.fromEntries([...files].filter(([path]) => isWanted(path)))
 }
-
-const cniConfig = [
-  '/etc/cni/net.d/10-bridge.conflist',
-  '{"cniVersion":"1.0.0","name":"bridge","plugins":[{"type":"bridge"}]}\n',
-] as const
 
 /** `joins`: the member is added to a running cluster. */
 export function etcdFlags(machine: TopologyMachine, topology: Topology, joins = false): readonly string[] {

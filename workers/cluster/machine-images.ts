@@ -8,6 +8,7 @@ import { binaries, binary } from '../os/fs/executable.ts'
 import { buildImage, type ImageFiles } from '../os/fs/image.ts'
 import type { Inode } from '../os/fs/inode.ts'
 import { directories, skeleton, systemGroups, systemUsers } from '../os/fs/skeleton.ts'
+import { presetCniFiles } from '../os/net/cni-config.ts'
 import {
   appArmorPackage,
   containerdPackage,
@@ -31,13 +32,13 @@ import { presetRelease } from './kubeadm-files.ts'
 import { oldEtcdDirectory } from './program-catalog.ts'
 
 /** Commands of other distributions, and those that packages install. */
-const notPreinstalled = /^(apk|dnf|rpm|yum|aa-status|apparmor_parser|nologin|[gs]etenforce|sestatus)$/
+const notPreinstalled = /^(apk|dnf|rpm|yum|aa-status|apparmor_parser|ipset|ipvsadm|nologin|[gs]etenforce|sestatus)$/
 
 const programs = [
   'bash',
   ...toolNames.machine,
   ...[...adminPrograms.keys()].filter((name) => !notPreinstalled.test(name)),
-  ...'etcd etcdctl etcdutl iptables iptables-save scp ssh'.split(' '),
+  ...'etcd etcdctl etcdutl scp ssh'.split(' '),
 ]
 
 function machineImage(packages: readonly Package[], files: ImageFiles, tools = programs, distribution = debian): Inode {
@@ -72,6 +73,7 @@ const laptopFiles: ImageFiles = {
 }
 
 const nodeFiles: ImageFiles = {
+  ...presetCniFiles,
   '/etc/containerd/config.toml': presetContainerdConfig,
   '/etc/crictl.yaml': 'runtime-endpoint: unix:///run/containerd/containerd.sock\n',
   '/etc/modules-load.d/k8s.conf': 'overlay\nbr_netfilter\n',

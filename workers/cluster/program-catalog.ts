@@ -76,8 +76,6 @@ const programs: Readonly<Record<string, Program>> = {
   [`${oldEtcdDirectory}/etcd`]: etcdOf(oldEtcd),
   [`${oldEtcdDirectory}/etcdctl`]: etcdctlOf(oldEtcd),
   bash: lazy(async () => (await import('./machine-shell.ts')).machineShell),
-  iptables: lazy(async () => (await import('../node/kube-proxy/iptables.ts')).iptables),
-  'iptables-save': lazy(async () => (await import('../node/kube-proxy/iptables.ts')).iptablesSaveCommand),
   kubeadm: lazy(async () => (await import('../clients/kubeadm/main.ts')).kubeadm),
   kubectl: lazy(async () => (await import('../clients/kubectl/main.ts')).kubectl),
   scp: lazy(async () => (await import('../clients/ssh/main.ts')).scp),

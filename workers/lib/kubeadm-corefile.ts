@@ -10,7 +10,14 @@ export const kubeadmCorefile = `.:53 {
        fallthrough in-addr.arpa ip6.arpa
        ttl 30
     }
-    cache 30
+    prometheus :9153
+    forward . /etc/resolv.conf {
+       max_concurrent 1000
+    }
+    cache 30 {
+       disable success cluster.local
+       disable denial cluster.local
+    }
     loop
     reload
     loadbalance

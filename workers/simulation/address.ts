@@ -1,10 +1,5 @@
 /** `ip:port`, taken apart. Of a `unix:` path the ip is `unix`. */
-export type Address = {
-  readonly ip: string
-  readonly port: string
-  /** `*:port`, as rules for node ports have it. */
-  readonly anywhere: string
-}
+export type Address = { readonly ip: string; readonly port: number }
 
 const mostKnown = 10_000
 const known = new Map<string, Address>()
@@ -15,8 +10,9 @@ export function readAddress(text: string): Address {
   if (kept) return kept
   if (known.size > mostKnown) known.clear()
   const colon = text.startsWith('unix:') ? 'unix'.length : text.lastIndexOf(':')
-  const port = text.slice(colon + 1)
-  const address = { ip: text.slice(0, colon), port, anywhere: `*:${port}` }
+  const ip = text.slice(0, colon)
+  const isLoopback = ip === 'localhost' || ip === '0.0.0.0'
+  const address = { ip: isLoopback ? '127.0.0.1' : ip, port: Number(text.slice(colon + 1)) }
   known.set(text, address)
   return address
 }

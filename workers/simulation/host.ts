@@ -4,6 +4,8 @@ import type { FileSystem } from '../os/fs/file-system.ts'
 import type { RecordFiles } from '../os/fs/record-files.ts'
 import type { Timer } from './agenda.ts'
 import type { Choices } from './choices.ts'
+import type { NetworkStack } from './net/network-stack.ts'
+import type { Socket, Sockets } from './net/sockets.ts'
 import type { NetworkError } from './network-error.ts'
 import type { Random } from './random.ts'
 import type { ObjectList } from './told-objects.ts'
@@ -105,8 +107,8 @@ export type Signal = {
 
 export type HostNetwork = {
   /**
-   * Serves `protocol` on a port of `address` (default: the program's own) or on a `unix:` path. Throws a
-   * {@link NetworkError} when it is taken.
+   * Serves `protocol` on a port of `address` (default: all of the program's addresses) or on a `unix:` path. Throws a
+   * {@link NetworkError} when it is taken. `dns` and `udp` use UDP ports, all other protocols TCP ports.
    */
   listen<P extends Protocol>(protocol: P['name'], port: number | string, server: Server<P>, address?: string): Listener
   /** Sends a request and resolves with the response; rejects with a {@link NetworkError}. */
@@ -185,21 +187,6 @@ export type HostDisk = Pick<
   whenSynced(done: () => void): void
 }
 
-/** Where traffic to a Service goes: `ip:port` (or `*:port` for node ports) to the addresses behind it. */
-export type ServiceRules = {
-  get(address: string): readonly string[] | 'drop' | undefined
-  /** What they were made of, for whoever lists them. */
-  readonly origin?: () => readonly unknown[]
-  /** Which of those behind an address a client gets, where that is not always left to chance. */
-  readonly choose?: (behind: readonly string[], client: string, random: Random) => string
-}
-
-/**
- * Asked of every new connection: why it gets no answer, or undefined when it may pass. `target` is `ip:port`, behind all
- * translations.
- */
-export type ConnectionFilter = (source: string, target: string, transport: 'TCP' | 'UDP') => string | undefined
-
 /** A line of /etc/fstab. */
 export type MountRequest = {
   readonly source: string
@@ -226,18 +213,13 @@ export type Kernel = {
   setTime(unixMs: number): void
   /** Throws EPERM without CAP_SYS_ADMIN. */
   setHostname(name: string): void
-  /** Gives the machine one more address, as a network plugin does for a pod. */
+  /** Gives the machine one more address, which has ports of its own, and announces it. */
   addAddress(address: string): void
   removeAddress(address: string): void
-  /** Replaces the machine's translation rules. An empty list refuses the connection, `drop` leaves it without an answer. */
-  replaceServiceRules(rules: ServiceRules): void
-  /** Leads connections to a port of the machine on to `target` (`ip:port`); undefined ends that. */
-  mapPort(port: number, target: string | undefined): void
-  /**
-   * Has this program judge the connections that leave the machine or reach it, for as long as it lives: like a queue of
-   * netfilter's that is bypassed while nobody listens.
-   */
-  filterConnections(filter: ConnectionFilter): void
+  /** Has the LAN deliver an address to this machine, as an ARP response or a route on the router does, or stops that. */
+  announce(address: string, isAnnounced: boolean): void
+  /** The machine's interfaces, routes and netfilter rules. */
+  readonly stack: NetworkStack
   /** What `ps`, `ss`, `journalctl` and their like see. */
   readonly machine: MachineView
 }
@@ -268,10 +250,9 @@ export type MachineView = {
   readonly processes: Iterable<RunningProgram>
   /** By the system and by running containers. */
   readonly usedMemoryBytes: number
-  readonly network: {
-    readonly listeners: ReadonlyMap<string, { readonly process: RunningProgram; readonly protocol: string }>
-  }
-  readonly serviceRules: ServiceRules
+  readonly network: { machineAt(address: string): object | undefined }
+  readonly stack: NetworkStack
+  readonly sockets: Pick<Sockets<Socket<RunningProgram>>, 'list' | 'find'>
 }
 
 export type RunningProgram = {

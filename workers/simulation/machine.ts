@@ -4,23 +4,14 @@ import type { Disk } from '../os/fs/disk.ts'
 import { attempt } from '../os/fs/errno.ts'
 import { mount, tmpfs } from '../os/fs/mounts.ts'
 import { devices } from '../os/fs/skeleton.ts'
-import { readAddress } from './address.ts'
 import type { Choices } from './choices.ts'
-import type {
-  ConnectionFilter,
-  Host,
-  Init,
-  KernelState,
-  MachineFacts,
-  Program,
-  ServiceRules,
-  StartOptions,
-  UnitStates,
-} from './host.ts'
+import type { Host, Init, KernelState, MachineFacts, Program, StartOptions, UnitStates } from './host.ts'
+import { NetworkStack } from './net/network-stack.ts'
+import { Sockets } from './net/sockets.ts'
 import type { Network } from './network.ts'
+import type { Listening } from './network-endpoints.ts'
 import { Process } from './process.ts'
 import { ProcessHost } from './process-host.ts'
-import type { Random } from './random.ts'
 import type { Trace } from './trace.ts'
 
 /** How big a machine is and where it stands in the network. */
@@ -60,14 +51,12 @@ export class Machine {
   init: Init | undefined
   readonly #processes = new Set<Process>()
   readonly #addresses = new Set<string>()
-  serviceRules: ServiceRules = new Map()
-  readonly #mappedPorts = new Map<string, string>()
+  stack: NetworkStack
+  readonly sockets = new Sockets<Listening>()
   #nextPid = 100
   #facts: MachineFacts
   on = false
   kernel: KernelState
-  /** What may pass; undefined: everything. */
-  filter: ConnectionFilter | undefined
   /** How far its clock is ahead of the true time, or (less than 0) behind. Whole ms. */
   clockOffsetMs = 0
 
@@ -89,6 +78,7 @@ export class Machine {
     this.seed = seed
     this.choices = choices
     this.#executables = executables
+    this.stack = new NetworkStack(this)
     network.addAddress(spec.address, this)
   }
 
@@ -148,11 +138,8 @@ export class Machine {
     for (const process of [...this.#processes]) process.vanish()
     this.#processes.clear()
     this.init?.halt()
-    for (const address of this.#addresses) this.network.removeAddress(address)
-    this.#addresses.clear()
-    this.serviceRules = new Map()
-    this.#mappedPorts.clear()
-    this.filter = undefined
+    for (const address of this.#addresses) this.announce(address, false)
+    this.stack = new NetworkStack(this)
     this.disk.losePower()
     this.network.powerChanged(this)
   }
@@ -172,46 +159,11 @@ export class Machine {
     return process
   }
 
-  addAddress(address: string): void {
-    this.#addresses.add(address)
-    this.network.addAddress(address, this)
-  }
-
-  removeAddress(address: string): void {
-    this.#addresses.delete(address)
-    this.network.removeAddress(address)
-  }
-
-  replaceServiceRules(rules: ServiceRules): void {
-    this.serviceRules = rules
-  }
-
-  mapPort(port: number, target: string | undefined): void {
-    if (target === undefined) this.#mappedPorts.delete(`${port}`)
-    else this.#mappedPorts.set(`${port}`, target)
-  }
-
-  /** Where a connection from `own` to `address` really goes: `drop` for nowhere, undefined when the rules refuse it. */
-  translate(address: string, own: string, random: Random): string | undefined {
-    const { ip, port } = readAddress(address)
-    if (ip === 'unix') return address
-    if (ip === '127.0.0.1' || ip === 'localhost') return `${own}:${port}`
-    const behind = this.serviceRules.get(address)
-    if (behind === undefined) return address
-    if (behind === 'drop') return behind
-    return behind.length > 0 ? this.#choose(behind, own, random) : undefined
-  }
-
-  /** Where a node port of this machine leads, if `address` is one; `drop` for nowhere. */
-  translateArrival(address: string, client: string, random: Random): string | undefined {
-    const { ip, port, anywhere } = readAddress(address)
-    if (ip !== this.spec.address) return undefined
-    const behind = this.serviceRules.get(anywhere)
-    if (behind === 'drop') return behind
-    return behind && behind.length > 0 ? this.#choose(behind, client, random) : this.#mappedPorts.get(port)
-  }
-
-  #choose(behind: readonly string[], client: string, random: Random): string {
-    return this.serviceRules.choose?.(behind, client, random) ?? random.pick(behind)
+  announce(address: string, isAnnounced: boolean): void {
+    if (isAnnounced) {
+      this.#addresses.add(address)
+      this.network.addAddress(address, this)
+    } else if (this.#addresses.delete(address) && this.network.machineAt(address) === this)
+      this.network.removeAddress(address)
   }
 }

@@ -1,15 +1,17 @@
 // What the network needs of the machines and processes that it connects.
-import type { ConnectionFilter, RunningProgram } from './host.ts'
-import type { Random } from './random.ts'
+import type { Protocol, RunningProgram, Server } from './host.ts'
+import type { NetworkStack } from './net/network-stack.ts'
+import type { Socket, Sockets } from './net/sockets.ts'
 import type { End } from './trace.ts'
+
+export type Listening = Socket<NetworkProcess> & { readonly server: Server<Protocol> }
 
 export type NetworkMachine = {
   readonly name: string
   readonly on: boolean
   readonly spec: { readonly address: string }
-  readonly filter: ConnectionFilter | undefined
-  translate(address: string, own: string, random: Random): string | undefined
-  translateArrival(address: string, client: string, random: Random): string | undefined
+  readonly stack: NetworkStack
+  readonly sockets: Sockets<Listening>
 }
 
 export type Connection = { processDied(process: NetworkProcess): void }

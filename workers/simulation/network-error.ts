@@ -5,6 +5,8 @@ export type NetworkErrorCode =
   | 'dial-timeout'
   | 'lost'
   | 'unreachable'
+  | 'no-network'
+  | 'no-address'
   | 'in-use'
   | 'denied'
   | 'tls'

@@ -119,126 +119,72 @@ describe('a stream', () => {
   })
 })
 
-describe('service rules in the kernel', () => {
-  it('send a connection to one of the addresses behind a virtual one, and refuse it when there is none', async () => {
+function dnat(machine: Machine, chain: string, match: string, target: string): void {
+  machine.stack.netfilter.ensure('nat', [`-A ${chain} ${match} -j DNAT --to-destination ${target}`])
+}
+
+async function failureOf(simulation: Simulation, client: Machine, address: string): Promise<unknown[]> {
+  const { seen } = watch(client, address, 0)
+  const startSeconds = simulation.agenda.nowMs / 1000
+  await simulation.run(simulation.agenda.nowMs + 40_000)
+  return [seen[0], Number(seen.at(-1)) - startSeconds]
+}
+
+describe('netfilter rules', () => {
+  it('translate, reject or drop a connection', async () => {
     const { simulation, client, server } = world()
     server.start('counter', counting)
-    const seen: string[] = []
-    client.start('caller', async (host) => {
-      host.kernel.replaceServiceRules(
-        new Map([
-          ['10.96.0.7:8080', ['10.0.0.2:80']],
-          ['10.96.0.8:8080', []],
-        ]),
-      )
-      seen.push(await host.network.call<Count>('count', '10.96.0.7:8080', 0))
-      await host.network.call<Count>('count', '10.96.0.8:8080', 0).catch((error: Error) => seen.push(error.message))
-    })
-    await simulation.run(100)
-    expect(seen).toEqual(['counting', 'dial tcp 10.96.0.8:8080: connect: connection refused'])
+    dnat(client, 'OUTPUT', '-d 10.96.0.7/32 -p tcp --dport 8080', '10.0.0.2:80')
+    client.stack.netfilter.ensure('filter', ['-A OUTPUT -d 10.96.0.8/32 -j REJECT'])
+    server.stack.netfilter.ensure('filter', ['-A INPUT -p tcp --dport 81 -j DROP'])
+    const attempt = (address: string) => failureOf(simulation, client, address)
+    expect(await attempt('10.96.0.7:8080')).toEqual(['counting', 0])
+    expect(await attempt('10.96.0.8:8080')).toEqual(['dial tcp 10.96.0.8:8080: connect: connection refused', 0])
+    expect(await attempt('10.0.0.2:81')).toEqual(['dial tcp 10.0.0.2:81: i/o timeout', 30])
+    expect(await attempt('10.0.0.9:80')).toEqual(['dial tcp 10.0.0.9:80: connect: no route to host', 3])
+    expect(await attempt('10.96.0.7:80')).toEqual(['dial tcp 10.96.0.7:80: i/o timeout', 30])
+    client.stack.removeRoutes(({ via }) => via !== undefined)
+    expect(await attempt('10.96.0.7:8080')).toEqual(['dial tcp 10.96.0.7:8080: connect: network is unreachable', 0])
   })
 
-  it('leave a connection without an answer where they drop it', async () => {
-    const { simulation, client, server } = world()
-    const drop = new Map([
-      ['10.96.0.9:8080', 'drop' as const],
-      ['*:30081', 'drop' as const],
-    ])
-    server.replaceServiceRules(drop)
-    const seen: string[] = []
-    client.start('caller', async (host) => {
-      host.kernel.replaceServiceRules(drop)
-      for (const address of ['10.96.0.9:8080', '10.0.0.2:30081'])
-        await host.network.call<Count>('count', address, 0).catch((error: Error) => seen.push(error.message))
-    })
-    await simulation.run(29_000)
-    expect(seen).toEqual([])
-    await simulation.run(61_000)
-    expect(seen).toEqual(['dial tcp 10.96.0.9:8080: i/o timeout', 'dial tcp 10.0.0.2:30081: i/o timeout'])
-  })
-
-  it('take a node port on any machine that has the rule', async () => {
-    const { simulation, client, server } = world()
-    const third = simulation.addMachine(
-      { name: 'third', address: '10.0.0.3', cpuMillis: 1, memoryBytes: 1, diskBytes: 2 ** 30 },
-      new Map(),
-    )
-    third.powerOn()
-    const from: string[] = []
-    server.start('counter', counting)
+  it('forward a port to another machine only with forwarding and masquerading', async () => {
+    const { simulation, machine, client, server } = world()
+    const relay = machine('relay', '10.0.0.3')
+    const peers: string[] = []
     server.start('mirror', async (host) => {
-      host.network.listen<Count>('count', 81, (exchange) => void from.push(exchange.peer.address))
+      host.network.listen<Count>('count', 80, (exchange) => void peers.push(exchange.peer.address))
       await host.signal().wait()
     })
-    third.replaceServiceRules(
-      new Map([
-        ['*:30080', ['10.0.0.2:80']],
-        ['*:30081', ['10.0.0.2:81']],
-      ]),
-    )
-    const { seen } = watch(client, '10.0.0.3:30080', 1)
-    watch(client, '10.0.0.3:30081', 1)
-    watch(client, '10.0.0.2:81', 1)
-    await simulation.run(100)
-    expect(seen).toEqual(['counting', 1, 'end', 0])
-    // Who is led on comes from the machine in between.
-    expect(from.sort()).toEqual(['10.0.0.1', '10.0.0.3'])
-  })
-})
-
-describe('a filter in the kernel', () => {
-  /** Lets nothing pass to the port of the counter, and writes down what it was asked. */
-  function filtering(asked: string[]): Program {
-    return async (host) => {
-      host.kernel.filterConnections((source, target, transport) => {
-        asked.push(`${source} > ${target} ${transport}`)
-        return target.endsWith(':80') ? 'not today' : undefined
-      })
-      await host.signal().wait()
-    }
-  }
-
-  it.each(['client', 'server'] as const)('of the %s leaves a connection without an answer', async (where) => {
-    const machines = world()
-    const { simulation, client, server } = machines
-    const asked: string[] = []
-    machines[where].start('filter', filtering(asked))
-    server.start('counter', counting)
-    client.replaceServiceRules(new Map([['10.96.0.7:8080', ['10.0.0.2:80']]]))
-    const { seen } = watch(client, '10.96.0.7:8080', 1)
-    await simulation.run(29_000)
-    expect(seen).toEqual([])
-    expect(new Set(asked)).toEqual(new Set(['10.0.0.1 > 10.0.0.2:80 TCP']))
-    await simulation.run(62_000)
-    expect(seen[0]).toBe('dial tcp 10.96.0.7:8080: i/o timeout')
+    const reasons = new Set<string>()
+    simulation.trace.subscribe((record) => record.type === 'lost' && reasons.add(record.reason))
+    dnat(relay, 'PREROUTING', '-p tcp --dport 30080', '10.0.0.2:80')
+    await failureOf(simulation, client, '10.0.0.3:30080')
+    relay.kernel.sysctl = { 'net.ipv4.ip_forward': '1' }
+    await failureOf(simulation, client, '10.0.0.3:30080')
+    expect([...reasons, ...peers]).toEqual(['forwarding off on relay', 'no return route on server'])
+    relay.stack.netfilter.ensure('nat', ['-A POSTROUTING -j MASQUERADE'])
+    await failureOf(simulation, client, '10.0.0.3:30080')
+    expect(peers).toEqual(['10.0.0.3'])
   })
 
-  it('keeps silent also about addresses that nobody has', async () => {
-    const { simulation, client } = world()
-    client.start('filter', filtering([]))
-    const [forbidden, allowed] = [watch(client, '10.0.0.9:80', 1), watch(client, '10.0.0.9:81', 1)]
-    await simulation.run(29_000)
-    expect([forbidden.seen, allowed.seen]).toEqual([[], ['dial tcp 10.0.0.9:81: connect: no route to host', 3]])
-  })
-
-  it('is gone with its program, and who still knocks gets in', async () => {
+  it('let a client in that is still trying when the rule goes', async () => {
     const { simulation, client, server } = world()
-    const filter = server.start('filter', filtering([]))
+    server.stack.netfilter.ensure('filter', ['-A INPUT -j DROP'])
     server.start('counter', counting)
     const { seen } = watch(client, '10.0.0.2:80', 4000)
     await simulation.run(2000)
-    filter.kill()
+    server.stack.netfilter.chain('filter', 'INPUT').flush()
     await simulation.run(50_000)
-    // Three seconds of knocking, and 40 of counting.
+    // Three seconds of retries, and 40 of counting.
     expect([seen.length, ...seen.slice(-3)]).toEqual([4003, 4000, 'end', 43])
   })
 
-  it('leaves alone what was connected before, and is forgotten when the power goes', async () => {
+  it('leave established connections alone, and are lost with the power', async () => {
     const { simulation, client, server } = world()
     server.start('counter', counting)
     const { seen } = watch(client, '10.0.0.2:80', 3)
     await simulation.run(15)
-    server.start('filter', filtering([]))
+    server.stack.netfilter.ensure('filter', ['-A INPUT -j DROP'])
     await simulation.run(1000)
     expect(seen).toEqual(['counting', 1, 2, 3, 'end', 0])
     server.powerOff()
@@ -248,20 +194,21 @@ describe('a filter in the kernel', () => {
     await simulation.run(2000)
     expect(again.seen).toEqual(['counting', 1, 'end', 1])
   })
+})
 
-  it('sees the machine that led a connection on to another one in the place of the client', async () => {
+describe('a socket', () => {
+  it('on the loopback address takes connections only from its own machine', async () => {
     const { simulation, client, server } = world()
-    const door = simulation.addMachine(
-      { name: 'door', address: '10.0.0.3', cpuMillis: 1, memoryBytes: 1, diskBytes: 2 ** 30 },
-      new Map(),
-    )
-    door.powerOn()
-    door.replaceServiceRules(new Map([['*:30080', ['10.0.0.2:80']]]))
-    const asked: string[] = []
-    server.start('filter', filtering(asked))
-    watch(client, '10.0.0.3:30080', 1)
-    await simulation.run(500)
-    expect(asked).toEqual(['10.0.0.3 > 10.0.0.2:80 TCP'])
+    server.start('local', async (host) => {
+      host.network.listen<Count>('count', 80, (exchange) => exchange.respond('here'), '127.0.0.1')
+      expect(() => host.network.listen<Count>('count', 80, () => {})).toThrow('address already in use')
+      expect(() => host.network.listen<Count>('count', 81, () => {}, '10.0.0.1')).toThrow('cannot assign')
+      await host.signal().wait()
+    })
+    const results = [watch(server, 'localhost:80', 0), watch(server, '10.0.0.2:80', 0), watch(client, '10.0.0.2:80', 0)]
+    await simulation.run(100)
+    const refused = 'dial tcp 10.0.0.2:80: connect: connection refused'
+    expect(results.map(({ seen }) => seen[0])).toEqual(['here', refused, refused])
   })
 })
 

@@ -3,7 +3,10 @@
 // that died, silent from a machine that is off.
 import { readAddress } from './address.ts'
 import type { Agenda, Task, Timer } from './agenda.ts'
-import type { CallOptions, Protocol, Server, StreamHandlers } from './host.ts'
+import type { CallOptions, Protocol, StreamHandlers } from './host.ts'
+import type { Flow, NetworkStack } from './net/network-stack.ts'
+import { type Hop, Packet } from './net/packet.ts'
+import { transportOf } from './net/sockets.ts'
 import type { NetworkMachine as Machine, NetworkProcess as Process } from './network-endpoints.ts'
 import { NetworkError } from './network-error.ts'
 import { Random } from './random.ts'
@@ -37,8 +40,10 @@ const mostTwinMs = 50
 const retransmitMs = 200
 /** TCP asks again for a connection that nobody answers after a second, then after twice as long, and so on. */
 const firstRedialMs = 1000
+/** The protocols of applications. Their hops are recorded, so that a request can be traced. */
+const traced: ReadonlySet<string> = new Set(['dns', 'http', 'icmp', 'tcp', 'udp'])
+const maxMachinesOnPath = 8
 
-type Listening = { readonly process: Process; readonly protocol: string; readonly server: Server<Protocol> }
 type Side = 'client' | 'server'
 /** What a message was meant to be: sent again when its link was cut. */
 type Parcel = Pick<Delivery, 'part' | 'payload' | 'to' | 'message'>
@@ -47,8 +52,8 @@ export class Network {
   readonly agenda: Agenda
   readonly trace: Trace
   readonly random: Random
-  readonly #machines = new Map<string, Machine>()
-  readonly listeners = new Map<string, Listening>()
+  /** Where the LAN and its router deliver each address. Undefined: the address has been withdrawn. */
+  readonly #machines = new Map<string, Machine | undefined>()
   readonly #faults = new Map<string, LinkFault>()
   readonly #open = new Set<Exchange>()
   #nextExchange = 1
@@ -64,25 +69,15 @@ export class Network {
   }
 
   removeAddress(address: string): void {
-    this.#machines.delete(address)
+    this.#machines.set(address, undefined)
   }
 
   machineAt(address: string): Machine | undefined {
     return this.#machines.get(address)
   }
 
-  listen(process: Process, protocol: string, place: string, server: Server<Protocol>): { close(): void } {
-    const first = this.listeners.get(place)
-    // One program may tell two protocols apart on one port, as etcd does with gRPC and HTTP.
-    const key = first?.process === process && first.protocol !== protocol ? `${place} ${protocol}` : place
-    if (this.listeners.has(key)) throw new NetworkError('in-use', `listen tcp ${place}: bind: address already in use`)
-    this.listeners.set(key, { process, protocol, server })
-    return { close: () => this.listeners.delete(key) }
-  }
-
-  listenerAt(place: string, protocol: string): Listening | undefined {
-    const first = this.listeners.get(place)
-    return first && first.protocol !== protocol ? (this.listeners.get(`${place} ${protocol}`) ?? first) : first
+  wasAnnounced(address: string): boolean {
+    return this.#machines.has(address)
   }
 
   open<P extends Protocol>(
@@ -198,8 +193,13 @@ class Exchange {
   #deadline: Timer | undefined
   #clientDone = false
   #serverDone = false
-  /** The machine that led the request on to another one, and put its own address in the place of the client's. */
-  #relay: Machine | undefined
+  /** The first packet, until it is delivered. */
+  #flow: Flow | undefined
+  /** The packet has not been through the stack of the machine that it is sent to. */
+  #isInTransit = false
+  #machinesPassed = 0
+  /** The client's address after translation. */
+  #source: string | undefined
   #redialMs = firstRedialMs
 
   constructor(
@@ -220,7 +220,6 @@ class Exchange {
     this.#handlers = handlers
   }
 
-  /** Finds the machine behind the address, through the rules of the sender's kernel, and sends the request. */
   start(timeoutMs: number | undefined): void {
     const { agenda } = this.#network
     if (timeoutMs !== undefined)
@@ -228,24 +227,38 @@ class Exchange {
         this.#fail(new NetworkError('timeout', 'context deadline exceeded'))
         this.#tellServerClosed()
       })
-    const target = this.#client.machine.translate(this.#asked, this.#client.address, this.#network.random)
-    if (target === undefined) {
-      this.#failSoon(this.#refusedError())
-      return
-    }
-    if (target === 'drop') return this.#startLimit()
-    this.#target = target
-    const { ip } = readAddress(target)
-    this.#serverMachine = ip === 'unix' ? this.#client.machine : this.#network.machineAt(ip)
-    if (!this.#serverMachine) {
-      if (this.#whyStopped(this.#client.machine) !== undefined) return this.#startLimit()
-      const at = agenda.nowMs + noRouteMs
-      agenda.schedule(at, () =>
-        this.#fail(new NetworkError('unreachable', `dial tcp ${this.#asked}: connect: no route to host`)),
-      )
-      return
-    }
+    this.#dial()
+  }
+
+  /** Takes the request through the stack of the client's machine. */
+  #dial(): void {
+    const { machine, address } = this.#client
+    const { ip, port } = readAddress(this.#asked)
+    this.#serverMachine = machine
+    this.#target = this.#asked
+    if (ip === 'unix') return this.#send('request', this.#request, 'server')
+    const packet = new Packet(transportOf(this.#protocol), address, ip, port, this.#network.random)
+    if (traced.has(this.#protocol)) packet.hops = []
+    this.#machinesPassed = 0
+    this.#flow = { packet, returnTo: machine.stack, namespace: '' }
+    this.#follow(this.#flow, machine.stack.send(this.#flow))
     this.#send('request', this.#request, 'server')
+  }
+
+  #follow({ packet, namespace }: Flow, outcome: NetworkStack | boolean): void {
+    const { ip, port } = readAddress(this.#target)
+    const place = outcome === true ? namespace : packet.ip
+    if (place !== ip || packet.port !== port) this.#target = `${place}:${packet.port}`
+    this.#isInTransit = typeof outcome !== 'boolean'
+    if (typeof outcome !== 'boolean') this.#serverMachine = this.#network.machineAt(outcome.address)
+  }
+
+  /** The hops since the last record of this exchange. */
+  #takeHops(): readonly Hop[] | undefined {
+    const packet = this.#flow?.packet
+    const hops = packet?.hops
+    if (packet && hops) packet.hops = []
+    return hops
   }
 
   upload(upload: unknown): void {
@@ -328,7 +341,9 @@ class Exchange {
       to === 'server' ? serverEnd : clientEnd,
       arrivesAtMs,
       payload,
+      this.#takeHops(),
     )
+    if (to === 'client') this.#flow = undefined
     const delivery = new Delivery(this, message, part, payload, to, from, destination)
     if (cut) return this.#hold(delivery, message, 'the link is cut')
     if (part === 'request' && this.#network.isSentTwice(from, destination, this.#protocol)) this.#sendTwin()
@@ -359,8 +374,8 @@ class Exchange {
     else this.#arriveAtClient(delivery)
   }
 
-  #hold(parcel: Parcel | undefined, message: number, reason: string): void {
-    this.#network.trace.append({ type: 'lost', message, reason }, message)
+  #hold(parcel: Parcel | undefined, message: number, reason: string, hops?: readonly Hop[]): void {
+    this.#network.trace.append({ type: 'lost', message, reason, ...(hops && { hops }) }, message)
     if (parcel) (this.#held ??= []).push(parcel)
     this.#startLimit()
   }
@@ -381,45 +396,51 @@ class Exchange {
 
   #arriveRequest(message: number): void {
     const machine = this.#serverMachine as Machine
-    const sender = this.#client.machine
-    const kept = sender === machine || this.#relay ? undefined : this.#whyStopped(sender)
-    if (kept !== undefined) return this.#stop(message, kept)
-    const onward = machine.translateArrival(this.#target, this.#client.address, this.#network.random)
-    if (onward === 'drop') return this.#startLimit()
-    if (onward) this.#target = onward
-    const refused = this.#whyStopped(machine)
-    if (refused !== undefined) return this.#stop(message, refused)
-    if (this.#redialMs > firstRedialMs) this.#stopLimit()
-    if (onward) {
-      const next = this.#network.machineAt(readAddress(onward).ip)
-      if (next && next !== machine) {
-        this.#serverMachine = next
-        this.#relay = machine
-        return this.#send('request', this.#request, 'server')
+    const flow = this.#flow
+    if (flow && this.#isInTransit) {
+      this.#follow(flow, machine.stack.receive(flow))
+      if (this.#isInTransit) {
+        if (++this.#machinesPassed < maxMachinesOnPath) return this.#send('request', this.#request, 'server')
+        flow.packet.failure = { type: 'routing-loop', machine: machine.name, values: { address: flow.packet.ip } }
       }
     }
-    const listening = this.#network.listenerAt(placeOf(machine.name, this.#target), this.#protocol)
-    if (!listening) return this.#send('refused', undefined, 'client')
+    const packet = flow?.packet
+    if (packet?.failure) return this.#stop(message, packet.failure)
+    if (this.#redialMs > firstRedialMs) this.#stopLimit()
+    if (packet?.transport === 'icmp') return this.#send('response', this.#request, 'client')
+    const listening = machine.sockets.find(this.#target, this.#protocol, packet?.ip)
+    if (!listening) {
+      const bind = machine.sockets.find(this.#target, this.#protocol)?.bind ?? ''
+      const values = { address: packet?.target ?? '', bind, transport: packet?.transport ?? '' }
+      return this.#stop(message, { type: bind ? 'other-address' : 'no-listener', machine: machine.name, values })
+    }
     if (listening.protocol !== this.#protocol) return this.#send('reset', undefined, 'client')
+    this.#source = packet?.source
     this.#server = listening.process
     this.#server.join(this)
     this.#server.enter(listening.server, new ServerSide(this))
   }
 
-  /** Why the filter of a machine on the way does not let the request pass; undefined: it does, or there is none. */
-  #whyStopped({ filter }: Machine): string | undefined {
-    if (filter === undefined || this.#target.startsWith('unix:')) return undefined
-    const source = this.#relay?.spec.address ?? this.#client.address
-    return filter(source, this.#target, this.#protocol === 'dns' ? 'UDP' : 'TCP')
-  }
-
-  /** The request ends here without an answer. Only TCP tries again by itself. */
-  #stop(message: number, reason: string): void {
-    this.#hold(undefined, message, reason)
-    if (this.#protocol === 'dns') return
+  /** The request ends here. The client is refused, gets an ICMP error, or hears nothing; then only TCP tries again. */
+  #stop(message: number, failure: Hop): void {
+    const { type, machine, values } = failure
+    this.#flow?.packet.hops?.push(failure)
+    const isProhibited = type === 'rule-reject' && /--reject-with icmp-(host|admin)/.test(values['rule'] ?? '')
+    if ((type === 'rule-reject' && !isProhibited) || type === 'no-listener' || type === 'other-address')
+      return this.#send('refused', undefined, 'client')
+    this.#hold(undefined, message, values['reason'] ?? `${type.replaceAll('-', ' ')} on ${machine}`, this.#takeHops())
     const { agenda } = this.#network
+    const transport = transportOf(this.#protocol)
+    const failAfter = (ms: number, code: 'unreachable' | 'no-network', text: string) =>
+      void agenda.schedule(agenda.nowMs + ms, () =>
+        this.#fail(new NetworkError(code, `dial ${transport} ${this.#asked}: connect: ${text}`)),
+      )
+    if (type === 'no-route') return failAfter(0, 'no-network', 'network is unreachable')
+    if (isProhibited) return failAfter(0, 'unreachable', 'no route to host')
+    if (type === 'no-host' || type === 'routing-loop') return failAfter(noRouteMs, 'unreachable', 'no route to host')
+    if (transport !== 'tcp') return
     agenda.schedule(agenda.nowMs + this.#redialMs, () => {
-      if (!this.#clientDone) this.#send('request', this.#request, 'server')
+      if (!this.#clientDone) this.#dial()
     })
     this.#redialMs *= 2
   }
@@ -451,9 +472,11 @@ class Exchange {
     return this.#client.endAt(this.#client.address)
   }
 
-  /** Whom the server sees: a node that leads a connection on to another puts its own address in place of the client's. */
+  /** The client as the server sees it, after source NAT. */
   get peer(): End {
-    return this.#relay ? { ...this.clientEnd, address: this.#relay.spec.address } : this.clientEnd
+    const { clientEnd } = this
+    const address = this.#source ?? clientEnd.address
+    return address === clientEnd.address ? clientEnd : { ...clientEnd, address }
   }
 
   onServerClosed(handler: () => void): void {
@@ -491,10 +514,6 @@ class Exchange {
   #refusedError(): NetworkError {
     const what = this.#asked.startsWith('unix:') ? `unix ${this.#asked.slice(5)}` : `tcp ${this.#asked}`
     return new NetworkError('refused', `dial ${what}: connect: connection refused`)
-  }
-
-  #failSoon(error: NetworkError): void {
-    this.#network.agenda.soon(() => this.#fail(error))
   }
 
   /** Ends the client's side; `error` is undefined when the server ended the stream in good order. */
@@ -565,15 +584,10 @@ class Exchange {
 
   #serverEnd(): End {
     const machine = this.#serverMachine?.name ?? ''
-    const server = this.#server ?? this.#network.listenerAt(placeOf(machine, this.#target), this.#protocol)?.process
+    const server = this.#server ?? this.#serverMachine?.sockets.find(this.#target, this.#protocol)?.process
     if (server) return server.endAt(this.#target)
     return { machine, program: '', address: this.#target }
   }
-}
-
-/** Where listeners are looked up: `unix:` paths are a machine's own. */
-function placeOf(machine: string, target: string): string {
-  return target.startsWith('unix:') ? machine + target : target
 }
 
 /** A message on its way. */

@@ -9,7 +9,6 @@ import type {
   CallOptions,
   ClientStream,
   Clock,
-  ConnectionFilter,
   Host,
   HostDisk,
   HostNetwork,
@@ -22,11 +21,12 @@ import type {
   Processes,
   Protocol,
   Server,
-  ServiceRules,
   Signal,
   Stdio,
   StreamHandlers,
 } from './host.ts'
+import type { NetworkStack } from './net/network-stack.ts'
+import { anyAddress } from './net/sockets.ts'
 import { NetworkError } from './network-error.ts'
 import type { Process, ProcessMachine } from './process.ts'
 import { ProcessTable } from './process-table.ts'
@@ -236,18 +236,19 @@ class ProcessNetwork implements HostNetwork {
     protocol: P['name'],
     port: number | string,
     server: Server<P>,
-    address = this.#process.address,
+    address = anyAddress,
   ): Listener {
-    const { machine } = this.#process
-    if (typeof port === 'number' && address === machine.spec.address && !mayBind(this.#process, port))
+    const process = this.#process
+    const { stack, sockets } = process.machine
+    const bind = address === 'localhost' ? '127.0.0.1' : address
+    const device = process.address === stack.address ? stack.addresses.get(bind)?.dev : undefined
+    const namespace = device === '' ? bind : process.address
+    if (device === undefined && bind !== anyAddress && bind !== namespace && !bind.startsWith('127.'))
+      throw new NetworkError('no-address', `listen tcp ${bind}:${port}: bind: cannot assign requested address`)
+    if (typeof port === 'number' && namespace === stack.address && !mayBind(process, port))
       throw new NetworkError('denied', `listen tcp :${port}: bind: permission denied`)
-    const place = typeof port === 'string' ? `${machine.name}${port}` : `${address}:${port}`
-    const listener = machine.network.listen(
-      this.#process,
-      protocol,
-      place,
-      this.#metered(server as unknown as Server<Protocol>),
-    )
+    const metered = this.#metered(server as unknown as Server<Protocol>)
+    const listener = sockets.add({ namespace, port, bind, protocol, process, server: metered })
     this.#process.addListener(listener)
     return listener
   }
@@ -383,31 +384,25 @@ class ProcessKernel implements Kernel {
   }
 
   addAddress(address: string): void {
-    this.#machine.addAddress(address)
+    this.stack.addAddress(`${address}/32`, '')
+    this.announce(address, true)
   }
 
   removeAddress(address: string): void {
-    this.#machine.removeAddress(address)
+    this.stack.addresses.delete(address)
+    this.announce(address, false)
+  }
+
+  announce(address: string, isAnnounced: boolean): void {
+    this.#machine.announce(address, isAnnounced)
+  }
+
+  get stack(): NetworkStack {
+    return this.#machine.stack
   }
 
   get machine(): MachineView {
     return this.#machine
-  }
-
-  replaceServiceRules(rules: ServiceRules): void {
-    this.#machine.replaceServiceRules(rules)
-  }
-
-  mapPort(port: number, target: string | undefined): void {
-    this.#machine.mapPort(port, target)
-  }
-
-  filterConnections(filter: ConnectionFilter): void {
-    const machine = this.#machine
-    machine.filter = filter
-    this.#process.onExit(() => {
-      if (machine.filter === filter) machine.filter = undefined
-    })
   }
 }
 

@@ -3,17 +3,7 @@
 import type { Disk } from '../os/fs/disk.ts'
 import type { FileSystem } from '../os/fs/file-system.ts'
 import type { Choices } from './choices.ts'
-import type {
-  ChildProcess,
-  ConnectionFilter,
-  ContainerScope,
-  ExitStatus,
-  Host,
-  MachineView,
-  Program,
-  ServiceRules,
-  StartOptions,
-} from './host.ts'
+import type { ChildProcess, ContainerScope, ExitStatus, Host, MachineView, Program, StartOptions } from './host.ts'
 import { idleProgram } from './idle-program.ts'
 import type { Network } from './network.ts'
 import type { Connection, NetworkMachine } from './network-endpoints.ts'
@@ -21,23 +11,20 @@ import { defaultAction, signalNames } from './signals.ts'
 import type { End, Trace } from './trace.ts'
 
 /** What a process and its system calls need of their machine. */
-export type ProcessMachine = Omit<NetworkMachine & MachineView, 'filter' | 'processes'> & {
-  readonly disk: Disk
-  readonly network: Network
-  readonly trace: Trace
-  readonly choices: Choices
-  readonly processes: ReadonlySet<Process>
-  filter: ConnectionFilter | undefined
-  clockOffsetMs: number
-  createHost(process: Process): Host
-  start(name: string, program: Program, options: StartOptions | undefined, parent: Process | undefined): Process
-  process(pid: number): Process | undefined
-  executable(name: string): Program | undefined
-  addAddress(address: string): void
-  removeAddress(address: string): void
-  replaceServiceRules(rules: ServiceRules): void
-  mapPort(port: number, target: string | undefined): void
-}
+export type ProcessMachine = NetworkMachine &
+  Omit<MachineView, 'processes' | 'sockets'> & {
+    readonly disk: Disk
+    readonly network: Network
+    readonly trace: Trace
+    readonly choices: Choices
+    readonly processes: ReadonlySet<Process>
+    clockOffsetMs: number
+    createHost(process: Process): Host
+    start(name: string, program: Program, options: StartOptions | undefined, parent: Process | undefined): Process
+    process(pid: number): Process | undefined
+    executable(name: string): Program | undefined
+    announce(address: string, isAnnounced: boolean): void
+  }
 
 /** Unwinds the stack of a program that called `host.exit`. */
 class ProcessExit extends Error {}

@@ -1,6 +1,7 @@
 // The trace is the spine: everything that happens is a record in it, and every record names its cause, the record that
 // led to it. Programs append; only the projector, the checkers and the golden transcripts read.
 import type { Agenda } from './agenda.ts'
+import type { Hop } from './net/packet.ts'
 import { hashText, hex8 } from './random.ts'
 import { type ObjectList, ToldObjects, type Write, type WriteRecord } from './told-objects.ts'
 
@@ -30,13 +31,15 @@ export type MessageRecord = {
   /** When it arrives if nothing happens to it on the way; Infinity while the link is cut. */
   readonly arrivesAtMs: number
   readonly payload: unknown
+  /** What the kernels did with the connection's first packet since the exchange's previous record. */
+  readonly hops?: readonly Hop[] | undefined
 }
 
 /** What programs and the simulation write into the trace. */
 export type TraceEntry =
   | MessageRecord
-  /** A message that did not arrive: its machine is off, or its link is cut. */
-  | { readonly type: 'lost'; readonly message: number; readonly reason: string }
+  /** A message that did not arrive: its machine is off, its link is cut, or a kernel dropped it. */
+  | { readonly type: 'lost'; readonly message: number; readonly reason: string; readonly hops?: readonly Hop[] }
   /** The API server stored an object. `object` is the new state; of a deleted object, its last one. */
   | Write
   /** A program chose something, and why. `decision` names it (`schedule`, `scale`, `admit`, `evict`). */
@@ -144,6 +147,7 @@ export class Trace {
     to: End,
     arrivesAtMs: number,
     payload: unknown,
+    hops?: readonly Hop[],
   ): number {
     const { nowMs, cause } = this.#agenda
     return this.#keep({
@@ -159,6 +163,7 @@ export class Trace {
       sentAtMs: nowMs,
       arrivesAtMs,
       payload,
+      hops,
     })
   }
 

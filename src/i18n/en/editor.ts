@@ -164,7 +164,7 @@ export const editor = {
     'gpus.yaml': 'The third pod is Pending until a GPU is free. Apply the driver first.',
     'quota.yaml': 'Requests six pods in a namespace that allows four.',
     'roles.yaml': 'A ServiceAccount that can only read pods.',
-    'network-policy.yaml': 'Only the web servers can reach the database. Includes the agent that enforces policies.',
+    'network-policy.yaml': 'Only the web servers can reach the database.',
     'custom-resource-1.yaml': 'Defines the kind Ship, with defaults and validation. Apply it first.',
     'custom-resource-2.yaml': 'Two Ships. Break a validation rule to see the error.',
     'crash-loop.yaml': 'A container that keeps exiting, with a growing restart delay.',

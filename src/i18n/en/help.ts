@@ -66,7 +66,7 @@ export const help = {
   no: [
     'CSI driver objects and FlowSchemas are stored but have no effect',
     'Unsupported fields are rejected with an error that names them',
-    'NetworkPolicies are not enforced until you install an agent, which the NetworkPolicy example includes',
+    'Network rules apply only to the first packet of a connection, and there is no IPv6',
   ],
   different: [
     'Containers run small models of nginx, httpd, redis, postgres, mysql, busybox and a few more; other images are generic servers',

@@ -168,8 +168,7 @@ export const editor: Messages['editor'] = {
     'gpus.yaml': '세 번째 파드는 GPU가 빌 때까지 기다립니다. 드라이버를 먼저 적용하세요.',
     'quota.yaml': '파드를 4개까지 허용하는 네임스페이스에 6개를 요청합니다.',
     'roles.yaml': '서비스어카운트에 파드 읽기 권한만 부여합니다.',
-    'network-policy.yaml':
-      '웹 서버만 데이터베이스에 접속할 수 있습니다. 폴리시를 적용하는 에이전트가 포함되어 있습니다.',
+    'network-policy.yaml': '웹 서버만 데이터베이스에 접속할 수 있습니다.',
     'custom-resource-1.yaml': '기본값과 검증 규칙이 있는 Ship 리소스를 정의합니다. 먼저 적용하세요.',
     'custom-resource-2.yaml': 'Ship 2개를 만듭니다. 검증 규칙을 어겨 오류를 확인해 보세요.',
     'crash-loop.yaml': '컨테이너가 계속 종료되어 재시작 간격이 점점 길어집니다.',

@@ -68,7 +68,7 @@ export const help: Messages['help'] = {
   no: [
     'CSI 드라이버와 FlowSchema는 저장만 되고 동작하지 않습니다',
     '지원하지 않는 필드는 필드 이름이 담긴 오류와 함께 거부됩니다',
-    '네트워크폴리시는 에이전트를 설치해야 적용됩니다. 네트워크폴리시 예제에 포함되어 있습니다',
+    '네트워크 규칙은 연결의 첫 패킷에만 적용되며 IPv6는 없습니다',
   ],
   different: [
     '컨테이너는 nginx, httpd, redis, postgres, mysql, busybox 등의 간단한 모델을 실행하고, 다른 이미지는 일반 서버로 동작합니다',

@@ -22,7 +22,6 @@ export function answerQuestion({ question, type }: DnsRequest, names: ClusterNam
   const name = question.toLowerCase().replace(/\.$/, '')
   if (name.endsWith('.in-addr.arpa')) return answerAddress(name, type, names)
   if (name === clusterDomain) return none
-  // Unlike CoreDNS: there is no upstream server to forward other names to.
   if (!name.endsWith(`.${clusterDomain}`)) return notFound
   const labels = name.slice(0, -clusterDomain.length - 1).split('.')
   const kind = labels.at(-1)

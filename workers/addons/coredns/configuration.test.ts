@@ -27,19 +27,22 @@ async function ask(corefile: string, questions: readonly string[], next?: string
   const peer = { machine: 'node', program: 'pod', address: '10.244.1.5' }
   let log = ''
   const start = async (host: Parameters<Parameters<typeof machine.start>[1]>[0]) => {
-    const configuration = new Configuration(host, path, corefile)
+    const configuration = new Configuration(host, path, corefile, names)
     const askAll = () => {
       for (const question of questions) {
         const request: DnsRequest = { question, type: 'A' }
-        const { rcode, answers: found } = configuration.answer({ request, peer }, names)
-        answers.push(found.map((one) => `${one.name} ${'address' in one ? one.address : one.target}`).join() || rcode)
+        configuration.serve({ request, peer }, 53, ({ rcode, answers: found }) =>
+          answers.push(
+            found.map((one) => `${one.name} ${'address' in one ? one.address : one.target}`).join() || rcode,
+          ),
+        )
       }
     }
     if (configuration.problem !== undefined) answers.push(configuration.problem)
     askAll()
     if (next === undefined) return 0
     host.disk.write(path, next)
-    configuration.noteChange()
+    configuration.noteChange(() => {})
     await host.clock.sleep(20_000)
     askAll()
     return 0
@@ -79,7 +82,7 @@ describe('a Corefile', () => {
       `${web} 10.96.12.7`,
       'shop.example.com 10.96.12.7',
       'db.example.com 10.1.2.3',
-      'NXDOMAIN',
+      'SERVFAIL',
     ])
   })
 

@@ -1,7 +1,11 @@
 // Reads a Corefile: which zones are served, and what the plugins in their blocks are told.
 export type Directive = { readonly name: string; readonly args: readonly string[]; readonly lines: readonly string[][] }
 
-export type ServerBlock = { readonly zones: readonly string[]; readonly directives: readonly Directive[] }
+export type ServerBlock = {
+  readonly zones: readonly string[]
+  readonly port: number
+  readonly directives: readonly Directive[]
+}
 
 export class CorefileError extends Error {}
 
@@ -20,7 +24,7 @@ const others = new Set(
 
 /** Throws a {@link CorefileError} with the words of CoreDNS. */
 export function parseCorefile(text: string): ServerBlock[] {
-  const blocks: { zones: string[]; directives: Directive[] }[] = []
+  const blocks: { zones: string[]; port: number; directives: Directive[] }[] = []
   let block: (typeof blocks)[number] | undefined
   let directive: { name: string; args: string[]; lines: string[][] } | undefined
   text.split('\n').forEach((line, index) => {
@@ -31,7 +35,7 @@ export function parseCorefile(text: string): ServerBlock[] {
     const closes = words.length === 1 && words[0] === '}'
     if (!block) {
       if (!opens) throw problem(index, `Unexpected token '${words[0]}', expecting '{'`)
-      block = { zones: words.map(zoneOf), directives: [] }
+      block = { zones: words.map(zoneOf), port: Number(/:(\d+),?$/.exec(words[0] ?? '')?.[1] ?? 53), directives: [] }
       blocks.push(block)
     } else if (directive) {
       if (closes) directive = undefined
@@ -72,11 +76,15 @@ function wordsOf(line: string): string[] {
 }
 
 /** `dns://consul.local:53` is `consul.local`, and `.:53` all there is. */
-function zoneOf(key: string): string {
+export function zoneOf(key: string): string {
   return key
     .replace(/^dns:\/\//, '')
     .replace(/,$/, '')
     .replace(/:\d+$/, '')
     .replace(/\.$/, '')
     .toLowerCase()
+}
+
+export function isInZone(name: string, zone: string): boolean {
+  return zone === '' || name === zone || name.endsWith(`.${zone}`)
 }

@@ -10,6 +10,7 @@ const env = { KUBERNETES_SERVICE_HOST: '192.168.1.10', KUBERNETES_SERVICE_PORT: 
 function world() {
   const fake = withFakeApi()
   fake.machine.disk.write('/var/run/secrets/kubernetes.io/serviceaccount/token', 'secret')
+  fake.machine.disk.write('/etc/resolv.conf', 'nameserver 8.8.8.8\n')
   fake.api.put('/api/v1/namespaces/default', { metadata: { name: 'default' } })
   fake.api.put('/api/v1/services/web', {
     metadata: { name: 'web', namespace: 'default' },

@@ -7,52 +7,77 @@ import { type ClientConfig, inClusterConfig } from '../../client-go/kubeconfig.t
 import { RestClient } from '../../client-go/rest-client.ts'
 import { kubeadmCorefile } from '../../lib/kubeadm-corefile.ts'
 import type { Dns } from '../../protocols/dns.ts'
-import type { Http } from '../../protocols/http.ts'
-import type { Host, Program } from '../../simulation/host.ts'
+import type { Http, Tcp } from '../../protocols/http.ts'
+import { publicNameServers } from '../../protocols/internet.ts'
+import type { Host, Listener, Program } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
 import type { ClusterNames } from './cluster-names.ts'
+import { kubeadmPorts, type Ports } from './ports.ts'
 
-const dnsPort = 53
-const healthPort = 8080
-const readyPort = 8181
-/** How long it goes on answering after it was asked to stop, as the Corefile says: by then nobody asks any more. */
-const lameduckMs = 5000
 const serviceNameLabel = 'kubernetes.io/service-name'
 const corefilePath = '/etc/coredns/Corefile'
 const version = '1.12.1'
 
 export const coredns: Program = async (host) => {
   const corefile = host.disk.readText(corefilePath) ?? kubeadmCorefile
-  const configuration = new Late(host, async () => {
-    const { Configuration } = await import('./configuration.ts')
-    return new Configuration(host, corefilePath, corefile)
-  })
-  const problem = corefile === kubeadmCorefile ? undefined : (await configuration.get()).problem
-  if (problem !== undefined) {
-    host.stdio.stdout(`${problem}\n`)
-    return 1
-  }
-  host.disk.watch(corefilePath, () => configuration.use((part) => part.noteChange()))
   const config = clusterConfig(host)
   if (!config) return 1
-  host.stdio.stdout(`.:53\nCoreDNS-${version}\nlinux/amd64, go1.24.1, 707c7c1\n`)
   const client = new RestClient(host, { ...config, userAgent: `coredns/${version} (linux/amd64)`, qps: 0 })
   const informers = new InformerFactory(host, client)
   const names = namesOf(informers)
+  const configuration = new Late(host, async () => {
+    const { Configuration } = await import('./configuration.ts')
+    return new Configuration(host, corefilePath, corefile, names)
+  })
+  // kubeadm's Corefile with a public upstream server is valid and has no loop, so boot need not check it.
+  const isStock =
+    corefile === kubeadmCorefile && host.fs.tryRead('/etc/resolv.conf') === `nameserver ${publicNameServers[0]}\n`
+  const custom = isStock ? undefined : await configuration.get()
+  if (custom?.problem !== undefined) {
+    host.stdio.stdout(`${custom.problem}\n`)
+    return 1
+  }
+  let ports = custom?.ports ?? kubeadmPorts
+  let listeners: Listener[] = []
   let queries = 0
   let ready = false
-  serveText(host, healthPort, '/health', () => true)
-  serveText(host, readyPort, '/ready', () => ready)
-  host.network.listen<Dns>('dns', dnsPort, (exchange) => {
-    queries++
-    if (ready) configuration.use((part) => exchange.respond(part.answer(exchange, names)))
-    else exchange.respond({ rcode: 'SERVFAIL', answers: [] })
-    host.trace.state({ names: names.size, queries })
-  })
-  host.onTerminate(() => host.clock.after(lameduckMs, () => host.exit(0)))
+  const serveDns = (port: number) =>
+    host.network.listen<Dns>('dns', port, (exchange) => {
+      queries++
+      if (!ready) exchange.respond({ rcode: 'SERVFAIL', answers: [] })
+      else configuration.use((part) => part.serve(exchange, port, (response) => exchange.respond(response)))
+      host.trace.state({ names: names.size, queries })
+    })
+  const listen = (next: Ports): void => {
+    ports = next
+    for (const listener of listeners) listener.close()
+    listeners = [
+      ...ports.dns.flatMap((port) => [
+        serveDns(port),
+        host.network.listen<Tcp>('tcp', port, (exchange) => exchange.respond({ line: '' })),
+      ]),
+      ...serveText(host, ports.health, '/health', () => 'OK'),
+      ...serveText(host, ports.ready, '/ready', () => (ready ? 'OK' : undefined)),
+      ...serveText(host, ports.metrics, '/metrics', () => `coredns_dns_requests_total ${queries}\n`),
+    ]
+  }
+  listen(ports)
+  host.disk.watch(corefilePath, () =>
+    configuration.use((part) =>
+      part.noteChange(() => {
+        listen(part.ports)
+        part.detectLoops()
+      }),
+    ),
+  )
+  host.stdio.stdout(
+    `${ports.dns.map((port) => `.:${port}\n`).join('')}CoreDNS-${version}\nlinux/amd64, go1.24.1, 707c7c1\n`,
+  )
+  host.onTerminate(() => host.clock.after(ports.lameduckMs, () => host.exit(0)))
   informers.start()
   await informers.waitForSync()
   ready = true
+  custom?.detectLoops()
   host.trace.state({ names: names.size, queries })
   await host.signal().wait()
   return 0
@@ -95,12 +120,16 @@ function namesOf(informers: InformerFactory): ClusterNames & { readonly size: nu
   }
 }
 
-function serveText(host: Host, port: number, path: string, isOk: () => boolean): void {
+/** `body` is undefined while the server is not ready. */
+function serveText(host: Host, port: number | undefined, path: string, body: () => string | undefined): Listener[] {
+  if (port === undefined) return []
   const headers = { 'content-type': 'text/plain; charset=utf-8' }
-  host.network.listen<Http>('http', port, (exchange) => {
-    if (exchange.request.path.split('?')[0] !== path)
-      return exchange.respond({ status: 404, headers, body: '404 page not found\n' })
-    if (isOk()) return exchange.respond({ status: 200, headers, body: 'OK' })
-    exchange.respond({ status: 503, headers, body: 'kubernetes' })
-  })
+  return [
+    host.network.listen<Http>('http', port, (exchange) => {
+      if (exchange.request.path.split('?')[0] !== path)
+        return exchange.respond({ status: 404, headers, body: '404 page not found\n' })
+      const text = body()
+      exchange.respond({ status: text ? 200 : 503, headers, body: text ?? 'kubernetes' })
+    }),
+  ]
 }

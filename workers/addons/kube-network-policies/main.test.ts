@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import { withFakeApi } from '../../client-go/testing/with-fake-api.ts'
+import { Packet } from '../../simulation/net/packet.ts'
+import { Random } from '../../simulation/random.ts'
 import { kubeNetworkPolicies } from './main.ts'
 
 const env = { KUBERNETES_SERVICE_HOST: '192.168.1.10', KUBERNETES_SERVICE_PORT: '6443' }
@@ -11,7 +13,7 @@ async function world(args: readonly string[] = []) {
   const pod = (name: string, podIP: string, changes: { spec?: object; phase?: string } = {}) =>
     fake.api.put(`/api/v1/pods/${name}`, {
       metadata: { name, namespace: 'shop', labels: { app: name } },
-      spec: { containers: [], ...changes.spec },
+      spec: { containers: [], nodeName: 'control-plane', ...changes.spec },
       status: { phase: changes.phase ?? 'Running', podIP, hostIP: '192.168.1.12' },
     } as KubeObject)
   pod('web', '10.244.1.2')
@@ -34,9 +36,13 @@ async function world(args: readonly string[] = []) {
 it('keeps from pods what no rule lets in, says which policy it was, and leaves machines and ended pods alone', async () => {
   const { machine, log } = await world(['--v=2'])
   const why = 'no rule of the NetworkPolicy shop/closed lets it in'
-  expect(machine.filter?.('10.244.9.9', '10.244.1.2:80', 'TCP')).toBe(why)
-  expect(machine.filter?.('10.244.9.9', '10.244.1.3:80', 'TCP')).toBeUndefined()
-  expect(machine.filter?.('10.244.9.9', '192.168.1.12:80', 'TCP')).toBeUndefined()
+  const reasonFor = (ip: string) =>
+    [...machine.stack.policies.values()].flatMap((filter) =>
+      filter(new Packet('tcp', '10.244.9.9', ip, 80, new Random(1))),
+    )[0]?.values['reason']
+  expect(reasonFor('10.244.1.2')).toBe(why)
+  expect(reasonFor('10.244.1.3')).toBeUndefined()
+  expect(reasonFor('192.168.1.12')).toBeUndefined()
   expect(log()).toMatch(
     /"Evaluating packet" id=(\d+) direction="Ingress" srcPod="external" dstPod="shop\/web"\n.*"Packet denied by ingress policy" id=\1\n$/,
   )

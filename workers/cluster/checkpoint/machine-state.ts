@@ -4,6 +4,7 @@ import type { DiskEntry } from '../../os/fs/disk-entries.ts'
 import type { Machine, RuntimeState } from '../../simulation/machine.ts'
 import { Cluster } from '../cluster.ts'
 import { type EtcdDirectory, extractEtcd } from './etcd-files.ts'
+import { captureNetwork, type NetworkState } from './network-state.ts'
 
 export type MachineState = {
   readonly name: string
@@ -12,6 +13,7 @@ export type MachineState = {
   readonly on: boolean
   /** What a reboot would lose. */
   readonly runtime: RuntimeState
+  readonly network?: NetworkState | undefined
   /** What differs from a newly installed machine. */
   readonly files: readonly DiskEntry[]
   readonly etcd: readonly EtcdDirectory[]
@@ -49,6 +51,7 @@ export function captureMachine(cluster: Cluster, machine: Machine): MachineState
     ...(spec && !cluster.topology.machines.includes(spec) && { spec }),
     on: machine.on,
     runtime: machine.runtimeState(),
+    network: captureNetwork(machine),
     ...extractEtcd([...deleted, ...changed]),
   }
 }

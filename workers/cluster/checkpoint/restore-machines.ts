@@ -6,6 +6,7 @@ import { upgradeLegacyDisk } from '../legacy-disk.ts'
 import { restoreTopology } from '../machine-changes.ts'
 import { installEtcd } from './etcd-files.ts'
 import type { MachineState } from './machine-state.ts'
+import { restoreNetwork } from './network-state.ts'
 import { currentKeys, objectOf } from './stored-objects.ts'
 
 /** Call this in place of {@link Cluster.powerOn}. */
@@ -14,7 +15,7 @@ export function restoreMachines(cluster: Cluster, states: readonly MachineState[
   cluster.markBooted()
   restoreTopology(cluster, states)
   traceObjects(cluster, states)
-  for (const { name, on, runtime, files, etcd, isFormat1 } of states) {
+  for (const { name, on, runtime, network, files, etcd, isFormat1 } of states) {
     const machine = simulation.machine(name)
     if (!machine) continue
     machine.disk.restore(files)
@@ -22,6 +23,7 @@ export function restoreMachines(cluster: Cluster, states: readonly MachineState[
     for (const directory of etcd) installEtcd(machine.disk, directory)
     if (on) markForResume(machine.disk)
     machine.disk.fs.storage.flush()
+    if (on && network) restoreNetwork(machine, network)
     if (on) machine.powerOn(runtime)
     else simulation.trace.append({ type: 'machine', machine: name, change: 'off' })
   }

@@ -6,7 +6,7 @@ import type { ServiceWorkings } from '../../contract/workings.ts'
 import { serviceNameLabel } from '../../control-plane/kube-controller-manager/controllers/endpoint-slice/slice-plan.ts'
 import { isPodReady, isPodTerminal } from '../../control-plane/kube-controller-manager/pod-state.ts'
 import { selectsPod, targetPortOf } from '../../control-plane/kube-controller-manager/services-of-pods.ts'
-import { iptablesSave } from '../../node/kube-proxy/iptables-save.ts'
+import { iptablesRules } from '../../node/kube-proxy/iptables-rules.ts'
 import { serviceRules } from '../../node/kube-proxy/rules.ts'
 import { troubleOf } from './service-trouble.ts'
 
@@ -76,7 +76,9 @@ function rulesOf(
   const byRules = new Map<string, { nodes: string[]; lines: readonly string[] }>()
   for (const { metadata } of nodes.slice(0, differ ? mostNodes : 1)) {
     const own = { name: metadata.name, zone: metadata.labels?.['topology.kubernetes.io/zone'] ?? '' }
-    const lines = serviceRules(service, slices, own).flatMap((rule) => iptablesSave(service, rule))
+    const lines = serviceRules(service, slices, own)
+      .flatMap((rule) => Object.values(iptablesRules(rule)).flat())
+      .filter((line) => !line.endsWith('KUBE-MARK-MASQ'))
     const same = byRules.get(lines.join('\n'))
     if (same) same.nodes.push(own.name)
     else if (lines.length > 0)

@@ -13,9 +13,8 @@ export function healthAnswer({ path }: HttpRequest, unixMs: number, isHealthy: b
   }
 }
 
-/** Unlike the original, anybody who reaches the node may ask. */
-export function modeAnswer({ path }: HttpRequest): HttpResponse {
-  return path === '/proxyMode' ? text(200, 'iptables') : notFound
+export function modeAnswer({ path }: HttpRequest, mode: string): HttpResponse {
+  return path === '/proxyMode' ? text(200, mode) : notFound
 }
 
 function text(status: number, body: string): HttpResponse {

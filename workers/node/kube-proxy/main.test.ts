@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { withFakeApi } from '../../client-go/testing/with-fake-api.ts'
 import type { Http } from '../../protocols/http.ts'
+import { Packet } from '../../simulation/net/packet.ts'
 import { Random } from '../../simulation/random.ts'
 import { kubeProxy } from './main.ts'
 
@@ -35,13 +36,21 @@ function world(config = 'mode: iptables') {
       endpoints: addresses.map((address) => ({ addresses: [address], conditions: { ready: true } })),
     } as never)
   }
-  const target = (): string | undefined => machine.translate('10.96.0.50:80', machine.spec.address, new Random(1))
+  const random = new Random(1)
+  /** Where a packet from `client` ends up, if it is translated. */
+  const target = (client = '10.244.2.1', ip = '10.96.0.50', port = 80): string | undefined => {
+    const packet = new Packet('tcp', client, ip, port, random)
+    machine.stack.receive({ packet, returnTo: machine.stack, namespace: '' })
+    return packet.isTranslated ? packet.target : undefined
+  }
   return { simulation, machine, api, proxy, syncs, setEndpoints, target }
 }
 
 describe('kube-proxy', () => {
-  it('leads a cluster IP to the endpoints that the API tells of', async () => {
-    const { simulation, setEndpoints, target } = world()
+  const modes = ['iptables', 'ipvs', 'nftables']
+
+  it.each(modes)('leads a cluster IP to the endpoints that the API tells of (%s)', async (mode) => {
+    const { simulation, setEndpoints, target } = world(`mode: ${mode}`)
     setEndpoints('10.244.1.9')
     await simulation.run(2000)
     expect(target()).toBe('10.244.1.9:8080')
@@ -50,18 +59,17 @@ describe('kube-proxy', () => {
     expect(target()).toBeUndefined()
   })
 
-  it('keeps a client with its endpoint until it is silent for too long, or the endpoint goes', async () => {
-    const { simulation, machine, api, setEndpoints } = world()
+  it.each(modes)('keeps a client with its endpoint until it is silent or the endpoint goes (%s)', async (mode) => {
+    const { simulation, machine, api, setEndpoints, target } = world(`mode: ${mode}`)
     const affinity = { sessionAffinity: 'ClientIP', sessionAffinityConfig: { clientIP: { timeoutSeconds: 10 } } }
     api.put('/api/v1/services/web', {
       metadata: { name: 'web', namespace: 'default' },
       spec: { type: 'NodePort', clusterIP: '10.96.0.50', ports: [{ port: 80, nodePort: 30080 }], ...affinity },
     })
-    const random = new Random(1)
     const clients = Array.from({ length: 20 }, (_, i) => `10.244.2.${i}`)
     const targetsAt = async (ms: number) => {
       await simulation.run(ms)
-      return clients.map((client) => machine.translate('10.96.0.50:80', client, random))
+      return clients.map((client) => target(client))
     }
     setEndpoints('10.244.1.1', '10.244.1.2')
     const first = await targetsAt(2000)
@@ -69,12 +77,28 @@ describe('kube-proxy', () => {
     setEndpoints('10.244.1.1', '10.244.1.2', '10.244.1.3')
     expect(await targetsAt(10_000)).toEqual(first)
     expect(await targetsAt(18_000)).toEqual(first)
-    expect(clients.map((client) => machine.translateArrival(`${machine.spec.address}:30080`, client, random))).toEqual(
-      first,
-    )
+    // IPVS keeps affinity for each virtual server separately.
+    if (mode !== 'ipvs') expect(clients.map((client) => target(client, machine.spec.address, 30_080))).toEqual(first)
     expect(new Set(await targetsAt(29_000)).size).toBe(3)
     setEndpoints('10.244.1.3')
     expect(new Set(await targetsAt(31_000))).toEqual(new Set(['10.244.1.3:8080']))
+  })
+
+  it('leaves an external address that two Services have to the other when one gives it up', async () => {
+    const { simulation, api, setEndpoints, target } = world()
+    const put = (name: string, clusterIP: string, externalIPs: string[]) =>
+      api.put(`/api/v1/services/${name}`, {
+        metadata: { name, namespace: 'default' },
+        spec: { clusterIP, externalIPs, ports: [{ port: 80 }] },
+      })
+    put('web', '10.96.0.50', ['192.0.2.1'])
+    put('other', '10.96.0.51', ['192.0.2.1'])
+    setEndpoints('10.244.1.9')
+    await simulation.run(2000)
+    target('10.244.2.1', '192.0.2.1')
+    put('other', '10.96.0.51', [])
+    await simulation.run(4000)
+    expect(target('10.244.2.1', '192.0.2.1')).toBe('10.244.1.9:8080')
   })
 
   it('writes rules at most once a second, however much changes', async () => {
@@ -127,8 +151,8 @@ describe('kube-proxy', () => {
     expect(mode).toBe('iptables')
   })
 
-  it('refuses a mode that is not simulated', async () => {
-    const { simulation, proxy } = world('mode: ipvs')
+  it('rejects the removed userspace mode', async () => {
+    const { simulation, proxy } = world('mode: userspace')
     const codes: number[] = []
     proxy.onExit(({ code }) => codes.push(code))
     await simulation.run(1000)

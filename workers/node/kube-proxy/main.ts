@@ -1,5 +1,5 @@
 // kube-proxy: teaches the node's kernel where traffic to Services goes. It forwards nothing itself, and what it has taught
-// stays when it dies. Like cmd/kube-proxy in iptables mode.
+// stays when it dies. Like cmd/kube-proxy.
 
 import { keyOf } from '../../apimachinery/object.ts'
 import { releaseOf } from '../../apimachinery/release.ts'
@@ -8,7 +8,7 @@ import type { EndpointSlice } from '../../apis/discovery/types.ts'
 import { endpointSlices, nodes, services } from '../../apis/resources.ts'
 import { EventSeriesRecorder } from '../../client-go/event-series-recorder.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
-import { type ClientConfig, loadKubeconfig } from '../../client-go/kubeconfig.ts'
+import { loadKubeconfig } from '../../client-go/kubeconfig.ts'
 import { readYaml } from '../../client-go/read-yaml.ts'
 import { RestClient } from '../../client-go/rest-client.ts'
 import { readFile } from '../../component-base/files.ts'
@@ -20,10 +20,10 @@ import type { Flags } from '../../lib/flags/pflag.ts'
 import type { Http } from '../../protocols/http.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
-import type { RulesOfService } from './iptables-save.ts'
-import { type OwnNode, type ServicePortRule, serviceRules } from './rules.ts'
+import { iptablesBackend } from './iptables-backend.ts'
+import { type Backend, type ProxyConfig, RuleWriter } from './rule-writer.ts'
+import { type OwnNode, serviceRules } from './rules.ts'
 import type { ServiceHealth } from './service-health.ts'
-import { Translations } from './translations.ts'
 
 const healthPort = 10256
 const metricsPort = 10249
@@ -33,7 +33,9 @@ const defaultMinSyncMs = 1000
 const labelSelector = '!service.kubernetes.io/headless,!service.kubernetes.io/service-proxy-name'
 const serviceNameLabel = 'kubernetes.io/service-name'
 
-const implemented = flagTable('config hostname-override kubeconfig master proxy-mode')
+const implemented = flagTable(
+  'cluster-cidr config hostname-override ipvs-scheduler kubeconfig masquerade-all:bool master proxy-mode',
+)
 
 export const kubeProxy: Program = component(async (host) => {
   const flags = await parseComponentFlags(host, {
@@ -42,17 +44,24 @@ export const kubeProxy: Program = component(async (host) => {
     catalog: () => import('./flag-catalog.ts'),
   })
   const config = await readConfig(host, flags)
-  klog(host, 'I', 'server_linux.go:132', 'Using iptables Proxier', {})
+  const mode = config.mode || 'iptables'
+  const backend =
+    mode === 'iptables'
+      ? iptablesBackend(host.kernel.stack, config)
+      : (await host.load(() => import('./other-modes.ts'))).backendFor(host, mode, config)
+  const kubeconfig = String(config.clientConnection?.kubeconfig || defaultKubeconfig)
+  const clientConfig = await loadKubeconfig(host, kubeconfig, flags.string('master'))
+  klog(host, 'I', 'server_linux.go:132', `Using ${mode} Proxier`, {})
   klog(host, 'I', 'server.go:527', 'Version info', { version: releaseOf(host.disk, 'kube-proxy') })
   klog(host, 'I', 'shared_informer.go:349', 'Waiting for caches to sync', { controller: 'service config' })
   const nodeName = flags.string('hostname-override') || host.machine.name
   const client = new RestClient(host, {
-    ...config,
+    ...clientConfig,
     userAgent: `kube-proxy/${releaseOf(host.disk, 'kube-proxy')} (linux/amd64)`,
   })
   const informers = new InformerFactory(host, client)
-  const proxier = new Proxier(host, informers, nodeName)
-  serveAnswers(host, proxier)
+  const proxier = new Proxier(host, informers, nodeName, backend)
+  serveAnswers(host, proxier, mode, config.metricsBindAddress?.split(':')[0] || '127.0.0.1')
   new EventSeriesRecorder(host, client, 'kube-proxy', `kube-proxy-${nodeName}`).event(
     { reference: { kind: 'Node', name: nodeName, uid: nodeName } },
     undefined,
@@ -69,24 +78,21 @@ export const kubeProxy: Program = component(async (host) => {
   return 0
 })
 
-type ProxyConfiguration = { readonly mode?: string; readonly clientConnection?: { readonly kubeconfig?: string } }
-
-/** As upstream, --config takes precedence over --proxy-mode and --kubeconfig. */
-async function readConfig(host: Host, flags: Flags): Promise<ClientConfig> {
-  let config: ProxyConfiguration = {
-    mode: flags.string('proxy-mode'),
-    clientConnection: { kubeconfig: flags.string('kubeconfig') },
-  }
-  if (flags.has('config')) {
-    const text = withErrorPrefix('failed complete', () => readFile(host, flags.string('config')))
-    config =
-      (await readYaml(host, text).catch((error: Error) =>
-        failConfig(`failed complete: failed to decode: ${error.message}`),
-      )) ?? {}
-  }
-  const mode = config.mode || 'iptables'
-  if (mode !== 'iptables') failConfig(`proxy mode ${JSON.stringify(mode)} is not simulated: only iptables is`)
-  return loadKubeconfig(host, String(config.clientConnection?.kubeconfig || defaultKubeconfig), flags.string('master'))
+/** As upstream, --config takes precedence over the other flags. */
+async function readConfig(host: Host, flags: Flags): Promise<ProxyConfig> {
+  if (!flags.has('config'))
+    return {
+      mode: flags.string('proxy-mode'),
+      clusterCIDR: flags.string('cluster-cidr'),
+      clientConnection: { kubeconfig: flags.string('kubeconfig') },
+      iptables: { masqueradeAll: flags.bool('masquerade-all') },
+      ipvs: { scheduler: flags.string('ipvs-scheduler') },
+    }
+  const text = withErrorPrefix('failed complete', () => readFile(host, flags.string('config')))
+  const config = await readYaml(host, text).catch((error: Error) =>
+    failConfig(`failed complete: failed to decode: ${error.message}`),
+  )
+  return config ?? {}
 }
 
 /** Keeps the rules of every Service, works out again those that changed, and installs all at most once a second. */
@@ -94,28 +100,25 @@ class Proxier {
   readonly #host: Host
   readonly #services
   readonly #slices
-  readonly #rules = new Map<string, readonly ServicePortRule[]>()
-  readonly #table = new Translations()
-  readonly #withAffinity = new Set<ServicePortRule>()
+  readonly #writer: RuleWriter
   readonly #changed = new Set<string>()
   /** Services whose load balancers ask which nodes have a pod of theirs. */
   readonly #checked = new Set<string>()
   readonly #serviceHealth: Late<ServiceHealth>
-  readonly #affinity: Late<typeof import('./session-affinity.ts')>
   #node: OwnNode
   #started = false
   #scheduled = false
   #synced = false
   lastSyncMs = Number.NEGATIVE_INFINITY
 
-  constructor(host: Host, informers: InformerFactory, nodeName: string) {
+  constructor(host: Host, informers: InformerFactory, nodeName: string, backend: Backend) {
     this.#host = host
+    this.#writer = new RuleWriter(host, backend)
     this.#node = { name: nodeName, zone: '' }
     this.#serviceHealth = new Late(host, async () => {
       const { ServiceHealth } = await import('./service-health.ts')
       return new ServiceHealth(host, nodeName, () => this.healthy)
     })
-    this.#affinity = new Late(host, () => import('./session-affinity.ts'))
     this.#services = informers.informer<Service>(services, { labelSelector })
     this.#slices = informers.informer<EndpointSlice>(endpointSlices, {
       labelSelector,
@@ -171,44 +174,21 @@ class Proxier {
   #sync(): void {
     this.#scheduled = false
     this.lastSyncMs = this.#host.clock.nowMs()
+    if (!this.#synced) this.#writer.install()
     for (const key of this.#changed) {
       const service = this.#services.get(key)
-      this.#replaceRules(key, service ? serviceRules(service, this.#slices.byIndex('service', key), this.#node) : [])
+      this.#writer.replace(key, service ? serviceRules(service, this.#slices.byIndex('service', key), this.#node) : [])
       this.#serveServiceHealth(key, service)
     }
     this.#changed.clear()
-    this.#install()
-  }
-
-  #replaceRules(key: string, rules: readonly ServicePortRule[]): void {
-    for (const old of this.#rules.get(key) ?? []) {
-      this.#table.remove(old)
-      this.#withAffinity.delete(old)
-    }
-    for (const rule of rules) {
-      this.#table.add(rule)
-      if (rule.affinitySeconds) this.#withAffinity.add(rule)
-    }
-    if (rules.length > 0) this.#rules.set(key, rules)
-    else this.#rules.delete(key)
+    this.#synced = true
+    this.#host.trace.state(this.#writer.counts)
   }
 
   #serveServiceHealth(key: string, service: Service | undefined): void {
     if (service?.spec.healthCheckNodePort) this.#checked.add(key)
     else if (!this.#checked.delete(key)) return
     this.#serviceHealth.use((health) => health.serve(key, service, this.#slices.byIndex('service', key)))
-  }
-
-  #install(): void {
-    const table = this.#table
-    const origin = () =>
-      [...this.#rules].map(([key, rules]): RulesOfService => ({ service: this.#services.get(key), rules }))
-    const installed = { get: (address: string) => table.get(address), origin }
-    if (this.#withAffinity.size > 0)
-      this.#affinity.use((part) => part.installWithAffinity(this.#host, installed, this.#withAffinity))
-    else this.#host.kernel.replaceServiceRules(installed)
-    this.#synced = true
-    this.#host.trace.state({ services: this.#rules.size, rules: table.size })
   }
 }
 
@@ -217,16 +197,15 @@ function serviceKeyOf({ metadata }: EndpointSlice): string {
 }
 
 /** What it says of itself: to load balancers on one port, and to people on the node on the other. */
-function serveAnswers(host: Host, proxier: Proxier): void {
+function serveAnswers(host: Host, proxier: Proxier, mode: string, metricsAddress: string): void {
   const answers = new Late(host, () => import('./answers.ts'))
-  for (const port of [healthPort, metricsPort])
-    host.network.listen<Http>('http', port, (exchange) =>
-      answers.use(({ healthAnswer, modeAnswer }) =>
-        exchange.respond(
-          port === healthPort
-            ? healthAnswer(exchange.request, host.clock.unixMs(), proxier.healthy)
-            : modeAnswer(exchange.request),
-        ),
-      ),
-    )
+  host.network.listen<Http>('http', healthPort, (exchange) =>
+    answers.use((part) => exchange.respond(part.healthAnswer(exchange.request, host.clock.unixMs(), proxier.healthy))),
+  )
+  host.network.listen<Http>(
+    'http',
+    metricsPort,
+    (exchange) => answers.use((part) => exchange.respond(part.modeAnswer(exchange.request, mode))),
+    metricsAddress,
+  )
 }

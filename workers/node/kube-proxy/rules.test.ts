@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import type { Service } from '../../apis/core/types.ts'
 import type { Endpoint, EndpointSlice } from '../../apis/discovery/types.ts'
 import { serviceRules } from './rules.ts'
-import { addressesOf, Translations } from './translations.ts'
 
 const node = { name: 'worker-1', zone: 'a' }
 
@@ -21,9 +20,16 @@ const there: Endpoint = { addresses: ['10.244.2.2'], nodeName: 'worker-2', condi
 
 function table(spec: Partial<Service['spec']>, endpoints: readonly Endpoint[]) {
   const rules = serviceRules(service(spec), [slice(endpoints)], node)
-  const translations = new Translations()
-  for (const rule of rules) translations.add(rule)
-  return Object.fromEntries(rules.flatMap(addressesOf).map((address) => [address, translations.get(address)]))
+  return Object.fromEntries(
+    rules.flatMap(({ clusterIP, externalIPs, port, nodePort, targets }) => {
+      const { internal, external, internalDropped, externalDropped } = targets()
+      const outside = [...externalIPs.map((ip) => `${ip}:${port}`), ...(nodePort > 0 ? [`*:${nodePort}`] : [])]
+      return [
+        [`${clusterIP}:${port}`, internalDropped ? 'drop' : internal],
+        ...outside.map((address) => [address, externalDropped ? 'drop' : external]),
+      ]
+    }),
+  )
 }
 
 describe('rules for a Service', () => {
@@ -78,20 +84,4 @@ describe('rules for a Service', () => {
     expect(table({ clusterIP: 'None' }, [here])).toEqual({})
     expect(table({ type: 'ExternalName', clusterIP: '' }, [here])).toEqual({})
   })
-})
-
-it('an external address that two Services have is left to the other when one goes', () => {
-  const rulesOf = (name: string, clusterIP: string, endpoint: Endpoint) =>
-    serviceRules(
-      { ...service({ clusterIP, externalIPs: ['192.0.2.1'] }), metadata: { name } },
-      [slice([endpoint])],
-      node,
-    )
-  const [first, second] = [rulesOf('a', '10.96.0.1', here), rulesOf('b', '10.96.0.2', there)]
-  const translations = new Translations()
-  for (const rule of [...second, ...first]) translations.add(rule)
-  expect(translations.get('192.0.2.1:80')).toEqual(['10.244.1.2:8080'])
-  for (const rule of first) translations.remove(rule)
-  expect(translations.get('192.0.2.1:80')).toEqual(['10.244.2.2:8080'])
-  expect(translations.get('10.96.0.1:80')).toBeUndefined()
 })

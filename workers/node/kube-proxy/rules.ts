@@ -17,7 +17,9 @@ export type ServicePortRule = {
   readonly port: number
   /** 0: none. */
   readonly nodePort: number
+  /** With the addresses of load balancers. */
   readonly externalIPs: readonly string[]
+  readonly spec: Service['spec']
   /** For how long a client that is silent keeps its endpoint; undefined: it does not. */
   readonly affinitySeconds: number | undefined
   /**
@@ -28,6 +30,8 @@ export type ServicePortRule = {
 }
 
 type Targets = {
+  /** What a `Cluster` traffic policy allows. */
+  readonly cluster: readonly string[]
   /** Behind the cluster IP. */
   readonly internal: readonly string[]
   /** Behind node port and external addresses. */
@@ -54,6 +58,7 @@ export function serviceRules(
       port: port.port,
       nodePort: spec.type === 'NodePort' || spec.type === 'LoadBalancer' ? (port.nodePort ?? 0) : 0,
       externalIPs: [...(spec.externalIPs ?? []), ...loadBalancerIPs(service)],
+      spec,
       targets: () => (targets ??= targetsOf(service, endpointsOf(port, slices), node)),
       affinitySeconds: spec.sessionAffinityConfig?.clientIP?.timeoutSeconds,
     }
@@ -67,6 +72,7 @@ function targetsOf({ spec }: Service, all: readonly Candidate[], node: OwnNode):
   const internal = spec.internalTrafficPolicy === 'Local' ? local : near
   const external = spec.externalTrafficPolicy === 'Local' ? local : near
   return {
+    cluster: near.map(({ address }) => address),
     internal: internal.map(({ address }) => address),
     external: external.map(({ address }) => address),
     internalDropped: usable.length > 0 && internal.length === 0,

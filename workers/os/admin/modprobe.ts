@@ -11,7 +11,6 @@ function unload({ host, fs, name, warn }: Invocation, module: string): void {
   state.modules = state.modules.filter((other) => other !== module)
   if (module !== 'br_netfilter') return
   state.sysctl = Object.fromEntries(Object.entries(state.sysctl).filter(([key]) => !key.startsWith('net.bridge.')))
-  warn(`${name}: note: simulated traffic does not depend on this module`, 0)
 }
 
 const modprobe = command({ usage: 'MODULE...', flags: 'a|all r|remove n|dry-run q|quiet v|verbose' }, (invocation) => {

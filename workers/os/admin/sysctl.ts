@@ -34,8 +34,6 @@ function assign(invocation: Invocation, setting: string): void {
         : `sysctl: setting key "${name}": ${error.message}`,
     )
   if (!options.has('q')) show(invocation, name)
-  if (value === '0' && /ip_forward|bridge-nf-call-iptables/.test(name))
-    warn('sysctl: note: simulated traffic does not depend on this setting', 0)
 }
 
 const sysctl = command(

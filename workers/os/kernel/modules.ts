@@ -14,6 +14,7 @@ const modules: ReadonlyMap<string, readonly [number, ...string[]]> = new Map([
   ['ip_vs_lc', [3, 'ip_vs']],
   ['ip_vs_rr', [3, 'ip_vs']],
   ['ip_vs_sh', [3, 'ip_vs']],
+  ['ip_vs_wlc', [3, 'ip_vs']],
   ['ip_vs_wrr', [3, 'ip_vs']],
   ['ipip', [5]],
   ['iptable_nat', [3, 'ip_tables', 'nf_nat']],

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { registry } from '../../addons/registry/main.ts'
 import { adminPrograms } from '../../os/admin/catalog.ts'
+import { installCni } from '../../os/net/testing/install-cni.ts'
 import { installService } from '../../os/systemd/install-service.ts'
 import type { ContainerConfig, Cri, CriEvent, CriRequest, CriResponse, PodSandboxConfig } from '../../protocols/cri.ts'
 import type { Host } from '../../simulation/host.ts'
@@ -20,6 +21,7 @@ function world(seed = 1) {
   const remote = simulation.addMachine(spec('registry', '203.0.113.10'), new Map([['registry', registry]]))
   installService(worker, { name: 'containerd', executable: 'containerd', args: [], restartMs: 1000 })
   installService(remote, { name: 'registry', executable: 'registry', args: [], restartMs: 1000 })
+  installCni(worker.disk)
   worker.powerOn()
   remote.powerOn()
   const run = async (body: (host: Host) => Promise<void>, forMs = 60_000) => {
@@ -379,7 +381,7 @@ describe('containers', () => {
       })
       expect(page).toMatchObject({ status: 200, body: expect.stringContaining('Welcome to nginx!') })
       expect(await logs(host, containerId)).toMatch(
-        /192\.168\.1\.101 - - \[01\/Jan\/2026:00:00:\d\d \+0000\] "GET \/ HTTP\/1\.1" 200 \d+ "-" "curl\/8" "-"\n$/,
+        /10\.244\.1\.1 - - \[01\/Jan\/2026:00:00:\d\d \+0000\] "GET \/ HTTP\/1\.1" 200 \d+ "-" "curl\/8" "-"\n$/,
       )
     })
   })

@@ -1,4 +1,4 @@
-import { nameIsDns1035Label } from '../../../apimachinery/name-validation.ts'
+import { nameIsDnsLabel } from '../../../apimachinery/name-validation.ts'
 import { fillIn, mapShared, withFields } from '../../../apimachinery/share.ts'
 import { defineKind } from '../../define-kind.ts'
 import { lateUpdate } from '../../late-update.ts'
@@ -25,10 +25,7 @@ export const serviceKind = defineKind<Service>({
   strategy: {
     prepareForCreate: (service) => ({ ...service, status: { loadBalancer: {} } }),
     prepareForUpdate: (service, old) => withFittingStatus(keepStatus(service, old)),
-    validate: (service) => [
-      ...validateObjectMeta(service.metadata, true, nameIsDns1035Label),
-      ...validateService(service),
-    ],
+    validate: (service) => [...validateObjectMeta(service.metadata, true, nameIsDnsLabel), ...validateService(service)],
     validateUpdate: update.validate,
     warnings: serviceWarnings,
     allowCreateOnUpdate: true,

@@ -1,7 +1,7 @@
 import { type FieldError, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
 import {
   dns1123SubdomainErrors,
-  nameIsDns1035Label,
+  nameIsDnsLabel,
   nameIsDnsSubdomain,
   nameIsPathSegment,
   portNameErrors,
@@ -107,7 +107,7 @@ function validateBackend({ resource, service }: IngressBackend, path: string): F
   const errors: FieldError[] = []
   if (!service.name) errors.push(required(`${path}.service.name`))
   else {
-    const nameErrors = nameIsDns1035Label(service.name, false)
+    const nameErrors = nameIsDnsLabel(service.name, false)
     errors.push(...nameErrors.map((text) => invalid(`${path}.service.name`, service.name, text)))
   }
   const { name = '', number = 0 } = service.port ?? {}

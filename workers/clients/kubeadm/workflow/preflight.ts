@@ -45,14 +45,10 @@ export function fileAvailable({ host }: NodeRun, path: string): Finding {
 }
 
 function portAvailable({ host }: NodeRun, port: number): Finding {
-  const check = `Port-${port}`
-  for (const address of [host.address, '127.0.0.1']) {
-    const isTaken = [...host.kernel.machine.network.listeners].some(
-      ([place, { process }]) => process.machine.name === host.machine.name && place.endsWith(`${address}:${port}`),
-    )
-    if (isTaken) return [check, `Port ${port} is in use`]
-  }
-  return [check, undefined]
+  return [
+    `Port-${port}`,
+    host.kernel.machine.sockets.find(`${host.address}:${port}`, 'tcp') && `Port ${port} is in use`,
+  ]
 }
 
 function parameterIsOne({ host }: NodeRun, name: string): Finding {

@@ -9,13 +9,13 @@ import type { Info } from '../resource/selection.ts'
 const controllers = [
   {
     plural: 'ingresses',
-    image: '/ingress-nginx/controller',
+    image: /\/ingress-nginx\/controller/,
     note: 'no Ingress controller is at work, so Ingresses lead nowhere. The example ingress-controller.yaml installs ingress-nginx.',
   },
   {
     plural: 'networkpolicies',
-    image: '/kube-network-policies',
-    note: 'nothing enforces NetworkPolicies, so all traffic passes. The example network-policy.yaml installs kube-network-policies.',
+    image: /\/kube-network-policies|calico\/node/,
+    note: 'nothing enforces NetworkPolicies, so all traffic passes. Calico and kube-network-policies enforce them; flannel does not.',
   },
 ]
 
@@ -28,7 +28,7 @@ export async function missingControllers(client: Client, infos: readonly Info[])
   try {
     const running = await client.list<Pod>(pods, '', { fieldSelector: 'status.phase=Running' })
     const images = running.flatMap(({ spec }) => spec.containers.map(({ image = '' }) => image))
-    const missing = needed.filter(({ image }) => !images.some((one) => one.includes(image)))
+    const missing = needed.filter(({ image }) => !images.some((one) => image.test(one)))
     return missing.map(({ note }) => `Wheelhouse: ${note}\n`)
   } catch (error) {
     if (isApiError(error, 'Forbidden')) return []

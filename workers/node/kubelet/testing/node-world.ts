@@ -2,6 +2,7 @@
 
 import { registry } from '../../../addons/registry/main.ts'
 import { adminPrograms } from '../../../os/admin/catalog.ts'
+import { installCni } from '../../../os/net/testing/install-cni.ts'
 import { installService } from '../../../os/systemd/install-service.ts'
 import { containerd } from '../../../runtime/containerd/main.ts'
 import { Simulation } from '../../../simulation/simulation.ts'
@@ -45,6 +46,7 @@ export function nodeWorld({ podCidr = '10.244.1.0/24', seed = 1 } = {}) {
     args: ['--kubeconfig=/etc/kubernetes/kubelet.conf'],
     restartMs: 10_000,
   })
+  installCni(worker.disk)
   worker.disk.install('/etc/kubernetes/kubelet.conf', kubeconfig)
   worker.disk.install(
     '/var/lib/kubelet/config.yaml',

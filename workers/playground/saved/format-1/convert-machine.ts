@@ -2,11 +2,14 @@
 import { extractEtcd } from '../../../cluster/checkpoint/etcd-files.ts'
 import { isStaticPodManifest, type MachineState } from '../../../cluster/checkpoint/machine-state.ts'
 import type { DiskEntry } from '../../../os/fs/disk-entries.ts'
+import { podCidrFile } from '../../../os/net/cni-config.ts'
 import type { Format1Machine } from './engine.js'
 
 /** Caches, and what the kernel, systemd or an image now provides. */
 const obsolete =
   /\/\.kube\/cache\/|^\/(proc|dev|run\/systemd)\/|^\/var\/lib\/containerd\/rootfs\/\w+\/etc\/resolv\.conf$/
+/** It held no CNI configuration, only the node's pod CIDR. */
+const oldPodCidrFile = '/etc/cni/net.d/10-containerd-net.conflist'
 const directoryMarker = /\/(\.folder)?$/
 
 export function convertMachine(machine: Format1Machine, atMs: number): MachineState {
@@ -17,7 +20,8 @@ export function convertMachine(machine: Format1Machine, atMs: number): MachineSt
   for (const [path, records] of files) {
     const isStock = stock.get(path) === records.at(-1)
     const isRelease = /\/rootfs\/\w+\/usr\/bin\//.test(path) && /^v[\d.]+$/.test(String(records[0]))
-    if (!isRelease && (!isStock || isStaticPodManifest(path))) entries.push(entryOf(path, records, isStock ? 0 : atMs))
+    if (!isRelease && (!isStock || isStaticPodManifest(path)))
+      entries.push(entryOf(path === oldPodCidrFile ? podCidrFile : path, records, isStock ? 0 : atMs))
   }
   const units = Object.fromEntries(stoppedUnits.map((unit) => [unit, 'dead' as const]))
   const kept = entries.filter(({ path }) => !obsolete.test(path))

@@ -1,4 +1,12 @@
 // The network of a container that belongs to no pod: an address on a bridge, and published ports.
+import {
+  attachToBridge,
+  detach as detachVeth,
+  enableForwarding,
+  mapPorts,
+  masquerade,
+  unmapPorts,
+} from '../../../os/net/bridge.ts'
 import type { PortBinding } from '../../../protocols/containerd.ts'
 import type { Host } from '../../../simulation/host.ts'
 
@@ -10,12 +18,15 @@ export type Attachment = {
   readonly ports: readonly PortBinding[]
 }
 
-export function attach({ kernel }: Host, { ip, ports }: Attachment): void {
-  kernel.addAddress(ip)
-  for (const { hostPort, containerPort } of ports) kernel.mapPort(hostPort, `${ip}:${containerPort}`)
+export function attach({ kernel: { stack, state } }: Host, { bridge, subnet, ip, ports }: Attachment): void {
+  if (bridge === '') return void stack.pods.set(ip, { name: 'lo', kind: 'loopback', isUp: true })
+  enableForwarding(state)
+  attachToBridge(stack, bridge, subnet, ip)
+  masquerade(stack, subnet)
+  mapPorts(stack, bridge === 'docker0' ? 'DOCKER' : 'CNI-HOSTPORT-DNAT', ip, ports)
 }
 
-export function detach({ kernel }: Host, { ip, ports }: Attachment): void {
-  for (const { hostPort } of ports) kernel.mapPort(hostPort, undefined)
-  kernel.removeAddress(ip)
+export function detach({ kernel: { stack } }: Host, { ip }: Attachment): void {
+  unmapPorts(stack, ip)
+  detachVeth(stack, ip)
 }

@@ -184,7 +184,7 @@ export class StandaloneContainers {
     const place = `${binding.hostIp}:${hostPort}`
     if (isAllocated(hostPort))
       throw new ContainerError('Unknown', `Bind for ${place} failed: port is already allocated`)
-    if (binding.protocol === 'tcp' && kernel.machine.network.listeners.has(`${address}:${hostPort}`))
+    if (binding.protocol === 'tcp' && kernel.machine.sockets.find(`${address}:${hostPort}`, 'tcp'))
       throw new ContainerError('Unknown', `listen tcp4 ${place}: bind: address already in use`)
     return { ...binding, hostPort }
   }

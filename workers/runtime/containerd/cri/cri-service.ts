@@ -35,7 +35,6 @@ type SavedSandbox = {
   readonly pausePid?: number
 }
 
-const networkFile = '/etc/cni/net.d/10-containerd-net.conflist'
 /** runc itself needs this much to start the pause container. */
 const minPodMemoryBytes = 2 ** 19
 const cardMs = 100
@@ -84,8 +83,6 @@ export class CriService {
   /** Takes up what a containerd before this one left: containers that still run, and the traces of those that don't. */
   recover(): void {
     const { disk, processes } = this.#host
-    const podCidr = disk.readText(networkFile)
-    if (podCidr !== undefined) this.#network.configure(podCidr)
     for (const path of disk.list(sandboxFolder)) {
       const saved = disk.read(path) as SavedSandbox
       if ((saved.namespace ?? criNamespace) !== this.#namespace.name) continue
@@ -98,7 +95,7 @@ export class CriService {
       this.#recoverProcesses(sandbox, saved.pausePid)
       if (value.ip === '') continue
       this.#network.keep(value.ip)
-      this.#mapPorts(value, true)
+      this.#network.mapPorts(value.ip, value.config.portMappings)
     }
     const resumed: RunningContainer[] = []
     for (const { container, pid, imageId, resume, standalone } of this.#namespace.savedContainers()) {
@@ -276,11 +273,7 @@ export class CriService {
   }
 
   #updateRuntimeConfig(podCidr: string): CriResponse {
-    if (podCidr !== '' && this.#host.disk.readText(networkFile) !== podCidr) {
-      this.#host.disk.write(networkFile, podCidr)
-      this.#network.configure(podCidr)
-      this.#saveSoon()
-    }
+    if (this.#network.configure(podCidr)) this.#saveSoon()
     return { type: 'OK' }
   }
 
@@ -327,11 +320,7 @@ export class CriService {
     }
     const ip = config.hostNetwork ? '' : this.#network.add(`${namespace}/${name}`)
     if (ip === undefined)
-      return refuse(
-        exchange,
-        'Unknown',
-        `failed to setup network for sandbox "${id}": plugin type="ptp" failed (add): failed to allocate for range 0: no IP addresses available in range set`,
-      )
+      return refuse(exchange, 'Unknown', `failed to setup network for sandbox "${id}": ${this.#network.error}`)
     const createdAtMs = this.#host.clock.unixMs()
     const sandbox: Sandbox = {
       value: { id, state: 'SANDBOX_NOTREADY', config, createdAtMs, ip },
@@ -342,7 +331,7 @@ export class CriService {
     this.#host.clock.after(takesMs, () => {
       if (!this.#sandboxes.has(id)) return refuse(exchange, 'NotFound', `sandbox "${id}": not found`)
       this.#startProcesses(sandbox)
-      this.#mapPorts(sandbox.value, true)
+      if (ip !== '') this.#network.mapPorts(ip, config.portMappings)
       this.#host.trace.runtime(config.metadata, '', 'sandbox-ready', {
         ip: ip || this.#host.address,
         hostNetwork: ip === '',
@@ -390,14 +379,7 @@ export class CriService {
 
   #releaseNetwork(sandbox: PodSandbox): void {
     if (sandbox.ip === '') return
-    this.#mapPorts(sandbox, false)
     this.#network.remove(sandbox.ip)
-  }
-
-  /** Like the portmap plugin. */
-  #mapPorts({ ip, config }: PodSandbox, lead: boolean): void {
-    for (const { hostPort, containerPort } of config.portMappings ?? [])
-      this.#host.kernel.mapPort(hostPort, lead ? `${ip}:${containerPort}` : undefined)
   }
 
   #createContainer(exchange: Exchange, sandboxId: string, config: ContainerConfig): void {

@@ -1,14 +1,15 @@
-import { fromLabelSelector, type Labels, matchesSelector } from '../../apimachinery/label-selector.ts'
-import type { Pod } from '../../apis/core/types.ts'
-import type { IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../../apis/networking/types.ts'
-import { containsIp, parseCidr } from '../../lib/ip.ts'
+// Decides whether NetworkPolicies allow a connection.
+import { fromLabelSelector, type Labels, matchesSelector } from '../../../apimachinery/label-selector.ts'
+import { containsIp, parseCidr } from '../../../lib/ip.ts'
+import type { Pod } from '../../core/types.ts'
+import type { IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../types.ts'
 
 /** The first packet of a connection. The destination is behind all Services: policies are about pods. */
 export type Packet = {
   readonly source: string
   readonly destination: string
   readonly port: number
-  readonly protocol: 'TCP' | 'UDP'
+  readonly protocol: string
 }
 
 export type Cluster = {
@@ -18,47 +19,53 @@ export type Cluster = {
   namespaceLabels(name: string): Labels | undefined
 }
 
-/** Who isolates the pod in that direction, and has no rule for the packet. */
-export type Denial = { readonly direction: Direction; readonly policies: readonly NetworkPolicy[] }
+/** `policies` has the first policy that allows the packet, or else all that isolate the pod in that direction. */
+export type Decision = {
+  readonly direction: Direction
+  readonly pod: Pod
+  readonly isAllowed: boolean
+  readonly policies: readonly NetworkPolicy[]
+}
 
 type Direction = 'Egress' | 'Ingress'
 /** The other end, as seen from the pod that policies select. */
 type Peer = { readonly address: string; readonly pod: Pod | undefined }
 
-/** Undefined: the packet may pass. */
-export function denialOf(packet: Packet, cluster: Cluster): Denial | undefined {
+/** One decision for each end that a policy selects. The packet may pass unless one of them denies it. */
+export function policyDecisions(packet: Packet, cluster: Cluster): Decision[] {
   const { source, destination } = packet
   // No policy keeps a pod from itself.
-  if (source === destination) return undefined
+  if (source === destination) return []
   const from = { address: source, pod: cluster.podAt(source) }
   const to = { address: destination, pod: cluster.podAt(destination) }
-  return (
-    denialBy('Egress', from.pod, to, to.pod, packet, cluster) ??
-    denialBy('Ingress', to.pod, from, to.pod, packet, cluster)
-  )
+  return [
+    decide('Egress', from.pod, to, to.pod, packet, cluster) ?? [],
+    decide('Ingress', to.pod, from, to.pod, packet, cluster) ?? [],
+  ].flat()
 }
 
-function denialBy(
+function decide(
   direction: Direction,
   pod: Pod | undefined,
   peer: Peer,
   server: Pod | undefined,
   packet: Packet,
   cluster: Cluster,
-): Denial | undefined {
+): Decision | undefined {
   // Nor from the node that it runs on: kubelets could not probe it.
   if (pod === undefined || peer.address === pod.status?.hostIP) return undefined
   const policies = cluster
     .policiesIn(pod.metadata.namespace ?? '')
     .filter(({ spec }) => spec.policyTypes?.includes(direction) && selects(spec.podSelector ?? {}, pod.metadata.labels))
-  const isAllowed = policies.some((policy) =>
+  const allowing = policies.find((policy) =>
     rulesOf(policy, direction).some(
       ({ peers, ports }) =>
         (!ports?.length || ports.some((port) => isPort(port, packet, server))) &&
         (!peers?.length || peers.some((one) => isPeer(one, peer, policy, cluster))),
     ),
   )
-  return policies.length === 0 || isAllowed ? undefined : { direction, policies }
+  if (policies.length === 0) return undefined
+  return { direction, pod, isAllowed: allowing !== undefined, policies: allowing ? [allowing] : policies }
 }
 
 type Rule = {

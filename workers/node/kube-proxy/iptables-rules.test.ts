@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Service } from '../../apis/core/types.ts'
 import type { EndpointSlice } from '../../apis/discovery/types.ts'
-import { iptablesSave } from './iptables-save.ts'
+import { iptablesRules } from './iptables-rules.ts'
 import { serviceRules } from './rules.ts'
 
 function saved(spec: Partial<Service['spec']>, ...addresses: readonly string[]): readonly string[] {
@@ -16,7 +16,7 @@ function saved(spec: Partial<Service['spec']>, ...addresses: readonly string[]):
     endpoints: addresses.map((address) => ({ addresses: [address], nodeName: `at-${address}` })),
   }
   return serviceRules(service, [slice], { name: 'at-10.0.1.2', zone: '' }).flatMap((rule) =>
-    iptablesSave(service, rule),
+    Object.values(iptablesRules(rule)).flat(),
   )
 }
 
@@ -28,8 +28,11 @@ describe('iptables-save on a node', () => {
       '-A KUBE-SVC-AQI2S6QIMU7PVVRP -m comment --comment "ns1/svc1 -> 10.0.1.1:80" -m statistic --mode random --probability 0.33333333349 -j KUBE-SEP-3JOIVZTXZZRGORX4',
       '-A KUBE-SVC-AQI2S6QIMU7PVVRP -m comment --comment "ns1/svc1 -> 10.0.1.2:80" -m statistic --mode random --probability 0.50000000000 -j KUBE-SEP-IO5XOSKPAXIFQXAJ',
       '-A KUBE-SVC-AQI2S6QIMU7PVVRP -m comment --comment "ns1/svc1 -> 10.0.1.3:80" -j KUBE-SEP-XGJFVO3L2O5SRFNT',
+      '-A KUBE-SEP-3JOIVZTXZZRGORX4 -s 10.0.1.1/32 -m comment --comment "ns1/svc1" -j KUBE-MARK-MASQ',
       '-A KUBE-SEP-3JOIVZTXZZRGORX4 -p tcp -m comment --comment "ns1/svc1" -m tcp -j DNAT --to-destination 10.0.1.1:80',
+      '-A KUBE-SEP-IO5XOSKPAXIFQXAJ -s 10.0.1.2/32 -m comment --comment "ns1/svc1" -j KUBE-MARK-MASQ',
       '-A KUBE-SEP-IO5XOSKPAXIFQXAJ -p tcp -m comment --comment "ns1/svc1" -m tcp -j DNAT --to-destination 10.0.1.2:80',
+      '-A KUBE-SEP-XGJFVO3L2O5SRFNT -s 10.0.1.3/32 -m comment --comment "ns1/svc1" -j KUBE-MARK-MASQ',
       '-A KUBE-SEP-XGJFVO3L2O5SRFNT -p tcp -m comment --comment "ns1/svc1" -m tcp -j DNAT --to-destination 10.0.1.3:80',
     ])
   })
@@ -41,6 +44,7 @@ describe('iptables-save on a node', () => {
     expect(saved({ sessionAffinityConfig: { clientIP: { timeoutSeconds: 60 } } }, '10.0.1.1').slice(1)).toEqual([
       `${choice} -m recent --rcheck --seconds 60 --reap ${list} -j ${chain}`,
       `${choice} -j ${chain}`,
+      `-A ${chain} -s 10.0.1.1/32 -m comment --comment "ns1/svc1" -j KUBE-MARK-MASQ`,
       `-A ${chain} -p tcp -m comment --comment "ns1/svc1" -m recent --set ${list} -m tcp -j DNAT --to-destination 10.0.1.1:80`,
     ])
   })
@@ -54,7 +58,7 @@ describe('iptables-save on a node', () => {
   it('leads a node port with the policy Local to the endpoints of this node alone', () => {
     const ports = [{ port: 80, nodePort: 30080 }]
     const lines = saved({ type: 'NodePort', ports, externalTrafficPolicy: 'Local' }, '10.0.1.1', '10.0.1.2')
-    expect(lines[1]).toBe(
+    expect(lines).toContain(
       '-A KUBE-NODEPORTS -p tcp -m comment --comment "ns1/svc1" -m tcp --dport 30080 -j KUBE-EXT-AQI2S6QIMU7PVVRP',
     )
     expect(lines.filter((line) => line.startsWith('-A KUBE-SVL'))).toEqual([

@@ -1,35 +1,32 @@
 // ss and netstat: the listening sockets of the caller's network namespace.
-import { commandName } from '../../simulation/process-table.ts'
-import { type Commands, command, type Invocation, unsupported } from './command.ts'
+import { anyAddress, transportOf } from '../../../simulation/net/sockets.ts'
+import { commandName } from '../../../simulation/process-table.ts'
+import { type Commands, command, type Invocation, unsupported } from '../../admin/command.ts'
 
 type Socket = {
-  readonly transport: 'tcp' | 'udp'
+  readonly transport: string
   readonly address: string
   readonly port: number
   readonly owner: { readonly pid: number; readonly name: string } | undefined
 }
 
-/** Health and metrics ports that the components bind to loopback. */
-const loopbackPorts: readonly number[] = [2381, 10248, 10249]
 const spec = { flags: 'l|listening a|all t|tcp u|udp p|processes|program', harmless: 'n|numeric W|wide 4' }
 
 function socketsOf({ host, name, options, warn }: Invocation): Socket[] {
   if (!options.has('l', 'a')) throw unsupported(name, 'listing established connections', ['-l'])
   if (options.has('a')) warn(`${name}: note: this simulation lists only listening sockets`, 0)
   const visible = host.processes.list()
-  const sockets = new Map<number, Socket>()
-  for (const [place, { process, protocol }] of host.kernel.machine.network.listeners) {
-    const [, ip, port] = /^([\d.]+):(\d+)/.exec(place) ?? []
-    if (process.address !== host.address || (ip !== host.address && ip !== '127.0.0.1')) continue
-    const transport = protocol === 'dns' ? 'udp' : 'tcp'
+  const sockets = new Map<string, Socket>()
+  for (const { namespace, port, bind, process, protocol } of host.kernel.machine.sockets.list()) {
+    if (namespace !== host.address || typeof port === 'string') continue
+    const transport = transportOf(protocol)
     if (options.has('t', 'u') && !options.has(transport)) continue
-    const bound = process.options.args?.find((arg) => arg.startsWith('--bind-address='))?.slice(15)
-    const address = ip === '127.0.0.1' || loopbackPorts.includes(Number(port)) ? '127.0.0.1' : (bound ?? '*')
+    const address = bind === anyAddress ? '*' : bind
     const info = visible.find((one) => options.has('p') && one.process === process)
-    sockets.set(Number(port), {
+    sockets.set(`${transport} ${address}:${port}`, {
       transport,
       address,
-      port: Number(port),
+      port,
       owner: info && { pid: info.pid, name: commandName(info) },
     })
   }

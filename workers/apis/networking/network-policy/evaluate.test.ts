@@ -1,10 +1,13 @@
 import fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import type { Pod } from '../../apis/core/types.ts'
-import type { NetworkPolicy } from '../../apis/networking/types.ts'
-import { create, kindOf, openKinds } from '../../apis/testing/kind-under-test.ts'
-import { type Cluster, denialOf, type Packet } from './verdict.ts'
+import type { Pod } from '../../core/types.ts'
+import { create, kindOf, openKinds } from '../../testing/kind-under-test.ts'
+import type { NetworkPolicy } from '../types.ts'
+import { type Cluster, type Packet, policyDecisions } from './evaluate.ts'
+
+const denialOf = (packet: Packet, cluster: Cluster) =>
+  policyDecisions(packet, cluster).find(({ isAllowed }) => !isAllowed)
 
 beforeAll(openKinds)
 

@@ -1,0 +1,162 @@
+// The plugins of one server block, in the order in which CoreDNS runs them.
+import type { DnsAnswer, DnsRequest, DnsResponse } from '../../protocols/dns.ts'
+import type { Host } from '../../simulation/host.ts'
+import { answerQuestion, type ClusterNames } from './cluster-names.ts'
+import { type Directive, isInZone, type ServerBlock, zoneOf } from './corefile.ts'
+import { Forwarder } from './forward.ts'
+
+type Done = (response: DnsResponse) => void
+
+const clusterDomain = 'cluster.local'
+const maxCached = 9984
+/** The cache plugin's default for responses without records. */
+const denialSeconds = 30
+const failed: DnsResponse = { rcode: 'SERVFAIL', answers: [] }
+
+export class Server {
+  readonly block: ServerBlock
+  readonly #host: Host
+  readonly #names: ClusterNames
+  readonly #forwarders: readonly Forwarder[]
+  readonly #cache = new Map<string, { readonly response: DnsResponse; readonly untilMs: number }>()
+
+  constructor(host: Host, block: ServerBlock, names: ClusterNames) {
+    this.block = block
+    this.#host = host
+    this.#names = names
+    this.#forwarders = this.all('forward').map((directive) => new Forwarder(host, directive))
+  }
+
+  all(name: string): Directive[] {
+    return this.block.directives.filter((directive) => directive.name === name)
+  }
+
+  /** `follow` resolves the target of an alias, in whichever block serves it. */
+  resolve(asked: string, type: DnsRequest['type'], follow: (name: string, done: Done) => void, done: Done): void {
+    const balanced: Done = (response) => done(this.all('loadbalance').length > 0 ? this.#shuffled(response) : response)
+    const cached = this.#cache.get(`${type} ${asked}`)
+    if (cached && cached.untilMs > this.#host.clock.nowMs()) return balanced(cached.response)
+    const name = rewritten(asked, this.all('rewrite'))
+    this.#lookUp(name, type, follow, ({ rcode, answers }) => {
+      const response = { rcode, answers: answers.map((one) => (one.name === name ? { ...one, name: asked } : one)) }
+      this.#store(asked, type, response)
+      balanced(response)
+    })
+  }
+
+  #lookUp(name: string, type: DnsRequest['type'], follow: (name: string, done: Done) => void, done: Done): void {
+    const fallsThrough = ({ lines }: Directive) =>
+      lines.some(([word, ...zones]) => word === 'fallthrough' && isInAny(name, zones))
+    for (const hosts of this.all('hosts')) {
+      if (!isInAny(name, hosts.args.slice(1))) continue
+      const answers = listed(hosts, name)
+      if (answers.length > 0) return done({ rcode: 'NOERROR', answers: type === 'A' ? answers : [] })
+      if (!fallsThrough(hosts)) return done(failed)
+    }
+    for (const plugin of this.all('kubernetes')) {
+      const zones =
+        plugin.args.length === 0 ? this.block.zones.map((zone) => zone || clusterDomain) : plugin.args.map(zoneOf)
+      const [zone] = zones.filter((one) => isInZone(name, one)).sort((a, b) => b.length - a.length)
+      if (zone === undefined) continue
+      const response = answerInZone(name, zone, type, this.#names, plugin)
+      if (response.rcode === 'NXDOMAIN' && fallsThrough(plugin)) continue
+      const [alias] = response.answers
+      if (alias?.type !== 'CNAME') return done(response)
+      return follow(zoneOf(alias.target), ({ answers }) => done({ rcode: 'NOERROR', answers: [alias, ...answers] }))
+    }
+    const report = (response: DnsResponse, error?: string): void => {
+      if (error && this.all('errors').length > 0)
+        this.#host.stdio.stdout(`[ERROR] plugin/errors: 2 ${name}. ${type}: ${error}\n`)
+      done(response)
+    }
+    const forwarder = this.#forwarders.find((one) => one.handles(name))
+    if (forwarder) forwarder.forward({ question: name, type }, report)
+    else report(failed, `plugin/${this.all('kubernetes').length > 0 ? 'kubernetes' : 'errors'}: no next plugin found`)
+  }
+
+  #store(name: string, type: string, response: DnsResponse): void {
+    const [cache] = this.all('cache')
+    if (!cache || response.rcode === 'SERVFAIL' || response.rcode === 'REFUSED') return
+    const hasTtl = /^\d+$/.test(cache.args[0] ?? '')
+    const kind = response.answers.length > 0 ? 'success' : 'denial'
+    const isDisabled = cache.lines.some(
+      ([word, what, ...zones]) => word === 'disable' && what === kind && isInAny(name, zones),
+    )
+    if (isDisabled || !isInAny(name, cache.args.slice(hasTtl ? 1 : 0))) return
+    const seconds = Math.min(hasTtl ? Number(cache.args[0]) : 3600, response.answers[0]?.ttlSeconds ?? denialSeconds)
+    if (this.#cache.size >= maxCached) this.#cache.clear()
+    this.#cache.set(`${type} ${name}`, { response, untilMs: this.#host.clock.nowMs() + seconds * 1000 })
+  }
+
+  /** Address records in a random order, after any aliases. */
+  #shuffled({ rcode, answers }: DnsResponse): DnsResponse {
+    const addresses = answers.filter(({ type }) => type === 'A')
+    const first = addresses.length > 1 ? this.#host.random.below(addresses.length) : 0
+    return {
+      rcode,
+      answers: [...answers.filter(({ type }) => type !== 'A'), ...addresses.slice(first), ...addresses.slice(0, first)],
+    }
+  }
+}
+
+/** No zones means all of the block's. */
+function isInAny(name: string, zones: readonly string[]): boolean {
+  return zones.length === 0 || zones.some((zone) => isInZone(name, zoneOf(zone)))
+}
+
+/** `kubernetes company.test cluster.local`: every zone has the same names. */
+function answerInZone(
+  name: string,
+  zone: string,
+  type: DnsRequest['type'],
+  names: ClusterNames,
+  { lines }: Directive,
+): DnsResponse {
+  const option = (key: string) => lines.find(([word]) => word === key)?.[1]
+  if (name.endsWith(`.pod.${zone}`) && (option('pods') ?? 'disabled') === 'disabled')
+    return { rcode: 'NXDOMAIN', answers: [] }
+  const domain = zone.endsWith('.arpa') ? clusterDomain : zone
+  const question = zone.endsWith('.arpa') ? name : name.slice(0, name.length - zone.length) + clusterDomain
+  const { rcode, answers } = answerQuestion({ question, type }, names)
+  const inZone = (text: string) =>
+    text.endsWith(`.${clusterDomain}`) ? text.slice(0, -clusterDomain.length) + domain : text
+  const ttlSeconds = Number(option('ttl') ?? 5)
+  return {
+    rcode,
+    answers: answers.map((one) => ({
+      ...one,
+      name: inZone(one.name),
+      ttlSeconds,
+      ...('target' in one && one.type !== 'CNAME' && { target: inZone(one.target) }),
+    })),
+  }
+}
+
+/** `rewrite name [exact|prefix|suffix|substring] FROM TO`; the first that fits holds. */
+function rewritten(name: string, rules: readonly Directive[]): string {
+  for (const { args } of rules) {
+    const words = ['stop', 'continue'].includes(args[0] ?? '') ? args.slice(1) : args
+    if (words[0] !== 'name') continue
+    const [kind = '', from = '', to = ''] = words.length === 3 ? ['exact', ...words.slice(1)] : words.slice(1)
+    const changed = rewriteName(name, kind, from.replace(/(.)\.$/, '$1'), to.replace(/(.)\.$/, '$1'))
+    if (changed !== undefined) return changed
+  }
+  return name
+}
+
+function rewriteName(name: string, kind: string, from: string, to: string): string | undefined {
+  if (kind === 'exact') return name === from ? to : undefined
+  if (kind === 'prefix') return name.startsWith(from) ? to + name.slice(from.length) : undefined
+  if (kind === 'suffix') return name.endsWith(from) ? name.slice(0, name.length - from.length) + to : undefined
+  if (kind === 'substring') return name.includes(from) ? name.replace(from, to) : undefined
+  return undefined
+}
+
+/** `10.0.0.1 example.org www.example.org`, as in /etc/hosts. */
+function listed({ lines }: Directive, name: string): DnsAnswer[] {
+  return lines.flatMap(([address = '', ...hosts]) =>
+    /^\d+(\.\d+){3}$/.test(address) && hosts.some((one) => one.toLowerCase().replace(/\.$/, '') === name)
+      ? [{ type: 'A' as const, name, address, ttlSeconds: 3600 }]
+      : [],
+  )
+}

@@ -1,0 +1,163 @@
+// nft: lists and changes nftables.
+import { type Chain, iptablesTables, type Netfilter, type Table } from '../../../simulation/net/netfilter.ts'
+import { type Commands, command, Failure, readInput, unsupported } from '../../admin/command.ts'
+import {
+  compileNftRule,
+  deleteTable,
+  NftError,
+  type NftSet,
+  nftPriorities,
+  parseChainBase,
+  setsOf,
+} from '../nftables.ts'
+import { adminStack, noteEdit } from './access.ts'
+
+const missing = () => new NftError('No such file or directory')
+
+function chainLines({ name, base, rules }: Chain, hasHandles: boolean): string[] {
+  const priority = Object.keys(nftPriorities).find((one) => nftPriorities[one] === base?.priority) ?? base?.priority
+  const head =
+    base &&
+    `type ${base.isNat ? 'nat' : 'filter'} hook ${base.hook.toLowerCase()} priority ${priority}; policy ${base.policy.toLowerCase()};`
+  const lines = rules.map(({ text, order }) => (hasHandles ? `${text} # handle ${Math.abs(order)}` : text))
+  return [`chain ${name} {`, ...[...(head ? [head] : []), ...lines].map((line) => `\t${line}`), '}']
+}
+
+function setLines(name: string, { type, isMap, elements }: NftSet): string[] {
+  const list = [...elements].map(([key, verdict]) => (isMap ? `${key} : ${verdict}` : key)).join(',\n\t\t\t     ')
+  return [
+    `${isMap ? 'map' : 'set'} ${name} {`,
+    ...`type ${type}`.split('; ').map((line) => `\t${line}`),
+    ...(list ? [`\telements = { ${list} }`] : []),
+    '}',
+  ]
+}
+
+function tableText(name: string, blocks: readonly string[][]): string {
+  return `table ${name} {\n${blocks.map((lines) => lines.map((line) => `\t${line}\n`).join('')).join('\n')}}`
+}
+
+function wholeTable(name: string, table: Table, hasHandles: boolean): string {
+  if (Object.hasOwn(iptablesTables, name))
+    return `# Warning: table ip ${name} is managed by iptables-nft, do not touch!\n# This simulation lists it only with iptables-save -t ${name}`
+  return tableText(name, [
+    ...[...setsOf(table)].map(([set, content]) => setLines(set, content)),
+    ...[...table.values()].map((chain) => chainLines(chain, hasHandles)),
+  ])
+}
+
+/** Runs one command. Returns its output, or undefined if it is a change. */
+function run(netfilter: Netfilter, line: string, hasHandles: boolean): string[] | undefined {
+  const [, verb = '', kind = '', family = 'ip', given = '', name = '', rest = ''] =
+    /^(\w+) +(\w+)(?: +(ip6?|inet|arp|bridge|netdev)\b(?!-))?(?: +([^\s{]+))?(?: +([^\s{]+))? *(.*)$/s.exec(
+      line.trim(),
+    ) ?? []
+  if (family !== 'ip' && family !== 'inet') throw unsupported('nft', `the family ${family}`, ['ip', 'inet'])
+  const isIptables = family === 'ip' && Object.hasOwn(iptablesTables, given)
+  const tableName = isIptables ? given : `${family} ${given}`
+  const action = `${verb === 'create' ? 'add' : verb} ${kind}`
+  const { tables } = netfilter
+  if (action === 'list ruleset') return [...tables].map(([one, table]) => wholeTable(one, table, hasHandles))
+  if (action === 'list tables') return [...tables.keys()].map((one) => `table ${one.includes(' ') ? one : `ip ${one}`}`)
+  if (action === 'flush ruleset') {
+    for (const one of tables.keys()) deleteTable(netfilter, one)
+    return undefined
+  }
+  if (!/^((list|add|flush|delete) (table|chain)|list (map|set)|(add|insert|delete) rule)$/.test(action))
+    throw unsupported('nft', `'${line.trim()}'`, [
+      'list, add, flush and delete of tables, chains and rules',
+      'list map',
+    ])
+  if (given === '' || (name === '') !== (kind === 'table'))
+    throw new NftError('syntax error, unexpected end of command')
+  if (isIptables && !/^(list|flush|delete) table$/.test(action))
+    throw unsupported('nft', `changing or listing a chain of table ip ${given}, which iptables manages,`, [
+      'the inet family',
+      'iptables',
+    ])
+  const table = action === 'add table' ? netfilter.table(tableName) : tables.get(tableName)
+  if (!table) throw missing()
+  if (action === 'list table') return [wholeTable(tableName, table, hasHandles)]
+  if (action === 'delete table') deleteTable(netfilter, tableName)
+  if (action === 'flush table') for (const chain of table.values()) chain.flush()
+  if (kind === 'table') return undefined
+  if (kind === 'map' || kind === 'set') {
+    const set = setsOf(table).get(name)
+    if (!set) throw missing()
+    return [tableText(tableName, [setLines(name, set)])]
+  }
+  if (action === 'add chain') {
+    const body = rest.replace(/^\{|\}$/g, '').trim()
+    const policy = /^policy (accept|drop) *;?$/.exec(body)?.[1]
+    const base = body === '' || policy ? undefined : parseChainBase(body)
+    const chain = netfilter.chain(tableName, name, base)
+    if (chain.base && (policy || base)) chain.base.policy = policy?.toUpperCase() ?? base?.policy ?? ''
+    return undefined
+  }
+  const chain = table.get(name)
+  if (!chain) throw missing()
+  if (action === 'list chain') return [tableText(tableName, [chainLines(chain, hasHandles)])]
+  if (action === 'flush chain') chain.flush()
+  else if (action === 'delete chain') netfilter.deleteChain(chain)
+  else if (action === 'delete rule') {
+    const rule = chain.rules.find(({ order }) => rest === `handle ${Math.abs(order)}`)
+    if (!rule) throw missing()
+    chain.remove(rule)
+  } else {
+    const jump = /\b(?:jump|goto) (\S+)$/.exec(rest)?.[1]
+    if (jump !== undefined && !table.has(jump)) throw missing()
+    if (jump === name) throw new NftError('Could not process rule: Too many links')
+    chain.add(compileNftRule(rest, table), verb === 'insert' ? 'start' : 'end')
+  }
+  return undefined
+}
+
+/** Turns the blocks of a file into commands. Chains come before rules, which may jump to later ones. */
+function commandsIn(text: string): string[] {
+  const lines: string[] = []
+  let rules: string[] = []
+  let [table, chain] = ['', '']
+  for (const line of text.split('\n').map((one) => one.replace(/(^|\s)#.*/, '').trim())) {
+    const [, kind, name = ''] = /^(table|chain) +(.+?) *\{$/.exec(line) ?? []
+    if (kind === 'table') table = name
+    if (kind === 'chain') chain = `${table} ${name}`
+    if (kind) lines.push(`add ${kind} ${chain || table}`)
+    else if (line === '}' && chain) chain = ''
+    else if (line === '}') {
+      lines.push(...rules)
+      rules = []
+    } else if (chain && line.startsWith('type ')) lines.splice(-1, 1, `add chain ${chain} { ${line} }`)
+    else if (chain && line.startsWith('policy ')) lines.push(`add chain ${chain} { ${line} }`)
+    else if (chain && line) rules.push(`add rule ${chain} ${line.replace(/;$/, '')}`)
+    else if (line) lines.push(line)
+  }
+  return lines
+}
+
+const nft = command(
+  {
+    usage: 'COMMAND',
+    flags: 'a|handle f|file=',
+    harmless: 'n|numeric',
+    unsupported: 'j|json c|check i|interactive',
+    stopAtOperand: true,
+  },
+  async (invocation) => {
+    const { host, fs, options, operands, print } = invocation
+    const file = options.get('f')
+    const lines =
+      file === undefined ? [operands.join(' ')] : commandsIn(file === '-' ? await readInput(host) : fs.readFile(file))
+    const stack = adminStack(invocation, 'Error: Could not process rule: Operation not permitted')
+    for (const line of lines)
+      try {
+        const output = run(stack.netfilter, line, options.has('a'))
+        if (output) print(...output)
+        else noteEdit(stack)
+      } catch (error) {
+        if (error instanceof NftError) throw new Failure(`Error: ${error.message}\n${line}`)
+        throw error
+      }
+  },
+)
+
+export const commands: Commands = { nft }

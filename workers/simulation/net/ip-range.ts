@@ -1,0 +1,37 @@
+// IPv4 arithmetic for the packet path, which cannot afford the BigInts and validation of lib/ip.ts.
+
+export type IpRange = { readonly base: number; readonly prefix: number }
+
+const maxCached = 10_000
+const numbers = new Map<string, number>()
+
+export function ipNumber(ip: string): number {
+  let number = numbers.get(ip)
+  if (number === undefined) {
+    if (numbers.size > maxCached) numbers.clear()
+    number = ip.split('.').reduce((sum, part) => sum * 256 + Number(part), 0)
+    numbers.set(ip, number)
+  }
+  return number
+}
+
+export function ipText(number: number): string {
+  return [24, 16, 8, 0].map((shift) => (number >>> shift) & 255).join('.')
+}
+
+/** Of a CIDR or a single address. */
+export function ipRange(cidr: string): IpRange {
+  const [ip = '', prefix = 32] = cidr.split('/')
+  const number = ipNumber(ip)
+  return { base: number - (number % 2 ** (32 - Number(prefix))), prefix: Number(prefix) }
+}
+
+/** `10.244.1.1/24` is in `10.244.1.0/24`. */
+export function subnetOf(cidr: string): string {
+  const { base, prefix } = ipRange(cidr)
+  return `${ipText(base)}/${prefix}`
+}
+
+export function inRange(ip: string, { base, prefix }: IpRange): boolean {
+  return prefix === 0 || (ipNumber(ip) ^ base) >>> (32 - prefix) === 0
+}
