@@ -44,7 +44,8 @@ function writeNode(out: string[], value: unknown, indent: number, place: Place):
     })
     return
   }
-  out.push(place === 'root' ? '' : ' ', scalarOf(value, indent, indent + 1), '\n')
+  if (place === 'root') out.push(scalarOf(value, 2, 0), '\n')
+  else out.push(' ', scalarOf(value, indent, indent + 1), '\n')
 }
 
 function scalarOf(value: unknown, indent: number, column: number): string {

@@ -422,6 +422,8 @@ function numberIn(token: string): bigint | number | WholeFloat | undefined {
     const size = text.replace(/^[-+]/, '').replace(/^0(?=\d)/, '0o')
     return text.startsWith('-') ? -BigInt(size) : BigInt(size)
   }
+  const [, mantissa, exponent] = /^(0[xX][\da-fA-F]+)[pP](\d+)$/.exec(text) ?? []
+  if (mantissa !== undefined) return new WholeFloat(Number(mantissa) * 2 ** Number(exponent))
   if (!decimal.test(token) || /^[-+]?[\d_]+$/.test(token)) return undefined
   const value = Number(text)
   return Number.isInteger(value) ? new WholeFloat(value) : value

@@ -1,0 +1,190 @@
+// Charts that install CRDs and pods. Their images run as stand-ins, so nothing acts on the custom resources.
+import { printYaml } from '../../../apimachinery/yaml-printer.ts'
+import { certManagerCrds } from '../crds/cert-manager.ts'
+import { type Definition, definitionOf, keepsUnknown, open, struct, text } from '../crds/schema.ts'
+import { type ChartSource, fullName, nameValues, service, when, workload } from './parts.ts'
+
+const standInNote = 'The pods are stand-ins: they start and become ready, but do not act on custom resources.\n'
+
+/** `condition` decides whether the CRDs outlive the release. */
+function withKeepPolicy(crds: string, condition: string): string {
+  return crds.replace(
+    /^metadata:\n/gm,
+    `$&  {{- if ${condition} }}\n  annotations:\n    helm.sh/resource-policy: keep\n  {{- end }}\n`,
+  )
+}
+
+const argoKinds: readonly Omit<Definition, 'versions' | 'status'>[] = [
+  {
+    kind: 'Application',
+    plural: 'applications',
+    shortNames: ['app', 'apps'],
+    description: 'Manifests in a repository, and where to deploy them.',
+    columns: { 'Sync Status': '.status.sync.status', 'Health Status': '.status.health.status' },
+    spec: struct(
+      '',
+      {
+        'project!': text('An AppProject.'),
+        'destination!': open('The cluster and namespace.'),
+        source: open('The repository, revision and path.'),
+      },
+      keepsUnknown,
+    ),
+  },
+  {
+    kind: 'ApplicationSet',
+    plural: 'applicationsets',
+    shortNames: ['appset', 'appsets'],
+    description: 'Generates Applications.',
+    spec: open(''),
+  },
+  {
+    kind: 'AppProject',
+    plural: 'appprojects',
+    shortNames: ['appproj', 'appprojs'],
+    description: 'Limits what its Applications may deploy.',
+    spec: open(''),
+  },
+]
+
+function argoComponent(component: string, key: string, port: number, kind = 'Deployment'): string {
+  const name = `${fullName}-${component}`
+  return workload({
+    kind,
+    name,
+    component,
+    values: `.Values.${key}`,
+    spec: `replicas: {{ .Values.${key}.replicas }}\n${kind === 'StatefulSet' ? `serviceName: ${name}\n` : ''}`,
+    container: `name: ${component}
+image: {{ .Values.global.image.repository }}:{{ .Values.global.image.tag | default .Chart.AppVersion }}
+args: [/usr/local/bin/argocd-${component}]
+ports:
+  - name: http
+    containerPort: ${port}
+`,
+  })
+}
+
+export const argoCd: ChartSource = {
+  description: 'Argo CD, a GitOps delivery tool',
+  files: {
+    'values.yaml': `${nameValues.replace('""', 'argocd')}
+crds:
+  install: true
+  # Keep the CRDs when the release is uninstalled.
+  keep: true
+
+global:
+  image:
+    repository: quay.io/argoproj/argocd
+    # Defaults to the chart's appVersion.
+    tag: ""
+
+controller:
+  replicas: 1
+  resources: {}
+
+repoServer:
+  replicas: 1
+  resources: {}
+  service:
+    type: ClusterIP
+
+applicationSet:
+  replicas: 1
+  resources: {}
+
+server:
+  replicas: 1
+  resources: {}
+  service:
+    type: ClusterIP
+    servicePortHttp: 80
+    nodePortHttp: 30080
+`,
+    ...Object.fromEntries(
+      argoKinds.map((one) => [
+        `templates/crds/crd-${one.kind.toLowerCase()}.yaml`,
+        when(
+          '.Values.crds.install',
+          withKeepPolicy(
+            printYaml(definitionOf('argoproj.io', { ...one, versions: ['v1alpha1'], status: open('') })),
+            '.Values.crds.keep',
+          ),
+        ),
+      ]),
+    ),
+    'templates/argocd-application-controller/statefulset.yaml': argoComponent(
+      'application-controller',
+      'controller',
+      8082,
+      'StatefulSet',
+    ),
+    'templates/argocd-applicationset/deployment.yaml': argoComponent(
+      'applicationset-controller',
+      'applicationSet',
+      7000,
+    ),
+    'templates/argocd-repo-server/deployment.yaml': argoComponent('repo-server', 'repoServer', 8081),
+    'templates/argocd-repo-server/service.yaml': service(
+      `${fullName}-repo-server`,
+      'repo-server',
+      '.Values.repoServer.service',
+      ['http', '8081'],
+    ),
+    'templates/argocd-server/deployment.yaml': argoComponent('server', 'server', 8080),
+    'templates/argocd-server/service.yaml': service(`${fullName}-server`, 'server', '.Values.server.service', [
+      'http',
+      '{{ .Values.server.service.servicePortHttp }}',
+      '.Values.server.service.nodePortHttp',
+    ]),
+    'templates/NOTES.txt': standInNote,
+  },
+}
+
+function certManagerComponent(component: string, values: string, name: string): string {
+  return workload({
+    name,
+    component,
+    values,
+    spec: `replicas: {{ ${values}.replicaCount }}\n`,
+    container: `name: cert-manager-${component}\nimage: quay.io/jetstack/cert-manager-${component}:{{ .Chart.AppVersion }}\n`,
+  })
+}
+
+export const certManager: ChartSource = {
+  description: 'cert-manager, which issues TLS certificates',
+  files: {
+    'values.yaml': `${nameValues}
+crds:
+  enabled: false
+  # Keep the CRDs when the release is uninstalled.
+  keep: true
+# The older name of crds.enabled.
+installCRDs: false
+
+replicaCount: 1
+resources: {}
+
+webhook:
+  replicaCount: 1
+  resources: {}
+
+cainjector:
+  enabled: true
+  replicaCount: 1
+  resources: {}
+`,
+    'templates/crds.yaml': when(
+      'or .Values.crds.enabled .Values.installCRDs',
+      withKeepPolicy(certManagerCrds, '.Values.crds.keep'),
+    ),
+    'templates/deployment.yaml': certManagerComponent('controller', '.Values', fullName),
+    'templates/webhook-deployment.yaml': certManagerComponent('webhook', '.Values.webhook', `${fullName}-webhook`),
+    'templates/cainjector-deployment.yaml': when(
+      '.Values.cainjector.enabled',
+      certManagerComponent('cainjector', '.Values.cainjector', `${fullName}-cainjector`),
+    ),
+    'templates/NOTES.txt': standInNote,
+  },
+}

@@ -1,0 +1,41 @@
+// Helm's chart repositories, and the downloads that install Helm.
+import { binary } from '../../../os/fs/executable.ts'
+import { hubSearchUrl, ociMirror } from '../../../protocols/helm.ts'
+import { tarball } from '../archive.ts'
+import { chartRepositories, type RepositoryName } from '../charts/locations.ts'
+import type { Download } from '../download.ts'
+
+const load = () => import('../charts/repositories.ts')
+
+function repositorySites(repository: RepositoryName, base: string): Download[] {
+  return [
+    { url: `${base}/index.yaml`, body: async () => (await load()).indexOf(repository) },
+    {
+      url: `${base}/{chart}-{version}.tgz`,
+      body: async ({ chart = '', version }) => (await load()).archiveOf(repository, chart, version),
+    },
+  ]
+}
+
+const installer = `#!/bin/bash
+set -e
+work=$(mktemp -d)
+echo "Downloading https://get.helm.sh/helm-v4.2.0-linux-amd64.tar.gz"
+curl -fsSL https://get.helm.sh/helm-v4.2.0-linux-amd64.tar.gz | tar -xz -C "$work"
+if [ "$(id -u)" = 0 ]; then sudo=; else sudo=sudo; fi
+$sudo cp "$work/linux-amd64/helm" /usr/local/bin/helm
+rm -r "$work"
+echo "helm installed into /usr/local/bin/helm"
+`
+
+export const helmSites: readonly Download[] = [
+  ...Object.entries(chartRepositories).flatMap(([name, { url, oci }]) =>
+    [url, oci && `${ociMirror}/${oci}`].flatMap((base) => (base ? repositorySites(name as RepositoryName, base) : [])),
+  ),
+  { url: hubSearchUrl, body: async () => (await load()).hubListing() },
+  {
+    url: 'get.helm.sh/helm-v{version}-linux-amd64.tar.gz',
+    body: () => tarball({ 'linux-amd64/helm': binary('helm') }),
+  },
+  { url: 'raw.githubusercontent.com/helm/helm/(main|master)/scripts/get-helm-(3|4)', body: () => installer },
+]

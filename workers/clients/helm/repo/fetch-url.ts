@@ -1,0 +1,17 @@
+import { DownloadError, download } from '../../../os/net/download.ts'
+import type { Host } from '../../../simulation/host.ts'
+import { fail } from '../errors.ts'
+
+const advice =
+  "This is outside the simulation. 'helm search hub' lists the available charts. To use another one, drop its directory or archive on the page."
+
+export async function fetchUrl(host: Host, url: string): Promise<string> {
+  try {
+    return await download(host, url)
+  } catch (error) {
+    if (!(error instanceof DownloadError)) throw error
+    const message = error.reason === 'status' ? `failed to fetch ${url} : ${error.message}` : error.message
+    const notice = /(\/index\.yaml|\.tgz)$/.test(url) ? advice : error.notice
+    return fail(error.notice ? `${message}\n${notice}` : message)
+  }
+}

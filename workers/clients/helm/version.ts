@@ -1,0 +1,5 @@
+/** The release of Helm whose behavior is simulated. */
+export const helmVersion = { Version: 'v4.2.0', GitCommit: '', GitTreeState: 'clean', GoVersion: 'go1.26.3' }
+
+/** The Kubernetes version that `helm template` assumes. */
+export const defaultKubeVersion = 'v1.36.0'
