@@ -38,7 +38,7 @@ const programs = [
   'bash',
   ...toolNames.machine,
   ...[...adminPrograms.keys()].filter((name) => !notPreinstalled.test(name)),
-  ...'etcd etcdctl etcdutl scp ssh'.split(' '),
+  ...'etcd etcdctl etcdutl helm scp ssh ssh-copy-id ssh-keygen'.split(' '),
 ]
 
 function machineImage(packages: readonly Package[], files: ImageFiles, tools = programs, distribution = debian): Inode {

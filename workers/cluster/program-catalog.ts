@@ -76,10 +76,13 @@ const programs: Readonly<Record<string, Program>> = {
   [`${oldEtcdDirectory}/etcd`]: etcdOf(oldEtcd),
   [`${oldEtcdDirectory}/etcdctl`]: etcdctlOf(oldEtcd),
   bash: lazy(async () => (await import('./machine-shell.ts')).machineShell),
+  helm: lazy(async () => (await import('../clients/helm/main.ts')).helm),
   kubeadm: lazy(async () => (await import('../clients/kubeadm/main.ts')).kubeadm),
   kubectl: lazy(async () => (await import('../clients/kubectl/main.ts')).kubectl),
   scp: lazy(async () => (await import('../clients/ssh/main.ts')).scp),
   ssh: lazy(async () => (await import('../clients/ssh/main.ts')).ssh),
+  'ssh-copy-id': lazy(async () => (await import('../clients/ssh/keys.ts')).sshCopyId),
+  'ssh-keygen': lazy(async () => (await import('../clients/ssh/keys.ts')).sshKeygen),
 }
 
 export const programCatalog: ReadonlyMap<string, Program> = new Map([

@@ -47,7 +47,7 @@ export function command(spec: Spec, run: (invocation: Invocation) => unknown): P
     let code = 0
     const print = (...lines: readonly string[]) => void (lines.length > 0 && host.stdio.stdout(`${lines.join('\n')}\n`))
     const warn = (line: string, exitCode = 1) => {
-      host.stdio.stderr(`${line}\n`)
+      if (line !== '') host.stdio.stderr(`${line}\n`)
       code = exitCode || code
     }
     try {

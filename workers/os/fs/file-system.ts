@@ -26,6 +26,8 @@ export type Stat = {
   readonly ino: number
 }
 
+type Content = Readonly<Pick<Inode, 'data' | 'paddingBytes'>>
+
 type View = Pick<FileSystem, 'storage' | 'root' | 'credentials' | 'cwd' | 'umask' | 'pid'>
 
 /**
@@ -135,12 +137,22 @@ export class FileSystem {
     else if (text !== '') this.#store(file, path, this.#text(file.inode, path) + text, 0)
   }
 
-  /** Keeps records (an etcd snapshot) and sparseness, which reading and writing the text would lose. */
+  /** Includes records (an etcd snapshot) and sparseness, which reading the text would lose. */
+  readContent(path: string): Content {
+    const { driver, data, paddingBytes } = this.#readable(path)
+    return driver ? { data: this.readFile(path), paddingBytes: 0 } : { data: data.slice(), paddingBytes }
+  }
+
+  /** `mode` applies to a new file only, less the umask. */
+  writeContent(path: string, { data, paddingBytes }: Content, mode: number): void {
+    const file = this.#openForWriting(path, mode & 0o777)
+    if (file.inode.driver) file.inode.driver.write?.(typeof data === 'string' ? data : '', this)
+    else this.#store(file, path, data.slice(), paddingBytes)
+  }
+
   copyFile(from: string, to: string): void {
-    const source = this.#readable(from)
-    const file = this.#openForWriting(to, source.mode & 0o777)
-    if (source.driver || file.inode.driver) this.writeFile(to, this.readFile(from))
-    else this.#store(file, to, source.data.slice(), source.paddingBytes)
+    if (this.tryLocate(to)?.inode.driver) this.writeFile(to, this.readFile(from))
+    else this.writeContent(to, this.readContent(from), this.stat(from).mode)
   }
 
   /** Creates the file if needed. Added zero bytes take disk space but no memory. */

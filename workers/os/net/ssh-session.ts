@@ -1,0 +1,54 @@
+// One connection to the SSH server: a shell, a command or a file transfer, with the rights of the user who logs in.
+import type { Ssh } from '../../protocols/ssh.ts'
+import type { Host, ServerExchange } from '../../simulation/host.ts'
+import { defaultPath } from '../fs/executable.ts'
+import { findUser, loginAs } from '../users/accounts.ts'
+import { expandPattern, readTree, writeTrees } from './file-transfer.ts'
+
+export function serveSession(
+  host: Host,
+  exchange: ServerExchange<Ssh>,
+  earlyInput: readonly (string | undefined)[],
+): void {
+  const { request } = exchange
+  const user = findUser(host.fs, request.user)
+  if (user?.name !== request.user || /(nologin|false)$/.test(user.shell)) {
+    exchange.respond({ refusal: 'Permission denied (publickey).' })
+    return exchange.end()
+  }
+  exchange.respond({ refusal: '' })
+  const { fs, env } = loginAs(host.fs, user)
+  const end = (code: number): void => {
+    exchange.push({ type: 'exit', code })
+    exchange.end()
+  }
+  if (request.type === 'session') {
+    const { command, isTerminal } = request
+    const options = {
+      calledAs: command === undefined ? '-bash' : 'bash',
+      args: command === undefined ? [] : ['-c', command],
+      fs,
+      env: { ...request.env, ...env, PATH: defaultPath },
+      isTerminal,
+      isOutputTerminal: isTerminal,
+      stdout: (text: string) => exchange.push({ type: 'stdout', text }),
+      stderr: (text: string) => exchange.push({ type: 'stderr', text }),
+    }
+    const shell = host.processes.start('bash', options)
+    for (const text of earlyInput) shell.stdin(text)
+    exchange.onUpload(({ text }) => shell.stdin(text))
+    exchange.onClose(() => shell.terminate())
+    return shell.onExit(({ code }) => end(code))
+  }
+  let code = 0
+  const report = (message: string): void => {
+    code = 1
+    exchange.push({ type: 'stderr', text: `scp: ${message}\n` })
+  }
+  const fromHome = (path: string): string => path.replace(/^~(?=\/|$)/, () => user.home) || '.'
+  if (request.type === 'upload') writeTrees(fs, request.files, fromHome(request.target), request.preserves, report)
+  else
+    for (const path of expandPattern(fs, fromHome(request.pattern)))
+      for (const file of readTree(fs, path, request.isRecursive, report)) exchange.push({ type: 'file', file })
+  end(code)
+}
