@@ -16,7 +16,7 @@ import type { Daemon } from './daemon.ts'
 
 type Exchange = ServerExchange<Containerd>
 /** The handler sends the response itself. */
-type Deferred = void
+type Deferred = ReturnType<Exchange['respond']>
 
 const ok = { type: 'OK' } as const
 const shutdownSeconds = 10
