@@ -50,6 +50,12 @@ function readAction(value: unknown, at: string, machines: MachineNames): Recorde
         isTraced: flagAt(input, 'isTraced', at),
         timeoutMs: numberAt(input, 'timeoutMs', `${at}.timeoutMs`, 0, limits.untilMs),
       }
+    case 'image': {
+      const labels = recordAt(input['labels'], `${at}.labels`)
+      if (Object.keys(labels).length > 100) fail(`${at}.labels`)
+      const entries = Object.keys(labels).map((key) => [key, textAt(labels, key, `${at}.labels`, limits.inputLength)])
+      return { atMs, type, name: textAt(input, 'name', at, 1024), labels: Object.fromEntries(entries) }
+    }
     case 'chaos':
       return { atMs, type, fault: readFault(input['fault'], `${at}.fault`, machines) }
     case 'machine': {

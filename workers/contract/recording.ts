@@ -36,6 +36,8 @@ export type RecordedInput = {
       /** 0 lets it run for as long as it wants. */
       readonly timeoutMs: number
     }
+  /** The SDK's `registerImage`. The labels define the image's stand-in. */
+  | { readonly type: 'image'; readonly name: string; readonly labels: Readonly<Record<string, string>> }
   | { readonly type: 'chaos'; readonly fault: Fault }
   | { readonly type: 'machine'; readonly change: MachineChange }
   /** A client outside of the simulation, over `npm run serve`: its requests leave from the laptop. */

@@ -2,12 +2,18 @@
 import type { FileSystem } from '../os/fs/file-system.ts'
 import type { ImageFiles } from '../os/fs/image.ts'
 import type { Distribution } from '../os/packages/system-image.ts'
-import type { PodSandboxConfig } from '../protocols/cri.ts'
-import type { Program } from '../simulation/host.ts'
+import type { ContainerConfig, PodSandboxConfig } from '../protocols/cri.ts'
+import type { Host, Program } from '../simulation/host.ts'
 
 /** The container around a running program. */
 export type ContainerContext = {
   readonly sandbox: PodSandboxConfig
+  readonly config: ContainerConfig
+  readonly imageLabels: Readonly<Record<string, string>>
+  /** Set while a stand-in is the container's program. Its exec probes then pass, and `listen` gets the ports of new Services. */
+  standIn: { readonly isReady: boolean; listen?(ports: readonly number[]): void } | undefined
+  /** Whether the process comes from an exec, and not from the container's own command. */
+  isExec(host: Host): boolean
   /** `docker.io/library/nginx:1.29`. */
   readonly image: string
   /** Ports that the pod declares for the container. */
@@ -39,6 +45,8 @@ export type ImageBehaviour = {
   readonly tools?: readonly string[]
   readonly distribution?: Distribution
   readonly files?: ImageFiles
+  /** `image`: any command that it lacks is a stand-in. `scripts`: only the scripts that it is asked to run are. */
+  readonly standIn?: 'image' | 'scripts'
   /** What the container uses when idle. */
   readonly memoryBytes: number
   readonly idleCpuMillis?: number

@@ -8,7 +8,7 @@ import type { Tcp } from '../protocols/http.ts'
 import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
 import type { Behaviour, ImageBehaviour } from './behaviour.ts'
-import { runCommandLine } from './entrypoint.ts'
+import { serverEntrypoint } from './entrypoint.ts'
 import { listenTcp, stopOnTerminate } from './serve.ts'
 
 /** Writes a file of the data directory. Reports a failure and returns false. */
@@ -169,6 +169,11 @@ const mysql: Behaviour = (argv) => async (host) => {
   return 0
 }
 
+const unsupportedClient: Behaviour = (argv) => async (host) => {
+  host.stdio.stderr(`${argv[0]}: queries are not simulated. The server only accepts connections.\n`)
+  return 1
+}
+
 export const mysqlImage: ImageBehaviour = {
   repositories: ['docker.io/library/mysql'],
   userland: 'debian',
@@ -176,7 +181,7 @@ export const mysqlImage: ImageBehaviour = {
     mysql,
     mysqld,
     mysqladmin: isReady(3306, 'mysqld is alive', "mysqladmin: connect to server at 'localhost' failed"),
-    'docker-entrypoint.sh': runCommandLine,
+    'docker-entrypoint.sh': serverEntrypoint('mysqld'),
   },
   files: { '/var/lib/mysql': dataDirectory },
   memoryBytes: 20 << 20,
@@ -187,12 +192,13 @@ export const postgresImage: ImageBehaviour = {
   userland: 'debian',
   commands: {
     postgres,
+    psql: unsupportedClient,
     pg_isready: isReady(
       5432,
       '/var/run/postgresql:5432 - accepting connections',
       '/var/run/postgresql:5432 - no response',
     ),
-    'docker-entrypoint.sh': runCommandLine,
+    'docker-entrypoint.sh': serverEntrypoint('postgres'),
   },
   files: { '/var/lib/postgresql/data': dataDirectory },
   memoryBytes: 12 << 20,
@@ -201,6 +207,11 @@ export const postgresImage: ImageBehaviour = {
 export const mongoImage: ImageBehaviour = {
   repositories: ['docker.io/library/mongo'],
   userland: 'debian',
-  commands: { mongod, 'docker-entrypoint.sh': runCommandLine },
+  commands: {
+    mongod,
+    mongosh: unsupportedClient,
+    mongo: unsupportedClient,
+    'docker-entrypoint.sh': serverEntrypoint('mongod'),
+  },
   memoryBytes: 40 << 20,
 }

@@ -11,3 +11,9 @@ export const runCommandLine: Behaviour = (argv) => async (host) => {
   )
   return running.code === 'ENOENT' ? 127 : 126
 }
+
+/** Like the scripts of the database images: a command line that starts with an option is the server's. */
+export function serverEntrypoint(server: string): Behaviour {
+  return ([script = '', ...words], context) =>
+    runCommandLine([script, ...(/^-|\.conf$/.test(words[0] ?? '') ? [server] : []), ...words], context)
+}

@@ -2,6 +2,7 @@
 import type { FileSystem } from '../os/fs/file-system.ts'
 import type { Http, HttpRequest, HttpResponse } from '../protocols/http.ts'
 import type { Host } from '../simulation/host.ts'
+import { plainPortResponse } from './serve.ts'
 
 export type SiteOptions = {
   readonly port: number
@@ -16,6 +17,7 @@ export type SiteOptions = {
 /** Serves files of the document root; throws what listen throws when the port is taken. */
 export function serveSite(host: Host, options: SiteOptions): void {
   host.network.listen<Http>('http', options.port, (exchange) => {
+    if (exchange.request.handshake) return exchange.respond(plainPortResponse)
     const response = answer(options, exchange.request)
     exchange.respond(response)
     const client = exchange.peer.address.replace(/:\d+$/, '')

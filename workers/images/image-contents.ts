@@ -8,6 +8,7 @@ import { absolutePath, basename } from '../os/fs/path.ts'
 import { type Distribution, debian, systemImage } from '../os/packages/system-image.ts'
 import { toolNames } from '../os/tools/catalog.ts'
 import type { StoredImage } from '../protocols/containerd.ts'
+import type { ContainerConfig } from '../protocols/cri.ts'
 import type { ImageBehaviour } from './behaviour.ts'
 
 export type ImageContents = Pick<ImageBehaviour, 'commands' | 'memoryBytes' | 'idleCpuMillis' | 'requestCpuMs'> & {
@@ -16,6 +17,8 @@ export type ImageContents = Pick<ImageBehaviour, 'commands' | 'memoryBytes' | 'i
   readonly component?: string
   /** The program to assume for a command that is not among the known files. */
   assumeProgram(command: string): string | undefined
+  /** Files to assume for one container; `exists` looks in `root`. */
+  assumeFiles?(config: ContainerConfig, exists: (path: string) => boolean): ImageFiles
 }
 
 const adminTools = 'chroot df groups id kill mount mountpoint nproc nsenter pidof su swapoff swapon sync umount whoami'
@@ -95,7 +98,8 @@ const busyboxComponents: Readonly<Record<string, ImageFiles>> = {
 
 /** Undefined for any other image. Unlike the real images, which are mostly distroless, these have a shell. */
 export function componentContents(image: StoredImage): ImageContents | undefined {
-  if (!/^(registry\.k8s\.io|docker\.io\/rancher)\//.test(canonicalRepository(image.repository))) return undefined
+  if (image.standIn || !/^(registry\.k8s\.io|docker\.io\/rancher)\//.test(canonicalRepository(image.repository)))
+    return undefined
   const found = Object.entries(components).find(([name]) => image.repository.endsWith(`/${name}`))
   if (!found) return undefined
   const [name, [idleCpuMillis, mebibytes, component = name]] = found

@@ -1,24 +1,25 @@
-// All images that behave in a way of their own; any other serves on the ports that its pod declares.
+// All images that behave in a way of their own; any other runs as a stand-in.
 import { canonicalRepository } from '../lib/image-aliases.ts'
 import { agnhostImage, hostnameImage } from './agnhost.ts'
 import type { ImageBehaviour } from './behaviour.ts'
 import { cassandraImage } from './cassandra.ts'
 import { mongoImage, mysqlImage, postgresImage } from './databases.ts'
-import { genericImage } from './generic.ts'
 import { guestbookImages } from './guestbook.ts'
 import { httpdImage } from './httpd.ts'
-import { nginxImages } from './nginx.ts'
+import { nginxImages } from './nginx/nginx.ts'
 import { baseImages } from './operating-systems.ts'
 import { pauseImage } from './pause.ts'
 import { perlImage } from './perl.ts'
 import { memcachedImage, redisImage } from './redis.ts'
 import { runtimeImages } from './runtimes.ts'
+import { argocdImage } from './stand-in/argocd.ts'
 import { stressImage } from './stress.ts'
 import { echoImages } from './web-apps.ts'
 import { zookeeperImage } from './zookeeper.ts'
 
 const images: readonly ImageBehaviour[] = [
   agnhostImage,
+  argocdImage,
   hostnameImage,
   ...baseImages,
   cassandraImage,
@@ -40,6 +41,6 @@ const images: readonly ImageBehaviour[] = [
 
 const byRepository = new Map(images.flatMap((image) => image.repositories.map((name) => [name, image] as const)))
 
-export function behaviourOf(repository: string): ImageBehaviour {
-  return byRepository.get(repository) ?? byRepository.get(canonicalRepository(repository)) ?? genericImage
+export function behaviourOf(repository: string): ImageBehaviour | undefined {
+  return byRepository.get(repository) ?? byRepository.get(canonicalRepository(repository))
 }

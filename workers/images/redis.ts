@@ -6,7 +6,7 @@ import type { Tcp } from '../protocols/http.ts'
 import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
 import type { Behaviour, ContainerContext, ImageBehaviour } from './behaviour.ts'
-import { runCommandLine } from './entrypoint.ts'
+import { serverEntrypoint } from './entrypoint.ts'
 import { decodeReply, encodeReply, execute, type Reply, showReply, type Values, valuesIn } from './redis-commands.ts'
 import { listenTcp, stopOnTerminate } from './serve.ts'
 
@@ -178,13 +178,17 @@ function logDate(host: Host): string {
 export const redisImage: ImageBehaviour = {
   repositories: ['docker.io/library/redis', 'registry.k8s.io/redis'],
   userland: 'debian',
-  commands: { 'redis-server': redisServer, 'redis-cli': redisCli, 'docker-entrypoint.sh': runCommandLine },
+  commands: {
+    'redis-server': redisServer,
+    'redis-cli': redisCli,
+    'docker-entrypoint.sh': serverEntrypoint('redis-server'),
+  },
   memoryBytes: 9 << 20,
 }
 
 export const memcachedImage: ImageBehaviour = {
   repositories: ['docker.io/library/memcached'],
   userland: 'debian',
-  commands: { memcached, 'docker-entrypoint.sh': runCommandLine },
+  commands: { memcached, 'docker-entrypoint.sh': serverEntrypoint('memcached') },
   memoryBytes: 3 << 20,
 }

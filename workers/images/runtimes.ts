@@ -1,11 +1,12 @@
 // Images of programming languages, and hello-world. Programs in those languages are not run here.
 import { absolutePath } from '../os/fs/path.ts'
+import type { HttpRequest, HttpResponse } from '../protocols/http.ts'
 import type { Behaviour, ImageBehaviour } from './behaviour.ts'
 import { runCommandLine } from './entrypoint.ts'
-import { serveDeclaredPorts } from './generic.ts'
 import { listenHttp, stopOnTerminate, textResponse } from './serve.ts'
+import { standIn } from './stand-in/server.ts'
 
-/** Without a script it reads one from its standard input, which ends at once; a script is taken to be a server. */
+/** Without a script it reads one from its standard input, which ends at once; a stand-in runs in place of a script. */
 const interpreter: Behaviour = (argv, context) => async (host) => {
   const script = argv.slice(1).find((arg) => !arg.startsWith('-'))
   if (argv.includes('--version') || argv.includes('-V')) {
@@ -28,16 +29,31 @@ const interpreter: Behaviour = (argv, context) => async (host) => {
     )
     return isNode ? 1 : 2
   }
-  return serveDeclaredPorts(argv, context)(host)
+  return standIn(`${argv[0]} ${argv.slice(1).join(' ')}`)(argv, context)(host)
 }
 
 const pythonHttpServer: Behaviour = (argv) => async (host) => {
-  const port = Number(argv[3] ?? 8000)
+  const after = (pattern: RegExp) => argv.find((_, at) => pattern.test(argv[at - 1] ?? ''))
+  const port = Number(argv.slice(3).find((arg) => /^\d+$/.test(arg)) ?? 8000)
+  const address = after(/^(-b|--bind)$/) ?? '0.0.0.0'
+  const root = absolutePath(host.fs.cwd, after(/^(-d|--directory)$/) ?? '.')
   stopOnTerminate(host)
-  host.stdio.stdout(`Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...\n`)
-  listenHttp(host, port, () => textResponse('<h1>Directory listing for /</h1>\n'))
-  await host.signal().wait()
+  host.stdio.stdout(`Serving HTTP on ${address} port ${port} (http://${address}:${port}/) ...\n`)
+  const respond = ({ path }: HttpRequest): HttpResponse => {
+    const file = root + absolutePath('/', path.replace(/\?.*/, ''))
+    const text = host.fs.tryRead(file) ?? host.fs.tryRead(`${file}/index.html`)
+    if (text !== undefined || !host.fs.access(file))
+      return text === undefined ? textResponse('File not found\n', 404) : textResponse(text)
+    const items = host.fs.tryReaddir(file).map((name) => `<li>${name}</li>\n`)
+    return textResponse(`<h1>Directory listing for ${path}</h1>\n<ul>\n${items.join('')}</ul>\n`)
+  }
+  if (listenHttp(host, port, respond, { address })) return host.signal().wait()
+  host.stdio.stderr('OSError: [Errno 98] Address already in use\n')
+  return 1
 }
+
+const notInstalled: Behaviour = (argv) => async (host) =>
+  host.stdio.stderr(`${argv[0]} is not simulated: nothing was installed.\n`)
 
 const hello: Behaviour = () => async (host) => {
   host.stdio.stdout(
@@ -49,13 +65,15 @@ export const runtimeImages: readonly ImageBehaviour[] = [
   {
     repositories: ['docker.io/library/node'],
     userland: 'debian',
-    commands: { node: interpreter, npm: serveDeclaredPorts, 'docker-entrypoint.sh': runCommandLine },
+    commands: { node: interpreter, npm: standIn('npm'), 'docker-entrypoint.sh': runCommandLine },
+    standIn: 'scripts',
     memoryBytes: 40 << 20,
   },
   {
     repositories: ['docker.io/library/python'],
     userland: 'debian',
-    commands: { python: interpreter, python3: interpreter },
+    commands: { python: interpreter, python3: interpreter, pip: notInstalled, pip3: notInstalled },
+    standIn: 'scripts',
     memoryBytes: 12 << 20,
   },
   { repositories: ['docker.io/library/hello-world'], userland: 'none', commands: { hello }, memoryBytes: 1 << 18 },

@@ -12,14 +12,29 @@ export function stopOnTerminate(host: Host, lastWord = '', status = 0): void {
   })
 }
 
-/** False when the port is taken. */
+/** Status 0 stands for a failed handshake. */
+export const plainPortResponse: HttpResponse = {
+  status: 0,
+  headers: {},
+  body: 'http: server gave HTTP response to HTTPS client',
+}
+
+/** False when the port is taken. Unless `tls` is set, a client that speaks TLS fails. */
 export function listenHttp(
   host: Host,
   port: number,
   answer: (request: HttpRequest, exchange: ServerExchange<Http>) => HttpResponse,
+  { address, tls }: { readonly address?: string | undefined; readonly tls?: 'optional' } = {},
 ): boolean {
   try {
-    host.network.listen<Http>('http', port, (exchange) => exchange.respond(answer(exchange.request, exchange)))
+    const serve = (exchange: ServerExchange<Http>) =>
+      exchange.respond(exchange.request.handshake && !tls ? plainPortResponse : answer(exchange.request, exchange))
+    host.network.listen<Http>(
+      'http',
+      port,
+      serve,
+      address === '0.0.0.0' ? undefined : address?.replace('localhost', '127.0.0.1') || undefined,
+    )
     return true
   } catch (error) {
     if (error instanceof NetworkError) return false

@@ -20,19 +20,25 @@ const whoami: Behaviour = (argv, context) => async (host) => {
 
 const httpEcho: Behaviour = (argv) => async (host) => {
   const text = flagValue(argv, 'text') ?? host.env['ECHO_TEXT']
-  const port = Number((flagValue(argv, 'listen') ?? ':5678').replace(/^.*:/, ''))
+  const [address, given] = (flagValue(argv, 'listen') ?? ':5678').split(':')
+  const port = Number(given)
   if (text === undefined) {
     host.stdio.stderr('Missing -text option or ECHO_TEXT env variable!\n')
     return 127
   }
   stopOnTerminate(host)
   host.stdio.stdout(`${host.clock.timestamp()} [INFO] server is listening on :${port}\n`)
-  listenHttp(host, port, ({ method, path }, exchange) => {
-    host.stdio.stdout(
-      `${host.clock.timestamp()} ${exchange.peer.address} "${method} ${path} HTTP/1.1" 200 ${text.length + 1}\n`,
-    )
-    return textResponse(`${text}\n`)
-  })
+  listenHttp(
+    host,
+    port,
+    ({ method, path }, exchange) => {
+      host.stdio.stdout(
+        `${host.clock.timestamp()} ${exchange.peer.address} "${method} ${path} HTTP/1.1" 200 ${text.length + 1}\n`,
+      )
+      return textResponse(`${text}\n`)
+    },
+    { address },
+  )
   await host.signal().wait()
   return 0
 }

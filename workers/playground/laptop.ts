@@ -13,6 +13,7 @@ import type { Outcome } from './outcome.ts'
 import { OutsideClient, type OutsideHandlers } from './outside-client.ts'
 import { putFile } from './put-file.ts'
 import type { Input } from './recorder.ts'
+import { registerImage } from './register-image.ts'
 import { runScript } from './run-script.ts'
 import { Terminal } from './terminal.ts'
 
@@ -76,6 +77,8 @@ export class Laptop {
         return this.#terminal(input.terminal).close()
       case 'script':
         return runScript(this.#cluster, input)
+      case 'image':
+        return registerImage(this.#cluster, input)
       case 'chaos':
         return inject(this.#cluster, input.fault)
       case 'machine':

@@ -53,6 +53,13 @@ export type ContainerConfig = {
   readonly annotations: Readonly<Record<string, string>>
   /** Ports that the pod declares, for images that serve whatever is declared. */
   readonly ports: readonly { readonly containerPort: number; readonly protocol: string }[]
+  /** Beyond the CRI: what a stand-in has to do for its pod. */
+  readonly expectations?: {
+    /** Those of its probes and Services. */
+    readonly ports: readonly number[]
+    readonly probeCommands: readonly (readonly string[])[]
+    readonly mustComplete: boolean
+  }
   /** 0: no limit. */
   readonly memoryLimitBytes: number
   readonly cpuLimitMillis: number
@@ -122,6 +129,8 @@ export type Image = {
   /** The user of its configuration: a number, or a name that only the image knows. Absent: root. */
   readonly uid?: number
   readonly username?: string
+  /** Beyond the CRI: a stand-in runs in place of the image, or of the scripts that it is given. */
+  readonly standIn?: 'image' | 'scripts'
 }
 
 export type ExecOverrides = {
@@ -153,6 +162,8 @@ export type CriRequest =
   | { readonly type: 'ListContainers'; readonly sandboxId?: string }
   | { readonly type: 'ContainerStatus'; readonly containerId: string }
   | { readonly type: 'ListContainerStats' }
+  /** Beyond the CRI: a new Service expects these ports of a stand-in. */
+  | { readonly type: 'ExpectPorts'; readonly containerId: string; readonly ports: readonly number[] }
   /** The verbose part of the status of a container or sandbox. */
   | { readonly type: 'ProcessInfo'; readonly id: string }
   | {

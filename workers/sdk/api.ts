@@ -78,6 +78,14 @@ export type Cluster = {
   removeMachine(name: string): Promise<void>
   /** Creates or replaces a file in the laptop's home directory. */
   writeFile(name: string, content: string | Uint8Array): Promise<void>
+  /**
+   * Publishes an image whose containers behave as defined. A name without a tag defines all tags. A node that already has the
+   * image keeps it until it pulls again.
+   *
+   * @example
+   * await cluster.registerImage('shop/api:2.0', { startDelay: '20s', ports: [8080], responses: { '/healthz': 500 } })
+   */
+  registerImage(name: string, definition?: ImageDefinition): Promise<void>
   /** A copy of every stored API object. Makes no request, so it also works while the control plane is down. */
   objects(): Promise<ApiObject[]>
   /** The run as JSON text, which the page and `createCluster({ restore })` open. */
@@ -123,6 +131,22 @@ export type MachineInfo = MachineOptions & {
   readonly address: string
   readonly cpus: number
   readonly memoryMiB: number
+}
+
+/** Whatever is left out follows the pod's spec, as for any image that has no model. */
+export type ImageDefinition = {
+  /** How long it takes to listen and to pass its probes. */
+  readonly startDelay?: Duration
+  /** The only ports that it listens on. */
+  readonly ports?: readonly number[]
+  /** A body, a status or both, by path. `*` is any other path, and `$(HOSTNAME)` in a body is the pod's host name. */
+  readonly responses?: Readonly<Record<string, string | number | { readonly status?: number; readonly body?: string }>>
+  /** What it uses, as quantities: `300Mi` and `250m`. */
+  readonly memory?: string
+  readonly cpu?: string
+  /** With either of these it exits. The defaults are 0 and `2s`. */
+  readonly exitCode?: number
+  readonly exitAfter?: Duration
 }
 
 /** Virtual time: milliseconds, or text such as `500ms`, `90s` or `1h30m`. */

@@ -20,6 +20,7 @@ import type {
   ExecOptions,
   ExecResult,
   Fault,
+  ImageDefinition,
   Listener,
   ListenOptions,
   MachineInfo,
@@ -27,6 +28,7 @@ import type {
   MachineSettings,
 } from './api.ts'
 import { checkFault, durationMs, initialRecording } from './arguments.ts'
+import { imageLabels } from './image-definition.ts'
 import { checkKeys, invalid } from './invalid-argument.ts'
 import { additionOf, infoOf, machineNamed, updateOf } from './machine-options.ts'
 
@@ -172,6 +174,12 @@ export class Session implements Cluster {
         invalid('name', 'a file name without a directory', name)
       if (typeof content !== 'string' && !ArrayBuffer.isView(content)) invalid('content', 'text or bytes', content)
       return this.#playground.putFile(name, encodeBase64(typeof content === 'string' ? content : escapeBytes(content)))
+    })
+  }
+
+  registerImage(name: string, definition: ImageDefinition = {}): Promise<void> {
+    return this.#enqueue(async () => {
+      await this.#submit({ type: 'image', name, labels: imageLabels(name, definition) })
     })
   }
 

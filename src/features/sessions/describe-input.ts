@@ -8,6 +8,7 @@ export function describeInput(input: RecordedInput | undefined): string {
     case 'apply':
       return input.file
     case 'file':
+    case 'image':
       return input.name
     case 'exec':
       return input.line.slice(0, maxLength)

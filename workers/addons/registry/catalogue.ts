@@ -1,36 +1,8 @@
 // What a registry tells of an image: its digests, its configuration and its layers, of about their real sizes.
+import type { ImageConfig } from '../../protocols/containerd.ts'
 import { Random } from '../../simulation/random.ts'
-
-export type KnownImage = {
-  /** `docker.io/library/nginx`. */
-  readonly repository: string
-  readonly megabytes: number
-  /** Compressed size of images whose tag holds this word: `alpine`. */
-  readonly smaller?: Readonly<Record<string, number>>
-  readonly layers: number
-  readonly entrypoint?: readonly string[]
-  readonly cmd?: readonly string[]
-  readonly env?: readonly string[]
-  readonly ports?: readonly string[]
-  /** Whom the image runs as, if not root: a number or a name, as its configuration has it. */
-  readonly user?: string
-  /** Tags that are no version numbers; `latest` goes without saying. */
-  readonly tags?: readonly string[]
-  /** First and last version that exist, as dotted numbers; a leading `v` is allowed. Absent: any version. */
-  readonly versions?: readonly [string, string]
-  /** What may follow a version or a named tag after a dash: `alpine`. */
-  readonly variants?: readonly string[]
-}
-
-/** What a registry says of an image. Like the OCI image config. */
-export type ImageConfig = {
-  readonly Entrypoint?: readonly string[]
-  readonly Cmd?: readonly string[]
-  readonly Env?: readonly string[]
-  readonly WorkingDir?: string
-  readonly User?: string
-  readonly ExposedPorts?: Readonly<Record<string, Record<string, never>>>
-}
+import type { KnownImage } from './known-image.ts'
+import { hasTag } from './tags.ts'
 
 export type RegistryImage = {
   readonly digest: string
@@ -44,41 +16,8 @@ export function describeTag(image: KnownImage, tag: string): RegistryImage | 'no
   return hasTag(image, tag) ? describe(image, tag) : 'not-found'
 }
 
-function hasTag(image: KnownImage, tag: string): boolean {
-  if (tag.startsWith('sha256:')) return true
-  const { tags = [], versions, variants = [] } = image
-  if (tag === 'latest' || tags.includes(tag) || variants.includes(tag)) return true
-  const dash = tag.indexOf('-')
-  const base = dash < 0 ? tag : tag.slice(0, dash)
-  const variant = dash < 0 ? '' : tag.slice(dash + 1)
-  // Where nobody can say which versions there are, nobody knows what stands behind them either.
-  const isUnlisted = versions === undefined && image.variants === undefined
-  const variantFits =
-    variant === '' ||
-    isUnlisted ||
-    variants.some((one) => variant === one || new RegExp(`^${one}[\\d.]+$`).test(variant))
-  if (!variantFits) return false
-  if (tags.includes(base)) return true
-  if (!/^v?\d+(\.\d+){0,3}$/.test(base)) return false
-  return versions === undefined || isBetween(base.replace(/^v/, ''), versions)
-}
-
-/** Whether `1.27.3` lies between `1.7` and `1.29`: as far as both have parts. */
-function isBetween(version: string, [first, last]: readonly [string, string]): boolean {
-  return compare(version, first) >= 0 && compare(version, last) <= 0
-}
-
-function compare(a: string, b: string): number {
-  const [left, right] = [a.split('.').map(Number), b.split('.').map(Number)]
-  for (let i = 0; i < Math.min(left.length, right.length); i++) {
-    const difference = (left[i] ?? 0) - (right[i] ?? 0)
-    if (difference !== 0) return difference
-  }
-  return 0
-}
-
 function describe(image: KnownImage, tag: string): RegistryImage {
-  const random = new Random(0, `${image.repository}:${tag}`)
+  const random = new Random(0, `${image.repository}:${tag}${image.labels ? JSON.stringify(image.labels) : ''}`)
   const word = Object.keys(image.smaller ?? {}).find((one) => tag.includes(one))
   const megabytes = (word === undefined ? undefined : image.smaller?.[word]) ?? image.megabytes
   const { entrypoint, cmd, env, ports, user } = image
@@ -89,6 +28,7 @@ function describe(image: KnownImage, tag: string): RegistryImage {
       ...(entrypoint ? { Entrypoint: entrypoint } : {}),
       ...(cmd ? { Cmd: cmd } : {}),
       Env: ['PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', ...(env ?? [])],
+      ...(image.labels && { Labels: image.labels }),
       ...(user ? { User: user } : {}),
       ...(ports ? { ExposedPorts: Object.fromEntries(ports.map((port) => [port, {}])) } : {}),
     },

@@ -1,5 +1,5 @@
 // The images whose containers behave like the real ones.
-import type { KnownImage } from './catalogue.ts'
+import type { KnownImage } from './known-image.ts'
 
 const debianVariants = [
   'bookworm',

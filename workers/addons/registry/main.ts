@@ -2,10 +2,12 @@
 // stands for every registry there is; which one is meant tells the host header. Nothing can be pushed to it.
 import { canonicalRepository } from '../../lib/image-aliases.ts'
 import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
+import { registeredImagePath } from '../../protocols/registry.ts'
 import type { Program, ServerExchange } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
-import { describeTag, type KnownImage, type RegistryImage } from './catalogue.ts'
+import { describeTag, type RegistryImage } from './catalogue.ts'
 import { clusterImages } from './cluster-images.ts'
+import type { KnownImage } from './known-image.ts'
 
 /** What one connection carries. */
 const bytesPerMs = 24_000
@@ -30,7 +32,13 @@ export const registry: Program = async (host) => {
   host.network.listen<Http>('http', 443, (exchange) => {
     const asked = readRequest(exchange.request)
     if (!asked) return send(exchange, plain(404, {}, '404 page not found'))
-    const own = clusterImages.find(({ repository }) => repository === asked.repository)
+    const { repository, reference } = asked
+    const labels = [reference, ''].map((tag) => host.disk.readText(registeredImagePath(repository, tag))).find(Boolean)
+    if (labels)
+      return publicImages.use(({ registeredImage }) =>
+        send(exchange, answer(shelf, asked, registeredImage(repository, labels))),
+      )
+    const own = clusterImages.find((one) => one.repository === repository)
     if (own || shelf.has(asked.reference)) return send(exchange, answer(shelf, asked, own))
     publicImages.use(({ findPublicImage }) => send(exchange, answer(shelf, asked, findPublicImage(asked.repository))))
   })

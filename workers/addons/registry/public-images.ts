@@ -1,18 +1,56 @@
 // Which images there are beside the cluster's own: the official ones with their real commands and about their real sizes,
 // and, for registries and users that nobody can list, any image that is asked for.
+
+import { registeredLabel } from '../../protocols/registry.ts'
 import { Random } from '../../simulation/random.ts'
-import type { KnownImage } from './catalogue.ts'
+import { clusterImages } from './cluster-images.ts'
+import type { KnownImage } from './known-image.ts'
 import { knownImages } from './known-images.ts'
 import { otherOfficialNames } from './official-names.ts'
 
 const byRepository = new Map(knownImages.map((image) => [image.repository, image]))
 
-/** Undefined: Docker Hub has no official image of that name. */
+const wellKnown = [...knownImages, ...clusterImages]
+  .map(({ repository }) => repository)
+  .filter((name) => !name.startsWith('docker.io/library/'))
+
+/** Undefined: Docker Hub has no official image of that name, or it is a misspelling of a well-known one. */
 export function findPublicImage(repository: string): KnownImage | undefined {
   const known = byRepository.get(repository)
   if (known) return known
   const official = /^docker\.io\/library\/(.+)$/.exec(repository)?.[1]
-  if (official !== undefined && !otherOfficialNames.has(official)) return undefined
+  if (
+    official === undefined
+      ? wellKnown.some((name) => differsByTypo(name, repository))
+      : !otherOfficialNames.has(official)
+  )
+    return undefined
+  return unknownImage(repository)
+}
+
+/** `labels` is the JSON that defines its stand-in. */
+export function registeredImage(repository: string, labels: string): KnownImage {
+  return {
+    ...unknownImage(repository),
+    entrypoint: ['/app'],
+    labels: { ...JSON.parse(labels), [registeredLabel]: 'true' },
+  }
+}
+
+function unknownImage(repository: string): KnownImage {
   const random = new Random(0, repository)
-  return { repository, entrypoint: ['/app'], megabytes: 25 + random.below(90), layers: 3 + random.below(4) }
+  const size = { megabytes: 25 + random.below(90), layers: 3 + random.below(4) }
+  if (repository.endsWith('/kubectl')) return { repository, entrypoint: ['kubectl'], user: '1001', ...size }
+  // Copies of busybox and alpine keep their default command.
+  if (/\/(busybox|alpine)$/.test(repository)) return { repository, cmd: ['sh'], megabytes: 2.2, layers: 1 }
+  return { repository, entrypoint: ['/app'], ...size }
+}
+
+/** One character added, left out or changed, or two swapped. */
+function differsByTypo(a: string, b: string): boolean {
+  let start = 0
+  while (start < a.length && a[start] === b[start]) start++
+  const [left, right] = [a.slice(start), b.slice(start)]
+  const isSwap = left.slice(2) === right.slice(2) && left[0] === right[1] && left[1] === right[0]
+  return isSwap || left.slice(1) === right || left === right.slice(1) || left.slice(1) === right.slice(1)
 }

@@ -2,7 +2,7 @@
 // told otherwise, and waits longer after each failure. Like pkg/kubelet/images/image_manager.go.
 import { parseImageReference } from '../../apimachinery/image-reference.ts'
 import type { Container, Pod } from '../../apis/core/types.ts'
-import type { PodSandboxConfig } from '../../protocols/cri.ts'
+import type { Image, PodSandboxConfig } from '../../protocols/cri.ts'
 import type { Host, Signal } from '../../simulation/host.ts'
 import { type CriClient, CriError } from './cri-client.ts'
 import { ItemBackOff } from './item-back-off.ts'
@@ -10,7 +10,9 @@ import type { PodEvents } from './pod/pod-events.ts'
 import type { WaitingReason } from './status/container-status.ts'
 
 /** The image's name on the machine, or why there is none. */
-export type ImageOutcome = { readonly image: string } | { readonly failure: WaitingReason }
+export type ImageOutcome =
+  | { readonly image: string; readonly standIn: Image['standIn'] }
+  | { readonly failure: WaitingReason }
 
 const initialBackOffMs = 10_000
 const maxBackOffMs = 300_000
@@ -39,7 +41,7 @@ export class ImageManager {
     if (!parseImageReference(image)) return this.#invalidName(pod, container, image)
     const policy = container.imagePullPolicy ?? (/:latest$|^[^:]*$/.test(image) ? 'Always' : 'IfNotPresent')
     if (policy !== 'Always') {
-      const present = await this.#isPresent(image)
+      const present = await this.#find(image)
       if (typeof present === 'string') return this.#inspectFailed(pod, container, image, present)
       if (present) {
         this.#events.normal(
@@ -48,7 +50,7 @@ export class ImageManager {
           'Pulled',
           `Container image "${image}" already present on machine and can be accessed by the pod`,
         )
-        return { image }
+        return { image, standIn: present.standIn }
       }
     }
     if (policy === 'Never') {
@@ -91,7 +93,8 @@ export class ImageManager {
       this.#giveTurn()
     }
     const endedMs = clock.nowMs()
-    const size = await this.#sizeOf(image)
+    const found = await this.#find(image)
+    const { sizeBytes: size = 0, standIn } = typeof found === 'object' ? found : {}
     this.#events.normal(
       pod,
       container.name,
@@ -100,7 +103,7 @@ export class ImageManager {
     )
     this.#backOff.forget(key)
     this.#onPulled()
-    return { image }
+    return { image, standIn }
   }
 
   async #takeTurn(): Promise<void> {
@@ -121,21 +124,12 @@ export class ImageManager {
     else this.#pulling = false
   }
 
-  /** True, false, or the runtime's error. */
-  async #isPresent(image: string): Promise<boolean | string> {
+  /** A string is the runtime's error. */
+  async #find(image: string): Promise<Image | undefined | string> {
     try {
-      return (await this.#cri.call<'ImageStatus'>({ type: 'ImageStatus', image })).image !== undefined
+      return (await this.#cri.call<'ImageStatus'>({ type: 'ImageStatus', image })).image
     } catch (error) {
       if (error instanceof CriError) return error.message
-      throw error
-    }
-  }
-
-  async #sizeOf(image: string): Promise<number> {
-    try {
-      return (await this.#cri.call<'ImageStatus'>({ type: 'ImageStatus', image })).image?.sizeBytes ?? 0
-    } catch (error) {
-      if (error instanceof CriError) return 0
       throw error
     }
   }

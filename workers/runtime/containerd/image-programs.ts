@@ -1,6 +1,6 @@
 // The contents of images that are not cluster components. Loaded when the first such container starts.
 
-import { genericImage, serveDeclaredPorts } from '../../images/generic.ts'
+import type { ImageBehaviour } from '../../images/behaviour.ts'
 import {
   busybox,
   cachedContents,
@@ -11,37 +11,62 @@ import {
 } from '../../images/image-contents.ts'
 import { behaviourOf } from '../../images/images.ts'
 import { alpine } from '../../images/operating-systems.ts'
+import { assumedFiles, standInProgram } from '../../images/stand-in/assumed-files.ts'
+import { standIn } from '../../images/stand-in/server.ts'
 import { binaries } from '../../os/fs/executable.ts'
 import { buildImage } from '../../os/fs/image.ts'
 import { debian } from '../../os/packages/system-image.ts'
+import { toolNames } from '../../os/tools/catalog.ts'
 import type { StoredImage } from '../../protocols/containerd.ts'
+import { registeredLabel } from '../../protocols/registry.ts'
 
 export { withMachineParts } from './confinement.ts'
 
+const unknownImage: ImageBehaviour = {
+  repositories: [],
+  userland: 'debian',
+  commands: {},
+  standIn: 'image',
+  memoryBytes: 1 << 20,
+}
+/** Unknown images often have these; a missing one would be taken for the image's server. */
+const likelyTools = ['wget', 'nc', 'nslookup', 'dig', 'ping', 'jq', 'openssl', 'ps', 'pgrep', 'ip', 'ss', 'netstat']
+
+function modelOf({ repository, config }: StoredImage): ImageBehaviour {
+  if (config.Labels?.[registeredLabel]) return unknownImage
+  if (repository.endsWith('/kubectl'))
+    return { repositories: [], userland: 'debian', commands: {}, tools: ['kubectl', 'jq'], memoryBytes: 12 << 20 }
+  return behaviourOf(repository) ?? unknownImage
+}
+
+export function standInKind(image: StoredImage): ImageBehaviour['standIn'] {
+  return modelOf(image).standIn
+}
+
 export function contentsOf(image: StoredImage): ImageContents {
   const isAlpine = /:[^/]*alpine/.test(image.repoTags[0] ?? '')
-  return cachedContents(`${image.repository} ${isAlpine}`, () => {
-    const behavior = behaviourOf(image.repository)
-    const { userland, commands, tools = image.repository.endsWith('/kubectl') ? ['kubectl'] : [] } = behavior
+  const behavior = modelOf(image)
+  const isStandIn = behavior.standIn === 'image'
+  return cachedContents(`${behavior === unknownImage ? '' : image.repository} ${isAlpine}`, () => {
+    const { userland, commands, tools = isStandIn ? likelyTools : [] } = behavior
     const distribution = behavior.distribution ?? (isAlpine ? alpine : userland === 'busybox' ? busybox : debian)
     const programs = Object.keys(commands)
     const root = buildImage(
       {
-        ...binaries('/usr/bin', tools),
+        ...binaries('/usr/bin', isAlpine && userland !== 'none' ? [...tools, ...toolNames.busybox] : tools),
         ...binaries(behavior.binDirectory ?? '/usr/local/bin', programs),
         ...entrypointFile(image, programs),
         ...behavior.files,
       },
       userland === 'none' ? undefined : userlands[userland](distribution),
     )
-    if (behavior !== genericImage)
-      return { ...behavior, root, assumeProgram: (command) => ownProgram(command, programs) }
-    // The files of an unknown image are unknown too: any plausible command is taken to be its server.
+    if (!isStandIn) return { ...behavior, root, assumeProgram: (command) => ownProgram(command, programs) }
     return {
       ...behavior,
       root,
-      commands: { server: serveDeclaredPorts },
-      assumeProgram: (command) => (/^\S+$/.test(command) ? 'server' : undefined),
+      commands: { [standInProgram]: standIn(), ...commands },
+      assumeProgram: (command) => (/^\S+$/.test(command) ? standInProgram : undefined),
+      assumeFiles: assumedFiles,
     }
   })
 }

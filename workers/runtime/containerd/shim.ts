@@ -57,6 +57,7 @@ export class Shim implements ContainerScope, ContainerContext {
   hostname: string
   memoryBytes: number
   oomKilled = false
+  standIn: ContainerContext['standIn']
   /** Receive the output of the first process. */
   listeners: readonly Output[] = []
   readonly #host: Host
@@ -105,6 +106,16 @@ export class Shim implements ContainerScope, ContainerContext {
 
   get image(): string {
     return this.#bundle.image.repoTags[0] ?? this.#bundle.image.repository
+  }
+
+  get imageLabels(): Readonly<Record<string, string>> {
+    return this.#bundle.image.config.Labels ?? {}
+  }
+
+  isExec(host: Host): boolean {
+    let process = host.processes.list().find(({ pid }) => pid === host.pid)?.process
+    while (process?.parent?.container === this) process = process.parent
+    return process?.pid !== this.#firstPid
   }
 
   get ports(): number[] {
@@ -304,9 +315,13 @@ export class Shim implements ContainerScope, ContainerContext {
     const { key, sandbox, contents } = this.#bundle
     const { disk, kernel, address } = this.#host
     const { machine } = kernel
+    const assumed = contents.assumeFiles?.(
+      this.config,
+      (path) => this.readOnlyFiles.walk(path) === 'ENOTDIR' || this.readOnlyFiles.access(path),
+    )
     const fs = buildRootFs(disk, {
       path: writableLayerPath(key),
-      image: buildImage(runtimeFiles(disk.fs, sandbox), contents.root),
+      image: buildImage({ ...assumed, ...runtimeFiles(disk.fs, sandbox) }, contents.root),
       mounts: this.config.mounts,
       workingDir: this.#workingDir,
       readOnly: this.config.readonlyRootfs === true,

@@ -40,10 +40,8 @@ export const dockerd: Program = async (host) => {
       () => false,
     )
   const unavailable = `connection error: desc = "transport: Error while dialing: dial ${address}: timeout": unavailable`
-  for (let tries = 0; !(await call({ type: 'Containers.Restore' })); tries++) {
-    if (tries === connectAttempts) fail(`failed to start daemon: failed to dial containerd: ${unavailable}`)
-    await host.clock.sleep(tries * 20)
-  }
+  // Like a socket that systemd holds, it accepts connections before the daemon is ready.
+  let waiting: (() => void)[] | undefined = []
   // Like Docker's bridge driver.
   attempt(() => host.fs.writeFile('/proc/sys/net/ipv4/ip_forward', '1'))
   attempt(() => host.processes.exec(['modprobe', '-a', 'overlay', 'br_netfilter'], { quiet: true }))
@@ -58,11 +56,12 @@ export const dockerd: Program = async (host) => {
         const message = 'connection error: desc = "error reading server preface: http2: frame too large"'
         return exchange.respond({ type: 'error', code: 'Unavailable', message })
       }
-      relay(host, exchange, { address, request: { ...request, ...route }, unavailable }, (response) =>
+      const forward = () => relay(host, exchange, { address, request: { ...request, ...route }, unavailable }, (response) =>
         response.type === 'Server.Info'
           ? { ...response, info: { ...response.info, docker: { version, cgroupDriver, liveRestore } } }
           : inDockerWords(response),
       )
+      return waiting ? void waiting.push(forward) : forward()
     },
     (exit) =>
       host.spawn(async () => {
@@ -70,6 +69,13 @@ export const dockerd: Program = async (host) => {
         exit()
       }),
   )
+  for (let tries = 0; !(await call({ type: 'Containers.Restore' })); tries++) {
+    if (tries === connectAttempts) fail(`failed to start daemon: failed to dial containerd: ${unavailable}`)
+    await host.clock.sleep(tries * 20)
+  }
+  const queued = waiting
+  waiting = undefined
+  for (const forward of queued) forward()
   logLine(host, 'info', 'API listen on /run/docker.sock')
   return host.signal().wait()
 }

@@ -25,7 +25,7 @@ export type ClientConfig = {
 }
 
 export function clientConfig(host: Host, flags: Flags): ClientConfig {
-  const config = usableKubeconfig(host, flags.string('kubeconfig'))
+  const config = withInClusterFallback(host, flags, usableKubeconfig(host, flags.string('kubeconfig')))
   const context = chosenContext(config, flags)
   const [askedUser, askedCluster] = [flags.string('user'), flags.string('cluster')]
   const user = entry(config.users, askedUser, stringAt(context, 'user'), `auth info "${askedUser}" does not exist`)
@@ -54,6 +54,34 @@ export function clientConfig(host: Host, flags: Flags): ClientConfig {
     namespace: flags.string('namespace') || stringAt(context, 'namespace') || 'default',
     namespaceGiven: flags.string('namespace') !== '',
     timeoutMs: timeoutOf(flags.string('request-timeout')),
+  }
+}
+
+const serviceAccountDirectory = '/var/run/secrets/kubernetes.io/serviceaccount'
+
+/** In a pod without a kubeconfig, kubectl is the pod's service account. Like clientcmd's inClusterClientConfig. */
+function withInClusterFallback({ env, fs }: Host, flags: Flags, config: Kubeconfig): Kubeconfig {
+  const { KUBERNETES_SERVICE_HOST: address, KUBERNETES_SERVICE_PORT: port } = env
+  const tokenFile = `${serviceAccountDirectory}/token`
+  if (
+    !address ||
+    !port ||
+    config.currentContext !== '' ||
+    flags.has('context') ||
+    flags.has('server') ||
+    !fs.access(tokenFile)
+  )
+    return config
+  const name = 'in-cluster'
+  const namespace = env['POD_NAMESPACE'] ?? fs.tryRead(`${serviceAccountDirectory}/namespace`)?.trim() ?? ''
+  return {
+    ...config,
+    currentContext: name,
+    contexts: new Map([[name, { cluster: name, user: name, namespace }]]),
+    clusters: new Map([
+      [name, { server: `https://${address}:${port}`, 'certificate-authority': `${serviceAccountDirectory}/ca.crt` }],
+    ]),
+    users: new Map([[name, { tokenFile }]]),
   }
 }
 

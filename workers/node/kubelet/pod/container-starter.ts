@@ -1,7 +1,7 @@
 // Starts one container: pulls its image, works out its configuration, creates it, starts it and runs its postStart hook.
 // Like kuberuntime startContainer, with the back-off of containers that keep crashing.
 import type { Container, Pod } from '../../../apis/core/types.ts'
-import type { PodSandboxConfig, Container as RuntimeContainer } from '../../../protocols/cri.ts'
+import type { ContainerConfig, PodSandboxConfig, Container as RuntimeContainer } from '../../../protocols/cri.ts'
 import type { Host } from '../../../simulation/host.ts'
 import type { Late } from '../../../simulation/late.ts'
 import { type CriClient, CriError } from '../cri-client.ts'
@@ -13,6 +13,7 @@ import { containerConfig } from './container-config.ts'
 import { ConfigError, containerEnvironment, type EnvironmentSources } from './container-environment.ts'
 import { type PodEvents, podText } from './pod-events.ts'
 import type { PodKiller } from './pod-killer.ts'
+import type { StandIns } from './stand-ins.ts'
 
 export type StartRequest = {
   readonly pod: Pod
@@ -40,6 +41,7 @@ export class ContainerStarter {
   readonly #devices: Late<DynamicResources>
   readonly #sources: EnvironmentSources
   readonly #backOff = new ItemBackOff(initialBackOffMs, maxBackOffMs)
+  #standIns: StandIns | undefined
 
   constructor(
     host: Host,
@@ -68,28 +70,44 @@ export class ContainerStarter {
     if ('failure' in outcome) return this.#fail(pod, container, outcome.failure, outcome.failure.reason)
     if (isCancelled()) return undefined
     let containerId: string
+    let config: ContainerConfig
+    const standIns = outcome.standIn && (await this.#loadStandIns())
     try {
       const env = await containerEnvironment(this.#sources, pod, container, sandbox.ip || this.#sources.nodeAddress)
       if (isCancelled()) return undefined
-      if (mayNotBeRoot(pod, container)) await this.#verifyNonRoot(pod, container, outcome.image)
+      const isNonRoot = mayNotBeRoot(pod, container)
+      if (isNonRoot) await this.#verifyNonRoot(pod, container, outcome.image)
       if (isCancelled()) return undefined
-      const config = {
+      config = {
         ...containerConfig(this.#host, pod, container, outcome.image, request.attempt, env, request.targetId),
         ...(container.resources?.claims && { cdiDevices: (await this.#devices.get()).cdiDevices(pod, container) }),
       }
+      if (standIns) config = standIns.configure(pod, container, config, isNonRoot)
       const request_ = { type: 'CreateContainer', sandboxId: sandbox.id, config } as const
       containerId = (await this.#cri.call<'CreateContainer'>(request_)).containerId
     } catch (error) {
       return this.#notCreated(pod, container, error)
     }
     this.#events.normal(pod, container.name, 'Created', 'Container created')
+    if (outcome.standIn === 'image') {
+      const text = `Image "${container.image}" is not simulated. A stand-in that satisfies the pod's ports and probes runs in its place.`
+      this.#events.normal(pod, container.name, 'StandIn', text)
+    }
+    standIns?.started(pod, container, containerId, config)
     return this.#run(request, containerId)
+  }
+
+  async #loadStandIns(): Promise<StandIns> {
+    const module = await this.#host.load(() => import('./stand-ins.ts'))
+    this.#standIns ??= new module.StandIns(this.#host, this.#cri, this.#sources.services.informer)
+    return this.#standIns
   }
 
   /** Forgets how often the containers of a pod have crashed. */
   forget(uid: string): void {
     this.#backOff.forget(`${uid}_`)
     this.#images.forget(uid)
+    this.#standIns?.forget(uid)
   }
 
   async #run(request: StartRequest, containerId: string): Promise<WaitingReason | undefined> {

@@ -9,7 +9,8 @@ export function verifyNonRoot(pod: Pod, container: Container, image: Image | und
   const user = container.securityContext?.runAsUser ?? pod.spec.securityContext?.runAsUser
   const who = `(pod: ${JSON.stringify(podText(pod))}, container: ${container.name})`
   if (user === 0) throw new ConfigError(`container's runAsUser breaks non-root policy ${who}`)
-  if (user !== undefined) return
+  // The user of a stand-in's image is unknown.
+  if (user !== undefined || image?.standIn === 'image') return
   if (image?.username !== undefined)
     throw new ConfigError(
       `container has runAsNonRoot and image has non-numeric user (${image.username}), cannot verify user is non-root ${who}`,

@@ -18,6 +18,10 @@ export class ServiceEnvironment {
     services.addHandler({ onAdd: forget, onUpdate: (_old, service) => forget(service), onDelete: forget })
   }
 
+  get informer(): Informer<Service> {
+    return this.#services
+  }
+
   /** Whether the Services have been read at least once. */
   get synced(): boolean {
     return this.#services.hasSynced

@@ -29,7 +29,10 @@ export function targetOf(container: Container, action: HTTPGetAction, podIp: str
 /** Where servers of the API listen: kube-apiserver, and those that serve a part of it behind a Service. */
 const apiPort = /:(6443|10250)$/
 
-/** Only servers of the API speak its protocol; TLS is not simulated for others. */
+/** The kubelet does not verify certificates. */
+const anyServer = { serverName: '', authorities: undefined }
+
+/** Only servers of the API speak its protocol. */
 export function getRequest(
   { url, address, path }: HttpTarget,
   headers: readonly HTTPHeader[],
@@ -39,5 +42,8 @@ export function getRequest(
   for (const { name, value } of headers) all[name.toLowerCase()] = value
   const request = { method: 'GET', path, headers: all } as const
   if (url.startsWith('https:') && apiPort.test(address)) return { protocol: 'kube-api', request }
-  return { protocol: 'http', request: { ...request, body: '' } }
+  return {
+    protocol: 'http',
+    request: { ...request, body: '', ...(url.startsWith('https:') && { handshake: anyServer }) },
+  }
 }

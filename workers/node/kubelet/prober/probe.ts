@@ -28,8 +28,13 @@ function httpProbe(
   const target = targetOf(container, action, podIp)
   if (typeof target === 'string') return () => done(unknown(target))
   const { protocol, request } = getRequest(target, action.httpHeaders ?? [], 'kube-probe/1.36')
-  const answered = ({ status }: Get['response']) =>
-    done(status >= 200 && status < 400 ? success : failure(`HTTP probe failed with statuscode: ${status}`))
+  const answered = ({ status, body }: Get['response']) => {
+    if (status >= 200 && status < 400) return done(success)
+    // Status 0 stands for a failed handshake.
+    return done(
+      failure(status === 0 ? `Get "${target.url}": ${String(body)}` : `HTTP probe failed with statuscode: ${status}`),
+    )
+  }
   const failed = ({ code, message }: NetworkError) => {
     const late = code === 'timeout' ? ' (Client.Timeout exceeded while awaiting headers)' : ''
     done(failure(`Get "${target.url}": ${message}${late}`))

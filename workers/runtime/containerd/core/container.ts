@@ -241,6 +241,17 @@ export class RunningContainer {
     disk.remove(writableLayerPath(this.#key))
   }
 
+  /** For a stand-in: more ports to listen on, now and when it is resumed. */
+  expectPorts(ports: readonly number[]): void {
+    const { expectations, ...others } = this.#value.config
+    if (!expectations) return
+    const config = { ...others, expectations: { ...expectations, ports: [...expectations.ports, ...ports] } }
+    this.#value = { ...this.#value, config }
+    this.save()
+    if (this.shim) this.shim.config = config
+    if (this.alive) this.shim?.standIn?.listen?.(ports)
+  }
+
   /** Changes the limits of its cgroup. */
   limit(memoryLimitBytes: number, cpuLimitMillis: number): void {
     const config = { ...this.#value.config, memoryLimitBytes, cpuLimitMillis }

@@ -16,6 +16,14 @@ export function execSync(
   { command, timeoutSeconds }: ExecSyncRequest,
 ): void {
   if (!container.alive) return refuse(exchange, notRunning(container))
+  const { standIn, config } = container.shim ?? {}
+  if (standIn && config?.expectations?.probeCommands.some((probe) => probe.join('\0') === command.join('\0')))
+    return exchange.respond({
+      type: 'ExecSync',
+      stdout: standIn.isReady ? '' : 'the stand-in is still starting',
+      stderr: '',
+      exitCode: standIn.isReady ? 0 : 1,
+    })
   const output = { stdout: '', stderr: '' }
   const child = container.exec(command, false, (stream, text) => {
     if (output[stream].length < maxOutput) output[stream] += text

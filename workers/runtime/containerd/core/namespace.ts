@@ -39,7 +39,10 @@ export class Namespace {
 
   /** Throws a {@link PullError}. */
   async pull(name: string, onPlan: (durationMs: number) => void = () => {}): Promise<StoredImage> {
-    const image = await pullImage(this.#host, name, (one) => this.images.find(one), onPlan)
+    const pulled = await pullImage(this.#host, name, (one) => this.images.find(one), onPlan)
+    const hasModel = !pulled.config.Labels && componentContents(pulled)
+    const standIn = hasModel ? undefined : (await this.imagePrograms.get()).standInKind(pulled)
+    const image = standIn ? { ...pulled, standIn } : pulled
     const unpacked = attempt(() => this.images.add(image))
     if (!(unpacked instanceof ErrnoError)) return image
     const reason = `failed to extract layer: ${unpacked.message.toLowerCase()}`

@@ -152,7 +152,7 @@ export class CriService {
       trace.runtime(config.metadata, '', 'sandbox-ready', { ip: ip || address, hostNetwork: ip === '' })
     for (const container of containers) {
       const { metadata, image } = container.value.config
-      trace.runtime(container.sandbox.config.metadata, metadata.name, 'created', { image })
+      trace.runtime(container.sandbox.config.metadata, metadata.name, 'created', createdDetail(image, container.image))
       this.#namespace.withContents(container.image, (contents) => this.#launch(container, contents))
     }
   }
@@ -194,6 +194,11 @@ export class CriService {
         return this.#withContainer(exchange, request.containerId, (one) => {
           one.limit(request.memoryLimitBytes, request.cpuLimitMillis)
           this.#saveSoon()
+          exchange.respond({ type: 'OK' })
+        })
+      case 'ExpectPorts':
+        return this.#withContainer(exchange, request.containerId, (one) => {
+          one.expectPorts(request.ports)
           exchange.respond({ type: 'OK' })
         })
       case 'PullImage':
@@ -419,7 +424,12 @@ export class CriService {
       }
       this.#adopt(container, image.id)?.save()
       this.#saveSoon()
-      this.#host.trace.runtime(sandbox.value.config.metadata, config.metadata.name, 'created', { image: config.image })
+      this.#host.trace.runtime(
+        sandbox.value.config.metadata,
+        config.metadata.name,
+        'created',
+        createdDetail(config.image, image),
+      )
       this.#publish(sandbox, id, 'created')
       exchange.respond({ type: 'CreateContainer', containerId: id })
     })
@@ -580,6 +590,10 @@ export class CriService {
       this.#host.trace.state(state)
     })
   }
+}
+
+function createdDetail(name: string, { standIn }: StoredImage): object {
+  return standIn === 'image' ? { image: name, isStandIn: true } : { image: name }
 }
 
 function refuse(exchange: Exchange, code: string, message: string): void {

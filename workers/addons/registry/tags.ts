@@ -1,0 +1,47 @@
+// Which tags exist. The simulation cannot know them all, so any plausible one does.
+import type { KnownImage } from './known-image.ts'
+
+/** Tags that people write to make a pull fail, and misspellings of `latest`. */
+const impossible =
+  /^(no-?such|non-?exist|(does-?not|doesnt|not)-?(exist|found)|invalid|wrong|bad(tag|$|-)|broken|typo|missing|unknown|sometag|lates$|latests$|lastest$|latst$|v?9{3,}(\.|$))/i
+/** What may follow a version after a dash. */
+const qualifier =
+  /^(alpine[\d.]*|slim|perl|otel|oracle(linux\d+)?|debian|trixie|bookworm|bullseye|buster|stretch|noble|jammy|focal|bionic|musl|glibc|uclibc|(rc|beta|alpha)[\d.]*|\d+)$/
+/** How many minor releases past the last known one an image may have reached. */
+const minorHeadroom = 8
+
+export function hasTag(image: KnownImage, tag: string): boolean {
+  const { tags = [], versions, variants } = image
+  if (tag.startsWith('sha256:') || tag === 'latest' || tags.includes(tag) || variants?.includes(tag)) return true
+  if (!versions && !variants) return !impossible.test(tag)
+  const [base = '', ...rest] = tag.split('-')
+  const isOfficial = image.repository.startsWith('docker.io/library/')
+  if (!rest.every((part) => variants?.includes(part) || (isOfficial && qualifier.test(part)))) return false
+  if (tags.includes(base) || (isOfficial && /^alpine[\d.]+$/.test(base))) return true
+  if (!/^v?\d+(\.\d+){0,3}$/.test(base)) return false
+  if (!versions) return true
+  const version = numbers(base.replace(/^v/, ''))
+  const last = numbers(versions[1])
+  return (
+    compare(version, numbers(versions[0])) >= 0 &&
+    (compare(version, last) <= 0 || (isOfficial && isUpcoming(version, last)))
+  )
+}
+
+/** After redis 8.4 come 8.10 and 9.0. After nginx 1.29 comes 1.31, but neither 1.91 nor 2.0. */
+function isUpcoming(
+  [major = 0, minor = 0]: readonly number[],
+  [lastMajor = 0, lastMinor = 0]: readonly number[],
+): boolean {
+  if (major === lastMajor) return minor <= lastMinor + minorHeadroom
+  return lastMajor > 3 && major <= lastMajor + 2 && minor <= minorHeadroom + 2
+}
+
+function numbers(version: string): number[] {
+  return version.split('.').map(Number)
+}
+
+/** As far as both have parts: 1.29.3 is within 1.29. */
+function compare(left: readonly number[], right: readonly number[]): number {
+  return left.map((part, at) => part - (right[at] ?? part)).find((difference) => difference !== 0) ?? 0
+}

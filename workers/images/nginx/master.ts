@@ -1,0 +1,194 @@
+// nginx's master process: it loads the configuration, opens the ports and reloads on SIGHUP.
+import { accessLogDate } from '../../apimachinery/log-dates.ts'
+import { getopt, OptionError } from '../../lib/flags/getopt.ts'
+import { attempt, ErrnoError } from '../../os/fs/errno.ts'
+import { lookUp } from '../../os/net/name-lookup.ts'
+import type { Http, HttpResponse } from '../../protocols/http.ts'
+import type { Host, Listener, ServerExchange } from '../../simulation/host.ts'
+import { idleProgram } from '../../simulation/idle-program.ts'
+import { NetworkError } from '../../simulation/network-error.ts'
+import type { Behaviour, ContainerContext } from '../behaviour.ts'
+import { asWorker } from '../http-server.ts'
+import { clientOf, plainPortResponse } from '../serve.ts'
+import { createRuntimeFiles, type NginxConfig, readConfig } from './config.ts'
+import { errorPage, handle, page, type Site, version } from './requests.ts'
+import { ConfigError, failedCall } from './syntax.ts'
+
+export const workerUid = 101
+
+const signals: Readonly<Record<string, string>> = { stop: 'TERM', quit: 'QUIT', reload: 'HUP', reopen: 'USR1' }
+const bindErrors: Readonly<Record<string, string>> = {
+  denied: '13: Permission denied',
+  'no-address': '99: Cannot assign requested address',
+}
+
+/** Joined, so that the log of a container is one text and not a tree of pieces. */
+function log(host: Host, level: string, ...lines: readonly string[]): void {
+  const date = host.clock.timestamp().slice(0, 19).replace('T', ' ').replaceAll('-', '/')
+  host.stdio.stderr(lines.map((line) => [date, ' [', level, '] 1#1: ', line, '\n'].join('')).join(''))
+}
+
+export const nginx: Behaviour = (argv, context) => async (host) => {
+  const { stderr } = host.stdio
+  let isTest = false
+  let path = '/etc/nginx/nginx.conf'
+  try {
+    const options = getopt(argv.slice(1), { flags: 'c= g= s= t T v V q', harmless: 'e= p=' })
+    if (options.operands.length > 0) throw new ConfigError(`invalid option: "${options.operands[0]}"`)
+    if (options.has('v', 'V')) return stderr(`nginx version: nginx/${version}\n`)
+    isTest = options.has('t', 'T')
+    path = options.get('c') ?? path
+    const signal = options.get('s')
+    if (signal !== undefined && !Object.hasOwn(signals, signal)) throw new ConfigError(`invalid option: "-s ${signal}"`)
+    const config = readConfig(context.readOnlyFiles, path)
+    const addresses = config.hosts.size === 0 ? noAddresses : await resolveHosts(host, config)
+    if (signal !== undefined) return sendSignal(host, config, signals[signal] ?? '')
+    if (!isTest) return await serve(host, context, argv, path, siteOf(host, context, config, addresses))
+    if (!options.has('q'))
+      stderr(
+        `nginx: the configuration file ${path} syntax is ok\nnginx: configuration file ${path} test is successful\n`,
+      )
+    if (options.has('T'))
+      for (const [file, text] of config.files) host.stdio.stdout(`# configuration file ${file}:\n${text}\n`)
+    return 0
+  } catch (error) {
+    if (!(error instanceof ConfigError || error instanceof OptionError)) throw error
+    log(host, 'emerg', error.message)
+    stderr(`nginx: [emerg] ${error.message}\n${isTest ? `nginx: configuration file ${path} test failed\n` : ''}`)
+    return 1
+  }
+}
+
+const noAddresses: Site['addresses'] = new Map()
+
+async function resolveHosts(host: Host, { hosts }: NginxConfig): Promise<Site['addresses']> {
+  const addresses = new Map<string, readonly string[]>()
+  for (const [name, problem] of hosts) {
+    const lookup = await lookUp(host, name)
+    if (!lookup.found) throw new ConfigError(problem)
+    addresses.set(name, lookup.addresses)
+  }
+  return addresses
+}
+
+function siteOf(host: Host, context: ContainerContext, config: NginxConfig, addresses: Site['addresses']): Site {
+  for (const { name, at } of config.unapplied)
+    log(host, 'warn', `the "${name}" directive is not simulated and has no effect in ${at}`)
+  const files = () => asWorker(context.readOnlyFiles, workerUid)
+  return {
+    host,
+    config,
+    addresses,
+    files,
+    logError: (message) => log(host, 'error', message),
+    proxiedCount: 0,
+    requestCount: 0,
+  }
+}
+
+function sendSignal(host: Host, { pidFile }: NginxConfig, signal: string): void {
+  log(host, 'notice', 'signal process started')
+  const error = attempt(() => host.processes.kill(Number(host.fs.readFile(pidFile)), signal))
+  if (error instanceof ErrnoError) throw new ConfigError(failedCall(error.path ? 'open' : 'kill', error))
+}
+
+async function serve(
+  host: Host,
+  context: ContainerContext,
+  argv: readonly string[],
+  path: string,
+  first: Site,
+): Promise<void> {
+  let site = first
+  let listeners = listen(host, site)
+  let problem: string | undefined
+  context.changeFiles((fs) => {
+    problem = createRuntimeFiles(fs, first.config, host.pid)
+  })
+  if (problem) throw new ConfigError(problem)
+  host.onTerminate(() => {
+    log(host, 'notice', 'signal 15 (SIGTERM) received, exiting')
+    host.exit(0)
+  })
+  host.setTitle(`nginx: master process ${argv.join(' ')}`)
+  const startWorker = () =>
+    host.processes.run('nginx: worker process', idleProgram, {
+      quiet: true,
+      uid: context.uid || workerUid,
+      fs: () => asWorker(host.fs, workerUid),
+    })
+  let worker = startWorker()
+  // A configuration that does not load leaves the old one in effect.
+  const reload = async (): Promise<void> => {
+    log(host, 'notice', 'signal 1 (SIGHUP) received, reconfiguring')
+    try {
+      const config = readConfig(context.readOnlyFiles, path)
+      const next = siteOf(host, context, config, await resolveHosts(host, config))
+      for (const listener of listeners.splice(0)) listener.close()
+      listeners = listen(host, next)
+      site = next
+      worker.kill()
+      worker = startWorker()
+    } catch (error) {
+      if (!(error instanceof ConfigError)) throw error
+      log(host, 'emerg', error.message)
+      if (listeners.length === 0) listeners = listen(host, site)
+    }
+  }
+  host.onSignal('HUP', () => host.spawn(reload))
+  host.onSignal('USR1', () => log(host, 'notice', 'reopening logs'))
+  log(host, 'notice', 'using the "epoll" event method', `nginx/${version}`, 'start worker processes')
+  await host.signal().wait()
+}
+
+/** Opens all ports or none. A wildcard address covers the others of its port. */
+function listen(host: Host, site: Site): Listener[] {
+  const all = site.config.servers.flatMap(({ listens }) => listens)
+  const listeners: Listener[] = []
+  for (const one of all) {
+    const { address, port } = one
+    const others = all.filter((other) => other.port === port)
+    if (
+      (others.find((other) => other.address === '0.0.0.0') ?? others.find((other) => other.address === address)) !== one
+    )
+      continue
+    try {
+      const bound = address === '0.0.0.0' ? undefined : address
+      listeners.push(host.network.listen<Http>('http', port, (exchange) => respond(site, exchange, port), bound))
+    } catch (error) {
+      if (!(error instanceof NetworkError)) throw error
+      for (const listener of listeners) listener.close()
+      throw new ConfigError(
+        `bind() to ${address}:${port} failed (${bindErrors[error.code] ?? '98: Address already in use'})`,
+      )
+    }
+  }
+  return listeners
+}
+
+function respond(site: Site, exchange: ServerExchange<Http>, port: number): void | Promise<void> {
+  const { host, config } = site
+  const { request } = exchange
+  const servers = config.servers.filter(({ listens }) => listens.some((one) => one.port === port))
+  const has = (flag: 'isTls' | 'isDefault') =>
+    servers.find(({ listens }) => listens.some((one) => one.port === port && one[flag]))
+  const name = request.headers['host']?.replace(/:\d+$/, '') ?? ''
+  const server =
+    servers.find(({ names }) => names.includes(name)) ??
+    servers.find(({ names }) => names.some((one) => one.startsWith('*.') && name.endsWith(one.slice(1)))) ??
+    has('isDefault') ??
+    servers[0]
+  const client = clientOf(exchange)
+  const send = (response: HttpResponse): void => {
+    exchange.respond(request.handshake ? { ...response, certificate: server?.certificate } : response)
+    const { method, path, headers } = request
+    host.stdio.stdout(
+      `${client} - - [${accessLogDate(host.clock.timestamp())}] "${method} ${path} HTTP/1.1" ${response.status} ${response.body.length} "-" "${headers['user-agent'] ?? '-'}" "${headers['x-forwarded-for'] ?? '-'}"\n`,
+    )
+  }
+  if (request.handshake && !has('isTls')) return exchange.respond(plainPortResponse)
+  if (!server || (!request.handshake && has('isTls')))
+    return send(page(400, errorPage(400, 'The plain HTTP request was sent to HTTPS port')))
+  const response = handle(site, server, request, client, port)
+  return response instanceof Promise ? response.then(send) : send(response)
+}

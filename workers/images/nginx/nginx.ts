@@ -1,0 +1,103 @@
+// The nginx images: their files and their entrypoint script.
+import { attempt, ErrnoError } from '../../os/fs/errno.ts'
+import { systemGroups, systemUsers } from '../../os/fs/skeleton.ts'
+import type { Host } from '../../simulation/host.ts'
+import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import { runCommandLine } from '../entrypoint.ts'
+import { mainConfig } from './config.ts'
+import { nginx, workerUid } from './master.ts'
+import { errorPage } from './requests.ts'
+
+const templateDirectory = '/etc/nginx/templates'
+
+/** Like the image's /docker-entrypoint.sh. */
+const entrypoint: Behaviour = (argv, context) => async (host) => {
+  if (argv[1] !== 'nginx' && argv[1] !== 'nginx-debug') return runCommandLine(argv, context)(host)
+  host.stdio.stdout(entrypointLog)
+  for (const name of context.readOnlyFiles.tryReaddir(templateDirectory))
+    if (name.endsWith('.template')) fillTemplate(host, name)
+  return nginx(argv.slice(1), context)(host)
+}
+
+/** Only variables of the environment are replaced, so nginx's own stay. */
+function fillTemplate({ fs, env, stdio }: Host, name: string): void {
+  const [from, to] = [`${templateDirectory}/${name}`, `/etc/nginx/conf.d/${name.slice(0, -'.template'.length)}`]
+  const text = (fs.tryRead(from) ?? '').replaceAll(
+    /\$\{(\w+)\}|\$(\w+)/g,
+    (whole, a?: string, b?: string) => env[a ?? b ?? ''] ?? whole,
+  )
+  const outcome =
+    attempt(() => fs.writeFile(to, text)) instanceof ErrnoError
+      ? `ERROR: ${templateDirectory} exists, but /etc/nginx/conf.d is not writable`
+      : `Running envsubst on ${from} to ${to}`
+  stdio.stdout(`20-envsubst-on-templates.sh: ${outcome}\n`)
+}
+
+const entrypointLog = `/docker-entrypoint.sh: /docker-entrypoint.d/ is not empty, will attempt to perform configuration
+/docker-entrypoint.sh: Looking for shell scripts in /docker-entrypoint.d/
+/docker-entrypoint.sh: Launching /docker-entrypoint.d/10-listen-on-ipv6-by-default.sh
+10-listen-on-ipv6-by-default.sh: info: Getting the checksum of /etc/nginx/conf.d/default.conf
+10-listen-on-ipv6-by-default.sh: info: Enabled listen on IPv6 in /etc/nginx/conf.d/default.conf
+/docker-entrypoint.sh: Sourcing /docker-entrypoint.d/15-local-resolvers.envsh
+/docker-entrypoint.sh: Launching /docker-entrypoint.d/20-envsubst-on-templates.sh
+/docker-entrypoint.sh: Launching /docker-entrypoint.d/30-tune-worker-processes.sh
+/docker-entrypoint.sh: Configuration complete; ready for start up
+`
+
+const welcomePage = `<!DOCTYPE html>
+<html>
+<head>
+<title>Welcome to nginx!</title>
+</head>
+<body>
+<h1>Welcome to nginx!</h1>
+<p>If you see this page, nginx is successfully installed and working.
+Further configuration is required.</p>
+</body>
+</html>
+`
+
+function pages(folder: string): Readonly<Record<string, string>> {
+  return { [`${folder}/index.html`]: welcomePage, [`${folder}/50x.html`]: errorPage(500, 'Error') }
+}
+
+function defaultSite(port: number): string {
+  return `server {
+    listen       ${port};
+    server_name  localhost;
+
+    location / {
+        root   /usr/share/nginx/html;
+        index  index.html index.htm;
+    }
+}
+`
+}
+
+function image(repository: string, port: number): ImageBehaviour {
+  return {
+    repositories: [repository],
+    userland: 'debian',
+    commands: { nginx, 'nginx-debug': nginx, 'docker-entrypoint.sh': entrypoint },
+    binDirectory: '/usr/sbin',
+    files: {
+      ...pages('/usr/share/nginx/html'),
+      '/var/log/nginx': {},
+      ...Object.fromEntries(['fastcgi', 'scgi', 'uwsgi'].map((name) => [`/etc/nginx/${name}_params`, ''])),
+      '/var/cache/nginx': port === 80 ? {} : { uid: workerUid, mode: 0o775 },
+      '/etc/passwd': `${systemUsers}nginx:x:101:101:nginx user:/nonexistent:/bin/false\n`,
+      '/etc/group': `${systemGroups}nginx:x:101:\n`,
+      '/etc/nginx/mime.types':
+        'types {\n    text/html  html htm;\n    text/css  css;\n    text/plain  txt;\n    application/javascript  js;\n    application/json  json;\n}\n',
+      '/etc/nginx/nginx.conf': mainConfig(port !== 80),
+      '/etc/nginx/conf.d/default.conf': defaultSite(port),
+    },
+    memoryBytes: 7 << 20,
+  }
+}
+
+export const nginxImages: readonly ImageBehaviour[] = [
+  image('docker.io/library/nginx', 80),
+  image('docker.io/nginxinc/nginx-unprivileged', 8080),
+  image('docker.io/bprashanth/nginxhttps', 80),
+]

@@ -1,0 +1,37 @@
+// Argo CD is a stand-in, except for the command that creates the Secret without which its other pods cannot start.
+import { encodeBase64 } from '../../apimachinery/base64.ts'
+import { secrets } from '../../apis/resources.ts'
+import { inClusterConfig } from '../../client-go/kubeconfig.ts'
+import { RestClient } from '../../client-go/rest-client.ts'
+import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import { standInProgram } from './assumed-files.ts'
+import { standIn } from './server.ts'
+
+const argocd: Behaviour = (argv, context) => async (host) => {
+  if (argv.slice(1).join(' ') !== 'admin redis-initial-password') return standIn()(argv, context)(host)
+  const { namespace } = context.sandbox.metadata
+  const secret = {
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name: 'argocd-redis' },
+    data: { auth: encodeBase64(host.random.hex(16)) },
+  }
+  try {
+    await new RestClient(host, { ...inClusterConfig(host), userAgent: 'argocd' }).create(secrets, namespace, secret)
+  } catch (error) {
+    if (!(error instanceof Error)) throw error
+    if (!error.message.includes('already exists')) {
+      host.stdio.stderr(`${error.message}\n`)
+      return 20
+    }
+  }
+  return host.stdio.stdout(`The Redis password is in the Secret ${namespace}/argocd-redis.\n`)
+}
+
+export const argocdImage: ImageBehaviour = {
+  repositories: ['quay.io/argoproj/argocd', 'docker.io/argoproj/argocd'],
+  userland: 'debian',
+  commands: { [standInProgram]: argocd },
+  standIn: 'image',
+  memoryBytes: 1 << 20,
+}

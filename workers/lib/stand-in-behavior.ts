@@ -1,0 +1,95 @@
+// The behavior that a user defines for a stand-in, in a pod's annotations or in the labels of a registered image.
+import { integerValue, milliValue, parseQuantity } from '../apimachinery/quantity.ts'
+import { parseDuration } from './flags/pflag.ts'
+
+export const behaviorPrefix = 'stand-in.wheelhouse/'
+
+export type StandInResponse = { readonly status: number; readonly body?: string }
+
+export type StandInBehavior = {
+  readonly startDelayMs?: number
+  /** If set, it listens on no others. */
+  readonly ports?: readonly number[]
+  /** By path; `*` is any other. */
+  readonly responses?: Readonly<Record<string, StandInResponse>>
+  readonly memoryBytes?: number
+  readonly cpuMillis?: number
+  readonly exitCode?: number
+  readonly exitAfterMs?: number
+}
+
+type Setting = readonly [expected: string, read: (text: string) => StandInBehavior | undefined]
+
+const isWhole = (value: unknown, min: number, max: number): value is number =>
+  Number.isInteger(value) && (value as number) >= min && (value as number) <= max
+
+function duration(field: 'startDelayMs' | 'exitAfterMs'): Setting {
+  return [
+    'a duration such as 30s',
+    (text) => ((parseDuration(text) ?? -1) >= 0 ? { [field]: parseDuration(text) } : undefined),
+  ]
+}
+
+function quantity(field: 'memoryBytes' | 'cpuMillis', example: string, value: (text: string) => number): Setting {
+  return [
+    `a quantity such as ${example}`,
+    (text) => (parseQuantity(text) && value(text) >= 0 ? { [field]: value(text) } : undefined),
+  ]
+}
+
+const settings: Readonly<Record<string, Setting>> = {
+  'start-delay': duration('startDelayMs'),
+  'exit-after': duration('exitAfterMs'),
+  'exit-code': [
+    'a number from 0 to 255',
+    (text) => (/^\d+$/.test(text) && Number(text) < 256 ? { exitCode: Number(text) } : undefined),
+  ],
+  memory: quantity('memoryBytes', '300Mi', integerValue),
+  cpu: quantity('cpuMillis', '250m', milliValue),
+  ports: [
+    'port numbers separated by commas',
+    (text) => {
+      const ports = text.trim() === '' ? [] : text.split(',').map(Number)
+      return ports.every((port) => isWhole(port, 1, 65_535)) ? { ports } : undefined
+    },
+  ],
+  responses: ['JSON such as {"/": "hello", "/healthz": 503}', readResponses],
+}
+
+function readResponses(text: string): StandInBehavior | undefined {
+  let given: unknown
+  try {
+    given = JSON.parse(text)
+  } catch {
+    return undefined
+  }
+  if (typeof given !== 'object' || given === null) return undefined
+  const responses: Record<string, StandInResponse> = {}
+  for (const [path, value] of Object.entries(given)) {
+    const {
+      status = 200,
+      body,
+      ...others
+    } = typeof value === 'number' ? { status: value } : typeof value === 'string' ? { body: value } : (value ?? {})
+    const isValid =
+      isWhole(status, 200, 599) && (body === undefined || typeof body === 'string') && Object.keys(others).length === 0
+    if (!isValid || !/^(\/|\*$)/.test(path)) return undefined
+    responses[path] = { status, ...(body !== undefined && { body }) }
+  }
+  return { responses }
+}
+
+/** `KEY.CONTAINER` applies to that container alone, and overrides `KEY`. Returns a message if an entry is invalid. */
+export function readBehavior(entries: Readonly<Record<string, string>>, container = ''): StandInBehavior | string {
+  const [common, own]: [StandInBehavior, StandInBehavior] = [{}, {}]
+  for (const [key, text] of Object.entries(entries)) {
+    if (!key.startsWith(behaviorPrefix)) continue
+    const [name = '', target] = key.slice(behaviorPrefix.length).split('.')
+    const setting = Object.hasOwn(settings, name) ? settings[name] : undefined
+    if (!setting) return `${key} is not a setting of a stand-in. Settings: ${Object.keys(settings).join(', ')}`
+    const behavior = setting[1](text)
+    if (!behavior) return `${key} must be ${setting[0]}, not ${JSON.stringify(text)}`
+    if (target === undefined || target === container) Object.assign(target === undefined ? common : own, behavior)
+  }
+  return { ...common, ...own }
+}

@@ -1,0 +1,107 @@
+// Unlike Kubernetes: tells a container whose image has no model what its pod and the pod's Services expect of it.
+import type { Container, Pod, Service } from '../../../apis/core/types.ts'
+import type { Informer } from '../../../client-go/informer.ts'
+import { readBehavior } from '../../../lib/stand-in-behavior.ts'
+import type { ContainerConfig } from '../../../protocols/cri.ts'
+import type { Host } from '../../../simulation/host.ts'
+import type { CriClient } from '../cri-client.ts'
+import { portNumber } from '../prober/http-get.ts'
+import { ConfigError } from './container-environment.ts'
+
+type Tracked = { readonly pod: Pod; readonly container: Container; id: string; ports: readonly number[] }
+
+/** The conventional user of images that do not run as root. */
+const nonRootUid = 65_532
+/** How long a stand-in leaves a Service's undeclared port to the pod's other containers. */
+const siblingGraceMs = 60_000
+
+export class StandIns {
+  readonly #host: Host
+  readonly #cri: CriClient
+  readonly #services: Informer<Service>
+  /** By `pod UID/container name`. */
+  readonly #running = new Map<string, Tracked>()
+
+  constructor(host: Host, cri: CriClient, services: Informer<Service>) {
+    this.#host = host
+    this.#cri = cri
+    this.#services = services
+    const changed = (service: Service) => {
+      for (const tracked of this.#running.values()) this.#update(tracked, [service])
+    }
+    services.addHandler({ onAdd: changed, onUpdate: (_old, service) => changed(service), onDelete: () => {} })
+  }
+
+  /** Throws a {@link ConfigError} for an invalid annotation. */
+  configure(pod: Pod, container: Container, config: ContainerConfig, isNonRoot: boolean): ContainerConfig {
+    const problem = readBehavior(pod.metadata.annotations ?? {})
+    if (typeof problem === 'string') throw new ConfigError(`annotation ${problem}`)
+    const probes = [container.startupProbe, container.readinessProbe, container.livenessProbe].flatMap(
+      (one) => one ?? [],
+    )
+    const probed = probes.flatMap(
+      ({ httpGet, tcpSocket, grpc }) => portNumber(container, (httpGet ?? tcpSocket ?? grpc)?.port ?? '') ?? [],
+    )
+    const isInit = pod.spec.initContainers?.some(({ name }) => name === container.name) === true
+    const isJob = pod.metadata.ownerReferences?.some(({ kind }) => kind === 'Job') === true
+    const isOnly = pod.spec.containers.length === 1 && !isInit
+    return {
+      ...config,
+      ...(isNonRoot && config.user?.uid === undefined && { user: { ...config.user, uid: nonRootUid } }),
+      expectations: {
+        ports: unclaimed(pod, container, [...probed, ...(isOnly ? targetPorts(pod, this.#services.list()) : [])]),
+        probeCommands: probes.flatMap(({ exec }) => (exec?.command ? [exec.command] : [])),
+        mustComplete: isInit ? container.restartPolicy !== 'Always' : isJob,
+      },
+    }
+  }
+
+  /** From now on, the container learns of the ports of new Services. */
+  started(pod: Pod, container: Container, id: string, { expectations }: ContainerConfig): void {
+    if (!pod.spec.containers.some(({ name }) => name === container.name)) return
+    const tracked = { pod, container, id, ports: expectations?.ports ?? [] }
+    const track = () => {
+      this.#running.set(`${pod.metadata.uid}/${container.name}`, tracked)
+      this.#update(tracked, this.#services.list())
+    }
+    if (pod.spec.containers.length === 1) track()
+    else this.#host.clock.after(siblingGraceMs, track)
+  }
+
+  forget(uid: string): void {
+    for (const key of this.#running.keys()) if (key.startsWith(`${uid}/`)) this.#running.delete(key)
+  }
+
+  #update(tracked: Tracked, services: readonly Service[]): void {
+    const { pod, container, id } = tracked
+    const ports = unclaimed(pod, container, targetPorts(pod, services)).filter((port) => !tracked.ports.includes(port))
+    if (ports.length === 0) return
+    tracked.ports = [...tracked.ports, ...ports]
+    // The container may have been removed.
+    this.#host.spawn(() =>
+      this.#cri.act({ type: 'ExpectPorts', containerId: id, ports }).catch(() => this.forget(pod.metadata.uid ?? '')),
+    )
+  }
+}
+
+/** A named target port is always a declared one. */
+function targetPorts({ metadata: { namespace, labels = {} } }: Pod, services: readonly Service[]): number[] {
+  return services
+    .filter(({ metadata, spec: { selector = {} } }) => {
+      const terms = Object.entries(selector)
+      return (
+        metadata.namespace === namespace && terms.length > 0 && terms.every(([key, value]) => labels[key] === value)
+      )
+    })
+    .flatMap(({ spec }) => spec.ports ?? [])
+    .flatMap(({ targetPort, protocol = 'TCP' }) =>
+      typeof targetPort === 'number' && protocol === 'TCP' ? [targetPort] : [],
+    )
+}
+
+/** Without the ports that another container declares. */
+function unclaimed({ spec }: Pod, container: Container, ports: readonly number[]): number[] {
+  const others = [...(spec.initContainers ?? []), ...spec.containers].filter(({ name }) => name !== container.name)
+  const declared = others.flatMap((one) => one.ports ?? []).map(({ containerPort }) => containerPort)
+  return [...new Set(ports)].filter((port) => !declared.includes(port))
+}

@@ -1,0 +1,9 @@
+// Images that a user registered. Each is a file of image labels on the registry's machine, so that checkpoints keep it.
+
+/** Makes an image run as a stand-in, even if its repository has a model. */
+export const registeredLabel = 'wheelhouse/registered'
+
+/** An empty tag stands for all tags. */
+export function registeredImagePath(repository: string, tag: string): string {
+  return `/var/lib/registry/${repository}:${tag}`
+}
