@@ -4,6 +4,7 @@ import type { Cluster } from '../../workers/cluster/cluster.ts'
 import { loseMember, replaceDisk } from '../../workers/cluster/new-disks.ts'
 import type { LinkFault } from '../../workers/simulation/network.ts'
 import { replaceMember } from './operator.ts'
+import { rejoin } from './rejoin.ts'
 
 export type Work = { readonly type: 'kubectl'; readonly args: readonly string[]; readonly manifest?: string }
 
@@ -12,6 +13,8 @@ export type Fault =
   | { readonly type: 'disk-loss'; readonly machine: string; readonly forMs: number }
   /** The same of a machine with a member of etcd: then somebody puts another one in its place. */
   | { readonly type: 'member-loss'; readonly machine: string; readonly forMs: number }
+  /** `kubeadm reset` on a worker, and later `kubeadm join`. */
+  | { readonly type: 'rejoin'; readonly machine: string; readonly awayMs: number }
   | { readonly type: 'crash'; readonly machine: string; readonly program: string }
   | {
       readonly type: 'partition'
@@ -73,6 +76,9 @@ function strike(cluster: Cluster, fault: Fault): (() => void) | undefined {
     case 'member-loss':
       loseMember(cluster, machine.name)
       return () => replaceMember(cluster, machine.name)
+    case 'rejoin':
+      rejoin(cluster, machine.name, fault.awayMs)
+      return undefined
     case 'crash':
       machine.crash(fault.program)
       return undefined

@@ -16,6 +16,7 @@ export const faultKinds = [
   'clock-skew',
   'disk-loss',
   'slow-disks',
+  'rejoins',
 ] as const
 export type FaultKind = (typeof faultKinds)[number]
 
@@ -103,6 +104,10 @@ function drawFault(random: Random, kind: FaultKind, names: Names): Fault {
         return { type: 'member-loss', machine: random.pick(members), forMs }
       }
       return { type: 'disk-loss', machine: random.pick(replaceable), forMs }
+    case 'rejoins': {
+      const workers = all.filter((one) => one.role === 'worker')
+      return { type: 'rejoin', machine: random.pick(workers).name, awayMs: forMs }
+    }
     case 'slow-disks':
       return { type: 'slow-disk', machine, syncMs: Math.round(5 * 100 ** random.unit()), forMs }
   }

@@ -23,7 +23,17 @@ describe('a plan', () => {
     const drawn: Action[] = []
     for (let seed = 1; seed <= 12; seed++) drawn.push(...drawPlan(seed, everything).actions.map(({ action }) => action))
     const types = new Set(drawn.map(({ type }) => type))
-    for (const type of ['power-loss', 'disk-loss', 'crash', 'partition', 'clog', 'bad-link', 'clock-skew', 'slow-disk'])
+    for (const type of [
+      'power-loss',
+      'disk-loss',
+      'crash',
+      'partition',
+      'clog',
+      'bad-link',
+      'clock-skew',
+      'slow-disk',
+      'rejoin',
+    ])
       expect(types).toContain(type)
     const directions = new Set(drawn.map((action) => (action.type === 'partition' ? action.direction : '')))
     expect(directions).toEqual(new Set(['', 'both', 'outgoing', 'incoming']))
@@ -33,11 +43,22 @@ describe('a plan', () => {
     expect(() => drawPlan(1, { ...everything, faults: 'gremlins' })).toThrow(`there is no fault gremlins`)
     expect(() => drawPlan(1, { ...everything, topology: '7x7' })).toThrow('there is no topology 7x7')
     expect(drawPlan(1, { ...everything, topology: '3x3,2' }).shape).toEqual({ controlPlane: '3x3', workers: 2 })
-    expect(faultKinds).toHaveLength(11)
+    expect(faultKinds).toHaveLength(12)
   })
 })
 
 describe('a simulated cluster', () => {
+  it('gets a worker back that is reset and loses power before it joins again', async () => {
+    const actions: Timed[] = [
+      { atMs: 0, action: { type: 'rejoin', machine: 'worker-1', awayMs: 5000 } },
+      { atMs: 4000, action: { type: 'power-loss', machine: 'worker-1', forMs: 5000 } },
+    ]
+    const result = await runPlan({ seed: 1, shape: { controlPlane: '1x1', workers: 1 }, actions }, { events: 1e6 })
+    expect(result.violations).toEqual([])
+    // The old Node must turn NotReady before its name is free.
+    expect(result.healedMs).toBeGreaterThan(30_000)
+  }, 60_000)
+
   it('keeps every promise under faults, comes to rest when they end, and does the same twice', async () => {
     const result = await runSeed(2, { ...everything, topology: '1x1,2', events: 11_000 })
     expect(result.violations).toEqual([])
