@@ -40,12 +40,14 @@ export type Visit = {
   readonly query?: string
   /** Virtual seconds a second: journeys are quicker than the pace for reading. */
   readonly speed?: number
+  /** No cluster comes up. */
+  readonly isBare?: boolean
 }
 
 /** Opens the page and waits until the cluster is up and its time passes. */
 export async function visit(
   page: Page,
-  { seed = 1, language = 'en', theme = 'dark', query = '', speed = 10 }: Visit = {},
+  { seed = 1, language = 'en', theme = 'dark', query = '', speed = 10, isBare = false }: Visit = {},
 ) {
   await page.addInitScript(
     (preferences) => {
@@ -57,7 +59,7 @@ export async function visit(
     { language, theme, motion: 'system' },
   )
   await page.goto(`?seed=${seed}${query}`)
-  await clusterIsUp(page)
+  await (isBare ? expect(diagram(page)).toContainText('control-plane', { timeout: 60_000 }) : clusterIsUp(page))
   await setSpeed(page, speed)
 }
 

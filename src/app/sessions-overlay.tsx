@@ -5,10 +5,5 @@ import type { OverlayProps } from './overlay-props.ts'
 
 /** The sessions, with the cluster that a visitor finds as the fresh one. */
 export function SessionsOverlay({ onClose }: OverlayProps) {
-  return (
-    <SessionsDialog
-      onClose={onClose}
-      onFresh={(topology) => void openFresh(defaultRecording(`?topology=${topology}`))}
-    />
-  )
+  return <SessionsDialog onClose={onClose} onFresh={(query) => void openFresh(defaultRecording(query))} />
 }

@@ -1,15 +1,17 @@
 import { HeartPulse, Play, Zap } from 'lucide-react'
-import { type ReactNode, useEffect } from 'react'
+import { lazy, type ReactNode, useEffect } from 'react'
 import type { Target } from '../../workers/contract/target.ts'
 import { chaos } from '../bridge/commands.ts'
 import { followWalkthrough, resumeCluster } from '../bridge/walkthrough.ts'
 import { type LateMessages, useLateText } from '../i18n/late-text.ts'
 import { useCluster } from '../state/cluster-store.ts'
 import { runInTerminal } from '../state/command-request.ts'
+import { installationOf } from '../state/installation.ts'
 import { useNodeOutages } from '../state/node-outages.ts'
 import { select, targetKey } from '../state/selection.ts'
 import { setSpotlight } from '../state/spotlight.ts'
 import { Button } from '../ui/button.tsx'
+import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { activityOf } from './activity.ts'
 import { commandOf, type Experiment, experimentOf } from './experiments.ts'
 import { GlossaryText } from './glossary-text.tsx'
@@ -17,6 +19,8 @@ import { OutageComparison } from './node-outage.tsx'
 import { peersOf } from './peers.ts'
 import { componentInPod, kindEntry, type Subject, subjectOf } from './subject.ts'
 import './explanation.css'
+
+const SetupGuide = lazy(async () => ({ default: (await import('./setup/setup-guide.tsx')).SetupGuide }))
 
 type Text = LateMessages['explanation']
 type Entry = { readonly what: string; readonly without: string }
@@ -39,15 +43,38 @@ export function Explanation({ target, isReadOnly = false }: Props): ReactNode {
   useEffect(() => () => setSpotlight('explanation', []), [])
   const entry = subject && text && glossary && entryOf(subject, glossary, text)
   if (!entry) return null
+  const machine = subject.type === 'object' ? undefined : subject.machine
+  const guide = machine?.image && (
+    <LazyBoundary>
+      <SetupGuide machine={machine.name} isReadOnly={isReadOnly} />
+    </LazyBoundary>
+  )
+  const what = (
+    <>
+      <h3>{text.what}</h3>
+      <p>
+        <GlossaryText isEmbedded={isReadOnly}>{entry.what}</GlossaryText>
+      </p>
+    </>
+  )
+  if (subject.type === 'node' && guide && !subject.machine.setup?.member) return guide
+  if (
+    subject.type === 'component' &&
+    installationOf(cluster, subject.machine.name, subject.component.name) !== 'present'
+  )
+    return (
+      <div className="explanation">
+        {what}
+        {guide}
+      </div>
+    )
   const outage = subject.type === 'node' && outages.get(subject.machine.name)
   const experiment = isReadOnly ? undefined : experimentOf(subject)
   const command = commandOf(subject)
   return (
     <div className="explanation">
-      <h3>{text.what}</h3>
-      <p>
-        <GlossaryText isEmbedded={isReadOnly}>{entry.what}</GlossaryText>
-      </p>
+      {subject.type === 'node' && guide}
+      {what}
       <h3>{subject.type === 'component' ? text.talksTo : text.worksWith}</h3>
       <div className="explanation-peers">
         {peers.length === 0 && text.noPeers}

@@ -37,7 +37,7 @@ export function subjectOf(target: Target, cluster: ReadonlyMirror): Subject | un
     }
     case 'object': {
       const object = cluster.objects.get(target.uid)
-      const machine = object?.node && cluster.machines.get(object.name)
+      const machine = object?.node && cluster.machines.get(object.node.machine ?? object.name)
       return machine ? { type: 'node', machine } : object && { type: 'object', object }
     }
     case 'message':

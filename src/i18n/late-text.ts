@@ -14,6 +14,7 @@ import type { raft } from './en/raft.ts'
 import type { relations } from './en/relations.ts'
 import type { scheduling } from './en/scheduling.ts'
 import type { sessions } from './en/sessions.ts'
+import type { setup } from './en/setup.ts'
 import type { share } from './en/share.ts'
 import type { steps } from './en/steps.ts'
 import type { time } from './en/time.ts'
@@ -34,6 +35,7 @@ export type LateMessages = Translated<{
   relations: typeof relations
   scheduling: typeof scheduling
   sessions: typeof sessions
+  setup: typeof setup
   share: typeof share
   explanation: typeof explanation
   glossary: typeof glossary
@@ -59,6 +61,7 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     relations: async () => (await import('./en/relations.ts')).relations,
     scheduling: async () => (await import('./en/scheduling.ts')).scheduling,
     sessions: async () => (await import('./en/sessions.ts')).sessions,
+    setup: async () => (await import('./en/setup.ts')).setup,
     share: async () => (await import('./en/share.ts')).share,
     explanation: async () => (await import('./en/explanation.ts')).explanation,
     glossary: async () => (await import('./en/glossary.ts')).glossary,
@@ -79,6 +82,7 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     relations: async () => (await import('./ko/relations.ts')).relations,
     scheduling: async () => (await import('./ko/scheduling.ts')).scheduling,
     sessions: async () => (await import('./ko/sessions.ts')).sessions,
+    setup: async () => (await import('./ko/setup.ts')).setup,
     share: async () => (await import('./ko/share.ts')).share,
     explanation: async () => (await import('./ko/explanation.ts')).explanation,
     glossary: async () => (await import('./ko/glossary.ts')).glossary,

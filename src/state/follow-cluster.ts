@@ -47,7 +47,8 @@ function isStep(mirror: Mirror, frame: Frame): boolean {
 }
 
 function foldMachines(mirror: Mirror, frame: Frame): void {
-  const specOf = (machine?: MachineView) => JSON.stringify({ ...machine, on: 0, partition: 0, extraLatencyMs: 0 })
+  const specOf = (machine?: MachineView) =>
+    JSON.stringify({ ...machine, on: 0, partition: 0, extraLatencyMs: 0, setup: 0 })
   const isChanged =
     frame.removedMachines.length > 0 ||
     frame.machines.some((machine) => specOf(machine) !== specOf(mirror.machines.get(machine.name)))
@@ -79,7 +80,7 @@ function foldObjects(mirror: Mirror, frame: Frame): void {
       else fresh.set(object.plural, [object.uid])
     }
     mirror.objects.set(object.uid, object)
-    if (object.node) mirror.nodes.set(object.name, object.uid)
+    if (object.node) mirror.nodes.set(object.node.machine ?? object.name, object.uid)
     if (object.kind === 'Namespace') colourNamespace(mirror, object.name)
   }
   for (const [plural, uids] of fresh) mirror.byPlural.set(plural, [...(mirror.byPlural.get(plural) ?? []), ...uids])
@@ -95,9 +96,10 @@ function removeObject(mirror: Mirror, uid: string): void {
   if (!object) return
   mirror.objects.delete(uid)
   remove(mirror.byPlural, object.plural, new Set([uid]))
-  if (mirror.nodes.get(object.name) !== uid) return
-  mirror.nodes.delete(object.name)
-  countChange(mirror, object.name)
+  const machine = object.node?.machine ?? object.name
+  if (mirror.nodes.get(machine) !== uid) return
+  mirror.nodes.delete(machine)
+  countChange(mirror, machine)
 }
 
 function addSandbox(mirror: Mirror, sandbox: SandboxView): void {
@@ -119,7 +121,7 @@ function countHolds(mirror: Mirror, frame: Frame): void {
   const changed = new Set<string>(frame.machines.map(({ name }) => name))
   for (const { uid, name, pod, node } of frame.objects)
     if (pod) changed.add(mirror.holdOf.get(uid) ?? '')
-    else if (node) changed.add(name)
+    else if (node) changed.add(node.machine ?? name)
   for (const hold of changed) countChange(mirror, hold)
 }
 

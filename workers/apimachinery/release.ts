@@ -55,3 +55,9 @@ export function parseRelease(release: string): Version | undefined {
   const [, minor, patch] = /^v1\.(\d+)\.(\d+)$/.exec(release) ?? []
   return minor === undefined ? undefined : { minor: Number(minor), patch: Number(patch) }
 }
+
+/** Says that an older release still gets the newest API. */
+export function apiNotice(release: string): string | undefined {
+  if (release.startsWith(`v${presetMinors[0]}.`)) return undefined
+  return `Note: the components report ${release}, but this simulation always serves the API of Kubernetes ${presetMinors[0]}.`
+}

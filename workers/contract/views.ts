@@ -7,6 +7,19 @@ export type MachineView = TopologyMachine & {
   /** In which direction its network is cut. */
   readonly partition: 'none' | 'both' | 'outgoing' | 'incoming'
   readonly extraLatencyMs: number
+  /** Only of a bare machine. Once it is in a cluster, `role` follows `setup.member`. */
+  readonly setup?: MachineSetup
+}
+
+export type MachineSetup = {
+  /** Swap is off and forwarding is on. */
+  readonly kernel: boolean
+  readonly runtime: boolean
+  readonly kubelet: boolean
+  readonly kubeadm: boolean
+  readonly member: '' | 'worker' | 'control-plane'
+  /** It has a CNI configuration. */
+  readonly network: boolean
 }
 
 /** A program on a machine. */
@@ -84,6 +97,8 @@ export type PodLook =
   | 'unknown'
 
 export type NodeView = {
+  /** The node's machine, if that has another name. */
+  readonly machine?: string
   readonly ready: 'True' | 'False' | 'Unknown'
   readonly unschedulable: boolean
   readonly taints: readonly string[]

@@ -1,6 +1,6 @@
 import { Download, FilePlus2, FolderOpen, Pencil, Ship, Trash2 } from 'lucide-react'
 import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react'
-import { type TopologyKind, topologyKinds } from '../../../recording/topologies.ts'
+import { topologyKinds } from '../../../recording/topologies.ts'
 import { recording } from '../../bridge/commands.ts'
 import { NotARecording } from '../../bridge/read-recording.ts'
 import { type LateMessages, useLateText } from '../../i18n/late-text.ts'
@@ -21,10 +21,7 @@ import './sessions.css'
 type Text = LateMessages['sessions']
 
 /** The run in hand, and those before it: open, name, save, delete. */
-export function SessionsDialog(props: {
-  readonly onClose: () => void
-  readonly onFresh: (topology: TopologyKind) => void
-}) {
+export function SessionsDialog(props: { readonly onClose: () => void; readonly onFresh: (query: string) => void }) {
   const text = useLateText('sessions')
   const { onClose } = props
   const [sessions, setSessions] = useState<readonly SessionHead[]>([])
@@ -64,11 +61,11 @@ export function SessionsDialog(props: {
             label={text.fresh}
             icon={<FilePlus2 />}
             className="ui-button is-normal is-medium"
-            items={topologyKinds.map((topology) => ({
+            items={[...topologyKinds, 'upgrade' as const].map((topology) => ({
               name: topology,
               label: text.topologies[topology],
               onSelect: () => {
-                props.onFresh(topology)
+                props.onFresh(topology === 'upgrade' ? '?kubernetes=1.35' : `?topology=${topology}`)
                 onClose()
               },
             }))}

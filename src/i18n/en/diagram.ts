@@ -65,6 +65,7 @@ export const diagram = {
   noController: 'All controllers are idle.',
   controllers: 'Active controllers',
   dead: 'Not running',
+  installation: { absent: 'Not installed', waiting: 'Not configured' },
   restarts: (n: number) => `restarted ${n}×`,
   pod: (name: string, status: string) => `Pod ${name}: ${status}`,
   old: 'old',

@@ -63,6 +63,7 @@ export const diagram: Messages['diagram'] = {
   noController: '작업 중인 컨트롤러가 없습니다.',
   controllers: '작업 중인 컨트롤러',
   dead: '실행 중 아님',
+  installation: { absent: '설치 안 됨', waiting: '설정 대기 중' },
   restarts: (n) => `${n}번 재시작`,
   pod: (name, status) => `파드 ${name}: ${status}`,
   old: '이전',

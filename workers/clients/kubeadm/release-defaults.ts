@@ -1,5 +1,5 @@
 // What differs between minor releases of kubeadm. Like cmd/kubeadm/app/constants.
-import { parseRelease, releaseOf, releasesOf, simulatedMinors } from '../../apimachinery/release.ts'
+import { parseRelease, releaseOf, releasesOf } from '../../apimachinery/release.ts'
 import type { Taint } from '../../apis/core/types.ts'
 import type { Host } from '../../simulation/host.ts'
 import { fail } from './kubeadm-error.ts'
@@ -70,11 +70,4 @@ export function controlPlaneLabels(minor: number): readonly string[] {
 export function controlPlaneTaints(minor: number): readonly Taint[] {
   const keys = [...(minor < 25 ? [masterRole] : []), ...(minor >= 24 ? [controlPlaneRole] : [])]
   return keys.map((key) => ({ key, effect: 'NoSchedule' }))
-}
-
-/** Says that an older release still gets the newest API. */
-export function apiNotice(release: string): string | undefined {
-  const [newest] = simulatedMinors
-  if (minorOf(release) === newest) return undefined
-  return `Note: the components report ${release}, but this simulation always serves the API of Kubernetes 1.${newest}.`
 }

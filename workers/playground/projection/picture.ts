@@ -2,11 +2,11 @@
 // moment was reached. It neither knows the page nor remembers how things were before.
 
 import { type KubeObject, keyOf } from '../../apimachinery/object.ts'
-import type { Pod } from '../../apis/core/types.ts'
+import type { Node, Pod } from '../../apis/core/types.ts'
 import type { Fault } from '../../contract/fault.ts'
 import type { SchedulingView } from '../../contract/scheduling.ts'
-import type { Topology, TopologyMachine } from '../../contract/topology.ts'
-import type { ComponentView, MachineView, SandboxView } from '../../contract/views.ts'
+import type { MachineRole, Topology, TopologyMachine } from '../../contract/topology.ts'
+import type { ComponentView, MachineSetup, MachineView, SandboxView } from '../../contract/views.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import type { KnownObject } from '../known-object.ts'
 import { Berths } from './berths.ts'
@@ -30,9 +30,13 @@ export class Picture {
   readonly sandboxes: Map<string, SandboxView>
   readonly verdicts: Map<string, SchedulingView>
   readonly endpoints: ServiceEndpoints
-  /** uids of Services by `namespace/name`, and of Nodes by name. */
+  /** uids of Services by `namespace/name`, and of Nodes by machine. */
   readonly services: Map<string, string>
   readonly #nodes: Map<string, string>
+  /** The machines of nodes that were registered under another name. */
+  readonly renamed: Map<string, string>
+  /** The roles that bare machines have while they are in no cluster. */
+  readonly #intendedRoles: Map<string, MachineRole>
   readonly berths: Berths
   /** Colours of topmost owners, by uid, in order of appearance. */
   readonly colours: Map<string, number>
@@ -46,6 +50,8 @@ export class Picture {
     this.endpoints = new ServiceEndpoints(from?.endpoints)
     this.services = new Map(from?.services)
     this.#nodes = new Map(from ? from.#nodes : [])
+    this.renamed = new Map(from?.renamed)
+    this.#intendedRoles = new Map(from ? from.#intendedRoles : [])
     this.berths = new Berths(from?.berths)
     this.colours = new Map(from?.colours)
   }
@@ -104,12 +110,20 @@ export class Picture {
     } else this.objects.set(uid, this.#known(record, object))
     if (kind !== 'Event') changes.objects.add(uid)
     if (kind === 'Service') setOrDelete(this.services, keyOf(object), uid, isGone)
-    if (kind === 'Node') setOrDelete(this.#nodes, object.metadata.name, uid, isGone)
+    if (kind === 'Node') setOrDelete(this.#nodes, this.#machineOf(object as Node), uid, isGone)
     if (kind === 'Pod') this.#placePod(object as Pod, uid, isGone, changes)
     if (kind === 'EndpointSlice') {
       const service = this.services.get(this.endpoints.see(object, isGone))
       if (service !== undefined) changes.objects.add(service)
     }
+  }
+
+  #machineOf({ metadata: { name }, status }: Node): string {
+    if (this.machines.has(name)) return name
+    const ip = status?.addresses?.find(({ type }) => type === 'InternalIP')?.address
+    const machine = ip && [...this.machines.values()].find(({ address }) => address === ip)
+    if (machine) this.renamed.set(name, machine.name)
+    return this.renamed.get(name) ?? name
   }
 
   #known({ id, atMs, ref: { group }, resourceVersion }: Write, object: KubeObject): KnownObject {
@@ -123,7 +137,8 @@ export class Picture {
       if (berth && !(berth.hold !== '' && this.sandboxes.has(`${berth.hold}/${uid}`))) this.#leave(uid, changes)
       return
     }
-    const hold = pod.spec.nodeName ?? ''
+    const { nodeName = '' } = pod.spec
+    const hold = this.renamed.get(nodeName) ?? nodeName
     if (berth?.hold === hold) return
     if (!berth) this.#colour(pod, uid, changes)
     this.#leave(uid, changes)
@@ -209,10 +224,18 @@ export class Picture {
   }
 
   #seeState(record: Extract<TraceRecord, { type: 'state' }>, changes: Changes): void {
+    if (record.source.endsWith('/setup'))
+      return this.#seeSetup(record.source.slice(0, -6), record.state as MachineSetup, changes)
     const known = this.components.get(record.source)
     if (!known) return
     this.components.set(record.source, { ...known, state: record.state })
     changes.components.add(record.source)
+  }
+
+  #seeSetup(name: string, setup: MachineSetup, changes: Changes): void {
+    const intended = this.#intendedRoles.get(name) ?? this.machines.get(name)?.role ?? 'worker'
+    this.#intendedRoles.set(name, intended)
+    this.#setMachine(name, { setup, role: setup.member || intended }, changes)
   }
 
   #seeProcess({ machine, program, change }: Extract<TraceRecord, { type: 'process' }>, changes: Changes): void {
@@ -246,8 +269,10 @@ export class Picture {
   #seeTopology({ machine: name, change, spec }: Extract<TraceRecord, { type: 'topology' }>, changes: Changes): void {
     changes.machines.add(name)
     if (change !== 'removed') {
-      const { on = false, partition = 'none', extraLatencyMs = 0 } = this.machines.get(name) ?? {}
+      const { on = false, partition = 'none', extraLatencyMs = 0, setup } = this.machines.get(name) ?? {}
       this.machines.set(name, { ...(spec as TopologyMachine), on, partition, extraLatencyMs })
+      this.#intendedRoles.delete(name)
+      if (setup) this.#seeSetup(name, setup, changes)
       return
     }
     this.machines.delete(name)

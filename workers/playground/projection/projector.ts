@@ -200,7 +200,10 @@ export class Projector {
   }
 
   #viewObject(known: KnownObject): ObjectView {
-    return viewObject(known, this.kinds, this.#shown.endpoints)
+    const view = viewObject(known, this.kinds, this.#shown.endpoints)
+    const machine = this.#shown.renamed.get(view.pod?.node ?? view.name)
+    if (machine && view.pod) return { ...view, pod: { ...view.pod, node: machine } }
+    return machine && view.node ? { ...view, node: { ...view.node, machine } } : view
   }
 
   #takeMessages(): MessageView[] {

@@ -5,6 +5,7 @@ import type { Checkpoint, RecordedChoice, Recording } from '../../contract/recor
 import type { Laptop } from '../laptop.ts'
 import type { Outcome } from '../outcome.ts'
 import type { OutsideHandlers } from '../outside-client.ts'
+import { watchSetup } from '../projection/watch-setup.ts'
 import { type Input, Recorder } from '../recorder.ts'
 import { NeededChoices } from './needed-choices.ts'
 import { activeLinkFaults } from './saved-state.ts'
@@ -36,6 +37,7 @@ export class Run {
     this.#needed = new NeededChoices(choices)
     this.#earlierChoices = base ? choices.filter(([atMs]) => atMs <= base.atMs) : []
     this.#bootRecords = cluster.simulation.trace.count
+    watchSetup(cluster)
   }
 
   get nowMs(): number {

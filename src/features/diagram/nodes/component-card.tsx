@@ -18,7 +18,8 @@ import {
 import { memo, type ReactNode } from 'react'
 import type { ComponentView } from '../../../../workers/contract/views.ts'
 import { useText } from '../../../i18n/text.ts'
-import { useComponent } from '../../../state/cluster-store.ts'
+import { useCluster, useComponent } from '../../../state/cluster-store.ts'
+import { installationOf } from '../../../state/installation.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { boxStyle, type Rect } from '../layout/geometry.ts'
 import { textWidth } from '../layout/text-width.ts'
@@ -56,16 +57,18 @@ export const ComponentCard = memo(function ComponentCard(props: {
   const { layout, detail, minFont } = useCard()
   const id = `${machine}/${name}`
   const component = useComponent(id)
+  const installation = useCluster((cluster) => installationOf(cluster, machine, name))
+  const isPresent = installation === 'present'
   const selectable = useSelectable({ type: 'component', id })
   // kubectl runs only during a command, which is not a failure.
   const isClient = name === 'kubectl'
-  const isAlive = isClient || component?.alive === true
+  const isAlive = isClient || (isPresent && component?.alive === true)
   const role = (text.roles as Readonly<Record<string, string>>)[name]
   const [status, more] = isClient
     ? [text.roles.kubectl, '']
     : component && isAlive
       ? componentStatus(text, component)
-      : [text.dead, '']
+      : [isPresent ? text.dead : text.installation[installation], '']
   const isLeader = isAlive && component !== undefined && leadsOthers(component)
   const title = name === 'visitors' ? text.visitors : name
 
@@ -86,7 +89,11 @@ export const ComponentCard = memo(function ComponentCard(props: {
     <button
       type="button"
       {...selectable}
-      className={classNames('card-item component-card', `is-${name}`, !isAlive && 'is-dead')}
+      className={classNames(
+        'card-item component-card',
+        `is-${name}`,
+        !isAlive && (isPresent ? 'is-dead' : `is-${installation}`),
+      )}
       style={boxStyle(box)}
       aria-label={text.component(title, machine, isLeader ? `${status} · ${more}` : status)}
       data-tooltip={hasLine ? undefined : `${title} · ${isLive ? status : role}`}
@@ -102,7 +109,7 @@ export const ComponentCard = memo(function ComponentCard(props: {
       </span>
       <span className="component-badge">
         {isLeader && <Crown aria-hidden="true" />}
-        {!isClient && component !== undefined && component.restarts > 0 && (
+        {!isClient && installation !== 'absent' && component !== undefined && component.restarts > 0 && (
           <span className="component-restarts card-label" title={text.restarts(component.restarts)}>
             ↻{component.restarts}
           </span>

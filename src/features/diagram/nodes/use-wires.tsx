@@ -1,4 +1,6 @@
 import { useMemo } from 'react'
+import { useCluster } from '../../../state/cluster-store.ts'
+import { installationOf } from '../../../state/installation.ts'
 import { useSpotlight } from '../../../state/spotlight.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { type Connection, connectionsOf, spotlitConnections } from '../layout/connections.ts'
@@ -39,7 +41,11 @@ export function useWires(layout: Layout): readonly Wire[] {
 
 function Arrow(props: { readonly connection: Connection; readonly unit: number; readonly isSpotlit: boolean }) {
   const { connection, unit, isSpotlit } = props
-  const { path, to } = connection
+  const { path, from, to } = connection
+  const exists = useCluster((cluster) =>
+    [from, to].every((end) => installationOf(cluster, end.machine.name, end.name) === 'present'),
+  )
+  if (!exists) return null
   const [before, tip] = [pointAt(path, 1 - 1 / path.length), pointAt(path, 1)]
   const degrees = (Math.atan2(tip.y - before.y, tip.x - before.x) * 180) / Math.PI
   return (

@@ -1,4 +1,5 @@
 // kubeadm init. Like cmd/kubeadm/app/cmd/init.go and cmd/phases/init.
+import { apiNotice } from '../../../apimachinery/release.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import type { Commands, Invocation } from '../command.ts'
 import { customizeAddon } from '../config/customize.ts'
@@ -13,7 +14,6 @@ import { manifestDirectory } from '../phases/context.ts'
 import { controlPlaneComponents } from '../phases/control-plane.ts'
 import { kubeconfigNames } from '../phases/kubeconfig.ts'
 import { adminBinding, bootstrapRoles, type ClusterObject } from '../phases/roles.ts'
-import { apiNotice } from '../release-defaults.ts'
 import { drawToken, joinCommand, tokenSecret } from '../tokens.ts'
 import {
   annotateCriSocket,

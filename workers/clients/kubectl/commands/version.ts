@@ -1,7 +1,7 @@
 // kubectl version: of the client and of the server.
 
 import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { releaseOf } from '../../../apimachinery/release.ts'
+import { apiNotice, releaseOf } from '../../../apimachinery/release.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import type { Command } from '../command.ts'
 import { ConnectionError, fail } from '../errors.ts'
@@ -50,6 +50,8 @@ export const version: Command = {
       context.out(`Client Version: ${clientVersion.gitVersion}\nKustomize Version: ${kustomizeVersion}\n`)
       if (serverVersion) context.out(`Server Version: ${stringAt(serverVersion, 'gitVersion')}\n`)
     }
+    const notice = serverVersion && apiNotice(stringAt(serverVersion, 'gitVersion'))
+    if (notice) context.host.stdio.stderr(`${notice}\n`)
     if (problem) throw problem
   },
 }

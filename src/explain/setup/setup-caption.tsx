@@ -1,0 +1,23 @@
+import type { ReactNode } from 'react'
+import { useLateText } from '../../i18n/late-text.ts'
+import { useCluster } from '../../state/cluster-store.ts'
+import { inspectTarget } from '../../state/selection.ts'
+import { Button } from '../../ui/button.tsx'
+import { nextSetupStep } from './setup-steps.ts'
+import '../caption.css'
+
+/** Names the next installation step, or shows `children` once the bare machines are a cluster. */
+export function SetupCaption({ children }: { readonly children: ReactNode }): ReactNode {
+  const text = useLateText('setup')
+  const next = nextSetupStep(useCluster((mirror) => mirror))
+  if (!next) return children
+  if (!text) return null
+  return (
+    <div className="caption">
+      <p className="caption-text">{text.next(next.machine, text.steps[next.step.key].title)}</p>
+      <Button variant="primary" onClick={() => inspectTarget({ type: 'machine', name: next.machine }, 'summary')}>
+        {text.show}
+      </Button>
+    </div>
+  )
+}

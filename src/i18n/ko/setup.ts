@@ -1,0 +1,37 @@
+import type { setup as english } from '../en/setup.ts'
+import type { Translated } from '../messages.ts'
+
+export const setup: Translated<typeof english> = {
+  title: '이 머신에 쿠버네티스 설치하기',
+  next: (machine, step) => `${machine}의 다음 단계: ${step}`,
+  show: '설치 단계 보기',
+  run: '실행',
+  done: '완료',
+  versions: '1.18부터 1.36까지 어느 릴리스든 설치할 수 있습니다. 시뮬레이션의 API는 항상 1.36입니다.',
+  steps: {
+    kernel: {
+      title: '스왑 끄고 패킷 포워딩 켜기',
+      why: '기본 설정에서는 스왑이 켜져 있으면 kubelet이 시작되지 않습니다. 커널이 패킷을 포워딩해야 파드가 다른 노드와 통신할 수 있습니다.',
+    },
+    runtime: {
+      title: '컨테이너 런타임 설치하기',
+      why: '쿠버네티스는 컨테이너를 직접 실행하지 않습니다. kubelet이 containerd 같은 런타임에 실행을 요청합니다.',
+    },
+    packages: {
+      title: 'kubeadm, kubelet, kubectl 설치하기',
+      why: '패키지 저장소는 마이너 릴리스마다 따로 있습니다. kubeadm이 설정을 만들어 줄 때까지 kubelet은 10초마다 재시작하며, 이는 정상입니다.',
+    },
+    init: {
+      title: 'kubeadm init으로 컨트롤 플레인 만들기',
+      why: 'kubeadm이 인증서와 스태틱 파드 매니페스트를 작성하면 kubelet이 이를 읽어 etcd, API 서버, 스케줄러, 컨트롤러 매니저를 시작합니다. 노트북에서 kubectl을 쓰려면 admin.conf를 노트북으로 복사하세요.',
+    },
+    network: {
+      title: '파드 네트워크 설치하기',
+      why: 'Flannel이나 Calico 같은 CNI 플러그인이 파드에 주소를 할당할 수 있을 때까지 노드는 NotReady, CoreDNS는 Pending 상태로 남습니다.',
+    },
+    join: {
+      title: 'kubeadm join으로 클러스터에 조인하기',
+      why: '먼저 컨트롤 플레인이 실행 중이어야 합니다. 머신은 해시로 클러스터의 CA를 확인하고, kubelet은 부트스트랩 토큰으로 자신의 인증서를 요청한 뒤 노드로 등록됩니다.',
+    },
+  },
+}
