@@ -2,6 +2,7 @@
 
 import { etcdctlOf } from '../../workers/clients/etcdctl/main.ts'
 import { clients } from '../../workers/cluster/clients.ts'
+import { addStandaloneMachine } from '../../workers/cluster/standalone-machine.ts'
 import { etcdOf } from '../../workers/control-plane/etcd/main.ts'
 import { type ShellSession, shell } from '../../workers/os/shell/main.ts'
 import { installService } from '../../workers/os/systemd/install-service.ts'
@@ -28,8 +29,7 @@ export async function* measureEtcd(only: string | undefined): AsyncGenerator<Mea
 async function checkPerf(): Promise<string> {
   const simulation = new Simulation({ seed: 1, settle, traceCapacity: 1000 })
   const programs = new Map<string, Program>([...clients, ['etcd', etcdOf(version)], ['etcdctl', etcdctlOf(version)]])
-  const spec = { name: 'vm', address: '192.0.2.10', cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 2 ** 30 }
-  const machine = simulation.addMachine(spec, programs)
+  const machine = addStandaloneMachine(simulation, programs)
   installService(machine, { name: 'etcd', executable: 'etcd', args: ['--data-dir=/var/lib/etcd'], restartMs: 5000 })
   machine.powerOn()
   let session: ShellSession | undefined

@@ -4,7 +4,6 @@ import { etcdctl, etcdctlOf, etcdutl } from '../clients/etcdctl/main.ts'
 import { kubectl } from '../clients/kubectl/main.ts'
 import { scp, ssh } from '../clients/ssh/main.ts'
 import { etcd, etcdOf } from '../control-plane/etcd/main.ts'
-import { bash } from '../os/shell/main.ts'
 import type { Program } from '../simulation/host.ts'
 
 /** An older etcd, unpacked in the home directory: it still has the v2 API. */
@@ -12,7 +11,6 @@ const oldEtcd = '3.4.23'
 const oldFolder = `etcd-v${oldEtcd}-linux-amd64`
 
 export const clients: ReadonlyMap<string, Program> = new Map([
-  ['bash', bash],
   ['etcd', etcd],
   ['etcdctl', etcdctl],
   ['etcdutl', etcdutl],

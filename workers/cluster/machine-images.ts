@@ -35,7 +35,7 @@ import { oldEtcdDirectory } from './program-catalog.ts'
 const notPreinstalled = /^(apk|dnf|rpm|yum|aa-status|apparmor_parser|ipset|ipvsadm|nologin|[gs]etenforce|sestatus)$/
 
 const programs = [
-  'bash',
+  ...'bash dash sh'.split(' '),
   ...toolNames.machine,
   ...[...adminPrograms.keys()].filter((name) => !notPreinstalled.test(name)),
   ...'etcd etcdctl etcdutl helm scp ssh ssh-copy-id ssh-keygen'.split(' '),
@@ -134,7 +134,7 @@ const bareImages: Readonly<Record<MachineImage, (topology: Topology) => Inode>> 
     machineImage(
       [sshServerPackage],
       { ...vagrantAccount, '/etc/hosts': hostsFile({ machines: [] }) },
-      bareTools.filter((name) => !/^(apt|dpkg)/.test(name)),
+      bareTools.filter((name) => !/^(apt|dash|dpkg)/.test(name)),
       centos7,
     ),
   ),

@@ -97,7 +97,9 @@ it('sudo -i opens a shell of root on the laptop', async () => {
 it('ps and ss tell what runs on the machine and what listens there', async () => {
   const terminal = await openTerminal()
   terminal.run('ssh node-1 "ps -ef | grep node-ip=; ss -tlnp | grep -c :22"')
-  expect(await terminal.seen()).toMatch(/^root +101 +1 .* \/usr\/bin\/kubelet .*--node-ip=192\.0\.2\.10\n.*\n1\n$/)
+  expect(await terminal.seen()).toMatch(
+    /^root +101 +1 .* \/usr\/bin\/kubelet .*--node-ip=192\.0\.2\.10\n.* bash -c .*\n.* grep node-ip=\n1\n$/,
+  )
 })
 
 it('a changed unit counts once systemd has read it, and a program that is not there is told of', async () => {

@@ -23,6 +23,7 @@ import { kubelet } from '../node/kubelet/main.ts'
 import { adminPrograms } from '../os/admin/catalog.ts'
 import { basename } from '../os/fs/path.ts'
 import { sshd } from '../os/net/sshd.ts'
+import { shellPrograms } from '../os/shell/catalog.ts'
 import { toolPrograms } from '../os/tools/catalog.ts'
 import type { Host, Program } from '../simulation/host.ts'
 import { runtimePrograms } from './runtime-programs.ts'
@@ -75,7 +76,6 @@ const programs: Readonly<Record<string, Program>> = {
   kubelet: daemon('kubelet', kubelet, ({ disk }) => `Kubernetes ${releaseOf(disk, 'kubelet')}`),
   [`${oldEtcdDirectory}/etcd`]: etcdOf(oldEtcd),
   [`${oldEtcdDirectory}/etcdctl`]: etcdctlOf(oldEtcd),
-  bash: lazy(async () => (await import('./machine-shell.ts')).machineShell),
   helm: lazy(async () => (await import('../clients/helm/main.ts')).helm),
   kubeadm: lazy(async () => (await import('../clients/kubeadm/main.ts')).kubeadm),
   kubectl: lazy(async () => (await import('../clients/kubectl/main.ts')).kubectl),
@@ -87,6 +87,7 @@ const programs: Readonly<Record<string, Program>> = {
 
 export const programCatalog: ReadonlyMap<string, Program> = new Map([
   ...adminPrograms,
+  ...shellPrograms,
   ...toolPrograms,
   ...Object.entries(programs),
 ])

@@ -3,7 +3,7 @@
 import { attempt, ErrnoError } from '../os/fs/errno.ts'
 import { dirname } from '../os/fs/path.ts'
 import { lookUp } from '../os/net/name-lookup.ts'
-import { processInput } from '../os/shell/container/command.ts'
+import { StandardInput } from '../os/tools/standard-input.ts'
 import type { Tcp } from '../protocols/http.ts'
 import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
@@ -157,7 +157,7 @@ const mysql: Behaviour = (argv) => async (host) => {
     stderr(refusal)
     return 1
   }
-  const input = processInput(host, true)
+  const input = new StandardInput(host, () => {})
   if (host.stdio.isTerminal) stdout('Welcome to the MySQL monitor.  Commands end with ; or \\g.\n\n')
   for (;;) {
     if (host.stdio.isTerminal) stdout('mysql> ')

@@ -1,7 +1,7 @@
 // redis: keys and values over lines on port 6379, alone or following a leader; and memcached beside it.
 
 import { lookUp } from '../os/net/name-lookup.ts'
-import { processInput } from '../os/shell/container/command.ts'
+import { StandardInput } from '../os/tools/standard-input.ts'
 import type { Tcp } from '../protocols/http.ts'
 import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
@@ -148,7 +148,7 @@ const redisCli: Behaviour = (argv) => async (host) => {
   }
   if (words.length > 0)
     return ask(words.map((word) => (/^[^\s"']+$/.test(word) ? word : JSON.stringify(word))).join(' '))
-  const input = processInput(host, true)
+  const input = new StandardInput(host, () => {})
   for (;;) {
     if (host.stdio.isTerminal) stdout(`${name}:${port}> `)
     const line = await input.readLine()

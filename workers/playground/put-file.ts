@@ -17,7 +17,7 @@ export function putFile(
       .at(-1)
       ?.replace(/[\p{Cc}\p{Surrogate}]/gu, '') || 'file'
   simulation.input('file', { file: plain }, () => {
-    laptop.disk.write(`/home/user/${/^\.+$/.test(plain) ? 'file' : plain}`, text)
+    laptop.disk.install(`/home/user/${/^\.+$/.test(plain) ? 'file' : plain}`, text)
   })
   return { result: Promise.resolve() }
 }

@@ -79,13 +79,17 @@ export class Terminal {
 
   /** Ends the shell and everything that runs in it. */
   close(): Outcome<void> {
-    this.#cluster.simulation.input('interrupt', '', () => this.#process?.kill())
+    this.#cluster.simulation.input('interrupt', '', () => {
+      // The shell passes the hangup on to its jobs.
+      this.#process?.signal('HUP')
+      this.#process?.kill()
+    })
     this.#emit({ type: 'close' })
     return done
   }
 
   snapshot(): string {
-    return (this.#process?.alive && this.#session?.snapshot?.()) || ''
+    return (this.#process?.alive && this.#session?.snapshot()) || ''
   }
 
   complete(line: string, cursor: number): Completion {

@@ -64,7 +64,7 @@ export type Host = {
   signal(): Signal
   /** Ends the program at once. */
   exit(code: number): never
-  /** Calls `handler` when the program is asked to stop (SIGTERM); without a handler it ends at once with 143. */
+  /** Calls `handler` when the program is asked to stop (SIGTERM or SIGINT); without a handler it ends at once. */
   onTerminate(handler: () => void): void
   /** Handles a signal such as `HUP`; undefined restores the default action. */
   onSignal(signal: string, handler: (() => void) | undefined): void
@@ -340,6 +340,8 @@ export type Stdio = {
   stderr(text: string): void
   /** Whether a person types the input, rather than a pipe or a file bringing it. */
   readonly isTerminal: boolean
+  /** Whether standard output is a terminal. */
+  readonly isOutputTerminal: boolean
   /**
    * Calls `handler` with what arrives on standard input; undefined is its end. With `isRaw` Ctrl-C at a terminal arrives too, as
    * the character \x03, and ends nothing.
@@ -375,6 +377,8 @@ export type StartOptions = {
   readonly stderr?: (text: string) => void
   /** Whether standard input is a terminal; default: it is not. */
   readonly isTerminal?: boolean
+  /** Whether standard output is a terminal; default: like standard input. */
+  readonly isOutputTerminal?: boolean
   /** Called when the program begins to read its standard input: one that never does takes nothing from a shared one. */
   readonly onReadStdin?: (isRaw: boolean) => void
   /** Counts what the program's servers are asked; default: nobody does. */

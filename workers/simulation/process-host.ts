@@ -158,6 +158,7 @@ export class ProcessHost implements Host {
 
   onTerminate(handler: () => void): void {
     this.process.onSignal('TERM', handler)
+    this.process.onSignal('INT', handler)
   }
 
   onSignal(signal: string, handler: (() => void) | undefined): void {
@@ -410,8 +411,21 @@ const nowhere = () => {}
 
 /** Its functions are handed on alone. */
 function stdioOf(process: Process): Stdio {
-  const { stdout = nowhere, stderr = nowhere, isTerminal = false, inherited } = process.options
-  return { stdout, stderr, isTerminal, inherited, onStdin: (handler, isRaw) => process.onStdin(handler, isRaw) }
+  const {
+    stdout = nowhere,
+    stderr = nowhere,
+    isTerminal = false,
+    isOutputTerminal = isTerminal,
+    inherited,
+  } = process.options
+  return {
+    stdout,
+    stderr,
+    isTerminal,
+    isOutputTerminal,
+    inherited,
+    onStdin: (handler, isRaw) => process.onStdin(handler, isRaw),
+  }
 }
 
 /** Waits are resumed by entries of their own, so that each goes on under the cause of its notification. */

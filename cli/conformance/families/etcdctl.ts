@@ -3,6 +3,7 @@
 
 import { etcdctlOf, etcdutlOf } from '../../../workers/clients/etcdctl/main.ts'
 import { clients } from '../../../workers/cluster/clients.ts'
+import { addStandaloneMachine } from '../../../workers/cluster/standalone-machine.ts'
 import { etcdOf } from '../../../workers/control-plane/etcd/main.ts'
 import { type ShellSession, shell } from '../../../workers/os/shell/main.ts'
 import { installService } from '../../../workers/os/systemd/install-service.ts'
@@ -85,8 +86,7 @@ class EtcdMachine {
       ['etcdctl', etcdctlOf(version)],
       ['etcdutl', etcdutlOf(version)],
     ])
-    const spec = { name: 'vm', address: '192.0.2.10', cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 2 ** 30 }
-    const machine = this.#simulation.addMachine(spec, programs)
+    const machine = addStandaloneMachine(this.#simulation, programs)
     const flags = [...setup.matchAll(/--[\w-]+(?:=\S+)?/g)].map(([flag]) => flag)
     const folder = /--enable-v2/.test(setup) ? 'v2.etcd' : 'default.etcd'
     const args = [`--data-dir=${home}/${folder}`, ...flags]

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { registry } from '../../addons/registry/main.ts'
 import { adminPrograms } from '../../os/admin/catalog.ts'
+import { shellPrograms } from '../../os/shell/catalog.ts'
 import { installService } from '../../os/systemd/install-service.ts'
+import { toolPrograms } from '../../os/tools/catalog.ts'
 import { containerd } from '../../runtime/containerd/main.ts'
 import type { Program } from '../../simulation/host.ts'
 import { Simulation } from '../../simulation/simulation.ts'
@@ -13,7 +15,12 @@ const spec = (name: string, address: string) => ({ name, address, cpuMillis: 400
 /** A machine with a runtime, and a line of one of its tools. */
 async function machine() {
   const simulation = new Simulation({ seed: 1, settle })
-  const programs = new Map<string, Program>([...adminPrograms, ...Object.entries({ containerd, registry, crictl })])
+  const programs = new Map<string, Program>([
+    ...adminPrograms,
+    ...shellPrograms,
+    ...toolPrograms,
+    ...Object.entries({ containerd, registry, crictl }),
+  ])
   const worker = simulation.addMachine(spec('worker-1', '192.168.1.101'), programs)
   const remote = simulation.addMachine(spec('registry', '203.0.113.10'), programs)
   installService(worker, { name: 'containerd', executable: 'containerd', args: [], restartMs: 1000 })

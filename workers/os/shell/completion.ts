@@ -1,7 +1,7 @@
-// Completion at the prompt: commands, files, and what a program's own completer offers. Pure: it asks nobody.
+// Completion at the prompt: commands, files, and what a program's own completer offers. It makes no requests.
 import type { Completion } from '../../contract/terminal.ts'
-import type { ShellSession } from './builtin.ts'
-import { commandNames } from './interpreter.ts'
+import { builtinNames } from './builtins/catalog.ts'
+import type { Shell } from './state/shell.ts'
 
 /** Names as they are known without asking the API server. */
 export type CompletionSource = {
@@ -22,7 +22,7 @@ export type Completer = (
 ) => readonly Candidate[] | undefined
 
 type Setting = {
-  readonly shell: ShellSession
+  readonly shell: Shell
   readonly source: CompletionSource
   readonly completers: ReadonlyMap<string, Completer>
 }
@@ -31,14 +31,18 @@ export function completeWord(line: string, cursor: number, { shell, source, comp
   const before = line.slice(0, cursor)
   // Only the command that the cursor stands in counts.
   const start = Math.max(...['|', ';', '&', '\n', '('].map((mark) => before.lastIndexOf(mark))) + 1
-  const words = before.slice(start).trimStart().split(/\s+/)
+  const words = before
+    .slice(start)
+    .replace(/^\s*((sudo|watch|time)\s+)*/, '')
+    .split(/\s+/)
   const last = words.at(-1) ?? ''
   const from = cursor - last.length
-  if (words.length <= 1) return { from, candidates: candidates(commandNames(shell), last) }
+  if (words.length <= 1 && !last.includes('/')) return { from, candidates: candidates(commandNames(shell), last) }
   const [typed = '', ...typedArgs] = words
   const [program = '', ...aliased] = (shell.aliases.get(typed) ?? typed).split(/\s+/)
   const args = [...aliased, ...typedArgs]
-  const offered = completers.get(program)?.(args, source, (path) => shell.files.read(path))
+  const offered =
+    typedArgs.length === 0 ? undefined : completers.get(program)?.(args, source, (path) => shell.fs.tryRead(path))
   if (offered) return { from: cursor - tailLength(last, offered), candidates: offered }
   return { from, candidates: candidates(filesFor(shell, last), last) }
 }
@@ -54,12 +58,21 @@ function candidates(texts: readonly string[], prefix: string): Candidate[] {
   return texts.filter((text) => text.startsWith(prefix)).map((text) => ({ text, hint: '' }))
 }
 
-function filesFor({ files }: ShellSession, typed: string): string[] {
-  const slash = typed.lastIndexOf('/')
-  const folder = slash < 0 ? '.' : typed.slice(0, slash) || '/'
-  const hidden = typed.slice(slash + 1).startsWith('.')
-  return files
-    .list(folder)
-    .filter((name) => hidden || !name.startsWith('.'))
-    .map((name) => typed.slice(0, slash + 1) + name)
+function commandNames(shell: Shell): string[] {
+  const programs = (shell.variables.text('PATH') ?? '')
+    .split(':')
+    .flatMap((directory) => shell.fs.tryReaddir(directory))
+  const names = new Set([...builtinNames(shell), ...shell.aliases.keys(), ...shell.functions.keys(), ...programs])
+  return [...names].filter((name) => /^[a-z]/i.test(name)).sort()
+}
+
+/** Directories end with a slash. */
+function filesFor(shell: Shell, typed: string): string[] {
+  const prefix = typed.slice(0, typed.lastIndexOf('/') + 1)
+  const directory = prefix.replace(/^~(?=\/)/, () => shell.variables.text('HOME') ?? '~') || './'
+  const showsHidden = typed.slice(prefix.length).startsWith('.')
+  return shell.fs
+    .tryReaddir(directory)
+    .filter((name) => showsHidden || !name.startsWith('.'))
+    .map((name) => prefix + name + (shell.fs.tryStat(directory + name)?.type === 'directory' ? '/' : ''))
 }

@@ -2,10 +2,9 @@ import { describe, expect, it } from 'vitest'
 import type { Http } from '../../protocols/http.ts'
 import type { KubeApi } from '../../protocols/kube-api.ts'
 import type { Program } from '../../simulation/host.ts'
-import { Simulation } from '../../simulation/simulation.ts'
-import { settle } from '../../simulation/testing/settle.ts'
 import type { Completer } from './completion.ts'
 import { type ShellSession, shell } from './main.ts'
+import { shellMachine } from './testing/shell-machine.ts'
 
 /** Says its arguments, its variables and what it reads. */
 const tell: Program = async (host) => {
@@ -29,12 +28,8 @@ const reader: Program = async (host) => {
   await over.wait()
 }
 
-function terminal({ hasPane = false, completers = new Map<string, Completer>() } = {}) {
-  const simulation = new Simulation({ seed: 1, settle })
-  const executables = new Map<string, Program>(Object.entries({ kubectl: tell, endless, reader }))
-  const spec = { name: 'laptop', address: '10.0.0.1', cpuMillis: 1000, memoryBytes: 1e9, diskBytes: 1e10 }
-  const laptop = simulation.addMachine(spec, executables)
-  laptop.powerOn()
+function terminal({ hasPane = false, completers = new Map<string, Completer>(), restore = '' } = {}) {
+  const { simulation, machine: laptop } = shellMachine('debian', { kubectl: tell, endless, reader })
   let session: ShellSession | undefined
   const written: string[] = []
   const codes: number[] = []
@@ -44,7 +39,7 @@ function terminal({ hasPane = false, completers = new Map<string, Completer>() }
       (attached) => {
         session = attached
       },
-      { write: (_, text) => written.push(text), hasPane, completers },
+      { write: (_, text) => written.push(text), hasPane, completers, restore },
     ),
   )
   return {
@@ -142,7 +137,7 @@ describe('the shell', () => {
       'a\nbash: /opt/b: Permission denied\nb\n',
     )
     expect(await shell.type('sudo whoami; whoami; rm -r /opt; sudo -u root A=1 printenv A')).toBe(
-      "root\nuser\nrm: cannot remove '/opt': Permission denied\n1\n",
+      "root\nuser\nrm: cannot remove '/opt/b': Permission denied\n1\n",
     )
   })
 
@@ -151,7 +146,8 @@ describe('the shell', () => {
     shell.laptop.start('kube-apiserver', async (host) => {
       host.network.listen<KubeApi>('kube-api', 6443, (exchange) =>
         exchange.respond({
-          status: 200,
+          // Status 0 is a failed handshake.
+          status: exchange.request.handshake?.authorities?.includes('me') === false ? 0 : 200,
           headers: {},
           body: `${exchange.request.path} ${exchange.request.headers['authorization'] ?? exchange.request.headers['x-client-cert']}\n`,
         }),
@@ -275,7 +271,7 @@ describe('the shell', () => {
     const shell = await terminal().boot()
     expect(await shell.type('echo a | | b')).toBe("bash: syntax error near unexpected token `|'\n")
     expect(await shell.type('echo )')).toBe("bash: syntax error near unexpected token `)'\n")
-    expect(await shell.type('diff (echo a) b')).toBe("bash: syntax error near unexpected token `('\n")
+    expect(await shell.type('diff (echo a) b')).toBe("bash: syntax error near unexpected token `echo'\n")
   })
 
   it('runs loops, functions, conditions and arithmetic as bash does', async () => {
@@ -303,7 +299,7 @@ describe('the shell', () => {
     expect(
       await shell.type('((echo a); echo b); let "x = 2 * 3" y=x+1; echo $x $y; ((a = 5, b = a * 2)); echo $b'),
     ).toBe('a\nb\n6 7\n10\n')
-    expect(await shell.type('trap "echo x" EXIT')).toBe('bash: trap: not supported by this shell\n')
+    expect(await shell.type('coproc cat')).toBe('bash: coproc is not supported in this simulation\n')
   })
 
   it('has arrays, and cuts pieces out of texts', async () => {
@@ -313,15 +309,19 @@ describe('the shell', () => {
       'foo b c new last 4 3\nfoo,b c,new,last\n',
     )
     expect(await shell.type(`for x in \${a[*]}; do printf "%s." $x; done; b=(); echo \${#b[@]} "\${b[@]}"`)).toBe(
-      'foo.b.c.new.last.0 \n',
+      'foo.b.c.new.last.0\n',
     )
     expect(await shell.type(`t=abcdef; t+=g; echo \${t:2:3} \${t:4} \${t: -2} \${t:1:-1}`)).toBe('cde efg fg bcdef\n')
   })
 
   it('runs jobs in the background, ends them, and ends what takes too long', async () => {
     const shell = await terminal().boot()
-    expect(await shell.type('(sleep 2; echo late) & echo now; wait; echo done', 3000)).toBe('now\nlate\ndone\n')
-    expect(await shell.type('endless & sleep 1.5; kill $!; echo over', 5000)).toBe('tick\ntick\nover\n')
+    expect(await shell.type('(sleep 2; echo late) & echo now; wait; echo done', 3000)).toMatch(
+      /^\[1\] \d+\nnow\nlate\ndone\n$/,
+    )
+    expect(await shell.type('endless & sleep 1.5; kill $!; echo over', 5000)).toMatch(
+      /^\[1\] \d+\ntick\ntick\nover\n\[1\]\+ {2}Terminated +endless\n$/,
+    )
     expect(await shell.type('timeout 1.5 endless; echo $?', 5000)).toBe('tick\ntick\n124\n')
     shell.session().interrupt()
   })
@@ -373,7 +373,7 @@ describe('the shell', () => {
     expect(await shell.type('cat <(echo a; echo b) x<(echo c) 2>&1; echo $?')).toBe(
       'a\nb\ncat: x/dev/fd/62: No such file or directory\n1\n',
     )
-    expect(await shell.type('diff <(seq 2) <(seq 1)')).toContain('--- /dev/fd/63\n+++ /dev/fd/62\n')
+    expect(await shell.type('diff -u <(seq 2) <(seq 1)')).toMatch(/^--- \/dev\/fd\/63.*\n\+\+\+ \/dev\/fd\/62/)
     expect(await shell.type('while read line; do echo "[$line]"; done < <(seq 2)')).toBe('[1]\n[2]\n')
     expect(await shell.type('kubectl --from-file=x=<(echo 1) "<(no)"')).toBe('--from-file=x=/dev/fd/63,<(no)\n')
     expect(await shell.type("source <(echo 'there=yes'); echo $there; complete -o default -F __start_kubectl k")).toBe(
@@ -403,18 +403,18 @@ describe('the shell', () => {
         .candidates.map(({ text }) => text)
     expect(texts('his')).toEqual(['history'])
     expect(texts('cat we')).toEqual(['web-dir/', 'web.yaml'])
-    expect(texts('echo a | gr')).toEqual(['grep'])
+    expect(texts('echo a | gre')).toEqual(['grep'])
   })
   it('reads what an alias stands for as if it had been typed', async () => {
     const shell = await terminal().boot()
-    expect(await shell.type(`alias kn='f() { [ "$1" ] && kubectl ns $1 || kubectl current ; } ; f'; kn dev; kn`)).toBe(
+    expect(await shell.type(`alias kn='f() { [ "$1" ] && kubectl ns $1 || kubectl current ; } ; f'\nkn dev; kn`)).toBe(
       'ns,dev\ncurrent\n',
     )
-    expect(await shell.type(`alias ready='kubectl get -o "a b" | cat'; X=1 ready -`)).toBe('get,-o,a b\n')
-    expect(await shell.type("alias kg='k get'; kg pods > f; cat f")).toBe('get,pods\n')
-    expect(await shell.type(`alias kubectl='kubectl "v 1"'; kubectl a; \\kubectl b`)).toBe('v 1,a\nb\n')
-    expect(await shell.type('alias a=b; alias b=a; a')).toBe('bash: aliases stand for each other\n')
-    expect(await shell.type(`alias c='echo "'; c`)).toBe('bash: syntax error: unexpected end of file\n')
+    expect(await shell.type(`alias ready='kubectl get -o "a b" | cat'\nX=1 ready -`)).toBe('get,-o,a b\n')
+    expect(await shell.type("alias kg='k get'\nkg pods > f; cat f")).toBe('get,pods\n')
+    expect(await shell.type(`alias kubectl='kubectl "v 1"'\nkubectl a; \\kubectl b`)).toBe('v 1,a\nb\n')
+    expect(await shell.type('alias a=b; alias b=a\na')).toBe('bash: a: command not found\n')
+    expect(await shell.type(`alias c='echo "'\nc`)).toBe('bash: unexpected EOF while looking for matching `"\'\n')
   })
   it('completes an alias as what it stands for', async () => {
     const completers = new Map<string, Completer>([['kubectl', (words) => [{ text: words.join('+'), hint: '' }]]])
@@ -422,5 +422,72 @@ describe('the shell', () => {
     await shell.type("alias kgp='kubectl get pods'")
     const { candidates } = shell.session().complete('kgp we', 6, { names: () => [] })
     expect(candidates.map(({ text }) => text)).toEqual(['get+pods+we'])
+  })
+
+  it('reads /etc/profile.d and ~/.bashrc', async () => {
+    const shell = terminal()
+    shell.laptop.disk.install('/etc/profile.d/a.sh', 'export A=1\n')
+    shell.laptop.disk.install('/home/user/.bashrc', 'alias show="echo $A"\n')
+    expect(await (await shell.boot()).type('show')).toBe('1\n')
+  })
+
+  it('recreates its state from a snapshot', async () => {
+    const first = await terminal({ hasPane: true }).boot()
+    await first.type("alias ls='ls -d'; unalias k; declare -A m=([a b]=$'1\\n2'); export NS=dev; a=(x y); cd /etc")
+    await first.type('f() { ls "$@"; cat <<E\n$NS\nE\n}; shopt -s nullglob; umask 077; unset TERM')
+    const probe = 'f; declare -p m NS a; declare -f f; alias; pwd; umask; echo *.none $TERM'
+    const second = await terminal({ restore: first.session().snapshot() }).boot()
+    const expected = await first.type(probe)
+    expect(expected).toMatch(/^\.\ndev\n.*\/etc\n0077\n\n$/s)
+    expect(await second.type(probe)).toBe(expected)
+    expect(first.session().snapshot()).not.toContain('TERM_PANE')
+  })
+
+  it('ends only the line on exit, errexit and unbound variables', async () => {
+    const shell = await terminal().boot()
+    expect(await shell.type('x=1; set -eu; false; echo no')).toBe('')
+    expect(await shell.type('echo $nope; echo no')).toBe('bash: nope: unbound variable\n')
+    expect(await shell.type('echo $x; exit 4; echo no')).toBe('1\n')
+    expect(shell.codes).toEqual([1, 1, 4])
+  })
+
+  it('passes Ctrl-C to the traps of a script, but not to background jobs', async () => {
+    const shell = await terminal().boot()
+    await shell.type('sleep 50 &')
+    await shell.type(
+      `bash -c 'trap "echo cleanup" EXIT; sleep 9; echo no' | cat; bash -c 'trap "echo caught" INT; sleep 9; echo on'`,
+    )
+    shell.session().interrupt()
+    await shell.wait(10)
+    await shell.type(`bash -c 'trap "echo caught" INT; sleep 9; echo on'`)
+    shell.session().interrupt()
+    expect(await shell.wait(10)).toBe('caught\non\n')
+    expect(await shell.type('jobs; fg')).toBe('[1]+  Running                 sleep 50 &\nsleep 50\n')
+    shell.session().interrupt()
+    await shell.wait(10)
+    expect(shell.codes).toEqual([0, 130, 130, 130])
+  })
+
+  it('takes Ctrl-D as the end of one read', async () => {
+    const shell = await terminal().boot()
+    await shell.type('cat; read -p "name? " x; echo "hi $x"')
+    for (const text of ['a\n', '\x04', 'b\n']) shell.session().stdin(text)
+    expect(await shell.wait(10)).toBe('a\nname? hi b\n')
+  })
+
+  it.each([
+    ['x=a; while true; do x=$x$x; done', 'the length of an expansion exceeds the limit'],
+    ['printf -v x %999999s; while true; do a+=("$x"); done', 'the size of all variables exceeds the limit'],
+    ['echo {1..9999}{1..9999}', 'the number of words exceeds the limit'],
+    ['printf -v x %999999s; y=$(while true; do echo "$x"; done)', 'the length of an expansion exceeds the limit'],
+    ['f() { f; }; f', 'the nesting of functions exceeds the limit'],
+    ['f() { echo $(f); }; f', 'the nesting of subshells exceeds the limit'],
+    ['echo "bash s" > s; bash s', 'the nesting of shells exceeds the limit'],
+    ['while true; do sleep 999 & done', 'fork: Resource temporarily unavailable'],
+    ['x=x; echo $((x))', 'expression recursion level exceeded'],
+  ])('stops %s with an error', { timeout: 30_000 }, async (line, error) => {
+    const shell = await terminal().boot()
+    expect(await shell.type(line, 200_000)).toContain(error)
+    expect(await shell.type('echo alive')).toBe('alive\n')
   })
 })

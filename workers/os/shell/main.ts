@@ -1,135 +1,127 @@
-// The shell on the user's laptop: runs what is typed into the terminal, one line after the other.
+// The shell of a terminal tab on the laptop. The page edits lines and draws the prompt; this runs one line after another.
 import type { Completion } from '../../contract/terminal.ts'
-import type { Program } from '../../simulation/host.ts'
+import type { Host, Program } from '../../simulation/host.ts'
+import { defaultPath } from '../fs/executable.ts'
 import { paneVariable } from '../tools/pane-variable.ts'
+import { findUser, loginAs } from '../users/accounts.ts'
 import { type Completer, type CompletionSource, completeWord } from './completion.ts'
-import { converse } from './conversation.ts'
-import { parseInput } from './grammar/parser.ts'
-import { Interpreter } from './interpreter.ts'
-import { Job } from './running.ts'
-import { sanitize, sanitizeBut } from './sanitize.ts'
-import { TextPipe } from './text-pipe.ts'
+import { receiveSignal, runExitTrap } from './execution/signals.ts'
+import { abbreviateHome } from './expansion/prompt.ts'
+import { runTyped } from './interactive.ts'
+import { sanitize, sanitizeOutput } from './sanitize.ts'
+import { restore, type Settings, settingsOf, snapshot } from './snapshot.ts'
+import { createShell, readStartupFiles } from './startup.ts'
+import { InputBuffer } from './state/input-buffer.ts'
+import type { Shell } from './state/shell.ts'
+import { isIncomplete } from './syntax/parser.ts'
 
 export type ShellIo = {
-  /** What the terminal is to show: made safe, but for the shell's own clearing of the screen. */
+  /** Receives text that is safe to show. */
   write(stream: 'stdout' | 'stderr', text: string): void
-  /** Whether somebody types what programs read; default: yes. */
+  /** Whether a person types what programs read. Default: true. */
   readonly isTerminal?: boolean
-  /** Whether the terminal has a pane in which a text can be edited. */
+  /** Whether the terminal has an editor pane. */
   readonly hasPane?: boolean
   /** Completes the arguments of programs, by name. */
   readonly completers?: ReadonlyMap<string, Completer>
+  /** A script from {@link ShellSession.snapshot}. */
+  readonly restore?: string
 }
 
-/** How a terminal drives the shell. Calls come from outside of the program and return at once. */
+/** How a terminal drives the shell. Calls come from outside the program and return at once. */
 export type ShellSession = {
   /**
-   * Runs a line once those before it are done; `done` gets its exit code. A line that is not finished (an open quote, a
-   * loop, a here-document) answers 0 and waits for the next one.
+   * Runs a line after those before it; `done` gets its exit code. An incomplete line (an open quote, loop or
+   * here-document) reports 0 and continues with the next one.
    */
   run(line: string, done: (code: number) => void): void
   /** A script that recreates the state of this shell. */
-  snapshot?(): string
-  /** Gives text to what is running. */
+  snapshot(): string
+  /** The working directory as a prompt shows it. */
+  directory(): string
+  /** Gives text to the running line. `\x04` is Ctrl-D. */
   stdin(text: string): void
-  /** Ctrl-C: ends what is running (130), or forgets an unfinished line. */
+  /** Ctrl-C: interrupts the running line, and drops queued and incomplete ones. */
   interrupt(): void
-  /** What could stand at the cursor. Asks nobody: names come from `source`. */
+  /** Makes no requests: object names come from `source`. */
   complete(line: string, cursor: number, source: CompletionSource): Completion
 }
 
-/** bash as a program that others start: `bash -c 'vi file'`. */
-export const bash: Program = async (host) => {
-  const home = host.env['HOME'] ?? homeFolder
-  const interpreter = Interpreter.login(host, home, [])
-  for (const [name, value] of Object.entries(host.env)) {
-    interpreter.variables.set(name, value)
-    interpreter.exported.add(name)
-  }
-  interpreter.files.folder = host.env['PWD'] ?? home
-  const { stdout: out, stderr: err, isTerminal } = host.stdio
-  const begin = () =>
-    host.stdio.onStdin((text) => {
-      if (text === undefined) input.end()
-      else if (text === '\x03') input.onInterrupt?.()
-      else input.write(text)
-    })
-  const input = new TextPipe(host, begin, isTerminal)
-  const streams = { input, out, err, control: out }
-  if (isTerminal && host.args.length === 0) return converse(interpreter, streams)
-  return interpreter.runCommand(['bash', ...host.args], streams)
+function logIn(host: Host, io: ShellIo, input: InputBuffer): Shell {
+  const pane = io.hasPane ? host.random.hex(16) : ''
+  const user = findUser(host.fs, 'user') ?? findUser(host.fs, 0)
+  const { fs, env } = user ? loginAs(host.fs, user) : host
+  const bash = createShell(host, {
+    dialect: 'bash',
+    isInteractive: true,
+    fs,
+    env: {
+      ...env,
+      PATH: defaultPath,
+      HOSTNAME: host.hostname,
+      TERM: 'xterm-256color',
+      ...(pane && { [paneVariable]: pane }),
+    },
+    streams: {
+      input,
+      stdout: (text) => io.write('stdout', sanitizeOutput(text, pane)),
+      stderr: (text) => io.write('stderr', sanitize(text)),
+    },
+  })
+  bash.isReplaceable = false
+  if (!input.isTerminal) bash.options.delete('monitor')
+  return bash
 }
-
-const homeFolder = '/home/user'
-const maxHistory = 1000
 
 export function shell(attach: (session: ShellSession) => void, io: ShellIo): Program {
   return async (host) => {
-    const waiting: { line: string; done: (code: number) => void }[] = []
+    const input = new InputBuffer(io.isTerminal ?? true)
+    const bash = logIn(host, io, input)
+    const queue: { readonly line: string; readonly done: (code: number) => void }[] = []
     const arrived = host.signal()
-    const history: string[] = []
-    let unfinished = ''
-    let running: { readonly job: Job; readonly input: TextPipe } | undefined
-    const interpreter = Interpreter.login(host, homeFolder, history)
-    const pane = io.hasPane ? host.random.hex(16) : ''
-    if (pane !== '') {
-      interpreter.variables.set(paneVariable, pane)
-      interpreter.exported.add(paneVariable)
-    }
-    const streams = {
-      out: (text: string) => io.write('stdout', sanitizeBut(text, pane)),
-      err: (text: string) => io.write('stderr', sanitize(text)),
-      control: (text: string) => io.write('stdout', text),
-    }
+    let incomplete = ''
+    let isRunning = true
+    /** The state after the startup files; undefined until the snapshot has been restored. */
+    let initial: Settings | undefined
     attach({
       run(line, done) {
-        waiting.push({ line, done })
+        queue.push({ line, done })
         arrived.notify()
       },
+      snapshot: () => (initial ? snapshot(bash, initial) : (io.restore ?? '')),
+      directory: () => abbreviateHome(bash, bash.directory),
       stdin(text) {
-        // The terminal's Ctrl-D.
-        if (text === '\x04') running?.input.end()
-        else running?.input.write(text)
+        if (isRunning || queue.length > 0) input.write(text === '\x04' ? undefined : text)
       },
       interrupt() {
-        if (running?.input.onInterrupt) return running.input.onInterrupt()
-        unfinished = ''
-        for (const { done } of waiting.splice(0)) done(130)
-        running?.input.take()
-        running?.input.end()
-        running?.job.interrupt()
+        if (input.interrupt()) return
+        incomplete = ''
+        for (const { done } of queue.splice(0)) done(130)
+        input.reset()
+        if (isRunning) receiveSignal(bash, 'INT')
       },
       complete: (line, cursor, source) =>
-        completeWord(line, cursor, { shell: interpreter, source, completers: io.completers ?? new Map() }),
+        completeWord(line, cursor, { shell: bash, source, completers: io.completers ?? new Map() }),
     })
+    await readStartupFiles(bash, { profile: true, rc: true })
+    const settings = settingsOf(bash)
+    if (io.restore) await restore(bash, io.restore)
+    initial = settings
     for (;;) {
-      const next = waiting.shift()
+      const next = queue.shift()
+      isRunning = next !== undefined
       if (!next) {
         await arrived.wait()
         continue
       }
-      const line = unfinished === '' ? next.line : `${unfinished}\n${next.line}`
-      const parsed = parseInput(line)
-      unfinished = parsed.type === 'incomplete' ? line : ''
-      if (parsed.type === 'incomplete') {
-        next.done(0)
-        continue
-      }
-      if (line.trim() !== '') history.push(line)
-      if (history.length > maxHistory) history.shift()
-      if (parsed.type === 'error') {
-        streams.err(`bash: ${parsed.message}\n`)
-        interpreter.lastStatus = 2
-        next.done(2)
-        continue
-      }
-      running = { job: new Job(host, 2000), input: new TextPipe(host, undefined, io.isTerminal ?? true) }
-      const code = await interpreter.runLine(parsed.script, { ...streams, input: running.input }, running.job)
-      // As on any terminal, what no program has read is the shell's next input: the person's side has the lines.
-      const unread = running.input.take()
-      running = undefined
-      if (unread !== '' && io.hasPane) streams.control(`\x1b]777;unread;${JSON.stringify(unread)}\x07`)
-      next.done(code)
+      const text = `${incomplete}${next.line}\n`
+      incomplete = isIncomplete(text, bash.parserOptions) ? text : ''
+      // `exit` and errexit end only the line, so that a pasted script cannot close the tab.
+      if (incomplete === '' && (await runTyped(bash, text))) await runExitTrap(bash)
+      // As on any terminal, what no program has read is the shell's next input. The page sends it again as lines.
+      const unread = input.reset()
+      if (unread !== '' && io.hasPane) io.write('stdout', `\x1b]777;unread;${JSON.stringify(unread)}\x07`)
+      next.done(incomplete === '' ? bash.status : 0)
     }
   }
 }

@@ -1,15 +1,20 @@
 // Makes text safe for a terminal: what names, logs and files contain must not steer it.
 import { shownText } from '../../apimachinery/bytes-in-text.ts'
 
-/** Makes text safe, but for what is handed to the terminal's pane by the `word` that nobody else knows. */
-export function sanitizeBut(text: string, word: string): string {
-  const begin = `\x1b]777;edit;${word};`
-  if (word === '' || !text.includes(begin)) return sanitize(text)
-  const at = text.indexOf(begin)
-  const end = text.indexOf('\x07', at)
-  if (end < 0) return sanitize(text)
-  const handed = begin + sanitize(text.slice(at + begin.length, end))
-  return `${sanitize(text.slice(0, at))}${handed}\x07${sanitizeBut(text.slice(end + 1), word)}`
+const [esc, bell] = ['\x1b', '\x07']
+const clearScreen = String.raw`${esc}\[H${esc}\[2J(?:${esc}\[3J)?`
+
+/** Like {@link sanitize}, but keeps what clears the screen, and messages to the editor pane that carry its secret `word`. */
+export function sanitizeOutput(text: string, word: string): string {
+  if (!text.includes(esc)) return sanitize(text)
+  const header = `${esc}]777;edit;${word};`
+  const message = word === '' ? '' : String.raw`|${esc}\]777;edit;${word};[^${bell}]*${bell}`
+  const keep = (piece: string) =>
+    piece.startsWith(header) ? header + sanitize(piece.slice(header.length, -1)) + bell : piece
+  return text
+    .split(new RegExp(`(${clearScreen}${message})`))
+    .map((piece, index) => (index % 2 === 0 ? sanitize(piece) : keep(piece)))
+    .join('')
 }
 
 /** Keeps line breaks and tabs; shows every other control character as `^X` or `\u….`, and bytes that are no text as U+FFFD. */

@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { registry } from '../../addons/registry/main.ts'
 import { adminPrograms } from '../../os/admin/catalog.ts'
 import { installCni } from '../../os/net/testing/install-cni.ts'
+import { shellPrograms } from '../../os/shell/catalog.ts'
 import { installService } from '../../os/systemd/install-service.ts'
+import { toolPrograms } from '../../os/tools/catalog.ts'
 import type { ContainerConfig, Cri, CriEvent, CriRequest, CriResponse, PodSandboxConfig } from '../../protocols/cri.ts'
 import type { Host } from '../../simulation/host.ts'
 import { Simulation } from '../../simulation/simulation.ts'
@@ -16,7 +18,7 @@ function world(seed = 1) {
   const simulation = new Simulation({ seed, settle })
   const worker = simulation.addMachine(
     spec('worker-1', '192.168.1.101'),
-    new Map([['containerd', containerd], ...adminPrograms]),
+    new Map([['containerd', containerd], ...adminPrograms, ...shellPrograms, ...toolPrograms]),
   )
   const remote = simulation.addMachine(spec('registry', '203.0.113.10'), new Map([['registry', registry]]))
   installService(worker, { name: 'containerd', executable: 'containerd', args: [], restartMs: 1000 })
@@ -199,7 +201,7 @@ describe('containers', () => {
       })
       expect(await exec(host, containerId, 'id')).toBe('uid=1000 gid=3000 groups=2000,3000,4000\n')
       expect(await exec(host, containerId, 'sh', '-c', 'cd /data; ls -l; touch demo/a; ls -l demo')).toMatch(
-        /^drwxrwsrwx +1 root +2000 .* demo\n-rw-r--r-- +1 1000 +2000 .* a\n$/,
+        /^total 4\ndrwxrwsrwx +2 root +2000 .* demo\ntotal 0\n-rw-r--r-- +1 1000 +2000 .* a\n$/,
       )
     })
   })

@@ -11,7 +11,6 @@ import { buildImage } from '../../os/fs/image.ts'
 import { newMountNamespace } from '../../os/fs/mounts.ts'
 import { mountProc, type ProcView } from '../../os/kernel/procfs.ts'
 import { mountSys } from '../../os/kernel/sysfs.ts'
-import { containerTool } from '../../os/shell/container/catalog.ts'
 import { findUser } from '../../os/users/accounts.ts'
 import type { StoredImage } from '../../protocols/containerd.ts'
 import type { ContainerConfig, ExecOverrides, PodSandbox } from '../../protocols/cri.ts'
@@ -176,7 +175,7 @@ export class Shim implements ContainerScope, ContainerContext {
   program(name: string): Program | undefined {
     const { commands } = this.#bundle.contents
     const behavior = Object.hasOwn(commands, name) ? commands[name] : undefined
-    if (!behavior) return containerTool(name)
+    if (!behavior) return undefined
     return (host) => {
       // Servers handle these even as PID 1, for which the kernel has no default action.
       const terminate = () => host.processes.kill(host.pid, 'TERM')

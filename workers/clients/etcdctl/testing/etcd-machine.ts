@@ -1,6 +1,7 @@
 // A machine that runs one etcd with its clients, and a shell to type commands into.
 
 import { clients } from '../../../cluster/clients.ts'
+import { addStandaloneMachine } from '../../../cluster/standalone-machine.ts'
 import { etcdOf } from '../../../control-plane/etcd/main.ts'
 import { type ShellSession, shell } from '../../../os/shell/main.ts'
 import { installService } from '../../../os/systemd/install-service.ts'
@@ -23,8 +24,7 @@ export async function etcdMachine(version: string, flags: readonly string[] = []
     ['etcdctl', etcdctlOf(version)],
     ['etcdutl', etcdutlOf(version)],
   ])
-  const spec = { name: 'vm', address: '192.0.2.10', cpuMillis: 4000, memoryBytes: 8e9, diskBytes: 2 ** 30 }
-  const machine = simulation.addMachine(spec, programs)
+  const machine = addStandaloneMachine(simulation, programs)
   const args = ['--data-dir=/home/user/default.etcd', ...flags]
   installService(machine, { name: 'etcd', executable: 'etcd', args, restartMs: 5000 })
   machine.powerOn()

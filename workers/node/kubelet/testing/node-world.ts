@@ -3,7 +3,9 @@
 import { registry } from '../../../addons/registry/main.ts'
 import { adminPrograms } from '../../../os/admin/catalog.ts'
 import { installCni } from '../../../os/net/testing/install-cni.ts'
+import { shellPrograms } from '../../../os/shell/catalog.ts'
 import { installService } from '../../../os/systemd/install-service.ts'
+import { toolPrograms } from '../../../os/tools/catalog.ts'
 import { containerd } from '../../../runtime/containerd/main.ts'
 import { Simulation } from '../../../simulation/simulation.ts'
 import { settle } from '../../../simulation/testing/settle.ts'
@@ -34,7 +36,7 @@ export function nodeWorld({ podCidr = '10.244.1.0/24', seed = 1 } = {}) {
   )
   const worker = simulation.addMachine(
     spec('worker-1', '192.168.1.101'),
-    new Map([...adminPrograms, ['containerd', containerd], ['kubelet', kubelet]]),
+    new Map([...adminPrograms, ...shellPrograms, ...toolPrograms, ['containerd', containerd], ['kubelet', kubelet]]),
   )
   const remote = simulation.addMachine(spec('registry', '203.0.113.10'), new Map([['registry', registry]]))
   installService(control, { name: 'kube-apiserver', executable: 'kube-apiserver', args: [], restartMs: 1000 })
