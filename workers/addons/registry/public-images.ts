@@ -1,6 +1,6 @@
 // Which images there are beside the cluster's own: the official ones with their real commands and about their real sizes,
 // and, for registries and users that nobody can list, any image that is asked for.
-import { networkImages } from '../../lib/network-images.ts'
+
 import { registeredLabel } from '../../protocols/registry.ts'
 import { Random } from '../../simulation/random.ts'
 import { clusterImages } from './cluster-images.ts'
@@ -8,19 +8,7 @@ import type { KnownImage } from './known-image.ts'
 import { knownImages } from './known-images.ts'
 import { otherOfficialNames } from './official-names.ts'
 
-const networkAddons = networkImages.flatMap(({ repositories, megabytes, executables, user }) =>
-  repositories.map(
-    (repository): KnownImage => ({
-      repository,
-      megabytes,
-      layers: 3,
-      entrypoint: Object.keys(executables).slice(0, 1),
-      ...(user && { user }),
-    }),
-  ),
-)
-
-const byRepository = new Map([...knownImages, ...networkAddons].map((image) => [image.repository, image]))
+const byRepository = new Map(knownImages.map((image) => [image.repository, image]))
 
 const wellKnown = [...knownImages, ...clusterImages]
   .map(({ repository }) => repository)

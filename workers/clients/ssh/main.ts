@@ -64,8 +64,7 @@ export const scp: Program = tool(
     unsupported: 'J= l=',
   },
   async (io) => {
-    const { options } = io
-    const fs = io.fs.with({ cwd: io.host.env['PWD'] ?? io.fs.cwd })
+    const { fs, options } = io
     const sources = io.operands.map(parseLocation)
     const target = sources.pop()
     if (!target || sources.length === 0) throw new Failure('usage: scp [options] source ... target')

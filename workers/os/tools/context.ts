@@ -6,15 +6,18 @@ import { command, Failure, type Invocation, isBusybox, type Spec } from '../admi
 import { attempt, ErrnoError } from '../fs/errno.ts'
 import type { FileSystem } from '../fs/file-system.ts'
 import { StandardInput } from './standard-input.ts'
+import { ToolError } from './tool-error.ts'
 
 const bufferLength = 65_536
 
-export function tool(spec: Spec, run: (io: Context) => unknown): Program {
+/** `program` is the name in messages, for a tool that is an alias of another. */
+export function tool(spec: Spec & { readonly program?: string }, run: (io: Context) => unknown): Program {
   return command(spec, async (invocation) => {
-    const io = new Context(invocation, spec.failureCode ?? 1)
+    const io = new Context({ ...invocation, name: spec.program ?? invocation.name }, spec.failureCode ?? 1)
     try {
       return await run(io)
     } catch (error) {
+      if (error instanceof ToolError) throw io.failure(error.message, error.exitCode)
       // The engine's own limits: string length, array length and stack depth.
       if (error instanceof RangeError) throw io.failure('memory exhausted')
       throw error
@@ -48,10 +51,6 @@ export class Context {
 
   get isBusybox(): boolean {
     return isBusybox(this.fs)
-  }
-
-  get isOutputTerminal(): boolean {
-    return isOutputTerminal(this.host)
   }
 
   /** The operands, or `-` if there are none. */
@@ -193,10 +192,6 @@ export class Context {
   #worded(message: string): string {
     return `${this.name}: ${message.startsWith('cannot ') && this.isBusybox ? `can't${message.slice(6)}` : message}`
   }
-}
-
-export function isOutputTerminal({ stdio }: Host): boolean {
-  return 'isOutputTerminal' in stdio && stdio.isOutputTerminal === true
 }
 
 export function isStandardInput(file: string): boolean {

@@ -2,10 +2,13 @@
 import type { Commands } from '../admin/command.ts'
 
 export const toolModules: Readonly<Record<string, () => Promise<{ commands: Commands }>>> = {
-  'awk ex gawk htpasswd jq nano openssl sed vi vim': () => import('./adapters.ts'),
   'gunzip gzip zcat': () => import('./archive/gzip.ts'),
   tar: () => import('./archive/tar.ts'),
   'unzip zip': () => import('./archive/zip.ts'),
+  'awk gawk': () => import('./awk/awk.ts'),
+  htpasswd: () => import('./crypto/htpasswd.ts'),
+  openssl: () => import('./crypto/openssl.ts'),
+  'ex nano vi vim': () => import('./editor/ex.ts'),
   'base64 md5sum sha1sum sha256sum sha512sum': () => import('./encoding/digests.ts'),
   'hexdump od strings xxd': () => import('./encoding/dumps.ts'),
   'dd split': () => import('./files/blocks.ts'),
@@ -18,6 +21,7 @@ export const toolModules: Readonly<Record<string, () => Promise<{ commands: Comm
   'chgrp chmod chown': () => import('./files/permissions.ts'),
   'rm rmdir unlink': () => import('./files/remove.ts'),
   'du stat': () => import('./files/stat.ts'),
+  jq: () => import('./jq/jq.ts'),
   curl: () => import('./net/curl.ts'),
   'dig nslookup': () => import('./net/dns.ts'),
   nc: () => import('./net/nc.ts'),
@@ -26,8 +30,10 @@ export const toolModules: Readonly<Record<string, () => Promise<{ commands: Comm
   'env nohup printenv timeout watch': () => import('./process/wrappers.ts'),
   xargs: () => import('./process/xargs.ts'),
   '[ echo false printf seq sleep test true yes': () => import('./script/basics.ts'),
+  bc: () => import('./script/bc.ts'),
   date: () => import('./script/date.ts'),
   expr: () => import('./script/expr.ts'),
+  sed: () => import('./sed/sed.ts'),
   'arch hostname uname uuidgen which': () => import('./system/identity.ts'),
   'clear tput tty': () => import('./system/terminal.ts'),
   'cat less more nl rev tac tee': () => import('./text/cat.ts'),
@@ -39,4 +45,5 @@ export const toolModules: Readonly<Record<string, () => Promise<{ commands: Comm
   'comm join uniq': () => import('./text/sorted-input.ts'),
   'envsubst tr': () => import('./text/substitute.ts'),
   wc: () => import('./text/wc.ts'),
+  yq: () => import('./yq/yq.ts'),
 }

@@ -1,30 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { awk } from './awk/awk.ts'
-import { jq } from './jq/jq.ts'
-import { sed } from './sed/sed.ts'
-import { sort } from './sort.ts'
-import { cut, grep, tr } from './text-filters.ts'
-import type { Tool } from './tool.ts'
+import { sandbox } from './testing/sandbox.ts'
 
-/** Runs a tool on a text; its answer is what it wrote, and its exit code when that is not 0. */
-async function run(tool: Tool, args: readonly string[], input = ''): Promise<string> {
-  let written = ''
-  const pieces = [input]
-  const write = (text: string): void => {
-    written += text
-  }
-  const code = await tool({
-    args,
-    read: async () => pieces.shift(),
-    readFile: () => undefined,
-    writeFile: () => 'Permission denied',
-    removeFile: () => {},
-    out: write,
-    err: write,
-    env: {},
-    nowMs: 0,
-  })
-  return code === 0 ? written : `${written}[${code}]`
+async function run(tool: string, args: readonly string[], input = ''): Promise<string> {
+  return (await sandbox()).run([tool, ...args], input)
 }
 
 /** Answers are those of GNU's tools and of mawk. */
@@ -41,11 +19,13 @@ describe('sed', () => {
     [['-n', '/Events/,$p'], 'a\nEvents: x\nb\n', 'Events: x\nb\n'],
     [['s/a/b'], 'a\n', "sed: -e expression #1, char 5: unterminated `s' command\n[1]"],
   ])('runs %j', async (args, input, output) => {
-    expect(await run(sed, args, input)).toBe(output)
+    expect(await run('sed', args, input)).toBe(output)
   })
 
   it('gives up on a script that never ends', async () => {
-    expect(await run(sed, [':a;ba'], 'x\n')).toBe('sed: the script does not come to an end\n[1]')
+    expect(await run('sed', [':a;ba'], 'x\n')).toBe(
+      'sed: the script exceeds the limit of 100000 commands for one line\n[1]',
+    )
   })
 })
 
@@ -58,13 +38,15 @@ describe('awk', () => {
     [['function f(n) { return n<2?n:f(n-1)+f(n-2) } BEGIN {print f(15)}'], '', '610\n'],
     [['!seen[$0]++'], 'a\nb\na\n', 'a\nb\n'],
     [['BEGIN { printf "%s %d %5.2f|%-4s|\\n", "x", 3, 2.5, "y" }'], '', 'x 3  2.50|y   |\n'],
-    [['{print $1 | "sort"}'], '', 'awk: cmd. line:1: pipes to commands are not supported\n[2]'],
+    [['{print $1 | "sort"}'], 'b\na\n', 'a\nb\n'],
   ])('runs %j', async (args, input, output) => {
-    expect(await run(awk, args, input)).toBe(output)
+    expect(await run('awk', args, input)).toBe(output)
   })
 
   it('gives up on a program that never ends', async () => {
-    expect(await run(awk, ['BEGIN { while (1) i++ }'])).toBe('awk: the program does not come to an end\n[2]')
+    expect(await run('awk', ['BEGIN { while (1) i++ }'])).toBe(
+      'awk: the program exceeds the limit of 2000000 steps for one record\n[2]',
+    )
   })
 })
 
@@ -76,33 +58,33 @@ describe('jq', () => {
     [['-nr', '"val: \\(1+2)", @base64 "\\("hi")", ([1,"a b"]|@csv)'], '', 'val: 3\naGk=\n1,"a b"\n'],
     [['-nc', 'reduce range(5) as $i (0; .+$i), (def f(x): x*2; f(3)), ([1,[2]]|flatten)'], '', '10\n6\n[1,2]\n'],
     [['-c', '.__proto__ // "none"'], '{}', '"none"\n'],
-    [['.a.b'], '{"a":1}', 'jq: error (at <stdin>:0): Cannot index number with "b"\n[5]'],
+    [['.a.b'], '{"a":1}', 'jq: error (at <stdin>:0): Cannot index number with string "b"\n[5]'],
   ])('runs %j', async (args, input, output) => {
-    expect(await run(jq, args, input)).toBe(output)
+    expect(await run('jq', args, input)).toBe(output)
   })
 
   it('gives up on a filter that never ends', async () => {
-    expect(await run(jq, ['-n', '[repeat(1)] | length'])).toMatch(/does not come to an end|too deeply/)
+    expect(await run('jq', ['-n', '[repeat(1)] | length'])).toMatch(/exceeds the limit|too deeply/)
   })
 })
 
 describe('filters', () => {
   it('sort by keys and numbers', async () => {
-    expect(await run(sort, ['-k1,1nr'], '3 c\n1 a\n10 d\n')).toBe('10 d\n3 c\n1 a\n')
+    expect(await run('sort', ['-k1,1nr'], '3 c\n1 a\n10 d\n')).toBe('10 d\n3 c\n1 a\n')
   })
 
   it('grep with context, words and counts', async () => {
-    expect(await run(grep, ['-A1', '-B1', '3'], '1\n2\n3\n4\n5\n')).toBe('2\n3\n4\n')
-    expect(await run(grep, ['-oE', '[0-9]+'], 'a1b22\n')).toBe('1\n22\n')
-    expect(await run(grep, ['x'], 'y\n')).toBe('[1]')
+    expect(await run('grep', ['-A1', '-B1', '3'], '1\n2\n3\n4\n5\n')).toBe('2\n3\n4\n')
+    expect(await run('grep', ['-oE', '[0-9]+'], 'a1b22\n')).toBe('1\n22\n')
+    expect(await run('grep', ['x'], 'y\n')).toBe('[1]')
   })
 
   it('stop at an expression that would take for ever', async () => {
-    expect(await run(grep, ['-E', '(a|aa)+$'], `${'a'.repeat(40)}b\n`)).toMatch(/takes too long|too complex|\[1\]/)
+    expect(await run('grep', ['-E', '(a|aa)+$'], `${'a'.repeat(40)}b\n`)).toMatch(/takes too long|too complex|\[1\]/)
   })
 
   it('cut and tr', async () => {
-    expect(await run(cut, ['-d,', '-f2-'], 'a,b,c\n')).toBe('b,c\n')
-    expect(await run(tr, ['_-', '/+'], 'a-b_c\n')).toBe('a+b/c\n')
+    expect(await run('cut', ['-d,', '-f2-'], 'a,b,c\n')).toBe('b,c\n')
+    expect(await run('tr', ['_-', '/+'], 'a-b_c\n')).toBe('a+b/c\n')
   })
 })

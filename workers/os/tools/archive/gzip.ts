@@ -83,6 +83,7 @@ function gzip(...implied: string[]): Program {
   return tool(
     {
       usage: '[FILE]...',
+      program: 'gzip',
       flags,
       harmless: '1|fast 2 3 4 5 6 7 8 9|best q|quiet',
       rewrite: (args) => [...implied, ...args],

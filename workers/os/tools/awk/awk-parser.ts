@@ -1,6 +1,6 @@
-// Reads awk programs. Not simulated, and refused: pipes to and from commands.
+// Reads awk programs.
 import { Regex, RegexProblem } from '../regex/regex.ts'
-import { ToolProblem } from '../tool.ts'
+import { ToolError } from '../tool-error.ts'
 import type { AwkFunction, AwkProgram, Expression, Rule, Statement, Target } from './awk-syntax.ts'
 
 type Token = {
@@ -18,12 +18,12 @@ const operators =
 const maxNesting = 100
 
 export function parseAwk(source: string): AwkProgram {
-  if (source.length > 200_000) throw new ToolProblem('the program is too long', 2)
+  if (source.length > 200_000) throw new ToolError('the program is too long', 2)
   return new AwkParser(tokensOf(source)).whole()
 }
 
-function problem(message: string): ToolProblem {
-  return new ToolProblem(`cmd. line:1: ${message}`, 2)
+function problem(message: string): ToolError {
+  return new ToolError(`cmd. line:1: ${message}`, 1)
 }
 
 function tokensOf(source: string): Token[] {
@@ -154,6 +154,7 @@ class AwkParser {
         this.#expect('(')
         const parameters: string[] = []
         while (!this.#take(')')) {
+          if (this.#peek().type !== 'name') throw this.#unexpected()
           parameters.push(this.#next().text)
           this.#take(',')
           this.#skipNewlines()
@@ -274,11 +275,10 @@ class AwkParser {
         this.#at = mark
         args = this.#expressions()
       }
-    } else if (!this.#atEnd() && !this.#sees('>') && !this.#sees('>>')) args = this.#expressions()
+    } else if (!this.#atEnd() && !this.#sees('>') && !this.#sees('>>') && !this.#sees('|')) args = this.#expressions()
     this.#noRedirect = false
-    if (this.#sees('|')) throw problem('pipes to commands are not supported')
-    const append = this.#take('>>')
-    const to = append || this.#take('>') ? { append, file: this.#concatenation() } : undefined
+    const operator = (['>', '>>', '|'] as const).find((one) => this.#take(one))
+    const to = operator && { operator, file: this.#concatenation() }
     if (format && args.length === 0) throw problem('printf: no arguments')
     return { type: 'print', format, args, to }
   }
@@ -367,12 +367,13 @@ class AwkParser {
   }
 
   #comparison(): Expression {
-    const left = this.#concatenation()
-    const operator = ['==', '!=', '<=', '>=', '<', '>'].find((one) => this.#sees(one))
-    if (!operator || (operator === '>' && this.#noRedirect)) {
-      if (this.#sees('|') && !this.#noRedirect) throw problem('pipes from commands are not supported')
-      return left
+    let left = this.#concatenation()
+    if (!this.#noRedirect && this.#take('|')) {
+      if (!this.#word('getline')) throw this.#unexpected()
+      left = this.#getline(left)
     }
+    const operator = ['==', '!=', '<=', '>=', '<', '>'].find((one) => this.#sees(one))
+    if (!operator || (operator === '>' && this.#noRedirect)) return left
     this.#at++
     return { type: 'binary', operator, left, right: this.#concatenation() }
   }
@@ -430,6 +431,7 @@ class AwkParser {
   }
 
   #primary(): Expression {
+    if (this.#peek().type === 'end') throw this.#unexpected()
     const token = this.#next()
     switch (token.type) {
       case 'number':
@@ -489,11 +491,16 @@ class AwkParser {
     throw this.#unexpected()
   }
 
-  #getline(): Expression {
+  #getline(command?: Expression): Expression {
     const token = this.#peek()
     const target = token.type === 'name' || token.text === '$' ? this.#primary() : undefined
-    const file = this.#take('<') ? this.#primary() : undefined
-    return { type: 'getline', target: target && isTarget(target) ? target : undefined, file }
+    const file = command ?? (this.#take('<') ? this.#primary() : undefined)
+    return {
+      type: 'getline',
+      target: target && isTarget(target) ? target : undefined,
+      file,
+      isCommand: command !== undefined,
+    }
   }
 
   #peek(): Token {
@@ -546,7 +553,7 @@ class AwkParser {
     while (this.#peek().type === 'newline' || this.#sees(';')) this.#at++
   }
 
-  #unexpected(): ToolProblem {
+  #unexpected(): ToolError {
     const { type, text } = this.#peek()
     const shown = type === 'end' ? 'end of program' : type === 'newline' ? 'newline' : text
     return problem(`syntax error: unexpected ${shown}`)

@@ -16,7 +16,12 @@ export type Expression =
   | { readonly type: 'match'; readonly negated: boolean; readonly left: Expression; readonly right: Expression }
   | { readonly type: 'choose'; readonly test: Expression; readonly yes: Expression; readonly no: Expression }
   | { readonly type: 'call'; readonly name: string; readonly args: readonly Expression[] }
-  | { readonly type: 'getline'; readonly target: Target | undefined; readonly file: Expression | undefined }
+  | {
+      readonly type: 'getline'
+      readonly target: Target | undefined
+      readonly file: Expression | undefined
+      readonly isCommand: boolean
+    }
 
 export type Target = Extract<Expression, { type: 'variable' | 'field' | 'element' }>
 
@@ -26,7 +31,7 @@ export type Statement =
       readonly type: 'print'
       readonly format: boolean
       readonly args: readonly Expression[]
-      readonly to: { readonly append: boolean; readonly file: Expression } | undefined
+      readonly to: { readonly operator: '>' | '>>' | '|'; readonly file: Expression } | undefined
     }
   | { readonly type: 'if'; readonly test: Expression; readonly yes: Statement; readonly no: Statement | undefined }
   | { readonly type: 'while'; readonly test: Expression; readonly body: Statement; readonly first: boolean }

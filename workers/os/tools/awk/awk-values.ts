@@ -1,6 +1,6 @@
 // Values of awk: numbers, texts, and texts that came in and may count as numbers; and what is reckoned with them.
-import { type Regex, RegexProblem } from '../regex/regex.ts'
-import { ToolProblem } from '../tool.ts'
+import type { Regex } from '../regex/regex.ts'
+import { ToolError } from '../tool-error.ts'
 
 /** A text from input that looks like a number compares as one. */
 export type Value = number | string | { readonly input: string }
@@ -37,15 +37,6 @@ export function splitBy(text: string, regex: Regex): string[] {
   return [...parts, text.slice(from)]
 }
 
-export function guardRegex<T>(run: () => T): T {
-  try {
-    return run()
-  } catch (error) {
-    if (error instanceof RegexProblem) throw new ToolProblem(error.message, 2)
-    throw error
-  }
-}
-
 export function number(value: Value): number {
   if (typeof value === 'number') return value
   const text = typeof value === 'string' ? value : value.input
@@ -77,7 +68,7 @@ export function calculate(operator: string, a: number, b: number): number {
     case '^':
       return a ** b
     default:
-      if (b === 0) throw new ToolProblem(`division by zero attempted${operator === '%' ? " in `%'" : ''}`, 2)
+      if (b === 0) throw new ToolError(`division by zero attempted${operator === '%' ? " in `%'" : ''}`, 2)
       return operator === '/' ? a / b : a % b
   }
 }

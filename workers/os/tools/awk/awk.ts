@@ -1,47 +1,45 @@
-// awk: runs a program over lines split into fields. Like gawk, without pipes, commands and network.
-
-import { formatPrintf } from '../printf.ts'
+// awk: runs a program over lines split into fields. Like gawk, without its extensions other than gensub and strftime.
+import type { Commands } from '../../admin/command.ts'
+import { type Context, tool } from '../context.ts'
+import { unescapeText } from '../format/printf.ts'
+import { LineReader } from '../line-reader.ts'
 import type { Regex } from '../regex/regex.ts'
-import { guarded, LineReader, readOptions, type ToolIo, ToolProblem } from '../tool.ts'
-import { type AwkMachine, callBuiltin } from './awk-functions.ts'
+import { ToolError } from '../tool-error.ts'
+import { type AwkMachine, callBuiltin, sprintf } from './awk-functions.ts'
 import { awkRegex, parseAwk } from './awk-parser.ts'
+import { Streams } from './awk-streams.ts'
 import type { AwkProgram, Expression, Statement, Target } from './awk-syntax.ts'
-import { type AwkArray, calculate, comparison, guardRegex, number, splitBy, truth, type Value } from './awk-values.ts'
+import { type AwkArray, calculate, comparison, number, splitBy, truth, type Value } from './awk-values.ts'
 
-const maxSteps = 5_000_000
+/** For one record, or for BEGIN or END. */
+const maxSteps = 2_000_000
 const maxCalls = 200
-const maxText = 4_000_000
+const maxText = 32 * 1024 ** 2
+const unset: Value = { input: '' }
 
-export const awk = guarded('awk', async (io) => {
-  const { values, rest } = readOptions(io.args, { F: 'value', v: 'value', f: 'value' })
-  const [program, ...operands] = values.has('f') ? [programFile(io, values.get('f') ?? []), ...rest] : rest
-  if (program === undefined)
-    throw new ToolProblem('usage: awk [-F fs] [-v var=value] [-f progfile | prog] [file ...]', 2)
-  const machine = new Awk(io, parseAwk(program), operands)
-  const separator = values.get('F')?.at(-1)
-  if (separator !== undefined) machine.set('FS', separator === 't' ? '\t' : plainText(separator))
-  for (const one of values.get('v') ?? []) {
-    const equals = one.indexOf('=')
-    if (equals < 1) throw new ToolProblem(`\`${one}' argument to \`-v' not in \`var=value' form`, 2)
-    machine.set(one.slice(0, equals), { input: plainText(one.slice(equals + 1)) })
-  }
-  return machine.run()
-})
-
-function programFile(io: ToolIo, files: readonly string[]): string {
-  return files
-    .map((file) => {
-      const text = io.readFile(file)
-      if (text === undefined)
-        throw new ToolProblem(`cannot open source file \`${file}' for reading: No such file or directory`, 2)
-      return text
-    })
-    .join('\n')
-}
-
-function plainText(text: string): string {
-  return text.replaceAll('\\t', '\t').replaceAll('\\n', '\n').replaceAll('\\\\', '\\')
-}
+const awk = tool(
+  {
+    usage: 'PROGRAM [FILE]...',
+    flags: 'F|field-separator= v|assign= f|file=',
+    stopAtOperand: true,
+    failureCode: 2,
+    version: 'GNU Awk 5.2.1',
+  },
+  async (io) => {
+    const { options } = io
+    const operands = [...io.operands]
+    const sources = options.has('f') ? [] : operands.splice(0, 1)
+    for (const file of options.all('f'))
+      sources.push(await io.mustRead(file, `fatal: cannot open source file \`${file}' for reading`))
+    if (sources.length === 0) throw io.usageFailure('no program given')
+    const machine = new Awk(io, parseAwk(sources.join('\n')), operands)
+    const separator = options.get('F')
+    if (separator !== undefined) machine.set('FS', unescapeText(separator))
+    for (const text of options.all('v'))
+      if (!machine.assignFrom(text)) throw io.failure(`\`${text}' argument to \`-v' not in \`var=value' form`)
+    return machine.run()
+  },
+)
 
 class Leave extends Error {
   readonly how: 'next' | 'nextfile' | 'exit' | 'break' | 'continue' | 'return'
@@ -54,16 +52,16 @@ class Leave extends Error {
 }
 
 class Awk implements AwkMachine {
-  readonly nowMs: number
-  readonly #io: ToolIo
+  readonly streams: Streams
+  readonly #io: Context
   readonly #program: AwkProgram
   readonly #globals = new Map<string, Value | AwkArray>()
   readonly #frames: Map<string, Value | AwkArray>[] = []
   readonly #inRange = new Set<number>()
   readonly #regexes = new Map<string, Regex>()
-  readonly #files = new Map<string, string>()
-  readonly #readers = new Map<string, LineReader>()
-  readonly #operands: readonly string[]
+  readonly #operands: string[]
+  #hasOpened = false
+  #separator = ' '
   #reader: LineReader | undefined
   #line = ''
   #fields: Value[] | undefined = []
@@ -72,11 +70,11 @@ class Awk implements AwkMachine {
   seed = 0
   #exitCode = 0
 
-  constructor(io: ToolIo, program: AwkProgram, operands: readonly string[]) {
+  constructor(io: Context, program: AwkProgram, operands: readonly string[]) {
     this.#io = io
-    this.nowMs = io.nowMs
+    this.streams = new Streams(io)
     this.#program = program
-    this.#operands = operands
+    this.#operands = [...operands]
     const start = {
       FS: ' ',
       OFS: ' ',
@@ -92,51 +90,61 @@ class Awk implements AwkMachine {
       RLENGTH: -1,
     }
     for (const [name, value] of Object.entries(start)) this.#globals.set(name, value)
-    this.#globals.set('ENVIRON', new Map(Object.entries(io.env).map(([name, value]) => [name, { input: value }])))
+    this.#globals.set('ENVIRON', new Map(Object.entries(io.host.env).map(([name, value]) => [name, { input: value }])))
     this.#globals.set('ARGC', operands.length + 1)
     this.#globals.set('ARGV', new Map<string, Value>(['awk', ...operands].map((text, index) => [`${index}`, text])))
+  }
+
+  get nowMs(): number {
+    return this.#io.host.clock.unixMs()
   }
 
   set(name: string, value: Value): void {
     this.#globals.set(name, value)
   }
 
+  /** Performs `name=value`. False if the text is not an assignment. */
+  assignFrom(text: string): boolean {
+    const [, name, value = ''] = /^([A-Za-z_]\w*)=(.*)$/s.exec(text) ?? []
+    if (name !== undefined) this.#assignName(name, { input: unescapeText(value) })
+    return name !== undefined
+  }
+
   async run(): Promise<number> {
     const { rules } = this.#program
-    try {
+    const untilExit = async (phase: () => Promise<void>): Promise<void> => {
+      this.#steps = 0
+      try {
+        await phase()
+      } catch (error) {
+        if (!(error instanceof Leave)) throw error
+        if (error.how !== 'exit') throw new ToolError(`\`${error.how}' is not allowed here`)
+      }
+    }
+    await untilExit(async () => {
       for (const rule of rules) if (rule.when === 'begin' && rule.action) await this.#do(rule.action)
       if (rules.some(({ when }) => when !== 'begin')) await this.#lines()
-    } catch (error) {
-      if (!(error instanceof Leave) || error.how !== 'exit') throw error
-    }
-    try {
+    })
+    await untilExit(async () => {
       for (const rule of rules) if (rule.when === 'end' && rule.action) await this.#do(rule.action)
-    } catch (error) {
-      if (!(error instanceof Leave)) throw error
-    }
-    for (const [path, text] of this.#files) {
-      const reason = this.#io.writeFile(path, text)
-      if (reason) throw new ToolProblem(`cannot redirect to \`${path}': ${reason}`, 2)
-    }
-    return this.#reader?.failed && this.#exitCode === 0 ? 2 : this.#exitCode
+    })
+    await this.streams.closeAll()
+    return this.#exitCode
   }
 
   async #lines(): Promise<void> {
-    const operands = this.#operands.filter((one) => !/^[A-Za-z_]\w*=/.test(one))
-    for (const one of this.#operands) {
-      const equals = one.indexOf('=')
-      if (/^[A-Za-z_]\w*=/.test(one)) this.set(one.slice(0, equals), { input: plainText(one.slice(equals + 1)) })
-    }
-    this.#reader = new LineReader(this.#io, 'awk', operands)
-    while (await this.#nextRecord()) {
+    for (let record = await this.#nextRecord(); record !== undefined; record = await this.#nextRecord()) {
+      this.#setLine(record)
+      this.#steps = 0
       try {
         for (const [index, { when, from, to, action }] of this.#program.rules.entries()) {
           if (when !== 'line' || !(await this.#selects(index, from, to))) continue
           if (action) await this.#do(action)
-          else this.#write(`${this.#line}${this.text(this.get('ORS'))}`)
+          else this.#io.out(`${this.wholeLine()}${this.text(this.get('ORS'))}`)
         }
       } catch (error) {
         if (!(error instanceof Leave) || (error.how !== 'next' && error.how !== 'nextfile')) throw error
+        if (error.how === 'nextfile') this.#reader = undefined
       }
     }
   }
@@ -152,25 +160,32 @@ class Awk implements AwkMachine {
     return true
   }
 
-  /** Reads the next line, or what RS makes a record. */
-  async #nextRecord(): Promise<boolean> {
-    const record = await this.#record(this.#reader as LineReader)
-    if (record === undefined) return false
-    const file = this.#reader?.file ?? ''
-    if (file !== this.text(this.get('FILENAME')) && file !== '-') {
+  /** The next record of the main input, across files. */
+  async #nextRecord(): Promise<string | undefined> {
+    for (;;) {
+      const record = this.#reader && (await this.#record(this.#reader))
+      if (record !== undefined) {
+        this.set('NR', number(this.get('NR')) + 1)
+        this.set('FNR', number(this.get('FNR')) + 1)
+        return record
+      }
+      const file = this.#operands.shift() ?? (this.#hasOpened ? undefined : '-')
+      if (file === undefined) return undefined
+      if (this.assignFrom(file)) continue
+      this.#reader = this.#io.must(`fatal: cannot open file \`${file}' for reading`, () =>
+        LineReader.open(this.#io, file),
+      )
+      this.#hasOpened = true
       this.set('FILENAME', file)
       this.set('FNR', 0)
     }
-    this.set('NR', number(this.get('NR')) + 1)
-    this.set('FNR', number(this.get('FNR')) + 1)
-    this.#setLine(record)
-    return true
   }
 
   async #record(reader: LineReader): Promise<string | undefined> {
     const separator = this.text(this.get('RS'))
-    if (separator === '\n') return reader.next()
-    if (separator !== '') throw new ToolProblem('RS can only be a newline or empty', 2)
+    if (separator.length > 1 && /[\\^$.*+?()[\]{}|]/.test(separator))
+      throw new ToolError('a regular expression in RS is not supported in this simulation')
+    if (separator !== '') return reader.next(separator)
     let record: string | undefined
     for (let line = await reader.next(); line !== undefined; line = await reader.next()) {
       if (line === '' && record !== undefined) return record
@@ -179,14 +194,18 @@ class Awk implements AwkMachine {
     return record
   }
 
+  /** A later change of FS does not affect this record. */
   #setLine(text: string): void {
     this.#line = text
+    this.#separator = this.text(this.get('FS'))
     this.#fields = undefined
     this.#stale = false
   }
 
   #split(): Value[] {
-    this.#fields ??= this.splitText(this.#line, this.text(this.get('FS'))).map((input) => ({ input }))
+    this.#fields ??= (this.text(this.get('RS')) === '' ? this.#line.split('\n') : [this.#line])
+      .flatMap((line) => this.splitText(line, this.#separator))
+      .map((input) => ({ input }))
     return this.#fields
   }
 
@@ -213,7 +232,7 @@ class Awk implements AwkMachine {
   // ---- statements
 
   async #do(statement: Statement): Promise<void> {
-    if (++this.#steps > maxSteps) throw new ToolProblem('the program does not come to an end', 2)
+    this.#step()
     switch (statement.type) {
       case 'block':
         for (const one of statement.body) await this.#do(one)
@@ -258,9 +277,14 @@ class Awk implements AwkMachine {
     }
   }
 
+  #step(): void {
+    if (++this.#steps > maxSteps)
+      throw new ToolError(`the program exceeds the limit of ${maxSteps} steps for one record`)
+  }
+
   /** False when the loop is left. */
   async #loopBody(body: Statement): Promise<boolean> {
-    if (++this.#steps > maxSteps) throw new ToolProblem('the program does not come to an end', 2)
+    this.#step()
     try {
       await this.#do(body)
     } catch (error) {
@@ -279,24 +303,12 @@ class Awk implements AwkMachine {
       : (args.length === 0
           ? this.wholeLine()
           : values.map((one) => this.text(one, 'OFMT')).join(this.text(this.get('OFS')))) + this.text(this.get('ORS'))
-    if (!to) return this.#write(text)
-    const file = this.text(await this.value(to.file))
-    if (file === '/dev/stderr') return this.#io.err(text)
-    if (file === '/dev/stdout' || file === '-') return this.#write(text)
-    const before = this.#files.get(file) ?? (to.append ? (this.#io.readFile(file) ?? '') : '')
-    this.#files.set(file, this.bounded(before + text))
-  }
-
-  #write(text: string): void {
-    this.#io.out(text)
+    if (to) this.streams.write(this.text(await this.value(to.file)), to.operator, text)
+    else this.#io.out(text)
   }
 
   format(format: string, values: readonly Value[]): string {
-    return formatPrintf(
-      format,
-      values.map((one) => ({ text: this.text(one), number: number(one), isNumber: typeof one === 'number' })),
-      false,
-    )
+    return this.bounded(sprintf(format, values, (value) => this.text(value)))
   }
 
   // ---- values
@@ -316,8 +328,8 @@ class Awk implements AwkMachine {
         const array = this.array(expression.array)
         const key = await this.#key(expression.key)
         const found = array.get(key)
-        if (found === undefined) array.set(key, '')
-        return found ?? ''
+        if (found === undefined) array.set(key, unset)
+        return found ?? unset
       }
       case 'in':
         return this.array(expression.array).has(await this.#key(expression.key)) ? 1 : 0
@@ -369,22 +381,13 @@ class Awk implements AwkMachine {
   }
 
   #matches(regex: Regex, text: string): boolean {
-    return guardRegex(() => regex.test(text))
+    return regex.test(text)
   }
 
-  async #getline({ target, file }: Extract<Expression, { type: 'getline' }>): Promise<Value> {
-    let line: string | undefined
-    if (file) {
-      const path = this.text(await this.value(file))
-      if (path !== '-' && this.#io.readFile(path) === undefined) return -1
-      const reader = this.#readers.get(path) ?? new LineReader(this.#io, 'awk', [path])
-      this.#readers.set(path, reader)
-      line = await this.#record(reader)
-    } else {
-      this.#reader ??= new LineReader(this.#io, 'awk', this.#operands)
-      line = await this.#record(this.#reader)
-      if (line !== undefined) this.set('NR', number(this.get('NR')) + 1)
-    }
+  async #getline({ target, file, isCommand }: Extract<Expression, { type: 'getline' }>): Promise<Value> {
+    const reader = file && (await this.streams.reader(this.text(await this.value(file)), isCommand))
+    if (file && !reader) return -1
+    const line = await (reader ? this.#record(reader) : this.#nextRecord())
     if (line === undefined) return 0
     if (target) await this.assign(target, { input: line })
     else this.#setLine(line)
@@ -394,8 +397,8 @@ class Awk implements AwkMachine {
   get(name: string): Value {
     const frame = this.#frames.at(-1)
     const found = frame?.has(name) ? frame.get(name) : this.#globals.get(name)
-    if (found instanceof Map) throw new ToolProblem(`attempt to use array \`${name}' in a scalar context`, 2)
-    return found ?? { input: '' }
+    if (found instanceof Map) throw new ToolError(`attempt to use array \`${name}' in a scalar context`, 2)
+    return found ?? unset
   }
 
   array(name: string): AwkArray {
@@ -403,7 +406,7 @@ class Awk implements AwkMachine {
     const place = frame?.has(name) ? frame : this.#globals
     const found = place.get(name)
     if (found instanceof Map) return found
-    if (found !== undefined && found !== '') throw new ToolProblem(`attempt to use scalar \`${name}' as an array`, 2)
+    if (found !== undefined && found !== unset) throw new ToolError(`attempt to use scalar \`${name}' as an array`, 2)
     const made: AwkArray = new Map()
     place.set(name, made)
     return made
@@ -416,7 +419,7 @@ class Awk implements AwkMachine {
   }
 
   #field(index: number): Value {
-    if (index < 0) throw new ToolProblem(`attempt to access field ${index}`, 2)
+    if (index < 0) throw new ToolError(`attempt to access field ${index}`, 2)
     return index === 0 ? { input: this.wholeLine() } : (this.#split()[Math.trunc(index) - 1] ?? { input: '' })
   }
 
@@ -439,7 +442,7 @@ class Awk implements AwkMachine {
     }
     const index = Math.trunc(number(await this.value(target.index)))
     if (index === 0) return this.#setLine(this.text(value))
-    if (index < 0 || index > 10_000) throw new ToolProblem(`attempt to access field ${index}`, 2)
+    if (!(index > 0 && index <= 10_000)) throw new ToolError(`attempt to access field ${index}`, 2)
     const fields = this.#split()
     while (fields.length < index) fields.push({ input: '' })
     fields[index - 1] = value
@@ -449,7 +452,7 @@ class Awk implements AwkMachine {
   #assignName(name: string, value: Value): void {
     if (name === 'NF') {
       const fields = this.#split()
-      const count = Math.max(0, Math.min(10_000, number(value)))
+      const count = Math.max(0, Math.min(10_000, Math.trunc(number(value)) || 0))
       while (fields.length < count) fields.push({ input: '' })
       fields.length = count
       this.#stale = true
@@ -457,24 +460,21 @@ class Awk implements AwkMachine {
     }
     const frame = this.#frames.at(-1)
     const place = frame?.has(name) ? frame : this.#globals
-    if (place.get(name) instanceof Map) throw new ToolProblem(`attempt to use array \`${name}' in a scalar context`, 2)
+    if (place.get(name) instanceof Map) throw new ToolError(`attempt to use array \`${name}' in a scalar context`, 2)
     place.set(name, value)
   }
 
   text(value: Value, format: 'CONVFMT' | 'OFMT' = 'CONVFMT'): string {
     if (typeof value === 'string') return value
     if (typeof value === 'object') return value.input
+    if (!Number.isFinite(value)) return Number.isNaN(value) ? 'nan' : value > 0 ? 'inf' : '-inf'
     if (Number.isInteger(value)) return Math.abs(value) < 1e16 ? `${value === 0 ? 0 : value}` : `${BigInt(value)}`
     const known = this.#globals.get(format)
-    return formatPrintf(
-      typeof known === 'string' ? known : '%.6g',
-      [{ text: '', number: value, isNumber: true }],
-      false,
-    )
+    return sprintf(typeof known === 'string' ? known : '%.6g', [value], () => `${value}`)
   }
 
   bounded(text: string): string {
-    if (text.length > maxText) throw new ToolProblem('out of memory', 2)
+    if (text.length > maxText) throw new ToolError('out of memory', 2)
     return text
   }
 
@@ -487,7 +487,7 @@ class Awk implements AwkMachine {
 
   async #callOwn(name: string, args: readonly Expression[]): Promise<Value> {
     const { parameters, body } = this.#program.functions.get(name) as { parameters: readonly string[]; body: Statement }
-    if (this.#frames.length >= maxCalls) throw new ToolProblem('functions call each other too deeply', 2)
+    if (this.#frames.length >= maxCalls) throw new ToolError('functions call each other too deeply', 2)
     const frame = new Map<string, Value | AwkArray>()
     const arrays: [string, string][] = []
     for (const [index, parameter] of parameters.entries()) {
@@ -495,10 +495,10 @@ class Awk implements AwkMachine {
       if (arg?.type === 'variable' && (this.isArray(arg.name) || !this.#isKnown(arg.name))) {
         if (this.isArray(arg.name)) frame.set(parameter, this.array(arg.name))
         else {
-          frame.set(parameter, '')
+          frame.set(parameter, unset)
           arrays.push([parameter, arg.name])
         }
-      } else frame.set(parameter, arg ? await this.value(arg) : '')
+      } else frame.set(parameter, arg ? await this.value(arg) : unset)
     }
     this.#frames.push(frame)
     let result: Value = ''
@@ -522,6 +522,8 @@ class Awk implements AwkMachine {
   #isKnown(name: string): boolean {
     const frame = this.#frames.at(-1)
     const found = frame?.has(name) ? frame.get(name) : this.#globals.get(name)
-    return found !== undefined && found !== ''
+    return found !== undefined && found !== unset
   }
 }
+
+export const commands: Commands = { awk, gawk: awk }

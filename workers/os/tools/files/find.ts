@@ -9,7 +9,7 @@ import { parseDate } from '../format/parse-date.ts'
 import { unescapeText } from '../format/printf.ts'
 import { strftime } from '../format/strftime.ts'
 import { startChild } from '../process/child.ts'
-import { Regex, RegexProblem } from '../regex/regex.ts'
+import { Regex } from '../regex/regex.ts'
 import type { Syntax } from '../regex/regex-parser.ts'
 import { applyMode, modeString } from './mode.ts'
 import { blocksOf, joinPath, lastComponent, maxTreeDepth, parentPath, readDirectory } from './tree-walk.ts'
@@ -299,14 +299,10 @@ const find = tool(
   },
   async (io) => {
     const split = [...io.operands, '!'].findIndex((word) => /^(-.|[!(]$)/.test(word))
-    try {
-      const finder = new Finder(io, io.operands.slice(split))
-      finder.followsBelow = { L: Infinity, H: 1, P: 0 }[io.options.last('L', 'H', 'P') ?? 'P']
-      for (const path of split > 0 ? io.operands.slice(0, split) : ['.']) await finder.visit(path)
-      return (await finder.finish()) ? 0 : 1
-    } catch (error) {
-      throw error instanceof RegexProblem ? io.failure(error.message) : error
-    }
+    const finder = new Finder(io, io.operands.slice(split))
+    finder.followsBelow = { L: Infinity, H: 1, P: 0 }[io.options.last('L', 'H', 'P') ?? 'P']
+    for (const path of split > 0 ? io.operands.slice(0, split) : ['.']) await finder.visit(path)
+    return (await finder.finish()) ? 0 : 1
   },
 )
 

@@ -96,7 +96,7 @@ function printEntries(io: Context, entries: readonly Entry[], others: readonly E
       (isLink ? ` -> ${fs.readlink(path)}${indicator(io, fs.tryStat(path))}` : indicator(io, stat))
     )
   })
-  const layout = isLong(io) ? '1' : (options.last('1', 'C', 'm') ?? (io.isOutputTerminal ? 'C' : '1'))
+  const layout = isLong(io) ? '1' : (options.last('1', 'C', 'm') ?? (io.host.stdio.isOutputTerminal ? 'C' : '1'))
   if (cells.length === 0) return
   if (layout === 'C') printColumns(io, cells, io.count('w', Number(io.host.env['COLUMNS']) || 80))
   else io.print(cells.join(layout === 'm' ? ', ' : '\n'))

@@ -1,7 +1,9 @@
 // jq's built-in functions: those that take filters, those that take values, and those defined in jq itself.
+import { byteLength } from '../../../apimachinery/bytes-in-text.ts'
+import { strftime } from '../format/strftime.ts'
 import { Regex, type RegexMatch, RegexProblem } from '../regex/regex.ts'
-import { ToolProblem } from '../tool.ts'
-import { deletePaths, type Evaluator, type Found, getPath, isTrue, Scope, setPath } from './jq-evaluator.ts'
+import { ToolError } from '../tool-error.ts'
+import { deletePaths, type Evaluator, type Found, getPath, isTrue, Scope, setPath, toPath } from './jq-evaluator.ts'
 import { type Filter, parseJq } from './jq-syntax.ts'
 import {
   calculate,
@@ -41,11 +43,11 @@ const definitions: Readonly<Record<string, readonly [parameters: readonly string
   'del/1': [['f'], 'delpaths([path(f)])'],
   'any/0': [[], 'any(.[]; .)'],
   'any/1': [['f'], 'any(.[]; f)'],
-  'any/2': [['g', 'c'], 'isvalid(first(g | c | select(.)))'],
+  'any/2': [['g', 'c'], 'isempty(g | c | select(.)) | not'],
   'all/0': [[], 'all(.[]; .)'],
   'all/1': [['f'], 'all(.[]; f)'],
-  'all/2': [['g', 'c'], 'isvalid(first(g | c | select(. | not))) | not'],
-  'isempty/1': [['g'], 'isvalid(first(g)) | not'],
+  'all/2': [['g', 'c'], 'isempty(g | c | select(. | not))'],
+  'isempty/1': [['g'], 'first((g | false), true)'],
   'add/1': [['f'], 'reduce f as $x (null; . + $x)'],
   'add/0': [[], 'add(.[])'],
   'in/1': [['xs'], '. as $x | xs | has($x)'],
@@ -88,10 +90,11 @@ const definitions: Readonly<Record<string, readonly [parameters: readonly string
   'INDEX/1': [['f'], 'INDEX(.[]; f)'],
   'INDEX/2': [['s', 'f'], 'reduce s as $row ({}; .[$row | f | tostring] |= $row)'],
   'finites/0': [[], 'select(isinfinite or isnan | not)'],
-  'inputs/0': [[], 'def r: (try input catch empty) | (., r); r'],
-  'debug/0': [[], '.'],
-  'debug/1': [['m'], '.'],
-  'stderr/0': [[], '.'],
+  'debug/1': [['m'], '(m | debug | empty), .'],
+  'tostream/0': [
+    [],
+    'path(def r: (.[]? | r), .; r) as $p | getpath($p) | reduce path(.[]?) as $q ([$p, .]; [$p + $q])',
+  ],
   'halt_error/0': [[], 'error'],
 }
 
@@ -135,8 +138,7 @@ export function* callBuiltin(
     return
   }
   const plain = Object.hasOwn(functions, signature) ? functions[signature] : undefined
-  if (!plain)
-    throw new ToolProblem(`error: ${signature} is not defined at <top-level>, line 1:\njq: 1 compile error`, 3)
+  if (!plain) throw new ToolError(`error: ${signature} is not defined at <top-level>, line 1:\njq: 1 compile error`, 3)
   for (const values of product(run, args, 0, at.value, scope))
     yield { value: plain(at.value, values, run), path: undefined }
 }
@@ -171,8 +173,8 @@ const specials: Readonly<Record<string, Special>> = {
   *'getpath/1'(run, [filter], { value, path }, scope) {
     for (const wanted of run.values(filter as Filter, value, scope))
       yield {
-        value: getPath(value, wanted as (string | number)[]),
-        path: path && [...path, ...(wanted as (string | number)[])],
+        value: getPath(value, toPath(wanted)),
+        path: path && [...path, ...toPath(wanted)],
       }
   },
   *'recurse/0'(run, _args, at, scope) {
@@ -194,24 +196,21 @@ const specials: Readonly<Record<string, Special>> = {
       }
     }
   },
-  *'isvalid/1'(run, [filter], { value }, scope) {
-    try {
-      for (const _ of run.values(filter as Filter, value, scope)) return yield made(true)
-      yield made(false)
-    } catch (error) {
-      if (!(error instanceof JqError)) throw error
-      yield made(false)
-    }
-  },
   *'range/2'(run, args, { value }, scope) {
     for (const [from, to] of product(run, args, 0, value, scope))
-      for (let at = Number(from); at < Number(to); at++) yield made(at)
+      for (let at = Number(from); at < Number(to); at++) {
+        run.step()
+        yield made(at)
+      }
   },
   *'range/3'(run, args, { value }, scope) {
     for (const [from, to, by] of product(run, args, 0, value, scope)) {
       const step = Number(by)
       if (step === 0) continue
-      for (let at = Number(from); step > 0 ? at < Number(to) : at > Number(to); at += step) yield made(at)
+      for (let at = Number(from); step > 0 ? at < Number(to) : at > Number(to); at += step) {
+        run.step()
+        yield made(at)
+      }
     }
   },
   *'sort_by/1'(run, [filter], { value }, scope) {
@@ -228,6 +227,18 @@ const specials: Readonly<Record<string, Special>> = {
   },
   *'max_by/1'(run, [filter], { value }, scope) {
     yield made(keyed(run, filter as Filter, value, scope, 'sorted').at(-1)?.item ?? null)
+  },
+  *'inputs/0'(run) {
+    const { inputs } = run.setting
+    while (inputs.length > 0) yield made(inputs.shift() ?? null)
+  },
+  *'debug/0'(run, _args, at) {
+    run.setting.log(`${toJson(['DEBUG:', at.value])}\n`)
+    yield at
+  },
+  *'stderr/0'(run, _args, at) {
+    run.setting.log(typeof at.value === 'string' ? at.value : toJson(at.value))
+    yield at
   },
   *'input/0'(run) {
     const next = run.setting.inputs.shift()
@@ -306,7 +317,7 @@ const functions: Readonly<Record<string, (input: Json, args: readonly Json[], ru
     if (typeof value === 'boolean') throw new JqError(`${described(value)} has no length`)
     return isList(value) ? value.length : Object.keys(value).length
   },
-  'utf8bytelength/0': (value) => encodeURIComponent(textOf(value)).replace(/%../g, 'x').length,
+  'utf8bytelength/0': (value) => byteLength(textOf(value)),
   'type/0': typeName,
   'keys/0': (value) => keysOf(value).sort(compare),
   'keys_unsorted/0': (value) => keysOf(value),
@@ -388,13 +399,13 @@ const functions: Readonly<Record<string, (input: Json, args: readonly Json[], ru
   'explode/0': (value) => [...textOf(value)].map((char) => char.codePointAt(0) ?? 0),
   'implode/0': (value) =>
     listOf(value, 'imploded')
-      .map((code) => String.fromCodePoint(Math.max(0, Math.min(0x10ffff, Number(code)))))
+      .map((code) => String.fromCodePoint(Math.max(0, Math.min(0x10ffff, Math.trunc(Number(code)) || 0))))
       .join(''),
   'index/1': (value, [part]) => indices(value, part ?? null)[0] ?? null,
   'rindex/1': (value, [part]) => indices(value, part ?? null).at(-1) ?? null,
   'indices/1': (value, [part]) => (value === null ? null : indices(value, part ?? null)),
-  'setpath/2': (value, [path, next]) => setPath(value, path as (string | number)[], next ?? null),
-  'delpaths/1': (value, [paths]) => deletePaths(value, paths as unknown as (string | number)[][]),
+  'setpath/2': (value, [path, next]) => setPath(value, toPath(path), next ?? null),
+  'delpaths/1': (value, [paths]) => deletePaths(value, listOf(paths ?? null, 'deleted').map(toPath)),
   'floor/0': numeric(Math.floor),
   'ceil/0': numeric(Math.ceil),
   'round/0': numeric(Math.round),
@@ -412,13 +423,19 @@ const functions: Readonly<Record<string, (input: Json, args: readonly Json[], ru
   'isnan/0': (value) => typeof value === 'number' && Number.isNaN(value),
   'isnormal/0': (value) => typeof value === 'number' && Number.isFinite(value) && value !== 0,
   'now/0': (_, _args, run) => run.setting.nowMs / 1000,
-  'todateiso8601/0': (value) => new Date(Math.floor(Number(value)) * 1000).toISOString().replace('.000Z', 'Z'),
+  'todateiso8601/0': (value) => formatTime(value, '%FT%TZ'),
+  'strftime/1': (value, [format]) => formatTime(value, textOf(format ?? null)),
   'fromdateiso8601/0': (value) => {
     const ms = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/.test(String(value)) ? Date.parse(String(value)) : Number.NaN
     if (Number.isNaN(ms)) throw new JqError(`date "${String(value)}" does not match format "%Y-%m-%dT%H:%M:%SZ"`)
     return ms / 1000
   },
   'input_filename/0': () => null,
+}
+
+function formatTime(seconds: Json, format: string): string {
+  if (typeof seconds !== 'number') throw new JqError('strftime/1 requires a number of seconds')
+  return strftime(format, seconds * 1000)
 }
 
 function keysOf(value: Json): Json[] {
@@ -469,7 +486,7 @@ function regexOf(pattern: Json, flags: Json): { readonly regex: Regex; readonly 
   const [source, more] = isList(pattern) ? [pattern[0] ?? null, pattern[1] ?? null] : [pattern, flags]
   if (typeof source !== 'string') throw new JqError(`${described(source)} cannot be matched, as it is not a string`)
   const marks = typeof more === 'string' ? more : ''
-  const unknown = [...marks].find((mark) => !'gixnls'.includes(mark))
+  const unknown = [...marks].find((mark) => !'gins'.includes(mark))
   if (unknown) throw new JqError(`${marks} is not a valid modifier string`)
   try {
     return { regex: new Regex(source, 'perl', marks.includes('i')), global: marks.includes('g') }

@@ -1,6 +1,6 @@
 // Runs jq's filters: every filter makes any number of values of one, and paths to what it found where these are asked for.
 
-import { ToolProblem } from '../tool.ts'
+import { ToolError } from '../tool-error.ts'
 import type { Filter, Pattern } from './jq-syntax.ts'
 import { formatted } from './jq-texts.ts'
 import { calculate, compare, define, described, isList, isRecord, JqError, type Json, typeName } from './jq-values.ts'
@@ -41,6 +41,8 @@ type Setting = {
   readonly nowMs: number
   /** What `input` takes from. */
   readonly inputs: Json[]
+  /** Writes to standard error. */
+  readonly log: (text: string) => void
   /** What a name means that the filter did not define. */
   readonly callBuiltin: (
     run: Evaluator,
@@ -84,13 +86,17 @@ export class Evaluator {
   }
 
   *find(filter: Filter, at: Found, scope: Scope): Generator<Found> {
-    if (++this.#steps > maxSteps) throw new ToolProblem('error: the filter does not come to an end', 5)
-    if (++this.#depth > maxDepth) {
-      this.#depth = 0
-      throw new ToolProblem('error: the filter is nested too deeply', 5)
+    this.step()
+    try {
+      if (++this.#depth > maxDepth) throw new ToolError('error: the filter is nested too deeply', 5)
+      yield* this.#find(filter, at, scope)
+    } finally {
+      this.#depth--
     }
-    yield* this.#find(filter, at, scope)
-    this.#depth--
+  }
+
+  step(): void {
+    if (++this.#steps > maxSteps) throw new ToolError(`error: the filter exceeds the limit of ${maxSteps} steps`, 5)
   }
 
   *#find(filter: Filter, at: Found, scope: Scope): Generator<Found> {
@@ -202,7 +208,7 @@ export class Evaluator {
         yield* this.#call(filter.name, filter.args, at, scope)
         return
       default:
-        throw new ToolProblem(`error: ${filter.type} is not supported`, 3)
+        throw new ToolError(`error: ${filter.type} is not supported`, 3)
     }
   }
 
@@ -222,7 +228,7 @@ export class Evaluator {
 
   #variable(name: string, scope: Scope): Json {
     const found = scope?.find(['variable'], name)
-    if (!found) throw new ToolProblem(`error: $${name} is not defined at <top-level>, line 1:\njq: 1 compile error`, 3)
+    if (!found) throw new ToolError(`error: $${name} is not defined at <top-level>, line 1:\njq: 1 compile error`, 3)
     return found.entry as Json
   }
 
@@ -247,12 +253,10 @@ export class Evaluator {
   }
 
   *#try({ body, handler }: Extract<Filter, { type: 'try' }>, at: Found, scope: Scope): Generator<Found> {
-    const depth = this.#depth
     try {
       yield* this.find(body, at, scope)
     } catch (error) {
       if (!(error instanceof JqError)) throw error
-      this.#depth = depth
       if (error.value !== '__break' && handler)
         yield* this.find(handler, { value: error.value, path: undefined }, scope)
     }
@@ -276,7 +280,6 @@ export class Evaluator {
 
   *#alternative(left: Filter, right: Filter, at: Found, scope: Scope): Generator<Found> {
     let any = false
-    const depth = this.#depth
     try {
       for (const found of this.find(left, at, scope))
         if (isTrue(found.value)) {
@@ -285,7 +288,6 @@ export class Evaluator {
         }
     } catch (error) {
       if (!(error instanceof JqError)) throw error
-      this.#depth = depth
     }
     if (!any) yield* this.find(right, at, scope)
   }
@@ -430,15 +432,24 @@ function step({ value, path }: Found, key: Json): Found {
         ),
       path: undefined,
     }
-  const shown = typeof key === 'string' ? ` "${key}"` : ''
-  throw new JqError(`Cannot index ${typeName(value)} with ${typeof key === 'string' ? shown.trim() : typeName(key)}`)
+  throw new JqError(
+    `Cannot index ${typeName(value)} with ${typeof key === 'string' ? `string "${key}"` : typeName(key)}`,
+  )
 }
 
 function* eachOf({ value, path }: Found): Generator<Found> {
   if (isList(value)) for (const [index, item] of value.entries()) yield { value: item, path: path && [...path, index] }
   else if (isRecord(value))
     for (const [key, item] of Object.entries(value)) yield { value: item, path: path && [...path, key] }
-  else throw new JqError(`Cannot iterate over ${value === null ? 'null' : described(value)}`)
+  else throw new JqError(`Cannot iterate over ${described(value)}`)
+}
+
+export function toPath(value: Json | undefined): Path {
+  if (value === undefined || !isList(value)) throw new JqError('Path must be specified as an array')
+  return value.map((key) => {
+    if (typeof key === 'string' || (typeof key === 'number' && !Number.isNaN(key))) return key
+    throw new JqError(`Invalid path component ${described(key)}`)
+  })
 }
 
 export function getPath(value: Json, path: Path): Json {
@@ -454,14 +465,14 @@ export function setPath(value: Json, path: Path, next: Json): Json {
   if (typeof key === 'number') {
     if (value !== null && !isList(value)) throw new JqError(`Cannot index ${typeName(value)} with number`)
     const list = [...(value ?? [])]
-    const index = key < 0 ? list.length + key : key
-    if (index < 0) throw new JqError('Out of bounds negative array index')
+    const index = Math.floor(key < 0 ? list.length + key : key)
+    if (!(index >= 0)) throw new JqError('Out of bounds negative array index')
     if (index > 1_000_000) throw new JqError('Array index too large')
     while (list.length < index) list.push(null)
     list[index] = setPath(list[index] ?? null, rest, next)
     return list
   }
-  if (value !== null && !isRecord(value)) throw new JqError(`Cannot index ${typeName(value)} with "${key}"`)
+  if (value !== null && !isRecord(value)) throw new JqError(`Cannot index ${typeName(value)} with string "${key}"`)
   const made: Record<string, Json> = { ...value }
   define(made, key, setPath(Object.hasOwn(made, key) ? (made[key] ?? null) : null, rest, next))
   return made

@@ -1,5 +1,5 @@
 // What a jq filter is made of, and how it is read.
-import { ToolProblem } from '../tool.ts'
+import { ToolError } from '../tool-error.ts'
 
 export type Filter =
   | { readonly type: 'identity' | 'recurse' | 'empty-object' | 'location' }
@@ -59,13 +59,13 @@ const keywords = new Set('if then elif else end as def reduce foreach try catch 
 const maxNesting = 200
 
 export function parseJq(source: string): Filter {
-  if (source.length > 100_000) throw new ToolProblem('the filter is too long', 3)
+  if (source.length > 100_000) throw new ToolError('the filter is too long', 3)
   const parser = new JqParser(tokensOf(source, 0), 0)
   return parser.whole()
 }
 
-function problem(message: string): ToolProblem {
-  return new ToolProblem(`error: ${message}\njq: 1 compile error`, 3)
+function problem(message: string): ToolError {
+  return new ToolError(`error: ${message}\njq: 1 compile error`, 3)
 }
 
 function tokensOf(source: string, depth: number): Token[] {
@@ -257,6 +257,7 @@ class JqParser {
   }
 
   #term(): Filter {
+    if (this.#peek().type === 'end') throw this.#unexpected()
     const token = this.#next()
     switch (token.type) {
       case 'number':
@@ -481,7 +482,7 @@ class JqParser {
     if (!this.#take(text)) throw this.#unexpected()
   }
 
-  #unexpected(): ToolProblem {
+  #unexpected(): ToolError {
     const { type, text } = this.#peek()
     return problem(type === 'end' ? 'syntax error, unexpected end of file' : `syntax error, unexpected '${text}'`)
   }

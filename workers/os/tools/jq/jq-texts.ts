@@ -19,7 +19,10 @@ export function formatted(format: string, value: Json): string {
       return shownText(decoded)
     }
     case '@uri':
-      return encodeURIComponent(text).replace(/[!'()*]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`)
+      return encodeURIComponent(shownText(text)).replace(
+        /[!'()*]/g,
+        (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`,
+      )
     case '@html':
       return text
         .replaceAll('&', '&amp;')

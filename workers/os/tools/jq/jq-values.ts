@@ -66,7 +66,10 @@ export function calculate(operator: string, a: Json, b: Json): Json {
         if (a.length + b.length > maxText) throw new JqError('out of memory')
         return a + b
       }
-      if (isList(a) && isList(b)) return [...a, ...b]
+      if (isList(a) && isList(b)) {
+        if (a.length + b.length > maxText) throw new JqError('out of memory')
+        return [...a, ...b]
+      }
       if (isRecord(a) && isRecord(b)) return { ...a, ...b }
       throw mismatch(a, b, 'added')
     case '-':
@@ -119,7 +122,8 @@ export function define(target: Record<string, Json>, key: string, value: Json): 
   Object.defineProperty(target, key, { value, enumerable: true, writable: true, configurable: true })
 }
 
-export function toJson(value: Json, indent = 0, sorted = false, level = 0): string {
+/** An `indent` of 'tab' indents with tabs. */
+export function toJson(value: Json, indent: number | 'tab' = 0, sorted = false, level = 0): string {
   if (typeof value === 'number') return numberText(value)
   if (typeof value === 'string') return JSON.stringify(value).replaceAll('\x7f', '\\u007f')
   if (!isList(value) && !isRecord(value)) return `${value}`
@@ -129,12 +133,13 @@ export function toJson(value: Json, indent = 0, sorted = false, level = 0): stri
     ? value.map((item) => toJson(item, indent, sorted, level + 1))
     : keys.map(
         (key) =>
-          `${JSON.stringify(key)}:${indent > 0 ? ' ' : ''}${toJson(value[key] ?? null, indent, sorted, level + 1)}`,
+          `${JSON.stringify(key)}:${indent === 0 ? '' : ' '}${toJson(value[key] ?? null, indent, sorted, level + 1)}`,
       )
   if (items.length === 0) return open + close
   if (indent === 0) return `${open}${items.join(',')}${close}`
-  const pad = ' '.repeat(indent * (level + 1))
-  return `${open}\n${pad}${items.join(`,\n${pad}`)}\n${' '.repeat(indent * level)}${close}`
+  const unit = indent === 'tab' ? '\t' : ' '.repeat(indent)
+  const pad = unit.repeat(level + 1)
+  return `${open}\n${pad}${items.join(`,\n${pad}`)}\n${unit.repeat(level)}${close}`
 }
 
 function numberText(value: number): string {

@@ -67,7 +67,12 @@ export type Transfer = {
 export type Outcome =
   | { readonly type: 'unresolved' }
   | { readonly type: 'failed'; readonly ip: string; readonly error: NetworkError }
-  | { readonly type: 'untrusted'; readonly ip: string; readonly problem: string }
+  | {
+      readonly type: 'untrusted'
+      readonly ip: string
+      readonly problem: string
+      readonly certificate: string | undefined
+    }
   | { readonly type: 'response'; readonly ip: string; readonly response: HttpResponse; readonly request: HttpRequest }
 
 /** Notices about the simulated internet go to standard error, even if the client is told to be quiet. */
@@ -97,6 +102,8 @@ export async function transfer(
       ? await askOverHttps(host, `${ip}:${port}`, request, rest.onText, timeoutMs)
       : await host.network.call<Http>('http', `${ip}:${port}`, request, timeoutMs > 0 ? { timeoutMs } : {})
     const { [noticeHeader]: notice, ...shown } = received
+    if (answer.status === 0 && answer.certificate === undefined)
+      throw new NetworkError('tls', 'error:0A00010B:SSL routines::wrong version number')
     // The public sites of the simulated internet show no certificate and are trusted.
     const isChecked = isSecure && authorities !== undefined && answer.certificate !== undefined
     const problem =
@@ -105,6 +112,7 @@ export async function transfer(
       return {
         type: 'untrusted',
         ip,
+        certificate: answer.certificate,
         problem: problem || 'SSL certificate problem: unable to get local issuer certificate',
       }
     notify(notice)

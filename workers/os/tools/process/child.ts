@@ -11,16 +11,26 @@ export function startFailure(io: Context, what: string, error: ErrnoError): Fail
   return io.failure(`${what}: ${error.message}`, error.code === 'ENOENT' ? 127 : 126)
 }
 
-/** The child writes to the tool's output. Its input is empty unless it shares the tool's. */
+/** The child writes to the tool's output. It reads `input`, unless it shares the tool's. */
 export function startChild(
   io: Context,
   argv: readonly string[],
-  { sharesInput = false, ...given }: StartOptions & { readonly sharesInput?: boolean } = {},
+  {
+    sharesInput = false,
+    input: text,
+    ...given
+  }: StartOptions & { readonly sharesInput?: boolean; readonly input?: string } = {},
 ): Child | ErrnoError {
   const { host } = io
   const { stdout, stderr, isTerminal } = host.stdio
   io.flush()
-  const options = { stdout, stderr, isOutputTerminal: io.isOutputTerminal && !given.stdout, quiet: true, ...given }
+  const options = {
+    stdout,
+    stderr,
+    isOutputTerminal: host.stdio.isOutputTerminal && !given.stdout,
+    quiet: true,
+    ...given,
+  }
   const input: StartOptions = {
     isTerminal,
     onReadStdin: (isRaw) => host.stdio.onStdin((text) => child.stdin(text), isRaw),
@@ -33,6 +43,7 @@ export function startChild(
     started = exec(['/bin/sh', started.path, ...argv.slice(1)])
   if (started instanceof ErrnoError) return started
   const child: ChildProcess = started
+  if (text) child.stdin(text)
   if (!sharesInput) child.stdin(undefined)
   const ended = host.signal()
   let code = 0

@@ -61,8 +61,8 @@ function start(io: Context, argv: readonly string[], options: Parameters<typeof 
 }
 
 const nohup = tool({ usage: 'COMMAND [ARG]...', stopAtOperand: true, failureCode: 125 }, (io) => {
-  const { host, fs, isOutputTerminal } = io
-  const { isTerminal } = host.stdio
+  const { host, fs } = io
+  const { isTerminal, isOutputTerminal } = host.stdio
   io.expectOperands(1)
   host.onSignal('HUP', () => {})
   const append = (text: string): void =>

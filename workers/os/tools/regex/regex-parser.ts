@@ -208,6 +208,7 @@ class RegexParser {
 
   #set(): Node {
     const source = this.#source
+    if (this.#at >= source.length) throw this.#problem('Invalid regular expression')
     const negated = source[this.#at] === '^'
     if (negated) this.#at++
     const ranges: [string, string][] = []

@@ -1,5 +1,6 @@
 // Regular expressions as POSIX tools write them (basic, extended) and as jq does (perl). Matches by backtracking with a
 // bound on its steps, so that no expression can keep a program busy for ever. Collation is not simulated.
+import { ToolError } from '../tool-error.ts'
 import { type Node, parseRegex, type Syntax } from './regex-parser.ts'
 
 export type RegexMatch = {
@@ -10,7 +11,7 @@ export type RegexMatch = {
   readonly spans: readonly (readonly [number, number] | undefined)[]
 }
 
-export class RegexProblem extends Error {}
+export class RegexProblem extends ToolError {}
 
 type Next = (at: number) => boolean
 type Matcher = (at: number, next: Next) => boolean

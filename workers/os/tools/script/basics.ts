@@ -2,7 +2,7 @@
 import type { Program } from '../../../simulation/host.ts'
 import type { Commands } from '../../admin/command.ts'
 import { basename } from '../../fs/path.ts'
-import { isOutputTerminal, tool } from '../context.ts'
+import { tool } from '../context.ts'
 import { echoText, runPrintf } from '../format/printf.ts'
 import { parseDuration } from '../format/units.ts'
 import { evaluateTest, TestError } from './test-expression.ts'
@@ -23,10 +23,9 @@ const printf = tool(
   },
 )
 
-const test: Program = async (host) => {
-  const { args, calledAs, fs, stdio } = host
+const test: Program = async ({ args, calledAs, fs, stdio }) => {
   const name = basename(calledAs)
-  const terminals = [stdio.isTerminal, isOutputTerminal(host)]
+  const terminals = [stdio.isTerminal, stdio.isOutputTerminal]
   try {
     if (name === '[' && args.at(-1) !== ']') throw new TestError("missing ']'")
     const expression = name === '[' ? args.slice(0, -1) : args
@@ -59,7 +58,7 @@ const sleep = tool({ usage: 'NUMBER[smhd]...' }, async (io) => {
 /** Pipes have no backpressure, so yes paces itself: a burst for a reader such as head, then 4 KiB a second. */
 const yes = tool({ usage: '[STRING]...' }, async (io) => {
   const line = `${io.operands.length > 0 ? io.operands.join(' ') : 'y'}\n`
-  const { isOutputTerminal } = io
+  const { isOutputTerminal } = io.host.stdio
   const chunk = line.repeat(Math.ceil((isOutputTerminal ? 200 : 4096) / line.length))
   io.host.chargeCpu(1000)
   for (let round = 0; ; round++) {

@@ -1,7 +1,7 @@
 // expr: integer arithmetic, comparisons and string matching.
 import type { Commands } from '../../admin/command.ts'
 import { type Context, tool } from '../context.ts'
-import { Regex, RegexProblem } from '../regex/regex.ts'
+import { Regex } from '../regex/regex.ts'
 
 /** From the lowest precedence. */
 const levels = [['|'], ['&'], ['<', '<=', '=', '==', '!=', '>=', '>'], ['+', '-'], ['*', '/', '%'], [':']]
@@ -78,13 +78,9 @@ const expr = tool(
   },
   (io) => {
     io.expectOperands(1)
-    try {
-      const value = evaluate(io)
-      io.print(value)
-      return isNull(value) ? 1 : 0
-    } catch (error) {
-      throw error instanceof RegexProblem ? io.failure(error.message) : error
-    }
+    const value = evaluate(io)
+    io.print(value)
+    return isNull(value) ? 1 : 0
   },
 )
 

@@ -1,6 +1,6 @@
 // Reads sed's scripts.
 import { Regex, RegexProblem } from '../regex/regex.ts'
-import { ToolProblem } from '../tool.ts'
+import { ToolError } from '../tool-error.ts'
 
 export type Address =
   | { readonly type: 'line'; readonly line: number }
@@ -38,6 +38,7 @@ export type SedCommand = {
 }
 
 const maxCommands = 1000
+const controls: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' }
 
 /** Throws what GNU sed would say. */
 export function parseSed(script: string, extended: boolean): readonly SedCommand[] {
@@ -75,11 +76,11 @@ class SedParser {
       commands.push(command)
       if (commands.length > maxCommands) throw this.#problem('the script is too long')
     }
-    if (open.length > 0) throw new ToolProblem("-e expression #1, char 0: unmatched `{'")
+    if (open.length > 0) throw new ToolError("-e expression #1, char 0: unmatched `{'")
     const labels = new Set(commands.filter(({ name }) => name === ':').map(({ text }) => text))
     const missing = commands.find(({ name, text }) => 'btT'.includes(name) && text !== '' && !labels.has(text))
     if (missing)
-      throw new ToolProblem(
+      throw new ToolError(
         `-e expression #1, char ${this.#script.length}: can't find label for jump to \`${missing.text}'`,
       )
     return commands
@@ -139,7 +140,7 @@ class SedParser {
         return { ...base, text }
       }
       default:
-        if (!'dDpPnNhHgGxl='.includes(name)) throw this.#problem(`unknown command: \`${name}'`)
+        if (!'dDpPnNhHgGxl=zF'.includes(name)) throw this.#problem(`unknown command: \`${name}'`)
         this.#endCommand()
         return base
     }
@@ -183,7 +184,7 @@ class SedParser {
       if (flag === 'g') global = true
       else if (flag === 'p') print = true
       else if (flag === 'i' || flag === 'I') ignoreCase = true
-      else if (flag === 'e') throw this.#problem('e/r/w commands disabled in sandbox mode')
+      else if (flag === 'e') throw this.#problem("the `e' flag is not supported in this simulation")
       else if (/[1-9]/.test(flag)) {
         nth = Number(this.#while(/\d/))
         continue
@@ -196,7 +197,7 @@ class SedParser {
       this.#at++
     }
     if (file === undefined && !/^(?:[\s;}#]|$)/.test(this.#script.slice(this.#at, this.#at + 1)))
-      throw this.#problem("unknown option to `s'")
+      throw this.#problem("unknown option to `s'", 1)
     const regex = this.#regex(source, ignoreCase)
     const parts = parseReplacement(replacement)
     const highest = Math.max(0, ...parts.map((part) => (part.type === 'group' ? part.group : 0)))
@@ -207,7 +208,7 @@ class SedParser {
   #map(): ReadonlyMap<string, string> {
     const mark = this.#script[this.#at++] ?? ''
     const plain = (text: string | undefined): string[] | undefined =>
-      text === undefined ? undefined : [...text.replaceAll('\\n', '\n').replaceAll('\\\\', '\\')]
+      text === undefined ? undefined : [...text.replace(/\\(.)/gs, (_, next: string) => controls[next] ?? next)]
     const from = plain(this.#until(mark, true))
     const to = plain(this.#until(mark, true))
     if (!from || !to) throw this.#problem("unterminated `y' command")
@@ -219,16 +220,15 @@ class SedParser {
   #text(): string {
     this.#skip(/[ \t]/)
     if (this.#script[this.#at] === '\\') {
-      this.#at++
-      this.#skip(/[ \t]/)
-      if (this.#script[this.#at] === '\n') this.#at++
-    }
+      // Blanks after the backslash are indentation, unless the text starts on the next line.
+      this.#at += /^\\(?:[ \t]*\n)?/.exec(this.#script.slice(this.#at))?.[0].length ?? 0
+    } else if (this.#at >= this.#script.length) throw this.#problem("expected \\ after `a', `c' or `i'")
     let text = ''
     while (this.#at < this.#script.length && this.#script[this.#at] !== '\n') {
-      if (this.#script[this.#at] === '\\' && this.#at + 1 < this.#script.length) this.#at++
-      text += this.#script[this.#at++] ?? ''
+      const char = this.#script[this.#at++] ?? ''
+      const next = char === '\\' ? (this.#script[this.#at++] ?? '') : undefined
+      text += next === undefined ? char : (controls[next] ?? next)
     }
-    if (text === '') throw this.#problem("expected \\ after `a', `c' or `i'")
     return text
   }
 
@@ -241,7 +241,19 @@ class SedParser {
       if (char === mark && !inSet) return text
       if (char === '\\' && this.#at < this.#script.length && !inSet) {
         const next = this.#script[this.#at++] ?? ''
-        text += next === mark ? (isRegex && /[.*[\]^$+?(){}|]/.test(mark) ? `\\${next}` : next) : `\\${next}`
+        text +=
+          next === mark
+            ? (isRegex ? (this.#extended ? /[.*[\]^$+?(){}|]/ : /[.*[\]^$]/) : /&/).test(mark)
+              ? `\\${next}`
+              : next
+            : `\\${next}`
+        continue
+      }
+      const named =
+        inSet && char === '[' ? /^:\w+:\]/.exec(this.#script.slice(this.#at, this.#at + 12))?.[0] : undefined
+      if (named !== undefined) {
+        text += char + named
+        this.#at += named.length
         continue
       }
       if (isRegex && char === '[' && !inSet) inSet = this.#closesLater(mark)
@@ -276,7 +288,7 @@ class SedParser {
   #endCommand(): void {
     this.#skip(/[ \t]/)
     if (!/^(?:[\n;}#]|$)/.test(this.#script.slice(this.#at, this.#at + 1)))
-      throw this.#problem('extra characters after command')
+      throw this.#problem('extra characters after command', 1)
   }
 
   #while(chars: RegExp): string {
@@ -289,8 +301,8 @@ class SedParser {
     while (this.#at < this.#script.length && chars.test(this.#script[this.#at] ?? '')) this.#at++
   }
 
-  #problem(message: string): ToolProblem {
-    return new ToolProblem(`-e expression #1, char ${Math.min(this.#at, this.#script.length)}: ${message}`)
+  #problem(message: string, ahead = 0): ToolError {
+    return new ToolError(`-e expression #1, char ${Math.min(this.#at + ahead, this.#script.length)}: ${message}`)
   }
 }
 
@@ -310,7 +322,10 @@ function parseReplacement(text: string): Replacement[] {
       const next = text[++at] ?? ''
       if (/\d/.test(next)) push({ type: 'group', group: Number(next) })
       else if ('ULEul'.includes(next) && next !== '') push({ type: 'case', mode: next })
-      else plain += next === 'n' ? '\n' : next === 't' ? '\t' : next
+      else if (/^x[\da-f]{2}$/i.test(text.slice(at, at + 3))) {
+        plain += String.fromCharCode(Number.parseInt(text.slice(at + 1, at + 3), 16))
+        at += 2
+      } else plain += controls[next] ?? next
     }
   }
   if (plain !== '') parts.push({ type: 'text', text: plain })

@@ -1,68 +1,102 @@
-// sed: edits a stream of lines by a script. Like GNU sed; not simulated: executing commands (e, s///e) and -z.
-import { type RegexMatch, RegexProblem } from '../regex/regex.ts'
-import { guarded, LineReader, readOptions, type ToolIo, ToolProblem } from '../tool.ts'
+// sed: edits a stream of lines by a script. Like GNU sed, without the `e` command.
+import type { Commands } from '../../admin/command.ts'
+import { attempt, ErrnoError } from '../../fs/errno.ts'
+import { type Context, tool } from '../context.ts'
+import { lastComponent, parentPath } from '../files/tree-walk.ts'
+import { LineReader } from '../line-reader.ts'
+import type { RegexMatch } from '../regex/regex.ts'
+import { ToolError } from '../tool-error.ts'
 import { type Address, parseSed, type SedCommand, type Substitution } from './sed-parser.ts'
 
 const maxStepsPerLine = 100_000
-const maxSpace = 4_000_000
+const maxSpace = 32 * 1024 ** 2
 
-export const sed = guarded('sed', async (io) => {
-  // `-i` takes its suffix only when that is attached.
-  const inPlace = io.args.some((arg) => /^-[nErs]*i/.test(arg) || arg.startsWith('--in-place'))
-  const args = io.args.flatMap((arg) => {
-    if (arg.startsWith('--in-place')) return []
-    if (!/^-[nErs]*i/.test(arg)) return [arg]
-    const before = arg.slice(0, arg.indexOf('i'))
-    return before === '-' ? [] : [before]
-  })
-  const { flags, values, rest } = readOptions(args, {
-    ...{ n: 'flag', E: 'flag', r: 'flag', s: 'flag', u: 'flag', e: 'value', f: 'value' },
-    ...{ quiet: 'flag', silent: 'flag', 'regexp-extended': 'flag', expression: 'value', file: 'value' },
-  })
-  const scripts = [...(values.get('e') ?? []), ...(values.get('expression') ?? [])]
-  for (const file of [...(values.get('f') ?? []), ...(values.get('file') ?? [])]) {
-    const text = io.readFile(file)
-    if (text === undefined) throw new ToolProblem(`couldn't open file ${file}: No such file or directory`)
-    scripts.push(text.replace(/\n$/, ''))
-  }
-  const files = [...rest]
-  if (scripts.length === 0) {
-    const script = files.shift()
-    if (script === undefined)
-      throw new ToolProblem('usage: sed [OPTION]... {script-only-if-no-other-script} [input-file]...')
-    scripts.push(script)
-  }
-  const extended = flags.has('E') || flags.has('r') || flags.has('regexp-extended')
-  const commands = parseSed(scripts.join('\n'), extended)
-  const quiet = flags.has('n') || flags.has('quiet') || flags.has('silent')
-  if (!inPlace) return new Editor(io, commands, quiet, (text) => io.out(text)).run(new LineReader(io, 'sed', files))
-  if (files.length === 0) throw new ToolProblem('no input files')
-  let code = 0
-  for (const file of files) {
-    let text = ''
-    const editor = new Editor(io, commands, quiet, (more) => {
-      text += more
+type Input = { readonly name: string; readonly reader: LineReader }
+
+const sed = tool(
+  {
+    usage: 'SCRIPT [FILE]...',
+    flags: 'n|quiet|silent e|expression= f|file= E|r|regexp-extended i|in-place=? s|separate z|null-data',
+    harmless: 'u|unbuffered follow-symlinks',
+    version: 'sed (GNU sed) 4.9',
+  },
+  async (io) => {
+    const { options } = io
+    const files = [...io.operands]
+    const scripts = options.has('e', 'f') ? [] : files.splice(0, 1)
+    for (const [name, value] of options.given) {
+      if (name === 'e') scripts.push(value)
+      if (name === 'f') scripts.push((await io.mustRead(value, `couldn't open file ${value}`)).replace(/\n$/, ''))
+    }
+    if (scripts.length === 0) throw io.usageFailure('no script given')
+    if (options.has('i') && files.length === 0) throw io.failure('no input files')
+    const script = scripts.join('\n')
+    const editor = new Editor(io, parseSed(script, options.has('E')), options.has('n') || script.startsWith('#n\n'))
+    const inputs = (files.length > 0 ? files : ['-']).flatMap((name): Input[] => {
+      const reader = attempt(() => LineReader.open(io, name))
+      if (!(reader instanceof ErrnoError)) return [{ name, reader }]
+      if (reader.code === 'EISDIR') io.warn(`couldn't edit ${name}: not a regular file`, 4)
+      else io.warn(`can't read ${name}: ${reader.message}`, 2)
+      return []
     })
-    const reader = new LineReader(io, 'sed', [file])
-    code = Math.max(code, await editor.run(reader))
-    const problem = reader.failed ? undefined : io.writeFile(file, text)
-    if (problem) throw new ToolProblem(`couldn't open file ${file}: ${problem}`, 4)
+    for (const group of options.has('i', 's') ? inputs.map((input) => [input]) : [inputs]) {
+      let text = ''
+      const code = await editor.run(group, (more) => (options.has('i') ? void (text += more) : io.out(more)))
+      if (options.has('i')) replaceFile(io, group[0]?.name ?? '', text)
+      if (code !== undefined) return code
+    }
+    return 0
+  },
+)
+
+/** The real sed renames a temporary file, so it needs write access to the directory and not to the file. */
+function replaceFile(io: Context, path: string, text: string): void {
+  const { fs } = io
+  const [directory, suffix] = [parentPath(path), io.options.get('i')]
+  if (!fs.access(directory, 'w')) {
+    const reason = fs.locate(directory).mount.readOnly ? 'Read-only file system' : 'Permission denied'
+    throw io.failure(`couldn't open temporary file ${directory}/sedXXXXXX: ${reason}`, 4)
   }
-  return code
-})
+  const write = (): void => {
+    const { mode } = fs.stat(path)
+    if (suffix)
+      fs.copyFile(
+        path,
+        suffix.includes('*') ? `${directory}/${suffix.replace('*', lastComponent(path))}` : path + suffix,
+      )
+    if (!fs.access(path, 'w')) fs.unlink(path)
+    fs.writeFile(path, text, { mode })
+  }
+  io.must(`cannot rename ${path}`, write, 4)
+}
+
+/** Runs a script on a text, for the line editor. */
+export async function editText(io: Context, script: string, text: string): Promise<string> {
+  let result = ''
+  await new Editor(io, parseSed(script, false), false).run(
+    [{ name: '-', reader: new LineReader(text) }],
+    (more) => void (result += more),
+  )
+  return result
+}
 
 type Flow = 'next' | 'delete' | 'restart' | 'quit' | 'quit-silently'
 
 class Editor {
-  readonly #io: ToolIo
+  readonly #io: Context
   readonly #commands: readonly SedCommand[]
   readonly #quiet: boolean
-  readonly #write: (text: string) => void
+  readonly #terminator: string
+  /** Only a script that asks for the last line has to look ahead. */
+  readonly #needsLast: boolean
   readonly #labels = new Map<string, number>()
   /** Ranges that are open, by command. */
   readonly #open = new Map<SedCommand, number>()
-  readonly #written = new Map<string, string>()
-  #reader: LineReader | undefined
+  readonly #written = new Set<string>()
+  #inputs: Input[] = []
+  #output: (text: string) => void = () => {}
+  #owesTerminator = false
+  #name = ''
   #space = ''
   #hold = ''
   #line = 0
@@ -70,55 +104,52 @@ class Editor {
   #complete = true
   #substituted = false
   #appended: string[] = []
-  #code = 0
+  #code: number | undefined
   #steps = 0
 
-  constructor(io: ToolIo, commands: readonly SedCommand[], quiet: boolean, write: (text: string) => void) {
+  constructor(io: Context, commands: readonly SedCommand[], quiet: boolean) {
     this.#io = io
     this.#commands = commands
     this.#quiet = quiet
-    this.#write = write
+    this.#terminator = io.options.has('z') ? '\0' : '\n'
+    this.#needsLast = commands.some(({ from, to }) => from?.type === 'last' || to?.type === 'last')
     for (const [index, { name, text }] of commands.entries()) if (name === ':') this.#labels.set(text, index)
   }
 
-  async run(reader: LineReader): Promise<number> {
-    this.#reader = reader
-    let keep = false
-    for (;;) {
-      if (!keep && !(await this.#read())) break
-      keep = false
+  /** Resolves with the exit code if the script quit. */
+  async run(inputs: readonly Input[], output: (text: string) => void): Promise<number | undefined> {
+    ;[this.#inputs, this.#output, this.#line, this.#owesTerminator] = [[...inputs], output, 0, false]
+    for (let keep = false; keep || (await this.#read()); ) {
       this.#substituted = false
-      this.#steps = 0
       const flow = await this.#cycle()
       if (flow !== 'delete' && flow !== 'restart' && flow !== 'quit-silently' && !this.#quiet) this.#print(this.#space)
       this.#flush()
       keep = flow === 'restart'
       if (flow === 'quit' || flow === 'quit-silently') break
     }
-    return reader.failed && this.#code === 0 ? 2 : this.#code
+    return this.#code
+  }
+
+  async #isAtEnd(): Promise<boolean> {
+    while (await this.#inputs[0]?.reader.isAtEnd()) this.#inputs.shift()
+    return this.#inputs.length === 0
   }
 
   async #read(): Promise<boolean> {
-    const reader = this.#reader as LineReader
-    const line = await reader.next()
-    if (line === undefined) return false
-    this.#space = line
+    const input = (await this.#isAtEnd()) ? undefined : this.#inputs[0]
+    if (!input) return false
+    this.#space = (await input.reader.next(this.#terminator)) ?? ''
+    ;[this.#name, this.#complete, this.#steps] = [input.name, input.reader.isComplete, 0]
     this.#line++
-    this.#complete = reader.complete
-    // Only a script that asks for the last line has to look ahead.
-    this.#last = this.#needsLast ? await reader.isLast() : false
+    this.#last = this.#needsLast && (await this.#isAtEnd())
     return true
-  }
-
-  get #needsLast(): boolean {
-    const asks = (address: Address | undefined): boolean => address?.type === 'last'
-    return this.#commands.some(({ from, to, name }) => asks(from) || asks(to) || name === 'N' || name === 'n')
   }
 
   async #cycle(): Promise<Flow> {
     for (let at = 0; at < this.#commands.length; at++) {
       const command = this.#commands[at] as SedCommand
-      if (++this.#steps > maxStepsPerLine) throw new ToolProblem('the script does not come to an end')
+      if (++this.#steps > maxStepsPerLine)
+        throw new ToolError(`the script exceeds the limit of ${maxStepsPerLine} commands for one line`)
       if (!this.#applies(command)) {
         if (command.name === '{') at = command.end
         continue
@@ -152,20 +183,20 @@ class Editor {
         this.#print(this.#space)
         return undefined
       case 'P':
-        this.#print(this.#space.split('\n')[0] ?? '')
+        this.#write(`${this.#space.split('\n', 1)[0]}\n`)
         return undefined
       case 'n':
-        if (this.#last) return this.#quiet ? 'quit-silently' : 'quit'
+        if (await this.#isAtEnd()) return 'quit'
         if (!this.#quiet) this.#print(this.#space)
         this.#flush()
         return (await this.#read()) ? undefined : 'quit-silently'
       case 'N': {
         const before = this.#space
-        if (this.#last || !(await this.#read())) {
+        if (!(await this.#read())) {
           this.#space = before
           return 'quit'
         }
-        this.#space = this.#bounded(`${before}\n${this.#space}`)
+        this.#space = this.#bounded(`${before}${this.#terminator}${this.#space}`)
         return undefined
       }
       case 'h':
@@ -190,19 +221,27 @@ class Editor {
         this.#write(`${text}\n`)
         return undefined
       case 'c':
-        if (!this.#open.has(command)) this.#write(`${text}\n`)
+        if (command.negated || !this.#open.has(command)) this.#write(`${text}\n`)
         return 'delete'
       case 'r':
-        this.#appended.push(this.#io.readFile(text) ?? '')
+        this.#appended.push(text === '/dev/stdin' ? await this.#io.read(text) : (this.#io.fs.tryRead(text) ?? ''))
         return undefined
       case 'w':
         this.#toFile(text, `${this.#space}\n`)
+        return undefined
+      case 'z':
+        this.#space = ''
+        return undefined
+      case 'F':
+        this.#write(`${this.#name}\n`)
         return undefined
       case '=':
         this.#write(`${this.#line}\n`)
         return undefined
       case 'l':
-        this.#write(`${this.#space.replaceAll('\\', '\\\\').replaceAll('\n', '\\n').replaceAll('\t', '\\t')}$\n`)
+        this.#write(
+          `${this.#space.replaceAll('\\', '\\\\').replaceAll('\n', '\\n').replaceAll('\t', '\\t').replaceAll('\r', '\\r')}$\n`,
+        )
         return undefined
       case 'b':
         return this.#labels.get(text) ?? this.#commands.length
@@ -261,7 +300,7 @@ class Editor {
           ? this.#line === address.first
           : this.#line >= address.first && (this.#line - address.first) % address.step === 0
       case 'regex':
-        return this.#guard(() => address.regex.test(this.#space))
+        return address.regex.test(this.#space)
       default:
         return false
     }
@@ -270,22 +309,20 @@ class Editor {
   #substitute({ regex, replacement, global, nth, print, file }: Substitution): void {
     let [out, copied, count, changed, lastEnd] = ['', 0, 0, false, -1]
     const text = this.#space
-    this.#guard(() => {
-      for (let at = 0; at <= text.length && (global || !changed); ) {
-        const found = regex.exec(text, at)
-        if (!found) return
-        const { start, end } = found
-        // An empty match right behind another match does not count.
-        if (end > start || start !== lastEnd) {
-          const piece = ++count >= nth ? replace(replacement, found, text) : text.slice(start, end)
-          changed ||= count >= nth
-          out = this.#bounded(out + text.slice(copied, start) + piece)
-          copied = end
-          lastEnd = end
-        }
-        at = end > start ? end : end + 1
+    for (let at = 0; at <= text.length && (global || !changed); ) {
+      const found = regex.exec(text, at)
+      if (!found) break
+      const { start, end } = found
+      // An empty match right behind another match does not count.
+      if (end > start || start !== lastEnd) {
+        const piece = ++count >= nth ? replace(replacement, found, text) : text.slice(start, end)
+        changed ||= count >= nth
+        out = this.#bounded(out + text.slice(copied, start) + piece)
+        copied = end
+        lastEnd = end
       }
-    })
+      at = end > start ? end : end + 1
+    }
     if (!changed) return
     this.#space = out + text.slice(copied)
     this.#substituted = true
@@ -293,29 +330,25 @@ class Editor {
     if (file !== undefined) this.#toFile(file, `${this.#space}\n`)
   }
 
-  #guard<T>(run: () => T): T {
-    try {
-      return run()
-    } catch (error) {
-      if (error instanceof RegexProblem) throw new ToolProblem(error.message)
-      throw error
-    }
-  }
-
   #bounded(text: string): string {
-    if (text.length > maxSpace) throw new ToolProblem('memory exhausted')
+    if (text.length > maxSpace) throw new ToolError('memory exhausted')
     return text
   }
 
   #toFile(path: string, text: string): void {
-    if (path === '/dev/stdout') return this.#write(text)
-    const all = (this.#written.get(path) ?? '') + text
-    this.#written.set(path, all)
-    this.#io.writeFile(path, all)
+    this.#io.must(`couldn't open file ${path}`, () => this.#io.write(path, text, this.#written.has(path)), 4)
+    this.#written.add(path)
+  }
+
+  /** A last line without a terminator gets one only if more output follows. */
+  #write(text: string): void {
+    this.#output(this.#owesTerminator ? this.#terminator + text : text)
+    this.#owesTerminator = false
   }
 
   #print(text: string): void {
-    this.#write(this.#complete ? `${text}\n` : text)
+    this.#write(this.#complete ? text + this.#terminator : text)
+    this.#owesTerminator = !this.#complete
   }
 
   #flush(): void {
@@ -350,3 +383,5 @@ function replace(replacement: Substitution['replacement'], match: RegexMatch, te
   }
   return out
 }
+
+export const commands: Commands = { sed }

@@ -6,7 +6,7 @@ import { ErrnoError } from '../../fs/errno.ts'
 import { type Context, isStandardInput, splitLines, tool } from '../context.ts'
 import { joinPath, lastComponent, maxTreeDepth } from '../files/tree-walk.ts'
 import { fnmatch } from '../format/fnmatch.ts'
-import { escapeRegex, Regex, RegexProblem } from '../regex/regex.ts'
+import { escapeRegex, Regex } from '../regex/regex.ts'
 
 type Span = { readonly start: number; readonly end: number }
 /** The leftmost, longest match at or after `from`. */
@@ -159,6 +159,7 @@ function grep(...implied: string[]): Program {
     flags,
     harmless: 'line-buffered',
     numeric: 'C',
+    program: 'grep',
     failureCode: 2,
     version: 'grep (GNU grep) 3.11',
   }
@@ -169,14 +170,10 @@ function grep(...implied: string[]): Program {
     if (given.length === 0 && !options.has('f')) throw io.usageFailure('no pattern given')
     const patterns = given.flatMap((text) => text.split('\n'))
     for (const file of options.all('f')) patterns.push(...splitLines(await io.mustRead(file)))
-    try {
-      const search = new Search(io, compile(io, patterns))
-      for (const file of files.length > 0 ? files : [options.has('r', 'R') ? '' : '-'])
-        await search.visit(file, files.length > 1)
-      return search.hasFailed && !(search.hasMatched && options.has('q')) ? 2 : search.hasMatched ? 0 : 1
-    } catch (error) {
-      throw error instanceof RegexProblem ? io.failure(error.message) : error
-    }
+    const search = new Search(io, compile(io, patterns))
+    for (const file of files.length > 0 ? files : [options.has('r', 'R') ? '' : '-'])
+      await search.visit(file, files.length > 1)
+    return search.hasFailed && !(search.hasMatched && options.has('q')) ? 2 : search.hasMatched ? 0 : 1
   })
 }
 
