@@ -111,7 +111,13 @@ async function run(cluster: Cluster, line: string): Promise<string> {
     text += piece
   }
   simulation.input('exec', { line }, () => {
-    const options = { args, env: { HOME: home, PWD: home }, stdout: print, stderr: print }
+    const options = {
+      args,
+      fs: laptop.disk.fs.chdir(home),
+      env: { HOME: home, PWD: home },
+      stdout: print,
+      stderr: print,
+    }
     laptop.start(name, program, options).onExit(() => {
       ended = true
     })
