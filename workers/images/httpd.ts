@@ -56,7 +56,7 @@ function errorLogDate(host: Host): string {
 }
 
 export const httpdImage: ImageBehaviour = {
-  repositories: ['docker.io/library/httpd'],
+  repositories: ['docker.io/library/httpd', 'registry.k8s.io/e2e-test-images/httpd'],
   userland: 'debian',
   commands: { 'httpd-foreground': httpd, httpd },
   files: {

@@ -1,6 +1,6 @@
 // All images that behave in a way of their own; any other runs as a stand-in.
 import { canonicalRepository } from '../lib/image-aliases.ts'
-import { agnhostImage, hostnameImage } from './agnhost.ts'
+import { agnhostImage, hostnameImage, updateDemoImages } from './agnhost/agnhost.ts'
 import type { ImageBehaviour } from './behaviour.ts'
 import { cassandraImage } from './cassandra.ts'
 import { mongoImage, mysqlImage, postgresImage } from './databases.ts'
@@ -21,6 +21,7 @@ const images: readonly ImageBehaviour[] = [
   agnhostImage,
   argocdImage,
   hostnameImage,
+  ...updateDemoImages,
   ...baseImages,
   cassandraImage,
   ...echoImages,

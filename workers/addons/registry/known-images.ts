@@ -241,7 +241,7 @@ export const knownImages: readonly KnownImage[] = [
     layers: 9,
     entrypoint: ['/agnhost'],
     cmd: ['pause'],
-    versions: ['2.1', '2.59'],
+    versions: ['2.1', '2.99'],
   },
   {
     repository: 'registry.k8s.io/echoserver',

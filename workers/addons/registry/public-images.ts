@@ -7,8 +7,9 @@ import { clusterImages } from './cluster-images.ts'
 import type { KnownImage } from './known-image.ts'
 import { knownImages } from './known-images.ts'
 import { otherOfficialNames } from './official-names.ts'
+import { testImages } from './test-images.ts'
 
-const byRepository = new Map(knownImages.map((image) => [image.repository, image]))
+const byRepository = new Map([...knownImages, ...testImages].map((image) => [image.repository, image]))
 
 const wellKnown = [...knownImages, ...clusterImages]
   .map(({ repository }) => repository)

@@ -99,5 +99,6 @@ function image(repository: string, port: number): ImageBehaviour {
 export const nginxImages: readonly ImageBehaviour[] = [
   image('docker.io/library/nginx', 80),
   image('docker.io/nginxinc/nginx-unprivileged', 8080),
+  image('registry.k8s.io/e2e-test-images/nginx', 80),
   image('docker.io/bprashanth/nginxhttps', 80),
 ]

@@ -1,0 +1,107 @@
+// agnhost, the multipurpose image of Kubernetes' own tests. Like test/images/agnhost.
+import { flagTable } from '../../lib/flags/flag-table.ts'
+import { parseDuration, parseLine } from '../../lib/flags/pflag.ts'
+import { binary } from '../../os/fs/executable.ts'
+import { dnsOf, lookUp } from '../../os/net/name-lookup.ts'
+import type { Tcp } from '../../protocols/http.ts'
+import { NetworkError } from '../../simulation/network-error.ts'
+import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import { pause } from '../pause.ts'
+import { stopOnTerminate } from '../serve.ts'
+import { mounttest } from './mounttest.ts'
+import { servers } from './servers.ts'
+import type { Subcommand } from './subcommand.ts'
+import { conversionWebhook, webhook } from './webhooks.ts'
+
+function printer(text: (invocation: Parameters<Subcommand['run']>[0]) => string): Subcommand {
+  return {
+    run(invocation) {
+      invocation.host.stdio.stdout(text(invocation))
+      return 0
+    },
+  }
+}
+
+const connect: Subcommand = {
+  flags: 'timeout protocol=tcp',
+  async run({ host, flags, args: [target = ''] }) {
+    const fail = (message: string): number => {
+      host.stdio.stderr(`${message}\n`)
+      return 1
+    }
+    if (flags.string('protocol') !== 'tcp') return fail('OTHER: only TCP is simulated')
+    const [name = '', port] = target.split(':')
+    const found = await lookUp(host, name)
+    if (!found.found) return fail(`DNS: lookup ${name}: no such host`)
+    const timeoutMs = parseDuration(flags.string('timeout'))
+    try {
+      await host.network.call<Tcp>('tcp', `${found.addresses[0]}:${port}`, { line: '' }, timeoutMs ? { timeoutMs } : {})
+      return 0
+    } catch (error) {
+      if (!(error instanceof NetworkError)) throw error
+      // A server of another protocol accepted the connection.
+      return error.code === 'reset' ? 0 : fail(error.code === 'refused' ? 'REFUSED' : 'TIMEOUT')
+    }
+  },
+}
+
+const subcommands: Readonly<Record<string, Subcommand>> = {
+  ...servers,
+  connect,
+  'crd-conversion-webhook': conversionWebhook,
+  'dns-server-list': printer(({ host }) => `${dnsOf(host).servers.join()}\n`),
+  'dns-suffix': printer(({ host }) => `${dnsOf(host).searches.join()}\n`),
+  'entrypoint-tester': printer(({ host }) => `[${[host.calledAs, ...host.args].join(' ')}]\n`),
+  'etc-hosts': printer(({ host }) => host.fs.tryRead('/etc/hosts') ?? ''),
+  mounttest,
+  webhook,
+}
+
+const agnhost: Behaviour = (argv, context) => async (host) => {
+  const [, name = 'help', ...words] = argv
+  const fail = (message: string): never => {
+    host.stdio.stderr(`Error: ${message}\n`)
+    return host.exit(1)
+  }
+  if (name === 'pause') return pause(argv, context)(host)
+  const command = Object.hasOwn(subcommands, name) ? subcommands[name] : undefined
+  if (!command)
+    return fail(
+      `"${name}" is not simulated. Supported commands: ${[...Object.keys(subcommands), 'pause'].sort().join(', ')}`,
+    )
+  // klog's flags only set how much is logged.
+  const { flags, args } = parseLine(words, flagTable(`v|v alsologtostderr:bool ${command.flags ?? ''}`), fail)
+  stopOnTerminate(host)
+  try {
+    return (await command.run({ host, context, flags, args })) ?? (await host.signal().wait())
+  } catch (error) {
+    if (!(error instanceof NetworkError)) throw error
+    return fail(error.message)
+  }
+}
+
+export const agnhostImage: ImageBehaviour = {
+  repositories: ['registry.k8s.io/e2e-test-images/agnhost', 'registry.k8s.io/e2e-test-images/jessie-dnsutils'],
+  userland: 'busybox',
+  commands: { agnhost },
+  tools: ['bash', 'curl', 'dig', 'getent', 'ss'],
+  files: { '/agnhost-2': { text: binary('agnhost'), mode: 0o755 } },
+  memoryBytes: 8 << 20,
+}
+
+/** An image of its own once, as the page about debugging Services has it. */
+export const hostnameImage: ImageBehaviour = {
+  repositories: ['registry.k8s.io/serve_hostname'],
+  userland: 'none',
+  commands: { serve_hostname: (_, context) => agnhost(['agnhost', 'serve-hostname'], context) },
+  memoryBytes: 4 << 20,
+}
+
+/** The two versions of the demo that the kubectl tests roll between. */
+export const updateDemoImages: readonly ImageBehaviour[] = ['nautilus', 'kitten'].map((name) => ({
+  repositories: [`registry.k8s.io/e2e-test-images/${name}`],
+  userland: 'busybox',
+  commands: { agnhost },
+  files: { '/data.json': `{\n  "image": "${name}.jpg"\n}\n` },
+  memoryBytes: 8 << 20,
+}))
