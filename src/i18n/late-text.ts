@@ -12,6 +12,7 @@ import type { message } from './en/message.ts'
 import type { presenter } from './en/presenter.ts'
 import type { raft } from './en/raft.ts'
 import type { relations } from './en/relations.ts'
+import type { runtime } from './en/runtime.ts'
 import type { scheduling } from './en/scheduling.ts'
 import type { sessions } from './en/sessions.ts'
 import type { setup } from './en/setup.ts'
@@ -33,6 +34,7 @@ export type LateMessages = Translated<{
   presenter: typeof presenter
   raft: typeof raft
   relations: typeof relations
+  runtime: typeof runtime
   scheduling: typeof scheduling
   sessions: typeof sessions
   setup: typeof setup
@@ -59,6 +61,7 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     presenter: async () => (await import('./en/presenter.ts')).presenter,
     raft: async () => (await import('./en/raft.ts')).raft,
     relations: async () => (await import('./en/relations.ts')).relations,
+    runtime: async () => (await import('./en/runtime.ts')).runtime,
     scheduling: async () => (await import('./en/scheduling.ts')).scheduling,
     sessions: async () => (await import('./en/sessions.ts')).sessions,
     setup: async () => (await import('./en/setup.ts')).setup,
@@ -80,6 +83,7 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     presenter: async () => (await import('./ko/presenter.ts')).presenter,
     raft: async () => (await import('./ko/raft.ts')).raft,
     relations: async () => (await import('./ko/relations.ts')).relations,
+    runtime: async () => (await import('./ko/runtime.ts')).runtime,
     scheduling: async () => (await import('./ko/scheduling.ts')).scheduling,
     sessions: async () => (await import('./ko/sessions.ts')).sessions,
     setup: async () => (await import('./ko/setup.ts')).setup,

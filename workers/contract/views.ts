@@ -142,6 +142,8 @@ export type SandboxView = {
   readonly podUid: string
   readonly namespace: string
   readonly podName: string
+  /** A container of it runs a stand-in, because its image has no model. */
+  readonly hasStandIn?: boolean
   /** Image pull under way: 0 to 1; undefined: none. */
   readonly pull?: {
     readonly image: string

@@ -71,6 +71,7 @@ export const diagram = {
   old: 'old',
   oldRevision: 'Old revision',
   ghost: 'last status reported to the API',
+  standIn: 'stand-in: its image is not simulated',
   orphan: 'running here, unknown to the API',
   pulling: (percent: number) => `Pulling ${percent}%`,
   gone: (seconds: number) => `${seconds} s`,

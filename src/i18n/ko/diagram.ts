@@ -69,6 +69,7 @@ export const diagram: Messages['diagram'] = {
   old: '이전',
   oldRevision: '이전 리비전',
   ghost: 'API에 마지막으로 보고된 상태',
+  standIn: '대체 컨테이너: 시뮬레이션되지 않는 이미지',
   orphan: '여기서 실행 중이지만 API에는 없음',
   pulling: (percent) => `받는 중 ${percent}%`,
   gone: (seconds) => `${seconds}초`,

@@ -9,20 +9,13 @@ import { defaultPath, resolveCommand } from '../../os/fs/executable.ts'
 import type { FileSystem } from '../../os/fs/file-system.ts'
 import { buildImage } from '../../os/fs/image.ts'
 import { newMountNamespace } from '../../os/fs/mounts.ts'
+import type { ContainerIsolation } from '../../os/kernel/namespaces.ts'
 import { mountProc, type ProcView } from '../../os/kernel/procfs.ts'
 import { mountSys } from '../../os/kernel/sysfs.ts'
 import { findUser } from '../../os/users/accounts.ts'
 import type { StoredImage } from '../../protocols/containerd.ts'
 import type { ContainerConfig, ExecOverrides, PodSandbox } from '../../protocols/cri.ts'
-import type {
-  ChildProcess,
-  ContainerScope,
-  Host,
-  Isolation,
-  PidNamespace,
-  Program,
-  StartOptions,
-} from '../../simulation/host.ts'
+import type { ChildProcess, ContainerScope, Host, PidNamespace, Program, StartOptions } from '../../simulation/host.ts'
 import { containerCredentials, defaultCredentials } from './container-credentials.ts'
 import { execProblem, runtimeFiles } from './container-program.ts'
 import { cgroupPath, type Placement } from './core/shim-process.ts'
@@ -131,14 +124,22 @@ export class Shim implements ContainerScope, ContainerContext {
       : `${this.config.confinement?.appArmor ?? 'cri-containerd.apparmor.d'} (enforce)`
   }
 
-  get isolation(): Isolation {
-    const { id, sandbox, placement } = this.#bundle
+  get isolation(): ContainerIsolation {
+    const { id, sandbox, placement, image } = this.#bundle
+    const { namespace, name } = sandbox.config.metadata
     const { pidNamespace, privileged } = this.config
     const own = this.#firstPid
     const shared = placement.pause?.pid ?? own
     const network = sandbox.ip === '' ? undefined : shared
     const pid = this.#pidTarget ? this.#pidTarget.isolation.namespaces['pid'] : pidNamespace === 'pod' ? shared : own
     return {
+      about: {
+        pod: namespace && `${namespace}/${name}`,
+        name: this.config.metadata.name,
+        image: this.config.image,
+        isStandIn: image.standIn === 'image',
+      },
+      limits: { memoryBytes: this.config.memoryLimitBytes, cpuMillis: this.config.cpuLimitMillis },
       cgroup: cgroupPath(placement, sandbox.config.cgroupParent, id),
       namespaces: {
         net: network,

@@ -20,6 +20,8 @@ export type PodManagerOptions = {
   onGone(uid: string): void
 }
 
+const housekeepingMs = 2000
+
 export class PodManager {
   readonly #options: PodManagerOptions
   readonly #workers = new Map<string, PodWorker>()
@@ -31,6 +33,7 @@ export class PodManager {
   readonly #resizing = new Map<string, ResizeProblem>()
   #staticPods: readonly Pod[] = []
   #apiSynced = false
+  #isHousekeepingDue = false
 
   constructor(options: PodManagerOptions) {
     this.#options = options
@@ -64,7 +67,19 @@ export class PodManager {
     const worker = this.#workers.get(uid)
     if (hasEnded && worker?.stage === 'syncing' && !worker.busy)
       host.clock.after(runtime.nextLookMs, () => this.wake(uid))
-    else worker?.wake()
+    else if (worker) worker.wake()
+    // Like housekeeping, which removes a pod that another client of the runtime created.
+    else if (
+      !hasEnded &&
+      !this.#isHousekeepingDue &&
+      runtime.get(uid).sandboxes[0]?.sandbox.state === 'SANDBOX_READY'
+    ) {
+      this.#isHousekeepingDue = true
+      host.clock.after(housekeepingMs, () => {
+        this.#isHousekeepingDue = false
+        this.removeOrphans()
+      })
+    }
   }
 
   wakeAll(): void {

@@ -1,8 +1,10 @@
 // The processes around containers: a shim for each pod or standalone container, and a pod's pause process.
+
 import { newMountNamespace } from '../../../os/fs/mounts.ts'
 import { skeleton } from '../../../os/fs/skeleton.ts'
+import type { ContainerIsolation } from '../../../os/kernel/namespaces.ts'
 import type { PodSandbox } from '../../../protocols/cri.ts'
-import type { ChildProcess, ContainerScope, Host, Isolation, PidNamespace } from '../../../simulation/host.ts'
+import type { ChildProcess, ContainerScope, Host, PidNamespace } from '../../../simulation/host.ts'
 import { idleProgram } from '../../../simulation/idle-program.ts'
 
 export type CgroupDriver = 'systemd' | 'cgroupfs'
@@ -69,11 +71,12 @@ class PauseScope implements ContainerScope {
     return undefined
   }
 
-  get isolation(): Isolation {
+  get isolation(): ContainerIsolation {
     const { pid } = this
     const { id, ip, config } = this.#sandbox
     const network = ip === '' ? undefined : pid
     return {
+      about: { pod: `${config.metadata.namespace}/${config.metadata.name}`, name: 'pause', image: '' },
       cgroup: cgroupPath(this.#placement, config.cgroupParent, id),
       namespaces: { net: network, uts: network, ipc: pid, pid, mnt: pid, cgroup: pid },
     }

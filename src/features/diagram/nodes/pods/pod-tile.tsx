@@ -60,6 +60,7 @@ export const PodTile = memo(function PodTile(props: {
         : (pod?.pod?.status ?? text.orphan)
   const isTight = detail === 'words' && props.box.width < tightWidth
   const name = pod?.name ?? sandbox?.podName ?? ''
+  const standIn = sandbox?.hasStandIn ? ` · ${text.standIn}` : ''
   return (
     <button
       type="button"
@@ -83,8 +84,8 @@ export const PodTile = memo(function PodTile(props: {
         ['--owner' as string]: `var(--owner-${color})`,
         ['--fill' as string]: `${pull ? pulled : fillOf(look, sandbox)}%`,
       }}
-      aria-label={`${text.pod(name, word)}${props.isGhost ? `, ${text.ghost}` : ''}`}
-      data-tooltip={`${name} · ${word}`}
+      aria-label={`${text.pod(name, word)}${standIn}${props.isGhost ? `, ${text.ghost}` : ''}`}
+      data-tooltip={`${name} · ${word}${standIn}`}
     >
       {(detail === 'word' || (detail === 'glyph' && look !== 'ready')) && <PodGlyph look={look} />}
       {(detail === 'words' || detail === 'word') && (
@@ -105,6 +106,7 @@ export const PodTile = memo(function PodTile(props: {
           )}
         </span>
       )}
+      {standIn !== '' && detail !== 'cell' && detail !== 'muted' && <span className="pod-stand-in card-label">≈</span>}
       {look === 'backoff' && (pod?.pod?.restarts ?? 0) > 0 && detail !== 'cell' && detail !== 'muted' && (
         <span className="pod-restarts card-label">{pod?.pod?.restarts}</span>
       )}

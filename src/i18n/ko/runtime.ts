@@ -1,0 +1,36 @@
+import type { runtime as english } from '../en/runtime.ts'
+
+export const runtime: typeof english = {
+  chainTitle: '컨테이너가 시작되는 과정',
+  links: {
+    kubelet: '컨테이너 런타임 인터페이스(CRI)로 런타임에 파드 샌드박스와 컨테이너를 요청합니다.',
+    dockershim: 'CRI 호출을 도커용으로 변환하는 kubelet 내부 코드입니다. 쿠버네티스 1.24에서 제거되었습니다.',
+    'cri-dockerd': 'CRI 호출을 도커용으로 변환합니다. dockershim을 별도의 서비스로 분리한 것입니다.',
+    dockerd: '도커 데몬입니다. CRI를 지원하지 않으며 컨테이너 실행은 containerd에 맡깁니다.',
+    containerd: '이미지로 루트 파일시스템을 준비하고 shim을 시작합니다.',
+    shim: '컨테이너의 부모 프로세스로 파드마다 하나씩 있습니다. containerd가 재시작되는 동안에도 컨테이너를 유지합니다.',
+    runc: 'OCI 런타임 명세에 따라 네임스페이스와 cgroup을 만들고 프로세스를 시작한 뒤 종료됩니다.',
+  },
+  notRunning: '실행 중 아님',
+  inKubelet: 'kubelet 내부',
+  shimCount: (count) => `${count}개 실행 중`,
+  exited: '잠깐만 실행',
+  insideTitle: '파드 내부',
+  choose: '파드 또는 컨테이너',
+  noContainers: '이 머신에는 실행 중인 컨테이너가 없습니다.',
+  pause:
+    'pause 컨테이너는 대기만 합니다. 다른 컨테이너가 함께 쓰는 네임스페이스를 유지하므로 컨테이너가 재시작되어도 파드의 IP 주소는 바뀌지 않습니다.',
+  standalone: 'ctr, nerdctl 또는 docker로 시작한 컨테이너입니다. 파드에 속하지 않으며 kubelet이 관리하지 않습니다.',
+  standIn: (image) => `${image} 이미지는 시뮬레이션되지 않아 대체 컨테이너가 실행됩니다.`,
+  namespacesTitle: '리눅스 네임스페이스: 컨테이너가 볼 수 있는 것',
+  container: '컨테이너',
+  namespaces: { net: '네트워크', uts: '호스트명', ipc: 'IPC', pid: '프로세스 ID', mnt: '마운트' },
+  owners: { own: '전용', pod: '파드', node: '노드', other: '공유' },
+  legend: '전용: 이 컨테이너만 사용 · 파드: pause를 통해 공유 · 노드: 머신의 것을 사용',
+  cgroupsTitle: 'cgroup: 컨테이너가 사용할 수 있는 양',
+  memory: (used, limit) => `메모리 ${limit} 중 ${used}`,
+  memoryUnlimited: (used) => `메모리 ${used}, 제한 없음`,
+  cpuLimit: (limit) => `CPU 제한 ${limit}`,
+  cpuUnlimited: 'CPU 제한 없음',
+  tryIt: '머신에서 직접 확인하기:',
+}
