@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
+import { lessonBundle } from './cli/lessons/vite-plugin.ts'
 import { embedElement } from './embed/build-element.ts'
 import { serviceWorker } from './offline/build-service-worker.ts'
 import { licenses } from './scripts/licenses.ts'
@@ -40,6 +41,7 @@ export default defineConfig({
   base: './',
   plugins: [
     react(),
+    lessonBundle(),
     embedElement(process.env['WHEELHOUSE_URL']),
     licensePlugins.collect(),
     licensePlugins.emit,

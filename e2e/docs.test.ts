@@ -57,7 +57,7 @@ it('source paths, npm scripts and archive names exist', () => {
   expect(invalid(/wheelhouse-([\d.]+)\.tgz/g, (version) => version === manifest.version)).toEqual([])
 })
 
-it.each(['--help', 'serve --help', 'run --help', 'simulate --help', 'export --help'])(
+it.each(['--help', 'serve --help', 'run --help', 'simulate --help', 'lesson --help', 'export --help'])(
   'the CLI reference has each flag of wheelhouse %s',
   async (line) => {
     const flags = matches((await invoke(line)).stdout, / (--[a-z-]+)/g)

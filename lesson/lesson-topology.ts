@@ -1,4 +1,4 @@
-import { topologyKind, topologyOf } from '../workers/cluster/topology.ts'
+import { topologyKind, topologyOf } from '../recording/topologies.ts'
 import type { Lesson, LessonCluster } from '../workers/contract/lesson.ts'
 import type { Recording } from '../workers/contract/recording.ts'
 import type { Topology } from '../workers/contract/topology.ts'

@@ -1,21 +1,15 @@
 // Reads a Killercoda scenario and our additions under the key `wheelhouse`. docs/authoring.md describes the format.
-import { topologyKind } from '../workers/cluster/topology.ts'
-import type { ExamDomain, Lesson, LessonCluster, LessonPage, Quiz } from '../workers/contract/lesson.ts'
+import { topologyKind } from '../recording/topologies.ts'
+import type { Lesson, LessonCluster, LessonPage, Quiz } from '../workers/contract/lesson.ts'
 import { readAssets } from './assets.ts'
 import { commandsIn, solutionIn } from './code-blocks.ts'
+import { examDomains } from './exam.ts'
 import { JsonField } from './json-field.ts'
 import { decodeText, LessonError, type LessonFiles, lessonLimits, parseJson } from './lesson-files.ts'
 import { LessonReader } from './lesson-reader.ts'
 import { lessonTopology } from './lesson-topology.ts'
 import { readVariables } from './variables.ts'
 
-export const examDomains: readonly ExamDomain[] = [
-  'troubleshooting',
-  'architecture',
-  'networking',
-  'workloads',
-  'storage',
-]
 const lessonKeys =
   'title description minutes topology workers login troubleshooting domain variables intro steps finish'
 const pageKeys = 'title fault solution wrong hints quiz focus notes explanation'

@@ -4,6 +4,7 @@ import type { Recording } from '../workers/contract/recording.ts'
 import { App } from './app/app.tsx'
 import { listenToDrops } from './app/dropped-run.ts'
 import { firstRun, keepRun, listenToLinks } from './app/first-run.ts'
+import { listenToLessons } from './app/lesson-entry.ts'
 import { offerFile } from './app/offer-file.ts'
 import { onActing, setConnected } from './bridge/commands.ts'
 import { type ClusterLink, type Connected, connect, openWorker } from './bridge/connect.ts'
@@ -39,6 +40,7 @@ async function open(root: HTMLElement): Promise<void> {
     return openPresenterPage(root, presenting)
   }
   const link = await clusterLink()
+  listenToLessons()
   const { recording, settle } = await firstRun()
   const wouldCrashAgain = recording.untilMs > 0 && didCrashWhileOpening()
   markWhileOpening()

@@ -10,8 +10,9 @@ export const exportCommand: Command = {
 Usage: wheelhouse export DIR [flags]
 
 Flags:
-  --force    Write into a directory that is not empty. Files of the same name are replaced; none is deleted.`,
-  flags: { force: false },
+  --course DIR    Add the lessons in or below DIR to the catalog
+  --force         Write into a directory that is not empty. Files of the same name are replaced; none is deleted.`,
+  flags: { course: '', force: false },
   takesOperands: true,
   async run(flags, io) {
     const [directory, ...others] = flags.operands
@@ -21,7 +22,11 @@ Flags:
       if (readdirSync(directory).length > 0 && !flags.has('force'))
         throw new Error(`${directory} is not empty. Use --force to write into it`)
     }
+    const { courseFiles, writeFiles } = await import('../lessons/add-course.ts')
+    // First, so that a malformed lesson leaves the directory untouched.
+    const course = flags.has('course') && courseFiles(builtSite(), flags.text('course'))
     cpSync(builtSite(), directory, { recursive: true, filter: (path) => !basename(path).startsWith('.') })
+    if (course) writeFiles(directory, course)
     io.stdout(`Exported the site to ${resolve(directory)}\n`)
     return 0
   },

@@ -1,6 +1,7 @@
 import { lazy, useEffect, useState } from 'react'
 import { ProblemNotices } from '../features/sessions/problem-notices.tsx'
 import { useText } from '../i18n/text.ts'
+import { useLesson } from '../state/lesson.ts'
 import { usePlayback } from '../state/playback.ts'
 import { useIsContrastHigh, usePreferences, useTheme } from '../state/preferences.ts'
 import { useRunNotice } from '../state/session.ts'
@@ -9,6 +10,7 @@ import { useWorkspace } from '../state/workspace.ts'
 import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { TooltipLayer } from '../ui/tooltip-layer.tsx'
 import { actions } from './actions.ts'
+import { ConcealedWorkspace } from './concealed-workspace.tsx'
 import { ConnectionNotice } from './connection-notice.tsx'
 import { Header } from './header.tsx'
 import { LiveLog } from './live-log.tsx'
@@ -34,12 +36,15 @@ export function App() {
   const theme = useTheme()
   const { motion } = usePreferences()
   const scale = usePanelScale()
-  const isStage = useWorkspace((workspace) => workspace.isStage)
+  const isConcealed = useLesson((lesson) => lesson.isConcealed)
+  const isExam = useLesson((lesson) => lesson.mode === 'exam')
+  const isStage = useWorkspace((workspace) => workspace.isStage) && !isConcealed
   const isContrastHigh = useIsContrastHigh()
   const isPhone = useIsPhone()
   const hasNotice = useRunNotice(({ notice }) => notice !== undefined)
   const isSpotlit = useSpotlight((spotlight) => spotlight.key !== '')
-  useEffect(() => listenToShortcuts(actions), [])
+  useEffect(() => (isExam ? undefined : listenToShortcuts(actions)), [isExam])
+  const desktop = isConcealed ? <ConcealedWorkspace /> : <Workspace />
   useEffect(() => {
     document.documentElement.dataset['theme'] = theme
     document.documentElement.dataset['motion'] = motion
@@ -48,14 +53,16 @@ export function App() {
   }, [theme, motion, isContrastHigh, scale])
   return (
     <div className={isPhone ? 'app is-phone' : isStage ? 'app is-stage' : 'app'}>
-      <a className="skip-link" href="#diagram">
-        {text.skipToDiagram}
-      </a>
+      {!isConcealed && (
+        <a className="skip-link" href="#diagram">
+          {text.skipToDiagram}
+        </a>
+      )}
       <Header isPhone={isPhone} />
-      {isPhone && <TimeStrip isCompact />}
+      {isPhone && !isConcealed && <TimeStrip isCompact />}
       <main className="app-main">
         <ConnectionNotice />
-        <LazyBoundary failed={<Workspace />}>{isPhone ? <PhoneWorkspace /> : <Workspace />}</LazyBoundary>
+        <LazyBoundary failed={desktop}>{isPhone ? <PhoneWorkspace /> : desktop}</LazyBoundary>
       </main>
       <UpdateNotice />
       <ProblemNotices />
@@ -64,8 +71,8 @@ export function App() {
           <SessionNotice />
         </LazyBoundary>
       )}
-      {!isPhone && <TimeStrip />}
-      <LiveLog />
+      {!isPhone && !isConcealed && <TimeStrip />}
+      {!isConcealed && <LiveLog />}
       <Overlays />
       <LazyBoundary>{isSpotlit && <Spotlight />}</LazyBoundary>
       <TooltipLayer />

@@ -1,5 +1,7 @@
 import { lazy, type ReactNode } from 'react'
+import { useText } from '../i18n/text.ts'
 import { currentCluster, useCluster } from '../state/cluster-store.ts'
+import { useLesson } from '../state/lesson.ts'
 import { usePlayback } from '../state/playback.ts'
 import { useTour } from '../state/tour.ts'
 import { LazyBoundary } from '../ui/lazy-boundary.tsx'
@@ -15,12 +17,18 @@ export function DiagramCaption(): ReactNode {
   const booted = usePlayback((playback) => playback.booted)
   const names = useCluster(({ machineNames }) => machineNames)
   const hasBareMachines = names.some((name) => currentCluster().machines.get(name)?.image)
-  const idle = hasBareMachines ? (
-    <SetupCaption>
-      <Invitation />
-    </SetupCaption>
-  ) : (
-    <Invitation />
-  )
+  const isLesson = useLesson(({ mode }) => mode !== 'none')
+  const hint = isLesson ? <LessonHint /> : <Invitation />
+  const idle = hasBareMachines ? <SetupCaption>{hint}</SetupCaption> : hint
   return <LazyBoundary>{isTouring ? <Tour /> : <Caption idle={booted && idle} />}</LazyBoundary>
+}
+
+function LessonHint(): ReactNode {
+  const text = useText('lessonFrame')
+  const isPast = usePlayback((playback) => playback.isPast)
+  return (
+    <div className="caption">
+      <p className="caption-text is-hint">{isPast ? text.replaying : text.hint}</p>
+    </div>
+  )
 }

@@ -7,15 +7,17 @@ import { keepSession, lastWrites } from '../features/sessions/keep-session.ts'
 import { currentPageView } from '../state/page-view.ts'
 import { forgetTab, lastSession, rememberTab, sessionOfTab, setRunNotice, useSession } from '../state/session.ts'
 import { defaultRecording } from './default-recording.ts'
+import { isLessonLink } from './lesson-entry.ts'
 import type { FirstRun } from './restore-run.ts'
 
 export async function firstRun(): Promise<FirstRun> {
   addEventListener('pagehide', leaveRun)
   const tab = sessionOfTab()
   const fresh = defaultRecording(location.search)
-  if (!tab && !isLink()) return { recording: fresh, settle: offerLast }
+  if (!tab && !isLink() && !isLessonLink()) return { recording: fresh, settle: offerLast }
   const { runOfLink, runOfSession } = await import('./restore-run.ts')
   const restored = tab && (await runOfSession(tab.id, tab.left))
+  if (!restored && isLessonLink() && !isLink()) return (await import('./lessons.ts')).runOfLessonLink(fresh)
   return restored ?? (isLink() ? runOfLink(location.hash, fresh) : { recording: fresh })
 }
 

@@ -37,6 +37,26 @@ const overlays: readonly OverlaySpec[] = [
     Overlay: lazy(async () => ({ default: (await import('./builder-overlay.tsx')).BuilderOverlay })),
   },
   {
+    name: 'lessons',
+    Overlay: lazy(async () => {
+      const [{ CatalogDialog }] = await Promise.all([
+        import('../features/lessons/catalog/catalog-dialog.tsx'),
+        import('./lessons.ts'),
+      ])
+      return { default: CatalogDialog }
+    }),
+  },
+  {
+    name: 'lesson-author',
+    Overlay: lazy(async () => {
+      const [{ AuthorDialog }] = await Promise.all([
+        import('../features/lessons/author/author-dialog.tsx'),
+        import('./lessons.ts'),
+      ])
+      return { default: AuthorDialog }
+    }),
+  },
+  {
     name: 'compare',
     Overlay: lazy(async () => ({ default: (await import('../features/timeline/compare-dialog.tsx')).CompareDialog })),
   },

@@ -3,13 +3,13 @@ import { currentText, useLanguage, useText } from '../i18n/text.ts'
 import { type Dock, showPanel, useWorkspace } from '../state/workspace.ts'
 import { Tabs } from '../ui/tabs.tsx'
 import { PanelBoundary } from './panel-boundary.tsx'
-import { panels } from './panels.tsx'
+import { usePanels } from './panels.tsx'
 
 /** The panels of one dock as tabs. */
 export function PanelTabs(props: { readonly dock: Dock; readonly aside: ReactNode; readonly isClosed?: boolean }) {
   const text = useText('app')
   useLanguage()
-  const docked = panels.filter((panel) => panel.dock === props.dock)
+  const docked = usePanels().filter((panel) => panel.dock === props.dock)
   const wanted = useWorkspace((workspace) => workspace[props.dock])
   const selected = docked.find((panel) => panel.name === wanted) ?? docked[0]
   if (!selected) return null

@@ -3,6 +3,7 @@ import {
   CircleHelp,
   FileCode2,
   GitMerge,
+  GraduationCap,
   List,
   ListOrdered,
   Network,
@@ -14,6 +15,7 @@ import {
 } from 'lucide-react'
 import { type ComponentType, lazy, type ReactNode } from 'react'
 import type { Messages } from '../i18n/text.ts'
+import { useLesson } from '../state/lesson.ts'
 import type { Dock } from '../state/workspace.ts'
 
 export type PanelSpec = {
@@ -24,6 +26,23 @@ export type PanelSpec = {
   readonly Panel: ComponentType
   /** On a phone it has a tab only while it is in sight: there is room for few. */
   readonly isOnDemand?: boolean
+}
+
+const lessonPanel: PanelSpec = {
+  name: 'lesson',
+  dock: 'right',
+  label: (text) => (useLesson.getState().mode === 'exam' ? text.lessonFrame.exam : text.lessonFrame.panel),
+  icon: <GraduationCap />,
+  Panel: lazy(async () => ({ default: (await import('../features/lessons/player/lesson-panel.tsx')).LessonPanel })),
+}
+
+/** The panels that can be opened now. A concealed lesson has none that shows the cluster's state. */
+export function usePanels(): readonly PanelSpec[] {
+  const mode = useLesson((lesson) => lesson.mode)
+  const isConcealed = useLesson((lesson) => lesson.isConcealed)
+  const isAllowed = ({ name }: PanelSpec): boolean =>
+    !isConcealed || name === 'terminal' || (name === 'editor' && mode === 'lesson')
+  return [...(mode === 'none' ? [] : [lessonPanel]), ...panels.filter(isAllowed)]
 }
 
 export const panels: readonly PanelSpec[] = [

@@ -3,21 +3,24 @@ import { Diagram } from '../features/diagram/diagram.tsx'
 import { FlowSurface } from '../features/diagram/viewport/flow-surface.tsx'
 import { currentText, useLanguage, useText } from '../i18n/text.ts'
 import { useCluster } from '../state/cluster-store.ts'
+import { useLesson } from '../state/lesson.ts'
 import { useSelection } from '../state/selection.ts'
 import { changeWorkspace, useWorkspace } from '../state/workspace.ts'
 import { Tabs } from '../ui/tabs.tsx'
 import { DiagramCaption } from './diagram-caption.tsx'
 import { PanelBoundary } from './panel-boundary.tsx'
-import { panels } from './panels.tsx'
+import { usePanels } from './panels.tsx'
 
 /** On a phone: one view at a time, chosen from the tabs at the bottom. */
 export function PhoneWorkspace() {
   const text = useText('app')
   useLanguage()
   const wanted = useWorkspace((workspace) => workspace.phone)
-  const panel = panels.find((each) => each.name === wanted)
+  const panels = usePanels()
+  const isConcealed = useLesson((lesson) => lesson.isConcealed)
+  const panel = panels.find((each) => each.name === wanted) ?? (isConcealed ? panels[0] : undefined)
   const tabs = [
-    { name: 'diagram', label: text.panelDiagram, icon: <ShipWheel /> },
+    ...(isConcealed ? [] : [{ name: 'diagram', label: text.panelDiagram, icon: <ShipWheel /> }]),
     ...panels
       .filter((each) => !each.isOnDemand || each.name === wanted)
       .map((each) => ({ name: each.name, label: each.label(currentText()), icon: each.icon })),

@@ -6,6 +6,7 @@ import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
 import type { DocumentResult } from '../../workers/contract/documents.ts'
 import type { Fault } from '../../workers/contract/fault.ts'
 import type { Inspection } from '../../workers/contract/inspection.ts'
+import type { LessonApi } from '../../workers/contract/lesson.ts'
 import type { MachineDetails, MachineQuery } from '../../workers/contract/machine-details.ts'
 import type { Speed, StepGoal } from '../../workers/contract/playback.ts'
 import type { Recording, Replayed } from '../../workers/contract/recording.ts'
@@ -136,6 +137,13 @@ export async function recording(untilMs?: number): Promise<Recording> {
   }
 }
 
+/** Autosaves the run and returns it. */
+export async function keepRun(): Promise<Recording> {
+  await connection().keep()
+  return snapshot()
+}
+
+export const lessonApi = (): LessonApi => api() as ClusterApi & LessonApi
 export const snapshot = (): Recording => connection().snapshot()
 export const stopWorker = (why: StopReason): void => connection().stop(why)
 export const outcome = (): Promise<RunOutcome> => api().outcome()

@@ -5,6 +5,7 @@ import { diagram } from './en/diagram.ts'
 import { editor } from './en/editor.ts'
 import { help } from './en/help.ts'
 import { inspector } from './en/inspector.ts'
+import { lessonFrame } from './en/lesson-frame.ts'
 import { machine } from './en/machine.ts'
 import { objects } from './en/objects.ts'
 import { palette } from './en/palette.ts'
@@ -21,6 +22,7 @@ export const en = {
   editor,
   help,
   inspector,
+  lessonFrame,
   machine,
   objects,
   palette,

@@ -7,6 +7,7 @@ import { diagram } from './ko/diagram.ts'
 import { editor } from './ko/editor.ts'
 import { help } from './ko/help.ts'
 import { inspector } from './ko/inspector.ts'
+import { lessonFrame } from './ko/lesson-frame.ts'
 import { machine } from './ko/machine.ts'
 import { objects } from './ko/objects.ts'
 import { palette } from './ko/palette.ts'
@@ -29,6 +30,7 @@ export const ko: Messages = {
   chaos,
   diagram,
   inspector,
+  lessonFrame,
   machine,
   objects,
   timeline,

@@ -2,7 +2,12 @@
 import { create } from 'zustand'
 import { showPanel } from './workspace.ts'
 
-export type CommandRequest = { readonly line: string; readonly isNewTab: boolean }
+export type CommandRequest = {
+  readonly line: string
+  readonly isNewTab: boolean
+  /** Set if `line` is a script for the selected tab, whichever machine that is on. */
+  readonly typed?: { readonly interrupts: boolean; readonly isAutomatic: boolean }
+}
 
 const maxWaiting = 20
 
@@ -18,6 +23,11 @@ export function runInNewTab(line: string): void {
   request({ line, isNewTab: true })
 }
 
+/** Types a script into the selected tab. One that the user did not ask for takes neither the focus nor a phone's screen. */
+export function typeInTerminal(script: string, interrupts = false, isAutomatic = false): void {
+  request({ line: script, isNewTab: false, typed: { interrupts, isAutomatic } })
+}
+
 /** Takes what waits to be run, oldest first. */
 export function takeCommands(): readonly CommandRequest[] {
   const { waiting } = useCommandRequests.getState()
@@ -26,6 +36,6 @@ export function takeCommands(): readonly CommandRequest[] {
 }
 
 function request(command: CommandRequest): void {
-  showPanel('bottom', 'terminal')
+  showPanel('bottom', 'terminal', command.typed?.isAutomatic)
   useCommandRequests.setState(({ waiting }) => ({ waiting: [...waiting, command].slice(-maxWaiting) }))
 }

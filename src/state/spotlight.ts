@@ -6,11 +6,11 @@ type Spotlight = {
   readonly key: string
   /** What the current step, tour stop or explanation is about. The first key is the subject. */
   readonly keys: ReadonlySet<string>
-  /** Whether everything else is dimmed. An explanation only outlines its keys. */
+  /** Whether everything else is dimmed. Explanations and lessons only outline their keys. */
   readonly isDimmed: boolean
 }
 
-type Source = 'tour' | 'step' | 'explanation'
+type Source = 'tour' | 'step' | 'explanation' | 'lesson'
 
 /** The most recent request is last. */
 const requests = new Map<Source, readonly string[]>()
@@ -29,6 +29,6 @@ export function setSpotlight(source: Source, keys: readonly string[]): void {
   const active = [...requests.keys()].at(-1)
   useSpotlight.setState({
     keys: new Set(active && requests.get(active)),
-    isDimmed: active !== undefined && active !== 'explanation',
+    isDimmed: active === 'tour' || active === 'step',
   })
 }

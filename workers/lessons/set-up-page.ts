@@ -28,8 +28,10 @@ export async function setUpPage(playground: Playground, lesson: Lesson, index: n
         problems.push({ script: script.name, type: 'unsupported', message: error.message }),
       )
   }
-  const { setUp = [], fault } = lesson.pages[index] ?? {}
-  for (const script of setUp) await run(script)
+  const page = lesson.pages[index]
+  // Without a script of its own, the fault is part of the set-up.
+  const fault = page?.fault ?? (lesson.isTroubleshooting ? page?.setUp.at(-1) : undefined)
+  for (const script of page?.setUp ?? []) if (script !== fault) await run(script)
   const faultAtMs = fault && (await virtualNow(playground))
   if (fault) await run(fault, { isTraced: true })
   return { problems, faultAtMs, readyAtMs: await virtualNow(playground) }

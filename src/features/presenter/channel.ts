@@ -22,6 +22,8 @@ export type Telling = {
   /** What can be lit: programs, and machines as a whole, without a name. */
   readonly spots: readonly { readonly key: string; readonly name: string; readonly machine: string }[]
   readonly spotlight: string
+  /** The notes of the lesson's current page; empty if there are none. */
+  readonly lessonNotes: string
 }
 
 export function channelOf(id: string): BroadcastChannel {

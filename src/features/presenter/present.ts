@@ -3,6 +3,7 @@ import * as commands from '../../bridge/commands.ts'
 import { stepBackward, stepForward } from '../../bridge/walkthrough.ts'
 import { currentCluster } from '../../state/cluster-store.ts'
 import { runInTerminal } from '../../state/command-request.ts'
+import { useLesson } from '../../state/lesson.ts'
 import { shownMs, usePlayback } from '../../state/playback.ts'
 import { lightUp, useSpotlight } from '../../state/spotlight.ts'
 import { requestView } from '../../state/view-request.ts'
@@ -85,5 +86,6 @@ function state(): Telling {
       ...machineNames.map((name) => ({ key: `machine:${name}`, name: '', machine: name })),
     ],
     spotlight: useSpotlight.getState().key,
+    lessonNotes: useLesson.getState().notes,
   }
 }

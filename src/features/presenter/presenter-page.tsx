@@ -53,7 +53,10 @@ function Desk({ text, state, send }: { readonly text: Text; readonly state: Tell
   const [isSaved, setIsSaved] = useState(true)
   const [isEditing, setIsEditing] = useState(false)
   const [card, setCard] = useState(0)
-  const cards = useMemo(() => readNotes(notes), [notes])
+  const shownNotes = state.lessonNotes || notes
+  const cards = useMemo(() => readNotes(shownNotes), [shownNotes])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each page of a lesson starts at its first card.
+  useEffect(() => setCard(0), [state.lessonNotes])
   const at = Math.min(card, Math.max(0, cards.length - 1))
   const turn = (by: number) => setCard(Math.min(Math.max(0, at + by), Math.max(0, cards.length - 1)))
   const { playing } = state

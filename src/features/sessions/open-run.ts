@@ -22,9 +22,22 @@ export async function openSession(id: string): Promise<boolean> {
   return session !== undefined
 }
 
-export function openFresh(fresh: Recording): Promise<void> {
+/** Opens a stored session without a notice or its view, and waits for it. False: it is gone or unreadable. */
+export async function continueSession(id: string): Promise<boolean> {
+  const session = await loadSession(id)
+  if (!session) return false
+  await leaveCurrent(async () => {
+    // Leaving has stored the current run, which may be this session.
+    const stored = (await loadSession(id)) ?? session
+    switchTo(stored.head.name, stored)
+    await startOver(stored.recording)
+  })
+  return true
+}
+
+export function openFresh(fresh: Recording, name = '', id: string = newSessionId()): Promise<void> {
   return leaveCurrent(async () => {
-    switchTo('')
+    switchTo(name, undefined, id)
     await startOver(fresh)
   })
 }
@@ -79,8 +92,8 @@ async function open(
   if (back) await open(runOf(back), 'session', undefined, back)
 }
 
-function switchTo(name: string, stored?: Session): void {
-  takeSession(stored?.head.id ?? newSessionId(), name, stored?.head.savedAt)
+function switchTo(name: string, stored?: Session, id = stored?.head.id ?? newSessionId()): void {
+  takeSession(id, name, stored?.head.savedAt)
   setRunNotice(undefined)
   forgetFutures()
   if (!stored) return

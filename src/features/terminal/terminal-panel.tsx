@@ -2,6 +2,7 @@ import * as Tabs from 'radix-ui/tabs'
 import { type KeyboardEvent, lazy, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useText } from '../../i18n/text.ts'
 import { takeCommands, useCommandRequests } from '../../state/command-request.ts'
+import { useLesson } from '../../state/lesson.ts'
 import { usePlayback } from '../../state/playback.ts'
 import { usePreferences } from '../../state/preferences.ts'
 import { useWorkspace } from '../../state/workspace.ts'
@@ -12,7 +13,7 @@ import { TerminalBar } from './terminal-bar.tsx'
 import type { TerminalScreen } from './terminal-screen.ts'
 import { TerminalSearch } from './terminal-search.tsx'
 import { activeTab, focusTab, hostOf, type TerminalTab, useTerminal } from './terminal-store.ts'
-import { closeTab, openTab, runRequest, screenOf, selectNeighbor, startTerminals } from './terminal-tabs.ts'
+import { closeTab, logIn, openTab, runRequest, screenOf, selectNeighbor, startTerminals } from './terminal-tabs.ts'
 import { useMaximized } from './use-maximized.ts'
 import './terminal-panel.css'
 
@@ -45,6 +46,10 @@ function Panel({ tab, screen }: Props): ReactNode {
   useEffect(() => {
     if (waiting.length > 0) for (const request of takeCommands()) runRequest(request)
   }, [waiting])
+  const login = useLesson((lesson) => lesson.login)
+  useEffect(() => {
+    if (login) logIn(tab.id)
+  }, [login, tab.id])
   useEffect(
     () =>
       // Make way for a panel that the user asks for.

@@ -5,7 +5,9 @@ import { onTerminalOutput } from '../../bridge/terminal-output.ts'
 import { currentText } from '../../i18n/text.ts'
 import type { CommandRequest } from '../../state/command-request.ts'
 import { useConnection } from '../../state/connection.ts'
+import { useLesson } from '../../state/lesson.ts'
 import { usePageProblems } from '../../state/page-problems.ts'
+import { takeCommands } from './shell-input.ts'
 import { createScreen, type TerminalScreen } from './terminal-screen.ts'
 import { activeTab, focusTab, hostOf, type TerminalTab, useTerminal } from './terminal-store.ts'
 
@@ -59,8 +61,29 @@ export function selectNeighbor(offset: 1 | -1): void {
   if (next) focusTab(next.id)
 }
 
-/** Runs a command for another part of the page, always from the laptop's shell. */
-export function runRequest({ line, isNewTab }: CommandRequest): void {
+/** Logs an idle tab in to the machine of the lesson, if it has one. */
+export function logIn(id: TerminalId): void {
+  const { login } = useLesson.getState()
+  const session = screens.get(id)?.session
+  if (login && session && session.running === undefined) session.run(`ssh ${login}`)
+}
+
+function typeScript(script: string, { interrupts, isAutomatic }: NonNullable<CommandRequest['typed']>): void {
+  const tab = activeTab()
+  const isBusy = tab !== undefined && tab.running !== '' && screens.get(tab.id)?.session.isInteractive === false
+  const id = !tab || tab.file || (isBusy && !interrupts && isEndless(tab)) ? openTab() : tab.id
+  const session = id === undefined ? undefined : screens.get(id)?.session
+  if (id === undefined || !session) return
+  if (!isAutomatic) focusTab(id)
+  if (interrupts && isBusy) session.type('\x03')
+  logIn(id)
+  const { commands, rest } = takeCommands([...script.trimEnd().split('\n'), ''])
+  for (const command of [...commands, rest]) if (command.trim() !== '') session.run(command)
+}
+
+/** Runs a command for another part of the page, from the laptop's shell unless it is to be typed. */
+export function runRequest({ line, isNewTab, typed }: CommandRequest): void {
+  if (typed) return typeScript(line, typed)
   const free = isNewTab
     ? undefined
     : [activeTab(), ...useTerminal.getState().tabs].find((tab) => tab && !isOccupied(tab))
@@ -72,8 +95,11 @@ export function runRequest({ line, isNewTab }: CommandRequest): void {
 
 /** Whether a command queued in this tab would wait until the user ends something. */
 function isOccupied(tab: TerminalTab): boolean {
-  const isEndless = /^watch |\s(-w|--watch|--follow|port-forward|proxy)\b|\b(logs|tail)\s(.*\s)?-f\b/.test(tab.running)
-  return isEndless || hostOf(tab) !== 'laptop' || screens.get(tab.id)?.session.isInteractive === true
+  return isEndless(tab) || hostOf(tab) !== 'laptop' || screens.get(tab.id)?.session.isInteractive === true
+}
+
+function isEndless({ running }: TerminalTab): boolean {
+  return /^watch |\s(-w|--watch|--follow|port-forward|proxy)\b|\b(logs|tail)\s(.*\s)?-f\b/.test(running)
 }
 
 function route({ terminal: id = 0, text, event }: TerminalOutput): void {

@@ -1,0 +1,29 @@
+// How long the built-in lessons take until their first page is set up, as a multiple of a fresh boot in the same process.
+import { lessonRecording } from '../../lesson/lesson-topology.ts'
+import { readLesson } from '../../lesson/read-lesson.ts'
+import { setUpPage } from '../../workers/lessons/set-up-page.ts'
+import { Playground } from '../../workers/playground/playground.ts'
+import { lessonsIn, readLessonDirectory } from '../lessons/lesson-directory.ts'
+import { builtInLessons, nodePlatform } from '../lessons/test-directory.ts'
+import { createCluster } from '../node-sdk.ts'
+import { cpuMsOf, type Measure } from './measure.ts'
+
+export async function* measureLessons(only: string | undefined): AsyncGenerator<Measure> {
+  if (only !== undefined && only !== 'lessons') return
+  const boot = async (): Promise<void> => (await createCluster()).close()
+  await boot()
+  const ratios: number[] = []
+  for (const { id, directory } of lessonsIn(builtInLessons)) {
+    const bootMs = await cpuMsOf(boot)
+    const readyMs = await cpuMsOf(async () => {
+      const lesson = readLesson(id, readLessonDirectory(directory), 1)
+      const playground = new Playground({ ...nodePlatform, fail: () => undefined })
+      await playground.start(lessonRecording(lesson), () => undefined)
+      await setUpPage(playground, lesson, 0)
+    })
+    ratios.push(readyMs / bootMs)
+  }
+  ratios.sort((a, b) => a - b)
+  yield { name: 'median lesson ready, CPU', value: ratios[ratios.length >> 1] ?? Number.NaN, unit: '× boot', goal: 2 }
+  yield { name: 'slowest lesson ready, CPU', value: ratios.at(-1) ?? Number.NaN, unit: '× boot', goal: null }
+}

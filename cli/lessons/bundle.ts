@@ -1,0 +1,26 @@
+// Packs lessons for a static site: one catalog, and one zip for each lesson.
+import { zipFiles } from '../../lesson/archive.ts'
+import { archivePath, type CatalogSection, catalogPath, readCard } from '../../lesson/catalog.ts'
+import { readLesson } from '../../lesson/read-lesson.ts'
+import { lessonsIn, readLessonDirectory, sectionsIn } from './lesson-directory.ts'
+
+/** Content by path in the site. The catalog ends with `existing`. Throws if a lesson is malformed or its ID is taken. */
+export function bundleLessons(root: string, existing: readonly CatalogSection[] = []): Map<string, Uint8Array> {
+  const sections = sectionsIn(root)
+  const directories = lessonsIn(root, sections)
+  const taken = new Set(existing.flatMap(({ lessons }) => lessons.map(({ key }) => key)))
+  const bundle = new Map<string, Uint8Array>()
+  const cards = directories.map(({ id, directory }) => {
+    try {
+      if (taken.has(id)) throw new Error(`the site already has a lesson named ${id}. Rename this directory`)
+      const files = readLessonDirectory(directory)
+      readLesson(id, files, 1)
+      bundle.set(archivePath(id), zipFiles(files))
+      return readCard(id, id, files.get('index.json') ?? new Uint8Array())
+    } catch (error) {
+      throw new Error(`${directory}: ${(error as Error).message}`)
+    }
+  })
+  const catalog = sections.map((section) => ({ ...section, lessons: cards.splice(0, section.lessons.length) }))
+  return bundle.set(catalogPath, Buffer.from(JSON.stringify([...catalog, ...existing])))
+}

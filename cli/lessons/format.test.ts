@@ -1,0 +1,125 @@
+// The modules of lesson/, which the page and the CLI share.
+import { readFileSync } from 'node:fs'
+import { strFromU8, strToU8, zipSync } from 'fflate'
+import { describe, expect, it } from 'vitest'
+import { unzipFiles } from '../../lesson/archive.ts'
+import { commandsIn, solutionIn } from '../../lesson/code-blocks.ts'
+import { findSections } from '../../lesson/course.ts'
+import { drawTasks, examDomains, scoreExam } from '../../lesson/exam.ts'
+import type { LessonFiles } from '../../lesson/lesson-files.ts'
+import { lessonTopology } from '../../lesson/lesson-topology.ts'
+import { readLesson } from '../../lesson/read-lesson.ts'
+import { temporaryDirectory } from '../testing/invoke.ts'
+import { courseFiles } from './add-course.ts'
+
+function filesOf(files: Readonly<Record<string, unknown>>): LessonFiles {
+  return new Map(
+    Object.entries(files).map(([path, value]) => [
+      path,
+      strToU8(typeof value === 'string' ? value : JSON.stringify(value)),
+    ]),
+  )
+}
+
+const oneStep = { title: 'T', details: { steps: [{ text: 'a.md' }] } }
+
+describe('reading a lesson', () => {
+  it.each([
+    [{}, 'index.json: the file is missing'],
+    [{ 'index.json': '{' }, 'index.json: not valid JSON'],
+    [{ 'index.json': [] }, 'index.json: the top level must be an object'],
+    [{ 'index.json': oneStep }, 'index.json: details.steps[0].text names a.md, which is missing'],
+    [{ 'index.json': { ...oneStep, details: { intro: { text: '../a.md' } } } }, 'a file outside of the lesson'],
+    [{ 'index.json': oneStep, 'a.md': 'x'.repeat(500_001) }, 'a.md: the file exceeds the limit of 500 kB'],
+    [{ 'index.json': oneStep, 'a.md': '{{#SEED=1}}' }, 'a.md: {{#SEED=1}} is not closed'],
+    [{ 'index.json': { ...oneStep, wheelhouse: { hint: [] } }, 'a.md': '' }, 'wheelhouse.hint is not supported'],
+    [{ 'index.json': { ...oneStep, wheelhouse: { topology: 'x' } }, 'a.md': '' }, 'unknown topology "x"'],
+    [{ 'index.json': { ...oneStep, wheelhouse: { domain: 'storage' } }, 'a.md': '' }, 'exactly one step with a verify'],
+  ])('names the file and the cause: %#', (files, message) => {
+    expect(() => readLesson('t', filesOf(files), 1)).toThrow(message)
+  })
+
+  it('fills in every value of a variable within ten seeds, in both languages, and leaves other braces alone', () => {
+    const files = filesOf({
+      'index.json': { ...oneStep, wheelhouse: { variables: { F: ['a', 'b', 'c'] } } },
+      'a.md': '{{F}} {{#F=a|b}}early{{/F}} {{ .Values.x }} {{OTHER}}',
+      'a.ko.md': '{{F}} 한국어',
+    })
+    const texts = Array.from({ length: 10 }, (_, seed) => readLesson('t', files, seed + 10).pages[0]?.text)
+    expect(new Set(texts.map((text) => `${text?.en}|${text?.ko}`))).toEqual(
+      new Set(['a early', 'b early', 'c '].map((start) => `${start} {{ .Values.x }} {{OTHER}}|${start[0]} 한국어`)),
+    )
+  })
+
+  it.each([
+    ['kubernetes-kubeadm-2nodes-rapid', ['controlplane', 'node01'], undefined],
+    ['kubernetes-kubeadm-1node', ['controlplane'], undefined],
+    ['ubuntu', ['controlplane'], 'ubuntu'],
+  ])('maps the backend %s', (imageid, nodes, replacedBackend) => {
+    const lesson = readLesson('t', filesOf({ 'index.json': { title: 'T', backend: { imageid } } }), 1)
+    const { machines } = lessonTopology(lesson.cluster)
+    expect(machines.filter(({ role }) => /worker|control/.test(role)).map(({ name }) => name)).toEqual(nodes)
+    expect(lesson).toMatchObject({ replacedBackend, cluster: { login: 'controlplane' } })
+  })
+})
+
+it('finds commands in spans, indented blocks and published solutions', () => {
+  const text = [
+    '`a`{{exec}} `b`{{copy}} `c`',
+    '1. Then\n   ```plain\n   d\n     e\n   ```{{execute T1}}',
+    '<details><summary>✅ Solution</summary>\n\n```yaml\nf: 1\n```\n```bash\ng\n```\n</details>',
+  ].join('\n')
+  expect(commandsIn(text)).toBe('a\nd\n  e')
+  expect(solutionIn(text)).toBe('g')
+})
+
+it('orders a course by structure.json, with unlisted lessons last and no assets', () => {
+  const paths = ['a', 'b', 'b/assets/x', 'c', 'more/d'].map((directory) => `${directory}/index.json`)
+  const structure = filesOf({ 'structure.json': { title: 'Course', items: [{ path: 'c' }, { path: 'gone' }] } })
+  expect(findSections(paths, structure).map(({ title, lessons }) => [title.en, lessons])).toEqual([
+    ['Course', ['c', 'a', 'b']],
+    ['more', ['more/d']],
+  ])
+})
+
+it('rejects a damaged zip and a path that leaves it', () => {
+  expect(() => unzipFiles('x.zip', strToU8('not a zip'))).toThrow('x.zip: not a valid zip file')
+  expect(() => unzipFiles('x.zip', zipSync({ '../a': strToU8('') }))).toThrow('x.zip: ../a is outside of the archive')
+})
+
+describe('the exam', () => {
+  const pool = examDomains.flatMap((domain) => Array.from({ length: 8 }, (_, id) => ({ domain, id })))
+
+  it('draws 16 different tasks by the CKA weights, and the same ones for the same seed', () => {
+    const tasks = drawTasks(pool, 1)
+    expect(new Set(tasks).size).toBe(16)
+    expect(examDomains.map((domain) => tasks.filter((task) => task.domain === domain).length)).toEqual([5, 4, 3, 2, 2])
+    expect(drawTasks(pool, 1)).toEqual(tasks)
+    expect(drawTasks(pool, 2)).not.toEqual(tasks)
+  })
+
+  it('weights domains, not tasks', () => {
+    const scores = { troubleshooting: 1, architecture: 0, networking: 0.5, workloads: 0, storage: 1 }
+    expect(scoreExam(drawTasks(pool, 1).map(({ domain }) => ({ domain, score: scores[domain] }))).percent).toBe(50)
+  })
+})
+
+it('adds a course to an exported site, ahead of its lessons and to its offline cache', () => {
+  const site = temporaryDirectory({
+    'lessons/catalog.json': JSON.stringify([{ title: { en: 'Built in' }, lessons: [{ key: 'taken' }] }]),
+    'service-worker.js': 'self.wheelhouse = {"build":"old","files":["./"]}\ncode',
+  })
+  const course = temporaryDirectory({ 'mine/index.json': '{"title":"Mine"}' })
+  const files = courseFiles(site, course)
+  const text = (path: string): string => strFromU8(files.get(path) ?? new Uint8Array())
+  expect(JSON.parse(text('lessons/catalog.json'))).toMatchObject([
+    { lessons: [{ key: 'mine', title: { en: 'Mine' } }] },
+    { title: { en: 'Built in' } },
+  ])
+  expect(text('service-worker.js')).toMatch(/"build":"[0-9a-f]{16}".*"lessons\/mine\.zip".*\ncode$/)
+  const archive = unzipFiles('mine.zip', files.get('lessons/mine.zip') ?? new Uint8Array())
+  expect(archive.get('index.json')).toEqual(new Uint8Array(readFileSync(`${course}/mine/index.json`)))
+  expect(() => courseFiles(site, temporaryDirectory({ 'taken/index.json': '{"title":"T"}' }))).toThrow(
+    'already has a lesson named taken',
+  )
+})

@@ -1,0 +1,315 @@
+import { readFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { Locator, Page } from '@playwright/test'
+import { strToU8 } from 'fflate'
+import { bind } from '../cli/bind.ts'
+import { lessonsIn, readLessonDirectory } from '../cli/lessons/lesson-directory.ts'
+import { unzipFiles, zipFiles } from '../lesson/archive.ts'
+import { readCard } from '../lesson/catalog.ts'
+import { readLesson } from '../lesson/read-lesson.ts'
+import { violationsOf } from './axe.ts'
+import { clusterIsUp, diagram, exec, expect, pods, setSpeed, test, visit } from './visit.ts'
+
+const scenario: Readonly<Record<string, string>> = {
+  'index.json': JSON.stringify({
+    title: 'Imported scenario',
+    details: {
+      intro: { text: 'intro.md', background: 'setup.sh', foreground: 'foreground.sh' },
+      steps: [{ title: 'Label the node', text: 'step1/text.md', verify: 'step1/verify.sh' }],
+      assets: { host01: [{ file: 'note.txt', target: '~/' }] },
+    },
+    backend: { imageid: 'kubernetes-kubeadm-2nodes' },
+  }),
+  'intro.md': '`cat note.txt; k get ns prepared`{{exec}}',
+  'setup.sh': 'echo hidden-output\nkubectl create namespace prepared',
+  'foreground.sh': 'echo "foreground on $(hostname)"',
+  'assets/note.txt': 'from an asset\n',
+  'step1/text.md':
+    '<details><summary>Solution</summary>\n\n```\nk label node node01 disk=ssd\n```{{exec}}\n\n</details>',
+  'step1/verify.sh': 'kubectl get nodes -l disk=ssd | grep -q node01 || { echo "node01 has no label"; exit 1; }',
+}
+
+const activeContent = `
+Welcome <script>document.title = "script"</script><img src="x" onerror="document.title = 'handler'">
+
+![chart](https://images.test/chart.png) [link](javascript:document.title="link")`
+
+const panel = (page: Page): Locator => page.locator('.lesson')
+const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
+const terminal = (page: Page): Locator => page.locator('.xterm-rows')
+
+async function isReady(page: Page): Promise<void> {
+  await expect(panel(page)).toHaveAttribute('data-ready', 'true', { timeout: 90_000 })
+}
+
+async function choose(page: Page, item: string): Promise<void> {
+  await button(page, 'Lesson options').click()
+  await page.getByRole('menuitem', { name: item }).click()
+}
+
+/** The cluster may need a moment after a command. */
+async function checkUntilPassed(page: Page): Promise<void> {
+  await expect(async () => {
+    if (await button(page, 'Check').isVisible()) await button(page, 'Check').click({ timeout: 2000 })
+    await expect(panel(page)).toContainText('The check passed.', { timeout: 2000 })
+  }).toPass()
+}
+
+function zipOf(files: Readonly<Record<string, string>>): { name: string; mimeType: string; buffer: Buffer } {
+  const bytes = zipFiles(new Map(Object.entries(files).map(([path, text]) => [`scenario/${path}`, strToU8(text)])))
+  return { name: 'scenario.zip', mimeType: 'application/zip', buffer: Buffer.from(bytes) }
+}
+
+async function importZip(page: Page, files: Readonly<Record<string, string>>): Promise<void> {
+  await page.getByRole('tab', { name: 'Import' }).click()
+  await page.locator('input[accept=".zip"]').setInputFiles(zipOf(files))
+}
+
+test('a lesson opens from the first screen, names the unmet condition, resets and survives a reload', async ({
+  page,
+  troubles: _,
+}) => {
+  await visit(page)
+  await button(page, 'Lessons').click()
+  await expect(page.getByRole('heading', { name: 'Architecture' })).toBeVisible()
+  expect(await violationsOf(page)).toEqual([])
+  await button(page, /^Your first pod/).click()
+  await isReady(page)
+  expect(page.url()).toContain('?lesson=first-pod')
+  await button(page, 'Check').click()
+  await expect(panel(page).locator('.is-unmet').first()).toHaveText('The pod web exists')
+  expect(await violationsOf(page)).toEqual([])
+
+  await button(page, /^Run: kubectl run web/).click()
+  await expect(pods(page, 'web')).toHaveCount(1)
+  await choose(page, 'Reset this step')
+  await expect(pods(page, 'web')).toHaveCount(0)
+  await isReady(page)
+  await button(page, 'Show me').click()
+  await checkUntilPassed(page)
+  await expect(terminal(page)).not.toContainText('jsonpath')
+  await panel(page).getByRole('button', { name: 'Next', exact: true }).click()
+  await isReady(page)
+
+  await page.reload()
+  await isReady(page)
+  await expect(pods(page, 'web')).toHaveCount(1)
+  await page.getByLabel('kubelet', { exact: true }).check()
+  await button(page, 'Answer').click()
+  await expect(panel(page)).toContainText('Not quite')
+  await page.getByLabel('kube-scheduler', { exact: true }).check()
+  await button(page, 'Answer').click()
+  await expect(panel(page)).toContainText('You have completed this lesson.')
+  await button(page, 'Lessons').click()
+  await expect(button(page, /^Your first pod/)).toContainText('Completed')
+  const download = page.waitForEvent('download')
+  await button(page, 'Export progress').click()
+  expect(JSON.parse(readFileSync(await (await download).path(), 'utf8')).lessons).toMatchObject([
+    { lesson: 'first-pod', isDone: true },
+  ])
+})
+
+test('a troubleshooting lesson hides the diagram until it is solved, and then replays the cause', async ({
+  page,
+  troubles: _,
+}) => {
+  await page.goto('?lesson=service-without-endpoints&seed=1')
+  await isReady(page)
+  await page.reload()
+  await isReady(page)
+  await expect(diagram(page)).toHaveCount(0)
+  await expect(page.getByRole('tab', { name: 'Objects' })).toHaveCount(0)
+  await expect(terminal(page)).toHaveText(/^user@laptop:~\$\s*$/)
+  await button(page, /^Hint \(/).click()
+  await expect(page.locator('.lesson-hint')).toHaveCount(1)
+  await exec(page, builtIn('service-without-endpoints', 1))
+  await checkUntilPassed(page)
+  await expect(diagram(page)).toBeVisible()
+  await button(page, 'Replay the cause').click()
+  await expect(page.getByRole('button', { name: 'Continue from here' }).first()).toBeVisible()
+})
+
+test.describe('without the Content-Security-Policy, so that only the sanitizer protects', () => {
+  test.use({ bypassCSP: true })
+
+  test('a Killercoda scenario runs from a zip in a root shell, and its text runs no script', async ({
+    page,
+    troubles: _,
+  }) => {
+    const requests: string[] = []
+    await page.route('https://images.test/**', (route) => route.abort())
+    page.on('request', (request) => requests.push(new URL(request.url()).hostname))
+    await page.goto('?lessons')
+    await importZip(page, { ...scenario, 'index.json': '{"title": }' })
+    await expect(page.getByRole('alert')).toContainText('index.json: not valid JSON')
+    await importZip(page, {
+      ...scenario,
+      'intro.md': scenario['intro.md'] + activeContent,
+      'setup.sh': `${scenario['setup.sh']}\nfrobnicate --all`,
+    })
+    await expect(panel(page).getByRole('alert')).toContainText(/setup\.sh.*frobnicate: command not found/, {
+      timeout: 90_000,
+    })
+    await button(page, 'Start anyway').click()
+    await expect(terminal(page)).toContainText('foreground on controlplane')
+    await page.reload()
+    await isReady(page)
+    await button(page, /^Run: cat note/).click()
+    await expect(terminal(page)).toContainText(/from an asset.*prepared +Active/)
+    await expect(terminal(page)).not.toContainText('hidden-output')
+    await expect(panel(page).getByRole('link')).toHaveText(['Open the image: chart'])
+    await panel(page).getByRole('button', { name: 'Next', exact: true }).click()
+    await button(page, 'Check').click()
+    await expect(panel(page)).toContainText('node01 has no label')
+    await button(page, 'Show me').click()
+    await checkUntilPassed(page)
+    await expect(page).toHaveTitle('Wheelhouse')
+    expect(requests).not.toContain('images.test')
+  })
+})
+
+test('nothing is requested from another site or from GitHub until the user confirms', async ({ page, troubles: _ }) => {
+  const requests: string[] = []
+  const server = createServer((request, response) => {
+    requests.push(request.url ?? '')
+    const text = scenario[request.url?.replace('/scenario/', '') ?? '']
+    response.writeHead(text === undefined ? 404 : 200, { 'access-control-allow-origin': '*' }).end(text ?? '')
+  })
+  const { url } = await bind(server, 0, '127.0.0.1')
+  const tree = ['one', 'two'].flatMap((name) =>
+    Object.keys(scenario).map((path) => ({ type: 'blob', path: `${name}/${path}` })),
+  )
+  await page.route(/^https:/, (route) => {
+    const address = route.request().url()
+    requests.push(address)
+    const isListing = address === 'https://api.github.com/repos/teacher/course/git/trees/HEAD?recursive=1'
+    const body = isListing ? JSON.stringify({ tree }) : scenario[address.replace(/^.*\/HEAD\/\w+\//, '')]
+    return route.fulfill({ body: body ?? '', headers: { 'access-control-allow-origin': '*' } })
+  })
+  try {
+    await page.goto(`?lesson=${url}/scenario/`)
+    await expect(page.getByRole('alert')).toContainText('Download lessons from 127.0.0.1')
+    expect(requests).toEqual([])
+    await button(page, 'Download').click()
+    await expect(terminal(page)).toContainText('foreground on controlplane', { timeout: 90_000 })
+
+    requests.length = 0
+    await button(page, 'Lessons').click()
+    await page.getByLabel('URL or GitHub repository').fill('teacher/course')
+    await button(page, 'Open').click()
+    await expect(page.getByRole('alert')).toContainText('Download lessons from GitHub?')
+    expect(requests).toEqual([])
+    await button(page, 'Download').click()
+    const cards = page.locator('.catalog-import', { hasText: 'teacher/course' }).locator('.catalog-card')
+    await expect(cards).toHaveCount(2)
+    await cards.last().click()
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+    await isReady(page)
+    expect(requests).toContain('https://raw.githubusercontent.com/teacher/course/HEAD/two/setup.sh')
+    expect(requests).not.toContain('https://raw.githubusercontent.com/teacher/course/HEAD/one/setup.sh')
+  } finally {
+    server.close().closeAllConnections()
+  }
+})
+
+test('an exam keeps its tasks over a reload, gives partial credit when time is up, and replays an attempt', async ({
+  page,
+  troubles: _,
+}) => {
+  const task = (domain: string): Map<string, Uint8Array> => {
+    const index = {
+      title: `About ${domain}`,
+      details: { steps: [{ text: 'a.md', verify: 'a.sh' }] },
+      wheelhouse: { domain, workers: 1 },
+    }
+    const verify = 'kubectl get ns a; check "a exists" "" 3\nkubectl get ns b; check "b exists"'
+    return new Map(
+      Object.entries({ 'index.json': JSON.stringify(index), 'a.md': `Task on ${domain}`, 'a.sh': verify }).map(
+        ([path, text]) => [path, strToU8(text)],
+      ),
+    )
+  }
+  const lessons = ['troubleshooting', 'storage'].map((domain) =>
+    readCard(domain, domain, task(domain).get('index.json') ?? new Uint8Array()),
+  )
+  await page.route('**/lessons/catalog.json', (route) =>
+    route.fulfill({ json: [{ title: { en: 'Tasks' }, description: { en: '' }, lessons }] }),
+  )
+  await page.route('**/lessons/*.zip', (route) =>
+    route.fulfill({ body: Buffer.from(zipFiles(task(/(\w+)\.zip/.exec(route.request().url())?.[1] ?? ''))) }),
+  )
+  const solve = async (): Promise<void> => {
+    await isReady(page)
+    const isStorage = (await panel(page).innerText()).includes('Task on storage')
+    await exec(page, isStorage ? 'kubectl create ns a' : 'kubectl create ns a; kubectl create ns b')
+  }
+  await page.goto('?exam=7')
+  await expect(page.getByRole('dialog')).toContainText('This exam is unofficial')
+  await button(page, 'Start the exam').click()
+  await solve()
+  await expect(diagram(page)).toHaveCount(0)
+  await expect(page.getByRole('tab')).toHaveText(['Terminal', /laptop/, 'Exam'])
+  await expect(page.getByRole('timer')).toHaveText(/^1:5\d:\d\d$/)
+  expect(await violationsOf(page)).toEqual([])
+  await button(page, 'Task 2').click()
+  await expect(panel(page).getByRole('heading', { name: /^Task 2/ })).toBeVisible()
+  await solve()
+  await page.reload()
+  await isReady(page)
+  await expect(terminal(page)).toContainText('namespace/a created')
+
+  await page.clock.setFixedTime(Date.now() + 2 * 3_600_000)
+  const report = page.getByRole('region', { name: 'Exam report' })
+  // (30 × 100% + 10 × 75%) / 40
+  await expect(report.locator('> header > strong')).toHaveText('94%', { timeout: 90_000 })
+  await expect(report.locator('.is-unmet')).toHaveText(['b exists'])
+  await button(page, 'Replay: About storage').click()
+  await expect(panel(page).getByRole('heading', { name: 'About storage' })).toBeVisible()
+  await expect(button(page, 'Replay your attempt')).toBeVisible({ timeout: 90_000 })
+  await expect(diagram(page)).toBeVisible()
+})
+
+test('a run becomes a lesson that travels as a zip or as a link, also into a sandboxed frame', async ({
+  page,
+  troubles: _,
+}) => {
+  // Not visit(): its script would run in the sandboxed frame too.
+  await page.goto('?seed=1')
+  await clusterIsUp(page)
+  await setSpeed(page, 10)
+  await exec(page, 'kubectl create deployment web --image=nginx')
+  await exec(page, 'kubectl scale deployment web --replicas=2; kubectl rollout status deployment web')
+  await expect(pods(page, 'web-')).toHaveCount(2)
+  await button(page, 'Lessons').click()
+  await button(page, 'Turn this run into a lesson').click()
+  await page.getByLabel('Title', { exact: true }).fill('Scaling')
+  await page.getByLabel(/^kubectl create deployment/).selectOption('Set-up')
+  await page.getByLabel('Presenter notes').fill('Ask who creates the pod.')
+  await page.getByLabel('Add a check…').selectOption('Deployment web has 2 ready pods')
+  const download = page.waitForEvent('download')
+  await button(page, 'Download as a zip').click()
+  const files = unzipFiles('lesson.zip', readFileSync(await (await download).path()))
+  expect(readLesson('scaling', files, 1).pages[0]?.notes?.en).toBe('Ask who creates the pod.\n')
+  await button(page, 'Create a link').click()
+  const link = await page.getByLabel('Link to this lesson').inputValue()
+
+  const blog = new URL('blog.html', link).href
+  const body = `<iframe sandbox="allow-scripts allow-forms" src="${link.replace('#', '?embed=1#')}" width="1300" height="800"></iframe>`
+  await page.route(blog, (route) => route.fulfill({ contentType: 'text/html', body }))
+  await page.goto(blog)
+  const frame = page.frameLocator('iframe')
+  await frame.getByRole('button', { name: 'Check', exact: true }).click({ timeout: 90_000 })
+  await expect(frame.locator('.is-unmet')).toHaveText('Deployment web has 2 ready pods')
+  await frame.getByRole('button', { name: /^Run: kubectl scale/ }).click()
+  await expect(frame.locator('.xterm-rows')).toContainText('successfully rolled out', { timeout: 60_000 })
+  await frame.getByRole('button', { name: 'Check', exact: true }).click()
+  await expect(frame.locator('.lesson')).toContainText('The check passed.')
+})
+
+/** The solution of a built-in lesson. */
+function builtIn(id: string, seed: number): string {
+  const { directory = '' } = lessonsIn('public/lessons').find((lesson) => lesson.id === id) ?? {}
+  return readLesson(id, readLessonDirectory(directory), seed)
+    .pages.map(({ solution = '' }) => solution)
+    .join('\n')
+}

@@ -1,0 +1,51 @@
+// The list of lessons that a site or an import offers.
+import type { ExamDomain, Localized } from '../workers/contract/lesson.ts'
+import { examDomains } from './exam.ts'
+import { JsonField } from './json-field.ts'
+import { decodeText, parseJson } from './lesson-files.ts'
+
+export type LessonCard = {
+  /** Identifies the lesson in links and in saved progress. */
+  readonly key: string
+  readonly title: Localized
+  readonly description: Localized
+  readonly minutes: number | undefined
+  readonly domain: ExamDomain | undefined
+}
+
+export type CatalogSection = {
+  readonly title: Localized
+  readonly description: Localized
+  readonly lessons: readonly LessonCard[]
+}
+
+/** Relative to the site. */
+export const catalogPath = 'lessons/catalog.json'
+
+export function archivePath(key: string): string {
+  return `lessons/${key.replace(/[^\w-]/g, (character) => `.${character.charCodeAt(0).toString(16)}`)}.zip`
+}
+
+/** Reads only index.json. A lesson with a broken one gets a card too, and reports the error when it is opened. */
+export function readCard(key: string, name: string, index: Uint8Array): LessonCard {
+  try {
+    const root = new JsonField('index.json', parseJson('index.json', decodeText('index.json', index)))
+    const ours = root.get('wheelhouse')
+    const localized = (field: string, fallback: string): Localized => {
+      const ko = ours
+        .get(field)
+        .get('ko')
+        .optional((one) => one.string())
+      return { en: root.get(field).optional((one) => one.string()) ?? fallback, ...(ko && { ko }) }
+    }
+    return {
+      key,
+      title: localized('title', name),
+      description: localized('description', ''),
+      minutes: ours.get('minutes').optional((one) => one.integer(1, 600)),
+      domain: ours.get('domain').optional((one) => one.choice(examDomains)),
+    }
+  } catch {
+    return { key, title: { en: name }, description: { en: '' }, minutes: undefined, domain: undefined }
+  }
+}

@@ -1,0 +1,96 @@
+// Turns the inputs of a run into shell commands, for a lesson that is made from it.
+import type { Fault } from '../workers/contract/fault.ts'
+import type { RecordedInput } from '../workers/contract/recording.ts'
+import { shellQuote } from './shell-quote.ts'
+
+export type RunAction = {
+  readonly label: string
+  /** As it is typed into a terminal. Undefined if no command does the same. */
+  readonly typed: string | undefined
+  /** The same for a script, which has no keyboard. */
+  readonly scripted: string | undefined
+  readonly hasFailed: boolean
+}
+
+const editor = /^\s*(sudo )?(?:vi|vim|nano) (\S+)\s*$/
+
+export function runActions(inputs: readonly RecordedInput[]): RunAction[] {
+  return inputs.flatMap((input, index): RunAction[] => {
+    const action = (label: string, typed?: string, scripted = typed): RunAction[] => [
+      { label, typed, scripted, hasFailed: Boolean(input.result) },
+    ]
+    switch (input.type) {
+      case 'exec': {
+        const lines = linesTypedInto(inputs, index)
+        if (lines.length === 0) return action(input.line, input.line)
+        const [first, ...rest] = withEditsAsWrites([input.line, ...lines]) ?? []
+        if (first === undefined || rest.length === 0) return action(input.line, first)
+        const label = [input.line, ...lines.filter((line) => !isEditorMessage(line))].join(' ⏎ ')
+        const isLogin = /^\s*ssh \S+\s*$/.test(first)
+        const end = isLogin && !/^(exit|logout)$/.test(rest.at(-1) ?? '') ? ['exit'] : []
+        const script = hereDocument(isLogin ? `${first.trim()} bash` : first, rest.join('\n'))
+        return action(label, [first, ...rest, ...end].join('\n'), script)
+      }
+      case 'apply':
+        return input.dryRun
+          ? []
+          : action(`kubectl apply -f ${input.file}`, hereDocument('kubectl apply -f -', input.text))
+      case 'file':
+        return action(input.name, `echo '${input.base64}' | base64 -d > ~/${shellQuote(input.name)}`)
+      case 'chaos': {
+        const command = faultCommand(input.fault)
+        return action(command ?? input.fault.type, command)
+      }
+      case 'request':
+        return input.request.method === 'GET' ? [] : action(`${input.request.method} ${input.request.path}`)
+      default:
+        return []
+    }
+  })
+}
+
+function linesTypedInto(inputs: readonly RecordedInput[], index: number): string[] {
+  const terminalOf = (input: RecordedInput | undefined): number => (input && 'terminal' in input && input.terminal) || 0
+  const lines: string[] = []
+  for (const input of inputs.slice(index + 1)) {
+    if (terminalOf(input) !== terminalOf(inputs[index])) continue
+    if (input.type === 'exec') break
+    if (input.type === 'stdin' && input.text !== '\x04') lines.push(input.text.replace(/\n$/, ''))
+  }
+  return lines
+}
+
+/** Replaces `vi FILE` and its messages by a write of what was saved. Undefined for other edits, such as `kubectl edit`. */
+function withEditsAsWrites(lines: readonly string[]): string[] | undefined {
+  const commands: string[] = []
+  let opener: RegExpExecArray | null = null
+  for (const line of lines) {
+    if (!isEditorMessage(line)) {
+      opener = editor.exec(line)
+      commands.push(opener ? ':' : line)
+      continue
+    }
+    const { save } = JSON.parse(line) as { save?: unknown }
+    if (!opener) return undefined
+    const [, sudo = '', path = ''] = opener
+    if (typeof save === 'string') commands[commands.length - 1] = hereDocument(`${sudo}tee ${path} >/dev/null`, save)
+  }
+  return commands
+}
+
+function isEditorMessage(line: string): boolean {
+  return /^\{"(save|quit)":.*\}$/.test(line)
+}
+
+function hereDocument(command: string, text: string): string {
+  let end = 'EOF'
+  while (text.includes(end)) end += '_'
+  return `${command} <<'${end}'\n${text.replace(/\n$/, '')}\n${end}`
+}
+
+function faultCommand(fault: Fault): string | undefined {
+  if (fault.type === 'cordon') return `kubectl ${fault.cordoned ? 'cordon' : 'uncordon'} ${fault.node}`
+  if (fault.type === 'unit') return `ssh ${fault.machine} systemctl ${fault.running ? 'start' : 'stop'} ${fault.unit}`
+  if (fault.type === 'crash') return `ssh ${fault.machine} pkill -KILL -f ${fault.program}`
+  return fault.type === 'power' && !fault.on ? `ssh ${fault.machine} poweroff || true` : undefined
+}

@@ -1,0 +1,39 @@
+import { lazy, type ReactNode } from 'react'
+import { useText } from '../i18n/text.ts'
+import { changeWorkspace, useWorkspace } from '../state/workspace.ts'
+import { SplitView } from '../ui/split-view.tsx'
+import { PanelBoundary } from './panel-boundary.tsx'
+import { PanelTabs } from './panel-tabs.tsx'
+import { usePanelScale } from './use-panel-scale.ts'
+
+const ConcealedBar = lazy(async () => ({
+  default: (await import('../features/lessons/player/concealed-bar.tsx')).ConcealedBar,
+}))
+
+/** The terminal in place of the diagram, for an exam or a fault that the learner has yet to find. */
+export function ConcealedWorkspace(): ReactNode {
+  const text = useText('app')
+  const scale = usePanelScale()
+  const rightSize = useWorkspace((workspace) => workspace.rightSize)
+  return (
+    <SplitView
+      label={text.resizeRight}
+      direction="row"
+      size={rightSize * scale}
+      min={260}
+      max={1400}
+      onResize={(size) => changeWorkspace({ rightSize: size / scale })}
+      first={
+        <PanelTabs
+          dock="bottom"
+          aside={
+            <PanelBoundary>
+              <ConcealedBar />
+            </PanelBoundary>
+          }
+        />
+      }
+      second={<PanelTabs dock="right" aside={null} />}
+    />
+  )
+}

@@ -1,0 +1,45 @@
+// Notices when a lesson is needed. All other code for lessons loads only then.
+import { attemptKey, isEmbedded, useLesson } from '../state/lesson.ts'
+import { readLocal } from '../state/local-json.ts'
+import { usePreferences } from '../state/preferences.ts'
+import { useSession } from '../state/session.ts'
+
+export function isLessonLink(): boolean {
+  return /[?&](lesson|lessons|exam)(=|&|$)/.test(location.search) || location.hash.startsWith('#lesson1:')
+}
+
+export function listenToLessons(): void {
+  if (isEmbedded()) applyEmbedOptions()
+  useSession.subscribe(({ id }, before) => {
+    if (id === before.id) return
+    const attempt = readLocal(attemptKey(id)) as { isConcealed?: boolean } | undefined
+    // At once: the cluster's first frames may come before the player's code.
+    if (attempt?.isConcealed) useLesson.setState({ isConcealed: true })
+    if (attempt || useLesson.getState().mode !== 'none')
+      void import('./lessons.ts').then(({ followSession }) => followSession())
+  })
+  addEventListener('hashchange', () => {
+    if (location.hash.startsWith('#lesson1:')) void import('./lessons.ts').then(({ openLink }) => openLink())
+  })
+  document.addEventListener('drop', onDrop, { capture: true })
+}
+
+function onDrop(event: DragEvent): void {
+  // The browser empties the list when the event is over.
+  const entry = event.dataTransfer?.items[0]?.webkitGetAsEntry()
+  const file = event.dataTransfer?.files[0]
+  const source = entry?.isDirectory ? (entry as FileSystemDirectoryEntry) : file?.name.endsWith('.zip') && file
+  if (!source) return
+  event.preventDefault()
+  // A directory may be a chart, which the editor takes.
+  if (source === file) event.stopPropagation()
+  void import('./lessons.ts').then(({ openDropped }) => openDropped(source))
+}
+
+/** Not stored: the embedding page's choice must not outlast it. */
+function applyEmbedOptions(): void {
+  const query = new URLSearchParams(location.search)
+  const [language, theme] = [query.get('lang'), query.get('theme')]
+  if (language === 'en' || language === 'ko') usePreferences.setState({ language })
+  if (theme === 'light' || theme === 'dark') usePreferences.setState({ theme })
+}

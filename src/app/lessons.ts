@@ -1,0 +1,51 @@
+// Connects the lesson player to sessions and the presenter's notes. Every entry into lessons goes through this module.
+import type { Recording } from '../../workers/contract/recording.ts'
+import { importDropped, lessonOfLink, showProblem } from '../features/lessons/catalog/open-source.ts'
+import { followSession as follow, prepareLesson, startLesson } from '../features/lessons/player/player.ts'
+import { setRunHost } from '../features/lessons/player/run-host.ts'
+import { keptNotes, readNotes } from '../features/presenter/notes.ts'
+import { takeSession } from '../features/sessions/keep-session.ts'
+import { continueSession, openFresh } from '../features/sessions/open-run.ts'
+import { removeSession } from '../features/sessions/session-store.ts'
+import { defaultRecording } from './default-recording.ts'
+import { type FirstRun, runOfSession } from './restore-run.ts'
+
+setRunHost({
+  open: openFresh,
+  openDefault: () => openFresh(defaultRecording('')),
+  resume: continueSession,
+  remove: removeSession,
+  presenterNotes: () =>
+    readNotes(keptNotes()).map(({ text, commands }) => [text, ...commands.map((line) => `$ ${line}`)].join('\n')),
+})
+
+export function followSession(): Promise<void> {
+  return follow()
+}
+
+export function openDropped(source: File | FileSystemDirectoryEntry): Promise<void> {
+  return importDropped(source)
+}
+
+/** Opens the lesson of the address in a page that already has a run. */
+export async function openLink(): Promise<void> {
+  const link = await lessonOfLink().catch(showProblem)
+  if (link) await startLesson(link.key, link).catch(showProblem)
+}
+
+/** The run of the lesson that the address names, so that no other cluster has to boot first. */
+export async function runOfLessonLink(fresh: Recording): Promise<FirstRun> {
+  try {
+    const link = await lessonOfLink()
+    if (!link) return { recording: fresh }
+    const { savedSessionId, begin } = await prepareLesson(link.key, link)
+    const saved = savedSessionId && (await runOfSession(savedSessionId, { headMs: 0 }))
+    if (saved) return saved
+    const { sessionId, name, recording } = begin()
+    takeSession(sessionId, name)
+    return { recording }
+  } catch (error) {
+    showProblem(error)
+    return { recording: fresh }
+  }
+}

@@ -1,0 +1,156 @@
+import { Download, Link, Play, Plus } from 'lucide-react'
+import { type ReactNode, useEffect, useState } from 'react'
+import type { LessonFiles } from '../../../../lesson/lesson-files.ts'
+import { objectChecks } from '../../../../lesson/object-checks.ts'
+import { readLesson } from '../../../../lesson/read-lesson.ts'
+import { type LessonDraft, writeLesson } from '../../../../lesson/write-lesson.ts'
+import { useText } from '../../../i18n/text.ts'
+import { currentCluster } from '../../../state/cluster-store.ts'
+import { Button } from '../../../ui/button.tsx'
+import { Dialog } from '../../../ui/dialog.tsx'
+import { importAndStart } from '../catalog/open-source.ts'
+import { CopyField, saveZip } from '../player/share-lesson.tsx'
+import { packedLink } from '../sources/lesson-link.ts'
+import { treeOf } from '../sources/tree.ts'
+import { useLessonText } from '../text/use-lesson-text.ts'
+import { newStep, openDraft, updateDraft, useDraft } from './draft.ts'
+import { StepForm } from './step-form.tsx'
+import '../lessons.css'
+import './author.css'
+
+export function AuthorDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
+  const { author: text, close } = useLessonText()
+  const frame = useText('lessonFrame')
+  const { draft } = useDraft()
+  const [available] = useState(() => objectChecks(currentCluster().objects.values()))
+  useEffect(openDraft, [])
+  if (!draft) return null
+  return (
+    <Dialog title={frame.author} closeLabel={close} onClose={onClose} width={1080}>
+      <div className="author">
+        <section className="lesson-stack">
+          <label className="lesson-field">
+            {text.title}
+            <input
+              className="lesson-input"
+              placeholder={text.untitled}
+              value={draft.title}
+              onChange={({ target }) => updateDraft({ title: target.value })}
+            />
+          </label>
+          <label className="lesson-field">
+            {text.description}
+            <input
+              className="lesson-input"
+              value={draft.description}
+              onChange={({ target }) => updateDraft({ description: target.value })}
+            />
+          </label>
+          <h3>{text.actions}</h3>
+          <p className="catalog-note">{draft.actions.length === 0 ? text.noActions : text.actionsHint}</p>
+          <Actions draft={draft} />
+        </section>
+        <section className="lesson-stack">
+          {draft.steps.map((step, index) => (
+            <StepForm key={index} draft={draft} step={step} index={index} available={available} />
+          ))}
+          <div className="lesson-row">
+            <Button
+              icon={<Plus />}
+              onClick={() => updateDraft({ steps: [...draft.steps, newStep(draft.steps.length + 1)] })}
+            >
+              {text.addStep}
+            </Button>
+          </div>
+        </section>
+        <Export draft={draft} />
+      </div>
+    </Dialog>
+  )
+}
+
+function Actions({ draft: { actions, steps } }: { readonly draft: LessonDraft }): ReactNode {
+  const { author: text, player } = useLessonText()
+  const move = (index: number, value: string): void => {
+    const step = value === 'set-up' || value === 'none' ? value : Number(value)
+    updateDraft({ actions: actions.map((action, at) => (at === index ? { ...action, step } : action)) })
+  }
+  return (
+    <ol className="author-actions">
+      {actions.map(({ label, typed, step }, index) => (
+        <li key={index}>
+          <code title={label.slice(0, 500)}>{label.slice(0, 500)}</code>
+          {typed === undefined ? (
+            <small>{text.noCommand}</small>
+          ) : (
+            <select
+              className="lesson-input"
+              aria-label={label.slice(0, 100)}
+              value={step}
+              onChange={({ target }) => move(index, target.value)}
+            >
+              <option value="set-up">{text.setUp}</option>
+              {steps.map((_, at) => (
+                <option key={at} value={at}>
+                  {player.step(at + 1)}
+                </option>
+              ))}
+              <option value="none">{text.leaveOut}</option>
+            </select>
+          )}
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+function Export({ draft }: { readonly draft: LessonDraft }): ReactNode {
+  const { author: text, share } = useLessonText()
+  const [outcome, setOutcome] = useState<{
+    readonly draft: LessonDraft
+    readonly link?: string
+    readonly problem?: string
+  }>()
+  const title = draft.title.trim() || text.untitled
+  const withFiles = (use: (files: LessonFiles) => unknown) => (): void => {
+    try {
+      const files = writeLesson({ ...draft, title })
+      // Nothing is exported that could not be opened.
+      readLesson(title, files, 1)
+      use(files)
+    } catch (error) {
+      setOutcome({ draft, problem: (error as Error).message })
+    }
+  }
+  const createLink = (files: LessonFiles): void => {
+    const link = packedLink(files)
+    setOutcome(link ? { draft, link } : { draft, problem: share.tooLarge })
+  }
+  const { link, problem } = outcome?.draft === draft ? outcome : {}
+  return (
+    <footer className="lesson-stack">
+      {link && <CopyField label={share.link} value={link} />}
+      {problem && (
+        <p className="lesson-box is-danger" role="alert">
+          {problem}
+        </p>
+      )}
+      <div className="lesson-row">
+        <span className="lesson-spacer" />
+        <Button icon={<Download />} onClick={withFiles((files) => saveZip(title, files))}>
+          {share.zip}
+        </Button>
+        <Button icon={<Link />} onClick={withFiles(createLink)}>
+          {text.createLink}
+        </Button>
+        <Button
+          variant="primary"
+          icon={<Play />}
+          onClick={withFiles((files) => importAndStart(async () => treeOf(title, files)))}
+        >
+          {text.tryIt}
+        </Button>
+      </div>
+    </footer>
+  )
+}

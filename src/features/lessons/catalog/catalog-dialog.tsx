@@ -1,0 +1,98 @@
+import { Download, PencilRuler, Upload } from 'lucide-react'
+import { type ReactNode, useEffect, useState } from 'react'
+import { useText } from '../../../i18n/text.ts'
+import { openOverlay } from '../../../state/workspace.ts'
+import { Button } from '../../../ui/button.tsx'
+import { Dialog } from '../../../ui/dialog.tsx'
+import { downloadFile } from '../../../ui/download-file.ts'
+import { SearchField } from '../../../ui/search-field.tsx'
+import { Tabs } from '../../../ui/tabs.tsx'
+import { ExamTab } from '../exam/exam-tab.tsx'
+import { usePlayer } from '../player/player-store.ts'
+import { loadSiteCatalog, useLibrary } from '../sources/library.ts'
+import { useLessonText } from '../text/use-lesson-text.ts'
+import { useCatalog } from './catalog-store.ts'
+import { FileButton } from './file-button.tsx'
+import { ImportsTab } from './imports-tab.tsx'
+import { LessonList } from './lesson-list.tsx'
+import { showProblem } from './open-source.ts'
+import { mergeProgress, progressFile } from './progress.ts'
+import '../lessons.css'
+import './catalog.css'
+
+export function CatalogDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
+  const text = useLessonText()
+  const frame = useText('lessonFrame')
+  const { tab, problem } = useCatalog()
+  const site = useLibrary((library) => library.site)
+  const isOpening = usePlayer((player) => player.isOpening)
+  const [filter, setFilter] = useState('')
+  useEffect(() => void loadSiteCatalog().catch(showProblem), [])
+  const close = (): void => {
+    useCatalog.getState().loading?.cancel()
+    useCatalog.setState({ problem: undefined, unconfirmedUrl: undefined })
+    onClose()
+  }
+  const loadProgress = async (file: File): Promise<void> => mergeProgress(file.name, await file.text())
+  return (
+    <Dialog title={frame.catalog} closeLabel={text.close} onClose={close} width={1080}>
+      <div className="catalog">
+        <Tabs
+          label={frame.catalog}
+          tabs={[
+            { name: 'site', label: text.catalog.all },
+            { name: 'exam', label: text.exam.title },
+            { name: 'imports', label: text.imports.tab },
+          ]}
+          selected={tab}
+          onSelect={(name) => useCatalog.setState({ tab: name, problem: undefined })}
+          aside={
+            tab !== 'exam' && (
+              <SearchField
+                label={text.catalog.search}
+                placeholder={text.catalog.search}
+                value={filter}
+                onChange={({ target }) => setFilter(target.value)}
+              />
+            )
+          }
+        >
+          <div className="catalog-body" aria-busy={isOpening}>
+            {problem && (
+              <div className="lesson-box is-danger catalog-problem" role="alert">
+                <strong>{text.catalog.failed}</strong>
+                <code>{problem}</code>
+              </div>
+            )}
+            {tab === 'imports' && <ImportsTab filter={filter} />}
+            {tab === 'exam' && site && <ExamTab sections={site} />}
+            {tab === 'site' && site && <LessonList sections={site} filter={filter} untitled={frame.catalog} />}
+          </div>
+        </Tabs>
+        <footer className="lesson-row">
+          <Button
+            variant="quiet"
+            icon={<Download />}
+            onClick={() => downloadFile('wheelhouse-progress.json', progressFile(), 'application/json')}
+          >
+            {text.catalog.exportProgress}
+          </Button>
+          <FileButton
+            isQuiet
+            accept=".json"
+            icon={<Upload />}
+            onChoose={([file]) => void loadProgress(file).catch(showProblem)}
+          >
+            {text.catalog.importProgress}
+          </FileButton>
+          <span className="lesson-spacer" role="status">
+            {isOpening && text.player.opening}
+          </span>
+          <Button variant="quiet" icon={<PencilRuler />} onClick={() => openOverlay('lesson-author')}>
+            {frame.author}
+          </Button>
+        </footer>
+      </div>
+    </Dialog>
+  )
+}

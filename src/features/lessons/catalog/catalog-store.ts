@@ -1,0 +1,20 @@
+import { create } from 'zustand'
+
+export type CatalogState = {
+  /** `site`, `imports` or `exam`. */
+  readonly tab: string
+  readonly problem: string | undefined
+  /** A URL on another site, which the user has yet to confirm. */
+  readonly unconfirmedUrl: string | undefined
+  /** An import that is under way. */
+  readonly loading: { readonly files: number; cancel(): void } | undefined
+  readonly examSeed: number | undefined
+}
+
+export const useCatalog = create<CatalogState>(() => ({
+  tab: 'site',
+  problem: undefined,
+  unconfirmedUrl: undefined,
+  loading: undefined,
+  examSeed: undefined,
+}))

@@ -1,0 +1,124 @@
+// Opens lessons from links, URLs and the user's disk, and reports in the catalog what goes wrong.
+import { readCard } from '../../../../lesson/catalog.ts'
+import { baseName, LessonError } from '../../../../lesson/lesson-files.ts'
+import { openOverlay } from '../../../state/workspace.ts'
+import { startLesson } from '../player/player.ts'
+import { githubTree, isGitHub } from '../sources/github-tree.ts'
+import { packedPrefix, unpackLink } from '../sources/lesson-link.ts'
+import { addImport, keysOf, loadSiteCatalog } from '../sources/library.ts'
+import { directoryTree, listDirectory, zipTree } from '../sources/local-tree.ts'
+import { type ImportControl, type Tree, treeOf } from '../sources/tree.ts'
+import { webTree } from '../sources/web-tree.ts'
+import { type CatalogState, useCatalog } from './catalog-store.ts'
+
+type Link = { readonly key: string; readonly seed: number | undefined }
+
+export function showProblem(error: unknown): undefined {
+  showCatalog({ problem: error instanceof Error ? error.message : String(error) })
+}
+
+/** The lesson that the address names. Undefined if the catalog has to open first, as it does for a course. */
+export async function lessonOfLink(): Promise<Link | undefined> {
+  const query = new URLSearchParams(location.search)
+  const wanted = query.get('lesson')
+  const link = (key: string | undefined): Link | undefined =>
+    key === undefined ? undefined : { key, seed: seedIn(query, 'seed') }
+  if (location.hash.startsWith(packedPrefix)) {
+    const files = unpackLink(location.hash)
+    const { title } = readCard('', 'link', files.get('index.json') ?? new Uint8Array())
+    return link(await importTree(async () => treeOf(title.en, files)))
+  }
+  if (query.has('exam')) return showCatalog({ tab: 'exam', examSeed: seedIn(query, 'exam') })
+  if (!wanted) return showCatalog({})
+  const catalog = await loadSiteCatalog()
+  if (catalog.some(({ lessons }) => lessons.some(({ key }) => key === wanted))) return link(wanted)
+  if (!/[/.]/.test(wanted)) throw new LessonError(wanted, 'this site has no such lesson')
+  const url = parseUrl(wanted)
+  if (url.origin !== location.origin) return showCatalog({ tab: 'imports', unconfirmedUrl: url.href })
+  return link(await importTree((control) => webTree(url, control)))
+}
+
+/** Asks before anything is requested from another site. `OWNER/REPOSITORY` stands for GitHub. */
+export async function requestUrl(text: string): Promise<void> {
+  try {
+    const isRepository = /^[\w-]+\/[\w.-]+$/.test(text) && !text.endsWith('.zip')
+    const url = parseUrl(isRepository ? `https://github.com/${text}` : text.replace(/^github\.com\//, 'https://$&'))
+    if (url.origin === location.origin) await importUrl(url.href)
+    else showCatalog({ unconfirmedUrl: url.href, problem: undefined })
+  } catch (error) {
+    showProblem(error)
+  }
+}
+
+export function importUrl(href: string): Promise<void> {
+  const url = new URL(href)
+  return importAndStart((control) => (isGitHub(url) ? githubTree(url, control) : webTree(url, control)))
+}
+
+export async function importDropped(source: File | FileSystemDirectoryEntry): Promise<void> {
+  if (source instanceof File) return importAndStart(() => zipTree(source))
+  const listing = await listDirectory(source).catch(showProblem)
+  const isChart = listing?.some(([path]) => path === 'Chart.yaml')
+  if (listing && !isChart) await importAndStart((control) => directoryTree(source.name, listing, control))
+}
+
+/** The files of an `<input webkitdirectory>`. */
+export function importChosen(files: readonly File[]): Promise<void> {
+  const listing = files.map((file) => [file.webkitRelativePath.replace(/^[^/]*\//, ''), file] as const)
+  const [name = ''] = files[0]?.webkitRelativePath.split('/') ?? []
+  return importAndStart((control) => directoryTree(baseName(name), listing, control))
+}
+
+export async function importAndStart(read: (control: ImportControl) => Promise<Tree>): Promise<void> {
+  try {
+    showCatalog({ tab: 'imports' })
+    const key = await importTree(read)
+    if (key !== undefined) await startLesson(key, { isFresh: true })
+  } catch (error) {
+    showProblem(error)
+  }
+}
+
+/** Returns the key of the import's lesson if it has only one. */
+async function importTree(read: (control: ImportControl) => Promise<Tree>): Promise<string | undefined> {
+  useCatalog.getState().loading?.cancel()
+  const controller = new AbortController()
+  const { signal } = controller
+  let files = 0
+  const cancel = (): void => {
+    controller.abort()
+    useCatalog.setState({ loading: undefined })
+  }
+  const onFile = (): void => {
+    if (!signal.aborted) useCatalog.setState({ loading: { files: ++files, cancel } })
+  }
+  useCatalog.setState({ problem: undefined, unconfirmedUrl: undefined, loading: { files, cancel } })
+  try {
+    const tree = await read({ signal, onFile })
+    signal.throwIfAborted()
+    const keys = keysOf(await addImport(tree))
+    return keys.length === 1 ? keys[0] : showCatalog({ tab: 'imports' })
+  } catch (error) {
+    if (signal.aborted) return undefined
+    throw error
+  } finally {
+    if (!signal.aborted) cancel()
+  }
+}
+
+function showCatalog(state: Partial<CatalogState>): undefined {
+  useCatalog.setState(state)
+  openOverlay('lessons')
+}
+
+function parseUrl(text: string): URL {
+  const url = URL.canParse(text, location.href) ? new URL(text, location.href) : undefined
+  if (!url || !/^https?:$/.test(url.protocol) || url.username !== '')
+    throw new LessonError(text, 'expected an http or https URL without a user name')
+  return url
+}
+
+function seedIn(query: URLSearchParams, name: string): number | undefined {
+  const text = query.get(name) ?? ''
+  return /^\d{1,9}$/.test(text) ? Number(text) : undefined
+}

@@ -1,0 +1,130 @@
+import { ArrowRight, Flag, Timer } from 'lucide-react'
+import { type ReactNode, useState } from 'react'
+import { Button } from '../../../ui/button.tsx'
+import { classNames } from '../../../ui/class-names.ts'
+import { Dialog } from '../../../ui/dialog.tsx'
+import { showProblem } from '../catalog/open-source.ts'
+import { usePlayer } from '../player/player-store.ts'
+import { SetUpStatus } from '../player/set-up-status.tsx'
+import { Markdown } from '../text/markdown.tsx'
+import { useLessonText } from '../text/use-lesson-text.ts'
+import { type Exam, finishExam, openTask, updateTask, useExam } from './exam.ts'
+import { useTimeLeft } from './use-time-left.ts'
+import './exam.css'
+
+const lastMinutesSeconds = 600
+
+export function ExamPanel(): ReactNode {
+  const { exam } = useExam()
+  if (!exam) return <SetUpStatus />
+  return exam.phase === 'running' ? <Running exam={exam} /> : <Grading exam={exam} />
+}
+
+function Running({ exam }: { readonly exam: Exam }): ReactNode {
+  const { exam: text, domains, player } = useLessonText()
+  const { lesson, attempt, activity, sessionId, error } = usePlayer()
+  const isBusy = useExam((state) => state.isBusy)
+  const { seconds, clock } = useTimeLeft(exam.endsAt)
+  const [isConfirming, setIsConfirming] = useState(false)
+  // The list of sessions can open a task too.
+  const shown = exam.tasks.findIndex((one) => one.sessionId === sessionId)
+  const index = isBusy || shown < 0 ? exam.current : shown
+  const task = exam.tasks[index]
+  const isReady = index === shown && activity === 'idle' && attempt?.entries[attempt.page]?.isStarted === true
+  const page = isReady && lesson?.pages[attempt.page]
+  const open = (at: number): void => void openTask(at).catch(showProblem)
+  return (
+    <div className="lesson" data-ready={isReady}>
+      <header className="lesson-header">
+        <h2>{text.unofficialTitle}</h2>
+        <span
+          className={classNames('exam-clock', seconds < lastMinutesSeconds && 'is-short')}
+          role="timer"
+          aria-label={text.timeLeft}
+        >
+          <Timer aria-hidden="true" />
+          {clock}
+        </span>
+        <ol className="lesson-pages exam-tasks" aria-label={text.tasks}>
+          {exam.tasks.map(({ key, sessionId: id, isFlagged }, at) => (
+            <li key={key}>
+              <button
+                type="button"
+                className={classNames('lesson-number', id !== undefined && 'is-opened', isFlagged && 'is-flagged')}
+                aria-label={`${text.task(at + 1)}${isFlagged ? `, ${text.flagged}` : ''}`}
+                aria-current={at === index ? 'step' : undefined}
+                onClick={() => open(at)}
+              >
+                {at + 1}
+              </button>
+            </li>
+          ))}
+        </ol>
+      </header>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also with the keyboard. */}
+      <section key={index} className="lesson-body" aria-label={player.instructions} tabIndex={0}>
+        <h3>
+          {text.task(index + 1)} <small>{task && domains[task.domain]}</small>
+        </h3>
+        {error && <code className="lesson-box is-danger">{error}</code>}
+        {page ? <Markdown text={page.text} /> : <SetUpStatus />}
+      </section>
+      <footer className="lesson-footer">
+        <Button
+          variant="quiet"
+          icon={<Flag />}
+          aria-pressed={task?.isFlagged === true}
+          onClick={() => updateTask(index, { isFlagged: !task?.isFlagged })}
+        >
+          {task?.isFlagged ? text.flagged : text.flag}
+        </Button>
+        <span className="lesson-spacer" />
+        <Button onClick={() => setIsConfirming(true)}>{text.finish}</Button>
+        {index < exam.tasks.length - 1 && (
+          <Button variant="primary" icon={<ArrowRight />} onClick={() => open(index + 1)}>
+            {player.next}
+          </Button>
+        )}
+      </footer>
+      {isConfirming && <ConfirmFinish exam={exam} onClose={() => setIsConfirming(false)} />}
+    </div>
+  )
+}
+
+function ConfirmFinish({ exam, onClose }: { readonly exam: Exam; readonly onClose: () => void }): ReactNode {
+  const text = useLessonText()
+  const isBusy = useExam((state) => state.isBusy)
+  const count = (test: (task: Exam['tasks'][number]) => unknown): number => exam.tasks.filter(test).length
+  return (
+    <Dialog title={text.exam.finishQuestion} closeLabel={text.close} onClose={onClose} width={440}>
+      <div className="lesson-stack">
+        <p>
+          {text.exam.finishDetail(
+            count((task) => !task.sessionId),
+            count((task) => task.isFlagged),
+          )}
+        </p>
+        <div className="lesson-row">
+          <Button variant="primary" disabled={isBusy} onClick={() => void finishExam().catch(showProblem)}>
+            {text.exam.finishAndGrade}
+          </Button>
+          <Button onClick={onClose}>{text.exam.keepWorking}</Button>
+        </div>
+      </div>
+    </Dialog>
+  )
+}
+
+function Grading({ exam: { tasks } }: { readonly exam: Exam }): ReactNode {
+  const text = useLessonText().exam
+  const [graded, opened] = [
+    tasks.filter(({ result }) => result).length,
+    tasks.filter(({ sessionId }) => sessionId).length,
+  ]
+  return (
+    <div className="lesson-waiting">
+      <span role="status">{text.grading(graded, opened)}</span>
+      <progress aria-label={text.grading(graded, opened)} value={graded} max={opened} />
+    </div>
+  )
+}

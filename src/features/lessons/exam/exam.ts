@@ -1,0 +1,168 @@
+// The mock exam. Each task has a cluster and a session of its own, and all are graded when the exam ends.
+import { create } from 'zustand'
+import type { LessonCard } from '../../../../lesson/catalog.ts'
+import { drawTasks, examDurationMs } from '../../../../lesson/exam.ts'
+import type { CheckResult, ExamDomain, Localized } from '../../../../workers/contract/lesson.ts'
+import { useConnection } from '../../../state/connection.ts'
+import { readLocal, writeLocal } from '../../../state/local-json.ts'
+import { useSession } from '../../../state/session.ts'
+import { closeOverlay, openOverlay } from '../../../state/workspace.ts'
+import { useCatalog } from '../catalog/catalog-store.ts'
+import { loadAttempt, removeAttempt, saveAttempt } from '../player/attempt.ts'
+import { check, firstChangeMs, replay } from '../player/page-actions.ts'
+import { abortSetUp, prepareLesson } from '../player/player.ts'
+import { updateAttempt, usePlayer } from '../player/player-store.ts'
+import { runHost } from '../player/run-host.ts'
+import { isLive } from '../player/set-up.ts'
+
+export type Task = {
+  readonly key: string
+  readonly title: Localized
+  readonly domain: ExamDomain
+  /** Undefined until the task is opened. */
+  readonly sessionId?: string
+  readonly isFlagged?: boolean
+  readonly result?: CheckResult
+}
+
+export type Exam = {
+  readonly seed: number
+  /** In real time, so the clock runs while the page is closed. */
+  readonly endsAt: number
+  readonly phase: 'running' | 'grading' | 'finished'
+  readonly current: number
+  readonly tasks: readonly Task[]
+}
+
+const key = 'wheelhouse.exam'
+/** Time for the last change to take effect. */
+const patienceMs = 62_000
+
+export const useExam = create<{ readonly exam: Exam | undefined; readonly isBusy: boolean }>(() => {
+  const exam = readLocal(key) as Exam | undefined
+  return { exam: Array.isArray(exam?.tasks) ? exam : undefined, isBusy: false }
+})
+
+// A task's run continues under a new ID if another tab has written its session.
+usePlayer.subscribe(({ sessionId, attempt }, before) => {
+  if (!attempt?.exam || attempt !== before.attempt || sessionId === before.sessionId) return
+  updateTask(useExam.getState().exam?.tasks.findIndex((task) => task.sessionId === before.sessionId) ?? -1, {
+    sessionId,
+  })
+})
+
+// Not in a component: on a phone the terminal takes the place of the exam's panel.
+setInterval(() => {
+  const { exam } = useExam.getState()
+  const isOver = exam?.phase === 'grading' || (exam?.phase === 'running' && Date.now() >= exam.endsAt)
+  if (isOver && usePlayer.getState().attempt?.exam === 'running') void finishExam()
+}, 1000)
+
+export async function startExam(pool: readonly LessonCard[], seed: number): Promise<void> {
+  const earlier = useExam.getState().exam?.tasks ?? []
+  const tasks = drawTasks(pool, seed).flatMap(({ key: lesson, title, domain }) =>
+    domain ? [{ key: lesson, title, domain }] : [],
+  )
+  save({ seed, endsAt: Date.now() + examDurationMs, phase: 'running', current: 0, tasks })
+  await openTask(0)
+  for (const { sessionId } of earlier) if (sessionId) await removeAttempt(sessionId)
+}
+
+export function openTask(index: number): Promise<void> {
+  return exclusively(async () => {
+    closeOverlay()
+    updateExam({ current: index })
+    await switchTo(index)
+  })
+}
+
+export function updateTask(index: number, change: Partial<Task>): void {
+  const tasks = useExam.getState().exam?.tasks ?? []
+  updateExam({ tasks: tasks.map((task, at) => (at === index ? { ...task, ...change } : task)) })
+}
+
+/** Ends the exam and grades each task that was opened. After a reload it continues with those that are left. */
+export function finishExam(): Promise<void> {
+  return exclusively(async () => {
+    updateExam({ phase: 'grading' })
+    const { tasks = [], current = 0 } = useExam.getState().exam ?? {}
+    // The current task comes first, because its cluster is running.
+    for (const index of new Set([current, ...tasks.keys()])) {
+      const { sessionId, result } = tasks[index] ?? {}
+      if (!sessionId || result || !(await switchTo(index).catch(() => false)) || !(await whenReady())) continue
+      const checked = await check(patienceMs)
+      if (checked) updateTask(index, { result: checked })
+    }
+    for (const { sessionId = '' } of useExam.getState().exam?.tasks ?? []) {
+      const attempt = loadAttempt(sessionId)
+      if (attempt) saveAttempt(sessionId, { ...attempt, exam: 'review', isConcealed: false })
+    }
+    updateExam({ phase: 'finished' })
+    if (usePlayer.getState().attempt?.exam) updateAttempt(() => ({ exam: 'review', isConcealed: false }))
+    useCatalog.setState({ tab: 'exam' })
+    openOverlay('lessons')
+  })
+}
+
+/** Opens a graded task and plays the attempt on the diagram. */
+export function reviewTask(index: number): Promise<void> {
+  return exclusively(async () => {
+    const { sessionId, result } = useExam.getState().exam?.tasks[index] ?? {}
+    if (!sessionId) return
+    if (sessionId !== useSession.getState().id && !(await runHost().resume(sessionId)))
+      throw new Error('the session of this task has been deleted')
+    closeOverlay()
+    const attempt = (await whenReady()) ? usePlayer.getState().attempt : undefined
+    const entry = attempt?.entries[attempt.page]?.result
+    if (!attempt || !entry) return
+    if (result) usePlayer.setState({ results: { [attempt.page]: result } })
+    await replay(firstChangeMs(entry.inputCount) ?? entry.readyAtMs)
+  })
+}
+
+/** False if there is no such task. One whose session is gone starts again. */
+async function switchTo(index: number): Promise<boolean> {
+  const { exam } = useExam.getState()
+  const task = exam?.tasks[index]
+  if (!exam || !task) return false
+  if (task.sessionId === useSession.getState().id && useConnection.getState().connection.phase !== 'failed') return true
+  abortSetUp()
+  if (task.sessionId && (await runHost().resume(task.sessionId))) return true
+  const { begin } = await prepareLesson(task.key, { seed: exam.seed + index, examTask: index + 1 })
+  const { sessionId, name, recording } = begin()
+  updateTask(index, { sessionId })
+  await runHost().open(recording, name, sessionId)
+  return true
+}
+
+/** Resolves when the session's page is set up, or with false if the lesson or its cluster has failed. */
+function whenReady(): Promise<boolean> {
+  return new Promise((resolve) => {
+    const look = (): void => {
+      const { sessionId, lesson, activity, error } = usePlayer.getState()
+      const isCurrent = sessionId === useSession.getState().id
+      const hasFailed = useConnection.getState().connection.phase === 'failed' || (isCurrent && error !== undefined)
+      if (!hasFailed && !(isCurrent && lesson && activity === 'idle' && isLive())) return
+      for (const stop of stops) stop()
+      resolve(!hasFailed)
+    }
+    const stops = [usePlayer.subscribe(look), useConnection.subscribe(look)]
+    look()
+  })
+}
+
+async function exclusively(task: () => Promise<void>): Promise<void> {
+  if (useExam.getState().isBusy) return
+  useExam.setState({ isBusy: true })
+  await task().finally(() => useExam.setState({ isBusy: false }))
+}
+
+function updateExam(change: Partial<Exam>): void {
+  const { exam } = useExam.getState()
+  if (exam) save({ ...exam, ...change })
+}
+
+function save(exam: Exam): void {
+  writeLocal(key, exam)
+  useExam.setState({ exam })
+}

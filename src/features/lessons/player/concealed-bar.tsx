@@ -1,0 +1,21 @@
+import { Eye } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { useLesson } from '../../../state/lesson.ts'
+import { Button } from '../../../ui/button.tsx'
+import { useLessonText } from '../text/use-lesson-text.ts'
+import { reveal } from './player-store.ts'
+import '../lessons.css'
+
+/** Says why there is no diagram, and offers it outside of an exam. */
+export function ConcealedBar(): ReactNode {
+  const text = useLessonText().player
+  if (useLesson(({ mode }) => mode) !== 'lesson') return null
+  return (
+    <div className="lesson-concealed">
+      <span>{text.concealed}</span>
+      <Button size="small" icon={<Eye />} onClick={reveal}>
+        {text.reveal}
+      </Button>
+    </div>
+  )
+}

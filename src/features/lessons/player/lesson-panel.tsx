@@ -1,0 +1,125 @@
+import { Check, Ellipsis, Eye, Library, LogOut, RefreshCw, RotateCcw, Share2, SkipForward } from 'lucide-react'
+import { type ReactNode, useState } from 'react'
+import { classNames } from '../../../ui/class-names.ts'
+import { Menu } from '../../../ui/menu.tsx'
+import type { MenuItem } from '../../../ui/popups.tsx'
+import { showProblem } from '../catalog/open-source.ts'
+import { ExamPanel } from '../exam/exam-panel.tsx'
+import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { isSolved } from './attempt.ts'
+import { openPage, resetPage } from './page-actions.ts'
+import { PageBody, type PageProps } from './page-body.tsx'
+import { openCatalog, PageFooter } from './page-footer.tsx'
+import { leaveLesson, startLesson } from './player.ts'
+import { reveal, usePlayer } from './player-store.ts'
+import { SetUpStatus } from './set-up-status.tsx'
+import { ShareLesson } from './share-lesson.tsx'
+import '../lessons.css'
+import './player.css'
+
+export function LessonPanel(): ReactNode {
+  const text = useLessonText().player
+  const localize = useLocalize()
+  const { lesson, attempt, activity, error, sessionId } = usePlayer()
+  if (attempt?.exam === 'running') return <ExamPanel />
+  const page = attempt && lesson?.pages[attempt.page]
+  const props = lesson && attempt && page && { lesson, attempt, page }
+  const isStarted = attempt?.entries[attempt.page]?.isStarted === true && activity !== 'setting-up'
+  return (
+    <div className="lesson" data-ready={isStarted}>
+      <header className="lesson-header">
+        <h2>{lesson ? localize(lesson.title) : text.opening}</h2>
+        <LessonMenu />
+        {props && props.lesson.pages.length > 1 && <PageList {...props} />}
+      </header>
+      <section
+        key={`${sessionId} ${attempt?.page}`}
+        className="lesson-body"
+        aria-label={text.instructions}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also with the keyboard.
+        tabIndex={0}
+      >
+        {props && <h3>{titleOf(props, props.attempt.page, text, localize)}</h3>}
+        {error && (
+          <code className="lesson-box is-danger" role="alert">
+            {error}
+          </code>
+        )}
+        {props && isStarted ? <PageBody {...props} /> : <SetUpStatus />}
+      </section>
+      {props && isStarted && <PageFooter {...props} />}
+    </div>
+  )
+}
+
+function titleOf(
+  { lesson: { pages } }: PageProps,
+  index: number,
+  text: ReturnType<typeof useLessonText>['player'],
+  localize: ReturnType<typeof useLocalize>,
+): string {
+  const { title, type = 'step' } = pages[index] ?? {}
+  if (title) return localize(title)
+  return type === 'step'
+    ? text.step(pages.slice(0, index + 1).filter((page) => page.type === 'step').length)
+    : text[type]
+}
+
+function PageList(props: PageProps): ReactNode {
+  const text = useLessonText().player
+  const localize = useLocalize()
+  const { lesson, attempt } = props
+  return (
+    <ol className="lesson-pages" aria-label={text.pages}>
+      {lesson.pages.map((_, index) => {
+        const isDone = isSolved(lesson, attempt, index) && index !== attempt.page
+        const title = titleOf(props, index, text, localize)
+        return (
+          <li key={index}>
+            <button
+              type="button"
+              className={classNames('lesson-number', isDone && 'is-done')}
+              aria-label={`${index + 1}. ${title}${isDone ? `, ${text.met}` : ''}`}
+              aria-current={index === attempt.page ? 'step' : undefined}
+              data-tooltip={title}
+              disabled={index >= attempt.entries.length}
+              onClick={() => openPage(index)}
+            >
+              {isDone ? <Check /> : index + 1}
+            </button>
+          </li>
+        )
+      })}
+    </ol>
+  )
+}
+
+function LessonMenu(): ReactNode {
+  const { player: text, exam, catalog } = useLessonText()
+  const { lesson, attempt, activity } = usePlayer()
+  const [isSharing, setIsSharing] = useState(false)
+  const item = (label: string, icon: ReactNode, onSelect: () => unknown): MenuItem => ({
+    name: label,
+    label,
+    icon,
+    onSelect,
+  })
+  const isReady = lesson && attempt && activity === 'idle'
+  const items = [
+    attempt?.isConcealed && item(text.reveal, <Eye />, reveal),
+    isReady && item(text.reset, <RotateCcw />, resetPage),
+    isReady &&
+      attempt.page < lesson.pages.length - 1 &&
+      item(text.skip, <SkipForward />, () => openPage(attempt.page + 1)),
+    lesson && item(text.restart, <RefreshCw />, () => startLesson(lesson.id, { isFresh: true }).catch(showProblem)),
+    lesson && item(text.share, <Share2 />, () => setIsSharing(true)),
+    item(attempt?.exam ? exam.report : catalog.all, <Library />, () => openCatalog(attempt?.exam ? 'exam' : 'site')),
+    item(text.leave, <LogOut />, leaveLesson),
+  ]
+  return (
+    <>
+      <Menu label={text.menu} icon={<Ellipsis />} align="end" items={items.filter((one) => typeof one === 'object')} />
+      {isSharing && <ShareLesson onClose={() => setIsSharing(false)} />}
+    </>
+  )
+}

@@ -1,0 +1,74 @@
+import { ArrowRight, Lightbulb, ListChecks, Play } from 'lucide-react'
+import { type ReactNode, useEffect } from 'react'
+import { openOverlay } from '../../../state/workspace.ts'
+import { Button } from '../../../ui/button.tsx'
+import { useCatalog } from '../catalog/catalog-store.ts'
+import { showProblem } from '../catalog/open-source.ts'
+import { isImported, loadSiteCatalog, useLibrary } from '../sources/library.ts'
+import { useLessonText } from '../text/use-lesson-text.ts'
+import { isSolved } from './attempt.ts'
+import { check, openPage, showHint, showSolution } from './page-actions.ts'
+import type { PageProps } from './page-body.tsx'
+import { startLesson } from './player.ts'
+import { usePlayer } from './player-store.ts'
+
+export function PageFooter({ lesson, attempt, page }: PageProps): ReactNode {
+  const text = useLessonText()
+  const activity = usePlayer((player) => player.activity)
+  const nextKey = useNextLesson(attempt.key)
+  const index = attempt.page
+  const isDone = isSolved(lesson, attempt, index)
+  const hintsLeft = page.hints.length - (attempt.hints[index] ?? 0)
+  const { solution } = page
+  const primary = (): { readonly label: string; readonly icon: ReactNode; perform(): void } => {
+    const next = (label: string, perform: () => void) => ({ label, icon: <ArrowRight />, perform })
+    if (page.verify && !attempt.passed.includes(index))
+      return {
+        label: activity === 'checking' ? text.player.checking : text.player.check,
+        icon: <ListChecks />,
+        perform: () => void check(),
+      }
+    if (index < lesson.pages.length - 1) return next(text.player.next, () => openPage(index + 1))
+    if (nextKey && !attempt.exam)
+      return next(text.player.nextLesson, () => void startLesson(nextKey).catch(showProblem))
+    return next(attempt.exam ? text.exam.report : text.catalog.all, () =>
+      openCatalog(attempt.exam ? 'exam' : isImported(attempt.key) ? 'imports' : 'site'),
+    )
+  }
+  const { label, icon, perform } = primary()
+  const isBlocked = activity !== 'idle' || (!isDone && (!page.verify || attempt.passed.includes(index)))
+  return (
+    <footer className="lesson-footer">
+      {!isDone && hintsLeft > 0 && (
+        <Button variant="quiet" icon={<Lightbulb />} onClick={showHint}>
+          {text.player.hintsLeft(hintsLeft)}
+        </Button>
+      )}
+      {!isDone && page.verify && solution !== undefined && (
+        <Button variant="quiet" icon={<Play />} onClick={() => void showSolution(solution)}>
+          {text.player.showMe}
+        </Button>
+      )}
+      <span className="lesson-spacer" />
+      {/* Not `disabled`, which would drop the keyboard focus during a check. */}
+      <Button variant="primary" icon={icon} aria-disabled={isBlocked} onClick={() => isBlocked || perform()}>
+        {label}
+      </Button>
+    </footer>
+  )
+}
+
+export function openCatalog(tab: string): void {
+  useCatalog.setState({ tab })
+  openOverlay('lessons')
+}
+
+function useNextLesson(key: string): string | undefined {
+  const { site = [], imports } = useLibrary()
+  useEffect(() => void loadSiteCatalog().catch(() => undefined), [])
+  for (const sections of [site, ...imports.map((one) => one.sections)]) {
+    const keys = sections.flatMap(({ lessons }) => lessons.map((card) => card.key))
+    if (keys.includes(key)) return keys[keys.indexOf(key) + 1]
+  }
+  return undefined
+}

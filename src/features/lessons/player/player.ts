@@ -1,0 +1,170 @@
+// Starts and leaves lessons. The player follows the page's session: it shows a lesson whenever the session has an attempt.
+import { lessonRecording } from '../../../../lesson/lesson-topology.ts'
+import { readLesson } from '../../../../lesson/read-lesson.ts'
+import type { Recording } from '../../../../workers/contract/recording.ts'
+import { play, setSpeed, stopWorker } from '../../../bridge/commands.ts'
+import { useConnection } from '../../../state/connection.ts'
+import { isEmbedded, noLesson, useLesson } from '../../../state/lesson.ts'
+import { usePlayback } from '../../../state/playback.ts'
+import { usePreferences } from '../../../state/preferences.ts'
+import { newSessionId, rememberTab, useSession } from '../../../state/session.ts'
+import { endTour } from '../../../state/tour.ts'
+import { changeWorkspace, closeOverlay, useWorkspace } from '../../../state/workspace.ts'
+import { useProgress } from '../catalog/progress.ts'
+import { pageUrl } from '../sources/lesson-link.ts'
+import { isImported, loadFiles } from '../sources/library.ts'
+import { lessonText, localize } from '../text/use-lesson-text.ts'
+import { loadAttempt, newAttempt, removeAttempt, saveAttempt, solvedCount } from './attempt.ts'
+import { noPlayer, updateAttempt, usePlayer } from './player-store.ts'
+import { runHost } from './run-host.ts'
+import { isLive, reportFailure, synchronize } from './set-up.ts'
+
+type Options = {
+  readonly seed?: number | undefined
+  /** Ignores an attempt in progress. */
+  readonly isFresh?: boolean
+  /** The task's number in the exam. */
+  readonly examTask?: number
+}
+type NewRun = { readonly sessionId: string; readonly name: string; readonly recording: Recording }
+
+/** The session whose pace has been set. Later changes are the learner's. */
+let pacedSessionId = ''
+
+usePlayer.subscribe(publish)
+usePreferences.subscribe(publish)
+useConnection.subscribe(({ connection }, before) => {
+  if (connection === before.connection) return
+  if (isLive()) void resumeOnCluster()
+  else if (usePlayer.getState().lesson) {
+    useLesson.setState({ login: undefined })
+    usePlayer.setState({ activity: connection.phase === 'failed' ? 'idle' : 'setting-up' })
+  }
+})
+
+export function randomSeed(): number {
+  return 1 + ((crypto.getRandomValues(new Uint32Array(1))[0] ?? 0) % 999_999)
+}
+
+/** Reads a lesson. `begin` stores a new attempt, and returns the run that the caller must open. */
+export async function prepareLesson(
+  key: string,
+  { seed, isFresh = false, examTask }: Options,
+): Promise<{ readonly savedSessionId: string | undefined; begin(): NewRun }> {
+  const lesson = readLesson(key, await loadFiles(key), seed ?? randomSeed())
+  const earlierId = examTask === undefined ? useProgress.getState()[key]?.sessionId : undefined
+  const earlier = earlierId === undefined ? undefined : loadAttempt(earlierId)
+  const isUnfinished = earlier && solvedCount(lesson, earlier) < lesson.pages.length
+  return {
+    savedSessionId: !isFresh && isUnfinished && (seed ?? earlier.seed) === earlier.seed ? earlierId : undefined,
+    begin() {
+      const sessionId = newSessionId()
+      saveAttempt(sessionId, newAttempt(key, lesson, examTask !== undefined))
+      const name = examTask === undefined ? localize(lesson.title) : lessonText().exam.sessionName(examTask)
+      return { sessionId, name, recording: lessonRecording(lesson) }
+    },
+  }
+}
+
+/** Continues the attempt in progress, or starts a new one. Rejects if the lesson cannot be read. */
+export async function startLesson(key: string, options: Options = {}): Promise<void> {
+  usePlayer.setState({ isOpening: true })
+  const { savedSessionId, begin } = await prepareLesson(key, options).finally(() =>
+    usePlayer.setState({ isOpening: false }),
+  )
+  closeOverlay()
+  if (savedSessionId === useSession.getState().id) return showPlayer()
+  abortSetUp()
+  if (savedSessionId && (await runHost().resume(savedSessionId))) return
+  const { sessionId, name, recording } = begin()
+  await runHost().open(recording, name, sessionId)
+}
+
+export async function leaveLesson(): Promise<void> {
+  abortSetUp()
+  await runHost().openDefault()
+}
+
+/** Call when the page has switched to another session. */
+export async function followSession(): Promise<void> {
+  const { id } = useSession.getState()
+  const player = usePlayer.getState()
+  if (id === player.sessionId) return
+  const attempt = loadAttempt(id)
+  if (!attempt && player.attempt && isLive()) {
+    // The run goes on under a new ID, because another tab has taken its session.
+    usePlayer.setState({ sessionId: id })
+    updateAttempt(() => ({}))
+    return resumeOnCluster()
+  }
+  usePlayer.setState({ ...noPlayer, ...(attempt && { sessionId: id, attempt, activity: 'setting-up' }) })
+  useLesson.setState({ login: undefined })
+  setAddress(attempt && !attempt.exam && !isImported(attempt.key) ? { lesson: attempt.key } : {})
+  if (!attempt) {
+    if (useWorkspace.getState().right === 'lesson') changeWorkspace({ right: 'editor', phone: 'diagram' })
+    return
+  }
+  showPlayer()
+  try {
+    const files = await loadFiles(attempt.key)
+    if (usePlayer.getState().sessionId !== id) return
+    const lesson = readLesson(attempt.key, files, attempt.seed)
+    const earlierId = attempt.exam ? undefined : useProgress.getState()[attempt.key]?.sessionId
+    usePlayer.setState({ lesson, files })
+    // The lesson may have been edited since the attempt began.
+    updateAttempt(({ page }) => ({ page: Math.min(page, lesson.pages.length - 1) }))
+    // A new attempt replaces the one before, so that the list of sessions has each lesson once.
+    if (earlierId && earlierId !== id && attempt.entries.length === 0) void removeAttempt(earlierId)
+    await resumeOnCluster()
+  } catch (error) {
+    reportFailure(error)
+  }
+}
+
+/** A worker that runs a long script would keep the next run waiting. */
+export function abortSetUp(): void {
+  if (usePlayer.getState().activity !== 'idle') stopWorker('canceled')
+}
+
+async function resumeOnCluster(): Promise<void> {
+  const { lesson, attempt, sessionId } = usePlayer.getState()
+  if (!lesson || !attempt || !isLive() || sessionId !== useSession.getState().id) return
+  await synchronize()
+  if (pacedSessionId === sessionId || !isLive()) return
+  pacedSessionId = sessionId
+  // Story pace slows each command down for the diagram, which only our own lessons point at.
+  const { speed } = usePlayback.getState()
+  const isForDiagram = lesson.isNative && !attempt.isConcealed
+  if (attempt.exam === 'running' || speed === 'story' || speed === 1) await setSpeed(isForDiagram ? 'story' : 1)
+  await play()
+}
+
+function showPlayer(): void {
+  endTour()
+  changeWorkspace({
+    right: 'lesson',
+    isRightOpen: true,
+    bottom: 'terminal',
+    isBottomOpen: true,
+    phone: 'lesson',
+    isStage: false,
+  })
+}
+
+/** Makes the address a link to what is open. An embedded page keeps its own. */
+function setAddress(query: Readonly<Record<string, string>>): void {
+  if (isEmbedded() || location.hash.startsWith('#w')) return
+  history.replaceState(history.state, '', pageUrl(query))
+  rememberTab(useSession.getState().id)
+}
+
+function publish(): void {
+  const { lesson, attempt } = usePlayer.getState()
+  if (!attempt) return useLesson.setState(noLesson)
+  const notes = attempt.exam === 'running' ? undefined : lesson?.pages[attempt.page]?.notes
+  useLesson.setState({
+    mode: attempt.exam === 'running' ? 'exam' : 'lesson',
+    isConcealed: attempt.isConcealed,
+    notes: notes ? localize(notes) : '',
+  })
+}

@@ -1,0 +1,63 @@
+import { type ReactNode, useId, useState } from 'react'
+import { isCorrect } from '../../../../lesson/quiz.ts'
+import type { Quiz } from '../../../../workers/contract/lesson.ts'
+import { Button } from '../../../ui/button.tsx'
+import { classNames } from '../../../ui/class-names.ts'
+import { Markdown } from '../text/markdown.tsx'
+import { useLessonText } from '../text/use-lesson-text.ts'
+import { updateAttempt, usePlayer } from './player-store.ts'
+
+/** `id` is the key of the answer in the attempt. */
+export function QuizForm({ quiz, id }: { readonly quiz: Quiz; readonly id: string }): ReactNode {
+  const text = useLessonText().player
+  const name = useId()
+  const submitted = usePlayer(({ attempt }) => attempt?.answers[id])
+  const [selected, setSelected] = useState(submitted ?? [])
+  const isMultiple = quiz.answers.length > 1
+  const isSubmitted = submitted?.join() === selected.join()
+  const isRight = isSubmitted && isCorrect(quiz, selected)
+  const toggle = (choice: number): void => {
+    if (isRight) return
+    if (!isMultiple) setSelected([choice])
+    else setSelected(selected.includes(choice) ? selected.filter((other) => other !== choice) : [...selected, choice])
+  }
+  return (
+    <form
+      className="lesson-quiz"
+      onSubmit={(event) => {
+        event.preventDefault()
+        updateAttempt(({ answers }) => ({ answers: { ...answers, [id]: selected } }))
+      }}
+    >
+      <fieldset>
+        <legend>
+          <Markdown text={quiz.question} />
+          {isMultiple && <small>{text.selectAll}</small>}
+        </legend>
+        {quiz.choices.map((choice, index) => (
+          <label
+            key={index}
+            className={classNames(isSubmitted && selected.includes(index) && (isRight ? 'is-right' : 'is-wrong'))}
+          >
+            <input
+              type={isMultiple ? 'checkbox' : 'radio'}
+              name={name}
+              checked={selected.includes(index)}
+              onChange={() => toggle(index)}
+            />
+            <Markdown text={choice} isInline />
+          </label>
+        ))}
+      </fieldset>
+      <div className="lesson-row">
+        <Button type="submit" disabled={selected.length === 0}>
+          {text.answer}
+        </Button>
+        <strong role="status" className={isRight ? 'is-right' : 'is-wrong'}>
+          {isSubmitted && (isRight ? text.correct : text.incorrect)}
+        </strong>
+      </div>
+      {isRight && quiz.explanation && <Markdown text={quiz.explanation} />}
+    </form>
+  )
+}

@@ -1,0 +1,24 @@
+// What the player needs from other features. src/app/lessons.ts provides it.
+import type { Recording } from '../../../../workers/contract/recording.ts'
+
+type RunHost = {
+  /** Stores the current run and starts another as a new session. */
+  open(recording: Recording, name: string, sessionId: string): Promise<void>
+  openDefault(): Promise<void>
+  /** False if the session is gone. */
+  resume(sessionId: string): Promise<boolean>
+  remove(sessionId: string): Promise<void>
+  /** The cards of the presenter window. */
+  presenterNotes(): readonly string[]
+}
+
+let host: RunHost | undefined
+
+export function setRunHost(value: RunHost): void {
+  host = value
+}
+
+export function runHost(): RunHost {
+  if (!host) throw new Error('the lesson player is not connected')
+  return host
+}

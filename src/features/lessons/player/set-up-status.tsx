@@ -1,0 +1,46 @@
+import type { ReactNode } from 'react'
+import { useText } from '../../../i18n/text.ts'
+import { openOverlay } from '../../../state/workspace.ts'
+import { Button } from '../../../ui/button.tsx'
+import { useLessonText } from '../text/use-lesson-text.ts'
+import { leaveLesson } from './player.ts'
+import { usePlayer } from './player-store.ts'
+import { startPage } from './set-up.ts'
+
+/** Shown in place of a page until it is set up and the learner has seen its problems. */
+export function SetUpStatus(): ReactNode {
+  const text = useLessonText().player
+  const frame = useText('lessonFrame')
+  const { lesson, attempt, activity, error } = usePlayer()
+  const result = attempt?.entries[attempt.page]?.result
+  if (error && !result) return null
+  if (!lesson || !attempt || !result || activity === 'setting-up')
+    return (
+      <div className="lesson-waiting">
+        <span role="status">{text.settingUp}</span>
+        <progress aria-label={text.settingUp} />
+        <Button size="small" onClick={() => void leaveLesson()}>
+          {text.cancel}
+        </Button>
+      </div>
+    )
+  const isUnsupported = result.problems.some(({ type }) => type === 'unsupported')
+  return (
+    <div className="lesson-box is-warning" role="alert">
+      {result.problems.length > 0 && <strong>{isUnsupported ? text.unsupported : text.setUpFailed}</strong>}
+      {result.problems.map(({ script, message }) => (
+        <code key={script + message} className="lesson-output">
+          {message.startsWith(script) ? message : `${script}: ${message}`}
+        </code>
+      ))}
+      {attempt.page === 0 && lesson.replacedBackend && <p>{text.replacedBackend(lesson.replacedBackend)}</p>}
+      <p>{text.mayNotWork}</p>
+      <div className="lesson-row">
+        <Button variant="primary" onClick={() => startPage(attempt.page)}>
+          {text.startAnyway}
+        </Button>
+        <Button onClick={() => openOverlay('lessons')}>{frame.catalog}</Button>
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,78 @@
+import { Copy, Download } from 'lucide-react'
+import { type ReactNode, useState } from 'react'
+import { zipFiles } from '../../../../lesson/archive.ts'
+import type { LessonFiles } from '../../../../lesson/lesson-files.ts'
+import { useLanguage } from '../../../i18n/text.ts'
+import { Button } from '../../../ui/button.tsx'
+import { copyText } from '../../../ui/copy-text.ts'
+import { Dialog } from '../../../ui/dialog.tsx'
+import { saveFile } from '../../../ui/save-file.ts'
+import { Toggle } from '../../../ui/toggle.tsx'
+import { packedLink, pageUrl } from '../sources/lesson-link.ts'
+import { isImported, sourceUrl } from '../sources/library.ts'
+import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { usePlayer } from './player-store.ts'
+
+export function ShareLesson({ onClose }: { readonly onClose: () => void }): ReactNode {
+  const text = useLessonText()
+  const language = useLanguage()
+  const localize = useLocalize()
+  const { lesson, files } = usePlayer()
+  const [hasSeed, setHasSeed] = useState(false)
+  if (!lesson || !files) return null
+  const linkWith = (more: Readonly<Record<string, string>>): string | undefined => {
+    const query = { ...(hasSeed && { seed: String(lesson.seed) }), ...more }
+    const source = isImported(lesson.id) ? sourceUrl(lesson.id) : lesson.id
+    return source ? pageUrl({ lesson: source, ...query }) : packedLink(files, query)
+  }
+  const [link, embedded] = [linkWith({}), linkWith({ embed: '1', lang: language })]
+  const escaped = (value: string): string =>
+    value.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;')
+  const title = localize(lesson.title)
+  return (
+    <Dialog title={text.player.share} closeLabel={text.close} onClose={onClose}>
+      <div className="lesson-stack">
+        {link ? <CopyField label={text.share.link} value={link} /> : <p>{text.share.tooLarge}</p>}
+        {embedded && (
+          <CopyField
+            label={text.share.embed}
+            value={`<iframe src="${escaped(embedded)}" title="${escaped(title)}" style="width: 100%; height: 720px; border: 0" loading="lazy"></iframe>`}
+          />
+        )}
+        <Toggle checked={hasSeed} onChange={setHasSeed}>
+          {text.share.sameSeed}
+        </Toggle>
+        <div className="lesson-row">
+          <Button icon={<Download />} onClick={() => saveZip(lesson.title.en, files)}>
+            {text.share.zip}
+          </Button>
+        </div>
+      </div>
+    </Dialog>
+  )
+}
+
+export function saveZip(title: string, files: LessonFiles): void {
+  const name =
+    title
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N}]+/gu, '-')
+      .replace(/^-|-$/g, '') || 'lesson'
+  saveFile(new Blob([zipFiles(files)], { type: 'application/zip' }), `${name}.zip`)
+}
+
+export function CopyField({ label, value }: { readonly label: string; readonly value: string }): ReactNode {
+  const text = useLessonText().player
+  const [copied, setCopied] = useState<string>()
+  return (
+    <div className="lesson-row is-bottom">
+      <label className="lesson-field">
+        {label}
+        <input className="lesson-input" readOnly value={value} onFocus={({ target }) => target.select()} />
+      </label>
+      <Button icon={<Copy />} onClick={() => void copyText(value).then(() => setCopied(value), reportError)}>
+        {copied === value ? text.copied : text.copy}
+      </Button>
+    </div>
+  )
+}

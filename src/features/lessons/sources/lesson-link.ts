@@ -1,0 +1,35 @@
+// Links to lessons. One that exists nowhere on the web travels as a zip after the `#`, which no server sees.
+import { strFromU8, strToU8 } from 'fflate'
+import { unzipFiles, zipFiles } from '../../../../lesson/archive.ts'
+import { LessonError, type LessonFiles } from '../../../../lesson/lesson-files.ts'
+
+export const packedPrefix = '#lesson1:'
+const maxLinkLength = 32_768
+
+export function pageUrl(query: Readonly<Record<string, string>>): string {
+  const url = new URL(location.href)
+  url.search = String(new URLSearchParams(query))
+  url.hash = ''
+  return url.href
+}
+
+/** Undefined if the lesson is too large for a link. */
+export function packedLink(files: LessonFiles, query: Readonly<Record<string, string>> = {}): string | undefined {
+  const payload = btoa(strFromU8(zipFiles(files), true))
+    .replaceAll('+', '-')
+    .replaceAll('/', '_')
+    .replaceAll('=', '')
+  const link = pageUrl(query) + packedPrefix + payload
+  return link.length <= maxLinkLength ? link : undefined
+}
+
+export function unpackLink(hash: string): LessonFiles {
+  try {
+    return unzipFiles(
+      'link',
+      strToU8(atob(hash.slice(packedPrefix.length).replaceAll('-', '+').replaceAll('_', '/')), true),
+    )
+  } catch {
+    throw new LessonError('link', 'the lesson in this link is incomplete or damaged')
+  }
+}

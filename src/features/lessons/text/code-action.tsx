@@ -1,0 +1,55 @@
+import { Check, Copy, Play } from 'lucide-react'
+import { type ReactNode, useEffect, useState } from 'react'
+import { type CodeBlock, isExecutable } from '../../../../lesson/code-blocks.ts'
+import { typeInTerminal } from '../../../state/command-request.ts'
+import { copyText } from '../../../ui/copy-text.ts'
+import { IconButton } from '../../../ui/icon-button.tsx'
+import { useLessonText } from './use-lesson-text.ts'
+
+const feedbackMs = 1500
+
+/** A code span or block that runs in the terminal or can be copied. */
+export function CodeAction({ block }: { readonly block: CodeBlock }): ReactNode {
+  const text = useLessonText().player
+  const [isCopied, setIsCopied] = useState(false)
+  const [hasRun, setHasRun] = useState(false)
+  useEffect(() => {
+    const timer = isCopied ? setTimeout(() => setIsCopied(false), feedbackMs) : undefined
+    return () => clearTimeout(timer)
+  }, [isCopied])
+  const { code, action, isInline } = block
+  const copy = (): void => void copyText(code).then(() => setIsCopied(true), reportError)
+  const run = (): void => {
+    typeInTerminal(code, action?.includes('interrupt'))
+    setHasRun(true)
+  }
+  const copyIcon = isCopied ? <Check /> : <Copy />
+  const runIcon = hasRun ? <Check /> : <Play />
+  const isRun = isExecutable(block)
+  if (isInline && !isRun && action !== 'copy') return <code>{code}</code>
+  if (isInline)
+    return (
+      <button
+        type="button"
+        className="code-span"
+        aria-label={`${isRun ? text.run : text.copy}: ${code}`}
+        onClick={isRun ? run : copy}
+      >
+        <code>{code}</code>
+        {isRun ? runIcon : copyIcon}
+      </button>
+    )
+  return (
+    <span className="code-block">
+      {isRun ? (
+        <button type="button" className="code-block-run" aria-label={`${text.run}: ${code}`} onClick={run}>
+          {runIcon}
+          <code>{code}</code>
+        </button>
+      ) : (
+        <code>{code}</code>
+      )}
+      <IconButton size="small" label={isCopied ? text.copied : text.copy} icon={copyIcon} onClick={copy} />
+    </span>
+  )
+}

@@ -1,0 +1,119 @@
+// Renders a lesson's Markdown. It runs no script and loads nothing: images come from the lesson's own files.
+import DOMPurify from 'dompurify'
+import { strFromU8 } from 'fflate'
+import { marked } from 'marked'
+import { createElement, type ReactNode, useMemo } from 'react'
+import { type CodeBlock, replaceCodeBlocks } from '../../../../lesson/code-blocks.ts'
+import { joinPath, type LessonFiles } from '../../../../lesson/lesson-files.ts'
+import type { LessonText, Localized } from '../../../../workers/contract/lesson.ts'
+import { usePlayer } from '../player/player-store.ts'
+import { CodeAction } from './code-action.tsx'
+import { useLessonText, useLocalize } from './use-lesson-text.ts'
+import './markdown.css'
+
+type Context = {
+  readonly blocks: readonly CodeBlock[]
+  readonly files: LessonFiles | undefined
+  readonly directory: string
+  readonly remoteImage: (name: string) => string
+}
+
+const policy = {
+  ALLOWED_TAGS: (
+    'a b blockquote br code dd del details div dl dt em h1 h2 h3 h4 h5 h6 hr i img kbd li mark ol p pre s span ' +
+    'strong sub summary sup table tbody td th thead tr u ul'
+  ).split(' '),
+  ALLOWED_ATTR: ['href', 'src', 'alt', 'start', 'colspan', 'rowspan', 'data-block'],
+  ALLOW_DATA_ATTR: false,
+  RETURN_DOM_FRAGMENT: true as const,
+}
+const tableParts = ['table', 'thead', 'tbody', 'tr']
+
+export function Markdown({
+  text,
+  isInline = false,
+}: {
+  readonly text: Localized | LessonText
+  readonly isInline?: boolean
+}): ReactNode {
+  const source = useLocalize()(text)
+  const files = usePlayer((player) => player.files)
+  const { remoteImage } = useLessonText().player
+  const directory = 'directory' in text ? text.directory : ''
+  const content = useMemo(() => {
+    const blocks: CodeBlock[] = []
+    // Killercoda opens a port in a new tab. Here only the terminal reaches it.
+    const local = source.replace(
+      /\[([^\]]*)\]\(\{\{TRAFFIC_HOST\d_(\d+)\}\}([^)]*)\)/g,
+      '$1 (`curl localhost:$2$3`{{exec}})',
+    )
+    const markdown = replaceCodeBlocks(
+      local,
+      (block, indent) => `${indent}<span data-block="${blocks.push(block) - 1}"></span>`,
+    )
+    const html = isInline ? marked.parseInline(markdown, { async: false }) : marked.parse(markdown, { async: false })
+    return childrenOf(DOMPurify.sanitize(html, policy) ?? new DocumentFragment(), {
+      blocks,
+      files,
+      directory,
+      remoteImage,
+    })
+  }, [source, isInline, files, directory, remoteImage])
+  // The key resets the state of code blocks when the text changes.
+  return createElement(isInline ? 'span' : 'div', { key: source, className: 'markdown' }, content)
+}
+
+function childrenOf(parent: Node, context: Context): ReactNode[] {
+  const isTablePart = tableParts.includes(parent.nodeName.toLowerCase())
+  return [...parent.childNodes].map((node, key) =>
+    node.nodeType === Node.ELEMENT_NODE ? convert(node as Element, key, context) : !isTablePart && node.textContent,
+  )
+}
+
+function convert(element: Element, key: number, context: Context): ReactNode {
+  const tag = element.localName
+  const number = (name: string): number | undefined => Number(element.getAttribute(name)) || undefined
+  const block = context.blocks[Number(element.getAttribute('data-block') ?? -1)]
+  if (block) return <CodeAction key={key} block={block} />
+  if (tag === 'br' || tag === 'hr') return createElement(tag, { key })
+  if (tag === 'img') return image(element, key, context)
+  const children = childrenOf(element, context)
+  if (tag === 'a') return link(element.getAttribute('href') ?? '', key, children)
+  // The panel has the headings above these.
+  if (/^h\d$/.test(tag)) return createElement('h4', { key, className: `is-${tag}` }, children)
+  return createElement(
+    tag,
+    { key, start: number('start'), colSpan: number('colspan'), rowSpan: number('rowspan') },
+    children,
+  )
+}
+
+function link(href: string, key: number, children: ReactNode): ReactNode {
+  if (!/^(https?|mailto):/i.test(href)) return <span key={key}>{children}</span>
+  return (
+    <a key={key} href={href} target="_blank" rel="noopener noreferrer">
+      {children}
+    </a>
+  )
+}
+
+function image(element: Element, key: number, { files, directory, remoteImage }: Context): ReactNode {
+  const [source, alt] = [element.getAttribute('src') ?? '', element.getAttribute('alt') ?? '']
+  if (/^https?:/i.test(source) && URL.canParse(source)) {
+    const label = remoteImage(alt || new URL(source).host)
+    return element.closest('a') ? label : link(source, key, label)
+  }
+  const path = source.replaceAll('%20', ' ')
+  const bytes = files?.get(joinPath(directory, path) ?? '') ?? files?.get(joinPath('', path) ?? '')
+  const type = /\.(png|jpe?g|gif|webp|svg)$/i
+    .exec(path)?.[1]
+    ?.toLowerCase()
+    .replace('jpg', 'jpeg')
+    .replace('svg', 'svg+xml')
+  // Unlike a blob URL, a data URL has no origin if an SVG is opened in a tab of its own.
+  return bytes && type ? (
+    <img key={key} alt={alt} src={`data:image/${type};base64,${btoa(strFromU8(bytes, true))}`} />
+  ) : (
+    alt
+  )
+}

@@ -1,0 +1,9 @@
+export const lessonFrame = {
+  catalog: 'Lessons',
+  panel: 'Lesson',
+  exam: 'Exam',
+  author: 'Turn this run into a lesson',
+  hint: 'Your commands play out here. Select any component to see what it does.',
+  replaying: 'You are looking at the past. Use the timeline to move through it.',
+  openInTab: 'Open in a new tab',
+}

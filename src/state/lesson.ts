@@ -1,0 +1,26 @@
+// What the rest of the page needs to know about the lesson in progress. The player is in src/features/lessons.
+import { create } from 'zustand'
+
+export type LessonFrame = {
+  readonly mode: 'none' | 'lesson' | 'exam'
+  /** Only the terminal and the instructions are shown, so that nothing gives a fault away. */
+  readonly isConcealed: boolean
+  /** The machine that terminal tabs log in to. Undefined until the lesson is set up. */
+  readonly login: string | undefined
+  /** The current page's notes for the presenter window. */
+  readonly notes: string
+}
+
+export const noLesson: LessonFrame = { mode: 'none', isConcealed: false, login: undefined, notes: '' }
+
+export const useLesson = create<LessonFrame>(() => noLesson)
+
+/** Whether the page is a lesson in another site's frame. */
+export function isEmbedded(): boolean {
+  return new URLSearchParams(location.search).has('embed')
+}
+
+/** The key in localStorage of the attempt that belongs to a session. */
+export function attemptKey(sessionId: string): string {
+  return `wheelhouse.attempt.${sessionId}`
+}
