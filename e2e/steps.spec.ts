@@ -62,14 +62,19 @@ test('a rolling update, a request, a deleted pod and a node failure each have a 
   const start = (name: string) => page.locator('.steps-scenarios').getByRole('button', { name }).click()
   for (const [name, count, title] of [
     ['Rolling update', 12, 'The rollout is complete'],
-    ['Request to a Service', 6, 'The pod responds'],
+    ['Request to a Service', undefined, 'The pod responds'],
     ['Deleted pod', 9, 'A controller creates a replacement'],
   ] as const) {
     await start(name)
     const list = page.getByRole('list', { name })
     await expect(list).toBeVisible()
     await page.evaluate(() => window.wheelhouse.setSpeed(10))
-    await expect(list.getByRole('listitem')).toHaveCount(count)
+    // A request has one more step if it crosses nodes.
+    if (count) await expect(list.getByRole('listitem')).toHaveCount(count)
+    else
+      await expect(list).toContainText(
+        /CoreDNS responds.*A rule matches.*DNAT.*A route is chosen.*The container receives/,
+      )
     await expect(list).toContainText(title)
   }
 

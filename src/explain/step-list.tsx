@@ -10,7 +10,8 @@ import { OutageComparison } from './node-outage.tsx'
 import { StepButtons } from './step-buttons.tsx'
 import './step-list.css'
 
-const problems = new Set(['warning', 'unschedulable', 'no-endpoints', 'request-failed'])
+const problem =
+  /^(warning|unschedulable|no-endpoints|\w+-failed|hop-(?!(rule|dnat|snat|route|tunnel|bridge|policy-allow)$).*)$/
 
 /** The numbered steps of the current walkthrough. Choosing one shows the cluster at that moment. */
 export function StepList({ isEmbedded = false }: { readonly isEmbedded?: boolean }): ReactNode {
@@ -49,9 +50,9 @@ export function StepList({ isEmbedded = false }: { readonly isEmbedded?: boolean
           const isCurrent = index === current.index
           return (
             <li
-              key={`${key} ${record}`}
+              key={`${key} ${record} ${values['direction']}`}
               ref={isCurrent ? scrollIntoList : undefined}
-              className={classNames(index > current.index && 'is-ahead', problems.has(key) && 'is-problem')}
+              className={classNames(index > current.index && 'is-ahead', problem.test(key) && 'is-problem')}
               aria-current={isCurrent ? 'step' : undefined}
             >
               <button type="button" onClick={() => void moveWalkthrough({ type: 'go', list: current.id, index })}>
@@ -62,6 +63,7 @@ export function StepList({ isEmbedded = false }: { readonly isEmbedded?: boolean
               {isCurrent && (
                 <p>
                   <GlossaryText isEmbedded={isEmbedded}>{text.sentences[key].text(values)}</GlossaryText>
+                  {values['rule'] && <code className="step-rule">{values['rule']}</code>}
                 </p>
               )}
             </li>

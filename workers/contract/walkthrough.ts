@@ -3,7 +3,12 @@ import type { Fact } from './causes.ts'
 
 export type WalkthroughKind = 'pod' | 'rollout' | 'deletion' | 'request' | 'node-failure'
 
+/** What a kernel does with a request's first packet. From `hop-policy-deny` on, it goes no further. */
+export type HopStepKey =
+  `hop-${'rule' | 'dnat' | 'snat' | 'route' | 'tunnel' | 'bridge' | 'policy-allow' | 'policy-deny' | 'rule-drop' | 'rule-reject' | 'no-route' | 'no-host' | 'unknown-address' | 'link-down' | 'forwarding-off' | 'routing-loop' | 'no-listener' | 'other-address' | 'reply-bridged' | 'reply-dropped' | 'no-return-route'}`
+
 export type WalkthroughStepKey =
+  | HopStepKey
   | 'send'
   | 'admit'
   | 'store'
@@ -39,7 +44,10 @@ export type WalkthroughStepKey =
   | 'connect'
   | 'connect-outside'
   | 'endpoints'
-  | 'route'
+  | 'connect-direct'
+  | 'dns-failed'
+  | 'deliver'
+  | 'connected'
   | 'respond'
   | 'no-endpoints'
   | 'request-failed'

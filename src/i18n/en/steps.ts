@@ -1,5 +1,6 @@
 import type { Fact } from '../../../workers/contract/causes.ts'
 import type { WalkthroughStepKey } from '../../../workers/contract/walkthrough.ts'
+import { hopSteps } from './hop-steps.ts'
 
 type Step = { readonly title: string; readonly text: (v: Fact['values']) => string }
 
@@ -113,11 +114,20 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
     (v) => `The ${v['ownerKind']} controller finds a pod missing and creates a new one, ${v['name']}.`,
   ),
 
+  ...hopSteps,
   'dns-query': step(
     'The client looks up the name',
-    (v) => `“${v['client']}” asks CoreDNS for the address of Service ${v['service']}.`,
+    (v) => `“${v['client']}” asks its name server for the address of ${v['name']}.`,
   ),
-  'dns-response': step('CoreDNS responds', (v) => `CoreDNS returns the Service’s cluster IP, ${v['address']}.`),
+  'dns-response': step('CoreDNS responds', (v) => `CoreDNS returns ${v['address']}.`),
+  'dns-failed': step(
+    'The name is not found',
+    (v) => `The lookup of ${v['name']} ends with ${v['code']}. Check the Service’s name and namespace.`,
+  ),
+  'connect-direct': step(
+    'The client connects',
+    (v) => `“${v['client']}” connects directly to pod ${v['service']} at ${v['address']}.`,
+  ),
   connect: step(
     'The client connects',
     (v) => `“${v['client']}” connects to ${v['address']}. The address stands for the Service, not for one pod.`,
@@ -131,17 +141,19 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
     (v) =>
       `Service ${v['service']} has ${count(v['count'], 'ready endpoint')}. kube-proxy has already written a rule for each.`,
   ),
-  route: step(
-    'kube-proxy’s rules pick a pod',
-    (v) => `The rules on ${v['node']} redirect the connection to pod ${v['name']} at ${v['address']}.`,
+  deliver: step(
+    'The container receives it',
+    (v) => `The container ${v['container']} in pod ${v['name']} listens on ${v['address']} and accepts the connection.`,
   ),
+  connected: step('The connection works', (v) => `The packet reaches ${v['name']}, and the reply finds its way back.`),
   respond: step(
     'The pod responds',
     (v) => `${v['name']} responds with HTTP ${v['status']}. The request never passed through the API server.`,
   ),
   'no-endpoints': step(
     'The Service has no endpoints',
-    (v) => `Service ${v['service']} has no Ready pods. Check its selector and the pods’ status.`,
+    (v) =>
+      `Service ${v['service']} has no Ready pods, so the connection is rejected. Check its selector and the pods’ status.`,
   ),
   'request-failed': step('The request fails', (v) => `The request is not delivered: ${v['reason']}.`),
 

@@ -1,4 +1,5 @@
 import type { steps as english } from '../en/steps.ts'
+import { hopSteps } from './hop-steps.ts'
 import { josa } from './josa.ts'
 import { kindName } from './kind-name.ts'
 
@@ -111,11 +112,20 @@ export const steps: typeof english = {
       (v) => josa`파드가 부족해지자 ${kindName(v['ownerKind'])} 컨트롤러가 ${v['name']}를 새로 만듭니다.`,
     ),
 
+    ...hopSteps,
     'dns-query': step(
       '클라이언트가 이름 조회',
-      (v) => josa`${v['client']}가 CoreDNS에 ${v['service']} 서비스의 주소를 묻습니다.`,
+      (v) => josa`${v['client']}가 네임 서버에 ${v['name']}의 주소를 묻습니다.`,
     ),
-    'dns-response': step('CoreDNS가 응답', (v) => josa`CoreDNS가 서비스의 클러스터 IP ${v['address']}를 알려 줍니다.`),
+    'dns-response': step('CoreDNS가 응답', (v) => josa`CoreDNS가 주소 ${v['address']}를 알려 줍니다.`),
+    'dns-failed': step(
+      '이름을 찾지 못함',
+      (v) => `${v['name']} 조회 결과가 ${v['code']}입니다. 서비스의 이름과 네임스페이스를 확인하세요.`,
+    ),
+    'connect-direct': step(
+      '클라이언트가 접속',
+      (v) => josa`${v['client']}가 ${v['service']} 파드의 주소 ${v['address']}에 직접 접속합니다.`,
+    ),
     connect: step(
       '클라이언트가 접속',
       (v) => josa`${v['client']}가 ${v['address']}에 접속합니다. 특정 파드가 아닌 서비스의 주소입니다.`,
@@ -129,17 +139,18 @@ export const steps: typeof english = {
       (v) =>
         `${v['service']} 서비스에 준비된 엔드포인트가 ${v['count']}개 있습니다. kube-proxy가 각각의 규칙을 미리 작성해 두었습니다.`,
     ),
-    route: step(
-      'kube-proxy 규칙이 파드 선택',
-      (v) => `${v['node']}의 규칙이 연결을 ${v['address']}의 ${v['name']} 파드로 전달합니다.`,
+    deliver: step(
+      '컨테이너가 수신',
+      (v) => `${v['name']} 파드의 ${v['container']} 컨테이너가 ${v['address']}에서 대기하다가 연결을 받습니다.`,
     ),
+    connected: step('연결 성공', (v) => `패킷이 ${v['name']}에 도착하고 응답도 돌아옵니다.`),
     respond: step(
       '파드가 응답',
       (v) => josa`${v['name']}가 HTTP ${v['status']}로 응답합니다. 이 요청은 API 서버를 거치지 않았습니다.`,
     ),
     'no-endpoints': step(
       '엔드포인트 없음',
-      (v) => `${v['service']} 서비스에 Ready 파드가 없습니다. 셀렉터와 파드 상태를 확인하세요.`,
+      (v) => `${v['service']} 서비스에 Ready 파드가 없어 연결이 거부됩니다. 셀렉터와 파드 상태를 확인하세요.`,
     ),
     'request-failed': step('요청 실패', (v) => `요청이 전달되지 않았습니다: ${v['reason']}`),
 

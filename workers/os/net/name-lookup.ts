@@ -1,6 +1,6 @@
 // Looks up names as a container's C library does: /etc/hosts first, then the name servers, with search domains.
 
-import type { Dns, DnsResponse } from '../../protocols/dns.ts'
+import type { Dns, DnsRequest, DnsResponse } from '../../protocols/dns.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import { addressIn } from './hosts-file.ts'
@@ -16,7 +16,7 @@ export type Lookup =
 
 const timeoutMs = 5_000
 
-function isAddress(name: string): boolean {
+export function isAddress(name: string): boolean {
   return /^\d+\.\d+\.\d+\.\d+$/.test(name)
 }
 
@@ -44,7 +44,7 @@ export function candidates(host: Host, name: string): string[] {
 }
 
 /** Asks for one name after the other until one is known. */
-export async function askServers(
+async function askServers(
   host: Host,
   asked: string,
   names: readonly string[],
@@ -52,7 +52,7 @@ export async function askServers(
 ): Promise<Lookup> {
   if (server === undefined) return { found: false, reason: 'no-server', server: '', name: asked }
   for (const name of names) {
-    const answer = await ask(host, server, name)
+    const answer = await askServer(host, server, name, 'A')
     if (answer === 'timeout' || answer === 'no-server') return { found: false, reason: answer, server, name: asked }
     const addresses = answer.answers.flatMap((one) => (one.type === 'A' ? [one.address] : []))
     if (addresses.length > 0) return { found: true, name, addresses, server }
@@ -60,9 +60,14 @@ export async function askServers(
   return { found: false, reason: 'no-such-name', server, name: asked }
 }
 
-async function ask(host: Host, server: string, question: string): Promise<DnsResponse | 'timeout' | 'no-server'> {
+export async function askServer(
+  host: Host,
+  server: string,
+  question: string,
+  type: DnsRequest['type'],
+): Promise<DnsResponse | 'timeout' | 'no-server'> {
   try {
-    return await host.network.call<Dns>('dns', `${server}:53`, { question, type: 'A' }, { timeoutMs })
+    return await host.network.call<Dns>('dns', `${server}:53`, { question, type }, { timeoutMs })
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error
     return error.code === 'refused' ? 'no-server' : 'timeout'

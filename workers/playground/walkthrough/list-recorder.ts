@@ -4,7 +4,7 @@ import type { Fault } from '../../contract/fault.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import type { Projector } from '../projection/projector.ts'
 import { startFromFault } from './node-steps.ts'
-import { startFromMessage } from './request-steps.ts'
+import { startFromLookup, startFromMessage } from './request-steps.ts'
 import type { StepList } from './step-list.ts'
 import { TraceContext } from './trace-context.ts'
 import { startFromWrite } from './write-steps.ts'
@@ -15,6 +15,7 @@ const maxLists = 20
 const maxCandidates = 20
 /** Finding a message's Service scans all objects, so a load generator gets only this many attempts. */
 const maxLookups = 50
+const requestProtocols: ReadonlySet<string> = new Set(['dns', 'http', 'icmp', 'tcp', 'udp'])
 
 export class ListRecorder {
   /** Oldest first. */
@@ -35,7 +36,9 @@ export class ListRecorder {
     if (record.type === 'state' || (record.type === 'write' && record.ref.kind === 'Lease')) return
     if (record.type === 'message' && record.protocol === 'kube-api' && record.part === 'request')
       this.#context.addRequest(record)
-    if (record.type === 'message' && record.protocol !== 'http' && record.protocol !== 'dns') return
+    if (record.type === 'message' && !requestProtocols.has(record.protocol)) return
+    if (record.type === 'message' && record.protocol === 'dns' && record.part === 'request')
+      this.#context.addDnsQuery(record)
     if (record.type === 'input') this.#addCandidate(record)
     const previous = record.type === 'write' ? this.#context.apply(record) : undefined
     for (const list of this.lists) list.see(record, previous)
@@ -62,6 +65,8 @@ export class ListRecorder {
     const id = isTraffic ? this.#trafficInput : this.#context.projector.rootOf(record.id)
     const candidate = this.#candidates.get(id)
     if (!candidate) return undefined
+    const lostQuery = record.type === 'lost' && this.#context.dnsQueries.find((query) => query.id === record.message)
+    if (lostQuery && candidate.lookupsLeft > 0) return startFromLookup(id, this.#context, lostQuery, record)
     if (record.type !== 'message') return startFromFault(id, this.#context, record)
     return candidate.lookupsLeft-- > 0 ? startFromMessage(id, this.#context, record) : undefined
   }

@@ -1,117 +1,174 @@
-// Follows an HTTP request to a Service: DNS, kube-proxy's rules, the pod and the response.
-import type { Service } from '../../apis/core/types.ts'
-import type { DnsResponse } from '../../protocols/dns.ts'
-import type { HttpRequest, HttpResponse } from '../../protocols/http.ts'
-import type { End } from '../../simulation/trace.ts'
+// Traces a request to a Service or a pod: the name lookup, each kernel's rules and routes, and the container or the hop
+// that drops it.
+import type { Pod, Service } from '../../apis/core/types.ts'
+import type { DnsRequest, DnsResponse } from '../../protocols/dns.ts'
+import type { HttpResponse } from '../../protocols/http.ts'
+import type { Hop } from '../../simulation/net/packet.ts'
+import type { End, TraceRecord } from '../../simulation/trace.ts'
 import { readyEndpoints } from './endpoint-steps.ts'
 import { StepList } from './step-list.ts'
 import type { Message, TraceContext } from './trace-context.ts'
 
+/** Their probes, pulls and upstream queries follow from a user's command too, but are not that user's request. */
+const background = /^(kubelet|containerd|dockerd|coredns|calico-node|check-status|speaker)$/
+
 export function startFromMessage(id: number, context: TraceContext, message: Message): StepList | undefined {
-  if (message.protocol === 'dns') return startWithoutEndpoints(id, context, message)
-  const isFromNode = message.from.program === 'kubelet' || message.from.program === 'containerd'
-  if (message.part !== 'request' || isFromNode) return undefined
+  if (message.protocol === 'dns') return startFromLookup(id, context, message, message)
+  if (message.part !== 'request' || background.test(message.from.program)) return undefined
+  const address = message.hops?.find(({ type }) => type === 'dnat')?.values['from'] ?? message.to.address
+  const service = serviceAt(context, address)
+  const pod = podAt(context, message.to)
+  if (!service && !pod) return undefined
+  const subject = service?.metadata.name ?? nameOf(context, message.to)
+  const list = new StepList(id, 'request', subject)
   const cause = context.projector.archive.find(message.cause)
-  const answer = cause?.type === 'message' ? cause : undefined
-  const resolved = answer && serviceIn(context, answer)
-  const service = resolved ?? serviceAt(context, message)
-  if (!service) return undefined
-  const { name, uid } = service.metadata
-  const list = new StepList(id, 'request', name)
-  if (answer && resolved) addLookup(list, context, answer, service)
-  const isTranslated = podAt(context, message.to) !== undefined
-  const values = {
-    service: name,
-    client: nameOf(context, message.from),
-    address: isTranslated ? (resolved?.spec?.clusterIP ?? hostOf(message)) : message.to.address,
-  }
-  const client = podAt(context, message.from)
-  const focus = { objects: [client, uid], machines: client ? [] : [message.from.machine] }
-  list.add(isTranslated ? 'connect' : 'connect-outside', message, values, focus)
+  if (cause?.type === 'message') addLookup(list, context, cause, address)
+  const key = !service
+    ? 'connect-direct'
+    : address.startsWith(`${service.spec.clusterIP}:`)
+      ? 'connect'
+      : 'connect-outside'
+  const focus = focusOn(context, message.from)
+  const values = { service: subject, client: nameOf(context, message.from), address }
+  list.add(key, message, values, { ...focus, objects: [...focus.objects, service?.metadata.uid ?? pod] })
   followRequest(list, context, message, service)
   list.see(message, undefined)
   return list
 }
 
-function followRequest(list: StepList, context: TraceContext, first: Message, service: Service): void {
-  const exchanges = new Set([first.exchange])
-  let lastHop = first
-  const addDelivery = (at: Message, server: End, node: string): void => {
-    const pod = podAt(context, server)
-    if (pod === undefined || list.has('route')) return
-    const endpoints = endpointsOf(context, service)
-    const values = { service: service.metadata.name, count: endpoints.length, node, address: server.address }
-    const named = { ...values, name: nameOf(context, server) }
-    list.add('endpoints', at, values, { objects: [service.metadata.uid, ...endpoints] })
-    list.add('route', at, named, { path: [`${node}/kube-proxy`], objects: [pod] })
+/** A name lookup gets a list of its own only if it fails. `record` is a response, or the loss of the query `message`. */
+export function startFromLookup(
+  id: number,
+  context: TraceContext,
+  message: Message,
+  record: TraceRecord,
+): StepList | undefined {
+  const queries = context.dnsQueries.filter(({ exchange }) => exchange === message.exchange)
+  const [query] = queries
+  if (!query || (record === message && message.part === 'request') || background.test(query.from.program))
+    return undefined
+  const { question } = query.payload as DnsRequest
+  const response = message.part === 'response' ? (message.payload as DnsResponse) : undefined
+  // A name that is not found is tried with each search domain, and last as it is.
+  const isLastTry = context.dnsQueries.some(
+    ({ from, payload }) =>
+      from.address === query.from.address && (payload as DnsRequest).question.startsWith(`${question}.`),
+  )
+  if (response && (response.answers.length > 0 || !isLastTry)) return undefined
+  const name = question.replace(/\.[^.]+\.svc\.cluster\.local$/, '')
+  const list = new StepList(id, 'request', name)
+  const client = focusOn(context, query.from)
+  list.add('dns-query', query, { client: nameOf(context, query.from), name }, client)
+  if (response) list.add('dns-failed', record, { name, code: response.rcode }, focusOn(context, message.from))
+  else {
+    const service = serviceAt(context, `${query.hops?.[0]?.values['address'] ?? query.to.address}`)
+    for (const each of [...queries, record]) addHops(list, context, each, service)
+    if (record.type === 'lost' && !record.hops) list.add('request-failed', record, { reason: record.reason }, client)
   }
+  return list
+}
+
+function followRequest(list: StepList, context: TraceContext, first: Message, service: Service | undefined): void {
+  const exchanges = new Set([first.exchange])
+  let last = first
   list.waitFor((record) => {
-    if (record.type === 'lost' && record.message === lastHop.id) {
-      list.add('request-failed', record, { reason: record.reason }, { machines: [lastHop.to.machine] })
+    if (record.type === 'lost' && record.message === last.id) {
+      if (record.hops) addHops(list, context, record, service)
+      else list.add('request-failed', record, { reason: record.reason }, { machines: [last.to.machine] })
       return true
     }
-    if (record.type !== 'message' || record.protocol !== 'http') return false
+    if (record.type !== 'message' || record.protocol !== first.protocol) return false
     // A load balancer forwards the request on a connection of its own.
-    if (record.cause === lastHop.id && !list.has('route')) exchanges.add(record.exchange)
+    if (record.cause === last.id && service && !list.has('hop-dnat')) exchanges.add(record.exchange)
     if (!exchanges.has(record.exchange)) return false
+    addHops(list, context, record, service)
     if (record.part === 'request') {
-      addDelivery(record, record.to, record === first ? first.from.machine : lastHop.to.machine)
-      lastHop = record
+      last = record
       return false
     }
-    // A node port that picks a pod on the same node shows only in the response.
-    addDelivery(record, record.from, record.from.machine)
-    const focus = { objects: [podAt(context, record.from), podAt(context, first.from), service.metadata.uid] }
-    const values = { name: nameOf(context, record.from), node: record.from.machine }
-    if (record.part === 'response')
-      list.add('respond', record, { ...values, status: (record.payload as HttpResponse).status }, focus)
-    else list.add('request-failed', record, { reason: `connection ${record.part}` }, focus)
+    if (record.part === 'refused') return true
+    const server = focusOn(context, record.from)
+    const name = nameOf(context, record.from)
+    const container = containerAt(context, record.from)
+    if (container && record.protocol !== 'icmp')
+      list.add('deliver', record, { name, container, address: record.from.address }, server)
+    const both = { ...server, objects: [...server.objects, podAt(context, first.from), service?.metadata.uid] }
+    if (record.part === 'response' && record.protocol === 'http')
+      list.add('respond', record, { name, status: (record.payload as HttpResponse).status }, both)
+    else if (record.part === 'response' || first.protocol === 'tcp') list.add('connected', record, { name }, both)
+    else list.add('request-failed', record, { reason: `connection ${record.part}` }, both)
     return true
   })
 }
 
-/** The client's own node rejects such a connection, so the DNS response is the last record of it. */
-function startWithoutEndpoints(id: number, context: TraceContext, answer: Message): StepList | undefined {
-  const service = serviceIn(context, answer)
-  if (!service || endpointsOf(context, service).length > 0) return undefined
-  const { name, uid } = service.metadata
-  const list = new StepList(id, 'request', name)
-  addLookup(list, context, answer, service)
-  list.add('no-endpoints', answer, { service: name }, { path: [`${answer.to.machine}/kube-proxy`], objects: [uid] })
-  return list
+function addHops(list: StepList, context: TraceContext, record: TraceRecord, service: Service | undefined): void {
+  if (record.type !== 'message' && record.type !== 'lost') return
+  for (const hop of record.hops ?? []) {
+    const { type, machine } = hop
+    // How a client outside the cluster reaches a node is of no interest.
+    if (type === 'route' && list.steps.at(-1)?.key === 'connect-outside') continue
+    const uid = service?.metadata.uid
+    const pod = podAt(context, { machine, program: '', address: hop.values[type === 'dnat' ? 'to' : 'address'] ?? '' })
+    const values = { ...hop.values, node: machine, name: context.objects.get(pod ?? '')?.metadata.name ?? '' }
+    const proxy = isFromKubeProxy(hop) ? { path: [`${machine}/kube-proxy`] } : { machines: [machine] }
+    if (service && !list.has('endpoints') && (type === 'rule' || type === 'rule-reject') && isFromKubeProxy(hop)) {
+      const endpoints = endpointsOf(context, service)
+      const facts = { service: service.metadata.name, count: endpoints.length }
+      if (type === 'rule') list.add('endpoints', record, facts, { objects: [uid, ...endpoints] })
+      else if (endpoints.length === 0) {
+        list.add('no-endpoints', record, { ...values, ...facts }, { ...proxy, objects: [uid] })
+        continue
+      }
+    }
+    const policies = type.startsWith('policy') ? policiesIn(context, hop) : []
+    const focus = policies.length > 0 ? { objects: policies } : { ...proxy, objects: [type === 'rule' ? uid : pod] }
+    list.add(`hop-${type}`, record, values, focus)
+  }
 }
 
-function addLookup(list: StepList, context: TraceContext, answer: Message, { metadata, spec }: Service): void {
-  const values = { client: nameOf(context, answer.to), service: metadata.name, address: spec?.clusterIP ?? '' }
+function isFromKubeProxy({ values: { chain = '' } }: Hop): boolean {
+  return /^(KUBE-|IPVS$|@|endpoint-|reject-chain$|masquerading$)/.test(chain)
+}
+
+/** The policies of a decision, and the pod that they select. */
+function policiesIn(context: TraceContext, { values: { policy = '', pod } }: Hop): (string | undefined)[] {
+  const names = policy.split(', ')
+  const namespace = policy.replace(/\/.*/, '')
+  return [
+    ...context
+      .ofKind('NetworkPolicy')
+      .filter(({ metadata }) => names.includes(`${metadata.namespace}/${metadata.name}`)),
+    ...context.ofKind('Pod').filter(({ metadata }) => metadata.namespace === namespace && metadata.name === pod),
+  ].map(({ metadata }) => metadata.uid)
+}
+
+function addLookup(list: StepList, context: TraceContext, answer: Message, address: string): void {
+  const query = context.dnsQueries.find(({ exchange }) => exchange === answer.exchange)
+  const found = query && answer.part === 'response' && (answer.payload as DnsResponse).answers
+  const record = found && found.find((one) => one.type === 'A' && address.startsWith(`${one.address}:`))
+  if (!query || !record) return
+  const values = {
+    client: nameOf(context, answer.to),
+    name: (query.payload as DnsRequest).question,
+    address: address.replace(/:.*/, ''),
+  }
   const dns = podAt(context, answer.from)
-  const query = context.projector.archive.find(answer.cause) ?? answer
   list.add('dns-query', query, values, { objects: [podAt(context, answer.to), dns] })
-  list.add('dns-response', answer, values, { objects: [dns, metadata.uid] })
+  list.add('dns-response', answer, values, { objects: [dns, serviceAt(context, address)?.metadata.uid] })
 }
 
-function serviceIn(context: TraceContext, { protocol, part, payload }: Message): Service | undefined {
-  if (protocol !== 'dns' || part !== 'response') return undefined
-  const addresses = (payload as DnsResponse).answers.flatMap((answer) => (answer.type === 'A' ? answer.address : []))
-  return context.ofKind<Service>('Service').find(({ spec }) => addresses.includes(spec?.clusterIP ?? ''))
-}
-
-/** By cluster IP, load balancer address or node port. The Host header keeps the address from before translation. */
-function serviceAt(context: TraceContext, request: Message): Service | undefined {
-  const targets = [hostOf(request), request.to.address].map((address) => address.split(':'))
+/** By cluster IP, external address or node port. */
+function serviceAt(context: TraceContext, address: string): Service | undefined {
+  const [ip = '', port] = address.split(':')
   return context
     .ofKind<Service>('Service')
-    .find(({ spec, status }) =>
-      targets.some(
-        ([host, port]) =>
-          (host !== '' && spec?.clusterIP === host) ||
-          status?.loadBalancer?.ingress?.some(({ ip }) => ip === host) ||
-          spec?.ports?.some(({ nodePort }) => nodePort === Number(port)),
-      ),
+    .find(
+      ({ spec, status }) =>
+        spec?.clusterIP === ip ||
+        spec?.externalIPs?.includes(ip) ||
+        status?.loadBalancer?.ingress?.some((one) => one.ip === ip) ||
+        spec?.ports?.some(({ nodePort }) => nodePort === Number(port)),
     )
-}
-
-function hostOf({ payload }: Message): string {
-  return (payload as Partial<HttpRequest>).headers?.['host'] ?? ''
 }
 
 function endpointsOf(context: TraceContext, { metadata: { name, namespace } }: Service): readonly string[] {
@@ -123,8 +180,25 @@ function endpointsOf(context: TraceContext, { metadata: { name, namespace } }: S
     .flatMap(readyEndpoints)
 }
 
+function containerAt(context: TraceContext, end: End): string | undefined {
+  const containers = (context.objects.get(podAt(context, end) ?? '') as Pod | undefined)?.spec.containers
+  if (!containers) return undefined
+  const declares = containers.find(({ ports }) =>
+    ports?.some(({ containerPort }) => end.address.endsWith(`:${containerPort}`)),
+  )
+  return containers.length === 1 ? containers[0]?.name : (declares?.name ?? end.program)
+}
+
 function podAt(context: TraceContext, end: End): string | undefined {
   return /^pod:(.*)/.exec(context.projector.names.of(end))?.[1]
+}
+
+function focusOn(
+  context: TraceContext,
+  end: End,
+): { readonly objects: readonly (string | undefined)[]; readonly machines: readonly string[] } {
+  const pod = podAt(context, end)
+  return { objects: [pod], machines: pod ? [] : [end.machine] }
 }
 
 function nameOf(context: TraceContext, end: End): string {

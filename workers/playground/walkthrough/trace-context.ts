@@ -13,12 +13,15 @@ const maxHops = 40
 /** CronJob → Job → Pod is the longest built-in chain. The bound also ends ownership cycles. */
 const maxOwners = 4
 const maxRequests = 200
+const maxDnsQueries = 40
 
 export class TraceContext {
   readonly objects = new Map<string, KubeObject>()
   readonly projector: Projector
   /** Recent API requests that change something, oldest first. */
   readonly #requests: Message[] = []
+  /** Recent DNS queries, oldest first. One that passes several machines has a message for each. */
+  readonly dnsQueries: Message[] = []
 
   constructor(projector: Projector) {
     this.projector = projector
@@ -37,6 +40,10 @@ export class TraceContext {
   addRequest(request: Message): void {
     if ((request.payload as KubeApiRequest).method === 'GET') return
     if (this.#requests.push(request) > maxRequests) this.#requests.shift()
+  }
+
+  addDnsQuery(query: Message): void {
+    if (this.dnsQueries.push(query) > maxDnsQueries) this.dnsQueries.shift()
   }
 
   ofKind<T extends KubeObject>(kind: string): T[] {

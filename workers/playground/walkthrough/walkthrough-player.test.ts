@@ -85,20 +85,60 @@ describe('walkthroughs in one cluster', () => {
     const { run, playground, wait } = cluster
     await run('kubectl create service nodeport web --tcp=80:80 --node-port=30080', 3_000)
     const inside = await run('kubectl run client --rm -i --restart=Never --image=busybox -- wget -qO- web')
-    expect(inside.keys).toEqual(['dns-query', 'dns-response', 'connect', 'endpoints', 'route', 'respond'])
+    const translated = 'endpoints hop-rule hop-dnat hop-route'
+    expect(inside.keys.join(' ')).toMatch(
+      new RegExp(`^dns-query dns-response connect ${translated}( hop-route)? deliver respond$`),
+    )
     expect(inside.steps[3]?.values['count']).toBe(3)
-    expect(inside.steps[5]?.values).toMatchObject({ status: 200, name: inside.steps[4]?.values['name'] })
-    const outside = ['connect-outside', 'endpoints', 'route', 'respond']
+    expect(inside.steps[4]?.values).toMatchObject({
+      chain: 'KUBE-SERVICES',
+      rule: expect.stringContaining('default/web'),
+    })
+    expect(inside.steps.at(-1)?.values).toMatchObject({ status: 200, name: inside.steps[5]?.values['name'] })
+    const outside = expect.stringMatching(
+      new RegExp(`^connect-outside ${translated} hop-snat( hop-route)? deliver respond$`),
+    )
     for (const node of ['control-plane', 'worker-1', 'worker-2', 'worker-3', 'worker-1', 'worker-2']) {
       const { keys, steps } = await run(`curl -s ${node}:30080`, 500)
-      expect(keys).toEqual(outside)
+      expect(keys.join(' ')).toEqual(outside)
       expect(steps[2]?.path).toEqual([`${node}/kube-proxy`])
     }
     const traffic = { type: 'visits', machine: 'visitors', service: 'default/web', port: 30080 } as const
     await playground.chaos({ ...traffic, perSecond: 2 })
     const { keys, steps } = await wait(2_000)
-    expect([keys, steps[0]?.values['client']]).toEqual([outside, 'visitors'])
+    expect([keys.join(' '), steps[0]?.values['client']]).toEqual([outside, 'visitors'])
     await playground.chaos({ ...traffic, perSecond: 0 })
+  })
+
+  it('a request that fails ends at the hop that dropped it', async () => {
+    const { run } = cluster
+    const lastOf = async (command: string) => (await run(command, 3_000)).steps.at(-1)
+    await run('kubectl run guest --image=busybox -- sleep 3600; kubectl create service clusterip empty --tcp=80', 8_000)
+    await run('kubectl expose deployment web --name=wrong --port=80 --target-port=81', 2_000)
+    const get = (name: string) => lastOf(`kubectl exec guest -- wget -T 1 -qO- ${name}`)
+    expect(await get('nowhere')).toMatchObject({ key: 'dns-failed', values: { name: 'nowhere', code: 'NXDOMAIN' } })
+    expect((await get('empty'))?.key).toBe('no-endpoints')
+    expect(await get('wrong')).toMatchObject({
+      key: 'hop-no-listener',
+      values: { address: expect.stringMatching(/:81$/) },
+    })
+    expect((await get('web:81'))?.key).toBe('hop-unknown-address')
+    const policy = (type: string) =>
+      JSON.stringify({
+        apiVersion: 'networking.k8s.io/v1',
+        kind: 'NetworkPolicy',
+        metadata: { name: 'shut' },
+        spec: { podSelector: {}, policyTypes: [type] },
+      })
+    await run(`echo '${policy('Ingress')}' | kubectl apply -f -`, 5_000)
+    expect(await get('web')).toMatchObject({
+      key: 'hop-policy-deny',
+      values: { policy: 'default/shut', direction: 'Ingress' },
+    })
+    await run(`echo '${policy('Egress')}' | kubectl apply -f -`, 1_000)
+    const lookup = await run('kubectl exec guest -- nslookup web', 6_000)
+    expect([lookup.keys[0], lookup.keys.at(-1)]).toEqual(['dns-query', 'hop-policy-deny'])
+    await run('kubectl delete networkpolicy/shut pod/guest service/empty service/wrong --now', 10_000)
   })
 
   it('a deleted pod is replaced only if it has a controller', async () => {

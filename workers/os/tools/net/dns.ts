@@ -1,54 +1,114 @@
 // nslookup and dig.
+import type { DnsAnswer, DnsRequest, DnsResponse } from '../../../protocols/dns.ts'
+import type { Host } from '../../../simulation/host.ts'
 import { type Commands, choose } from '../../admin/command.ts'
-import { askServers, candidates, dnsOf } from '../../net/name-lookup.ts'
-import { tool } from '../context.ts'
+import { askServer, candidates, dnsOf, isAddress, lookUp } from '../../net/name-lookup.ts'
+import { type Context, tool } from '../context.ts'
+
+type RecordType = DnsRequest['type']
+
+const types: Readonly<Record<string, RecordType>> = { A: 'A', AAAA: 'AAAA', PTR: 'PTR', SRV: 'SRV' }
+
+/** The first name with records, or else the first name. Undefined if the server does not respond. */
+async function search(
+  host: Host,
+  server: string,
+  names: readonly string[],
+  type: RecordType,
+): Promise<(DnsResponse & { readonly name: string }) | undefined> {
+  let first: (DnsResponse & { readonly name: string }) | undefined
+  for (const name of names) {
+    const response = await askServer(host, server, name, type)
+    if (typeof response === 'string') return undefined
+    if (response.answers.length > 0) return { ...response, name }
+    if (!first || (response.rcode === 'NOERROR' && first.rcode !== 'NOERROR')) first = { ...response, name }
+  }
+  return first
+}
+
+async function serverOf(io: Context, given: string | undefined): Promise<string> {
+  if (given === undefined) return dnsOf(io.host).servers[0] ?? '127.0.0.1'
+  const found = await lookUp(io.host, given)
+  if (!found.found) throw io.failure(`couldn't get address for '${given}': not found`)
+  return found.addresses[0] ?? ''
+}
+
+const reverseName = (address: string): string => `${address.split('.').reverse().join('.')}.in-addr.arpa`
+
+function dataOf(record: DnsAnswer): string {
+  if ('address' in record) return record.address
+  return `${record.type === 'SRV' ? `${record.priority} ${record.weight} ${record.port} ` : ''}${record.target.replace(/\.?$/, '.')}`
+}
+
+function describe(record: DnsAnswer): string {
+  if ('address' in record) return `Name:\t${record.name}\nAddress: ${record.address}\n`
+  return `${record.name}\t${{ CNAME: 'canonical name', PTR: 'name', SRV: 'service' }[record.type]} = ${dataOf(record)}\n`
+}
 
 const nslookup = tool({ usage: 'NAME [SERVER]', flags: 'type|query|querytype|q=', singleDash: true }, async (io) => {
   const { host } = io
   io.expectOperands(1, 2)
-  choose('nslookup', { A: true }, (io.options.get('type') ?? 'A').toUpperCase())
-  const [name = '', server = dnsOf(host).servers[0]] = io.operands
-  const answer = await askServers(host, name, candidates(host, name), server)
-  if (!answer.found && answer.reason !== 'no-such-name') {
+  const [name = '', given] = io.operands
+  const type = isAddress(name) ? 'PTR' : choose('nslookup', types, (io.options.get('type') ?? 'A').toUpperCase())
+  const server = await serverOf(io, given)
+  const response = await search(host, server, isAddress(name) ? [reverseName(name)] : candidates(host, name), type)
+  if (!response) {
     io.print(';; connection timed out; no servers could be reached\n')
     return 1
   }
-  io.print(`Server:\t\t${server}\nAddress:\t${server}:53\n`)
-  if (answer.found) io.print(answer.addresses.map((address) => `Name:\t${answer.name}\nAddress: ${address}\n`).join(''))
-  else io.print(`** server can't find ${candidates(host, name)[0] ?? name}: NXDOMAIN\n`)
-  return answer.found ? 0 : 1
+  const { rcode, answers } = response
+  io.print(`Server:\t\t${given ?? server}\nAddress:\t${server}:53\n`)
+  if (answers.length > 0) io.print(answers.map(describe).join(''))
+  else
+    io.print(
+      rcode === 'NOERROR'
+        ? `*** Can't find ${response.name}: No answer\n`
+        : `** server can't find ${response.name}: ${rcode}\n`,
+    )
+  return rcode === 'NOERROR' ? 0 : 1
 })
 
-const dig = tool({ usage: '[@SERVER] NAME [A] [+short] [+search]', harmless: '4' }, async (io) => {
-  const { host, operands } = io
-  for (const word of operands) {
-    if (word.startsWith('+')) choose('dig', { '+short': true, '+search': true }, word)
-    if (/^(AAAA|ANY|SRV|PTR|MX|NS|TXT|CNAME|SOA)$/i.test(word)) choose('dig', { A: true }, word)
-  }
-  const server = operands.find((word) => word.startsWith('@'))?.slice(1) ?? dnsOf(host).servers[0]
-  const name = operands.find((word) => !/^([+@]|(A|IN)$)/i.test(word)) ?? '.'
-  const names = operands.includes('+search') ? candidates(host, name) : [name.replace(/\.$/, '')]
-  const answer = await askServers(host, name, names, server)
-  if (!answer.found && answer.reason !== 'no-such-name') {
-    io.print(';; communications error: timed out\n;; no servers could be reached')
-    return 9
-  }
-  const addresses = answer.found ? answer.addresses : []
-  if (operands.includes('+short')) return io.out(addresses.map((address) => `${address}\n`).join(''))
-  const full = `${answer.name.replace(/\.$/, '')}.`
-  const records = addresses.map((address) => `${full}\t30\tIN\tA\t${address}\n`).join('')
-  return io.out(`
+const dig = tool(
+  { usage: '[@SERVER] NAME [TYPE] [+short] [+search] [+noall +answer]', flags: 't= x=', harmless: '4' },
+  async (io) => {
+    const { host, operands, options } = io
+    const isType = (word: string) => /^(A|AAAA|ANY|SRV|PTR|MX|NS|TXT|CNAME|SOA)$/i.test(word)
+    for (const word of operands)
+      if (word.startsWith('+'))
+        choose('dig', { '+short': true, '+search': true, '+noall': true, '+answer': true }, word)
+    const address = options.get('x')
+    const type = address
+      ? 'PTR'
+      : choose('dig', types, (options.get('t') ?? operands.find(isType) ?? 'A').toUpperCase())
+    const server = await serverOf(io, operands.find((word) => word.startsWith('@'))?.slice(1))
+    const name = address
+      ? reverseName(address)
+      : (operands.find((word) => !/^([+@]|IN$)/i.test(word) && !isType(word)) ?? '.')
+    const names = operands.includes('+search') ? candidates(host, name) : [name.replace(/\.$/, '')]
+    const response = await search(host, server, names, type)
+    if (!response) {
+      io.print(';; communications error: timed out\n;; no servers could be reached')
+      return 9
+    }
+    const { rcode, answers } = response
+    if (operands.includes('+short')) return io.out(answers.map((record) => `${dataOf(record)}\n`).join(''))
+    const records = answers
+      .map((record) => `${record.name}.\t${record.ttlSeconds}\tIN\t${record.type}\t${dataOf(record)}\n`)
+      .join('')
+    if (operands.includes('+noall')) return io.out(operands.includes('+answer') ? records : '')
+    return io.out(`
 ; <<>> DiG 9.18 <<>> ${host.args.join(' ')}
 ;; global options: +cmd
 ;; Got answer:
-;; ->>HEADER<<- opcode: QUERY, status: ${answer.found ? 'NOERROR' : 'NXDOMAIN'}, id: ${host.random.below(65_536)}
-;; flags: qr aa rd; QUERY: 1, ANSWER: ${addresses.length}, AUTHORITY: ${answer.found ? 0 : 1}, ADDITIONAL: 1
+;; ->>HEADER<<- opcode: QUERY, status: ${rcode}, id: ${host.random.below(65_536)}
+;; flags: qr aa rd; QUERY: 1, ANSWER: ${answers.length}, AUTHORITY: ${rcode === 'NXDOMAIN' ? 1 : 0}, ADDITIONAL: 1
 
 ;; QUESTION SECTION:
-;${full}\tIN\tA
+;${response.name}.\tIN\t${type}
 
 ${records === '' ? '' : `;; ANSWER SECTION:\n${records}\n`};; SERVER: ${server}#53(${server}) (UDP)
 `)
-})
+  },
+)
 
 export const commands: Commands = { dig, nslookup }

@@ -1,35 +1,46 @@
-// nc: tests a TCP port, sends its input as one message, or listens.
-import type { Tcp } from '../../../protocols/http.ts'
+// nc: tests a TCP or UDP port, sends its input as one message, or listens.
+import type { Tcp, Udp } from '../../../protocols/http.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
 import type { Commands } from '../../admin/command.ts'
 import { lookUp } from '../../net/name-lookup.ts'
 import { type Context, tool } from '../context.ts'
 import { connectionErrorText } from './http-client.ts'
 
-async function listen(io: Context, port: number): Promise<void> {
+async function listen(io: Context, port: number, address: string | undefined): Promise<void> {
   const { host } = io
   const heard = host.signal()
   try {
-    host.network.listen<Tcp>('tcp', port, (exchange) => {
-      if (exchange.request.line !== '') host.stdio.stdout(`${exchange.request.line}\n`)
-      exchange.respond({ line: '' })
-      if (!io.options.has('k')) heard.notify()
-    })
+    host.network.listen<Tcp | Udp>(
+      io.options.has('u') ? 'udp' : 'tcp',
+      port,
+      (exchange) => {
+        if (exchange.request.line !== '') host.stdio.stdout(`${exchange.request.line}\n`)
+        exchange.respond({ line: '' })
+        if (!io.options.has('k', 'u')) heard.notify()
+      },
+      address,
+    )
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error
-    throw io.failure(`bind: ${error.code === 'denied' ? 'Permission denied' : 'Address already in use'}`)
+    const reasons: Readonly<Record<string, string>> = {
+      denied: 'Permission denied',
+      'no-address': 'Cannot assign requested address',
+    }
+    throw io.failure(`bind: ${reasons[error.code] ?? 'Address already in use'}`)
   }
   await heard.wait()
 }
 
 const nc = tool(
-  { usage: 'HOST PORT', flags: 'l k p= v w= z', harmless: 'n N q= 4', unsupported: 'u e= U' },
+  { usage: 'HOST PORT', flags: 'l k p= s= u v w= z', harmless: 'n N q= 4', unsupported: 'e= U' },
   async (io) => {
     const { host, options } = io
     const portText = (options.has('l') && options.get('p')) || (io.operands.at(-1) ?? '')
     if (!options.has('l')) io.expectOperands(2, 2)
     if (!/^\d{1,5}$/.test(portText)) throw io.failure(`bad port '${portText}'`)
-    if (options.has('l')) return listen(io, Number(portText))
+    if (options.has('l'))
+      return listen(io, Number(portText), options.get('s') ?? io.operands.find((word) => word !== portText))
+    if (options.has('s')) throw io.failure('-s is supported only with -l in this simulation')
     const [name = ''] = io.operands
     const found = await lookUp(host, name)
     if (!found.found) throw io.failure(`bad address '${name}'`)
@@ -37,12 +48,19 @@ const nc = tool(
     const timeoutMs = io.count('w', 0) * 1000
     const line = options.has('z') ? '' : (await io.stdin.readAll()).replace(/\n$/, '')
     try {
-      const answer = await host.network.call<Tcp>('tcp', address, { line }, timeoutMs > 0 ? { timeoutMs } : {})
+      const answer = await host.network.call<Tcp | Udp>(
+        options.has('u') ? 'udp' : 'tcp',
+        address,
+        { line },
+        timeoutMs > 0 ? { timeoutMs } : {},
+      )
       if (answer.line !== '' && !options.has('z')) io.print(answer.line)
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
       // A server of another protocol accepts the connection and then resets it.
-      if (error.code !== 'reset') {
+      // UDP has no connection: silence looks like success.
+      const isSilent = options.has('u') && /timeout/.test(error.code)
+      if (error.code !== 'reset' && !isSilent) {
         if (!options.has('z') || options.has('v')) io.warn(`${name} (${address}): ${connectionErrorText(error)}`)
         return 1
       }
