@@ -26,6 +26,7 @@ import { sshd } from '../os/net/sshd.ts'
 import { shellPrograms } from '../os/shell/catalog.ts'
 import { toolPrograms } from '../os/tools/catalog.ts'
 import type { Host, Program } from '../simulation/host.ts'
+import { networkPrograms } from './network-programs.ts'
 import { runtimePrograms } from './runtime-programs.ts'
 
 /** An older etcd, unpacked in the laptop's home directory: it still has the v2 API. */
@@ -72,6 +73,7 @@ const programs: Readonly<Record<string, Program>> = {
   registry: withInternet(registry),
   sshd,
   visitors,
+  ...networkPrograms,
   ...runtimePrograms,
   kubelet: daemon('kubelet', kubelet, ({ disk }) => `Kubernetes ${releaseOf(disk, 'kubelet')}`),
   [`${oldEtcdDirectory}/etcd`]: etcdOf(oldEtcd),

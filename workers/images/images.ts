@@ -6,6 +6,7 @@ import { cassandraImage } from './cassandra.ts'
 import { mongoImage, mysqlImage, postgresImage } from './databases.ts'
 import { guestbookImages } from './guestbook.ts'
 import { httpdImage } from './httpd.ts'
+import { networkPluginImages } from './network-plugins.ts'
 import { nginxImages } from './nginx/nginx.ts'
 import { baseImages } from './operating-systems.ts'
 import { pauseImage } from './pause.ts'
@@ -30,6 +31,7 @@ const images: readonly ImageBehaviour[] = [
   memcachedImage,
   mongoImage,
   mysqlImage,
+  ...networkPluginImages,
   ...nginxImages,
   pauseImage,
   perlImage,

@@ -41,3 +41,9 @@ export type Tcp = {
   readonly event: { readonly line: string }
   readonly upload: { readonly line: string }
 }
+
+/** A datagram and its reply. */
+export type Udp = Omit<Tcp, 'name'> & { readonly name: 'udp' }
+
+/** An echo request to `IP:0`. The kernel replies. */
+export type Icmp = Omit<Tcp, 'name'> & { readonly name: 'icmp' }

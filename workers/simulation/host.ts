@@ -250,7 +250,7 @@ export type MachineView = {
   readonly processes: Iterable<RunningProgram>
   /** By the system and by running containers. */
   readonly usedMemoryBytes: number
-  readonly network: { machineAt(address: string): object | undefined }
+  readonly network: { machineAt(address: string): { readonly spec: { readonly address: string } } | undefined }
   readonly stack: NetworkStack
   readonly sockets: Pick<Sockets<Socket<RunningProgram>>, 'list' | 'find'>
 }

@@ -2,6 +2,7 @@
 import type { Download } from './download.ts'
 import { everydaySites } from './sites/everyday.ts'
 import { helmSites } from './sites/helm.ts'
+import { networkSites } from './sites/network.ts'
 import { operatorSites } from './sites/operators.ts'
 import { runtimeSites } from './sites/runtimes.ts'
 
@@ -10,5 +11,6 @@ export const catalog: readonly Download[] = [
   ...everydaySites,
   ...helmSites,
   ...operatorSites,
+  ...networkSites,
   ...runtimeSites,
 ]

@@ -1,6 +1,6 @@
 // Which images there are beside the cluster's own: the official ones with their real commands and about their real sizes,
 // and, for registries and users that nobody can list, any image that is asked for.
-
+import { networkImages } from '../../lib/network-images.ts'
 import { registeredLabel } from '../../protocols/registry.ts'
 import { Random } from '../../simulation/random.ts'
 import { clusterImages } from './cluster-images.ts'
@@ -9,7 +9,21 @@ import { knownImages } from './known-images.ts'
 import { otherOfficialNames } from './official-names.ts'
 import { testImages } from './test-images.ts'
 
-const byRepository = new Map([...knownImages, ...testImages].map((image) => [image.repository, image]))
+const networkAddons = networkImages.flatMap(({ repositories, megabytes, executables, user }) =>
+  repositories.map(
+    (repository): KnownImage => ({
+      repository,
+      megabytes,
+      layers: 3,
+      entrypoint: Object.keys(executables).slice(0, 1),
+      ...(user && { user }),
+    }),
+  ),
+)
+
+const byRepository = new Map(
+  [...knownImages, ...testImages, ...networkAddons].map((image) => [image.repository, image]),
+)
 
 const wellKnown = [...knownImages, ...clusterImages]
   .map(({ repository }) => repository)

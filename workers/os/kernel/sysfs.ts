@@ -32,6 +32,7 @@ function entriesOf({ facts, kernel }: MachineView, container: ContainerView | un
   for (const [name, value] of Object.entries(container?.cgroup() ?? {})) values[`fs/cgroup/${name}`] = value
   return Object.fromEntries([
     ...Object.entries(values).map(([path, value]) => [path, file(() => `${value}\n`)]),
+    ['fs/bpf', directory(() => ({}))],
     ...kernel.modules.map((name) => [`module/${name}`, directory(() => ({}))]),
   ])
 }

@@ -1,5 +1,5 @@
 // The packages of pkgs.k8s.io.
-import { binaries } from '../fs/executable.ts'
+import { binaries, binary } from '../fs/executable.ts'
 import { serviceUnit } from '../systemd/install-service.ts'
 import type { Package } from './package.ts'
 
@@ -43,7 +43,11 @@ export const cniPluginsPackage: Package = {
   name: 'kubernetes-cni',
   version: '1.8.0-1.1',
   description: 'reference CNI plugins',
-  files: binaries('/opt/cni/bin', ['bandwidth', 'bridge', 'host-local', 'loopback', 'portmap', 'ptp']),
+  files: Object.fromEntries(
+    'bandwidth bridge firewall host-local loopback portmap ptp tuning'
+      .split(' ')
+      .map((name) => [`/opt/cni/bin/${name}`, { text: binary('cni-plugin'), mode: 0o755 }]),
+  ),
 }
 
 /** `release` is, for example, `v1.36.2`; `revision` ends the package version. */

@@ -144,9 +144,9 @@ function policiesIn(context: TraceContext, { values: { policy = '', pod } }: Hop
 
 function addLookup(list: StepList, context: TraceContext, answer: Message, address: string): void {
   const query = context.dnsQueries.find(({ exchange }) => exchange === answer.exchange)
-  const found = query && answer.part === 'response' && (answer.payload as DnsResponse).answers
-  const record = found && found.find((one) => one.type === 'A' && address.startsWith(`${one.address}:`))
-  if (!query || !record) return
+  if (!query || answer.part !== 'response') return
+  if (!(answer.payload as DnsResponse).answers.some((one) => one.type === 'A' && address.startsWith(`${one.address}:`)))
+    return
   const values = {
     client: nameOf(context, answer.to),
     name: (query.payload as DnsRequest).question,

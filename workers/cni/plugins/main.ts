@@ -1,0 +1,16 @@
+// The executables in /opt/cni/bin, when a user runs one. The container runtime does their work; see os/net/cni-config.ts.
+import { basename } from '../../os/fs/path.ts'
+import type { Program } from '../../simulation/host.ts'
+
+const plugin: Program = async ({ calledAs, env, stdio }) => {
+  if (env['CNI_COMMAND']) {
+    stdio.stdout('{"code": 999, "msg": "in this simulation, only the container runtime can run CNI plugins"}\n')
+    return 1
+  }
+  stdio.stderr(
+    `CNI ${basename(calledAs)} plugin\nCNI protocol versions supported: 0.1.0, 0.2.0, 0.3.0, 0.3.1, 0.4.0, 1.0.0, 1.1.0\n`,
+  )
+  return 0
+}
+
+export const programs: Readonly<Record<string, Program>> = { 'cni-plugin': plugin }
