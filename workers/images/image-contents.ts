@@ -76,6 +76,7 @@ export function ownProgram(command: string, programs: readonly string[]): string
 const components: Readonly<Record<string, readonly [cpu: number, memory: number, program?: string]>> = {
   'cloud-controller-manager': [1, 10],
   coredns: [2, 14],
+  'csi-example-driver': [1, 10],
   'dra-example-driver': [1, 10, 'dra-example-kubeletplugin'],
   etcd: [22, 46],
   'ingress-nginx/controller': [1, 10, 'nginx-ingress-controller'],
@@ -87,6 +88,8 @@ const components: Readonly<Record<string, readonly [cpu: number, memory: number,
   'kube-webhook-certgen': [1, 10],
   'local-path-provisioner': [1, 9],
   'metrics-server': [4, 19],
+  'nginx-gateway-fabric': [2, 30, 'gateway-controller'],
+  'nginx-gateway-fabric/nginx': [1, 20, 'gateway-proxy'],
 }
 
 const busyboxComponents: Readonly<Record<string, ImageFiles>> = {
@@ -98,7 +101,10 @@ const busyboxComponents: Readonly<Record<string, ImageFiles>> = {
 
 /** Undefined for any other image. Unlike the real images, which are mostly distroless, these have a shell. */
 export function componentContents(image: StoredImage): ImageContents | undefined {
-  if (image.standIn || !/^(registry\.k8s\.io|docker\.io\/rancher)\//.test(canonicalRepository(image.repository)))
+  if (
+    image.standIn ||
+    !/^(registry\.k8s\.io|docker\.io\/rancher|ghcr\.io\/nginx)\//.test(canonicalRepository(image.repository))
+  )
     return undefined
   const found = Object.entries(components).find(([name]) => image.repository.endsWith(`/${name}`))
   if (!found) return undefined

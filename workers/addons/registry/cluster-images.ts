@@ -48,6 +48,26 @@ export const clusterImages: readonly KnownImage[] = [
     layers: 5,
     versions: ['0.1.0', '0.4.0'],
   },
+  // Wheelhouse's own; the real registry has no such image.
+  {
+    repository: 'registry.k8s.io/wheelhouse/csi-example-driver',
+    megabytes: 14.2,
+    layers: 2,
+    entrypoint: ['/csi-example-driver'],
+  },
+  {
+    repository: 'ghcr.io/nginx/nginx-gateway-fabric',
+    megabytes: 21.5,
+    layers: 2,
+    entrypoint: ['/usr/bin/gateway-controller'],
+    user: '101',
+  },
+  {
+    repository: 'ghcr.io/nginx/nginx-gateway-fabric/nginx',
+    megabytes: 38.1,
+    layers: 9,
+    entrypoint: ['/usr/bin/gateway-proxy'],
+  },
   {
     repository: 'registry.k8s.io/networking/kube-network-policies',
     megabytes: 34.2,

@@ -1,7 +1,7 @@
 // The addresses behind a port of a Service, from its EndpointSlices. Like endpointslices.go.
-import type { Service } from '../../apis/core/types.ts'
-import type { EndpointSlice } from '../../apis/discovery/types.ts'
-import type { ServiceBackendPort } from '../../apis/networking/types.ts'
+import type { Service } from '../apis/core/types.ts'
+import type { EndpointSlice } from '../apis/discovery/types.ts'
+import type { ServiceBackendPort } from '../apis/networking/types.ts'
 
 /** `10.244.1.5:8080`, of pods that are ready. Empty when there is no such port. */
 export function endpointsOf(
