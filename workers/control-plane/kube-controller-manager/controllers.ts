@@ -3,7 +3,7 @@
 // One that a booting cluster needs is started by its function; any other is late: fetched when it first has something to
 // do. A new controller is one file (or folder) in controllers/ and one entry here, a late one as `job`.
 import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
-import type { Node, PersistentVolumeClaim, Pod, Service } from '../../apis/core/types.ts'
+import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, Service } from '../../apis/core/types.ts'
 import {
   certificateSigningRequests,
   clusterRoles,
@@ -109,6 +109,13 @@ export const controllers: readonly NamedController[] = [
     wokenBy: [{ resource: persistentVolumeClaims }, { resource: persistentVolumes }],
     load: async () =>
       (await import('./controllers/persistent-volume/persistent-volume.ts')).startPersistentVolumeController,
+  }),
+  lateController({
+    name: 'persistentvolume-attach-detach',
+    wokenBy: [
+      { resource: persistentVolumes, concerns: (volume) => (volume as PersistentVolume).spec.csi !== undefined },
+    ],
+    load: async () => (await import('./controllers/persistent-volume/attach-detach.ts')).startAttachDetachController,
   }),
   lateController({
     name: 'persistentvolume-expander',

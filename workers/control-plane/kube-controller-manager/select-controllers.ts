@@ -5,6 +5,7 @@ import type { NamedController } from './controller-context.ts'
 
 /** Upstream names that differ from ours by more than hyphens and the `-controller` suffix. */
 const aliases = new Map([
+  ['attachdetach', 'persistentvolumeattachdetach'],
   ['certificatesigningrequestapproving', 'csrapproving'],
   ['certificatesigningrequestcleaner', 'csrcleaner'],
   ['certificatesigningrequestsigning', 'csrsigning'],
@@ -16,8 +17,8 @@ const aliases = new Map([
   ['rootcacertificatepublisher', 'rootcacertpublisher'],
 ])
 
-const notSimulated = `attachdetach cloudnodelifecycle legacyserviceaccounttokencleaner noderoute
-  persistentvolumeattachdetach route selinuxwarning service servicecidr servicelb ttl`.split(/\s+/)
+const notSimulated = `cloudnodelifecycle legacyserviceaccounttokencleaner noderoute
+  route selinuxwarning service servicecidr servicelb ttl`.split(/\s+/)
 
 /** Applies --controllers: `*` for all, `name` to enable one, `-name` to disable one. */
 export function selectControllers(

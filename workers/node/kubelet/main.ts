@@ -125,7 +125,7 @@ function assemble(host: Host, config: KubeletConfig, kubeconfig: ClientConfig) {
     nodeAddress: config.nodeIp,
     allocatable: () => allocatable,
   }
-  const volumes = new VolumeManager(host, sources, events, client)
+  const volumes = new VolumeManager(host, sources, events, client, config.nodeName)
   const killer = new Late(host, async () => {
     const { PodKiller } = await import('./pod/pod-killer.ts')
     return new PodKiller(host, cri, events, config.nodeIp)
@@ -135,7 +135,10 @@ function assemble(host: Host, config: KubeletConfig, kubeconfig: ClientConfig) {
     const { DynamicResources } = await import('./dynamic-resources.ts')
     return new DynamicResources(host, client, config.nodeName)
   })
-  host.disk.watch(driverFolder, () => devices.use((part) => part.driversChanged()))
+  host.disk.watch(driverFolder, () => {
+    devices.use((part) => part.driversChanged())
+    volumes.driversChanged(driverFolder)
+  })
   const starter = new ContainerStarter(host, cri, events, images, killer, devices, sources)
   const runtime = new PodLifecycleEvents(
     host,

@@ -58,7 +58,7 @@ export function screenMsOf(record: MessageRecord): number {
 
 function shapeOf({ protocol, part, payload }: MessageRecord): MessageShape {
   if (part === 'refused' || part === 'reset') return 'refused'
-  if (protocol === 'cri' || protocol === 'dra') return 'cri'
+  if (protocol === 'cri' || protocol === 'dra' || protocol === 'csi') return 'cri'
   if (protocol === 'raft') return 'raft'
   if (protocol === 'http' || protocol === 'tcp' || protocol === 'dns') return 'packet'
   if (part === 'event') return 'watch'
@@ -93,6 +93,7 @@ export function labelOf({ protocol, part, payload }: MessageRecord): string {
       return etcdLabel(part, payload)
     case 'cri':
     case 'dra':
+    case 'csi':
       return part === 'request' ? criLabel(payload as CriRequest) : ((payload as { type?: string }).type ?? part)
     case 'dns':
       return part === 'request'

@@ -1,5 +1,5 @@
 // Volumes of a pod that are claims: which folder of the machine each one is. Like the volume manager's desired state of
-// the world populator, and pkg/volume/local and hostpath. Volumes that lie elsewhere than on the node are not simulated.
+// the world populator, and pkg/volume/local and hostpath. Of volumes that are not on the node, only CSI volumes are simulated.
 
 import { foreignClaimProblem } from '../../../apis/core/pod/ephemeral-volumes.ts'
 import { claimOf } from '../../../apis/core/pod/volume-claims.ts'
@@ -8,20 +8,34 @@ import { persistentVolumeClaims, persistentVolumes } from '../../../apis/resourc
 import type { RestClient } from '../../../client-go/rest-client.ts'
 import { isApiError } from '../../../client-go/rest-client.ts'
 import type { FileSystem } from '../../../os/fs/file-system.ts'
+import type { Late } from '../../../simulation/late.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
+import type { CsiVolumes } from './csi-volumes.ts'
 import { MountError } from './mount-error.ts'
 
 /** The volume as a folder of the machine. Rejects with a {@link MountError}. */
-export async function setUpClaim(client: RestClient, fs: FileSystem, pod: Pod, volume: Volume): Promise<Volume> {
+export async function setUpClaim(
+  client: RestClient,
+  fs: FileSystem,
+  csi: Late<CsiVolumes>,
+  pod: Pod,
+  volume: Volume,
+): Promise<Volume> {
   try {
-    return await find(client, fs, pod, volume)
+    return await find(client, fs, csi, pod, volume)
   } catch (error) {
     if (isApiError(error) || error instanceof NetworkError) throw new MountError(error.message)
     throw error
   }
 }
 
-async function find(client: RestClient, fs: FileSystem, pod: Pod, volume: Volume): Promise<Volume> {
+async function find(
+  client: RestClient,
+  fs: FileSystem,
+  csi: Late<CsiVolumes>,
+  pod: Pod,
+  volume: Volume,
+): Promise<Volume> {
   const claimName = claimOf(pod, volume) ?? ''
   const namespace = pod.metadata.namespace ?? ''
   const claim = await client.get<PersistentVolumeClaim>(persistentVolumeClaims, namespace, claimName)
@@ -29,10 +43,11 @@ async function find(client: RestClient, fs: FileSystem, pod: Pod, volume: Volume
   if (problem) throw new MountError(problem)
   const { volumeName } = claim.spec
   if (!volumeName || claim.status?.phase !== 'Bound') throw new MountError('PVC is not bound')
-  const { spec, metadata } = await client.get<PersistentVolume>(persistentVolumes, '', volumeName)
+  const bound = await client.get<PersistentVolume>(persistentVolumes, '', volumeName)
+  const { spec, metadata } = bound
   const { claimRef, local, hostPath } = spec
   if (claimRef?.uid !== claim.metadata.uid) throw new MountError('PVC is not bound')
-  const path = local?.path ?? hostPath?.path
+  const path = spec.csi ? await (await csi.get()).setUp(pod, bound, spec.csi) : (local?.path ?? hostPath?.path)
   if (path === undefined) throw new MountError(`persistent volumes of type ${sourceOf(spec)} are not simulated`)
   const isProvisioned = metadata.annotations?.['pv.kubernetes.io/provisioned-by'] === 'rancher.io/local-path'
   if ((local || isProvisioned) && !fs.access(path)) {
@@ -41,7 +56,7 @@ async function find(client: RestClient, fs: FileSystem, pod: Pod, volume: Volume
     if (isProvisioned) fs.chmod(path, 0o777)
   }
   const fsGroup = pod.spec.securityContext?.fsGroup
-  if (local && fsGroup !== undefined) setGroup(fs, path, fsGroup)
+  if ((local || spec.csi) && fsGroup !== undefined) setGroup(fs, fs.realpath(path), fsGroup)
   return { ...volume, hostPath: { path, type: hostPath?.type ?? 'DirectoryOrCreate' } }
 }
 

@@ -1,11 +1,11 @@
-// The CSINode of a node: which storage drivers are on it, which is none here, and whose objects they took over.
+// The CSINode of a node: created without drivers, which csi-volumes.ts adds when they register.
 // Like pkg/volume/csi/nodeinfomanager. Fetched a while after the node has registered.
 import type { Node } from '../../../apis/core/types.ts'
+import { csiNodes } from '../../../apis/resources.ts'
 import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
 
-const csiNodes = { group: 'storage.k8s.io', version: 'v1', plural: 'csinodes', namespaced: false }
 const migratedPlugins = ['aws-ebs', 'azure-disk', 'azure-file', 'cinder', 'gce-pd', 'portworx-volume', 'vsphere-volume']
 const retryMs = 10_000
 

@@ -1,16 +1,19 @@
 // Sets up the volumes that a pod's containers mount, and says why when it can't. Files lie under the pod's folder on the
-// machine's disk; claims are folders of the machine itself. Storage that has to be attached (NFS, cloud disks) is refused.
+// machine's disk; claims are folders of the machine itself. Other storage needs a CSI driver.
 
 import type { Container, Pod, Volume } from '../../../apis/core/types.ts'
 import type { RestClient } from '../../../client-go/rest-client.ts'
 import { ErrnoError } from '../../../os/fs/errno.ts'
 import { epochMs } from '../../../os/fs/file-system.ts'
+import { csiPluginType } from '../../../protocols/csi.ts'
 import type { Timer } from '../../../simulation/agenda.ts'
 import type { Host } from '../../../simulation/host.ts'
+import { Late } from '../../../simulation/late.ts'
 import type { PodEvents } from '../pod/pod-events.ts'
 import { NotSyncedError } from '../watched-objects.ts'
 import { writeAtomically } from './atomic-writer.ts'
-import { MountError } from './mount-error.ts'
+import type { CsiVolumes } from './csi-volumes.ts'
+import { MountError, NotAttachedError } from './mount-error.ts'
 import { type ContentSources, volumeContent } from './volume-content.ts'
 
 /** Who knows the pod as it is now: files made anew show that, whatever it was when they were first made. */
@@ -23,6 +26,7 @@ type Claimed = Map<string, Volume>
 const populatorMs = 100
 const firstRetryMs = 500
 const maxRetryMs = 122_000
+const attachPollMs = 4000
 /** A changed ConfigMap reaches its volumes with the next sync of the pod. */
 const remountWithinMs = 60_000
 
@@ -33,12 +37,26 @@ export class VolumeManager {
   readonly #mounted = new Map<string, Mounted>()
   readonly #claimed = new Map<string, Claimed>()
   readonly #client: RestClient
+  readonly #csi: Late<CsiVolumes>
+  #usesCsi = false
 
-  constructor(host: Host, sources: ContentSources, events: PodEvents, client: RestClient) {
+  constructor(host: Host, sources: ContentSources, events: PodEvents, client: RestClient, nodeName: string) {
+    this.#csi = new Late(host, async () => {
+      const { CsiVolumes } = await import('./csi-volumes.ts')
+      this.#usesCsi = true
+      return new CsiVolumes(host, client, events, nodeName)
+    })
     this.#client = client
     this.#host = host
     this.#sources = sources
     this.#events = events
+  }
+
+  /** A plugin has registered in `directory`, or left. */
+  driversChanged(directory: string): void {
+    const { disk } = this.#host
+    if (this.#usesCsi || disk.list(directory).some((path) => disk.readText(path) === csiPluginType))
+      this.#csi.use((csi) => csi.driversChanged())
   }
 
   isMounted(pod: Pod): boolean {
@@ -61,7 +79,11 @@ export class VolumeManager {
     const waiting = new Set(mountedVolumes(pod))
     let retryMs = firstRetryMs
     for (;;) {
-      for (const volume of waiting) if (await this.#tryMount(pod, volume)) waiting.delete(volume)
+      for (const volume of waiting) {
+        const result = await this.#tryMount(pod, volume)
+        if (result === 'mounted') waiting.delete(volume)
+        else if (result === 'not-attached') retryMs = Math.min(retryMs, attachPollMs)
+      }
       if (isCancelled()) return
       if (waiting.size === 0) break
       await this.#host.clock.sleep(retryMs)
@@ -93,6 +115,7 @@ export class VolumeManager {
     mounted?.refresh?.cancel()
     this.#mounted.delete(uid)
     this.#claimed.delete(uid)
+    if (this.#usesCsi) this.#csi.use((csi) => csi.tearDown(uid))
     this.#host.disk.remove(podFolder(uid))
     this.#sources.objects.release(uid)
     this.#sources.tokens.release(uid)
@@ -123,16 +146,17 @@ export class VolumeManager {
     this.#planTokenRefresh(uid)
   }
 
-  async #tryMount(pod: Pod, volume: Volume): Promise<boolean> {
+  async #tryMount(pod: Pod, volume: Volume): Promise<'mounted' | 'not-attached' | 'failed'> {
     try {
       await this.#setUp(pod, volume)
-      return true
+      return 'mounted'
     } catch (error) {
+      if (error instanceof NotAttachedError) return 'not-attached'
       if (!(error instanceof MountError || error instanceof NotSyncedError || error instanceof ErrnoError)) throw error
       const reason = error instanceof ErrnoError ? `${error.path}: ${error.message.toLowerCase()}` : error.message
       const text = `MountVolume.SetUp failed for volume "${volume.name}" : ${reason}`
       this.#events.warning(pod, '', 'FailedMount', text)
-      return false
+      return 'failed'
     }
   }
 
@@ -150,7 +174,7 @@ export class VolumeManager {
   async #setUpClaim(pod: Pod, volume: Volume): Promise<void> {
     await this.#host.clock.sleep(this.#host.random.below(populatorMs))
     const { setUpClaim } = await this.#host.load(() => import('./claim-volumes.ts'))
-    const folder = await setUpClaim(this.#client, this.#host.fs, pod, volume)
+    const folder = await setUpClaim(this.#client, this.#host.fs, this.#csi, pod, volume)
     this.#checkHostPath(folder.hostPath?.path ?? '', folder.hostPath?.type ?? '')
     const uid = pod.metadata.uid ?? ''
     const claimed = this.#claimed.get(uid) ?? new Map<string, Volume>()

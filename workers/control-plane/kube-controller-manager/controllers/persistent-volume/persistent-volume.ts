@@ -199,7 +199,8 @@ class PersistentVolumeController {
       host.cause = host.trace.decision('bind', traceRef(claim), { volume: volume.metadata.name })
     const owned = await this.#setVolumePhase(await this.#bindVolume(volume, claim), 'Bound')
     const bound = await this.#bindClaim(claim, owned)
-    const capacity = owned.spec.capacity
+    // Once bound, a claim's capacity changes only when its file system is resized.
+    const capacity = (bound.status?.phase === 'Bound' && bound.status.capacity) || owned.spec.capacity
     const status = { phase: 'Bound' as const, accessModes: owned.spec.accessModes, capacity }
     if (deepEqual(bound.status, { ...bound.status, ...status })) return
     this.#written.note(
