@@ -1,9 +1,11 @@
 // How a member of etcd is told to behave: its flags. Like server/embed/config.go.
+
 import { loadCaBundle, loadKeyPair } from '../../component-base/files.ts'
 import { bindError, checkPeriod } from '../../component-base/flags.ts'
 import { failConfig } from '../../component-base/run.ts'
 import { flagTable } from '../../lib/flags/flag-table.ts'
 import type { Flags } from '../../lib/flags/pflag.ts'
+import { addressIn } from '../../os/net/hosts-file.ts'
 import type { Host } from '../../simulation/host.ts'
 import { createLog, type Log, logLevels } from './log.ts'
 
@@ -47,7 +49,7 @@ type ListenerTls = { readonly certificate: string; readonly authorities: string 
 
 export const implementedFlags =
   flagTable(`advertise-client-urls:list=http://localhost:2379 auto-compaction-mode=periodic
-  auto-compaction-retention=0 cert-file client-cert-auth:bool data-dir=/var/lib/etcd election-timeout:uint=1000 enable-v2:bool
+  auto-compaction-retention=0 cert-file client-cert-auth:bool data-dir election-timeout:uint=1000 enable-v2:bool
   force-new-cluster:bool heartbeat-interval:uint=100 initial-advertise-peer-urls:list=http://localhost:2380 initial-cluster
   initial-cluster-state=new initial-cluster-token=etcd-cluster key-file listen-client-urls:list=http://localhost:2379
   listen-metrics-urls:list listen-peer-urls:list=http://localhost:2380 log-level=info max-request-bytes:uint=1572864
@@ -55,7 +57,8 @@ export const implementedFlags =
   pre-vote:bool=true quota-backend-bytes:int snapshot-catchup-entries:uint=5000 snapshot-count:uint=10000
   strict-reconfig-check:bool=true trusted-ca-file version:bool watch-progress-notify-interval:duration=10m`)
 
-export function etcdConfig(host: Host, flags: Flags, version: string): EtcdConfig {
+export function etcdConfig(host: Host, given: Flags, version: string): EtcdConfig {
+  const flags = withEnvironment(given, host.env, version)
   const choices: Readonly<Record<string, readonly string[]>> = {
     'log-level': logLevels,
     'initial-cluster-state': ['new', 'existing'],
@@ -70,7 +73,7 @@ export function etcdConfig(host: Host, flags: Flags, version: string): EtcdConfi
   return {
     version,
     name,
-    dataDir: absolute(host, flags.string('data-dir')),
+    dataDir: absolute(host, flags.string('data-dir') || defaultDataDir(host, name)),
     token: flags.string('initial-cluster-token'),
     initialCluster: clusterOf(
       flags.string('initial-cluster') || advertisePeerUrls.map((url) => `${name}=${url}`).join(','),
@@ -98,6 +101,28 @@ export function etcdConfig(host: Host, flags: Flags, version: string): EtcdConfi
   }
 }
 
+/** `ETCD_DATA_DIR` stands for `--data-dir`. Until 3.4 the v2 API was on by default, and a flag could shadow a variable. */
+function withEnvironment(given: Flags, env: Host['env'], version: string): Flags {
+  const isOld = /^3\.[0-3]\./.test(version)
+  let flags = given
+  for (const [key, value] of Object.entries(env)) {
+    const flag = key.slice('ETCD_'.length).toLowerCase().replaceAll('_', '-')
+    if (!key.startsWith('ETCD_') || value === '' || flag === 'version' || !Object.hasOwn(implementedFlags, flag))
+      continue
+    if (!given.has(flag)) flags = flags.with(flag, value)
+    else if (!isOld)
+      failConfig(
+        `conflicting environment variable "${key}" is shadowed by corresponding command-line flag (either unset environment variable or disable flag)`,
+      )
+  }
+  return isOld && !flags.has('enable-v2') ? flags.with('enable-v2', 'true') : flags
+}
+
+function defaultDataDir({ disk, hostname }: Host, name: string): string {
+  // Release 0.1.0 used this directory by default, and saved runs may have data there.
+  return hostname === 'laptop' && disk.has('/var/lib/etcd/member/wal/0.wal') ? '/var/lib/etcd' : `${name}.etcd`
+}
+
 function listenerTls(host: Host, flags: Flags, urlsFlag: string, prefix: string): ListenerTls | undefined {
   const url = flags.all(urlsFlag).find((one) => one.startsWith('https:'))
   if (url === undefined) return undefined
@@ -119,8 +144,13 @@ function listOf(text: string): readonly string[] {
   return text.split(',').filter((url) => url !== '')
 }
 
-function absolute({ env }: Host, path: string): string {
-  return path.startsWith('/') ? path : `${env['PWD'] ?? ''}/${path}`
+/** The address to dial for a peer URL, whose host may be a name in /etc/hosts. */
+export function peerAddressOf({ fs }: Host, url: string): string {
+  return addressOf(url).replace(/^[a-z][^:]*/i, (name) => addressIn(fs.tryRead('/etc/hosts') ?? '', name) ?? name)
+}
+
+function absolute({ fs }: Host, path: string): string {
+  return path.startsWith('/') ? path : `${fs.cwd.replace(/\/$/, '')}/${path}`
 }
 
 /** `a=http://10.0.0.1:2380,b=http://10.0.0.2:2380`; a name may come several times, with one URL each. */

@@ -3,7 +3,7 @@ import type { EtcdMember } from '../../protocols/etcd.ts'
 import type { RaftProtocol, RaftResponse } from '../../protocols/raft.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
-import { addressOf, type EtcdConfig } from './config.ts'
+import { type EtcdConfig, peerAddressOf } from './config.ts'
 import { type Start, StartError } from './start.ts'
 import type { WriteAheadLog } from './write-ahead-log.ts'
 
@@ -16,7 +16,9 @@ export async function askMembers(host: Host, members: readonly EtcdMember[]): Pr
   for (const url of members.flatMap(({ peerUrls }) => peerUrls).sort())
     try {
       const request = { type: 'members' } as const
-      const answer = await host.network.call<RaftProtocol>('raft', addressOf(url), request, { timeoutMs: answerMs })
+      const answer = await host.network.call<RaftProtocol>('raft', peerAddressOf(host, url), request, {
+        timeoutMs: answerMs,
+      })
       if (answer.type === 'members') return answer
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error

@@ -38,7 +38,12 @@ class Client {
 function world(args: readonly string[] = []) {
   const simulation = new Simulation({ seed: 1, settle })
   const machine = simulation.addMachine(spec, new Map<string, Program>([['etcd', etcd]]))
-  installService(machine, { name: 'etcd', executable: 'etcd', args, restartMs: 100 })
+  installService(machine, {
+    name: 'etcd',
+    executable: 'etcd',
+    args: ['--data-dir=/var/lib/etcd', ...args],
+    restartMs: 100,
+  })
   machine.powerOn()
   const as = async (body: (client: Client) => Promise<void>, ms = 1_000) => {
     // Whoever is alone elects itself within a second.

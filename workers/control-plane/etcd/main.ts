@@ -3,6 +3,7 @@
 
 import { parseComponentFlags } from '../../component-base/flags.ts'
 import { ConfigError, failConfig, UsageError } from '../../component-base/run.ts'
+import { binaryVersion } from '../../os/fs/binary-version.ts'
 import type { Etcd, EtcdMember } from '../../protocols/etcd.ts'
 import type { Http } from '../../protocols/http.ts'
 import type { Host, Program, ServerExchange } from '../../simulation/host.ts'
@@ -22,8 +23,8 @@ const readyMs = 5000
 /** Of the time of an election: so long nobody may lead before watches are told. */
 const leaderlessElections = 3
 
-/** What kubeadm sets up. */
-export const etcd: Program = etcdOf('3.6.4')
+/** The version of a downloaded release, or else the one that kubeadm sets up. */
+export const etcd: Program = (host) => etcdOf(/^3\.\d+\.\d+$/.exec(binaryVersion(host))?.[0] ?? '3.6.4')(host)
 
 /** etcd in another version: the v2 API, texts and limits differ. */
 export function etcdOf(version: string): Program {

@@ -6,7 +6,7 @@ import type { EtcdMember } from '../../protocols/etcd.ts'
 import type { RaftProtocol, RaftRequest } from '../../protocols/raft.ts'
 import type { ClientStream, ServerExchange } from '../../simulation/host.ts'
 import { handshake } from './api/connect.ts'
-import { addressOf } from './config.ts'
+import { peerAddressOf } from './config.ts'
 import { etcdError } from './etcd-error.ts'
 import type { LocalMember } from './local-member.ts'
 import { raftIdOf } from './member-id.ts'
@@ -124,7 +124,7 @@ export class Peers {
     if (!peer) return reply(etcdError('no-leader'))
     this.#server.host.network.ask<RaftProtocol>(
       'raft',
-      addressOfPeer(peer),
+      addressOfPeer(this.#server, peer),
       request,
       (response) => reply(response.type === 'answer' ? response.result : etcdError('no-leader')),
       () => reply(etcdError('timeout')),
@@ -151,7 +151,7 @@ export class Peers {
     host.cause = 0
     peer.stream = host.network.open<RaftProtocol>(
       'raft',
-      addressOfPeer(peer),
+      addressOfPeer(this.#server, peer),
       {
         type: 'stream',
         from: memberId,
@@ -207,7 +207,7 @@ export class Peers {
     }
     host.network.ask<RaftProtocol>(
       'raft',
-      addressOfPeer(peer),
+      addressOfPeer(this.#server, peer),
       { type: 'snapshot', from: memberId, to: peer.member.id, clusterId, message },
       (response) => sent(response.type !== 'accepted'),
       () => sent(true),
@@ -274,8 +274,8 @@ export class Peers {
   }
 }
 
-function addressOfPeer({ member }: Peer): string {
-  return addressOf(member.peerUrls[0] ?? '')
+function addressOfPeer({ host }: PeerServer, { member }: Peer): string {
+  return peerAddressOf(host, member.peerUrls[0] ?? '')
 }
 
 /** A member with the connections to the others, once there are any. */

@@ -2,7 +2,7 @@
 // detail instead of a smaller zoom.
 import { controlPlaneTier, type Tier } from './control-plane-tier.ts'
 import { bottom, clamp, move, type Rect, rect, type Size } from './geometry.ts'
-import { workerParts } from './machine-parts.ts'
+import { withEtcd, workerParts } from './machine-parts.ts'
 import type { CardBox, Layout, Machine, MachineParts, PlacedMachine, PodMode, View, Zone } from './model.ts'
 import { busHeight, gutterWidth, type WorkerGrid, workerGrid } from './worker-grid.ts'
 
@@ -12,6 +12,8 @@ export type LayoutOptions = Partial<PodMode> & {
   readonly textScale?: number
   /** The zone of each worker, when grouping by zone. */
   readonly zones?: ReadonlyMap<string, string>
+  /** The machines that have run etcd. Those whose role has no card for it get one. */
+  readonly etcdHosts?: ReadonlySet<string>
 }
 
 const margin = 10
@@ -30,6 +32,7 @@ type Input = {
   /** Workers by zone; a single entry named '' without zones. */
   readonly groups: ReadonlyMap<string, readonly Machine[]>
   readonly hasZones: boolean
+  readonly etcdHosts: ReadonlySet<string>
   readonly view: View
 }
 
@@ -45,7 +48,14 @@ type Plan = Size & {
 }
 
 export function layOut(machines: readonly Machine[], pane: Size, options: LayoutOptions = {}): Layout {
-  const { view = 'cluster', grouping = 'machine', showsSystem = false, textScale = 1, zones } = options
+  const {
+    view = 'cluster',
+    grouping = 'machine',
+    showsSystem = false,
+    textScale = 1,
+    zones,
+    etcdHosts = new Set<string>(),
+  } = options
   const groups = new Map<string, Machine[]>()
   const others: Machine[] = []
   for (const { name, role } of machines.toSorted((a, b) => naturalOrder.compare(a.name, b.name))) {
@@ -55,7 +65,7 @@ export function layOut(machines: readonly Machine[], pane: Size, options: Layout
       groups.get(zone)?.push({ name, role })
     } else if (view === 'cluster' || (role !== 'registry' && role !== 'visitors')) others.push({ name, role })
   }
-  const input = { others, groups, view, hasZones: [...groups.keys()].some((zone) => zone !== '') }
+  const input = { others, groups, view, etcdHosts, hasZones: [...groups.keys()].some((zone) => zone !== '') }
   return { view, grouping, showsSystem, ...place(input, choosePlan(input, pane, textScale)) }
 }
 
@@ -105,10 +115,15 @@ function place(input: Input, chosen: Plan): Omit<Layout, 'view' | keyof PodMode>
   const { scale } = grid
   const { workers, zones, workerBounds } = placeWorkers(input, chosen)
   const others = tier.slots.map(({ name, role, x, y, parts, gutterX, busY }) =>
-    placeMachine({ name, role }, scaled(rect(x, y, parts.width, parts.height), scale), parts, {
-      gutterX: gutterX === undefined ? undefined : gutterX * scale,
-      busY: busY === undefined ? workerBounds.y + 3 : busY * scale,
-    }),
+    placeMachine(
+      { name, role },
+      scaled(rect(x, y, parts.width, parts.height), scale),
+      input.etcdHosts.has(name) ? withEtcd(role, parts) : parts,
+      {
+        gutterX: gutterX === undefined ? undefined : gutterX * scale,
+        busY: busY === undefined ? workerBounds.y + 3 : busY * scale,
+      },
+    ),
   )
   const { unscheduled, objects } =
     input.view === 'cluster'
@@ -129,7 +144,7 @@ function place(input: Input, chosen: Plan): Omit<Layout, 'view' | keyof PodMode>
 }
 
 function placeWorkers(
-  { groups, hasZones }: Input,
+  { groups, hasZones, etcdHosts }: Input,
   { grid, workerArea }: Plan,
 ): { readonly workers: readonly PlacedMachine[]; readonly zones: readonly Zone[]; readonly workerBounds: Rect } {
   const { cell, scale } = grid
@@ -152,7 +167,12 @@ function placeWorkers(
         ...rect(Math.round(x + gutterWidth / 2), Math.round(y + busHeight), parts.width, parts.height),
         scale: 1,
       }
-      workers.push(placeMachine(machine, box, parts, { gutterX: x + 4, busY: y + 3 }))
+      workers.push(
+        placeMachine(machine, box, etcdHosts.has(machine.name) ? withEtcd(machine.role, parts) : parts, {
+          gutterX: x + 4,
+          busY: y + 3,
+        }),
+      )
     }
     const header = zoneHeader * scale
     const box = rect(left + 2, area.y - header, columns * cell.width - 4, workerBounds.height + header + 3)

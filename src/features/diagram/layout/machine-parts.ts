@@ -115,6 +115,19 @@ export function workerParts({ width, height }: Size, form: MachineParts['form'])
   }
 }
 
+/** Makes room for an etcd that the user started: below a worker's pods, or beside the laptop's kubectl. */
+export function withEtcd(role: MachineRole, parts: MachineParts): MachineParts {
+  const { podArea: area, cards } = parts
+  if (role === 'laptop') {
+    const kubectl = { ...area, width: area.width - 40 }
+    return { ...parts, cards: { kubectl, etcd: { ...area, x: area.x + area.width - 38, width: 38 } }, podArea: kubectl }
+  }
+  if (role !== 'worker') return parts
+  const height = Math.min(21, area.height / 2)
+  const etcd = rect(area.x, bottom(area) - height, Math.min(area.width, 78), height)
+  return { ...parts, cards: { ...cards, etcd }, podArea: { ...area, height: area.height - height - 3 } }
+}
+
 /** A machine that is not a node and runs one component. Its own name is left out where there is no room. */
 export function externalParts(role: MachineRole, { width, height }: Size): MachineParts {
   const hasName = role === 'etcd' || (role !== 'visitors' && height >= 54)

@@ -19,12 +19,24 @@ export function useLayout(pane: RefObject<HTMLElement | null>, view: View): Layo
   const zoneKey = useCluster((cluster) =>
     grouping === 'zone' ? names.map((name) => zoneOf(cluster, name)).join() : '',
   )
+  const componentCount = useCluster((cluster) => cluster.components.size)
+  const etcdKey = useMemo(
+    () => (componentCount > 0 ? names.filter((name) => currentCluster().components.has(`${name}/etcd`)).join() : ''),
+    [names, componentCount],
+  )
   return useMemo(() => {
     if (!size) return layOut([], { width: 960, height: 470 })
     const machines = names.flatMap((name) => currentCluster().machines.get(name) ?? [])
     const zones = new Map(zoneKey.split(',').map((zone, index) => [names[index] ?? '', zone]))
-    return layOut(machines, size, { view, grouping, showsSystem, textScale, zones })
-  }, [names, size, view, grouping, showsSystem, textScale, zoneKey])
+    return layOut(machines, size, {
+      view,
+      grouping,
+      showsSystem,
+      textScale,
+      zones,
+      etcdHosts: new Set(etcdKey.split(',')),
+    })
+  }, [names, size, view, grouping, showsSystem, textScale, zoneKey, etcdKey])
 }
 
 function useSize(pane: RefObject<HTMLElement | null>): Size | undefined {

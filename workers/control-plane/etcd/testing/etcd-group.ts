@@ -37,6 +37,7 @@ export class EtcdGroup {
     const machine = this.#addMachine(name, address)
     const own = [
       `--name=${name}`,
+      '--data-dir=/var/lib/etcd',
       `--initial-advertise-peer-urls=http://${address}:2380`,
       `--advertise-client-urls=http://${address}:2379`,
     ]
