@@ -45,7 +45,10 @@ function machineImage(packages: readonly Package[], files: ImageFiles, tools = p
   const common: ImageFiles = {
     ...binaries('/usr/sbin', ['nologin']),
     ...directories('/etc/default /etc/modules-load.d /etc/sysctl.d /etc/systemd/system'),
-    ...(distribution === debian && { [aptListPath(debianRepository)]: '' }),
+    ...(distribution === debian && {
+      [aptListPath(debianRepository)]: '',
+      ...binaries('/usr/bin', ['apt-key', 'lsb_release']),
+    }),
     '/etc/fstab': '/dev/sda1 / ext4 defaults 0 1\n',
     '/etc/resolv.conf': `nameserver ${publicNameServers[0]}\n`,
     '/etc/sysctl.conf': '',
@@ -59,6 +62,7 @@ const oldEtcd = (name: string): ImageFiles => ({
 })
 
 const laptopFiles: ImageFiles = {
+  ...binaries('/usr/bin', ['vagrant']),
   '/etc/passwd': `${systemUsers}user:x:1000:1000::/home/user:/bin/bash\n`,
   '/etc/group': `${systemGroups.replace(/^(adm|sudo):.*/gm, '$&user')}user:x:1000:\n`,
   '/etc/sudoers.d/home': { mode: 0o440, text: 'Defaults\tenv_keep += "HOME"\n' },
@@ -91,6 +95,7 @@ const imagesOf = memoize((topology: Topology): Partial<Record<MachineRole, Inode
   const repository = `${kubernetesRepository(release)}/deb`
   const preset = {
     '/etc/hosts': hostsFile(topology),
+    ...binaries('/usr/bin', ['git', 'gpg']),
     '/etc/apt/sources.list.d/kubernetes.list': `deb ${repository}/ /\n`,
     [aptListPath(repository)]: '',
   }

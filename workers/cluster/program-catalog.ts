@@ -26,8 +26,10 @@ import { sshd } from '../os/net/sshd.ts'
 import { shellPrograms } from '../os/shell/catalog.ts'
 import { toolPrograms } from '../os/tools/catalog.ts'
 import type { Host, Program } from '../simulation/host.ts'
+import { addOnPrograms } from './add-on-programs.ts'
 import { networkPrograms } from './network-programs.ts'
 import { runtimePrograms } from './runtime-programs.ts'
+import { setupPrograms } from './setup-programs.ts'
 
 /** An older etcd, unpacked in the laptop's home directory: it still has the v2 API. */
 const oldEtcd = '3.4.23'
@@ -53,6 +55,7 @@ function daemon(name: string, program: Program, version: (host: Host) => string)
 }
 
 const programs: Readonly<Record<string, Program>> = {
+  ...setupPrograms,
   'cloud-controller-manager': cloudControllerManager,
   coredns,
   'dra-example-kubeletplugin': draExampleDriver,
@@ -73,6 +76,7 @@ const programs: Readonly<Record<string, Program>> = {
   registry: withInternet(registry),
   sshd,
   visitors,
+  ...addOnPrograms,
   ...networkPrograms,
   ...runtimePrograms,
   kubelet: daemon('kubelet', kubelet, ({ disk }) => `Kubernetes ${releaseOf(disk, 'kubelet')}`),

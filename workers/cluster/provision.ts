@@ -3,7 +3,7 @@
 import type { MachineRole, Topology, TopologyMachine } from '../contract/topology.ts'
 import { epochMs } from '../os/fs/file-system.ts'
 import { swapSignature } from '../os/kernel/fstab.ts'
-import { installService } from '../os/systemd/install-service.ts'
+import { enablementLink, installService, serviceUnit } from '../os/systemd/install-service.ts'
 import type { Machine } from '../simulation/machine.ts'
 import { etcdFlags, isInCloud, isNode, kubeadmFiles } from './kubeadm-files.ts'
 
@@ -28,9 +28,29 @@ export function provision(machine: Machine, spec: TopologyMachine, topology: Top
   for (const [path, text] of Object.entries(kubeadmFiles(spec, topology, epochMs + clockOffsetMs)))
     disk.install(path, text, privateFile.test(path) ? { mode: 0o600 } : {})
   if (isNode(spec)) disk.install(kubeletFlagsPath, `KUBELET_KUBEADM_ARGS="${kubeletFlags(spec, topology).join(' ')}"\n`)
+  if (spec.runtime === 'docker') switchToDocker(machine)
   if (spec.role === 'etcd') installEtcd(machine, etcdFlags(spec, topology))
   const name = daemons[spec.role]
   if (name) installService(machine, { name, executable: name, args: [], restartMs: 1000 })
+}
+
+const dockerEndpoint = 'unix:///run/cri-dockerd.sock'
+
+/** The packages are installed at the first boot, as cloud-init would, so that other clusters do not load them. */
+function switchToDocker({ disk }: Machine): void {
+  const path = '/etc/systemd/system/install-docker.service'
+  const commands = [
+    'apt-get install -y docker.io',
+    'curl -fsSLo /tmp/cri-dockerd.deb https://github.com/Mirantis/cri-dockerd/releases/download/v0.3.21/cri-dockerd_0.3.21.3-0.debian-bookworm_amd64.deb',
+    'dpkg -i /tmp/cri-dockerd.deb',
+  ].map((command) => `ExecStart=/usr/bin/${command}\n`)
+  const unit = 'ConditionPathExists=!/usr/bin/cri-dockerd\nBefore=kubelet.service\nStartLimitIntervalSec=0\n'
+  disk.install(
+    path,
+    serviceUnit('Install Docker', `Type=oneshot\n${commands.join('')}Restart=on-failure\nRestartSec=2`, unit),
+  )
+  disk.fs.symlink(path, enablementLink('install-docker.service'))
+  disk.install('/etc/crictl.yaml', `runtime-endpoint: ${dockerEndpoint}\n`)
 }
 
 function installSwapFile({ disk }: Machine): void {
@@ -48,6 +68,7 @@ function kubeletFlags(spec: TopologyMachine, topology: Topology): string[] {
     `--hostname-override=${spec.name}`,
     `--node-ip=${spec.address}`,
     ...registrationFlags(spec),
+    ...(spec.runtime === 'docker' ? [`--container-runtime-endpoint=${dockerEndpoint}`] : []),
     ...(isInCloud(topology) ? ['--cloud-provider=external'] : []),
   ]
 }

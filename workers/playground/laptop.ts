@@ -3,6 +3,7 @@
 
 import { clients } from '../cluster/clients.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { installVagrant } from '../cluster/install-vagrant.ts'
 import { apiServerAddress } from '../cluster/kubeadm-files.ts'
 import type { Completion, TerminalId, TerminalOutput } from '../contract/terminal.ts'
 import type { CompletionSource } from '../os/shell/completion.ts'
@@ -34,6 +35,7 @@ export class Laptop {
     shells: readonly (readonly [TerminalId, string])[] = [],
   ) {
     cluster.installClients(clients)
+    installVagrant(cluster)
     this.#cluster = cluster
     this.outside = new OutsideClient(cluster.simulation, apiServerAddress(cluster.topology))
     this.#createTerminal = (terminal) =>

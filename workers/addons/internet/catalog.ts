@@ -1,16 +1,33 @@
 // Every URL of the simulated internet. To add some, write a file in sites/ and list it here. The first match is served.
+
 import type { Download } from './download.ts'
+import { etcdSites } from './sites/etcd.ts'
 import { everydaySites } from './sites/everyday.ts'
 import { helmSites } from './sites/helm.ts'
+import { ingressNginxSites } from './sites/ingress-nginx.ts'
+import { kubernetesExampleSites } from './sites/kubernetes-examples.ts'
+import { kubernetesReleaseSites } from './sites/kubernetes-releases.ts'
+import { localPathSites } from './sites/local-path-provisioner.ts'
+import { metricsServerSites } from './sites/metrics-server.ts'
 import { networkSites } from './sites/network.ts'
 import { operatorSites } from './sites/operators.ts'
+import { packageRepositorySites } from './sites/package-repositories.ts'
 import { runtimeSites } from './sites/runtimes.ts'
+import { vagrantLabSites } from './sites/vagrant-lab.ts'
 
 export const catalog: readonly Download[] = [
   // One line per file.
+  ...etcdSites,
   ...everydaySites,
   ...helmSites,
-  ...operatorSites,
+  ...ingressNginxSites,
+  ...kubernetesExampleSites,
+  ...kubernetesReleaseSites,
+  ...localPathSites,
+  ...metricsServerSites,
   ...networkSites,
+  ...operatorSites,
+  ...packageRepositorySites,
   ...runtimeSites,
+  ...vagrantLabSites,
 ]

@@ -1,6 +1,6 @@
 // An entry of the catalog of well-known URLs, and how a URL is matched against it.
 
-/** The values of a URL pattern's placeholders. */
+/** The values of a URL pattern's placeholders, and the whole `url`. */
 export type Parameters = Readonly<Record<string, string>> & { readonly version: string }
 
 export type Download = {
@@ -37,7 +37,7 @@ export function matchDownload({ url: pattern, latest }: Download, url: string): 
   const match = candidates.map((one) => expression.exec(one)).find((one) => one !== null)
   if (!match) return undefined
   const tagged = new RegExp(versionPattern).exec(match.groups?.['ref'] ?? '')?.[0]
-  return { ...match.groups, version: match.groups?.['version'] ?? tagged ?? latest ?? '' }
+  return { ...match.groups, url, version: match.groups?.['version'] ?? tagged ?? latest ?? '' }
 }
 
 /** The host names that a pattern stands for. */

@@ -46,6 +46,8 @@ export async function machineWorld() {
   const machine = simulation.machine('worker-1') as Machine
   machine.disk.install('/usr/bin/job', binary('job'), { mode: 0o755 })
   machine.powerOn()
+  // Packages are downloaded from it.
+  simulation.machine('registry')?.powerOn()
   const wait = (seconds: number) => simulation.run(simulation.agenda.nowMs + seconds * 1000)
   await wait(1)
   /** Runs the commands in order and joins their output. */

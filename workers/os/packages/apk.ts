@@ -36,6 +36,7 @@ const apk = command(
       return found
     })
     const changed = wanted.filter(({ name }) => (installer.find(name) === undefined) === (verb === 'add'))
+    if (verb === 'add') await installer.fetch(changed, (url, reason) => new Failure(`ERROR: ${url}: ${reason}`))
     for (const [at, one] of changed.entries()) {
       print(`(${at + 1}/${changed.length}) ${verb === 'add' ? 'Installing' : 'Purging'} ${one.name} (${one.version})`)
       if (verb === 'add') await installer.install(one)

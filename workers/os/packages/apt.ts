@@ -1,30 +1,24 @@
 // apt, apt-get, apt-cache and apt-mark. Signatures are not checked.
-import { type Commands, choose, command, Failure, type Invocation } from '../admin/command.ts'
+
+import { outsideNotice } from '../../protocols/internet.ts'
+import { type Commands, choose, command, Failure, type Invocation, unsupported } from '../admin/command.ts'
 import { matchesWildcard } from '../admin/format.ts'
-import type { FileSystem } from '../fs/file-system.ts'
 import { dirname } from '../fs/path.ts'
-import { configLines } from '../kernel/config-files.ts'
 import { removeAll, unpackAndConfigure } from './dpkg.ts'
+import { fetchFile } from './fetch-file.ts'
 import { Installer } from './installer.ts'
 import { aptListPath, type InstalledPackage, type Package } from './package.ts'
+import { fileNameOf } from './package-file.ts'
 import { packagesAt } from './repositories.ts'
+import { readAptSources } from './sources.ts'
+
+/** Those that scripts pass to keep apt from asking or giving up. */
+const harmlessSetting =
+  /^(Dpkg::(Options::=--force-conf(def|old)$|Use-Pty|Lock::Timeout)|Acquire::(Retries|ForceIPv4|Check-Valid-Until))/i
 
 type Verb = (invocation: Invocation, installer: Installer) => unknown
 
 const error = (message: string): Failure => new Failure(`E: ${message}`, 100)
-
-function readSources(fs: FileSystem): { url: string; suite: string }[] {
-  const directory = '/etc/apt/sources.list.d'
-  const lists = fs.tryReaddir(directory).filter((name) => name.endsWith('.list'))
-  return ['/etc/apt/sources.list', ...lists.map((name) => `${directory}/${name}`)].flatMap((path) =>
-    configLines(fs.tryRead(path)).flatMap((line, at) => {
-      const [, type, url = '', suite = ''] = /^(deb|deb-src)\s+(?:\[[^\]]*\]\s+)?(\w+:\S+)\s+(\S+)/.exec(line) ?? []
-      if (!type)
-        throw error(`Malformed entry ${at + 1} in list file ${path}\nE: The list of sources could not be read.`)
-      return type === 'deb' ? [{ url: url.replace(/\/+$/, ''), suite: suite === '/' ? '' : suite }] : []
-    }),
-  )
-}
 
 function lock({ fs, options }: Invocation, installer: Installer): void {
   if (installer.isWritable || options.has('s')) return
@@ -45,12 +39,11 @@ function begin(invocation: Invocation, installer: Installer): void {
 }
 
 function resolve({ fs }: Invocation, installer: Installer, word: string): Package {
-  if (/^\.?\/.*\.deb$/.test(word)) return installer.readArchive(word)
   const [name = '', version] = word.split('=')
   const found = installer.candidate(name, version)
   if (found) return found
   if (installer.candidate(name)) throw error(`Version '${version}' for '${name}' was not found`)
-  const hint = readSources(fs).every(({ url }) => fs.access(aptListPath(url)))
+  const hint = readAptSources(fs).every(({ url }) => fs.access(aptListPath(url)))
     ? "'apt list' shows the packages in this simulation."
     : "Run 'apt-get update' first."
   throw error(`Unable to locate package ${name}\nN: ${hint}`)
@@ -116,49 +109,60 @@ async function commit(
   const asks = removed.length + held + downgraded > 0 || plan.length > operands.length
   if (asks && !assumesYes && !(await installer.confirm('Do you want to continue? [Y/n] ', /^[y\n]/i)))
     throw new Failure('Abort.')
+  await installer.fetch(plan, (url, reason) => error(`Failed to fetch ${url}  ${reason}`))
   removeAll(invocation, installer, removed, purge)
   return unpackAndConfigure(invocation, installer, plan)
 }
 
-const update: Verb = (invocation, installer) => {
-  const { fs, options, warn } = invocation
+const update: Verb = async (invocation, installer) => {
+  const { host, fs, options, warn } = invocation
   if (options.has('s')) throw error("Command line option 's' is not understood in combination with the other options.")
   lock(invocation, installer)
   const print = (line: string) => options.all('q').length < 2 && invocation.print(line)
-  for (const [at, { url, suite }] of readSources(fs).entries()) {
+  for (const [at, { url, suite }] of readAptSources(fs).entries()) {
     const path = aptListPath(url)
-    const exists = packagesAt(url, 'deb') !== undefined
-    print(`${exists ? (fs.access(path) ? 'Hit' : 'Get') : 'Err'}:${at + 1} ${url} ${suite} InRelease`)
-    fs.mkdir(dirname(path), { recursive: true })
-    if (exists) fs.writeFile(path, '')
-    else
-      warn(
-        `E: The repository '${url}' is outside this simulation. Available: Debian and https://pkgs.k8s.io/core:/stable:/v1.MINOR/deb`,
-        100,
-      )
+    const report = (status: string) => print(`${status}:${at + 1} ${url} ${suite} InRelease`)
+    const index = `${url}${suite && `/dists/${suite}`}/InRelease`
+    try {
+      if (!packagesAt(url, 'deb'))
+        throw error(`The repository '${url} ${suite} Release' does not have a Release file.\nN: ${outsideNotice(url)}`)
+      // A network failure is only a warning: apt goes on with the lists that it has.
+      await fetchFile(host, index, (reason) => new Failure(`W: Failed to fetch ${index}  ${reason}`, 0))
+      report(fs.access(path) ? 'Hit' : 'Get')
+      fs.mkdir(dirname(path), { recursive: true })
+      fs.writeFile(path, '')
+    } catch (failure) {
+      if (!(failure instanceof Failure)) throw failure
+      report('Err')
+      warn(failure.message, failure.exitCode)
+    }
   }
   print('Reading package lists... Done')
 }
 
 const install =
   (again: boolean): Verb =>
-  (invocation, installer) => {
+  async (invocation, installer) => {
     const { options, operands, print } = invocation
     begin(invocation, installer)
-    const wanted = operands.flatMap((word) => {
-      const current = installer.find(word.replace(/=.*/, ''))
-      const reinstalls = again || options.has('reinstall')
-      const found =
-        current?.name === word && !installer.candidate(word) && !reinstalls
-          ? undefined
-          : resolve(invocation, installer, word)
-      if (!current && options.has('only-upgrade'))
-        print(`Skipping ${word}, it is not installed and only upgrades are requested.`)
-      else if (found && (found.version !== current?.version || reinstalls)) return [found]
-      else print(`${current?.name} is already the newest version (${current?.version}).`)
-      return []
-    })
-    return commit(invocation, installer, wanted, [])
+    const isFile = (word: string) => /^\.{0,2}\/.*\.deb$/.test(word)
+    const local = await installer.readArchives(operands.filter(isFile))
+    const wanted = operands
+      .filter((word) => !isFile(word))
+      .flatMap((word) => {
+        const current = installer.find(word.replace(/=.*/, ''))
+        const reinstalls = again || options.has('reinstall')
+        const found =
+          current?.name === word && !installer.candidate(word) && !reinstalls
+            ? undefined
+            : resolve(invocation, installer, word)
+        if (!current && options.has('only-upgrade'))
+          print(`Skipping ${word}, it is not installed and only upgrades are requested.`)
+        else if (found && (found.version !== current?.version || reinstalls)) return [found]
+        else print(`${current?.name} is already the newest version (${current?.version}).`)
+        return []
+      })
+    return commit(invocation, installer, [...local, ...wanted], [])
   }
 
 const remove =
@@ -191,10 +195,11 @@ const upgrade: Verb = (invocation, installer) => {
   )
 }
 
-const download: Verb = (invocation, installer) => {
+const download: Verb = async (invocation, installer) => {
   const packages = invocation.operands.map((word) => resolve(invocation, installer, word))
-  if (!invocation.options.has('s'))
-    for (const one of packages) installer.writeArchive(`${one.name}_${one.version}_amd64.deb`, one)
+  if (invocation.options.has('s')) return
+  await installer.fetch(packages, (url, reason) => error(`Failed to fetch ${url}  ${reason}`))
+  for (const one of packages) installer.writeArchive(fileNameOf(one, 'deb'), one)
 }
 
 /** Runs a query for each operand, with its available versions. */
@@ -299,7 +304,9 @@ function frontEnd(verbs: Readonly<Record<string, Verb>>, flags = '', harmless = 
         name,
         operands: [verb = '', ...operands],
       } = invocation
-      const urls = [...new Set(readSources(fs).map(({ url }) => url))].filter((url) => fs.access(aptListPath(url)))
+      for (const setting of flags ? invocation.options.all('o') : [])
+        if (!harmlessSetting.test(setting)) throw unsupported(name, `the setting '${setting}'`)
+      const urls = [...new Set(readAptSources(fs).map(({ url }) => url))].filter((url) => fs.access(aptListPath(url)))
       const installer = new Installer(
         invocation,
         'deb',
@@ -311,8 +318,9 @@ function frontEnd(verbs: Readonly<Record<string, Verb>>, flags = '', harmless = 
 }
 
 const flags =
-  'y|yes|assume-yes q|quiet s|simulate|dry-run|just-print|no-act|recon allow-change-held-packages allow-downgrades reinstall only-upgrade purge'
-const harmless = 'no-install-recommends no-install-suggests f|fix-broken m|fix-missing allow-unauthenticated'
+  'y|yes|assume-yes q|quiet s|simulate|dry-run|just-print|no-act|recon allow-change-held-packages allow-downgrades reinstall only-upgrade purge o|option='
+const harmless =
+  'no-install-recommends no-install-suggests f|fix-broken m|fix-missing allow-unauthenticated allow-releaseinfo-change auto-remove'
 
 export const commands: Commands = {
   apt: frontEnd({ ...changes, ...queries, list }, `${flags} a|all-versions installed upgradable`, harmless),

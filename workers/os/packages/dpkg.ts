@@ -78,7 +78,7 @@ const dpkg = command(
       return unpackAndConfigure(
         invocation,
         installer,
-        installer.withDependencies(operands.map((path) => installer.readArchive(path))),
+        installer.withDependencies(await installer.readArchives(operands)),
       )
     if (options.has('r', 'P')) {
       const doomed = installer.withDependents(operands)

@@ -1,9 +1,11 @@
 // Installs and removes packages. The package managers differ only in their command lines and messages.
+
 import { Failure, type Invocation, readInput } from '../admin/command.ts'
 import { matchesWildcard } from '../admin/format.ts'
 import { dirname } from '../fs/path.ts'
 import { disable, enable } from '../systemd/enablement.ts'
 import { systemdOf } from '../systemd/systemd.ts'
+import { fetchFile } from './fetch-file.ts'
 import {
   databasePaths,
   formatDatabase,
@@ -12,10 +14,10 @@ import {
   type PackageFormat,
   readDatabase,
 } from './package.ts'
+import { archiveOf, fileNameOf, identityOf } from './package-file.ts'
 import { allPackages, type Candidate, compareVersions, providerOf } from './repositories.ts'
 
 const unpackMs = 1500
-const archiveMagic = '!<arch>'
 
 export class Installer {
   readonly available: readonly Candidate[]
@@ -25,7 +27,7 @@ export class Installer {
   constructor(invocation: Invocation, format: PackageFormat, available: readonly Candidate[] = []) {
     this.#invocation = invocation
     this.#format = format
-    this.available = available
+    this.available = available.toSorted((a, b) => compareVersions(b.version, a.version))
   }
 
   get installed(): InstalledPackage[] {
@@ -42,7 +44,9 @@ export class Installer {
 
   /** The newest available version that matches a pattern. */
   candidate(name: string, version = '*'): Candidate | undefined {
-    const matches = (one: Package) => matchesWildcard(version, one.version) || one.version.startsWith(`${version}-`)
+    const matches = (one: Package) =>
+      matchesWildcard(version, one.version) ||
+      [one.version, one.version.replace(/^\d+:/, '')].some((own) => own === version || own.startsWith(`${version}-`))
     return this.available.find((one) => one.name === providerOf(name) && matches(one))
   }
 
@@ -125,19 +129,38 @@ export class Installer {
     this.#invocation.fs.writeFile(databasePaths[this.#format], formatDatabase(entry ? [...others, entry] : others))
   }
 
-  /** A package file names its package, as a binary names its program. */
-  writeArchive(path: string, { name, version }: Package): void {
-    this.#invocation.fs.writeFile(path, `${archiveMagic} ${this.#format} ${name} ${version}\n`)
+  /** Downloads the packages that come from a repository. */
+  async fetch(
+    packages: readonly (Package | Candidate)[],
+    describe: (url: string, reason: string) => Failure,
+  ): Promise<void> {
+    for (const one of packages) {
+      if (!('url' in one)) continue
+      const url = `${one.url}/${fileNameOf(one, this.#format)}`
+      await fetchFile(this.#invocation.host, url, (reason) => describe(url, reason))
+    }
   }
 
-  readArchive(path: string): Package {
-    const [magic, format, name = '', version = ''] = this.#invocation.fs.readFile(path).trim().split(' ')
-    const found = magic === archiveMagic && format === this.#format ? definitionOf({ name, version }) : undefined
-    if (!found)
-      throw new Failure(
-        `${this.#invocation.name}: '${path}' is not a ${this.#format} package from a simulated repository`,
-      )
+  writeArchive(path: string, one: Package): void {
+    this.#invocation.fs.writeFile(path, archiveOf(one, this.#format))
+  }
+
+  /** Reads a package file, or downloads it if `path` is a URL. */
+  async #readArchive(path: string): Promise<Package> {
+    const { host, fs, name } = this.#invocation
+    const text = /^https?:\/\//.test(path)
+      ? await fetchFile(host, path, (reason) => new Failure(`${name}: cannot open ${path}: ${reason}`))
+      : fs.readFile(path)
+    const identity = identityOf(text, this.#format)
+    const found = identity && definitionOf(identity)
+    if (!found) throw new Failure(`${name}: '${path}' is not a ${this.#format} package from a simulated repository`)
     return found
+  }
+
+  async readArchives(paths: readonly string[]): Promise<Package[]> {
+    const packages: Package[] = []
+    for (const path of paths) packages.push(await this.#readArchive(path))
+    return packages
   }
 
   /** The end of input means no. */

@@ -1,9 +1,12 @@
 // yum (also as dnf) and rpm. Signatures are not checked, and a service is neither enabled nor started on installation.
+
 import { type Commands, choose, command, Failure, type Invocation } from '../admin/command.ts'
 import { matchesWildcard, table } from '../admin/format.ts'
+import { fetchFile } from './fetch-file.ts'
 import { Installer, pathsOf } from './installer.ts'
 import type { InstalledPackage, Package } from './package.ts'
 import { type Candidate, packagesAt } from './repositories.ts'
+import { osRelease } from './sources.ts'
 
 type Verb = (invocation: Invocation, installer: Installer) => unknown
 
@@ -18,24 +21,22 @@ function readRepositories({ fs, options }: Invocation): { id: string; name: stri
     const isNamedBy = (option: string) =>
       options.all(option).some((pattern) => pattern === 'all' || matchesWildcard(pattern, id))
     if ((field('enabled') === '0' || isNamedBy('disablerepo')) && !isNamedBy('enablerepo')) return []
-    const offered = packagesAt(field('baseurl'), 'rpm')
+    const baseUrl = field('baseurl')
+      .replaceAll('$basearch', 'x86_64')
+      .replaceAll('$releasever', osRelease(fs, 'VERSION_ID'))
+    const offered = packagesAt(baseUrl, 'rpm')
     if (!offered)
-      throw new Failure(
-        `Cannot find a valid baseurl for repo: ${id} ('${field('baseurl')}' is outside this simulation)`,
-      )
+      throw new Failure(`Cannot find a valid baseurl for repo: ${id} ('${baseUrl}' is outside this simulation)`)
     const excluded = isNamedBy('disableexcludes') ? [] : field('exclude').split(/[\s,]+/)
     const packages = offered.filter(({ name }) => !excluded.some((pattern) => matchesWildcard(pattern, name)))
     return [{ id, name: field('name'), packages: packages.map((one) => ({ ...one, repository: id })) }]
   })
 }
 
-/** `kubelet`, `kubelet-1.36.2` or a file. */
-function resolve(installer: Installer, word: string): Package {
-  if (word.endsWith('.rpm')) return installer.readArchive(word)
-  const [, name = word, version] = /^(.+?)-(\d.*)$/.exec(word) ?? []
-  const found = installer.candidate(name, version)
-  if (!found) throw new Failure(`No package ${word} available.\nError: Nothing to do`)
-  return found
+/** `kubelet`, `kubelet-1.36.2` or `kubelet-1.36.2-0.x86_64`. */
+function resolve(installer: Installer, word: string): Package | undefined {
+  const [, name = '', version] = /^(.+?)(?:-(\d.*?))?(?:\.x86_64|\.noarch)?$/.exec(word) ?? []
+  return installer.candidate(name, version)
 }
 
 async function commit(
@@ -52,6 +53,7 @@ async function commit(
   report('Dependencies Resolved', '', removed.length > 0 ? 'Removing:' : 'Installing:', ...names, '')
   if (options.has('assumeno') || !(options.has('y') || (await installer.confirm('Is this ok [y/N]: ', /^y/i))))
     throw new Failure('Exiting on user command')
+  await installer.fetch(plan, (url, reason) => new Failure(`Error downloading packages:\n  ${url}: ${reason}`))
   if (options.has('downloadonly')) {
     const directory = options.get('downloaddir') ?? '/var/cache/yum'
     fs.mkdir(directory, { recursive: true })
@@ -66,9 +68,18 @@ async function commit(
 /** `sign` is the direction in which an installed version may change. */
 const install =
   (sign: number): Verb =>
-  (invocation, installer) => {
-    if (invocation.operands.length === 0) throw new Failure('Error: Need to pass a list of pkgs to install')
-    const wanted = invocation.operands.map((word) => resolve(installer, word))
+  async (invocation, installer) => {
+    const { operands } = invocation
+    if (operands.length === 0) throw new Failure('Error: Need to pass a list of pkgs to install')
+    const wanted = await installer.readArchives(operands.filter((word) => word.endsWith('.rpm')))
+    for (const word of operands.filter((one) => !one.endsWith('.rpm'))) {
+      const found = resolve(installer, word)
+      if (found) wanted.push(found)
+      // Unlike dnf, yum goes on without a package that it does not find.
+      else if (invocation.name === 'yum') invocation.print(`No package ${word} available.`)
+      else throw new Failure(`No match for argument: ${word}\nError: Unable to find a match: ${word}`)
+    }
+    if (wanted.length === 0) throw new Failure('Error: Nothing to do')
     const changed = wanted.filter((one) => Math.sign(installer.direction(one) ?? sign) === sign)
     for (const one of wanted)
       if (!changed.includes(one))
@@ -113,6 +124,7 @@ const list: Verb = ({ options, operands, print }, installer) => {
 
 const verbs: Readonly<Record<string, Verb>> = {
   install: install(1),
+  localinstall: install(1),
   reinstall: install(0),
   downgrade: install(-1),
   update,
@@ -130,6 +142,11 @@ const verbs: Readonly<Record<string, Verb>> = {
         [24, 32],
       ),
     ),
+  makecache: async ({ host, print }, { available }) => {
+    for (const url of new Set(available.map((one) => `${one.url}/repodata/repomd.xml`)))
+      await fetchFile(host, url, (reason) => new Failure(`${url}: ${reason}`))
+    print('Metadata Cache Created')
+  },
   clean: ({ fs }) => fs.removeAll('/var/cache/yum'),
 }
 
@@ -138,7 +155,7 @@ const yum = command(
     usage: `{ ${Object.keys(verbs).join(' | ')} } [PACKAGE[-VERSION]]...`,
     flags:
       'y|assumeyes assumeno q|quiet showduplicates disableexcludes= enablerepo= disablerepo= downloadonly downloaddir=',
-    harmless: 'nogpgcheck',
+    harmless: 'nogpgcheck skip-broken',
   },
   (invocation) => {
     const [verb = '', ...operands] = invocation.operands
@@ -190,7 +207,7 @@ const rpm = command(
       for (const one of doomed) installer.remove(one, true)
       return
     }
-    for (const one of installer.withDependencies(operands.map((path) => installer.readArchive(path)))) {
+    for (const one of installer.withDependencies(await installer.readArchives(operands))) {
       const current = installer.find(one.name)
       if (current && !(options.has('U') && (installer.direction(one) ?? 0) > 0))
         return warn(`\tpackage ${fullName(current)} is already installed`)

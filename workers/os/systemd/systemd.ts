@@ -7,7 +7,7 @@ import { Journal } from './journal.ts'
 import { type JobDone, Unit } from './unit.ts'
 import { listSetting, loadUnitFile, parseTimeSpan, setting, unitDirectories, unitName } from './unit-file.ts'
 
-const bootTargets = ['sysinit', 'basic', 'timers', 'multi-user', 'default'].map((name) => `${name}.target`)
+const bootTargets = ['sysinit', 'basic', 'sockets', 'timers', 'multi-user', 'default'].map((name) => `${name}.target`)
 /** Lets the command that asked for the shutdown return first. */
 const shutdownDelayMs = 500
 const firmwareMs = 10_000

@@ -24,7 +24,7 @@ export type UnitFile = {
 
 /** Settings that are implemented, or that make no difference here. Others are reported in the journal. */
 const accepted =
-  /^(Unit\.(Description|Documentation|Wants|Requires|After|Before|Condition(PathExists|DirectoryNotEmpty)|StartLimit\w+)|Install\.(WantedBy|RequiredBy|Alias)|Timer\.(On(Active|Boot|UnitActive)Sec|Unit|AccuracySec)|Service\.(Type|Exec(Start(Pre|Post)?|Stop(Post)?|Reload)|Environment(File)?|User|Group|WorkingDirectory|Restart(Sec)?|RemainAfterExit|StartLimit\w+|KillMode|TimeoutStopSec|SyslogIdentifier|Limit\w+|TasksMax|Delegate|OOMScoreAdjust))$/
+  /^(Unit\.(Description|Documentation|Wants|Requires|After|Before|Condition(PathExists|DirectoryNotEmpty)|StartLimit\w+)|Install\.(WantedBy|RequiredBy|Alias)|Socket\.(ListenStream|Socket(Mode|User|Group))|Timer\.(On(Active|Boot|UnitActive)Sec|Unit|AccuracySec)|Service\.(Type|Exec(Start(Pre|Post)?|Stop(Post)?|Reload)|Environment(File)?|User|Group|WorkingDirectory|Restart(Sec)?|RemainAfterExit|StartLimit\w+|KillMode|TimeoutStopSec|SyslogIdentifier|Limit\w+|TasksMax|Delegate|OOMScoreAdjust))$/
 
 /** Adds the default suffix. */
 export function unitName(name: string): string {
@@ -56,7 +56,7 @@ function parse(
   const settings = new Map<string, readonly string[]>()
   const warnings: string[] = []
   const instance = /@(.*)\./.exec(name)?.[1] ?? ''
-  const specifiers: Record<string, string> = { '%%': '%', '%i': instance, '%I': instance, '%n': name }
+  const specifiers: Record<string, string> = { '%%': '%', '%i': instance, '%I': instance, '%n': name, '%t': '/run' }
   for (const [index, text] of texts.entries()) {
     let section = ''
     let continued = ''
@@ -84,11 +84,13 @@ function parse(
 
 function problemOf(name: string, file: Pick<UnitFile, 'settings'>): string | undefined {
   if (name.endsWith('.target')) return undefined
+  if (name.endsWith('.socket'))
+    return file.settings.has('Socket.ListenStream') ? undefined : 'Unit has no Listen setting (ListenStream=)'
   if (name.endsWith('.timer'))
     return [...file.settings.keys()].some((id) => id.startsWith('Timer.On'))
       ? undefined
       : 'Timer unit lacks value setting'
-  if (!name.endsWith('.service')) return 'Only service, target and timer units are supported in this simulation'
+  if (!name.endsWith('.service')) return 'Only service, socket, target and timer units are supported in this simulation'
   const commands = file.settings.get('Service.ExecStart')?.length ?? 0
   if (commands === 0) return 'Service has no ExecStart=, ExecStop=, or SuccessAction='
   if (commands > 1 && setting(file, 'Service.Type') !== 'oneshot')

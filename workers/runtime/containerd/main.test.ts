@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { withInternet } from '../../addons/internet/main.ts'
 import { registry } from '../../addons/registry/main.ts'
 import { adminPrograms } from '../../os/admin/catalog.ts'
 import { installCni } from '../../os/net/testing/install-cni.ts'
@@ -20,7 +21,10 @@ function world(seed = 1) {
     spec('worker-1', '192.168.1.101'),
     new Map([['containerd', containerd], ...adminPrograms, ...shellPrograms, ...toolPrograms]),
   )
-  const remote = simulation.addMachine(spec('registry', '203.0.113.10'), new Map([['registry', registry]]))
+  const remote = simulation.addMachine(
+    spec('registry', '203.0.113.10'),
+    new Map([['registry', withInternet(registry)]]),
+  )
   installService(worker, { name: 'containerd', executable: 'containerd', args: [], restartMs: 1000 })
   installService(remote, { name: 'registry', executable: 'registry', args: [], restartMs: 1000 })
   installCni(worker.disk)
@@ -342,6 +346,7 @@ describe('containers', () => {
       const answer = await exec(host, containerId, 'apt-get', 'install', '-y', 'curl', 'procps')
       expect(answer).toContain('curl is already the newest version (8.14.1-2).\n')
       expect(answer).toContain('E: Unable to locate package procps\n')
+      await exec(host, containerId, 'sed', '-i', 's/10.96.0.10/8.8.8.8/', '/etc/resolv.conf')
       await exec(host, containerId, 'sh', '-c', 'apt-get update; apt-get install -y procps')
       expect(await exec(host, containerId, 'ps', '-o', 'user=,comm=', '-C', 'nginx')).toBe(
         'root     nginx\nnginx    nginx\n',

@@ -47,7 +47,8 @@ const nothing: Layers = { built: [], vars: [], fields: defaultFields }
 const maxDepth = 20
 const maxObjects = 5000
 const remote = /^(?:https?:|git@|ssh:|github\.com)/
-const unreachable = 'the laptop of this cluster has no way to the internet: copy it into a folder, and name that'
+const unreachable =
+  'remote resources are not supported in this simulation: fetch it with curl or git clone, and name the local copy'
 
 /** The manifests as YAML; warnings go to `warn`. */
 export function buildKustomization(host: Host, folder: string, warn: (text: string) => void, isOpen = false): string {

@@ -22,6 +22,7 @@ export type NodeFacts = {
   readonly config: KubeletConfig
   readonly images: readonly Image[]
   readonly kubeletVersion: string
+  readonly osImage: string
   readonly runtimeVersion: string
   /** What keeps the node from being ready; empty: nothing. */
   readonly problems: readonly string[]
@@ -86,7 +87,7 @@ export function nodeStatus(facts: NodeFacts, old: NodeStatus): NodeStatus {
       kubeletVersion: facts.kubeletVersion,
       machineID: uuidOf(`machine/${machine.name}`).replaceAll('-', ''),
       operatingSystem: 'linux',
-      osImage: 'Debian GNU/Linux 13 (trixie)',
+      osImage: facts.osImage,
       systemUUID: uuidOf(`system/${machine.name}`),
     },
     ...(old.declaredFeatures ? { declaredFeatures: old.declaredFeatures } : {}),

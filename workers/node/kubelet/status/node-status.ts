@@ -306,6 +306,7 @@ export class NodeStatusUpdater {
       config: this.#config,
       images: this.#images,
       kubeletVersion: this.#kubeletVersion,
+      osImage: /^PRETTY_NAME="?([^"\n]*)/m.exec(this.#host.disk.readText('/etc/os-release') ?? '')?.[1] ?? '',
       runtimeVersion: this.#runtimeVersion,
       problems,
       pressure: this.#pressure(),

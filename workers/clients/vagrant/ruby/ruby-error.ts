@@ -1,0 +1,13 @@
+/** A Vagrantfile that is invalid, or that needs more Ruby than is supported. */
+export class RubyError extends Error {
+  readonly line: number
+
+  constructor(line: number, message: string) {
+    super(message)
+    this.line = line
+  }
+}
+
+export function unsupported(line: number, what: string): never {
+  throw new RubyError(line, `${what} is not supported in this simulation`)
+}

@@ -1,0 +1,83 @@
+// Packages that installation scripts name, and that no machine image is built from.
+import { binaries, binary } from '../fs/executable.ts'
+import type { ImageFiles } from '../fs/image.ts'
+import type { Package, PackageFormat } from './package.ts'
+
+/** Name, version, description and programs. */
+type Row = readonly [string, string, string, string?]
+
+const simulated: Readonly<Record<'all' | 'deb' | 'rpm', readonly Row[]>> = {
+  all: [
+    ['git', '2.47.3-1', 'version control (clone, checkout and pull)', 'git'],
+    ['gnupg', '2.4.7-21', 'OpenPGP tool (--dearmor)', 'gpg'],
+    ['gzip', '1.13-1', 'compression tool', 'gzip gunzip zcat'],
+    ['tar', '1.35-3', 'archiver', 'tar'],
+  ],
+  deb: [
+    ['gpg', '2.4.7-21', 'OpenPGP tool (--dearmor)', 'gpg'],
+    ['lsb-release', '12.1-1', 'distribution information', 'lsb_release'],
+    ['software-properties-common', '0.99.30-4', 'repository management', 'add-apt-repository'],
+  ],
+  rpm: [['yum-utils', '1.1.31-54', 'repository management', 'yum-config-manager']],
+}
+
+/** They install, so that scripts go on. Their programs say that they are not simulated. */
+const placeholders: readonly Row[] = [
+  ['bridge-utils', '1.7.1-4', 'bridge tools', 'brctl'],
+  ['chrony', '4.6.1-3', 'time synchronization', 'chronyc'],
+  ['conntrack', '1.4.8-2', 'connection tracking tool', 'conntrack'],
+  ['container-selinux', '2.119.2-1', 'SELinux policy for containers'],
+  ['device-mapper-persistent-data', '0.8.5-3', 'device mapper tools'],
+  ['dos2unix', '7.5.2-1', 'line ending converter', 'dos2unix'],
+  ['ebtables', '2.0.11-6', 'bridge filter tool', 'ebtables'],
+  ['ethtool', '6.14.2-1', 'network device tool', 'ethtool'],
+  ['gnupg-agent', '2.4.7-21', 'transitional package'],
+  ['htop', '3.4.1-5', 'process viewer', 'htop'],
+  ['iproute-tc', '6.15.0-1', 'traffic control tool', 'tc'],
+  ['ipset', '7.22-1', 'IP set tool', 'ipset'],
+  ['ipvsadm', '1.31-5', 'IPVS tool', 'ipvsadm'],
+  ['lvm2', '2.03.31-2', 'logical volume manager', 'lvm'],
+  ['make', '4.4.1-2', 'build tool', 'make'],
+  ['nfs-common', '2.8.3-1', 'NFS client', 'showmount'],
+  ['socat', '1.8.0.3-1', 'socket relay', 'socat'],
+  ['sshpass', '1.10-1', 'password entry for ssh', 'sshpass'],
+  ['tcpdump', '4.99.5-2', 'packet capture tool', 'tcpdump'],
+  ['telnet', '0.17-2', 'telnet client', 'telnet'],
+  ['tmux', '3.5-3', 'terminal multiplexer', 'tmux'],
+  ['tree', '2.2.1-1', 'directory lister', 'tree'],
+  ['unzip', '6.0-29', 'ZIP extractor', 'unzip'],
+]
+
+const epelRelease: Package = {
+  name: 'epel-release',
+  version: '7-14',
+  description: 'the repository Extra Packages for Enterprise Linux',
+  files: {
+    '/etc/yum.repos.d/epel.repo':
+      '[epel]\nname=Extra Packages for Enterprise Linux\nbaseurl=https://dl.fedoraproject.org/pub/epel/$releasever/$basearch\nenabled=1\n',
+  },
+}
+
+export function everydayPackages(format: PackageFormat): Package[] {
+  const define = (
+    [name, version, description, programs = '']: Row,
+    filesOf: (programs: string[]) => ImageFiles,
+  ): Package => ({
+    name,
+    version,
+    description,
+    files: filesOf(programs.match(/\S+/g) ?? []),
+  })
+  const placeholder = { text: binary('not-simulated'), mode: 0o755 }
+  return [
+    ...[...simulated.all, ...(format === 'apk' ? [] : simulated[format])].map((row) =>
+      define(row, (programs) => binaries('/usr/bin', programs)),
+    ),
+    ...placeholders.map(([name, version, description, programs = '']) =>
+      define([name, version, `${description} (not simulated)`, programs], (names) =>
+        Object.fromEntries(names.map((one) => [`/usr/bin/${one}`, placeholder])),
+      ),
+    ),
+    ...(format === 'rpm' ? [epelRelease] : []),
+  ]
+}
