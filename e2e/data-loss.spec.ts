@@ -81,7 +81,7 @@ test('two tabs keep each other’s editor files and runs', async ({ page, contex
     [other, 'two'],
   ] as const) {
     await openPanel(tab, 'Manifests')
-    await tab.getByRole('button', { name: 'Files' }).click()
+    await tab.getByRole('button', { name: 'Files', exact: true }).click()
     const chooser = tab.waitForEvent('filechooser')
     await tab.getByRole('menuitem', { name: /^Open file/ }).click()
     await (await chooser).setFiles({ name: `${name}.yaml`, mimeType: 'text/yaml', buffer: Buffer.from(`# ${name}`) })

@@ -48,7 +48,7 @@ test('a closed file can be opened again, an edited example is not overwritten', 
   await page.getByRole('button', { name: 'hello-web.yaml', exact: true }).click()
   await page.getByRole('button', { name: 'Close hello-web.yaml' }).click()
   await expect(page.getByText('hello-web.yaml is closed')).toBeVisible()
-  await page.getByRole('button', { name: 'Files' }).click()
+  await page.getByRole('button', { name: 'Files', exact: true }).click()
   await page.getByRole('menuitem', { name: 'Reopen hello-web.yaml' }).click()
   await expect(page.locator('.editor-host')).toContainText('# edited')
 })
