@@ -25,7 +25,8 @@ export function readVariables(field: JsonField, seed: number): Variables {
   }
   const fillSections = (file: string, text: string): string =>
     text.replace(
-      /\{\{#([A-Z]\w*)=([^}]*)\}\}\n?([\s\S]*?)\{\{\/\1\}\}\n?/g,
+      // A tag on a line of its own takes its line break with it.
+      /\{\{#([A-Z]\w*)=([^}]*)\}\}\n?([\s\S]*?)\{\{\/\1\}\}(?:(?<=\n\{\{\/\1\}\})\n)?/g,
       (_, name: string, list: string, body: string) => {
         const wanted = list.split('|')
         const unknown = wanted.find((value) => !choices.get(name)?.includes(value))
