@@ -72,6 +72,17 @@ it('shows a non-breaking space in an invalid name', async () => {
   )
 })
 
+it('reads /dev/stdin and process substitutions, and not what the user may not read', async () => {
+  await sh('echo hi | kubectl create configmap piped --from-file=a=/dev/stdin')
+  await sh(`echo 'data: {b: c}' | kubectl patch configmap piped --patch-file /dev/stdin`)
+  expect(await sh('kubectl get -f <(kubectl get configmap piped -o yaml) -o jsonpath={.data}')).toBe(
+    '{"a":"hi\\n","b":"c"}',
+  )
+  expect(await sh('touch closed; chmod 0 closed; kubectl apply -f closed')).toBe(
+    'error: open closed: permission denied\n',
+  )
+})
+
 it('continues past a failing item of a List', async () => {
   const items = ['Bad', 'good'].map((name) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } }))
   await expect(cluster.apply(JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))).rejects.toThrow(

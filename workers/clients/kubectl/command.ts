@@ -46,6 +46,8 @@ export type Context = {
   ) => (value: unknown, ordered: boolean, out: (text: string) => void) => string
   /** The texts read for `-f`, by name. They are searched for typing mistakes if the command fails. */
   readonly manifests: Map<string, string>
+  /** A file that the user named, `/dev/stdin` included. Undefined if there is none; fails if it may not be read. */
+  readFile(path: string): string | undefined
   /** All of standard input; asked for once. */
   readInput(): Promise<string>
   /** The client of the current context; made when first asked for, since not every command needs a server. */

@@ -66,7 +66,8 @@ function filesOf(context: Context, source: string): (readonly [string, string])[
   if (source.indexOf('=', equals + 1) >= 0) fail("key names or file paths cannot contain '='")
   if (equals > 0) return [[source.slice(0, equals), source.slice(equals + 1)]]
   const path = absolutePath(context.host, source)
-  if (context.host.disk.has(path)) return [[source.split('/').at(-1) ?? source, source]]
+  if (context.host.disk.has(path) || context.readFile(source) !== undefined)
+    return [[source.split('/').at(-1) ?? source, source]]
   const inside = context.host.disk
     .list(`${path}/`)
     .filter((file) => !file.slice(path.length + 1).includes('/') && !file.endsWith('/'))
@@ -75,10 +76,11 @@ function filesOf(context: Context, source: string): (readonly [string, string])[
 }
 
 export function readFile(context: Context, path: string): string {
-  const { disk } = context.host
-  const full = absolutePath(context.host, path)
-  if (!disk.has(full)) fail(`error reading ${path}: no such file or directory`)
-  return disk.readText(full) ?? fail(`error reading ${path}: what it holds is not simulated`)
+  const exists = context.host.disk.has(absolutePath(context.host, path))
+  return (
+    context.readFile(path) ??
+    fail(`error reading ${path}: ${exists ? 'its content is not simulated' : 'no such file or directory'}`)
+  )
 }
 
 /** The fields of a ConfigMap for its keys: what is no text goes into its `binaryData`, in base64 as `shaped`. */

@@ -7,7 +7,7 @@ import { type Command, type Context, kustomizedFile } from './command.ts'
 import { type Found, findCommand, root, tableOf } from './command-tree.ts'
 import { commandGroups } from './commands.ts'
 import { clientConfig } from './config/client-config.ts'
-import { homeFolder } from './config/kubeconfig.ts'
+import { homeFolder, readUserFile } from './config/kubeconfig.ts'
 import { CommandError, describeError, fail } from './errors.ts'
 import { globalFlags } from './global-flags.ts'
 import { helpOf } from './help.ts'
@@ -110,6 +110,7 @@ async function run(
   const templates = wantsTemplate ? await host.load(() => import('./printers/go-template.ts')) : undefined
   const level = flags.int('v')
   const log = level < 6 ? undefined : (await host.load(() => import('./request-log.ts'))).requestLog(host, level, err)
+  const stdin = words.some((word) => word.endsWith(stdinPath)) && dashAt < 0 ? await readInput(host) : undefined
   const context: Context = {
     ...(templates ? { goTemplate: templates.goTemplate } : {}),
     host,
@@ -126,7 +127,8 @@ async function run(
       const { buildKustomization } = await host.load(() => import('./kustomize/build.ts'))
       return buildKustomization(host, folder, err)
     },
-    readInput: () => readInput(host),
+    readFile: (file) => (file === stdinPath ? stdin : readUserFile(host, file)),
+    readInput: async () => stdin ?? readInput(host),
     client: () =>
       (client ??= new Client(
         host,
@@ -170,6 +172,8 @@ function checkFlags(table: FlagTable, flags: Flags, path: string, err: (text: st
 function flagError({ flagError: own }: Command, path: string, message: string): CommandError {
   return own?.(path, message) ?? new CommandError(`error: ${message}\nSee '${path} --help' for usage.`)
 }
+
+const stdinPath = '/dev/stdin'
 
 /** Reads standard input to its end. */
 async function readInput(host: Host): Promise<string> {

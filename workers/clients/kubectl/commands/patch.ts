@@ -6,7 +6,6 @@ import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
 import { recordChange, recordFlags } from '../change-cause.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'
-import { absolutePath } from '../config/kubeconfig.ts'
 import { fail, plainMessage, throwAll } from '../errors.ts'
 import { dryRunFlags, fileFlags, managerFlags, outputFlags } from '../flag-sets.ts'
 import { applyJsonPatch, applyMergePatch } from '../patch-objects.ts'
@@ -46,9 +45,7 @@ export const patch: Command = {
     const type = flags.string('type')
     if (!(type in types)) fail(`--type must be one of [json merge strategic], not "${type}"`)
     const text =
-      typed ||
-      (context.host.disk.readText(absolutePath(context.host, file)) ??
-        fail(`unable to read patch file: open ${file}: no such file or directory`))
+      typed || (context.readFile(file) ?? fail(`unable to read patch file: open ${file}: no such file or directory`))
     const { infos, errors: problems } = await targets(context)
     const errors: unknown[] = [...problems]
     const body = parsePatch(text)

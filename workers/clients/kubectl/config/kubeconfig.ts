@@ -127,6 +127,13 @@ export function withEntry(entriesBefore: Entries, name: string, entry: JsonObjec
   return next
 }
 
+/** Undefined if there is no such file, or it holds no text. */
+export function readUserFile(host: Host, path: string): string | undefined {
+  const full = absolutePath(host, path)
+  if (host.disk.has(full) && !host.fs.access(full, 'r')) fail(`open ${path}: permission denied`)
+  return host.disk.readText(full)
+}
+
 /** Paths on the command line are relative to the working directory of whoever started kubectl. */
 export function absolutePath(host: Host, path: string): string {
   const home = host.env['HOME'] ?? homeFolder
@@ -143,7 +150,7 @@ const versionAndKind =
   'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }'
 
 function readFile(host: Host, path: string): Kubeconfig | undefined {
-  const text = host.disk.readText(absolutePath(host, path))
+  const text = readUserFile(host, path)
   if (text === undefined) return undefined
   const { documents, errors } = readManifests(text)
   const [error] = errors

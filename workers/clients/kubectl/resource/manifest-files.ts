@@ -65,7 +65,7 @@ async function texts(context: Context, file: string, recursive: boolean): Promis
   if (/^https?:\/\//.test(file)) return [{ source: file, text: await downloadManifest(context, file) }]
   const { disk } = context.host
   const path = absolutePath(context.host, file)
-  const text = disk.readText(path)
+  const text = context.readFile(file)
   if (text !== undefined) return [{ source: file, text: decodeFile(text) }]
   const inside = disk.list(`${path}/`)
   if (inside.length === 0) throw new CommandError(`error: the path "${file}" does not exist`)
