@@ -57,6 +57,10 @@ const overlays: readonly OverlaySpec[] = [
     }),
   },
   {
+    name: 'import',
+    Overlay: lazy(async () => ({ default: (await import('./import-overlay.tsx')).ImportOverlay })),
+  },
+  {
     name: 'compare',
     Overlay: lazy(async () => ({ default: (await import('../features/timeline/compare-dialog.tsx')).CompareDialog })),
   },

@@ -95,6 +95,7 @@ export const setSpeed = (speed: Speed): Promise<void> => api().setSpeed(speed)
 
 export const apply = (text: string, file: string, dryRun: boolean): Promise<readonly DocumentResult[]> =>
   act({ type: 'apply', text, file, dryRun }, (cluster) => cluster.apply(text, file, dryRun))
+export const planImport = (text: string): ReturnType<ClusterApi['planImport']> => api().planImport(text)
 export const putFile = (name: string, base64: string): Promise<void> =>
   act({ type: 'file', name, base64 }, (cluster) => cluster.putFile(name, base64)).catch(reportRejection)
 export const exec = (line: string, terminal?: TerminalId): Promise<number> =>

@@ -4,6 +4,7 @@ import type { CauseStep, Why } from './causes.ts'
 import type { DocumentResult } from './documents.ts'
 import type { Fault } from './fault.ts'
 import type { Frame } from './frame.ts'
+import type { ImportPlan } from './import-plan.ts'
 import type { Inspection } from './inspection.ts'
 import type { MachineDetails, MachineQuery } from './machine-details.ts'
 import type { Speed, StepGoal } from './playback.ts'
@@ -38,6 +39,8 @@ export type ClusterApi = {
   timeline(fromMs: number, toMs: number, parts: number): Promise<TimelineView>
   /** Applies manifests as `kubectl apply -f` does. `file` is the name they are known under. */
   apply(text: string, file: string, dryRun: boolean): Promise<readonly DocumentResult[]>
+  /** Prepares a `kubectl get -o yaml` dump for a new cluster. The running cluster is not affected. */
+  planImport(text: string): Promise<ImportPlan>
   /** Puts a file of any bytes into the home folder of the laptop. */
   putFile(name: string, base64: string): Promise<void>
   /** Runs a line in a terminal's shell; output comes through frames' `terminal`. Resolves with the exit code. */

@@ -8,6 +8,7 @@ import type { ClusterApi } from '../contract/cluster-api.ts'
 import type { DocumentResult } from '../contract/documents.ts'
 import type { Fault } from '../contract/fault.ts'
 import type { Frame } from '../contract/frame.ts'
+import type { ImportPlan } from '../contract/import-plan.ts'
 import type { Inspection } from '../contract/inspection.ts'
 import type { MachineDetails, MachineQuery } from '../contract/machine-details.ts'
 import type { Speed, StepGoal } from '../contract/playback.ts'
@@ -137,6 +138,10 @@ export class Playground implements ClusterApi {
 
   apply(text: string, file: string, dryRun: boolean): Promise<readonly DocumentResult[]> {
     return this.#act({ type: 'apply', text, file, dryRun }) as Promise<readonly DocumentResult[]>
+  }
+
+  async planImport(text: string): Promise<ImportPlan> {
+    return (await import('./plan-import.ts')).planImport(text)
   }
 
   async putFile(name: string, base64: string): Promise<void> {

@@ -86,6 +86,7 @@ function fakeApi(kind: string): ClusterApi {
     outcome: async () => ({ nowMs: base.nowMs, hash: '', objects: [], events: [], isCut: false }),
     apply: async () => [],
     changeMachine: async () => '',
+    planImport: () => Promise.reject(new Error('the fake cluster cannot import')),
     putFile: async () => undefined,
     exec: () => Promise.reject(new Error('The fake cluster has no shell.')),
     closeTerminal: async () => undefined,

@@ -10,6 +10,7 @@ import { openExample } from './examples.ts'
 import { ExamplesDialog } from './examples-dialog.tsx'
 import { FileTabs } from './file-tabs.tsx'
 import { useGallery } from './gallery.ts'
+import { ImportOffer } from './import-offer.tsx'
 import { manifestFiles } from './manifest-files.ts'
 import { openDroppedFiles } from './open-files.ts'
 import { ResultsStrip } from './results-strip.tsx'
@@ -54,6 +55,7 @@ export function EditorPanel() {
           {notice}
         </p>
       )}
+      <ImportOffer />
       {hasFile && <ResultsStrip goTo={goTo} />}
       {hasFile && <ApplyBar goTo={goTo} />}
       {isDropping && (

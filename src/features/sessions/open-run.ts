@@ -35,10 +35,16 @@ export async function continueSession(id: string): Promise<boolean> {
   return true
 }
 
-export function openFresh(fresh: Recording, name = '', id: string = newSessionId()): Promise<void> {
+/** `onStarted` is not called if the user stays with the current run, or the new one fails to start. */
+export function openFresh(
+  fresh: Recording,
+  name = '',
+  id: string = newSessionId(),
+  onStarted?: () => void,
+): Promise<void> {
   return leaveCurrent(async () => {
     switchTo(name, undefined, id)
-    await startOver(fresh)
+    if (await startOver(fresh)) onStarted?.()
   })
 }
 

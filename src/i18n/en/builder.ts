@@ -6,6 +6,17 @@ export const builder = {
   close: 'Close',
   mode: 'What to change',
   modes: { current: 'This cluster', fresh: 'New cluster' },
+  import: {
+    title: 'Import as a new cluster',
+    summary: (workers: string, copied: string, skipped: string) =>
+      `Worker nodes: ${workers}. Objects to copy: ${copied}. Left out, because the new cluster makes its own: ${skipped}.`,
+    differences:
+      'Nodes keep their capacity, labels and taints, but not their reserved resources. Pods are scheduled again and volumes start empty. Include the ConfigMaps and Secrets that pods need.',
+    privacy:
+      'Nothing leaves this tab, but saved runs and links will contain the objects. The current run stays in your saved runs.',
+    start: 'Start the copy',
+    failed: (cause: string) => `This file cannot be imported: ${cause}`,
+  },
   intro: {
     current: 'Changes take effect at once and are part of the run, so you can undo, save and share them.',
     fresh: 'Choose a preset and adjust its machines. The current run stays in your saved runs.',

@@ -55,6 +55,8 @@ export const editor = {
   nothingToApply: 'This file contains no objects to apply.',
   applyFailed: (message: string) => `Not applied: ${message}`,
   mistakeAt: (line: string, cause: string) => `Line ${line}: ${cause}`,
+  isDump: 'This file describes a cluster. You can start a copy of it.',
+  importDump: 'Import…',
   fixMistakes: 'Fix',
   mistakes: {
     fence: 'a Markdown code fence is not YAML.',

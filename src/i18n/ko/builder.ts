@@ -8,6 +8,17 @@ export const builder: Translated<typeof english> = {
   close: '닫기',
   mode: '변경할 대상',
   modes: { current: '현재 클러스터', fresh: '새 클러스터' },
+  import: {
+    title: '새 클러스터로 가져오기',
+    summary: (workers, copied, skipped) =>
+      `워커 노드 ${workers}개와 오브젝트 ${copied}개를 복사합니다. 새 클러스터가 직접 만드는 오브젝트 ${skipped}개는 제외합니다.`,
+    differences:
+      '노드의 용량, 레이블, 테인트는 유지되지만 예약된 리소스는 복사되지 않습니다. 파드는 다시 스케줄링되고 볼륨은 비어 있는 상태로 시작합니다. 파드에 필요한 컨피그맵과 시크릿도 파일에 포함하세요.',
+    privacy:
+      '데이터는 이 탭 밖으로 전송되지 않지만 저장한 실행과 링크에는 오브젝트가 포함됩니다. 현재 실행은 저장 목록에 남습니다.',
+    start: '복사본 시작',
+    failed: (cause) => `이 파일을 가져올 수 없습니다: ${cause}`,
+  },
   intro: {
     current: '변경 사항은 바로 적용되고 실행 기록에 남으므로 되돌리거나 저장하고 공유할 수 있습니다.',
     fresh: '프리셋을 고르고 머신을 조정하세요. 현재 실행은 저장된 실행 기록에 남습니다.',

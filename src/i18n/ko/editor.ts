@@ -58,6 +58,8 @@ export const editor: Messages['editor'] = {
   nothingToApply: '이 파일에는 적용할 오브젝트가 없습니다.',
   applyFailed: (message) => `적용하지 못했습니다: ${message}`,
   mistakeAt: (line, cause) => `${line}번째 줄: ${cause}`,
+  isDump: '클러스터 정보가 담긴 파일입니다. 복사본 클러스터를 시작할 수 있습니다.',
+  importDump: '가져오기…',
   fixMistakes: '수정',
   mistakes: {
     fence: '마크다운 코드 블록 표시는 YAML이 아닙니다.',

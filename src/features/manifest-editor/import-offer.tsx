@@ -1,0 +1,22 @@
+import type { ReactNode } from 'react'
+import { useStore } from 'zustand'
+import { useText } from '../../i18n/text.ts'
+import { openOverlay } from '../../state/workspace.ts'
+import { Button } from '../../ui/button.tsx'
+import { manifestFiles } from './manifest-files.ts'
+
+/** Shown when the active file has Node objects as a cluster reports them. */
+export function ImportOffer(): ReactNode {
+  const text = useText('editor')
+  const isDump = useStore(manifestFiles.store, ({ files, active }) => {
+    const content = files.find(({ id }) => id === active)?.text ?? ''
+    return content.includes('allocatable') && /\bkind"?: "?Node\b/.test(content)
+  })
+  if (!isDump) return null
+  return (
+    <div className="editor-notice editor-offer">
+      <span>{text.isDump}</span>
+      <Button onClick={() => openOverlay('import')}>{text.importDump}</Button>
+    </div>
+  )
+}
