@@ -2,7 +2,7 @@
 import type { ContainerInfo, StoredImage } from '../../../protocols/containerd.ts'
 import type { ContainerConfig, PodSandbox } from '../../../protocols/cri.ts'
 import type { Host } from '../../../simulation/host.ts'
-import { argvOf } from '../container-program.ts'
+import { argvOf } from '../runc/container-program.ts'
 import type { RunningContainer } from './container.ts'
 import type { Standalone } from './standalone-containers.ts'
 

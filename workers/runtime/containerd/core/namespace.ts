@@ -14,7 +14,7 @@ export const criNamespace = 'k8s.io'
 export class Namespace {
   readonly name: string
   readonly images: ImageStore
-  readonly imagePrograms: Late<typeof import('../image-programs.ts')>
+  readonly imagePrograms: Late<typeof import('./image-programs.ts')>
   /** containerd's configuration sets it for the CRI, and dockerd for its own namespace. */
   cgroupDriver: CgroupDriver = 'cgroupfs'
   readonly #host: Host
@@ -25,7 +25,7 @@ export class Namespace {
     this.#socket = socket
     this.name = name
     this.images = new ImageStore(host, name)
-    this.imagePrograms = new Late(host, () => import('../image-programs.ts'))
+    this.imagePrograms = new Late(host, () => import('./image-programs.ts'))
   }
 
   /** The containers that an earlier containerd left on the disk. */

@@ -2,7 +2,7 @@
 import type { ContainerStats, Cri } from '../../../protocols/cri.ts'
 import type { Host, ServerExchange } from '../../../simulation/host.ts'
 import type { RunningContainer } from '../core/container.ts'
-import { writableLayerPath } from '../shim.ts'
+import { writableLayerPath } from '../runc/shim.ts'
 
 export function listContainerStats(
   host: Host,

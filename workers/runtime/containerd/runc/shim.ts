@@ -1,24 +1,31 @@
 // The running side of a container: its namespaces, root file system, cgroup and processes. Like containerd-shim with runc,
 // it outlives containerd.
 
-import type { ContainerContext } from '../../images/behaviour.ts'
-import type { ImageContents } from '../../images/image-contents.ts'
-import type { Credentials } from '../../os/fs/credentials.ts'
-import { attempt, ErrnoError } from '../../os/fs/errno.ts'
-import { defaultPath, resolveCommand } from '../../os/fs/executable.ts'
-import type { FileSystem } from '../../os/fs/file-system.ts'
-import { buildImage } from '../../os/fs/image.ts'
-import { newMountNamespace } from '../../os/fs/mounts.ts'
-import type { ContainerIsolation } from '../../os/kernel/namespaces.ts'
-import { mountProc, type ProcView } from '../../os/kernel/procfs.ts'
-import { mountSys } from '../../os/kernel/sysfs.ts'
-import { findUser } from '../../os/users/accounts.ts'
-import type { StoredImage } from '../../protocols/containerd.ts'
-import type { ContainerConfig, ExecOverrides, PodSandbox } from '../../protocols/cri.ts'
-import type { ChildProcess, ContainerScope, Host, PidNamespace, Program, StartOptions } from '../../simulation/host.ts'
+import type { ContainerContext } from '../../../images/behaviour.ts'
+import type { ImageContents } from '../../../images/image-contents.ts'
+import type { Credentials } from '../../../os/fs/credentials.ts'
+import { attempt, ErrnoError } from '../../../os/fs/errno.ts'
+import { defaultPath, resolveCommand } from '../../../os/fs/executable.ts'
+import type { FileSystem } from '../../../os/fs/file-system.ts'
+import { buildImage } from '../../../os/fs/image.ts'
+import { newMountNamespace } from '../../../os/fs/mounts.ts'
+import type { ContainerIsolation } from '../../../os/kernel/namespaces.ts'
+import { mountProc, type ProcView } from '../../../os/kernel/procfs.ts'
+import { mountSys } from '../../../os/kernel/sysfs.ts'
+import { findUser } from '../../../os/users/accounts.ts'
+import type { StoredImage } from '../../../protocols/containerd.ts'
+import type { ContainerConfig, ExecOverrides, PodSandbox } from '../../../protocols/cri.ts'
+import type {
+  ChildProcess,
+  ContainerScope,
+  Host,
+  PidNamespace,
+  Program,
+  StartOptions,
+} from '../../../simulation/host.ts'
+import { cgroupPath, type Placement } from '../core/shim-process.ts'
 import { containerCredentials, defaultCredentials } from './container-credentials.ts'
 import { execProblem, runtimeFiles } from './container-program.ts'
-import { cgroupPath, type Placement } from './core/shim-process.ts'
 import { CpuAccount } from './cpu-account.ts'
 import { buildRootFs, InitError } from './root-fs.ts'
 

@@ -1,6 +1,6 @@
 // The contents of images that are not cluster components. Loaded when the first such container starts.
 
-import type { ImageBehaviour } from '../../images/behaviour.ts'
+import type { ImageBehaviour } from '../../../images/behaviour.ts'
 import {
   busybox,
   cachedContents,
@@ -8,19 +8,19 @@ import {
   type ImageContents,
   ownProgram,
   userlands,
-} from '../../images/image-contents.ts'
-import { behaviourOf } from '../../images/images.ts'
-import { alpine } from '../../images/operating-systems.ts'
-import { assumedFiles, standInProgram } from '../../images/stand-in/assumed-files.ts'
-import { standIn } from '../../images/stand-in/server.ts'
-import { binaries } from '../../os/fs/executable.ts'
-import { buildImage } from '../../os/fs/image.ts'
-import { debian } from '../../os/packages/system-image.ts'
-import { toolNames } from '../../os/tools/catalog.ts'
-import type { StoredImage } from '../../protocols/containerd.ts'
-import { registeredLabel } from '../../protocols/registry.ts'
+} from '../../../images/image-contents.ts'
+import { behaviourOf } from '../../../images/images.ts'
+import { alpine } from '../../../images/operating-systems.ts'
+import { assumedFiles, standInProgram } from '../../../images/stand-in/assumed-files.ts'
+import { standIn } from '../../../images/stand-in/server.ts'
+import { binaries } from '../../../os/fs/executable.ts'
+import { buildImage } from '../../../os/fs/image.ts'
+import { debian } from '../../../os/packages/system-image.ts'
+import { toolNames } from '../../../os/tools/catalog.ts'
+import type { StoredImage } from '../../../protocols/containerd.ts'
+import { registeredLabel } from '../../../protocols/registry.ts'
 
-export { withMachineParts } from './confinement.ts'
+export { withMachineParts } from '../runc/confinement.ts'
 
 const unknownImage: ImageBehaviour = {
   repositories: [],

@@ -1,11 +1,11 @@
 // The user and capabilities of a container's processes.
 
-import type { Credentials } from '../../os/fs/credentials.ts'
-import type { FileSystem } from '../../os/fs/file-system.ts'
-import { capabilityNames } from '../../os/kernel/capabilities.ts'
-import { findGroup, findUser } from '../../os/users/accounts.ts'
-import type { StoredImage } from '../../protocols/containerd.ts'
-import type { ContainerConfig } from '../../protocols/cri.ts'
+import type { Credentials } from '../../../os/fs/credentials.ts'
+import type { FileSystem } from '../../../os/fs/file-system.ts'
+import { capabilityNames } from '../../../os/kernel/capabilities.ts'
+import { findGroup, findUser } from '../../../os/users/accounts.ts'
+import type { StoredImage } from '../../../protocols/containerd.ts'
+import type { ContainerConfig } from '../../../protocols/cri.ts'
 
 const defaultCapabilities =
   'CHOWN DAC_OVERRIDE FOWNER FSETID KILL SETGID SETUID SETPCAP NET_BIND_SERVICE NET_RAW SYS_CHROOT MKNOD AUDIT_WRITE SETFCAP'.split(

@@ -1,8 +1,8 @@
 // Profiles of AppArmor and seccomp that a node has: what of them can be felt here is whether a container starts, and which
 // files it may not write.
-import { appArmorDirectory } from '../../os/kernel/sysfs.ts'
-import type { ContainerConfig } from '../../protocols/cri.ts'
-import type { HostDisk } from '../../simulation/host.ts'
+import { appArmorDirectory } from '../../../os/kernel/sysfs.ts'
+import type { ContainerConfig } from '../../../protocols/cri.ts'
+import type { HostDisk } from '../../../simulation/host.ts'
 import { withDevices } from './cdi.ts'
 
 const seccompFolder = '/var/lib/kubelet/seccomp'
