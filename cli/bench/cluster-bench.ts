@@ -3,6 +3,7 @@ import { clients } from '../../workers/cluster/clients.ts'
 import { Cluster } from '../../workers/cluster/cluster.ts'
 import { topologyOf } from '../../workers/cluster/topology.ts'
 import { settle } from '../settle.ts'
+import { measureConnections } from './connection-bench.ts'
 import { measureDemo } from './demo-bench.ts'
 import { cpuMsOf, heapBytes, type Measure } from './measure.ts'
 
@@ -17,6 +18,7 @@ export async function* measureCluster(only: string | undefined): AsyncGenerator<
   if (wants('pods: 30 on 3 nodes')) yield* measurePods(3, 30)
   if (wants('pods: 1000 on 100 nodes')) yield* measurePods(100, 1000)
   yield* measureDemo(only)
+  yield* measureConnections(only)
   if (wants('idle')) yield* measureIdle()
   if (wants('pods: 10000 on 1000 nodes')) yield* measurePods(1000, 10_000)
 }

@@ -241,7 +241,12 @@ class ProcessNetwork implements HostNetwork {
   ): Listener {
     const process = this.#process
     const { stack, sockets } = process.machine
-    const bind = address === 'localhost' ? '127.0.0.1' : address
+    const bind =
+      address === 'localhost' || address === '[::1]'
+        ? '127.0.0.1'
+        : /^\[?::\]?$|^$/.test(address)
+          ? anyAddress
+          : address
     const device = process.address === stack.address ? stack.addresses.get(bind)?.dev : undefined
     const namespace = device === '' ? bind : process.address
     if (device === undefined && bind !== anyAddress && bind !== namespace && !bind.startsWith('127.'))

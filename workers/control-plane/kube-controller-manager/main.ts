@@ -42,7 +42,7 @@ export const kubeControllerManager: Program = component(async (host) => {
     selectors.join() === '*'
       ? controllers
       : (await host.load(() => import('./select-controllers.ts'))).selectControllers(host, controllers, selectors)
-  serveHealth(host, port)
+  serveHealth(host, flags.string('bind-address'), port)
   klog(host, 'I', 'secure_serving.go:211', `Serving securely on ${flags.string('bind-address')}:${port}`)
   const manager = new ControllerManager(host, managerFlags(flags), config)
   if (flags.bool('leader-elect')) await lead(host, flags, config, manager, () => manager.start(enabled))
@@ -101,9 +101,14 @@ async function lead(
   })
 }
 
-function serveHealth(host: Host, port: number): void {
-  host.network.listen<Http>('http', port, (exchange) => {
-    const isKnown = ['/healthz', '/livez', '/readyz'].includes(exchange.request.path.split('?')[0] ?? '')
-    exchange.respond({ status: isKnown ? 200 : 404, headers: {}, body: isKnown ? 'ok' : '404 page not found\n' })
-  })
+function serveHealth(host: Host, address: string, port: number): void {
+  host.network.listen<Http>(
+    'http',
+    port,
+    (exchange) => {
+      const isKnown = ['/healthz', '/livez', '/readyz'].includes(exchange.request.path.split('?')[0] ?? '')
+      exchange.respond({ status: isKnown ? 200 : 404, headers: {}, body: isKnown ? 'ok' : '404 page not found\n' })
+    },
+    address,
+  )
 }

@@ -66,7 +66,7 @@ export const kubeScheduler: Program = component(async (host) => {
   }
   const informers = new InformerFactory(host, client())
   const health = { ready: false }
-  serveHealth(host, port, health)
+  serveHealth(host, flags.string('bind-address'), port, health)
   klog(host, 'I', 'secure_serving.go:211', `Serving securely on ${flags.string('bind-address')}:${port}`)
 
   const preempting = new Set<string>()
@@ -215,13 +215,22 @@ function lookupsOf(
   }
 }
 
-function serveHealth(host: Host, securePort: number, health: { readonly ready: boolean }): void {
+function serveHealth(host: Host, address: string, securePort: number, health: { readonly ready: boolean }): void {
   const headers = { 'content-type': 'text/plain; charset=utf-8' }
-  host.network.listen<Http>('http', securePort, (exchange) => {
-    const path = exchange.request.path.split('?')[0]
-    if (path === '/healthz' || path === '/livez') return exchange.respond({ status: 200, headers, body: 'ok' })
-    if (path !== '/readyz') return exchange.respond({ status: 404, headers, body: '404 page not found\n' })
-    if (health.ready) return exchange.respond({ status: 200, headers, body: 'ok' })
-    exchange.respond({ status: 500, headers, body: '[-]informer-sync failed: reason withheld\nreadyz check failed\n' })
-  })
+  host.network.listen<Http>(
+    'http',
+    securePort,
+    (exchange) => {
+      const path = exchange.request.path.split('?')[0]
+      if (path === '/healthz' || path === '/livez') return exchange.respond({ status: 200, headers, body: 'ok' })
+      if (path !== '/readyz') return exchange.respond({ status: 404, headers, body: '404 page not found\n' })
+      if (health.ready) return exchange.respond({ status: 200, headers, body: 'ok' })
+      exchange.respond({
+        status: 500,
+        headers,
+        body: '[-]informer-sync failed: reason withheld\nreadyz check failed\n',
+      })
+    },
+    address,
+  )
 }

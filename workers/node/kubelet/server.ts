@@ -12,8 +12,12 @@ import type { ServerTls } from './tls/server-tls.ts'
 import { isAuthenticated } from './tls/server-tls.ts'
 
 export function serveKubelet(host: Host, cri: CriClient, tls: ServerTls, sources: ServerSources): void {
-  host.network.listen<Http>('http', 10248, (exchange) =>
-    exchange.respond({ status: exchange.request.path === '/healthz' ? 200 : 404, headers: {}, body: 'ok' }),
+  host.network.listen<Http>(
+    'http',
+    10248,
+    (exchange) =>
+      exchange.respond({ status: exchange.request.path === '/healthz' ? 200 : 404, headers: {}, body: 'ok' }),
+    '127.0.0.1',
   )
   const answers = new Late(host, () => import('./server-answers.ts'))
   host.network.listen<Kubelet>('kubelet', 10250, (exchange) => {

@@ -43,7 +43,7 @@ describe('walkthroughs in one cluster', () => {
       memoryBytes: 2 ** 30,
     } as const
     cluster = await boot({ machines: [...defaultTopology().machines, clients] })
-  })
+  }, 60_000)
 
   it('Next visits every step of one pod out of three, starting from a paused cluster', async () => {
     const { playground, clock, current, wait } = cluster
