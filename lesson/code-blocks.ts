@@ -26,32 +26,19 @@ export function replaceCodeBlocks(markdown: string, replace: (block: CodeBlock, 
 
 /** The `{{exec}}` blocks of a text as one script. */
 export function commandsIn(markdown: string): string | undefined {
-  return join(blocksIn(markdown).filter(isExecutable))
-}
-
-/** The commands under `<details><summary>Solution</summary>`, which is where scenarios publish theirs. */
-export function solutionIn(markdown: string): string | undefined {
-  const blocks = [...markdown.matchAll(/<summary>([\s\S]*?)<\/summary>([\s\S]*?)(?:<\/details>|$)/gi)]
-    .filter(([, summary = '']) => /solution|answer/i.test(summary))
-    .flatMap(([, , body = '']) => blocksIn(body))
-  const isShell = ({ language, action }: CodeBlock): boolean =>
-    /^(bash|sh|shell)$/.test(language) || (language === '' && action === 'copy')
-  return join(blocks.filter((block) => isExecutable(block) || isShell(block)))
+  const commands = blocksIn(markdown).filter(isExecutable)
+  return commands.length === 0 ? undefined : commands.map(({ code }) => code).join('\n')
 }
 
 export function isExecutable({ action }: CodeBlock): boolean {
   return action?.startsWith('exec') === true
 }
 
-function blocksIn(markdown: string): CodeBlock[] {
+export function blocksIn(markdown: string): CodeBlock[] {
   const blocks: CodeBlock[] = []
   replaceCodeBlocks(markdown, (block) => {
     blocks.push(block)
     return ''
   })
   return blocks
-}
-
-function join(blocks: readonly CodeBlock[]): string | undefined {
-  return blocks.length === 0 ? undefined : blocks.map(({ code }) => code).join('\n')
 }

@@ -2,12 +2,13 @@
 import { topologyKind } from '../recording/topologies.ts'
 import type { Lesson, LessonCluster, LessonPage, Quiz } from '../workers/contract/lesson.ts'
 import { readAssets } from './assets.ts'
-import { commandsIn, solutionIn } from './code-blocks.ts'
+import { commandsIn } from './code-blocks.ts'
 import { examDomains } from './exam.ts'
 import { JsonField } from './json-field.ts'
 import { decodeText, LessonError, type LessonFiles, lessonLimits, parseJson } from './lesson-files.ts'
 import { LessonReader } from './lesson-reader.ts'
 import { lessonTopology } from './lesson-topology.ts'
+import { solutionIn } from './published-solution.ts'
 import { readVariables } from './variables.ts'
 
 const lessonKeys =

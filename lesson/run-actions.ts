@@ -1,7 +1,7 @@
 // Turns the inputs of a run into shell commands, for a lesson that is made from it.
 import type { Fault } from '../workers/contract/fault.ts'
 import type { RecordedInput } from '../workers/contract/recording.ts'
-import { shellQuote } from './shell-quote.ts'
+import { hereDocument, shellQuote } from './shell-quote.ts'
 
 export type RunAction = {
   readonly label: string
@@ -80,12 +80,6 @@ function withEditsAsWrites(lines: readonly string[]): string[] | undefined {
 
 function isEditorMessage(line: string): boolean {
   return /^\{"(save|quit)":.*\}$/.test(line)
-}
-
-function hereDocument(command: string, text: string): string {
-  let end = 'EOF'
-  while (text.includes(end)) end += '_'
-  return `${command} <<'${end}'\n${text.replace(/\n$/, '')}\n${end}`
 }
 
 function faultCommand(fault: Fault): string | undefined {

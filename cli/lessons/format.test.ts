@@ -3,11 +3,12 @@ import { readFileSync } from 'node:fs'
 import { strFromU8, strToU8, zipSync } from 'fflate'
 import { describe, expect, it } from 'vitest'
 import { unzipFiles } from '../../lesson/archive.ts'
-import { commandsIn, solutionIn } from '../../lesson/code-blocks.ts'
+import { commandsIn } from '../../lesson/code-blocks.ts'
 import { findSections } from '../../lesson/course.ts'
 import { drawTasks, examDomains, scoreExam } from '../../lesson/exam.ts'
 import type { LessonFiles } from '../../lesson/lesson-files.ts'
 import { lessonTopology } from '../../lesson/lesson-topology.ts'
+import { solutionIn } from '../../lesson/published-solution.ts'
 import { readLesson } from '../../lesson/read-lesson.ts'
 import { temporaryDirectory } from '../testing/invoke.ts'
 import { courseFiles } from './add-course.ts'
@@ -71,6 +72,24 @@ it('finds commands in spans, indented blocks and published solutions', () => {
   ].join('\n')
   expect(commandsIn(text)).toBe('a\nd\n  e')
   expect(solutionIn(text)).toBe('g')
+})
+
+it('writes the manifests of a published solution to their files, and leaves out alternatives', () => {
+  const manifest = 'apiVersion: v1\nkind: Pod\nmetadata: {name: $&}'
+  const [shell, yaml] = [(code: string) => `\`\`\`bash\n${code}\n\`\`\``, `\`\`\`yaml\n${manifest}\n\`\`\``]
+  const parts = [
+    shell('vi a.yaml'),
+    yaml,
+    '**Alternative:**',
+    shell('no'),
+    '**Step 2**',
+    yaml,
+    shell('k apply -f b.yaml'),
+  ]
+  const write = (file: string): string => `tee ${file} >/dev/null <<'EOF'\n${manifest}\nEOF`
+  expect(solutionIn(`<summary>Solution</summary>\n${parts.join('\n')}`)).toBe(
+    `${write('a.yaml')}\n${write('b.yaml')}\nk apply -f b.yaml`,
+  )
 })
 
 it('orders a course by structure.json, with unlisted lessons last and no assets', () => {

@@ -55,12 +55,14 @@ export async function testLesson(lesson: Lesson, platform: Platform): Promise<Le
       else if (lesson.domain && score > 0)
         problems.push(`${name}: doing nothing earns credit. Give conditions that already hold the weight 0`)
     }
+    const { editorsOpened } = typist
     const lines = await solve(attempt, page)
     if (lesson.isNative) problems.push(...lines.map((line) => `${name}: ${line}`))
     if (!page.verify) continue
     const result = (page.solution ?? page.commands) && (await checkPage(playground, lesson, index, patienceMs))
-    // The commands in an imported text may be only examples.
-    const isSolved = result && (result.isPassed || page.solution !== undefined) ? result.isPassed : null
+    // The commands in an imported text may be only examples, and its solution may describe an edit in prose.
+    const isComplete = page.solution !== undefined && (lesson.isNative || typist.editorsOpened === editorsOpened)
+    const isSolved = result && (result.isPassed || isComplete) ? result.isPassed : null
     after.push(isSolved)
     if (result && isSolved === false)
       problems.push(`${name}: the check fails after the solution: ${unmet(result)}`, ...(lesson.isNative ? [] : lines))
@@ -102,7 +104,7 @@ async function testWrongSolutions(lesson: Lesson, platform: Platform): Promise<s
 async function begin(lesson: Lesson, platform: Platform): Promise<Attempt> {
   // A paused playground fails only inside a call, which then rejects too.
   const playground = new Playground({ ...platform, fail: () => undefined })
-  const typist = new Typist(playground)
+  const typist = new Typist(playground, lesson)
   await playground.start(lessonRecording(lesson), ({ terminal }) => typist.follow(terminal))
   return { playground, typist, lesson }
 }
@@ -124,7 +126,6 @@ function solve(attempt: Attempt, page: LessonPage): Promise<string[]> {
 /** Returns the lines of output that report something unsupported. */
 async function type({ typist, lesson }: Attempt, script: string | undefined): Promise<string[]> {
   if (script === undefined) return []
-  await typist.login(lesson.cluster.login)
   const start = typist.transcript.length
   await typist.type(script)
   const typed = script.split('\n').filter((line) => line.trim() !== '')

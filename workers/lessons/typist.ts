@@ -1,4 +1,5 @@
 // Types into the first terminal as a learner would: each line at the next prompt, also behind ssh.
+import type { Lesson } from '../contract/lesson.ts'
 import type { TerminalOutput } from '../contract/terminal.ts'
 import type { Playground } from '../playground/playground.ts'
 import { advance } from './hidden-script.ts'
@@ -8,6 +9,8 @@ import { plainText } from './plain-text.ts'
 const commandLimitMs = 330_000
 /** The same, for a command that is meant to be interrupted. */
 const watchLimitMs = 15_000
+/** Imported solutions are written for people, who take a while after a change before they go on. */
+const readingMs = 8000
 const watches = /^\s*watch |\s(-w|--watch|--follow|port-forward|proxy)\b|\b(logs|tail|journalctl)\s(.*\s)?-f/
 const prompt = /(^|\n)(\S*@\S+[$#]|\S* ?[$#]|>) $/
 const editorRequest = '\x1b]777;edit;'
@@ -15,13 +18,17 @@ const editorRequest = '\x1b]777;edit;'
 export class Typist {
   /** What the terminal has shown. */
   transcript = ''
+  /** How often a command has opened an editor, which a typist can only leave again. */
+  editorsOpened = 0
   readonly #playground: Playground
+  readonly #lesson: Lesson
   /** Output since the last line was typed. */
   #recent = ''
   #isRunning = false
   #isEditing = false
 
-  constructor(playground: Playground) {
+  constructor(playground: Playground, lesson: Lesson) {
+    this.#lesson = lesson
     this.#playground = playground
   }
 
@@ -35,23 +42,28 @@ export class Typist {
     }
   }
 
-  /** Logs in to `machine` unless a session is open. */
-  async login(machine: string | undefined): Promise<void> {
-    if (machine && !this.#isRunning) await this.type(`ssh ${machine}`)
+  async type(script: string): Promise<void> {
+    const { cluster, isNative } = this.#lesson
+    for (const line of script.replace(/\n$/, '').split('\n')) {
+      if (cluster.login && !this.#isRunning) await this.#typeLine(`ssh ${cluster.login}`)
+      await this.#typeLine(line)
+      if (!isNative && /\b(apply|create|run|expose|delete|patch|restart|EOF)\b/.test(line))
+        await advance(this.#playground, readingMs)
+    }
   }
 
-  async type(script: string): Promise<void> {
-    for (const line of script.replace(/\n$/, '').split('\n')) {
-      this.transcript += this.#isRunning ? `${line}\n` : `$ ${line}\n`
-      this.#recent = ''
-      if (this.#isRunning) await this.#playground.input(`${line}\n`)
-      else await this.#start(line)
-      if (await this.#waitForPrompt(watches.test(line) ? watchLimitMs : commandLimitMs)) continue
-      if (this.#isEditing) await this.#playground.input('{"quit":true}\n')
-      else await this.#playground.interrupt()
-      this.#isEditing = false
-      await this.#waitForPrompt(watchLimitMs)
-    }
+  async #typeLine(line: string): Promise<void> {
+    this.transcript += this.#isRunning ? `${line}\n` : `$ ${line}\n`
+    this.#recent = ''
+    if (this.#isRunning) await this.#playground.input(`${line}\n`)
+    else await this.#start(line)
+    if (await this.#waitForPrompt(watches.test(line) ? watchLimitMs : commandLimitMs)) return
+    if (this.#isEditing) {
+      this.editorsOpened++
+      await this.#playground.input('{"quit":true}\n')
+    } else await this.#playground.interrupt()
+    this.#isEditing = false
+    await this.#waitForPrompt(watchLimitMs)
   }
 
   async #start(line: string): Promise<void> {
