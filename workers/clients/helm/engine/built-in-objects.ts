@@ -59,22 +59,20 @@ export function capabilitiesObject({ kubeVersion, apiVersions }: Capabilities): 
   )
 }
 
-/** A struct whose JSON has `fields`. */
-function struct(name: string, fields: object, empty: object): Values {
-  const goName = (field: string): string => field.replace(/^(api|url|.)/, (start) => start.toUpperCase())
-  const entries = Object.entries({ ...empty, ...fields }).map(([field, value]): [string, unknown] => [
-    goName(field),
-    Array.isArray(value)
-      ? value.map((one) => (isObject(one) ? struct(`${name}.${field}`, one, emptyItem) : one))
-      : value,
-  ])
-  return withGoType(Object.fromEntries(entries), { name, isStruct: true, json: () => fields })
-}
-
 const emptyItem = { name: '', email: '', url: '', version: '', repository: '', condition: '', alias: '' }
 
+/** `apiVersion` becomes `APIVersion`. */
+function withGoNames(fields: object): Values {
+  return Object.fromEntries(
+    Object.entries(fields).map(([field, value]) => [
+      field.replace(/^(api|url|.)/, (start) => start.toUpperCase()),
+      Array.isArray(value) ? value.map((one) => (isObject(one) ? withGoNames({ ...emptyItem, ...one }) : one)) : value,
+    ]),
+  )
+}
+
 export function chartObject(metadata: Metadata, isRoot: boolean): Values {
-  return Object.assign(struct('chart.Metadata', metadata, emptyMetadata), { IsRoot: isRoot })
+  return withGoNames({ ...emptyMetadata, ...metadata, isRoot })
 }
 
 export function filesObject(entries: readonly (readonly [path: string, text: string])[]): Values {

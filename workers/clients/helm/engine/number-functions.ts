@@ -12,7 +12,7 @@ function toFloat(value: unknown): number {
 }
 
 function toInteger(value: unknown): number {
-  if (typeof value === 'string' && /^0[0-7]+$/.test(value)) return Number.parseInt(value, 8)
+  if (typeof value === 'string' && /^0\d+$/.test(value)) return Number(`0o${value}`) || 0
   return Math.trunc(toFloat(value)) + 0
 }
 

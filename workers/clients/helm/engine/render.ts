@@ -181,12 +181,13 @@ function describe(error: TemplateExecError): string {
   const cause = rootCause(error)
   if (cause instanceof ChartFailure)
     return `execution error at (${error.place.file}:${error.place.at}): ${cause.message}`
-  if (error.reason.includes('error calling tpl')) return error.message
+  if (/error calling (?!include:)/.test(error.reason)) return error.message
   // A recursive include repeats its frame.
   const frames = new Set<string>()
   for (let frame: Error | undefined = error; frame instanceof TemplateExecError; frame = frame.inner) {
     const { place, template, reason, inner } = frame
-    const text = inner instanceof TemplateExecError ? reason.replace(/:.*/s, ':') : reason
+    const text =
+      inner instanceof TemplateExecError ? reason.replace(/:.*/s, ':') : reason.replace('include: ', 'include:\n')
     frames.add(`${place.file}:${place.at}\n  executing "${template}" at <${place.words}>:\n    ${text}`)
   }
   return [...frames].join('\n')
