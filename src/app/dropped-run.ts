@@ -2,12 +2,24 @@ import { NotARecording } from '../bridge/read-recording.ts'
 import { openRun } from '../features/sessions/open-run.ts'
 import { readSessionFile } from '../features/sessions/session-file.ts'
 import { setRunNotice } from '../state/session.ts'
+import { takeDroppedChart } from './dropped-chart.ts'
 
 /** A run that is dropped anywhere on the page is opened: a session's file, or a saved picture of the diagram. */
 export function listenToDrops(): void {
   document.addEventListener('dragover', (event) => {
     if (event.dataTransfer?.types.includes('Files')) event.preventDefault()
   })
+  // Before the editor, which would try to open a chart as a manifest.
+  document.addEventListener(
+    'drop',
+    (event) => {
+      if (!takeDroppedChart(event)) return
+      event.preventDefault()
+      event.stopPropagation()
+      event.target?.dispatchEvent(new DragEvent('dragleave', { bubbles: true }))
+    },
+    { capture: true },
+  )
   document.addEventListener('drop', (event) => {
     const [file] = event.dataTransfer?.files ?? []
     // The editor takes manifests itself.

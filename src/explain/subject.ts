@@ -47,8 +47,8 @@ export function subjectOf(target: Target, cluster: ReadonlyMirror): Subject | un
 
 export function kindEntry({ kind, plural }: ObjectView, { kinds }: typeof glossary): typeof glossary.kinds.Pod {
   // Only the plural of a custom resource carries its group.
-  const builtIn = plural.includes('.') ? undefined : new Map(Object.entries(kinds)).get(kind)
-  return builtIn ?? kinds['custom resource']
+  const isKnown = !plural.includes('.') || plural.endsWith('.gateway.networking.k8s.io')
+  return (isKnown ? new Map(Object.entries(kinds)).get(kind) : undefined) ?? kinds['custom resource']
 }
 
 /** The component that a pod in kube-system runs, by kubeadm's labels; '' for any other object. */

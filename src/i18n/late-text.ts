@@ -6,6 +6,7 @@ import type { builder } from './en/builder.ts'
 import type { embed } from './en/embed.ts'
 import type { explanation } from './en/explanation.ts'
 import type { facts } from './en/facts.ts'
+import type { gateway } from './en/gateway.ts'
 import type { glossary } from './en/glossary.ts'
 import type { merge } from './en/merge.ts'
 import type { message } from './en/message.ts'
@@ -40,6 +41,7 @@ export type LateMessages = Translated<{
   setup: typeof setup
   share: typeof share
   explanation: typeof explanation
+  gateway: typeof gateway
   glossary: typeof glossary
   steps: typeof steps
   time: typeof time
@@ -67,6 +69,7 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     setup: async () => (await import('./en/setup.ts')).setup,
     share: async () => (await import('./en/share.ts')).share,
     explanation: async () => (await import('./en/explanation.ts')).explanation,
+    gateway: async () => (await import('./en/gateway.ts')).gateway,
     glossary: async () => (await import('./en/glossary.ts')).glossary,
     steps: async () => (await import('./en/steps.ts')).steps,
     time: async () => (await import('./en/time.ts')).time,
@@ -89,6 +92,7 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     setup: async () => (await import('./ko/setup.ts')).setup,
     share: async () => (await import('./ko/share.ts')).share,
     explanation: async () => (await import('./ko/explanation.ts')).explanation,
+    gateway: async () => (await import('./ko/gateway.ts')).gateway,
     glossary: async () => (await import('./ko/glossary.ts')).glossary,
     steps: async () => (await import('./ko/steps.ts')).steps,
     time: async () => (await import('./ko/time.ts')).time,

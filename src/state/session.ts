@@ -35,6 +35,12 @@ export type RunNotice =
     }
   /** A link or a file that is no run; `at` says where it is wrong. */
   | { readonly type: 'unreadable'; readonly from: 'link' | 'file'; readonly at: string }
+  /** A dropped directory or archive was copied to the laptop, or could not be. */
+  | {
+      readonly type: 'chart'
+      readonly name: string
+      readonly outcome: 'chart' | 'directory' | 'too-large' | 'unreadable'
+    }
   /** The run in hand cannot be kept, and would be lost. */
   | { readonly type: 'would-lose'; readonly go: () => void }
   /** There is an earlier session to go on with. */

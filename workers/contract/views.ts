@@ -1,4 +1,5 @@
 // What the diagram draws.
+import type { GatewayView, RouteView } from './gateway.ts'
 import type { TopologyMachine } from './topology.ts'
 
 /** The computer, not the API's Node. */
@@ -66,6 +67,8 @@ export type ObjectView = {
   readonly pod?: PodView
   readonly node?: NodeView
   readonly service?: ServiceView
+  readonly gateway?: GatewayView
+  readonly route?: RouteView
 }
 
 /** How a pod is drawn. The words are those of the STATUS column. */

@@ -1,4 +1,5 @@
-// A file from the reader's own disk lands in the home folder of the laptop, whatever bytes it has.
+// A file from the reader's own disk lands in the home folder of the laptop, whatever bytes it has. A name that ends with a
+// slash is a directory, and its bytes are a zip archive.
 import { decodeBase64 } from '../apimachinery/base64.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Outcome } from './outcome.ts'
@@ -13,11 +14,17 @@ export function putFile(
   // Names of other folders end up at home, too.
   const plain =
     name
+      .replace(/\/$/, '')
       .split('/')
       .at(-1)
       ?.replace(/[\p{Cc}\p{Surrogate}]/gu, '') || 'file'
   simulation.input('file', { file: plain }, () => {
-    laptop.disk.install(`/home/user/${/^\.+$/.test(plain) ? 'file' : plain}`, text)
+    const path = `/home/user/${/^\.+$/.test(plain) ? 'file' : plain}`
+    if (!name.endsWith('/')) return laptop.disk.install(path, text)
+    laptop.start('unzip', async (host) => {
+      const { unpackDirectory } = await host.load(() => import('./unpack-directory.ts'))
+      for (const [file, content] of unpackDirectory(path, base64)) laptop.disk.install(file, content)
+    })
   })
   return { result: Promise.resolve() }
 }

@@ -8,6 +8,7 @@ import { timeText } from '../../state/time-text.ts'
 import { Badge, type Tone } from '../../ui/badge.tsx'
 import { FromOutside } from './from-outside.tsx'
 import { MergeButton } from './merge-button.tsx'
+import { RouteList } from './route-list.tsx'
 import { SchedulingTable } from './scheduling-table.tsx'
 import { Code, Facts, Head, type Page, Pages, Records, Section } from './sections.tsx'
 import { useWorkingsPage } from './workings/use-workings-page.tsx'
@@ -77,6 +78,7 @@ function Summary({ object, inspection }: { readonly object: ObjectView | undefin
     <>
       {object?.pod && object.pod.reason !== '' && <p className="inspector-reason">{object.pod.reason}</p>}
       {object && <Explanation target={{ type: 'object', uid: object.uid }} />}
+      {object && (object.gateway || object.route) && <RouteList object={object} />}
       {object && <ObjectFacts object={object} />}
       {inspection.merge && <MergeButton />}
       {inspection.owners.length > 1 && (

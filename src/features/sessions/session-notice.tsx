@@ -47,6 +47,12 @@ function Notice({ notice }: { readonly notice: RunNotice }) {
           <span>{text.unreadable[notice.from](notice.at)}</span>
         </Strip>
       )
+    case 'chart':
+      return (
+        <Strip closeLabel={text.close} isBad={notice.outcome === 'too-large' || notice.outcome === 'unreadable'}>
+          <span>{text.dropped[notice.outcome](notice.name)}</span>
+        </Strip>
+      )
     case 'would-lose':
       return (
         <Strip closeLabel={text.close} isBad>

@@ -188,6 +188,26 @@ export const glossary = {
       what: 'Names the controller that implements an Ingress.',
       without: 'No controller is responsible for Ingresses of this class.',
     },
+    GatewayClass: {
+      name: 'GatewayClass',
+      what: 'Names the controller that implements the Gateways of this class.',
+      without: 'No controller handles the Gateways of this class.',
+    },
+    Gateway: {
+      name: 'Gateway',
+      what: 'An entry point for traffic, with listeners for ports, protocols and hosts. Its controller runs a proxy for it, and routes attach to its listeners.',
+      without: 'Its proxy is deleted, and its routes get no traffic.',
+    },
+    HTTPRoute: {
+      name: 'HTTPRoute',
+      what: 'Sends the requests of a Gateway to Services by host, path and header, and can split them by weight.',
+      without: 'The requests that only it matched get a 404.',
+    },
+    ReferenceGrant: {
+      name: 'ReferenceGrant',
+      what: 'Allows routes or Gateways in other namespaces to refer to Services or Secrets in this one.',
+      without: 'Those references fail with RefNotPermitted.',
+    },
     NetworkPolicy: {
       name: 'NetworkPolicy',
       what: 'Firewall rules for pods. They take effect only with a network plugin that enforces them.',
@@ -221,12 +241,12 @@ export const glossary = {
     CSIDriver: {
       name: 'CSIDriver',
       what: 'Describes the capabilities of a storage driver.',
-      without: 'Nothing changes here: this simulation only stores it.',
+      without: 'The driver is assumed to need an attach step for every volume.',
     },
     CSINode: {
       name: 'CSINode',
       what: 'Lists the storage drivers installed on a node.',
-      without: 'Nothing changes here: this simulation only stores it.',
+      without: 'No CSI volume can be attached to the node.',
     },
     CSIStorageCapacity: {
       name: 'CSIStorageCapacity',
@@ -236,7 +256,7 @@ export const glossary = {
     VolumeAttachment: {
       name: 'VolumeAttachment',
       what: 'Requests that a volume be attached to a node.',
-      without: 'Nothing changes here: this simulation only stores it.',
+      without: 'The driver detaches the volume, and it is attached again if a pod still needs it.',
     },
     VolumeAttributesClass: {
       name: 'VolumeAttributesClass',

@@ -64,7 +64,7 @@ export const help = {
     'Node administration over ssh: systemctl, journalctl, ps, crictl, kubeadm and kubelet troubleshooting',
   ],
   no: [
-    'CSI driver objects and FlowSchemas are stored but have no effect',
+    'FlowSchemas are stored but have no effect',
     'Unsupported fields are rejected with an error that names them',
     'Network rules apply only to the first packet of a connection, and there is no IPv6',
   ],

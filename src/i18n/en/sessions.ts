@@ -55,6 +55,12 @@ export const sessions = {
   historyFrom: (time: string) => `The history begins at ${time}.`,
   ownKept: 'Your previous run is saved.',
   backToOwn: 'Return to it',
+  dropped: {
+    chart: (name: string) => `${name} is in your home directory in the terminal. Try: helm install demo ~/${name}`,
+    directory: (name: string) => `${name} is in your home directory in the terminal.`,
+    'too-large': (name: string) => `${name} was not copied. The limit is 2,000 files and 3 MB compressed.`,
+    unreadable: (name: string) => `${name} could not be read.`,
+  },
   unreadable: {
     link: (at: string) => `This link is not a valid run (${at}). Your saved runs are unchanged.`,
     file: (at: string) => `This file is not a valid run (${at}). Nothing was changed.`,

@@ -191,6 +191,26 @@ export const glossary: typeof english = {
       what: '인그레스를 처리할 컨트롤러를 지정합니다.',
       without: '이 클래스의 인그레스를 담당하는 컨트롤러가 없어집니다.',
     },
+    GatewayClass: {
+      name: 'GatewayClass',
+      what: '이 클래스의 게이트웨이를 구현하는 컨트롤러를 지정합니다.',
+      without: '이 클래스의 게이트웨이를 처리하는 컨트롤러가 없어집니다.',
+    },
+    Gateway: {
+      name: '게이트웨이',
+      what: '포트, 프로토콜, 호스트별 리스너가 있는 트래픽 진입점입니다. 컨트롤러가 프록시를 실행하고, 라우트가 리스너에 연결됩니다.',
+      without: '프록시가 삭제되고 라우트는 트래픽을 받지 못합니다.',
+    },
+    HTTPRoute: {
+      name: 'HTTPRoute',
+      what: '게이트웨이로 들어온 요청을 호스트, 경로, 헤더에 따라 서비스로 보내며, 가중치로 나눌 수도 있습니다.',
+      without: '이 라우트에만 일치하던 요청은 404를 받습니다.',
+    },
+    ReferenceGrant: {
+      name: 'ReferenceGrant',
+      what: '다른 네임스페이스의 라우트나 게이트웨이가 이 네임스페이스의 서비스나 시크릿을 참조하도록 허용합니다.',
+      without: '해당 참조가 RefNotPermitted로 실패합니다.',
+    },
     NetworkPolicy: {
       name: '네트워크폴리시',
       what: '파드의 방화벽 규칙입니다. 이를 적용하는 네트워크 플러그인이 있어야 동작합니다.',
@@ -224,12 +244,12 @@ export const glossary: typeof english = {
     CSIDriver: {
       name: 'CSIDriver',
       what: '스토리지 드라이버의 기능을 기술합니다.',
-      without: '이 시뮬레이션에서는 저장만 하므로 달라지는 것이 없습니다.',
+      without: '드라이버의 모든 볼륨에 연결 단계가 필요한 것으로 간주됩니다.',
     },
     CSINode: {
       name: 'CSINode',
       what: '노드에 설치된 스토리지 드라이버의 목록입니다.',
-      without: '이 시뮬레이션에서는 저장만 하므로 달라지는 것이 없습니다.',
+      without: '이 노드에 CSI 볼륨을 연결할 수 없습니다.',
     },
     CSIStorageCapacity: {
       name: 'CSIStorageCapacity',
@@ -239,7 +259,7 @@ export const glossary: typeof english = {
     VolumeAttachment: {
       name: 'VolumeAttachment',
       what: '볼륨을 노드에 연결하도록 요청합니다.',
-      without: '이 시뮬레이션에서는 저장만 하므로 달라지는 것이 없습니다.',
+      without: '드라이버가 볼륨을 분리하며, 파드에 여전히 필요하면 다시 연결됩니다.',
     },
     VolumeAttributesClass: {
       name: 'VolumeAttributesClass',

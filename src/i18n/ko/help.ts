@@ -66,7 +66,7 @@ export const help: Messages['help'] = {
     'ssh를 통한 노드 관리: systemctl, journalctl, ps, crictl, kubeadm, kubelet 문제 해결',
   ],
   no: [
-    'CSI 드라이버와 FlowSchema는 저장만 되고 동작하지 않습니다',
+    'FlowSchema는 저장만 되고 동작하지 않습니다',
     '지원하지 않는 필드는 필드 이름이 담긴 오류와 함께 거부됩니다',
     '네트워크 규칙은 연결의 첫 패킷에만 적용되며 IPv6는 없습니다',
   ],

@@ -58,6 +58,12 @@ export const sessions: Translated<typeof english> = {
   historyFrom: (time) => `타임라인은 ${time}부터 볼 수 있습니다.`,
   ownKept: '이전 실행 기록은 저장되어 있습니다.',
   backToOwn: '돌아가기',
+  dropped: {
+    chart: (name) => `${name}: 터미널의 홈 디렉터리에 복사했습니다. 실행해 보세요: helm install demo ~/${name}`,
+    directory: (name) => `${name}: 터미널의 홈 디렉터리에 복사했습니다.`,
+    'too-large': (name) => `${name}: 복사하지 못했습니다. 파일 2,000개, 압축 후 3MB까지 가능합니다.`,
+    unreadable: (name) => `${name}: 읽을 수 없습니다.`,
+  },
   unreadable: {
     link: (at) => `링크의 실행 기록이 올바르지 않습니다(${at}). 저장된 기록은 그대로 있습니다.`,
     file: (at) => `올바른 실행 기록 파일이 아닙니다(${at}). 변경된 내용은 없습니다.`,

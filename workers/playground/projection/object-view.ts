@@ -7,6 +7,7 @@ import type { Node, Pod, Service, ServicePort } from '../../apis/core/types.ts'
 import type { NodeView, ObjectView, PodLook, PodView, ServiceView } from '../../contract/views.ts'
 import { epochMs } from '../../simulation/process-host.ts'
 import type { KnownObject } from '../known-object.ts'
+import { viewGatewayObject } from './gateway-view.ts'
 import type { ServiceEndpoints } from './service-endpoints.ts'
 import type { ShownKind, ShownKinds } from './shown-kinds.ts'
 
@@ -40,6 +41,7 @@ export function viewObject(known: KnownObject, kinds: ShownKinds, endpoints: Ser
     ...(object.kind === 'Pod' ? { pod: viewPod(object as Pod, row) } : {}),
     ...(object.kind === 'Node' ? { node: viewNode(object as Node) } : {}),
     ...(object.kind === 'Service' ? { service: viewService(object as Service, endpoints.of(object)) } : {}),
+    ...(known.group === 'gateway.networking.k8s.io' ? viewGatewayObject(object) : {}),
   }
 }
 

@@ -1,5 +1,6 @@
 // Where each machine, component and object is drawn. Cards, canvases and keyboard navigation share these boxes.
 import type { ServiceView } from '../../../../workers/contract/views.ts'
+import { backendsOf } from '../../../state/gateways.ts'
 import { move, type Rect } from './geometry.ts'
 import { arrangePods, podListOf } from './groups.ts'
 import type { End, Layout, SceneSource } from './model.ts'
@@ -48,10 +49,12 @@ export function serviceBox({ objects }: Layout, source: SceneSource, uid: string
   return move((panel.rows.find((row) => row.uid === uid) ?? panel).box, objects)
 }
 
-/** The object itself if it is a Service, otherwise the Services that select it. */
+/** The object itself if it is a Service, the backends of a Gateway or route, or the Services that select a pod. */
 export function servicesOf(source: SceneSource, uid: string): readonly string[] {
   if (uid === '') return []
-  if (source.objects.get(uid)?.service) return [uid]
+  const object = source.objects.get(uid)
+  if (object?.service) return [uid]
+  if (object?.gateway || object?.route) return backendsOf(source, uid).slice(0, maxServices)
   const selects = (service: ServiceView | undefined) =>
     service?.endpoints.includes(uid) || service?.unready.includes(uid)
   const services = source.byPlural.get('services') ?? []

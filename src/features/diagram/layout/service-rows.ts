@@ -1,4 +1,5 @@
-// Places the Services on the objects card. Names are never shortened: chips wrap, and those that do not fit are counted.
+// Places the Gateways and Services on the objects card. Names are never shortened: chips wrap, and those that do not fit are counted.
+import { gatewaysPlural } from '../../../state/gateways.ts'
 import { bottom, type Rect, rect, right } from './geometry.ts'
 import { isSystemObject } from './groups.ts'
 import type { Layout, SceneSource } from './model.ts'
@@ -20,7 +21,7 @@ export function serviceRows(card: NonNullable<Layout['objects']>, source: SceneS
   const [cardWidth, cardHeight] = [card.width / card.scale, card.height / card.scale]
   const width = card.isBelow ? Math.round(cardWidth * 0.42) : cardWidth
   const maxHeight = (card.isBelow ? cardHeight : cardHeight * 0.48) - titleHeight - panelPadding
-  const all = source.byPlural.get('services') ?? []
+  const all = [gatewaysPlural, 'services'].flatMap((plural) => source.byPlural.get(plural) ?? [])
   const first = all.slice(0, maxChips)
   const own = first.filter((uid) => !isSystemObject(source.objects.get(uid)))
   const chips = (uids: readonly string[], isPacked: boolean): readonly ObjectRow[] =>

@@ -8,6 +8,7 @@ import type { Layout } from '../layout/model.ts'
 import { serviceRows } from '../layout/service-rows.ts'
 import { isOverview } from '../viewport/detail.ts'
 import { useViewport } from '../viewport/viewport.ts'
+import { RouteLabels } from './route-labels.tsx'
 import { useEndpointVersion } from './use-endpoint-version.ts'
 import './endpoint-marks.css'
 
@@ -43,6 +44,7 @@ export function EndpointMarks({ layout, services }: { readonly layout: Layout; r
           )),
         )}
       <div className="band-names" style={{ transform: `translate(${x + width}px, ${y}px) translate(-100%, -100%)` }}>
+        <RouteLabels />
         {shown.map(({ uid, name, service, style }) => (
           <p key={uid} style={style}>
             <strong>{name}</strong>

@@ -1,12 +1,14 @@
+import { useLateText } from '../../../../i18n/late-text.ts'
 import { useText } from '../../../../i18n/text.ts'
 import { useCluster, useObject } from '../../../../state/cluster-store.ts'
+import { gatewaysPlural, routesOf } from '../../../../state/gateways.ts'
 import { useSelection } from '../../../../state/selection.ts'
 import { classNames } from '../../../../ui/class-names.ts'
 import { boxStyle } from '../../layout/geometry.ts'
 import { isSystemObject, serviceColor } from '../../layout/groups.ts'
 import type { Layout } from '../../layout/model.ts'
 import { matches } from '../../layout/search.ts'
-import { type ObjectRow, serviceRows } from '../../layout/service-rows.ts'
+import { type ObjectPanel, type ObjectRow, serviceRows } from '../../layout/service-rows.ts'
 import { useCard } from '../card-frame.tsx'
 import { useSelectable } from '../use-selectable.ts'
 import { PanelFrame } from './panel-frame.tsx'
@@ -15,13 +17,48 @@ import { useRows } from './use-rows.ts'
 export function ServiceList({ card }: { readonly card: NonNullable<Layout['objects']> }) {
   const text = useText('diagram')
   const panel = useRows((cluster) => serviceRows(card, cluster))
+  const gateways = useCluster((cluster) => (cluster.byPlural.get(gatewaysPlural) ?? []).join())
   return (
     <>
-      <PanelFrame title={text.services} panel={panel} />
-      {panel.rows.map((row) => (
-        <ServiceChip key={row.uid} {...row} />
-      ))}
+      {gateways === '' ? <PanelFrame title={text.services} panel={panel} /> : <GatewayPanelFrame panel={panel} />}
+      {panel.rows.map((row) =>
+        gateways.includes(row.uid) ? <GatewayChip key={row.uid} {...row} /> : <ServiceChip key={row.uid} {...row} />,
+      )}
     </>
+  )
+}
+
+function GatewayPanelFrame({ panel }: { readonly panel: ObjectPanel<ObjectRow> }) {
+  return <PanelFrame title={useLateText('gateway')?.gatewaysAndServices ?? ''} panel={panel} />
+}
+
+function GatewayChip({ uid, box }: ObjectRow) {
+  const text = useLateText('gateway')
+  const object = useObject(uid)
+  const selectable = useSelectable({ type: 'object', uid })
+  const isDimmed = useSelection(({ search }) => search !== '' && object !== undefined && !matches(object, search))
+  const accepted = useCluster(
+    (cluster) => routesOf(cluster, uid).filter(({ route }) => route?.state === 'accepted').length,
+  )
+  if (!object?.gateway) return null
+  const { listeners, isProgrammed } = object.gateway
+  return (
+    <button
+      type="button"
+      {...selectable}
+      className={classNames(
+        'card-item service-chip is-gateway',
+        !isProgrammed && 'is-pending',
+        isDimmed && 'is-dimmed',
+        box.height > 20 && 'is-wrapped',
+      )}
+      style={boxStyle(box)}
+      aria-label={text?.chip(object.name, listeners, isProgrammed)}
+    >
+      <i />
+      <strong className="card-label">{object.name}</strong>
+      <span className={classNames('card-note', !isProgrammed && 'is-unmet')}>{isProgrammed ? accepted : '!'}</span>
+    </button>
   )
 }
 
