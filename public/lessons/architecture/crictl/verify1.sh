@@ -1,0 +1,2 @@
+test -s /root/kube-proxy.log
+check 'The log is saved' '로그가 저장되었습니다'

@@ -1,0 +1,2 @@
+set -e
+kubectl run draft --image=nginx --labels=app=site,env=dev

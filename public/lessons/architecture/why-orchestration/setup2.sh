@@ -1,0 +1,2 @@
+set -e
+kubectl label pods -l app=web batch=first

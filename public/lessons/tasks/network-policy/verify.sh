@@ -1,0 +1,7 @@
+reaches() { kubectl -n "$1" exec "$2" -- wget -qO- -T 2 "backend.$NS"; }
+reaches "$NS" frontend
+check 'frontend reaches backend' 'frontend가 backend에 접속됩니다' 0
+! reaches "$NS" batch
+check 'batch is blocked' 'batch가 차단되었습니다'
+! reaches default frontend
+check 'Other namespaces are blocked' '다른 네임스페이스가 차단되었습니다'

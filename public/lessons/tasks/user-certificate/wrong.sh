@@ -1,0 +1,2 @@
+openssl req -x509 -key ~/{{PERSON}}.key -subj /CN={{PERSON}} -out ~/{{PERSON}}.crt
+kubectl create rolebinding {{PERSON}} --clusterrole=view --user={{PERSON}}

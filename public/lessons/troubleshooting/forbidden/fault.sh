@@ -1,0 +1,2 @@
+{{#FAULT=group}}kubectl -n ops patch role reader --type=json -p '[{"op":"replace","path":"/rules/0/apiGroups/0","value":""}]'{{/FAULT}}
+{{#FAULT=subject}}kubectl -n ops patch rolebinding reader --type=json -p '[{"op":"replace","path":"/subjects/0/namespace","value":"default"}]'{{/FAULT}}

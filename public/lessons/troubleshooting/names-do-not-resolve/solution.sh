@@ -1,0 +1,2 @@
+kubectl -n kube-system describe service kube-dns
+{{#FAULT=replicas}}kubectl -n kube-system scale deployment coredns --replicas=2{{/FAULT}}{{#FAULT=selector}}kubectl -n kube-system set selector service kube-dns k8s-app=kube-dns{{/FAULT}}{{#FAULT=corefile}}kubectl -n kube-system get configmap coredns -o yaml | sed 's/cluster.locale/cluster.local/' | kubectl replace -f -; kubectl -n kube-system rollout restart deployment coredns{{/FAULT}}
