@@ -14,7 +14,8 @@ export type TerminalOutput = {
 export type TerminalEvent =
   | { readonly type: 'exec'; readonly line: string }
   | { readonly type: 'stdin'; readonly text: string }
-  | { readonly type: 'exit'; readonly code: number }
+  /** `directory` is the shell's working directory as a prompt shows it, unless that is `~`. */
+  | { readonly type: 'exit'; readonly code: number; readonly directory?: string }
   | { readonly type: 'close' }
 
 export type Completion = {

@@ -56,7 +56,8 @@ export class Terminal {
     const { outcome, settle } = pendingOutcome<number>()
     const finish = (code: number): void => {
       if (!this.#unfinished.delete(finish)) return
-      this.#emit({ type: 'exit', code })
+      const directory = this.#process?.alive ? this.#session?.directory() : undefined
+      this.#emit({ type: 'exit', code, ...(directory && directory !== '~' && { directory }) })
       settle(code)
     }
     this.#unfinished.add(finish)

@@ -55,6 +55,7 @@ export class Process implements ChildProcess {
   #deferred: (() => void)[] | undefined
   #stdinHandler: ((text: string | undefined) => void) | undefined
   #stdinWaiting: (string | undefined)[] = []
+  #readsRaw = false
   alive = true
 
   constructor(machine: ProcessMachine, pid: number, name: string, options: StartOptions, parent?: Process) {
@@ -139,6 +140,7 @@ export class Process implements ChildProcess {
     this.container = container
     this.address = address
     this.#fs = this.#signalHandlers = this.#stdinHandler = this.title = undefined
+    this.#readsRaw = false
     const code = await program(this.machine.createHost(this))
     return typeof code === 'number' ? code : 0
   }
@@ -165,6 +167,8 @@ export class Process implements ChildProcess {
   }
 
   stdin(text: string | undefined): void {
+    // A terminal turns Ctrl-C into SIGINT.
+    if (text === '\x03' && this.options.isTerminal && !this.#readsRaw) return this.signal('INT')
     const handler = this.#stdinHandler
     if (handler) this.enter(handler, text)
     else this.#stdinWaiting.push(text)
@@ -271,6 +275,7 @@ export class Process implements ChildProcess {
   onStdin(handler: (text: string | undefined) => void, isRaw = false): void {
     const { agenda } = this.machine.network
     this.#stdinHandler = handler
+    this.#readsRaw = isRaw
     this.options.onReadStdin?.(isRaw)
     const waiting = this.#stdinWaiting
     this.#stdinWaiting = []

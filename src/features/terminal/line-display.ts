@@ -16,6 +16,9 @@ const maxCandidates = 200
 /** Of one write. The rest is replaced by an ellipsis. */
 const maxOutputLength = 200_000
 const maxPromptLength = 300
+const esc = '\x1b'
+/** What a program may use: colors, erasing the rest of a row, and clearing the screen. */
+const allowedSequence = new RegExp(String.raw`(${esc}\[(?:[\d;]{0,40}m|K|H${esc}\[2J(?:${esc}\[3J)?))`)
 
 export class LineDisplay {
   readonly #screen: Screen
@@ -34,6 +37,16 @@ export class LineDisplay {
     this.#screen.write(visibleOutput(bounded))
     const joined = this.tail + bounded
     this.tail = joined.slice(joined.lastIndexOf('\n') + 1).slice(-maxPromptLength)
+  }
+
+  /** Like `print`, but obeys the allowed escape sequences. They do not count as part of a prompt. */
+  printOutput(text: string): void {
+    if (text.length > maxOutputLength || !text.includes(esc)) return this.print(text)
+    for (const [index, piece] of text.split(allowedSequence).entries()) {
+      if (index % 2 === 0) this.print(piece)
+      else this.#screen.write(piece)
+      if (index % 2 === 1 && piece.endsWith('J')) this.tail = ''
+    }
   }
 
   /** Moves to a new row if output ended in the middle of one. */

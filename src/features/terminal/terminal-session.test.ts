@@ -286,6 +286,14 @@ it('commands pasted into a remote shell wait for its prompts', () => {
 
 it('the prompt shows the working directory', () => {
   const t = setup()
-  t.session.output('\x1b]777;cwd;"/tmp"\x07')
-  expect(t.shown()).toBe('user@laptop:/tmp$')
+  t.session.follow({ type: 'exec', line: 'cd /tmp' })
+  t.session.follow({ type: 'exit', code: 0, directory: '/tmp' })
+  expect(t.shown()).toBe(`${prompt} cd /tmp\nuser@laptop:/tmp$`)
+})
+
+it('a program may set colors and clear the screen', () => {
+  const t = setup()
+  t.session.type('watch date\r')
+  t.session.output('old\x1b[H\x1b[2J\x1b[1;32mok\x1b[0m\x1b[5A\n')
+  expect(t.raw()).toContain('old\x1b[H\x1b[2J\x1b[1;32mok\x1b[0m^[[5A\r\n')
 })

@@ -105,7 +105,6 @@ export class TerminalSession {
       if (message.type === 'text') this.#print(message.text)
       else if (message.type === 'edit') this.#edit(message.request)
       else if (message.type === 'written') this.#file?.onWritten(message.error)
-      else if (message.type === 'cwd') this.#directory = message.directory
       else if (this.#hasSentInput) {
         this.#hasSentInput = false
         this.#waiting.push(...message.lines)
@@ -116,6 +115,7 @@ export class TerminalSession {
 
   /** Follows the shell. Input that did not come from this keyboard, as in a replay, is shown as if typed. */
   follow(event: TerminalEvent): void {
+    if (event.type === 'exit') this.#directory = event.directory ?? '~'
     if (event.type === 'exec') this.#confirm(event.line)
     else if (event.type === 'exit' && this.#commands[0]?.isConfirmed) this.#finish(this.#commands[0], event.code)
     else if (event.type === 'stdin') {
@@ -149,7 +149,7 @@ export class TerminalSession {
     const redundant = this.#redundantOutput
     const skipped = redundant.startsWith(text) ? text.length : text.startsWith(redundant) ? redundant.length : 0
     this.#redundantOutput = skipped > 0 ? redundant.slice(skipped) : ''
-    this.#display.print(text.slice(skipped))
+    this.#display.printOutput(text.slice(skipped))
     if (this.#isAtPrompt) this.#dropEditor()
   }
 

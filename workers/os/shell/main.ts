@@ -8,7 +8,7 @@ import { type Completer, type CompletionSource, completeWord } from './completio
 import { receiveSignal, runExitTrap } from './execution/signals.ts'
 import { abbreviateHome } from './expansion/prompt.ts'
 import { runTyped } from './interactive.ts'
-import { sanitize, sanitizeOutput } from './sanitize.ts'
+import { sanitizeOutput } from './sanitize.ts'
 import { restore, type Settings, settingsOf, snapshot } from './snapshot.ts'
 import { createShell, readStartupFiles } from './startup.ts'
 import { InputBuffer } from './state/input-buffer.ts'
@@ -65,7 +65,7 @@ function logIn(host: Host, io: ShellIo, input: InputBuffer): Shell {
     streams: {
       input,
       stdout: (text) => io.write('stdout', sanitizeOutput(text, pane)),
-      stderr: (text) => io.write('stderr', sanitize(text)),
+      stderr: (text) => io.write('stderr', sanitizeOutput(text, '')),
     },
   })
   bash.isReplaceable = false

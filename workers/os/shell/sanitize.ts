@@ -2,9 +2,10 @@
 import { shownText } from '../../apimachinery/bytes-in-text.ts'
 
 const [esc, bell] = ['\x1b', '\x07']
+const color = String.raw`${esc}\[(?:[\d;]{0,40}m|K)`
 const clearScreen = String.raw`${esc}\[H${esc}\[2J(?:${esc}\[3J)?`
 
-/** Like {@link sanitize}, but keeps what clears the screen, and messages to the editor pane that carry its secret `word`. */
+/** Like {@link sanitize}, but keeps colors, what clears the screen, and messages to the editor pane that carry its secret `word`. */
 export function sanitizeOutput(text: string, word: string): string {
   if (!text.includes(esc)) return sanitize(text)
   const header = `${esc}]777;edit;${word};`
@@ -12,13 +13,13 @@ export function sanitizeOutput(text: string, word: string): string {
   const keep = (piece: string) =>
     piece.startsWith(header) ? header + sanitize(piece.slice(header.length, -1)) + bell : piece
   return text
-    .split(new RegExp(`(${clearScreen}${message})`))
+    .split(new RegExp(`(${color}|${clearScreen}${message})`))
     .map((piece, index) => (index % 2 === 0 ? sanitize(piece) : keep(piece)))
     .join('')
 }
 
 /** Keeps line breaks and tabs; shows every other control character as `^X` or `\u….`, and bytes that are no text as U+FFFD. */
-export function sanitize(text: string): string {
+function sanitize(text: string): string {
   return shownText(text).replace(/[\p{Cc}\u2028\u2029\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/gu, (char) => {
     if (char === '\n' || char === '\t') return char
     const code = char.charCodeAt(0)

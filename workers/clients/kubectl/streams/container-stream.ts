@@ -36,6 +36,7 @@ export async function streamContainer(context: Context, pod: Pod, request: Strea
   const over = host.signal()
   let problem: unknown
   let status = ''
+  let isInterruptUnanswered = false
   const query: (readonly [string, string])[] = [
     ...command.map((word) => ['command', word] as const),
     ['container', container],
@@ -46,6 +47,7 @@ export async function streamContainer(context: Context, pod: Pod, request: Strea
   const path = pathOf(pods, pod.metadata.namespace ?? '', pod.metadata.name, action)
   const stream = context.client().streamText('POST', path, query, {
     onChunk({ channel, text }) {
+      isInterruptUnanswered = false
       if (channel === 'stdout') (request.out ?? context.out)(text)
       else if (channel === 'stderr') (request.err ?? context.err)(text)
       else status += text
@@ -59,13 +61,16 @@ export async function streamContainer(context: Context, pod: Pod, request: Strea
   const ending = tty ? '\x04' : ''
   const { detachKeys = '' } = request
   const send = (text: string | undefined): void => {
+    // Unlike kubectl: the page cannot type the detach keys, so a second Ctrl-C leaves a container that ignores the first.
+    if (tty && text === '\x03' && isInterruptUnanswered) host.exit(130)
+    isInterruptUnanswered = text === '\x03'
     if (detachKeys === '' || !text?.includes(detachKeys))
       return stream.upload({ channel: 'stdin', text: text ?? ending })
     stream.close()
     over.notify()
   }
   if (input) for (const text of input) send(text)
-  else if (stdin) host.stdio.onStdin(send)
+  else if (stdin) host.stdio.onStdin(send, tty)
   await over.wait()
   if (problem) throw problem
   reportStatus(status)

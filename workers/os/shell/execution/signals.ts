@@ -26,7 +26,7 @@ export function updateSignalHandlers(shell: Shell, signals: readonly string[] = 
   for (const signal of signals) {
     const isCaught =
       shell.traps.has(signal) ||
-      (signal === 'INT' && (shell.isPrompting || shell.host.pid !== 1)) ||
+      signal === 'INT' ||
       (signal === 'HUP' && shell.isPrompting) ||
       // bash runs the EXIT trap before it dies of a signal.
       (shell.isBash && shell.traps.has('EXIT') && defaultAction(signal) === 'terminate')
