@@ -2,6 +2,7 @@
 // its own that is no node, and a laptop with kubectl. No CoreDNS, no kube-proxy, no storage class, no metrics.
 
 import { rootCertificate } from '../../workers/cluster/root-certificate.ts'
+import { addStandaloneMachine } from '../../workers/cluster/standalone-machine.ts'
 import { etcd } from '../../workers/control-plane/etcd/main.ts'
 import { kubeApiserver } from '../../workers/control-plane/kube-apiserver/main.ts'
 import { kubeControllerManager } from '../../workers/control-plane/kube-controller-manager/main.ts'
@@ -42,7 +43,7 @@ export class RecordedCluster {
   /** `clients` are the programs of the laptop; `images` lie on the nodes from sessions before. */
   constructor(clients: ReadonlyMap<string, Program> = new Map(), images: readonly string[] = []) {
     this.simulation = new Simulation({ seed: 1, settle, traceCapacity })
-    this.laptop = this.#machine('laptop', '192.0.2.2', clients)
+    this.laptop = addStandaloneMachine(this.simulation, clients, 'laptop', '192.0.2.2')
     this.#controlPlane()
     for (const [index, name] of nodeNames.entries()) this.#node(name, `192.0.2.${11 + index}`, images)
   }

@@ -1,6 +1,7 @@
 // Records what the real shells print for the snippets of workers/os/shell/differential.test.ts.
 // Usage: node --import tsx scripts/shell/record.ts [SUITE…]
-// Needs bash 5.2, dash and busybox on PATH. It runs the snippets on this machine, in a temporary directory, and never as root.
+// Needs bash 5.2, dash and busybox in /usr/bin; BUSYBOX can name another path.
+// It runs the snippets on this machine, in a temporary directory, and never as root.
 import { spawnSync } from 'node:child_process'
 import { chownSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -9,7 +10,7 @@ import { type Recorded, recordingUrl, scriptHash, suites } from '../../workers/o
 
 const wanted = process.argv.slice(2)
 const user = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {}
-const env = { HOME: '/home/user', PATH: process.env['PATH'], LC_ALL: 'C.UTF-8' }
+const env = { HOME: '/home/user', PATH: '/usr/bin:/bin', LC_ALL: 'C.UTF-8' }
 
 function record(shell: string, script: string): Recorded {
   const parent = mkdtempSync(join(tmpdir(), 'shell-'))
@@ -18,7 +19,7 @@ function record(shell: string, script: string): Recorded {
   if (user.uid) for (const path of [parent, directory]) chownSync(path, user.uid, user.gid)
   try {
     writeFileSync(join(parent, 't.sh'), script)
-    const [command = '', ...args] = shell === 'ash' ? ['busybox', 'ash'] : [shell]
+    const [command = '', ...args] = shell === 'ash' ? [process.env['BUSYBOX'] ?? 'busybox', 'ash'] : [shell]
     const options = { ...user, cwd: directory, env, encoding: 'utf8', timeout: 10_000 } as const
     const { stdout, stderr, status, error } = spawnSync(command, [...args, '../t.sh'], {
       ...options,

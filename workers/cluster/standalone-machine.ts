@@ -5,16 +5,13 @@ import type { Simulation } from '../simulation/simulation.ts'
 import { imageFor } from './machine-images.ts'
 import { programCatalog } from './program-catalog.ts'
 
-const spec = {
-  name: 'vm',
-  role: 'laptop',
-  address: '192.0.2.10',
-  cpuMillis: 4000,
-  memoryBytes: 8e9,
-  diskBytes: 2 ** 30,
-} as const
-
 /** `programs` replace those of the catalog. */
-export function addStandaloneMachine(simulation: Simulation, programs: ReadonlyMap<string, Program>): Machine {
+export function addStandaloneMachine(
+  simulation: Simulation,
+  programs: ReadonlyMap<string, Program>,
+  name = 'vm',
+  address = '192.0.2.10',
+): Machine {
+  const spec = { name, address, role: 'laptop', cpuMillis: 4000, memoryBytes: 8 * 2 ** 30, diskBytes: 2 ** 30 } as const
   return simulation.addMachine(spec, new Map([...programCatalog, ...programs]), imageFor(spec, { machines: [spec] }))
 }

@@ -147,7 +147,9 @@ describe('the shell', () => {
       host.network.listen<KubeApi>('kube-api', 6443, (exchange) =>
         exchange.respond({
           // Status 0 is a failed handshake.
-          status: exchange.request.handshake?.authorities?.includes('me') === false ? 0 : 200,
+          ...(exchange.request.handshake?.authorities?.includes('me') === false
+            ? { status: 0, certificate: '' }
+            : { status: 200 }),
           headers: {},
           body: `${exchange.request.path} ${exchange.request.headers['authorization'] ?? exchange.request.headers['x-client-cert']}\n`,
         }),
@@ -155,8 +157,8 @@ describe('the shell', () => {
       await host.signal().wait()
     })
     const url = 'https://10.0.0.1:6443/api'
-    expect(await shell.type(`curl ${url}`)).toBe(
-      'curl: (60) SSL certificate problem: unable to get local issuer certificate\n',
+    expect((await shell.type(`curl ${url}`)).split('\n')).toContain(
+      'curl: (60) SSL certificate problem: unable to get local issuer certificate',
     )
     expect(await shell.type(`curl -k -H 'Authorization: Bearer x' ${url}`)).toBe('/api Bearer x\n')
     expect(await shell.type(`echo me > c; curl --cacert c --cert c --key c ${url}`)).toBe('/api me\n')

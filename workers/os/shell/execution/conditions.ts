@@ -1,5 +1,6 @@
 // `[[ … ]]`, and the tests that only a shell can answer.
 import { binaryTest, unaryTest } from '../../tools/script/test-expression.ts'
+import { ArithmeticError } from '../expansion/arithmetic.ts'
 import { Pattern } from '../expansion/pattern.ts'
 import { arithmetic, asArray, findVariable, getValue, parseReference } from '../expansion/variable-access.ts'
 import { expandPattern, expandSegments, expandText } from '../expansion/words.ts'
@@ -51,7 +52,13 @@ async function compare(shell: Shell, left: string, operator: string, word: Word)
   if (isPattern) return new Pattern(right, { extglob: true, ignoreCase }).matches(left) === (operator !== '!=')
   if (operator === '=~') return matchRegex(shell, left, right, ignoreCase)
   const operand = (text: string) => (/^-(eq|ne|[lg][te])$/.test(operator) ? `${arithmetic(shell, text)}` : text)
-  return binaryTest(operand(left), operator, operand(right), shell.fs) === true
+  try {
+    return binaryTest(operand(left), operator, operand(right), shell.fs) === true
+  } catch (error) {
+    if (!(error instanceof ArithmeticError)) throw error
+    shell.report(`[[: ${error.message}`)
+    return false
+  }
 }
 
 /** Quoted text matches itself. Inside a bracket expression it needs no escapes. */
