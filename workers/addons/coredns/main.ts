@@ -5,6 +5,7 @@ import { endpointSlices, namespaces, services } from '../../apis/resources.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
 import { type ClientConfig, inClusterConfig } from '../../client-go/kubeconfig.ts'
 import { RestClient } from '../../client-go/rest-client.ts'
+import { addonFlags } from '../../component-base/addon-flags.ts'
 import { kubeadmCorefile } from '../../lib/kubeadm-corefile.ts'
 import type { Dns } from '../../protocols/dns.ts'
 import type { Http, Tcp } from '../../protocols/http.ts'
@@ -15,10 +16,11 @@ import type { ClusterNames } from './cluster-names.ts'
 import { kubeadmPorts, type Ports } from './ports.ts'
 
 const serviceNameLabel = 'kubernetes.io/service-name'
-const corefilePath = '/etc/coredns/Corefile'
 const version = '1.12.1'
 
 export const coredns: Program = async (host) => {
+  const flags = addonFlags(host, { implemented: 'conf', harmless: 'pidfile quiet:bool', unsupported: 'p plugins:bool' })
+  const corefilePath = flags['conf'] ?? '/etc/coredns/Corefile'
   const corefile = host.disk.readText(corefilePath) ?? kubeadmCorefile
   const config = clusterConfig(host)
   if (!config) return 1

@@ -2,7 +2,6 @@
 // webhook's configuration. Like ingress-nginx' images/kube-webhook-certgen.
 
 import { encodeBase64 } from '../../apimachinery/base64.ts'
-import { parseFlags } from '../../apimachinery/flags.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Resource } from '../../apimachinery/resource.ts'
 import type { ValidatingWebhookConfiguration } from '../../apis/admissionregistration/types.ts'
@@ -10,6 +9,7 @@ import type { Secret } from '../../apis/core/types.ts'
 import { secrets } from '../../apis/resources.ts'
 import { inClusterConfig } from '../../client-go/kubeconfig.ts'
 import { isApiError, RestClient } from '../../client-go/rest-client.ts'
+import { addonFlags } from '../../component-base/addon-flags.ts'
 import { readCertificate } from '../../lib/x509/certificate.ts'
 import { issueKeyPair } from '../../lib/x509/issue.ts'
 import type { Host } from '../../simulation/host.ts'
@@ -25,7 +25,12 @@ const configurations: Readonly<Record<'validating' | 'mutating', Resource>> = {
 
 export async function runCertgen(host: Host): Promise<number> {
   const [command] = host.args
-  const flags = parseFlags(host.args)
+  const flags = addonFlags(host, {
+    implemented: `cert-name host key-name namespace patch-failure-policy patch-mutating:bool patch-validating:bool
+      secret-name webhook-name`,
+    harmless: 'log-format log-level',
+    unsupported: 'apiservice-name kubeconfig',
+  })
   if (command !== 'create' && command !== 'patch') {
     host.stdio.stderr(`Error: unknown command "${command ?? ''}" for "kube-webhook-certgen"\n`)
     return 1

@@ -1,7 +1,6 @@
 // The controller put together: it keeps nginx' configuration in step with Ingresses, Services and their endpoints, and tells
 // people of it by events and addresses. Like internal/ingress/controller.
 import { deepEqual } from '../../apimachinery/deep-equal.ts'
-import { parseFlags } from '../../apimachinery/flags.ts'
 import { klogDate } from '../../apimachinery/log-dates.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { ConfigMap, Pod, Secret, Service } from '../../apis/core/types.ts'
@@ -16,6 +15,7 @@ import { inClusterConfig } from '../../client-go/kubeconfig.ts'
 import { runLeaderElection } from '../../client-go/leader-election.ts'
 import { RestClient } from '../../client-go/rest-client.ts'
 import { endpointsOf } from '../../client-go/service-endpoints.ts'
+import { addonFlags } from '../../component-base/addon-flags.ts'
 import type { Http } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import { reviewIngress } from './admission.ts'
@@ -33,6 +33,13 @@ const graceMs = 10_000
 const serviceIndex = 'service'
 
 export async function runController(host: Host): Promise<number> {
+  const flags = addonFlags(host, {
+    implemented: `configmap controller-class election-id healthz-port http-port https-port ingress-class publish-service
+      publish-status-address report-node-internal-ip-address:bool validating-webhook watch-ingress-without-class:bool`,
+    harmless: 'enable-metrics:bool profiling:bool v:int validating-webhook-certificate validating-webhook-key',
+    unsupported: `default-backend-service default-ssl-certificate enable-ssl-passthrough:bool ingress-class-by-name:bool
+      tcp-services-configmap udp-services-configmap watch-namespace`,
+  })
   const { POD_NAME: podName = '', POD_NAMESPACE: podNamespace = '' } = host.env
   if (podName === '' || podNamespace === '') {
     const missing = 'unable to get POD information (missing POD_NAME or POD_NAMESPACE environment variable'
@@ -42,7 +49,7 @@ export async function runController(host: Host): Promise<number> {
   const config = { ...inClusterConfig(host), userAgent: 'nginx-ingress-controller/v1.15.1', qps: 0 }
   const client = new RestClient(host, config)
   const pod = await client.get<KubeObject & Pod>(pods, podNamespace, podName)
-  const controller = new Controller(host, client, pod)
+  const controller = new Controller(host, client, pod, flags)
   host.onTerminate(() => host.spawn(() => controller.stop()))
   await controller.run()
   return 0
@@ -69,11 +76,10 @@ class Controller {
   #isSyncDue = false
   #syncedMs = Number.NEGATIVE_INFINITY
 
-  constructor(host: Host, client: RestClient, pod: KubeObject & Pod) {
+  constructor(host: Host, client: RestClient, pod: KubeObject & Pod, flags: Readonly<Record<string, string>>) {
     this.#host = host
     this.#client = client
     this.#pod = pod
-    const flags = parseFlags(host.args)
     this.#flags = flags
     this.#recorder = new EventRecorder(host, client, 'nginx-ingress-controller')
     this.#nginx = new Nginx(host)

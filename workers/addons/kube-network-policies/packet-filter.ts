@@ -1,14 +1,19 @@
 // The filter on one node: the kernel asks it about the first packet of every forwarded connection, and lets packets pass
 // while it does not run. Like cmd/kube-network-policies and pkg/dataplane of sigs.k8s.io/kube-network-policies.
-import { parseFlags } from '../../apimachinery/flags.ts'
+
 import { InformerFactory } from '../../client-go/informer-factory.ts'
 import { inClusterConfig } from '../../client-go/kubeconfig.ts'
 import { type Denial, networkPolicyFilter } from '../../client-go/network-policy-filter.ts'
 import { RestClient } from '../../client-go/rest-client.ts'
+import { addonFlags } from '../../component-base/addon-flags.ts'
 import type { Host } from '../../simulation/host.ts'
 
 export async function runPacketFilter(host: Host): Promise<number> {
-  const flags = parseFlags(host.args)
+  const flags = addonFlags(host, {
+    implemented: 'fail-open:bool=true hostname-override v:int',
+    harmless: 'logging-format metrics-bind-address netfilter-bug-1766-fix:bool nfqueue-id:int',
+    unsupported: 'admin-network-policy:bool baseline-admin-network-policy:bool kubeconfig',
+  })
   if (flags['fail-open'] === 'false') {
     host.stdio.stderr('Error: --fail-open=false is not simulated: packets pass while the filter does not run\n')
     return 1

@@ -8,10 +8,15 @@ import { InformerFactory } from '../../client-go/informer-factory.ts'
 import { type ClientConfig, inClusterConfig } from '../../client-go/kubeconfig.ts'
 import { RestClient } from '../../client-go/rest-client.ts'
 import { WorkQueue } from '../../client-go/work-queue.ts'
+import { addonFlags } from '../../component-base/addon-flags.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
 
 export const localPathProvisioner: Program = async (host) => {
+  addonFlags(host, {
+    harmless: 'config configmap-name d|debug:bool service-account-name worker-threads',
+    unsupported: 'helper-image kubeconfig provisioner-name',
+  })
   const config = clusterConfig(host)
   if (!config) return 1
   const client = new RestClient(host, { ...config, userAgent: 'local-path-provisioner/v0.0.32', qps: 0 })

@@ -1,9 +1,11 @@
 // MetalLB: load balancer addresses for clusters without a cloud.
+import { withFlags } from '../../component-base/addon-flags.ts'
 import type { Program } from '../../simulation/host.ts'
 import { controller } from './controller.ts'
+import { metallbFlags } from './probes.ts'
 import { speaker } from './speaker.ts'
 
 export const programs: Readonly<Record<string, Program>> = {
-  'metallb-controller': controller,
-  'metallb-speaker': speaker,
+  'metallb-controller': withFlags(metallbFlags, controller),
+  'metallb-speaker': withFlags(metallbFlags, speaker),
 }

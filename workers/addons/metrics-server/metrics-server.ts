@@ -33,13 +33,13 @@ const catalog = {
 const cardMs = 1000
 
 export async function runMetricsServer(host: Host): Promise<number> {
-  const config = clusterConfig(host)
-  if (!config) return 1
   const flags = await parseComponentFlags(host, {
     name: 'metrics-server',
     implemented,
     catalog: async () => ({ catalog }),
   })
+  const config = clusterConfig(host)
+  if (!config) return 1
   const authorities = kubeletAuthorities(host, flags, config)
   const client = new RestClient(host, { ...config, userAgent: 'metrics-server/v0.8.0', qps: 0 })
   const informers = new InformerFactory(host, client)

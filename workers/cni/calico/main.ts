@@ -4,6 +4,7 @@ import { nodes } from '../../apis/resources.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
 import { agent, serveHealth } from '../../client-go/network-agent.ts'
 import { reconcileLoop } from '../../client-go/reconcile-loop.ts'
+import { withFlags } from '../../component-base/addon-flags.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import { binary } from '../../os/fs/executable.ts'
 import type { Http } from '../../protocols/http.ts'
@@ -82,10 +83,11 @@ const kubeControllers = agent('calico-kube-controllers', logError, async (host, 
 })
 
 export const programs: Readonly<Record<string, Program>> = {
-  'calico-check-status': (host) =>
+  'calico-check-status': withFlags({ implemented: 'l|l:bool r|r:bool' }, (host) =>
     probe(host, controllersHealthPort, host.args[0] === '-l' ? '/liveness' : '/readiness'),
-  'calico-install': install,
-  'calico-kube-controllers': kubeControllers,
+  ),
+  'calico-install': withFlags({}, install),
+  'calico-kube-controllers': withFlags({}, kubeControllers),
   'calico-node': node,
-  'tigera-operator': tigeraOperator,
+  'tigera-operator': withFlags({ harmless: 'manage-crds:bool' }, tigeraOperator),
 }

@@ -1,12 +1,13 @@
 // flannel: gives each node's pod CIDR a route on every other node, through VXLAN or directly (host-gw). It enforces no
 // NetworkPolicies. Like flanneld with --kube-subnet-mgr.
-import { parseFlags } from '../../apimachinery/flags.ts'
+
 import type { Node, Pod } from '../../apis/core/types.ts'
 import { nodes, pods } from '../../apis/resources.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
 import { agent, reportNetworkUp, serveHealth } from '../../client-go/network-agent.ts'
 import { reconcileLoop } from '../../client-go/reconcile-loop.ts'
 import type { RestClient } from '../../client-go/rest-client.ts'
+import { type AddonFlags, addonFlags, withFlags } from '../../component-base/addon-flags.ts'
 import { klog } from '../../component-base/klog.ts'
 import { failConfig } from '../../component-base/run.ts'
 import { ipv4Range } from '../../lib/ip.ts'
@@ -97,9 +98,15 @@ function routeTo({ metadata, spec }: Node, backend: string): Route[] {
 
 const logError = (host: Host, message: string): void => klog(host, 'E', 'main.go:359', message)
 
+const flannelFlags: AddonFlags = {
+  implemented: 'healthz-port iface ip-masq:bool kube-subnet-mgr:bool net-config-path',
+  harmless: 'healthz-ip iptables-forward-rules:bool iptables-resync v:int',
+  unsupported: 'etcd-endpoints iface-can-reach iface-regex kubeconfig-file public-ip subnet-file',
+}
+
 const flanneld = agent('flanneld', logError, async (host, client) => {
   const { stack, state } = host.kernel
-  const flags = parseFlags(host.args)
+  const flags = addonFlags(host, flannelFlags)
   const isOn = (flag: string) => flag in flags && flags[flag] !== 'false'
   if (!isOn('kube-subnet-mgr'))
     failConfig('Failed to create SubnetManager: etcd is not simulated here: pass --kube-subnet-mgr')
@@ -156,4 +163,7 @@ const installConf: Program = async ({ args: [source = '', target = ''], fs, stdi
   return 1
 }
 
-export const programs: Readonly<Record<string, Program>> = { flanneld, 'flannel-install-conf': installConf }
+export const programs: Readonly<Record<string, Program>> = {
+  flanneld: withFlags(flannelFlags, flanneld),
+  'flannel-install-conf': installConf,
+}

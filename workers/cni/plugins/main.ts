@@ -1,4 +1,5 @@
 // The executables in /opt/cni/bin, when a user runs one. The container runtime does their work; see os/net/cni-config.ts.
+import { withFlags } from '../../component-base/addon-flags.ts'
 import { basename } from '../../os/fs/path.ts'
 import type { Program } from '../../simulation/host.ts'
 
@@ -13,4 +14,4 @@ const plugin: Program = async ({ calledAs, env, stdio }) => {
   return 0
 }
 
-export const programs: Readonly<Record<string, Program>> = { 'cni-plugin': plugin }
+export const programs: Readonly<Record<string, Program>> = { 'cni-plugin': withFlags({}, plugin) }

@@ -1,9 +1,13 @@
 // One connection to the SSH server: a shell, a command or a file transfer, with the rights of the user who logs in.
 import type { Ssh } from '../../protocols/ssh.ts'
-import type { Host, ServerExchange } from '../../simulation/host.ts'
+import type { Host, Program, ServerExchange } from '../../simulation/host.ts'
+import { command } from '../admin/command.ts'
 import { defaultPath } from '../fs/executable.ts'
 import { findUser, loginAs } from '../users/accounts.ts'
 import { expandPattern, readTree, writeTrees } from './file-transfer.ts'
+
+/** The server always stays in the foreground. */
+export const checkOptions: Program = command({ harmless: 'D e', unsupported: 'f= o= p= t T' }, () => {})
 
 export function serveSession(
   host: Host,

@@ -8,9 +8,9 @@ const debian = 'curl envsubst join tput'
 const packaged = 'column dig ex file gawk htpasswd jq nano openssl uuidgen vim yq zip'
 
 export const toolNames = {
-  busybox: `${base} ${applets}`.split(' '),
+  busybox: `${base} ${applets} busybox`.split(' '),
   debian: `${base} ${debian}`.split(' '),
-  /** The laptop and the nodes have every tool. */
+  /** The laptop and the nodes have every tool but busybox, whose presence selects its wording. */
   machine: `${base} ${applets} ${debian} ${packaged}`.split(' '),
 }
 
@@ -25,5 +25,5 @@ function lazyTool(name: string): Program {
 }
 
 export const toolPrograms: ReadonlyMap<string, Program> = new Map(
-  toolNames.machine.map((name) => [name, lazyTool(name)]),
+  [...toolNames.machine, 'busybox'].map((name) => [name, lazyTool(name)]),
 )

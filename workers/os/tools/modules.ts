@@ -34,6 +34,7 @@ export const toolModules: Readonly<Record<string, () => Promise<{ commands: Comm
   date: () => import('./script/date.ts'),
   expr: () => import('./script/expr.ts'),
   sed: () => import('./sed/sed.ts'),
+  busybox: () => import('./system/busybox.ts'),
   'arch hostname uname uuidgen which': () => import('./system/identity.ts'),
   'clear tput tty': () => import('./system/terminal.ts'),
   'cat less more nl rev tac tee': () => import('./text/cat.ts'),

@@ -106,6 +106,17 @@ describe('openssl', () => {
     expect((await run('verify', '-CAfile', 'ca', 'dave.crt')).out).toBe('dave.crt: OK\n')
   })
 
+  it('derives the same public key and modulus from a key and from its certificate', async () => {
+    const { files, run } = laptop({ ext: 'subjectAltName = DNS:web\nextendedKeyUsage = serverAuth\n' })
+    await run('req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-keyout', 'ca.key', '-out', 'ca.crt', '-subj', '/CN=ca')
+    await run('req', '-new', '-newkey', 'rsa:2048', '-nodes', '-keyout', 'k', '-out', 'r', '-subj', '/CN=web')
+    await run('x509', '-req', '-in', 'r', '-CA', 'ca.crt', '-CAkey', 'ca.key', '-extfile', 'ext', '-out', 'c')
+    expect(readCertificate(files['c'] ?? '')).toMatchObject({ dnsNames: ['web'], usages: ['server auth'] })
+    const fromKey = (await run('rsa', '-in', 'k', '-modulus', '-pubout')).out
+    expect(fromKey).toMatch(/^Modulus=[\dA-F]{511,512}\n-----BEGIN PUBLIC KEY-----/)
+    expect((await run('x509', '-in', 'c', '-noout', '-modulus', '-pubkey')).out).toBe(fromKey)
+  })
+
   it('says what it cannot read', async () => {
     const { run } = laptop({
       junk: 'x',

@@ -3,6 +3,7 @@ import { byteLength, sliceBytes } from '../../../apimachinery/bytes-in-text.ts'
 import { type Commands, unsupported } from '../../admin/command.ts'
 import { type Context, tool } from '../context.ts'
 import { parseSize } from '../format/units.ts'
+import { occupyCore } from '../process/occupy-core.ts'
 import { isEndless, maxTextBytes, readEndless } from './devices.ts'
 
 const operandValues: Readonly<Record<string, RegExp>> = {
@@ -67,8 +68,10 @@ const dd = tool({ usage: '[OPERAND=VALUE]...' }, async (io) => {
   if (isFile) io.must(`failed to open '${output}'`, () => fs.writeFile(output, '', { append: keeps || offset > 0 }))
   let bytes = wanted
   if (isEndless(input) && output === '/dev/null') {
-    if (wanted === Infinity) io.host.chargeCpu(1000)
-    if (wanted === Infinity) await io.host.signal().wait()
+    if (wanted === Infinity) {
+      occupyCore(io.host)
+      await io.host.signal().wait()
+    }
   } else if (isEndless(input) && isFile && !keeps && (input === '/dev/zero' || wanted > maxTextBytes)) {
     // Such a file takes disk space but no memory.
     const { capacityBytes, usedBytes } = fs.statfs(output)

@@ -5,6 +5,7 @@ import { basename } from '../../fs/path.ts'
 import { tool } from '../context.ts'
 import { echoText, runPrintf } from '../format/printf.ts'
 import { parseDuration } from '../format/units.ts'
+import { occupyCore } from '../process/occupy-core.ts'
 import { evaluateTest, TestError } from './test-expression.ts'
 
 const echo: Program = async (host) => host.stdio.stdout(echoText(host.args))
@@ -55,15 +56,17 @@ const sleep = tool({ usage: 'NUMBER[smhd]...' }, async (io) => {
   await (Number.isFinite(totalMs) ? io.sleep(totalMs) : io.host.signal().wait())
 })
 
-/** Pipes have no backpressure, so yes paces itself: a burst for a reader such as head, then 4 KiB a second. */
+const burstChunks = 256
+
+/** Output to a file or log would never block, so yes paces itself: a burst of 1 MiB, then 4 KiB a second. */
 const yes = tool({ usage: '[STRING]...' }, async (io) => {
   const line = `${io.operands.length > 0 ? io.operands.join(' ') : 'y'}\n`
   const { isOutputTerminal } = io.host.stdio
   const chunk = line.repeat(Math.ceil((isOutputTerminal ? 200 : 4096) / line.length))
-  io.host.chargeCpu(1000)
   for (let round = 0; ; round++) {
     io.out(chunk)
-    await io.sleep(isOutputTerminal ? 10 : round < 256 ? 0.1 : 1000)
+    if (round === burstChunks) occupyCore(io.host)
+    await io.sleep(isOutputTerminal ? 10 : round < burstChunks ? 0.1 : 1000)
   }
 })
 

@@ -1,5 +1,6 @@
 // Runs programs on one simulated machine, as an unprivileged user. Each sandbox has a directory of its own.
 import { machineWorld } from '../../../cluster/testing/machine-world.ts'
+import type { Program } from '../../../simulation/host.ts'
 import { defaultPath } from '../../fs/executable.ts'
 import type { FileSystem } from '../../fs/file-system.ts'
 import { dirname } from '../../fs/path.ts'
@@ -8,6 +9,8 @@ type Result = { out: string; err: string; code: number }
 
 export type Sandbox = {
   readonly fs: FileSystem
+  /** Starts a server on the machine, as root. */
+  start(program: Program): void
   /** Throws if the program panics or does not end. */
   exec(argv: readonly string[], input?: string): Promise<Result>
   /** Standard output, standard error, and `[CODE]` after a failure. */
@@ -50,5 +53,5 @@ export async function sandbox(files: Readonly<Record<string, string>> = {}): Pro
     const { out, err, code } = await exec(argv, input)
     return out + err + (code === 0 ? '' : `[${code}]`)
   }
-  return { fs, exec, run }
+  return { fs, exec, run, start: (program) => void machine.start('server', program, { quiet: true }) }
 }
