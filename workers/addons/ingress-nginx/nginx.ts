@@ -147,7 +147,8 @@ export class Nginx {
   /** To one pod after the other, until one answers. */
   async #pass(
     addresses: readonly string[],
-    request: HttpRequest,
+    // TLS ends here: backends speak plain HTTP.
+    { handshake: _, ...request }: HttpRequest,
     timeoutMs: number,
   ): Promise<{ address: string; response: HttpResponse }> {
     let [address, status] = ['', 502]
