@@ -72,6 +72,7 @@ beforeAll(async () => {
       },
     ),
     { apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'once' }, spec: job },
+    pod('netexec', { image: agnhost, args: ['netexec'] }),
     pod('slow', { readinessProbe: { tcpSocket: { port: 80 } } }, {}, { 'start-delay': '1h' }),
     pod(
       'hungry',
@@ -128,6 +129,16 @@ it.each([
   [
     'logs mounttest',
     /^mount type of "\/shared": tmpfs\n.*: mount-tester new file\n\nperms of file "\/shared\/f": -rw-rw-rw-\n$/,
+  ],
+  [`exec netexec -- sh -c 'echo hostname | nc -u localhost 8081'`, /^netexec\n$/],
+  [
+    'exec netexec -- curl -s "localhost:8080/dial?host=localhost&port=8080&request=hostname"',
+    /^{"responses":\["netexec"]}$/,
+  ],
+  [`exec netexec -- sh -c 'echo hello | nc localhost 8080'`, /^HTTP\/1.1 400 Bad Request/],
+  [
+    `exec netexec -- sh -c 'echo GET /hostname HTTP/1.0 | nc localhost 8080' | tr -d '\\r'`,
+    /^HTTP\/1.1 200 OK.*\n\nnetexec$/s,
   ],
   ['exec client -- kubectl get pods', /User "system:serviceaccount:default:default" cannot list resource "pods"/],
 ])('kubectl %s', async (command, expected) => {

@@ -1,6 +1,6 @@
 // What servers of all kinds have in common: they listen until they are asked to stop.
 
-import type { Http, HttpRequest, HttpResponse, Tcp } from '../protocols/http.ts'
+import type { Http, HttpRequest, HttpResponse, Tcp, Udp } from '../protocols/http.ts'
 import type { Host, ServerExchange } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
 
@@ -47,6 +47,19 @@ export function listenTcp(host: Host, port: number, answer: (line: string) => st
   try {
     host.network.listen<Tcp>('tcp', port, (exchange) =>
       exchange.respond({ line: exchange.request.line === '' ? '' : answer(exchange.request.line) }),
+    )
+    return true
+  } catch (error) {
+    if (error instanceof NetworkError) return false
+    throw error
+  }
+}
+
+/** False when the port is taken. */
+export function listenUdp(host: Host, port: number, answer: (line: string, client: string) => string): boolean {
+  try {
+    host.network.listen<Udp>('udp', port, (exchange) =>
+      exchange.respond({ line: answer(exchange.request.line, exchange.peer.address) }),
     )
     return true
   } catch (error) {

@@ -1,10 +1,10 @@
 // The small servers of agnhost.
 import { absolutePath } from '../../os/fs/path.ts'
 import { lookUp } from '../../os/net/name-lookup.ts'
-import type { Http, HttpResponse } from '../../protocols/http.ts'
+import type { Http, HttpResponse, Udp } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
-import { healthResponse, listenHttp, listenTcp, plainPortResponse, textResponse } from '../serve.ts'
+import { healthResponse, listenHttp, listenTcp, listenUdp, plainPortResponse, textResponse } from '../serve.ts'
 import type { Subcommand } from './subcommand.ts'
 
 const notFound = textResponse('404 page not found\n', 404)
@@ -22,16 +22,18 @@ function queryOf(path: string): (name: string) => string {
 
 /** Asks another netexec, and reports its responses as JSON. */
 async function dial(host: Host, query: (name: string) => string): Promise<HttpResponse> {
-  if (!['', 'http'].includes(query('protocol')))
+  if (!['', 'http', 'udp'].includes(query('protocol')))
     return textResponse(`protocol ${query('protocol')} is not simulated`, 400)
   const found = await lookUp(host, query('host'))
   const [responses, errors]: [string[], string[]] = [[], found.found ? [] : [`lookup ${query('host')}: no such host`]]
   for (let tries = Math.min(Number(query('tries')) || 1, 100); found.found && tries > 0; tries--) {
+    const [address, options] = [`${found.addresses[0]}:${query('port')}`, { timeoutMs: 5000 }]
     const request = { method: 'GET', path: `/${query('request')}`, headers: {}, body: '' }
     try {
       responses.push(
-        (await host.network.call<Http>('http', `${found.addresses[0]}:${query('port')}`, request, { timeoutMs: 5000 }))
-          .body,
+        query('protocol') === 'udp'
+          ? (await host.network.call<Udp>('udp', address, { line: query('request') }, options)).line
+          : (await host.network.call<Http>('http', address, request, options)).body,
       )
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
@@ -62,9 +64,8 @@ async function shell(host: Host, command: string): Promise<HttpResponse> {
   )
 }
 
-/** It opens no UDP or SCTP port. */
 const netexec: Subcommand = {
-  flags: 'http-port:int=8080 udp-port:int sctp-port:int udp-listen-addresses delay-shutdown:int',
+  flags: 'http-port:int=8080 udp-port:int=8081 delay-shutdown:int',
   run({ host, flags }) {
     host.onTerminate(() => host.clock.after(flags.int('delay-shutdown') * 1000, () => host.exit(0)))
     host.network.listen<Http>('http', flags.int('http-port'), async (exchange) => {
@@ -90,15 +91,25 @@ const netexec: Subcommand = {
         handshake ? plainPortResponse : ((await route?.()) ?? textResponse(`NOW: ${host.clock.timestamp()}`)),
       )
     })
+    if (flags.int('udp-port') >= 0)
+      listenUdp(host, flags.int('udp-port'), (line, client) => {
+        const command = line.trim().toLowerCase()
+        return command === 'hostname'
+          ? host.hostname
+          : command === 'clientip'
+            ? client
+            : (/^echo (.*)/i.exec(line)?.[1] ?? '')
+      })
     host.stdio.stderr(`Started HTTP server on port ${flags.int('http-port')}\n`)
     return undefined
   },
 }
 
 const serveHostname: Subcommand = {
-  flags: 'port:int=9376 http:bool=true tcp:bool close:bool',
+  flags: 'port:int=9376 http:bool=true tcp:bool udp:bool close:bool',
   run({ host, flags }) {
-    if (flags.bool('tcp')) listenTcp(host, flags.int('port'), () => host.hostname)
+    if (flags.bool('udp')) listenUdp(host, flags.int('port'), () => host.hostname)
+    else if (flags.bool('tcp')) listenTcp(host, flags.int('port'), () => host.hostname)
     else listenHttp(host, flags.int('port'), () => textResponse(host.hostname))
     return undefined
   },

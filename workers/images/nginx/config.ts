@@ -80,10 +80,19 @@ export function find(directives: readonly Directive[] | undefined, name: string)
   return directives?.filter((one) => one.name === name) ?? []
 }
 
+/** Replicas share one result, unless it depends on certificate files. */
+let last: { readonly key: string; readonly config: NginxConfig } | undefined
+
 /** Throws a {@link ConfigError}. */
 export function readConfig(fs: FileSystem, path: string): NginxConfig {
   const files = new Map<string, string>()
   const main = readDirectives(fs, path, files)
+  const key = [...files].join()
+  if (last?.key !== key || key.includes('ssl_certificate')) last = { key, config: configOf(fs, main, files) }
+  return last.config
+}
+
+function configOf(fs: FileSystem, main: readonly Directive[], files: NginxConfig['files']): NginxConfig {
   const all = check(main, 'main')
   if (find(main, 'events').length === 0) throw new ConfigError('no "events" section in configuration')
   const http = find(main, 'http')[0]?.block

@@ -3,7 +3,7 @@ import { readBehavior, type StandInBehavior } from '../../lib/stand-in-behavior.
 import type { HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Behaviour, ContainerContext } from '../behaviour.ts'
-import { healthResponse, listenHttp, stopOnTerminate, textResponse } from '../serve.ts'
+import { healthResponse, listenHttp, listenUdp, stopOnTerminate, textResponse } from '../serve.ts'
 
 const idleMemoryBytes = 24 * 2 ** 20
 const completionMs = 2000
@@ -47,6 +47,8 @@ export function standIn(subject?: string): Behaviour {
       key === 'PORT' && /^[1-9]\d{0,3}$/.test(value) ? [Number(value)] : [],
     )
     listen(behavior.ports ?? [...context.ports, ...(context.config.expectations?.ports ?? []), ...fromEnvironment])
+    for (const { containerPort, protocol } of behavior.ports ? [] : config.ports)
+      if (protocol === 'UDP') listenUdp(host, containerPort, () => '')
     context.standIn = { isReady: true, ...(!behavior.ports && { listen }) }
     await (lifetimeMs === undefined ? host.signal().wait() : host.clock.sleep(lifetimeMs))
     context.standIn = undefined

@@ -1,10 +1,10 @@
 // nc: tests a TCP or UDP port, sends its input as one message, or listens.
-import type { Tcp, Udp } from '../../../protocols/http.ts'
+import type { Http, Tcp, Udp } from '../../../protocols/http.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
 import type { Commands } from '../../admin/command.ts'
 import { lookUp } from '../../net/name-lookup.ts'
 import { type Context, tool } from '../context.ts'
-import { connectionErrorText } from './http-client.ts'
+import { connectionErrorText, responseHead } from './http-client.ts'
 
 async function listen(io: Context, port: number, address: string | undefined): Promise<void> {
   const { host } = io
@@ -29,6 +29,25 @@ async function listen(io: Context, port: number, address: string | undefined): P
     throw io.failure(`bind: ${reasons[error.code] ?? 'Address already in use'}`)
   }
   await heard.wait()
+}
+
+/** Sends the input to a server that may speak HTTP, and prints its response. */
+async function speakHttp({ host }: Context, address: string, input: string): Promise<void> {
+  const [head = '', ...body] = input.split(/\r?\n\r?\n/)
+  const [first = '', ...lines] = head.split(/\r?\n/)
+  const [, method, path = '/'] = /^([A-Z]+) (\S+)(?: HTTP\/1\.[01])?\s*$/.exec(first) ?? []
+  const fields = lines.flatMap((line) => {
+    const [, name, value = ''] = /^([\w-]+):\s*(.*)/.exec(line) ?? []
+    return name ? [[name.toLowerCase(), value]] : []
+  })
+  const request = { method: method ?? 'HEAD', path, headers: Object.fromEntries(fields), body: body.join('\r\n\r\n') }
+  try {
+    const answer = await host.network.call<Http>('http', address, request)
+    const response = method ? answer : { status: 400, headers: { connection: 'close' }, body: '400 Bad Request' }
+    host.stdio.stdout(`${responseHead(response).join('\r\n')}\r\n\r\n${response.body}`)
+  } catch (error) {
+    if (!(error instanceof NetworkError)) throw error
+  }
 }
 
 const nc = tool(
@@ -64,6 +83,7 @@ const nc = tool(
         if (!options.has('z') || options.has('v')) io.warn(`${name} (${address}): ${connectionErrorText(error)}`)
         return 1
       }
+      if (!isSilent && line !== '') await speakHttp(io, address, line)
     }
     if (options.has('v')) io.err(`${name} (${address}) open\n`)
     return 0
