@@ -45,7 +45,7 @@ export const hopSteps: Readonly<Record<HopStepKey, Step>> = {
   'hop-policy-deny': step(
     'A NetworkPolicy drops it',
     (v) =>
-      `NetworkPolicy ${v['policy']} selects pod ${v['pod']}, and no ${v['direction'] === 'Ingress' ? `ingress rule allows the source ${v['source']}` : `egress rule allows the destination ${v['address']}`} on this port. ${waits}`,
+      `NetworkPolicy ${v['policy']} selects pod ${v['pod']}, and no ${v['direction'] === 'Ingress' ? `rule allows the source ${v['source']}` : `rule allows the destination ${v['address']}`} on this port. ${waits}`,
   ),
   'hop-rule-drop': step('A rule drops it', (v) => `The chain ${v['chain']} on ${v['node']} drops the packet. ${waits}`),
   'hop-rule-reject': step(

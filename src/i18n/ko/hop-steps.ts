@@ -44,7 +44,7 @@ export const hopSteps: typeof english = {
   'hop-policy-deny': step(
     '네트워크폴리시가 차단',
     (v) =>
-      `${v['policy']} 네트워크폴리시가 ${v['pod']} 파드를 선택하지만, 이 포트에서 ${v['direction'] === 'Ingress' ? josa`출발지 ${v['source']}를 허용하는 인그레스` : josa`목적지 ${v['address']}를 허용하는 이그레스`} 규칙이 없습니다. ${waits}`,
+      `${v['policy']} 네트워크폴리시가 ${v['pod']} 파드를 선택하지만, 이 포트에서 ${v['direction'] === 'Ingress' ? josa`출발지 ${v['source']}를 허용하는 수신` : josa`목적지 ${v['address']}를 허용하는 송신`} 규칙이 없습니다. ${waits}`,
   ),
   'hop-rule-drop': step('규칙이 패킷 폐기', (v) => `${v['node']}의 ${v['chain']} 체인이 패킷을 버립니다. ${waits}`),
   'hop-rule-reject': step(
