@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { useLateText } from '../../i18n/late-text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { inspectTarget } from '../../state/selection.ts'
+import { showPanel } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
 import { nextSetupStep } from './setup-steps.ts'
 import '../caption.css'
@@ -15,9 +16,15 @@ export function SetupCaption({ children }: { readonly children: ReactNode }): Re
   return (
     <div className="caption">
       <p className="caption-text">{text.next(next.machine, text.steps[next.step.key].title)}</p>
-      <Button variant="primary" onClick={() => inspectTarget({ type: 'machine', name: next.machine }, 'summary')}>
+      <Button variant="primary" onClick={() => showSteps(next.machine)}>
         {text.show}
       </Button>
     </div>
   )
+}
+
+function showSteps(name: string): void {
+  inspectTarget({ type: 'machine', name }, 'summary')
+  // Unlike a selection on the diagram, this leaves the diagram on a phone.
+  showPanel('right', 'inspector')
 }

@@ -68,8 +68,9 @@ export function setupSteps(machine: MachineView, { machines }: ReadonlyMirror): 
 export function nextSetupStep(
   cluster: ReadonlyMirror,
 ): { readonly machine: string; readonly step: SetupStep } | undefined {
+  const rank = ({ role, setup }: MachineView): number => (role === 'worker' ? 2 : Number(!setup?.member))
   const bare = [...cluster.machines.values()].filter(({ image }) => image)
-  for (const machine of bare.toSorted((a, b) => Number(a.role === 'worker') - Number(b.role === 'worker'))) {
+  for (const machine of bare.toSorted((a, b) => rank(a) - rank(b))) {
     const step = setupSteps(machine, cluster).find(({ isDone }) => !isDone)
     if (step) return { machine: machine.name, step }
   }

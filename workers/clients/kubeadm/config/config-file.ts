@@ -120,7 +120,7 @@ export function readConfigFile(host: Host, path: string, isStrict = false): Read
           `error unmarshaling configuration ${apiVersion}, Kind=${kind}: strict decoding error: unknown field "${field}"`,
         )
       byKind[kind] = { ...(checked(fields, schema, '', { kind, apiVersion, unknown }) as Mapping), apiVersion, kind }
-    } else if (componentKinds[kind] === apiVersion) byKind[kind] = value as Mapping
+    } else if (componentKinds[kind] === apiVersion) byKind[kind] = JSON.parse(JSON.stringify(value))
     else warn(`Ignored configuration document with GroupVersionKind ${apiVersion}, Kind=${kind}`)
   }
   return byKind
@@ -156,7 +156,8 @@ function checked(value: unknown, schema: Schema, path: string, source: Source): 
   if (typeof schema === 'string') {
     if (schema.startsWith('=')) {
       const isEmpty = typeof value === 'object' && Object.keys(value as object).length === 0
-      if (!isEmpty && `=${value}` !== schema) fail(`${source.kind}.${path} is not supported in this simulation`)
+      if (!isEmpty && (typeof value === 'object' || `=${value}` !== schema))
+        fail(`${source.kind}.${path} is not supported in this simulation`)
     } else expect(schema === 'duration' ? 'string' : schema)
     if (schema === 'duration' && parseDuration(value as string) === undefined)
       fail(`${source.kind}.${path}: time: invalid duration "${value}"`)

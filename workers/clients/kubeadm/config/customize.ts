@@ -12,7 +12,8 @@ import type { ClusterConfiguration, Component, Mapping, Settings } from './types
 
 export function parseMapping(text: string | undefined): Mapping {
   const value = readYamlDocuments(text ?? '').documents[0]?.value
-  return typeof value === 'object' && value !== null ? (value as Mapping) : {}
+  // The reader's objects have no prototype, and would throw where a string is expected.
+  return typeof value === 'object' && value !== null ? JSON.parse(JSON.stringify(value)) : {}
 }
 
 /** Keeps the text as it is if the patch changes nothing. */
