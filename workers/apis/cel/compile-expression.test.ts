@@ -144,6 +144,7 @@ it.each([
   "m.?a.optMap(v, v + '!').orValue('none') == 'x!' && m.?b.optMap(v, v + '!').orValue('none') == 'none'",
   "m.?a.optFlatMap(v, m.?c).orValue('none') == 'none'",
   "optional.ofNonZeroValue(s).hasValue() && !optional.ofNonZeroValue('').hasValue()",
+  'optional.of(1) != null',
   "[?m.?a, ?m.?b, s] == ['x', 'b']",
   "'x' in [ ?m[?'a']] && [?(m[?'b'])].size() == 0",
   "{?'a': m.?a, ?'b': m.?b, 'c': s} == {'a': 'x', 'c': 'b'}",

@@ -10,6 +10,8 @@ export function addOptionals(environment: Environment): void {
   const add = (name: string, isFlat: boolean) =>
     environment.registerFunction(`optional.${name}(ast, ast): dyn`, ((call: Call) =>
       expandMap(name, isFlat, call)) as never)
+  // cel-go lets any opaque type be compared with null, and an optional never is.
+  environment.registerOperator('optional == null', () => false)
   add('optMap', false)
   add('optFlatMap', true)
 }
