@@ -78,9 +78,9 @@ function Summary({ object, inspection }: { readonly object: ObjectView | undefin
     <>
       {object?.pod && object.pod.reason !== '' && <p className="inspector-reason">{object.pod.reason}</p>}
       {object && <Explanation target={{ type: 'object', uid: object.uid }} />}
-      {object && (object.gateway || object.route) && <RouteList object={object} />}
       {object && <ObjectFacts object={object} />}
       {inspection.merge && <MergeButton />}
+      {object && (object.gateway || object.route) && <RouteList object={object} />}
       {inspection.owners.length > 1 && (
         <Section title={text.owners}>
           <ul className="chips">

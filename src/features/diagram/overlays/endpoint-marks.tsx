@@ -44,7 +44,7 @@ export function EndpointMarks({ layout, services }: { readonly layout: Layout; r
           )),
         )}
       <div className="band-names" style={{ transform: `translate(${x + width}px, ${y}px) translate(-100%, -100%)` }}>
-        <RouteLabels />
+        <RouteLabels maxWidth={width} />
         {shown.map(({ uid, name, service, style }) => (
           <p key={uid} style={style}>
             <strong>{name}</strong>

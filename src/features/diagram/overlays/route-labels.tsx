@@ -2,10 +2,10 @@ import { useCluster } from '../../../state/cluster-store.ts'
 import { routesOf } from '../../../state/gateways.ts'
 import { useSelection } from '../../../state/selection.ts'
 
-const maxLabels = 4
+const maxLabels = 3
 
 /** The rules of the Gateway or HTTPRoute that is pointed at, or else selected. */
-export function RouteLabels() {
+export function RouteLabels({ maxWidth }: { readonly maxWidth: number }) {
   const uid = useSelection(({ pointed, target }) => pointed || (target?.type === 'object' ? target.uid : ''))
   const json = useCluster((cluster) => {
     const labels = routesOf(cluster, uid).flatMap(({ route }) =>
@@ -22,7 +22,7 @@ export function RouteLabels() {
   const shown =
     labels.length > maxLabels ? [...labels.slice(0, maxLabels - 1), `+${labels.length - maxLabels + 1}`] : labels
   return shown.map((label) => (
-    <p key={label} style={{ ['--service' as string]: 'var(--accent)' }}>
+    <p key={label} style={{ ['--service' as string]: 'var(--accent)', maxWidth }}>
       <code>{label}</code>
     </p>
   ))

@@ -68,7 +68,8 @@ function Workload({ uid, box }: ObjectRow) {
   if (!object) return null
   const { kind, name, replicas } = object
   const isTall = box.height > 30
-  const shortName = owner && name.startsWith(`${owner.name}-`) ? name.slice(owner.name.length + 1) : name
+  const shortName =
+    owner && !owner.gateway && name.startsWith(`${owner.name}-`) ? name.slice(owner.name.length + 1) : name
   // A Deployment is done when its pods are ready; a ReplicaSet only has to create them.
   const actual = kind === 'ReplicaSet' ? 'current' : 'ready'
   const counts =
