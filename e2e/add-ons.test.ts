@@ -54,6 +54,11 @@ it('has the served Gateway API schemas in the example', () => {
   expect(schemas(gatewayApiCrds('1.4.1'))).toMatchObject(inExample)
 })
 
+it('builds the CRDs from a remote kustomization', async () => {
+  const url = 'https://github.com/nginx/nginx-gateway-fabric/config/crd/gateway-api/standard?ref=v2.3.0'
+  expect(await run(`kubectl kustomize '${url}' | grep -c '^kind: CustomResourceDefinition'; ls /tmp`)).toBe('6\n')
+})
+
 it('routes by host, header and weight', async () => {
   expect(await run('kubectl get gateway shop --no-headers')).toMatch(/^shop +nginx +10\.\S+ +True/)
   expect(await curl('other.example')).toMatch(/^HTTP\/1.1 404/)

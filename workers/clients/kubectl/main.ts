@@ -124,8 +124,8 @@ async function run(
     help: () => helpOf(command, path),
     async kustomized() {
       // The code for that is rarely needed.
-      const { buildKustomization } = await host.load(() => import('./kustomize/build.ts'))
-      return buildKustomization(host, folder, err)
+      const { buildTarget } = await host.load(() => import('./kustomize/target.ts'))
+      return buildTarget(host, folder, err)
     },
     readFile: (file) => (file === stdinPath ? stdin : readUserFile(host, file)),
     readInput: async () => stdin ?? readInput(host),

@@ -1,4 +1,12 @@
-export type RepositoryName = 'argo' | 'bitnami' | 'ingress-nginx' | 'jetstack' | 'metrics-server' | 'nginx' | 'podinfo'
+export type RepositoryName =
+  | 'argo'
+  | 'bitnami'
+  | 'ingress-nginx'
+  | 'jetstack'
+  | 'metrics-server'
+  | 'nginx'
+  | 'podinfo'
+  | 'traefik'
 
 /** The URL of each chart repository and of its OCI registry, without their schemes. */
 export const chartRepositories: Readonly<Record<RepositoryName, { readonly url?: string; readonly oci?: string }>> = {
@@ -8,5 +16,6 @@ export const chartRepositories: Readonly<Record<RepositoryName, { readonly url?:
   jetstack: { url: 'charts.jetstack.io', oci: 'quay.io/jetstack/charts' },
   'metrics-server': { url: 'kubernetes-sigs.github.io/metrics-server' },
   nginx: { oci: 'ghcr.io/nginx/charts' },
+  traefik: { url: 'traefik.github.io/charts', oci: 'ghcr.io/traefik/helm' },
   podinfo: { url: 'stefanprodan.github.io/podinfo', oci: 'ghcr.io/stefanprodan/charts' },
 }

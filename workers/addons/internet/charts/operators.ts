@@ -1,4 +1,4 @@
-// Charts that install CRDs and pods. Their images run as stand-ins, so nothing acts on the custom resources.
+// Charts of controllers whose images run as stand-ins, so nothing acts on their resources.
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import { certManagerCrds } from '../crds/cert-manager.ts'
 import { type Definition, definitionOf, keepsUnknown, open, struct, text } from '../crds/schema.ts'
@@ -186,5 +186,43 @@ cainjector:
       certManagerComponent('cainjector', '.Values.cainjector', `${fullName}-cainjector`),
     ),
     'templates/NOTES.txt': standInNote,
+  },
+}
+
+export const traefik: ChartSource = {
+  description: 'The Traefik proxy, as a stand-in that routes nothing',
+  files: {
+    'values.yaml': `${nameValues}
+deployment:
+  replicas: 1
+resources: {}
+
+service:
+  type: LoadBalancer
+  annotations: {}
+
+ports:
+  web: {exposedPort: 80, nodePort: ""}
+  websecure: {exposedPort: 443, nodePort: ""}
+`,
+    'templates/deployment.yaml': workload({
+      spec: 'replicas: {{ .Values.deployment.replicas }}\n',
+      container: `name: traefik
+image: docker.io/traefik:{{ .Chart.AppVersion }}
+ports:
+  - {name: web, containerPort: 8000}
+  - {name: websecure, containerPort: 8443}
+`,
+    }),
+    'templates/service.yaml': service(
+      fullName,
+      '',
+      '.Values.service',
+      ...['web', 'websecure'].map(
+        (name) => [name, `{{ .Values.ports.${name}.exposedPort }}`, `.Values.ports.${name}.nodePort`] as const,
+      ),
+    ),
+    'templates/NOTES.txt':
+      'The pod is a stand-in and routes nothing. The charts ingress-nginx and nginx-gateway-fabric do route traffic.\n',
   },
 }

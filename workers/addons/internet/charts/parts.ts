@@ -145,7 +145,7 @@ ${selector(4, component)}`
 /** `resources` and `verbs` are separated by spaces. */
 export type Rule = readonly [group: string, resources: string, verbs?: string]
 
-export function ruleList(rules: readonly Rule[]): string {
+function ruleList(rules: readonly Rule[]): string {
   const flow = (words: string): string => `[${words.replaceAll(' ', ', ')}]`
   return rules
     .map(

@@ -32,6 +32,8 @@ export const helmSites: readonly Download[] = [
   ...Object.entries(chartRepositories).flatMap(([name, { url, oci }]) =>
     [url, oci && `${ociMirror}/${oci}`].flatMap((base) => (base ? repositorySites(name as RepositoryName, base) : [])),
   ),
+  // Guides add this repository and then install from NGINX's OCI registry.
+  { url: 'helm.nginx.com/stable/index.yaml', body: () => 'apiVersion: v1\nentries: {}\n' },
   { url: hubSearchUrl, body: async () => (await load()).hubListing() },
   {
     url: 'get.helm.sh/helm-v{version}-linux-amd64.tar.gz',

@@ -1,7 +1,8 @@
-// The release manifests of the Gateway API and of cert-manager.
+// The release manifests of the Gateway API, its controller and cert-manager.
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import type { Download } from '../download.ts'
 import { githubRepository } from '../github.ts'
+import { gatewayFabricSites } from './gateway-fabric.ts'
 
 const gatewayApi = async (version: string): Promise<string> =>
   (await import('../crds/gateway-api.ts')).gatewayApiCrds(version)
@@ -42,12 +43,7 @@ export const operatorSites: readonly Download[] = [
     latest: '1.4.1',
     files: (version) => kustomization('config/crd', version),
   }),
-  ...githubRepository({
-    name: '(nginx|nginxinc)/nginx-gateway-fabric',
-    defaultBranch: 'main',
-    latest: '2.3.0',
-    files: () => kustomization('config/crd/gateway-api/standard', '1.4.1'),
-  }),
+  ...gatewayFabricSites,
   { url: `${certManager}/cert-manager.crds.yaml`, latest: '1.19.1', body: certManagerCrds },
   {
     url: `${certManager}/cert-manager.yaml`,

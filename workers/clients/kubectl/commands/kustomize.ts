@@ -41,8 +41,8 @@ export const kustomize: Command = {
         `illegal flag value --load-restrictor ${restrictor}; legal values: [LoadRestrictionsRootOnly LoadRestrictionsNone]`,
       )
     const isOpen = restrictor === 'LoadRestrictionsNone'
-    const { buildKustomization } = await host.load(() => import('../kustomize/build.ts'))
-    const text = buildKustomization(host, args[0] ?? '.', err, isOpen)
+    const { buildTarget } = await host.load(() => import('../kustomize/target.ts'))
+    const text = await buildTarget(host, args[0] ?? '.', err, isOpen)
     const file = flags.string('output')
     if (file === '') out(text)
     else host.disk.write(absolutePath(host, file), text)
