@@ -73,7 +73,7 @@ test('a recording of npm run serve is opened; a file that is none changes nothin
   await expect(page.getByRole('banner')).toContainText('seed 5')
   await setSpeed(page, 10)
   const rows = await openTerminal(page)
-  await run(page, 'kubectl get namespaces')
+  await run(page, 'kubectl get namespaces | grep outside')
   await expect(rows).toContainText('from-outside')
 })
 
