@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 import { diagram, exec, expect, test, visit } from './visit.ts'
 
 const node = (page: Page, name: string, status = ''): Locator =>
-  diagram(page).locator(`[aria-label*="${name}. ${status}"]`)
+  diagram(page).locator(`[aria-label^="Machine ${name}. ${status}"]`)
 
 async function openBuilder(page: Page): Promise<Locator> {
   await page.getByRole('button', { name: 'Cluster builder' }).first().click()
@@ -43,7 +43,7 @@ test('machines are added and removed during a run, and stay so after a reload', 
 test('a new cluster starts with the machines that were chosen', async ({ page, troubles: _ }) => {
   await visit(page)
   const builder = await openBuilder(page)
-  await builder.getByText('New cluster', { exact: true }).click()
+  await builder.getByRole('radio', { name: 'New cluster' }).check()
   await builder.getByRole('button', { name: 'Remove worker-3' }).click()
   await builder.getByRole('button', { name: 'Edit worker-1' }).click()
   await builder.getByLabel('CPUs').fill('6')

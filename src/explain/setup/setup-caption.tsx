@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react'
+import { resumeCluster } from '../../bridge/walkthrough.ts'
 import { useLateText } from '../../i18n/late-text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
+import { runInTerminal } from '../../state/command-request.ts'
 import { inspectTarget } from '../../state/selection.ts'
 import { showPanel } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
@@ -13,6 +15,16 @@ export function SetupCaption({ children }: { readonly children: ReactNode }): Re
   const next = nextSetupStep(useCluster((mirror) => mirror))
   if (!next) return children
   if (!text) return null
+  // The untouched topology `vagrant`.
+  if (next.machine === 'm-k8s' && next.step.key === 'kernel')
+    return (
+      <div className="caption">
+        <p className="caption-text">{text.vagrant}</p>
+        <Button variant="primary" onClick={() => void resumeCluster().then(() => runInTerminal('vagrant up'))}>
+          vagrant up
+        </Button>
+      </div>
+    )
   return (
     <div className="caption">
       <p className="caption-text">{text.next(next.machine, text.steps[next.step.key].title)}</p>

@@ -2,6 +2,8 @@ export const setup = {
   title: 'Install Kubernetes on this machine',
   next: (machine: string, step: string) => `Next on ${machine}: ${step}`,
   show: 'Show the steps',
+  vagrant:
+    'These machines are empty. vagrant up reads the Vagrantfile on the laptop and runs its scripts on each one, which install Docker and Kubernetes 1.18.',
   run: 'Run',
   done: 'Done',
   versions: 'You can install any release from 1.18 to 1.36. The simulated API is always that of 1.36.',

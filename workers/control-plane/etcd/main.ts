@@ -122,20 +122,33 @@ function serveClients(server: EtcdServer): void {
     held = undefined
     for (const exchange of waiting) serve(server, exchange)
   }
-  host.network.listen<Etcd>('etcd', config.clientPort, (exchange) => {
-    if (held) held.push(exchange)
-    else serve(server, exchange)
-  })
+  const address = bindAddress(config, 'listen-client-urls')
+  const serveOrHold = (exchange: ServerExchange<Etcd>) => (held ? void held.push(exchange) : serve(server, exchange))
+  host.network.listen<Etcd>('etcd', config.clientPort, serveOrHold, address)
   const overHttp = new Late(host, () => import('./api/http.ts'))
-  host.network.listen<Http>('http', config.clientPort, (exchange) =>
-    overHttp.use((part) => part.serveHttp(server, exchange)),
+  host.network.listen<Http>(
+    'http',
+    config.clientPort,
+    (exchange) => overHttp.use((part) => part.serveHttp(server, exchange)),
+    address,
   )
   if (config.metricsPort !== undefined)
-    host.network.listen<Http>('http', config.metricsPort, (exchange) => answerProbe(server, exchange))
+    host.network.listen<Http>(
+      'http',
+      config.metricsPort,
+      (exchange) => answerProbe(server, exchange),
+      bindAddress(config, 'listen-metrics-urls'),
+    )
   host.clock.every(config.progressNotifyMs, () => server.watches.notifyProgress())
   watchLeader(server)
   publish(server, open)
   host.clock.after(readyMs, open)
+}
+
+/** Loopback if the flag names nothing else. Unlike etcd: without the flag, every address. */
+function bindAddress({ flags }: EtcdConfig, flag: string): string | undefined {
+  const isLocal = flags.has(flag) && flags.all(flag).every((url) => /\/\/(127\.0\.0\.1|localhost):/.test(url))
+  return isLocal ? '127.0.0.1' : undefined
 }
 
 /** Tells the group this member's name and where its clients find it; tries until it is known. */
