@@ -4,7 +4,7 @@ import type { FileSystem } from '../fs/file-system.ts'
 import { configLines } from '../kernel/config-files.ts'
 
 /** `suite` is empty for a flat repository. */
-export type AptSource = { readonly url: string; readonly suite: string }
+type AptSource = { readonly url: string; readonly suite: string }
 
 export function osRelease(fs: FileSystem, key: string): string {
   return new RegExp(`^${key}="?([^"\\n]*)`, 'm').exec(fs.tryRead('/etc/os-release') ?? '')?.[1] ?? ''

@@ -2,7 +2,7 @@
 import { RubyError, unsupported } from './ruby-error.ts'
 
 /** Literal text, or the tokens of an interpolation. */
-export type StringPart = string | readonly Token[]
+type StringPart = string | readonly Token[]
 
 export type Token = {
   /** A `label` is `name:`. A `newline` also stands for a semicolon. */
