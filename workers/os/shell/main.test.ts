@@ -161,7 +161,9 @@ describe('the shell', () => {
       'curl: (60) SSL certificate problem: unable to get local issuer certificate',
     )
     expect(await shell.type(`curl -k -H 'Authorization: Bearer x' ${url}`)).toBe('/api Bearer x\n')
-    expect(await shell.type(`echo me > c; curl --cacert c --cert c --key c ${url}`)).toBe('/api me\n')
+    await shell.type('echo me > ca; openssl req -x509 -nodes -newkey rsa:2048 -keyout key -out crt -subj /CN=me')
+    const certificate = shell.laptop.disk.readText('/home/user/crt')?.trim()
+    expect(await shell.type(`curl --cacert ca --cert crt --key key ${url}`)).toBe(`/api ${certificate}\n`)
   })
 
   it('asks other servers over HTTPS too, and finds a name where --resolve says', async () => {

@@ -9,7 +9,7 @@ import { buildImage } from '../../fs/image.ts'
 import { systemGroups, systemUsers } from '../../fs/skeleton.ts'
 import { sudoPackage } from '../../packages/distribution-packages.ts'
 import { debian, systemImage } from '../../packages/system-image.ts'
-import { toolPrograms } from '../../tools/catalog.ts'
+import { toolNames, toolPrograms } from '../../tools/catalog.ts'
 import { shellPrograms } from '../catalog.ts'
 
 export type Result = { stdout: string; stderr: string; status: number | undefined }
@@ -31,7 +31,7 @@ export function shellMachine(userland: 'debian' | 'busybox' = 'debian', extra: R
         '/etc/group': systemGroups.replace(/^sudo:.*/m, '$&user'),
         '/home/user': { uid: 1000, gid: 1000 },
       },
-      systemImage(debian, [...adminPrograms.keys(), ...toolPrograms.keys()], [sudoPackage]),
+      systemImage(debian, [...adminPrograms.keys(), ...toolNames.machine], [sudoPackage]),
     )
   const spec = { name: 'laptop', address: '10.0.0.1', cpuMillis: 1000, memoryBytes: 1e9, diskBytes: 1e10 }
   const machine = simulation.addMachine(
