@@ -200,8 +200,9 @@ describe('a Service', () => {
       'spec.ports[0].name: Required value',
       'spec.ports[1].name: Required value',
     ])
-    const [error] = errorsOf(service, { metadata: { ...meta, name: '1a' }, spec })
-    expect(error).toMatch(/^metadata.name: Invalid value: "1a": a DNS-1035 label must consist of/)
+    expect(errorsOf(service, { metadata: { ...meta, name: '1a' }, spec })).toEqual([])
+    const [error] = errorsOf(service, { metadata: { ...meta, name: '-a' }, spec })
+    expect(error).toMatch(/^metadata.name: Invalid value: "-a": a lowercase RFC 1123 label must consist of/)
   })
 
   test('may not change its address', () => {

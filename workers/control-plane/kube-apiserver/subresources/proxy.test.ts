@@ -40,9 +40,9 @@ describe('the proxy', () => {
         message: 'no service port 90 found for service "web"',
       })
       expect(await get('services/a:b:c:d/proxy/')).toMatchObject({ message: 'invalid service request "a:b:c:d"' })
-      await client.create(endpointSlices, 'default', slice('10.9.9.9', 8080) as never)
+      await client.create(endpointSlices, 'default', slice('192.168.1.99', 8080) as never)
       expect(await get('services/web:80/proxy/')).toMatchObject({
-        message: 'error trying to reach service: dial tcp 10.9.9.9:8080: connect: no route to host',
+        message: 'error trying to reach service: dial tcp 192.168.1.99:8080: connect: no route to host',
       })
       expect(await get('services/no/proxy/')).toMatchObject({ message: 'services "no" not found' })
       expect(await get('pods/web:8080/proxy/a%2Fb/?c=d')).toBe('tea')
