@@ -1,6 +1,5 @@
 // Strategic merge patches: merge patches that know which lists are merged by key, and which directives steer that
 // ($patch, $retainKeys, $setElementOrder, $deleteFromPrimitiveList). Like apimachinery/pkg/util/strategicpatch.
-import { sameJson } from './deep-equal.ts'
 import { Draft } from './draft.ts'
 import { elementKind, isInOrder, normalizeElementOrder, partition } from './element-order.ts'
 import { goFormat } from './go-format.ts'
@@ -21,21 +20,10 @@ const badDeleteList = () => new PatchError('invalid patch format of primitive li
 const badRetainKeys = () => new PatchError('invalid patch format of retainKeys', 'bad-request')
 const badSetOrder = () => new PatchError('invalid patch format of setElementOrder list', 'bad-request')
 
-/** How two patches, or an object and a patch, come together. */
-type MergeOptions = {
-  /** Carries directives out; otherwise they are kept, as two patches become one. */
-  readonly carryOut: boolean
-}
-
 /** Applies a patch to an object of the type; parts that do not change are shared. Throws a PatchError. */
 export function applyStrategicMergePatch(original: Plain, patch: unknown, table: TypeTable, type: string): Plain {
   if (!isMap(patch)) throw new PatchError('invalid JSON document', 'bad-request')
-  return mergeMap(original, patch, patchSchema(table, type), { carryOut: true })
-}
-
-/** One patch out of two, the second on top of the first. Like mergeMap with MergeParallelList false. */
-export function mergeStrategicPatches(first: Plain, second: Plain, schema: PatchSchema): Plain {
-  return mergeMap(first, second, schema, { carryOut: false })
+  return mergeMap(original, patch, patchSchema(table, type))
 }
 
 export function patchSchema(table: TypeTable, type: string): PatchSchema {
@@ -53,29 +41,20 @@ export function lookupField(schema: PatchSchema, key: string): { field: FieldSch
   return { field, inner: { table: schema.table, type } }
 }
 
-function mergeMap(original: Plain, patch: Plain, schema: PatchSchema, options: MergeOptions): Plain {
+function mergeMap(original: Plain, patch: Plain, schema: PatchSchema): Plain {
   const directive = patch[directiveKey]
   if (directive !== undefined) return replaceOrDelete(directive, patch)
   const draft = new Draft(original)
   if (!hasDirective(patch)) {
-    for (const key in patch) if (patch[key] !== undefined) mergeField(draft, key, patch[key], false, schema, options)
+    for (const key in patch) if (patch[key] !== undefined) mergeField(draft, key, patch[key], false, schema)
     return draft.finish()
   }
   const rest = new Map(Object.entries(patch).filter(([, value]) => value !== undefined))
-  applyRetainKeys(draft, rest, options)
-  applyElementOrders(draft, rest, schema, options)
+  applyRetainKeys(draft, rest)
+  applyElementOrders(draft, rest, schema)
   for (const [patchKey, value] of rest) {
     const isDeleteList = patchKey.startsWith(deleteListPrefix)
-    if (isDeleteList && !options.carryOut) draft.set(patchKey, value)
-    else
-      mergeField(
-        draft,
-        isDeleteList ? keyAfter(patchKey, deleteListPrefix) : patchKey,
-        value,
-        isDeleteList,
-        schema,
-        options,
-      )
+    mergeField(draft, isDeleteList ? keyAfter(patchKey, deleteListPrefix) : patchKey, value, isDeleteList, schema)
   }
   return draft.finish()
 }
@@ -93,36 +72,29 @@ function replaceOrDelete(directive: unknown, patch: Plain): Plain {
   return Object.fromEntries(Object.entries(patch).filter(([key]) => key !== directiveKey))
 }
 
-function mergeField(
-  draft: Draft,
-  key: string,
-  value: unknown,
-  isDeleteList: boolean,
-  schema: PatchSchema,
-  options: MergeOptions,
-): void {
+function mergeField(draft: Draft, key: string, value: unknown, isDeleteList: boolean, schema: PatchSchema): void {
   if (value === null) {
     draft.delete(key)
-    if (options.carryOut) return
+    return
   }
   const before = draft.get(key)
   if (before === undefined || kindOf(before) !== kindOf(value)) {
-    if (!isDeleteList) setWithoutDirectives(draft, key, value, options)
+    if (!isDeleteList) setWithoutDirectives(draft, key, value)
     return
   }
   if (isMap(before) && isMap(value)) {
     const { field, inner } = lookupField(schema, key)
-    draft.set(key, field?.isReplaced ? value : mergeMap(before, value, inner, options))
+    draft.set(key, field?.isReplaced ? value : mergeMap(before, value, inner))
   } else if (Array.isArray(before) && Array.isArray(value)) {
     const { field, inner } = lookupField(schema, key)
     const merges = field?.mergeKey !== undefined || isDeleteList
-    draft.set(key, merges ? mergeList(before, value, field?.mergeKey ?? '', inner, options, isDeleteList) : value)
+    draft.set(key, merges ? mergeList(before, value, field?.mergeKey ?? '', inner, isDeleteList) : value)
   } else draft.set(key, value)
 }
 
-function setWithoutDirectives(draft: Draft, key: string, value: unknown, options: MergeOptions): void {
+function setWithoutDirectives(draft: Draft, key: string, value: unknown): void {
   if (isOnlyValues(value)) return draft.set(key, value)
-  const kept = removeDirectives(options.carryOut ? withoutNulls(value) : value)
+  const kept = removeDirectives(withoutNulls(value))
   if (kept === undefined) draft.delete(key)
   else draft.set(key, kept)
 }
@@ -138,20 +110,10 @@ function isOnlyValues(value: unknown): boolean {
 
 // ---- $retainKeys: of the original's keys only these stay
 
-function applyRetainKeys(draft: Draft, patch: Map<string, unknown>, options: MergeOptions): void {
+function applyRetainKeys(draft: Draft, patch: Map<string, unknown>): void {
   const retained = patch.get(retainKeysKey)
   if (retained === undefined) return
   patch.delete(retainKeysKey)
-  if (!options.carryOut) {
-    const before = draft.get(retainKeysKey)
-    if (before === undefined) draft.set(retainKeysKey, retained)
-    else if (!sameJson(before, retained)) {
-      throw new PatchError(
-        `${goFormat(before)} and ${goFormat(retained)} are not deep equal: this may happen when calculating the 3-way diff patch`,
-      )
-    }
-    return
-  }
   if (!Array.isArray(retained)) throw badRetainKeys()
   const keys = new Set<unknown>(retained)
   for (const [key, value] of patch) {
@@ -163,21 +125,11 @@ function applyRetainKeys(draft: Draft, patch: Map<string, unknown>, options: Mer
 
 // ---- $setElementOrder/…: how a merged list is to be sorted
 
-function applyElementOrders(
-  draft: Draft,
-  patch: Map<string, unknown>,
-  schema: PatchSchema,
-  options: MergeOptions,
-): void {
+function applyElementOrders(draft: Draft, patch: Map<string, unknown>, schema: PatchSchema): void {
   for (const [key, order] of [...patch]) {
     if (!key.startsWith(setOrderPrefix)) continue
     patch.delete(key)
-    if (!options.carryOut) {
-      const before = draft.get(key)
-      if (before === undefined) draft.set(key, order)
-      else if (!sameJson(before, order)) throw badSetOrder()
-    }
-    applyElementOrder(draft, patch, keyAfter(key, setOrderPrefix), order, schema, options)
+    applyElementOrder(draft, patch, keyAfter(key, setOrderPrefix), order, schema)
   }
 }
 
@@ -187,7 +139,6 @@ function applyElementOrder(
   key: string,
   order: unknown,
   schema: PatchSchema,
-  options: MergeOptions,
 ): void {
   const orderList = listOrFail(order) ?? []
   const originalList = listOrFail(draft.get(key))
@@ -198,7 +149,7 @@ function applyElementOrder(
   let merged: readonly unknown[]
   if (originalList !== undefined && patchList !== undefined) {
     const merges = field?.mergeKey !== undefined
-    merged = merges ? mergeList(originalList, patchList, mergeKey, inner, options, false) : patchList
+    merged = merges ? mergeList(originalList, patchList, mergeKey, inner, false) : patchList
   } else if (originalList !== undefined) merged = originalList
   else if (patchList !== undefined) merged = (removeDirectives(patchList) as readonly unknown[] | undefined) ?? []
   else return
@@ -230,13 +181,12 @@ function mergeList(
   patch: readonly unknown[],
   mergeKey: string,
   inner: PatchSchema,
-  options: MergeOptions,
   isDeleteList: boolean,
 ): readonly unknown[] {
   if (original.length === 0 && patch.length === 0) return original
   const kind = elementKind(original, patch)
   if (kind !== 'map') {
-    if (options.carryOut && isDeleteList) return original.filter((one) => !patch.includes(one))
+    if (isDeleteList) return original.filter((one) => !patch.includes(one))
     const { inOrder, others } = partition([...new Set([...original, ...patch])], patch, mergeKey)
     return normalizeElementOrder(inOrder, others, patch, original, mergeKey, kind)
   }
@@ -247,13 +197,13 @@ function mergeList(
   const merged = [...base]
   const positions = new Map(base.map((one, i) => [one[mergeKey], i]).reverse() as [unknown, number][])
   // Elements that are there already and come in the same order stay where they are.
-  let stays = options.carryOut && positions.size === base.length
+  let stays = positions.size === base.length
   let last = -1
   for (const one of additions) {
     const at = positions.get(mergeValue(one, mergeKey))
     const before = at === undefined ? undefined : merged[at]
     if (at !== undefined && before !== undefined) {
-      merged[at] = mergeMap(before, one, inner, options)
+      merged[at] = mergeMap(before, one, inner)
       stays &&= at > last
       last = at
     } else {

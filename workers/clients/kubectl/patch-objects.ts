@@ -4,9 +4,9 @@ import { applyJsonPatch as patchDocument } from '../../apimachinery/json-patch.t
 import { jsonTypeOf } from '../../apimachinery/json-type.ts'
 import { isObject, type JsonObject, stringAt } from '../../apimachinery/json-value.ts'
 import { PatchError } from '../../apimachinery/patch-error.ts'
-import { fieldSchema, type PatchType, patchTypeOf } from './apply/patch-schema.ts'
+import { fieldSchema, type PatchType, patchTypeOf } from '../../client-go/patch/patch-schema.ts'
+import { goText } from '../../lib/go-template/text.ts'
 import { fail } from './errors.ts'
-import { goText } from './printers/go-text.ts'
 
 export function applyMergePatch(object: JsonObject, patch: JsonObject, strategic: boolean): JsonObject {
   const type = strategic ? patchTypeOf(stringAt(object, 'apiVersion'), stringAt(object, 'kind')) : undefined

@@ -4,7 +4,7 @@ import type { LabelSelector } from '../../../apimachinery/meta-types.ts'
 import { nameIsDnsLabel, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
 import { validateLabelSelector } from '../../object-meta-validation.ts'
 import type { Affinity, PodAffinityTerm, WeightedPodAffinityTerm } from '../types.ts'
-import { preferredTerms, requiredTerms, validateWeight } from './scheduling-validation.ts'
+import { preferredTerms, requiredTerms, validateWeight } from './affinity-terms.ts'
 
 export function validatePodAffinities({ podAffinity, podAntiAffinity }: Affinity, path: string): FieldError[] {
   const errors: FieldError[] = []

@@ -1,12 +1,7 @@
 // Where a pod may and wants to run. Like validateAffinity and ValidateTolerations in pkg/apis/core/validation.
 import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { labelValueErrors, nameIsDnsSubdomain, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
-import type { Affinity, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, Toleration } from '../types.ts'
-import { rareFieldRules } from './rare-fields.ts'
-
-export const requiredTerms = 'requiredDuringSchedulingIgnoredDuringExecution'
-export const preferredTerms = 'preferredDuringSchedulingIgnoredDuringExecution'
+import type { Affinity } from '../types.ts'
+import { preferredTerms, requiredTerms } from './affinity-terms.ts'
 
 export function validateAffinity(affinity: Affinity, path: string): FieldError[] {
   const errors: FieldError[] = []
@@ -28,10 +23,6 @@ export function validateNodeSelector(selector: NodeSelector, path: string): Fiel
   const at = `${path}.nodeSelectorTerms`
   if (terms.length === 0) return [required(at, 'must have at least one node selector term')]
   return terms.flatMap((term, i) => validateNodeSelectorTerm(term, false, `${at}[${i}]`))
-}
-
-export function validateWeight(weight: number, path: string): FieldError[] {
-  return weight <= 0 || weight > 100 ? [invalid(path, weight, 'must be in the range 1-100')] : []
 }
 
 function validateNodeSelectorTerm(term: NodeSelectorTerm, anyValue: boolean, path: string): FieldError[] {

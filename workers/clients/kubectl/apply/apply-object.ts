@@ -3,6 +3,9 @@
 
 import { at, canonicalJson, isObject, type JsonObject, jsonEqual, stringAt } from '../../../apimachinery/json-value.ts'
 import { withoutNulls } from '../../../apimachinery/strategic-merge-patch.ts'
+import { threeWayMergePatch } from '../../../client-go/patch/merge-diff.ts'
+import { patchTypeOf } from '../../../client-go/patch/patch-schema.ts'
+import { threeWayPatch } from '../../../client-go/patch/strategic-diff.ts'
 import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
 import { type Client, patchTypes } from '../client.ts'
 import { deleteAndWait } from '../deletion.ts'
@@ -12,9 +15,6 @@ import { getObject, type Info, toCreate } from '../resource/selection.ts'
 import { applyOnServer } from './apply-on-server.ts'
 import { type Applied, type ApplyOptions, warnIfDeleting, writeQuery } from './apply-options.ts'
 import { lastApplied, lastAppliedAnnotation, withLastApplied } from './last-applied.ts'
-import { threeWayMergePatch } from './merge-diff.ts'
-import { patchTypeOf } from './patch-schema.ts'
-import { threeWayPatch } from './strategic-diff.ts'
 
 /** How often a patch that met a newer version is computed again. */
 const maxConflicts = 5

@@ -5,10 +5,10 @@ import { at, isObject, type JsonObject, jsonEqual, listAt, stringAt, withAt } fr
 import type { PolicyRule } from '../../../apis/rbac/types.ts'
 import { namespaces } from '../../../apis/resources.ts'
 import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
+import { goText } from '../../../lib/go-template/text.ts'
 import type { Command, Context } from '../command.ts'
 import { fail, throwAll } from '../errors.ts'
 import { dryRunFlags, fileFlags, outputFlags } from '../flag-sets.ts'
-import { goText } from '../printers/go-text.ts'
 import { checkOutput, DonePrinter, dryRunOf } from '../printers/printer.ts'
 import { gather, type Info, infosFromFiles, typeCheck } from '../resource/selection.ts'
 

@@ -2,10 +2,10 @@
 
 import { isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
+import { threeWayMergePatch } from '../../../client-go/patch/merge-diff.ts'
+import { patchTypeOf } from '../../../client-go/patch/patch-schema.ts'
+import { twoWayPatch } from '../../../client-go/patch/strategic-diff.ts'
 import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
-import { threeWayMergePatch } from '../apply/merge-diff.ts'
-import { patchTypeOf } from '../apply/patch-schema.ts'
-import { twoWayPatch } from '../apply/strategic-diff.ts'
 import { recordFlags } from '../change-cause.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'

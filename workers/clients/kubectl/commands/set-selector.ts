@@ -2,12 +2,12 @@
 
 import { at, isObject, type JsonObject, listAt, stringAt, withAt } from '../../../apimachinery/json-value.ts'
 import { pathOf } from '../../../client-go/rest-client.ts'
+import { goText } from '../../../lib/go-template/text.ts'
 import { recordFlags } from '../change-cause.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'
 import { fail, throwAll } from '../errors.ts'
 import { dryRunFlags, managerFlags, outputFlags, plainFileFlags } from '../flag-sets.ts'
-import { goText } from '../printers/go-text.ts'
 import { checkOutput, DonePrinter, dryRunOf } from '../printers/printer.ts'
 import { gather, type Info, selectObjects } from '../resource/selection.ts'
 import { labelSelectorOf } from '../resource/selector-text.ts'

@@ -2,10 +2,10 @@
 // Like kubectl/pkg/cmd/set/helper.go.
 
 import { type JsonObject, jsonEqual } from '../../../apimachinery/json-value.ts'
+import { patchTypeOf } from '../../../client-go/patch/patch-schema.ts'
+import { twoWayPatch } from '../../../client-go/patch/strategic-diff.ts'
 import { pathOf } from '../../../client-go/rest-client.ts'
 import type { FlagTable } from '../../../lib/flags/pflag.ts'
-import { patchTypeOf } from '../apply/patch-schema.ts'
-import { twoWayPatch } from '../apply/strategic-diff.ts'
 import { recorded } from '../change-cause.ts'
 import { patchTypes } from '../client.ts'
 import type { Context } from '../command.ts'

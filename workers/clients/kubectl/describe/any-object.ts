@@ -2,7 +2,7 @@
 
 import { at, isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import type { ObjectMeta } from '../../../apimachinery/meta-types.ts'
-import { goText } from '../printers/go-text.ts'
+import { goText } from '../../../lib/go-template/text.ts'
 import { DescribeWriter } from './describe-writer.ts'
 import { type DescribeContext, eventsOf, referenceTo, writeEvents } from './describer.ts'
 

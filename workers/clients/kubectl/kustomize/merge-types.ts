@@ -2,7 +2,7 @@
 // Like kyaml/openapi.
 
 import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { fieldSchema, type PatchType, patchTypeOf } from '../apply/patch-schema.ts'
+import { fieldSchema, type PatchType, patchTypeOf } from '../../../client-go/patch/patch-schema.ts'
 
 /** How a list is merged; undefined for one that is replaced. No keys: a set of scalars. */
 export type ListKeys = readonly string[] | undefined

@@ -2,8 +2,8 @@
 
 import { isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
+import { goText } from '../../../lib/go-template/text.ts'
 import { fail } from '../errors.ts'
-import { goText } from '../printers/go-text.ts'
 import { pairsAt } from './kustomization.ts'
 
 /** Annotations are texts, whatever YAML takes them for. */

@@ -1,8 +1,8 @@
 // `-o custom-columns=NAME:.metadata.name,…`. Like kubectl/pkg/cmd/get/customcolumn.go.
 
 import { alignRows, tableColumns } from '../../../apimachinery/tab-writer.ts'
+import { goText } from '../../../lib/go-template/text.ts'
 import { fail } from '../errors.ts'
-import { goText } from './go-text.ts'
 import { parseRelaxedPath, valuesAt } from './json-path.ts'
 import type { PathStep } from './json-path-parser.ts'
 

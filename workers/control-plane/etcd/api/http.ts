@@ -16,10 +16,14 @@ const json = { 'content-type': 'application/json' }
 
 export function serveHttp(server: EtcdServer, exchange: ServerExchange<Http>): void {
   const { request } = exchange
+  const { version, clientTls } = server.config
   const respond = (response: HttpResponse) => exchange.respond(response)
-  const { version } = server.config
-  if (server.config.clientTls)
-    return respond({ status: 400, headers: text, body: 'Client sent an HTTP request to an HTTPS server.\n' })
+  if (clientTls) {
+    const body = request.handshake
+      ? 'HTTPS requests to etcd are not supported in this simulation. Use etcdctl, or the metrics port.\n'
+      : 'Client sent an HTTP request to an HTTPS server.\n'
+    return respond({ status: request.handshake ? 501 : 400, headers: text, body })
+  }
   const minor = Number(version.split('.')[1])
   const path = request.path.split('?', 1)[0] ?? ''
   if (path === '/version') {

@@ -118,7 +118,7 @@ export class NodePortAllocator {
     this.#numbers = new NumberAllocator(
       first,
       size,
-      Math.min(Math.max(16, Math.floor(size / 32)), 128),
+      Math.min(Math.max(16, Math.floor(size / 32)), 128, size),
       choices.random('node-port'),
     )
   }
