@@ -31,8 +31,9 @@ function onDrop(event: DragEvent): void {
   const source = entry?.isDirectory ? (entry as FileSystemDirectoryEntry) : file?.name.endsWith('.zip') && file
   if (!source) return
   event.preventDefault()
-  // A directory may be a chart, which the editor takes.
-  if (source === file) event.stopPropagation()
+  // Not for the editor, which would otherwise keep showing its drop target.
+  event.stopPropagation()
+  event.target?.dispatchEvent(new DragEvent('dragleave', { bubbles: true }))
   void import('./lessons.ts').then(({ openDropped }) => openDropped(source))
 }
 

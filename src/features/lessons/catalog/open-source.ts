@@ -58,8 +58,10 @@ export function importUrl(href: string): Promise<void> {
 export async function importDropped(source: File | FileSystemDirectoryEntry): Promise<void> {
   if (source instanceof File) return importAndStart(() => zipTree(source))
   const listing = await listDirectory(source).catch(showProblem)
-  const isChart = listing?.some(([path]) => path === 'Chart.yaml')
-  if (listing && !isChart) await importAndStart((control) => directoryTree(source.name, listing, control))
+  const paths = listing?.map(([path]) => path) ?? []
+  // The page copies charts and other directories to the laptop.
+  const isLesson = !paths.includes('Chart.yaml') && paths.some((path) => /(^|\/)(index|structure)\.json$/.test(path))
+  if (listing && isLesson) await importAndStart((control) => directoryTree(source.name, listing, control))
 }
 
 /** The files of an `<input webkitdirectory>`. */
@@ -84,17 +86,16 @@ async function importTree(read: (control: ImportControl) => Promise<Tree>): Prom
   useCatalog.getState().loading?.cancel()
   const controller = new AbortController()
   const { signal } = controller
-  let files = 0
   const cancel = (): void => {
     controller.abort()
     useCatalog.setState({ loading: undefined })
   }
-  const onFile = (): void => {
-    if (!signal.aborted) useCatalog.setState({ loading: { files: ++files, cancel } })
+  const onProgress = (files: number): void => {
+    if (!signal.aborted) useCatalog.setState({ loading: { files, cancel } })
   }
-  useCatalog.setState({ problem: undefined, unconfirmedUrl: undefined, loading: { files, cancel } })
+  useCatalog.setState({ problem: undefined, unconfirmedUrl: undefined, loading: { files: 0, cancel } })
   try {
-    const tree = await read({ signal, onFile })
+    const tree = await read({ signal, onProgress })
     signal.throwIfAborted()
     const keys = keysOf(await addImport(tree))
     return keys.length === 1 ? keys[0] : showCatalog({ tab: 'imports' })

@@ -5,6 +5,7 @@ import type { Recording } from '../../../../workers/contract/recording.ts'
 import { play, setSpeed, stopWorker } from '../../../bridge/commands.ts'
 import { useConnection } from '../../../state/connection.ts'
 import { isEmbedded, noLesson, useLesson } from '../../../state/lesson.ts'
+import { fallSilent } from '../../../state/narration.ts'
 import { usePlayback } from '../../../state/playback.ts'
 import { usePreferences } from '../../../state/preferences.ts'
 import { newSessionId, rememberTab, useSession } from '../../../state/session.ts'
@@ -99,6 +100,8 @@ export async function followSession(): Promise<void> {
   }
   usePlayer.setState({ ...noPlayer, ...(attempt && { sessionId: id, attempt, activity: 'setting-up' }) })
   useLesson.setState({ login: undefined })
+  // The narrator does not run during a concealed lesson, and would keep its last sentence.
+  fallSilent()
   setAddress(attempt && !attempt.exam && !isImported(attempt.key) ? { lesson: attempt.key } : {})
   if (!attempt) {
     if (useWorkspace.getState().right === 'lesson') changeWorkspace({ right: 'editor', phone: 'diagram' })

@@ -11,7 +11,7 @@ export function isGitHub(url: URL): boolean {
   return url.hostname === 'github.com'
 }
 
-export async function githubTree(url: URL, { signal, onFile }: ImportControl): Promise<Tree> {
+export async function githubTree(url: URL, { signal, onProgress }: ImportControl): Promise<Tree> {
   const [, repository, ref = 'HEAD', path = ''] = address.exec(url.origin + url.pathname) ?? []
   if (!repository)
     throw new LessonError(url.href, 'expected https://github.com/OWNER/REPOSITORY[/tree/BRANCH/DIRECTORY]')
@@ -35,7 +35,7 @@ export async function githubTree(url: URL, { signal, onFile }: ImportControl): P
     paths.filter((one) => /(^|\/)(index|structure)\.json$/.test(one)),
     async (one) => {
       files.set(one, await download(urlOf(base, one), lessonLimits.totalBytes, signal))
-      onFile()
+      onProgress(files.size)
     },
   )
   return { name: `${repository}/${directory}`.replace(/\/$/, ''), paths, files, base, url: url.href }

@@ -4,6 +4,7 @@ import { type ImportControl, type Tree, treeOf } from './tree.ts'
 
 type Listing = readonly (readonly [path: string, file: File])[]
 
+const batchSize = 100
 const ignored = /(^|\/)(\.git|node_modules)(\/|$)/
 
 export async function zipTree(file: File): Promise<Tree> {
@@ -19,10 +20,13 @@ export async function directoryTree(name: string, listing: Listing, control: Imp
     wanted.reduce((sum, [, { size }]) => sum + size, 0),
   )
   const files = new Map<string, Uint8Array>()
-  for (const [path, file] of wanted) {
+  for (let start = 0; start < wanted.length; start += batchSize) {
     control.signal.throwIfAborted()
-    files.set(path, new Uint8Array(await file.arrayBuffer()))
-    control.onFile()
+    const read = async ([path, file]: Listing[number]): Promise<void> => {
+      files.set(path, new Uint8Array(await file.arrayBuffer()))
+    }
+    await Promise.all(wanted.slice(start, start + batchSize).map(read))
+    control.onProgress(files.size)
   }
   return treeOf(name, files)
 }
@@ -30,20 +34,19 @@ export async function directoryTree(name: string, listing: Listing, control: Imp
 /** The files of a dropped directory, with paths relative to it. */
 export async function listDirectory(root: FileSystemDirectoryEntry): Promise<Listing> {
   const listing: [string, File][] = []
+  let count = 0
   const visit = async (directory: FileSystemDirectoryEntry, prefix: string): Promise<void> => {
     const reader = directory.createReader()
     const next = () => new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject))
+    const add = async (entry: FileSystemEntry): Promise<void> => {
+      checkCourseSize(root.name, ++count, 0)
+      const path = prefix + entry.name
+      if (entry.isDirectory) return visit(entry as FileSystemDirectoryEntry, `${path}/`)
+      const file = await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject))
+      listing.push([path, file])
+    }
     for (let entries = await next(); entries.length > 0; entries = await next())
-      for (const entry of entries.filter(({ name }) => !ignored.test(name))) {
-        const path = prefix + entry.name
-        if (entry.isDirectory) await visit(entry as FileSystemDirectoryEntry, `${path}/`)
-        else
-          listing.push([
-            path,
-            await new Promise((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject)),
-          ])
-        checkCourseSize(root.name, listing.length, 0)
-      }
+      await Promise.all(entries.filter(({ name }) => !ignored.test(name)).map(add))
   }
   await visit(root, '')
   return listing

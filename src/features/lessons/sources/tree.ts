@@ -13,7 +13,7 @@ export type Tree = {
   readonly url?: string
 }
 
-export type ImportControl = { readonly signal: AbortSignal; onFile(): void }
+export type ImportControl = { readonly signal: AbortSignal; onProgress(files: number): void }
 
 export function treeOf(name: string, files: LessonFiles): Tree {
   return { name, paths: [...files.keys()], files }

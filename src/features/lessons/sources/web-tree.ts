@@ -17,7 +17,7 @@ import { type ImportControl, type Tree, treeOf } from './tree.ts'
 const fileKeys = ['text', 'background', 'foreground', 'verify', 'courseData', 'code']
 const maxDepth = 8
 
-export async function webTree(url: URL, { signal, onFile }: ImportControl): Promise<Tree> {
+export async function webTree(url: URL, { signal, onProgress }: ImportControl): Promise<Tree> {
   const name = (url.host + url.pathname).replace(/\/((index|structure)\.json)?$/, '')
   if (url.pathname.endsWith('.zip'))
     return {
@@ -32,7 +32,7 @@ export async function webTree(url: URL, { signal, onFile }: ImportControl): Prom
     if (bytes) files.set(path, bytes)
     totalBytes += bytes?.length ?? 0
     checkCourseSize(name, files.size, totalBytes)
-    onFile()
+    onProgress(files.size)
     return bytes
   }
   const fetchJson = async (path: string): Promise<JsonField | undefined> => {

@@ -1,5 +1,5 @@
 import { Check, Copy, Play } from 'lucide-react'
-import { type ReactNode, useEffect, useState } from 'react'
+import { Fragment, type ReactNode, useEffect, useState } from 'react'
 import { type CodeBlock, isExecutable } from '../../../../lesson/code-blocks.ts'
 import { typeInTerminal } from '../../../state/command-request.ts'
 import { copyText } from '../../../ui/copy-text.ts'
@@ -44,12 +44,26 @@ export function CodeAction({ block }: { readonly block: CodeBlock }): ReactNode 
       {isRun ? (
         <button type="button" className="code-block-run" aria-label={`${text.run}: ${code}`} onClick={run}>
           {runIcon}
-          <code>{code}</code>
+          <code>{withWholeFlags(code)}</code>
         </button>
       ) : (
-        <code>{code}</code>
+        <code>{withWholeFlags(code)}</code>
       )}
       <IconButton size="small" label={isCopied ? text.copied : text.copy} icon={copyIcon} onClick={copy} />
     </span>
+  )
+}
+
+/** Browsers break lines after a hyphen, which would split `--image`. */
+function withWholeFlags(code: string): ReactNode[] {
+  return code.split(/( --?\w)/).map((part, index) =>
+    index % 2 === 0 ? (
+      part
+    ) : (
+      <Fragment key={index}>
+        {' '}
+        <span className="code-flag">{part.trimStart()}</span>
+      </Fragment>
+    ),
   )
 }
