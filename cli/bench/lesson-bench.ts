@@ -8,13 +8,17 @@ import { builtInLessons, nodePlatform } from '../lessons/test-directory.ts'
 import { createCluster } from '../node-sdk.ts'
 import { cpuMsOf, type Measure } from './measure.ts'
 
+/** The boot is measured again this often, because the process keeps getting faster. */
+const lessonsPerBoot = 4
+
 export async function* measureLessons(only: string | undefined): AsyncGenerator<Measure> {
   if (only !== undefined && only !== 'lessons') return
   const boot = async (): Promise<void> => (await createCluster()).close()
   await boot()
   const ratios: number[] = []
+  let bootMs = 0
   for (const { id, directory } of lessonsIn(builtInLessons)) {
-    const bootMs = await cpuMsOf(boot)
+    if (ratios.length % lessonsPerBoot === 0) bootMs = await cpuMsOf(boot)
     const readyMs = await cpuMsOf(async () => {
       const lesson = readLesson(id, readLessonDirectory(directory), 1)
       const playground = new Playground({ ...nodePlatform, fail: () => undefined })
