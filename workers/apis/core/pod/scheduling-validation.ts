@@ -1,7 +1,10 @@
 // Where a pod may and wants to run. Like validateAffinity and ValidateTolerations in pkg/apis/core/validation.
 import type { FieldError } from '../../../apimachinery/field-error.ts'
-import type { Affinity } from '../types.ts'
-import { preferredTerms, requiredTerms } from './affinity-terms.ts'
+import { forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
+import { labelValueErrors, nameIsDnsSubdomain, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
+import type { Affinity, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, Toleration } from '../types.ts'
+import { preferredTerms, requiredTerms, validateWeight } from './affinity-terms.ts'
+import { rareFieldRules } from './rare-fields.ts'
 
 export function validateAffinity(affinity: Affinity, path: string): FieldError[] {
   const errors: FieldError[] = []
