@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
-import { defineConfig } from 'vite'
+import { defineConfig, type Plugin } from 'vite'
 import { lessonBundle } from './cli/lessons/vite-plugin.ts'
 import { embedElement } from './embed/build-element.ts'
 import { serviceWorker } from './offline/build-service-worker.ts'
@@ -33,6 +33,21 @@ function oneFile(name: string, ...entries: readonly RegExp[]) {
   }
 }
 
+/** Chunks split between modules only. A second copy of sha2.js keeps SHA-512, which boot does not use, out of the first load. */
+function lazySha512(): Plugin {
+  return {
+    name: 'lazy-sha512',
+    enforce: 'pre',
+    resolveId: {
+      filter: { id: /^@noble\/hashes\/sha2\.js$/ },
+      async handler(source, importer) {
+        const resolved = await this.resolve(source, importer)
+        return resolved && !importer?.endsWith('/lib/hash.ts') ? `${resolved.id}?lazy` : resolved
+      },
+    },
+  }
+}
+
 const page = /\/src\/main\.tsx$/
 
 const licensePlugins = licenses()
@@ -50,7 +65,7 @@ export default defineConfig({
   resolve: { alias },
   worker: {
     format: 'es',
-    plugins: () => [licensePlugins.collect()],
+    plugins: () => [lazySha512(), licensePlugins.collect()],
     rolldownOptions: {
       output: {
         codeSplitting: {
