@@ -85,6 +85,7 @@ test('two tabs keep each other’s editor files and runs', async ({ page, contex
     const chooser = tab.waitForEvent('filechooser')
     await tab.getByRole('menuitem', { name: /^Open file/ }).click()
     await (await chooser).setFiles({ name: `${name}.yaml`, mimeType: 'text/yaml', buffer: Buffer.from(`# ${name}`) })
+    await expect(tab.getByRole('list', { name: 'Open files' })).toContainText(`${name}.yaml`)
     await exec(tab, `echo ${name}`)
   }
   await page.reload()

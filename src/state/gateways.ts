@@ -1,16 +1,18 @@
 // Follows references between Gateways, HTTPRoutes and Services.
 import type { ObjectView } from '../../workers/contract/views.ts'
 
-type Source = {
-  readonly objects: ReadonlyMap<string, ObjectView>
+type Named = Pick<ObjectView, 'name' | 'namespace'> & Partial<ObjectView>
+
+type Source<T extends Named = Named> = {
+  readonly objects: ReadonlyMap<string, T>
   readonly byPlural: ReadonlyMap<string, readonly string[]>
 }
 
 export const gatewaysPlural = 'gateways.gateway.networking.k8s.io'
 
-const keyOf = ({ namespace, name }: ObjectView): string => `${namespace}/${name}`
+const keyOf = ({ namespace, name }: Named): string => `${namespace}/${name}`
 
-function objectsOf({ objects, byPlural }: Source, plural: string): ObjectView[] {
+function objectsOf<T extends Named>({ objects, byPlural }: Source<T>, plural: string): T[] {
   return (byPlural.get(plural) ?? []).flatMap((uid) => objects.get(uid) ?? [])
 }
 
@@ -20,7 +22,7 @@ export function uidOf(source: Source, plural: string, key: string): string {
 }
 
 /** The routes that name a Gateway, or a route itself. */
-export function routesOf(source: Source, uid: string): ObjectView[] {
+export function routesOf<T extends Named>(source: Source<T>, uid: string): T[] {
   const object = source.objects.get(uid)
   if (!object?.gateway) return object?.route ? [object] : []
   return objectsOf(source, 'httproutes.gateway.networking.k8s.io').filter(({ route }) =>

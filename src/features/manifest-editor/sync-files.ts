@@ -6,6 +6,8 @@ import { isWorthKeeping } from './merge-files.ts'
 /** Keeps the editor's files in step with storage and with other tabs, also while the editor is hidden. */
 export function syncFiles(): void {
   addEventListener('storage', (event) => manifestFiles.onStorage(event.key))
+  // Another tab may have written since the files were loaded.
+  manifestFiles.onStorage(null)
   addEventListener('pagehide', manifestFiles.save)
   document.addEventListener('visibilitychange', manifestFiles.save)
   manifestFiles.store.subscribe(({ files, saved }) => {
