@@ -62,7 +62,7 @@ describe('the rules for success', () => {
 
   it('are for Indexed Jobs', async () => {
     // The message uses the Go field names, which load with the kind.
-    await jobKind.open()
+    await jobKind.open?.()
     expect(check([{ succeededCount: 1 }], { completionMode: 'NonIndexed' })).toEqual([
       `${path}: Invalid value: {"Rules":[{"SucceededIndexes":null,"SucceededCount":1}]}: requires indexed completion mode`,
     ])
