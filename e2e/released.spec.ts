@@ -118,3 +118,11 @@ test('canceling returns to the previous run, and a checkpoint says where history
   await expect(page.locator('.session-notice')).toContainText(/checkpoint.*history begins at \d/)
   expect(await exec(page, 'kubectl get configmap mine')).toBe(0)
 })
+
+test('window.wheelhouse keeps its methods', async ({ page, troubles: _ }) => {
+  await visit(page)
+  const methods = await page.evaluate(() => Object.keys(window.wheelhouse))
+  expect(methods).toEqual(expect.arrayContaining(['chaos', 'exec', 'pause', 'play', 'seek', 'setSpeed', 'step']))
+  expect(await page.evaluate(() => window.wheelhouse.step())).toBe(true)
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+})

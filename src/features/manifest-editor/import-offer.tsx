@@ -10,7 +10,7 @@ export function ImportOffer(): ReactNode {
   const text = useText('editor')
   const isDump = useStore(manifestFiles.store, ({ files, active }) => {
     const content = files.find(({ id }) => id === active)?.text ?? ''
-    return content.includes('allocatable') && /\bkind"?: "?Node\b/.test(content)
+    return content.includes('allocatable') && /\bkind"?: ?"?Node\b/.test(content)
   })
   if (!isDump) return null
   return (
