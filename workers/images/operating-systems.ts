@@ -2,6 +2,7 @@
 import { binaries } from '../os/fs/executable.ts'
 import { type Distribution, debian } from '../os/packages/system-image.ts'
 import type { ImageBehaviour } from './behaviour.ts'
+import { busyboxHttpd } from './busybox-httpd.ts'
 import { busybox } from './image-contents.ts'
 
 function base(
@@ -52,16 +53,20 @@ const centos: Distribution = {
 }
 
 export const baseImages: readonly ImageBehaviour[] = [
-  base(
-    'busybox',
-    'busybox',
-    busybox,
-    'registry.k8s.io/busybox',
-    'registry.k8s.io/e2e-test-images/busybox',
-    'gcr.io/google-containers/busybox',
-    'gcr.io/google_containers/busybox',
-    'k8s.gcr.io/busybox',
-  ),
+  {
+    ...base(
+      'busybox',
+      'busybox',
+      busybox,
+      'registry.k8s.io/busybox',
+      'registry.k8s.io/e2e-test-images/busybox',
+      'gcr.io/google-containers/busybox',
+      'gcr.io/google_containers/busybox',
+      'k8s.gcr.io/busybox',
+    ),
+    commands: { httpd: busyboxHttpd },
+    binDirectory: '/usr/bin',
+  },
   {
     ...base('busyboxplus', 'busybox', busybox),
     repositories: ['docker.io/radial/busyboxplus'],

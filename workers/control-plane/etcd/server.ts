@@ -149,7 +149,8 @@ export class EtcdServer implements RaftApplication {
     const { state, soft } = this.raft
     return {
       leader: this.leader?.id ?? '',
-      raftTerm: state.term,
+      // As in etcd, the term of the last applied entry: failed elections do not raise it.
+      raftTerm: this.#appliedTerm,
       raftIndex: state.commit,
       raftAppliedIndex: this.#appliedIndex,
       dbSizeBytes: this.#database,

@@ -140,8 +140,16 @@ function wanted(options: Options): { stdin: boolean; tty: boolean } {
 
 function streamOver(cri: CriClient, exchange: Exchange, request: CriRequest): void {
   const stream = cri.stream(request, {
-    onResponse: (response) =>
-      exchange.respond(response.type === 'error' ? refusal(500, response.message) : { ...ok(undefined), status: 101 }),
+    onResponse: (response) => {
+      const error = response.type === 'error' ? response.message : undefined
+      // A command starts after the connection is upgraded, so its failure to start arrives on the error channel.
+      if (error !== undefined && !error.startsWith('failed to exec')) return exchange.respond(refusal(500, error))
+      exchange.respond({ ...ok(undefined), status: 101 })
+      if (error === undefined) return
+      exchange.push({ channel: 'error', text: JSON.stringify(startFailureStatus(error)) })
+      stream.close()
+      exchange.end()
+    },
     onEvent: (event) => {
       if (event.type === 'output') exchange.push({ channel: event.stream, text: event.text })
       if (event.type === 'exit') exchange.push({ channel: 'error', text: JSON.stringify(exitStatus(event.code)) })
@@ -168,6 +176,12 @@ function portForward(
 }
 
 /** What remotecommand sends on its error channel. */
+/** The runtime's streaming server and the API server each add the prefix. */
+function startFailureStatus(error: string): unknown {
+  const message = `Internal error occurred: Internal error occurred: error executing command in container: ${error}`
+  return { metadata: {}, status: 'Failure', message, reason: 'InternalError', code: 500 }
+}
+
 function exitStatus(code: number): unknown {
   if (code === 0) return { metadata: {}, status: 'Success' }
   return {

@@ -109,7 +109,11 @@ function validateToleration(toleration: Toleration, path: string): FieldError[] 
     if (valueErrors.length > 0) errors.push(invalid(`${path}.operator`, value, valueErrors.join(';')))
   } else if (operator === 'Exists') {
     if (value !== '') errors.push(invalid(`${path}.operator`, value, "value must be empty when `operator` is 'Exists'"))
-  } else errors.push(notSupported(`${path}.operator`, operator, ['Equal', 'Exists']))
+  } else {
+    // Lt and Gt are behind a disabled feature gate, yet Kubernetes lists them when it rejects one of them.
+    const gated = /^[LG]t$/.test(operator) ? ['Lt', 'Gt'] : []
+    errors.push(notSupported(`${path}.operator`, operator, ['Equal', 'Exists', ...gated]))
+  }
   if (effect !== '' && !effects.includes(effect)) errors.push(notSupported(`${path}.effect`, effect, effects))
   return errors
 }

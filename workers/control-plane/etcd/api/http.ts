@@ -66,7 +66,8 @@ function health(server: EtcdServer, minor: number, respond: (response: HttpRespo
     respond({
       status: isHealthy ? 200 : 503,
       headers: json,
-      body: JSON.stringify({ health: `${isHealthy}`, ...(minor < 5 ? {} : { reason }) }),
+      // A failure is written by http.Error, which ends the line.
+      body: JSON.stringify({ health: `${isHealthy}`, ...(minor < 5 ? {} : { reason }) }) + (isHealthy ? '' : '\n'),
     })
   if (server.raft.soft.lead === none) return answer(false, 'RAFT NO LEADER')
   server.read((error) => (error ? answer(false, `RANGE ERROR:${error.message}`) : answer(true, '')))

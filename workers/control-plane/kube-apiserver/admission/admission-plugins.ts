@@ -12,6 +12,7 @@ import {
   concernsNodes,
   concernsPodSecurity,
   concernsQuota,
+  concernsResize,
   concernsRuntime,
   isConfigured,
 } from './concerns.ts'
@@ -52,6 +53,7 @@ export const admissionPlugins: readonly AdmissionPlugin[] = [
   latePlugin('RuntimeClass', ['admit', 'validate'], concernsRuntime, () => import('./runtime-class.ts')),
   latePlugin('DefaultIngressClass', ['admit'], concernsIngresses, () => import('./default-ingress-class.ts')),
   podTopologyLabels,
+  latePlugin('PodResizeValidator', ['validate'], concernsResize, () => import('./pod-resize-validator.ts')),
   {
     ...latePlugin(
       'MutatingAdmissionPolicy',

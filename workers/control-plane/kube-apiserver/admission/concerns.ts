@@ -54,6 +54,10 @@ export function concernsDevices({ kind, operation }: Attributes): boolean {
   return kind.plural.startsWith('resourceclaim') && operation === 'CREATE'
 }
 
+export function concernsResize({ kind, subresource }: Attributes): boolean {
+  return kind.plural === 'pods' && subresource === 'resize'
+}
+
 export function concernsIngresses({ kind, operation }: Attributes): boolean {
   return kind.plural === 'ingresses' && operation === 'CREATE'
 }

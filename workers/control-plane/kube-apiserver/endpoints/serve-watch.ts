@@ -22,6 +22,8 @@ const minTimeoutMs = 1_800_000
 const bookmarkMs = 60_000
 /** Whoever has asked for what there is hears once more, soon after it, how far the kind is. Like nextBookmarkTime. */
 const firstBookmarkMs = 1_000
+/** The last bookmark is due this long before the timeout, so a shorter watch gets no periodic one. */
+const lastBookmarkSeconds = 2
 
 export function serveWatch(server: Server, registry: Registry, context: RequestContext, shown: Representation): void {
   const options = listOptionsOf(context.info, true)
@@ -89,7 +91,8 @@ class Watch {
     for (const object of this.#initialObjects()) this.#send('ADDED', object)
     if (!this.#options.bookmarks) return
     this.#bookmark(cache.resourceVersion, { 'k8s.io/initial-events-end': 'true' })
-    this.#first = this.#server.host.clock.after(firstBookmarkMs, () => this.#bookmarkNews())
+    if (this.#hasPeriodicBookmarks)
+      this.#first = this.#server.host.clock.after(firstBookmarkMs, () => this.#bookmarkNews())
   }
 
   #initialObjects(): KubeObject[] {
@@ -126,11 +129,16 @@ class Watch {
     const { cause } = host
     host.cause = 0
     this.#timer = host.clock.after(timeoutMs, () => {
-      if (this.#options.bookmarks) this.#bookmark(cache.resourceVersion)
+      if (this.#hasPeriodicBookmarks) this.#bookmark(cache.resourceVersion)
       this.#end()
     })
     host.cause = cause
     if (this.#options.bookmarks) this.#bookmarks = host.clock.every(bookmarkMs, () => this.#bookmarkNews())
+  }
+
+  get #hasPeriodicBookmarks(): boolean {
+    const { bookmarks, timeoutSeconds } = this.#options
+    return bookmarks && (timeoutSeconds <= 0 || timeoutSeconds > lastBookmarkSeconds)
   }
 
   #bookmarkNews(): void {

@@ -4,7 +4,7 @@ import type { FlagCatalog } from '../../../component-base/flag-catalog.ts'
 export const defaultPlugins = `NamespaceLifecycle LimitRanger ServiceAccount TaintNodesByCondition PodSecurity Priority
     DefaultTolerationSeconds DefaultStorageClass StorageObjectInUseProtection PersistentVolumeClaimResize
     RuntimeClass CertificateApproval CertificateSigning ClusterTrustBundleAttest
-    CertificateSubjectRestriction DefaultIngressClass PodTopologyLabels MutatingAdmissionPolicy
+    CertificateSubjectRestriction DefaultIngressClass PodTopologyLabels PodResizeValidator MutatingAdmissionPolicy
     MutatingAdmissionWebhook ValidatingAdmissionPolicy ValidatingAdmissionWebhook ResourceQuota`.split(/\s+/)
 
 export const catalog: FlagCatalog = {

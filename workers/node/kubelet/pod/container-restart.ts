@@ -14,13 +14,18 @@ export function shouldRestart(pod: Pod, container: Container, run: RuntimeContai
   if (run.state === 'CONTAINER_RUNNING') return false
   if (run.state === 'CONTAINER_UNKNOWN' || run.state === 'CONTAINER_CREATED') return true
   if (isSidecar(container)) return true
-  const byRule = ruleFor(container, run.exitCode)
+  return restartsAfter(pod, container, run.exitCode)
+}
+
+/** Whether the container's rules and restart policy, or else the pod's policy, restart it after this exit code. */
+export function restartsAfter(pod: Pod, container: Container, exitCode: number): boolean {
+  const byRule = ruleFor(container, exitCode)
   if (byRule !== undefined) return byRule
   switch (container.restartPolicy ?? pod.spec.restartPolicy) {
     case 'Never':
       return false
     case 'OnFailure':
-      return run.exitCode !== 0
+      return exitCode !== 0
     default:
       return true
   }

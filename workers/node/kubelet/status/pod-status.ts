@@ -3,7 +3,7 @@
 import { joined } from '../../../apimachinery/share.ts'
 import { podQosClass } from '../../../apis/core/pod/qos-class.ts'
 import type { Container, ContainerStatus, Pod, PodCondition, PodStatus } from '../../../apis/core/types.ts'
-import { isSidecar } from '../pod/container-restart.ts'
+import { isSidecar, restartsAfter } from '../pod/container-restart.ts'
 import { podResources } from '../pod/pod-resources.ts'
 import { readySandbox } from '../pod/pod-runtime.ts'
 import { type ContainerStatusInput, containerStatuses, ephemeralStatuses } from './container-status.ts'
@@ -146,12 +146,18 @@ function phaseOf(
   )
   const waiting = main.length - running - stopped
   if (pendingInit > 0 || waiting > 0) return 'Pending'
-  if (running > 0) return 'Running'
+  if (running > 0 || (!isTerminal && main.some((status) => restartsByOwnPolicy(pod, status)))) return 'Running'
   if (isTerminal || restartPolicy !== 'Always') {
     if (stopped === succeeded) return 'Succeeded'
     if (isTerminal || restartPolicy === 'Never') return 'Failed'
   }
   return 'Running'
+}
+
+function restartsByOwnPolicy(pod: Pod, { name, state, lastState }: ContainerStatus): boolean {
+  const container = pod.spec.containers.find((one) => one.name === name)
+  const ended = state?.terminated ?? lastState?.terminated
+  return container?.restartPolicy !== undefined && ended !== undefined && restartsAfter(pod, container, ended.exitCode)
 }
 
 const ownConditions = [

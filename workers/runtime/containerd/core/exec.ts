@@ -1,6 +1,7 @@
 // Commands that are run in a container that runs already.
 import type { Cri, CriRequest } from '../../../protocols/cri.ts'
 import type { Host, ServerExchange } from '../../../simulation/host.ts'
+import { Random } from '../../../simulation/random.ts'
 import type { RunningContainer } from './container.ts'
 
 type ExecSyncRequest = Extract<CriRequest, { type: 'ExecSync' }>
@@ -28,7 +29,7 @@ export function execSync(
   const child = container.exec(command, false, (stream, text) => {
     if (output[stream].length < maxOutput) output[stream] += text
   })
-  if (typeof child === 'string') return refuse(exchange, `failed to exec in container: ${startFailure(host, child)}`)
+  if (typeof child === 'string') return refuse(exchange, criFailure(host.random.hex(64), child))
   child.stdin(undefined)
   const limit =
     timeoutSeconds > 0
@@ -60,11 +61,10 @@ export function execStream(
     (stream, text) => exchange.push({ type: 'output', stream: tty ? 'stdout' : stream, text }),
     overrides,
   )
-  if (typeof child === 'string')
-    return refuse(
-      exchange,
-      `OCI runtime exec failed: exec failed: unable to start container process: ${child}: unknown`,
-    )
+  if (typeof child === 'string') {
+    const isCri = !('namespace' in exchange.request)
+    return refuse(exchange, isCri ? criFailure(new Random(0, container.value.id).hex(64), child) : ociFailure(child))
+  }
   exchange.respond({ type: 'OK' })
   exchange.onUpload(({ text }) => typeInto((typed) => child.stdin(typed), text, tty))
   exchange.onClose(() => child.kill())
@@ -110,9 +110,12 @@ function typeInto(stdin: (text: string | undefined) => void, text: string, tty: 
   stdin(undefined)
 }
 
-function startFailure(host: Host, problem: string): string {
-  const id = host.random.hex(64)
-  return `failed to start exec "${id}": OCI runtime exec failed: exec failed: unable to start container process: ${problem}: unknown`
+function criFailure(execId: string, problem: string): string {
+  return `failed to exec in container: failed to start exec "${execId}": ${ociFailure(problem)}`
+}
+
+function ociFailure(problem: string): string {
+  return `OCI runtime exec failed: exec failed: unable to start container process: ${problem}: unknown`
 }
 
 function notRunning(container: RunningContainer): string {
