@@ -15,14 +15,28 @@ const floors: Readonly<Record<string, number>> = {
   timelines: 789,
   protobuf: 189,
   etcdctl: 523,
+  'kubectl-containers': 46,
+  'kubectl-features': 74,
+  'api-stateful': 50,
+  'node-failure': 167,
+  'etcd-members': 71,
+}
+
+/** Steps that do not depend on timing, and whose failure the margin under a floor would hide. */
+const requiredSteps: Readonly<Record<string, RegExp>> = {
+  'kubectl-containers': /-- nosuchcmd|18555:8080|web:8080\/proxy/,
+  'kubectl-features': /--subresource resize|get pod restartrules|tolgt/,
+  'api-stateful': /allowWatchBookmarks/,
+  'etcd-members': /22379\/health/,
 }
 
 describe('recordings of a real Kubernetes', () => {
   for (const [family, floor] of Object.entries(floors))
     it(`match in ${floor} steps of ${family} or more`, async () => {
-      const { matched, total } = await runFamily(ownRecordings, family)
+      const { matched, total, files } = await runFamily(ownRecordings, family)
       expect(matched).toBeGreaterThanOrEqual(floor)
       expect(total).toBeGreaterThanOrEqual(matched)
+      expect(files.flatMap(({ misses }) => misses).filter(({ step }) => requiredSteps[family]?.test(step))).toEqual([])
     }, 120_000)
 })
 

@@ -13,4 +13,9 @@ export const families: Readonly<Record<string, () => Promise<Replay>>> = {
   timelines: async () => (await import('./families/timelines.ts')).replayTimeline,
   protobuf: async () => (await import('./families/protobuf.ts')).replayProtobuf,
   etcdctl: async () => (await import('./families/etcdctl.ts')).replayEtcdctl,
+  'kubectl-containers': async () => (await import('./families/kubectl.ts')).replayServerSession,
+  'kubectl-features': async () => (await import('./families/kubectl.ts')).replayServerSession,
+  'api-stateful': async () => (await import('./families/api.ts')).replayApi,
+  'node-failure': async () => (await import('./families/timelines.ts')).replayTimeline,
+  'etcd-members': async () => (await import('./families/etcdctl.ts')).replayEtcdctl,
 }

@@ -16,7 +16,8 @@ const resources = { cpu: '4', 'ephemeral-storage': '0', memory: '8Gi', pods: '11
 export const hollowKubelet: Program = (host) => {
   const { network } = host
   const hollow: HostNetwork = {
-    listen: (...args) => network.listen(...args),
+    listen: (protocol, port, ...rest) =>
+      network.listen(protocol, port === 10_250 ? portOf(host.machine.name) : port, ...rest),
     open: (...args) => network.open(...args),
     call: <P extends Protocol>(
       protocol: P['name'],
@@ -72,7 +73,6 @@ function hollowStatus(status: Fields, port: number): Fields {
     ...status,
     ...('capacity' in status ? { capacity: resources } : {}),
     ...('allocatable' in status ? { allocatable: resources } : {}),
-    ...('images' in status ? { images: [] } : {}),
     ...('capacity' in status ? { declaredFeatures } : {}),
     ...('daemonEndpoints' in status ? { daemonEndpoints: { kubeletEndpoint: { Port: port } } } : {}),
     ...(nodeInfo

@@ -33,16 +33,44 @@ export function creationsBefore(exchanges: readonly Exchange[], index: number, n
 /** Writes that a watch saw beyond what was there when it began. */
 export function unexplainedEvents(exchanges: readonly Exchange[], index: number, namespace: string): KubeApiRequest[] {
   const began = versionAfter(exchanges, index, true)
-  const headers = { 'content-type': 'application/json', 'user-agent': 'vec/v0.0.0' }
   const collection = collectionOf(exchanges[index]?.path ?? '')
-  return (exchanges[index]?.events ?? []).flatMap(({ type, object }): KubeApiRequest[] => {
+  if (isReadOnly(exchanges)) return []
+  return (exchanges[index]?.events ?? []).flatMap(({ type, object }) => {
     const seen = object as Fields
-    if (versionOf(seen) <= began || namespaceOf(seen) !== namespace) return []
-    const path = `${collection}/${nameOf(seen)}`
-    if (type === 'ADDED') return [{ method: 'POST', path: collection, headers, body: bare(seen) }]
-    if (type === 'MODIFIED') return [{ method: 'PUT', path, headers, body: bare(seen) }]
-    return type === 'DELETED' ? [{ method: 'DELETE', path, headers }] : []
+    return versionOf(seen) > began && namespaceOf(seen) === namespace ? writesFor(type, seen, collection) : []
   })
+}
+
+/**
+ * A recording that only watches reads a history that was written before it began. Returns the writes of that history,
+ * from the watches without a selector, each with the resourceVersion that it had.
+ */
+export function earlierWrites(exchanges: readonly Exchange[]): { version: number; request: KubeApiRequest }[] {
+  if (!isReadOnly(exchanges)) return []
+  const writes = new Map<number, KubeApiRequest>()
+  for (const { path, events = [], requestHeaders } of exchanges) {
+    if (/Selector=|\/watch\//.test(path) || /;as=/.test(JSON.stringify(requestHeaders ?? {}))) continue
+    for (const { type, object } of events) {
+      const seen = object as Fields
+      // The controllers repeat their own writes.
+      if (type !== 'DELETED' && managerOf(seen) === 'kube-controller-manager') continue
+      for (const request of writesFor(type, seen, collectionOf(path))) writes.set(versionOf(seen), request)
+    }
+  }
+  return [...writes].map(([version, request]) => ({ version, request })).sort((a, b) => a.version - b.version)
+}
+
+function isReadOnly(exchanges: readonly Exchange[]): boolean {
+  return exchanges.every(({ path }) => /[?&]watch=|\/watch\//.test(path))
+}
+
+/** The request that causes a watch event; none for a bookmark. */
+function writesFor(type: string, object: Fields, collection: string): KubeApiRequest[] {
+  const headers = { 'content-type': 'application/json', 'user-agent': 'vec/v0.0.0' }
+  const path = `${collection}/${nameOf(object)}`
+  if (type === 'ADDED') return [{ method: 'POST', path: collection, headers, body: bare(object) }]
+  if (type === 'MODIFIED') return [{ method: 'PUT', path, headers, body: bare(object) }]
+  return type === 'DELETED' ? [{ method: 'DELETE', path, headers }] : []
 }
 
 const cache = new WeakMap<readonly Exchange[], readonly Seen[]>()

@@ -5,7 +5,9 @@
 const constants = new Set(['8e9e05c52164694d', 'cdf818194e3a8c32', '10276657743932975437', '14841639068965178418'])
 
 export function normaliseEtcdText(text: string, cmd: string): string {
-  const lines = withHelp(replaceAll(text)).split('\n').map(withFrame)
+  const lines = withHelp(withoutMemberSizes(replaceAll(text), cmd))
+    .split('\n')
+    .map(withFrame)
   return sorted(lines, cmd).join('\n').trimEnd()
 }
 
@@ -42,6 +44,12 @@ function replaceAll(text: string): string {
   )
 }
 
+/** In the recordings with several members, members with the same data have files of 5 or of 6 pages. */
+function withoutMemberSizes(text: string, cmd: string): string {
+  if (!/:\d2379\b.* (endpoint status|snapshot save)/.test(cmd)) return text
+  return text.replace(/\b2[05] kB\b/g, 'SIZE').replace(/("dbSize":)(20480|24576)\b/g, '$1SIZE')
+}
+
 /** Frames of tables are as wide as the widest cell, and that may be a duration. */
 function withFrame(line: string): string {
   if (!/^[+|]/.test(line)) return line
@@ -61,8 +69,14 @@ function sorted(lines: readonly string[], cmd: string): readonly string[] {
   if (/v2\/keys/.test(cmd)) return lines.map(sortedNodes)
   // Members come in the order of their ids, and those that join later have ids by chance.
   if (/member list|cluster-health/.test(cmd)) return [...lines].sort()
+  // The endpoints are checked concurrently.
+  if (/endpoint health/.test(cmd)) return lines.map(sortedEndpoints).sort()
   if (/member add/.test(cmd)) return lines.map(sortedCluster)
   return lines
+}
+
+function sortedEndpoints(line: string): string {
+  return line.replace(/^\[\{(.*)\}\]$/, (_, list: string) => `[{${list.split('},{').sort().join('},{')}}]`)
 }
 
 function sortedCluster(line: string): string {

@@ -47,6 +47,9 @@ function normalised(value: unknown, fixed: Fixed, parent = ''): unknown {
     if ('kty' in fields && (key === 'kid' || key === 'n')) return [[key, 'KEY']]
     if (typeof one === 'number' && /[pP]ort$/.test(key))
       return [[key, Number(normaliseString(`${one}`, fixed)) || 'ANY']]
+    // The rules of a SelfSubjectRulesReview follow the order of the bindings in a Go map.
+    if (parent === 'status' && /^(nonResource|resource)Rules$/.test(key) && Array.isArray(one))
+      return [[key, one.toSorted((a, b) => (sortedJson(a) < sortedJson(b) ? -1 : 1))]]
     if (key === 'cells' && Array.isArray(one)) return [[key, one.map((cell) => normalisedCell(cell, fixed))]]
     if (hashLabels.has(key) && fixed.anyHash) return [[key, 'HASH']]
     return [[normaliseString(key, fixed), normalised(one, fixed, key)]]

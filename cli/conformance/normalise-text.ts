@@ -63,7 +63,7 @@ export function normaliseString(text: string, fixed: Fixed): string {
       .replace(/(\/tmp\/)?(LIVE|MERGED)-\d+/g, '$2-N')
       .replace(/kubectl-edit-\w+\.yaml|kubectl-edit-\d+/g, 'EDITED')
       .replace(/"continue": ?"[^"]+"/g, '"continue":"TOKEN"')
-      .replace(/\b10\.244\.\d+\.\d+/g, (found) => (fixed.text.includes(found) ? found : 'POD-IP'))
+      .replace(/\b10\.(?:244|88)\.\d+\.\d+/g, (found) => (fixed.text.includes(found) ? found : 'POD-IP'))
       .replace(/\b10\.96\.\d+\.\d+/g, (found) => (isFixedAddress(found, fixed) ? found : 'SERVICE-IP'))
       .replace(/\b3[0-2]\d{3}\b/g, (found) => (fixed.text.includes(found) ? found : 'NODE-PORT'))
       .replace(hash, fixed.anyHash ? '$1HASH' : '$&')

@@ -1,6 +1,8 @@
 // The cluster that the recordings were made on: node-1..3 whose containers are fakes, a control plane on a machine of
 // its own that is no node, and a laptop with kubectl. No CoreDNS, no kube-proxy, no storage class, no metrics.
+// Recordings with real containers had one node instead, real-1, which also ran the control plane.
 
+import { oldEtcdDirectory } from '../../workers/cluster/program-catalog.ts'
 import { rootCertificate } from '../../workers/cluster/root-certificate.ts'
 import { addStandaloneMachine } from '../../workers/cluster/standalone-machine.ts'
 import { etcd } from '../../workers/control-plane/etcd/main.ts'
@@ -12,11 +14,12 @@ import { makePrivateKey } from '../../workers/lib/x509/keys.ts'
 import { installService } from '../../workers/os/systemd/install-service.ts'
 import type { KubeApi } from '../../workers/protocols/kube-api.ts'
 import type { Program } from '../../workers/simulation/host.ts'
-import type { Machine } from '../../workers/simulation/machine.ts'
+import type { Machine, MachineSpec } from '../../workers/simulation/machine.ts'
 import { Simulation } from '../../workers/simulation/simulation.ts'
 import { settle } from '../settle.ts'
 import { fakeRuntime } from './fake-runtime.ts'
 import { hollowKubelet } from './hollow-kubelet.ts'
+import { addRealNode } from './real-node.ts'
 
 const GiB = 1024 ** 3
 export const apiServer = '192.0.2.10:16443'
@@ -41,10 +44,21 @@ export class RecordedCluster {
   readonly laptop: Machine
 
   /** `clients` are the programs of the laptop; `images` lie on the nodes from sessions before. */
-  constructor(clients: ReadonlyMap<string, Program> = new Map(), images: readonly string[] = []) {
+  constructor(
+    clients: ReadonlyMap<string, Program> = new Map(),
+    images: readonly string[] = [],
+    nodes: 'hollow' | 'real' = 'hollow',
+  ) {
     this.simulation = new Simulation({ seed: 1, settle, traceCapacity })
     this.laptop = addStandaloneMachine(this.simulation, clients, 'laptop', '192.0.2.2')
-    this.#controlPlane()
+    this.laptop.disk.fs.removeAll(`/home/user/${oldEtcdDirectory}`)
+    if (nodes === 'real') {
+      const machine = addRealNode(this.simulation, specOf('real-1', '192.0.2.10'))
+      installKubeletKubeconfig(machine)
+      this.#installControlPlane(machine)
+      return
+    }
+    this.#installControlPlane(this.simulation.addMachine(specOf('vm', '192.0.2.10'), controlPlanePrograms))
     for (const [index, name] of nodeNames.entries()) this.#node(name, `192.0.2.${11 + index}`, images)
   }
 
@@ -55,19 +69,20 @@ export class RecordedCluster {
     await this.simulation.run(bootMs)
   }
 
-  #machine(name: string, address: string, executables: ReadonlyMap<string, Program>): Machine {
-    const spec = { name, address, cpuMillis: 4000, memoryBytes: 8 * GiB, diskBytes: 2 ** 30 }
-    return this.simulation.addMachine(spec, executables)
+  /** Makes the kubelets as slow as the recorded ones, which took 10 to 85 ms to report on a pod that had changed. */
+  delayKubelets(): void {
+    for (const name of nodeNames) this.simulation.isolate(name, 'both', { cut: false, loss: 0, extraMs: 25 })
   }
 
-  #controlPlane(): void {
-    const programs = new Map<string, Program>([
-      ['etcd', etcd],
-      ['kube-apiserver', kubeApiserver],
-      ['kube-controller-manager', kubeControllerManager],
-      ['kube-scheduler', kubeScheduler],
-    ])
-    const machine = this.#machine('vm', '192.0.2.10', programs)
+  /** Sends a signal, such as STOP, to the kubelet of a node. */
+  signalKubelet(node: string, signal: string): void {
+    const machine = this.simulation.machine(node)
+    const kubelet = [...(machine?.processes ?? [])].find(({ name }) => name === 'kubelet')
+    if (!kubelet) throw new Error(`no kubelet runs on ${node}`)
+    kubelet.signal(signal)
+  }
+
+  #installControlPlane(machine: Machine): void {
     machine.disk.install(caFile, certificate)
     machine.disk.install(serviceAccountKey, toPem(makePrivateKey(2048, 'sa'), 'PRIVATE KEY'))
     for (const program of ['scheduler', 'controller-manager'])
@@ -81,8 +96,8 @@ export class RecordedCluster {
       ['containerd', fakeRuntime(images)],
       ['kubelet', hollowKubelet],
     ])
-    const machine = this.#machine(name, address, programs)
-    machine.disk.install('/etc/kubernetes/kubelet.conf', componentConfig(`system:node:${name};O=system:nodes`))
+    const machine = this.simulation.addMachine(specOf(name, address), programs)
+    installKubeletKubeconfig(machine)
     machine.disk.install('/var/lib/kubelet/config.yaml', 'syncFrequency: 10s')
     installService(machine, { name: 'containerd', executable: 'containerd', args: [], restartMs: 5000 })
     const args = [`--hostname-override=${name}`, `--node-ip=${address}`]
@@ -90,13 +105,30 @@ export class RecordedCluster {
   }
 }
 
+function specOf(name: string, address: string): MachineSpec {
+  return { name, address, cpuMillis: 4000, memoryBytes: 8 * GiB, diskBytes: 2 ** 30 }
+}
+
+function installKubeletKubeconfig({ disk, name }: Machine): void {
+  disk.install('/etc/kubernetes/kubelet.conf', componentConfig(`system:node:${name};O=system:nodes`))
+}
+
+const controlPlanePrograms = new Map<string, Program>([
+  ['etcd', etcd],
+  ['kube-apiserver', kubeApiserver],
+  ['kube-controller-manager', kubeControllerManager],
+  ['kube-scheduler', kubeScheduler],
+])
+
 const controlPlaneArgs: Readonly<Record<string, readonly string[]>> = {
   etcd: ['--name=vm', '--data-dir=/var/lib/etcd'],
   'kube-apiserver': [
     '--advertise-address=192.0.2.10',
+    '--allow-privileged=true',
     '--authorization-mode=Node,RBAC',
     '--enable-admission-plugins=NodeRestriction',
     '--etcd-servers=http://127.0.0.1:2379',
+    '--kubelet-preferred-address-types=InternalIP',
     '--secure-port=16443',
     '--service-account-issuer=https://kubernetes.default.svc.cluster.local',
     `--service-account-key-file=${serviceAccountKey}`,

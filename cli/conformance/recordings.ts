@@ -28,6 +28,7 @@ function readText(path: string): string {
 export type RecordedStep = {
   readonly cmd?: string
   readonly action?: string
+  readonly note?: string
   readonly stdout?: string
   readonly stderr?: string
   readonly exit?: number
@@ -40,9 +41,15 @@ export type RecordedStep = {
 export type RecordedSession = {
   readonly id: string
   readonly description?: string
+  readonly cluster?: string
   readonly namespace?: string
   readonly files?: Readonly<Record<string, string>>
   readonly steps: readonly RecordedStep[]
+}
+
+/** Whether a recorded error only says that the hollow nodes did not speak TLS. */
+export function isTlsArtifact(text: string): boolean {
+  return /server gave HTTP response to HTTPS client|TLS handshake/.test(text)
 }
 
 /** Images that were on the nodes when a recording began: found there, and never pulled. */

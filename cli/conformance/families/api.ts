@@ -3,10 +3,11 @@ import { parse } from 'yaml'
 import type { KubeApiRequest } from '../../../workers/protocols/kube-api.ts'
 import { decodeProtobuf } from '../../bridge/protobuf.ts'
 import { ApiClient, type Received } from '../api-client.ts'
-import { creationsBefore, type Exchange, unexplainedEvents } from '../inferred-writes.ts'
+import { creationsBefore, type Exchange, earlierWrites, unexplainedEvents } from '../inferred-writes.ts'
 import { clusterWide, normaliseJson } from '../normalise-json.ts'
 import { type Fixed, normaliseText } from '../normalise-text.ts'
 import { admin, apiServer, RecordedCluster } from '../recorded-cluster.ts'
+import { isTlsArtifact } from '../recordings.ts'
 import { type FileResult, Tally } from '../result.ts'
 import { isMoving, withoutProgress } from '../rollout-progress.ts'
 import { Translator } from '../translator.ts'
@@ -18,25 +19,59 @@ const identities: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   admin,
   anonymous: {},
   wrong: { authorization: 'Bearer wrong' },
-  alice: { 'x-client-cert': 'alice;O=dev' },
+  alice: { 'x-client-cert': 'alice;O=dev', 'x-client-uid': 'ualice' },
   bob: { 'x-client-cert': 'bob' },
 }
 
+/** What a recording presupposes beyond the objects that its responses show. */
+type Setup = {
+  /** In ms, before the exchange with that index. Exchanges have no times: these follow from timestamps in the responses. */
+  readonly pauses?: Readonly<Record<number, number>>
+  readonly runningPod?: unknown
+  readonly racesKubelet?: boolean
+}
+
+/** The period at which a kubelet reports the images that it has pulled. */
+const nodeStatusMs = 10_000
+
+const setups: Readonly<Record<string, Setup>> = {
+  pods: {
+    pauses: { 0: nodeStatusMs, 4: 3000, 9: 500, 19: 2000 },
+    // An eviction succeeds under a budget of one pod, so earlier recordings had left another one.
+    runningPod: {
+      metadata: { name: 'leftover' },
+      spec: { nodeName: 'node-1', containers: [{ name: 'c', image: 'busybox' }] },
+    },
+    racesKubelet: true,
+  },
+}
+
 export async function replayApi(file: string, text: string): Promise<FileResult> {
-  const { namespace = 'default', exchanges } = JSON.parse(text) as Recorded
+  const { id, namespace = 'default', exchanges } = JSON.parse(text) as Recorded
   const fixed: Fixed = {
     text: JSON.stringify(exchanges.map(({ path, requestBody }) => [path, requestBody])),
     anyHash: false,
   }
+  const { pauses = {}, runningPod, racesKubelet } = setups[id] ?? {}
   const cluster = new RecordedCluster()
   await cluster.boot()
+  if (racesKubelet) cluster.delayKubelets()
   const client = new ApiClient(cluster.simulation, cluster.laptop, apiServer)
   const translator = new Translator()
   const act = (request: KubeApiRequest) => client.send({ ...request, headers: { ...admin, ...request.headers } })
   await act(creation('/api/v1/namespaces', { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } }))
   await client.waitUntil(client.nowMs + 1000)
+  if (runningPod) await act(creation(`/api/v1/namespaces/${namespace}/pods`, runningPod))
+  for (const { version, request } of earlierWrites(exchanges)) {
+    // A watch that is to see this write starts at the version before it.
+    const { response } = await act({ method: 'GET', path: `/api/v1/namespaces/${namespace}/configmaps`, headers: {} })
+    translator.learn({ metadata: { resourceVersion: `${version - 1}` } }, response?.body)
+    await act(request)
+    await client.waitUntil(client.nowMs + 20)
+  }
   const tally = new Tally(file)
   for (const [index, exchange] of exchanges.entries()) {
+    await client.waitUntil(client.nowMs + (pauses[index] ?? 0))
     for (const { collection, object } of creationsBefore(exchanges, index, namespace))
       await act(creation(collection, object))
     const during = async () => {
@@ -49,6 +84,7 @@ export async function replayApi(file: string, text: string): Promise<FileResult>
     const received = await client.send(requestOf(exchange, translator), streamMs, exchange.events ? during : undefined)
     const expected = recordedBody(exchange)
     translator.learn(expected, received.response?.body)
+    if (isTlsArtifact(JSON.stringify(expected))) continue
     const adapt = isMoving(expected) ? withoutProgress : (value: unknown) => value
     tally.compare(
       `${exchange.method} ${exchange.path}`,

@@ -1,5 +1,6 @@
 // Recorded etcdctl sessions: one etcd with all defaults on a machine of its own, and the lines of a file run in its shell, one
-// after the other. Sessions of one version ran against one etcd: those that came before are run first.
+// after the other. Sessions of one version ran against one etcd: those that came before are run first. A session that
+// names the port 12379 had three members on that machine.
 
 import { etcdctlOf, etcdutlOf } from '../../../workers/clients/etcdctl/main.ts'
 import { clients } from '../../../workers/cluster/clients.ts'
@@ -10,6 +11,7 @@ import { installService } from '../../../workers/os/systemd/install-service.ts'
 import type { Program } from '../../../workers/simulation/host.ts'
 import { Simulation } from '../../../workers/simulation/simulation.ts'
 import { settle } from '../../settle.ts'
+import { EtcdMembers } from '../etcd-members.ts'
 import { IdTranslator, normaliseEtcdText } from '../normalise-etcd.ts'
 import { ownRecordings, type RecordedSession, type RecordedStep, recordedFiles } from '../recordings.ts'
 import { type FileResult, Tally } from '../result.ts'
@@ -24,6 +26,8 @@ const patienceMs = 10_000
 const home = '/home/user'
 const bootMs = 2_000
 const gapMs = 2
+/** Raft's election timeouts are random. With this seed, n2 wins the elections that it won in the recordings. */
+const membersSeed = 5
 
 export async function replayEtcdctl(file: string, text: string): Promise<FileResult> {
   const session = JSON.parse(text) as EtcdSession
@@ -43,6 +47,7 @@ async function replay(
   const ids = new IdTranslator()
   for (const step of steps) {
     const { cmd } = step
+    await machine.prepare(step)
     if (cmd === undefined) continue
     const came = await machine.run({ ...step, cmd: ids.translate(cmd) })
     ids.learn(`${step.stdout}`, came.stdout)
@@ -68,17 +73,26 @@ function shown({ stdout = '', stderr = '', exit = 0 }: Ran | RecordedStep, cmd: 
   return [...(out === '' ? [] : [out]), ...(err === '' ? [] : [`[stderr]\n${err}`]), `[exit ${exit}]`].join('\n')
 }
 
+function pauseMs(note: string): number {
+  // From the timestamps of the client's warnings.
+  if (note === 'removed member') return 2000
+  return 1000 * Number(/^after (\d+) s$/.exec(note)?.[1] ?? 0)
+}
+
 type Ran = { readonly stdout: string; readonly stderr: string; readonly exit: number }
 
 /** A machine with etcd and its clients in one version, and a shell. */
 class EtcdMachine {
-  readonly #simulation = new Simulation({ seed: 1, settle, traceCapacity: 1000 })
+  readonly #simulation: Simulation
+  readonly #members: EtcdMembers | undefined
   #session: ShellSession | undefined
   #env: Readonly<Record<string, string>> = {}
   #stdout = ''
   #stderr = ''
 
-  constructor({ setup = '' }: EtcdSession) {
+  constructor({ setup = '', steps }: EtcdSession) {
+    const hasMembers = steps.some(({ cmd }) => cmd?.includes(':12379'))
+    this.#simulation = new Simulation({ seed: hasMembers ? membersSeed : 1, settle, traceCapacity: 1000 })
     const version = /etcd (\d+\.\d+\.\d+)/.exec(setup)?.[1] ?? '3.5.16'
     const programs = new Map<string, Program>([
       ...clients,
@@ -90,8 +104,10 @@ class EtcdMachine {
     const flags = [...setup.matchAll(/--[\w-]+(?:=\S+)?/g)].map(([flag]) => flag)
     const folder = /--enable-v2/.test(setup) ? 'v2.etcd' : 'default.etcd'
     const args = [`--data-dir=${home}/${folder}`, ...flags]
-    installService(machine, { name: 'etcd', executable: 'etcd', args, restartMs: 5000 })
+    if (hasMembers) this.#members = new EtcdMembers(machine, etcdOf(version), home)
+    else installService(machine, { name: 'etcd', executable: 'etcd', args, restartMs: 5000 })
     machine.powerOn()
+    this.#members?.startAll()
     const write = (stream: 'stdout' | 'stderr', text: string) => {
       if (stream === 'stdout') this.#stdout += text
       else this.#stderr += text
@@ -104,6 +120,13 @@ class EtcdMachine {
 
   async boot(): Promise<void> {
     await this.#simulation.run(bootMs)
+  }
+
+  /** Stops or starts members, and waits, as the step's action and note describe. */
+  async prepare({ action, note = '' }: EtcdStep): Promise<void> {
+    if (!this.#members) return
+    const waitMs = action === undefined ? pauseMs(note) : this.#members.perform(action)
+    await this.#simulation.run(this.#simulation.agenda.nowMs + waitMs)
   }
 
   async run({ cmd = '', env = {}, stdin = '', wall_ms = 1000, killed }: EtcdStep): Promise<Ran> {

@@ -9,7 +9,7 @@ import type { Simulation } from '../../../workers/simulation/simulation.ts'
 import { normaliseJson } from '../normalise-json.ts'
 import { type Fixed, normaliseText } from '../normalise-text.ts'
 import { RecordedCluster, recordedKubeconfig } from '../recorded-cluster.ts'
-import { imagesBefore, type RecordedSession, type RecordedStep } from '../recordings.ts'
+import { imagesBefore, isTlsArtifact, type RecordedSession, type RecordedStep } from '../recordings.ts'
 import { type FileResult, Tally } from '../result.ts'
 
 export type Ran = { readonly stdout: string; readonly stderr: string; readonly exit: number; readonly wallMs: number }
@@ -54,8 +54,11 @@ export class LaptopShell {
     this.#session?.run(line, (code) => {
       exit = code
     })
+    // Standard input was empty.
+    await this.#simulation.run(this.nowMs)
+    if (exit === undefined) this.#session?.stdin('\x04')
     const limitMs = beganMs + expectedMs + (killed ? 0 : patienceMs)
-    await this.#simulation.run(limitMs, () => exit !== undefined)
+    if (exit === undefined) await this.#simulation.run(limitMs, () => exit !== undefined)
     if (exit === undefined) {
       this.#session?.interrupt()
       await this.#simulation.run(limitMs + 1000, () => exit !== undefined)
@@ -80,13 +83,16 @@ export async function replayServerSession(
   observe?: (observed: Observed) => void,
 ): Promise<FileResult> {
   const session = JSON.parse(text) as RecordedSession
-  const cluster = new RecordedCluster(clients, imagesBefore(text))
+  const nodes = /with real containers/.test(session.cluster ?? '') ? 'real' : 'hollow'
+  const cluster = new RecordedCluster(clients, imagesBefore(text), nodes)
   const { simulation, laptop } = cluster
   installFiles(laptop, session)
   laptop.disk.install(`${home}/.kube/config`, recordedKubeconfig(session.namespace ?? 'default', home))
   laptop.disk.install(`${home}/pki/ca.crt`, rootCertificate)
   await cluster.boot()
   const runner = new LaptopShell(simulation, laptop)
+  // The recorded home directory was inside the working directory.
+  await runner.run(`mkdir home; export HOME=${home}/home KUBECONFIG=${home}/.kube/config`, 1000, false)
   await prepare(runner, session)
   return replaySteps(file, session, runner, observe)
 }
@@ -158,7 +164,7 @@ export async function replaySteps(
 
 /** Failures of the recorded nodes themselves: they spoke no TLS. */
 function isUntypical({ stderr = '' }: RecordedStep): boolean {
-  return /server gave HTTP response to HTTPS client|TLS handshake|container name .* resize/i.test(stderr)
+  return isTlsArtifact(stderr) || /container name .* resize/i.test(stderr)
 }
 
 function commandsOf(session: RecordedSession): string {
@@ -188,6 +194,7 @@ function shownRaw(text: string, fixed: Fixed): string {
 /** How often progress is told depends on the pace: of `rollout status` the end counts, of a watch which lines came. */
 function withoutProgress(text: string, cmd: string): string {
   const lines = text.split('\n')
+  if (cmd.startsWith('time -p ')) return text.replace(/^(real|user|sys) [\d.]+$/gm, '$1 SECONDS')
   // kubectl keeps them in a map without an order.
   if (/config get-(clusters|users)/.test(cmd) && !text.includes('Usage:')) return [...lines].sort().join('\n')
   if (/rollout status/.test(cmd)) return lines.filter((line) => !/^Waiting for /.test(line)).join('\n')

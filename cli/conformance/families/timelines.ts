@@ -48,7 +48,14 @@ export async function replayTimeline(file: string, text: string): Promise<FileRe
   const cluster = new RecordedCluster(clients, imagesBefore(text))
   const { simulation, laptop } = cluster
   laptop.disk.install(`${home}/.kube/config`, recordedKubeconfig('default', home))
+  // A change to an object that is older than the recording is shown against its last version.
+  const initial = new Map<string, unknown>()
+  const stopCollecting = simulation.trace.subscribe((record) => {
+    const event = eventOf(record, 0)
+    if (event?.resource === 'nodes') initial.set(`${event.resource}/${event.name}`, event.object)
+  })
   await cluster.boot()
+  stopCollecting()
   const resources = new Set(events.map(({ resource }) => resource))
   const seen: Event[] = []
   simulation.trace.subscribe((record) => {
@@ -61,6 +68,11 @@ export async function replayTimeline(file: string, text: string): Promise<FileRe
   const beganMs = runner.nowMs
   for (const [index, action] of actions.entries()) {
     await runner.sleepUntil(beganMs + action.t * 1000)
+    const [, signal, node] = /^SIG(\w+) the kubelet of (\S+)/.exec(action.action) ?? []
+    if (signal && node) {
+      cluster.signalKubelet(node, signal)
+      continue
+    }
     const stdin = action.stdin?.replace(/\bNS\b/g, namespace)
     if (stdin !== undefined) laptop.disk.install(`${home}/stdin-${index}`, stdin)
     const line = stdin === undefined ? action.action : `${action.action} < stdin-${index}`
@@ -74,7 +86,7 @@ export async function replayTimeline(file: string, text: string): Promise<FileRe
   const lastMs = (events.at(-1)?.t ?? 0) * 1000 + tailMs
   await runner.sleepUntil(beganMs + lastMs + removalMs)
   const inTime = seen.filter(({ t, type }) => t * 1000 <= beganMs + lastMs || type === 'DELETED')
-  count(tally, histories(events, fixed, twins), histories(withDiffs(inTime), fixed, twins))
+  count(tally, histories(events, fixed, twins), histories(withDiffs(inTime, initial), fixed, twins))
   return tally.result
 }
 
@@ -169,15 +181,18 @@ function pluralOf(kind: string): string {
   return lower.endsWith('y') ? `${lower.slice(0, -1)}ies` : `${lower}s`
 }
 
-/** Things of the namespace; of things without one, those that the recording has. */
+/** Objects of the namespace, the cluster-scoped objects that the recording has, and the Events of those that are nodes. */
 function isAbout(event: Event, namespace: string, recorded: readonly Event[]): boolean {
+  const involved = (event.object as { readonly involvedObject?: Fields }).involvedObject
+  if (involved?.['kind'] === 'Node')
+    return recorded.some(({ resource, name }) => resource === 'nodes' && name === involved['name'])
   if (event.ns !== null) return event.ns === namespace
   return recorded.some(({ resource, name }) => resource === event.resource && name === event.name)
 }
 
 /** A change as a merge patch against the version before, as the recordings have it. */
-function withDiffs(events: readonly Event[]): Event[] {
-  const before = new Map<string, unknown>()
+function withDiffs(events: readonly Event[], initial: ReadonlyMap<string, unknown>): Event[] {
+  const before = new Map(initial)
   return events.map((event) => {
     const key = `${event.resource}/${event.name}`
     const old = before.get(key)

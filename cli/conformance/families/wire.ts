@@ -35,6 +35,12 @@ type Sent = {
 /** Headers of HTTP itself, which a message of the simulation does not have. */
 const unsent = new Set(['host', 'content-length', 'accept-encoding', 'connection', 'upgrade'])
 
+/**
+ * The kubelet notices that a container has exited at its next relist, once a second. The recording `pods`, which races
+ * the kubelet, does not say where in that second it began; it matches best with a delay of 450 to 650 ms.
+ */
+const relistPhaseMs = 550
+
 export async function replayWire(file: string, text: string): Promise<FileResult> {
   const lines = text
     .split('\n')
@@ -48,6 +54,11 @@ export async function replayWire(file: string, text: string): Promise<FileResult
   const cluster = new RecordedCluster(undefined, imagesBefore(text))
   await cluster.boot()
   const client = new ApiClient(cluster.simulation, cluster.laptop, apiServer)
+  if (file === 'pods') {
+    cluster.delayKubelets()
+    await client.waitUntil(client.nowMs + relistPhaseMs)
+  }
+  for (const name of terminatingNamespaces(lines)) await createTerminating(client, name)
   const translator = new Translator()
   const beganMs = client.nowMs - (lines[0]?.t0 ?? 0)
   const sent: Sent[] = []
@@ -63,6 +74,23 @@ export async function replayWire(file: string, text: string): Promise<FileResult
   }
   await client.waitUntil(client.nowMs + 5000)
   return compare(file, sent, fixed)
+}
+
+/** Namespaces that an earlier recording had deleted, and that were still terminating during this one. */
+function terminatingNamespaces(lines: readonly Line[]): Set<string> {
+  const names = lines.flatMap(
+    ({ resBody }) => /namespace (\S+) is being terminated/.exec(resBody.text ?? '')?.[1] ?? [],
+  )
+  const isDeletedHere = (name: string) =>
+    lines.some(({ method, url }) => method === 'DELETE' && url.split('?')[0] === `/api/v1/namespaces/${name}`)
+  return new Set(names.filter((name) => !isDeletedHere(name)))
+}
+
+async function createTerminating(client: ApiClient, name: string): Promise<void> {
+  const headers = { ...admin, 'content-type': 'application/json' }
+  const body = { metadata: { name, finalizers: ['example.com/keep'] } }
+  await client.send({ method: 'POST', path: '/api/v1/namespaces', headers, body })
+  await client.send({ method: 'DELETE', path: `/api/v1/namespaces/${name}`, headers })
 }
 
 function compare(file: string, sent: readonly Sent[], fixed: Fixed): FileResult {
