@@ -1,5 +1,5 @@
 import { ExternalLink, ShipWheel } from 'lucide-react'
-import { type MouseEvent, type ReactNode, Suspense, useEffect, useState } from 'react'
+import { lazy, type MouseEvent, type ReactNode, Suspense, useEffect, useState } from 'react'
 import { PanelBoundary } from '../src/app/panel-boundary.tsx'
 import { panels } from '../src/app/panels.tsx'
 import * as commands from '../src/bridge/commands.ts'
@@ -11,9 +11,10 @@ import { embedText } from '../src/i18n/embed-text.ts'
 import { currentText } from '../src/i18n/text.ts'
 import { currentPageView } from '../src/state/page-view.ts'
 import { usePreferences, useTheme } from '../src/state/preferences.ts'
-import { Tabs } from '../src/ui/tabs.tsx'
 import { TooltipLayer } from '../src/ui/tooltip-layer.tsx'
 import type { Options, Viewable } from './options.ts'
+
+const Tabs = lazy(async () => ({ default: (await import('../src/ui/tabs.tsx')).Tabs }))
 
 /** The panels that were asked for, one at a time, and the controls of time below them. */
 export function Widget({ options }: { readonly options: Options }) {
@@ -26,14 +27,16 @@ export function Widget({ options }: { readonly options: Options }) {
   return (
     <div className="widget">
       {options.view.length > 1 ? (
-        <Tabs
-          label={text.panels}
-          tabs={options.view.map((name) => ({ name, ...faceOf(name) }))}
-          selected={view}
-          onSelect={(name) => setView(name as Viewable)}
-        >
-          <View name={view} />
-        </Tabs>
+        <Suspense fallback={<div className="widget-view" />}>
+          <Tabs
+            label={text.panels}
+            tabs={options.view.map((name) => ({ name, ...faceOf(name) }))}
+            selected={view}
+            onSelect={(name) => setView(name as Viewable)}
+          >
+            <View name={view} />
+          </Tabs>
+        </Suspense>
       ) : (
         <div className="widget-view">
           <View name={view} />
