@@ -1,5 +1,6 @@
 // Parses Go templates: text with actions between `{{` and `}}`. Like text/template/parse.
-import { goQuote, goUnquote } from '../../apimachinery/go-string.ts'
+import { goQuote } from '../../apimachinery/go-string.ts'
+import { goUnquote } from '../../apimachinery/go-unquote.ts'
 import { WholeFloat } from './values.ts'
 
 export type TemplateNode =

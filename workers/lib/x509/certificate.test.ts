@@ -1,7 +1,8 @@
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { readCertificate, readCertificateRequest } from './certificate.ts'
+import { readCertificate } from './certificate.ts'
+import { readCertificateRequest } from './certificate-request.ts'
 import { inGoOrder, makeCertificate } from './issue.ts'
 
 const request = readFileSync(new URL('./testdata/dave.csr', import.meta.url), 'utf8')

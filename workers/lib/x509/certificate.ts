@@ -6,7 +6,7 @@ import { formatIp, ipOfBytes } from '../ip.ts'
 import { type Der, fromPem, oid, partsOf, readAll, tags, textOf } from './der.ts'
 import { modulusOfPublicKey, oids } from './keys.ts'
 import { readLegacyCertificate } from './legacy.ts'
-import type { Certificate, CertificateRequest, Subject } from './types.ts'
+import type { Certificate, Subject } from './types.ts'
 
 /** In the order of their bits in keyUsage. */
 export const keyUsages = [
@@ -76,52 +76,32 @@ export function keyIdOf(publicKey: Uint8Array): Uint8Array {
 }
 
 /** In the order in which Go writes them. */
-const nameTags = { dns: 0x82, email: 0x81, ip: 0x87, uri: 0x86 } as const
+export const nameTags = { dns: 0x82, email: 0x81, ip: 0x87, uri: 0x86 } as const
 
-export function readCertificateRequest(pem: string): CertificateRequest | undefined {
-  const [body, , signature] = signedParts(pem, 'CERTIFICATE REQUEST')
-  const [version, subject, publicKey, attributes] = partsOf(body)
-  if (version?.tag !== tags.integer || !subject || !publicKey || !signature) return undefined
-  const requested = partsOf(attributes).find((one) => isOid(partsOf(one)[0], oids.extensionRequest))
-  const names = partsOf(extensionReader(partsOf(partsOf(requested)[1])[0])(oids.alternativeNames))
-  return {
-    subject: readName(subject),
-    dnsNames: namesOfType(names, nameTags.dns),
-    ipAddresses: namesOfType(names, nameTags.ip),
-    emailAddresses: namesOfType(names, nameTags.email),
-    uris: namesOfType(names, nameTags.uri),
-    alternativeNames: Object.values(nameTags).flatMap((type) =>
-      names.filter(({ tag }) => tag === type).map(({ bytes }) => bytes),
-    ),
-    subjectBytes: subject.bytes,
-    publicKey: publicKey.bytes,
-  }
-}
-
-function namesOfType(names: readonly Der[], type: number): string[] {
+export function namesOfType(names: readonly Der[], type: number): string[] {
   return names
     .filter(({ tag }) => tag === type)
     .map(({ content }) => (type === nameTags.ip ? formatIp(ipOfBytes([...content])) : textOf(content)))
 }
 
-function extensionReader(list: Der | undefined): (id: string) => Der | undefined {
+export function extensionReader(list: Der | undefined): (id: string) => Der | undefined {
   const extensions = partsOf(list).map(partsOf)
   return (id) => partsOf(extensions.find((parts) => isOid(parts[0], id))?.at(-1))[0]
 }
 
-function readName(name: Der): Subject {
+export function readName(name: Der): Subject {
   const pairs = partsOf(name).flatMap(partsOf).map(partsOf)
   const values = (id: string) =>
     pairs.filter((pair) => isOid(pair[0], id)).map((pair) => fromUtf8(pair[1]?.content ?? []))
   return { commonName: values(oids.commonName)[0] ?? '', organizations: values(oids.organization) }
 }
 
-function isOid(element: Der | undefined, id: string): boolean {
+export function isOid(element: Der | undefined, id: string): boolean {
   const expected = oid(id)
   return element?.bytes.at(-1) === expected.at(-1) && textOf(element?.bytes) === textOf(expected)
 }
 
-function signedParts(pem: string, label: string): readonly Der[] {
+export function signedParts(pem: string, label: string): readonly Der[] {
   const bytes = fromPem(pem, label)
   return bytes ? partsOf(readAll(bytes)?.[0]) : []
 }

@@ -1,6 +1,7 @@
 // etcdctl txn: a transaction read from standard input, line by line. Like etcdctl/ctlv3/command/txn_command.go.
 
-import { goQuote, goUnquote } from '../../../apimachinery/go-string.ts'
+import { goQuote } from '../../../apimachinery/go-string.ts'
+import { goUnquote } from '../../../apimachinery/go-unquote.ts'
 import type { Compare, RequestOp } from '../../../protocols/etcd.ts'
 import { type Command, type Context, nameOf } from '../cobra/command.ts'
 import { Exit, exitCodes, Failure } from '../cobra/exit.ts'

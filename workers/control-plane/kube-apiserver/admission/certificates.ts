@@ -5,7 +5,7 @@ import { decodeBase64 } from '../../../apimachinery/base64.ts'
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import type { CertificateSigningRequest } from '../../../apis/certificates/types.ts'
-import { readCertificateRequest } from '../../../lib/x509/certificate.ts'
+import { readCertificateRequest } from '../../../lib/x509/certificate-request.ts'
 import { refuse } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 

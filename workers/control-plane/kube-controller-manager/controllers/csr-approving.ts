@@ -5,7 +5,7 @@ import type { SubjectAccessReview } from '../../../apis/authorization/types.ts'
 import type { CertificateSigningRequest } from '../../../apis/certificates/types.ts'
 import { certificateSigningRequests } from '../../../apis/resources.ts'
 import { WorkQueue } from '../../../client-go/work-queue.ts'
-import { readCertificateRequest } from '../../../lib/x509/certificate.ts'
+import { readCertificateRequest } from '../../../lib/x509/certificate-request.ts'
 import type { ControllerContext } from '../controller-context.ts'
 import { problemOfKubeletClient } from './kubelet-requests.ts'
 

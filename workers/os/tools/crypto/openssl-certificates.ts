@@ -1,7 +1,8 @@
 // The subcommands of openssl for certificates: req, x509, verify and s_client.
 import { fromUtf8 } from '../../../apimachinery/utf8.ts'
 import type { Options } from '../../../lib/flags/getopt.ts'
-import { readCertificate, readCertificateRequest } from '../../../lib/x509/certificate.ts'
+import { readCertificate } from '../../../lib/x509/certificate.ts'
+import { readCertificateRequest } from '../../../lib/x509/certificate-request.ts'
 import { fromPem, toPem } from '../../../lib/x509/der.ts'
 import { makeCertificate } from '../../../lib/x509/issue.ts'
 import {
