@@ -1,5 +1,6 @@
 // The examples of public/manifests: fetched when asked for, opened in a tab of their own.
 import { manifestFiles } from './manifest-files.ts'
+import { siteUrl } from './site-url.ts'
 
 export type Example = { readonly file: string; readonly group: string }
 
@@ -18,7 +19,7 @@ export async function openExample(file: string): Promise<void> {
 }
 
 async function fetchText(path: string): Promise<string> {
-  const answer = await fetch(`${import.meta.env.BASE_URL}${path}`)
+  const answer = await fetch(siteUrl(path))
   if (!answer.ok) throw new Error(`${path}: ${answer.status}`)
   return await answer.text()
 }

@@ -30,6 +30,7 @@ import 'monaco-editor/editor/browser/coreCommands.js'
 import 'monaco-editor/editor/common/standaloneStrings.js'
 import 'monaco-editor/languages/definitions/yaml/register'
 import { configureMonacoYaml, type JSONSchema } from 'monaco-yaml'
+import { siteUrl } from './site-url.ts'
 import { tidySuggestions } from './suggestions.ts'
 
 declare global {
@@ -98,7 +99,7 @@ async function configure(): Promise<void> {
 }
 
 async function fetchSchema(): Promise<JSONSchema> {
-  const answer = await fetch(`${import.meta.env.BASE_URL}k8s/schema.json`)
+  const answer = await fetch(siteUrl('k8s/schema.json'))
   if (!answer.ok) throw new Error(`schema.json: ${answer.status}`)
   return (await answer.json()) as JSONSchema
 }
