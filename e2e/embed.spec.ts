@@ -3,6 +3,7 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { gzipSync } from 'node:zlib'
 import type { Page } from '@playwright/test'
+import type { Recording } from '../workers/contract/recording.ts'
 import { expect, test } from './visit.ts'
 
 const kibibyte = 1024
@@ -31,7 +32,7 @@ async function read(page: Page, baseURL: string | undefined, attributes: string,
   await page.evaluate(() => {
     const heard: string[] = []
     Object.assign(window, { heard })
-    for (const name of ['ready', 'event', 'step'])
+    for (const name of ['ready', 'event', 'step', 'height', 'error'])
       document.querySelector('wheelhouse-cluster')?.addEventListener(name, () => heard.push(name))
   })
 }
@@ -150,4 +151,58 @@ test('a run goes from one article to another as a link, and a broken link is sai
 
   await read(page, baseURL, `src="${baseURL}embed/#w1:nonsense" lang="en"`, 20)
   await expect(page.frameLocator('iframe').getByRole('button')).toContainText('Its link holds no run that can be read.')
+})
+
+test('every released attribute, view, verb and event works', async ({ page, baseURL, troubles: _ }) => {
+  const views = {
+    terminal: '.xterm-rows',
+    diagram: '#diagram',
+    objects: '.objects',
+    inspector: '.inspector',
+    trace: '.trace-panel',
+    editor: '.editor',
+  }
+  // Narrow enough for every view to be a tab.
+  await page.setViewportSize({ width: 690, height: 700 })
+  const attributes =
+    'lang="en" theme="dark" start="seen" seed="5" workers="2" topology="stacked" speed="3" paused="yes"'
+  await read(page, baseURL, `view="${Object.keys(views)}" ${attributes} height="400" label="Demo"`, 20)
+  await expect.poll(() => heard(page), { timeout: 60_000 }).toContain('ready')
+  await expect(page.getByTitle('Demo')).toHaveCSS('height', '400px')
+  const frame = page.frameLocator('iframe')
+  await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark')
+  for (const [index, selector] of Object.values(views).entries()) {
+    await frame.getByRole('tablist').first().getByRole('tab').nth(index).click()
+    await expect(frame.locator(selector)).toBeVisible()
+  }
+  expect(await call(page, 'step')).toEqual({
+    version: 1,
+    nowMs: expect.any(Number),
+    playing: false,
+    speed: 3,
+    seed: 5,
+    booted: true,
+    pods: { Running: expect.any(Number) },
+  })
+  await expect.poll(() => heard(page)).toContain('step')
+  const { recording } = (await call(page, 'export')) as { recording: Recording }
+  const roles = recording.topology.machines.map(({ role }) => role)
+  expect(roles.filter((role) => role === 'worker')).toHaveLength(2)
+  expect(roles.filter((role) => role === 'control-plane')).toHaveLength(3)
+  await call(page, 'play')
+  await expect.poll(() => call(page, 'state')).toMatchObject({ playing: true })
+})
+
+test('a plain widget has the stock poster, and the element relays height and error', async ({ page, baseURL }) => {
+  await read(page, baseURL, 'start="click" theme="light" height="auto"', 20)
+  const poster = page.frameLocator('iframe').getByRole('img')
+  await expect(poster).toHaveAttribute('src', `${baseURL}poster-light.svg`)
+  await expect(poster).toHaveJSProperty('naturalWidth', 1080)
+  // The widget sends neither message by itself, so the test sends them from its frame.
+  await poster.evaluate(() => {
+    addEventListener('message', ({ ports }) => ports[0]?.postMessage({ event: 'height', detail: { height: 321 } }))
+    for (const version of [1, 2]) parent.postMessage({ type: 'wheelhouse:hello', version }, '*')
+  })
+  await expect.poll(() => heard(page)).toEqual(expect.arrayContaining(['height', 'error']))
+  await expect(page.locator('iframe')).toHaveCSS('height', '321px')
 })

@@ -2,6 +2,7 @@
 // not named after its content, so that their tags go on working.
 import { fileURLToPath } from 'node:url'
 import { build, type Plugin, type ResolvedConfig } from 'vite'
+import { examplesPage } from './examples-page.ts'
 
 const entry = fileURLToPath(new URL('element.ts', import.meta.url))
 
@@ -45,6 +46,8 @@ export function embedElement(site: string | undefined): Plugin {
           : [],
     },
     generateBundle() {
+      this.emitFile({ type: 'asset', fileName: 'embed/examples.html', source: examplesPage('en') })
+      this.emitFile({ type: 'asset', fileName: 'embed/examples.ko.html', source: examplesPage('ko') })
       if (site !== undefined)
         this.emitFile({ type: 'asset', fileName: 'embed/oembed.json', source: JSON.stringify(oembedOf(site)) })
     },

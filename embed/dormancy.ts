@@ -8,7 +8,7 @@ const sleepAfterMs = 4000
 type Life = {
   /** Gives everything up but the recording, or the whole page: then it never resolves. */
   sleep(wasPlaying: boolean): Promise<Recording | undefined>
-  wake(recording: Recording): Promise<void>
+  wake(recording: Recording, wasPlaying: boolean): Promise<void>
 }
 
 /**
@@ -33,7 +33,7 @@ export function rest(root: Element, { sleep, wake }: Life): { during<T>(task: ()
     const recording = await asleep
     asleep = undefined
     if (!recording) return
-    await wake(recording)
+    await wake(recording, wasPlaying)
     if (!wasPlaying) await commands.pause()
   }
   const hide = () => {

@@ -1,9 +1,11 @@
 // <wheelhouse-cluster>: an iframe with the widget, and the widget's verbs as methods. It is all that another page has to
-// load, so it stays under 2 KiB. Attributes: src view lang theme start seed workers speed paused height label sandbox.
+// load, so it stays under 2 KiB. docs/embedding.md lists its attributes and content.
 import type { Happening, Hello, Reply, Verb, Welcome } from './protocol.ts'
 
 const version = 1
-const passed = ['view', 'lang', 'theme', 'start', 'seed', 'workers', 'speed', 'paused']
+const passed = 'view lang theme start seed workers topology speed paused from to loop captions'.split(' ')
+/** A longer manifest may not fit in the frame's URL, so the widget fetches it itself. */
+const maxInlineLength = 200_000
 /** Where this script lies, in both its shapes: the widget's page lies beside it. */
 const home = (document.currentScript as HTMLScriptElement | null)?.src || import.meta.url
 
@@ -14,30 +16,31 @@ type Waiting = {
 }
 
 class WheelhouseCluster extends HTMLElement {
-  static observedAttributes = ['src', ...passed, 'height', 'label', 'sandbox']
+  static observedAttributes = ['src', 'manifest', 'poster', ...passed, 'height', 'label', 'sandbox']
   #frame: HTMLIFrameElement | undefined
   #port: MessagePort | undefined
   #count = 0
+  /** Identifies the latest call of `#draw`. */
+  #generation = 0
   /** Calls without an answer. A widget that begins anew, as after its sleep, has not heard them yet. */
   readonly #waiting = new Map<number, Waiting>()
 
   connectedCallback(): void {
     addEventListener('message', this.#hear)
-    this.#draw()
+    void this.#draw()
   }
 
   disconnectedCallback(): void {
     removeEventListener('message', this.#hear)
-    this.#frame?.remove()
     this.#forget()
   }
 
   attributeChangedCallback(name: string): void {
     const frame = this.#frame
-    if (!frame) return
+    if (!frame || !this.isConnected) return
     if (name === 'height') frame.style.height = this.#height()
     else if (name === 'label') frame.title = this.#label()
-    else this.#draw()
+    else void this.#draw()
   }
 
   /** Asks the widget to do something: see the list of verbs in protocol.ts. */
@@ -50,11 +53,11 @@ class WheelhouseCluster extends HTMLElement {
     })
   }
 
-  #draw(): void {
-    this.#forget()
-    this.#frame?.remove()
+  async #draw(): Promise<void> {
+    // Calls made before the first frame exists are kept.
+    if (this.#frame) this.#forget()
+    const generation = this.#generation
     const frame = document.createElement('iframe')
-    frame.src = this.#address().href
     frame.title = this.#label()
     frame.loading = 'lazy'
     frame.allow = 'fullscreen; clipboard-write'
@@ -64,7 +67,42 @@ class WheelhouseCluster extends HTMLElement {
     frame.style.height = this.#height()
     this.#frame = frame
     if (!this.style.display) this.style.display = 'block'
+    // The parser connects an element before it has read its children.
+    if (document.readyState === 'loading')
+      await new Promise((resolve) => document.addEventListener('DOMContentLoaded', resolve))
+    const url = this.#address()
+    const script = this.#script()
+    const manifest = url.searchParams.get('manifest')
+    // Fetched by the host page, a manifest on the same site needs no CORS. On failure the widget retries and shows the error.
+    const yaml =
+      manifest &&
+      (await fetch(manifest)
+        .then((response) => (response.ok ? response.text() : ''))
+        .catch(() => ''))
+    if (generation !== this.#generation) return
+    if (yaml && yaml.length < maxInlineLength) {
+      script.unshift(['yaml', yaml])
+      url.searchParams.delete('manifest')
+    }
+    if (script.length > 0) {
+      url.hash += `${url.hash && '&'}${new URLSearchParams(script)}`
+      // Shows the frame and hides the source text.
+      if (!this.shadowRoot) this.attachShadow({ mode: 'open' }).innerHTML = '<slot name="frame"></slot>'
+    }
+    frame.slot = 'frame'
+    frame.src = url.href
     this.append(frame)
+  }
+
+  /** The manifests and commands among the children, in order. Other content is ignored. */
+  #script(): string[][] {
+    return [...this.childNodes].flatMap((node) => {
+      const text = node.textContent ?? ''
+      const is = (selector: string): boolean => node instanceof Element && node.matches(selector)
+      if (is('script[type*=sh],[data-commands]')) return [['commands', text]]
+      const isYaml = is('script[type*=yaml],pre') || (node instanceof Text && /\b(apiVersion|kind):/.test(text))
+      return isYaml ? [['yaml', text]] : []
+    })
   }
 
   #address(): URL {
@@ -72,6 +110,10 @@ class WheelhouseCluster extends HTMLElement {
     for (const name of passed) {
       const value = this.getAttribute(name)
       if (value !== null) url.searchParams.set(name, value)
+    }
+    for (const name of ['manifest', 'poster']) {
+      const value = this.getAttribute(name)
+      if (value) url.searchParams.set(name, Object.assign(document.createElement('a'), { href: value }).href)
     }
     return url
   }
@@ -118,6 +160,8 @@ class WheelhouseCluster extends HTMLElement {
   }
 
   #forget(): void {
+    this.#generation++
+    this.#frame?.remove()
     this.#port?.close()
     this.#port = undefined
     for (const { reject } of this.#waiting.values()) reject(new Error('the cluster was taken away'))

@@ -1,5 +1,6 @@
 // The widget's page: a still picture that costs next to nothing, and the cluster once it is seen, clicked or asked for.
 import { embedText } from '../src/i18n/embed-text.ts'
+import { isolateStorage } from './memory-storage.ts'
 import { optionsOf } from './options.ts'
 import { offerPlayer } from './player.ts'
 import { drawPoster } from './poster.ts'
@@ -8,7 +9,8 @@ import './poster.css'
 const root = document.getElementById('root')
 if (!root) throw new Error('no #root')
 
-const options = optionsOf(location.search, navigator.languages)
+const options = optionsOf(location.search, navigator.languages, location.hash)
+if (options.isPlayer) isolateStorage()
 const isDark =
   options.theme === 'dark' || (options.theme === 'system' && matchMedia('(prefers-color-scheme: dark)').matches)
 document.documentElement.lang = options.language
@@ -16,12 +18,19 @@ document.documentElement.dataset['theme'] = isDark ? 'dark' : 'light'
 const text = embedText(options.language)
 document.title = text.title
 
+const stockPoster = new URL(isDark ? '../poster-dark.svg' : '../poster-light.svg', document.baseURI).href
+/** A player never shows the stock picture, which is of another cluster. */
+const source = options.poster || (options.isPlayer ? '' : stockPoster)
+/** Without an image from the author, the poster is the cluster itself, paused at the end point. */
+const hasLivePoster = options.start === 'click' && source === ''
+let isRequested = false
+
 let running: Promise<typeof import('./run.tsx')> | undefined
 /** Loads and starts the cluster, once. */
 const run = () =>
   (running ??= import('./run.tsx')
     .then(async (module) => {
-      await module.run(root, options, drawStill)
+      await module.run(root, options, drawStill, () => isRequested)
       return module
     })
     .catch((error: unknown) => {
@@ -31,11 +40,26 @@ const run = () =>
       throw error
     }))
 
-offerPlayer(async (verb, args) => (await run()).perform(verb, args))
-const drawStill = (word = text.run) => drawPoster(root, { isDark, text, word, run: start })
-const start = () => void run().catch(() => undefined)
-drawStill()
+offerPlayer(async (verb, args) => {
+  isRequested = true
+  return (await run()).perform(verb, args)
+})
+const drawStill = (label = text.run) =>
+  drawPoster(root, {
+    source,
+    alt: options.poster ? text.title : text.posterAlt,
+    label,
+    busyLabel: text.starting,
+    onClick: start,
+  })
+const load = () => void run().catch(() => undefined)
+const start = () => {
+  isRequested = true
+  load()
+}
+drawStill(options.isPlayer && options.start === 'seen' ? text.starting : text.run)
 if (options.start === 'seen') onceSeen(root, start)
+else if (hasLivePoster) onceSeen(root, load)
 
 /** A quarter of it has to be in sight for as long as it takes to scroll past. */
 function onceSeen(element: Element, then: () => void): void {

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
 import { optionsOf } from './options.ts'
 
+const noPlayer = { from: '', to: '', isLooping: false, hasCaptions: false, manifest: '', poster: '', isPlayer: false }
+
 test('an address without wishes gives the diagram, in the reader’s language, once it is seen', () => {
   expect(optionsOf('', ['ko-KR'])).toEqual({
     view: ['diagram'],
@@ -9,6 +11,7 @@ test('an address without wishes gives the diagram, in the reader’s language, o
     start: 'seen',
     speed: 'story',
     isPaused: false,
+    ...noPlayer,
   })
 })
 
@@ -24,5 +27,15 @@ test('what is not known is left out', () => {
     start: 'seen',
     speed: 'story',
     isPaused: false,
+    ...noPlayer,
   })
+})
+
+test('a run, a script or a range of time makes a player with captions', () => {
+  const player = { isPlayer: true, hasCaptions: true }
+  expect(optionsOf('', [], '#w1:abc')).toMatchObject(player)
+  expect(optionsOf('', [], '#yaml=a')).toMatchObject(player)
+  expect(optionsOf('?to=40', [])).toMatchObject(player)
+  expect(optionsOf('?loop=&captions=no', [])).toMatchObject({ isPlayer: true, isLooping: true, hasCaptions: false })
+  expect(optionsOf('?slept=1', [], '#w1:abc')).toMatchObject(noPlayer)
 })

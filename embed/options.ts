@@ -1,6 +1,6 @@
 // What the widget's address asks for. Whatever is written there, only known values get through.
 
-export const viewable = ['diagram', 'editor', 'terminal', 'objects', 'inspector', 'trace'] as const
+export const viewable = ['diagram', 'architecture', 'editor', 'terminal', 'objects', 'inspector', 'trace'] as const
 export type Viewable = (typeof viewable)[number]
 
 export type Options = {
@@ -14,13 +14,31 @@ export type Options = {
   readonly speed: number | 'story'
   /** Whether time stands at first. */
   readonly isPaused: boolean
+  /** The start and end points as they were written. The player parses them, so that it can report a bad one. */
+  readonly from: string
+  readonly to: string
+  readonly isLooping: boolean
+  readonly hasCaptions: boolean
+  /** The URL of a manifest to apply first, or ''. */
+  readonly manifest: string
+  /** The URL of the author's poster image, or ''. */
+  readonly poster: string
+  /** Whether there is something to play back: a shared run, a script, or a range of time. */
+  readonly isPlayer: boolean
 }
 
-export function optionsOf(search: string, languages: readonly string[]): Options {
+export function optionsOf(search: string, languages: readonly string[], hash = ''): Options {
   const query = new URLSearchParams(search)
   const asked = (query.get('view') ?? '').split(/[\s,]+/)
   const view = viewable.filter((name) => asked.includes(name)).sort((a, b) => asked.indexOf(a) - asked.indexOf(b))
   const speed = Number(query.get('speed') ?? Number.NaN)
+  const [from = '', to = '', manifest = '', poster = ''] = ['from', 'to', 'manifest', 'poster'].map(
+    (name) => query.get(name) ?? '',
+  )
+  const isLooping = isOn(query.get('loop'))
+  // A plain widget that was unloaded while out of sight has its own run in the hash, and resumes at the end of it.
+  const hasContent = /^#(w\d+:|yaml=|commands=)/.test(hash) && !query.has('slept')
+  const isPlayer = hasContent || isLooping || `${from}${to}${manifest}` !== ''
   return {
     view: view.length === 0 ? ['diagram'] : view,
     language: oneOf(query.get('lang'), ['en', 'ko']) ?? (languages[0]?.startsWith('ko') ? 'ko' : 'en'),
@@ -28,7 +46,19 @@ export function optionsOf(search: string, languages: readonly string[]): Options
     start: oneOf(query.get('start'), ['seen', 'click']) ?? 'seen',
     speed: speed >= 0.01 && speed <= 1000 ? speed : 'story',
     isPaused: query.get('paused') === 'yes',
+    from,
+    to,
+    isLooping,
+    hasCaptions: query.has('captions') ? isOn(query.get('captions')) : isPlayer,
+    manifest,
+    poster,
+    isPlayer,
   }
+}
+
+/** An attribute without a value arrives as ''. */
+function isOn(value: string | null): boolean {
+  return value === '' || value === 'yes' || value === 'true'
 }
 
 function oneOf<T extends string>(value: string | null, known: readonly T[]): T | undefined {

@@ -2,6 +2,7 @@ import * as commands from '../src/bridge/commands.ts'
 import { readRecording } from '../src/bridge/read-recording.ts'
 import { packRun, unpackRun } from '../src/features/share/run-link.ts'
 import { currentPageView, showPageView } from '../src/state/page-view.ts'
+import { useClip } from './clip.ts'
 import { playerState } from './happenings.ts'
 import type { Verb } from './protocol.ts'
 
@@ -11,6 +12,7 @@ type Action = (...args: readonly unknown[]) => Promise<unknown>
 const actions: Readonly<Record<Verb, Action>> = {
   load: async (run) => {
     const shared = typeof run === 'string' ? await unpackRun(hashOf(run)) : { recording: readRecording(run), view: {} }
+    useClip.setState({ range: undefined, isBounded: false, problems: [] })
     const replayed = await commands.startOver(shared.recording)
     showPageView(shared.view)
     return replayed
@@ -18,6 +20,7 @@ const actions: Readonly<Record<Verb, Action>> = {
   apply: (text, file = 'applied.yaml') => commands.apply(textOf(text, 'apply'), textOf(file, 'apply'), false),
   exec: (line) => commands.exec(textOf(line, 'exec')),
   play: () => commands.play(),
+  replay: async () => (await import('./clip-playback.ts')).replay(),
   pause: () => commands.pause(),
   step: async () => {
     await commands.step()

@@ -1,32 +1,35 @@
-import type { EmbedText } from '../src/i18n/embed-text.ts'
+type Poster = {
+  /** The image's URL; '' for none. */
+  readonly source: string
+  readonly alt: string
+  readonly label: string
+  /** The label after a click. */
+  readonly busyLabel: string
+  readonly onClick: () => void
+}
 
 /** The still picture, with a button over all of it. It stays until the cluster takes its place. */
-export function drawPoster(
-  root: HTMLElement,
-  {
-    isDark,
-    text,
-    run,
-    word,
-  }: { readonly isDark: boolean; readonly text: EmbedText; readonly run: () => void; readonly word: string },
-): void {
-  const picture = document.createElement('img')
-  picture.className = 'poster-picture'
-  // An article may have many clusters that nobody looks at.
-  picture.loading = 'lazy'
-  picture.src = new URL(isDark ? '../poster-dark.svg' : '../poster-light.svg', document.baseURI).href
-  picture.alt = text.posterAlt
+export function drawPoster(root: HTMLElement, { source, alt, label, busyLabel, onClick }: Poster): void {
   const button = document.createElement('button')
   button.type = 'button'
   button.className = 'poster'
+  if (source !== '') {
+    const picture = document.createElement('img')
+    picture.className = 'poster-picture'
+    // An article may have many clusters that nobody looks at.
+    picture.loading = 'lazy'
+    picture.src = source
+    picture.alt = alt
+    button.append(picture)
+  }
+  const status = document.createElement('span')
+  status.className = 'poster-run'
+  status.role = 'status'
+  status.textContent = label
   button.addEventListener('click', () => {
-    label.textContent = text.starting
-    run()
+    status.textContent = busyLabel
+    onClick()
   })
-  const label = document.createElement('span')
-  label.className = 'poster-run'
-  label.role = 'status'
-  label.textContent = word
-  button.append(picture, label)
+  button.append(status)
   root.replaceChildren(button)
 }

@@ -9,7 +9,19 @@ export type Hello = { readonly type: 'wheelhouse:hello'; readonly version: numbe
 /** From the parent to the widget, with a port. */
 export type Welcome = { readonly type: 'wheelhouse:welcome'; readonly version: number }
 
-export const verbs = ['load', 'apply', 'exec', 'play', 'pause', 'step', 'seek', 'speed', 'state', 'export'] as const
+export const verbs = [
+  'load',
+  'apply',
+  'exec',
+  'play',
+  'replay',
+  'pause',
+  'step',
+  'seek',
+  'speed',
+  'state',
+  'export',
+] as const
 export type Verb = (typeof verbs)[number]
 
 /** From the parent. Answered by a Reply of the same id. */
@@ -29,6 +41,8 @@ export type Happening =
     }
   /** Time was stepped, or came to a stand. */
   | { readonly event: 'step'; readonly detail: PlayerState }
+  /** A manifest, command or attribute of the author's failed. The widget shows the same message. */
+  | { readonly event: 'error'; readonly detail: { readonly message: string } }
   /** How high the widget would like to be, in px. */
   | { readonly event: 'height'; readonly detail: { readonly height: number } }
 

@@ -1,5 +1,4 @@
-// The widget at work: a cluster in a Web Worker, the diagram and the panels that were asked for. Nothing is read from or
-// kept in storage: what the reader has done in the application itself is no business of a widget.
+// The running widget: a cluster in a Web Worker, the diagram and the panels that were asked for.
 import { createRoot, type Root } from 'react-dom/client'
 import { defaultRecording } from '../src/app/default-recording.ts'
 import * as commands from '../src/bridge/commands.ts'
@@ -8,17 +7,20 @@ import { followTerminal } from '../src/bridge/terminal-output.ts'
 import { isRunLink, longestLink, packRun, type SharedRun, unpackRun } from '../src/features/share/run-link.ts'
 import { embedText } from '../src/i18n/embed-text.ts'
 import { loadLanguage } from '../src/i18n/text.ts'
-import { followCluster, onFrame, resetCluster } from '../src/state/cluster-store.ts'
+import { currentCluster, followCluster, resetCluster } from '../src/state/cluster-store.ts'
 import { currentPageView, showPageView } from '../src/state/page-view.ts'
 import { usePlayback } from '../src/state/playback.ts'
 import { usePreferences } from '../src/state/preferences.ts'
+import type { Frame } from '../workers/contract/frame.ts'
 import type { Speed } from '../workers/contract/playback.ts'
 import type { Recording } from '../workers/contract/recording.ts'
+import { useClip } from './clip.ts'
 import { rest } from './dormancy.ts'
 import { playerState, tellHappenings } from './happenings.ts'
 import type { Options } from './options.ts'
 import { perform as performAwake } from './perform.ts'
 import { type Perform, tell } from './player.ts'
+import { until } from './until.ts'
 import { Widget } from './widget.tsx'
 import '../src/ui/fonts.css'
 import '../src/ui/tokens.css'
@@ -27,26 +29,47 @@ import './widget.css'
 
 let connected: Connected | undefined
 let shown: Root | undefined
+let isPausedAtStart = false
 let life: ReturnType<typeof rest> | undefined
 
 /** Starts the cluster and takes the place of the still picture. Resolves when the cluster is up. */
-export async function run(root: HTMLElement, options: Options, drawStill: () => void): Promise<void> {
+export async function run(
+  root: HTMLElement,
+  options: Options,
+  drawStill: () => void,
+  isRequested: () => boolean,
+): Promise<void> {
+  const { isPlayer } = options
+  isPausedAtStart = options.isPaused
+  useClip.setState({ hasCaptions: options.hasCaptions })
   usePreferences.setState({ theme: options.theme, language: options.language })
   const { recording, view } = await askedFor().catch(() => {
     throw new Error(embedText(options.language).notARun)
   })
-  await Promise.all([bringUp(recording, options.speed), loadLanguage(options.language)])
+  await Promise.all([bringUp(recording, options.speed, !isPlayer), loadLanguage(options.language)])
+  if (isPlayer) await (await import('./open-clip.ts')).openClip(options, isRequested)
   if (options.isPaused) await commands.pause()
+  else if (isPlayer && !useClip.getState().isPoster) await commands.play()
   show(root, options)
   showPageView(view)
   tellHappenings()
   tell({ event: 'ready', detail: playerState() })
+  let positionMs = 0
   life = rest(root, {
-    sleep: (wasPlaying) => sleep(drawStill, wasPlaying),
-    wake: async (recording) => {
+    sleep: (wasPlaying) => {
+      positionMs = currentCluster().nowMs
+      return sleep(drawStill, wasPlaying, isPlayer)
+    },
+    wake: async (recording, wasPlaying) => {
       const { speed } = usePlayback.getState()
       usePlayback.setState({ booted: false })
-      await bringUp(recording, speed)
+      // The run reopens past the end point, which must not count as reaching it.
+      const { isBounded } = useClip.getState()
+      useClip.setState({ isBounded: false })
+      await bringUp(recording, speed, !isPlayer)
+      if (isPlayer) await (await import('./clip-playback.ts')).seekAndWait(positionMs)
+      useClip.setState({ isBounded })
+      if (wasPlaying) await commands.play()
       show(root, options)
     },
   })
@@ -54,27 +77,30 @@ export async function run(root: HTMLElement, options: Options, drawStill: () => 
 
 /** Does what the page around asks for, in its sleep too. */
 export const perform: Perform = (verb, args) => {
-  const task = () => performAwake(verb, args)
+  const task = async () => {
+    if (useClip.getState().isPoster) await (await import('./clip-playback.ts')).leavePoster(isPausedAtStart)
+    return performAwake(verb, args)
+  }
   return life ? life.during(task) : task()
 }
 
 /** The run of the link in the address, or a fresh cluster. */
 async function askedFor(): Promise<Pick<SharedRun, 'recording' | 'view'>> {
-  if (isRunLink(location.hash)) return unpackRun(location.hash)
+  const [link = ''] = location.hash.split('&')
+  if (isRunLink(link)) return unpackRun(link)
   return { recording: defaultRecording(location.search), view: {} }
 }
 
-/** Resolves when the run is where it was recorded to, and time passes at that speed. */
-async function bringUp(recording: Recording, speed: Speed): Promise<void> {
-  connected = connect(recording, openWorker, (frame) => {
+/** Resolves when the run is where it was recorded to, and has that speed. */
+async function bringUp(recording: Recording, speed: Speed, playing: boolean): Promise<void> {
+  const follow = (frame: Frame): void => {
     followTerminal(frame.terminal, frame.number === 1)
     followCluster(frame)
-  })
+  }
+  connected = connect(recording, openWorker, follow, undefined, { playing, speed })
   commands.setConnected(connected)
   await connected.begun
   await until(() => usePlayback.getState().booted)
-  await commands.setSpeed(speed)
-  await until(() => usePlayback.getState().speed === speed)
 }
 
 function show(root: HTMLElement, options: Options): void {
@@ -83,9 +109,10 @@ function show(root: HTMLElement, options: Options): void {
 }
 
 /** Gives up the worker and the picture, and their memory; the recording has the same run again. */
-async function sleep(drawStill: () => void, wasPlaying: boolean): Promise<Recording | undefined> {
+async function sleep(drawStill: () => void, wasPlaying: boolean, isPlayer: boolean): Promise<Recording | undefined> {
   const recording = await connected?.api().recording()
-  if (recording) await beginAnew(recording, wasPlaying)
+  // A player keeps its page, which holds its position and the editor's files.
+  if (recording && !isPlayer) await beginAnew(recording, wasPlaying)
   connected?.close()
   shown?.unmount()
   resetCluster()
@@ -110,16 +137,4 @@ async function beginAnew(recording: Recording, wasPlaying: boolean): Promise<voi
   address.hash = run
   location.replace(address)
   return new Promise(() => undefined)
-}
-
-/** Resolves with the frame after which it holds. */
-function until(holds: () => boolean): Promise<void> {
-  return new Promise((resolve) => {
-    if (holds()) return resolve()
-    const stop = onFrame(() => {
-      if (!holds()) return
-      stop()
-      resolve()
-    })
-  })
 }

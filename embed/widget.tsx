@@ -11,46 +11,91 @@ import { embedText } from '../src/i18n/embed-text.ts'
 import { currentText } from '../src/i18n/text.ts'
 import { currentPageView } from '../src/state/page-view.ts'
 import { usePreferences, useTheme } from '../src/state/preferences.ts'
+import { useMedia } from '../src/state/use-media.ts'
+import { LazyBoundary } from '../src/ui/lazy-boundary.tsx'
 import { TooltipLayer } from '../src/ui/tooltip-layer.tsx'
+import { useClip } from './clip.ts'
 import type { Options, Viewable } from './options.ts'
 
 const Tabs = lazy(async () => ({ default: (await import('../src/ui/tabs.tsx')).Tabs }))
+const Architecture = lazy(async () => ({ default: (await import('./architecture.tsx')).Architecture }))
+const ArchitectureHint = lazy(async () => ({ default: (await import('./architecture.tsx')).ArchitectureHint }))
+const Captions = lazy(async () => ({ default: (await import('./captions.tsx')).Captions }))
+const PlayerControls = lazy(async () => ({ default: (await import('./player-parts.tsx')).PlayerControls }))
+const PosterButton = lazy(async () => ({ default: (await import('./player-parts.tsx')).PosterButton }))
+const Problems = lazy(async () => ({ default: (await import('./player-parts.tsx')).Problems }))
 
-/** The panels that were asked for, one at a time, and the controls of time below them. */
+/** The requested views, with captions and the playback controls below them. */
 export function Widget({ options }: { readonly options: Options }) {
   const theme = useTheme()
   useEffect(() => {
     document.documentElement.dataset['theme'] = theme
   }, [theme])
-  const [view, setView] = useState<Viewable>(options.view[0] ?? 'diagram')
   const text = embedText(usePreferences((preferences) => preferences.language))
+  const { range, hasCaptions, isPoster, problems } = useClip()
+  const { view } = options
+  const isWide = useMedia('(min-width: 700px)')
+  const diagrams = view.filter((name) => name === 'diagram' || name === 'architecture')
+  const isSplit = isWide && view.includes('editor') && diagrams.length > 0
+  const isFigure = view.join() === 'architecture' && !range
   return (
-    <div className="widget">
-      {options.view.length > 1 ? (
-        <Suspense fallback={<div className="widget-view" />}>
+    <>
+      <div className="widget" inert={isPoster}>
+        <LazyBoundary>{problems.length > 0 && <Problems />}</LazyBoundary>
+        <div className={isSplit ? 'widget-views is-split' : 'widget-views'}>
+          {isSplit && <Views names={view.filter((name) => !diagrams.some((other) => other === name))} />}
+          <Views names={isSplit ? diagrams : view} />
+        </div>
+        {hasCaptions && (
+          <div className="widget-captions">
+            <LazyBoundary>{!isPoster && <Captions />}</LazyBoundary>
+          </div>
+        )}
+        <div className={range ? 'widget-bar has-player' : 'widget-bar'}>
+          <LazyBoundary>{isFigure ? <ArchitectureHint /> : <Transport isCompact />}</LazyBoundary>
+          <LazyBoundary>{range && <PlayerControls range={range} />}</LazyBoundary>
+          <a
+            className="widget-open"
+            href={application}
+            target="_blank"
+            rel="noopener"
+            title={text.open}
+            onClick={openThisRun}
+          >
+            <span>{text.open}</span>
+            <ExternalLink aria-hidden="true" />
+          </a>
+        </div>
+        <TooltipLayer />
+      </div>
+      <LazyBoundary>{isPoster && <PosterButton isPaused={options.isPaused} />}</LazyBoundary>
+    </>
+  )
+}
+
+/** One view, or several as tabs. */
+function Views({ names }: { readonly names: readonly Viewable[] }) {
+  const text = embedText(usePreferences((preferences) => preferences.language))
+  const [chosen, setChosen] = useState('')
+  const selected = names.find((name) => name === chosen) ?? names[0] ?? 'diagram'
+  const view = <View name={selected} />
+  return (
+    <section className="widget-view">
+      {names.length > 1 ? (
+        <LazyBoundary failed={view}>
           <Tabs
             label={text.panels}
-            tabs={options.view.map((name) => ({ name, ...faceOf(name) }))}
-            selected={view}
-            onSelect={(name) => setView(name as Viewable)}
+            tabs={names.map((name) => ({ name, ...faceOf(name, text.architecture) }))}
+            selected={selected}
+            onSelect={setChosen}
           >
-            <View name={view} />
+            {view}
           </Tabs>
-        </Suspense>
+        </LazyBoundary>
       ) : (
-        <div className="widget-view">
-          <View name={view} />
-        </div>
+        view
       )}
-      <footer className="widget-bar">
-        <Transport isCompact />
-        <a className="widget-open" href={application} target="_blank" rel="noopener" onClick={openThisRun}>
-          {text.open}
-          <ExternalLink aria-hidden="true" />
-        </a>
-      </footer>
-      <TooltipLayer />
-    </div>
+    </section>
   )
 }
 
@@ -73,15 +118,15 @@ function View({ name }: { readonly name: Viewable }) {
   const panel = panels.find((each) => each.name === name)
   return (
     <PanelBoundary key={name}>
-      <Suspense>{panel && <panel.Panel />}</Suspense>
+      <Suspense>{panel ? <panel.Panel /> : <Architecture />}</Suspense>
     </PanelBoundary>
   )
 }
 
-function faceOf(name: Viewable): { readonly label: string; readonly icon: ReactNode } {
+function faceOf(name: Viewable, architecture: string): { readonly label: string; readonly icon: ReactNode } {
   const text = currentText()
   const panel = panels.find((each) => each.name === name)
   return panel
     ? { label: panel.label(text), icon: panel.icon }
-    : { label: text.app.panelDiagram, icon: <ShipWheel aria-hidden="true" /> }
+    : { label: name === 'diagram' ? text.app.panelDiagram : architecture, icon: <ShipWheel aria-hidden="true" /> }
 }

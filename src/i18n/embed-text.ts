@@ -9,6 +9,7 @@ const en = {
   failed: 'The cluster could not be started.',
   notARun: 'Its link holds no run that can be read.',
   panels: 'What to show',
+  architecture: 'Architecture',
   open: 'Open in Wheelhouse',
 }
 
@@ -22,6 +23,7 @@ const ko: EmbedText = {
   failed: '클러스터를 시작하지 못했습니다.',
   notARun: '링크에서 실행 기록을 읽을 수 없습니다.',
   panels: '볼 것',
+  architecture: '아키텍처',
   open: 'Wheelhouse에서 열기',
 }
 

@@ -4,6 +4,7 @@ import { recording } from '../../bridge/commands.ts'
 import { useLateText } from '../../i18n/late-text.ts'
 import { useText } from '../../i18n/text.ts'
 import { currentPageView } from '../../state/page-view.ts'
+import { timeText } from '../../state/time-text.ts'
 import { Button } from '../../ui/button.tsx'
 import { copyText } from '../../ui/copy-text.ts'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -12,7 +13,7 @@ import { longestLink, packRun } from './run-link.ts'
 import { type Embedding, type SnippetKind, snippetKinds, snippetOf, widgetAddress } from './snippets.ts'
 import './embed-panel.css'
 
-const panels = ['diagram', 'terminal', 'editor', 'objects', 'inspector', 'trace'] as const
+const panels = ['diagram', 'architecture', 'terminal', 'editor', 'objects', 'inspector', 'trace'] as const
 const heights = [360, 480, 640] as const
 
 /** Chooses how a cluster is to look in somebody's page, shows it so, and gives the lines to paste. */
@@ -28,6 +29,10 @@ export function EmbedPanel() {
     theme: 'system' as Embedding['theme'],
     start: 'seen' as Embedding['start'],
     height: 480 as number,
+    from: '',
+    to: '',
+    isLooping: false,
+    hasCaptions: true,
   })
   if (!text) return null
   const change = (part: Partial<typeof chosen>) => setChosen({ ...chosen, ...part })
@@ -40,6 +45,7 @@ export function EmbedPanel() {
   }
   const names: Readonly<Record<string, string>> = {
     diagram: app.panelDiagram,
+    architecture: text.architecture,
     inspector: app.panelInspector,
     objects: app.panelObjects,
     trace: app.panelTrace,
@@ -47,6 +53,7 @@ export function EmbedPanel() {
     terminal: text.terminal,
   }
   const snippet = snippetOf(kind, embedding)
+  const preview = widgetAddress({ ...embedding, start: 'click' })
   return (
     <div className="embed-panel">
       <div className="embed-choices">
@@ -84,14 +91,34 @@ export function EmbedPanel() {
         <Toggle checked={hasRun && !run.isTooLong} onChange={setHasRun}>
           {run.isTooLong ? text.runTooLong : text.withRun}
         </Toggle>
+        {embedding.run !== '' && (
+          <fieldset>
+            <legend>{text.playback}</legend>
+            {(['from', 'to'] as const).map((name) => (
+              <label key={name} className="embed-time">
+                {text[name]}
+                <input
+                  placeholder={run[name]}
+                  defaultValue={chosen[name]}
+                  onBlur={({ target }) => change({ [name]: target.value.trim() })}
+                  onKeyDown={({ key, currentTarget }) =>
+                    key === 'Enter' && change({ [name]: currentTarget.value.trim() })
+                  }
+                />
+              </label>
+            ))}
+            <Toggle checked={chosen.isLooping} onChange={(isLooping) => change({ isLooping })}>
+              {text.loop}
+            </Toggle>
+            <Toggle checked={chosen.hasCaptions} onChange={(hasCaptions) => change({ hasCaptions })}>
+              {text.captions}
+            </Toggle>
+          </fieldset>
+        )}
       </div>
       <figure className="embed-preview">
         <div className="embed-frame" style={{ '--height': chosen.height } as CSSProperties}>
-          <iframe
-            key={widgetAddress(embedding)}
-            src={widgetAddress({ ...embedding, start: 'click' })}
-            title={text.preview}
-          />
+          {run.isPacked && <iframe key={preview} src={preview} title={text.preview} />}
         </div>
         <figcaption>{text.preview}</figcaption>
       </figure>
@@ -159,17 +186,27 @@ function CopyButton({
   )
 }
 
-/** The run in hand as a link's payload; '' until it is packed, and when it is too long for a link. */
-function useRun(): { readonly hash: string; readonly isTooLong: boolean } {
-  const [run, setRun] = useState({ hash: '', isTooLong: false })
+type PackedRun = {
+  readonly isPacked: boolean
+  /** The link's payload; '' until it is packed, and when it is too long for a link. */
+  readonly hash: string
+  readonly isTooLong: boolean
+  /** The default start and end points. */
+  readonly from: string
+  readonly to: string
+}
+
+function useRun(): PackedRun {
+  const [run, setRun] = useState<PackedRun>({ isPacked: false, hash: '', isTooLong: false, from: '', to: '' })
   useEffect(() => {
     let isCurrent = true
-    void recording()
-      .then((shared) => packRun({ recording: shared, view: currentPageView(), name: '' }))
-      .then((hash) => {
-        const isTooLong = hash.length > longestLink
-        if (isCurrent) setRun({ hash: isTooLong ? '' : hash, isTooLong })
-      })
+    void recording().then(async (shared) => {
+      const hash = await packRun({ recording: shared, view: currentPageView(), name: '' })
+      const isTooLong = hash.length > longestLink
+      const from = timeText(shared.inputs[0]?.atMs ?? shared.untilMs, 1)
+      if (isCurrent)
+        setRun({ isPacked: true, hash: isTooLong ? '' : hash, isTooLong, from, to: timeText(shared.untilMs, 1) })
+    })
     return () => {
       isCurrent = false
     }

@@ -11,6 +11,12 @@ export type Embedding = {
   readonly language: '' | 'en' | 'ko'
   readonly theme: 'system' | 'light' | 'dark'
   readonly start: 'seen' | 'click'
+  /** The start and end points in simulated time; '' for those of the run. */
+  readonly from?: string
+  readonly to?: string
+  readonly isLooping?: boolean
+  /** A run has captions unless this is false. */
+  readonly hasCaptions?: boolean
   readonly height: number
   /** What screen readers call it. */
   readonly label: string
@@ -55,12 +61,17 @@ export function snippetOf(kind: SnippetKind, embedding: Embedding): string {
 }
 
 /** What differs from what the widget does of itself. */
-function settings({ view, language, theme, start }: Pick<Embedding, 'view' | 'language' | 'theme' | 'start'>) {
+function settings(chosen: Omit<Embedding, 'widget' | 'run'>) {
+  const { view, language, theme, start, from, to, isLooping, hasCaptions } = chosen
   return [
     ...(view.join() === 'diagram' || view.length === 0 ? [] : [['view', view.join(',')]]),
     ...(language === '' ? [] : [['lang', language]]),
     ...(theme === 'system' ? [] : [['theme', theme]]),
     ...(start === 'seen' ? [] : [['start', start]]),
+    ...(from ? [['from', from]] : []),
+    ...(to ? [['to', to]] : []),
+    ...(isLooping ? [['loop', 'yes']] : []),
+    ...(hasCaptions === false ? [['captions', 'no']] : []),
   ] as [string, string][]
 }
 

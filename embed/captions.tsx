@@ -1,0 +1,21 @@
+import type { ReactNode } from 'react'
+import { LiveLog } from '../src/app/live-log.tsx'
+import { Caption } from '../src/explain/caption.tsx'
+import { playerText } from '../src/i18n/player-text.ts'
+import { useLanguage } from '../src/i18n/text.ts'
+
+/** The page's captions, and the same sentences for screen readers. */
+export function Captions(): ReactNode {
+  const text = playerText(useLanguage())
+  const idle = (
+    <div className="caption">
+      <p className="caption-text is-hint">{text.idle}</p>
+    </div>
+  )
+  return (
+    <>
+      <Caption isEmbedded idle={idle} />
+      <LiveLog />
+    </>
+  )
+}

@@ -1,0 +1,26 @@
+// The part of a run that the widget plays back, and the state of its controls.
+import { create } from 'zustand'
+
+export type Range = { readonly fromMs: number; readonly toMs: number }
+
+type Clip = {
+  /** Undefined: the cluster is live, with nothing to play back. */
+  readonly range: Range | undefined
+  /** Whether playback stops or loops at the end point. Otherwise the cluster runs on from there. */
+  readonly isBounded: boolean
+  readonly isLooping: boolean
+  readonly hasCaptions: boolean
+  /** The cluster is shown at the end point as its own poster, until the reader starts it. */
+  readonly isPoster: boolean
+  /** Errors in the author's manifests, commands and attributes. */
+  readonly problems: readonly string[]
+}
+
+export const useClip = create<Clip>(() => ({
+  range: undefined,
+  isBounded: false,
+  isLooping: false,
+  hasCaptions: false,
+  isPoster: false,
+  problems: [],
+}))

@@ -1,0 +1,94 @@
+// The parts of the widget that only a player shows.
+import { Captions, Repeat, RotateCcw, X } from 'lucide-react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { pause } from '../src/bridge/commands.ts'
+import { seekTo } from '../src/features/timeline/seeker.ts'
+import { embedText } from '../src/i18n/embed-text.ts'
+import { playerText } from '../src/i18n/player-text.ts'
+import { useLanguage } from '../src/i18n/text.ts'
+import { useCluster } from '../src/state/cluster-store.ts'
+import { onShownTime } from '../src/state/shown-time.ts'
+import { timeText } from '../src/state/time-text.ts'
+import { IconButton } from '../src/ui/icon-button.tsx'
+import { type Range, useClip } from './clip.ts'
+import { leavePoster, replay, setLooping } from './clip-playback.ts'
+
+export function PlayerControls({ range }: { readonly range: Range }): ReactNode {
+  const text = playerText(useLanguage())
+  const { isLooping, hasCaptions } = useClip()
+  return (
+    <div className="widget-player">
+      <IconButton label={text.replay} icon={<RotateCcw />} onClick={() => void replay()} />
+      <Scrubber range={range} label={text.position} />
+      <IconButton label={text.loop} icon={<Repeat />} aria-pressed={isLooping} onClick={() => setLooping(!isLooping)} />
+      <IconButton
+        label={text.captions}
+        icon={<Captions />}
+        aria-pressed={hasCaptions}
+        onClick={() => useClip.setState({ hasCaptions: !hasCaptions })}
+      />
+    </div>
+  )
+}
+
+function Scrubber({ range: { fromMs, toMs }, label }: { readonly range: Range; readonly label: string }): ReactNode {
+  const isBounded = useClip((clip) => clip.isBounded)
+  const endMs = useCluster(({ headMs }) => (isBounded ? toMs : Math.max(toMs, headMs)))
+  const [atMs, setAtMs] = useState(fromMs)
+  const isDragging = useRef(false)
+  useEffect(() => onShownTime((nowMs) => void (isDragging.current || setAtMs(nowMs))), [])
+  const release = (): void => {
+    isDragging.current = false
+  }
+  return (
+    <input
+      type="range"
+      aria-label={label}
+      aria-valuetext={`${timeText(atMs, 1)} / ${timeText(endMs, 1)}`}
+      min={fromMs}
+      max={endMs}
+      step="any"
+      value={atMs}
+      onPointerDown={() => {
+        isDragging.current = true
+        void pause()
+      }}
+      onPointerUp={release}
+      onPointerCancel={release}
+      onChange={({ target: { valueAsNumber } }) => {
+        setAtMs(valueAsNumber)
+        seekTo(valueAsNumber)
+      }}
+    />
+  )
+}
+
+export function Problems(): ReactNode {
+  const text = playerText(useLanguage())
+  const problems = useClip((clip) => clip.problems)
+  return (
+    <div className="widget-problems">
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long list scrolls, also by keyboard. */}
+      <div role="alert" tabIndex={0}>
+        <strong>{text.problems}</strong>
+        <pre>{problems.join('\n')}</pre>
+      </div>
+      <IconButton label={text.close} icon={<X />} onClick={() => useClip.setState({ problems: [] })} />
+    </div>
+  )
+}
+
+/** Covers the paused cluster until the reader starts it. */
+export function PosterButton({ isPaused }: { readonly isPaused: boolean }): ReactNode {
+  const text = embedText(useLanguage())
+  const start = async (): Promise<void> => {
+    await leavePoster(isPaused)
+    // The button is gone, and the keyboard focus with it.
+    document.querySelector<HTMLElement>('.widget-bar :is(button, a)')?.focus({ preventScroll: true })
+  }
+  return (
+    <button type="button" className="poster is-overlay" onClick={() => void start()}>
+      <span className="poster-run">{text.run}</span>
+    </button>
+  )
+}

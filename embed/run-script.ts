@@ -1,0 +1,85 @@
+// Runs an author's manifests and commands on a paused cluster. Time advances in fixed strides, so that the run does not
+// depend on the speed of the reader's machine.
+import * as commands from '../src/bridge/commands.ts'
+import { onTerminalOutput } from '../src/bridge/terminal-output.ts'
+import type { PlayerText } from '../src/i18n/player-text.ts'
+import { currentCluster } from '../src/state/cluster-store.ts'
+import { seekAndWait } from './clip-playback.ts'
+import { playerState } from './happenings.ts'
+import type { ScriptStep } from './script.ts'
+
+// All durations are in simulated time.
+const strideMs = 1000
+const commandLimitMs = 600_000
+const settleLimitMs = 30_000
+/** Pods count as settled after this many strides without a change. */
+const quietStrides = 3
+const maxErrorLength = 600
+
+export function fileNameOf(index: number): string {
+  return index === 0 ? 'manifest.yaml' : `manifest-${index + 1}.yaml`
+}
+
+/** Runs every step, also after a failure, and returns the errors. */
+export async function runScript(steps: readonly ScriptStep[], text: PlayerText): Promise<string[]> {
+  const problems: string[] = []
+  let files = 0
+  for (const step of steps) {
+    await advance()
+    const running = step.type === 'yaml' ? apply(step.text, fileNameOf(files++), text) : exec(step.text, text)
+    problems.push(...(await running.catch((error: unknown) => [messageOf(error)])))
+    await settle()
+  }
+  return problems
+}
+
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error)
+}
+
+async function apply(yaml: string, file: string, text: PlayerText): Promise<string[]> {
+  const results = await finish(commands.apply(yaml, file, false))
+  if (!results) return [text.timedOut(file)]
+  return results
+    .filter(({ outcome }) => outcome === 'invalid' || outcome === 'failed')
+    .map(({ line, problems, message }) => `${text.location(file, problems[0]?.line ?? line)}: ${message}`)
+}
+
+async function exec(line: string, text: PlayerText): Promise<string[]> {
+  let stderr = ''
+  const stop = onTerminalOutput((output) => {
+    if (output.stream === 'stderr') stderr = `${stderr}${output.text}`.slice(0, maxErrorLength)
+  })
+  // The listener has just been given the output of earlier commands.
+  stderr = ''
+  const code = await finish(commands.exec(line)).finally(stop)
+  if (code === 0) return []
+  if (code !== undefined) return [`${text.exited(line, code)}\n${stderr}`.trim()]
+  await commands.interrupt()
+  return [text.timedOut(line)]
+}
+
+/** Advances time until the task ends. Undefined: it ran into the limit. */
+async function finish<T>(task: Promise<T>): Promise<T | undefined> {
+  const state = { isDone: false }
+  const done = (): void => {
+    state.isDone = true
+  }
+  void task.then(done, done)
+  for (let ms = 0; !state.isDone && ms < commandLimitMs; ms += strideMs) await advance()
+  return state.isDone ? task : undefined
+}
+
+async function settle(): Promise<void> {
+  let before = ''
+  for (let ms = 0, quiet = 0; quiet < quietStrides && ms < settleLimitMs; ms += strideMs) {
+    await advance()
+    const pods = JSON.stringify(playerState().pods)
+    quiet = pods === before && !/Pending|Creating|Init|Terminating/.test(pods) ? quiet + 1 : 0
+    before = pods
+  }
+}
+
+function advance(): Promise<void> {
+  return seekAndWait(currentCluster().headMs + strideMs)
+}

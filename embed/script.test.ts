@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest'
+import { parseTime, scriptOf } from './script.ts'
+
+test('manifests lose the indentation of the HTML around them and keep their order', () => {
+  const script = new URLSearchParams([
+    ['yaml', '\n    a:\n      b: 1 + 2 & <c>\n\n    d: e\n  '],
+    ['commands', 'ls'],
+    ['yaml', '  \n'],
+  ])
+  expect(scriptOf(`#w1:abc&${script}`)).toEqual([
+    { type: 'yaml', text: 'a:\n  b: 1 + 2 & <c>\n\nd: e\n' },
+    { type: 'command', text: 'ls' },
+  ])
+})
+
+test('a command is one line, unless it continues', () => {
+  const expected = ['ls \\\n  -l', "cat <<'EOF' > a\n# kept\n\nEOF", 'cat <<< word', 'ls |\n  wc']
+  const commands = `# comment\n\n$ ${expected.join('\n')}`
+  expect(scriptOf(`#${new URLSearchParams({ commands })}`).map(({ text }) => text)).toEqual(expected)
+})
+
+test('times are seconds, or minutes and seconds', () => {
+  expect(['90', '90.5s', '1:30', '0'].map(parseTime)).toEqual([90_000, 90_500, 90_000, 0])
+  expect(['', '-1', 'soon', '1e9'].map(parseTime)).toEqual([undefined, undefined, undefined, undefined])
+})

@@ -1,0 +1,46 @@
+// The texts of the widget's player and architecture view, which a plain widget does not load.
+import type { Language } from './language.ts'
+
+const en = {
+  replay: 'Replay',
+  position: 'Playback position',
+  loop: 'Loop',
+  captions: 'Captions',
+  idle: 'Captions appear here as the cluster changes.',
+  hint: 'Select a component to see what it does.',
+  close: 'Close',
+  problems: 'This example has errors',
+  location: (file: string, line: number) => `${file}, line ${line}`,
+  exited: (command: string, code: number) => `Exit code ${code}: ${command}`,
+  timedOut: (what: string) => `Did not finish within 10 minutes of simulated time: ${what}`,
+  notFetched: (url: string) => `Could not load ${url}`,
+  unreachable: 'the server is unreachable or does not allow cross-origin requests (CORS)',
+  tooLong: 'the manifest is longer than 1,000,000 characters',
+  badTime: (name: string, value: string) => `${name}="${value}" is not a time from 0 to 60:00, such as 45 or 1:30.`,
+  endsTooEarly: (to: string, from: string) => `to="${to}" is not after the start point, ${from}.`,
+}
+
+export type PlayerText = typeof en
+
+const ko: PlayerText = {
+  replay: '처음부터 재생',
+  position: '재생 위치',
+  loop: '반복 재생',
+  captions: '자막',
+  idle: '클러스터에 변화가 생기면 여기에 자막이 표시됩니다.',
+  hint: '컴포넌트를 선택하면 설명이 표시됩니다.',
+  close: '닫기',
+  problems: '이 예제에 오류가 있습니다',
+  location: (file, line) => `${file} ${line}번째 줄`,
+  exited: (command, code) => `종료 코드 ${code}: ${command}`,
+  timedOut: (what) => `시뮬레이션 시간으로 10분 안에 끝나지 않았습니다: ${what}`,
+  notFetched: (url) => `매니페스트를 불러오지 못했습니다(${url})`,
+  unreachable: '서버에 연결할 수 없거나 서버가 교차 출처 요청(CORS)을 허용하지 않습니다',
+  tooLong: '매니페스트가 1,000,000자를 넘습니다',
+  badTime: (name, value) => `${name}="${value}": 45나 1:30처럼 0부터 60:00 사이의 시각을 입력하세요.`,
+  endsTooEarly: (to, from) => `to="${to}": 종료 지점은 시작 지점(${from})보다 뒤여야 합니다.`,
+}
+
+export function playerText(language: Language): PlayerText {
+  return language === 'ko' ? ko : en
+}
