@@ -3,7 +3,7 @@
 import { memoizeText } from '../../apimachinery/memoize.ts'
 import { fromUtf8 } from '../../apimachinery/utf8.ts'
 import { formatIp, ipOfBytes } from '../ip.ts'
-import { type Der, fromPem, oid, partsOf, readAll, tags, textOf } from './der.ts'
+import { type Der, fromPem, oid, partsOf, readAll, textOf } from './der.ts'
 import { modulusOfPublicKey, oids } from './keys.ts'
 import { readLegacyCertificate } from './legacy.ts'
 import type { Certificate, Subject } from './types.ts'
