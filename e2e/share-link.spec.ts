@@ -1,4 +1,4 @@
-import { apply, clusterIsUp, expect, linkOf, openExample, pods, replaceText, test, visit } from './visit.ts'
+import { apply, clusterIsUp, exec, expect, linkOf, openExample, pods, replaceText, test, visit } from './visit.ts'
 
 test('a link opens the very same run in another browser, with the file and the view', async ({
   page,
@@ -59,11 +59,12 @@ test('a link opened over a run of one’s own takes nothing away', async ({ page
   await expect(page.getByText('Your previous run is saved.')).toBeVisible({ timeout: 60_000 })
   await expect(page.locator('.editor-host')).toContainText('name: mine')
   await page.getByRole('button', { name: 'Return to it' }).click()
-  await expect(page.getByText('You are back in “My own”.')).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByText('Reopened “My own”.')).toBeVisible({ timeout: 60_000 })
 })
 
 test('a link that holds no run, or one of another version, is said to', async ({ page, context, troubles: _ }) => {
   await visit(page, { seed: 13, speed: 1 })
+  await exec(page, 'true')
   const link = await linkOf(page)
   const other = await context.newPage()
   await other.goto(link.slice(0, -40))
@@ -71,14 +72,17 @@ test('a link that holds no run, or one of another version, is said to', async ({
   await clusterIsUp(other)
   await other.close()
 
-  // The same run with another hash of its trace is what an older version would have left behind.
+  // Another version's run has another trace, and here also a command that no longer succeeds and no checkpoint.
   const aged = await page.evaluate(
     async (hash) => {
       const bytes = Uint8Array.from(atob(hash.replaceAll('-', '+').replaceAll('_', '/')), (one) => one.charCodeAt(0))
       const through = async (stream: CompressionStream | DecompressionStream, data: BlobPart) =>
         new Uint8Array(await new Response(new Blob([data]).stream().pipeThrough(stream)).arrayBuffer())
       const text = new TextDecoder().decode(await through(new DecompressionStream('deflate-raw'), bytes))
-      const changed = new TextEncoder().encode(text.replace(/"hash":"[0-9a-f]+"/, '"hash":"00000000deadbeef"'))
+      const run = JSON.parse(text.replace('"line":"true"', '"line":"false"'))
+      const changed = new TextEncoder().encode(
+        JSON.stringify({ ...run, hash: '00000000deadbeef', checkpoint: undefined }),
+      )
       const packed = await through(new CompressionStream('deflate-raw'), changed)
       return btoa(String.fromCharCode(...packed))
         .replaceAll('+', '-')
