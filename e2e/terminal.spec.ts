@@ -13,7 +13,7 @@ test('kubectl creates, gets, describes, scales and deletes', async ({ page, trou
   await expect(rows).toContainText(/NAME\s+READY\s+UP-TO-DATE\s+AVAILABLE\s+AGE/)
   await expect(rows).toContainText(/tide\s+2\/2\s+2\s+2/)
   await run(page, 'clear')
-  await run(page, 'kubectl describe deployment tide')
+  await run(page, 'kubectl describe deployment tide | grep ReplicaSet:')
   await expect(rows).toContainText(/NewReplicaSet:\s+tide-/)
   await run(page, 'clear')
   await run(page, 'kubectl scale deployment/tide --replicas=3')
