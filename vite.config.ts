@@ -68,8 +68,6 @@ export default defineConfig({
     plugins: () => [lazySha512(), licensePlugins.collect()],
     rolldownOptions: {
       output: {
-        // The first load names some 270 lazy chunks, and hashes do not compress.
-        chunkFileNames: 'assets/[name]-[hash:6].js',
         codeSplitting: {
           groups: [
             oneFile('first', /[./]worker\.[jt]s$/),
