@@ -98,7 +98,7 @@ describe('the default network', { timeout: 120_000 }, () => {
       'apt-get install -y ipvsadm; ipvsadm -Ln',
       /TCP +192\.168\.1\.101:30080 rr\n +-> 10\.244\.\d+\.\d+:80 +Masq/,
     ],
-    ['iptables', 'iptables-save; ip link; nft list tables', /^(?![^]*(kube-ipvs0|ip kube-proxy))[^]*KUBE-SVC-/],
+    ['iptables', 'iptables-save; ip link; nft list tables', /^(?![\s\S]*(kube-ipvs0|ip kube-proxy))[\s\S]*KUBE-SVC-/],
   ])('serves Services in %s mode', async (mode, command, listing) => {
     await edit('kube-proxy', `s/^    mode: .*/    mode: ${mode}/`)
     await run.sh('kubectl -n kube-system delete pod -l k8s-app=kube-proxy; sleep 8')

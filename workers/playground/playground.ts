@@ -240,6 +240,7 @@ export class Playground implements ClusterApi {
     const saving = await time.inTurn(async () => {
       const run = this.#opened()
       if (untilMs !== undefined && untilMs < time.headMs) return { result: Promise.resolve(run.recording(untilMs)) }
+      if (!run.needsCheckpoint) return { result: Promise.resolve(run.recording()) }
       const { RunSaver } = await import('./saved/run-saver.ts')
       this.#saver ??= new RunSaver(
         run,

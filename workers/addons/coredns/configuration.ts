@@ -14,7 +14,7 @@ const maxAliases = 8
 
 /** The Corefile of release 0.1.0, which had no upstream server to forward to. Saved runs still hold it. */
 const withoutForward =
-  /^(\.:53 \{\n {4}errors\n[^]* {7}ttl 30\n {4}\}\n) {4}cache 30\n( {4}loop\n {4}reload\n {4}loadbalance\n\}\n)$/
+  /^(\.:53 \{\n {4}errors\n[\s\S]* {7}ttl 30\n {4}\}\n) {4}cache 30\n( {4}loop\n {4}reload\n {4}loadbalance\n\}\n)$/
 
 export class Configuration {
   readonly #host: Host

@@ -76,14 +76,12 @@ function parse(path: string, text: string): Directive[] {
     const [name, ...args] = words
     if (token === ';' || token === '{') {
       const block: Directive[] = []
-      stack
-        .at(-1)
-        ?.push({
-          name: name ?? fail(`unexpected "${token}"`),
-          args,
-          at: `${path}:${line}`,
-          ...(token === '{' && { block }),
-        })
+      stack.at(-1)?.push({
+        name: name ?? fail(`unexpected "${token}"`),
+        args,
+        at: `${path}:${line}`,
+        ...(token === '{' && { block }),
+      })
       if (token === '{' && stack.push(block) > maxDepth) fail('blocks are nested too deeply')
       words = []
     } else if (token === '}') {

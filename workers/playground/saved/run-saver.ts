@@ -7,8 +7,6 @@ import type { Run } from './run.ts'
 
 /** An autosave waits this many times as long as the last checkpoint took: about 5 % of the time while work changes. */
 const restFactor = { active: 20, idle: 300 }
-/** A run without inputs that is this short is reproduced by its seed. */
-const trivialReplayCost = 10_000
 
 export class RunSaver {
   readonly #run: Run
@@ -30,10 +28,9 @@ export class RunSaver {
     return { result: this.#checkpoint.then((checkpoint) => ({ ...recording, ...(checkpoint && { checkpoint }) })) }
   }
 
-  #isDue({ inputs, untilMs, base }: Recording, freshness: 'fresh' | 'recent'): boolean {
+  #isDue({ inputs, untilMs }: Recording, freshness: 'fresh' | 'recent'): boolean {
     const { atMs, inputCount, running, startedAtMs, tookMs } = this.#last
     if (atMs === untilMs && inputCount === inputs.length) return false
-    if (inputs.length === 0 && !base && this.#run.replayCost < trivialReplayCost) return false
     // A restored run has none of the commands that were running, so their later effects need a new checkpoint.
     const hasStdin = inputs.slice(Math.max(0, inputCount)).some(({ type }) => type === 'stdin')
     if (running.some((index) => hasStdin || inputs[index]?.result !== undefined)) return true

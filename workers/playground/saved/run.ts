@@ -10,6 +10,9 @@ import { type Input, Recorder } from '../recorder.ts'
 import { NeededChoices } from './needed-choices.ts'
 import { activeLinkFaults } from './saved-state.ts'
 
+/** A run without inputs that is this short is reproduced by its seed. */
+const trivialReplayCost = 10_000
+
 export class Run {
   readonly cluster: Cluster
   readonly laptop: Laptop
@@ -85,6 +88,11 @@ export class Run {
   /** The trace records that a replay would have to produce. */
   get replayCost(): number {
     return this.cluster.simulation.trace.count - this.#bootRecords
+  }
+
+  /** False for a new cluster that nothing has been done to: a checkpoint of it would save no time. */
+  get needsCheckpoint(): boolean {
+    return this.recorder.inputs.length > 0 || this.#base !== undefined || this.replayCost >= trivialReplayCost
   }
 
   /** The indexes of the inputs that have no result yet. */

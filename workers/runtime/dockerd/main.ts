@@ -56,11 +56,12 @@ export const dockerd: Program = async (host) => {
         const message = 'connection error: desc = "error reading server preface: http2: frame too large"'
         return exchange.respond({ type: 'error', code: 'Unavailable', message })
       }
-      const forward = () => relay(host, exchange, { address, request: { ...request, ...route }, unavailable }, (response) =>
-        response.type === 'Server.Info'
-          ? { ...response, info: { ...response.info, docker: { version, cgroupDriver, liveRestore } } }
-          : inDockerWords(response),
-      )
+      const forward = () =>
+        relay(host, exchange, { address, request: { ...request, ...route }, unavailable }, (response) =>
+          response.type === 'Server.Info'
+            ? { ...response, info: { ...response.info, docker: { version, cgroupDriver, liveRestore } } }
+            : inDockerWords(response),
+        )
       return waiting ? void waiting.push(forward) : forward()
     },
     (exit) =>
