@@ -68,6 +68,8 @@ export default defineConfig({
     plugins: () => [lazySha512(), licensePlugins.collect()],
     rolldownOptions: {
       output: {
+        // The first load names some 270 lazy chunks, and hashes do not compress.
+        chunkFileNames: 'assets/[name]-[hash:7].js',
         codeSplitting: {
           groups: [
             oneFile('first', /[./]worker\.[jt]s$/),

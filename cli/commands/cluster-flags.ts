@@ -1,5 +1,5 @@
 // The flags that `serve` and `run` share.
-import { presetMinors } from '../../workers/apimachinery/release.ts'
+import { presetMinors } from '../../workers/apimachinery/release-history.ts'
 import { type TopologyKind, topologyKinds } from '../../workers/cluster/topology.ts'
 import { maxNodes } from '../../workers/sdk/arguments.ts'
 import type { FlagDefaults, Flags } from '../flags.ts'

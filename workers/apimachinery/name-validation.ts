@@ -53,19 +53,6 @@ export function dns1123SubdomainErrors(value: string): string[] {
   return errors
 }
 
-const searchLabel = '_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?'
-const searchPath = `${searchLabel}(\\.${searchLabel})*`
-const searchPathRegex = whole(searchPath)
-
-/** Where resolvers look for short names: may have underscores, as SRV records do. Like IsDNS1123SubdomainWithUnderscore. */
-export function searchPathErrors(value: string): string[] {
-  const errors = value.length > 253 ? [maxLengthError(253)] : []
-  if (searchPathRegex.test(value)) return errors
-  const rule =
-    "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '_', '-' or '.', and must start and end with an alphanumeric character"
-  return [...errors, regexError(rule, searchPath, 'example.com')]
-}
-
 function dns1035LabelErrors(value: string): string[] {
   const errors: string[] = []
   if (value.length > 63) errors.push(maxLengthError(63))
@@ -195,19 +182,11 @@ export function envVarNameErrors(value: string): string[] {
   return ["a valid environment variable name must consist only of printable ASCII characters other than '='"]
 }
 
-/** Like IsEnvVarName: what clients still hold names to. */
-export function strictEnvVarNameErrors(value: string): string[] {
-  if (/^[-._a-zA-Z][-._a-zA-Z0-9]*$/.test(value)) return pathErrors(value)
-  const message =
-    "a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start with a digit"
-  return [regexError(message, '[-._a-zA-Z][-._a-zA-Z0-9]*', 'my.env-name', 'MY_ENV.NAME', 'MyEnvName1')]
-}
-
 function maxBytesError(length: number): string {
   return `must be no more than ${length} bytes`
 }
 
-function maxLengthError(length: number): string {
+export function maxLengthError(length: number): string {
   return `must be no more than ${length} characters`
 }
 
@@ -218,14 +197,14 @@ export function regexError(message: string, regex: string, ...examples: readonly
   return `${message} (e.g. ${shown}regex used for validation is '${regex}')`
 }
 
-function pathErrors(value: string): string[] {
+export function pathErrors(value: string): string[] {
   if (value === '.') return ["must not be '.'"]
   if (value === '..') return ["must not be '..'"]
   if (value.startsWith('..')) return ["must not start with '..'"]
   return []
 }
 
-function whole(pattern: string): RegExp {
+export function whole(pattern: string): RegExp {
   return new RegExp(`^${pattern}$`)
 }
 

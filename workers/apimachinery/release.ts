@@ -3,40 +3,6 @@
 
 const firstRelease = 'v1.36.2'
 
-/** The minor releases that a preset cluster can start at. */
-export const presetMinors = ['1.36', '1.35', '1.34', '1.33'] as const
-
-/** The newest patch of each minor release that can be installed. */
-const newestPatches: Readonly<Record<number, number>> = {
-  18: 20,
-  19: 16,
-  20: 15,
-  21: 14,
-  22: 17,
-  23: 17,
-  24: 17,
-  25: 16,
-  26: 15,
-  27: 16,
-  28: 15,
-  29: 15,
-  30: 14,
-  31: 14,
-  32: 11,
-  33: 7,
-  34: 6,
-  35: 5,
-  36: 4,
-}
-
-/** Newest first. */
-export const simulatedMinors: readonly number[] = Object.keys(newestPatches).map(Number).reverse()
-
-/** Newest first; empty if the minor release is not simulated. */
-export function releasesOf(minor: number): string[] {
-  return Array.from({ length: (newestPatches[minor] ?? -1) + 1 }, (_, patch) => `v1.${minor}.${patch}`).reverse()
-}
-
 type Files = { readText(path: string): string | undefined }
 
 export function releaseOf(disk: Files, binary: string): string {
@@ -46,18 +12,4 @@ export function releaseOf(disk: Files, binary: string): string {
 /** A downloaded binary comes before a package's, as in PATH. */
 export function binaryPath(disk: Files, binary: string): string {
   return `/usr/${disk.readText(`/usr/local/bin/${binary}`)?.includes('v1.') ? 'local/' : ''}bin/${binary}`
-}
-
-export type Version = { readonly minor: number; readonly patch: number }
-
-/** `v1.36.2`; undefined for what is no release. */
-export function parseRelease(release: string): Version | undefined {
-  const [, minor, patch] = /^v1\.(\d+)\.(\d+)$/.exec(release) ?? []
-  return minor === undefined ? undefined : { minor: Number(minor), patch: Number(patch) }
-}
-
-/** Says that an older release still gets the newest API. */
-export function apiNotice(release: string): string | undefined {
-  if (release.startsWith(`v${presetMinors[0]}.`)) return undefined
-  return `Note: the components report ${release}, but this simulation always serves the API of Kubernetes ${presetMinors[0]}.`
 }

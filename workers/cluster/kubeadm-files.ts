@@ -1,7 +1,7 @@
 // The files that `kubeadm init` and `kubeadm join` leave on the disks of machines before anything runs.
 
 import { memoize } from '../apimachinery/memoize.ts'
-import { presetMinors } from '../apimachinery/release.ts'
+import { presetMinors } from '../apimachinery/release-history.ts'
 import { certificateSpecs, ensureCertificate } from '../clients/kubeadm/phases/certs.ts'
 import { defaultConfig, type KubeadmConfig, type PhaseContext } from '../clients/kubeadm/phases/context.ts'
 import { controlPlaneComponents, writeManifest } from '../clients/kubeadm/phases/control-plane.ts'

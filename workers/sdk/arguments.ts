@@ -2,7 +2,7 @@
 
 import { NotARecording } from '../../recording/fields.ts'
 import { readRecording } from '../../recording/read-recording.ts'
-import { presetMinors } from '../apimachinery/release.ts'
+import { presetMinors } from '../apimachinery/release-history.ts'
 import { topologyKind, topologyOf } from '../cluster/topology.ts'
 import type { Recording } from '../contract/recording.ts'
 import type { Simulation } from '../simulation/simulation.ts'

@@ -1,5 +1,6 @@
 // What differs between minor releases of kubeadm. Like cmd/kubeadm/app/constants.
-import { parseRelease, releaseOf, releasesOf } from '../../apimachinery/release.ts'
+import { releaseOf } from '../../apimachinery/release.ts'
+import { parseRelease, releasesOf } from '../../apimachinery/release-history.ts'
 import type { Taint } from '../../apis/core/types.ts'
 import type { Host } from '../../simulation/host.ts'
 import { fail } from './kubeadm-error.ts'

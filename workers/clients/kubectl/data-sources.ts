@@ -3,7 +3,7 @@
 import { encodeBase64 } from '../../apimachinery/base64.ts'
 import { isUtf8, joinedBytes, shownText } from '../../apimachinery/bytes-in-text.ts'
 import { canonicalJson, type JsonObject, stringAt, withAt } from '../../apimachinery/json-value.ts'
-import { strictEnvVarNameErrors } from '../../apimachinery/name-validation.ts'
+import { strictEnvVarNameErrors } from '../../apimachinery/rare-name-validation.ts'
 import { utf8Bytes } from '../../apimachinery/utf8.ts'
 import type { FlagTable } from '../../lib/flags/pflag.ts'
 import { shortHash } from '../../lib/hash.ts'

@@ -1,5 +1,5 @@
 // kubeadm upgrade plan: the available upgrades and what they would change. Like cmd/upgrade/plan.go.
-import { releasesOf } from '../../../apimachinery/release.ts'
+import { releasesOf } from '../../../apimachinery/release-history.ts'
 import { alignRows } from '../../../apimachinery/tab-writer.ts'
 import { compareVersions } from '../../../os/packages/repositories.ts'
 import { imagesOf } from '../config/images.ts'

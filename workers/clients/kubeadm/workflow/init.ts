@@ -1,5 +1,5 @@
 // kubeadm init. Like cmd/kubeadm/app/cmd/init.go and cmd/phases/init.
-import { apiNotice } from '../../../apimachinery/release.ts'
+import { apiNotice } from '../../../apimachinery/release-history.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import type { Commands, Invocation } from '../command.ts'
 import { customizeAddon } from '../config/customize.ts'

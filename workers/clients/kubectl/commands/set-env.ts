@@ -2,7 +2,7 @@
 
 import { decodeBase64 } from '../../../apimachinery/base64.ts'
 import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { strictEnvVarNameErrors } from '../../../apimachinery/name-validation.ts'
+import { strictEnvVarNameErrors } from '../../../apimachinery/rare-name-validation.ts'
 import type { Command, Context } from '../command.ts'
 import { CommandError, fail, plainMessage, throwAll } from '../errors.ts'
 import { selectorFlags } from '../flag-sets.ts'

@@ -1,7 +1,8 @@
 // kubectl version: of the client and of the server.
 
 import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { apiNotice, releaseOf } from '../../../apimachinery/release.ts'
+import { releaseOf } from '../../../apimachinery/release.ts'
+import { apiNotice } from '../../../apimachinery/release-history.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import type { Command } from '../command.ts'
 import { ConnectionError, fail } from '../errors.ts'
