@@ -1,6 +1,7 @@
 // Turns what a client sent into an object of the API's types, or says what is wrong in the words of Go's JSON decoder.
 // Unknown fields are dropped and told; nulls and empty values vanish where Go leaves them out. What needs no change is
 // shared with the input: a pod made from a template that was decoded before costs next to nothing.
+import { ListCache } from '../apimachinery/list-diff.ts'
 import { canonicalQuantity } from '../apimachinery/quantity.ts'
 import type { FieldSchema } from '../apimachinery/schema.ts'
 import { typeSchema } from '../apimachinery/schema.ts'
@@ -79,6 +80,8 @@ type Struct = {
   /** What must be there even when it is empty. */
   readonly fills: readonly (readonly [name: string, value: unknown])[]
   readonly seen: WeakMap<object, object> | undefined
+  /** Long lists of this type that needed no change. */
+  readonly cleanLists: ListCache<true>
 }
 type Plain = Record<string, unknown>
 
@@ -98,7 +101,7 @@ function structType(name: string): Struct {
   if (schema === undefined) throw new Error(`no type ${name}`)
   const seen = remembered.has(name) ? new WeakMap<object, object>() : undefined
   const fills: [string, unknown][] = []
-  const type = { name, fields: schema.fields, fills, seen }
+  const type = { name, fields: schema.fields, fills, seen, cleanLists: new ListCache<true>() }
   structs.set(name, type)
   for (const field of schema.fields.values()) {
     const value = emptyValue(field)
@@ -195,7 +198,9 @@ function decodeList(field: FieldSchema, value: unknown): unknown {
   const type = listed?.seen && value.length > maxRememberedElements ? { ...listed, seen: undefined } : listed
   owners[depth] = owners[depth - 1] ?? ''
   depth++
-  for (let i = 0; i < value.length; i++) {
+  const added = type?.cleanLists.get(value)?.added
+  for (let n = 0; n < (added ?? value).length; n++) {
+    const i = added?.[n] ?? n
     const before: unknown = value[i]
     path[depth - 1] = i
     const after =
@@ -205,6 +210,7 @@ function decodeList(field: FieldSchema, value: unknown): unknown {
     copy[i] = after
   }
   depth--
+  if (copy === undefined) type?.cleanLists.set(value, true)
   return copy ?? value
 }
 

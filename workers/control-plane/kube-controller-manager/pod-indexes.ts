@@ -24,13 +24,18 @@ export function podInformer(informers: InformerFactory): Informer<Pod> {
   return informers.informer<Pod>(pods, { indexers })
 }
 
-/** Pods of a namespace among which are all that have these labels: those with the rarest of them. */
-export function candidatesFor(informer: Informer<Pod>, namespace: string, labels: Labels = {}): Pod[] {
+/** Pods among which are all of the namespace that have these labels. Pods of other namespaces may be included. */
+export function indexedCandidates(informer: Informer<Pod>, namespace: string, labels: Labels = {}): Pod[] {
   const count = (pair: string) => informer.countByIndex('label', pair)
   const [rarest] = pairsOf(labels).toSorted((a, b) => count(a) - count(b))
-  if (rarest === undefined || count(rarest) >= informer.countByIndex('namespace', namespace))
-    return informer.byIndex('namespace', namespace)
-  return informer.byIndex('label', rarest).filter(({ metadata }) => metadata.namespace === namespace)
+  return rarest === undefined || count(rarest) >= informer.countByIndex('namespace', namespace)
+    ? informer.byIndex('namespace', namespace)
+    : informer.byIndex('label', rarest)
+}
+
+/** Pods of a namespace among which are all that have these labels: those with the rarest of them. */
+export function candidatesFor(informer: Informer<Pod>, namespace: string, labels?: Labels): Pod[] {
+  return indexedCandidates(informer, namespace, labels).filter(({ metadata }) => metadata.namespace === namespace)
 }
 
 function asList(value: string | undefined): readonly string[] {

@@ -2,13 +2,14 @@
 // k8s.io/endpointslice/util/controller_utils.go.
 import { deepEqual } from '../../apimachinery/deep-equal.ts'
 import { fromLabels, matchesSelector } from '../../apimachinery/label-selector.ts'
+import { diffByReference } from '../../apimachinery/list-diff.ts'
 import { memoize } from '../../apimachinery/memoize.ts'
 import { keyOf } from '../../apimachinery/object.ts'
 import type { Pod, Service, ServicePort } from '../../apis/core/types.ts'
 import { services } from '../../apis/resources.ts'
 import type { Informer } from '../../client-go/informer.ts'
 import type { InformerFactory } from '../../client-go/informer-factory.ts'
-import { candidatesFor } from './pod-indexes.ts'
+import { indexedCandidates } from './pod-indexes.ts'
 import { isPodReady, isPodTerminal, podCondition } from './pod-state.ts'
 
 export function serviceInformer(informers: InformerFactory): Informer<Service> {
@@ -80,12 +81,23 @@ export function hostnameBehind(service: Service, pod: Pod): string | undefined {
 
 const triggerTimeAnnotation = 'endpoints.kubernetes.io/last-change-trigger-time'
 
-/** A Service at the last look; `times` say when each of its pods had last become ready or not, by name. */
-type Members = { readonly service: Service; readonly selected: WeakSet<Pod>; readonly times: Map<string, string> }
+/** A Service at the last call. `times` holds the last Ready transition of each selected pod, by name. */
+type Members = { readonly service: Service; readonly candidates: readonly Pod[]; readonly times: Map<string, string> }
+
+/** A pod that changed is removed in its old version and added in its new one. */
+export type PodChanges = { readonly removed: readonly Pod[]; readonly added: readonly Pod[] }
+
+type Selection = {
+  readonly pods: () => readonly Pod[]
+  /** Since the last call; undefined if the Service is new or has changed. */
+  readonly changes: PodChanges | undefined
+  /** The time of the earliest change since the last call; '' when nothing changed. */
+  readonly triggerTime: string
+}
 
 /**
  * The pods that each Service selects, and what moment its endpoints answer to. Like TriggerTimeTracker. Timestamps compare as
- * text. A rollout has this asked for each pod that changes: the others are known again without a look into them.
+ * text. A rollout calls this for each pod that changes, so it reads only the pods that did.
  */
 export class SelectedPods {
   readonly #pods: Informer<Pod>
@@ -95,26 +107,27 @@ export class SelectedPods {
     this.#pods = pods
   }
 
-  /** `triggerTime` is that of the earliest of the changes since the last call; '' when nothing changed. */
-  of(service: Service): { readonly pods: readonly Pod[]; readonly triggerTime: string } {
+  of(service: Service): Selection {
     const { namespace = '', creationTimestamp: created = '' } = service.metadata
     const known = this.#known.get(keyOf(service))
     const isSame = known?.service === service
-    const times = known?.times ?? new Map<string, string>()
-    const selected = isSame ? known.selected : new WeakSet<Pod>()
+    const isSelected = (pod: Pod) => pod.metadata.namespace === namespace && selectsPod(service, pod)
+    const candidates = indexedCandidates(this.#pods, namespace, service.spec.selector)
+    const diff = diffByReference(isSame ? known.candidates : [], candidates)
+    const removed = diff.removed.filter(isSelected)
+    const added = diff.added.map((i) => candidates[i] as Pod).filter(isSelected)
+    const times = isSame ? known.times : new Map<string, string>()
     const changed = created > (known?.service.metadata.creationTimestamp ?? '') ? [created] : []
-    const pods = candidatesFor(this.#pods, namespace, service.spec.selector).filter((pod) => {
-      if (selected.has(pod)) return true
-      if (!selectsPod(service, pod)) return false
-      const time = podCondition(pod, 'Ready')?.lastTransitionTime ?? ''
-      if (time > (times.get(pod.metadata.name) ?? '')) changed.push(time)
-      times.set(pod.metadata.name, time)
-      selected.add(pod)
-      return true
-    })
-    if (times.size > pods.length) keepOnly(times, pods)
-    this.#known.set(keyOf(service), { service, selected, times })
-    return { pods, triggerTime: known ? (changed.sort()[0] ?? '') : created }
+    for (const pod of added)
+      if (readyTime(pod) > (known?.times.get(pod.metadata.name) ?? '')) changed.push(readyTime(pod))
+    for (const pod of removed) times.delete(pod.metadata.name)
+    for (const pod of added) times.set(pod.metadata.name, readyTime(pod))
+    this.#known.set(keyOf(service), { service, candidates, times })
+    return {
+      pods: () => candidates.filter(isSelected),
+      changes: isSame ? { removed, added } : undefined,
+      triggerTime: known ? (changed.sort()[0] ?? '') : created,
+    }
   }
 
   forget(key: string): void {
@@ -122,9 +135,8 @@ export class SelectedPods {
   }
 }
 
-function keepOnly(times: Map<string, string>, pods: readonly Pod[]): void {
-  const names = new Set(pods.map(({ metadata }) => metadata.name))
-  for (const name of times.keys()) if (!names.has(name)) times.delete(name)
+function readyTime(pod: Pod): string {
+  return podCondition(pod, 'Ready')?.lastTransitionTime ?? ''
 }
 
 /** Annotations with the trigger time set, or without it. */

@@ -1,6 +1,7 @@
 // kube-proxy: teaches the node's kernel where traffic to Services goes. It forwards nothing itself, and what it has taught
 // stays when it dies. Like cmd/kube-proxy.
 
+import { memoize } from '../../apimachinery/memoize.ts'
 import { keyOf } from '../../apimachinery/object.ts'
 import { releaseOf } from '../../apimachinery/release.ts'
 import type { Node, Service } from '../../apis/core/types.ts'
@@ -122,7 +123,7 @@ class Proxier {
     this.#services = informers.informer<Service>(services, { labelSelector })
     this.#slices = informers.informer<EndpointSlice>(endpointSlices, {
       labelSelector,
-      indexers: { service: (slice) => [serviceKeyOf(slice)] },
+      indexers: { service: serviceKeysOf },
     })
     const serviceChanged = (service: Service): void => this.#note(keyOf(service))
     this.#services.addHandler({
@@ -130,7 +131,7 @@ class Proxier {
       onUpdate: (_, service) => serviceChanged(service),
       onDelete: serviceChanged,
     })
-    const sliceChanged = (slice: EndpointSlice): void => this.#note(serviceKeyOf(slice))
+    const sliceChanged = (slice: EndpointSlice): void => this.#note(serviceKeysOf(slice)[0])
     this.#slices.addHandler({
       onAdd: sliceChanged,
       onUpdate: (_, slice) => sliceChanged(slice),
@@ -192,9 +193,10 @@ class Proxier {
   }
 }
 
-function serviceKeyOf({ metadata }: EndpointSlice): string {
-  return `${metadata.namespace}/${metadata.labels?.[serviceNameLabel] ?? ''}`
-}
+/** Computed once for all nodes, which receive the same object. */
+const serviceKeysOf = memoize(
+  ({ metadata }: EndpointSlice) => [`${metadata.namespace}/${metadata.labels?.[serviceNameLabel] ?? ''}`] as const,
+)
 
 /** What it says of itself: to load balancers on one port, and to people on the node on the other. */
 function serveAnswers(host: Host, proxier: Proxier, mode: string, metricsAddress: string): void {

@@ -1,5 +1,6 @@
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
+import { diffByReference } from '../../../apimachinery/list-diff.ts'
 import {
   dns1123LabelErrors,
   nameIsDnsSubdomain,
@@ -31,7 +32,7 @@ export const endpointsKind = defineKind<Endpoints>({
     ],
     validateUpdate: (endpoints, old) => [
       ...validateObjectMetaUpdate(endpoints.metadata, old.metadata),
-      ...(endpoints.subsets === old.subsets ? [] : validateSubsets(endpoints.subsets ?? [])),
+      ...(endpoints.subsets === old.subsets ? [] : validateSubsets(endpoints.subsets ?? [], old.subsets)),
     ],
     allowCreateOnUpdate: true,
   },
@@ -43,7 +44,8 @@ function defaultSubset(subset: EndpointSubset): EndpointSubset {
   return withFields(subset, { ports: mapShared(subset.ports, (port) => fillIn(port, { protocol: 'TCP' })) })
 }
 
-function validateSubsets(subsets: readonly EndpointSubset[]): FieldError[] {
+/** Addresses that are shared with `old` have been validated before. */
+function validateSubsets(subsets: readonly EndpointSubset[], old: readonly EndpointSubset[] = []): FieldError[] {
   return subsets.flatMap((subset, i) => {
     const path = `subsets[${i}]`
     const errors: FieldError[] = []
@@ -51,12 +53,11 @@ function validateSubsets(subsets: readonly EndpointSubset[]): FieldError[] {
     if (addresses.length === 0 && notReadyAddresses.length === 0) {
       errors.push(required(path, 'must specify `addresses` or `notReadyAddresses`'))
     }
-    addresses.forEach((address, j) => {
-      errors.push(...validateAddress(address, `${path}.addresses[${j}]`))
-    })
-    notReadyAddresses.forEach((address, j) => {
-      errors.push(...validateAddress(address, `${path}.notReadyAddresses[${j}]`))
-    })
+    for (const field of ['addresses', 'notReadyAddresses'] as const) {
+      const list = subset[field] ?? []
+      for (const j of diffByReference(old[i]?.[field] ?? [], list).added)
+        errors.push(...validateAddress(list[j] as EndpointAddress, `${path}.${field}[${j}]`))
+    }
     ports.forEach((port, j) => {
       errors.push(...validatePort(port, ports.length > 1, `${path}.ports[${j}]`))
     })

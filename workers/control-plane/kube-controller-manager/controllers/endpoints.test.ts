@@ -4,7 +4,7 @@ import type { EndpointSlice } from '../../../apis/discovery/types.ts'
 import { deployments, endpointSlices, endpoints, events, replicaSets, services } from '../../../apis/resources.ts'
 import { ManagerWorld } from '../testing/manager-world.ts'
 import { deployment, service } from '../testing/workloads.ts'
-import { subsetsOf } from './endpoints.ts'
+import { groupByPorts, toSubsets } from './endpoints.ts'
 import { truncated } from './endpoints-capacity.ts'
 
 it("Endpoints have the ports of kube-dns in the real controller's order", () => {
@@ -14,7 +14,7 @@ it("Endpoints have the ports of kube-dns in the real controller's order", () => 
     { name: 'metrics', port: 9153, protocol: 'TCP' as const },
   ]
   const pod = { metadata: { name: 'a' }, spec: { containers: [] }, status: { podIP: '10.0.0.1' } }
-  const [subset] = subsetsOf(service('kube-dns', { ports }), [pod])
+  const [subset] = toSubsets(groupByPorts(service('kube-dns', { ports }), [pod]))
   expect(subset?.ports?.map(({ name }) => name)).toEqual(['dns-tcp', 'dns', 'metrics'])
 })
 

@@ -24,6 +24,7 @@ import { isPodReady } from '../pod-state.ts'
 import {
   hostnameBehind,
   isBehindService,
+  type PodChanges,
   SelectedPods,
   serviceInformer,
   servicesToUpdate,
@@ -54,6 +55,8 @@ class EndpointsController {
   readonly #services: Informer<Service>
   readonly #endpoints: Informer<Endpoints>
   readonly #selected: SelectedPods
+  /** The subsets of each Service at its last sync, before truncation. */
+  readonly #subsets = new Map<string, Subsets>()
   readonly #capacity
 
   constructor(context: ControllerContext) {
@@ -82,9 +85,13 @@ class EndpointsController {
     const service = this.#services.get(key)
     if (!service) return this.#serviceGone(key)
     if (service.spec.type === 'ExternalName' || !service.spec.selector) return
-    const { pods, triggerTime } = this.#selected.of(service)
-    const all = subsetsOf(service, pods)
-    const subsets = pods.length > maxAddresses ? (await this.#capacity.get()).truncated(all, maxAddresses) : all
+    const { pods, changes, triggerTime } = this.#selected.of(service)
+    let byPorts = this.#subsets.get(key)
+    if (!byPorts || !changes || !applyChanges(byPorts, service, changes)) byPorts = groupByPorts(service, pods())
+    this.#subsets.set(key, byPorts)
+    const all = toSubsets(byPorts)
+    const count = [...byPorts.values()].reduce((sum, { ready, notReady }) => sum + ready.length + notReady.length, 0)
+    const subsets = count > maxAddresses ? (await this.#capacity.get()).truncated(all, maxAddresses) : all
     const isOverCapacity = subsets !== all
     const current = this.#endpoints.get(key)
     const labels = labelsOf(service)
@@ -129,6 +136,7 @@ class EndpointsController {
 
   async #serviceGone(key: string): Promise<void> {
     this.#selected.forget(key)
+    this.#subsets.delete(key)
     if (!this.#endpoints.get(key)) return
     const { namespace, name } = splitKey(key)
     try {
@@ -149,9 +157,16 @@ function labelsOf({ metadata, spec }: Service): Readonly<Record<string, string>>
   return { ...labels, [managedByLabel]: 'endpoint-controller', ...headless }
 }
 
-/** Addresses by the ports they serve: pods of one Service may differ where a target port is a name. */
-export function subsetsOf(service: Service, pods: readonly Pod[]): EndpointSubset[] {
-  const byPorts = new Map<string, { ports: EndpointPort[]; ready: EndpointAddress[]; notReady: EndpointAddress[] }>()
+type Subset = {
+  readonly ports: EndpointPort[]
+  readonly ready: EndpointAddress[]
+  readonly notReady: EndpointAddress[]
+}
+/** Addresses, sorted by IP, by the ports they serve: pods of one Service may differ where a target port is a name. */
+type Subsets = Map<string, Subset>
+
+export function groupByPorts(service: Service, pods: readonly Pod[]): Subsets {
+  const byPorts: Subsets = new Map()
   const listingOf = listings(service)
   for (const pod of pods) {
     const listing = listingOf(pod)
@@ -161,15 +176,39 @@ export function subsetsOf(service: Service, pods: readonly Pod[]): EndpointSubse
     if (!subset) byPorts.set(key, (subset = { ports: inOrder(ports), ready: [], notReady: [] }))
     subset[isReady ? 'ready' : 'notReady'].push(address)
   }
-  return [...byPorts.keys()].sort().map((key) => {
-    const { ports, ready, notReady } = byPorts.get(key) as {
-      ports: EndpointPort[]
-      ready: EndpointAddress[]
-      notReady: EndpointAddress[]
+  for (const { ready, notReady } of byPorts.values()) for (const addresses of [ready, notReady]) addresses.sort(byIp)
+  return byPorts
+}
+
+/** Updates the subsets in place. False if they must be rebuilt: for new ports, or an IP address that pods share. */
+export function applyChanges(byPorts: Subsets, service: Service, { removed, added }: PodChanges): boolean {
+  const listed = (pods: readonly Pod[]) => pods.flatMap((pod) => listings(service)(pod) ?? [])
+  for (const { key, isReady, address } of listed(removed)) {
+    const addresses = byPorts.get(key)?.[isReady ? 'ready' : 'notReady']
+    addresses?.splice(addresses.indexOf(address), 1)
+  }
+  for (const { key, isReady, address } of listed(added)) {
+    const addresses = byPorts.get(key)?.[isReady ? 'ready' : 'notReady']
+    if (!addresses) return false
+    let [low, high] = [0, addresses.length]
+    while (low < high) {
+      const middle = (low + high) >> 1
+      if (byIp(addresses[middle] as EndpointAddress, address) < 0) low = middle + 1
+      else high = middle
     }
+    if (addresses[low]?.ip === address.ip) return false
+    addresses.splice(low, 0, address)
+  }
+  for (const [key, { ready, notReady }] of byPorts) if (ready.length + notReady.length === 0) byPorts.delete(key)
+  return true
+}
+
+export function toSubsets(byPorts: Subsets): EndpointSubset[] {
+  return [...byPorts.keys()].sort().map((key) => {
+    const { ports, ready, notReady } = byPorts.get(key) as Subset
     return {
-      ...(ready.length > 0 ? { addresses: ready.sort(byIp) } : {}),
-      ...(notReady.length > 0 ? { notReadyAddresses: notReady.sort(byIp) } : {}),
+      ...(ready.length > 0 ? { addresses: ready.slice() } : {}),
+      ...(notReady.length > 0 ? { notReadyAddresses: notReady.slice() } : {}),
       ...(ports.length > 0 ? { ports } : {}),
     }
   })

@@ -1,5 +1,6 @@
 // The EndpointSlice controller: keeps the addresses behind each Service in slices of at most 100. Like
 // pkg/controller/endpointslice/endpointslice_controller.go. IPv4 only.
+import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
 import { keyOf } from '../../../../apimachinery/object.ts'
 import type { Node, Pod, Service } from '../../../../apis/core/types.ts'
 import type { EndpointSlice } from '../../../../apis/discovery/types.ts'
@@ -13,7 +14,16 @@ import type { ControllerContext } from '../../controller-context.ts'
 import { isNamespaceTerminating, isRefusal } from '../../pod-control.ts'
 import { podInformer } from '../../pod-indexes.ts'
 import { SelectedPods, serviceInformer, servicesToUpdate } from '../../services-of-pods.ts'
-import { isSharedOut, managedBy, managedByLabel, planSlices, type SlicePlan, serviceNameLabel } from './slice-plan.ts'
+import {
+  isSharedOut,
+  managedBy,
+  managedByLabel,
+  planChanges,
+  planSlices,
+  type SlicePlan,
+  serviceNameLabel,
+  zoneOf,
+} from './slice-plan.ts'
 import type { TopologyEvent, TopologyHints } from './topology-hints.ts'
 
 export function startEndpointSliceController(context: ControllerContext): void {
@@ -36,6 +46,8 @@ class EndpointSliceController {
   readonly #selected: SelectedPods
   /** Versions that this controller wrote; older ones in the cache are not acted upon. Like EndpointSliceTracker. */
   readonly #written = new Map<string, Map<string, number>>()
+  /** The resourceVersions of each Service's slices, by name, if its last sync left them up to date. */
+  readonly #synced = new Map<string, Map<string, string | undefined>>()
   readonly #host: Host
   #hints: TopologyHints | undefined
 
@@ -49,6 +61,13 @@ class EndpointSliceController {
     const pods = podInformer(informers)
     this.#selected = new SelectedPods(pods)
     this.#nodes = informers.informer<Node>(nodes)
+    this.#nodes.addHandler({
+      onAdd: () => this.#synced.clear(),
+      onUpdate: (old, node) => {
+        if (zoneOf(old) !== zoneOf(node)) this.#synced.clear()
+      },
+      onDelete: () => this.#synced.clear(),
+    })
     this.#slices = informers.informer<EndpointSlice>(endpointSlices, {
       indexers: { service: (slice) => keyOfService(slice) },
     })
@@ -77,6 +96,7 @@ class EndpointSliceController {
     if (!service) {
       this.#selected.forget(key)
       this.#written.delete(key)
+      this.#synced.delete(key)
       this.#hints?.forget(key)
       return
     }
@@ -85,8 +105,17 @@ class EndpointSliceController {
       .byIndex('service', key)
       .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
     if (this.#isStale(key, existing)) throw new RetryLater('EndpointSlice informer cache is out of date')
-    const { pods, triggerTime } = this.#selected.of(service)
-    const planned = planSlices(service, pods, existing, (name) => this.#nodes.get(name), triggerTime)
+    const { pods, changes, triggerTime } = this.#selected.of(service)
+    const nodeOf = (name: string) => this.#nodes.get(name)
+    const synced = this.#synced.get(key)
+    const wasSynced =
+      synced?.size === existing.length &&
+      existing.every(({ metadata }) => synced.get(metadata.name) === metadata.resourceVersion)
+    const planned =
+      (wasSynced && changes && planChanges(service, changes, existing, nodeOf, triggerTime)) ||
+      planSlices(service, pods(), existing, nodeOf, triggerTime)
+    if (planned.skipped.length > 0 || isSharedOut(service)) this.#synced.delete(key)
+    else this.#synced.set(key, new Map(existing.map(({ metadata }) => [metadata.name, metadata.resourceVersion])))
     const { events, ...plan } =
       this.#hints || isSharedOut(service)
         ? await this.#withHints(service, planned, existing)
@@ -94,6 +123,7 @@ class EndpointSliceController {
     try {
       await this.#apply(key, plan)
     } catch (error) {
+      this.#synced.delete(key)
       if (isNamespaceTerminating(error)) return
       if (isRefusal(error) && !isApiError(error, 'Conflict', 'NotFound')) this.#tellFailure(service, error.message)
       throw error
@@ -128,12 +158,19 @@ class EndpointSliceController {
   async #apply(key: string, plan: SlicePlan): Promise<void> {
     const written = this.#written.get(key) ?? new Map<string, number>()
     this.#written.set(key, written)
-    const note = ({ metadata }: EndpointSlice) => written.set(metadata.name, Number(metadata.resourceVersion))
+    const note = (sent: EndpointSlice, stored: EndpointSlice) => {
+      const { name, resourceVersion } = stored.metadata
+      written.set(name, Number(resourceVersion))
+      // An admission webhook may have changed it.
+      if (deepEqual(contentOf(sent), contentOf(stored))) this.#synced.get(key)?.set(name, resourceVersion)
+      else this.#synced.delete(key)
+    }
     for (const slice of plan.create)
-      note(await this.#client.create<EndpointSlice>(endpointSlices, slice.metadata.namespace ?? '', slice))
-    for (const slice of plan.update) note(await this.#client.update<EndpointSlice>(endpointSlices, slice))
+      note(slice, await this.#client.create<EndpointSlice>(endpointSlices, slice.metadata.namespace ?? '', slice))
+    for (const slice of plan.update) note(slice, await this.#client.update<EndpointSlice>(endpointSlices, slice))
     for (const { metadata } of plan.delete) {
       written.delete(metadata.name)
+      this.#synced.get(key)?.delete(metadata.name)
       try {
         await this.#client.delete(endpointSlices, metadata.namespace ?? '', metadata.name)
       } catch (error) {
@@ -168,6 +205,10 @@ class EndpointSliceController {
   #queueServices(old: Pod | undefined, pod: Pod | undefined): void {
     for (const key of servicesToUpdate(this.#services, old, pod)) this.queue.add(key)
   }
+}
+
+function contentOf({ metadata, ports, endpoints }: EndpointSlice): unknown {
+  return [metadata.labels, ports, endpoints]
 }
 
 /** The Service of a slice that this controller manages. */

@@ -1,9 +1,10 @@
+import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Pod, Service } from '../../../../apis/core/types.ts'
 import type { EndpointSlice } from '../../../../apis/discovery/types.ts'
 import { service } from '../../testing/workloads.ts'
-import { subsetsOf } from '../endpoints.ts'
-import { planSlices } from './slice-plan.ts'
+import { applyChanges, groupByPorts, toSubsets } from '../endpoints.ts'
+import { planChanges, planSlices } from './slice-plan.ts'
 
 function pod(index: number, isReady = true, changes: Partial<Pod['metadata']> = {}): Pod {
   return {
@@ -23,6 +24,7 @@ function pod(index: number, isReady = true, changes: Partial<Pod['metadata']> = 
 const web = { ...service('web'), metadata: { name: 'web', namespace: 'default', uid: 'svc' } }
 const plan = (of: Service, pods: readonly Pod[], existing: readonly EndpointSlice[] = []) =>
   planSlices(of, pods, existing, (name) => ({ metadata: { name } }), '')
+const subsetsOf = (of: Service, pods: readonly Pod[]) => toSubsets(groupByPorts(of, pods))
 const stored = (slice: EndpointSlice, name: string): EndpointSlice => ({
   ...slice,
   metadata: { ...slice.metadata, name, resourceVersion: '1' },
@@ -137,4 +139,28 @@ it('an endpoint follows the zone of its node, though pod and Service are the sam
     return planSlices(web, pods, [], () => node, '').create[0]?.endpoints?.[0]?.zone
   }
   expect([zoneOn('a'), zoneOn('b')]).toEqual(['a', 'b'])
+})
+
+it('the changed pods alone give the same slices and subsets as all pods', () => {
+  const edits = fc.array(fc.tuple(fc.nat(229), fc.constantFrom('ready', 'not ready', 'delete')), { maxLength: 40 })
+  const property = fc.property(fc.integer({ min: 1, max: 210 }), edits, (count, list) => {
+    const before = range(count)
+    const byName = new Map(before.map((one) => [one.metadata.name, one]))
+    for (const [index, edit] of list) {
+      if (edit === 'delete') byName.delete(`p-${index}`)
+      else byName.set(`p-${index}`, pod(index, edit === 'ready'))
+    }
+    const after = [...byName.values()]
+    const changes = {
+      removed: before.filter((one) => !after.includes(one)),
+      added: after.filter((one) => !before.includes(one)),
+    }
+    const existing = plan(web, before).create.map((slice, i) => stored(slice, `web-${i}`))
+    const planned = planChanges(web, changes, existing, (name) => ({ metadata: { name } }), '')
+    expect(planned).toEqual(plan(web, after, existing))
+    const subsets = groupByPorts(web, before)
+    expect(applyChanges(subsets, web, changes)).toBe(true)
+    expect(toSubsets(subsets)).toEqual(subsetsOf(web, after))
+  })
+  fc.assert(property, { numRuns: 20 })
 })

@@ -6,7 +6,13 @@ import type { Node, Pod, Service } from '../../../../apis/core/types.ts'
 import type { Endpoint, EndpointHints, EndpointPort, EndpointSlice } from '../../../../apis/discovery/types.ts'
 import { controllerReference } from '../../pod-control.ts'
 import { isPodReady } from '../../pod-state.ts'
-import { hostnameBehind, isBehindService, targetPortOf, withTriggerTime } from '../../services-of-pods.ts'
+import {
+  hostnameBehind,
+  isBehindService,
+  type PodChanges,
+  targetPortOf,
+  withTriggerTime,
+} from '../../services-of-pods.ts'
 
 export const serviceNameLabel = 'kubernetes.io/service-name'
 export const managedByLabel = 'endpointslice.kubernetes.io/managed-by'
@@ -51,6 +57,33 @@ export function planSlices(
   )
   return { ...plan, skipped }
 }
+
+/**
+ * The plan of `planSlices` from the changed pods alone, provided that `existing` was up to date before they changed. Undefined
+ * where all pods must be read: with several sets of ports, missing nodes or a placeholder.
+ */
+export function planChanges(
+  service: Service,
+  { removed, added }: PodChanges,
+  existing: readonly EndpointSlice[],
+  nodeOf: (name: string) => Node | undefined,
+  triggerTime: string,
+): SlicePlan | undefined {
+  const { wanted, lost } = wantedEndpoints(service, added, nodeOf)
+  const keys = new Set([...wanted.keys(), ...existing.map(({ ports }) => portsKey(ports ?? []))])
+  if (keys.size !== 1 || lost.length > 0 || existing.some(({ endpoints }) => !endpoints?.length)) return undefined
+  const plan = { create: [] as EndpointSlice[], update: [] as EndpointSlice[], delete: [] as EndpointSlice[] }
+  const [{ ports, endpoints } = { ports: [], endpoints: new Map<string, Endpoint>() }] = wanted.values()
+  const stale = removed.map(({ metadata }) => metadata.uid ?? '')
+  planPorts(plan, service, ports, endpoints, existing, triggerTime, stale)
+  keepPlaceholder(plan, service, existing, triggerTime)
+  recycle(plan)
+  return { ...plan, skipped: [] }
+}
+
+const uidsOf = memoize(
+  ({ endpoints }: EndpointSlice) => new Set((endpoints ?? []).map(({ targetRef }) => targetRef?.uid)),
+)
 
 /** A slice that is not needed any more becomes one that would have to be made. */
 function recycle(plan: { create: EndpointSlice[]; update: EndpointSlice[]; delete: EndpointSlice[] }): void {
@@ -119,7 +152,7 @@ function newListing(service: Service, pod: Pod) {
   }
 }
 
-function zoneOf({ metadata }: Node): string | undefined {
+export function zoneOf({ metadata }: Node): string | undefined {
   return metadata.labels?.['topology.kubernetes.io/zone']
 }
 
@@ -177,6 +210,7 @@ function hintsOf(service: Service, nodeName: string | undefined, zone: string | 
 /**
  * First brings each slice up to date and drops from it what has gone; then puts what is new into slices that are
  * written anyway; then fills up one slice more, or makes new ones. Uses up `left`. Like reconcileByPortMapping.
+ * With `stale`, the endpoints of other pod UIDs are known to be current and are not in `left`.
  */
 function planPorts(
   plan: { create: EndpointSlice[]; update: EndpointSlice[]; delete: EndpointSlice[] },
@@ -185,15 +219,21 @@ function planPorts(
   left: Map<string, Endpoint>,
   existing: readonly EndpointSlice[],
   triggerTime: string,
+  stale?: readonly string[],
 ): void {
   const labels = labelsOf(service)
+  const isStale = new Set(stale)
   const changed: { slice: EndpointSlice; endpoints: Endpoint[] }[] = []
   const unchanged: EndpointSlice[] = []
   for (const slice of existing) {
+    if (stale && !stale.some((uid) => uidsOf(slice).has(uid))) {
+      unchanged.push(slice)
+      continue
+    }
     const endpoints: Endpoint[] = []
     for (const old of slice.endpoints ?? []) {
       const uid = old.targetRef?.uid ?? ''
-      const next = left.get(uid)
+      const next = stale && !isStale.has(uid) ? old : left.get(uid)
       if (!next) continue
       left.delete(uid)
       // They are shared out when all else is planned.
