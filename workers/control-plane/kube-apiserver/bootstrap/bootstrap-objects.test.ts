@@ -77,3 +77,26 @@ it('the server says which flow schemas lack their priority level, and that range
     expect(await conditionOf(`${ranges}/more`)).toMatchObject({ type: 'Ready', status: 'True' })
   })
 })
+
+it('corrects the condition of a flow schema at most three times a minute', async () => {
+  const world = await ApiWorld.ready()
+  await world.pass(60_000)
+  await world.as(
+    'kubectl',
+    async (client, host) => {
+      const path = '/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas/probes'
+      const dangling = async () => ((await get(client, path)) as unknown as FlowSchema).status?.conditions?.[0]?.status
+      const wrong = { status: { conditions: [{ type: 'Dangling', status: 'True' }] } }
+      const seen = []
+      for (let round = 0; round < 4; round++) {
+        await client.request('PATCH', `${path}/status`, wrong, { 'content-type': 'application/merge-patch+json' })
+        await host.clock.sleep(100)
+        seen.push(await dangling())
+      }
+      expect(seen).toEqual(['False', 'False', 'False', 'True'])
+      await host.clock.sleep(60_000)
+      expect(await dangling()).toBe('False')
+    },
+    70_000,
+  )
+})

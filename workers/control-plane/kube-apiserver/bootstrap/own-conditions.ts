@@ -26,8 +26,28 @@ export function keepConditions(server: Server): void {
   const ranges = server.registry('networking.k8s.io', 'servicecidrs')
   if (!schemas || !levels || !ranges) return
   const ofSchema = (object: KubeObject) => danglingOf(object as FlowSchema, levels)
-  follow([schemas, levels], () => keep(server, schemas, consumer, ofSchema))
+  const mayWrite = writeLimit(server, () => keepSchemas())
+  const keepSchemas = (): void => keep(server, schemas, consumer, ofSchema, mayWrite)
+  follow([schemas, levels], keepSchemas)
   follow([ranges], () => keep(server, ranges, 'service-cidr-controller', () => ready))
+}
+
+const writesPerWindow = 3
+const windowMs = 60_000
+
+/** API servers whose caches disagree would otherwise overwrite each other's condition without pause. */
+function writeLimit({ host }: Server, retry: () => void): (name: string) => boolean {
+  const counts = new Map<string, number>()
+  return (name) => {
+    const count = counts.get(name) ?? 0
+    if (count === 0)
+      host.clock.after(windowMs, () => {
+        counts.delete(name)
+        retry()
+      })
+    counts.set(name, count + 1)
+    return count < writesPerWindow
+  }
 }
 
 function follow(registries: readonly Registry[], look: () => void): void {
@@ -44,7 +64,13 @@ function danglingOf({ spec }: FlowSchema, levels: Registry): Condition {
     : { type: 'Dangling', status: 'True', reason: 'NotFound', message: `${references} but there is no such object` }
 }
 
-function keep(server: Server, registry: Registry, manager: string, wanted: (object: KubeObject) => Condition): void {
+function keep(
+  server: Server,
+  registry: Registry,
+  manager: string,
+  wanted: (object: KubeObject) => Condition,
+  mayWrite: (name: string) => boolean = () => true,
+): void {
   const { kind, storage } = registry
   const stale: string[] = []
   storage.cache.visit('', '', (object) => {
@@ -64,7 +90,7 @@ function keep(server: Server, registry: Registry, manager: string, wanted: (obje
       () => {},
     )
   }
-  for (const name of stale) {
+  for (const name of stale.filter(mayWrite)) {
     if (kind.open) server.parts.use(kind.open, () => write(name))
     else write(name)
   }
