@@ -4,6 +4,7 @@ import type { Status } from '../apimachinery/meta-types.ts'
 import type { KubeList, KubeObject } from '../apimachinery/object.ts'
 import type { Resource } from '../apimachinery/resource.ts'
 import { checkHandshake, withHandshake } from '../component-base/handshake.ts'
+import { addressIn } from '../lib/hosts-file.ts'
 import type { Handshake } from '../protocols/http.ts'
 import type { KubeApi, KubeApiRequest, KubeApiResponse, WatchEvent } from '../protocols/kube-api.ts'
 import type { ClientStream, Host, StreamHandlers } from '../simulation/host.ts'
@@ -90,12 +91,7 @@ const contentTypes: Record<PatchType, string> = {
 
 /** Unlike client-go, a server's name is looked up only in /etc/hosts, and only once. */
 function resolveServer({ fs }: Host, server: string): string {
-  return server.replace(/^[^:]+/, (name) => {
-    const lines = (fs.tryRead('/etc/hosts') ?? '')
-      .split('\n')
-      .map((line) => line.replace(/#.*/, '').trim().split(/\s+/))
-    return lines.find((words) => words.includes(name, 1))?.[0] ?? name
-  })
+  return server.replace(/^[^:]+/, (name) => addressIn(fs.tryRead('/etc/hosts') ?? '', name) ?? name)
 }
 
 export class RestClient {

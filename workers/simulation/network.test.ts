@@ -66,6 +66,20 @@ describe('a stream', () => {
     expect(seen).toEqual(['counting', ...numbers, 'end', 0])
   })
 
+  it.each([
+    [4000, ['counting', 1, 'end', 7]],
+    [16_000, ['dial tcp 10.0.0.2:80: i/o timeout', 30]],
+  ])('connects with the next SYN after the link is restored at %d ms', async (cutMs, expected) => {
+    const { simulation, client, server } = world()
+    server.start('counter', counting)
+    simulation.network.setFault('client', 'server', cut)
+    const { seen } = watch(client, '10.0.0.2:80', 1)
+    await simulation.run(cutMs)
+    simulation.network.setFault('client', 'server', undefined)
+    await simulation.run(60_000)
+    expect(seen).toEqual(expected)
+  })
+
   it('keeps its order over a slow and lossy link', async () => {
     const { simulation, client, server } = world()
     simulation.network.setFault('server', 'client', { cut: false, extraMs: 100, loss: 0.5 })
@@ -114,8 +128,9 @@ describe('a stream', () => {
     await simulation.run(10_000)
     expect(seen).toEqual(['counting', 1, 2])
     simulation.isolate('client', 'both', undefined)
-    await simulation.run(11_000)
-    expect(seen).toEqual(['counting', 1, 2, 3, 4, 5, 'end', 10])
+    await simulation.run(14_000)
+    // Retransmissions are due after 0.2, 0.6, 1.4, 3, 6.2 and 12.6 s.
+    expect(seen).toEqual(['counting', 1, 2, 3, 4, 5, 'end', 13])
   })
 })
 
@@ -320,8 +335,8 @@ describe('a machine that is cut off', () => {
     const watches = clients.map((client) => watch(client, '10.0.0.2:80', 1))
     await simulation.run(100)
     simulation.isolate('server', 'both', undefined)
-    await simulation.run(200)
-    for (const { seen } of watches) expect(seen).toEqual(['counting', 1, 'end', 0])
+    await simulation.run(1200)
+    for (const { seen } of watches) expect(seen).toEqual(['counting', 1, 'end', 1])
     expect([...simulation.trace.records()].filter(({ type }) => type === 'lost')).toHaveLength(20)
   })
 })

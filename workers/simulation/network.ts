@@ -189,6 +189,7 @@ class Exchange {
   #lastAtClient = 0
   #lastAtServer = 0
   #held: Parcel[] | undefined
+  #heldSinceMs = 0
   #limit: Timer | undefined
   #deadline: Timer | undefined
   #clientDone = false
@@ -307,8 +308,20 @@ class Exchange {
     if (machine === this.#client.machine && !this.#serverDone) this.#tellServerClosed()
   }
 
-  /** Sends again what a cut link held back. */
+  /**
+   * Sends again what a cut link held back. TCP does not learn that the link is back, so it arrives with the next
+   * retransmission: a SYN after 1, 3, 7 or 15 s. A connection that times out before then stays lost.
+   */
   retransmit(): void {
+    if (this.#held) {
+      const [firstMs, limitMs] = this.#server ? [retransmitMs, connectionLostMs] : [firstRedialMs, dialTimeoutMs]
+      let afterMs = firstMs
+      while (this.#heldSinceMs + afterMs < this.#network.agenda.nowMs) afterMs = 2 * afterMs + firstMs
+      if (afterMs >= limitMs) return
+      for (const { to } of this.#held)
+        if (to === 'server') this.#lastAtServer = Math.max(this.#lastAtServer, this.#heldSinceMs + afterMs)
+        else this.#lastAtClient = Math.max(this.#lastAtClient, this.#heldSinceMs + afterMs)
+    }
     // As they were sent: some were stopped when they left, others, sent before them, when they should have arrived.
     const held = (this.#held ?? []).sort((a, b) => a.message - b.message)
     this.#held = undefined
@@ -376,6 +389,7 @@ class Exchange {
 
   #hold(parcel: Parcel | undefined, message: number, reason: string, hops?: readonly Hop[]): void {
     this.#network.trace.append({ type: 'lost', message, reason, ...(hops && { hops }) }, message)
+    if (!this.#held) this.#heldSinceMs = this.#network.agenda.nowMs
     if (parcel) (this.#held ??= []).push(parcel)
     this.#startLimit()
   }

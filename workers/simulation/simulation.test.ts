@@ -91,7 +91,7 @@ describe('programs on machines', () => {
     expect(heard).toEqual([])
     simulation.network.setFault('a', 'b', undefined)
     await simulation.run(20_000)
-    expect(heard).toEqual([[10, 'LATE']])
+    expect(heard).toEqual([[15, 'LATE']])
   })
 
   it('never go on after a crash: not even finally runs', async () => {

@@ -5,7 +5,7 @@ import { bindError, checkPeriod } from '../../component-base/flags.ts'
 import { failConfig } from '../../component-base/run.ts'
 import { flagTable } from '../../lib/flags/flag-table.ts'
 import type { Flags } from '../../lib/flags/pflag.ts'
-import { addressIn } from '../../os/net/hosts-file.ts'
+import { addressIn } from '../../lib/hosts-file.ts'
 import type { Host } from '../../simulation/host.ts'
 import { createLog, type Log, logLevels } from './log.ts'
 

@@ -1,9 +1,9 @@
 // Looks up names as a container's C library does: /etc/hosts first, then the name servers, with search domains.
 
+import { addressIn } from '../../lib/hosts-file.ts'
 import type { Dns, DnsRequest, DnsResponse } from '../../protocols/dns.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
-import { addressIn } from './hosts-file.ts'
 
 export type Lookup =
   | { readonly found: true; readonly name: string; readonly addresses: readonly string[]; readonly server: string }
