@@ -57,8 +57,7 @@ export class EventSeriesRecorder {
     const involvedObject = referenceTo(regarding)
     const relatedTo = related ? referenceTo(related) : undefined
     const { kind, namespace, name, uid, resourceVersion } = involvedObject
-    const about = [kind, namespace, name, uid, resourceVersion]
-    const key = JSON.stringify([type, action, reason, about, relatedTo?.uid])
+    const key = [type, action, reason, kind, namespace, name, uid, resourceVersion, relatedTo?.uid].join('\n')
     const nowMs = this.#host.clock.nowMs()
     const eventTime = this.#host.clock.microTimestamp()
     const known = this.#known.get(key)

@@ -4,6 +4,7 @@ import type { Pod, PodCondition } from '../../apis/core/types.ts'
 import { pods } from '../../apis/resources.ts'
 import { isApiError } from '../../client-go/rest-client.ts'
 import type { Host } from '../../simulation/host.ts'
+import { FailureCache } from './failure-cache.ts'
 import { fitErrorMessage } from './fit-error.ts'
 import { isExpected } from './is-expected.ts'
 import type { LoopOptions } from './loop-options.ts'
@@ -13,14 +14,19 @@ import { preempt } from './preemption.ts'
 import { defaultProfile } from './profile.ts'
 import type { Outcome, Preemption, Scheduler } from './schedule-one.ts'
 import type { QueuedPod } from './scheduling-queue.ts'
-import { recordVerdict } from './verdict.ts'
+import { recordVerdict, type Verdict, verdictOf } from './verdict.ts'
 
 const noNodes = 'no nodes available to schedule pods'
 const longestNote = 1024
 const claims = 'DynamicResources'
 
+type Explained = Outcome & { readonly searchedCount?: number | undefined }
+
+/** What handling a failure needs, shared by the pods that fail alike. */
+type Failure = { readonly outcome: Explained; readonly verdict: Verdict; readonly plugins: ReadonlySet<string> }
+
 /** Says why no node will do, and whether one would if less important pods made way. */
-export function explained(scheduler: Scheduler, pod: PodInfo, outcome: Outcome): Outcome {
+export function explained(scheduler: Scheduler, pod: PodInfo, outcome: Outcome): Explained {
   const { diagnosis, filters } = outcome
   const nodeCount = scheduler.cache.list.length
   if (nodeCount === 0) return { ...outcome, message: noNodes, nominatedNode: '' }
@@ -33,9 +39,15 @@ export function explained(scheduler: Scheduler, pod: PodInfo, outcome: Outcome):
   const said = deallocatesClaims ? [aboutClaims(scheduler, pod)] : []
   const tried = options ? preempt(scheduler, pod, filters ?? [], diagnosis, options) : undefined
   if (tried) said.push(`preemption: ${tried.message}`)
-  if (tried?.preemption === undefined) diagnosis.postFilterMessage = said.join(', ')
+  diagnosis.postFilterMessage = tried?.preemption === undefined ? said.join(', ') : ''
   const { preemption, nominatedNode } = tried ?? { preemption: undefined, nominatedNode: undefined }
-  return { ...outcome, message: fitErrorMessage(diagnosis, nodeCount), nominatedNode, preemption }
+  return {
+    ...outcome,
+    message: fitErrorMessage(diagnosis, nodeCount),
+    nominatedNode,
+    preemption,
+    searchedCount: tried?.searchedCount,
+  }
 }
 
 /** What DynamicResources says: claims that nobody uses may have their devices in the wrong place. */
@@ -49,6 +61,7 @@ export class FailedScheduling {
   readonly #host: Host
   readonly #options: LoopOptions
   readonly #wake: () => void
+  readonly #failures = new WeakMap<Outcome, Failure>()
 
   constructor(host: Host, options: LoopOptions, wake: () => void) {
     this.#host = host
@@ -77,23 +90,35 @@ export class FailedScheduling {
   handle(queued: QueuedPod, failed: Outcome): void {
     const { queue, cache, nominator, schedulerFor, budgets } = this.#options
     const { info } = queued
-    if (!budgets.areKnown && couldPreempt(info, cache))
+    const scheduler = schedulerFor(info)
+    scheduler.failures ??= new FailureCache(scheduler)
+    const known = scheduler.failures.has(failed) ? this.#failures.get(failed) : undefined
+    if (!known && !budgets.areKnown && couldPreempt(info, cache))
       return budgets.whenKnown(() => {
         this.#host.cause = queued.cause
         this.handle(queued, failed)
       })
-    const outcome = explained(schedulerFor(info), info, failed)
-    this.#host.cause = recordVerdict(this.#host, info, outcome, cache)
+    // Preemption would have drawn a start node: the random stream must not depend on the cache.
+    if (known?.outcome.searchedCount) scheduler.random.below(known.outcome.searchedCount)
+    const { outcome, verdict, plugins } = known ?? this.#explain(scheduler, info, failed)
+    this.#host.cause = recordVerdict(this.#host, info, verdict)
     this.#options.devices.part?.freeFor(info)
     const { preemption, nominatedNode } = outcome
     const current = this.#waitingPod(info)
     if (!current) return
     if (preemption) this.#options.preempting.add(info.uid)
     queued.info = current
-    queue.addUnschedulable(queued, outcome.diagnosis.plugins, this.#host.clock.nowMs())
+    queue.addUnschedulable(queued, plugins, this.#host.clock.nowMs())
     if (nominatedNode !== undefined) nominator.set(current, nominatedNode)
     this.#report(info, 'Unschedulable', outcome.message, nominatedNode)
     if (preemption) this.#host.spawn(() => this.#evict(info, preemption))
+  }
+
+  #explain(scheduler: Scheduler, info: PodInfo, failed: Outcome): Failure {
+    const outcome = explained(scheduler, info, failed)
+    const failure = { outcome, verdict: verdictOf(outcome, scheduler.cache), plugins: outcome.diagnosis.plugins }
+    if (!outcome.preemption) this.#failures.set(failed, failure)
+    return failure
   }
 
   /** The pod as it is now, if it still waits for a node. */

@@ -16,6 +16,8 @@ type Result = {
   /** Why not. */
   readonly message: string
   readonly nominatedNode: string | undefined
+  /** Among how many nodes the search drew its start. */
+  readonly searchedCount?: number
 }
 
 const noVictims: Rejection = {
@@ -60,7 +62,8 @@ export function preempt(
     return { preemption: best, message: '', nominatedNode: best.node }
   }
   tried.absent = notHelpful
-  return { preemption: undefined, message: fitErrorMessage(tried, cache.list.length), nominatedNode: '' }
+  const message = fitErrorMessage(tried, cache.list.length)
+  return { preemption: undefined, message, nominatedNode: '', searchedCount: nodes.length }
 }
 
 /** Like PodEligibleToPreemptOthers. */

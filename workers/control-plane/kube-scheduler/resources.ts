@@ -47,7 +47,7 @@ export function wasResized(old: Pod, pod: Pod): boolean {
 
 export function nodeResources(list: ResourceList): Resources & { readonly pods: number } {
   const sums = sumsOf(list)
-  return { ...toResources(sums), pods: sums.get('pods') ?? 0 }
+  return { pods: sums.get('pods') ?? 0, ...toResources(sums) }
 }
 
 function podSums(spec: PodSpec, ofContainer: (container: Container) => Sums): Sums {

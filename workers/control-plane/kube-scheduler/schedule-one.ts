@@ -4,6 +4,7 @@ import type { PodDisruptionBudget } from '../../apis/policy/types.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Random } from '../../simulation/random.ts'
 import { Diagnosis } from './diagnosis.ts'
+import type { FailureCache } from './failure-cache.ts'
 import { isRejection, type NodeFilter, type NodeScorer, type Rejection, runFilters } from './framework.ts'
 import type { NodeCache } from './node-cache.ts'
 import type { NodeInfo } from './node-info.ts'
@@ -26,6 +27,8 @@ export type Scheduler = {
   readonly budgets?: () => readonly PodDisruptionBudget[]
   /** Where the next search begins, so that all nodes have their turn. */
   nextStartNode: number
+  /** Absent until the first failure, and in a dry run. */
+  failures?: FailureCache<Outcome>
 }
 
 type PluginScores = {
@@ -64,8 +67,14 @@ export function schedulePod(scheduler: Scheduler, pod: PodInfo): Outcome {
   if (cache.list.length === 0) return failed(diagnosis, undefined)
   const filters = preFilter(scheduler, pod, diagnosis)
   if (filters === undefined) return failed(diagnosis, undefined)
+  const known = scheduler.failures?.get(pod, filters)
+  if (known) return known
   const feasible = findNodes(scheduler, pod, filters, diagnosis)
-  if (feasible.length === 0) return failed(diagnosis, filters)
+  if (feasible.length === 0) {
+    const outcome = failed(diagnosis, filters)
+    scheduler.failures?.set(pod, filters, outcome)
+    return outcome
+  }
   if (feasible.length === 1) return chosen(feasible, [], [], feasible[0] as NodeInfo, diagnosis)
   const scores = scoreNodes(scheduler, pod, feasible)
   const totals = new Array<number>(feasible.length).fill(0)

@@ -12,7 +12,7 @@ import type { LoopOptions } from './loop-options.ts'
 import type { PodInfo } from './pod-info.ts'
 import { schedulePod } from './schedule-one.ts'
 import type { QueuedPod } from './scheduling-queue.ts'
-import { recordVerdict } from './verdict.ts'
+import { recordVerdict, verdictOf } from './verdict.ts'
 import { needsVolumes } from './volumes.ts'
 
 /** What a cycle costs in time; upstream manages about as many pods a second. */
@@ -81,7 +81,7 @@ export class SchedulingLoop {
     try {
       const outcome = schedulePod(this.#options.schedulerFor(info), info)
       if (outcome.node === '') return this.#failures.use((failures) => failures.handle(queued, outcome))
-      this.#host.cause = recordVerdict(this.#host, info, outcome, cache)
+      this.#host.cause = recordVerdict(this.#host, info, verdictOf(outcome, cache))
       this.#bind(queued, outcome.node)
     } catch (error) {
       if (!(error instanceof PluginError)) throw error

@@ -34,14 +34,9 @@ const mostPassed = 30
 const mostRejected = 20
 
 /** Tells the trace what was decided of a pod; returns the record's id. */
-export function recordVerdict(
-  host: Host,
-  { pod, namespace, uid }: PodInfo,
-  outcome: Outcome,
-  cache: NodeCache,
-): number {
+export function recordVerdict(host: Host, { pod, namespace, uid }: PodInfo, verdict: Verdict): number {
   const about = { group: '', kind: 'Pod', namespace, name: pod.metadata.name, uid }
-  return host.trace.decision('schedule', about, verdictOf(outcome, cache))
+  return host.trace.decision('schedule', about, verdict)
 }
 
 /** Keeps bare numbers, packed: many verdicts are kept and few are ever looked at. */

@@ -1,5 +1,6 @@
 // Lets a pod run only where what is left suffices, and prefers nodes with much left (or as it is configured).
 // Like plugins/noderesources fit.go and least_allocated.go.
+import { memoize } from '../../../apimachinery/memoize.ts'
 import type { Node, Pod } from '../../../apis/core/types.ts'
 import { isOwnChange, maxNodeScore, type NodeFilter, type Rejection } from '../framework.ts'
 import type { NodeInfo } from '../node-info.ts'
@@ -39,7 +40,7 @@ export function nodeResourcesFitWith({ isIgnored, strategy }: FitOptions): Plugi
       'node-added': ({ node }, pod) => couldHold(node, wantedOf(pod)),
       'node-changed': ({ node, changed }, pod) => changed.allocatable && couldHold(node, wantedOf(pod)),
       'pod-deleted': () => true,
-      'pod-changed': (event, pod) => isOwnChange(event, pod) || shrank(event.old, event.pod),
+      'pod-changed': (event, pod) => isOwnChange(event, pod) || shrank(event),
     },
   }
 }
@@ -98,10 +99,10 @@ function share(requested: number, has: number): number {
   return requested > has ? 0 : Math.floor(((has - requested) * maxNodeScore) / has)
 }
 
-function shrank(old: Pod, now: Pod): boolean {
-  const [before, after] = [takenByPod(old).requests, takenByPod(now).requests]
+const shrank = memoize(({ old, pod }: { readonly old: Pod; readonly pod: Pod }): boolean => {
+  const [before, after] = [takenByPod(old).requests, takenByPod(pod).requests]
   return after.milliCpu < before.milliCpu || after.memory < before.memory
-}
+})
 
 function couldHold({ status }: Node, wanted: Resources): boolean {
   const has = nodeResources(status?.allocatable)
