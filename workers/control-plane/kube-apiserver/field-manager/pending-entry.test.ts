@@ -75,7 +75,7 @@ describe('an entry of managedFields', () => {
 
   it('keeps but a few of the states that it was written by', () => {
     const kubelet = replay(false)[1] as PendingEntry
-    expect(kubelet.steps).toBe(2)
+    expect(kubelet.steps).toBe(6)
     let entries: ManagedFields = [kubelet]
     let live = pod(reports[6] as object, entries)
     for (let i = 0; i < 20; i++) {
@@ -83,6 +83,6 @@ describe('an entry of managedFields', () => {
       entries = updatedManagedFields(pods, { manager: 'kubelet', subresource: 'status', time: '' }, live, after) ?? []
       live = { ...after, metadata: { ...after.metadata, managedFields: entries } }
     }
-    expect((entries.at(-1) as PendingEntry).steps).toBeLessThanOrEqual(4)
+    expect((entries.at(-1) as PendingEntry).steps).toBeLessThanOrEqual(10)
   })
 })

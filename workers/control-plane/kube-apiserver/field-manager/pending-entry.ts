@@ -40,8 +40,8 @@ export type Step = {
 }
 
 const mostCreations = 8
-/** With one more, all that were before are looked at. */
-const mostSteps = 4
+/** With one more, all that were before are looked at. Enough for the statuses of a pod that starts and is deleted. */
+const mostSteps = 10
 
 export class PendingEntry implements ManagedFieldsEntry {
   readonly manager: string | undefined
