@@ -154,9 +154,12 @@ export class Machine {
   start(name: string, program: Program, options: StartOptions = {}, parent?: Process): Process {
     const process = new Process(this, this.#nextPid++, name, options, parent)
     this.#processes.add(process)
-    process.onExit(() => this.#processes.delete(process))
     process.start(program)
     return process
+  }
+
+  reap(process: Process): void {
+    this.#processes.delete(process)
   }
 
   announce(address: string, isAnnounced: boolean): void {

@@ -18,6 +18,8 @@ export type ProcessMachine = NetworkMachine &
     readonly trace: Trace
     readonly choices: Choices
     readonly processes: ReadonlySet<Process>
+    /** Removes a process that has ended. */
+    reap(process: Process): void
     clockOffsetMs: number
     createHost(process: Process): Host
     start(name: string, program: Program, options: StartOptions | undefined, parent: Process | undefined): Process
@@ -28,6 +30,9 @@ export type ProcessMachine = NetworkMachine &
 
 /** Unwinds the stack of a program that called `host.exit`. */
 class ProcessExit extends Error {}
+
+/** Shared, because every pod has several processes. */
+const none: readonly never[] = []
 
 export class Process implements ChildProcess {
   readonly machine: ProcessMachine
@@ -43,9 +48,9 @@ export class Process implements ChildProcess {
   #fs: FileSystem | undefined
   readonly startedAtMs: number
   // Many processes are the one program of a container, with one of each at most: grown by concat, which keeps no room.
-  #exitHandlers: ((status: ExitStatus) => void)[] = []
-  #listeners: { close(): void }[] = []
-  #children: Process[] = []
+  #exitHandlers: readonly ((status: ExitStatus) => void)[] = none
+  #listeners: readonly { close(): void }[] = none
+  #children: readonly Process[] = none
   /** What it takes part in; most containers' programs never do. */
   #exchanges: Set<Connection> | undefined
   #ends: Map<string, End> | undefined
@@ -54,7 +59,7 @@ export class Process implements ChildProcess {
   /** While the process is stopped: what it will do on SIGCONT. */
   #deferred: (() => void)[] | undefined
   #stdinHandler: ((text: string | undefined) => void) | undefined
-  #stdinWaiting: (string | undefined)[] = []
+  #stdinWaiting: readonly (string | undefined)[] = none
   #readsRaw = false
   alive = true
 
@@ -171,7 +176,8 @@ export class Process implements ChildProcess {
     if (text === '\x03' && this.options.isTerminal && !this.#readsRaw) return this.signal('INT')
     const handler = this.#stdinHandler
     if (handler) this.enter(handler, text)
-    else this.#stdinWaiting.push(text)
+    else if (this.#stdinWaiting === none) this.#stdinWaiting = [text]
+    else (this.#stdinWaiting as (string | undefined)[]).push(text)
   }
 
   terminate(): void {
@@ -220,6 +226,9 @@ export class Process implements ChildProcess {
     for (const child of this.#children) child.kill()
     for (const listener of this.#listeners) listener.close()
     for (const exchange of [...(this.#exchanges ?? [])]) exchange.processDied(this)
+    this.machine.reap(this)
+    const { parent } = this
+    if (parent) parent.#children = parent.#children.filter((one) => one !== this)
     for (const handler of this.#exitHandlers) handler(status)
   }
 
@@ -257,9 +266,6 @@ export class Process implements ChildProcess {
     const child = this.machine.start(name, program, options, parent)
     if (options?.detached) return child
     parent.#children = parent.#children.concat(child)
-    child.onExit(() => {
-      parent.#children = parent.#children.filter((one) => one !== child)
-    })
     return child
   }
 
@@ -278,7 +284,7 @@ export class Process implements ChildProcess {
     this.#readsRaw = isRaw
     this.options.onReadStdin?.(isRaw)
     const waiting = this.#stdinWaiting
-    this.#stdinWaiting = []
+    this.#stdinWaiting = none
     for (const text of waiting) agenda.soon(() => this.enter(handler, text))
   }
 }

@@ -98,7 +98,7 @@ export function makeToken(
     nbf: seconds(issuedAtMs),
     sub: `system:serviceaccount:${account.namespace}:${account.name}`,
   }
-  return `${settings.signingHeader}.${base64Url(JSON.stringify(payload))}.${id.replaceAll('-', '')}`
+  return [settings.signingHeader, base64Url(JSON.stringify(payload)), id.replaceAll('-', '')].join('.')
 }
 
 /** What a token says; undefined when it is none of ours. */

@@ -8,12 +8,12 @@ import type { Host } from '../../../simulation/host.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
 import { MountError } from './mount-error.ts'
 
-type Held = { readonly token: string; readonly refreshAtMs: number }
+type Held = { readonly key: string; readonly token: string; readonly refreshAtMs: number }
 
 export class ServiceAccountTokens {
   readonly #host: Host
   readonly #client: RestClient
-  readonly #held = new Map<string, Map<string, Held>>()
+  readonly #held = new Map<string, readonly Held[]>()
 
   constructor(host: Host, client: RestClient) {
     this.#host = host
@@ -24,21 +24,20 @@ export class ServiceAccountTokens {
   async get(pod: Pod, { audience, expirationSeconds = 3600 }: ServiceAccountTokenProjection): Promise<string> {
     const uid = pod.metadata.uid ?? ''
     const key = `${audience ?? ''}/${expirationSeconds}`
-    const held = this.#held.get(uid)?.get(key)
+    const held = this.#held.get(uid)?.find((one) => one.key === key)
     if (held && held.refreshAtMs > this.#host.clock.unixMs()) return held.token
     const token = await this.#request(pod, audience, expirationSeconds)
     // Refreshed when 80 % of its life is over, or after a day.
     const lifeMs = Math.min(0.8 * expirationSeconds, 86_400) * 1000
-    const ofPod = this.#held.get(uid) ?? new Map<string, Held>()
-    ofPod.set(key, { token, refreshAtMs: this.#host.clock.unixMs() + lifeMs })
-    this.#held.set(uid, ofPod)
+    const others = this.#held.get(uid)?.filter((one) => one.key !== key) ?? []
+    this.#held.set(uid, others.concat({ key, token, refreshAtMs: this.#host.clock.unixMs() + lifeMs }))
     return token
   }
 
   /** When the first token of a pod is to be renewed, in Unix ms. */
   refreshAtMs(uid: string): number | undefined {
     const held = this.#held.get(uid)
-    return held && Math.min(...[...held.values()].map((one) => one.refreshAtMs))
+    return held && Math.min(...held.map((one) => one.refreshAtMs))
   }
 
   release(uid: string): void {

@@ -50,7 +50,8 @@ export function startPause(host: Host, sandbox: PodSandbox, placement: Placement
   scope.pid = pause.pid
   // The threads of runc init have used the next IDs.
   scope.pids.lastPid = 6
-  return { ...placement, pause, podPids: scope.pids }
+  const { namespace, cgroupDriver, shim } = placement
+  return { namespace, cgroupDriver, shim, pause, podPids: scope.pids }
 }
 
 class PauseScope implements ContainerScope {

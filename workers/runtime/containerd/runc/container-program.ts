@@ -10,8 +10,8 @@ import type { ContainerConfig, PodSandbox, PodSandboxConfig } from '../../../pro
 /** Kubernetes' `command` replaces the entrypoint and drops the image's `Cmd`; `args` replaces only `Cmd`. */
 export function argvOf(config: ContainerConfig, image: StoredImage): readonly string[] {
   const { Entrypoint = [], Cmd = [] } = image.config
-  if (config.command.length > 0) return [...config.command, ...config.args]
-  return [...Entrypoint, ...(config.args.length > 0 ? config.args : Cmd)]
+  if (config.command.length > 0) return config.command.concat(config.args)
+  return Entrypoint.concat(config.args.length > 0 ? config.args : Cmd)
 }
 
 /** The error of Go's exec.LookPath, as runc reports it. */

@@ -177,7 +177,7 @@ export class Shim implements ContainerScope, ContainerContext {
 
   changeFiles(change: (fs: FileSystem) => void): void {
     if (this.#fs) change(this.#fs)
-    else this.#pendingChanges = [...this.#pendingChanges, change]
+    else this.#pendingChanges = this.#pendingChanges.concat(change)
   }
 
   program(name: string): Program | undefined {
@@ -235,8 +235,8 @@ export class Shim implements ContainerScope, ContainerContext {
     const found = attempt(() => resolveCommand(this.readOnlyFiles, command, this.#variables()['PATH']))
     const argv = found instanceof ErrnoError ? command : found.argv
     const start: StartOptions = {
-      ...options,
       calledAs: argv[0],
+      ...options,
       args: argv.slice(1),
       container: this,
       uid: this.uid,
