@@ -6,6 +6,8 @@ export type Cidr = Ip & { readonly prefix: number }
 
 /** Leading zeros are decimal, like netutils.ParseIPSloppy. */
 export function parseIp(text: string): Ip | undefined {
+  const quad = plainIpv4(text)
+  if (quad >= 0) return { bits: 32, address: BigInt(quad) }
   const colon = text.lastIndexOf(':')
   if (colon < 0) {
     const decimal = text.replace(/\b0{1,2}(?=\d)/g, '')
@@ -16,6 +18,12 @@ export function parseIp(text: string): Ip | undefined {
   return ipaddr.IPv6.isValid(text) ? ipOfBytes(ipaddr.IPv6.parse(text).toByteArray()) : undefined
 }
 
+/** The usual form, which every pod's address has, without the cost of ipaddr.js. -1 for any other text. */
+function plainIpv4(text: string): number {
+  const parts = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})$/.exec(text)?.slice(1).map(Number)
+  return parts?.every((part) => part < 256) ? parts.reduce((sum, part) => sum * 256 + part) : -1
+}
+
 /** Rejects leading zeros in IPv4, like netip.ParseAddr. */
 export function parseStrictIp(text: string): Ip | undefined {
   return /(^|\.)0\d+(\.|$)/.test(text) ? undefined : parseIp(text)
@@ -24,7 +32,7 @@ export function parseStrictIp(text: string): Ip | undefined {
 export function parseCidr(text: string): Cidr | undefined {
   const [, host = '', length] = /^(.*)\/(\d{1,3})$/.exec(text) ?? []
   const ip = parseIp(host)
-  return ip && Number(length) <= ip.bits ? { ...ip, prefix: Number(length) } : undefined
+  return ip && Number(length) <= ip.bits ? { bits: ip.bits, address: ip.address, prefix: Number(length) } : undefined
 }
 
 export function ipOfBytes(bytes: readonly number[]): Ip {
@@ -64,7 +72,7 @@ export function ipv4ToNumber(text: string): number {
 }
 
 export function numberToIpv4(value: number): string {
-  return formatIp({ bits: 32, address: BigInt(value) })
+  return [24, 16, 8, 0].map((shift) => (value >>> shift) & 255).join('.')
 }
 
 /** The network address and size of an IPv4 CIDR. */

@@ -85,6 +85,19 @@ let last: { readonly key: string; readonly config: NginxConfig } | undefined
 
 /** Throws a {@link ConfigError}. */
 export function readConfig(fs: FileSystem, path: string): NginxConfig {
+  const { inode, mount } = fs.root
+  // A container whose root has not been built sees its image, which never changes.
+  if (!mount.readOnly || mount.submounts) return readFiles(fs, path)
+  const known = imageConfigs.get(inode)
+  if (known?.path === path) return known.config
+  const config = readFiles(fs, path)
+  imageConfigs.set(inode, { path, config })
+  return config
+}
+
+const imageConfigs = new WeakMap<object, { readonly path: string; readonly config: NginxConfig }>()
+
+function readFiles(fs: FileSystem, path: string): NginxConfig {
   const files = new Map<string, string>()
   const main = readDirectives(fs, path, files)
   const key = [...files].join()

@@ -7,10 +7,16 @@ import type { Inode, Location } from './inode.ts'
 import { basename, dirname } from './path.ts'
 import { type Missing, walk } from './walk.ts'
 
+type OpenFile = Pick<Location, 'inode' | 'mount'>
+
 const kernel = { pid: 0, credentials: rootCredentials }
 
 export abstract class RecordFiles {
   abstract readonly fs: FileSystem
+  /** The last file appended to stays open until any file is removed or moved. */
+  #log:
+    | { readonly path: string; readonly fs: FileSystem; readonly unlinkCount: number; readonly file: OpenFile }
+    | undefined
 
   /** The content of a file (the last record of a log), or undefined if it is missing or unreadable. */
   read(path: string): unknown {
@@ -62,7 +68,7 @@ export abstract class RecordFiles {
   }
 
   append(path: string, record: unknown): void {
-    const file = this.#open(path)
+    const file = this.#openLog(path)
     if (!file) return
     // New inodes share one empty array, which must not grow.
     const records = (file.inode.data.length === 0 ? [] : file.inode.records) as unknown[]
@@ -107,7 +113,20 @@ export abstract class RecordFiles {
     return inode.driver || inode.paddingBytes > 0 ? this.fs.tryRead(path) : inode.data
   }
 
-  #open(path: string): Pick<Location, 'inode' | 'mount'> | undefined {
+  #openLog(path: string): OpenFile | undefined {
+    const { fs } = this
+    const { unlinkCount } = fs.storage
+    const log = this.#log
+    if (log?.path === path && log.fs === fs && log.unlinkCount === unlinkCount) {
+      fs.storage.markDirty(log.file.inode, false)
+      return log.file
+    }
+    const file = this.#open(path)
+    this.#log = file && { path, fs, unlinkCount, file }
+    return file
+  }
+
+  #open(path: string): OpenFile | undefined {
     const { root, storage, credentials } = this.fs
     const createParent = ({ parent, name }: Missing) =>
       storage.create(parent.inode, name, 'directory', 0o755, credentials)

@@ -20,6 +20,8 @@ export class Storage {
   readonly capacityBytes: number
   /** Bytes of text files beyond the base image. Records are bounded by their writers and not counted. */
   usedBytes = 0
+  /** Rises when a path may have stopped leading to its inode. */
+  unlinkCount = 0
   readonly #watchers = new Set<Watcher>()
   readonly #dirty = new Map<Inode, Durable>()
   #dirtySinceMs = 0
@@ -64,6 +66,7 @@ export class Storage {
   remove(directory: Inode, name: string): void {
     const inode = directory.child(name)
     if (!inode) return
+    this.unlinkCount++
     for (const [inner, child] of inode.children ?? []) if (child) this.remove(inode, inner)
     directory.detach(name)
     directory.modifiedAtMs = this.nowMs
@@ -76,6 +79,7 @@ export class Storage {
   move(from: Inode, oldName: string, to: Inode, newName: string): void {
     const [inode, replaced] = [from.child(oldName), to.child(newName)]
     if (!inode) return
+    this.unlinkCount++
     to.detach(newName)
     from.detach(oldName)
     this.markDurable(to.attach(newName, inode))
@@ -127,6 +131,7 @@ export class Storage {
 
   losePower(): void {
     this.#watchers.clear()
+    this.unlinkCount++
     this.#writeBack()
     for (const [inode, { data, length }] of this.#dirty) {
       if (data === undefined) inode.parent?.detach(inode.name)

@@ -1,4 +1,5 @@
 // CNI configuration files, and what their plugins do for a pod. Like libcni and containerd's go-cni.
+import { memoizeText } from '../../apimachinery/memoize.ts'
 import type { FileSystem } from '../fs/file-system.ts'
 
 const cniDirectory = '/etc/cni/net.d'
@@ -50,6 +51,9 @@ export type PodLinkPlan = {
   readonly masquerades?: boolean | undefined
 }
 
+/** Every node reads its configuration for each pod and each status check. */
+const parseJson = memoizeText((text) => JSON.parse(text), 16)
+
 /** The first file in lexical order, or undefined if there is none or it is invalid. */
 export function readCniConfig(fs: FileSystem): CniConfig | undefined {
   const [file] = fs
@@ -57,7 +61,7 @@ export function readCniConfig(fs: FileSystem): CniConfig | undefined {
     .filter((name) => /\.(conf|conflist|json)$/.test(name))
     .sort()
   try {
-    const json = JSON.parse(fs.readFile(`${cniDirectory}/${file}`))
+    const json = parseJson(fs.readFile(`${cniDirectory}/${file}`))
     const plugins = file?.endsWith('list') ? json.plugins : [json]
     const isValid = plugins.length > 0 && plugins.every(({ type }: Plugin) => typeof type === 'string')
     return isValid ? { name: `${json.name}`, plugins } : undefined
