@@ -5,6 +5,7 @@ import { ListCache } from '../apimachinery/list-diff.ts'
 import { canonicalQuantity } from '../apimachinery/quantity.ts'
 import type { FieldSchema } from '../apimachinery/schema.ts'
 import { typeSchema } from '../apimachinery/schema.ts'
+import { joined } from '../apimachinery/share.ts'
 import { canonicalMicroTime, canonicalTime, timeError } from '../apimachinery/time.ts'
 import { base64Error } from './base64.ts'
 import { conversionError, type Shape } from './conversion-error.ts'
@@ -155,7 +156,7 @@ function decodeFields(type: Struct, value: Plain): object {
   for (const [name, empty] of type.fills) {
     const present = copy ?? value
     if (present[name] !== undefined && Object.hasOwn(present, name)) continue
-    copy ??= { ...value }
+    copy ??= joined(value, {}) as Plain
     copy[name] = empty
   }
   return copy ?? value

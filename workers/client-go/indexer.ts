@@ -85,7 +85,9 @@ const noSlots: ReadonlySet<never> = new Set()
 const noValues: readonly string[] = []
 
 function objectsIn<T>(slots: Iterable<Slot<T>>): T[] {
-  return [...slots].map(({ object }) => object)
+  const objects: T[] = []
+  for (const slot of slots) objects.push(slot.object)
+  return objects
 }
 
 /** Most changes leave an object where it is in an index. */

@@ -123,7 +123,7 @@ export class Informer<T extends KubeObject = KubeObject> {
       const asked = { fieldSelector, labelSelector }
       let list: KubeList<T>
       try {
-        list = await this.#client.list<T>(this.resource, namespace, { ...asked, resourceVersion })
+        list = await this.#client.list<T>(this.resource, namespace, { fieldSelector, labelSelector, resourceVersion })
       } catch (error) {
         if (!isApiError(error, 'Expired', 'Gone', 'Timeout')) throw error
         list = await this.#client.list<T>(this.resource, namespace, asked)

@@ -56,7 +56,8 @@ export function resolveCommand(fs: FileSystem, argv: readonly string[], searchPa
   const assumed = fs.root.mount.assumeProgram?.(name)
   if (assumed && (path === undefined || isMissingFromImage(fs, path))) return { program: assumed, path: name, argv }
   if (path === undefined) throw new ErrnoError('ENOENT', name)
-  return { ...load(fs, path, argv, 0), path }
+  const loaded = load(fs, path, argv, 0)
+  return { program: loaded.program, path, argv: loaded.argv }
 }
 
 /** A file that is missing from a volume is really missing. */

@@ -339,7 +339,12 @@ export class FileSystem {
     const found = this.#resolve(path)
     if (found.inode?.type === 'directory' || path.endsWith('/')) throw new ErrnoError('EISDIR', path)
     if (!found.inode)
-      return { ...found, mount: found.parent.mount, inode: this.#create(found, path, 'file', mode & ~this.umask) }
+      return {
+        inode: this.#create(found, path, 'file', mode & ~this.umask),
+        mount: found.parent.mount,
+        name: found.name,
+        parent: found.parent,
+      }
     const { inode, mount } = found
     if (inode.type === 'device') return found
     if (mount.readOnly) throw new ErrnoError('EROFS', path)

@@ -27,10 +27,10 @@ export class Journal {
       if (line === '') continue
       if (this.entries.length === maxEntries) this.entries = this.entries.slice(maxEntries / 2)
       this.entries.push({
-        ...entry,
-        message: line.slice(0, maxMessageLength),
         boot: this.boot,
         sequence: ++this.#sequence,
+        ...entry,
+        message: line.slice(0, maxMessageLength),
       })
     }
   }

@@ -62,7 +62,7 @@ function serveCreate(server: Server, registry: Registry, context: RequestContext
   checkNamespace(registry.kind, namespace, object.metadata)
   if (registry.kind.namespaced && namespace === '') refuse(methodNotAllowedStatus())
   const sentEmpty = registry.kind.custom ? undefined : listsSentEmpty(server, registry.kind, context, object)
-  const write = { ...writeRequest(context, options), name: object.metadata.name ?? '', sentEmpty }
+  const write = writeRequest(context, options, object.metadata.name ?? '', sentEmpty)
   registry.create(write, object, (stored) => context.respond(201, shown.object(stored)), context.fail)
 }
 

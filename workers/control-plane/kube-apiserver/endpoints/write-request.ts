@@ -11,10 +11,21 @@ export function isNotFound(error: unknown): boolean {
 export function writeRequest(
   context: RequestContext,
   options: { readonly manager: string; readonly dryRun: boolean },
+  name = context.info.name,
+  sentEmpty?: object,
 ): WriteRequest {
-  const { namespace, name, subresource, resource } = context.info
+  const { namespace, subresource, resource } = context.info
   const { manager, dryRun } = options
   // What is sent about an object's parts is short. Escaped, a text may be several times as long.
   const isLong = subresource === '' && isLongerThan(mostBytes / 4, context.request.body)
-  return { context, isLong, namespace: resource === 'namespaces' ? '' : namespace, name, subresource, manager, dryRun }
+  return {
+    context,
+    isLong,
+    namespace: resource === 'namespaces' ? '' : namespace,
+    name,
+    subresource,
+    manager,
+    dryRun,
+    sentEmpty,
+  }
 }

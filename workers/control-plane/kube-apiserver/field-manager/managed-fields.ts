@@ -2,6 +2,7 @@
 // between objects that are written alike. Like apimachinery/pkg/util/managedfields.
 import type { ManagedFieldsEntry } from '../../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
+import { joined } from '../../../apimachinery/share.ts'
 import {
   emptySet,
   type FieldSet,
@@ -184,7 +185,7 @@ export function bookChange(entries: ManagedFields, own: ManagedFieldsEntry, chan
     const left = isOwn && !changed.isEmpty ? emptySet : set.difference(changed).difference(removed)
     if (!left.isEmpty) kept.push(left === set ? entry : { ...entry, fieldsV1: left.fieldsV1 })
   }
-  if (!ownChange.changed.isEmpty) kept.push({ ...own, fieldsV1: before.union(ownChange.changed).fieldsV1 })
+  if (!ownChange.changed.isEmpty) kept.push(joined(own, { fieldsV1: before.union(ownChange.changed).fieldsV1 }))
   return kept
 }
 

@@ -1,7 +1,9 @@
 // How objects go away: at once, after a grace period, or when the last finalizer is gone. Like Store.Delete and
 // rest.BeforeDelete.
+
 import type { DeleteOptions, ObjectMeta } from '../../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
+import { joined } from '../../../apimachinery/share.ts'
 import { conflictStatus, notFoundStatus } from '../../../apimachinery/status-error.ts'
 import { formatTime } from '../../../apimachinery/time.ts'
 import type { Kind } from '../../../apis/define-kind.ts'
@@ -35,7 +37,10 @@ export function deleteObject(
     const plan = planDeletion(kind, existing, options, nowMs)
     if (plan.type === 'mark') {
       graceless = plan.thenRemove
-      return { type: 'put', object: { ...existing, metadata: { ...withoutVersion(existing.metadata), ...plan.meta } } }
+      return {
+        type: 'put',
+        object: { ...existing, metadata: joined(withoutVersion(existing.metadata), plan.meta) as ObjectMeta },
+      }
     }
     return plan.type === 'pending' ? { type: 'nothing' } : { type: 'remove', object: existing }
   }

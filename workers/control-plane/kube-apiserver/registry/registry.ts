@@ -149,9 +149,8 @@ export class Registry {
     isGenerated: boolean,
   ): Attributes & { readonly object: KubeObject } {
     const { name, generateName = '' } = object.metadata
-    const attributes = { old: undefined, ...this.#attributes(write, 'CREATE'), name }
-    const asked = isGenerated ? { ...attributes, name: generateName, isUnnamed: true } : attributes
-    return { object: this.#admission.admit({ object, ...asked }, object), ...attributes }
+    const asked = this.#attributes(write, 'CREATE', object, undefined, isGenerated ? generateName : name, isGenerated)
+    return this.#attributes(write, 'CREATE', this.#admission.admit(asked, object), undefined, name)
   }
 
   /** Who owns what once it is written: of what the client sent, not of what admission adds. */
@@ -247,8 +246,8 @@ export class Registry {
     // A patch shares what it leaves alone: most of them leave all of the metadata alone.
     const isUntouched = sent.metadata === old.metadata
     const object = isUntouched ? sent : { ...sent, metadata: this.#keptMeta(old.metadata, sent.metadata) }
-    const attributes = { old, ...this.#attributes(write, 'UPDATE') }
-    return { object: this.#admission.admit({ object, ...attributes }, object), ...attributes }
+    const admitted = this.#admission.admit(this.#attributes(write, 'UPDATE', object, old), object)
+    return this.#attributes(write, 'UPDATE', admitted, old)
   }
 
   #completeChange(
@@ -344,19 +343,27 @@ export class Registry {
     return this.hooks.mayRemove?.(object) ?? true
   }
 
-  #attributes(write: WriteRequest, operation: 'CREATE' | 'UPDATE' | 'DELETE') {
-    const { namespace, name, subresource, context, dryRun } = write
-    return { operation, kind: this.kind, namespace, name, subresource, context, dryRun }
+  /** One shape for all operations keeps the plugins' property reads monomorphic. */
+  #attributes<T extends KubeObject | undefined>(
+    write: WriteRequest,
+    operation: Attributes['operation'],
+    object: T,
+    old: KubeObject | undefined,
+    name = write.name,
+    isUnnamed = false,
+  ): Attributes & { readonly object: T } {
+    const { namespace, subresource, context, dryRun } = write
+    return { operation, kind: this.kind, namespace, name, isUnnamed, subresource, object, old, context, dryRun }
   }
 
   /** Lets admission refuse what is done to the object through a subresource. */
   validateConnect(write: WriteRequest): void {
-    this.#admission.validate({ object: undefined, old: undefined, ...this.#attributes(write, 'CREATE') })
+    this.#admission.validate(this.#attributes(write, 'CREATE', undefined, undefined))
   }
 
   /** Lets admission refuse a deletion. */
   validateDelete(write: WriteRequest, existing: KubeObject): void {
-    this.#admission.validate({ object: undefined, old: existing, ...this.#attributes(write, 'DELETE') })
+    this.#admission.validate(this.#attributes(write, 'DELETE', undefined, existing))
   }
 }
 

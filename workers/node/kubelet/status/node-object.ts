@@ -183,7 +183,8 @@ function conditionsOf({ problems, pressure, now }: NodeFacts, old: readonly Node
     ...own.map((condition) => {
       const before = old.find((one) => one.type === condition.type)
       const since = before?.status === condition.status ? (before.lastTransitionTime ?? now) : now
-      return { ...condition, lastHeartbeatTime: now, lastTransitionTime: since }
+      const { type, status, reason, message } = condition
+      return { type, status, reason, message, lastHeartbeatTime: now, lastTransitionTime: since }
     }),
   ]
 }
