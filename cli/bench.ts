@@ -2,6 +2,7 @@
 import { cpus, totalmem } from 'node:os'
 import { measureApi } from './bench/api-bench.ts'
 import { measureCluster } from './bench/cluster-bench.ts'
+import { type Comparisons, measureCold } from './bench/cold/cold-bench.ts'
 import { measureCrowd } from './bench/crowd-bench.ts'
 import { measureEtcd } from './bench/etcd-bench.ts'
 import { measureLessons } from './bench/lesson-bench.ts'
@@ -11,21 +12,26 @@ import { measureRaft } from './bench/raft-bench.ts'
 import { measureReopen } from './bench/reopen-bench.ts'
 import { measureScheduler } from './bench/scheduler-bench.ts'
 import { measureSizes } from './bench/size-bench.ts'
+import { measureVisit } from './bench/visit-bench.ts'
 import { measureWidgets } from './bench/widgets-bench.ts'
 import { measureWorker } from './bench/worker-bench.ts'
 import { type Command, runCommand, runProcess } from './command.ts'
 
-const sources = [
+type Source = (only: string | undefined, comparisons: Comparisons) => AsyncIterable<Measure>
+
+const sources: readonly Source[] = [
   measureApi,
   measureRaft,
   measureEtcd,
   measureScheduler,
   measureCluster,
+  measureCold,
   measureReopen,
   measureLessons,
   measureWorker,
   measureSizes,
   measurePage,
+  measureVisit,
   measureCrowd,
   measureWidgets,
 ]
@@ -36,16 +42,21 @@ const benchCommand: Command = {
 Usage: npm run bench -- [flags]
 
 Flags:
-  --only NAME    Run one group of measurements, such as size, api or page
-  --json         Print one JSON line per measurement: name, value, unit, goal`,
-  flags: { only: '', json: false },
+  --only NAME      Run one group of measurements, such as size, api or page
+  --baseline DIR   Compare with the built checkout of another version in DIR
+  --peer           Also run @ngrok/webernetes, which is installed on first use
+  --peer-dir DIR   The same, with the copy of the package in DIR
+  --json           Print one JSON line per measurement: name, value, unit, goal`,
+  flags: { only: '', baseline: '', peer: false, 'peer-dir': '', json: false },
   async run(flags, io) {
     const cpu = cpus()[0]?.model ?? 'unknown CPU'
     if (!flags.has('json'))
       io.stdout(`${cpu}, ${cpus().length} cores, ${Math.round(totalmem() / 2 ** 30)} GiB, Node ${process.version}\n`)
+    const peer = flags.has('peer') || flags.has('peer-dir') ? flags.text('peer-dir') : undefined
+    const comparisons = { baseline: flags.text('baseline'), peer }
     let count = 0
     for (const source of sources)
-      for await (const measure of source(flags.text('only') || undefined)) {
+      for await (const measure of source(flags.text('only') || undefined, comparisons)) {
         io.stdout(`${format(measure, flags.has('json'))}\n`)
         count++
       }

@@ -1,13 +1,13 @@
-// A build that is served, and a Chromium to look at it, for as long as something is measured.
+// Serves a build and runs Chromium for the duration of a measurement.
 import { spawn } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Browser, chromium } from 'playwright'
+import { type Browser, chromium, type LaunchOptions } from 'playwright'
 import { chromiumArgs, findChromium } from '../../scripts/chromium.mjs'
 import type { Measure } from './measure.ts'
 
-const port = 4197
-/** Where the build is served. */
-export const address = `http://127.0.0.1:${port}/`
+const defaultPort = 4197
+/** Where `inBrowser` serves the build. */
+export const address = `http://127.0.0.1:${defaultPort}/`
 export const viewport = { width: 1440, height: 900 }
 
 /** `args` are further flags of Chromium. */
@@ -16,26 +16,31 @@ export async function* inBrowser(
   measure: (browser: Browser) => AsyncGenerator<Measure>,
   args: readonly string[] = [],
 ): AsyncGenerator<Measure> {
-  const executablePath = findChromium()
-  const browser = await chromium.launch({
-    ...(executablePath ? { executablePath } : {}),
-    args: [...chromiumArgs, ...args],
-  })
-  const server = spawn(process.execPath, ['scripts/serve.mjs', folder, '/', String(port)], { stdio: 'ignore' })
+  const server = await serveBuild(folder, defaultPort)
+  let browser: Browser | undefined
   try {
-    await answers()
+    browser = await chromium.launch(launchOptions(args))
     yield* measure(browser)
   } finally {
-    server.kill()
-    await browser.close()
+    server.stop()
+    await browser?.close()
   }
 }
 
-async function answers(): Promise<void> {
-  for (let i = 0; i < 50; i++) {
-    const response = await fetch(address).catch(() => undefined)
-    if (response?.ok) return
+export function launchOptions(args: readonly string[] = []): LaunchOptions {
+  const executablePath = findChromium()
+  return { ...(executablePath ? { executablePath } : {}), args: [...chromiumArgs, ...args] }
+}
+
+/** Resolves when the server responds. */
+export async function serveBuild(folder: string, port: number): Promise<{ address: string; stop: () => void }> {
+  const server = spawn(process.execPath, ['scripts/serve.mjs', folder, '/', String(port)], { stdio: 'ignore' })
+  const site = { address: `http://127.0.0.1:${port}/`, stop: () => void server.kill() }
+  for (let attempt = 0; attempt < 200; attempt++) {
+    const response = await fetch(site.address).catch(() => undefined)
+    if (response?.ok) return site
     await sleep(100)
   }
-  throw new Error(`nothing answers at ${address}`)
+  site.stop()
+  throw new Error(`the server at ${site.address} did not start`)
 }
