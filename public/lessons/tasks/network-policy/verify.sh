@@ -1,6 +1,6 @@
 reaches() { kubectl -n "$1" exec "$2" -- wget -qO- -T 2 "backend.$NS"; }
 reaches "$NS" frontend
-check 'frontend reaches backend' 'frontend가 backend에 접속됩니다' 0
+check 'frontend reaches backend' 'frontend가 backend에 접속할 수 있습니다' 0
 ! reaches "$NS" batch
 check 'batch is blocked' 'batch가 차단되었습니다'
 ! reaches default frontend
