@@ -6,6 +6,8 @@ import { runCommandLine } from './entrypoint.ts'
 import { listenHttp, stopOnTerminate, textResponse } from './serve.ts'
 import { standIn } from './stand-in/server.ts'
 
+const startsServer = /\b(serve_forever|listen|app\.run|uvicorn\.run)\(/
+
 /** Without a script it reads one from its standard input, which ends at once; a stand-in runs in place of a script. */
 const interpreter: Behaviour = (argv, context) => async (host) => {
   const script = argv.slice(1).find((arg) => !arg.startsWith('-'))
@@ -16,6 +18,7 @@ const interpreter: Behaviour = (argv, context) => async (host) => {
   if (argv[1] === '-m' && argv[2] === 'http.server') return pythonHttpServer(argv, context)(host)
   if (script === undefined && argv.length === 1) return 0
   if (argv[1] === '-c' || argv[1] === '-e') {
+    if (startsServer.test(argv[2] ?? '')) return standIn(`The program after ${argv[0]} ${argv[1]}`)(argv, context)(host)
     host.stdio.stderr(`${argv[0]}: programs given on the command line are not simulated\n`)
     return 1
   }

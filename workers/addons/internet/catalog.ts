@@ -1,6 +1,7 @@
 // Every URL of the simulated internet. To add some, write a file in sites/ and list it here. The first match is served.
 
 import type { Download } from './download.ts'
+import { argoCdSites } from './sites/argo-cd.ts'
 import { etcdSites } from './sites/etcd.ts'
 import { everydaySites } from './sites/everyday.ts'
 import { helmSites } from './sites/helm.ts'
@@ -14,9 +15,11 @@ import { operatorSites } from './sites/operators.ts'
 import { packageRepositorySites } from './sites/package-repositories.ts'
 import { runtimeSites } from './sites/runtimes.ts'
 import { vagrantLabSites } from './sites/vagrant-lab.ts'
+import { verticalPodAutoscalerSites } from './sites/vertical-pod-autoscaler.ts'
 
 export const catalog: readonly Download[] = [
   // One line per file.
+  ...argoCdSites,
   ...etcdSites,
   ...everydaySites,
   ...helmSites,
@@ -30,4 +33,5 @@ export const catalog: readonly Download[] = [
   ...packageRepositorySites,
   ...runtimeSites,
   ...vagrantLabSites,
+  ...verticalPodAutoscalerSites,
 ]

@@ -58,6 +58,13 @@ const epelRelease: Package = {
   },
 }
 
+const colordiff: Package = {
+  name: 'colordiff',
+  version: '1.0.21-1',
+  description: 'diff, here without colors',
+  files: { '/usr/bin/colordiff': { text: '#!/bin/sh\nexec diff "$@"\n', mode: 0o755 } },
+}
+
 export function everydayPackages(format: PackageFormat): Package[] {
   const define = (
     [name, version, description, programs = '']: Row,
@@ -78,6 +85,7 @@ export function everydayPackages(format: PackageFormat): Package[] {
         Object.fromEntries(names.map((one) => [`/usr/bin/${one}`, placeholder])),
       ),
     ),
+    colordiff,
     ...(format === 'rpm' ? [epelRelease] : []),
   ]
 }

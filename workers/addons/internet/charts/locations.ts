@@ -5,6 +5,7 @@ export type RepositoryName =
   | 'jetstack'
   | 'metrics-server'
   | 'nginx'
+  | 'openebs'
   | 'podinfo'
   | 'traefik'
 
@@ -16,6 +17,7 @@ export const chartRepositories: Readonly<Record<RepositoryName, { readonly url?:
   jetstack: { url: 'charts.jetstack.io', oci: 'quay.io/jetstack/charts' },
   'metrics-server': { url: 'kubernetes-sigs.github.io/metrics-server' },
   nginx: { oci: 'ghcr.io/nginx/charts' },
+  openebs: { url: 'openebs.github.io/(charts|openebs)' },
   traefik: { url: 'traefik.github.io/charts', oci: 'ghcr.io/traefik/helm' },
   podinfo: { url: 'stefanprodan.github.io/podinfo', oci: 'ghcr.io/stefanprodan/charts' },
 }

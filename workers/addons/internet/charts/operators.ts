@@ -1,7 +1,7 @@
 // Charts of controllers whose images run as stand-ins, so nothing acts on their resources.
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
+import { argoCrds } from '../crds/argo-cd.ts'
 import { certManagerCrds } from '../crds/cert-manager.ts'
-import { type Definition, definitionOf, keepsUnknown, open, struct, text } from '../crds/schema.ts'
 import { type ChartSource, fullName, nameValues, service, when, workload } from './parts.ts'
 
 const standInNote = 'The pods are stand-ins: they start and become ready, but do not act on custom resources.\n'
@@ -13,39 +13,6 @@ function withKeepPolicy(crds: string, condition: string): string {
     `$&  {{- if ${condition} }}\n  annotations:\n    helm.sh/resource-policy: keep\n  {{- end }}\n`,
   )
 }
-
-const argoKinds: readonly Omit<Definition, 'versions' | 'status'>[] = [
-  {
-    kind: 'Application',
-    plural: 'applications',
-    shortNames: ['app', 'apps'],
-    description: 'Manifests in a repository, and where to deploy them.',
-    columns: { 'Sync Status': '.status.sync.status', 'Health Status': '.status.health.status' },
-    spec: struct(
-      '',
-      {
-        'project!': text('An AppProject.'),
-        'destination!': open('The cluster and namespace.'),
-        source: open('The repository, revision and path.'),
-      },
-      keepsUnknown,
-    ),
-  },
-  {
-    kind: 'ApplicationSet',
-    plural: 'applicationsets',
-    shortNames: ['appset', 'appsets'],
-    description: 'Generates Applications.',
-    spec: open(''),
-  },
-  {
-    kind: 'AppProject',
-    plural: 'appprojects',
-    shortNames: ['appproj', 'appprojs'],
-    description: 'Limits what its Applications may deploy.',
-    spec: open(''),
-  },
-]
 
 function argoComponent(component: string, key: string, port: number, kind = 'Deployment'): string {
   const name = `${fullName}-${component}`
@@ -103,15 +70,9 @@ server:
     nodePortHttp: 30080
 `,
     ...Object.fromEntries(
-      argoKinds.map((one) => [
-        `templates/crds/crd-${one.kind.toLowerCase()}.yaml`,
-        when(
-          '.Values.crds.install',
-          withKeepPolicy(
-            printYaml(definitionOf('argoproj.io', { ...one, versions: ['v1alpha1'], status: open('') })),
-            '.Values.crds.keep',
-          ),
-        ),
+      argoCrds.map(([name, crd]) => [
+        `templates/crds/crd-${name}.yaml`,
+        when('.Values.crds.install', withKeepPolicy(printYaml(crd), '.Values.crds.keep')),
       ]),
     ),
     'templates/argocd-application-controller/statefulset.yaml': argoComponent(
@@ -186,6 +147,22 @@ cainjector:
       certManagerComponent('cainjector', '.Values.cainjector', `${fullName}-cainjector`),
     ),
     'templates/NOTES.txt': standInNote,
+  },
+}
+
+export const openEbs: ChartSource = {
+  description: 'The OpenEBS local volume provisioner, as a stand-in that provisions nothing',
+  files: {
+    'values.yaml': `${nameValues}
+resources: {}
+`,
+    'templates/deployment.yaml': workload({
+      name: `${fullName}-localpv-provisioner`,
+      spec: 'replicas: 1\n',
+      container: 'name: localpv-provisioner\nimage: docker.io/openebs/provisioner-localpv:{{ .Chart.AppVersion }}\n',
+    }),
+    'templates/NOTES.txt':
+      'The pod is a stand-in and provisions nothing. The StorageClass local-path does provision volumes.\n',
   },
 }
 

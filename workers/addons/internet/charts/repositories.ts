@@ -5,7 +5,7 @@ import { tarball } from '../archive.ts'
 import { gatewayFabric, ingressNginx, metricsServer } from './add-ons.ts'
 import { apache, nginx, podinfo, redis } from './applications.ts'
 import { chartRepositories, type RepositoryName } from './locations.ts'
-import { argoCd, certManager, traefik } from './operators.ts'
+import { argoCd, certManager, openEbs, traefik } from './operators.ts'
 import { type ChartSource, helpers, qualify } from './parts.ts'
 
 /** `chartVersion/appVersion` pairs, newest first. */
@@ -22,6 +22,7 @@ const charts: Readonly<Record<RepositoryName, Readonly<Record<string, Listing>>>
   jetstack: { 'cert-manager': [certManager, 'v1.19.1/v1.19.1 v1.18.2/v1.18.2 v1.16.1/v1.16.1'] },
   'metrics-server': { 'metrics-server': [metricsServer, '3.13.0/0.8.0 3.12.2/0.7.2'] },
   nginx: { 'nginx-gateway-fabric': [gatewayFabric, '2.3.0/2.3.0 2.2.1/2.2.1'] },
+  openebs: { openebs: [openEbs, '4.3.3/4.3.0 3.10.0/3.5.0'] },
   traefik: { traefik: [traefik, '37.3.0/v3.6.0 33.2.1/v3.2.2'] },
   podinfo: { podinfo: [podinfo, '6.9.2/6.9.2 6.7.1/6.7.1 6.5.4/6.5.4'] },
 }
@@ -80,7 +81,7 @@ export function hubListing(): string {
           version,
           app_version: appVersion,
           description,
-          repository: url ? `https://${url}` : `oci://${oci}`,
+          repository: url ? `https://${url.replace(/\((\w+)\|.*\)/, '$1')}` : `oci://${oci}`,
         })),
     ),
   )
