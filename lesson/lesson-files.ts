@@ -1,5 +1,6 @@
 // The files of a lesson or a course, wherever they come from.
-import { strFromU8 } from 'fflate'
+
+declare const TextDecoder: new (encoding: string, options: { fatal: boolean }) => { decode(bytes: Uint8Array): string }
 
 /** Content by path, relative to the lesson's directory. */
 export type LessonFiles = ReadonlyMap<string, Uint8Array>
@@ -49,10 +50,24 @@ export function baseName(path: string): string {
 export function decodeText(path: string, bytes: Uint8Array): string {
   if (bytes.length > lessonLimits.textBytes)
     throw new LessonError(path, `the file exceeds the limit of ${lessonLimits.textBytes / 1000} kB`)
-  if (bytes.includes(0)) throw new LessonError(path, 'not a UTF-8 text file')
-  return strFromU8(bytes)
-    .replace(/^\uFEFF/, '')
-    .replaceAll('\r\n', '\n')
+  const text = decode(bytes)
+  if (text === undefined || text.includes('\0'))
+    throw new LessonError(path, 'the file is not text in UTF-8 or UTF-16. Save it as UTF-8')
+  return text.replace(text.includes('\n') ? /\r+\n/g : /\r/g, '\n')
+}
+
+/** Drops a byte order mark. Other encodings cannot be told apart, so they are not guessed. */
+function decode(bytes: Uint8Array): string | undefined {
+  const [first, second] = bytes
+  const isLittleEndian = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0)
+  const isBigEndian = (first === 0xfe && second === 0xff) || (first === 0 && second !== 0)
+  try {
+    return new TextDecoder(isLittleEndian ? 'utf-16le' : isBigEndian ? 'utf-16be' : 'utf-8', { fatal: true }).decode(
+      bytes,
+    )
+  } catch {
+    return undefined
+  }
 }
 
 export function parseJson(path: string, text: string): unknown {

@@ -12,7 +12,7 @@ const apply = /^k(?:ubectl)? (?:apply|create|replace)\b.* -f ([^\s-]\S*)/m
 export function solutionIn(markdown: string): string | undefined {
   const blocks = [...markdown.matchAll(/<summary>([\s\S]*?)<\/summary>([\s\S]*?)(?:<\/details>|$)/gi)]
     .filter(([, summary = '']) => /solution|answer/i.test(summary))
-    .flatMap(([, , body = '']) => blocksIn(body.replace(alternative, '')))
+    .flatMap(([, , body = '']) => blocksToFollow(body))
     .filter((block) => isManifest(block) || isCommand(block))
   const commands: string[] = []
   for (const [index, block] of blocks.entries()) {
@@ -28,6 +28,22 @@ export function solutionIn(markdown: string): string | undefined {
     commands.push(edit ? (commands.pop() ?? '').replace(edit, () => write) : write)
   }
   return commands.length === 0 ? undefined : commands.join('\n')
+}
+
+/** The first way that the text offers, unless that is an edit which only a person can make. */
+function blocksToFollow(body: string): CodeBlock[] {
+  const first = blocksIn(body.replace(alternative, ''))
+  const [other] = body.match(alternative) ?? []
+  const isFragment = (block: CodeBlock): boolean => /^ya?ml$/.test(block.language) && !isManifest(block)
+  const second = other === undefined ? [] : blocksIn(other)
+  const isScripted = second.some(isCommand) && !second.some(isFragment) && !first.some(isManifest)
+  if (other === undefined || !first.some(isFragment) || !isScripted) return first
+  const at = body.indexOf(other)
+  return [
+    ...blocksIn(body.slice(0, at)),
+    ...second,
+    ...blocksIn(body.slice(at + other.length).replace(alternative, '')),
+  ]
 }
 
 function isManifest({ code }: CodeBlock): boolean {

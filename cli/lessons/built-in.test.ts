@@ -17,6 +17,12 @@ describe.each(lessonsIn(builtInLessons))('the lesson $id', (lesson) => {
     expect(untranslated(readLesson(lesson.id, readLessonDirectory(lesson.directory), 1))).toEqual([])
   })
 
+  // 을 or 를, 은 or 는 and so on depend on the last sound of the value.
+  it('has no Korean particle right after a variable', () => {
+    const text = [...readLessonDirectory(lesson.directory).values()].map((bytes) => Buffer.from(bytes)).join('\n')
+    expect(text.match(/\{\{[A-Z]+\}\}`?([을를은는이가과와로]|으로) /g)).toBeNull()
+  })
+
   it('fails its checks before the solution and after a wrong one, and passes them after the solution', async () => {
     const { transcript: _, ...report } = await testDirectory(lesson, 1)
     expect(report).toEqual({ id: lesson.id, problems: [], setupOk: true, failsBefore: true, passesAfter: true })

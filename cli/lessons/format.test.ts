@@ -40,6 +40,25 @@ describe('reading a lesson', () => {
     expect(() => readLesson('t', filesOf(files), 1)).toThrow(message)
   })
 
+  const korean = '# 파드\nKeep “this”.\n'
+  const utf16 = Buffer.from(`\uFEFF${korean.replaceAll('\n', '\r\n')}`, 'utf16le')
+
+  it.each([
+    ['UTF-8 with a byte order mark', Buffer.from(`\uFEFF${korean}`)],
+    ['UTF-16LE with CRLF', utf16],
+    ['UTF-16LE without a byte order mark', utf16.subarray(2)],
+    ['UTF-16BE', Buffer.from(utf16).swap16()],
+    ['CR', Buffer.from(korean.replaceAll('\n', '\r'))],
+  ])('reads a text in %s', (_, bytes) => {
+    const files = new Map([...filesOf({ 'index.json': oneStep }), ['a.md', bytes]])
+    expect(readLesson('t', files, 1).pages[0]?.text.en).toBe(korean)
+  })
+
+  it('rejects a text in a legacy encoding instead of garbling it', () => {
+    const files = new Map([...filesOf({ 'index.json': oneStep }), ['a.md', Buffer.from('café', 'latin1')]])
+    expect(() => readLesson('t', files, 1)).toThrow('a.md: the file is not text in UTF-8 or UTF-16')
+  })
+
   it('fills in every value of a variable within ten seeds, in both languages, and leaves other braces alone', () => {
     const files = filesOf({
       'index.json': { ...oneStep, wheelhouse: { variables: { F: ['a', 'b', 'c'] } } },
@@ -90,6 +109,11 @@ it('writes the manifests of a published solution to their files, and leaves out 
   expect(solutionIn(`<summary>Solution</summary>\n${parts.join('\n')}`)).toBe(
     `${write('a.yaml')}\n${write('b.yaml')}\nk apply -f b.yaml`,
   )
+})
+
+it('follows the alternative of a solution whose first way is an edit in prose', () => {
+  const text = '```yaml\nreplicas: 2\n```\n### Alternative\n```bash\nk scale\n```\n### Step 2\n```bash\nk get\n```'
+  expect(solutionIn(`<summary>Solution</summary>\n${text}`)).toBe('k scale\nk get')
 })
 
 it('orders a course by structure.json, with unlisted lessons last and no assets', () => {

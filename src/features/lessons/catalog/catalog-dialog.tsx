@@ -33,7 +33,8 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
     useCatalog.setState({ problem: undefined, unconfirmedUrl: undefined })
     onClose()
   }
-  const loadProgress = async (file: File): Promise<void> => mergeProgress(file.name, await file.text())
+  const loadProgress = async (file: File): Promise<void> =>
+    mergeProgress(file.name, new Uint8Array(await file.arrayBuffer()))
   return (
     <Dialog title={frame.catalog} closeLabel={text.close} onClose={close} width={1080}>
       <div className="catalog">

@@ -1,7 +1,7 @@
 // How far the learner is in each lesson. It can be saved to a file and merged into another browser.
 import { create } from 'zustand'
 import { JsonField } from '../../../../lesson/json-field.ts'
-import { parseJson } from '../../../../lesson/lesson-files.ts'
+import { decodeText, parseJson } from '../../../../lesson/lesson-files.ts'
 import { readLocal, writeLocal } from '../../../state/local-json.ts'
 
 export type LessonProgress = {
@@ -37,8 +37,8 @@ export function progressFile(): string {
 }
 
 /** Keeps whichever is further for each lesson. Changes nothing if the file is invalid. */
-export function mergeProgress(name: string, text: string): void {
-  const file = new JsonField(name, parseJson(name, text))
+export function mergeProgress(name: string, bytes: Uint8Array): void {
+  const file = new JsonField(name, parseJson(name, decodeText(name, bytes)))
   file.get('format').choice([format])
   const all = new Map(Object.entries(stored()))
   for (const item of file.get('lessons').items()) {
