@@ -6,7 +6,11 @@ export type CommandRequest = {
   readonly line: string
   readonly isNewTab: boolean
   /** Set if `line` is a script for the selected tab, whichever machine that is on. */
-  readonly typed?: { readonly interrupts: boolean; readonly isAutomatic: boolean }
+  readonly typed?: {
+    readonly interrupts: boolean
+    readonly isAutomatic: boolean
+    readonly needsLessonMachine?: boolean
+  }
 }
 
 const maxWaiting = 20
@@ -26,6 +30,11 @@ export function runInNewTab(line: string): void {
 /** Types a script into the selected tab. One that the user did not ask for takes neither the focus nor a phone's screen. */
 export function typeInTerminal(script: string, interrupts = false, isAutomatic = false): void {
   request({ line: script, isNewTab: false, typed: { interrupts, isAutomatic } })
+}
+
+/** Like {@link typeInTerminal}, but opens a new tab if the selected one is on another machine than the lesson's. */
+export function typeOnLessonMachine(script: string): void {
+  request({ line: script, isNewTab: false, typed: { interrupts: false, isAutomatic: false, needsLessonMachine: true } })
 }
 
 /** Takes what waits to be run, oldest first. */

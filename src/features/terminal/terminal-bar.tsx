@@ -3,6 +3,7 @@ import * as Tabs from 'radix-ui/tabs'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useText } from '../../i18n/text.ts'
 import { runInTerminal } from '../../state/command-request.ts'
+import { useLesson } from '../../state/lesson.ts'
 import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { focusTab, hostOf, type TerminalTab, useTerminal } from './terminal-store.ts'
@@ -20,6 +21,7 @@ type Props = { readonly active: TerminalTab; readonly isMaximized: boolean; read
 export function TerminalBar({ active, isMaximized, onToggleSize }: Props): ReactNode {
   const text = useText('terminal')
   const tabs = useTerminal((state) => state.tabs)
+  const isInLesson = useLesson((lesson) => lesson.mode !== 'none')
   const list = useRef<HTMLDivElement>(null)
   const index = tabs.indexOf(active)
   useEffect(() => {
@@ -57,7 +59,7 @@ export function TerminalBar({ active, isMaximized, onToggleSize }: Props): React
         />
       )}
       <div className="terminal-welcome">
-        {!tabs.some((tab) => tab.hasShell) && (
+        {!isInLesson && !tabs.some((tab) => tab.hasShell) && (
           <>
             <span>{text.welcome}</span>
             {suggestions.map((command) => (

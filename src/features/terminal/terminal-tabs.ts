@@ -68,10 +68,15 @@ export function logIn(id: TerminalId): void {
   if (login && session && session.running === undefined) session.run(`ssh ${login}`)
 }
 
-function typeScript(script: string, { interrupts, isAutomatic }: NonNullable<CommandRequest['typed']>): void {
+function typeScript(
+  script: string,
+  { interrupts, isAutomatic, needsLessonMachine }: NonNullable<CommandRequest['typed']>,
+): void {
   const tab = activeTab()
   const isBusy = tab !== undefined && tab.running !== '' && screens.get(tab.id)?.session.isInteractive === false
-  const id = !tab || tab.file || (isBusy && !interrupts && isEndless(tab)) ? openTab() : tab.id
+  const isElsewhere =
+    tab && needsLessonMachine && !isBusy && !['laptop', useLesson.getState().login].includes(hostOf(tab))
+  const id = !tab || tab.file || isElsewhere || (isBusy && !interrupts && isEndless(tab)) ? openTab() : tab.id
   const session = id === undefined ? undefined : screens.get(id)?.session
   if (id === undefined || !session) return
   if (!isAutomatic) focusTab(id)

@@ -109,9 +109,9 @@ export function reviewTask(index: number): Promise<void> {
   return exclusively(async () => {
     const { sessionId, result } = useExam.getState().exam?.tasks[index] ?? {}
     if (!sessionId) return
+    closeOverlay()
     if (sessionId !== useSession.getState().id && !(await runHost().resume(sessionId)))
       throw new Error('the session of this task has been deleted')
-    closeOverlay()
     const attempt = (await whenReady()) ? usePlayer.getState().attempt : undefined
     const entry = attempt?.entries[attempt.page]?.result
     if (!attempt || !entry) return

@@ -25,10 +25,12 @@ export function LessonPanel(): ReactNode {
   const page = attempt && lesson?.pages[attempt.page]
   const props = lesson && attempt && page && { lesson, attempt, page }
   const isStarted = attempt?.entries[attempt.page]?.isStarted === true && activity !== 'setting-up'
+  const heading = lesson ? localize(lesson.title) : text.opening
+  const title = props && titleOf(props, props.attempt.page, text, localize)
   return (
     <div className="lesson" data-ready={isStarted}>
       <header className="lesson-header">
-        <h2>{lesson ? localize(lesson.title) : text.opening}</h2>
+        <h2>{heading}</h2>
         <LessonMenu />
         {props && props.lesson.pages.length > 1 && <PageList {...props} />}
       </header>
@@ -39,7 +41,7 @@ export function LessonPanel(): ReactNode {
         // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also with the keyboard.
         tabIndex={0}
       >
-        {props && <h3>{titleOf(props, props.attempt.page, text, localize)}</h3>}
+        {title && title !== heading && <h3>{title}</h3>}
         {error && (
           <code className="lesson-box is-danger" role="alert">
             {error}

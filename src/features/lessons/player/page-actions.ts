@@ -2,7 +2,7 @@
 import type { CheckResult } from '../../../../workers/contract/lesson.ts'
 import type { RecordedInput } from '../../../../workers/contract/recording.ts'
 import { keepRun, lessonApi, play, seek, setSpeed, snapshot } from '../../../bridge/commands.ts'
-import { typeInTerminal } from '../../../state/command-request.ts'
+import { typeInTerminal, typeOnLessonMachine } from '../../../state/command-request.ts'
 import { changeWorkspace } from '../../../state/workspace.ts'
 import { reveal, updateAttempt, usePlayer } from './player-store.ts'
 import { reportFailure, returnToPresent, rewind, synchronize } from './set-up.ts'
@@ -45,7 +45,9 @@ export async function showSolution(solution: string): Promise<void> {
   await returnToPresent()
   await play()
   reveal()
-  typeInTerminal(solution)
+  // An imported step may go on where the one before has logged in.
+  if (usePlayer.getState().lesson?.isNative) typeOnLessonMachine(solution)
+  else typeInTerminal(solution)
 }
 
 /** Returns the cluster to the moment when the page opened, and forgets the later pages. */
