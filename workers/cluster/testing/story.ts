@@ -1,6 +1,6 @@
 // Plays the transcripts of scenarios/, under any seed.
 import { readdirSync, readFileSync } from 'node:fs'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { settle } from '../../simulation/testing/settle.ts'
 import { createCheckers } from '../checkers/checkers.ts'
 import { clients } from '../clients.ts'
@@ -76,7 +76,9 @@ export const stories: readonly Story[] = readdirSync(folder)
 
 /** They take minutes: shared out among several files, they are told side by side. */
 export function endTheSameUnder(seeds: readonly number[]): void {
-  it.each(stories)('$name ends the same under ten other seeds', { timeout: 300_000 }, async ({ transcript }) => {
-    if (!isUpdate) for (const seed of seeds) await tell(transcript, seed, true)
+  describe.each(stories)('$name', ({ transcript }) => {
+    it.each(seeds)('ends the same under seed %i', async (seed) => {
+      if (!isUpdate) await tell(transcript, seed, true)
+    })
   })
 }
