@@ -34,6 +34,8 @@ export class EventSeriesRecorder {
   readonly #instance: string
   readonly #names: EventNames
   readonly #known = new Map<string, Known>()
+  /** Spares building the key for a pod that fails to schedule again and again. */
+  #lastRepeated = new WeakMap<Regarding, Known>()
 
   /** `controller` is `default-scheduler`, `instance` that with the machine's name: `default-scheduler-control-plane`. */
   constructor(host: Host, client: RestClient, controller: string, instance: string) {
@@ -54,21 +56,20 @@ export class EventSeriesRecorder {
     action: string,
     note: string,
   ): void {
+    const last = related ? undefined : this.#lastRepeated.get(regarding)
+    if (last?.draft.reason === reason && last.draft.action === action && last.draft.type === type)
+      return this.#repeat(last)
     const involvedObject = referenceTo(regarding)
     const relatedTo = related ? referenceTo(related) : undefined
     const { kind, namespace, name, uid, resourceVersion } = involvedObject
     const key = [type, action, reason, kind, namespace, name, uid, resourceVersion, relatedTo?.uid].join('\n')
-    const nowMs = this.#host.clock.nowMs()
-    const eventTime = this.#host.clock.microTimestamp()
     const known = this.#known.get(key)
     if (known) {
-      // The second one turns the event into a series; from then on it is only counted, and told now and then.
-      const isFirstRepeat = known.series === undefined
-      known.series = { count: (known.series?.count ?? 1) + 1, lastObservedTime: eventTime }
-      known.lastMs = nowMs
-      if (isFirstRepeat) this.#record(known)
-      return
+      if (!related) this.#lastRepeated.set(regarding, known)
+      return this.#repeat(known)
     }
+    const nowMs = this.#host.clock.nowMs()
+    const eventTime = this.#host.clock.microTimestamp()
     const draft: Draft = {
       name: this.#names.next(name ?? ''),
       namespace: namespace || 'default',
@@ -83,6 +84,15 @@ export class EventSeriesRecorder {
     const fresh: Known = { draft, eventMs: nowMs, lastMs: nowMs, series: undefined }
     this.#known.set(key, fresh)
     this.#record(fresh)
+  }
+
+  /** The second one turns the event into a series; from then on it is only counted, and told now and then. */
+  #repeat(known: Known): void {
+    const { clock } = this.#host
+    const isFirstRepeat = known.series === undefined
+    known.series = { count: (known.series?.count ?? 1) + 1, lastObservedTime: clock.microTimestamp() }
+    known.lastMs = clock.nowMs()
+    if (isFirstRepeat) this.#record(known)
   }
 
   #record({ draft, series }: Known): void {
@@ -136,6 +146,7 @@ export class EventSeriesRecorder {
 
   /** Forgets what has not been repeated for six minutes; a series is told a last time. Like finishSeries. */
   #finishSeries(): void {
+    this.#lastRepeated = new WeakMap()
     const endedMs = this.#host.clock.nowMs() - finishMs
     for (const [key, known] of this.#known) {
       if (known.lastMs >= endedMs) continue

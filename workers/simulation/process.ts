@@ -30,6 +30,8 @@ export type ProcessMachine = NetworkMachine &
 
 /** Unwinds the stack of a program that called `host.exit`. */
 class ProcessExit extends Error {}
+/** Shared: capturing a stack trace for each exit is slow. */
+const processExit = new ProcessExit()
 
 /** Shared, because every pod has several processes. */
 const none: readonly never[] = []
@@ -271,7 +273,7 @@ export class Process implements ChildProcess {
 
   exit(code: number): never {
     this.#end('exited', { code, message: '' })
-    throw new ProcessExit()
+    throw processExit
   }
 
   onSignal(name: string, handler: (() => void) | undefined): void {

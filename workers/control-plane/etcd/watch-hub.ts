@@ -12,10 +12,14 @@ type Watcher = {
   quiet: boolean
 }
 
+const maxDirectories = 1000
+
 export class WatchHub {
   #store: MvccStore
   readonly #header: () => EtcdHeader
   readonly #watchers = new Set<Watcher>()
+  /** The watchers that a key in a directory may concern. The API server has one for each kind. */
+  readonly #byDirectory = new Map<string, readonly Watcher[]>()
 
   constructor(store: MvccStore, header: () => EtcdHeader) {
     this.#store = store
@@ -36,8 +40,14 @@ export class WatchHub {
     }
     const watcher = { request, push, quiet: true }
     this.#watchers.add(watcher)
+    this.#byDirectory.clear()
     if (startRevision > 0 && startRevision <= revision) this.#catchUp(watcher, startRevision)
-    return () => this.#watchers.delete(watcher)
+    return () => this.#remove(watcher)
+  }
+
+  #remove(watcher: Watcher): void {
+    this.#watchers.delete(watcher)
+    this.#byDirectory.clear()
   }
 
   /** Another member's state has taken the place of this one's: watchers are told what they missed, if it is still known. */
@@ -58,7 +68,7 @@ export class WatchHub {
   }
 
   #cancel(watcher: Watcher, reason: string): void {
-    this.#watchers.delete(watcher)
+    this.#remove(watcher)
     watcher.push({
       header: this.#header(),
       events: [],
@@ -70,7 +80,7 @@ export class WatchHub {
   publish(events: readonly MvccEvent[]): void {
     if (events.length === 0) return
     const header = this.#header()
-    for (const watcher of this.#watchers) {
+    for (const watcher of this.#candidatesFor(events)) {
       const { key, rangeEnd, startRevision = 0, prevKv } = watcher.request
       if (startRevision > header.revision) continue
       const concerned = within(events, key, rangeEnd)
@@ -78,6 +88,23 @@ export class WatchHub {
       watcher.quiet = false
       watcher.push({ header, events: prevKv === true ? concerned : concerned.map(withoutPrevious) })
     }
+  }
+
+  #candidatesFor([event, another]: readonly MvccEvent[]): Iterable<Watcher> {
+    const key = event?.kv.key ?? ''
+    const end = key.lastIndexOf('/')
+    if (another || end < 0) return this.#watchers
+    const directory = key.slice(0, end)
+    let found = this.#byDirectory.get(directory)
+    if (found) return found
+    // All keys of the directory lie between these two, because `0` follows `/`.
+    const [low, high] = [`${directory}/`, `${directory}0`]
+    found = [...this.#watchers].filter(
+      ({ request }) => request.key < high && (request.key >= low || isWithin(low, request.key, request.rangeEnd)),
+    )
+    if (this.#byDirectory.size >= maxDirectories) this.#byDirectory.clear()
+    this.#byDirectory.set(directory, found)
+    return found
   }
 
   /** Tells the revision to the watchers that asked for it and heard nothing since the last time. */
@@ -101,7 +128,7 @@ export class WatchHub {
 
 const nothing: readonly MvccEvent[] = []
 
-/** Nearly always it is one event, asked of the watchers of all kinds. */
+/** Nearly always it is one event. */
 function within(events: readonly MvccEvent[], from: string, rangeEnd: string | undefined): readonly MvccEvent[] {
   const only = events.length === 1 ? events[0] : undefined
   if (only) return isWithin(only.kv.key, from, rangeEnd) ? events : nothing

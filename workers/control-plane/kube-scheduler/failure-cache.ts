@@ -12,7 +12,11 @@ const maxEntries = 64
 export class FailureCache<Outcome> {
   readonly #state: State
   readonly #outcomes = new Map<string, Outcome>()
-  #version = ''
+  /** Replicas come one after another, and a new string would have to be hashed again. */
+  #lastKey: { readonly parts: readonly unknown[]; readonly key: string } = { parts: [], key: '' }
+  #position = -1
+  #listVersion = -1
+  #startNode = -1
 
   constructor(state: State) {
     this.#state = state
@@ -38,9 +42,12 @@ export class FailureCache<Outcome> {
   /** Empties the cache if it is not. */
   #isCurrent(): boolean {
     const { cache, nextStartNode } = this.#state
-    const version = `${cache.changes.position} ${cache.listVersion} ${nextStartNode}`
-    if (version === this.#version) return true
-    this.#version = version
+    const { changes, listVersion } = cache
+    if (changes.position === this.#position && listVersion === this.#listVersion && nextStartNode === this.#startNode)
+      return true
+    this.#position = changes.position
+    this.#listVersion = listVersion
+    this.#startNode = nextStartNode
     this.#outcomes.clear()
     return false
   }
@@ -49,6 +56,10 @@ export class FailureCache<Outcome> {
   #keyOf({ pod, priority }: PodInfo, filters: readonly NodeFilter[]): string | undefined {
     if (!this.#state.nominator.isEmpty || pod.status?.nominatedNodeName || pod.spec.resourceClaims) return undefined
     if (filters.some(({ question, nodeNames }) => question === undefined || nodeNames)) return undefined
-    return [priority, pod.spec.preemptionPolicy, ...filters.map(({ question }) => question)].join('\n')
+    const parts = [priority, pod.spec.preemptionPolicy, ...filters.map(({ question }) => question)]
+    const last = this.#lastKey
+    if (parts.length !== last.parts.length || parts.some((part, i) => part !== last.parts[i]))
+      this.#lastKey = { parts, key: parts.join('\n') }
+    return this.#lastKey.key
   }
 }

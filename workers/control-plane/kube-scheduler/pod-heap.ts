@@ -1,29 +1,34 @@
 // A binary heap whose items can be taken out of the middle: the queues' order. Like pkg/scheduler/backend/heap.
+
+/** Holds its own position, so that sifting needs no map lookups. */
+type Slot<T> = { readonly item: T; at: number }
+
 export class PodHeap<T extends { readonly uid: string }> {
   readonly #isBefore: (a: T, b: T) => boolean
-  readonly #items: T[] = []
-  readonly #index = new Map<string, number>()
+  readonly #slots: Slot<T>[] = []
+  readonly #byUid = new Map<string, Slot<T>>()
 
   constructor(isBefore: (a: T, b: T) => boolean) {
     this.#isBefore = isBefore
   }
 
   get size(): number {
-    return this.#items.length
+    return this.#slots.length
   }
 
   get first(): T | undefined {
-    return this.#items[0]
+    return this.#slots[0]?.item
   }
 
   get(uid: string): T | undefined {
-    const at = this.#index.get(uid)
-    return at === undefined ? undefined : this.#items[at]
+    return this.#byUid.get(uid)?.item
   }
 
   push(item: T): void {
-    this.#place(item, this.#items.length)
-    this.#rise(this.#items.length - 1)
+    const slot = { item, at: this.#slots.length }
+    this.#slots.push(slot)
+    this.#byUid.set(item.uid, slot)
+    this.#rise(slot)
   }
 
   pop(): T | undefined {
@@ -33,50 +38,42 @@ export class PodHeap<T extends { readonly uid: string }> {
   }
 
   remove(uid: string): T | undefined {
-    const at = this.#index.get(uid)
-    if (at === undefined) return undefined
-    const item = this.#items[at] as T
-    const last = this.#items.pop() as T
-    this.#index.delete(uid)
-    if (last !== item) {
-      this.#place(last, at)
-      this.#rise(at)
-      this.#sink(this.#index.get(last.uid) as number)
+    const slot = this.#byUid.get(uid)
+    if (!slot) return undefined
+    const last = this.#slots.pop() as Slot<T>
+    this.#byUid.delete(uid)
+    if (last !== slot) {
+      last.at = slot.at
+      this.#slots[last.at] = last
+      this.#rise(last)
+      this.#sink(last)
     }
-    return item
+    return slot.item
   }
 
-  #place(item: T, at: number): void {
-    this.#items[at] = item
-    this.#index.set(item.uid, at)
+  #swap(a: Slot<T>, b: Slot<T>): void {
+    const { at } = a
+    a.at = b.at
+    b.at = at
+    this.#slots[a.at] = a
+    this.#slots[b.at] = b
   }
 
-  #rise(start: number): void {
-    let at = start
-    const item = this.#items[at] as T
-    while (at > 0) {
-      const up = (at - 1) >> 1
-      const parent = this.#items[up] as T
-      if (!this.#isBefore(item, parent)) break
-      this.#place(parent, at)
-      at = up
+  #rise(slot: Slot<T>): void {
+    while (slot.at > 0) {
+      const parent = this.#slots[(slot.at - 1) >> 1] as Slot<T>
+      if (!this.#isBefore(slot.item, parent.item)) return
+      this.#swap(slot, parent)
     }
-    this.#place(item, at)
   }
 
-  #sink(start: number): void {
-    let at = start
-    const item = this.#items[at] as T
-    for (;;) {
-      let child = at * 2 + 1
-      if (child >= this.#items.length) break
-      const right = this.#items[child + 1]
-      if (right && this.#isBefore(right, this.#items[child] as T)) child++
-      const lower = this.#items[child] as T
-      if (!this.#isBefore(lower, item)) break
-      this.#place(lower, at)
-      at = child
+  #sink(slot: Slot<T>): void {
+    while (slot.at * 2 + 1 < this.#slots.length) {
+      const left = this.#slots[slot.at * 2 + 1] as Slot<T>
+      const right = this.#slots[slot.at * 2 + 2]
+      const child = right && this.#isBefore(right.item, left.item) ? right : left
+      if (!this.#isBefore(child.item, slot.item)) return
+      this.#swap(slot, child)
     }
-    this.#place(item, at)
   }
 }

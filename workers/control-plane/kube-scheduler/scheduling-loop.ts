@@ -1,6 +1,7 @@
 // Takes one pod after the other from the queue, has a node chosen for it and binds it; what follows when there is none is
 // in failed-scheduling.ts. Like pkg/scheduler/schedule_one.go ScheduleOne.
 
+import { sameJson } from '../../apimachinery/deep-equal.ts'
 import { claimsOf } from '../../apis/core/pod/volume-claims.ts'
 import { pods } from '../../apis/resources.ts'
 import type { Host } from '../../simulation/host.ts'
@@ -25,6 +26,7 @@ export class SchedulingLoop {
   #leading = false
   #busy = false
   #inHand = ''
+  #told: object | undefined
 
   constructor(host: Host, options: LoopOptions) {
     this.#host = host
@@ -60,12 +62,11 @@ export class SchedulingLoop {
 
   #tellState(): void {
     const { active, backoff, unschedulable } = this.#options.queue.lengths
-    const state = `${active} ${backoff} ${unschedulable} ${this.#inHand} ${this.#leading}`
-    if (state === this.#told) return
+    const state = { leader: this.#leading, active, backoff, unschedulable, inHand: this.#inHand }
+    if (sameJson(state, this.#told)) return
     this.#told = state
-    this.#host.trace.state({ leader: this.#leading, active, backoff, unschedulable, inHand: this.#inHand })
+    this.#host.trace.state(state)
   }
-  #told = ''
 
   #scheduleOne(queued: QueuedPod): void {
     const { cache, volumes, devices, queue } = this.#options

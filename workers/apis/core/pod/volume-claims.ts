@@ -2,7 +2,7 @@
 import type { Pod, Volume } from '../types.ts'
 
 export function claimsOf(pod: Pod): string[] {
-  return (pod.spec?.volumes ?? []).flatMap((volume) => claimOf(pod, volume) ?? [])
+  return (pod.spec?.volumes ?? []).map((volume) => claimOf(pod, volume)).filter((claim) => claim !== undefined)
 }
 
 export function claimOf({ metadata }: Pod, { name, persistentVolumeClaim, ephemeral }: Volume): string | undefined {
