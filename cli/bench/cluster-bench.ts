@@ -20,7 +20,10 @@ export async function* measureCluster(only: string | undefined): AsyncGenerator<
   yield* measureDemo(only)
   yield* measureConnections(only)
   if (wants('idle')) yield* measureIdle()
+  if (wants('rollout')) yield* measureRollout()
+  if (wants('deletion')) yield* measureDeletion()
   if (wants('pods: 10000 on 1000 nodes')) yield* measurePods(1000, 10_000)
+  if (only === 'large-boot') yield* measureLargeBoot()
 }
 
 async function bootedCluster(workers: number): Promise<Cluster> {
@@ -38,25 +41,65 @@ async function* measurePods(workers: number, pods: number): AsyncGenerator<Measu
   const cluster = await bootedCluster(workers)
   const { simulation } = cluster
   const heapBefore = heapBytes()
-  const running = countRunning(cluster)
+  const counts = countPods(cluster)
   let longestMs = 0
   const cpuMs = await cpuMsOf(async () => {
-    apply(cluster, deployment(pods))
+    apply(cluster, deployment('bench', pods))
     let lastMs = performance.now()
     await simulation.run(simulation.agenda.nowMs + limitMs, () => {
       const nowMs = performance.now()
       longestMs = Math.max(longestMs, nowMs - lastMs)
       lastMs = nowMs
-      return running.count >= pods
+      return counts.running >= pods
     })
   })
-  if (running.count < pods) throw new Error(`only ${running.count} of ${pods} pods are running`)
+  if (counts.running < pods) throw new Error(`only ${counts.running} of ${pods} pods are running`)
   yield { name: `${name}: processor time`, value: cpuMs / 1000, unit: 's', goal: null }
   yield { name: `${name}: longest instant`, value: longestMs, unit: 'ms', goal: null }
   // What a pod costs for good: etcd's history, as in any cluster, lives until the next compaction but one.
   await simulation.run(simulation.agenda.nowMs + compactedMs)
   const perPod = (heapBytes() - heapBefore) / pods / 1000
-  yield { name: `${name}: heap per pod`, value: perPod, unit: 'kB', goal: null }
+  yield { name: `${name}: heap per pod`, value: perPod, unit: 'kB', goal: pods >= 10_000 ? 20 : null }
+}
+
+async function* measureRollout(): AsyncGenerator<Measure> {
+  const pods = 1000
+  const cluster = await bootedCluster(100)
+  const counts = countPods(cluster)
+  apply(cluster, deployment('bench', pods))
+  const createMs = await cpuMsUntil(cluster, () => counts.running === pods)
+  kubectl(cluster, 'expose deployment bench --port=80')
+  await cluster.simulation.run(cluster.simulation.agenda.nowMs + 5000)
+  kubectl(cluster, 'rollout restart deployment/bench')
+  const rolloutMs = await cpuMsUntil(cluster, () => counts.started === 2 * pods && counts.total === pods)
+  yield { name: 'rollout: 1000 behind a Service, against creation', value: rolloutMs / createMs, unit: '×', goal: 3 }
+}
+
+/** The unschedulable pods never fit, so every deletion makes the scheduler try them again. */
+async function* measureDeletion(): AsyncGenerator<Measure> {
+  const [pods, unschedulable] = [2000, 300]
+  const cluster = await bootedCluster(30)
+  const counts = countPods(cluster)
+  apply(cluster, deployment('bench', pods))
+  const createMs = await cpuMsUntil(cluster, () => counts.running === pods)
+  apply(cluster, deployment('large', unschedulable, '1000'))
+  await cpuMsUntil(cluster, () => counts.total === pods + unschedulable)
+  kubectl(cluster, 'delete deployment bench')
+  const deleteMs = await cpuMsUntil(cluster, () => counts.total === unschedulable)
+  yield { name: 'deletion: 2000 beside 300 Pending, against creation', value: deleteMs / createMs, unit: '×', goal: 1 }
+}
+
+async function* measureLargeBoot(): AsyncGenerator<Measure> {
+  const smallMs = await cpuMsOf(() => bootedCluster(500))
+  const largeMs = await cpuMsOf(() => bootedCluster(5000))
+  yield { name: 'large-boot: 5000 nodes', value: largeMs / 1000, unit: 's', goal: null }
+  yield { name: 'large-boot: 5000 nodes against 500', value: largeMs / smallMs, unit: '×', goal: 12 }
+}
+
+async function cpuMsUntil({ simulation }: Cluster, isDone: () => boolean): Promise<number> {
+  const cpuMs = await cpuMsOf(() => simulation.run(simulation.agenda.nowMs + limitMs, isDone))
+  if (!isDone()) throw new Error('the pods did not reach the expected state')
+  return cpuMs
 }
 
 async function* measureIdle(): AsyncGenerator<Measure> {
@@ -71,49 +114,62 @@ async function* measureIdle(): AsyncGenerator<Measure> {
   yield { name: 'idle: heap grown in an hour', value: (heapBytes() - before) / 2 ** 20, unit: 'MiB', goal: 8 }
 }
 
-function apply({ simulation }: Cluster, manifest: string): void {
-  const laptop = simulation.machine('laptop')
-  const kubectl = laptop?.executable('kubectl')
-  if (!laptop || !kubectl) throw new Error('the topology has no laptop')
-  laptop.disk.install('/home/user/bench.yaml', manifest)
-  laptop.start('kubectl', kubectl, { args: ['apply', '-f', '/home/user/bench.yaml'] })
+function apply(cluster: Cluster, manifest: string): void {
+  cluster.simulation.machine('laptop')?.disk.install('/home/user/bench.yaml', manifest)
+  kubectl(cluster, 'apply -f /home/user/bench.yaml')
 }
 
-function countRunning({ simulation }: Cluster): { count: number } {
-  const names = new Set<string>()
-  const result = { count: 0 }
+function kubectl({ simulation }: Cluster, line: string): void {
+  const laptop = simulation.machine('laptop')
+  const program = laptop?.executable('kubectl')
+  if (!laptop || !program) throw new Error('the topology has no laptop')
+  laptop.start('kubectl', program, { args: line.split(' ') })
+}
+
+/** Live counts of the pods in the default namespace. `started` includes those that have ended. */
+function countPods({ simulation }: Cluster): {
+  readonly total: number
+  readonly running: number
+  readonly started: number
+} {
+  const isRunningByUid = new Map<string, boolean>()
+  const counts = { total: 0, running: 0, started: 0 }
   simulation.trace.subscribe((record) => {
     if (record.type !== 'write' || record.ref.kind !== 'Pod' || record.ref.namespace !== 'default') return
     const { phase } = (record.object as { status?: { phase?: string } }).status ?? {}
-    if (phase === 'Running') names.add(record.ref.uid)
-    else names.delete(record.ref.uid)
-    result.count = names.size
+    const wasRunning = isRunningByUid.get(record.ref.uid) ?? false
+    const isRunning = phase === 'Running' && record.verb !== 'deleted'
+    if (record.verb === 'deleted') isRunningByUid.delete(record.ref.uid)
+    else isRunningByUid.set(record.ref.uid, isRunning)
+    counts.total = isRunningByUid.size
+    counts.running += Number(isRunning) - Number(wasRunning)
+    if (isRunning && !wasRunning) counts.started++
   })
-  return result
+  return counts
 }
 
-function deployment(replicas: number): string {
+function deployment(name: string, replicas: number, cpu = '10m'): string {
   return `apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: bench
+  name: ${name}
 spec:
   replicas: ${replicas}
   progressDeadlineSeconds: 100000
   selector:
     matchLabels:
-      app: bench
+      app: ${name}
   template:
     metadata:
       labels:
-        app: bench
+        app: ${name}
     spec:
       containers:
       - name: web
         image: nginx:1.27
         resources:
           requests:
-            cpu: 10m
+            cpu: "${cpu}"
             memory: 16Mi
 `
 }
