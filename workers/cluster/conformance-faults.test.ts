@@ -122,3 +122,30 @@ it('empties a namespace while an aggregated API is down, and names that API', as
   )
   expect(await sh('kubectl -n brief get configmap c')).toContain('NotFound')
 })
+
+it('responds with 406 to a review that is asked for as a Table', async () => {
+  const review = '{"spec":{"nonResourceAttributes":{"path":"/","verb":"get"}}}'
+  const url = 'https://192.168.1.10:6443/apis/authorization.k8s.io/v1/selfsubjectaccessreviews'
+  const post = (accept: string) =>
+    sh(`curl -sk -o /dev/null -w '%{http_code}' --oauth2-bearer $(kubectl create token default) -H 'Accept: ${accept}' \\
+      -H 'Content-Type: application/json' -d '${review}' ${url}`)
+  expect(await post('application/json;as=Table;v=v1;g=meta.k8s.io')).toBe('406')
+  expect(await post('application/json;as=Table;v=v1;g=meta.k8s.io, application/json')).toBe('201')
+})
+
+it("serves etcd's health over HTTPS to a client with a certificate", async () => {
+  const curl = (flags: string) =>
+    sh(`ssh control-plane 'cd /etc/kubernetes/pki/etcd; sudo curl -sS ${flags} https://127.0.0.1:2379/health'`)
+  expect(await curl('--cacert ca.crt --cert server.crt --key server.key')).toBe('{"health":"true","reason":""}')
+  expect(await curl('--cacert ca.crt')).toMatch(/^curl: \(56\) .*alert certificate required/)
+  expect(await curl('--cert server.crt --key server.key')).toMatch(/^curl: \(60\) /)
+})
+
+it('listens only on --bind-address', async () => {
+  const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml'
+  await sh(
+    `ssh control-plane "sudo sed -i '/- kube-apiserver$/a\\\\    - --bind-address=127.0.0.1' ${manifest}"; sleep 40`,
+  )
+  expect(await sh('kubectl get nodes')).toContain('192.168.1.10:6443 was refused')
+  expect(await sh('ssh control-plane curl -sk https://127.0.0.1:6443/livez')).toBe('ok')
+})

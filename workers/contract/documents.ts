@@ -19,7 +19,7 @@ export type DocumentResult = {
   readonly mistakes?: readonly Mistake[]
 }
 
-export type MistakeCause = 'fence' | 'template' | 'space' | 'tab' | 'quotes' | 'colon'
+export type MistakeCause = 'fence' | 'comment' | 'template' | 'space' | 'tab' | 'quotes' | 'colon'
 
 export type Mistake = {
   readonly cause: MistakeCause

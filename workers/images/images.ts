@@ -1,6 +1,6 @@
 // All images that behave in a way of their own; any other runs as a stand-in.
 import { canonicalRepository } from '../lib/image-aliases.ts'
-import { agnhostImage, hostnameImage, updateDemoImages } from './agnhost/agnhost.ts'
+import { agnhostImage, hostnameImage, noNewPrivilegesImage, updateDemoImages } from './agnhost/agnhost.ts'
 import type { ImageBehaviour } from './behaviour.ts'
 import { cassandraImage } from './cassandra.ts'
 import { mongoImage, mysqlImage, postgresImage } from './databases.ts'
@@ -33,6 +33,7 @@ const images: readonly ImageBehaviour[] = [
   mysqlImage,
   ...networkPluginImages,
   ...nginxImages,
+  noNewPrivilegesImage,
   pauseImage,
   perlImage,
   postgresImage,

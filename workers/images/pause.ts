@@ -1,7 +1,7 @@
 // The program of the sandbox image, which some also run by itself: it does nothing until it is told to stop.
 import type { Behaviour, ImageBehaviour } from './behaviour.ts'
 
-export const pause: Behaviour = () => async (host) => {
+const pause: Behaviour = () => async (host) => {
   host.onTerminate(() => {
     host.stdio.stderr('Shutting down, got signal: Terminated\n')
     host.exit(0)

@@ -1,6 +1,7 @@
 // Questions to a name server and their answers.
 
-export type DnsRequest = { readonly question: string; readonly type: 'A' | 'AAAA' | 'SRV' | 'PTR' }
+/** Over TCP, a request is the line `TYPE NAME`, and its response is a line of JSON. */
+export type DnsRequest = { readonly question: string; readonly type: 'A' | 'AAAA' | 'CNAME' | 'SRV' | 'PTR' }
 
 export type DnsAnswer =
   | { readonly type: 'A' | 'AAAA'; readonly name: string; readonly address: string; readonly ttlSeconds: number }

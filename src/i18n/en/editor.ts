@@ -60,6 +60,7 @@ export const editor = {
   fixMistakes: 'Fix',
   mistakes: {
     fence: 'a Markdown code fence is not YAML.',
+    comment: 'a comment starts with #, not //.',
     template: '{{ }} is template syntax. Render the chart with helm template, or replace it with a value.',
     space: 'a non-breaking or invisible space, probably from a web page.',
     tab: 'indented with a tab. YAML needs spaces.',

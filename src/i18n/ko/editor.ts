@@ -63,6 +63,7 @@ export const editor: Messages['editor'] = {
   fixMistakes: '수정',
   mistakes: {
     fence: '마크다운 코드 블록 표시는 YAML이 아닙니다.',
+    comment: '주석은 //가 아니라 #으로 시작합니다.',
     template: '{{ }}는 템플릿 문법입니다. helm template으로 차트를 렌더링하거나 실제 값으로 바꾸세요.',
     space: '줄 바꿈 없는 공백이나 보이지 않는 공백이 있습니다. 웹 페이지에서 복사할 때 흔히 생깁니다.',
     tab: '탭으로 들여썼습니다. YAML은 공백으로 들여씁니다.',

@@ -7,16 +7,18 @@ import { type ClientConfig, inClusterConfig } from '../../client-go/kubeconfig.t
 import { RestClient } from '../../client-go/rest-client.ts'
 import { addonFlags } from '../../component-base/addon-flags.ts'
 import { kubeadmCorefile } from '../../lib/kubeadm-corefile.ts'
-import type { Dns } from '../../protocols/dns.ts'
+import type { Dns, DnsRequest, DnsResponse } from '../../protocols/dns.ts'
 import type { Http, Tcp } from '../../protocols/http.ts'
 import { publicNameServers } from '../../protocols/internet.ts'
-import type { Host, Listener, Program } from '../../simulation/host.ts'
+import type { Host, Listener, Program, ServerExchange } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
 import type { ClusterNames } from './cluster-names.ts'
 import { kubeadmPorts, type Ports } from './ports.ts'
 
 const serviceNameLabel = 'kubernetes.io/service-name'
 const version = '1.12.1'
+
+type Query = Pick<ServerExchange<Dns>, 'request' | 'peer'>
 
 export const coredns: Program = async (host) => {
   const flags = addonFlags(host, { implemented: 'conf', harmless: 'pidfile quiet:bool', unsupported: 'p plugins:bool' })
@@ -43,20 +45,26 @@ export const coredns: Program = async (host) => {
   let listeners: Listener[] = []
   let queries = 0
   let ready = false
-  const serveDns = (port: number) =>
-    host.network.listen<Dns>('dns', port, (exchange) => {
-      queries++
-      if (!ready) exchange.respond({ rcode: 'SERVFAIL', answers: [] })
-      else configuration.use((part) => part.serve(exchange, port, (response) => exchange.respond(response)))
-      host.trace.state({ names: names.size, queries })
-    })
+  const serveDns = (port: number, query: Query, respond: (response: DnsResponse) => void): void => {
+    queries++
+    if (!ready) respond({ rcode: 'SERVFAIL', answers: [] })
+    else configuration.use((part) => part.serve(query, port, respond))
+    host.trace.state({ names: names.size, queries })
+  }
   const listen = (next: Ports): void => {
     ports = next
     for (const listener of listeners) listener.close()
     listeners = [
       ...ports.dns.flatMap((port) => [
-        serveDns(port),
-        host.network.listen<Tcp>('tcp', port, (exchange) => exchange.respond({ line: '' })),
+        host.network.listen<Dns>('dns', port, (exchange) =>
+          serveDns(port, exchange, (found) => exchange.respond(found)),
+        ),
+        host.network.listen<Tcp>('tcp', port, (exchange) => {
+          const [, type, question] = /^(A|AAAA|CNAME|PTR|SRV) (\S+)$/.exec(exchange.request.line) ?? []
+          if (!question) return exchange.respond({ line: '' })
+          const query = { request: { question, type: type as DnsRequest['type'] }, peer: exchange.peer }
+          serveDns(port, query, (found) => exchange.respond({ line: JSON.stringify(found) }))
+        }),
       ]),
       ...serveText(host, ports.health, '/health', () => 'OK'),
       ...serveText(host, ports.ready, '/ready', () => (ready ? 'OK' : undefined)),

@@ -61,7 +61,7 @@ export class Server {
       const response = answerInZone(name, zone, type, this.#names, plugin)
       if (response.rcode === 'NXDOMAIN' && fallsThrough(plugin)) continue
       const [alias] = response.answers
-      if (alias?.type !== 'CNAME') return done(response)
+      if (alias?.type !== 'CNAME' || type === 'CNAME') return done(response)
       return follow(zoneOf(alias.target), ({ answers }) => done({ rcode: 'NOERROR', answers: [alias, ...answers] }))
     }
     const report = (response: DnsResponse, error?: string): void => {

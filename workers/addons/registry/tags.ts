@@ -22,9 +22,11 @@ export function hasTag(image: KnownImage, tag: string): boolean {
   if (!versions) return true
   const version = numbers(base.replace(/^v/, ''))
   const last = numbers(versions[1])
+  // A component's version decides how it behaves, so only the simulated releases exist.
+  const isCore = /^registry\.k8s\.io\/[^/]+$/.test(image.repository)
   return (
     compare(version, numbers(versions[0])) >= 0 &&
-    (compare(version, last) <= 0 || (isOfficial && isUpcoming(version, last)))
+    (compare(version, last) <= 0 || (!isCore && isUpcoming(version, last)))
   )
 }
 

@@ -195,7 +195,10 @@ export class Client {
         logged?.(response)
         this.#warn(response)
         if (response.status >= 400) end(new ApiError(refusal(response, method, path)))
-        else if (response.body !== undefined) {
+        else if (response.status === 301 && response.headers['location']?.startsWith(`${path.split('?')[0]}/`)) {
+          over = true
+          this.streamText(method, response.headers['location'], [], handlers)
+        } else if (response.body !== undefined) {
           handlers.onChunk({ channel: 'stdout', text: shown(response.body, path) })
           end(undefined)
         }

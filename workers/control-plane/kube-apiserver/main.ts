@@ -64,12 +64,14 @@ export const kubeApiserver: Program = component(async (host) => {
   followDefinitions(server)
   followApiServices(server)
   followServices(server, ips, ports)
-  host.network.listen<KubeApi>('kube-api', securePort, (exchange) => handle(server, securePort, exchange))
-  klog(host, 'I', 'secure_serving.go:211', `Serving securely on [::]:${securePort}`)
+  const bind = /^[1-9].*/.exec(flags.string('bind-address'))?.[0]
+  const socket = `${bind ?? '[::]'}:${securePort}`
+  host.network.listen<KubeApi>('kube-api', securePort, (exchange) => handle(server, securePort, exchange), bind)
+  klog(host, 'I', 'secure_serving.go:211', `Serving securely on ${socket}`)
   startPostStartHooks(server, { clusterIp: ips.first, range, address, securePort })
   startCompactor(host, server.etcd, flags.duration('etcd-compaction-interval'))
   await untilStopped(host)
-  klog(host, 'I', 'secure_serving.go:259', `Stopped listening on [::]:${securePort}`)
+  klog(host, 'I', 'secure_serving.go:259', `Stopped listening on ${socket}`)
   return 0
 })
 

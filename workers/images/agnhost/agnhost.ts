@@ -1,13 +1,17 @@
 // agnhost, the multipurpose image of Kubernetes' own tests. Like test/images/agnhost.
+import { klog } from '../../component-base/klog.ts'
 import { flagTable } from '../../lib/flags/flag-table.ts'
 import { parseDuration, parseLine } from '../../lib/flags/pflag.ts'
+import { issueKeyPair } from '../../lib/x509/issue.ts'
+import { ErrnoError } from '../../os/fs/errno.ts'
 import { binary } from '../../os/fs/executable.ts'
 import { dnsOf, lookUp } from '../../os/net/name-lookup.ts'
 import type { Tcp } from '../../protocols/http.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
-import { pause } from '../pause.ts'
 import { stopOnTerminate } from '../serve.ts'
+import { guestbook } from './guestbook.ts'
+import { issuerDiscovery } from './issuer-discovery.ts'
 import { mounttest } from './mounttest.ts'
 import { servers } from './servers.ts'
 import type { Subcommand } from './subcommand.ts'
@@ -45,6 +49,37 @@ const connect: Subcommand = {
   },
 }
 
+const logsGenerator: Subcommand = {
+  flags: 'log-lines-total|t:int run-duration|d:duration=0s',
+  async run({ host, flags }) {
+    const [total, durationMs] = [flags.int('log-lines-total'), flags.duration('run-duration')]
+    if (total <= 0 || durationMs <= 0) {
+      klog(
+        host,
+        'F',
+        'logs_generator.go:63',
+        total <= 0 ? `Invalid total number of lines: ${total}` : 'Invalid duration',
+      )
+      return 255
+    }
+    const pick = (words: string) => words.split(' ')[host.random.below(3)]
+    for (let line = 0; line < total; line++) {
+      const path = `/api/v1/namespaces/${pick('kube-system default ns')}/pods/${host.random.below(36 ** 4).toString(36)}`
+      klog(host, 'I', 'logs_generator.go:76', `${line} ${pick('GET POST PUT')} ${path} ${200 + host.random.below(400)}`)
+      await host.clock.sleep(durationMs / total)
+    }
+    return 0
+  },
+}
+
+const pause: Subcommand = {
+  run({ host }) {
+    host.stdio.stdout('Paused\n')
+    host.onTerminate(() => host.exit(2))
+    return undefined
+  },
+}
+
 const subcommands: Readonly<Record<string, Subcommand>> = {
   ...servers,
   connect,
@@ -53,7 +88,11 @@ const subcommands: Readonly<Record<string, Subcommand>> = {
   'dns-suffix': printer(({ host }) => `${dnsOf(host).searches.join()}\n`),
   'entrypoint-tester': printer(({ host }) => `[${[host.calledAs, ...host.args].join(' ')}]\n`),
   'etc-hosts': printer(({ host }) => host.fs.tryRead('/etc/hosts') ?? ''),
+  guestbook,
+  'logs-generator': logsGenerator,
   mounttest,
+  pause,
+  'test-service-account-issuer-discovery': issuerDiscovery,
   webhook,
 }
 
@@ -63,29 +102,41 @@ const agnhost: Behaviour = (argv, context) => async (host) => {
     host.stdio.stderr(`Error: ${message}\n`)
     return host.exit(1)
   }
-  if (name === 'pause') return pause(argv, context)(host)
   const command = Object.hasOwn(subcommands, name) ? subcommands[name] : undefined
   if (!command)
-    return fail(
-      `"${name}" is not simulated. Supported commands: ${[...Object.keys(subcommands), 'pause'].sort().join(', ')}`,
-    )
+    return fail(`"${name}" is not simulated. Supported commands: ${Object.keys(subcommands).sort().join(', ')}`)
   // klog's flags only set how much is logged.
   const { flags, args } = parseLine(words, flagTable(`v|v alsologtostderr:bool ${command.flags ?? ''}`), fail)
   stopOnTerminate(host)
   try {
     return (await command.run({ host, context, flags, args })) ?? (await host.signal().wait())
   } catch (error) {
+    if (error instanceof ErrnoError) return fail(`open ${error.path}: ${error.message.toLowerCase()}`)
     if (!(error instanceof NetworkError)) throw error
     return fail(error.message)
   }
 }
+
+const localhost = issueKeyPair(
+  {
+    subject: { commonName: 'localhost', organizations: [] },
+    notBeforeMs: 0,
+    notAfterMs: Date.UTC(2084, 0),
+    usages: ['server auth'],
+  },
+  'agnhost',
+)
 
 export const agnhostImage: ImageBehaviour = {
   repositories: ['registry.k8s.io/e2e-test-images/agnhost', 'registry.k8s.io/e2e-test-images/jessie-dnsutils'],
   userland: 'busybox',
   commands: { agnhost },
   tools: ['bash', 'curl', 'dig', 'getent', 'ss'],
-  files: { '/agnhost-2': { text: binary('agnhost'), mode: 0o755 } },
+  files: {
+    '/agnhost-2': { text: binary('agnhost'), mode: 0o755 },
+    '/localhost.crt': localhost.certificate,
+    '/localhost.key': localhost.key,
+  },
   memoryBytes: 8 << 20,
 }
 
@@ -95,6 +146,19 @@ export const hostnameImage: ImageBehaviour = {
   userland: 'none',
   commands: { serve_hostname: (_, context) => agnhost(['agnhost', 'serve-hostname'], context) },
   memoryBytes: 4 << 20,
+}
+
+/** Its program is setuid root, which has no effect with `allowPrivilegeEscalation: false`. */
+export const noNewPrivilegesImage: ImageBehaviour = {
+  repositories: ['registry.k8s.io/e2e-test-images/nonewprivs'],
+  userland: 'busybox',
+  commands: {
+    nnp:
+      (_, { config, uid }) =>
+      async (host) =>
+        host.stdio.stdout(`Effective uid: ${config.noNewPrivileges ? uid : 0}\n`),
+  },
+  memoryBytes: 1 << 20,
 }
 
 /** The two versions of the demo that the kubectl tests roll between. */

@@ -1,40 +1,23 @@
 // The small servers of agnhost.
 import { absolutePath } from '../../os/fs/path.ts'
-import { lookUp } from '../../os/net/name-lookup.ts'
-import type { Http, HttpResponse, Udp } from '../../protocols/http.ts'
+import type { HttpResponse, Udp } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
-import { healthResponse, listenHttp, listenTcp, listenUdp, plainPortResponse, textResponse } from '../serve.ts'
+import { healthResponse, listenHttp, listenTcp, listenUdp, textResponse } from '../serve.ts'
+import { type Call, httpGet, listenAndServe, log, notFound, readKeyPair, resolve, sniffedResponse } from './go-http.ts'
 import type { Subcommand } from './subcommand.ts'
 
-const notFound = textResponse('404 page not found\n', 404)
-
-function queryOf(path: string): (name: string) => string {
-  return (name) => {
-    const text = new RegExp(`[?&]${name}=([^&]*)`).exec(path)?.[1]?.replaceAll('+', ' ') ?? ''
-    try {
-      return decodeURIComponent(text)
-    } catch {
-      return text
-    }
-  }
-}
-
 /** Asks another netexec, and reports its responses as JSON. */
-async function dial(host: Host, query: (name: string) => string): Promise<HttpResponse> {
+async function dial(host: Host, query: Call['query']): Promise<HttpResponse> {
   if (!['', 'http', 'udp'].includes(query('protocol')))
     return textResponse(`protocol ${query('protocol')} is not simulated`, 400)
-  const found = await lookUp(host, query('host'))
-  const [responses, errors]: [string[], string[]] = [[], found.found ? [] : [`lookup ${query('host')}: no such host`]]
-  for (let tries = Math.min(Number(query('tries')) || 1, 100); found.found && tries > 0; tries--) {
-    const [address, options] = [`${found.addresses[0]}:${query('port')}`, { timeoutMs: 5000 }]
-    const request = { method: 'GET', path: `/${query('request')}`, headers: {}, body: '' }
+  const [name, port, line] = [query('host'), query('port'), query('request')]
+  const [responses, errors]: [string[], string[]] = [[], []]
+  const overUdp = async () =>
+    (await host.network.call<Udp>('udp', `${await resolve(host, name)}:${port}`, { line }, { timeoutMs: 5000 })).line
+  for (let tries = Math.min(Number(query('tries')) || 1, 100); tries > 0; tries--) {
     try {
-      responses.push(
-        query('protocol') === 'udp'
-          ? (await host.network.call<Udp>('udp', address, { line: query('request') }, options)).line
-          : (await host.network.call<Http>('http', address, request, options)).body,
-      )
+      responses.push(await (query('protocol') === 'udp' ? overUdp() : httpGet(host, name, port, `/${line}`)))
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
       errors.push(error.message)
@@ -65,14 +48,14 @@ async function shell(host: Host, command: string): Promise<HttpResponse> {
 }
 
 const netexec: Subcommand = {
-  flags: 'http-port:int=8080 udp-port:int=8081 delay-shutdown:int',
+  flags: 'http-port:int=8080 udp-port:int=8081 delay-shutdown:int tls-cert-file tls-private-key-file',
   run({ host, flags }) {
     host.onTerminate(() => host.clock.after(flags.int('delay-shutdown') * 1000, () => host.exit(0)))
-    host.network.listen<Http>('http', flags.int('http-port'), async (exchange) => {
-      const { path, headers, handshake } = exchange.request
-      const query = queryOf(path)
+    const handler = async ({ request, path, query, client }: Call) => {
+      const { headers } = request
+      log(host, `GET ${request.path}`)
       const routes: Readonly<Record<string, () => HttpResponse | Promise<HttpResponse>>> = {
-        '/clientip': () => textResponse(exchange.peer.address),
+        '/clientip': () => textResponse(client),
         '/dial': () => dial(host, query),
         '/echo': () => textResponse(query('msg'), Number(query('code')) || 200),
         '/header': () => textResponse(headers[query('key').toLowerCase()] ?? ''),
@@ -86,11 +69,14 @@ const netexec: Subcommand = {
         }),
         '/shell': () => shell(host, query('shellCommand') || query('cmd')),
       }
-      const route = routes[path.replace(/\?.*/, '')]
-      exchange.respond(
-        handshake ? plainPortResponse : ((await route?.()) ?? textResponse(`NOW: ${host.clock.timestamp()}`)),
-      )
-    })
+      return (await routes[path]?.()) ?? textResponse(`NOW: ${host.clock.timestamp()}`)
+    }
+    listenAndServe(
+      host,
+      flags.int('http-port'),
+      handler,
+      flags.has('tls-cert-file') ? readKeyPair(host, flags) : undefined,
+    )
     if (flags.int('udp-port') >= 0)
       listenUdp(host, flags.int('udp-port'), (line, client) => {
         const command = line.trim().toLowerCase()
@@ -100,7 +86,7 @@ const netexec: Subcommand = {
             ? client
             : (/^echo (.*)/i.exec(line)?.[1] ?? '')
       })
-    host.stdio.stderr(`Started HTTP server on port ${flags.int('http-port')}\n`)
+    log(host, `Started HTTP server on port ${flags.int('http-port')}`)
     return undefined
   },
 }
@@ -117,11 +103,32 @@ const serveHostname: Subcommand = {
 
 /** `SERVE_PORT_80=foo` serves `foo` on port 80. */
 const porter: Subcommand = {
-  run({ host }) {
+  flags: 'json-response:bool',
+  run({ host, flags }) {
     for (const [name, text] of Object.entries(host.env)) {
       const [, tls, port] = /^SERVE_(TLS_)?PORT_(\d+)$/.exec(name) ?? []
-      if (port) listenHttp(host, Number(port), () => textResponse(text), tls ? { tls: 'optional' } : {})
+      const handler = ({ request }: Call) =>
+        sniffedResponse(flags.bool('json-response') ? JSON.stringify({ Method: request.method, Body: text }) : text)
+      if (port)
+        listenAndServe(host, Number(port), handler, tls && host.fs.readFile(host.env['CERT_FILE'] ?? '/localhost.crt'))
     }
+    return undefined
+  },
+}
+
+/** Counts the messages posted to `/write`, by their source. Unlike agnhost, it does not contact peers. */
+const nettest: Subcommand = {
+  flags: 'port:int=8080',
+  run({ host, flags }) {
+    const received = new Map<string, number>()
+    listenAndServe(host, flags.int('port'), ({ path, request }) => {
+      if (path === '/read')
+        return textResponse(JSON.stringify({ Hostname: host.hostname, Received: Object.fromEntries(received) }))
+      if (path !== '/write') return notFound
+      const source = /"source"\s*:\s*"([^"]+)"/i.exec(request.body)?.[1]
+      if (source) received.set(source, (received.get(source) ?? 0) + 1)
+      return textResponse(JSON.stringify({ Hostname: host.hostname }))
+    })
     return undefined
   },
 }
@@ -130,10 +137,10 @@ const porter: Subcommand = {
 const testWebserver: Subcommand = {
   flags: 'port:int=80',
   run({ host, flags }) {
-    listenHttp(host, flags.int('port'), ({ path }) => {
-      const file = absolutePath('/', path.replace(/\?.*/, ''))
+    listenAndServe(host, flags.int('port'), ({ path }) => {
+      const file = absolutePath('/', path)
       const text = host.fs.tryRead(file) ?? host.fs.tryRead(`${file}/index.html`)
-      if (text !== undefined || !host.fs.access(file)) return text === undefined ? notFound : textResponse(text)
+      if (text !== undefined || !host.fs.access(file)) return text === undefined ? notFound : sniffedResponse(text)
       return textResponse(
         `<pre>\n${host.fs
           .tryReaddir(file)
@@ -149,10 +156,10 @@ const testWebserver: Subcommand = {
 const liveness: Subcommand = {
   run({ host }) {
     const startedAtMs = host.clock.nowMs()
-    listenHttp(host, 8080, ({ path }) => {
+    listenAndServe(host, 8080, ({ path, query }) => {
       const seconds = (host.clock.nowMs() - startedAtMs) / 1000
       if (path === '/started') return textResponse(`${seconds}s`)
-      if (path.startsWith('/redirect?')) return { status: 302, headers: { location: queryOf(path)('loc') }, body: '' }
+      if (path === '/redirect') return { status: 302, headers: { location: query('loc') }, body: '' }
       if (path !== '/healthz') return notFound
       return seconds > 10 ? textResponse(`error: ${seconds}`, 500) : textResponse('ok')
     })
@@ -188,6 +195,7 @@ export const servers: Readonly<Record<string, Subcommand>> = {
   'grpc-health-checking': grpcHealth,
   liveness,
   netexec,
+  nettest,
   porter,
   'serve-hostname': serveHostname,
   'test-webserver': testWebserver,

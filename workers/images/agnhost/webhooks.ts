@@ -1,7 +1,7 @@
 // agnhost webhook and crd-conversion-webhook: each path admits, rejects, patches or converts as one group of tests expects.
 import { encodeBase64 } from '../../apimachinery/base64.ts'
-import type { Http } from '../../protocols/http.ts'
 import { textResponse } from '../serve.ts'
+import { type Call, listenAndServe, notFound, readKeyPair } from './go-http.ts'
 import type { Invocation, Subcommand } from './subcommand.ts'
 
 type Texts = Readonly<Record<string, string | undefined>>
@@ -122,23 +122,17 @@ function server(handlers: Readonly<Record<string, Handler>>, flags: string): Sub
     flags: `tls-cert-file tls-private-key-file port:int=443 ${flags}`,
     run(invocation) {
       const { host } = invocation
-      const [certificate, key] = ['tls-cert-file', 'tls-private-key-file'].map((name) =>
-        host.fs.tryRead(invocation.flags.string(name)),
-      )
-      if (certificate === undefined || key === undefined) {
-        host.stdio.stderr('cannot read --tls-cert-file and --tls-private-key-file: no such file or directory\n')
-        return 255
-      }
-      host.network.listen<Http>('http', invocation.flags.int('port'), async (exchange) => {
-        const path = exchange.request.path.replace(/\?.*/, '')
-        const send = (body: string, status = 200) => exchange.respond({ ...textResponse(body, status), certificate })
+      const serve = async ({ path, request: { body } }: Call) => {
         const handler = Object.hasOwn(handlers, path) ? handlers[path] : undefined
-        if (!handler) return path === '/readyz' ? send('ok') : send('404 page not found\n', 404)
-        const { apiVersion, kind, request } = parseReview(exchange.request.body) ?? {}
-        if (!request) return send('Request could not be decoded\n', 400)
+        if (!handler) return path === '/readyz' ? textResponse('ok') : notFound
+        const { apiVersion, kind, request } = parseReview(body) ?? {}
+        if (!request) return textResponse('Request could not be decoded\n', 400)
         const response = await handler(request, invocation)
-        if (response) send(JSON.stringify({ apiVersion, kind, response: { uid: request.uid, ...response } }))
-      })
+        return (
+          response && textResponse(JSON.stringify({ apiVersion, kind, response: { uid: request.uid, ...response } }))
+        )
+      }
+      listenAndServe(host, invocation.flags.int('port'), serve, readKeyPair(host, invocation.flags))
       return undefined
     },
   }

@@ -2,6 +2,7 @@
 
 import { addressIn } from '../../lib/hosts-file.ts'
 import type { Dns, DnsRequest, DnsResponse } from '../../protocols/dns.ts'
+import type { Tcp } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 
@@ -65,8 +66,18 @@ export async function askServer(
   server: string,
   question: string,
   type: DnsRequest['type'],
+  isTcp = false,
 ): Promise<DnsResponse | 'timeout' | 'no-server'> {
   try {
+    if (isTcp) {
+      const { line } = await host.network.call<Tcp>(
+        'tcp',
+        `${server}:53`,
+        { line: `${type} ${question}` },
+        { timeoutMs },
+      )
+      return line.startsWith('{"rcode"') ? JSON.parse(line) : 'no-server'
+    }
     return await host.network.call<Dns>('dns', `${server}:53`, { question, type }, { timeoutMs })
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error

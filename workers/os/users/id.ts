@@ -2,6 +2,7 @@
 import { type Commands, command, Failure, type Invocation, isBusybox, unsupported } from '../admin/command.ts'
 import type { Credentials } from '../fs/credentials.ts'
 import { configLines } from '../kernel/config-files.ts'
+import { isAddress, lookUp } from '../net/name-lookup.ts'
 import { credentialsOf, findGroup, findUser, groupName, userName } from './accounts.ts'
 
 /** `groups` includes the primary group. */
@@ -60,7 +61,11 @@ const getent = command(
 )
 
 async function hostLines(host: Invocation['host'], name: string): Promise<string[]> {
-  return configLines(host.fs.tryRead('/etc/hosts')).filter((line) => line.split(/\s+/).includes(name))
+  const lines = configLines(host.fs.tryRead('/etc/hosts')).filter((line) => line.split(/\s+/).includes(name))
+  const format = (address = '', ...names: string[]) => `${address.padEnd(15)} ${names.join(' ')}`
+  if (lines.length > 0) return lines.map((line) => format(...line.split(/\s+/)))
+  const found = isAddress(name) ? undefined : await lookUp(host, name)
+  return found?.found ? found.addresses.map((address) => format(address, found.name)) : []
 }
 
 export const commands: Commands = { getent, groups, id, whoami }

@@ -49,10 +49,93 @@ const counter = 'i=0; while true; do echo "$i: $(date)"; i=$((i+1)); sleep 1; do
 const storage = (size: string): Fields => ({ storage: size })
 const manual = { storageClassName: 'manual', accessModes: ['ReadWriteOnce'] }
 const liveness = { labels: { test: 'liveness' } }
+const tcpProbe = { tcpSocket: { port: 8080 }, initialDelaySeconds: 15, periodSeconds: 10 }
+const helloApp = 'gcr.io/google-samples/hello-app:2.0'
 const webRoot = '/usr/share/nginx/html'
 
 export const podExamples: Readonly<Record<string, readonly Fields[]>> = {
   'pods/simple-pod': pod('nginx', 'nginx', 'nginx:1.14.2', { ports: [{ containerPort: 80 }] }),
+  'pods/probe/tcp-liveness-readiness': pod('goproxy', 'goproxy', 'registry.k8s.io/goproxy:0.1', {
+    ports: [{ containerPort: 8080 }],
+    readinessProbe: tcpProbe,
+    livenessProbe: tcpProbe,
+  }),
+  'pods/security/security-context-2': pod(
+    'security-context-demo-2',
+    'sec-ctx-demo-2',
+    helloApp,
+    { securityContext: { runAsUser: 2000, allowPrivilegeEscalation: false } },
+    { securityContext: { runAsUser: 1000 } },
+  ),
+  'pods/security/security-context-3': pod('security-context-demo-3', 'sec-ctx-3', helloApp),
+  'pods/security/security-context-4': pod('security-context-demo-4', 'sec-ctx-4', helloApp, {
+    securityContext: { capabilities: { add: ['NET_ADMIN', 'SYS_TIME'] } },
+  }),
+  'pods/share-process-namespace': nginxWith({
+    shareProcessNamespace: true,
+    containers: [
+      { name: 'nginx', image: 'nginx' },
+      {
+        name: 'shell',
+        image: busybox,
+        command: ['sleep', '3600'],
+        stdin: true,
+        tty: true,
+        securityContext: { capabilities: { add: ['SYS_PTRACE'] } },
+      },
+    ],
+  }),
+  'pods/storage/projected': pod(
+    'test-projected-volume',
+    'test-projected-volume',
+    busybox,
+    { args: ['sleep', '86400'], ...mount('all-in-one', '/projected-volume') },
+    volume('all-in-one', { projected: { sources: [{ secret: { name: 'user' } }, { secret: { name: 'pass' } }] } }),
+  ),
+  'service/networking/custom-dns': pod(
+    'dns-example',
+    'test',
+    'nginx',
+    {},
+    {
+      dnsPolicy: 'None',
+      dnsConfig: {
+        nameservers: ['192.0.2.1'],
+        searches: ['ns1.svc.cluster-domain.example', 'my.dns.search.suffix'],
+        options: [{ name: 'ndots', value: '2' }, { name: 'edns0' }],
+      },
+    },
+  ),
+  'service/networking/hostaliases-pod': pod(
+    'hostaliases-pod',
+    'cat-hosts',
+    busybox,
+    { command: ['cat', '/etc/hosts'] },
+    {
+      restartPolicy: 'Never',
+      hostAliases: [
+        { ip: '127.0.0.1', hostnames: ['foo.local', 'bar.local'] },
+        { ip: '10.1.2.3', hostnames: ['foo.remote', 'bar.remote'] },
+      ],
+    },
+  ),
+  'admin/logging/two-files-counter-pod-streaming-sidecar': pod(
+    'counter',
+    'count',
+    busybox,
+    {},
+    {
+      containers: [
+        [
+          'count',
+          'i=0; while true; do echo "$i: $(date)" >> /var/log/1.log; echo "$(date) INFO $i" >> /var/log/2.log; i=$((i+1)); sleep 1; done',
+        ],
+        ['count-log-1', 'tail -n+1 -F /var/log/1.log'],
+        ['count-log-2', 'tail -n+1 -F /var/log/2.log'],
+      ].map(([name, script = '']) => ({ name, image: busybox, ...sh(script), ...mount('varlog', '/var/log') })),
+      ...volume('varlog'),
+    },
+  ),
   'pods/commands': pod(
     'command-demo',
     'command-demo-container',

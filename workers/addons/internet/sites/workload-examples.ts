@@ -32,6 +32,10 @@ const path = (prefix: string, name: string, number: number): Fields => ({
   pathType: 'Prefix',
   backend: { service: { name, port: { number } } },
 })
+const withLog = (script: string): Fields => ({
+  command: ['sh', '-c', script],
+  volumeMounts: [{ name: 'data', mountPath: '/opt' }],
+})
 const redis = (role: string): Labels => ({ app: 'redis', role, tier: 'backend' })
 const frontend = { app: 'guestbook', tier: 'frontend' }
 const myNginx = { run: 'my-nginx' }
@@ -47,6 +51,33 @@ export const workloadExamples: Readonly<Record<string, readonly Fields[]>> = {
     ...service('my-nginx-svc', { app: 'nginx' }, 80, { type: 'LoadBalancer' }),
     ...nginx(3, '1.14.2', 'my-nginx'),
   ],
+  'application/deployment-sidecar': deployment('myapp', { app: 'myapp' }, 1, {
+    ...podOf(
+      'myapp',
+      'alpine:latest',
+      undefined,
+      withLog('while true; do echo "logging" >> /opt/logs.txt; sleep 1; done'),
+    ),
+    initContainers: [
+      { name: 'logshipper', image: 'alpine:latest', restartPolicy: 'Always', ...withLog('tail -F /opt/logs.txt') },
+    ],
+    volumes: [{ name: 'data', emptyDir: {} }],
+  }),
+  'service/networking/networkpolicy': policy('test-network-policy', {
+    podSelector: { matchLabels: { role: 'db' } },
+    policyTypes: ['Ingress', 'Egress'],
+    ingress: [
+      {
+        from: [
+          { ipBlock: { cidr: '172.17.0.0/16', except: ['172.17.1.0/24'] } },
+          { namespaceSelector: { matchLabels: { project: 'myproject' } } },
+          { podSelector: { matchLabels: { role: 'frontend' } } },
+        ],
+        ports: [{ protocol: 'TCP', port: 6379 }],
+      },
+    ],
+    egress: [{ to: [{ ipBlock: { cidr: '10.0.0.0/24' } }], ports: [{ protocol: 'TCP', port: 5978 }] }],
+  }),
   'controllers/nginx-deployment': nginx(3, '1.14.2'),
   'controllers/frontend': [
     workload('ReplicaSet', 'frontend', { tier: 'frontend' }, podOf('php-redis', `${samples}/gb-frontend:v5`), {

@@ -52,7 +52,11 @@ export const proxy: Command = {
           ...(headers['content-type'] ? { contentType: headers['content-type'] } : {}),
         })
         const text = typeof answer.body === 'string' ? answer.body : `${JSON.stringify(answer.body, null, 2)}\n`
-        exchange.respond({ status: answer.status, headers: { 'content-type': 'application/json' }, body: text })
+        exchange.respond({
+          status: answer.status,
+          headers: { 'content-type': 'application/json', ...answer.headers },
+          body: text,
+        })
       })
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error

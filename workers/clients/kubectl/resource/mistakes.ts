@@ -11,6 +11,7 @@ type Rule = readonly [cause: MistakeCause, test: RegExp, correct: (line: string)
 
 const rules: readonly Rule[] = [
   ['fence', /^\s*(```|~~~)/, () => null],
+  ['comment', /^\s*\/\//, (line) => line.replace('//', '#')],
   ['template', /^\s*(- +)*([\w./-]+:\s+)?\{\{/, () => undefined],
   [
     'space',
@@ -43,6 +44,7 @@ function isListOfStrings(line: string, next: string): boolean {
 
 const explanations: Readonly<Record<MistakeCause, string>> = {
   fence: 'is a Markdown code fence; delete it',
+  comment: 'is a // comment; start it with #, or delete it',
   template: 'has {{ }} template syntax; render the chart with "helm template", or replace it with a value',
   space: 'has a non-breaking or invisible space; replace it with an ordinary one',
   tab: 'is indented with a tab; use spaces',

@@ -49,6 +49,7 @@ describe('files as people save them', () => {
 describe('mistakes', () => {
   it.each([
     ['```yaml', 'fence', null],
+    ['  // see the wiki', 'comment', '  # see the wiki'],
     ['  size: {{ .Values.size }}', 'template', undefined],
     ['\u00a0\u00a0name:\u00a0x', 'space', '  name: x'],
     ['\tname:x', 'tab', '  name: x'],

@@ -1,12 +1,14 @@
-// What etcd answers over plain HTTP on its client port: its version and health, the v3 API as JSON, and, up to 3.5, the v2 API.
+// What etcd answers over HTTP or HTTPS on its client port: its version and health, the v3 API as JSON, and, up to 3.5, the v2 API.
 // Like server/etcdserver/api/etcdhttp and v2http.
+import { serverCertificateError } from '../../../lib/x509/verify.ts'
 import type { EtcdMember } from '../../../protocols/etcd.ts'
-import type { Http, HttpResponse } from '../../../protocols/http.ts'
+import type { Http, HttpRequest, HttpResponse } from '../../../protocols/http.ts'
 import type { ServerExchange } from '../../../simulation/host.ts'
 import { none } from '../raft/message.ts'
 import type { EtcdServer } from '../server.ts'
 import { handleKeys } from '../v2/keys-handler.ts'
 import { handleMembers } from '../v2/members-handler.ts'
+import { handshake } from './connect.ts'
 import { handleGateway } from './gateway.ts'
 import { ServicesState } from './late-state.ts'
 import { metricsOf } from './metrics.ts'
@@ -17,13 +19,11 @@ const json = { 'content-type': 'application/json' }
 export function serveHttp(server: EtcdServer, exchange: ServerExchange<Http>): void {
   const { request } = exchange
   const { version, clientTls } = server.config
-  const respond = (response: HttpResponse) => exchange.respond(response)
-  if (clientTls) {
-    const body = request.handshake
-      ? 'HTTPS requests to etcd are not supported in this simulation. Use etcdctl, or the metrics port.\n'
-      : 'Client sent an HTTP request to an HTTPS server.\n'
-    return respond({ status: request.handshake ? 501 : 400, headers: text, body })
-  }
+  const respond = (response: HttpResponse) => exchange.respond({ ...response, certificate: clientTls?.certificate })
+  if (clientTls && !request.handshake)
+    return exchange.respond({ status: 400, headers: text, body: 'Client sent an HTTP request to an HTTPS server.\n' })
+  const failure = handshakeError(server, request)
+  if (failure !== undefined) return respond({ status: 0, headers: {}, body: failure })
   const minor = Number(version.split('.')[1])
   const path = request.path.split('?', 1)[0] ?? ''
   if (path === '/version') {
@@ -52,6 +52,17 @@ export function serveHttp(server: EtcdServer, exchange: ServerExchange<Http>): v
   if (path === '/v2/stats/store') return respond({ status: 200, headers: json, body: '{}' })
   if (path.startsWith('/v2/auth/')) return respond(authOf(path, request.method))
   notFound()
+}
+
+/** As Go's HTTP client reports it. */
+function handshakeError({ config, host }: EtcdServer, request: HttpRequest): string | undefined {
+  if (!request.handshake) return undefined
+  if (!config.clientTls) return 'http: server gave HTTP response to HTTPS client'
+  const nowMs = host.clock.unixMs()
+  const untrusted = serverCertificateError(config.clientTls.certificate, request.handshake, nowMs)
+  if (untrusted) return untrusted
+  const result = handshake(config, 'client', { tls: true, certificate: request.headers['x-client-cert'] ?? '' }, nowMs)
+  return result.type === 'error' ? result.message.replace(/^.*?(?=remote error)/, '') : undefined
 }
 
 /** The v2 store is part of what is fetched late; whoever asks for it first has it. */

@@ -9,6 +9,8 @@ import { StatusError } from '../status-error.ts'
 
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT'
 
+export type Payload = { readonly apiVersion: string; readonly kind: string; readonly [field: string]: unknown }
+
 /** What is about to happen. `object` is undefined for a deletion, `old` for a creation. */
 export type Attributes = {
   readonly operation: Operation
@@ -20,6 +22,8 @@ export type Attributes = {
   readonly isUnnamed?: boolean
   readonly object: KubeObject | undefined
   readonly old: KubeObject | undefined
+  /** What webhooks and policies see as the object of a subresource: an Eviction, a Binding or PodExecOptions. */
+  readonly payload?: Payload
   readonly dryRun: boolean
   readonly context: Pick<RequestContext, 'user' | 'warnings'>
   /** All plugins have been asked, and one of those that anybody may bring along has changed the object. */

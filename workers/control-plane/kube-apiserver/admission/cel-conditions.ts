@@ -51,7 +51,7 @@ export function valuesOf(attributes: Attributes, lookup: Lookup): Values {
   const isNamespaced = kind.namespaced && namespace !== ''
   const around = isNamespaced ? lookup.get('namespaces', '', '', namespace) : undefined
   return {
-    object: toCel(typed(object, attributes)),
+    object: toCel(attributes.payload ?? typed(object, attributes)),
     oldObject: toCel(typed(old, attributes)),
     request: toCel(requestOf(attributes)),
     namespaceObject: toCel(around ?? null),
@@ -79,7 +79,10 @@ export function requestOf(attributes: Attributes) {
   const { kind, operation, subresource, namespace, name, isUnnamed, dryRun, context } = attributes
   const { group, version, plural } = kind
   const { user } = context
-  const gvk = { group, version, kind: kind.kind }
+  const [payloadVersion, payloadGroup = ''] = attributes.payload?.apiVersion.split('/').reverse() ?? []
+  const gvk = attributes.payload
+    ? { group: payloadGroup, version: payloadVersion, kind: attributes.payload.kind }
+    : { group, version, kind: kind.kind }
   const gvr = { group, version, resource: plural }
   return {
     kind: gvk,

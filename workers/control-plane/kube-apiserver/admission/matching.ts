@@ -38,6 +38,7 @@ export function matchesSelectors(selectors: Selectors, attributes: Attributes, l
     const found = isNamespace ? (object ?? old) : lookup.get('namespaces', '', '', namespace)
     if (!matches(selectors.namespaceSelector, found?.metadata.labels)) return false
   }
+  if (attributes.payload) return matches(selectors.objectSelector, undefined)
   return [object, old].some((one) => one !== undefined && matches(selectors.objectSelector, one.metadata.labels))
 }
 

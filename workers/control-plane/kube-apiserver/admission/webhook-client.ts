@@ -1,7 +1,10 @@
 // Sends a review to a webhook, at its URL or behind its Service. Like apiserver/pkg/util/webhook/client.go.
+import { decodeBase64 } from '../../../apimachinery/base64.ts'
 import type { ServiceReference, WebhookClientConfig } from '../../../apis/admissionregistration/types.ts'
 import type { Service } from '../../../apis/core/types.ts'
-import type { Http } from '../../../protocols/http.ts'
+import { readCertificates } from '../../../lib/x509/certificate.ts'
+import { hostnameError, serverCertificateError } from '../../../lib/x509/verify.ts'
+import type { Handshake, Http } from '../../../protocols/http.ts'
 import type { Lookup } from './admission.ts'
 
 export type Answer = { readonly body: string; readonly status: number } | { readonly error: string }
@@ -22,11 +25,18 @@ export function callWebhook(
     accept: 'application/json, */*',
     'user-agent': 'kube-apiserver-admission',
   }
+  const serverName = /^https:\/\/([^:/]*)/.exec(place.url)?.[1] ?? ''
+  const handshake = { serverName, authorities: decodeBase64(clientConfig.caBundle ?? '') ?? '' }
   lookup.host.network.ask<Http>(
     'http',
     place.address,
-    { method: 'POST', path: place.path, headers, body: JSON.stringify(review) },
-    ({ status, body }) => answered({ status, body }),
+    { method: 'POST', path: place.path, headers, body: JSON.stringify(review), handshake },
+    ({ status, body, certificate }) => {
+      // A stand-in shows no certificate and is trusted.
+      const untrusted = certificate && certificateError(certificate, handshake, lookup.host.clock.unixMs())
+      if (untrusted || status === 0) failed(untrusted || body)
+      else answered({ status, body })
+    },
     (error) =>
       failed(
         error.code === 'refused'
@@ -35,6 +45,20 @@ export function callWebhook(
       ),
     { timeoutMs: seconds * 1000 },
   )
+}
+
+/** A certificate from outside the simulation has a real signature and real dates, so only its names are checked. */
+function certificateError(pem: string, handshake: Handshake, nowMs: number): string | undefined {
+  const chain = readCertificates(pem)
+  const [leaf] = chain
+  if (!leaf) return undefined
+  if (leaf.isSigned) return serverCertificateError(pem, handshake, nowMs)
+  const roots = readCertificates(handshake.authorities ?? '').map(({ subject }) => subject.commonName)
+  const isTrusted = chain.some(({ issuer }) => roots.includes(issuer.commonName))
+  const error =
+    hostnameError(leaf, handshake.serverName) ??
+    (isTrusted ? undefined : 'x509: certificate signed by unknown authority')
+  return error && `tls: failed to verify certificate: ${error}`
 }
 
 export function readReview<Review>(body: string): Review | undefined {

@@ -47,14 +47,18 @@ export const mutating: Omit<AdmissionPlugin, 'name'> = {
     outputs.set(context, left)
     const configurations = lookup.list('mutatingwebhookconfigurations', group, '')
     let changed = object
-    for (const { webhooks = [] } of configurations as unknown as MutatingWebhookConfiguration[])
+    for (const { metadata, webhooks = [] } of configurations as unknown as MutatingWebhookConfiguration[])
       for (const hook of webhooks) {
         const present = { ...attributes, object: changed }
-        const key = `${operation} ${namespace}/${name} ${hook.name}`
+        const key = `${operation} ${namespace}/${name} ${metadata.name} ${hook.name}`
         if (isSecondRound && !isAskedAgain(hook, left.get(key), changed)) continue
         if (!isFor(hook, present, lookup)) continue
         const ask = (answered: (answer: Answer) => void) => call(hook, present, lookup, answered)
-        const answer = lookup.answer<Answer>(attributes, `mutating ${isSecondRound ? 'again ' : ''}${hook.name}`, ask)
+        const answer = lookup.answer<Answer>(
+          attributes,
+          `mutating ${isSecondRound ? 'again ' : ''}${metadata.name} ${hook.name}`,
+          ask,
+        )
         changed = patched(hook, present, changed, verdictOf(hook, present, answer))
         left.set(key, changed)
       }
@@ -105,7 +109,7 @@ function call(hook: Hook, attributes: Attributes, lookup: Lookup, answered: (ans
   const request = {
     uid: uidOf(attributes),
     ...requestOf(attributes),
-    object: typed(object, attributes),
+    object: attributes.payload ?? typed(object, attributes),
     oldObject: typed(old, attributes),
   }
   const review = { kind: 'AdmissionReview', apiVersion: 'admission.k8s.io/v1', request }

@@ -136,7 +136,8 @@ function serve(server: Server, securePort: number, context: RequestContext): voi
   try {
     if (server.aggregated?.serve(context)) return
     if (context.info.isResource) {
-      if (!isServedMethod(context.request.method)) throw new StatusError(methodNotAllowedStatus())
+      if (!isServedMethod(context.request.method) && context.info.subresource !== 'proxy')
+        throw new StatusError(methodNotAllowedStatus())
       serveResource(server, context)
     } else serveOther(server, securePort, context)
   } catch (error) {

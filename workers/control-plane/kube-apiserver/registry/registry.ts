@@ -17,7 +17,7 @@ import {
 import { conversionOf, type Kind, type Strategy } from '../../../apis/define-kind.ts'
 import { validateAnyObjectMeta, validateAnyObjectMetaUpdate } from '../../../apis/object-meta-validation.ts'
 import type { Host } from '../../../simulation/host.ts'
-import { type AdmissionChain, type Attributes, NotYet, Pause } from '../admission/admission.ts'
+import { type AdmissionChain, type Attributes, NotYet, Pause, type Payload } from '../admission/admission.ts'
 import { versionError } from '../endpoints/list-options.ts'
 import { type RequestContext, warn } from '../endpoints/request-context.ts'
 import {
@@ -357,8 +357,8 @@ export class Registry {
   }
 
   /** Lets admission refuse what is done to the object through a subresource. */
-  validateConnect(write: WriteRequest): void {
-    this.#admission.validate(this.#attributes(write, 'CREATE', undefined, undefined))
+  validateConnect(write: WriteRequest, operation: 'CREATE' | 'CONNECT', payload: Payload): void {
+    this.#admission.validate({ ...this.#attributes(write, operation, undefined, undefined), payload })
   }
 
   /** Lets admission refuse a deletion. */

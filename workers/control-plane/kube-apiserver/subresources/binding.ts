@@ -35,7 +35,7 @@ export function serveBinding(server: Server, pods: Registry, context: RequestCon
   const write = { ...writeRequest(context, writeOptionsOf(context, 'CreateOptions')), name, subresource: 'binding' }
   const node = server.registry('', 'nodes')?.storage.peek(binding.target.name ?? '') as Node | undefined
   const time = server.host.clock.timestamp()
-  pods.validateConnect(write)
+  pods.validateConnect(write, 'CREATE', { ...binding, apiVersion: 'v1', kind: 'Binding' })
   const key = pods.keyOf(info.namespace, name)
   pods.storage.update(
     key,

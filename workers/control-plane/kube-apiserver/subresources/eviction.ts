@@ -35,7 +35,7 @@ export function serveEviction(server: Server, pods: Registry, context: RequestCo
   const options = checkDeleteOptions(decodeOptions(eviction.deleteOptions ?? {}))
   const { manager, dryRun } = writeOptionsOf(context, 'CreateOptions')
   const write = writeRequest(context, { manager, dryRun: dryRun || options.dryRun?.[0] === 'All' })
-  pods.validateConnect(write)
+  pods.validateConnect(write, 'CREATE', { ...eviction, apiVersion: 'policy/v1', kind: 'Eviction' })
   const pod = pods.storage.cache.get(pods.keyOf(info.namespace, name)) as Pod | undefined
   if (pod === undefined) refuse(notFoundStatus(pods.kind, name))
   // What is over, or has not begun, disrupts nobody.

@@ -15,6 +15,8 @@ import type { Container, Node, Pod } from '../../../apis/core/types.ts'
 import { mustNotBeNegative } from '../../../apis/object-meta-validation.ts'
 import type { NetworkError } from '../../../simulation/network-error.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
+import { requestInfo } from '../endpoints/request-info.ts'
+import { writeRequest } from '../endpoints/write-request.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 import { refuse, StatusError } from '../status-error.ts'
@@ -73,15 +75,25 @@ export function serveAttach(server: Server, pods: Registry, context: RequestCont
 function serveStream(server: Server, pods: Registry, context: RequestContext, action: 'exec' | 'attach'): void {
   const { verb } = context.info
   if (verb !== 'create' && verb !== 'get') refuse(methodNotAllowedStatus())
+  const mark = context.request.path.indexOf('?')
+  const asked = mark < 0 ? [] : context.request.path.slice(mark + 1).split('&')
+  const commands = asked.filter((pair) => pair.startsWith('command='))
+  admit(pods, context, action === 'exec' ? 'PodExecOptions' : 'PodAttachOptions', {
+    ...Object.fromEntries(
+      ['stdin', 'stdout', 'stderr', 'tty'].flatMap((flag) => (isSet(context, flag) ? [[flag, true]] : [])),
+    ),
+    container: context.info.query.get('container'),
+    command:
+      action === 'exec'
+        ? commands.map((pair) => requestInfo({ ...context.request, path: `/?${pair}` }).query.get('command'))
+        : undefined,
+  })
   const pod = podOf(pods, context)
   const container = containerOf(pod, context)
   const { namespace = '', name } = pod.metadata
   if (!pod.spec?.nodeName) refuse(badRequestStatus(`pod ${name} does not have a host assigned`))
   const renamed = { stdin: 'input', stdout: 'output', stderr: 'error', tty: 'tty' }
   const flags = Object.entries(renamed).flatMap(([from, to]) => (isSet(context, from) ? [`${to}=1`] : []))
-  const mark = context.request.path.indexOf('?')
-  const asked = mark < 0 ? [] : context.request.path.slice(mark + 1).split('&')
-  const commands = asked.filter((pair) => pair.startsWith('command='))
   const query = [...commands, ...flags].join('&')
   const path = `/${action}/${namespace}/${name}/${container}${query === '' ? '' : `?${query}`}`
   proxy(server, context, pod, path, (_, error) => `error dialing backend: ${error.message}`)
@@ -91,12 +103,21 @@ function serveStream(server: Server, pods: Registry, context: RequestContext, ac
 export function servePortForward(server: Server, pods: Registry, context: RequestContext): void {
   const { verb, query } = context.info
   if (verb !== 'create' && verb !== 'get') refuse(methodNotAllowedStatus())
+  admit(pods, context, 'PodPortForwardOptions', {})
   const pod = podOf(pods, context)
   const { namespace = '', name } = pod.metadata
   if (!pod.spec?.nodeName) refuse(badRequestStatus(`pod ${name} does not have a host assigned`))
   const port = query.get('ports')
   const path = `/portForward/${namespace}/${name}${port === undefined ? '' : `?port=${encodeURIComponent(port)}`}`
   proxy(server, context, pod, path, (_, error) => `error dialing backend: ${error.message}`)
+}
+
+function admit(pods: Registry, context: RequestContext, kind: string, options: object): void {
+  pods.validateConnect(writeRequest(context, { manager: '', dryRun: false }), 'CONNECT', {
+    apiVersion: 'v1',
+    kind,
+    ...options,
+  })
 }
 
 /** Opens a stream to the kubelet and copies both ways until one side has enough. */

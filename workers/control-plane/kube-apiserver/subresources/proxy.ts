@@ -1,11 +1,10 @@
 // Requests passed on to a Pod, to one of a Service's endpoints or to a node's kubelet, and their answers as they come.
 // Like registry/core/{pod,service,node}/rest and ResourceLocation, with apimachinery/pkg/util/proxy.
-// Not simulated: TLS to what is not a kubelet, links in pages, which upstream writes anew.
 
 import { badRequestStatus, notFoundStatus, type plainErrorStatus } from '../../../apimachinery/status-error.ts'
 import type { Node, Pod, Service } from '../../../apis/core/types.ts'
 import type { EndpointSlice } from '../../../apis/discovery/types.ts'
-import type { Http } from '../../../protocols/http.ts'
+import type { Http, HttpResponse } from '../../../protocols/http.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
@@ -68,6 +67,11 @@ export function serveNodeProxy(server: Server, nodes: Registry, context: Request
 function pass(server: Server, context: RequestContext, address: string): void {
   const { request } = context
   const { body } = request
+  const [, prefix = '', path, query = ''] = ownPath.exec(request.path) ?? []
+  // Relative links only work below the trailing slash.
+  if (path === '' && ['GET', 'HEAD'].includes(request.method))
+    return context.respond(301, '', { location: `${prefix}/${query}` })
+  const isSecure = /^https:.*:/.test(context.info.name)
   const { authorization: _, ...headers } = request.headers
   server.host.network.ask<Http>(
     'http',
@@ -77,11 +81,27 @@ function pass(server: Server, context: RequestContext, address: string): void {
       path: pathOf(context),
       headers: { ...headers, host: address, 'x-forwarded-uri': request.path.split('?', 1)[0] ?? '' },
       body: typeof body === 'string' ? body : body === undefined ? '' : JSON.stringify(body),
+      handshake: isSecure ? { serverName: '', authorities: undefined } : undefined,
     },
-    (answer) => context.respond(answer.status, answer.body, answer.headers),
+    (answer) => {
+      if (answer.status === 0) return context.fail(unreachable(new Error(answer.body)))
+      const rewritten = rewriteLinks(answer, prefix)
+      context.respond(rewritten.status, rewritten.body, rewritten.headers)
+    },
     (error) => context.fail(unreachable(error)),
     { timeoutMs: patienceMs },
   )
+}
+
+/** Moves absolute paths in a page or a redirect below the proxy's path. */
+function rewriteLinks({ status, headers, body }: HttpResponse, prefix: string): HttpResponse {
+  const rewrite = (url: string) => (/^\/(?!\/)/.test(url) && !url.startsWith(prefix) ? prefix + url : url)
+  const { location, 'content-length': _, ...others } = headers
+  if (location) return { status, headers: { ...headers, location: rewrite(location) }, body }
+  if (!headers['content-type']?.startsWith('text/html')) return { status, headers, body }
+  const links = /(\s(?:href|src|action)=["']?)([^\s"'>]+)/gi
+  const page = body.replace(/<[a-z][^<>]*>/gi, (tag) => tag.replace(links, (_all, start, url) => start + rewrite(url)))
+  return { status, headers: others, body: page }
 }
 
 /** Requests of this kind may take long, but not for ever. */
@@ -133,10 +153,10 @@ function slicesOf(server: Server, { metadata }: Service): EndpointSlice[] {
   return slices
 }
 
-const ownPath = /^\/api\/v1\/(?:namespaces\/[^/]+\/)?[^/]+\/[^/]+\/proxy([^?]*)(\?.*)?$/
+const ownPath = /^(\/api\/v1\/(?:namespaces\/[^/]+\/)?[^/]+\/[^/]+\/proxy)([^?]*)(\?.*)?$/
 
 /** What follows `…/proxy`, with the query. */
 function pathOf({ request }: RequestContext): string {
-  const [, path = '', query = ''] = ownPath.exec(request.path) ?? []
+  const [, , path = '', query = ''] = ownPath.exec(request.path) ?? []
   return `${path || '/'}${query}`
 }

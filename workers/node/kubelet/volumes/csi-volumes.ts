@@ -64,6 +64,8 @@ export class CsiVolumes {
       for (const name of registeredDrivers(this.#host.disk).filter((one) => this.#isRegistered(one)))
         drivers.push({ name, nodeID: (await this.#call(name, { type: 'NodeGetInfo' })).nodeId, topologyKeys: null })
       await this.#client.patch(csiNodes, '', this.#nodeName, 'merge', { spec: { drivers } })
+      // After a reboot, the node still lists the volumes that it had.
+      await this.#reportInUse()
     })
   }
 

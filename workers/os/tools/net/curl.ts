@@ -9,6 +9,7 @@ import { attempt } from '../../fs/errno.ts'
 import { type Context, tool } from '../context.ts'
 import { joinPath, parentPath } from '../files/tree-walk.ts'
 import {
+  alertPrefix,
   basicAuthorization,
   headerLines,
   type Outcome,
@@ -125,6 +126,13 @@ function connectTarget({ options }: Context, { host, port }: Url): string | unde
   return name === undefined ? undefined : `${name || host}:${otherPort || port}`
 }
 
+const opensslAlerts: Readonly<Record<string, string>> = {
+  'bad certificate': 'error:0A000412:SSL routines::ssl/tls alert bad certificate',
+  'certificate required': 'error:0A00045C:SSL routines::tlsv13 alert certificate required',
+  'expired certificate': 'error:0A000415:SSL routines::ssl/tls alert certificate expired',
+  'unknown certificate authority': 'error:0A000418:SSL routines::tlsv1 alert unknown ca',
+}
+
 function errorOf(outcome: Exclude<Outcome, { type: 'response' }> | undefined, url: Url, elapsedMs: number): CurlError {
   const after = Math.round(elapsedMs)
   if (outcome?.type === 'unresolved') return new CurlError(6, `Could not resolve host: ${url.host}`)
@@ -132,6 +140,8 @@ function errorOf(outcome: Exclude<Outcome, { type: 'response' }> | undefined, ur
     return new CurlError(60, `${outcome.problem}\nMore details here: https://curl.se/docs/sslcerts.html`)
   const code = outcome?.error.code ?? 'timeout'
   if (code === 'timeout') return new CurlError(28, `Connection timed out after ${after} milliseconds`)
+  const alert = outcome?.error.message.split(alertPrefix)[1]
+  if (alert) return new CurlError(56, `OpenSSL SSL_read: ${opensslAlerts[alert] ?? alert}, errno 0`)
   if (code === 'tls') return new CurlError(35, `TLS connect error: ${outcome?.error.message}`)
   if (code === 'reset' || code === 'lost') return new CurlError(56, 'Recv failure: Connection reset by peer')
   return new CurlError(

@@ -7,7 +7,7 @@ import { type Context, tool } from '../context.ts'
 
 type RecordType = DnsRequest['type']
 
-const types: Readonly<Record<string, RecordType>> = { A: 'A', AAAA: 'AAAA', PTR: 'PTR', SRV: 'SRV' }
+const types: Readonly<Record<string, RecordType>> = { A: 'A', AAAA: 'AAAA', CNAME: 'CNAME', PTR: 'PTR', SRV: 'SRV' }
 
 /** The first name with records, or else the first name. Undefined if the server does not respond. */
 async function search(
@@ -15,10 +15,11 @@ async function search(
   server: string,
   names: readonly string[],
   type: RecordType,
+  isTcp = false,
 ): Promise<(DnsResponse & { readonly name: string }) | undefined> {
   let first: (DnsResponse & { readonly name: string }) | undefined
   for (const name of names) {
-    const response = await askServer(host, server, name, type)
+    const response = await askServer(host, server, name, type, isTcp)
     if (typeof response === 'string') return undefined
     if (response.answers.length > 0) return { ...response, name }
     if (!first || (response.rcode === 'NOERROR' && first.rcode !== 'NOERROR')) first = { ...response, name }
@@ -68,14 +69,14 @@ const nslookup = tool({ usage: 'NAME [SERVER]', flags: 'type|query|querytype|q='
   return rcode === 'NOERROR' ? 0 : 1
 })
 
+const digOptions = { '+short': true, '+search': true, '+noall': true, '+answer': true, '+tcp': true, '+notcp': true }
+
 const dig = tool(
-  { usage: '[@SERVER] NAME [TYPE] [+short] [+search] [+noall +answer]', flags: 't= x=', harmless: '4' },
+  { usage: '[@SERVER] NAME [TYPE] [+short] [+search] [+tcp] [+noall +answer]', flags: 't= x=', harmless: '4' },
   async (io) => {
     const { host, operands, options } = io
     const isType = (word: string) => /^(A|AAAA|ANY|SRV|PTR|MX|NS|TXT|CNAME|SOA)$/i.test(word)
-    for (const word of operands)
-      if (word.startsWith('+'))
-        choose('dig', { '+short': true, '+search': true, '+noall': true, '+answer': true }, word)
+    for (const word of operands) if (word.startsWith('+')) choose('dig', digOptions, word)
     const address = options.get('x')
     const type = address
       ? 'PTR'
@@ -85,7 +86,8 @@ const dig = tool(
       ? reverseName(address)
       : (operands.find((word) => !/^([+@]|IN$)/i.test(word) && !isType(word)) ?? '.')
     const names = operands.includes('+search') ? candidates(host, name) : [name.replace(/\.$/, '')]
-    const response = await search(host, server, names, type)
+    const isTcp = operands.lastIndexOf('+tcp') > operands.lastIndexOf('+notcp')
+    const response = await search(host, server, names, type, isTcp)
     if (!response) {
       io.print(';; communications error: timed out\n;; no servers could be reached')
       return 9
@@ -106,7 +108,7 @@ const dig = tool(
 ;; QUESTION SECTION:
 ;${response.name}.\tIN\t${type}
 
-${records === '' ? '' : `;; ANSWER SECTION:\n${records}\n`};; SERVER: ${server}#53(${server}) (UDP)
+${records === '' ? '' : `;; ANSWER SECTION:\n${records}\n`};; SERVER: ${server}#53(${server}) (${isTcp ? 'TCP' : 'UDP'})
 `)
   },
 )

@@ -75,6 +75,9 @@ export type Outcome =
     }
   | { readonly type: 'response'; readonly ip: string; readonly response: HttpResponse; readonly request: HttpRequest }
 
+/** Begins the message of a handshake that the server ended, as when it rejects the client's certificate. */
+export const alertPrefix = 'remote error: tls: '
+
 /** Notices about the simulated internet go to standard error, even if the client is told to be quiet. */
 export async function transfer(
   host: Host,
@@ -108,6 +111,8 @@ export async function transfer(
     const isChecked = isSecure && authorities !== undefined && answer.certificate !== undefined
     const problem =
       isChecked && certificateProblem(answer.certificate ?? '', url.host, authorities, host.clock.unixMs())
+    if (!problem && answer.status === 0 && answer.body.startsWith(alertPrefix))
+      throw new NetworkError('tls', answer.body)
     if (problem || answer.status === 0)
       return {
         type: 'untrusted',

@@ -1,4 +1,4 @@
-// nc: tests a TCP or UDP port, sends its input as one message, or listens.
+// nc: tests a TCP or UDP port, sends its input as one message, or listens. telnet: connects and sends lines.
 import type { Http, Tcp, Udp } from '../../../protocols/http.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
 import type { Commands } from '../../admin/command.ts'
@@ -51,7 +51,7 @@ async function speakHttp({ host }: Context, address: string, input: string): Pro
 }
 
 const nc = tool(
-  { usage: 'HOST PORT', flags: 'l k p= s= u v w= z', harmless: 'n N q= 4', unsupported: 'e= U' },
+  { usage: 'HOST PORT', flags: 'l k p= s= u v w= z', harmless: 'n N q= t 4', unsupported: 'e= U' },
   async (io) => {
     const { host, options } = io
     const portText = (options.has('l') && options.get('p')) || (io.operands.at(-1) ?? '')
@@ -90,4 +90,36 @@ const nc = tool(
   },
 )
 
-export const commands: Commands = { nc }
+/** Like BusyBox's. A line goes to a line protocol at once; for HTTP, an empty line ends the request. */
+const telnet = tool({ usage: 'HOST [PORT]', flags: '' }, async (io) => {
+  io.expectOperands(1, 2)
+  const [name = '', port = '23'] = io.operands
+  if (!/^\d{1,5}$/.test(port)) throw io.failure(`bad port '${port}'`)
+  const found = await lookUp(io.host, name)
+  if (!found.found) throw io.failure(`bad address '${name}'`)
+  const address = `${found.addresses[0]}:${port}`
+  /** Undefined if the server speaks another protocol. */
+  const send = async (line: string): Promise<string | undefined> => {
+    try {
+      return (await io.host.network.call<Tcp>('tcp', address, { line })).line
+    } catch (error) {
+      if (!(error instanceof NetworkError)) throw error
+      if (error.code === 'reset') return undefined
+      throw io.failure(`can't connect to remote host (${found.addresses[0]}): ${connectionErrorText(error)}`)
+    }
+  }
+  const isLineProtocol = (await send('')) !== undefined
+  io.host.stdio.stdout(`Connected to ${name}\n`)
+  let request = ''
+  for (let line = await io.stdin.readLine(); line !== undefined; line = await io.stdin.readLine()) {
+    const text = line.trimEnd()
+    if (isLineProtocol) io.host.stdio.stdout(`${await send(text)}\n`)
+    else if (text === '') break
+    else request += `${text}\n`
+  }
+  if (request !== '') await speakHttp(io, address, request)
+  io.err('Connection closed by foreign host\n')
+  return 1
+})
+
+export const commands: Commands = { nc, telnet }

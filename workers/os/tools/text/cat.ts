@@ -117,4 +117,4 @@ const tee = tool({ usage, flags: 'a|append i|ignore-interrupts' }, (io) => {
   })
 })
 
-export const commands: Commands = { cat, less: pager, more: pager, nl, rev, tac, tee }
+export const commands: Commands = { cat, less: pager, more: pager, nl, pager, rev, tac, tee }

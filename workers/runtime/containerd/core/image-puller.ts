@@ -130,6 +130,9 @@ async function request(
 ): Promise<HttpResponse> {
   const path = `/v2/${reference.repository.slice(reference.domain.length + 1)}/${part}`
   try {
+    // Any other name resolves, as private registries have arbitrary ones.
+    if (/(^|\.)invalid(\.|:|$)/.test(reference.domain))
+      throw new NetworkError('unreachable', `dial tcp: lookup ${reference.domain.split(':')[0]}: no such host`)
     return await host.network.call<Http>('http', registryAddress, {
       method,
       path,
