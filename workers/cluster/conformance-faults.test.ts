@@ -123,6 +123,10 @@ it('empties a namespace while an aggregated API is down, and names that API', as
   expect(await sh('kubectl -n brief get configmap c')).toContain('NotFound')
 })
 
+it("accepts a subcommand's flag before the subcommand, as cobra does", async () => {
+  expect(await sh('kubectl -o name get namespace default; helm --output json list')).toBe('namespace/default\n[]\n')
+})
+
 it('responds with 406 to a review that is asked for as a Table', async () => {
   const review = '{"spec":{"nonResourceAttributes":{"path":"/","verb":"get"}}}'
   const url = 'https://192.168.1.10:6443/apis/authorization.k8s.io/v1/selfsubjectaccessreviews'

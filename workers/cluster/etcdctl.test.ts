@@ -123,7 +123,7 @@ describe('etcdctl on the laptop', () => {
     const run = await laptop()
     await run('etcd --data-dir=first.etcd & sleep 2')
     await run('etcdctl put kept yes; etcdctl snapshot save s.db; kill %1; kill $!; sleep 1')
-    expect(await run('etcdutl snapshot restore s.db --data-dir second.etcd 2>&1 | tail -1')).toContain(
+    expect(await run('etcdutl --data-dir second.etcd snapshot restore s.db 2>&1 | tail -1')).toContain(
       'restored snapshot',
     )
     expect(await run('etcdutl snapshot restore s.db --data-dir second.etcd')).toBe(

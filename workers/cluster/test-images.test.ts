@@ -215,6 +215,17 @@ it('tests a port with nc and telnet', async () => {
   )
 })
 
+it.each([
+  ['curlimages/curl', 'curl -s netexec:8080/hostname', /^netexec\n?$/],
+  ['fedora', "/bin/sh -c 'echo $((1 + 2))'", /^3\n$/],
+  ['redis', 'redis-cli --scan', /--scan is not supported/],
+  ['curlimages/curl', '-s netexec:8080/hostname', /^netexec\n?$/],
+  ['nicolaka/netshoot', "zsh -c 'dig +short +search kubernetes; tcpdump'", /^10\.96\.0\.1\ntcpdump is not supported/],
+])('runs %s with the arguments %s', async (image, args, output) => {
+  await sh(`kubectl run once --restart Never --image ${image} -- ${args}; sleep 15`)
+  expect(await sh('kubectl logs once; kubectl delete pod once >/dev/null')).toMatch(output)
+})
+
 it('pulls nothing from a registry named invalid', async () => {
   expect(await sh('kubectl describe pod no-registry')).toContain('lookup invalid.registry.k8s.io: no such host')
 })

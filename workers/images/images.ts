@@ -15,6 +15,7 @@ import { memcachedImage, redisImage } from './redis.ts'
 import { runtimeImages } from './runtimes.ts'
 import { argocdImage } from './stand-in/argocd.ts'
 import { stressImage } from './stress.ts'
+import { toolboxImages } from './toolboxes.ts'
 import { echoImages } from './web-apps.ts'
 import { zookeeperImage } from './zookeeper.ts'
 
@@ -40,6 +41,7 @@ const images: readonly ImageBehaviour[] = [
   redisImage,
   ...runtimeImages,
   stressImage,
+  ...toolboxImages,
   zookeeperImage,
 ]
 

@@ -127,6 +127,10 @@ const redisCli: Behaviour = (argv) => async (host) => {
   }
   const name = option('-h') ?? '127.0.0.1'
   const words = argv.slice(1).filter((arg, i) => !['-h', '-p'].includes(arg) && !['-h', '-p'].includes(argv[i] ?? ''))
+  if (words[0]?.startsWith('-')) {
+    host.stdio.stderr(`redis-cli: ${words[0]} is not supported in this simulation. Supported options: -h, -p.\n`)
+    return 1
+  }
   const found = await lookUp(host, name)
   const address = found.found ? found.addresses[0] : undefined
   const port = Number(option('-p') ?? 6379)

@@ -320,6 +320,14 @@ export const knownImages: readonly KnownImage[] = [
     cmd: ['node', 'server.js'],
     versions: ['1', '2'],
   },
+  { repository: 'docker.io/nicolaka/netshoot', megabytes: 207, layers: 9, cmd: ['zsh'] },
+  ...['docker.io/curlimages/curl', 'quay.io/curl/curl', 'docker.io/alpine/curl'].map((repository) => ({
+    repository,
+    megabytes: 10.5,
+    layers: 3,
+    entrypoint: ['/entrypoint.sh'],
+    cmd: ['curl'],
+  })),
   {
     repository: 'docker.io/radial/busyboxplus',
     megabytes: 4.2,

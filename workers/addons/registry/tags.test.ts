@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest'
 import { parseImageReference } from '../../apimachinery/image-reference.ts'
+import { clusterImages } from './cluster-images.ts'
 import { findPublicImage } from './public-images.ts'
 import { hasTag } from './tags.ts'
 
 function exists(name: string): boolean {
   const { repository = '', tag = '' } = parseImageReference(name) ?? {}
-  const image = findPublicImage(repository)
+  const image = clusterImages.find((one) => one.repository === repository) ?? findPublicImage(repository)
   return image !== undefined && hasTag(image, tag)
 }
 
@@ -17,7 +18,7 @@ it.each(
 
 it.each(
   `ngnix nginx:1.91 nginx:1.161 nginx:2.0 nginx:alpin nginx:sometag example/app:does-not-exist example/app:v999
-  registry.k8s.io/kube-schedulr:v1.36.2 registry.k8s.io/etcd:3.9.0 gcr.io/google-samples/kubernetes-bootcamp:v10`.split(
+  registry.k8s.io/kube-schedulr:v1.36.2 registry.k8s.io/kube-scheduler:v1.40.0 gcr.io/google-samples/kubernetes-bootcamp:v10`.split(
     /\s+/,
   ),
 )('%s does not exist', (name) => expect(exists(name)).toBe(false))

@@ -78,7 +78,7 @@ async function run(host: Host): Promise<void> {
   await command.run({ host, args, flags, out, err })
 }
 
-/** Global flags may come before or between the words that name the command. */
+/** Flags may come before or between the words that name the command. */
 function findCommand(typed: readonly string[]): { command: Command; path: string; words: string[] } {
   const words = [...typed]
   let [command, path] = [root, 'helm']
@@ -88,7 +88,8 @@ function findCommand(typed: readonly string[]): { command: Command; path: string
       const spec = Object.entries(globalFlags).find(
         ([name, { short }]) => word === `--${name}` || word === `-${short}`,
       )?.[1]
-      at += spec && spec.type !== 'bool' ? 2 : 1
+      // Like cobra, it assumes that a subcommand's flag has a value.
+      at += /^(-\w|--[\w-]+)$/.test(word) && spec?.type !== 'bool' && !/^(-h|--help)$/.test(word) ? 2 : 1
       continue
     }
     if (unsupportedCommands.test(`${path} ${word}`)) fail(`"${path} ${word}" is not supported in this simulation`)

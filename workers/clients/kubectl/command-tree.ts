@@ -24,10 +24,10 @@ export function findCommand(words: readonly string[]): Found {
   for (;;) {
     const { subcommands = [] } = command
     if (subcommands.length === 0) return { command, path, rest }
-    const at = firstWord(rest, tableOf(command))
+    const at = firstWord(rest, command)
     if (at < 0) return { command, path, rest }
     const word = rest[at] ?? ''
-    const next = subcommands.find(({ name, aliases }) => name === word || aliases?.includes(word))
+    const next = subcommandOf(command, word)
     if (!next) {
       if (command === root) throw unknownCommand(word)
       return { command, path, rest }
@@ -38,8 +38,12 @@ export function findCommand(words: readonly string[]): Found {
   }
 }
 
-/** Index of the first word that is no flag and no flag's value; -1 when there is none. */
-function firstWord(words: readonly string[], table: FlagTable): number {
+/**
+ * Index of the first word that is no flag and no flag's value; -1 when there is none. A subcommand's flag takes the next
+ * word, as in `kubectl -o wide get pods`. Unlike in cobra, it does not take the name of a subcommand.
+ */
+function firstWord(words: readonly string[], command: Command): number {
+  const table = tableOf(command)
   for (let i = 0; i < words.length; i++) {
     const word = words[i] ?? ''
     if (word === '--') return -1
@@ -48,9 +52,16 @@ function firstWord(words: readonly string[], table: FlagTable): number {
       ? word.slice(2)
       : (Object.keys(table).find((key) => table[key]?.short === word.slice(1)) ?? '')
     const spec = Object.hasOwn(table, name) ? table[name] : undefined
-    if (spec && spec.type !== 'bool' && spec.bare === undefined) i++
+    const takesValue = spec
+      ? spec.type !== 'bool' && spec.bare === undefined
+      : /^(-\w|--[\w-]+)$/.test(word) && !subcommandOf(command, words[i + 1] ?? '')
+    if (takesValue) i++
   }
   return -1
+}
+
+function subcommandOf({ subcommands }: Command, word: string): Command | undefined {
+  return subcommands?.find(({ name, aliases }) => name === word || aliases?.includes(word))
 }
 
 function unknownCommand(word: string): CommandError {

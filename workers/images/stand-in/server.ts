@@ -7,6 +7,9 @@ import { healthResponse, listenHttp, listenUdp, stopOnTerminate, textResponse } 
 
 const idleMemoryBytes = 24 * 2 ** 20
 const completionMs = 2000
+/** Names that are unlikely to be an application's own subcommand. */
+const everydayCommand =
+  /^((\/usr)?\/bin\/)?(bash|cat|curl|date|dig|echo|env|hostname|id|ls|nc|nslookup|printenv|sh|sleep|tail|wget)$/
 
 /** `subject` says what is not run; default: the image. */
 export function standIn(subject?: string): Behaviour {
@@ -25,6 +28,9 @@ export function standIn(subject?: string): Behaviour {
       host.stdio.stdout(`${notice} This is a stand-in with a shell.\n`)
       return host.processes.replace(['sh'])
     }
+    // Many images have no entrypoint, so their arguments are a command line.
+    if (subject === undefined && config.command.length === 0 && everydayCommand.test(argv[1] ?? ''))
+      return host.processes.replace([(argv[1] ?? '').replace(/.*\//, ''), ...argv.slice(2)])
     const { startDelayMs = 0, exitCode, exitAfterMs, cpuMillis, memoryBytes } = behavior
     const mustComplete = config.expectations?.mustComplete || exitCode !== undefined
     const lifetimeMs = exitAfterMs ?? (mustComplete ? completionMs : undefined)

@@ -45,6 +45,7 @@ const rows: readonly (readonly [string, string, string, string?])[] = [
   ['sed', '4.9-2', 'stream editor'],
   ['selinux-utils', '3.8.1-1', 'SELinux tools', 'getenforce sestatus setenforce'],
   ['tar', '1.35-3', 'archiver'],
+  ['telnet', '2.6-3', 'TCP client'],
   ['tree', '2.2.1-1', 'directory lister'],
   ['unzip', '6.0-29', 'ZIP extractor'],
   ['uuid-runtime', '2.41-5', 'UUID generator', 'uuidgen'],

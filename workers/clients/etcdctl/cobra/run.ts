@@ -132,14 +132,11 @@ function firstPlain(words: readonly string[], flags: readonly FlagSpec[]): numbe
   return -1
 }
 
+/** Like cobra's stripFlags, an unknown flag takes a value: it may be a subcommand's, as in `--data-dir DIR snapshot restore`. */
 function takesNext(word: string, flags: readonly FlagSpec[]): boolean {
-  if (word.includes('=')) return false
-  const spec = word.startsWith('--')
-    ? flags.find(({ name }) => name === word.slice(2))
-    : word.length === 2
-      ? flags.find(({ short }) => short === word[1])
-      : undefined
-  return spec !== undefined && spec.type !== 'bool'
+  const isLong = word.startsWith('--')
+  if (word.includes('=') || (!isLong && word.length > 2)) return false
+  return flags.find(({ name, short }) => (isLong ? name === word.slice(2) : short === word[1]))?.type !== 'bool'
 }
 
 /** By its name, or by the beginning of it when no other begins so. */
