@@ -4,6 +4,7 @@ import type { MachineView, SandboxView } from '../../workers/contract/views.ts'
 import type { Flight, Mirror } from './mirror.ts'
 import { isSystemNamespace } from './namespaces.ts'
 import { routeOf } from './route.ts'
+import { longestGapMs } from './virtual-clock.ts'
 
 /** How long a message is to be seen at least, and a pod to fly, in real ms. */
 const seenForMs = 520
@@ -21,6 +22,7 @@ const colourCount = 11
 export function foldFrame(mirror: Mirror, frame: Frame): void {
   if (frame.isJump) letGoOfMotion(mirror)
   else if (isStep(mirror, frame)) keepWhatIsUnderWay(mirror)
+  const previousMs = mirror.nowMs
   mirror.frame = frame.number
   mirror.nowMs = frame.nowMs
   mirror.headMs = frame.headMs
@@ -36,7 +38,7 @@ export function foldFrame(mirror: Mirror, frame: Frame): void {
   for (const { root, colour } of frame.colours) mirror.colours.set(root, colour)
   if (frame.berths.length > 0 || frame.removedBerths.length > 0) foldBerths(mirror, frame)
   countHolds(mirror, frame)
-  foldMessages(mirror, frame)
+  foldMessages(mirror, frame, previousMs)
   if (frame.trace.length > 0) mirror.trace = lastOf(mirror.trace.concat(frame.trace), maxTrace)
   mirror.traceFallenOut = frame.traceFallenOut
   foldFlights(mirror, frame)
@@ -175,13 +177,15 @@ function foldBerths(mirror: Mirror, frame: Frame): void {
   }
 }
 
-function foldMessages(mirror: Mirror, frame: Frame): void {
+function foldMessages(mirror: Mirror, frame: Frame, previousMs: number): void {
   for (const message of frame.messages) {
     const travelMs = message.arrivesAtMs - message.sentAtMs
     const shownForMs = Math.max(travelMs, seenForMs * frame.rate, 1e-6)
     mirror.messages.set(message.id, { shownForMs, route: routeOf(message), ...message })
   }
-  const goneBefore = frame.nowMs - 4 * behindMs * Math.max(frame.rate, 0.001)
+  // The diagram is one frame behind, and the frames of an idle cluster at 1× are far apart.
+  const gapMs = frame.rate === 1 && !frame.isJump ? Math.min(frame.nowMs - previousMs, longestGapMs) : 0
+  const goneBefore = frame.nowMs - Math.max(gapMs, 4 * behindMs * Math.max(frame.rate, 0.001))
   const isLinked = (machine: string) => mirror.machines.get(machine)?.partition === 'none'
   for (const { id, sentAtMs, shownForMs, held } of mirror.messages.values()) {
     // Over a link that is mended, what was held back goes as a new message.

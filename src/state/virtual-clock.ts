@@ -13,7 +13,7 @@ export const startClock: VirtualClock = { fromMs: 0, toMs: 0, atWallMs: 0, overM
 
 /** Frames come this often at least and at most, for the eye, in real ms. */
 const shortestMs = 8
-const longestMs = 120
+export const longestGapMs = 280
 /** How long a single step takes to be shown, in real ms. */
 const stepMs = 620
 
@@ -31,7 +31,7 @@ export function followClock(clock: VirtualClock, frame: Frame, wallMs: number): 
     const from = Math.max(shown, lastSentBefore(frame))
     return { fromMs: Math.min(from, frame.nowMs), toMs: frame.nowMs, atWallMs: wallMs, overMs: stepMs }
   }
-  const overMs = Math.max(shortestMs, Math.min(longestMs, wallMs - clock.atWallMs))
+  const overMs = Math.max(shortestMs, Math.min(longestGapMs, wallMs - clock.atWallMs))
   return { fromMs: shown, toMs: frame.nowMs, atWallMs: wallMs, overMs }
 }
 

@@ -153,7 +153,10 @@ function usePlayhead(view: TimelineView | undefined, width: number) {
     let lastX = -1
     const move = () => {
       frame = 0
-      const part = Math.max(0, Math.min(1, (shownMs() - view.fromMs) / (view.toMs - view.fromMs)))
+      // The shown time lags by a frame, which would make the playhead twitch at the end of the track.
+      const { nowMs } = currentCluster()
+      const atMs = nowMs >= view.toMs ? nowMs : shownMs()
+      const part = Math.max(0, Math.min(1, (atMs - view.fromMs) / (view.toMs - view.fromMs)))
       const x = part * width
       if (!element.current || Math.abs(x - lastX) < leastMovePx) return
       element.current.style.transform = `translateX(${x}px)`

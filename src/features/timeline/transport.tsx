@@ -62,16 +62,18 @@ function VirtualTime() {
   const text = useText('timeline')
   const element = useRef<HTMLTimeElement>(null)
   const playing = usePlayback((playback) => playback.playing)
+  // In real time the milliseconds are unreadable, and would repaint an idle page ten times a second.
+  const digits = usePlayback(({ rate }) => (rate === 1 ? 0 : 3))
   useEffect(() => {
     let said = ''
     return onShownTime((nowMs) => {
-      const now = timeText(nowMs)
+      const now = timeText(nowMs, digits)
       if (!element.current || now === said) return
       // Of a known width, or else the whole header would be laid out for each digit.
       if (now.length !== said.length) element.current.style.width = `${now.length}ch`
       element.current.textContent = said = now
     })
-  }, [])
+  }, [digits])
   return (
     <span className="transport-time" data-tooltip={text.nowHint}>
       <span className={playing ? 'transport-lamp is-on' : 'transport-lamp'} aria-hidden="true" />

@@ -6,6 +6,8 @@ import { currentCluster } from '../../state/cluster-store.ts'
 import { usePlayback } from '../../state/playback.ts'
 
 const everyMs = 400
+/** An idle cluster at 1× adds little, and each answer repaints the page. */
+const idleEveryMs = 1000
 /** A part of the track that shows how busy the cluster was, in px. */
 const partPx = 3
 /** A run that has just begun is not stretched over the whole width. */
@@ -15,6 +17,7 @@ const shortestMs = 30_000
 export function useTimeline(spanMs: number, width: number): TimelineView | undefined {
   const [view, setView] = useState<TimelineView>()
   const booted = usePlayback((playback) => playback.booted)
+  const isRealTime = usePlayback((playback) => playback.rate === 1)
   useEffect(() => {
     if (!booted || width === 0) return
     let isCurrent = true
@@ -43,11 +46,11 @@ export function useTimeline(spanMs: number, width: number): TimelineView | undef
       )
     }
     look()
-    const timer = setInterval(look, everyMs)
+    const timer = setInterval(look, isRealTime ? idleEveryMs : everyMs)
     return () => {
       isCurrent = false
       clearInterval(timer)
     }
-  }, [booted, spanMs, width])
+  }, [booted, spanMs, width, isRealTime])
   return view
 }

@@ -26,11 +26,11 @@ export type Surroundings = {
 const sliceMs = 8
 const frameMs = 16
 /**
- * While a cluster only hums at the speed of life, frames come this far apart: waking up costs more than its work, and the page
- * moves messages on by itself. They get there little by little, since the page expects each gap to be as the last one.
+ * The gap between frames of an idle cluster, where waking up costs more than the work. The gap grows gradually, because
+ * the page interpolates between frames and expects each gap to be like the last.
  */
-const quietFrameMs = 64
-const slowerByMs = 0.25
+const quietFrameMs = { realTime: 250, faster: 100 }
+const gapGrowth = 1.05
 /** A cluster that cannot keep its pace works for so many slices before it tells a frame, and does not rest. */
 const mostSlicesPerFrame = 4
 /** The clock is not looked at after each instant, most of which are over sooner than that is. */
@@ -143,6 +143,12 @@ export class Timekeeper {
     return this.inTurn(async () => this.sendFrame())
   }
 
+  setSpeed(speed: Speed): void {
+    this.pacer.speed = speed
+    this.pacer.reset(this.#surroundings.nowMs())
+    this.#wake?.()
+  }
+
   pause(): Promise<void> {
     this.#playing = false
     this.#isCancelled = true
@@ -245,12 +251,16 @@ export class Timekeeper {
   async loop(): Promise<void> {
     this.pacer.reset(this.#surroundings.nowMs())
     for (;;) {
-      if (!this.#playing) await new Promise<void>((resolve) => (this.#wake = resolve))
+      while (!this.#playing) await new Promise<void>((resolve) => (this.#wake = resolve))
       const beganMs = this.#surroundings.nowMs()
       await this.inTurn(() => this.#playFrame())
       const usedMs = this.#surroundings.nowMs() - beganMs
-      if (usedMs > frameMs) this.#gapMs = frameMs
-      await this.#surroundings.pause(Math.max(0, this.#gapMs - usedMs))
+      if (usedMs > frameMs) this.#gapMs = Math.max(frameMs, this.#gapMs / 2)
+      await new Promise<void>((resolve) => {
+        // An input ends a long gap early.
+        this.#wake = this.#gapMs > frameMs ? resolve : undefined
+        void this.#surroundings.pause(Math.max(0, this.#gapMs - usedMs)).then(resolve)
+      })
     }
   }
 
@@ -339,7 +349,9 @@ export class Timekeeper {
       ...this.#projector.takeChanges(),
       terminal: this.#terminal.splice(0),
     }
-    this.#gapMs = isQuiet(frame) ? Math.min(quietFrameMs, this.#gapMs + slowerByMs) : frameMs
+    const longestMs = quietFrameMs[frame.rate === 1 ? 'realTime' : 'faster']
+    this.#gapMs = isQuiet(frame) ? Math.min(longestMs, this.#gapMs * gapGrowth) : frameMs
+    if (this.#gapMs === frameMs) this.#wake?.()
     this.#isJump = false
     // The page answers each frame when it has taken it in.
     Promise.resolve(this.#onFrame(frame)).then(
@@ -351,6 +363,7 @@ export class Timekeeper {
   }
 }
 
-function isQuiet({ rate, objects, terminal, messages }: Frame): boolean {
-  return rate === 1 && objects.length === 0 && terminal.length === 0 && messages.every(({ root }) => root === 0)
+function isQuiet({ rate, objects, terminal, messages, trace }: Frame): boolean {
+  const isRoutine = [...messages, ...trace].every(({ root }) => root === 0)
+  return rate >= 1 && isRoutine && terminal.length === 0 && !objects.some(({ pod }) => pod)
 }
