@@ -4,6 +4,7 @@ import { defineConfig, type Plugin } from 'vite'
 import { lessonBundle } from './cli/lessons/vite-plugin.ts'
 import { embedElement } from './embed/build-element.ts'
 import { serviceWorker } from './offline/build-service-worker.ts'
+import { earlyWorker } from './scripts/early-worker.ts'
 import { licenses } from './scripts/licenses.ts'
 
 export const alias = [
@@ -57,6 +58,7 @@ export default defineConfig({
   plugins: [
     react(),
     lessonBundle(),
+    earlyWorker(),
     embedElement(process.env['WHEELHOUSE_URL']),
     licensePlugins.collect(),
     licensePlugins.emit,
@@ -94,6 +96,8 @@ export default defineConfig({
           groups: [
             oneFile('beginning', page, /\/embed\/main\.ts$/),
             oneFile('chart', page, /\/embed\/run\.tsx$/),
+            // Without this, a widget with captions would load all of `app` for the few modules that they share.
+            oneFile('captions', page, /\/(embed\/captions|explain\/glossary-text)\.tsx$/),
             oneFile('app', /\/src\/app\/app\.tsx$/),
           ],
         },

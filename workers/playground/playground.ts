@@ -42,6 +42,7 @@ export class Playground implements ClusterApi {
   #projector: Projector | undefined
   #run: Run | undefined
   #saver: RunSaver | undefined
+  #hasSavedInput = false
   #time: Timekeeper | undefined
   #player: WalkthroughPlayer | undefined
 
@@ -106,7 +107,7 @@ export class Playground implements ClusterApi {
   async setSpeed(speed: Speed): Promise<void> {
     if (speed !== 'story' && !(speed >= 0.001 && speed <= 1000)) throw new Error(`no such speed: ${speed}`)
     this.#speed = speed
-    if (this.#time) this.#time.pacer.speed = speed
+    this.#time?.setSpeed(speed)
   }
 
   async step(goal: StepGoal = { type: 'message' }): Promise<boolean> {
@@ -240,7 +241,10 @@ export class Playground implements ClusterApi {
     const saving = await time.inTurn(async () => {
       const run = this.#opened()
       if (untilMs !== undefined && untilMs < time.headMs) return { result: Promise.resolve(run.recording(untilMs)) }
-      if (!run.needsCheckpoint) return { result: Promise.resolve(run.recording()) }
+      // The first command does not wait for an autosave's checkpoint: the next autosave takes it.
+      const canWait = checkpoint === 'recent' && !this.#hasSavedInput && run.isOnFirstInput
+      this.#hasSavedInput = run.recorder.inputs.length > 0
+      if (!run.needsCheckpoint || canWait) return { result: Promise.resolve(run.recording()) }
       const { RunSaver } = await import('./saved/run-saver.ts')
       this.#saver ??= new RunSaver(
         run,

@@ -95,6 +95,11 @@ export class Run {
     return this.recorder.inputs.length > 0 || this.#base !== undefined || this.replayCost >= trivialReplayCost
   }
 
+  /** Whether a new cluster has had one input, which a short replay reproduces. */
+  get isOnFirstInput(): boolean {
+    return this.recorder.inputs.length === 1 && !this.#base && this.replayCost < trivialReplayCost
+  }
+
   /** The indexes of the inputs that have no result yet. */
   get runningInputs(): readonly number[] {
     const first = this.#base?.inputCount ?? 0
