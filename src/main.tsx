@@ -14,6 +14,7 @@ import { followTerminal } from './bridge/terminal-output.ts'
 import { syncFiles } from './features/manifest-editor/sync-files.ts'
 import { didCrashWhileOpening, markWhileOpening } from './features/sessions/crash-marker.ts'
 import { PageFailure } from './features/sessions/problem-notices.tsx'
+import { guardClusterSize } from './features/sessions/size-guard.ts'
 import { followCluster } from './state/cluster-store.ts'
 import { isLoadFailure, usePageProblems } from './state/page-problems.ts'
 import { speak } from './state/wording.ts'
@@ -46,6 +47,8 @@ async function open(root: HTMLElement): Promise<void> {
   markWhileOpening()
   const connected = begin(recording, link)
   if (wouldCrashAgain) connected.stop('crashed')
+  // A made-up cluster has no simulation to run out of memory.
+  if (link === openWorker) guardClusterSize()
   onActing(() => continueFromHere())
   void connected.begun.then(async (replayed) => {
     if (!replayed) return

@@ -5,6 +5,8 @@ import { describeInput } from '../features/sessions/describe-input.ts'
 import { dropLastInput, lastInputOf } from '../features/sessions/drop-last-input.ts'
 import { openFresh, retryOpening } from '../features/sessions/open-run.ts'
 import { ReloadButton, SaveButton } from '../features/sessions/problem-notices.tsx'
+import { useSizeWarning } from '../features/sessions/size-guard.ts'
+import { BootProgress, SizeWarning } from '../features/sessions/size-notices.tsx'
 import { useText } from '../i18n/text.ts'
 import { type StopReason, setConnection, useConnection } from '../state/connection.ts'
 import { isLoadFailure } from '../state/page-problems.ts'
@@ -17,6 +19,7 @@ export function ConnectionNotice(): ReactNode {
   const text = useText('app')
   const recovery = useText('recovery')
   const { connection, progress } = useConnection()
+  const isTooLarge = useSizeWarning(({ excess }) => excess !== undefined)
   const progressBar = (why: StopReason): ReactNode => (
     <>
       <progress aria-label={recovery.opening} value={progress || undefined} />
@@ -27,15 +30,14 @@ export function ConnectionNotice(): ReactNode {
   )
   switch (connection.phase) {
     case 'live':
-      return null
+      return <SizeWarning />
     case 'starting':
+      if (progress === undefined) return <BootProgress />
       return (
-        progress !== undefined && (
-          <div className="notice recovery is-opening">
-            <span role="status">{recovery.opening}</span>
-            {progressBar('canceled')}
-          </div>
-        )
+        <div className="notice recovery is-opening">
+          <span role="status">{recovery.opening}</span>
+          {progressBar('canceled')}
+        </div>
       )
     case 'restarting':
       return (
@@ -45,6 +47,7 @@ export function ConnectionNotice(): ReactNode {
         </div>
       )
     case 'restored':
+      if (isTooLarge) return <SizeWarning />
       return (
         <div className="notice recovery is-success" role="status">
           <span>{text.restored}</span>
@@ -60,10 +63,19 @@ function Stopped({ why, message }: { readonly why: StopReason | undefined; reado
   const app = useText('app')
   const text = useText('recovery')
   const isChunkMissing = isLoadFailure(message)
-  const last = isChunkMissing ? undefined : lastInputOf(snapshot())
+  const run = snapshot()
+  const last = isChunkMissing ? undefined : lastInputOf(run)
+  const isBoot = run.untilMs === 0
+  const reason = why === 'canceled' && isBoot ? text.bootCanceled : why ? text.stopped[why] : app.failed
+  const startFresh = (): void => {
+    const query = new URLSearchParams(location.search)
+    // The URL may ask for the very cluster that did not start.
+    if (isBoot) query.delete('workers')
+    void openFresh(defaultRecording(String(query)))
+  }
   return (
     <div className={`notice recovery ${why === 'canceled' ? 'is-warning' : 'is-danger'}`} role="alert">
-      <p>{isChunkMissing ? text.chunkMissing : `${why ? text.stopped[why] : app.failed} ${message}`}</p>
+      <p>{isChunkMissing ? text.chunkMissing : `${reason} ${message}`}</p>
       {last && (
         <p>
           {text.lastInput} <code>{describeInput(last) || last.type}</code>
@@ -79,8 +91,8 @@ function Stopped({ why, message }: { readonly why: StopReason | undefined; reado
         <Button size="small" onClick={() => void retryOpening()}>
           {text.retry}
         </Button>
-        <SaveButton />
-        <Button size="small" onClick={() => void openFresh(defaultRecording(location.search))}>
+        {(!isBoot || last) && <SaveButton />}
+        <Button size="small" onClick={startFresh}>
           {app.fresh}
         </Button>
       </div>

@@ -6,10 +6,12 @@ import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
 import type { Frame } from '../../workers/contract/frame.ts'
 import type { Speed } from '../../workers/contract/playback.ts'
 import type { RecordedInput, Recording, Replayed } from '../../workers/contract/recording.ts'
+import { isLargeCluster } from '../state/cluster-size.ts'
+import { currentCluster } from '../state/cluster-store.ts'
 import { type StopReason, setConnection, useConnection } from '../state/connection.ts'
 import { type GuardedLink, guardLink, WorkerStoppedError } from './guarded-link.ts'
 import { moduleWorker } from './module-worker.ts'
-import { startWatchdog, type Watchdog } from './watchdog.ts'
+import { startWatchdog, type Watchdog, type WorkerStage } from './watchdog.ts'
 
 export type ClusterLink = {
   readonly api: ClusterApi
@@ -17,9 +19,11 @@ export type ClusterLink = {
   onCrash(handler: (message?: string) => void): void
 }
 
-/** Starts a Web Worker with a cluster in it. */
+/** Starts a Web Worker with a cluster in it, or takes over the one that scripts/early-worker.ts has started. */
 export function openWorker(): ClusterLink {
-  const worker = moduleWorker(clusterWorker)
+  const page = globalThis as { wheelhouseWorker?: Worker | undefined }
+  const worker = page.wheelhouseWorker ?? moduleWorker(clusterWorker)
+  page.wheelhouseWorker = undefined
   const remote = wrap<ClusterApi>(worker)
   const start: ClusterApi['start'] = (recording, onFrame) => remote.start(recording, proxy(onFrame))
   return {
@@ -85,6 +89,7 @@ export function connect(
     const sent = unconfirmed.map((input) => ({ ...input, atMs: Math.max(input.atMs, lastMs, run.untilMs) }))
     return { ...run, inputs: [...run.inputs, ...sent], untilMs: Math.max(run.untilMs, headMs) }
   }
+  const feedWatchdog = (stage: WorkerStage): void => watchdog.feed(isLargeCluster(currentCluster()) ? 'large' : stage)
   const terminate = (): void => {
     isLive = false
     watchdog.stop()
@@ -115,7 +120,7 @@ export function connect(
     }
     const onFrame = (frame: Frame): void => {
       if (own.isStopped()) return
-      watchdog.feed(isLive ? 'live' : frame.booted ? 'replaying' : 'booting')
+      feedWatchdog(isLive ? 'live' : frame.booted ? 'replaying' : 'booting')
       headMs = frame.headMs
       if (isLive) pace = { playing: frame.playing, speed: frame.speed }
       else if (recording.untilMs > 0) useConnection.setState({ progress: progressOf(frame, recording) })
@@ -138,7 +143,7 @@ export function connect(
       const replayed = await own.api.start(recording, onFrame)
       isLive = true
       liveSinceMs = performance.now()
-      watchdog.feed('live')
+      feedWatchdog('live')
       setConnection({ phase })
       return replayed
     } catch (error) {

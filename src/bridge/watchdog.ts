@@ -6,8 +6,9 @@ const checkEveryMs = 380
 /**
  * Checks in a row that may find a ping unanswered. Booting: 30 s, because thousands of machines power on in one instant.
  * Replaying: 8 s, so that a slow instant that caused a restart can finish the second time. Live: under 2 s.
+ * A large cluster: 30 s at any stage, because a checkpoint or a garbage collection takes seconds.
  */
-const maxMissedChecks = { booting: 80, replaying: 20, live: 4 }
+const maxMissedChecks = { booting: 80, replaying: 20, live: 4, large: 80 }
 
 export type WorkerStage = keyof typeof maxMissedChecks
 

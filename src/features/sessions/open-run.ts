@@ -42,9 +42,10 @@ export function openFresh(
   id: string = newSessionId(),
   onStarted?: () => void,
 ): Promise<void> {
-  return leaveCurrent(async () => {
+  return leaveCurrent(async (previous) => {
     switchTo(name, undefined, id)
     if (await startOver(fresh)) onStarted?.()
+    else await returnIfCanceled(previous)
   })
 }
 
@@ -90,8 +91,10 @@ async function open(
     preserveOriginal(replayed)
     await settleOn(run.view)
     setRunNotice({ type: 'opened', from, name, actions: run.recording.inputs.length, replayed, previous })
-    return
-  }
+  } else await returnIfCanceled(previous)
+}
+
+async function returnIfCanceled(previous: SessionHead | undefined): Promise<void> {
   const { connection } = useConnection.getState()
   const isCanceled = connection.phase === 'failed' && connection.why === 'canceled'
   const back = isCanceled && previous && (await loadSession(previous.id))

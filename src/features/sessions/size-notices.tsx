@@ -1,0 +1,92 @@
+import type { ReactNode } from 'react'
+import { play, snapshot, stopWorker } from '../../bridge/commands.ts'
+import { useText } from '../../i18n/text.ts'
+import { maxPodsWith, nodeCountOf } from '../../state/cluster-size.ts'
+import { type ReadonlyMirror, useCluster } from '../../state/cluster-store.ts'
+import { useSession } from '../../state/session.ts'
+import { Button } from '../../ui/button.tsx'
+import { describeInput } from './describe-input.ts'
+import { dropLastInput, lastInputOf } from './drop-last-input.ts'
+import { SaveButton } from './problem-notices.tsx'
+import { useSizeWarning } from './size-guard.ts'
+
+/** A smaller cluster is up before a progress bar could be read. */
+const minNodesForProgress = 20
+/** Typical virtual times, which hardly depend on the number of nodes. */
+const controlPlaneUpMs = 7500
+const clusterUpMs = 24_000
+
+/** The progress of a large cluster's boot, with a way to cancel it. */
+export function BootProgress(): ReactNode {
+  const text = useText('recovery')
+  const { topology } = snapshot()
+  const total = nodeCountOf(topology)
+  const nowMs = useCluster((cluster) => cluster.nowMs)
+  const ready = useCluster(readyNodeCount)
+  if (total < minNodesForProgress) return null
+  const isTooLarge = maxPodsWith(total) === 0
+  return (
+    <div className={`notice recovery ${isTooLarge ? 'is-warning' : 'is-opening'}`}>
+      {isTooLarge && <p role="alert">{text.tooManyNodes}</p>}
+      <span role="status">{text.booting(formatCount(total))}</span>
+      <progress aria-label={text.bootProgress} value={bootFraction(nowMs, ready / total) || undefined} />
+      <span>{text.nodesReady(formatCount(ready))}</span>
+      <Button size="small" onClick={() => stopWorker('canceled')}>
+        {text.cancel}
+      </Button>
+    </div>
+  )
+}
+
+/** Shown when the size guard has paused the cluster. */
+export function SizeWarning(): ReactNode {
+  const text = useText('recovery')
+  const { excess } = useSizeWarning()
+  const isSaved = useSession(({ kept }) => kept === 'kept')
+  if (!excess) return null
+  const last = lastInputOf(snapshot())
+  const proceed = (): void => {
+    useSizeWarning.setState({ excess: undefined })
+    void play()
+  }
+  return (
+    <div className="notice recovery is-warning">
+      <p role="alert">
+        {text.tooManyPods(formatCount(excess.pods), formatCount(excess.maxPods), formatCount(excess.nodes))}{' '}
+        {isSaved ? text.pausedAndSaved : text.paused}
+      </p>
+      {last && (
+        <p>
+          {text.lastInput} <code>{describeInput(last) || last.type}</code>
+        </p>
+      )}
+      <div className="recovery-buttons">
+        {last && (
+          <Button size="small" variant="primary" onClick={() => void dropLastInput().then(play)}>
+            {text.undoLastInput}
+          </Button>
+        )}
+        <SaveButton />
+        <Button size="small" onClick={proceed}>
+          {text.continueAnyway}
+        </Button>
+      </div>
+    </div>
+  )
+}
+
+/** An estimate in three equal parts: the control plane starts, the nodes become Ready, and the system pods start. */
+function bootFraction(nowMs: number, readyFraction: number): number {
+  return (Math.min(1, nowMs / controlPlaneUpMs) + readyFraction + Math.min(1, nowMs / clusterUpMs)) / 3
+}
+
+function readyNodeCount({ nodes, objects }: ReadonlyMirror): number {
+  let count = 0
+  for (const uid of nodes.values()) if (objects.get(uid)?.node?.ready === 'True') count++
+  return count
+}
+
+/** English and Korean group digits alike. */
+function formatCount(count: number): string {
+  return count.toLocaleString('en-US')
+}
