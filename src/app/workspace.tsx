@@ -3,7 +3,7 @@ import { Diagram } from '../features/diagram/diagram.tsx'
 import { FlowSurface } from '../features/diagram/viewport/flow-surface.tsx'
 import { useText } from '../i18n/text.ts'
 import { useIsContrastHigh } from '../state/preferences.ts'
-import { changeWorkspace, type Dock, useWorkspace } from '../state/workspace.ts'
+import { bottomDockSize, changeWorkspace, type Dock, useWorkspace } from '../state/workspace.ts'
 import { IconButton } from '../ui/icon-button.tsx'
 import { SplitView } from '../ui/split-view.tsx'
 import { DiagramCaption } from './diagram-caption.tsx'
@@ -18,7 +18,7 @@ export function Workspace() {
   const isContrastHigh = useIsContrastHigh()
   // Panels that are drawn larger take more room.
   const scale = usePanelScale()
-  const { isStage, rightSize, bottomSize, ...docks } = useWorkspace()
+  const { isStage, rightSize, ...docks } = useWorkspace()
   const isRightOpen = docks.isRightOpen && !isStage
   const isBottomOpen = docks.isBottomOpen && !isStage
   return (
@@ -34,7 +34,7 @@ export function Workspace() {
         <SplitView
           label={text.resizeBottom}
           direction="column"
-          size={isBottomOpen ? bottomSize * scale : undefined}
+          size={isBottomOpen ? bottomDockSize(scale) : undefined}
           min={110}
           max={1000}
           onResize={(size) => changeWorkspace({ bottomSize: size / scale })}

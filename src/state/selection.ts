@@ -1,7 +1,7 @@
 // What is selected: one thing for the whole page, and what the diagram should look for.
 import { create } from 'zustand'
 import type { Target } from '../../workers/contract/target.ts'
-import { changeWorkspace, showPanel, useWorkspace } from './workspace.ts'
+import { bottomDockSize, changeWorkspace, showPanel, useWorkspace } from './workspace.ts'
 
 /** Causes and verdicts need room to be read, in px. */
 const leastSize = 290
@@ -83,7 +83,7 @@ export function lightGroup(group: string | undefined): void {
 
 /** Makes the lower panels at least as high as what is to be read there. */
 export function makeRoom(): void {
-  if (useWorkspace.getState().bottomSize < leastSize) changeWorkspace({ bottomSize: leastSize })
+  if (bottomDockSize(1) < leastSize) changeWorkspace({ bottomSize: leastSize })
 }
 
 /** A target as one string, to compare and to name things on the diagram: `object:uid`, `component:worker-1/kubelet`. */

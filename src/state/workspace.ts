@@ -14,7 +14,8 @@ export type Workspace = {
   readonly isRightOpen: boolean
   readonly isBottomOpen: boolean
   readonly rightSize: number
-  readonly bottomSize: number
+  /** Undefined until the user resizes the dock: see `bottomDockSize`. */
+  readonly bottomSize: number | undefined
   readonly grouping: Grouping
   /** Whether the diagram shows health checks, leases, system pods and component counters. */
   readonly showsSystem: boolean
@@ -27,6 +28,10 @@ export type Workspace = {
 }
 
 const key = 'wheelhouse.workspace'
+/** Version 0.1.0 stored this size even if the dock was never resized. */
+const minDefaultBottomSize = 196
+/** The header, the timeline, and a diagram that still has room to name its components and pods. */
+const minSpaceAboveDock = 410
 
 export const useWorkspace = create<Workspace>(() => ({
   right: 'editor',
@@ -34,7 +39,7 @@ export const useWorkspace = create<Workspace>(() => ({
   isRightOpen: true,
   isBottomOpen: false,
   rightSize: 392,
-  bottomSize: 196,
+  bottomSize: undefined,
   grouping: 'machine',
   showsSystem: false,
   isStage: false,
@@ -42,6 +47,16 @@ export const useWorkspace = create<Workspace>(() => ({
   ...read(),
   overlay: undefined,
 }))
+
+/** The height of the open bottom dock in px, with panels drawn at `scale`. By default it takes up to 40% of the window. */
+export function bottomDockSize(scale: number): number {
+  const { bottomSize } = useWorkspace.getState()
+  if (bottomSize !== undefined) return bottomSize * scale
+  return Math.max(
+    minDefaultBottomSize * scale,
+    Math.min(400, Math.round(0.4 * innerHeight), innerHeight - minSpaceAboveDock),
+  )
+}
 
 /** Opens a panel wherever it docks; on a phone it comes to the front unless `staysBehind`. */
 export function showPanel(dock: Dock, name: string, staysBehind = false): void {
@@ -85,7 +100,8 @@ function read(): Partial<Workspace> {
       ...(typeof rightSize === 'number' && { rightSize: Math.min(Math.max(rightSize, 240), 1400) }),
       showsSystem: stored['showsSystem'] === true,
       ...(isGrouping(grouping) && { grouping }),
-      ...(typeof bottomSize === 'number' && { bottomSize: Math.min(Math.max(bottomSize, 100), 1000) }),
+      ...(typeof bottomSize === 'number' &&
+        bottomSize !== minDefaultBottomSize && { bottomSize: Math.min(Math.max(bottomSize, 100), 1000) }),
     }
   } catch {
     return {}

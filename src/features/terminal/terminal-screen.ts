@@ -35,7 +35,7 @@ const tableColumns = 110
 export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScreen {
   const terminal = new Terminal({
     fontFamily: getComputedStyle(document.documentElement).getPropertyValue('--font-code'),
-    lineHeight: 1.25,
+    lineHeight: 1.1,
     scrollback: 5000,
     cursorBlink: !isMotionReduced(),
     cursorStyle: 'bar',
