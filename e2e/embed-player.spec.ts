@@ -183,7 +183,7 @@ test('the Share preview shows the author’s cluster, and the embed opens at its
   await page.screenshot({ path: test.info().outputPath('share.png') })
   await page.getByLabel('End at').fill('2:00')
   await page.getByLabel('End at').press('Enter')
-  const snippet = page.getByLabel('Lines to paste')
+  const snippet = page.getByLabel('Embed code')
   await expect(snippet).toHaveValue(/ to="2:00"/)
   const [, attributes] = /<wheelhouse-cluster ([^>]*)>/.exec(await snippet.inputValue()) ?? []
 

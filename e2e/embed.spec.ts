@@ -193,16 +193,37 @@ test('every released attribute, view, verb and event works', async ({ page, base
   await expect.poll(() => call(page, 'state')).toMatchObject({ playing: true })
 })
 
-test('a plain widget has the stock poster, and the element relays height and error', async ({ page, baseURL }) => {
+test('a plain widget has the stock poster, and a height that follows its width', async ({ page, baseURL }) => {
   await read(page, baseURL, 'start="click" theme="light" height="auto"', 20)
   const poster = page.frameLocator('iframe').getByRole('img')
   await expect(poster).toHaveAttribute('src', `${baseURL}poster-light.svg`)
   await expect(poster).toHaveJSProperty('naturalWidth', 1080)
-  // The widget sends neither message by itself, so the test sends them from its frame.
-  await poster.evaluate(() => {
-    addEventListener('message', ({ ports }) => ports[0]?.postMessage({ event: 'height', detail: { height: 321 } }))
-    for (const version of [1, 2]) parent.postMessage({ type: 'wheelhouse:hello', version }, '*')
-  })
+  await expect(page.locator('iframe')).toHaveCSS('height', '720px')
+  await page.setViewportSize({ width: 400, height: 900 })
+  await expect(page.locator('iframe')).toHaveCSS('height', '640px')
+  // As a widget of a later protocol version would.
+  await poster.evaluate(() => parent.postMessage({ type: 'wheelhouse:hello', version: 2 }, '*'))
   await expect.poll(() => heard(page)).toEqual(expect.arrayContaining(['height', 'error']))
-  await expect(page.locator('iframe')).toHaveCSS('height', '321px')
+})
+
+test('the author’s poster is shown, and nothing runs before a click', async ({ page, baseURL }) => {
+  await read(page, baseURL, `start="click" loop poster="${baseURL}icon.svg"`, 20)
+  const frame = page.frameLocator('iframe')
+  await expect(frame.getByRole('img')).toHaveAttribute('src', `${baseURL}icon.svg`)
+  await expect(frame.getByRole('img')).not.toHaveJSProperty('naturalWidth', 0)
+  // A poster without an image starts its cluster 250 ms after it is seen.
+  await page.waitForTimeout(1000)
+  expect(page.workers()).toEqual([])
+  const scripts: string[] = []
+  page.on('request', (request) => scripts.push(request.url()))
+  await frame.getByRole('button').click()
+  await expect(frame.locator('.widget-captions .caption')).toBeVisible({ timeout: 60_000 })
+  expect(scripts.filter((url) => /\/app-[^/]*\.js$/.test(url))).toEqual([])
+})
+
+test('a poster that cannot be loaded leaves a button that starts the cluster', async ({ page, baseURL }) => {
+  await read(page, baseURL, `start="click" poster="${baseURL}missing.png"`, 20)
+  const frame = page.frameLocator('iframe')
+  await expect(frame.getByRole('button')).toBeVisible()
+  await expect(frame.locator('img')).toHaveCount(0)
 })

@@ -18,9 +18,21 @@ export function offerPlayer(perform: Perform): void {
     port?.close()
     port = offered
     port.onmessage = ({ data }) => void answer(offered, data, perform)
+    reportHeight()
+  })
+  let width = innerWidth
+  addEventListener('resize', () => {
+    if (width !== innerWidth) reportHeight()
+    width = innerWidth
   })
   const hello: Hello = { type: 'wheelhouse:hello', version: protocolVersion }
   parent.postMessage(hello, '*')
+}
+
+/** The height that suits the frame's width. A narrow diagram stacks its parts, and so needs more. */
+function reportHeight(): void {
+  const height = innerWidth < 560 ? 640 : Math.round(Math.min(720, Math.max(480, innerWidth * 0.55)))
+  tell({ event: 'height', detail: { height } })
 }
 
 /** Tells the parent page, when it listens. */

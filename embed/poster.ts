@@ -20,6 +20,7 @@ export function drawPoster(root: HTMLElement, { source, alt, label, busyLabel, o
     picture.loading = 'lazy'
     picture.src = source
     picture.alt = alt
+    picture.addEventListener('error', () => picture.remove())
     button.append(picture)
   }
   const status = document.createElement('span')

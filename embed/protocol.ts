@@ -43,7 +43,7 @@ export type Happening =
   | { readonly event: 'step'; readonly detail: PlayerState }
   /** A manifest, command or attribute of the author's failed. The widget shows the same message. */
   | { readonly event: 'error'; readonly detail: { readonly message: string } }
-  /** How high the widget would like to be, in px. */
+  /** The height in px that suits the frame's width. */
   | { readonly event: 'height'; readonly detail: { readonly height: number } }
 
 export type PlayerState = {

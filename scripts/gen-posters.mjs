@@ -1,17 +1,17 @@
 // Draws the widget's still pictures from the application itself: run after `npm run build` when the chart's look changes.
-//   node scripts/gen-posters.mjs [dist]
+//   node scripts/gen-posters.mjs [dist] [port]
 import { spawn } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { chromium } from '@playwright/test'
 import { chromiumArgs, findChromium } from './chromium.mjs'
 import { drawCanvasesAsSvg } from './vector-canvas.mjs'
 
-const port = 41_889
+const port = Number(process.argv[3] ?? 4188)
 const server = spawn('node', ['scripts/serve.mjs', process.argv[2] ?? 'dist', '/', String(port)], { stdio: 'ignore' })
 const browser = await chromium.launch({ executablePath: findChromium(), args: chromiumArgs })
 try {
   for (const theme of ['light', 'dark']) {
-    const page = await browser.newPage({ viewport: { width: 1080, height: 640 }, reducedMotion: 'reduce' })
+    const page = await browser.newPage({ viewport: { width: 1080, height: 744 }, reducedMotion: 'reduce' })
     await page.addInitScript(drawCanvasesAsSvg)
     await page.addInitScript((preferred) => {
       localStorage.setItem('wheelhouse.preferences', JSON.stringify({ theme: preferred, language: 'en' }))

@@ -1,3 +1,4 @@
+import { savePicture } from '../features/picture/actions.ts'
 import { saveRun } from '../features/sessions/save-run.ts'
 import { EmbedPanel } from '../features/share/embed-panel.tsx'
 import { ShareDialog, type ShareTab } from '../features/share/share-dialog.tsx'
@@ -8,7 +9,9 @@ import type { OverlayProps } from './overlay-props.ts'
 export function ShareOverlay({ onClose }: OverlayProps) {
   const text = useLateText('embed')
   // Ways to share beside the link: one entry each.
-  const more: readonly ShareTab[] = text ? [{ name: 'embed', label: text.tab, panel: <EmbedPanel /> }] : []
+  const more: readonly ShareTab[] = text
+    ? [{ name: 'embed', label: text.tab, panel: <EmbedPanel onSaveImage={() => savePicture('png')} /> }]
+    : []
   const save = () => void saveRun(useSession.getState().name || 'wheelhouse')
   return <ShareDialog onClose={onClose} onSave={save} more={more} />
 }

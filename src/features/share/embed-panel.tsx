@@ -1,4 +1,4 @@
-import { Check, Copy } from 'lucide-react'
+import { Check, Copy, Download } from 'lucide-react'
 import { type CSSProperties, useEffect, useState } from 'react'
 import { recording } from '../../bridge/commands.ts'
 import { useLateText } from '../../i18n/late-text.ts'
@@ -17,11 +17,12 @@ const panels = ['diagram', 'architecture', 'terminal', 'editor', 'objects', 'ins
 const heights = [360, 480, 640] as const
 
 /** Chooses how a cluster is to look in somebody's page, shows it so, and gives the lines to paste. */
-export function EmbedPanel() {
+export function EmbedPanel({ onSaveImage }: { readonly onSaveImage: () => Promise<void> }) {
   const text = useLateText('embed')
   const app = useText('app')
   const run = useRun()
   const [hasRun, setHasRun] = useState(true)
+  const [imageError, setImageError] = useState('')
   const [kind, setKind] = useState<SnippetKind>('element')
   const [chosen, setChosen] = useState({
     view: ['diagram'] as readonly string[],
@@ -137,6 +138,17 @@ export function EmbedPanel() {
           onFocus={(event) => event.target.select()}
         />
         <CopyButton text={text} snippet={snippet} />
+        {kind === 'markdown' && embedding.run !== '' && (
+          <div className="embed-image">
+            <Button
+              icon={<Download />}
+              onClick={() => void onSaveImage().catch((error: Error) => setImageError(error.message))}
+            >
+              {text.saveImage}
+            </Button>
+            <span role="status">{imageError || text.imageHint}</span>
+          </div>
+        )}
       </div>
     </div>
   )

@@ -35,8 +35,9 @@ test('panels, language, theme and the run are part of the address', () => {
   )
   expect(snippetOf('iframe', chosen)).toContain('&amp;lang=ko')
   expect(snippetOf('element', chosen)).toContain('src="https://example.org/wh/embed/#w1:abc" view="terminal,diagram"')
-  expect(snippetOf('markdown', chosen)).toBe(
-    '[![A cluster](https://example.org/wh/poster-light.svg)](https://example.org/wh/#w1:abc)',
+  expect(snippetOf('markdown', chosen)).toBe('[![A cluster](wheelhouse.png)](https://example.org/wh/#w1:abc)')
+  expect(snippetOf('markdown', plain)).toBe(
+    '[![A cluster](https://example.org/wh/poster-light.svg)](https://example.org/wh/)',
   )
 })
 

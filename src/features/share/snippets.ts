@@ -55,8 +55,11 @@ export function snippetOf(kind: SnippetKind, embedding: Embedding): string {
 {% include wheelhouse.html options="${attribute(String(new URLSearchParams(settings(embedding))))}" run="${attribute(run)}" height="${height}" title="${attribute(label)}" %}`
     case 'mdx':
       return `<iframe ${frame} style={{ width: '100%', height: ${height}, border: 0 }} />`
-    case 'markdown':
-      return `[![${label.replace(/[[\]\\]/g, '\\$&')}](${new URL('poster-light.svg', application).href})](${application}${run})`
+    case 'markdown': {
+      // A static site cannot host the picture of a run: the author saves it beside the Markdown file.
+      const image = run === '' ? new URL('poster-light.svg', application).href : 'wheelhouse.png'
+      return `[![${label.replace(/[[\]\\]/g, '\\$&')}](${image})](${application}${run})`
+    }
   }
 }
 

@@ -27,6 +27,8 @@ export const embed: Translated<typeof english> = {
   kind: '붙여 넣을 형식',
   kinds: { element: '엘리먼트', iframe: 'iframe', jekyll: 'Jekyll', mdx: 'MDX', markdown: 'Markdown 이미지' },
   snippet: '붙여 넣을 내용',
+  saveImage: '이미지 다운로드',
+  imageHint: '현재 다이어그램을 담은 wheelhouse.png를 Markdown 파일과 같은 폴더에 두세요.',
   copy: '복사',
   copied: '복사됨',
   notCopied: '복사하지 못했습니다. 직접 선택해서 복사하세요.',
