@@ -16,6 +16,8 @@ export type ClusterOptions = SimulationOptions & {
   readonly topology: Topology
   /** Shifts the calendar of every machine, and the validity of its certificates. */
   readonly clockOffsetMs?: number
+  /** Starts without machines: the caller installs those that it needs. */
+  readonly isEmpty?: boolean
   /** Programs of the laptop, if they are at hand; see {@link Cluster.installClients}. */
   readonly clients?: ReadonlyMap<string, Program>
   /** Programs in place of those of the same names: the simulation's own tests plant bugs that must be found. */
@@ -39,7 +41,7 @@ export class Cluster {
     this.simulation = new Simulation(options)
     this.#boot = new BootWatch(this.simulation.trace, options.topology)
     this.#onNodes = options.programs ? new Map([...programCatalog, ...options.programs]) : programCatalog
-    for (const machine of options.topology.machines) this.install(machine)
+    if (!options.isEmpty) for (const machine of options.topology.machines) this.install(machine)
     if (options.clients) this.installClients(options.clients)
     for (const { name, role } of options.topology.machines) if (role === 'cloud') this.#tellPower(name)
     this.simulation.trace.subscribe((record) => {

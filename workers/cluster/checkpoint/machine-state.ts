@@ -59,14 +59,15 @@ export function captureMachine(cluster: Cluster, machine: Machine): MachineState
 function stockFilesOf(cluster: Cluster, spec: TopologyMachine): StockFiles {
   const { simulation, topology } = cluster
   const stock: Stock = stockByCluster.get(cluster) ?? {
-    cluster: new Cluster({ seed: simulation.seed, topology, settle: async () => {} }),
+    cluster: new Cluster({ seed: simulation.seed, topology, settle: async () => {}, isEmpty: true }),
     files: new WeakMap(),
   }
   stockByCluster.set(cluster, stock)
   const known = stock.files.get(spec)
   if (known) return known
-  const installed = stock.cluster.machines.get(spec.name) === spec && stock.cluster.simulation.machine(spec.name)
-  const { disk } = installed || stock.cluster.install(spec)
+  // One machine at a time: installing thousands at once would block the worker for seconds.
+  const { disk } = stock.cluster.install(spec)
+  stock.cluster.simulation.removeMachine(spec.name)
   const files = new Map(disk.changes().map((entry) => [entry.path, entry]))
   stock.files.set(spec, files)
   return files
