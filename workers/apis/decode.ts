@@ -25,9 +25,10 @@ export type Decoded =
       readonly conversion?: string | undefined
     }
 
-/** Decodes a value as the type called `apps.v1.Deployment`. */
-export function decode(type: string, value: unknown): Decoded {
+/** Decodes a value as the type called `apps.v1.Deployment`. Top-level fields that it shares with `known` are kept as they are. */
+export function decode(type: string, value: unknown, known?: object): Decoded {
   depth = 0
+  knownFields = known as Plain | undefined
   unknown = []
   freeFormBudget = maxFreeFormValues
   try {
@@ -92,6 +93,7 @@ const owners: string[] = []
 let depth = 0
 let unknown: string[] = []
 let freeFormBudget = 0
+let knownFields: Plain | undefined
 
 const structs = new Map<string, Struct>()
 
@@ -144,7 +146,8 @@ function decodeFields(type: Struct, value: Plain): object {
     const before = value[key]
     const field = type.fields.get(key)
     path[depth - 1] = key
-    const after = field === undefined ? dropUnknown() : decodeField(field, before)
+    const isKnown = depth === 1 && before !== undefined && knownFields?.[key] === before
+    const after = isKnown ? before : field === undefined ? dropUnknown() : decodeField(field, before)
     if (copy !== undefined) {
       if (after !== undefined) copy[key] = after
     } else if (after !== before || before === undefined) {

@@ -101,8 +101,8 @@ export type Conversion = {
 
 /** What it takes to write objects of a kind, and to show them in tables. */
 export type KindDoor<T> = {
-  /** Fills in defaults. Returns the object itself when there is nothing to fill in. */
-  defaults(object: T): T
+  /** Fills in defaults. Returns the object itself when there is nothing to fill in. `stored` has them already. */
+  defaults(object: T, stored?: T): T
   readonly strategy: Strategy<T>
   /** Writable parts with endpoints of their own. */
   readonly status?: Subresource<T> | undefined

@@ -18,8 +18,10 @@ import type {
 import { imageTag } from './image-name.ts'
 
 /** Of a pod: what templates have, and what only pods get, so that templates stay as they were written. */
-export function defaultPod(pod: Pod): Pod {
-  return withFields(pod, { spec: defaultPodOnly(defaultPodSpec(pod.spec)), status: withOneAddress(pod.status) })
+export function defaultPod(pod: Pod, stored?: Pod): Pod {
+  const spec = stored && pod.spec === stored.spec ? pod.spec : defaultPodOnly(defaultPodSpec(pod.spec))
+  const status = withOneAddress(pod.status)
+  return spec === pod.spec && status === pod.status ? pod : withFields(pod, { spec, status })
 }
 
 /** The address is told twice: where the two differ, the older field counts. Like Convert_v1_PodStatus_To_core_PodStatus. */

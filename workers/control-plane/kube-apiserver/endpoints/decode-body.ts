@@ -5,7 +5,6 @@ import { goJson } from '../../../apimachinery/go-json.ts'
 import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
 import type { OwnerReference } from '../../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
-import { joined } from '../../../apimachinery/share.ts'
 import { badRequestStatus, invalidStatus, unsupportedMediaTypeStatus } from '../../../apimachinery/status-error.ts'
 import { type Decoded, decode, strictDecodingError, unknownField } from '../../../apis/decode.ts'
 import { apiVersionOf, type Kind } from '../../../apis/define-kind.ts'
@@ -87,7 +86,10 @@ export function decodeObject(
     ? object
     : { ...object, apiVersion: apiVersionOf(kind), kind: kind.kind, metadata: object.metadata ?? { name: '' } }
   const named = withEachOwnerOnce(typed, context)
-  return kind.defaults(forgetsOwners(value) ? { ...named, metadata: { ...named.metadata, managedFields: [] } } : named)
+  return kind.defaults(
+    forgetsOwners(value) ? { ...named, metadata: { ...named.metadata, managedFields: [] } } : named,
+    known,
+  )
 }
 
 /** Like dedupOwnerReferencesAndAddWarning. */
@@ -117,7 +119,7 @@ function forgetsOwners({ metadata }: Readonly<Record<string, unknown>>): boolean
 
 function decodeAs(kind: Kind, value: Readonly<Record<string, unknown>>, known: KubeObject | undefined): Decoded {
   if (kind.custom) return kind.custom.decode(value)
-  if (known) return decodeChanged(kind, value, known)
+  if (known) return decode(kind.schema, value, known)
   const metadata = value['metadata']
   if (typeof metadata !== 'object' || metadata === null || !('managedFields' in metadata))
     return decode(kind.schema, value)
@@ -138,19 +140,6 @@ function isOfServer(managedFields: unknown): boolean {
 function parentsFirst(fields: readonly string[]): readonly string[] {
   const depth = (field: string) => field.split('.').length
   return [...fields].sort((a, b) => depth(a) - depth(b))
-}
-
-/** Decodes the fields of the object that are not those of `known`, and adds the others as they are. */
-function decodeChanged(kind: Kind, value: Readonly<Record<string, unknown>>, known: KubeObject): Decoded {
-  const old = known as Readonly<Record<string, unknown>>
-  const isKnown = ([key, one]: readonly [string, unknown]) =>
-    one !== undefined && Object.hasOwn(old, key) && old[key] === one
-  const fields = Object.entries(value)
-  const same = fields.filter(isKnown)
-  if (same.length === 0) return decode(kind.schema, value)
-  const decoded = decode(kind.schema, Object.fromEntries(fields.filter((field) => !isKnown(field))))
-  if ('error' in decoded) return decoded
-  return { ...decoded, value: joined(decoded.value as object, Object.fromEntries(same)) }
 }
 
 /** What is no object is refused as what decides what it is does. */
