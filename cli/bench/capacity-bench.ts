@@ -10,7 +10,7 @@ const podStep = 1000
 
 /** Slow, so it runs only with `--only capacity`. */
 export async function* measureCapacity(only: string | undefined): AsyncGenerator<Measure> {
-  if (only === 'capacity') yield* inBrowser('dist', measure)
+  if (only === 'capacity') yield* inBrowser('dist', measure, ['--js-flags=--expose-gc'])
 }
 
 async function* measure(browser: Browser): AsyncGenerator<Measure> {
@@ -64,7 +64,7 @@ async function heapOfTab(browser: Browser): Promise<number> {
   let bytes = 0
   for (const { targetId } of targetInfos.filter(({ type }) => type === 'page' || type === 'worker')) {
     const { sessionId } = await session.send('Target.attachToTarget', { targetId })
-    const call = (method: string) =>
+    const call = (method: string, params = {}) =>
       new Promise<{ readonly usedSize: number }>((resolve, reject) => {
         const receive = ({ message }: { readonly message: string }) => {
           const { id, result, error } = JSON.parse(message)
@@ -75,10 +75,10 @@ async function heapOfTab(browser: Browser): Promise<number> {
         }
         session.on('Target.receivedMessageFromTarget', receive)
         session
-          .send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id: 1, method }) })
+          .send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id: 1, method, params }) })
           .catch(reject)
       })
-    await call('HeapProfiler.collectGarbage')
+    await call('Runtime.evaluate', { expression: 'gc(); gc()' })
     bytes += (await call('Runtime.getHeapUsage')).usedSize
     await session.send('Target.detachFromTarget', { sessionId })
   }
