@@ -27,6 +27,16 @@ describe('sed', () => {
       'sed: the script exceeds the limit of 100000 commands for one line\n[1]',
     )
   })
+
+  it('gives up on a loop that keeps growing the line', async () => {
+    expect(await run('sed', [':a;s/^./999999999/;ta'], 'x\n')).toBe(
+      'sed: the script exceeds the limit of 100000000 characters in loops for one line\n[1]',
+    )
+  })
+})
+
+it('yq writes a key that has no value', async () => {
+  expect(await run('yq', ['.'], 'a: 1\n? b\n')).toBe('a: 1\nb:\n')
 })
 
 describe('awk', () => {

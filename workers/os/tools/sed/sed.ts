@@ -9,6 +9,8 @@ import { ToolError } from '../tool-error.ts'
 import { type Address, parseSed, type SedCommand, type Substitution } from './sed-parser.ts'
 
 const maxStepsPerLine = 100_000
+/** A loop that keeps growing the pattern space takes quadratic time. */
+const maxLoopedChars = 100_000_000
 const maxSpace = 32 * 1024 ** 2
 
 type Input = { readonly name: string; readonly reader: LineReader }
@@ -98,6 +100,7 @@ class Editor {
   #owesTerminator = false
   #name = ''
   #space = ''
+  #loopedChars = 0
   #hold = ''
   #line = 0
   #last = false
@@ -140,6 +143,7 @@ class Editor {
     if (!input) return false
     this.#space = (await input.reader.next(this.#terminator)) ?? ''
     ;[this.#name, this.#complete, this.#steps] = [input.name, input.reader.isComplete, 0]
+    this.#loopedChars = 0
     this.#line++
     this.#last = this.#needsLast && (await this.#isAtEnd())
     return true
@@ -155,6 +159,9 @@ class Editor {
         continue
       }
       const done = await this.#perform(command)
+      if (typeof done === 'number' && done < at) this.#loopedChars += this.#space.length + this.#hold.length
+      if (this.#loopedChars > maxLoopedChars)
+        throw new ToolError(`the script exceeds the limit of ${maxLoopedChars} characters in loops for one line`)
       if (typeof done === 'number') at = done
       else if (done !== undefined) return done
     }

@@ -29,6 +29,8 @@ export function parseDocuments(text: string, name: string): Document[] {
       )
     const anchors = new Map<string, Node>()
     visit(document, {
+      // `? key` and `{key}` have no value node, which the failsafe schema cannot write.
+      Pair: (_, pair) => void (pair.value ??= plain('')),
       Node(_, node, ancestors) {
         if (!isAlias(node)) return void (node.anchor && anchors.set(node.anchor, node))
         const target = anchors.get(node.source)
