@@ -646,6 +646,25 @@ it('a static pod that is taken away from the disk is taken down, and its mirror 
   expect([...worker.processes].map((process) => process.name).sort()).toEqual(['containerd', 'kubelet'])
 })
 
+it('a static pod that returns while it is stopping gets its mirror once it starts again', async () => {
+  const { api, worker, boot, runFor } = nodeWorld()
+  const manifest = '/etc/kubernetes/manifests/slow.yaml'
+  const text =
+    'apiVersion: v1\nkind: Pod\nmetadata: {name: slow, namespace: kube-system}\nspec: {hostNetwork: true, containers: [{name: c, image: busybox, command: [sleep, "3600"]}]}\n'
+  worker.disk.install(manifest, text)
+  await boot()
+  await runFor(20)
+  const mirror = () => api.pod('slow-worker-1', 'kube-system') as Pod | undefined
+  expect(mirror()?.status?.phase).toBe('Running')
+  worker.disk.remove(manifest)
+  await runFor(2)
+  worker.disk.install(manifest, text)
+  await runFor(10)
+  expect(mirror()).toBeUndefined()
+  await runFor(40)
+  expect(mirror()?.status?.phase).toBe('Running')
+})
+
 describe('a status', () => {
   it('bears the last words of a container', async () => {
     const { api, runFor, status, state } = await world()

@@ -31,6 +31,8 @@ export class PodManager {
   readonly #rejected = new Set<string>()
   /** Pods that ask for more than they are given. */
   readonly #resizing = new Map<string, ResizeProblem>()
+  /** Static pods whose manifest was removed. If it returns, their final status must not reach the new mirror pod. */
+  readonly #stopping = new Set<string>()
   #staticPods: readonly Pod[] = []
   #apiSynced = false
   #isHousekeepingDue = false
@@ -91,10 +93,16 @@ export class PodManager {
     for (const { uid = '' } of this.#staticPods.map(({ metadata }) => metadata))
       if (!wanted.has(uid) && this.#rejected.delete(uid)) this.#options.onGone(uid)
     this.#staticPods = pods
-    for (const worker of this.#workers.values()) if (worker.isStatic && !wanted.has(worker.uid)) worker.terminate()
+    for (const worker of this.#workers.values())
+      if (worker.isStatic && !wanted.has(worker.uid)) {
+        this.#stopping.add(worker.uid)
+        worker.terminate()
+      }
     for (const pod of pods)
       if (!this.#workers.has(pod.metadata.uid ?? '') && !this.#nameTaken(pod)) this.#admit(pod, true)
-    this.#options.mirrors.want(pods.filter(({ metadata }) => !this.#rejected.has(metadata.uid ?? '')))
+    this.#options.mirrors.want(
+      pods.filter(({ metadata: { uid = '' } }) => !this.#rejected.has(uid) && !this.#stopping.has(uid)),
+    )
   }
 
   apiPodChanged(pod: Pod): void {
@@ -160,6 +168,7 @@ export class PodManager {
     this.#workers.delete(worker.uid)
     this.#retryResizes()
     if (worker.isStatic) {
+      this.#stopping.delete(worker.uid)
       this.#options.onGone(worker.uid)
       this.setStaticPods(this.#staticPods)
     } else if (!this.#apiPods.has(worker.uid)) this.#options.onGone(worker.uid)
