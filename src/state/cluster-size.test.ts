@@ -22,7 +22,7 @@ function clusterWith(
 const maxPods = maxPodsWith(0)
 
 test('nodes take room from pods', () => {
-  expect([4, 1000, 5000, 9000].map(maxPodsWith)).toEqual([49_000, 43_000, 18_000, 0])
+  expect([4, 1000, 5000, 9000].map(maxPodsWith)).toEqual([33_300, 28_600, 9900, 0])
 })
 
 test('desired replicas add up, and those of a Deployment count once', () => {

@@ -4,19 +4,19 @@ import type { ReadonlyMirror } from './cluster-store.ts'
 import { isSystemNamespace } from './namespaces.ts'
 
 /**
- * The worker's heap in bytes. A node includes its kube-proxy pod. The budget is half of the 4 GiB that V8 can address, which
- * leaves room for checkpoints, rollouts and garbage. docs/recovery.md gives the resulting limits.
+ * The heap of the page and the worker in bytes, from `npm run bench -- --only capacity`. A node includes its kube-proxy pod.
+ * The budget is half of the 4 GiB that V8 can address, which leaves room for checkpoints, rollouts and garbage.
  */
-const heap = { base: 150e6, perNode: 250e3, perPod: 40e3, budget: 2 * 2 ** 30 }
+const heap = { base: 12e6, perNode: 300e3, perPod: 64e3, budget: 2 * 2 ** 30 }
 
 const workloads = ['deployments', 'replicasets', 'replicationcontrollers', 'statefulsets', 'daemonsets']
 
 export type Excess = { readonly nodes: number; readonly pods: number; readonly maxPods: number }
 
-/** The pods that fit beside this many nodes, rounded down to a thousand. */
+/** The pods that fit beside this many nodes, rounded down to a hundred. */
 export function maxPodsWith(nodes: number): number {
   const pods = (heap.budget - heap.base - nodes * heap.perNode) / heap.perPod
-  return Math.max(0, Math.floor(pods / 1000) * 1000)
+  return Math.max(0, Math.floor(pods / 100) * 100)
 }
 
 /** Counts desired replicas too, so that a workload is noticed before its pods exist. */
