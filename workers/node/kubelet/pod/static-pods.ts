@@ -29,8 +29,6 @@ export async function watchStaticPods(
       const content = host.disk.read(path)
       if (known.get(path)?.content === content) continue
       const pod = await podFrom(host, content, nodeName, defaults)
-      // The file was written again meanwhile, which starts another read.
-      if (host.disk.read(path) !== content) return
       known.set(path, { content, pod })
       if (!pod) (await host.load(() => import('./manifest-problem.ts'))).tellProblem(host, path, content)
     }
