@@ -31,7 +31,7 @@ export class LessonReader {
     const { name, text } = this.file(field)
     const translation = koreanPath(name)
     const ko = translation === name ? undefined : this.#read(translation)
-    return { en: text, ...(ko !== undefined && { ko }), directory: directoryOf(name) }
+    return { en: text, ...(ko?.trim() && { ko }), directory: directoryOf(name) }
   }
 
   /** The name of a Markdown file, or the text itself as in {@link label}. */

@@ -116,6 +116,24 @@ it('follows the alternative of a solution whose first way is an edit in prose', 
   expect(solutionIn(`<summary>Solution</summary>\n${text}`)).toBe('k scale\nk get')
 })
 
+describe('a manifest in a published solution', () => {
+  const manifest = 'apiVersion: v1\nkind: Pod\nmetadata: {name: a}\n# Save as a.yaml'
+  const applied = `kubectl apply -f - <<'EOF'\n${manifest}\nEOF`
+  const written = `tee a.yaml >/dev/null <<'EOF'\n${manifest}\nEOF`
+
+  it.each([
+    ['is applied if no file is named', [manifest, 'k get pods'], `${applied}\nk get pods`],
+    ['replaces kubectl edit', ['k -n x edit pod a', manifest], applied],
+    ['is written before a later apply', [manifest, 'k -n x apply -f a.yaml'], `${written}\nk -n x apply -f a.yaml`],
+    ['is written before an earlier apply', ['ls\nk apply -f a.yaml', manifest], `ls\n${written}\nk apply -f a.yaml`],
+    ['is left out if it is output', ['k get pod a -o yaml', `${manifest}\nstatus: {}`], 'k get pod a -o yaml'],
+    ['is not confused with pasted output', ['ls', 'POD ID   STATE', 'node01:~$ ls', '- --flag', 'images:\n- a'], 'ls'],
+  ])('%s', (_, blocks, script) => {
+    const text = blocks.map((code) => `\`\`\`bash\n${code}\n\`\`\``).join('\n')
+    expect(solutionIn(`<summary>Solution</summary>\n${text}`)).toBe(script)
+  })
+})
+
 it('orders a course by structure.json, with unlisted lessons last and no assets', () => {
   const paths = ['a', 'b', 'b/assets/x', 'c', 'more/d'].map((directory) => `${directory}/index.json`)
   const structure = filesOf({ 'structure.json': { title: 'Course', items: [{ path: 'c' }, { path: 'gone' }] } })
