@@ -335,5 +335,10 @@ export function gatewayApiCrds(version: string): string {
     [`${group}/bundle-version`]: `v${version}`,
     [`${group}/channel`]: 'standard',
   }
-  return definitions.map((one) => printYaml(definitionOf(group, one, 'gateway-api', annotations))).join('---\n')
+  // ReferenceGrant reached v1 in release 1.5.
+  const isBeta = ({ kind }: Definition): boolean => kind === 'ReferenceGrant' && /^(0|1\.[0-4])\./.test(version)
+  return definitions
+    .map((one) => (isBeta(one) ? { ...one, versions: ['v1beta1'] } : one))
+    .map((one) => printYaml(definitionOf(group, one, 'gateway-api', annotations)))
+    .join('---\n')
 }
