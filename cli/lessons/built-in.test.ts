@@ -1,7 +1,7 @@
-import { describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { readLesson } from '../../lesson/read-lesson.ts'
+import { bundleCli, lessonsTimeoutMs, testWithBundle } from '../testing/bundled-lessons.ts'
 import { lessonsIn, readLessonDirectory } from './lesson-directory.ts'
-import { builtInLessons, testDirectory } from './test-directory.ts'
 
 /** The English texts anywhere in a value that have no Korean beside them. */
 function untranslated(value: unknown): string[] {
@@ -12,7 +12,9 @@ function untranslated(value: unknown): string[] {
   return isProse && !('ko' in value) ? [String(value.en)] : []
 }
 
-describe.each(lessonsIn(builtInLessons))('the lesson $id', (lesson) => {
+const lessons = lessonsIn('public/lessons')
+
+describe.each(lessons)('the text of $id', (lesson) => {
   it('is translated', () => {
     expect(untranslated(readLesson(lesson.id, readLessonDirectory(lesson.directory), 1))).toEqual([])
   })
@@ -22,9 +24,20 @@ describe.each(lessonsIn(builtInLessons))('the lesson $id', (lesson) => {
     const text = [...readLessonDirectory(lesson.directory).values()].map((bytes) => Buffer.from(bytes)).join('\n')
     expect(text.match(/\{\{[A-Z]+\}\}`?([을를은는이가과와로]|으로) /g)).toBeNull()
   })
+})
 
-  it('fails its checks before the solution and after a wrong one, and passes them after the solution', async () => {
-    const { transcript: _, ...report } = await testDirectory(lesson, 1)
-    expect(report).toEqual({ id: lesson.id, problems: [], setupOk: true, failsBefore: true, passesAfter: true })
+describe('playing', () => {
+  let reports: ReadonlyMap<string, unknown>
+
+  beforeAll(async () => {
+    await bundleCli()
+    reports = await testWithBundle(
+      lessons.map(({ directory }) => directory),
+      1,
+    )
+  }, lessonsTimeoutMs)
+
+  it.each(lessons)('$id fails its checks before the solution and after a wrong one, and passes after it', ({ id }) => {
+    expect(reports.get(id)).toEqual({ id, problems: [], setupOk: true, failsBefore: true, passesAfter: true })
   })
 })
