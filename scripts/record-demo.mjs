@@ -48,7 +48,9 @@ async function record(page) {
   const next = page.getByRole('region', { name: 'Caption' }).getByRole('button', { name: 'Next' })
   do {
     await next.click()
-    await expect(page.locator('[aria-current="step"] .step-number')).toHaveText(String(frames.length))
+    await expect(page.locator('[aria-current="step"] .step-number')).toHaveText(String(frames.length), {
+      timeout: 60_000,
+    })
     await capture()
   } while (await next.isVisible())
   await page.evaluate(() => window.wheelhouse.seek(60_000))
