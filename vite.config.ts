@@ -6,6 +6,7 @@ import { embedElement } from './embed/build-element.ts'
 import { serviceWorker } from './offline/build-service-worker.ts'
 import { earlyWorker } from './scripts/early-worker.ts'
 import { licenses } from './scripts/licenses.ts'
+import { workerChunkNames } from './scripts/worker-chunk-names.ts'
 
 export const alias = [
   // monaco-worker-manager imports the path that monaco-editor had before 0.56's exports map.
@@ -67,11 +68,9 @@ export default defineConfig({
   resolve: { alias },
   worker: {
     format: 'es',
-    plugins: () => [lazySha512(), licensePlugins.collect()],
+    plugins: () => [lazySha512(), workerChunkNames(), licensePlugins.collect()],
     rolldownOptions: {
       output: {
-        // The first load names some 270 lazy chunks, and hashes do not compress.
-        chunkFileNames: 'assets/[name]-[hash:7].js',
         codeSplitting: {
           groups: [
             oneFile('first', /[./]worker\.[jt]s$/),

@@ -6,7 +6,7 @@ const { build, files } = self.wheelhouse
 const prefix = `wheelhouse ${self.registration.scope} `
 const current = prefix + build
 /** Files named by a hash of their content never change. The worker's chunks have shorter hashes: see vite.config.ts. */
-const hashed = /\/assets\/.+-[\w-]{7,8}\.\w+$/
+const hashed = /\/assets\/.+-[\w-]{7,}\.\w+$/
 /**
  * Caching all files costs seconds of CPU, so it runs in batches, which are smaller and further apart while the page is busy.
  * It never stops, because a browser allows an installation only five minutes.
