@@ -4,7 +4,7 @@ import { readLesson } from '../../lesson/read-lesson.ts'
 import { setUpPage } from '../../workers/lessons/set-up-page.ts'
 import { Playground } from '../../workers/playground/playground.ts'
 import { lessonsIn, readLessonDirectory } from '../lessons/lesson-directory.ts'
-import { builtInLessons, nodePlatform } from '../lessons/test-directory.ts'
+import { nodePlatform } from '../lessons/test-directory.ts'
 import { createCluster } from '../node-sdk.ts'
 import { cpuMsOf, type Measure } from './measure.ts'
 
@@ -17,7 +17,7 @@ export async function* measureLessons(only: string | undefined): AsyncGenerator<
   await boot()
   const ratios: number[] = []
   let bootMs = 0
-  for (const { id, directory } of lessonsIn(builtInLessons)) {
+  for (const { id, directory } of lessonsIn('public/lessons')) {
     if (ratios.length % lessonsPerBoot === 0) bootMs = await cpuMsOf(boot)
     const readyMs = await cpuMsOf(async () => {
       const lesson = readLesson(id, readLessonDirectory(directory), 1)
