@@ -85,9 +85,8 @@ const noSlots: ReadonlySet<never> = new Set()
 const noValues: readonly string[] = []
 
 function objectsIn<T>(slots: Iterable<Slot<T>>): T[] {
-  const objects: T[] = []
-  for (const slot of slots) objects.push(slot.object)
-  return objects
+  // V8 copies a set in one step, which is faster than iterating over it.
+  return [...slots].map(({ object }) => object)
 }
 
 /** Most changes leave an object where it is in an index. */
