@@ -215,6 +215,8 @@ describe('time', () => {
     await framesWithin(12_000)
     expect(await framesWithin(1000)).toBeLessThan(18)
     await playground.exec('kubectl create deployment web --image=nginx')
+    // The test's clock has already jumped over the last idle gap, which the next frame covers.
+    await framesWithin(1)
     expect(await framesWithin(500)).toBeGreaterThan(24)
     await playground.pause()
   })

@@ -31,6 +31,8 @@ const frameMs = 16
  */
 const quietFrameMs = { realTime: 250, faster: 100 }
 const gapGrowth = 1.05
+/** The effects of an action have short pauses, which must not slow the frames. */
+const graceFrames = 30
 /** A cluster that cannot keep its pace works for so many slices before it tells a frame, and does not rest. */
 const mostSlicesPerFrame = 4
 /** The clock is not looked at after each instant, most of which are over sooner than that is. */
@@ -60,6 +62,7 @@ export class Timekeeper {
   #frameNumber = 0
   #unseen = 0
   #gapMs = frameMs
+  #quietFrames = 0
   #wake: (() => void) | undefined
   /** In real time. */
   #gaveWayAtMs = 0
@@ -350,7 +353,8 @@ export class Timekeeper {
       terminal: this.#terminal.splice(0),
     }
     const longestMs = quietFrameMs[frame.rate === 1 ? 'realTime' : 'faster']
-    this.#gapMs = isQuiet(frame) ? Math.min(longestMs, this.#gapMs * gapGrowth) : frameMs
+    this.#quietFrames = isQuiet(frame) ? this.#quietFrames + 1 : 0
+    this.#gapMs = this.#quietFrames > graceFrames ? Math.min(longestMs, this.#gapMs * gapGrowth) : frameMs
     if (this.#gapMs === frameMs) this.#wake?.()
     this.#isJump = false
     // The page answers each frame when it has taken it in.
