@@ -71,6 +71,8 @@ export default defineConfig({
     plugins: () => [lazySha512(), workerChunkNames(), licensePlugins.collect()],
     rolldownOptions: {
       output: {
+        // The build ships the full license texts in a file of their own.
+        comments: false,
         codeSplitting: {
           groups: [
             oneFile('first', /[./]worker\.[jt]s$/),
