@@ -38,7 +38,7 @@ export default defineConfig({
       input: {
         wheelhouse: 'cli/wheelhouse.ts',
         node: 'cli/node-sdk.ts',
-        browser: 'workers/browser-sdk.ts',
+        browser: 'cli/browser-sdk.ts',
         'seed-process': 'cli/simulate/seed-process.ts',
       },
       // One flat directory: cli/package-path.ts relies on it.

@@ -68,7 +68,6 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   ],
   'workers/lessons': ['workers/sdk', 'workers/playground', 'workers/cluster', ...shared, contract],
   'workers/sdk': ['workers/playground', 'workers/cluster', ...shared, contract],
-  'workers/browser-sdk.ts': ['workers/sdk'],
   [contract]: [],
   'workers/cluster.worker.ts': ['workers/playground', 'workers/lessons', contract, 'workers/settle.worker.ts'],
   'workers/settle.worker.ts': [],
@@ -138,10 +137,7 @@ describe('the architecture', () => {
     const banned =
       /\b(Date\.now|new Date\(\)|Math\.random|setTimeout|setInterval|performance\.now|queueMicrotask|crypto(?!\/))\b/
     const breaches = sources.filter(
-      ({ path, code }) =>
-        path.startsWith('workers/') &&
-        !['workers/cluster.worker.ts', 'workers/browser-sdk.ts'].includes(path) &&
-        banned.test(code),
+      ({ path, code }) => path.startsWith('workers/') && path !== 'workers/cluster.worker.ts' && banned.test(code),
     )
     expect(breaches.map(({ path }) => path)).toEqual([])
   })
@@ -151,7 +147,6 @@ describe('the architecture', () => {
     const outside = [
       'workers/simulation/',
       'workers/playground/',
-      'workers/browser-sdk.ts',
       'workers/cluster.worker.ts',
       'workers/settle.worker.ts',
     ]

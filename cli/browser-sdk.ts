@@ -1,6 +1,6 @@
-// The package's entry point for bundlers that target a page or a Web Worker. cli/node-sdk.ts is the one for Node.
-import type { createCluster as CreateCluster } from './sdk/api.ts'
-import { Session } from './sdk/session.ts'
+// The package's entry point for bundlers that target a page or a Web Worker. node-sdk.ts is the one for Node.
+import type { createCluster as CreateCluster } from '../workers/sdk/api.ts'
+import { Session } from '../workers/sdk/session.ts'
 
 const waiting: (() => void)[] = []
 let channel: MessageChannel | undefined
