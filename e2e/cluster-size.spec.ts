@@ -28,7 +28,7 @@ test('a very large cluster shows the progress of its boot, which can be canceled
   await expect(notice).toContainText('Starting 5,001 nodes')
   await expect(notice.getByRole('progressbar', { name: 'Cluster startup' })).toBeVisible()
   await notice.getByRole('button', { name: 'Cancel' }).click()
-  await expect(notice).toContainText('Starting the cluster was canceled.')
+  await expect(notice).toContainText('Cluster startup was canceled.')
   await notice.getByRole('button', { name: 'Start a new cluster' }).click()
   await clusterIsUp(page)
   await expect(diagram(page).locator('.ship').filter({ hasText: 'worker-' })).toHaveCount(3)

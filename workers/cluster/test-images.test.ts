@@ -113,7 +113,7 @@ describe('agnhost', () => {
     expect(await sh('kubectl logs generator')).toMatch(/^(I.*\] \d (GET|POST|PUT) \/api\/v1\/\S+ \d{3}\n){10}$/)
   })
 
-  it('tells why it cannot connect', async () => {
+  it('reports why it cannot connect', async () => {
     const targets = 'netexec:8080 localhost:81 netexec:81 absent:80'
     expect(
       await inClient(`for t in ${targets}; do /agnhost connect $t --timeout=1s 2>&1 && echo ok; done; true`),

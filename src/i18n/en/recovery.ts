@@ -10,8 +10,8 @@ export const recovery = {
   booting: (nodes: string) => `Starting ${nodes} nodes…`,
   bootProgress: 'Cluster startup',
   nodesReady: (nodes: string) => `${nodes} Ready`,
-  bootCanceled: 'Starting the cluster was canceled.',
-  tooManyNodes: 'This is more nodes than a browser tab supports. The tab may run out of memory.',
+  bootCanceled: 'Cluster startup was canceled.',
+  tooManyNodes: 'This cluster has more nodes than a browser tab supports. The tab may run out of memory.',
   tooManyPods: (pods: string, limit: string, nodes: string) =>
     `This cluster asks for ${pods} pods. With ${nodes} nodes a browser tab supports ${limit}, and may run out of memory with more.`,
   paused: 'The cluster is paused.',

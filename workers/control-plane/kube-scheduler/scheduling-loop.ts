@@ -26,7 +26,7 @@ export class SchedulingLoop {
   #leading = false
   #busy = false
   #inHand = ''
-  #told: object | undefined
+  #lastReported: object | undefined
 
   constructor(host: Host, options: LoopOptions) {
     this.#host = host
@@ -63,8 +63,8 @@ export class SchedulingLoop {
   #tellState(): void {
     const { active, backoff, unschedulable } = this.#options.queue.lengths
     const state = { leader: this.#leading, active, backoff, unschedulable, inHand: this.#inHand }
-    if (sameJson(state, this.#told)) return
-    this.#told = state
+    if (sameJson(state, this.#lastReported)) return
+    this.#lastReported = state
     this.#host.trace.state(state)
   }
 
