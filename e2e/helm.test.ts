@@ -120,6 +120,19 @@ spec:
   expect(await statuses('p')).toBe('superseded failed uninstalled\n')
 })
 
+it('sees the result of a hook Job that deletes itself, and of a test pod with a stand-in', async () => {
+  await writeChart('brief', {
+    'templates/hook.yaml': `{apiVersion: batch/v1, kind: Job, metadata: {name: brief, annotations: {helm.sh/hook: "pre-install,pre-upgrade"}},
+      spec: {ttlSecondsAfterFinished: 0, backoffLimit: 0, template: {spec: {restartPolicy: Never,
+      containers: [{name: main, image: busybox, command: [sh, -c, "exit {{ .Values.code | default 0 }}"]}]}}}}`,
+    'templates/test.yaml': `{apiVersion: v1, kind: Pod, metadata: {name: brief-test, annotations: {helm.sh/hook: test}},
+      spec: {restartPolicy: Never, containers: [{name: main, image: example.com/shop/checks}]}}`,
+  })
+  expect(await run('helm install brief ./brief --timeout 1m')).toContain('STATUS: deployed')
+  expect(await run('helm test brief --timeout 1m')).toMatch(/Phase: +Succeeded/)
+  expect(await run('helm upgrade brief ./brief --set code=1 --timeout 1m')).toContain('Job Failed. failed: 1/1')
+})
+
 it('downloads dependencies and checks values against a schema', async () => {
   await writeChart('site', {
     'Chart.yaml':

@@ -2,8 +2,8 @@
 import { type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import type { Resource } from '../../../apimachinery/resource.ts'
 import { ApiError, isApiError, RestClient } from '../../../client-go/rest-client.ts'
-import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { KubeApi, KubeApiRequest } from '../../../protocols/kube-api.ts'
+import type { ClientStream, Host } from '../../../simulation/host.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
 import type { Context } from '../command.ts'
 import type { Capabilities } from '../engine/built-in-objects.ts'
@@ -96,6 +96,21 @@ export class Kube {
     await ended.wait()
     stream.close()
     return failure === undefined ? text : fail(failure)
+  }
+
+  /** Calls `onDeleted` with the final state of the object when it is deleted. */
+  watchDeletion(
+    resource: Resource,
+    namespace: string,
+    name: string,
+    onDeleted: (object: JsonObject) => void,
+  ): ClientStream<KubeApi> {
+    return this.#rest.watch<JsonObject>(
+      resource,
+      namespace,
+      { fieldSelector: `metadata.name=${name}` },
+      { onEvent: (event) => void (event.type === 'DELETED' && onDeleted(event.object)), onEnd: () => {} },
+    )
   }
 
   async resourceOf(apiVersion: string, kind: string): Promise<Resource | undefined> {

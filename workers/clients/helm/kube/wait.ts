@@ -7,12 +7,21 @@ import { pathOfTarget, type Target } from './objects.ts'
 /** `ready` does not wait for Jobs, `jobs` does, and `hook` waits only for Jobs and Pods to complete. */
 export type Goal = 'ready' | 'jobs' | 'hook' | 'deleted'
 
-export function waitFor(kube: Kube, targets: readonly Target[], goal: Goal, timeoutMs: number): Promise<void> {
+export async function waitFor(kube: Kube, targets: readonly Target[], goal: Goal, timeoutMs: number): Promise<void> {
   const waiting = new Set(goal === 'hook' ? targets.filter(({ kind }) => kind === 'Job' || kind === 'Pod') : targets)
-  return kube.poll(timeoutMs, async () => {
+  // With a short ttlSecondsAfterFinished, a Job finishes and is deleted between two polls.
+  const deletedJobs = new Map<Target, JsonObject>()
+  const watches = targets
+    .filter(({ kind }) => kind === 'Job' && (goal === 'hook' || goal === 'jobs'))
+    .map((job) =>
+      kube.watchDeletion(job.resource, job.namespace, job.name, (object) => {
+        if (holds(object, 'Complete') || holds(object, 'Failed')) deletedJobs.set(job, object)
+      }),
+    )
+  const pending = async (): Promise<string[]> => {
     const reasons: string[] = []
     for (const target of waiting) {
-      const object = await kube.optional('GET', pathOfTarget(target))
+      const object = (await kube.optional('GET', pathOfTarget(target))) ?? deletedJobs.get(target)
       const id = `resource ${target.kind}/${target.namespace}/${target.name}`
       const failure = object && goal !== 'deleted' ? failureOf(target.kind, object, goal) : undefined
       if (failure) fail(`${id} not ready. status: Failed, message: ${failure}`)
@@ -24,7 +33,12 @@ export function waitFor(kube: Kube, targets: readonly Target[], goal: Goal, time
       else waiting.delete(target)
     }
     return reasons
-  })
+  }
+  try {
+    await kube.poll(timeoutMs, pending)
+  } finally {
+    for (const watch of watches) watch.close()
+  }
 }
 
 function conditionOf(object: JsonObject, type: string): unknown {

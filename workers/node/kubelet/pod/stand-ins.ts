@@ -43,7 +43,9 @@ export class StandIns {
       ({ httpGet, tcpSocket, grpc }) => portNumber(container, (httpGet ?? tcpSocket ?? grpc)?.port ?? '') ?? [],
     )
     const isInit = pod.spec.initContainers?.some(({ name }) => name === container.name) === true
-    const isJob = pod.metadata.ownerReferences?.some(({ kind }) => kind === 'Job') === true
+    // Helm waits for a hook or test pod to complete, as for a Job.
+    const isJob =
+      pod.metadata.ownerReferences?.some(({ kind }) => kind === 'Job') || !!pod.metadata.annotations?.['helm.sh/hook']
     const isOnly = pod.spec.containers.length === 1 && !isInit
     return {
       ...config,
