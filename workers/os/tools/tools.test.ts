@@ -39,6 +39,18 @@ it('yq writes a key that has no value', async () => {
   expect(await run('yq', ['.'], 'a: 1\n? b\n')).toBe('a: 1\nb:\n')
 })
 
+it.each([
+  ['--update=none', 'old'],
+  ['--update=older', 'old'],
+  ['-uf', 'old'],
+  ['--update=all', 'new'],
+  ['--update=none-fail', "oldcp: not replacing 'to'\n"],
+  ['--update=x', "oldcp: invalid argument 'x' for '--update'\nTry 'cp --help' for more information.\n"],
+])('cp %s onto a file that is as recent as its source', async (flag, output) => {
+  const { run } = await sandbox({ from: 'new', to: 'old' })
+  expect(await run(['sh', '-c', `cp ${flag} from to; cat to`])).toBe(output)
+})
+
 describe('awk', () => {
   it.each([
     [['{print $2; print NF}'], 'a b c\n', 'b\n3\n'],

@@ -11,7 +11,7 @@ import { joinPath, lastComponent, maxTreeDepth, parentPath, readDirectory, relat
 
 const usage = 'SOURCE... DESTINATION'
 const common = 't|target-directory= T|no-target-directory v|verbose b|backup S|suffix='
-const overwriting = 'f|force i|interactive n|no-clobber u|update'
+const overwriting = 'f|force i|interactive n|no-clobber u update=?'
 
 function pairsOf(
   io: Context,
@@ -46,6 +46,14 @@ function backUp(io: Context, path: string): void {
     io.must(`cannot backup '${path}'`, () => io.fs.rename(path, path + (io.options.get('S') ?? '~')))
 }
 
+/** Which existing files are replaced. */
+function updatePolicy(io: Context): string {
+  const last = io.options.last('u', 'update')
+  const policy = last === undefined ? 'all' : (last === 'update' && io.options.get('update')) || 'older'
+  if (!/^(all|none|none-fail|older)$/.test(policy)) throw io.usageFailure(`invalid argument '${policy}' for '--update'`)
+  return policy
+}
+
 /** Decides whether `to` may be replaced, and makes its backup. */
 async function mayReplace(
   io: Context,
@@ -54,6 +62,7 @@ async function mayReplace(
   source: Stat,
   existing: Stat | undefined,
 ): Promise<boolean> {
+  const update = updatePolicy(io)
   if (!existing) return true
   const isDirectory = source.type === 'directory'
   const mode = io.options.last('f', 'i', 'n')
@@ -63,7 +72,8 @@ async function mayReplace(
   else if (!isDirectory && existing.type === 'directory')
     io.warn(`cannot overwrite directory '${to}' with non-directory`)
   else if (isDirectory) return true
-  else if (mode !== 'n' && !(io.options.has('u') && existing.mtimeMs >= source.mtimeMs)) {
+  else if (update === 'none-fail') io.warn(`not replacing '${to}'`)
+  else if (mode !== 'n' && (update === 'all' || (update === 'older' && existing.mtimeMs < source.mtimeMs))) {
     if (mode === 'i' && !(await io.confirm(`overwrite '${to}'`))) return false
     backUp(io, to)
     return true
