@@ -1,7 +1,7 @@
 // crictl inspect, inspecti and inspectp: what the runtime knows of one container, image or pod, as JSON.
 import type { ContainerConfig } from '../../protocols/cri.ts'
 import { ClientError } from '../../runtime-client/connection.ts'
-import { ask, findContainer, findSandbox, type Runtime } from './runtime.ts'
+import { ask, findContainer, findSandbox, pinnedImageId, type Runtime } from './runtime.ts'
 
 const runtimeType = 'io.containerd.runc.v2'
 
@@ -49,7 +49,7 @@ export async function inspectImage(runtime: Runtime, name: string): Promise<unkn
   const { image } = await ask<'ImageStatus'>(runtime, { type: 'ImageStatus', image: name })
   if (!image) throw new ClientError(`no such image "${name}" present`)
   const { id, repoDigests, repoTags, sizeBytes } = image
-  return { status: { id, pinned: false, repoDigests, repoTags, size: `${sizeBytes}` } }
+  return { status: { id, pinned: id === (await pinnedImageId(runtime)), repoDigests, repoTags, size: `${sizeBytes}` } }
 }
 
 const ociNamespaceTypes: Readonly<Record<string, string>> = { mnt: 'mount', net: 'network' }

@@ -2,7 +2,16 @@
 
 import type { ParsedLine } from '../../lib/flags/pflag.ts'
 import { ClientError } from '../../runtime-client/connection.ts'
-import { ask, containersOf, findContainer, findSandbox, imagesOf, type Runtime, sandboxesOf } from './runtime.ts'
+import {
+  ask,
+  containersOf,
+  findContainer,
+  findSandbox,
+  imagesOf,
+  pinnedImageId,
+  type Runtime,
+  sandboxesOf,
+} from './runtime.ts'
 
 export function pullImage(runtime: Runtime, line: ParsedLine): Promise<number> {
   return forEachTarget(
@@ -14,7 +23,11 @@ export function pullImage(runtime: Runtime, line: ParsedLine): Promise<number> {
 }
 
 export async function removeImages(runtime: Runtime, line: ParsedLine): Promise<number> {
-  const inUse = new Set(line.flags.bool('prune') ? (await containersOf(runtime)).map(({ imageRef }) => imageRef) : [])
+  const inUse = new Set(
+    line.flags.bool('prune')
+      ? [await pinnedImageId(runtime), ...(await containersOf(runtime)).map(({ imageRef }) => imageRef)]
+      : [],
+  )
   const unused = (await imagesOf(runtime)).filter(
     ({ id, repoDigests }) => ![id, ...repoDigests].some((ref) => inUse.has(ref)),
   )

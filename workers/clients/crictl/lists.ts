@@ -7,7 +7,7 @@ import { goRegExp, goRegExpError } from '../../lib/go-regexp.ts'
 import type { Container, Image, PodSandbox } from '../../protocols/cri.ts'
 import { ClientError } from '../../runtime-client/connection.ts'
 import { decimalSize, humanDuration } from '../../runtime-client/units.ts'
-import { containersOf, imagesOf, type Runtime, sandboxesOf } from './runtime.ts'
+import { containersOf, imagesOf, pinnedImageId, type Runtime, sandboxesOf } from './runtime.ts'
 
 type Listing = {
   /** The field that holds the values in JSON. */
@@ -78,20 +78,30 @@ export async function listPods(runtime: Runtime, { flags }: ParsedLine): Promise
 }
 
 export async function listImages(runtime: Runtime, { flags, args: [wanted = ''] }: ParsedLine): Promise<number> {
+  const pinnedId = await pinnedImageId(runtime)
+  const showsPinned = flags.bool('pinned')
   const row = ({ id, repoTags, repoDigests, sizeBytes }: Image) => {
-    const value = { id, repoDigests, repoTags, size: `${sizeBytes}` }
+    const value = { id, pinned: id === pinnedId, repoDigests, repoTags, size: `${sizeBytes}` }
     const names =
       repoTags.length > 0 && flags.string('output') === 'table' && !flags.bool('quiet') ? repoTags : [repoTags[0] ?? '']
     return names.map((name) => {
       const [, repository = '<none>', tag = '<none>'] = /^(.*):([^:/]+)$/.exec(name) ?? []
-      return { id, value, cells: [repository, tag, short(flags, id), decimalSize(sizeBytes)] }
+      return {
+        id,
+        value,
+        cells: [repository, tag, short(flags, id), decimalSize(sizeBytes), ...(showsPinned ? [`${value.pinned}`] : [])],
+      }
     })
   }
   const rows = (await imagesOf(runtime))
     .filter(({ repoTags }) => wanted === '' || repoTags.some((tag) => isOf(tag, wanted)))
     .flatMap(row)
     .sort((a, b) => (a.cells.join() < b.cells.join() ? -1 : 1))
-  return printListing(runtime, flags, { key: 'images', header: ['IMAGE', 'TAG', 'IMAGE ID', 'SIZE'], rows })
+  return printListing(runtime, flags, {
+    key: 'images',
+    header: ['IMAGE', 'TAG', 'IMAGE ID', 'SIZE', ...(showsPinned ? ['PINNED'] : [])],
+    rows,
+  })
 }
 
 /** `nginx` and `nginx:1.29` mean what Docker Hub has under these names. */

@@ -90,6 +90,18 @@ describe('crictl', () => {
     expect((await run('crictl rmi --prune')).text).toContain('Deleted: docker.io/library/busybox:1.37\n')
     expect((await run('crictl images -q busybox')).text).toBe('')
   })
+
+  it('does not prune the pinned sandbox image, and reports the space that images take', async () => {
+    const run = await machine()
+    await run('crictl pull registry.k8s.io/pause:3.10')
+    expect(await run('crictl rmi --prune')).toEqual({ code: 0, text: '' })
+    expect((await run('crictl images --pinned')).text).toMatch(/PINNED\nregistry\.k8s\.io\/pause .* true\n$/)
+    const [{ size }] = JSON.parse((await run('crictl images -o json')).text).images
+    expect(JSON.parse((await run('crictl imagefsinfo')).text).status.imageFilesystems).toMatchObject([
+      { usedBytes: { value: size } },
+    ])
+    expect((await run('crictl rmi --all')).text).toBe('Deleted: registry.k8s.io/pause:3.10\n')
+  })
 })
 
 describe('systemctl', () => {

@@ -21,7 +21,7 @@ import {
 import { listContainers, listImages, listPods } from './lists.ts'
 import { globalFlags, runtimeOf } from './options.ts'
 import { ask, type Runtime } from './runtime.ts'
-import { configure, runtimeInfo, stats } from './status.ts'
+import { configure, imageFilesystems, runtimeInfo, stats } from './status.ts'
 import { attach, exec, logs } from './streams.ts'
 
 type Command = FlagLists & {
@@ -35,8 +35,8 @@ const formats = 'v|verbose:bool'
 const images: Command = {
   run: listImages,
   usesImageService: true,
-  flags: 'no-trunc:bool o|output=table q|quiet:bool',
-  unsupported: `${formats} digests:bool f|filter pinned:bool`,
+  flags: 'no-trunc:bool o|output=table pinned:bool q|quiet:bool',
+  unsupported: `${formats} digests:bool f|filter`,
 }
 
 export const commands: Readonly<Record<string, Command>> = {
@@ -50,6 +50,11 @@ export const commands: Readonly<Record<string, Command>> = {
     unsupported: 's|sync:bool timeout name label p|pod l|latest:bool',
   },
   image: images,
+  imagefsinfo: {
+    flags: 'o|output=json template',
+    usesImageService: true,
+    run: async (runtime, line) => print(runtime.host, `${formatted(line, await imageFilesystems(runtime))}\n`),
+  },
   images,
   img: images,
   info: {

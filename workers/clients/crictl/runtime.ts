@@ -39,6 +39,12 @@ export async function imagesOf(runtime: Runtime): Promise<readonly Image[]> {
   return (await ask<'ListImages'>(runtime, { type: 'ListImages' })).images
 }
 
+/** The runtime pins its sandbox image, which protects it from pruning. */
+export async function pinnedImageId(runtime: Runtime): Promise<string | undefined> {
+  const { sandboxImage: image } = await ask<'Status'>(runtime, { type: 'Status' })
+  return image && (await ask<'ImageStatus'>(runtime, { type: 'ImageStatus', image })).image?.id
+}
+
 export async function findContainer(runtime: Runtime, id: string): Promise<Container> {
   return withId('container', id, await containersOf(runtime))
 }

@@ -1,4 +1,4 @@
-// crictl info, stats and config.
+// crictl info, imagefsinfo, stats and config.
 import { printYaml } from '../../apimachinery/yaml-printer.ts'
 import type { ParsedLine } from '../../lib/flags/pflag.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
@@ -7,7 +7,7 @@ import { ClientError } from '../../runtime-client/connection.ts'
 import { decimalSize } from '../../runtime-client/units.ts'
 import { printListing } from './lists.ts'
 import { readConfig } from './options.ts'
-import { ask, containersOf, type Runtime } from './runtime.ts'
+import { ask, containersOf, imagesOf, type Runtime } from './runtime.ts'
 
 export async function runtimeInfo(runtime: Runtime): Promise<unknown> {
   const status = await ask<'Status'>(runtime, { type: 'Status' })
@@ -32,6 +32,21 @@ export async function runtimeInfo(runtime: Runtime): Promise<unknown> {
       ],
     },
   }
+}
+
+/** Unlike the real runtimes, it adds up the sizes that `crictl images` lists and counts no inodes. */
+export async function imageFilesystems(runtime: Runtime): Promise<unknown> {
+  const { runtimeName } = await ask<'Version'>(runtime, { type: 'Version' })
+  const usedBytes = (await imagesOf(runtime)).reduce((sum, { sizeBytes }) => sum + sizeBytes, 0)
+  const usage = {
+    fsId: {
+      mountpoint:
+        runtimeName === 'docker' ? '/var/lib/docker' : '/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs',
+    },
+    timestamp: `${Math.floor(runtime.host.clock.unixMs())}000000`,
+    usedBytes: { value: `${usedBytes}` },
+  }
+  return { status: { containerFilesystems: [], imageFilesystems: [usage] } }
 }
 
 export async function stats(runtime: Runtime, { flags, args }: ParsedLine): Promise<number> {
