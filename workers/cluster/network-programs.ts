@@ -2,7 +2,7 @@
 import type { Program } from '../simulation/host.ts'
 
 const groups: Readonly<Record<string, () => Promise<{ programs: Readonly<Record<string, Program>> }>>> = {
-  'calico-check-status calico-install calico-kube-controllers calico-node tigera-operator': () =>
+  'calico calico-check-status calico-install calico-kube-controllers calico-node tigera-operator': () =>
     import('../cni/calico/main.ts'),
   'cni-plugin': () => import('../cni/plugins/main.ts'),
   'flanneld flannel-install-conf': () => import('../cni/flannel/main.ts'),

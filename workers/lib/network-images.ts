@@ -34,7 +34,17 @@ export const networkImages: readonly NetworkImage[] = [
       '/opt/cni/bin/calico-ipam': 'cni-plugin',
     },
   },
-  { repositories: hosted('calico/node'), megabytes: 157, executables: { '/usr/bin/calico-node': 'calico-node' } },
+  {
+    repositories: hosted('calico/node'),
+    megabytes: 157,
+    executables: { '/usr/bin/calico-node': 'calico-node', '/usr/bin/calico': 'calico' },
+  },
+  {
+    repositories: hosted('calico/calico'),
+    megabytes: 72,
+    executables: { '/usr/bin/calico': 'calico', '/usr/bin/calico-ipam': 'cni-plugin' },
+    user: '10001',
+  },
   {
     repositories: hosted('calico/kube-controllers'),
     megabytes: 52,

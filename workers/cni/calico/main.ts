@@ -82,7 +82,22 @@ const kubeControllers = agent('calico-kube-controllers', logError, async (host, 
   )
 })
 
+/** After 3.32, the components are subcommands of one binary. */
+const combined: Program = async (host) => {
+  const line = host.args.join(' ')
+  if (line === 'component cni install') return install(host)
+  if (line === 'component kube-controllers') return kubeControllers(host)
+  if (/^component kube-controllers kube-controllers-health -[lr]$/.test(line))
+    return probe(host, controllersHealthPort, line.endsWith('l') ? '/liveness' : '/readiness')
+  if (/^component node health( --(felix|bird6?)-(live|ready))+$/.test(line))
+    return probe(host, healthPort, line.includes('-ready') ? '/readiness' : '/liveness')
+  if (/^component node (init( --best-effort)?|shutdown)$/.test(line)) return 0
+  host.stdio.stderr(`calico ${line} is not simulated\n`)
+  return 1
+}
+
 export const programs: Readonly<Record<string, Program>> = {
+  calico: combined,
   'calico-check-status': withFlags({ implemented: 'l|l:bool r|r:bool' }, (host) =>
     probe(host, controllersHealthPort, host.args[0] === '-l' ? '/liveness' : '/readiness'),
   ),

@@ -14,4 +14,11 @@ const plugin: Program = async ({ calledAs, env, stdio }) => {
   return 0
 }
 
-export const programs: Readonly<Record<string, Program>> = { 'cni-plugin': withFlags({}, plugin) }
+/** Calico's manifest runs `calico-ipam -upgrade` to take over host-local addresses. Here, pods get new ones when they are recreated. */
+const cniPlugin: Program = async (host) => {
+  if (basename(host.calledAs) !== 'calico-ipam' || !/^--?upgrade$/.test(host.args.join(' ')))
+    return withFlags({}, plugin)(host)
+  return host.stdio.stderr('host-local allocations are not migrated in this simulation\n')
+}
+
+export const programs: Readonly<Record<string, Program>> = { 'cni-plugin': cniPlugin }

@@ -33,6 +33,8 @@ function entriesOf({ facts, kernel }: MachineView, container: ContainerView | un
   return Object.fromEntries([
     ...Object.entries(values).map(([path, value]) => [path, file(() => `${value}\n`)]),
     ['fs/bpf', directory(() => ({}))],
+    // A mount point for the node's securityfs, which there holds the stored profiles.
+    ...(container ? [['kernel/security', directory(() => ({}))]] : []),
     ...kernel.modules.map((name) => [`module/${name}`, directory(() => ({}))]),
   ])
 }
