@@ -43,7 +43,7 @@ export class MetricsApi {
       return exchange.respond(
         refusal(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource'),
       )
-    if (parts[0] !== 'apis') return exchange.respond(this.#health(where))
+    if (parts[0] !== 'apis') return exchange.respond(this.health(where))
     const [, , version, ...rest] = parts
     if (parts[1] !== undefined && parts[1] !== group) return exchange.respond(pageNotFound)
     if (version === undefined) return exchange.respond(json(parts[1] === undefined ? groupList : apiGroup))
@@ -52,7 +52,7 @@ export class MetricsApi {
     exchange.respond(this.#resource(rest, new Map(pairsOf(query)), headers['accept']?.includes('as=Table') ?? false))
   }
 
-  #health(path: string): KubeApiResponse {
+  health(path: string): KubeApiResponse {
     const isReady = path !== '/readyz' || this.#store.isReady
     if (!['/readyz', '/livez', '/healthz'].includes(path)) return pageNotFound
     if (isReady) return { status: 200, headers: plain, body: 'ok' }

@@ -13,6 +13,7 @@ import { klog } from '../../component-base/klog.ts'
 import { failConfig } from '../../component-base/run.ts'
 import { flagTable } from '../../lib/flags/flag-table.ts'
 import type { Flags } from '../../lib/flags/pflag.ts'
+import type { Http } from '../../protocols/http.ts'
 import type { KubeApi } from '../../protocols/kube-api.ts'
 import type { Kubelet } from '../../protocols/kubelet.ts'
 import type { Host } from '../../simulation/host.ts'
@@ -51,6 +52,13 @@ export async function runMetricsServer(host: Host): Promise<number> {
   const api = new MetricsApi(host, store, nodeInformer, podInformer)
   const port = flags.int('secure-port')
   host.network.listen<KubeApi>('kube-api', port, (exchange) => api.answer(exchange))
+  // The kubelet probes any port but 10250 with the general HTTP protocol.
+  host.network.listen<Http>('http', port, (exchange) => {
+    if (!exchange.request.handshake)
+      return exchange.respond({ status: 400, headers: {}, body: 'Client sent an HTTP request to an HTTPS server.\n' })
+    const { status, headers, body } = api.health(exchange.request.path.replace(/\?.*/, ''))
+    exchange.respond({ status, headers, body: `${body}` })
+  })
   klog(host, 'I', 'secure_serving.go:211', `Serving securely on [::]:${port}`)
   const scrapeAll = () => {
     const all = nodeInformer.list()
