@@ -7,7 +7,7 @@ import { alpine } from './operating-systems.ts'
 const script = (text: string) => ({ text: `#!/bin/sh\n${text}\n`, mode: 0o755 })
 
 const notSimulated: ImageFiles = Object.fromEntries(
-  'arp drill host ifconfig iperf3 mtr nmap route socat tcpdump traceroute tshark'
+  'drill iperf3 mtr nmap socat tcpdump tshark'
     .split(' ')
     .map((name) => [`/usr/bin/${name}`, script(`echo "${name} is not supported in this simulation" >&2; exit 127`)]),
 )
@@ -18,7 +18,7 @@ export const toolboxImages: readonly ImageBehaviour[] = [
     userland: 'busybox',
     distribution: alpine,
     commands: {},
-    tools: ['bash', 'curl', 'dig', 'jq', 'openssl', 'ss', 'vim'],
+    tools: ['bash', 'curl', 'dig', 'host', 'jq', 'openssl', 'ss', 'vim'],
     files: { ...notSimulated, '/usr/bin/zsh': { text: binary('bash'), mode: 0o755 } },
     memoryBytes: 4 << 20,
   },

@@ -35,6 +35,42 @@ beforeAll(async () => {
   await startPods()
 }, 120_000)
 
+describe('diagnostic tools', { timeout: 120_000 }, () => {
+  it.each([
+    [
+      'kubectl exec far -- ifconfig eth0',
+      /^eth0 +Link encap:Ethernet .*\n +inet addr:10\.244\.0\.\d+ +Bcast:10\.244\.0\.255 +Mask:255\.255\.255\.0\n/,
+    ],
+    [
+      'ssh worker-1 ifconfig lo',
+      /^lo: flags=73<UP,LOOPBACK,RUNNING> {2}mtu 65536\n {8}inet 127\.0\.0\.1 {2}netmask 255\.0\.0\.0\n/,
+    ],
+    ['ssh worker-1 ifconfig eth0 down', /not supported in this simulation\. Use 'ip link'/],
+    ['kubectl exec far -- route -n', /^0\.0\.0\.0 +10\.244\.0\.1 +0\.0\.0\.0 +UG +0 +0 +0 eth0$/m],
+    ['ssh worker-1 netstat -r', /^default +192\.168\.1\.1 +0\.0\.0\.0 +UG +0 0 +0 eth0$/m],
+    ['kubectl exec web -- sh -c ifconfig', /ifconfig: not found/],
+    [
+      'ssh worker-1 host web.default.svc.cluster.local 10.96.0.10',
+      /^web\.default\.svc\.cluster\.local has address 10\./m,
+    ],
+    ['host nowhere.invalid', /^Host nowhere\.invalid not found: 3\(NXDOMAIN\)/],
+    [
+      'kubectl exec far -- traceroute -nq1 $(kubectl get pod web -o jsonpath={.status.podIP})',
+      /\n 1 {2}10\.244\.0\.1 .* ms\n 2 {2}\*\n 3 {2}192\.168\.1\.101 .* ms\n 4 {2}10\.244\.1\.\d+ .* ms\n?$/,
+    ],
+    [
+      'kubectl exec near -- traceroute -nq1 $(kubectl get pod web -o jsonpath={.status.podIP})',
+      /packets\n 1 {2}10\.244\.1\.\d+ .* ms\n?$/,
+    ],
+    ['ssh worker-1 traceroute -nq1 192.168.1.77', /packets\n 1 {2}192\.168\.1\.101 .* ms !H\n?$/],
+    ['curl -sS --interface eth0 worker-1:30080', /Welcome to nginx/],
+    ['curl -sS --interface eth9 worker-1:30080', /^curl: \(45\) Couldn't bind to 'eth9'/],
+    ['curl -sS --interface lo worker-1:30080', /^curl: \(45\) .* not supported/],
+  ])('%s', async (command, output) => {
+    expect(await run.sh(command)).toMatch(output)
+  })
+})
+
 describe('the default network', { timeout: 120_000 }, () => {
   it('needs br_netfilter only for a Service between pods of one bridge', async () => {
     await run.sh('ssh worker-1 modprobe -r br_netfilter; ip=$(kubectl get svc web -o jsonpath={.spec.clusterIP})')
@@ -174,5 +210,13 @@ describe('another plugin', { timeout: 120_000 }, () => {
     expect([await get('far', 'web'), await get('near', 'web')]).toEqual([timedOut, timedOut])
     await run.sh('kubectl delete networkpolicy one')
     expect(await get('far', 'web')).toBe(welcome)
+  })
+
+  it("Calico's combined binary reports the health of calico-node", async () => {
+    const calico = (args: string): Promise<string> =>
+      run.sh(`kubectl -n calico-system exec ds/calico-node -c calico-node -- calico component ${args}; echo "[$?]"`)
+    expect(await calico('node health --felix-ready --bird-ready')).toMatch(/^\[0\]/)
+    expect(await calico('kube-controllers kube-controllers-health -r')).toMatch(/not ready.*\[1\]/s)
+    expect(await calico('typha')).toMatch(/is not simulated.*\[1\]/s)
   })
 })

@@ -304,6 +304,7 @@ export type ContainerScope = {
   readonly appArmorLabel?: string
   readonly isolation?: Isolation
   readonly memoryBytes?: number
+  readonly cpu?: { usedMs(nowMs: number): number }
   chargeCpu?(millis: number): void
 }
 

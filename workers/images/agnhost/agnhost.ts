@@ -131,7 +131,7 @@ export const agnhostImage: ImageBehaviour = {
   repositories: ['registry.k8s.io/e2e-test-images/agnhost', 'registry.k8s.io/e2e-test-images/jessie-dnsutils'],
   userland: 'busybox',
   commands: { agnhost },
-  tools: ['bash', 'curl', 'dig', 'getent', 'ss'],
+  tools: ['bash', 'curl', 'dig', 'getent', 'host', 'ss'],
   files: {
     '/agnhost-2': { text: binary('agnhost'), mode: 0o755 },
     '/localhost.crt': localhost.certificate,

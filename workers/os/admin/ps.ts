@@ -1,21 +1,22 @@
-// ps, in the formats of procps and BusyBox. CPU time is not tracked per process and shows as 0; a container's memory is
-// attributed to its first process.
+// ps, in the formats of procps and BusyBox.
 import type { ProcessInfo } from '../../simulation/host.ts'
 import { commandName } from '../../simulation/process-table.ts'
 import { userName } from '../users/accounts.ts'
 import { type Commands, choose, command, type Invocation, isBusybox } from './command.ts'
 import { table } from './format.ts'
+import { minutesAndSeconds, processUsage } from './process-usage.ts'
 
 type Row = ProcessInfo & { readonly indent?: string }
 type Column = readonly [title: string, width: number, value: (row: Row) => string | number]
 
 function columnsOf({ host, fs }: Invocation): Readonly<Record<string, Column>> {
   const ageMs = ({ process }: Row) => host.clock.nowMs() - (process?.startedAtMs ?? host.machine.bootedAtMs)
-  const all = [...host.kernel.machine.processes]
-  const bytes = ({ process }: Row) =>
-    (all.find((one) => one.container === process?.container) === process && process?.container?.memoryBytes) || 0
+  const usage = processUsage(host)
+  const bytes = ({ process }: Row) => usage.get(process)?.bytes ?? 0
+  const cpuMs = ({ process }: Row) => usage.get(process)?.cpuMs ?? 0
+  const cpuPercent = (row: Row) => (100 * cpuMs(row)) / Math.max(1, ageMs(row))
   const args = ({ argv, indent = '' }: Row) => indent + argv.join(' ').replaceAll('\n', ' ')
-  const cpu: Column = ['%CPU', -4, () => '0.0']
+  const cpu: Column = ['%CPU', -4, (row) => cpuPercent(row).toFixed(1)]
   const memory: Column = ['%MEM', -4, (row) => ((bytes(row) / host.machine.memoryBytes) * 100).toFixed(1)]
   const isSmall = isBusybox(fs)
   return {
@@ -27,7 +28,11 @@ function columnsOf({ host, fs }: Invocation): Readonly<Record<string, Column>> {
     args: ['COMMAND', 0, args],
     command: ['COMMAND', 0, args],
     cmd: ['CMD', 0, args],
-    stat: ['STAT', 4, ({ process, pid }) => (process?.isStopped ? 'T' : pid === host.pid ? 'R' : 'S')],
+    stat: [
+      'STAT',
+      4,
+      (row) => (row.process?.isStopped ? 'T' : row.pid === host.pid || cpuPercent(row) >= 50 ? 'R' : 'S'),
+    ],
     tty: ['TTY', 8, ({ process }) => (process?.options.isTerminal ? 'pts/0' : '?')],
     stime: ['STIME', 5, (row) => new Date(host.clock.unixMs() - ageMs(row)).toISOString().slice(11, 16)],
     etimes: ['ELAPSED', -7, (row) => Math.floor(ageMs(row) / 1000)],
@@ -40,9 +45,13 @@ function columnsOf({ host, fs }: Invocation): Readonly<Record<string, Column>> {
           '',
         ),
     ],
-    time: ['TIME', -5, () => (isSmall ? '0:00' : '00:00:00')],
-    bsdtime: ['TIME', -6, () => '0:00'],
-    c: ['C', -2, () => 0],
+    time: [
+      'TIME',
+      -5,
+      (row) => (isSmall ? minutesAndSeconds(cpuMs(row)) : new Date(cpuMs(row)).toISOString().slice(11, 19)),
+    ],
+    bsdtime: ['TIME', -6, (row) => minutesAndSeconds(cpuMs(row))],
+    c: ['C', -2, (row) => Math.min(99, Math.floor(cpuPercent(row)))],
     rss: ['RSS', -5, (row) => Math.ceil(bytes(row) / 1024)],
     vsz: ['VSZ', -6, (row) => Math.ceil(bytes(row) / 1024)],
     '%cpu': cpu,

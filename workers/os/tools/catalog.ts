@@ -3,9 +3,10 @@ import type { Program } from '../../simulation/host.ts'
 
 const base =
   '[ arch awk base64 basename cat chgrp chmod chown clear cmp comm cp cut date dd diff dirname du echo egrep env expand expr fallocate false fgrep find fold grep gunzip gzip head hostname install ln ls md5sum mkdir mktemp more mv nl nohup od paste printenv printf pwd readlink realpath rev rm rmdir sed seq sha1sum sha256sum sha512sum shuf sleep sort split stat tac tail tar tee test timeout touch tr true truncate tty uname uniq unlink wc which xargs yes zcat'
-const applets = 'bc hexdump less nc nslookup ping strings telnet tree unzip vi watch wget xxd'
+const applets =
+  'arp bc hexdump ifconfig less nc nslookup ping route strings telnet top traceroute tree unzip vi watch wget xxd'
 const debian = 'curl envsubst join tput'
-const packaged = 'column dig ex file gawk htpasswd jq nano openssl pager uuidgen vim yq zip'
+const packaged = 'column dig ex file gawk host htpasswd jq nano openssl pager uuidgen vim yq zip'
 
 export const toolNames = {
   busybox: `${base} ${applets} busybox`.split(' '),

@@ -1,11 +1,11 @@
-// The links and routes of a network namespace, and how ip prints them.
+// The links and routes of a network namespace, and how ip and route print them.
 import type { Options } from '../../../lib/flags/getopt.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { ipRange, ipText, subnetOf } from '../../../simulation/net/ip-range.ts'
 import type { Link, NetworkStack, Route } from '../../../simulation/net/network-stack.ts'
 import { macAddress } from '../../kernel/sysfs.ts'
 
-type ShownLink = Link & {
+export type ShownLink = Link & {
   readonly index: number
   readonly cidrs: readonly string[]
   /** The index of a veth's other end. */
@@ -62,6 +62,40 @@ export function describeRoute({ to, via, dev, attributes }: Route): string {
 
 const mtus: Partial<Record<Link['kind'], number>> = { loopback: 65_536, vxlan: 1450, ipip: 1480 }
 
+export const mtuOf = ({ kind }: Link): number => mtus[kind] ?? 1500
+
+export function macOf({ kind, cidrs, index }: ShownLink): string {
+  if (kind === 'loopback') return '00:00:00:00:00:00'
+  return kind === 'ipip' ? '0.0.0.0' : macAddress(cidrs[0]?.split('/')[0] ?? `0.0.${index >> 8}.${index & 255}`)
+}
+
+export const netmaskOf = (cidr: string): string => ipText(2 ** 32 - 2 ** (32 - ipRange(cidr).prefix))
+
+/** Undefined for a network that is too small to have one. */
+export function broadcastOf(cidr: string): string | undefined {
+  const { base, prefix } = ipRange(cidr)
+  return prefix < 31 ? ipText(base + 2 ** (32 - prefix) - 1) : undefined
+}
+
+/** The routing table as `route` prints it, or with the other counters of `netstat -r`. */
+export function routeTable({ routes }: NetworkView, style: 'route' | 'netstat', isNumeric: boolean): string[] {
+  const [titles, zeros] =
+    style === 'route' ? ['Metric Ref    Use', '0      0        0'] : ['  MSS Window  irtt', '    0 0          0']
+  const line = (addresses: readonly string[], flags: string, rest: string): string =>
+    `${addresses.map((one) => one.padEnd(16)).join('')}${flags.padEnd(6)}${rest}`
+  return [
+    'Kernel IP routing table',
+    line(['Destination', 'Gateway', 'Genmask'], 'Flags', `${titles} Iface`),
+    ...routes.map(({ to, via, dev }) =>
+      line(
+        [to === '0.0.0.0/0' && !isNumeric ? 'default' : to.replace(/\/.*/, ''), via ?? '0.0.0.0', netmaskOf(to)],
+        `U${via ? 'G' : ''}${to.endsWith('/32') ? 'H' : ''}`,
+        `${zeros} ${dev || '*'}`,
+      ),
+    ),
+  ]
+}
+
 export function describeLink(options: Options, link: ShownLink, withAddresses: boolean): string[] {
   const { index, kind, isUp, master, cidrs, peer, port } = link
   const isIpv4Only = withAddresses && options.has('4', 'f', 'o')
@@ -77,11 +111,10 @@ export function describeLink(options: Options, link: ShownLink, withAddresses: b
           : 'BROADCAST,MULTICAST'
   const flags = `<${abilities}${isUp ? ',UP,LOWER_UP' : ''}>`
   const state = !isUp ? 'DOWN' : /ether|bridge|veth/.test(kind) ? 'UP' : 'UNKNOWN'
-  const own = macAddress(cidrs[0]?.split('/')[0] ?? `0.0.${index >> 8}.${index & 255}`)
-  const mac = kind === 'loopback' ? '00:00:00:00:00:00' : kind === 'ipip' ? '0.0.0.0' : own
+  const mac = macOf(link)
   if (options.has('brief'))
     return [`${name.padEnd(16)} ${state.padEnd(14)} ${withAddresses ? cidrs.join(' ') : `${mac} ${flags}`} `]
-  const head = `${index}: ${name}: ${flags} mtu ${mtus[kind] ?? 1500} qdisc ${kind === 'ether' ? 'fq_codel' : isUp ? 'noqueue' : 'noop'} ${master ? `master ${master} ` : ''}state ${state} ${withAddresses ? '' : 'mode DEFAULT '}group default qlen 1000`
+  const head = `${index}: ${name}: ${flags} mtu ${mtuOf(link)} qdisc ${kind === 'ether' ? 'fq_codel' : isUp ? 'noqueue' : 'noop'} ${master ? `master ${master} ` : ''}state ${state} ${withAddresses ? '' : 'mode DEFAULT '}group default qlen 1000`
   const hardware = [
     kind === 'loopback' || kind === 'ipip'
       ? `    link/${kind} ${mac} brd ${mac}`
@@ -92,10 +125,9 @@ export function describeLink(options: Options, link: ShownLink, withAddresses: b
   ]
   if (!withAddresses) return [[head, ...hardware].join(options.has('o') ? '\\' : '\n')]
   const addresses = cidrs.map((cidr) => {
-    const { base, prefix } = ipRange(cidr)
-    const broadcast = prefix < 31 ? `brd ${ipText(base + 2 ** (32 - prefix) - 1)} ` : ''
+    const broadcast = broadcastOf(cidr)
     return [
-      `    inet ${cidr} ${kind === 'loopback' ? 'scope host' : `${broadcast}scope global`} ${link.name}`,
+      `    inet ${cidr} ${kind === 'loopback' ? 'scope host' : `${broadcast ? `brd ${broadcast} ` : ''}scope global`} ${link.name}`,
       '       valid_lft forever preferred_lft forever',
     ]
   })

@@ -2,6 +2,7 @@
 import { anyAddress, transportOf } from '../../../simulation/net/sockets.ts'
 import { commandName } from '../../../simulation/process-table.ts'
 import { type Commands, command, type Invocation, unsupported } from '../../admin/command.ts'
+import { routeTable, viewOf } from './ip-view.ts'
 
 type Socket = {
   readonly transport: string
@@ -44,7 +45,9 @@ const ss = command(spec, (invocation) => {
   print(`${netid('Netid')}State  Recv-Q Send-Q  Local Address:Port Peer Address:PortProcess`, ...rows)
 })
 
-const netstat = command(spec, (invocation) => {
+const netstat = command({ ...spec, flags: `${spec.flags} r|route` }, (invocation) => {
+  if (invocation.options.has('r'))
+    return invocation.print(...routeTable(viewOf(invocation.host), 'netstat', invocation.options.has('n')))
   const rows = socketsOf(invocation).map(({ transport, address, port, owner }) => {
     const [protocol, local, peer] =
       address === '*' ? [`${transport}6`, '::', ':::*'] : [transport, address, '0.0.0.0:*']

@@ -6,6 +6,8 @@ import { keyPairError } from '../../../lib/x509/verify.ts'
 import type { HttpResponse } from '../../../protocols/http.ts'
 import type { Commands } from '../../admin/command.ts'
 import { attempt } from '../../fs/errno.ts'
+import { viewOf } from '../../net/commands/ip-view.ts'
+import { lookUp } from '../../net/name-lookup.ts'
 import { type Context, tool } from '../context.ts'
 import { joinPath, parentPath } from '../files/tree-walk.ts'
 import {
@@ -126,6 +128,24 @@ function connectTarget({ options }: Context, { host, port }: Url): string | unde
   return name === undefined ? undefined : `${name || host}:${otherPort || port}`
 }
 
+/** A connection always has the source address of its route, so --interface can only confirm that choice. */
+async function checkInterface({ host, options }: Context, target: string): Promise<void> {
+  const given = options.get('interface')
+  if (given === undefined) return
+  const name = given.replace(/^(if|host)!/, '')
+  const addresses = viewOf(host).links.flatMap((link) =>
+    link.cidrs.map((cidr) => cidr.replace(/\/.*/, '')).filter((ip) => link.name === name || ip === name),
+  )
+  if (addresses.length === 0) throw new CurlError(45, `Couldn't bind to '${given}'`)
+  const found = await lookUp(host, target)
+  const [ip] = found.found ? found.addresses : []
+  if (ip === undefined) return
+  const { stack } = host.kernel
+  const source = host.address === stack.address || ip.startsWith('127.') ? stack.sourceFor(ip) : host.address
+  if (!addresses.includes(source))
+    throw new CurlError(45, `the route to ${ip} has the source ${source}; another is not supported in this simulation`)
+}
+
 const opensslAlerts: Readonly<Record<string, string>> = {
   'bad certificate': 'error:0A000412:SSL routines::ssl/tls alert bad certificate',
   'certificate required': 'error:0A00045C:SSL routines::tlsv13 alert certificate required',
@@ -198,6 +218,7 @@ async function fetchOnce(io: Context, first: Url, given: Request, output: string
       timeoutMs: seconds(io, 'connect-timeout'),
       onText,
     }
+    await checkInterface(io, details.connectTo?.split(':')[0] ?? url.host)
     const outcome = await within(host, seconds(io, 'max-time'), () => transfer(host, details))
     if (options.has('v')) for (const line of verboseLines(url, outcome)) io.err(`${line}\n`)
     if (outcome?.type !== 'response') throw errorOf(outcome, url, host.clock.nowMs() - startedMs)
@@ -321,10 +342,10 @@ const curl = tool(
     flags: `s|silent S|show-error f|fail fail-with-body L|location max-redirs= k|insecure i|include|show-headers I|head v|verbose o|output= O|remote-name
       remote-name-all output-dir= create-dirs D|dump-header= w|write-out= X|request= H|header= A|user-agent= e|referer= b|cookie= u|user= oauth2-bearer=
       d|data|data-ascii= data-raw= data-binary= data-urlencode= json= G|get T|upload-file= url= max-time|m= connect-timeout= retry= retry-delay=
-      retry-connrefused retry-all-errors resolve= connect-to= cacert= E|cert= key=`,
+      retry-connrefused retry-all-errors resolve= connect-to= interface= cacert= E|cert= key=`,
     harmless: `#|progress-bar no-progress-meter N|no-buffer 4|ipv4 g|globoff compressed http1.1 tlsv1.2 tlsv1.3 proto= noproxy= no-keepalive q|disable`,
     unsupported:
-      'F|form= x|proxy= c|cookie-jar= C|continue-at= K|config= unix-socket= 6|ipv6 http2 interface= J|remote-header-name',
+      'F|form= x|proxy= c|cookie-jar= C|continue-at= K|config= unix-socket= 6|ipv6 http2 J|remote-header-name',
     failureCode: 2,
     version: `curl ${version} (x86_64-pc-linux-gnu) libcurl/${version}\nProtocols: http https`,
   },

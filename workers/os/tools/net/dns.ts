@@ -1,4 +1,4 @@
-// nslookup and dig.
+// nslookup, dig and host.
 import type { DnsAnswer, DnsRequest, DnsResponse } from '../../../protocols/dns.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { type Commands, choose } from '../../admin/command.ts'
@@ -113,4 +113,36 @@ ${records === '' ? '' : `;; ANSWER SECTION:\n${records}\n`};; SERVER: ${server}#
   },
 )
 
-export const commands: Commands = { dig, nslookup }
+const hostPhrases = {
+  A: 'has address',
+  AAAA: 'has IPv6 address',
+  CNAME: 'is an alias for',
+  PTR: 'domain name pointer',
+  SRV: 'has SRV record',
+}
+
+const hostTool = tool({ usage: 'NAME [SERVER]', flags: 't= T', harmless: '4', unsupported: 'a d l v' }, async (io) => {
+  const { host, options } = io
+  io.expectOperands(1, 2)
+  const [name = '', given] = io.operands
+  const type = isAddress(name) ? 'PTR' : choose('host', types, (options.get('t') ?? 'A').toUpperCase())
+  const server = await serverOf(io, given)
+  const names = isAddress(name) ? [reverseName(name)] : candidates(host, name)
+  const response = await search(host, server, names, type, options.has('T'))
+  if (!response) {
+    io.print(`;; communications error to ${server}#53: timed out\n;; no servers could be reached`)
+    return 1
+  }
+  if (given !== undefined) io.print(`Using domain server:\nName: ${given}\nAddress: ${server}#53\nAliases: \n`)
+  const { rcode, answers } = response
+  if (rcode !== 'NOERROR') {
+    const code = ['NOERROR', 'FORMERR', 'SERVFAIL', 'NXDOMAIN', 'NOTIMP', 'REFUSED'].indexOf(rcode)
+    io.print(`Host ${isAddress(name) ? `${response.name}.` : name} not found: ${code}(${rcode})`)
+    return 1
+  }
+  for (const record of answers) io.print(`${record.name} ${hostPhrases[record.type]} ${dataOf(record)}`)
+  if (answers.length === 0 && options.has('t')) io.print(`${response.name} has no ${type} record`)
+  return 0
+})
+
+export const commands: Commands = { dig, host: hostTool, nslookup }
