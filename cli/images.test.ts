@@ -80,6 +80,21 @@ beforeAll(async () => {
       { restartPolicy: 'Never' },
       { 'memory.main': '100Mi' },
     ),
+    pod('busy', {
+      image: 'busybox',
+      command: ['sh', '-c', 'while :; do :; done'],
+      resources: { limits: { cpu: '600m' } },
+    }),
+    pod(
+      'ipam',
+      { image: 'calico/cni:v3.31.3', command: ['/opt/cni/bin/calico-ipam', '-upgrade'] },
+      { restartPolicy: 'Never' },
+    ),
+    pod(
+      'securityfs',
+      { volumeMounts: [{ name: 'security', mountPath: '/sys/kernel/security', readOnly: true }] },
+      { volumes: [{ name: 'security', hostPath: { path: '/sys/kernel/security' } }] },
+    ),
     pod('fails', {}, { restartPolicy: 'Never' }, { 'exit-code': '3' }),
     pod('wrong', {}, {}, { memory: 'lots' }),
     pod('tls', { image: 'nginx:1.29', readinessProbe: { httpGet: { port: 80, scheme: 'HTTPS' } } }),
@@ -116,6 +131,8 @@ it.each([
   ['exec probes -- id -u', /^65532\n$/],
   ['get pod copies', /1\/1 +Running +0 /],
   ['get job once', /Complete +1\/1/],
+  ['get pod ipam', /Completed/],
+  ['get pod securityfs', /1\/1 +Running +0 /],
   ['get pod slow', /0\/1 +Running/],
   ['get pod hungry', /OOMKilled/],
   ['get pod fails -o jsonpath={..exitCode}', /^3$/],
@@ -164,6 +181,23 @@ describe('a stand-in', () => {
     await expect(cluster.registerImage('a', { ports: [0] })).rejects.toThrow('ports must be port numbers')
     await expect(cluster.registerImage('A b')).rejects.toThrow('name must be an image name')
   })
+})
+
+it('top and ps show the CPU that a container uses, up to its limit', async () => {
+  expect(await run('ssh worker-1 top -bn1')).toMatch(/COMMAND\n +\d+ root +\d+ R +60\.0 .* sh\n/)
+  expect(await run('ssh worker-1 ps -eo pcpu,stat,comm --sort=-pcpu')).toMatch(/COMMAND\n *(59\.\d|60\.0) R +sh\n/)
+  expect(await run('kubectl exec busy -- top -bn1')).toMatch(/^ +1 +0 root +R .* 15% sh -c while/m)
+})
+
+it('metrics-server passes its probes on another port', async () => {
+  const url = 'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml'
+  await run(
+    `curl -sL ${url} | sed 's/10250/4443/; s/--metric-resolution=15s/--kubelet-insecure-tls/' | kubectl apply -f -; sleep 100`,
+  )
+  expect(await run('kubectl -n kube-system describe pod -l k8s-app=metrics-server')).toMatch(
+    /port=4443.*Ready: +True\n +Restart Count: +0\n/s,
+  )
+  expect(await run('kubectl top node worker-1')).toMatch(/^worker-1 +\d+m/m)
 })
 
 describe('nginx', () => {
