@@ -133,3 +133,22 @@ test('a cluster that cannot start says why', async () => {
     expect(useConnection.getState().connection).toEqual({ phase: 'failed', message: 'no such machine' }),
   )
 })
+
+test('a large checkpoint is fetched less often, and never while the last request is unanswered', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const replies: ((run: Recording) => void)[] = []
+  const { open } = clusters(() => ({
+    ping: async () => undefined,
+    recording: () => new Promise((resolve) => replies.push(resolve)),
+  }))
+  connected = connect(recording, open, () => undefined)
+  await connected.begun
+  await vi.advanceTimersByTimeAsync(30_000)
+  expect(replies).toHaveLength(1)
+  replies[0]?.({ ...recording, checkpoint: { atMs: 0, inputCount: 0, replayCost: 0, state: 'A'.repeat(8_000_000) } })
+  await vi.advanceTimersByTimeAsync(15_000)
+  expect(replies).toHaveLength(1)
+  await vi.advanceTimersByTimeAsync(5000)
+  expect(replies).toHaveLength(2)
+})

@@ -38,6 +38,8 @@ export function openWorker(): ClusterLink {
 }
 
 const keepEveryMs = 5000
+/** A larger checkpoint is copied and stored less often, at about this many characters for each `keepEveryMs`. */
+const keepLength = 2_000_000
 const maxRestarts = 3
 /** A worker that ran this long resets the count of restarts. */
 const stableAfterMs = 60_000
@@ -158,9 +160,17 @@ export function connect(
     unconfirmed = unconfirmed.filter((input) => !covered.has(input))
     onKept(kept)
   }
+  let periodsSinceKept = 0
+  const keepIfDue = async (): Promise<void> => {
+    if (!isLive || ++periodsSinceKept * keepLength < (kept.checkpoint?.state.length ?? 0)) return
+    // Requests to a busy worker must not pile up: each reply is a copy of the checkpoint.
+    periodsSinceKept = Number.NEGATIVE_INFINITY
+    await keep().catch(() => undefined)
+    periodsSinceKept = 0
+  }
 
   addEventListener('unhandledrejection', ignoreStoppedWorker)
-  const keeping = setInterval(() => isLive && void keep().catch(() => undefined), keepEveryMs)
+  const keeping = setInterval(() => void keepIfDue(), keepEveryMs)
   setConnection({ phase: 'starting' })
   return {
     api: () => link.api,

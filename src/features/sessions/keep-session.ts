@@ -12,14 +12,31 @@ import { saveSession, tidySessions } from './session-store.ts'
 let base: { savedAt: number | undefined } = { savedAt: undefined }
 let lastAttemptAt = 0
 let queue: Promise<unknown> = Promise.resolve()
+let waiting: Write | undefined
 
-/** Writes are queued, so the newest wins. Undefined: nothing was stored. */
+type Write = { readonly own: typeof base; recording: Recording; readonly kept: Promise<SessionHead | undefined> }
+
+/**
+ * One write runs at a time. A write that has not started takes the newest recording, so that slow storage does not hold a
+ * copy of every checkpoint in memory. Undefined: nothing was stored.
+ */
 export function keepSession(recording: Recording): Promise<SessionHead | undefined> {
-  const own = base
-  // A write that is still queued when another session opens must not land in that session.
-  const kept = queue.then(() => (own === base ? keep(recording) : undefined))
-  queue = kept.catch(() => undefined)
-  return kept
+  if (waiting?.own === base) {
+    waiting.recording = recording
+    return waiting.kept
+  }
+  const write: Write = {
+    own: base,
+    recording,
+    kept: queue.then(() => {
+      if (waiting === write) waiting = undefined
+      // A write that is still queued when another session opens must not land in that session.
+      return write.own === base ? keep(write.recording) : undefined
+    }),
+  }
+  waiting = write
+  queue = write.kept.catch(() => undefined)
+  return write.kept
 }
 
 async function keep(recording: Recording): Promise<SessionHead | undefined> {

@@ -1,0 +1,36 @@
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { topologyOf } from '../../../workers/cluster/topology.ts'
+import type { Recording } from '../../../workers/contract/recording.ts'
+import { newSessionId } from '../../state/session.ts'
+import { keepSession, takeSession } from './keep-session.ts'
+import { loadSession, removeSession } from './session-store.ts'
+
+const runUntil = (untilMs: number): Recording => ({ version: 2, seed: 1, topology: topologyOf(1), inputs: [], untilMs })
+
+function openSession(): string {
+  const id = newSessionId()
+  takeSession(id, 'named')
+  onTestFinished(() => removeSession(id))
+  return id
+}
+
+test('recordings that wait for a write are replaced by the newest', async () => {
+  const id = openSession()
+  const put = vi.spyOn(IDBObjectStore.prototype, 'put')
+  onTestFinished(() => put.mockRestore())
+  const first = keepSession(runUntil(1))
+  await Promise.resolve()
+  const heads = await Promise.all([first, ...[2, 3, 4].map((untilMs) => keepSession(runUntil(untilMs)))])
+  expect(heads.map((head) => head?.nowMs)).toEqual([1, 4, 4, 4])
+  expect(put.mock.calls.flatMap(([value]) => value.recording?.untilMs ?? [])).toEqual([1, 4])
+  expect((await loadSession(id))?.recording.untilMs).toBe(4)
+})
+
+test('a waiting write does not reach a session that opens after it', async () => {
+  openSession()
+  const stale = keepSession(runUntil(1))
+  const id = openSession()
+  const current = keepSession(runUntil(2))
+  expect(await stale).toBeUndefined()
+  expect(await current).toMatchObject({ id, nowMs: 2 })
+})
