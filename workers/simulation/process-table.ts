@@ -5,6 +5,9 @@ import { basename } from '../os/fs/path.ts'
 import type { ChildProcess, Processes, ProcessInfo, Program, RunningProgram, StartOptions } from './host.ts'
 import type { Process } from './process.ts'
 
+/** Stops a script that runs itself, such as one that begins with `#!/usr/bin/env A=1 bash`: each round takes memory. */
+const maxNesting = 500
+
 export class ProcessTable implements Processes {
   readonly #process: Process
 
@@ -39,6 +42,10 @@ export class ProcessTable implements Processes {
 
   #load(command: readonly string[], options: StartOptions): { program: Program; options: StartOptions } {
     const process = this.#process
+    if (process.nesting > maxNesting)
+      throw Object.assign(new ErrnoError('ELOOP'), {
+        message: `the nesting of programs exceeds the limit of ${maxNesting} in this simulation`,
+      })
     const { fs = process.fs, env = process.options.env ?? {}, container = process.container } = options
     const searchPath = (typeof env === 'function' ? env() : env)['PATH']
     const { program: name, path, argv } = resolveCommand(typeof fs === 'function' ? fs() : fs, command, searchPath)

@@ -63,6 +63,8 @@ export class Process implements ChildProcess {
   #stdinHandler: ((text: string | undefined) => void) | undefined
   #stdinWaiting: readonly (string | undefined)[] = none
   #readsRaw = false
+  /** How many programs started or replaced one another to arrive at this one. */
+  nesting: number
   alive = true
 
   constructor(machine: ProcessMachine, pid: number, name: string, options: StartOptions, parent?: Process) {
@@ -70,6 +72,7 @@ export class Process implements ChildProcess {
     this.pid = pid
     this.name = name
     this.parent = parent
+    this.nesting = (parent?.nesting ?? 0) + 1
     this.unit = options.unit ?? (options.container ? undefined : parent?.unit)
     this.container = options.container ?? parent?.container
     this.namespacePid = this.container?.pids ? ++this.container.pids.lastPid : pid
@@ -140,6 +143,7 @@ export class Process implements ChildProcess {
 
   /** Runs another program in this process, as execve(2) does. */
   async replace(program: Program, options: StartOptions): Promise<number> {
+    this.nesting++
     this.options = { ...this.options, ...options }
     const { container = this.container, address = this.address } = options
     if (container?.pids !== this.container?.pids)

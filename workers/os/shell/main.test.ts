@@ -487,6 +487,10 @@ describe('the shell', () => {
     ['f() { f; }; f', 'the nesting of functions exceeds the limit'],
     ['f() { echo $(f); }; f', 'the nesting of subshells exceeds the limit'],
     ['echo "bash s" > s; bash s', 'the nesting of shells exceeds the limit'],
+    ...['#!/usr/bin/env A=1 bash', '#!/usr/bin/nohup', 'exec ./s', 'exec env ./s'].map((script) => [
+      `echo '${script}' > s; chmod +x s; ./s 2>&1 | cat`,
+      'the nesting of programs exceeds the limit of 500',
+    ]),
     ['while true; do sleep 999 & done', 'fork: Resource temporarily unavailable'],
     ['x=x; echo $((x))', 'expression recursion level exceeded'],
   ])('stops %s with an error', { timeout: 30_000 }, async (line, error) => {

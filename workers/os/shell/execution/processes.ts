@@ -211,9 +211,9 @@ function locate(shell: Shell, argv: readonly string[], exportedPath: string | un
 
 function execute<T>(name: string, call: () => T): T {
   const result = attempt(call)
-  if (result instanceof ErrnoError)
-    throw new CommandError(`${name}: cannot execute binary file: ${result.message}`, 126)
-  return result
+  if (!(result instanceof ErrnoError)) return result
+  const reason = result.code === 'ENOEXEC' ? `cannot execute binary file: ${result.message}` : result.message
+  throw new CommandError(`${name}: ${reason}`, 126)
 }
 
 /** Runs a program in a child process. */
