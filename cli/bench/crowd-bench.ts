@@ -21,7 +21,8 @@ export async function* measureCrowd(only: string | undefined): AsyncGenerator<Me
   ])
   if (built.status !== 0) throw new Error(`the build failed: ${built.stderr}`)
   yield* inBrowser(outDir, async function* (browser) {
-    const page = await browser.newPage({ viewport })
+    // Caching the site for offline use would compete with the first measurements.
+    const page = await browser.newPage({ viewport, serviceWorkers: 'block' })
     await page.goto(`${address}?fake=150000&workers=5000`)
     await page.waitForTimeout(3000)
     yield await timed(page, 'frame while pods change', async () => undefined)

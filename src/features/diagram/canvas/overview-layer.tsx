@@ -3,7 +3,7 @@ import { currentCluster, onFrame } from '../../../state/cluster-store.ts'
 import { useColouring } from '../../../state/preferences.ts'
 import { useSelection } from '../../../state/selection.ts'
 import { sizeOf } from '../../../ui/size-of.ts'
-import { move, overlaps, type Rect } from '../layout/geometry.ts'
+import { bottom, move, overlaps, type Rect, right } from '../layout/geometry.ts'
 import type { Layout } from '../layout/model.ts'
 import type { PodFilter } from '../layout/pod-filter.ts'
 import { onViewport, type Viewport, viewport } from '../viewport/viewport.ts'
@@ -11,7 +11,17 @@ import { beginDrawing, visibleRect } from './canvas-view.ts'
 import { drawNames, drawShip, markShip, offAlpha, ringAround } from './draw-workers.ts'
 import { OverviewWorker } from './overview-worker.ts'
 import { type Palette, readPalette } from './palette.ts'
-import { blockZoom, cellColors, type Pixels, paintBox, paintCells, paintShip, pixelOf, pixelsOf } from './pod-cells.ts'
+import {
+  blockZoom,
+  cellColors,
+  type Pixels,
+  paintBox,
+  paintCells,
+  paintShip,
+  pixelOf,
+  pixelsOf,
+  scrollPixels,
+} from './pod-cells.ts'
 
 /**
  * Paints the pods of all visible workers as colored cells when zoomed out, and with `hasHulls` the ships too.
@@ -26,7 +36,7 @@ export function OverviewLayer({ layout, hasHulls }: { readonly layout: Layout; r
     if (!ships.current || !cells.current) return
     const overview = new Overview(layout, ships.current, cells.current, hasHulls)
     const stops = [
-      onViewport(() => overview.soon('all')),
+      onViewport(() => overview.soon('view')),
       useSelection.subscribe(() => overview.soon('ships')),
       onFrame(() => overview.soon('changes')),
     ]
@@ -52,18 +62,20 @@ export function OverviewLayer({ layout, hasHulls }: { readonly layout: Layout; r
 /** The pixels that a ship is painted with. */
 type Paints = { readonly cells: Uint32Array; readonly deck: number; readonly hull: number }
 type Colors = { readonly palette: Palette; readonly on: Paints; readonly off: Paints }
+type Update = 'all' | 'view' | 'ships' | 'changes'
 
 class Overview {
   readonly #ships: HTMLCanvasElement
   readonly #cells: HTMLCanvasElement
   readonly #hasHulls: boolean
   readonly #workers: readonly OverviewWorker[]
-  readonly #wanted = new Set<'all' | 'ships' | 'changes'>()
+  readonly #wanted = new Set<Update>()
   #inView: readonly OverviewWorker[] = []
   #filter: PodFilter
   #colours: Colors | undefined
   #image: ImageData | undefined
   #pixels: Pixels = { data: new Uint32Array(0), width: 0, height: 0 }
+  #paintedView: Viewport | undefined
   #frame = 0
 
   constructor(layout: Layout, ships: HTMLCanvasElement, cells: HTMLCanvasElement, hasHulls: boolean) {
@@ -87,7 +99,7 @@ class Overview {
     this.soon('all')
   }
 
-  soon(what: 'all' | 'ships' | 'changes'): void {
+  soon(what: Update): void {
     this.#wanted.add(what)
     this.#frame ||= requestAnimationFrame(() => this.#draw())
   }
@@ -110,27 +122,33 @@ class Overview {
       this.#filter = { ...this.#filter, search, group }
       wanted.add('all')
     }
-    if (wanted.has('all')) this.#paintAll(view, this.#colours)
+    const hasMoved = wanted.has('all') || wanted.has('view')
+    if (hasMoved) this.#paintView(view, this.#colours, wanted.has('all') ? undefined : this.#paintedView)
     else this.#paintChanges(view, this.#colours)
-    if (wanted.has('all') || wanted.has('ships')) this.#drawShips(view, this.#colours.palette)
+    if (hasMoved || wanted.has('ships')) this.#drawShips(view, this.#colours.palette)
     wanted.clear()
   }
 
-  #paintAll(view: Viewport, colours: Colors): void {
+  /** After a pan from `previous`, the pixels that stay in view are moved instead of painted again. */
+  #paintView(view: Viewport, colours: Colors, previous: Viewport | undefined): void {
     const { width, height } = sizeOf(this.#cells)
     const context = this.#cells.getContext('2d')
     if (!context || width === 0 || height === 0) return
+    let kept: Rect | undefined
     if (this.#image?.width !== width || this.#image.height !== height) {
       this.#cells.width = width
       this.#cells.height = height
       this.#image = new ImageData(width, height)
       this.#pixels = { data: new Uint32Array(this.#image.data.buffer), width, height }
-    } else this.#pixels.data.fill(0)
+    } else if (previous?.zoom === view.zoom) kept = scrollPixels(this.#pixels, previous, view)
+    else this.#pixels.data.fill(0)
+    this.#paintedView = view
     const [cluster, visible] = [currentCluster(), visibleRect(this.#cells, view)]
     this.#inView = this.#workers.filter(({ placed }) => overlaps(placed, visible))
     for (const ship of this.#inView) {
-      ship.follow(cluster, this.#filter)
-      this.#paint(ship, view, colours)
+      const hasChanged = ship.follow(cluster, this.#filter)
+      if (kept && hasChanged) this.#clear(ship, view)
+      if (!kept || hasChanged || !isInside(pixelsOf(ship.placed, view), kept)) this.#paint(ship, view, colours)
     }
     context.putImageData(this.#image, 0, 0)
   }
@@ -143,13 +161,17 @@ class Overview {
       const { state } = ship
       if (!ship.follow(cluster, this.#filter)) continue
       if (ship.state !== state) this.#wanted.add('ships')
-      const hold = pixelsOf(ship.cellsAt(this.#isBlock(view.zoom)).area, view)
-      paintBox(this.#pixels, hold.x, hold.y, hold.width, hold.height, 0)
+      this.#clear(ship, view)
       this.#paint(ship, view, colours)
       // Rounded by themselves, cells may lie a pixel beyond their ship.
       const { x, y, width, height } = pixelsOf(ship.placed, view)
       context.putImageData(this.#image, 0, 0, x, y, width + 1, height + 1)
     }
+  }
+
+  #clear(ship: OverviewWorker, view: Viewport): void {
+    const { x, y, width, height } = pixelsOf(ship.cellsAt(this.#isBlock(view.zoom)).area, view)
+    paintBox(this.#pixels, x, y, width, height, 0)
   }
 
   #paint(ship: OverviewWorker, view: Viewport, { on, off }: Colors): void {
@@ -189,4 +211,9 @@ class Overview {
     const box = boxes[ship.podList.uids.indexOf(target.uid)]
     return box && move(box, area)
   }
+}
+
+/** With a pixel to spare for cells that are rounded outward. */
+function isInside(box: Rect, area: Rect): boolean {
+  return box.x >= area.x && box.y >= area.y && right(box) < right(area) && bottom(box) < bottom(area)
 }

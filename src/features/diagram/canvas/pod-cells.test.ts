@@ -3,7 +3,17 @@ import { overlaps, rect } from '../layout/geometry.ts'
 import { layOut } from '../layout/layout.ts'
 import { podGrid, slotBox } from '../layout/pod-grid.ts'
 import { panes } from '../layout/testing/panes.ts'
-import { blockZoom, cellColors, cellIndexAt, cellsOf, codeOf, paintCells, pixelsOf, stateOf } from './pod-cells.ts'
+import {
+  blockZoom,
+  cellColors,
+  cellIndexAt,
+  cellsOf,
+  codeOf,
+  paintCells,
+  pixelsOf,
+  scrollPixels,
+  stateOf,
+} from './pod-cells.ts'
 
 const layout = layOut([{ name: 'worker-1', role: 'worker' }], panes.wide)
 const worker = layout.machines.get('worker-1') as NonNullable<ReturnType<typeof layout.machines.get>>
@@ -73,4 +83,15 @@ describe('pods from afar', () => {
     expect(Math.max(...codes)).toBeLessThan(128)
     expect(codes.has(0)).toBe(false)
   })
+})
+
+it.each([
+  [1, 1, [0, 0, 0, 0, 1, 2, 0, 4, 5], rect(1, 1, 2, 2)],
+  [-1, 0, [2, 3, 0, 5, 6, 0, 8, 9, 0], rect(0, 0, 2, 3)],
+  [1, -2, [0, 7, 8, 0, 0, 0, 0, 0, 0], rect(1, 0, 2, 1)],
+  [-5, 9, [0, 0, 0, 0, 0, 0, 0, 0, 0], rect(0, 3, 0, 0)],
+])('a pan by %i, %i moves the painted pixels and clears the exposed ones', (x, y, expected, kept) => {
+  const pixels = { data: Uint32Array.of(1, 2, 3, 4, 5, 6, 7, 8, 9), width: 3, height: 3 }
+  expect(scrollPixels(pixels, { x: 0, y: 0, zoom: 1 }, { x, y, zoom: 1 })).toEqual(kept)
+  expect([...pixels.data]).toEqual(expected)
 })

@@ -2,7 +2,7 @@
 // cards have; only what is drawn there is less. Pure.
 
 import type { PodLook } from '../../../../workers/contract/views.ts'
-import { move, type Rect } from '../layout/geometry.ts'
+import { bottom, clamp, move, type Rect, rect, right } from '../layout/geometry.ts'
 import { arrangePods, type PodList } from '../layout/groups.ts'
 import type { PlacedMachine } from '../layout/model.ts'
 import { overviewShape } from '../layout/ship-shape.ts'
@@ -107,6 +107,19 @@ export function pixelsOf({ x, y, width, height }: Rect, view: Viewport): Rect {
   }
 }
 
+/** Moves the pixels as the view pans, clears those that it exposes, and returns the area that was kept. */
+export function scrollPixels({ data, width, height }: Pixels, from: Viewport, to: Viewport): Rect {
+  const dx = clamp(Math.round(to.x) - Math.round(from.x), -width, width)
+  const dy = clamp(Math.round(to.y) - Math.round(from.y), -height, height)
+  const kept = rect(Math.max(0, dx), Math.max(0, dy), width - Math.abs(dx), height - Math.abs(dy))
+  const offset = dy * width + dx
+  data.copyWithin(Math.max(0, offset), Math.max(0, -offset))
+  data.fill(0, 0, kept.y * width).fill(0, bottom(kept) * width)
+  for (let row = kept.y * width; row < bottom(kept) * width; row += width)
+    data.fill(0, row, row + kept.x).fill(0, row + right(kept), row + width)
+  return kept
+}
+
 /** A worker as a block: a deck on a strip of hull. */
 export function paintShip(pixels: Pixels, { x, y, width, height }: Rect, deck: number, hull: number): void {
   const strip = Math.max(1, Math.round(height / 11))
@@ -157,10 +170,10 @@ function stencilOf(boxes: readonly Rect[], area: Rect, zoom: number): readonly R
 export function paintBox(pixels: Pixels, x: number, y: number, across: number, down: number, color: number): void {
   const { data, width, height } = pixels
   const left = Math.max(0, x | 0)
-  const right = Math.min(width | 0, (x + across) | 0)
-  const bottom = Math.min(height | 0, (y + down) | 0)
-  for (let row = Math.max(0, y | 0); row < bottom; row++)
-    for (let at = row * (width | 0) + left, end = at + right - left; at < end; at++) data[at] = color
+  const endX = Math.min(width | 0, (x + across) | 0)
+  const endY = Math.min(height | 0, (y + down) | 0)
+  for (let row = Math.max(0, y | 0); row < endY; row++)
+    for (let at = row * (width | 0) + left, end = at + endX - left; at < end; at++) data[at] = color
 }
 
 /** An opaque pixel of a color, which may have faded into another by a part. */

@@ -1,6 +1,7 @@
 import { createContext, type ReactNode, use, useMemo } from 'react'
+import { classNames } from '../../../ui/class-names.ts'
 import type { CardBox, Layout } from '../layout/model.ts'
-import { type Detail, detailAt, minTextPx, zoomStep } from '../viewport/detail.ts'
+import { type Detail, detailAt, isLarge, minTextPx, zoomStep } from '../viewport/detail.ts'
 import { useViewport } from '../viewport/viewport.ts'
 import './card-frame.css'
 
@@ -37,7 +38,7 @@ export function CardFrame({
   )
   return (
     <div
-      className={`chart-card shows-${state.detail}`}
+      className={classNames(`chart-card shows-${state.detail}`, scale > 1 && isLarge(layout) && 'is-enlarged')}
       style={{
         width: width / scale,
         height: height / scale,

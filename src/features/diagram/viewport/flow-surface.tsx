@@ -36,6 +36,8 @@ const handles = (['source', 'target'] as const).map((type) => ({
 const maxTabStops = 16
 const minimapSize = { width: 150, height: 90 }
 const proOptions = { hideAttribution: true }
+/** React Flow renders a node again whenever its object is new. */
+const nodeCache = new WeakMap<Card, Node<Content>>()
 
 /** The application's surface. */
 export function FlowSurface(props: SurfaceProps) {
@@ -56,10 +58,11 @@ function Flow({ layout, cards, wires, handle, onUserMove, onPaneClick, children 
   const nodes = useMemo(() => {
     // Workers that are painted on a canvas appear on the minimap as one area.
     const area = isLarge(layout) ? [{ id: 'workers', box: layout.workerBounds, content: null }] : []
-    return [...area, ...cards].map((card) => ({
-      ...nodeOf(card, layout.machines.size <= maxTabStops),
-      selected: card.id === `machine:${selected}`,
-    }))
+    return [...area, ...cards].map((card) => {
+      const node = nodeCache.get(card) ?? nodeOf(card, layout.machines.size <= maxTabStops)
+      nodeCache.set(card, node)
+      return card.id === `machine:${selected}` ? { ...node, selected: true } : node
+    })
   }, [cards, layout, selected])
   const edges = useMemo(
     () =>
