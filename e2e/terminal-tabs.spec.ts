@@ -103,6 +103,22 @@ test('nano cuts, pastes, searches, replaces and asks before it exits', async ({ 
   await expect(rows).toContainText('six|one|two|six|00ne|+two|')
 })
 
+test('a nano prompt takes the focus from the very first key', async ({ page, troubles: _ }) => {
+  await visit(page)
+  await openTerminal(page)
+  // Microtasks only: on a busy page, keys can arrive before any other task runs.
+  const focused = page.evaluate(async () => {
+    await new Promise((resolve) =>
+      addEventListener('focusin', ({ target }) => (target as Element).matches('.cm-content') && resolve(undefined)),
+    )
+    document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key: 'o', ctrlKey: true, bubbles: true }))
+    await Promise.resolve()
+    return document.activeElement?.closest('label')?.textContent
+  })
+  await keys(page, 'nano n\n')
+  expect(await focused).toBe('File Name to Write:')
+})
+
 test('an input over the limit is rejected with its reason', async ({ page }) => {
   await visit(page, { speed: 1 })
   await openTerminal(page)

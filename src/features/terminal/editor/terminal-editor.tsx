@@ -1,5 +1,5 @@
 import { runScopeHandlers } from '@codemirror/view'
-import { type ReactNode, useEffect, useLayoutEffect, useRef } from 'react'
+import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { useText } from '../../../i18n/text.ts'
 import { usePreferences } from '../../../state/preferences.ts'
@@ -31,15 +31,19 @@ export function TerminalEditor({ file, host }: { readonly file: EditedFile; read
   const fontSize = usePreferences(({ terminalSize, scale }) => Math.round(terminalSize * scale))
   const focusRequests = useTerminal((state) => state.focusRequests)
   const body = useRef<HTMLDivElement>(null)
+  const [attached, setAttached] = useState<EditorBuffer>()
   useLayoutEffect(() => {
     body.current?.replaceChildren(buffer.view.dom)
     buffer.view.dispatch({ scrollIntoView: true })
+    // useStore subscribes in a passive effect, which a busy page can delay past the first keys, so that a prompt would
+    // not open. This update makes React run that effect at once, before the editor takes the focus.
+    setAttached(buffer)
   }, [buffer])
   // biome-ignore lint/correctness/useExhaustiveDependencies: each request moves the focus.
   useLayoutEffect(() => {
     // A widget that replays an editor must not take the focus from the page around it.
-    if (!question && document.hasFocus()) buffer.view.focus()
-  }, [buffer, question, focusRequests])
+    if (attached === buffer && !question && document.hasFocus()) buffer.view.focus()
+  }, [attached, buffer, question, focusRequests])
   useEffect(() => {
     // Ctrl+W searches in nano and deletes a word in Vim, but a page cannot stop it from closing the browser tab.
     const confirmLeaving = (event: Event): void => {
