@@ -56,7 +56,7 @@ function Selected() {
       case 'object':
         return cluster.objects.get(target.uid)?.name
       case 'component':
-        return target.id
+        return target.id.slice(target.id.indexOf('/') + 1)
       case 'machine':
         return target.name
       case 'message':
@@ -68,9 +68,8 @@ function Selected() {
   if (!target) return null
   return (
     <button type="button" className="phone-selected" onClick={() => changeWorkspace({ phone: 'inspector' })}>
-      <span>{name ?? text.panelInspector}</span>
+      <span>{name === undefined ? text.panelInspector : text.inspect(name)}</span>
       <ScanSearch aria-hidden="true" />
-      <span className="sr-only">{text.panelInspector}</span>
     </button>
   )
 }

@@ -13,6 +13,7 @@ import { setSpotlight } from '../state/spotlight.ts'
 import { Button } from '../ui/button.tsx'
 import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { activityOf } from './activity.ts'
+import { CommandText } from './command-text.tsx'
 import { commandOf, type Experiment, experimentOf } from './experiments.ts'
 import { GlossaryText } from './glossary-text.tsx'
 import { OutageComparison } from './node-outage.tsx'
@@ -94,7 +95,9 @@ export function Explanation({ target, isReadOnly = false }: Props): ReactNode {
       {experiment && <ExperimentButton experiment={experiment} text={text} />}
       <h3>{text.command}</h3>
       <div className="explanation-command">
-        <code>{command}</code>
+        <code>
+          <CommandText>{command}</CommandText>
+        </code>
         {!isReadOnly && (
           <Button size="small" icon={<Play />} onClick={() => void perform(command)}>
             {text.run}

@@ -19,10 +19,15 @@ export function GlossaryText({ children, isEmbedded = false }: Props): ReactNode
   const glossary = useLateText('glossary')
   const pieces = useMemo(() => glossary && findTerms(children, allTerms(glossary)), [children, glossary])
   if (!pieces) return children
-  return pieces.map(({ text, term }) =>
+  // A line can break after any button, so punctuation and Korean particles are kept with their term.
+  const suffixOf = (text = ''): string => /^\S*/.exec(text)?.[0] ?? ''
+  return pieces.map(({ text, term }, index) =>
     term ? (
       <Popover.Root key={term.name}>
-        <Popover.Trigger className="glossary-term">{text}</Popover.Trigger>
+        <span className="glossary-word">
+          <Popover.Trigger className="glossary-term">{text}</Popover.Trigger>
+          {suffixOf(pieces[index + 1]?.text)}
+        </span>
         <Popover.Portal>
           <Popover.Content
             className="glossary-popover"
@@ -36,7 +41,7 @@ export function GlossaryText({ children, isEmbedded = false }: Props): ReactNode
         </Popover.Portal>
       </Popover.Root>
     ) : (
-      text
+      text.slice(index === 0 ? 0 : suffixOf(text).length)
     ),
   )
 }

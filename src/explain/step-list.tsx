@@ -5,6 +5,7 @@ import { useLateText } from '../i18n/late-text.ts'
 import { useWalkthrough } from '../state/walkthrough.ts'
 import { classNames } from '../ui/class-names.ts'
 import { Menu } from '../ui/menu.tsx'
+import { CommandText } from './command-text.tsx'
 import { GlossaryText } from './glossary-text.tsx'
 import { OutageComparison } from './node-outage.tsx'
 import { StepButtons } from './step-buttons.tsx'
@@ -63,7 +64,11 @@ export function StepList({ isEmbedded = false }: { readonly isEmbedded?: boolean
               {isCurrent && (
                 <p>
                   <GlossaryText isEmbedded={isEmbedded}>{text.sentences[key].text(values)}</GlossaryText>
-                  {values['rule'] && <code className="step-rule">{values['rule']}</code>}
+                  {values['rule'] && (
+                    <code className="step-rule">
+                      <CommandText>{String(values['rule'])}</CommandText>
+                    </code>
+                  )}
                 </p>
               )}
             </li>

@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import type { WalkthroughKind } from '../../../workers/contract/walkthrough.ts'
 import { chaos } from '../../bridge/commands.ts'
 import { resumeCluster } from '../../bridge/walkthrough.ts'
+import { CommandText } from '../../explain/command-text.tsx'
 import { scenarioOf, startScenario, useScenario } from '../../explain/scenarios.ts'
 import { StepList } from '../../explain/step-list.tsx'
 import { useLateText } from '../../i18n/late-text.ts'
@@ -51,7 +52,11 @@ export function StepsPanel(): ReactNode {
             </Button>
           )}
           {!hasDeployment && !hasList && <p>{text.needsDeployment}</p>}
-          {command !== '' && <code>$ {command}</code>}
+          {command !== '' && (
+            <code>
+              $ <CommandText>{command}</CommandText>
+            </code>
+          )}
           {hasFailed && (
             <p role="alert">
               {text.failed}{' '}

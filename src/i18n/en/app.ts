@@ -24,6 +24,7 @@ export const app = {
   settings: 'Settings',
   panelDiagram: 'Diagram',
   panelInspector: 'Inspector',
+  inspect: (name: string) => `Inspect ${name}`,
   panelObjects: 'Objects',
   panelTrace: 'Trace',
   panelSteps: 'Steps',

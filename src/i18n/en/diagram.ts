@@ -46,6 +46,7 @@ export const diagram = {
     next: { 'not-ready': (time: string) => `NotReady in ${time}`, eviction: (time: string) => `Eviction in ${time}` },
   },
   services: 'Services',
+  endpoints: 'Endpoints',
   more: (n: number) => `+${n} more`,
   laptop: 'Your laptop',
   registry: 'Internet',

@@ -85,7 +85,7 @@ export const glossary = {
     Pod: {
       name: 'Pod',
       what: 'The smallest unit that Kubernetes runs: one or more containers that share an IP address and volumes on one node.',
-      without: 'A controller that owns the pod creates a replacement. A pod with no owner is gone for good.',
+      without: 'A controller that owns the pod creates a replacement. A pod with no owner is not replaced.',
     },
     Node: {
       name: 'Node',

@@ -80,12 +80,13 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
   'scale-down': step(
     'The old ReplicaSet scales down',
     (v) =>
-      `${v['strategy'] === 'Recreate' ? 'With Recreate, old pods stop first' : 'The rolling update can spare old pods'}: the old ReplicaSet scales down from ${v['from']} to ${v['to']}.`,
+      `${v['strategy'] === 'Recreate' ? 'With Recreate, old pods stop first:' : 'Enough pods are available, so'} the old ReplicaSet scales down from ${v['from']} to ${v['to']}.`,
   ),
   repeat: step('The same steps repeat', () => 'This continues until every replica runs the new version.'),
   'rollout-complete': step(
     'The rollout is complete',
-    (v) => `Every replica of ${v['name']} is up to date and available. kubectl rollout undo would go back.`,
+    (v) =>
+      `Every replica of ${v['name']} is up to date and available. kubectl rollout undo restores the previous version.`,
   ),
 
   'send-delete': step(
@@ -106,7 +107,7 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
   ),
   removed: step('The deleted pod is removed', (v) => `The API server removes pod ${v['name']} from etcd.`),
   'not-replaced': step(
-    'The pod is gone for good',
+    'The pod is not replaced',
     (v) => `Pod ${v['name']} is removed. No controller owns it, so nothing replaces it.`,
   ),
   replace: step(

@@ -40,7 +40,7 @@ export const tour = {
     },
     kubelet: {
       name: 'kubelet',
-      text: 'The captain of each node. It runs the pods assigned to its node and reports their status to the API server.',
+      text: 'The agent on each node. It runs the pods assigned to its node and reports their status to the API server.',
     },
     containerd: {
       name: 'containerd',
@@ -52,7 +52,7 @@ export const tour = {
     },
     coredns: {
       name: 'CoreDNS',
-      text: 'Lets applications find a Service by name. It runs in system pods (the small gray boxes), behind kube-dns.',
+      text: 'Lets applications find a Service by name. It runs in system pods (the small gray boxes), behind the kube-dns Service.',
     },
     finish: {
       name: 'See them work together',

@@ -26,6 +26,7 @@ export const app: Messages['app'] = {
   settings: '설정',
   panelDiagram: '다이어그램',
   panelInspector: '인스펙터',
+  inspect: (name) => `${name} 살펴보기`,
   panelObjects: '오브젝트',
   panelTrace: '트레이스',
   panelSteps: '단계',

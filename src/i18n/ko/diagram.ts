@@ -44,6 +44,7 @@ export const diagram: Messages['diagram'] = {
     next: { 'not-ready': (time) => `${time} 후 NotReady`, eviction: (time) => `${time} 후 축출` },
   },
   services: '서비스',
+  endpoints: '엔드포인트',
   more: (n) => `외 ${n}개`,
   laptop: '내 노트북',
   registry: '인터넷',

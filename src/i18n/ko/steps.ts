@@ -78,7 +78,7 @@ export const steps: typeof english = {
     'scale-down': step(
       '이전 레플리카셋 축소',
       (v) =>
-        `${v['strategy'] === 'Recreate' ? 'Recreate 전략이므로 먼저' : '롤링 업데이트에 여유가 생겨'} 이전 레플리카셋을 ${v['from']}개에서 ${v['to']}개로 줄입니다.`,
+        `${v['strategy'] === 'Recreate' ? 'Recreate 전략이므로 먼저' : '사용 가능한 파드가 충분하므로'} 이전 레플리카셋을 ${v['from']}개에서 ${v['to']}개로 줄입니다.`,
     ),
     repeat: step('같은 과정 반복', () => '모든 레플리카가 새 버전이 될 때까지 이 과정을 반복합니다.'),
     'rollout-complete': step(
@@ -104,7 +104,7 @@ export const steps: typeof english = {
     ),
     removed: step('삭제한 파드 제거', (v) => `API 서버가 etcd에서 ${v['name']} 파드를 제거합니다.`),
     'not-replaced': step(
-      '파드 영구 삭제',
+      '대체 파드 없음',
       (v) => `${v['name']} 파드가 제거되었습니다. 소유한 컨트롤러가 없어 다시 생성되지 않습니다.`,
     ),
     replace: step(

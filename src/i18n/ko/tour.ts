@@ -40,7 +40,10 @@ export const tour: typeof english = {
       name: 'kube-scheduler',
       text: '새 파드를 실행할 노드를 고릅니다. 맞지 않는 노드를 걸러 낸 뒤 나머지에 점수를 매깁니다.',
     },
-    kubelet: { name: 'kubelet', text: '각 노드의 선장입니다. 배정된 파드를 실행하고 그 상태를 API 서버에 보고합니다.' },
+    kubelet: {
+      name: 'kubelet',
+      text: '각 노드의 에이전트입니다. 배정된 파드를 실행하고 그 상태를 API 서버에 보고합니다.',
+    },
     containerd: {
       name: 'containerd',
       text: '컨테이너 런타임입니다. kubelet이 요청하면 레지스트리에서 이미지를 내려받아 컨테이너를 시작합니다.',
@@ -51,7 +54,7 @@ export const tour: typeof english = {
     },
     coredns: {
       name: 'CoreDNS',
-      text: '이름으로 서비스를 찾게 해 줍니다. kube-dns 뒤의 시스템 파드(작은 회색 상자)에서 실행됩니다.',
+      text: '이름으로 서비스를 찾게 해 줍니다. kube-dns 서비스 뒤의 시스템 파드(작은 회색 상자)에서 실행됩니다.',
     },
     finish: {
       name: '함께 동작하는 모습 보기',

@@ -17,7 +17,7 @@ export function OutagePlate({ outage, style }: { readonly outage: NodeOutage; re
       <p className={reported === 'Ready' ? 'is-ready' : undefined}>
         {text.api} <strong>{reported}</strong>
       </p>
-      {next && (
+      {next && seconds > 0 && (
         <p role="timer">
           {text.next[next.type](`${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`)}
         </p>

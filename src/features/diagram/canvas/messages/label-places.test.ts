@@ -32,8 +32,11 @@ describe('the words of messages', () => {
   test('do not reach over the edge of the chart, where a phone ends', () => {
     const { bounds } = layout
     const right = bounds.x + bounds.width
-    const at = new LabelPlaces(layout, 1).take({ x: right - 20, y: bounds.y + bounds.height - 20 }, 150)
+    const bottom = bounds.y + bounds.height
+    const withoutPanels = { ...layout, objects: undefined, unscheduled: undefined }
+    const at = new LabelPlaces(withoutPanels, 1).take({ x: right - 20, y: bottom - 2 }, 150)
     expect(at && at.x + 75).toBeLessThanOrEqual(right)
+    expect(at && at.y + labelHeight / 2).toBeLessThanOrEqual(bottom)
   })
 
   test('are said once when they are much the same', () => {

@@ -1,7 +1,7 @@
 // Where the words of messages stand: beside their message, clear of cards, pods and each other; those that say much the same
 // are said once. Pure.
 
-import { move, type Point, type Rect, rect, type Size } from '../../layout/geometry.ts'
+import { bottom, move, type Point, type Rect, rect, right, type Size } from '../../layout/geometry.ts'
 import type { Layout, PlacedMachine } from '../../layout/model.ts'
 
 /** Height of a label on the diagram. */
@@ -54,8 +54,9 @@ export class LabelPlaces {
   }
 
   /** On a phone the diagram reaches from edge to edge. */
-  #isCut({ x, y, width }: Rect): boolean {
-    return y < this.#bounds.y || x < this.#bounds.x || x + width > this.#bounds.x + this.#bounds.width
+  #isCut(box: Rect): boolean {
+    const bounds = this.#bounds
+    return box.y < bounds.y || box.x < bounds.x || right(box) > right(bounds) || bottom(box) > bottom(bounds)
   }
 }
 

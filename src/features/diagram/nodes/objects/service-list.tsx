@@ -20,7 +20,11 @@ export function ServiceList({ card }: { readonly card: NonNullable<Layout['objec
   const gateways = useCluster((cluster) => (cluster.byPlural.get(gatewaysPlural) ?? []).join())
   return (
     <>
-      {gateways === '' ? <PanelFrame title={text.services} panel={panel} /> : <GatewayPanelFrame panel={panel} />}
+      {gateways === '' ? (
+        <PanelFrame title={text.services} panel={panel} countLabel={panel.rows.length > 0 ? text.endpoints : ''} />
+      ) : (
+        <GatewayPanelFrame panel={panel} />
+      )}
       {panel.rows.map((row) =>
         gateways.includes(row.uid) ? <GatewayChip key={row.uid} {...row} /> : <ServiceChip key={row.uid} {...row} />,
       )}

@@ -18,6 +18,7 @@ import './pod-tile.css'
 
 /** Narrower tiles have smaller words. */
 const tightWidth = 100
+const glyphWidth = 14
 
 type Look = PodLook | 'orphan'
 
@@ -53,12 +54,15 @@ export const PodTile = memo(function PodTile(props: {
   const pull = look === 'creating' ? sandbox?.pull : undefined
   const pulled = useShown(pull !== undefined, (nowMs) => Math.round(partOf(pull, nowMs) * 100))
   const word =
-    goneAtMs !== undefined
+    secondsLeft > 0
       ? `${pod?.pod?.status} ${text.gone(secondsLeft)}`
       : pull
         ? text.pulling(pulled)
         : (pod?.pod?.status ?? text.orphan)
   const isTight = detail === 'words' && props.box.width < tightWidth
+  const textRoom = props.box.width - (isTight ? 9 : 13)
+  const status =
+    props.isGhost && look !== 'terminating' ? text.podStopped : shortWord(text, look, word, isOld, isTight, textRoom)
   const name = pod?.name ?? sandbox?.podName ?? ''
   const standIn = sandbox?.hasStandIn ? ` · ${text.standIn}` : ''
   return (
@@ -96,12 +100,8 @@ export const PodTile = memo(function PodTile(props: {
           />
           {detail === 'words' && (
             <span className="pod-state">
-              <PodGlyph look={props.isGhost && look === 'ready' ? 'failed' : look} />
-              <span className="pod-status">
-                {props.isGhost && look !== 'terminating'
-                  ? text.podStopped
-                  : shortWord(text, look, word, isOld, isTight)}
-              </span>
+              {keepsGlyph(status, textRoom) && <PodGlyph look={props.isGhost && look === 'ready' ? 'failed' : look} />}
+              <span className="pod-status">{status}</span>
             </span>
           )}
         </span>
@@ -129,9 +129,27 @@ function PodName({
   )
 }
 
-/** What fits on the tile: the seconds of one that goes before its state, of an old one that it is. */
-function shortWord(text: Messages['diagram'], look: Look, word: string, isOld: boolean, isTight: boolean): string {
-  if (look === 'terminating') return word.split(' ').slice(1).join(' ') || word
+/** The status is narrower than the semibold text that `textWidth` estimates. */
+function statusWidth(status: string): number {
+  return textWidth(status, 10.5)
+}
+
+/** The glyph is dropped if that makes the whole status fit. */
+function keepsGlyph(status: string, room: number): boolean {
+  const width = statusWidth(status)
+  return width + glyphWidth <= room || width > room
+}
+
+/** The status on the tile. A narrow tile shows only a terminating pod's countdown, or only that a pod is outdated. */
+function shortWord(
+  text: Messages['diagram'],
+  look: Look,
+  word: string,
+  isOld: boolean,
+  isTight: boolean,
+  room: number,
+): string {
+  if (look === 'terminating') return statusWidth(word) <= room ? word : word.split(' ').slice(1).join(' ') || word
   if (!isOld) return word
   return isTight ? text.old : `${text.old} · ${word}`
 }
