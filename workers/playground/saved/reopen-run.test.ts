@@ -176,11 +176,24 @@ it('reopens whatever it accepts, and records nothing that it rejects', async () 
   expect(await run.sh('wc -c < big')).toBe('212001')
 })
 
+async function checkpointedWhileRunning(): Promise<TestRun> {
+  const run = await TestRun.start(1)
+  await run.api.submit({ type: 'exec', line: 'echo early > first; sleep 7; echo finished > result' })
+  await run.api.runUntil(run.frame.headMs + 6000)
+  expect((await run.api.recording()).checkpoint?.inputCount).toBe(1)
+  await run.api.runUntil(run.frame.headMs + 2000)
+  return run
+}
+
 it('autosaves the effect of a command that was still running at the last checkpoint', async () => {
-  const first = await TestRun.start(1)
-  await first.api.submit({ type: 'exec', line: 'sleep 1; echo finished > result' })
-  await first.api.recording(undefined, 'recent')
-  await first.api.runUntil(first.frame.headMs + 2000)
+  const first = await checkpointedWhileRunning()
   const run = await TestRun.restore(await first.api.recording(undefined, 'recent'))
   expect(await run.sh('cat result')).toBe('finished')
+})
+
+it('autosaves a command that has just started, also when a checkpoint is due', async () => {
+  const first = await checkpointedWhileRunning()
+  await first.api.submit({ type: 'exec', line: 'sleep 1; echo new > second' })
+  const run = await TestRun.restore(await first.api.recording(undefined, 'recent'))
+  expect(await run.sh('sleep 2; cat first second')).toBe('early\nnew')
 })

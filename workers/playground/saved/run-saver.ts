@@ -7,6 +7,8 @@ import type { Run } from './run.ts'
 
 /** An autosave waits this many times as long as the last checkpoint took: about 5 % of the time while work changes. */
 const restFactor = { active: 20, idle: 300 }
+/** Virtual time in which most commands have made their changes, even if they go on to wait for the outcome. */
+const commandStartMs = 5000
 
 export class RunSaver {
   readonly #run: Run
@@ -31,7 +33,11 @@ export class RunSaver {
   #isDue({ inputs, untilMs }: Recording, freshness: 'fresh' | 'recent'): boolean {
     const { atMs, inputCount, running, startedAtMs, tookMs } = this.#last
     if (atMs === untilMs && inputCount === inputs.length) return false
-    // A restored run has none of the commands that were running, so their later effects need a new checkpoint.
+    // A restored run has none of the commands that were running. One that has just started is safer after the checkpoint,
+    // where it is performed again, and the later effects of the others need a new checkpoint.
+    const isStarting = (index: number): boolean => untilMs - (inputs[index]?.atMs ?? 0) < commandStartMs
+    if (freshness === 'recent' && this.#run.runningInputs.some((index) => index >= inputCount && isStarting(index)))
+      return false
     const hasStdin = inputs.slice(Math.max(0, inputCount)).some(({ type }) => type === 'stdin')
     if (running.some((index) => hasStdin || inputs[index]?.result !== undefined)) return true
     const rest = restFactor[inputCount === inputs.length && running.length === 0 ? 'idle' : 'active']
