@@ -7,10 +7,13 @@ import type { Measure } from './measure.ts'
 const budgetBytes = 2 * 2 ** 30
 const [fewNodes, manyNodes] = [50, 200]
 const podStep = 1000
+/** Just under the size at which the page warns. */
+const largest = { nodes: 300, deployments: 10, replicas: 3000 }
 
-/** Slow, so it runs only with `--only capacity`. */
+/** Slow, so each group runs only when named. */
 export async function* measureCapacity(only: string | undefined): AsyncGenerator<Measure> {
   if (only === 'capacity') yield* inBrowser('dist', measure, ['--js-flags=--expose-gc'])
+  if (only === 'largest') yield* inBrowser('dist', measureLargest, ['--js-flags=--expose-gc'])
 }
 
 async function* measure(browser: Browser): AsyncGenerator<Measure> {
@@ -20,14 +23,11 @@ async function* measure(browser: Browser): AsyncGenerator<Measure> {
   const page = await boot(browser, manyNodes)
   const nodeBytes = ((await heapOfTab(browser)) - smallBytes) / (manyNodes - fewNodes)
   yield { name: 'capacity: heap per node', value: nodeBytes / 1000, unit: 'kB', goal: null }
-  const deploy = async (name: string) => {
-    const create = `kubectl create deployment ${name} --image=nginx:1.27 --replicas=${podStep}`
-    await exec(page, `${create} && kubectl rollout status deployment/${name}`)
-    return heapOfTab(browser)
-  }
   // The first pods also fill bounded caches and compile code.
-  const firstBytes = await deploy('first')
-  const podBytes = ((await deploy('second')) - firstBytes) / podStep
+  await deploy(page, 'first', podStep)
+  const firstBytes = await heapOfTab(browser)
+  await deploy(page, 'second', podStep)
+  const podBytes = ((await heapOfTab(browser)) - firstBytes) / podStep
   const baseBytes = firstBytes - manyNodes * nodeBytes - podStep * podBytes
   yield { name: 'capacity: heap per pod', value: podBytes / 1000, unit: 'kB', goal: null }
   yield { name: 'capacity: fixed heap', value: baseBytes / 1e6, unit: 'MB', goal: null }
@@ -35,6 +35,29 @@ async function* measure(browser: Browser): AsyncGenerator<Measure> {
     const value = Math.floor((budgetBytes - baseBytes - nodes * nodeBytes) / podBytes)
     yield { name: `capacity: pods in 2 GiB on ${nodes} nodes`, value, unit: 'pods', goal: null }
   }
+}
+
+/** Checks the estimate by filling a tab while its autosave runs. */
+async function* measureLargest(browser: Browser): AsyncGenerator<Measure> {
+  const { nodes, deployments, replicas } = largest
+  const page = await boot(browser, nodes)
+  const startMs = performance.now()
+  for (let count = 1; count <= deployments; count++) {
+    await deploy(page, `web-${count}`, replicas)
+    const name = `largest: ${count * replicas} pods on ${nodes} nodes`
+    yield {
+      name: `${name}, heap`,
+      value: (await heapOfTab(browser)) / 2 ** 20,
+      unit: 'MiB',
+      goal: budgetBytes / 2 ** 20,
+    }
+    yield { name: `${name}, Ready after`, value: (performance.now() - startMs) / 1000, unit: 's', goal: null }
+  }
+}
+
+function deploy(page: Page, name: string, replicas: number): Promise<void> {
+  const create = `kubectl create deployment ${name} --image=nginx:1.27 --replicas=${replicas}`
+  return exec(page, `${create} && kubectl rollout status deployment/${name}`)
 }
 
 async function boot(browser: Browser, nodes: number): Promise<Page> {
