@@ -96,7 +96,9 @@ export class Playground implements ClusterApi {
 
   async play(): Promise<void> {
     this.#isPlaying = true
-    await this.#time?.play()
+    // A queued move would pause again. This reaches the player as a move does, so that both keep their order.
+    if (this.#player) await (await this.#loadPlayer()).moves
+    if (this.#isPlaying) await this.#time?.play()
   }
 
   async pause(): Promise<void> {

@@ -202,3 +202,17 @@ it('follows a pod through the load balancer of a highly available control plane'
   expect(steps[0]?.path).toEqual(['laptop/kubectl', 'load-balancer/haproxy', expect.stringMatching(/kube-apiserver$/)])
   expect(steps[4]?.path[0]).toMatch(/kube-controller-manager$/)
 })
+
+it('Play is not undone by moves that were requested before it', async () => {
+  const { playground, clock } = await boot(topologyOf(1))
+  void playground.exec('kubectl create deployment web --image=nginx')
+  await playground.pause()
+  await playground.walkthrough()
+  const moves = [1, 2, 3].map(() => playground.moveWalkthrough({ type: 'next' }))
+  await playground.play()
+  expect(await Promise.all(moves)).toEqual([true, true, true])
+  const lastStepMs = clock.nowMs
+  clock.frameMs = 100
+  await expect.poll(() => clock.nowMs, { timeout: 20_000 }).toBeGreaterThan(lastStepMs + 1000)
+  await playground.pause()
+})

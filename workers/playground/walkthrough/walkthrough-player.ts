@@ -94,6 +94,11 @@ export class WalkthroughPlayer {
     return result
   }
 
+  /** Resolves when the moves requested so far are done. */
+  get moves(): Promise<unknown> {
+    return this.#moves
+  }
+
   async #perform(move: WalkthroughMove): Promise<boolean> {
     if (move.type === 'pace-next-command') {
       this.#pacesNextInput = true
