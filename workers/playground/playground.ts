@@ -96,7 +96,7 @@ export class Playground implements ClusterApi {
 
   async play(): Promise<void> {
     this.#isPlaying = true
-    // A queued move would pause again. This reaches the player as a move does, so that both keep their order.
+    // Wait for queued moves, which would pause again. They also await #loadPlayer(), so the order of calls is kept.
     if (this.#player) await (await this.#loadPlayer()).moves
     if (this.#isPlaying) await this.#time?.play()
   }

@@ -63,7 +63,7 @@ export class Process implements ChildProcess {
   #stdinHandler: ((text: string | undefined) => void) | undefined
   #stdinWaiting: readonly (string | undefined)[] = none
   #readsRaw = false
-  /** How many programs started or replaced one another to arrive at this one. */
+  /** The depth in the process tree, with each exec counted as a level. */
   nesting: number
   alive = true
 
