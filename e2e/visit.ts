@@ -60,9 +60,10 @@ export async function visit(
   )
   await page.goto(`?seed=${seed}${query}`)
   await (isBare ? expect(diagram(page)).toContainText('control-plane', { timeout: 60_000 }) : clusterIsUp(page))
-  await setSpeed(page, speed)
+  await page.evaluate((value) => window.wheelhouse.setSpeed(value), speed)
 }
 
+/** Chooses a speed from the menu. */
 export async function setSpeed(page: Page, speed: number) {
   const button = page.locator('.transport-speed')
   await button.click()
