@@ -1,6 +1,7 @@
 // The API server by itself, with nobody but etcd and a client: how long lists take, how many objects can be made, what a
 // watcher costs and what a stored Pod weighs; and what people notice of it: kubectl apply, and the terminal meanwhile.
 
+import '../../workers/apis/core/pod/install-spec-checks.ts'
 import { performance } from 'node:perf_hooks'
 import { clients } from '../../workers/cluster/clients.ts'
 import { Cluster } from '../../workers/cluster/cluster.ts'

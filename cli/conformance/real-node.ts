@@ -1,5 +1,6 @@
 // The node of the recordings with real containers: the product's kubelet and containerd, the ptp CNI plugin, and a
 // busybox image that was imported from a file.
+import '../../workers/apis/core/pod/install-spec-checks.ts'
 import { imageFor } from '../../workers/cluster/machine-images.ts'
 import { programCatalog } from '../../workers/cluster/program-catalog.ts'
 import { installService } from '../../workers/os/systemd/install-service.ts'

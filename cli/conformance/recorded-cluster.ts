@@ -2,6 +2,7 @@
 // its own that is no node, and a laptop with kubectl. No CoreDNS, no kube-proxy, no storage class, no metrics.
 // Recordings with real containers had one node instead, real-1, which also ran the control plane.
 
+import '../../workers/apis/core/pod/install-spec-checks.ts'
 import { oldEtcdDirectory } from '../../workers/cluster/program-catalog.ts'
 import { rootCertificate } from '../../workers/cluster/root-certificate.ts'
 import { addStandaloneMachine } from '../../workers/cluster/standalone-machine.ts'

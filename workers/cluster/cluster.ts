@@ -1,6 +1,7 @@
 // A cluster: the machines of a topology with everything installed on them.
 
 import { powerFile } from '../addons/cloud/power-file.ts'
+import { deferPodSpecChecks } from '../apis/core/pod/spec-checks.ts'
 import type { Topology, TopologyMachine } from '../contract/topology.ts'
 import { Systemd } from '../os/systemd/systemd.ts'
 import type { Program } from '../simulation/host.ts'
@@ -18,6 +19,8 @@ export type ClusterOptions = SimulationOptions & {
   readonly clockOffsetMs?: number
   /** Starts without machines: the caller installs those that it needs. */
   readonly isEmpty?: boolean
+  /** The caller installs the pod spec checks before the first input, so boot does not wait for them. */
+  readonly defersPodSpecChecks?: boolean
   /** Programs of the laptop, if they are at hand; see {@link Cluster.installClients}. */
   readonly clients?: ReadonlyMap<string, Program>
   /** Programs in place of those of the same names: the simulation's own tests plant bugs that must be found. */
@@ -39,6 +42,8 @@ export class Cluster {
     this.topology = options.topology
     this.#clockOffsetMs = options.clockOffsetMs ?? 0
     this.simulation = new Simulation(options)
+    if (options.defersPodSpecChecks) deferPodSpecChecks()
+    else void this.simulation.agenda.load(() => import('../apis/core/pod/install-spec-checks.ts'))
     this.#boot = new BootWatch(this.simulation.trace, options.topology)
     this.#onNodes = options.programs ? new Map([...programCatalog, ...options.programs]) : programCatalog
     if (!options.isEmpty) for (const machine of options.topology.machines) this.install(machine)

@@ -1,8 +1,10 @@
 import { expect, it, vi } from 'vitest'
+import { podSpecChecks } from '../apis/core/pod/spec-checks.ts'
+import type { Pod, PodSpec } from '../apis/core/types.ts'
 import { Agenda } from '../simulation/agenda.ts'
 import { settle } from '../simulation/testing/settle.ts'
 import { Cluster } from './cluster.ts'
-import { defaultTopology } from './topology.ts'
+import { defaultTopology, topologyOf } from './topology.ts'
 
 // Lazy modules that another test file loaded must not count as present.
 vi.hoisted(() => vi.resetModules())
@@ -14,10 +16,29 @@ it('a cluster boots with what is loaded first: nothing late is fetched', { timeo
     if (!String(code).includes('failed-scheduling')) fetched.push(String(code))
     return code()
   })
-  const cluster = new Cluster({ seed: 1, topology: defaultTopology(), settle })
+  const cluster = new Cluster({ seed: 1, topology: defaultTopology(), settle, defersPodSpecChecks: true })
   const { simulation } = cluster
   cluster.powerOn()
   while (!cluster.booted) await simulation.run(simulation.agenda.nowMs + 1000)
   vi.restoreAllMocks()
   expect(fetched).toEqual([])
 })
+
+it.each(['stacked', 'cloud'] as const)(
+  'the built-in pods of a %s cluster pass the checks that boot defers',
+  async (kind) => {
+    const cluster = new Cluster({ seed: 1, topology: topologyOf(1, kind), settle, defersPodSpecChecks: true })
+    const { simulation } = cluster
+    const specs: PodSpec[] = []
+    simulation.trace.subscribe((record) => {
+      if (record.type === 'write' && record.verb === 'created' && record.ref.kind === 'Pod')
+        specs.push((record.object as Pod).spec)
+    })
+    cluster.powerOn()
+    while (!cluster.booted) await simulation.run(simulation.agenda.nowMs + 1000)
+    await import('../apis/core/pod/install-spec-checks.ts')
+    const { validate, warnings } = podSpecChecks()
+    expect(specs.length).toBeGreaterThan(8)
+    expect(specs.flatMap((spec) => [...validate(spec, 'spec'), ...warnings(spec, 'spec')])).toEqual([])
+  },
+)

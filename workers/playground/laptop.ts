@@ -1,6 +1,8 @@
 // The user's laptop: what it runs, and what a person, or a client outside of the cluster, does with it. In one chunk that is
 // loaded apart from the cluster.
 
+// Every input passes through the laptop, so no user's pod can precede the checks.
+import '../apis/core/pod/install-spec-checks.ts'
 import { clients } from '../cluster/clients.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { installVagrant } from '../cluster/install-vagrant.ts'

@@ -89,7 +89,8 @@ export class Playground implements ClusterApi {
 
   #createCluster({ seed, topology }: Recording, startMs: number): Cluster {
     const settle = () => this.#surroundings.settle()
-    this.#cluster = new Cluster({ seed, topology, startMs, settle, giveWay: () => this.#time?.giveWay() })
+    const giveWay = () => this.#time?.giveWay()
+    this.#cluster = new Cluster({ seed, topology, startMs, settle, giveWay, defersPodSpecChecks: true })
     this.#surroundings.onCluster?.(this.#cluster)
     return this.#cluster
   }

@@ -1,4 +1,5 @@
 // Kinds as the API server uses them, for tests: what becomes of a manifest, what is wrong with it, how a table shows it.
+import '../core/pod/install-spec-checks.ts'
 import { formatFieldError } from '../../apimachinery/field-error.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import { openRareFieldRules } from '../core/pod/rare-fields.ts'

@@ -1,9 +1,10 @@
 // Probes and lifecycle hooks. Like validateProbe and validateHandler in pkg/apis/core/validation.
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { portNameErrors, portNumberErrors, regexError } from '../../../apimachinery/name-validation.ts'
+import { regexError } from '../../../apimachinery/name-validation.ts'
 import { validateNonNegative } from '../../object-meta-validation.ts'
 import type { HTTPGetAction, Lifecycle, LifecycleHandler, Probe } from '../types.ts'
+import { validatePort } from './port-validation.ts'
 
 export function validateLivenessProbe(probe: Probe | undefined, path: string): FieldError[] {
   if (probe === undefined) return []
@@ -92,10 +93,4 @@ function validateHttpGet(action: HTTPGetAction, path: string): FieldError[] {
     errors.push(invalid(`${path}.httpHeaders`, name, detail))
   }
   return errors
-}
-
-/** A number, or the name of one of the container's ports. Like ValidatePortNumOrName. */
-export function validatePort(port: number | string | undefined, path: string): FieldError[] {
-  const errors = typeof port === 'string' ? portNameErrors(port) : portNumberErrors(port ?? 0)
-  return errors.map((text) => invalid(path, port ?? 0, text))
 }

@@ -10,8 +10,8 @@ import {
 } from '../../../apimachinery/name-validation.ts'
 import { parseCidr } from '../../../lib/ip.ts'
 import { validateLabels, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
-import { validatePort } from '../pod/handler-validation.ts'
 import { validateIp } from '../pod/ip-validation.ts'
+import { validatePort } from '../pod/port-validation.ts'
 import type { Service, ServicePort, ServiceSpec } from '../types.ts'
 
 export function validateService({ spec }: Service): FieldError[] {

@@ -1,5 +1,6 @@
 // A machine with etcd and kube-apiserver on it, and a client: what the API server's tests talk to.
 
+import '../../../apis/core/pod/install-spec-checks.ts'
 import type { Pod } from '../../../apis/core/types.ts'
 import { serviceAccounts } from '../../../apis/resources.ts'
 import { RestClient } from '../../../client-go/rest-client.ts'

@@ -1,5 +1,6 @@
 // A control plane of etcd, kube-apiserver and kube-controller-manager, with a stand-in for scheduler and kubelets.
 
+import '../../../apis/core/pod/install-spec-checks.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Resource } from '../../../apimachinery/resource.ts'
 import type { Event } from '../../../apis/core/types.ts'

@@ -1,0 +1,5 @@
+import { setPodSpecChecks } from './spec-checks.ts'
+import { validatePodSpec } from './spec-validation.ts'
+import { specWarnings } from './spec-warnings.ts'
+
+setPodSpecChecks({ validate: validatePodSpec, warnings: specWarnings })

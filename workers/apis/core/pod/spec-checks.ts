@@ -1,0 +1,27 @@
+// Validation and warnings for pod specs are not in the worker's first load. Importing install-spec-checks.ts installs them.
+import type { FieldError } from '../../../apimachinery/field-error.ts'
+import type { PodSpec } from '../types.ts'
+
+type PodSpecChecks = {
+  readonly validate: (spec: PodSpec, path: string) => FieldError[]
+  readonly warnings: (spec: PodSpec, path: string, ofAnnotations?: readonly string[]) => string[]
+}
+
+let checks: PodSpecChecks | undefined
+
+export function podSpecChecks(): PodSpecChecks {
+  if (!checks) throw new Error('the pod spec checks are not installed')
+  return checks
+}
+
+export function setPodSpecChecks(installed: PodSpecChecks): void {
+  checks = installed
+}
+
+/**
+ * Accepts every spec until the checks are installed, which must happen before the first input. Until then a cluster has
+ * only its built-in pods, and cluster/first-load.test.ts shows that the checks report nothing for those.
+ */
+export function deferPodSpecChecks(): void {
+  checks ??= { validate: () => [], warnings: () => [] }
+}
