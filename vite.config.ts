@@ -5,6 +5,7 @@ import { lessonBundle } from './cli/lessons/vite-plugin.ts'
 import { embedElement } from './embed/build-element.ts'
 import { serviceWorker } from './offline/build-service-worker.ts'
 import { earlyWorker } from './scripts/early-worker.ts'
+import { isolatedEntries } from './scripts/isolated-entries.ts'
 import { licenses } from './scripts/licenses.ts'
 import { workerChunkNames } from './scripts/worker-chunk-names.ts'
 
@@ -18,7 +19,9 @@ export const alias = [
   },
 ]
 
-type ModuleGraph = { getModuleInfo(id: string): { readonly importers: readonly string[] } | null }
+type ModuleGraph = {
+  getModuleInfo(id: string): { readonly importers: readonly string[]; readonly isEntry: boolean } | null
+}
 
 /** Whether `entry` imports the module, or what imports it, without waiting for a need. */
 function isLoadedWith(entry: RegExp, id: string, graph: ModuleGraph, seen = new Set<string>()): boolean {
@@ -30,9 +33,9 @@ function isLoadedWith(entry: RegExp, id: string, graph: ModuleGraph, seen = new 
 
 /** One file for what all of these load first, though late parts use pieces of it too: every request takes its time. */
 function oneFile(name: string, ...entries: readonly RegExp[]) {
-  return {
-    name: (id: string, graph: ModuleGraph) => (entries.every((entry) => isLoadedWith(entry, id, graph)) ? name : null),
-  }
+  const belongs = (id: string, graph: ModuleGraph) =>
+    !graph.getModuleInfo(id)?.isEntry && entries.every((entry) => isLoadedWith(entry, id, graph))
+  return { name: (id: string, graph: ModuleGraph) => (belongs(id, graph) ? name : null) }
 }
 
 /** Chunks split between modules only. A second copy of sha2.js keeps SHA-512, which boot does not use, out of the first load. */
@@ -60,6 +63,7 @@ export default defineConfig({
     react(),
     lessonBundle(),
     earlyWorker(),
+    isolatedEntries(),
     embedElement(process.env['WHEELHOUSE_URL']),
     licensePlugins.collect(),
     licensePlugins.emit,
@@ -68,14 +72,14 @@ export default defineConfig({
   resolve: { alias },
   worker: {
     format: 'es',
-    plugins: () => [lazySha512(), workerChunkNames(), licensePlugins.collect()],
+    plugins: () => [lazySha512(), workerChunkNames(), isolatedEntries(), licensePlugins.collect()],
     rolldownOptions: {
       output: {
         // The build ships the full license texts in a file of their own.
         comments: false,
         codeSplitting: {
           groups: [
-            oneFile('first', /[./]worker\.[jt]s$/),
+            oneFile('first', /\/cluster\.worker\.ts$/),
             // The types of late kinds are loaded by kubectl all together: one file, not one for each kind.
             { name: 'late-types', test: /types-table\.ts$/ },
           ],
@@ -91,6 +95,7 @@ export default defineConfig({
     manifest: true,
     modulePreload: { polyfill: false },
     rolldownOptions: {
+      preserveEntrySignatures: 'strict',
       input: { main: 'index.html', embed: 'embed/index.html' },
       output: {
         codeSplitting: {

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { builtinModules } from 'node:module'
 import { resolve } from 'node:path'
 import { defineConfig, esmExternalRequirePlugin, type Plugin } from 'vite'
+import { isolatedEntries } from './scripts/isolated-entries.ts'
 import { licenses } from './scripts/licenses.ts'
 
 const { collect, emit } = licenses()
@@ -16,7 +17,13 @@ const declarations: Plugin = {
 export default defineConfig({
   publicDir: false,
   logLevel: 'warn',
-  plugins: [esmExternalRequirePlugin({ external: [...builtinModules] }), collect(), emit, declarations],
+  plugins: [
+    esmExternalRequirePlugin({ external: [...builtinModules] }),
+    collect(),
+    emit,
+    declarations,
+    isolatedEntries(),
+  ],
   // The simulation's chunks serve both entry points, so they take the builds of libraries that import nothing from Node.
   resolve: {
     alias: [
@@ -35,6 +42,8 @@ export default defineConfig({
     rolldownOptions: {
       // ws is CommonJS. Its require() calls would put createRequire into the runtime chunk, which the browser entry shares.
       platform: 'neutral',
+      // An entry exports only what its source does, so shared code gets a chunk of its own.
+      preserveEntrySignatures: 'strict',
       input: {
         wheelhouse: 'cli/wheelhouse.ts',
         node: 'cli/node-sdk.ts',

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
 
 /** Browser tests look for these. The bundler numbers the others. */
-const namedChunks = /^(laptop|image-programs|convert)$/
+const namedChunks = /^(first|laptop|image-programs|convert)$/
 /** What shapes the output besides the modules. */
 const buildFiles = ['../package-lock.json', '../vite.config.ts', './worker-chunk-names.ts']
 
