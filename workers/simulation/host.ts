@@ -348,6 +348,8 @@ export type Stdio = {
    * the character \x03, and ends nothing.
    */
   onStdin(handler: (text: string | undefined) => void, isRaw?: boolean): void
+  /** Stops reading from a terminal, and puts back what was read too far. */
+  releaseStdin(unread: string): void
 }
 
 /** What requests cost: whoever asks a program for something takes some of its processor time, and waits for it. */
@@ -382,6 +384,7 @@ export type StartOptions = {
   readonly isOutputTerminal?: boolean
   /** Called when the program begins to read its standard input: one that never does takes nothing from a shared one. */
   readonly onReadStdin?: (isRaw: boolean) => void
+  readonly onReleaseStdin?: (unread: string) => void
   /** Counts what the program's servers are asked; default: nobody does. */
   readonly meter?: Meter
   /** Leaves no start or exit record in the trace. A panic is still recorded. */

@@ -430,6 +430,7 @@ function stdioOf(process: Process): Stdio {
     isOutputTerminal,
     inherited,
     onStdin: (handler, isRaw) => process.onStdin(handler, isRaw),
+    releaseStdin: (unread) => process.options.onReleaseStdin?.(unread),
   }
 }
 

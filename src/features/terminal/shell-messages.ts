@@ -18,7 +18,7 @@ export type ShellMessage =
   /** The result of the editor's oldest unanswered write. */
   | { readonly type: 'written'; readonly error: string | undefined }
   /** Lines that were typed while a program ran, and that it did not read. */
-  | { readonly type: 'unread'; readonly lines: readonly string[] }
+  | { readonly type: 'unread'; readonly text: string }
 
 const [start, end] = ['\x1b', '\x07']
 const sequence = new RegExp(`${start}\\]777;(\\w+);(?:[0-9a-f]+;)?([^${end}]*)${end}`, 'g')
@@ -35,7 +35,7 @@ export function* parseShellOutput(output: string): Generator<ShellMessage> {
 
 function parseMessage(type: string, json: string): ShellMessage | undefined {
   const value = parseJson(json)
-  if (type === 'unread' && typeof value === 'string') return { type, lines: value.replace(/\n$/, '').split('\n') }
+  if (type === 'unread' && typeof value === 'string') return { type, text: value }
   if (type !== 'edit') return undefined
   const { editor, path, text, isNew, line, written, error } = (value ?? {}) as Record<string, unknown>
   if (typeof written === 'string') return { type: 'written', error: typeof error === 'string' ? error : undefined }

@@ -7,6 +7,7 @@ import { type ITheme, Terminal } from '@xterm/xterm'
 import '@xterm/xterm/css/xterm.css'
 import type { TerminalId } from '../../../workers/contract/terminal.ts'
 import { complete, exec, input, interrupt } from '../../bridge/commands.ts'
+import { setTypedAhead } from '../../bridge/typed-ahead.ts'
 import { isMotionReduced } from '../../state/preferences.ts'
 import { followTheme } from '../../ui/token-colours.ts'
 import { completeRemotely } from './remote-completion.ts'
@@ -75,6 +76,7 @@ export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScr
       },
       onHistory: appendHistory,
       onExit,
+      onTypedAhead: (hasLines) => setTypedAhead(id, hasLines),
     },
   )
   const holder = document.createElement('div')
@@ -129,6 +131,7 @@ export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScr
     focus: () => terminal.focus(),
     find: (text, direction) => (direction === 'next' ? search.findNext(text) : search.findPrevious(text)),
     dispose() {
+      setTypedAhead(id, false)
       stopFollowingTheme?.()
       holder.remove()
       terminal.dispose()

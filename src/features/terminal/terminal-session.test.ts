@@ -80,6 +80,7 @@ const settle = async () => {
   for (let i = 0; i < 5; i++) await Promise.resolve()
 }
 const prompt = 'user@laptop:~$'
+const unread = (text: string) => `\x1b]777;unread;${JSON.stringify(text)}\x07`
 
 it('Enter runs the line, output follows, and the prompt comes back', async () => {
   const t = setup()
@@ -116,6 +117,7 @@ it('what is typed while a program runs is its input, or the next line when it en
   t.session.type('cat\r')
   t.session.type('hello\rkube')
   expect(t.inputs).toEqual(['hello\n'])
+  t.session.follow({ type: 'stdin', text: 'hello\n' })
   await t.ran[0]?.end()
   t.session.type('ctl\r')
   expect(t.ran[1]?.line).toBe('kubectl')
@@ -125,13 +127,40 @@ it('lines that a program did not read are the next commands, one after the other
   const t = setup()
   t.session.type('sleep 5\r')
   t.session.type('kubectl get pods\rkubectl get nodes\r')
-  const note = '\x1b]777;unread;"kubectl get pods\\nkubectl get nodes\\n"\x07'
+  for (const text of t.inputs) t.session.follow({ type: 'stdin', text })
+  t.session.output(unread('kubectl get pods\nkubectl get nodes\n'))
+  t.session.output(unread('kubectl get pods\nkubectl get nodes\n'))
   await t.ran[0]?.end()
-  t.session.output(note)
-  t.session.output(note)
   await t.ran[1]?.end()
   expect(t.ran.map(({ line }) => line)).toEqual(['sleep 5', 'kubectl get pods', 'kubectl get nodes'])
   expect(t.shown()).not.toContain('777')
+})
+
+it('lines that reach the shell after the command has ended run in the order of typing', async () => {
+  let hasLines = false
+  const t = setup([], {}, { onTypedAhead: (now) => (hasLines = now) })
+  t.session.type('true\rfirst\rsecond\r')
+  await t.ran[0]?.end()
+  t.session.type('third\r')
+  for (const text of t.inputs) {
+    t.session.follow({ type: 'stdin', text })
+    t.session.output(unread(text))
+  }
+  await t.ran[1]?.end()
+  expect(hasLines).toBe(true)
+  await t.ran[2]?.end()
+  expect(t.ran.map(({ line }) => line)).toEqual(['true', 'first', 'second', 'third'])
+  expect(hasLines).toBe(false)
+})
+
+it('a line typed while a remote shell exits runs at the next prompt', async () => {
+  const t = setup()
+  t.session.type('ssh a\r')
+  t.session.output('root@a:~# ')
+  t.session.type('exit\rhostname\r')
+  await t.ran[0]?.end()
+  expect(t.inputs).toEqual(['exit\n'])
+  expect(t.session.running).toBe('hostname')
 })
 
 it('lines of a run that is shown anew are not run again', async () => {

@@ -25,6 +25,8 @@ export type SessionEvents = {
   onHistory?(line: string): void
   /** `exit` or Ctrl-D at the laptop's prompt. Returns whether that closed the tab. */
   onExit?(): boolean
+  /** Whether lines have been entered that may still become commands. */
+  onTypedAhead?(hasLines: boolean): void
 }
 
 /** A line sent to the shell. It is confirmed by its `exec` event. */
@@ -32,6 +34,7 @@ type Command = { readonly line: string; isConfirmed: boolean }
 
 const maxHistory = 500
 const shellPrompt = /[$#>] $/
+const exitCommand = /^\s*(exit|logout)\s*$/
 const endOfInput = '\x04'
 
 export class TerminalSession {
@@ -50,11 +53,13 @@ export class TerminalSession {
   /** Kept until the next prompt after it closes, because an editor that is exiting would swallow input. */
   #file: EditedFile | undefined
   /** Input that is on the screen already, and whose `stdin` event is still to come. */
-  #echoed: string[] = []
+  #echoed: { readonly text: string; readonly isTyped: boolean }[] = []
   /** Output that would repeat what is on the screen: a remote shell's ^C and continuation prompts. */
   #redundantOutput = ''
-  /** Unread lines run only if the user typed them, not when they are replayed. */
-  #hasSentInput = false
+  /** What the shell has received from this keyboard and may return unread. Replayed input never runs again. */
+  #typedInput = ''
+  /** From a remote shell's `exit` to the next prompt. ssh would swallow what is sent in between. */
+  #isLoggingOut = false
   #completionId = 0
   #lastWasTab = false
   #exitCode = 0
@@ -88,6 +93,10 @@ export class TerminalSession {
     return this.running === undefined || shellPrompt.test(this.#display.tail)
   }
 
+  get #hasLinesInFlight(): boolean {
+    return this.#echoed.some(({ isTyped }) => isTyped)
+  }
+
   /** Bytes from the keyboard or the clipboard. */
   type(data: string): void {
     for (const key of readKeys(data))
@@ -105,9 +114,9 @@ export class TerminalSession {
       if (message.type === 'text') this.#print(message.text)
       else if (message.type === 'edit') this.#edit(message.request)
       else if (message.type === 'written') this.#file?.onWritten(message.error)
-      else if (this.#hasSentInput) {
-        this.#hasSentInput = false
-        this.#waiting.push(...message.lines)
+      else if (this.#typedInput.endsWith(message.text)) {
+        this.#typedInput = ''
+        this.#waiting.push(...message.text.replace(/\n$/, '').split('\n'))
       }
     }
     this.#advance()
@@ -119,9 +128,10 @@ export class TerminalSession {
     if (event.type === 'exec') this.#confirm(event.line)
     else if (event.type === 'exit' && this.#commands[0]?.isConfirmed) this.#finish(this.#commands[0], event.code)
     else if (event.type === 'stdin') {
-      if (this.#echoed[0] === event.text) this.#echoed.shift()
+      if (this.#echoed[0]?.text === event.text) this.#typedInput += this.#echoed.shift()?.isTyped ? event.text : ''
       else if (this.#file?.isOpen) this.#file.replay(event.text)
       else if (event.text !== endOfInput) this.#display.print(event.text)
+      this.#reportTypedAhead()
     }
   }
 
@@ -130,14 +140,15 @@ export class TerminalSession {
     this.#commands = []
     this.#waiting = []
     this.#echoed = []
-    this.#hasSentInput = false
+    this.#typedInput = ''
+    this.#isLoggingOut = false
     this.#directory = '~'
     this.#exitCode = 0
     this.#dropEditor()
     this.#events.onRunning?.(undefined)
     this.#display.endOutput()
     this.#display.clear()
-    this.draw()
+    this.#advance()
   }
 
   draw(text: string = this.#line.text, cursor: number = this.#line.cursor): void {
@@ -150,7 +161,9 @@ export class TerminalSession {
     const skipped = redundant.startsWith(text) ? text.length : text.startsWith(redundant) ? redundant.length : 0
     this.#redundantOutput = skipped > 0 ? redundant.slice(skipped) : ''
     this.#display.printOutput(text.slice(skipped))
-    if (this.#isAtPrompt) this.#dropEditor()
+    if (!this.#isAtPrompt) return
+    this.#isLoggingOut = false
+    this.#dropEditor()
   }
 
   #edit(request: EditRequest): void {
@@ -182,7 +195,9 @@ export class TerminalSession {
       this.#line = state
       if (effect === 'submit') {
         this.#line = emptyLine(this.#history)
-        this.#submit(state.text)
+        // Earlier lines are on their way back from the shell. This one takes the same route, to stay behind them.
+        if (this.running === undefined && this.#hasLinesInFlight) this.#submitToProgram(state.text)
+        else this.#submit(state.text)
       } else if (effect === 'interrupt') this.#interrupt()
       else if (effect === 'clear') this.#display.clear()
       else if (effect === 'complete' && this.#isAtPrompt) void this.#complete()
@@ -223,7 +238,7 @@ export class TerminalSession {
   }
 
   #submit(text: string): void {
-    if (this.#file) this.#waiting.push(text)
+    if (this.#file || (this.#isLoggingOut && !this.#isAtPrompt)) this.#waiting.push(text)
     else if (this.#isAtPrompt && this.#before === '' && text.trim() === 'clear') {
       this.#remember(text)
       this.#display.clear()
@@ -232,13 +247,13 @@ export class TerminalSession {
   }
 
   #submitToProgram(text: string): void {
-    if (this.#isAtPrompt) {
+    if (this.#isAtPrompt && this.running !== undefined) {
       this.#remember(text)
+      this.#isLoggingOut = exitCommand.test(text)
       this.#redundantOutput = '> '.repeat(text.split('\n').length - 1)
     }
     const { tail } = this.#display
     this.#commit(text)
-    this.#hasSentInput = true
     this.#sendOrReport(`${text}\n`, tail)
   }
 
@@ -248,7 +263,7 @@ export class TerminalSession {
     this.#before = goesOn(whole) ? whole : ''
     if (this.#before !== '' || whole.trim() === '') return
     this.#remember(whole)
-    if (/^\s*(exit|logout)\s*$/.test(whole) && this.#events.onExit?.()) return
+    if (exitCommand.test(whole) && this.#events.onExit?.()) return
     const command: Command = { line: joinLines(whole), isConfirmed: false }
     this.#commands.push(command)
     this.#events.onRunning?.(command.line)
@@ -259,19 +274,20 @@ export class TerminalSession {
     })
   }
 
-  async #send(text: string): Promise<void> {
-    this.#echoed.push(text)
+  async #send(text: string, isTyped = false): Promise<void> {
+    const sent = { text, isTyped }
+    this.#echoed.push(sent)
     try {
       await this.#shell.input(text)
     } catch (error) {
-      this.#echoed = this.#echoed.filter((other) => other !== text)
+      this.#echoed = this.#echoed.filter((other) => other !== sent)
       throw error
     }
   }
 
   /** A program that never got the line does not prompt again, so `prompt` is repeated after the error. */
   #sendOrReport(text: string, prompt = ''): void {
-    this.#send(text).catch((error: Error) => this.output(`${error.message}\n${prompt}`))
+    this.#send(text, text !== endOfInput).catch((error: Error) => this.output(`${error.message}\n${prompt}`))
   }
 
   #confirm(line: string): void {
@@ -288,6 +304,8 @@ export class TerminalSession {
   #finish(command: Command, exitCode: number): void {
     this.#commands = this.#commands.filter((other) => other !== command)
     this.#exitCode = exitCode
+    this.#typedInput = ''
+    this.#isLoggingOut = false
     this.#redundantOutput = ''
     this.#dropEditor()
     this.#events.onRunning?.(this.running)
@@ -298,6 +316,12 @@ export class TerminalSession {
   #advance(): void {
     while (this.#waiting.length > 0 && this.#isAtPrompt && !this.#file) this.#submit(this.#waiting.shift() ?? '')
     this.draw()
+    this.#reportTypedAhead()
+  }
+
+  #reportTypedAhead(): void {
+    const mayReturn = this.#hasLinesInFlight || (this.running !== undefined && this.#typedInput !== '')
+    this.#events.onTypedAhead?.(mayReturn || this.#waiting.length > 0)
   }
 
   async #complete(): Promise<void> {

@@ -1,4 +1,5 @@
 // The state of one kubeadm command on a machine. In a dry run, files stay in memory and API writes are only printed.
+
 import { printYaml } from '../../apimachinery/yaml-printer.ts'
 import type { ConfigMap } from '../../apis/core/types.ts'
 import { configMaps } from '../../apis/resources.ts'
@@ -7,6 +8,7 @@ import { isApiError, RestClient } from '../../client-go/rest-client.ts'
 import { readFile } from '../../component-base/files.ts'
 import { type Flags, parseDuration } from '../../lib/flags/pflag.ts'
 import { dirname } from '../../os/fs/path.ts'
+import { readConfirmation } from '../../os/read-confirmation.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import type { Invocation } from './command.ts'
@@ -185,13 +187,6 @@ export class NodeRun {
   /** The end of input means no. */
   async confirm(question: string): Promise<boolean> {
     this.host.stdio.stdout(`${question} [y/N]: `)
-    const answered = this.host.signal()
-    let answer: string | undefined
-    this.host.stdio.onStdin((text) => {
-      answer ??= text ?? ''
-      answered.notify()
-    })
-    while (answer === undefined) await answered.wait()
-    return /^y(es)?$/i.test(answer.split('\n')[0]?.trim() ?? '')
+    return /^y(es)?$/i.test((await readConfirmation(this.host)).trim())
   }
 }

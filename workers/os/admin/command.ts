@@ -108,13 +108,13 @@ export function execute(
   return running
 }
 
-/** Reads standard input to its end, or until `isEnough`. */
-export async function readInput(host: Host, isEnough: (text: string) => boolean = () => false): Promise<string> {
+/** Reads standard input to its end. */
+export async function readInput(host: Host): Promise<string> {
   const done = host.signal()
   let text = ''
   host.stdio.onStdin((piece) => {
     text += piece ?? ''
-    if (piece === undefined || isEnough(text)) done.notify()
+    if (piece === undefined) done.notify()
   })
   await done.wait()
   return text

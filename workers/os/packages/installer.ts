@@ -1,8 +1,9 @@
 // Installs and removes packages. The package managers differ only in their command lines and messages.
 
-import { Failure, type Invocation, readInput } from '../admin/command.ts'
+import { Failure, type Invocation } from '../admin/command.ts'
 import { matchesWildcard } from '../admin/format.ts'
 import { dirname } from '../fs/path.ts'
+import { readConfirmation } from '../read-confirmation.ts'
 import { disable, enable } from '../systemd/enablement.ts'
 import { systemdOf } from '../systemd/systemd.ts'
 import { fetchFile } from './fetch-file.ts'
@@ -167,7 +168,7 @@ export class Installer {
   async confirm(prompt: string, yes: RegExp): Promise<boolean> {
     const { host } = this.#invocation
     host.stdio.stdout(prompt)
-    return yes.test(await readInput(host, (text) => text.includes('\n')))
+    return yes.test(await readConfirmation(host))
   }
 }
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Http } from '../../protocols/http.ts'
 import type { KubeApi } from '../../protocols/kube-api.ts'
 import type { Program } from '../../simulation/host.ts'
+import { readConfirmation } from '../read-confirmation.ts'
 import type { Completer } from './completion.ts'
 import { type ShellSession, shell } from './main.ts'
 import { shellMachine } from './testing/shell-machine.ts'
@@ -28,8 +29,13 @@ const reader: Program = async (host) => {
   await over.wait()
 }
 
+const confirm: Program = async (host) => {
+  host.stdio.stdout(`<${await readConfirmation(host)}>`)
+  await host.clock.sleep(5000)
+}
+
 function terminal({ hasPane = false, completers = new Map<string, Completer>(), restore = '' } = {}) {
-  const { simulation, machine: laptop } = shellMachine('debian', { kubectl: tell, endless, reader })
+  const { simulation, machine: laptop } = shellMachine('debian', { kubectl: tell, endless, reader, confirm })
   let session: ShellSession | undefined
   const written: string[] = []
   const codes: number[] = []
@@ -95,6 +101,22 @@ describe('the shell', () => {
     shell.session().interrupt()
     expect(await shell.wait(2000)).toBe('')
     expect(shell.codes).toEqual([0, 130])
+  })
+
+  it('returns a line that arrives after the command has ended', async () => {
+    const shell = await terminal({ hasPane: true }).boot()
+    await shell.type('true')
+    shell.session().stdin('date\n')
+    expect(await shell.wait(100)).toBe('\x1b]777;unread;"date\\n"\x07')
+  })
+
+  it.each(['confirm', 'sudo confirm', 'timeout 60 confirm'])('%s reads only its reply', async (line) => {
+    const shell = await terminal({ hasPane: true }).boot()
+    await shell.type(line)
+    shell.session().stdin('y\nfirst\n')
+    expect(await shell.wait(100)).toBe('<y\n>')
+    shell.session().stdin('second\n')
+    expect(await shell.wait(6000)).toBe('<y\n>\x1b]777;unread;"first\\nsecond\\n"\x07')
   })
 
   it('lets nothing else steer the pane', async () => {

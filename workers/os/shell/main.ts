@@ -83,6 +83,10 @@ export function shell(attach: (session: ShellSession) => void, io: ShellIo): Pro
     let isRunning = true
     /** The state after the startup files; undefined until the snapshot has been restored. */
     let initial: Settings | undefined
+    // As on any terminal, what no program has read is the shell's next input. The page sends it again as lines.
+    const returnUnread = (unread: string): void => {
+      if (unread !== '' && io.hasPane) io.write('stdout', `\x1b]777;unread;${JSON.stringify(unread)}\x07`)
+    }
     attach({
       run(line, done) {
         queue.push({ line, done })
@@ -92,6 +96,8 @@ export function shell(attach: (session: ShellSession) => void, io: ShellIo): Pro
       directory: () => abbreviateHome(bash, bash.directory),
       stdin(text) {
         if (isRunning || queue.length > 0) input.write(text === '\x04' ? undefined : text)
+        // The command ended while the text was on its way.
+        else if (text !== '\x04') returnUnread(text)
       },
       interrupt() {
         if (input.interrupt()) return
@@ -118,9 +124,7 @@ export function shell(attach: (session: ShellSession) => void, io: ShellIo): Pro
       incomplete = isIncomplete(text, bash.parserOptions) ? text : ''
       // `exit` and errexit end only the line, so that a pasted script cannot close the tab.
       if (incomplete === '' && (await runTyped(bash, text))) await runExitTrap(bash)
-      // As on any terminal, what no program has read is the shell's next input. The page sends it again as lines.
-      const unread = input.reset()
-      if (unread !== '' && io.hasPane) io.write('stdout', `\x1b]777;unread;${JSON.stringify(unread)}\x07`)
+      returnUnread(input.reset())
       next.done(incomplete === '' ? bash.status : 0)
     }
   }

@@ -123,10 +123,11 @@ export async function waitForChildren(shell: Shell, children: readonly Child[]):
 }
 
 /** Delivers `input` to a program that has begun to read. `host` must live as long as the program. */
-function feed(host: Host, input: InputBuffer | undefined, process: ChildProcess): void {
+function feed(host: Host, input: InputBuffer | undefined, process: ChildProcess, isReading: () => boolean): void {
   if (!input) return void host.clock.after(0, () => process.stdin(undefined))
   let isScheduled = false
   const deliver = (): void => {
+    if (!isReading()) return
     if (process.alive && input.text !== '') process.stdin(input.take())
     if (process.alive && input.isEnded && input.text === '') {
       input.takeEnd()
@@ -159,12 +160,20 @@ function connect(shell: Shell, name: string, files: Descriptors, process: () => 
     // Most programs stop at a failed write, but the simulated ones cannot see it.
     process().signal('PIPE')
   }
-  let isReading = false
+  /** Identifies the current period of reading, which ends when the program releases a terminal. */
+  let reading: symbol | undefined
   const onReadStdin = (isRaw: boolean): void => {
     if (isRaw) input?.onInterrupt(process(), () => process().stdin('\x03'))
     input?.onDemand?.(isRaw)
-    if (!isReading) feed(shell.host, input, process())
-    isReading = true
+    if (reading) return
+    const period = Symbol()
+    reading = period
+    feed(shell.host, input, process(), () => reading === period)
+  }
+  const onReleaseStdin = (unread: string): void => {
+    if (!input?.isTerminal) return
+    reading = undefined
+    input.unread(unread)
   }
   const depth = Number(shell.variables.text('SHLVL'))
   const exported = [...shell.functions].filter(([, { isExported }]) => isExported)
@@ -182,6 +191,7 @@ function connect(shell: Shell, name: string, files: Descriptors, process: () => 
       stdout,
       stderr,
       onReadStdin,
+      onReleaseStdin,
       isTerminal: input?.isTerminal ?? false,
       isOutputTerminal: output?.isTerminal ?? false,
       inherited: new Inheritance(files, shell.family, stdout, files === shell.files && shell.ownInput !== undefined),
@@ -252,11 +262,9 @@ export async function replaceWithProgram(shell: Shell, argv: readonly string[]):
   const name = basename(argv[0] ?? '')
   const line = locate(shell, argv, shell.variables.environment()['PATH'])
   const streams = connect(shell, name, shell.files, () => process)
-  const { onReadStdin, ...options } = streams.options
+  const { onReadStdin, onReleaseStdin, ...options } = streams.options
   shell.files.get(0)?.input?.onInterrupt(process, undefined)
-  const running = execute(name, () =>
-    host.processes.replace(line, ownInput || !onReadStdin ? options : { ...options, onReadStdin }),
-  )
+  const running = execute(name, () => host.processes.replace(line, ownInput ? options : streams.options))
   // What the shell has received but not used belongs to the program.
   if (ownInput?.text) process.stdin(ownInput.take())
   if (ownInput?.isEnded) process.stdin(undefined)

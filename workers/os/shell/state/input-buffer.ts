@@ -50,6 +50,10 @@ export class InputBuffer {
     return taken
   }
 
+  unread(text: string): void {
+    this.#text = text + this.#text
+  }
+
   /** On a terminal, end of file ends one read only. */
   takeEnd(): void {
     if (!this.isTerminal) return

@@ -34,6 +34,7 @@ export function startChild(
   const input: StartOptions = {
     isTerminal,
     onReadStdin: (isRaw) => host.stdio.onStdin((text) => child.stdin(text), isRaw),
+    onReleaseStdin: (unread) => host.stdio.releaseStdin(unread),
   }
   const exec = (words: readonly string[]) =>
     attempt(() => host.processes.exec(words, { ...options, ...(sharesInput && input) }))
