@@ -51,6 +51,29 @@ test('Next and Back follow one pod from Apply to Ready, with a spotlight on each
   expect(await violationsOf(page)).toEqual([])
 })
 
+test('the first walkthrough waits for Next, and later ones advance on a timer until they are held', async ({
+  page,
+  troubles: _,
+}) => {
+  await visit(page)
+  await page.evaluate(() => window.wheelhouse.setSpeed('story'))
+  await apply(page)
+  await expect(caption(page).getByRole('button', { name: 'Autoplay' })).toBeVisible()
+  // Longer than the timer for this sentence.
+  await page.waitForTimeout(6_000)
+  await expect(currentTitle(page)).toHaveText('kubectl sends the request')
+  await press(page, 'Next')
+  await expect(currentTitle(page)).toHaveText('The API server checks it')
+
+  await page.locator('.steps-scenarios').getByRole('button', { name: 'Follow one pod' }).click()
+  await expect(caption(page)).toContainText('create Deployment web.')
+  await expect(currentTitle(page)).toHaveText('The API server checks it')
+  await press(page, 'Hold')
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+  await press(page, 'Autoplay')
+  await expect(currentTitle(page)).toHaveText('etcd stores it')
+})
+
 test('a rolling update, a request, a deleted pod and a node failure each have a step list', async ({
   page,
   troubles: _,

@@ -15,6 +15,7 @@ import { IconButton } from '../ui/icon-button.tsx'
 import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { SkipWait } from './node-outage.tsx'
 import { StepButtons } from './step-buttons.tsx'
+import { StepPacing } from './step-pacing.tsx'
 import './caption.css'
 
 const GlossaryText = lazy(async () => ({ default: (await import('./glossary-text.tsx')).GlossaryText }))
@@ -77,6 +78,7 @@ function StepCaption(props: { readonly isEmbedded: boolean; readonly isWaitingFo
       )}
       <Sentence isEmbedded={isEmbedded}>{sentence()}</Sentence>
       {outage && <SkipWait outage={outage} />}
+      {step && current?.isActive && <StepPacing sentence={sentence()} isEmbedded={isEmbedded} />}
       {(current || isWaitingForNext) && <StepButtons isEmbedded={isEmbedded} />}
     </section>
   )

@@ -87,6 +87,10 @@ export type WalkthroughView = {
     /** Whether the step at `index` still describes what the diagram shows. */
     readonly isActive: boolean
     readonly isSpotlit: boolean
+    /** Auto speed has stopped time at this step. */
+    readonly isHeld: boolean
+    /** Started by a command in the user's terminal, without `pace-next-command`. */
+    readonly isTyped: boolean
   }
   /** The last input is expected to start a list. */
   readonly isStarting: boolean
@@ -99,7 +103,9 @@ export type WalkthroughMove =
   | { readonly type: 'go'; readonly list: number; readonly index: number }
   /** Runs to the end of a node's countdown. */
   | { readonly type: 'skip-wait'; readonly node: string }
-  /** Auto speed holds the steps of the next command, as it does those of Apply. */
+  /** Sets how long Auto speed holds this step, in wall-clock time. With Infinity it waits for a move or an input. */
+  | { readonly type: 'hold'; readonly list: number; readonly index: number; readonly ms: number }
+  /** Auto speed holds the steps of the next command while it still runs, as it does those of Apply. */
   | { readonly type: 'pace-next-command' }
 
 /** A node whose kubelet no longer reaches the API server. */

@@ -45,6 +45,8 @@ export class Playground implements ClusterApi {
   #hasSavedInput = false
   #time: Timekeeper | undefined
   #player: WalkthroughPlayer | undefined
+  /** The latest command, until it exits. */
+  #command: Promise<unknown> | undefined
 
   constructor(surroundings: Surroundings) {
     this.#surroundings = surroundings
@@ -153,7 +155,13 @@ export class Playground implements ClusterApi {
   }
 
   exec(line: string, terminal?: TerminalId): Promise<number> {
-    return this.#act({ type: 'exec', line, ...(terminal ? { terminal } : {}) }) as Promise<number>
+    const command = this.#act({ type: 'exec', line, ...(terminal ? { terminal } : {}) }) as Promise<number>
+    const onExit = (): void => {
+      if (this.#command === command) this.#command = undefined
+    }
+    this.#command = command
+    command.then(onExit, onExit)
+    return command
   }
 
   async interrupt(terminal?: TerminalId): Promise<void> {
@@ -222,7 +230,7 @@ export class Playground implements ClusterApi {
     if (this.#player) return this.#player
     const { WalkthroughPlayer } = await import('./walkthrough/walkthrough-player.ts')
     const { cluster, projector, time } = this.#running()
-    this.#player ??= new WalkthroughPlayer(cluster.simulation.trace, projector, time)
+    this.#player ??= new WalkthroughPlayer(cluster.simulation.trace, projector, time, () => this.#command !== undefined)
     return this.#player
   }
 

@@ -176,6 +176,23 @@ describe('walkthroughs in one cluster', () => {
     expect([...shown]).toEqual(podSteps)
   })
 
+  it('Auto speed holds the steps of a typed command after it exits, for as long as the page asks', async () => {
+    const { playground, clock, current } = cluster
+    clock.frameMs = 100
+    await playground.play()
+    expect(await playground.exec('kubectl create deployment held --image=httpd')).toBe(0)
+    while (!(await current()).isHeld) await settle()
+    const { id, index, isTyped } = await current()
+    const hold = (ms: number) => playground.moveWalkthrough({ type: 'hold', list: id, index, ms })
+    expect([isTyped, await hold(Number.POSITIVE_INFINITY)]).toEqual([true, true])
+    const untilWallMs = clock.wallMs + 20_000
+    while (clock.wallMs < untilWallMs) await settle()
+    expect(await current()).toMatchObject({ index, isHeld: true })
+    expect(await playground.exec('kubectl rollout status deployment/held')).toBe(0)
+    await playground.pause()
+    clock.frameMs = 0
+  })
+
   it('a failed node counts down 50 s of grace and 300 s of toleration, and both waits can be skipped', async () => {
     const { playground, clock, wait } = cluster
     const outage = async () => (await playground.walkthrough()).outages[0]

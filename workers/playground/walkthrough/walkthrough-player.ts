@@ -8,8 +8,8 @@ import { nodeOutages } from './node-outages.ts'
 import { isReady } from './pod-steps.ts'
 import type { StepList } from './step-list.ts'
 
-/** Wall-clock time for which Auto speed holds each step. */
-const holdMs = 2_800
+/** Wall-clock time for which Auto speed holds a step, unless the page sets it from the caption. */
+const defaultHoldMs = 2_800
 // The remaining durations are in virtual time.
 /** The most that one frame advances, so that a slow machine passes no step. A larger gap was a seek. */
 const maxStrideMs = 1_000
@@ -40,13 +40,15 @@ export class WalkthroughPlayer {
   #index = -1
   /** Several steps can share an instant: while this time is shown, the position is kept instead of derived. */
   #pinnedMs: number | undefined
-  #holdUntilWallMs = 0
-  /** Typed commands are not held, so that the terminal stays responsive. The page can ask for one to be. */
+  #hold: { readonly fromWallMs: number; ms: number } | undefined
+  readonly #isCommandRunning: () => boolean
+  /** A typed command is not held until it exits, so that the terminal stays responsive. The page can ask for one to be. */
   #pacesNextInput = false
   #pacedInput = 0
   #moves: Promise<unknown> = Promise.resolve()
 
-  constructor(trace: Trace, projector: Projector, time: Timekeeper) {
+  constructor(trace: Trace, projector: Projector, time: Timekeeper, isCommandRunning: () => boolean) {
+    this.#isCommandRunning = isCommandRunning
     this.#trace = trace
     this.#projector = projector
     this.#time = time
@@ -76,10 +78,12 @@ export class WalkthroughPlayer {
           kind: list.kind,
           subject: list.subject,
           steps: [...list.steps],
-          index: this.#index,
+          index: this.#isCommandStarting() ? Math.min(0, this.#index) : this.#index,
           isDone: list.isDone,
           isActive: isPinned || this.#isUnderWay(),
           isSpotlit: isPinned || (isRecent && this.#isUnderWay() && this.#isPaced()),
+          isHeld: isPinned && this.#hold !== undefined && this.#time.isPlaying && this.#isPaced(),
+          isTyped: this.#isTyped(),
         },
       }),
       isStarting: this.#isStarting(),
@@ -102,6 +106,11 @@ export class WalkthroughPlayer {
   async #perform(move: WalkthroughMove): Promise<boolean> {
     if (move.type === 'pace-next-command') {
       this.#pacesNextInput = true
+      return true
+    }
+    if (move.type === 'hold') {
+      if (!this.#hold || move.list !== this.#list?.id || move.index !== this.#index) return false
+      this.#hold.ms = move.ms
       return true
     }
     if (move.type === 'skip-wait') return this.#skipWait(move.node)
@@ -151,7 +160,7 @@ export class WalkthroughPlayer {
     this.#pinnedMs = await this.#time.seek(step.atMs)
     this.#list = list
     this.#index = index
-    this.#holdUntilWallMs = 0
+    this.#hold = undefined
     return true
   }
 
@@ -204,12 +213,12 @@ export class WalkthroughPlayer {
     const { shownMs } = this.#time
     const list = this.#list
     if (!list || !this.#isPaced()) return undefined
-    if (this.#pinnedMs === shownMs && wallMs < this.#holdUntilWallMs) return shownMs
+    if (this.#pinnedMs === shownMs && this.#hold && wallMs < this.#hold.fromWallMs + this.#hold.ms) return shownMs
     const nextMs = list.steps[this.#index + 1]?.atMs ?? Number.POSITIVE_INFINITY
     if (nextMs <= shownMs) {
       this.#index++
       this.#pinnedMs = shownMs
-      this.#holdUntilWallMs = wallMs + holdMs
+      this.#hold = { fromWallMs: wallMs, ms: defaultHoldMs }
       return shownMs
     }
     const isOverdue = shownMs - (list.steps[this.#index]?.atMs ?? 0) > patienceMs(list)
@@ -221,7 +230,20 @@ export class WalkthroughPlayer {
     if (this.#time.isInPast) return true
     const input = this.#recorder.lastInput
     if (!input || input.id !== this.#list?.id) return false
+    if (this.#isTyped()) return !this.#isCommandRunning()
     return input.input === 'apply' || input.input === 'chaos' || input.id === this.#pacedInput
+  }
+
+  #isTyped(): boolean {
+    const input = this.#recorder.lastInput
+    return input?.input === 'exec' && input.id === this.#list?.id && input.id !== this.#pacedInput
+  }
+
+  /** The steps of a typed command's own request pass too quickly to read, so the first one stands for them. */
+  #isCommandStarting(): boolean {
+    const ageMs = this.#time.shownMs - (this.#list?.steps[0]?.atMs ?? 0)
+    const isAuto = this.#time.isPlaying && this.#time.pacer.speed === 'story'
+    return isAuto && this.#isTyped() && !this.#isPaced() && ageMs < startupMs
   }
 
   /** More steps follow, and the user has not turned to something else since the current one. */

@@ -1,0 +1,65 @@
+// How long the current step stays at Auto speed. A user's first walkthrough waits for Next; later ones advance on a timer.
+import { FastForward, Hand } from 'lucide-react'
+import { type ReactNode, useEffect } from 'react'
+import { create } from 'zustand'
+import { moveWalkthrough, pause, play, setSpeed } from '../bridge/commands.ts'
+import { useLateText } from '../i18n/late-text.ts'
+import { readLocal, writeLocal } from '../state/local-json.ts'
+import { usePlayback } from '../state/playback.ts'
+import { useWalkthrough } from '../state/walkthrough.ts'
+import { Button } from '../ui/button.tsx'
+import { readingTimeMs } from './reading-time.ts'
+
+const seenKey = 'wheelhouse.walkthrough-seen'
+
+/** The ID of the list that waits for Next. Pausing ends the wait, so that Play always advances. */
+const useManualList = create<{ readonly id: number | undefined }>(() => ({ id: undefined }))
+
+type Props = { readonly sentence: string; readonly isEmbedded: boolean }
+
+/** Holds the step for as long as `sentence` takes to read, with a countdown bar and a button to stop the countdown. */
+export function StepPacing({ sentence, isEmbedded }: Props): ReactNode {
+  const text = useLateText('steps')
+  const current = useWalkthrough(({ view }) => view.current)
+  const isPlaying = usePlayback(({ playing }) => playing)
+  const isAuto = usePlayback(({ speed }) => speed === 'story')
+  const manualId = useManualList(({ id }) => id)
+  const { id = 0, index = 0, isHeld = false, isTyped = false } = current ?? {}
+  const isLast = current?.isDone === true && index === current.steps.length - 1
+  const isFirstEver = isHeld && !isEmbedded && !isTyped && readLocal(seenKey) === undefined
+  const waitsForNext = !isLast && isPlaying && (isFirstEver || manualId === id)
+  const holdMs = waitsForNext ? Number.POSITIVE_INFINITY : readingTimeMs(sentence)
+
+  useEffect(() => {
+    if (isFirstEver) writeLocal(seenKey, true)
+    if (isFirstEver || !isPlaying) useManualList.setState({ id: isPlaying ? id : undefined })
+  }, [isFirstEver, isPlaying, id])
+  useEffect(() => {
+    if (isHeld) moveWalkthrough({ type: 'hold', list: id, index, ms: holdMs }).catch(() => undefined)
+  }, [isHeld, id, index, holdMs])
+
+  if (!text || (isPlaying && !isAuto)) return null
+  const isTimed = isPlaying && !waitsForNext
+  const autoPlay = (): void => {
+    useManualList.setState({ id: undefined })
+    void setSpeed('story').then(play)
+  }
+  return (
+    <>
+      {isHeld && isTimed && (
+        <span key={`${id} ${index}`} className="caption-countdown" style={{ animationDuration: `${holdMs}ms` }} />
+      )}
+      {!isEmbedded && !isLast && (
+        <Button
+          variant="quiet"
+          className="caption-pacing"
+          icon={isTimed ? <Hand /> : <FastForward />}
+          data-tooltip={isTimed ? text.holdHint : text.autoPlayHint}
+          onClick={isTimed ? () => void pause() : autoPlay}
+        >
+          <span>{isTimed ? text.hold : text.autoPlay}</span>
+        </Button>
+      )}
+    </>
+  )
+}
