@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import { lessonsIn } from '../cli/lessons/lesson-directory.ts'
 import { createCluster } from '../cli/node-sdk.ts'
 import { invoke } from '../cli/testing/invoke.ts'
 import manifest from '../package.json' with { type: 'json' }
@@ -55,6 +56,13 @@ it('source paths, npm scripts and archive names exist', () => {
   ).toEqual([])
   expect(invalid(/npm run (\w+(?::\w+)?)/g, (script) => script in manifest.scripts)).toEqual([])
   expect(invalid(/wheelhouse-([\d.]+)\.tgz/g, (version) => version === manifest.version)).toEqual([])
+})
+
+it('the list of lessons has the built-in ones, in order', () => {
+  const titleOf = (directory: string): string => JSON.parse(read(join(directory, 'index.json'))).title
+  expect(matches(read('docs/lesson-list.md'), /^\| (.*) \| `/gm)).toEqual(
+    lessonsIn('public/lessons').map(({ directory }) => titleOf(directory)),
+  )
 })
 
 it.each(['--help', 'serve --help', 'run --help', 'simulate --help', 'lesson --help', 'export --help'])(
