@@ -390,7 +390,7 @@ describe('what is not simulated is refused, and says so', () => {
       'coordination.k8s.io/v1',
       'Lease',
       { strategy: 'OldestEmulationVersion' },
-      'spec.strategy: Forbidden: Wheelhouse does not simulate coordinated leader election',
+      'spec.strategy: Forbidden: coordinated leader election is not supported in this simulation',
     ],
   ])('%s %s %o', (apiVersion, kind, spec, error) => {
     expect(errorsOf(kindOf(apiVersion, kind), { metadata: meta, spec })).toContain(error)

@@ -12,7 +12,7 @@ const internal = ['cloud', 'haproxy', 'registry', 'visitors']
 /** These reject every flag with a message of their own. */
 const messages: Readonly<Record<string, string>> = {
   'csi-example-driver': 'expected one argument',
-  'not-simulated': 'not simulated',
+  'not-simulated': 'not supported in this simulation',
 }
 
 it('every program rejects an unknown flag by name', async () => {

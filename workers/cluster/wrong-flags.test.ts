@@ -39,7 +39,7 @@ it.each([
 it('kube-apiserver does not start when it is to do what nothing here does, and says what', async () => {
   const { said, code } = await startWith(kubeApiserver, ['--encryption-provider-config=/etc/kubernetes/enc/enc.yaml'])
   expect({ said, code }).toEqual({
-    said: 'Error: --encryption-provider-config: encryption at rest is not simulated\n',
+    said: 'Error: --encryption-provider-config: encryption at rest is not supported in this simulation\n',
     code: 1,
   })
 })

@@ -49,7 +49,7 @@ export async function parseWithCatalog(host: Host, spec: ComponentFlags): Promis
     )
   for (const flag of unsupportedFlags(table, flags)) {
     const feature = catalog.features?.[flag]
-    if (feature) throw new UsageError(`--${flag}: ${feature} is not simulated`)
+    if (feature) throw new UsageError(`--${flag}: ${feature} is not supported in this simulation`)
     if (!spec.isLegacy?.(flags)) throw new UsageError(`--${flag} is not supported in this simulation`)
     warn(`Flag --${flag} is not supported in this simulation and has no effect`)
   }

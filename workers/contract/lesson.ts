@@ -95,6 +95,8 @@ export type CheckResult = {
   readonly conditions: readonly Condition[]
   /** The end of the script's output, or else its commands, if it failed without naming a condition. */
   readonly detail: string
+  /** What the script needed that the simulation lacks. If it did not pass, the answer is then unknown and not wrong. */
+  readonly needs?: readonly string[]
 }
 
 export type LessonApi = {

@@ -33,7 +33,7 @@ const cassandra: Behaviour = () => async (host) => {
   log(`Cluster name ${host.env['CASSANDRA_CLUSTER_NAME'] ?? 'Test Cluster'}; seeds ${seeds.join(',')}`)
   await host.clock.sleep(startMs)
   listenTcp(host, gossipPort, merge)
-  listenTcp(host, cqlPort, () => 'CQL is not simulated: the server only says that it is there')
+  listenTcp(host, cqlPort, () => 'CQL is not supported in this simulation. The server only accepts connections.')
   log(`Node /${own} state jump to NORMAL`)
   log(`Starting listening for CQL clients on /0.0.0.0:${cqlPort} (unencrypted)...`)
   for (;;) {
@@ -74,7 +74,7 @@ const nodetool: Behaviour = (argv) => async (host) => {
   }
   if (argv[1] === 'drain') return 0
   if (argv[1] !== 'status') {
-    stderr(`nodetool: ${argv[1] ?? ''} is not simulated: only status and drain are\n`)
+    stderr(`nodetool: ${argv[1] ?? ''} is not supported in this simulation: only status and drain are\n`)
     return 1
   }
   stdout(statusOf(readRing(answer), host))

@@ -108,7 +108,7 @@ const mongod: Behaviour = (_argv, context) => async (host) => {
 
 async function listen(host: Host, port: number, ready: string): Promise<number> {
   stopOnTerminate(host)
-  if (!listenTcp(host, port, () => 'this protocol is not simulated')) {
+  if (!listenTcp(host, port, () => 'this protocol is not supported in this simulation')) {
     host.stdio.stderr(`could not bind to port ${port}: Address already in use\n`)
     return 1
   }
@@ -152,7 +152,7 @@ const mysql: Behaviour = (argv) => async (host) => {
     stderr(`ERROR 2003 (HY000): Can't connect to MySQL server on '${name}:3306' (111)\n`)
     return 1
   }
-  const refusal = 'ERROR: SQL is not simulated here: the server only says that it is there\n'
+  const refusal = 'ERROR: SQL is not supported in this simulation. The server only accepts connections.\n'
   if (argv.some((arg) => /^(-e|--execute)/.test(arg))) {
     stderr(refusal)
     return 1
@@ -170,7 +170,7 @@ const mysql: Behaviour = (argv) => async (host) => {
 }
 
 const unsupportedClient: Behaviour = (argv) => async (host) => {
-  host.stdio.stderr(`${argv[0]}: queries are not simulated. The server only accepts connections.\n`)
+  host.stdio.stderr(`${argv[0]}: queries are not supported in this simulation. The server only accepts connections.\n`)
   return 1
 }
 

@@ -45,7 +45,7 @@ export const networkPluginImages: readonly ImageBehaviour[] = [
     }),
   ),
   ...Object.entries(others).map(([name, repositories]): ImageBehaviour => {
-    const script = `#!/bin/sh\necho '${name} is not simulated. Use flannel or Calico as the network plugin.' >&2\nexit 1\n`
+    const script = `#!/bin/sh\necho '${name} is not supported in this simulation. Use flannel or Calico as the network plugin.' >&2\nexit 1\n`
     const files = Object.fromEntries(otherCommands.map((path) => [path, executable(script)]))
     return { repositories, userland: 'busybox', commands: {}, files, memoryBytes: 1 << 20 }
   }),

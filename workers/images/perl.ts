@@ -13,7 +13,7 @@ const perl: Behaviour = (argv, context) => async (host) => {
   }
   const digits = Number(/^\s*print\s+bpi\((\d+)\)\s*;?\s*$/.exec(argv.at(-1) ?? '')?.[1] ?? 0)
   if (digits < 1 || digits > maxDigits) {
-    stderr('perl: of programs only "print bpi(N)" is simulated here\n')
+    stderr('perl: this program is not supported in this simulation. Supported: print bpi(N).\n')
     return 2
   }
   context.chargeCpu(1000)

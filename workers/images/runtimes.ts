@@ -19,7 +19,7 @@ const interpreter: Behaviour = (argv, context) => async (host) => {
   if (script === undefined && argv.length === 1) return 0
   if (argv[1] === '-c' || argv[1] === '-e') {
     if (startsServer.test(argv[2] ?? '')) return standIn(`The program after ${argv[0]} ${argv[1]}`)(argv, context)(host)
-    host.stdio.stderr(`${argv[0]}: programs given on the command line are not simulated\n`)
+    host.stdio.stderr(`${argv[0]}: programs given on the command line are not supported in this simulation\n`)
     return 1
   }
   if (script !== undefined && /\.(py|[cm]?js)$/.test(script) && !host.fs.access(script)) {
@@ -55,8 +55,10 @@ const pythonHttpServer: Behaviour = (argv) => async (host) => {
   return 1
 }
 
-const notInstalled: Behaviour = (argv) => async (host) =>
-  host.stdio.stderr(`${argv[0]} is not simulated: nothing was installed.\n`)
+const notInstalled: Behaviour = (argv) => async (host) => {
+  host.stdio.stderr(`${argv[0]} is not supported in this simulation: nothing was installed.\n`)
+  return 1
+}
 
 const hello: Behaviour = () => async (host) => {
   host.stdio.stdout(

@@ -71,7 +71,7 @@ export function execute(
     case 'ls':
       return `[${childrenOf({ '/zookeeper': undefined, ...nodes }, path).join(', ')}]`
     default:
-      return `zkCli.sh: ${command} is not simulated: only create, get, set, delete and ls are`
+      return `zkCli.sh: ${command} is not supported in this simulation: only create, get, set, delete and ls are`
   }
 }
 

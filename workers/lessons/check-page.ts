@@ -19,8 +19,17 @@ export async function checkPage(
   const verify = lesson.pages[index]?.verify
   if (!verify) throw new Error(`page ${index} of ${lesson.id} has no check`)
   for (let waitedMs = 0; ; ) {
-    const run = await runHidden(playground, lesson, verify, { timeoutMs, ...(lesson.isNative && { prelude }) })
+    const { result: run, needs } = await runHidden(playground, lesson, verify, {
+      timeoutMs,
+      ...(lesson.isNative && { prelude }),
+    })
     const result = grade(run?.exitCode ?? 1, run?.output ?? '', verify.text)
+    if (needs.length > 0) {
+      const features = needs.map(({ feature }) => feature)
+      // An unmet condition may be the missing feature's doing, so none is shown.
+      const conditions = result.conditions.filter(({ isMet }) => isMet)
+      return { ...result, conditions, detail: '', needs: features }
+    }
     if (result.isPassed || waitedMs >= patienceMs) return result
     const delayMs = Math.min(waitedMs + firstRetryMs, patienceMs - waitedMs)
     await advance(playground, delayMs)

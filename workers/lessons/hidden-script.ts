@@ -3,6 +3,7 @@ import { shellQuote } from '../../lesson/shell-quote.ts'
 import type { Lesson, LessonScript } from '../contract/lesson.ts'
 import type { Playground } from '../playground/playground.ts'
 import type { ScriptResult } from '../playground/run-script.ts'
+import { collectNeeds, type Need } from './unsupported.ts'
 
 export type ScriptOptions = {
   readonly machine?: string
@@ -16,27 +17,35 @@ export type ScriptOptions = {
 /** A script that still runs after this long is left running, as Killercoda leaves a background script. */
 const maxWaitMs = 600_000
 
-/** Undefined if the script is still running. */
+export type HiddenRun = {
+  /** Undefined if the script is still running. */
+  readonly result: ScriptResult | undefined
+  /** What it needed that the simulation lacks. */
+  readonly needs: readonly Need[]
+}
+
 export async function runHidden(
   playground: Playground,
   lesson: Lesson,
   { name, text }: LessonScript,
   { machine = lesson.cluster.login ?? 'laptop', prelude, isTraced = false, timeoutMs = 0 }: ScriptOptions = {},
-): Promise<ScriptResult | undefined> {
+): Promise<HiddenRun> {
   const [, interpreter = 'bash', flags] = /^#!\s*(?:\S*\/env\s+)?(?:\S*\/)?(\S+)(?:[ \t]+(-\w+))?/.exec(text) ?? []
   if (!/^(ba|da|z)?sh$/.test(interpreter)) {
-    const message = `${interpreter} scripts are not supported\n`
-    return { exitCode: 126, output: message, stderr: message }
+    const message = `${interpreter} is not supported in this simulation`
+    return { result: { exitCode: 126, output: message, stderr: message }, needs: [{ feature: interpreter, message }] }
   }
   const variables = Object.entries(lesson.variables).map(([key, value]) => `${key}=${shellQuote(value)}`)
   const first = [`export ${variables.join(' ')}`, prelude, flags && `set ${flags}`].filter(Boolean).join('; ')
   const input = { type: 'script', machine, name, text: `${first}; ${text}`, isTraced, timeoutMs } as const
-  let result: ScriptResult | undefined
-  void (await playground.submit(input)).result.then((value) => {
-    result = value as ScriptResult
+  return collectNeeds(playground, async () => {
+    let result: ScriptResult | undefined
+    void (await playground.submit(input)).result.then((value) => {
+      result = value as ScriptResult
+    })
+    await advance(playground, maxWaitMs, () => result !== undefined)
+    return result
   })
-  await advance(playground, maxWaitMs, () => result !== undefined)
-  return result
 }
 
 export async function virtualNow(playground: Playground): Promise<number> {

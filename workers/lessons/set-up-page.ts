@@ -1,7 +1,6 @@
 import type { Lesson, LessonScript, SetUpProblem, SetUpResult } from '../contract/lesson.ts'
 import type { Playground } from '../playground/playground.ts'
 import { runHidden, type ScriptOptions, virtualNow } from './hidden-script.ts'
-import { unsupportedLines } from './unsupported.ts'
 
 const rootShell = `echo 'alias k=kubectl' >> ~/.bashrc
 if [ -f /etc/kubernetes/admin.conf ]; then mkdir -p ~/.kube && cp /etc/kubernetes/admin.conf ~/.kube/config; fi`
@@ -11,11 +10,9 @@ const removeTaint = 'kubectl taint node controlplane node-role.kubernetes.io/con
 export async function setUpPage(playground: Playground, lesson: Lesson, index: number): Promise<SetUpResult> {
   const problems: SetUpProblem[] = []
   const run = async (script: LessonScript, options?: ScriptOptions): Promise<void> => {
-    const result = await runHidden(playground, lesson, script, options)
-    if (!result) return
-    const lines = unsupportedLines(result.stderr)
-    for (const message of lines) problems.push({ script: script.name, type: 'unsupported', message })
-    if (lines.length > 0 || result.exitCode === 0) return
+    const { result, needs } = await runHidden(playground, lesson, script, options)
+    for (const { message } of needs) problems.push({ script: script.name, type: 'unsupported', message })
+    if (!result || needs.length > 0 || result.exitCode === 0) return
     const last = (result.stderr || result.output).trim().split('\n').slice(-3).join('\n').slice(-600)
     problems.push({ script: script.name, type: 'failed', message: `${last}\nexit code ${result.exitCode}`.trim() })
   }

@@ -8,14 +8,14 @@ import { checkPage } from './check-page.ts'
 import { advance } from './hidden-script.ts'
 import { setUpPage } from './set-up-page.ts'
 import { Typist } from './typist.ts'
-import { unsupportedLines } from './unsupported.ts'
+import { collectNeeds } from './unsupported.ts'
 
 export type LessonReport = {
   readonly id: string
   readonly setupOk: boolean
-  /** Null if the lesson has no check and no quiz. */
+  /** Null if the lesson has no quiz, and no check that can run here. */
   readonly failsBefore: boolean | null
-  /** Null if there is nothing to pass, or no solution. */
+  /** Null if there is nothing to pass, no solution, or a check that cannot run here. */
   readonly passesAfter: boolean | null
   /** Why the lesson fails its test; empty if it passes. */
   readonly problems: readonly string[]
@@ -49,9 +49,10 @@ export async function testLesson(lesson: Lesson, platform: Platform): Promise<Le
     // A step may take the one before for granted, as when it deletes what that one created.
     if (page.verify && after.every(Boolean)) {
       await advance(playground, readingMs)
-      const { isPassed, score } = await checkPage(playground, lesson, index, 0)
-      before.push(!isPassed)
-      if (isPassed) problems.push(`${name}: the check passes before the solution`)
+      const { isPassed, score, needs } = await checkPage(playground, lesson, index, 0)
+      if (!needs) before.push(!isPassed)
+      if (needs) problems.push(cannotCheck(name, needs))
+      else if (isPassed) problems.push(`${name}: the check passes before the solution`)
       else if (lesson.domain && score > 0)
         problems.push(`${name}: doing nothing earns credit. Give conditions that already hold the weight 0`)
     }
@@ -62,7 +63,8 @@ export async function testLesson(lesson: Lesson, platform: Platform): Promise<Le
     const result = (page.solution ?? page.commands) && (await checkPage(playground, lesson, index, patienceMs))
     // The commands in an imported text may be only examples, and its solution may describe an edit in prose.
     const isComplete = page.solution !== undefined && (lesson.isNative || typist.editorsOpened === editorsOpened)
-    const isSolved = result && (result.isPassed || isComplete) ? result.isPassed : null
+    const isSolved = result && (result.isPassed || (isComplete && !result.needs)) ? result.isPassed : null
+    if (result !== '' && result?.needs) problems.push(cannotCheck(name, result.needs))
     after.push(isSolved)
     if (result && isSolved === false)
       problems.push(`${name}: the check fails after the solution: ${unmet(result)}`, ...(lesson.isNative ? [] : lines))
@@ -73,7 +75,7 @@ export async function testLesson(lesson: Lesson, platform: Platform): Promise<Le
     setupOk,
     failsBefore: before.length === 0 ? null : before.every(Boolean),
     passesAfter: after.includes(false) ? false : after.length === 0 || after.includes(null) ? null : true,
-    problems,
+    problems: [...new Set(problems)],
     transcript: typist.transcript,
   }
 }
@@ -123,19 +125,19 @@ function solve(attempt: Attempt, page: LessonPage): Promise<string[]> {
   return type(attempt, page.solution ?? page.commands)
 }
 
-/** Returns the lines of output that report something unsupported. */
-async function type({ typist, lesson }: Attempt, script: string | undefined): Promise<string[]> {
+/** Returns the messages about what is unsupported. */
+async function type({ playground, typist, lesson }: Attempt, script: string | undefined): Promise<string[]> {
   if (script === undefined) return []
-  const start = typist.transcript.length
-  await typist.type(script)
-  const typed = script.split('\n').filter((line) => line.trim() !== '')
-  const lines = typist.transcript.slice(start).split('\n')
-  const isTyped = (line: string): boolean => typed.some((one) => line.endsWith(one) && unsupportedLines(one).length > 0)
+  const { needs } = await collectNeeds(playground, () => typist.type(script))
   // A lesson may show an error on purpose, and says so by quoting it.
   const quoted = lesson.pages.map(({ text, explanation }) => `${text.en}${explanation?.en ?? ''}`).join()
-  return unsupportedLines(lines.filter((line) => !isTyped(line)).join('\n')).filter(
-    (line) => !quoted.includes(line.replace(/^-?bash: (line \d+: )?/, '')),
-  )
+  return needs
+    .map(({ message }) => message)
+    .filter((line) => !quoted.includes(line.replace(/^-?bash: (line \d+: )?/, '')))
+}
+
+function cannotCheck(name: string, needs: readonly string[]): string {
+  return `${name}: cannot be checked here: it needs ${needs.join(', ')}`
 }
 
 function nameOf({ pages }: Lesson, page: LessonPage): string {

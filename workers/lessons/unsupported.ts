@@ -1,11 +1,29 @@
-const unsupported =
-  /command not found|not (supported|simulated|available in)|does not (support|simulate)|unknown (flag|shorthand flag|command)|(invalid|unrecognized) option|syntax error( near|: unexpected)|no way to the internet|outside this simulation|ERROR 404|could not resolve host|unable to resolve host|no such host|unable to locate package/i
+// Collects what the trace reports as unsupported while a lesson's commands run.
+import type { Playground } from '../playground/playground.ts'
+import type { Unsupported } from '../simulation/unsupported.ts'
 
-/** The lines of a script's errors which show that it needs something that Wheelhouse lacks. */
-export function unsupportedLines(stderr: string): string[] {
-  // Lines that start with + come from `set -x`. A stand-in for an image lets the script go on.
-  const lines = stderr
-    .split('\n')
-    .filter((line) => unsupported.test(line) && !line.startsWith('+') && !/stand-in/i.test(line))
-  return [...new Set(lines.map((line) => line.trim().slice(0, 300)))].slice(0, 10)
+export type Need = Pick<Unsupported, 'feature' | 'message'>
+
+const maxNeeds = 10
+const maxLength = 300
+
+/** Runs `task`. Containers and services that happen to report something meanwhile do not count. */
+export async function collectNeeds<T>(
+  playground: Playground,
+  task: () => Promise<T>,
+): Promise<{ readonly result: T; readonly needs: readonly Need[] }> {
+  const needs = new Map<string, Need>()
+  const unsubscribe = playground.watchTrace((record) => {
+    if (record.type !== 'decision' || record.decision !== 'unsupported' || needs.size >= maxNeeds) return
+    const { feature, message, isBackground } = record.detail as Unsupported
+    // A flag means nothing without its program.
+    const name = feature.startsWith('-') ? `${record.source.replace(/.*\//, '')} ${feature}` : feature
+    if (!isBackground && !needs.has(feature))
+      needs.set(feature, { feature: name.slice(0, maxLength), message: message.trim().slice(0, maxLength) })
+  })
+  try {
+    return { result: await task(), needs: [...needs.values()] }
+  } finally {
+    unsubscribe()
+  }
 }

@@ -217,6 +217,6 @@ describe('another plugin', { timeout: 120_000 }, () => {
       run.sh(`kubectl -n calico-system exec ds/calico-node -c calico-node -- calico component ${args}; echo "[$?]"`)
     expect(await calico('node health --felix-ready --bird-ready')).toMatch(/^\[0\]/)
     expect(await calico('kube-controllers kube-controllers-health -r')).toMatch(/not ready.*\[1\]/s)
-    expect(await calico('typha')).toMatch(/is not simulated.*\[1\]/s)
+    expect(await calico('typha')).toMatch(/is not supported in this simulation.*\[1\]/s)
   })
 })

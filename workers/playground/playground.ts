@@ -20,6 +20,7 @@ import type { RunOutcome, TimelineView } from '../contract/timeline.ts'
 import type { MachineChange } from '../contract/topology.ts'
 import type { WalkthroughMove, WalkthroughView } from '../contract/walkthrough.ts'
 import type { CompletionSource } from '../os/shell/completion.ts'
+import type { TraceListener } from '../simulation/trace.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
 import type { OutsideHandlers } from './outside-client.ts'
 import { type Surroundings, Timekeeper } from './playback/timekeeper.ts'
@@ -299,6 +300,11 @@ export class Playground implements ClusterApi {
       await time.runTo(untilMs, isDone)
       time.sendFrame()
     })
+  }
+
+  /** Calls `listener` with each trace record from now on, until the returned function is called. */
+  watchTrace(listener: TraceListener): () => void {
+    return this.#running().cluster.simulation.trace.subscribe(listener)
   }
 
   /** Records and starts an input without waiting for its result. `handlers` receive the responses to a `request`. */

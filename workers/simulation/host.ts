@@ -417,6 +417,11 @@ export type ChildProcess = {
 export type HostTrace = {
   /** Records a choice that this program made. Returns the record's id, so that what follows can name it as its cause. */
   decision(decision: string, about: ObjectRef | undefined, detail: unknown): number
+  /**
+   * Records that the simulation lacks `feature`. Only for a `message` in the real tool's words: one on standard error that says
+   * "… is not supported in this simulation" is recorded by itself.
+   */
+  unsupported(feature: string, message: string): void
   /** Records what an API object became in storage. */
   write(entry: Omit<Extract<TraceRecord, { type: 'write' }>, 'type' | 'id' | 'atMs' | 'cause'>): number
   /** Records what a list of a kind shows to have happened that nobody has told. */

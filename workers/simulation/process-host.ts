@@ -33,6 +33,7 @@ import { ProcessTable } from './process-table.ts'
 import type { Random } from './random.ts'
 import type { ObjectList } from './told-objects.ts'
 import type { ObjectRef, Trace } from './trace.ts'
+import { recordIfUnsupported, type Unsupported } from './unsupported.ts'
 
 export { epochMs }
 
@@ -119,7 +120,7 @@ export class ProcessHost implements Host {
     return (this.made.processes ??= new ProcessTable(this.process))
   }
   get stdio(): Stdio {
-    return (this.made.stdio ??= stdioOf(this.process))
+    return (this.made.stdio ??= stdioOf(this))
   }
   get trace(): HostTrace {
     return (this.made.trace ??= new ProcessTrace(this.process))
@@ -415,7 +416,8 @@ class ProcessKernel implements Kernel {
 const nowhere = () => {}
 
 /** Its functions are handed on alone. */
-function stdioOf(process: Process): Stdio {
+function stdioOf(host: ProcessHost): Stdio {
+  const { process } = host
   const {
     stdout = nowhere,
     stderr = nowhere,
@@ -425,7 +427,10 @@ function stdioOf(process: Process): Stdio {
   } = process.options
   return {
     stdout,
-    stderr,
+    stderr: (text) => {
+      recordIfUnsupported(host, text)
+      stderr(text)
+    },
     isTerminal,
     isOutputTerminal,
     inherited,
@@ -462,12 +467,18 @@ class ProcessSignal implements Signal {
   }
 }
 
+/** The time and message of the last `unsupported` record of a process or its descendants. */
+const lastUnsupported = new WeakMap<Process, string>()
+
 class ProcessTrace implements HostTrace {
+  readonly #process: Process
   readonly #trace: Trace
   readonly #machine: string
   readonly #source: string
 
-  constructor({ machine, name }: Process) {
+  constructor(process: Process) {
+    const { machine, name } = process
+    this.#process = process
     this.#trace = machine.trace
     this.#machine = machine.name
     this.#source = `${machine.name}/${name}`
@@ -475,6 +486,16 @@ class ProcessTrace implements HostTrace {
 
   decision(decision: string, about: ObjectRef | undefined, detail: unknown): number {
     return this.#trace.append({ type: 'decision', source: this.#source, decision, about, detail })
+  }
+
+  unsupported(feature: string, message: string): void {
+    const { container, unit = 'ssh', machine, alive } = this.#process
+    // A shell passes its child's message on in the same instant.
+    const key = `${machine.network.agenda.nowMs} ${message}`
+    if (!alive || lastUnsupported.get(this.#process) === key) return
+    for (let one: Process | undefined = this.#process; one; one = one.parent) lastUnsupported.set(one, key)
+    const isBackground = container !== undefined || !unit.startsWith('ssh')
+    this.decision('unsupported', undefined, { feature, message, isBackground } satisfies Unsupported)
   }
 
   write(entry: Parameters<HostTrace['write']>[0]): number {

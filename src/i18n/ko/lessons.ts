@@ -54,6 +54,10 @@ export const lessons: typeof english = {
     checking: '확인 중…',
     passed: '통과했습니다.',
     notYet: '아직 조건을 충족하지 못했습니다.',
+    notChecked: '확인하지 못했습니다.',
+    cannotCheck: (needs: string) =>
+      `이 단계는 여기서 확인할 수 없습니다. 필요한 기능: ${needs}. 작성한 답이 맞을 수도 있습니다.`,
+    partlyChecked: (needs: string) => `이 단계의 일부는 여기서 확인할 수 없습니다. 필요한 기능: ${needs}.`,
     met: '완료',
     unmet: '미충족',
     hint: '힌트',

@@ -129,7 +129,7 @@ export class Configuration {
       this.#servers = blocks.map((block) => new Server(this.#host, block, this.#names))
       this.#problem = undefined
       for (const name of notSimulated(blocks))
-        this.#host.stdio.stdout(`[WARNING] plugin/${name}: is not simulated and does nothing\n`)
+        this.#host.stdio.stdout(`[WARNING] plugin/${name}: is not supported in this simulation and does nothing\n`)
     } catch (error) {
       if (!(error instanceof CorefileError)) throw error
       this.#problem = error.message

@@ -62,7 +62,7 @@ export class Forwarder {
 /** An address, or a file like /etc/resolv.conf. */
 function serversOf({ fs }: Host, target: string): string[] {
   if (/^(tls|grpc|https):/.test(target))
-    throw new CorefileError(`plugin/forward: ${target} is not simulated: use plain DNS`)
+    throw new CorefileError(`plugin/forward: ${target} is not supported in this simulation: use plain DNS`)
   const [ip = '', port = '53'] = target.replace(/^dns:\/\//, '').split(':')
   if (parseIp(ip)) return [`${ip}:${port}`]
   const text = fs.tryRead(target)

@@ -183,5 +183,5 @@ export function ignoredOptions(data: Options): string[] {
 }
 
 function storedOnly(what: string, name: string): string[] {
-  return [`${what} "${name}" is stored only: Wheelhouse does not simulate it`]
+  return [`${what} "${name}" is not supported in this simulation and has no effect`]
 }

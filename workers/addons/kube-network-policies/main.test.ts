@@ -51,5 +51,5 @@ it('keeps from pods what no rule lets in, says which policy it was, and leaves m
 it('refuses to stop all packets while it does not run', async () => {
   const { process, log } = await world(['--fail-open=false'])
   expect(process.alive).toBe(false)
-  expect(log()).toContain('--fail-open=false is not simulated')
+  expect(log()).toContain('--fail-open=false is not supported in this simulation')
 })

@@ -15,7 +15,9 @@ export async function runPacketFilter(host: Host): Promise<number> {
     unsupported: 'admin-network-policy:bool baseline-admin-network-policy:bool kubeconfig',
   })
   if (flags['fail-open'] === 'false') {
-    host.stdio.stderr('Error: --fail-open=false is not simulated: packets pass while the filter does not run\n')
+    host.stdio.stderr(
+      'Error: --fail-open=false is not supported in this simulation: packets pass while the filter does not run\n',
+    )
     return 1
   }
   let client: RestClient

@@ -30,7 +30,7 @@ function allocate(service: Service, pools: readonly Pool[], users: ReadonlyMap<s
   if (wanted && pool && user === keyOf(service)) return { address: wanted, pool: pool.metadata.name }
   if (requested)
     return pool
-      ? `address also in use by ${user}; sharing addresses is not simulated`
+      ? `address also in use by ${user}; sharing addresses is not supported in this simulation`
       : `["${requested}"] is not allowed in config`
   for (const one of allowed.filter(({ spec }) => poolName !== undefined || spec?.autoAssign !== false))
     for (const [first, last] of rangesOf(one))

@@ -47,7 +47,8 @@ export function poolWith(pools: readonly Pool[], address: string): Pool | undefi
 export function problemOf(pool: Pool, others: readonly Pool[]): string | undefined {
   const { name } = pool.metadata
   if (addressesOf(pool).length === 0) return `parsing address pool ${name}: pool has no prefixes defined`
-  if (pool.spec?.serviceAllocation) return `parsing address pool ${name}: serviceAllocation is not simulated`
+  if (pool.spec?.serviceAllocation)
+    return `parsing address pool ${name}: serviceAllocation is not supported in this simulation`
   const taken = others.filter(({ metadata }) => metadata.name !== name).flatMap(rangesOf)
   for (const text of addressesOf(pool)) {
     const range = parseRange(text)

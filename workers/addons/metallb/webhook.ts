@@ -33,7 +33,9 @@ function objection({ object }: Request, namespace: string, pools: readonly Pool[
   if (!object?.metadata) return undefined
   if (object.metadata.namespace !== namespace) return `resource must be created in ${namespace} namespace`
   if (object.kind === 'IPAddressPool') return problemOf(object, pools)
-  return object.kind === 'L2Advertisement' ? undefined : 'BGP is not simulated: use an L2Advertisement'
+  return object.kind === 'L2Advertisement'
+    ? undefined
+    : 'BGP is not supported in this simulation: use an L2Advertisement'
 }
 
 /** Does nothing for what the manifest lacks. */

@@ -62,7 +62,7 @@ describe('crictl', () => {
       text: 'E: rpc error: code = NotFound desc = an error occurred when try to find container "abc": not found\n',
     })
     expect((await run('crictl --timeout 3 checkpoint x')).text).toMatch(
-      /^E: "checkpoint" is not supported. Supported commands: attach, /,
+      /^E: "checkpoint" is not supported in this simulation. Supported commands: attach, /,
     )
   })
 

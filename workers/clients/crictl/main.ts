@@ -115,7 +115,7 @@ async function run(host: Host): Promise<number> {
       `USAGE:\n   crictl [global options] command [command options]\n\nCOMMANDS:\n   ${names}\n\nGLOBAL OPTIONS:\n${flagHelp(globalFlags)}`,
     )
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined
-  if (!command) throw new ClientError(`"${name}" is not supported. Supported commands: ${names}.`)
+  if (!command) throw new ClientError(`"${name}" is not supported in this simulation. Supported commands: ${names}.`)
   const line = parseArguments(words, command, { interspersed: name !== 'exec', singleDash: true })
   if (line.flags.bool('help'))
     return print(host, `USAGE:\n   crictl ${name} [command options]\n\nOPTIONS:\n${flagHelp(command)}`)
@@ -135,7 +135,9 @@ function formatted({ flags }: ParsedLine, value: unknown): string {
   if (format === 'go-template') return renderTemplate(flags.string('template'), value)
   if (format === 'json' || format === 'yaml')
     return format === 'yaml' ? printYaml(value) : JSON.stringify(value, null, 2)
-  throw new ClientError(`--output ${format} is not supported. Supported formats: json, yaml, go-template.`)
+  throw new ClientError(
+    `--output ${format} is not supported in this simulation. Supported formats: json, yaml, go-template.`,
+  )
 }
 
 async function version(runtime: Runtime): Promise<number> {

@@ -69,7 +69,10 @@ const backupCommand: Command = {
   ],
   required: ['data-dir', 'backup-dir'],
   async run(): Promise<never> {
-    throw new Failure(exitCodes.feature, 'backup of the v2 store is not supported here: use etcdctl snapshot save')
+    throw new Failure(
+      exitCodes.feature,
+      'backup of the v2 store is not supported in this simulation: use etcdctl snapshot save',
+    )
   },
 }
 
@@ -94,6 +97,9 @@ const migrateCommand: Command = {
   ],
   required: ['data-dir', 'target-version'],
   async run(): Promise<never> {
-    throw new Failure(exitCodes.feature, 'migrate is not supported here: all versions of this etcd keep one format')
+    throw new Failure(
+      exitCodes.feature,
+      'migrate is not supported in this simulation: all versions of this etcd keep one format',
+    )
   },
 }

@@ -51,7 +51,7 @@ async function dispatch(host: Host, words: readonly string[]): Promise<void> {
   const word = rest[0]
   if (!command && word?.startsWith('-') === false)
     fail(
-      `"${`kubeadm ${name}`.trim()} ${word}" is not supported. Supported commands: ${subcommandsOf(name).join(', ')}`,
+      `"${`kubeadm ${name}`.trim()} ${word}" is not supported in this simulation. Supported commands: ${subcommandsOf(name).join(', ')}`,
     )
   const table = tableOf(command)
   const { flags, args } = parseLine(rest, table, (message) => new KubeadmError(message))

@@ -79,7 +79,9 @@ export function readFile(context: Context, path: string): string {
   const exists = context.host.disk.has(absolutePath(context.host, path))
   return (
     context.readFile(path) ??
-    fail(`error reading ${path}: ${exists ? 'its content is not simulated' : 'no such file or directory'}`)
+    fail(
+      `error reading ${path}: ${exists ? 'reading this content is not supported in this simulation' : 'no such file or directory'}`,
+    )
   )
 }
 

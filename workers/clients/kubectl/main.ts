@@ -163,7 +163,7 @@ function checkFlags(table: FlagTable, flags: Flags, path: string, err: (text: st
     if (deprecated !== undefined && flags.has(name)) err(`Flag --${name} has been deprecated, ${deprecated}\n`)
   for (const [name, { unsupported, value = '' }] of Object.entries(table))
     if (unsupported && flags.has(name) && flags.string(name) !== value)
-      fail(`--${name} is not supported by this kubectl: see ${globalFlags[name] ? 'kubectl options' : `${path} -h`}`)
+      fail(`--${name} is not supported in this simulation: see ${globalFlags[name] ? 'kubectl options' : `${path} -h`}`)
   const missing = missingFlags(table, flags)
   if (missing.length > 0)
     throw new CommandError(`error: required flag(s) ${missing.map((name) => `"${name}"`).join(', ')} not set`)

@@ -33,7 +33,7 @@ const node: Program = async (host) => {
     return probe(host, healthPort, flag.endsWith('live') ? '/liveness' : '/readiness')
   // These mount the BPF filesystem and note the time of a shutdown, which nothing here reads.
   if (flag === '-init' || flag === '-shutdown') return 0
-  host.stdio.stderr(`calico-node ${flag} is not simulated\n`)
+  host.stdio.stderr(`calico-node ${flag} is not supported in this simulation\n`)
   return 1
 }
 
@@ -92,7 +92,7 @@ const combined: Program = async (host) => {
   if (/^component node health( --(felix|bird6?)-(live|ready))+$/.test(line))
     return probe(host, healthPort, line.includes('-ready') ? '/readiness' : '/liveness')
   if (/^component node (init( --best-effort)?|shutdown)$/.test(line)) return 0
-  host.stdio.stderr(`calico ${line} is not simulated\n`)
+  host.stdio.stderr(`calico ${line} is not supported in this simulation\n`)
   return 1
 }
 

@@ -134,7 +134,7 @@ async function warnOfOwnPolicies(host: Host, client: RestClient, informers: Info
         log(
           host,
           'WARNING',
-          `${resource.plural}.${resource.group}/${metadata.name} is not simulated: only Kubernetes NetworkPolicies are enforced`,
+          `${resource.plural}.${resource.group}/${metadata.name} is not supported in this simulation: only Kubernetes NetworkPolicies are enforced`,
         ),
     })
   }
@@ -146,7 +146,7 @@ export const calicoNode = agent('calico-node', logError, async (host, client) =>
   const name = env['NODENAME'] || host.machine.name
   if (env['DATASTORE_TYPE'] !== 'kubernetes') failConfig('only DATASTORE_TYPE=kubernetes is simulated')
   if (env['CALICO_NETWORKING_BACKEND'] === 'none')
-    failConfig('Calico without its own networking (policy-only, Canal) is not simulated')
+    failConfig('Calico without its own networking (policy-only, Canal) is not supported in this simulation')
   if (host.address !== stack.address || !host.fs.can('NET_ADMIN'))
     failConfig('calico-node needs the host network and CAP_NET_ADMIN')
   let isReady = false

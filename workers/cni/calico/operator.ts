@@ -74,9 +74,10 @@ function problemOf(
   pools: readonly Pool[],
   podSubnet: string | undefined,
 ): string | undefined {
-  if ((spec.cni?.type ?? 'Calico') !== 'Calico') return `spec.cni.type ${spec.cni?.type} is not simulated`
+  if ((spec.cni?.type ?? 'Calico') !== 'Calico')
+    return `spec.cni.type ${spec.cni?.type} is not supported in this simulation`
   const dataplane = spec.calicoNetwork?.linuxDataplane ?? 'Iptables'
-  if (dataplane !== 'Iptables') return `the ${dataplane} dataplane is not simulated`
+  if (dataplane !== 'Iptables') return `the ${dataplane} dataplane is not supported in this simulation`
   for (const { cidr = '' } of pools) {
     if (!ipv4Range(cidr)) return `IP pool CIDR (${cidr}) is invalid`
     if (
@@ -184,7 +185,7 @@ export const tigeraOperator = agent('operator', logError, async (host, client) =
         name,
         extras[i]?.get('default') && {
           reason: 'NotSimulated',
-          message: 'This component is not simulated; pods and NetworkPolicies do not need it',
+          message: 'This component is not supported in this simulation; pods and NetworkPolicies do not need it',
         },
       )
   })

@@ -39,7 +39,7 @@ function readNetConf({ fs }: Host, path: string): NetConf {
   if (!ipv4Range(network))
     failConfig(`Failed to create SubnetManager: error parsing subnet config: invalid CIDR address: ${network}`)
   if (backend !== 'vxlan' && backend !== 'host-gw')
-    failConfig(`Error fetching backend: ${backend} is not simulated: use vxlan or host-gw`)
+    failConfig(`Error fetching backend: ${backend} is not supported in this simulation: use vxlan or host-gw`)
   return { network, backend, port }
 }
 
@@ -109,7 +109,7 @@ const flanneld = agent('flanneld', logError, async (host, client) => {
   const flags = addonFlags(host, flannelFlags)
   const isOn = (flag: string) => flag in flags && flags[flag] !== 'false'
   if (!isOn('kube-subnet-mgr'))
-    failConfig('Failed to create SubnetManager: etcd is not simulated here: pass --kube-subnet-mgr')
+    failConfig('Failed to create SubnetManager: etcd is not supported in this simulation: pass --kube-subnet-mgr')
   if ((flags['iface'] ?? 'eth0') !== 'eth0' && flags['iface'] !== stack.address)
     failConfig(`Could not find valid interface matching ${flags['iface']}: the machine has only eth0`)
   const { network, backend, port } = readNetConf(host, flags['net-config-path'] ?? '/etc/kube-flannel/net-conf.json')

@@ -30,7 +30,7 @@ export function selectControllers(
     if (selector === '*' || all.some(({ name }) => keyOf(name) === keyOf(selector))) continue
     const name = selector.replace(/^-/, '')
     if (!notSimulated.includes(keyOf(name))) failConfig(`"${name}" is not in the list of known controllers`)
-    klog(host, 'W', 'controllermanager.go:733', `Controller "${name}" is not simulated`)
+    klog(host, 'W', 'controllermanager.go:733', `Controller "${name}" is not supported in this simulation`)
   }
   return all.filter(({ name }) => {
     const selector = selectors.find((one) => keyOf(one) === keyOf(name))

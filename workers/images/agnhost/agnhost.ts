@@ -104,7 +104,9 @@ const agnhost: Behaviour = (argv, context) => async (host) => {
   }
   const command = Object.hasOwn(subcommands, name) ? subcommands[name] : undefined
   if (!command)
-    return fail(`"${name}" is not simulated. Supported commands: ${Object.keys(subcommands).sort().join(', ')}`)
+    return fail(
+      `"${name}" is not supported in this simulation. Supported commands: ${Object.keys(subcommands).sort().join(', ')}`,
+    )
   // klog's flags only set how much is logged.
   const { flags, args } = parseLine(words, flagTable(`v|v alsologtostderr:bool ${command.flags ?? ''}`), fail)
   stopOnTerminate(host)

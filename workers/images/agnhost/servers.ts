@@ -10,7 +10,7 @@ import type { Subcommand } from './subcommand.ts'
 /** Asks another netexec, and reports its responses as JSON. */
 async function dial(host: Host, query: Call['query']): Promise<HttpResponse> {
   if (!['', 'http', 'udp'].includes(query('protocol')))
-    return textResponse(`protocol ${query('protocol')} is not simulated`, 400)
+    return textResponse(`protocol ${query('protocol')} is not supported in this simulation`, 400)
   const [name, port, line] = [query('host'), query('port'), query('request')]
   const [responses, errors]: [string[], string[]] = [[], []]
   const overUdp = async () =>

@@ -73,7 +73,7 @@ async function resolveHosts(host: Host, { hosts }: NginxConfig): Promise<Site['a
 
 function siteOf(host: Host, context: ContainerContext, config: NginxConfig, addresses: Site['addresses']): Site {
   for (const { name, at } of config.unapplied)
-    log(host, 'warn', `the "${name}" directive is not simulated and has no effect in ${at}`)
+    log(host, 'warn', `the "${name}" directive is not supported in this simulation and has no effect in ${at}`)
   const files = () => asWorker(context.readOnlyFiles, workerUid)
   return {
     host,

@@ -20,7 +20,9 @@ export function backendFor({ kernel }: Host, mode: string, config: ProxyConfig):
   }
   const scheduler = config.ipvs?.scheduler || 'rr'
   if (!schedulers.includes(scheduler))
-    failConfig(`the IPVS scheduler ${JSON.stringify(scheduler)} is not simulated: use ${schedulers.join(', ')}`)
+    failConfig(
+      `the IPVS scheduler ${JSON.stringify(scheduler)} is not supported in this simulation: use ${schedulers.join(', ')}`,
+    )
   loadModule(kernel.state, `ip_vs_${scheduler}`)
   return ipvsBackend(kernel.stack, config, scheduler)
 }

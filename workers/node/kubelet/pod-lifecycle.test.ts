@@ -326,7 +326,7 @@ describe('what a pod refers to', () => {
     })
     await runFor(5)
     expect(state('nfs')?.waiting?.reason).toBe('ContainerCreating')
-    expect(api.events('nfs')[0]).toContain('volumes of type nfs are not simulated')
+    expect(api.events('nfs')[0]).toContain('volumes of type nfs are not supported in this simulation')
   })
 })
 

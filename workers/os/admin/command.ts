@@ -4,6 +4,7 @@ import type { Host, Program, StartOptions } from '../../simulation/host.ts'
 import { attempt, ErrnoError } from '../fs/errno.ts'
 import type { FileSystem } from '../fs/file-system.ts'
 import { basename } from '../fs/path.ts'
+import { reportMissingCommand } from './missing-command.ts'
 
 /** Ends a command. The message is printed as it is. */
 export class Failure extends Error {
@@ -60,9 +61,12 @@ export function command(spec: Spec, run: (invocation: Invocation) => unknown): P
       if (error instanceof OptionError && error.option === '--help') print(...help(name, spec))
       else if (error instanceof OptionError && /^(--version|-V)$/.test(error.option) && spec.version)
         print(spec.version)
-      else if (error instanceof OptionError)
+      else if (error instanceof OptionError) {
+        // The real tool may have an option that the spec does not list.
+        if (/^(invalid|unrecognized) option/.test(error.message))
+          host.trace.unsupported(`${name} ${error.option}`, `${name}: ${error.message}`)
         warn(`${name}: ${error.message}\nTry '${name} --help' for the supported options.`, spec.failureCode)
-      else if (error instanceof Failure) warn(error.message, error.exitCode)
+      } else if (error instanceof Failure) warn(error.message, error.exitCode)
       else if (error instanceof ErrnoError)
         warn(`${name}: ${error.path && `${error.path}: `}${error.message}`, spec.failureCode)
       else throw error
@@ -104,8 +108,10 @@ export function execute(
     const script = ['/bin/sh', running.path, ...argv.slice(1)]
     running = attempt(() => host.processes.replace(script, options))
   }
-  if (running instanceof ErrnoError) throw describe(running)
-  return running
+  if (!(running instanceof ErrnoError)) return running
+  const failure = describe(running)
+  if (running.code === 'ENOENT') failure.message += reportMissingCommand(host, argv[0] ?? '')
+  throw failure
 }
 
 /** Reads standard input to its end. */

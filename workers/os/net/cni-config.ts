@@ -80,7 +80,8 @@ export function planPodLink(fs: FileSystem, { plugins }: CniConfig): PodLinkPlan
     for (const type of [plugin.type, plugin.ipam?.type])
       if (type && !fs.access(`/opt/cni/bin/${type}`, 'x'))
         return failed(`failed to find plugin "${type}" in path [/opt/cni/bin]`, plugin)
-    if (!simulated.test(plugin.type)) return failed('not simulated; use bridge, ptp, flannel or calico', plugin)
+    if (!simulated.test(plugin.type))
+      return failed('this plugin is not supported in this simulation. Supported: bridge, ptp, flannel, calico', plugin)
   }
   if (main.type === 'flannel') {
     const subnet = /^FLANNEL_SUBNET=(.*)/m.exec(fs.tryRead(flannelSubnetFile) ?? '')?.[1]

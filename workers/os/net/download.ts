@@ -26,6 +26,15 @@ export class DownloadError extends Error {
 
 /** Follows redirects and resolves with the body of a 2xx response. Certificates are not verified. */
 export async function download(host: Host, url: string): Promise<string> {
+  try {
+    return await follow(host, url)
+  } catch (error) {
+    if (error instanceof DownloadError && error.notice) host.trace.unsupported(url, error.notice)
+    throw error
+  }
+}
+
+async function follow(host: Host, url: string): Promise<string> {
   let current = url
   for (let redirects = 0; redirects <= maxRedirects; redirects++) {
     const { status, headers, body } = await get(host, current)

@@ -32,7 +32,10 @@ const apk = command(
     if (verb === 'update') return print(`OK: ${installer.available.length} distinct packages available`)
     const wanted = names.map((name) => {
       const found = installer.candidate(name)
-      if (!found) throw new Failure(`ERROR: unable to select packages:\n  ${name} (no such package in this simulation)`)
+      if (!found)
+        throw new Failure(
+          `ERROR: unable to select packages:\n  ${name} (no such package)\nthe package ${name} is not supported in this simulation`,
+        )
       return found
     })
     const changed = wanted.filter(({ name }) => (installer.find(name) === undefined) === (verb === 'add'))

@@ -7,6 +7,7 @@ import { dirname } from '../fs/path.ts'
 import { removeAll, unpackAndConfigure } from './dpkg.ts'
 import { fetchFile } from './fetch-file.ts'
 import { Installer } from './installer.ts'
+import { reportMissingPackage } from './missing-package.ts'
 import { aptListPath, type InstalledPackage, type Package } from './package.ts'
 import { fileNameOf } from './package-file.ts'
 import { packagesAt } from './repositories.ts'
@@ -38,14 +39,14 @@ function begin(invocation: Invocation, installer: Installer): void {
     )
 }
 
-function resolve({ fs }: Invocation, installer: Installer, word: string): Package {
+function resolve({ fs, host }: Invocation, installer: Installer, word: string): Package {
   const [name = '', version] = word.split('=')
   const found = installer.candidate(name, version)
   if (found) return found
   if (installer.candidate(name)) throw error(`Version '${version}' for '${name}' was not found`)
-  const hint = readAptSources(fs).every(({ url }) => fs.access(aptListPath(url)))
-    ? "'apt list' shows the packages in this simulation."
-    : "Run 'apt-get update' first."
+  const isUpdated = readAptSources(fs).every(({ url }) => fs.access(aptListPath(url)))
+  if (isUpdated) reportMissingPackage(host, name)
+  const hint = isUpdated ? "'apt list' shows the packages in this simulation." : "Run 'apt-get update' first."
   throw error(`Unable to locate package ${name}\nN: ${hint}`)
 }
 

@@ -110,7 +110,9 @@ export const commands: Commands = {
   lsb_release: lsbRelease,
   'yum-config-manager': yumConfigManager,
   'not-simulated': async ({ calledAs, stdio }) => {
-    stdio.stderr(`${basename(calledAs)}: installed so that scripts can go on, but not simulated\n`)
+    stdio.stderr(
+      `${basename(calledAs)} is not supported in this simulation. It installs only so that scripts can go on.\n`,
+    )
     return 1
   },
 }

@@ -4,6 +4,7 @@ import { type Commands, choose, command, Failure, type Invocation } from '../adm
 import { matchesWildcard, table } from '../admin/format.ts'
 import { fetchFile } from './fetch-file.ts'
 import { Installer, pathsOf } from './installer.ts'
+import { reportMissingPackage } from './missing-package.ts'
 import type { InstalledPackage, Package } from './package.ts'
 import { type Candidate, packagesAt } from './repositories.ts'
 import { osRelease } from './sources.ts'
@@ -74,6 +75,7 @@ const install =
     const wanted = await installer.readArchives(operands.filter((word) => word.endsWith('.rpm')))
     for (const word of operands.filter((one) => !one.endsWith('.rpm'))) {
       const found = resolve(installer, word)
+      if (!found) reportMissingPackage(invocation.host, word)
       if (found) wanted.push(found)
       // Unlike dnf, yum goes on without a package that it does not find.
       else if (invocation.name === 'yum') invocation.print(`No package ${word} available.`)

@@ -23,6 +23,7 @@ export function Conditions({ result }: { readonly result: CheckResult }): ReactN
           ))}
         </ul>
       )}
+      {result.needs && <p>{(result.isPassed ? text.partlyChecked : text.cannotCheck)(result.needs.join(', '))}</p>}
       {result.detail !== '' && <code className="lesson-output">{result.detail}</code>}
     </>
   )

@@ -27,7 +27,8 @@ export async function check(patienceMs = 0): Promise<CheckResult | undefined> {
     if (usePlayer.getState().sessionId !== sessionId) return undefined
     usePlayer.setState(({ results }) => ({ results: { ...results, [page]: result }, activity: 'idle' }))
     const isLastCheck = !lesson.pages.slice(page + 1).some(({ verify }) => verify)
-    if (result.isPassed) updateAttempt(({ passed }) => ({ passed: [...new Set([...passed, page])] }))
+    // A check that cannot run here must not block the way on.
+    if (result.isPassed || result.needs) updateAttempt(({ passed }) => ({ passed: [...new Set([...passed, page])] }))
     if (result.isPassed && isLastCheck && attempt.exam !== 'running') reveal()
     void keepRun().catch(() => undefined)
     return result

@@ -40,8 +40,8 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
       </div>
       <div ref={feedback} className="lesson-stack" aria-live="polite">
         {result && (
-          <div className={`lesson-box ${result.isPassed ? 'is-success' : 'is-danger'}`}>
-            <strong>{result.isPassed ? text.passed : text.notYet}</strong>
+          <div className={`lesson-box ${result.isPassed ? 'is-success' : result.needs ? 'is-warning' : 'is-danger'}`}>
+            <strong>{result.isPassed ? text.passed : result.needs ? text.notChecked : text.notYet}</strong>
             <Conditions result={result} />
           </div>
         )}

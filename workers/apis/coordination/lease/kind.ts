@@ -38,6 +38,6 @@ function validateLease({ spec }: Lease): FieldError[] {
   }
   // Coordinated leader election is not simulated: nobody would act on these.
   if (spec.strategy !== undefined)
-    errors.push(forbidden('spec.strategy', 'Wheelhouse does not simulate coordinated leader election'))
+    errors.push(forbidden('spec.strategy', 'coordinated leader election is not supported in this simulation'))
   return errors
 }

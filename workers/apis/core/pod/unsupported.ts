@@ -7,35 +7,35 @@ import type { Container, PodSpec, Volume } from '../types.ts'
 type Rule<T> = {
   /** Path below the object. */
   readonly field: string
-  /** Ends the sentence `Wheelhouse does not simulate …`. */
+  /** The subject of `… is not supported in this simulation`. */
   readonly what: string
   isUsed(object: T): boolean
 }
 
 const podRules: readonly Rule<PodSpec>[] = [
-  { field: 'os.name', what: 'nodes that run Windows', isUsed: (spec) => spec.os?.name === 'windows' },
-  { field: 'schedulingGroup', what: 'pod groups', isUsed: (spec) => spec.schedulingGroup !== undefined },
+  { field: 'os.name', what: 'Windows', isUsed: (spec) => spec.os?.name === 'windows' },
+  { field: 'schedulingGroup', what: 'a pod group', isUsed: (spec) => spec.schedulingGroup !== undefined },
   {
     field: 'securityContext.windowsOptions',
-    what: 'nodes that run Windows',
+    what: 'Windows',
     isUsed: (spec) => spec.securityContext?.windowsOptions !== undefined,
   },
 ]
 
 const containerRules: readonly Rule<Container>[] = [
-  { field: 'volumeDevices', what: 'block devices', isUsed: (container) => Boolean(container.volumeDevices?.length) },
+  { field: 'volumeDevices', what: 'a block device', isUsed: (container) => Boolean(container.volumeDevices?.length) },
   {
     field: 'securityContext.windowsOptions',
-    what: 'nodes that run Windows',
+    what: 'Windows',
     isUsed: (container) => container.securityContext?.windowsOptions !== undefined,
   },
 ]
 
 const volumeRules: readonly Rule<Volume>[] = [
-  { field: 'image', what: 'images as volumes', isUsed: (volume) => volume.image !== undefined },
+  { field: 'image', what: 'an image volume', isUsed: (volume) => volume.image !== undefined },
   {
     field: 'projected.sources',
-    what: 'trust bundles and pod certificates',
+    what: 'a trust bundle or pod certificate',
     isUsed: ({ projected }) =>
       Boolean(projected?.sources?.some((source) => source.clusterTrustBundle || source.podCertificate)),
   },
@@ -53,7 +53,7 @@ export function unsupportedInContainer(container: Container, path: string): Fiel
   const errors = refusals(containerRules, container, path)
   container.env?.forEach((variable, i) => {
     if (variable.valueFrom?.fileKeyRef) {
-      errors.push(refusal(`${path}.env[${i}].valueFrom.fileKeyRef`, 'environment variables read from files'))
+      errors.push(refusal(`${path}.env[${i}].valueFrom.fileKeyRef`, 'an environment variable from a file'))
     }
   })
   return errors
@@ -66,5 +66,5 @@ function refusals<T>(rules: readonly Rule<T>[], object: T, path: string): FieldE
 }
 
 export function refusal(path: string, what: string): FieldError {
-  return forbidden(path, `Wheelhouse does not simulate ${what}`)
+  return forbidden(path, `${what} is not supported in this simulation`)
 }

@@ -173,10 +173,10 @@ describe('a pod is refused in upstream words', () => {
 
 describe('what is not simulated is refused, and says so', () => {
   test.each([
-    [{ os: { name: 'windows' } }, 'spec.os.name: Forbidden: Wheelhouse does not simulate nodes that run Windows'],
+    [{ os: { name: 'windows' } }, 'spec.os.name: Forbidden: Windows is not supported in this simulation'],
     [
       { volumes: [{ name: 'v', image: { reference: 'busybox' } }] },
-      'spec.volumes[0].image: Forbidden: Wheelhouse does not simulate images as volumes',
+      'spec.volumes[0].image: Forbidden: an image volume is not supported in this simulation',
     ],
   ])('%o', (spec, error) => {
     expect(errorsOf(withSpec(spec))).toEqual([error])

@@ -189,6 +189,6 @@ async function checkDatascale(context: Context): Promise<undefined> {
   loadOf(context)
   throw new Failure(
     exitCodes.feature,
-    'check datascale is not supported here: this etcd does not tell how much memory its process takes',
+    'check datascale is not supported in this simulation: this etcd does not tell how much memory its process takes',
   )
 }

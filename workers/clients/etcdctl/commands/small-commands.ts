@@ -85,6 +85,9 @@ export const migrateCommand: Command = {
     { name: 'no-ttl', unsupported: true, type: 'bool', value: 'false', usage: 'Do not convert TTL keys' },
   ],
   async run(): Promise<never> {
-    throw new Failure(exitCodes.feature, 'migrate is not supported here: copy keys with etcdctl of both APIs')
+    throw new Failure(
+      exitCodes.feature,
+      'migrate is not supported in this simulation: copy keys with etcdctl of both APIs',
+    )
   },
 }

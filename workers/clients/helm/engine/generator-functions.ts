@@ -64,7 +64,7 @@ export function generatorFunctions(nowMs: number, random: Random): TemplateFunct
     dateInZone: define('sas', (layout: string, time: unknown, zone: string) =>
       ['', 'UTC', 'Local', 'GMT'].includes(zone)
         ? date(layout, time)
-        : problem(`time zone "${zone}" is not supported; use UTC`),
+        : problem(`time zone "${zone}" is not supported in this simulation; use UTC`),
     ),
     htmlDate: define('a', (time: unknown) => date('2006-01-02', time)),
     dateModify: define('sm', (change: string, time: Values) => timeOf(msOf(time) + (parseDuration(change) ?? 0))),
@@ -88,7 +88,7 @@ export function generatorFunctions(nowMs: number, random: Random): TemplateFunct
     genPrivateKey: define('s', (type: string) =>
       type === 'rsa'
         ? privateKeyPem(newModulus(random.hex(16)))
-        : problem(`key type "${type}" is not supported; use rsa`),
+        : problem(`key type "${type}" is not supported in this simulation; use rsa`),
     ),
     genCA: define('si', (name: string, days: bigint) => issue(name, days, { isCa: true })),
     genSelfSignedCert: define('slli', leaf),

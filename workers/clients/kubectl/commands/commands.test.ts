@@ -91,7 +91,7 @@ describe('global flags', () => {
     const { laptop } = laptopWith({})
     expect((await laptop.run('options')).stdout).toContain("\n    --client-certificate='':\n")
     expect((await laptop.run('get pods --username=me')).stderr).toBe(
-      'error: --username is not supported by this kubectl: see kubectl options\n',
+      'error: --username is not supported in this simulation: see kubectl options\n',
     )
   })
 

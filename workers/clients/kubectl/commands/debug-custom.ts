@@ -30,5 +30,5 @@ function containerSpec(text: string, path: string): JsonObject {
   const { documents, errors } = readYamlDocuments(text)
   const [value] = documents.map((document) => document.value)
   if (errors.length === 0 && isObject(value)) return value
-  return fail(`${path} does not contain a valid container spec: ${errors[0]?.message ?? 'it is no object'}`)
+  return fail(`${path} does not contain a valid container spec: ${errors[0]?.message ?? 'it is not an object'}`)
 }

@@ -26,7 +26,7 @@ export const explain: Command = {
     if (args.length > 1) fail('We accept only this format: explain RESOURCE')
     const output = flags.string('output')
     if (output === 'plaintext-openapiv2')
-      fail('plaintext-openapiv2, the layout of older releases, is not supported by this kubectl: leave out --output')
+      fail('plaintext-openapiv2, the layout of older releases, is not supported in this simulation: leave out --output')
     if (output !== 'plaintext') fail(`unrecognized format: ${output}`)
     context.client().discovery.attempts = 2
     const [type = '', ...path] = await typeAndFields(context, (args[0] ?? '').replace(/\.$/, ''))

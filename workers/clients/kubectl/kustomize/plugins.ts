@@ -66,7 +66,7 @@ export function pluginOf(config: JsonObject): Plugin {
   if (apiVersion !== 'builtin') return fail(`external plugins disabled; unable to load external plugin '${kind}'`)
   const make = Object.hasOwn(makers, kind) ? makers[kind] : undefined
   if (make) return make(config, objects(config, 'fieldSpecs').map(specOf))
-  if (notSimulated.includes(kind)) return fail(`kustomize: the builtin ${kind} is not supported here`)
+  if (notSimulated.includes(kind)) return fail(`kustomize: the builtin ${kind} is not supported in this simulation`)
   return fail(`unable to load builtin ${kind}.builtin.[noGrp]`)
 }
 

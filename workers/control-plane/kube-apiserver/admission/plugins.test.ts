@@ -142,7 +142,7 @@ describe('ResourceQuota', () => {
       const { body } = await client.request('PUT', '/api/v1/namespaces/default/pods/p/resize', resized)
       expect(body).toMatchObject({
         code: 422,
-        message: expect.stringContaining('not simulate resizing a pod as a whole'),
+        message: expect.stringContaining('resizing a pod as a whole is not supported'),
       })
     })
   })

@@ -107,7 +107,9 @@ it('without its webhook a kind is served in the version that it is stored in, an
     expect(await client.get(ropes('v1'), '', 'a')).toMatchObject({ feet: 6 })
     await expect(client.list(ropes('v2'), '')).rejects.toThrow(failure('v1'))
     await expect(client.create(ropes('v2'), '', rope('v2', 'b', {}))).rejects.toThrow(failure('v2'))
-    await expect(client.list(ropes('v2'), '', { fieldSelector: 'yards=2' })).rejects.toThrow('does not simulate')
+    await expect(client.list(ropes('v2'), '', { fieldSelector: 'yards=2' })).rejects.toThrow(
+      'not supported in this simulation',
+    )
     const seen = watchYards(client)
     await host.clock.sleep(2000)
     expect(seen).toEqual(['ERROR', 'end'])

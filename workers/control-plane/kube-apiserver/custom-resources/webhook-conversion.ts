@@ -48,7 +48,7 @@ function refuseUnconverted({ info }: RequestContext): void {
   if (info.subresource === 'scale' || selectsOwnFields)
     refuse(
       badRequestStatus(
-        'Wheelhouse does not simulate scale and selectable fields in a version that a webhook converts to',
+        'scale and selectable fields in a version that a webhook converts to are not supported in this simulation',
       ),
     )
 }

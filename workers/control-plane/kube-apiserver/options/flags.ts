@@ -42,7 +42,7 @@ export async function readFlags(host: Host): Promise<{ readonly flags: Flags; re
     )
   if (flags.all('etcd-servers').length === 0) failConfig('--etcd-servers must be specified')
   const ranges = flags.string('service-cluster-ip-range')
-  if (ranges.includes(':')) failConfig('--service-cluster-ip-range: IPv6 is not simulated')
+  if (ranges.includes(':')) failConfig('--service-cluster-ip-range: IPv6 is not supported in this simulation')
   if (!ipv4Range(ranges)) failConfig('service-cluster-ip-range[0] is not a valid cidr')
   const [address, ports] = [flags.string('advertise-address'), flags.string('service-node-port-range')]
   if (address !== '' && !parseIp(address))

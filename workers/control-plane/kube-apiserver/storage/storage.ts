@@ -298,7 +298,7 @@ export class Storage {
     const known = this.peek(key)
     if (known?.metadata.resourceVersion === String(kv.modRevision)) return known
     const stored = storedObject(kv.value)
-    if (!stored) throw internalError(`unable to decode the value of ${kv.key}: it is no object`)
+    if (!stored) throw internalError(`unable to decode the value of ${kv.key}: it is not an object`)
     return withResourceVersion(stored, kv.modRevision)
   }
 

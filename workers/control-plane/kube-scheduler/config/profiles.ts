@@ -187,7 +187,9 @@ function refuseHalves(at: Readonly<Record<ExtensionPoint, readonly PluginEntry[]
   ] as const)
     for (const { name } of at[second]) {
       if (!implemented[name]?.includes(first) || at[first].some((one) => one.name === name)) continue
-      throw new Error(`Wheelhouse does not simulate ${second} of plugin "${name}" without its ${first}: disable both`)
+      throw new Error(
+        `${second} of plugin "${name}" without its ${first} is not supported in this simulation: disable both`,
+      )
     }
 }
 

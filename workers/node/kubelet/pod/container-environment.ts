@@ -83,7 +83,7 @@ async function variableValue(
     if (optional) return undefined
     throw new ConfigError(`couldn't find key ${key} in Secret ${pod.metadata.namespace}/${secret}`)
   }
-  throw new ConfigError(`the source of environment variable ${name} is not simulated`)
+  throw new ConfigError(`the source of environment variable ${name} is not supported in this simulation`)
 }
 
 type Data = Readonly<Record<string, string>>

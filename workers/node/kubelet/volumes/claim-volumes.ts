@@ -48,7 +48,8 @@ async function find(
   const { claimRef, local, hostPath } = spec
   if (claimRef?.uid !== claim.metadata.uid) throw new MountError('PVC is not bound')
   const path = spec.csi ? await (await csi.get()).setUp(pod, bound, spec.csi) : (local?.path ?? hostPath?.path)
-  if (path === undefined) throw new MountError(`persistent volumes of type ${sourceOf(spec)} are not simulated`)
+  if (path === undefined)
+    throw new MountError(`persistent volumes of type ${sourceOf(spec)} are not supported in this simulation`)
   const isProvisioned = metadata.annotations?.['pv.kubernetes.io/provisioned-by'] === 'rancher.io/local-path'
   if ((local || isProvisioned) && !fs.access(path)) {
     fs.mkdir(path, { recursive: true })

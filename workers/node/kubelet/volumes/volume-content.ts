@@ -42,7 +42,7 @@ async function projectionFiles(sources: ContentSources, pod: Pod, source: Volume
     const { path } = source.serviceAccountToken
     return [[path, await sources.tokens.get(pod, source.serviceAccountToken)]]
   }
-  throw new MountError('this kind of projected source is not simulated')
+  throw new MountError('this kind of projected source is not supported in this simulation')
 }
 
 type Reference = {

@@ -164,7 +164,8 @@ export class VolumeManager {
     if (volume.emptyDir) return this.#createDirectory(pod, volume)
     if (volume.hostPath) return this.#checkHostPath(volume.hostPath.path, volume.hostPath.type ?? '')
     if (volume.persistentVolumeClaim || volume.ephemeral) return this.#setUpClaim(pod, volume)
-    if (!isProjection(volume)) throw new MountError(`volumes of type ${sourceOf(volume)} are not simulated`)
+    if (!isProjection(volume))
+      throw new MountError(`volumes of type ${sourceOf(volume)} are not supported in this simulation`)
     const payload = await volumeContent(this.#sources, pod, volume)
     const { fs, clock } = this.#host
     this.#createDirectory(pod, volume)
@@ -201,7 +202,7 @@ export class VolumeManager {
     const { fs } = this.#host
     const wanted = type === 'CharDevice' ? 'device' : type.replace('OrCreate', '').toLowerCase()
     if (type === 'Socket' || type === 'BlockDevice')
-      throw new MountError(`hostPath volumes of type ${type} are not simulated`)
+      throw new MountError(`hostPath volumes of type ${type} are not supported in this simulation`)
     if (type === 'DirectoryOrCreate' && !fs.access(path)) fs.mkdir(path, { recursive: true })
     if (type === 'FileOrCreate' && !fs.access(path)) fs.writeFile(path, '')
     if (fs.tryStat(path)?.type !== wanted)

@@ -1,5 +1,6 @@
 // Subshells and programs as processes: fork, exec, and the streams between them.
 import type { ChildProcess, ExitStatus, Host, StartOptions } from '../../../simulation/host.ts'
+import { reportMissingCommand } from '../../admin/missing-command.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import { defaultPath, resolveCommand } from '../../fs/executable.ts'
 import { basename } from '../../fs/path.ts'
@@ -214,9 +215,12 @@ function locate(shell: Shell, argv: readonly string[], exportedPath: string | un
   const isDirectory = shell.isBash && shell.fs.tryStat(found.path)?.type === 'directory'
   if (found.code !== 'ENOENT')
     throw new CommandError(`${found.path}: ${isDirectory ? 'Is a directory' : found.message}`, 126)
-  if (!shell.isBash) throw new CommandError(`${name}: not found`, 127)
-  if (found.path !== name) throw new CommandError(`${name}: cannot execute: required file not found`, 127)
-  throw new CommandError(`${name}: ${name.includes('/') ? found.message : 'command not found'}`, 127)
+  // The path is the interpreter's if a script names one that is missing.
+  const missing = found.path === name && !/^\/(usr\/)?s?bin\//.test(name) ? name : basename(found.path)
+  const notice = reportMissingCommand(shell.host, missing, shell.position())
+  if (!shell.isBash) throw new CommandError(`${name}: not found${notice}`, 127)
+  if (found.path !== name) throw new CommandError(`${name}: cannot execute: required file not found${notice}`, 127)
+  throw new CommandError(`${name}: ${name.includes('/') ? found.message : 'command not found'}${notice}`, 127)
 }
 
 function execute<T>(name: string, call: () => T): T {

@@ -1,5 +1,6 @@
 // The state of one shell process. Every subshell is a process with a copy of it.
 import type { ChildProcess, ExitStatus, Host, Signal } from '../../../simulation/host.ts'
+import { recordIfUnsupported } from '../../../simulation/unsupported.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import type { FileSystem } from '../../fs/file-system.ts'
 import type { Command, Dialect, List } from '../syntax/ast.ts'
@@ -188,15 +189,20 @@ export class Shell {
   }
 
   printError(text: string): void {
+    recordIfUnsupported(this.host, text)
     if (this.host.alive) attempt(() => this.files.get(2)?.write?.(text, this.process))
   }
 
-  /** Prints a message with the shell's name and the line, in the style of the dialect. */
   report(message: string, origin = ''): void {
+    this.printError(`${this.position(origin)}${message}\n`)
+  }
+
+  /** The start of an error message: the shell's name and the line, in the style of the dialect. */
+  position(origin = ''): string {
     const name = this.isBash ? this.file || this.name : this.name
     const hasLine = this.dialect === 'ash' ? this.file !== '' : !this.isInteractive || (this.isBash && this.file !== '')
     const line = this.dialect === 'dash' ? `${this.line}: ` : hasLine ? `line ${this.line}: ` : ''
-    this.printError(`${name}: ${origin && this.isBash ? `${origin}: ` : ''}${line}${message}\n`)
+    return `${name}: ${origin && this.isBash ? `${origin}: ` : ''}${line}`
   }
 
   /** Prints a {@link ShellError} once, while the redirections of the failed command still apply. */

@@ -208,7 +208,7 @@ export class Evaluator {
         yield* this.#call(filter.name, filter.args, at, scope)
         return
       default:
-        throw new ToolError(`error: ${filter.type} is not supported`, 3)
+        throw new ToolError(`error: ${filter.type} is not supported in this simulation`, 3)
     }
   }
 

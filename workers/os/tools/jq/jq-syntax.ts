@@ -229,7 +229,7 @@ class JqParser {
         } else if (!this.#sees('[')) throw this.#unexpected()
       } else if (this.#take('[')) filter = this.#bracket(filter)
       else if (this.#take('?')) filter = { type: 'try', body: filter, handler: undefined }
-      else if (this.#sees('?//')) throw problem('?// is not supported')
+      else if (this.#sees('?//')) throw problem('?// is not supported in this simulation')
       else if (this.#takeName('as')) {
         const pattern = this.#pattern()
         this.#expect('|')

@@ -83,7 +83,11 @@ export async function transfer(
   host: Host,
   { url, method, body, authorities, timeoutMs, ...rest }: Transfer,
 ): Promise<Outcome> {
-  const notify = (notice: string | undefined): void => void (notice && host.stdio.stderr(`${notice}\n`))
+  const notify = (notice: string | undefined): void => {
+    if (!notice) return
+    host.trace.unsupported(url.href, notice)
+    host.stdio.stderr(`${notice}\n`)
+  }
   const [name = url.host, port = url.port] = rest.connectTo?.split(':') ?? []
   const found = await lookUp(host, name)
   if (!found.found) {

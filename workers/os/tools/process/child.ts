@@ -1,6 +1,7 @@
 // Runs another program as a child of a tool.
 import type { ChildProcess, StartOptions } from '../../../simulation/host.ts'
 import type { Failure } from '../../admin/command.ts'
+import { reportMissingCommand } from '../../admin/missing-command.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import type { Context } from '../context.ts'
 
@@ -8,7 +9,8 @@ export type Child = { readonly process: ChildProcess; wait(): Promise<number> }
 
 /** Exit code 127 for a command that does not exist, and 126 for one that cannot run. */
 export function startFailure(io: Context, what: string, error: ErrnoError): Failure {
-  return io.failure(`${what}: ${error.message}`, error.code === 'ENOENT' ? 127 : 126)
+  if (error.code !== 'ENOENT') return io.failure(`${what}: ${error.message}`, 126)
+  return io.failure(`${what}: ${error.message}${reportMissingCommand(io.host, error.path)}`, 127)
 }
 
 /** The child writes to the tool's output. It reads `input`, unless it shares the tool's. */

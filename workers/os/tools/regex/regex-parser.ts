@@ -166,7 +166,7 @@ class RegexParser {
       this.#at += named[0].length
     } else if (this.#perl && this.#source.startsWith('?:', this.#at)) this.#at += 2
     else if (this.#perl && this.#source.startsWith('?', this.#at))
-      throw this.#problem('this kind of (? group is not supported')
+      throw this.#problem('this kind of (? group is not supported in this simulation')
     else index = ++this.groups
     const body = this.#alternatives()
     if (!this.#operator(')')) throw this.#problem('Unmatched ( or \\(')
@@ -194,7 +194,7 @@ class RegexParser {
       }
       if (char === '<' || char === '>') return literal(char)
       if (/[a-z]/i.test(char) && !/[bB]/.test(char) && !(char in escapeClasses) && !(char in controlEscapes))
-        throw this.#problem(`the escape \\${char} is not supported`)
+        throw this.#problem(`the escape \\${char} is not supported in this simulation`)
     }
     if (char === 'b') return { type: 'boundary', side: 'either' }
     if (char === 'B') return { type: 'boundary', side: 'neither' }

@@ -1,0 +1,22 @@
+// Distinguishes a command that is merely not installed from one that the simulation does not have at all.
+import type { Host } from '../../simulation/host.ts'
+
+/** Programs that guides take for granted: interpreters, compilers, service meshes, scanners, cloud and debugging tools. */
+const wellKnown = new Set(
+  `python python2 python3 pip pip3 perl ruby gem php node npm npx go java mvn gcc g++ cargo
+  istioctl linkerd cilium hubble calicoctl trivy falco sysdig kube-bench kubesec kube-linter grype syft cosign bom
+  aws az gcloud eksctl terraform ansible ansible-playbook argocd flux velero k3s k3d k9s kubectx kubens stern kompose skaffold
+  cfssl cfssljson buildah skopeo strace ltrace gdb perf bpftool nmap iperf3 hey ab wrk snap brew man`.split(/\s+/),
+)
+
+/**
+ * Records a command that was not found, unless installing it would help. Returns a line to add to the real error if the command
+ * is well known. In a container, a missing command is taken to be missing from the real image too.
+ */
+export function reportMissingCommand(host: Host, name: string, position = ''): string {
+  const isContainer = host.processes.list().find(({ pid }) => pid === host.pid)?.process?.container !== undefined
+  if (isContainer || name.includes('/') || host.processes.has(name)) return ''
+  if (wellKnown.has(name)) return `\n${name} is not supported in this simulation`
+  host.trace.unsupported(name, `${position}${name}: command not found`)
+  return ''
+}
