@@ -19,8 +19,8 @@ export function fixture(path: string): string {
   return readFileSync(new URL(path, import.meta.url), 'utf8')
 }
 
-export function expectedOutcome(run: string): Record<string, unknown> {
-  const summaries = JSON.parse(fixture(`de8cba8/runs/${run}.outcome.json`)) as Summary[]
+export function expectedOutcome(run: string, release = 'de8cba8'): Record<string, unknown> {
+  const summaries = JSON.parse(fixture(`${release}/runs/${run}.outcome.json`)) as Summary[]
   return Object.fromEntries(summaries.map(({ stem: _stem, ...summary }) => [idOf(summary), summary]))
 }
 

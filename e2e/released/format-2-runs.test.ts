@@ -1,0 +1,38 @@
+// Runs saved by release 0.2.0 (12b69d0) have to open whole. Never regenerate these files.
+import { describe, expect, it } from 'vitest'
+import { createCluster } from '../../cli/node-sdk.ts'
+import type { Recording } from '../../workers/contract/recording.ts'
+import { TestRun } from '../../workers/playground/saved/testing/test-run.ts'
+import { actualOutcome, expectedOutcome, fixture } from './outcome.ts'
+
+/** A command, and what it printed in the cluster that was saved. */
+type Probe = { readonly line: string; readonly stdout: string }
+
+describe.each([
+  'bare-kubeadm-flannel',
+  'files-and-volumes',
+  'helm-releases',
+  'long-from-checkpoint',
+  'runtimes-added-machines',
+  'vagrant-docker',
+])('the format 2 run %s', (name) => {
+  describe.each(['by replay', 'from its checkpoint'])('opened %s', (method) => {
+    const saved = JSON.parse(fixture(`12b69d0/runs/${name}.recording.json`)) as Recording
+    const recording = method === 'by replay' ? saved : { ...saved, checkpoint: { ...saved.checkpoint, replayCost: 1e9 } }
+
+    it('has its objects', async () => {
+      const run = await TestRun.open(recording)
+      if (method !== 'by replay') expect(run.replayed).toBe('restored')
+      expect(actualOutcome(await run.api.outcome())).toEqual(expectedOutcome(name, '12b69d0'))
+    })
+
+    it('gives the same output for its probes', async () => {
+      const cluster = await createCluster({ restore: JSON.stringify(recording) })
+      for (const { line, stdout } of JSON.parse(fixture(`12b69d0/runs/${name}.probes.json`)) as Probe[]) {
+        const result = await cluster.exec(line, { timeout: '15m' })
+        expect.soft(result.stdout, `${line}\n${result.stderr}`).toBe(stdout)
+      }
+      await cluster.close()
+    })
+  })
+})
