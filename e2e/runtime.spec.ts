@@ -3,7 +3,7 @@ import { diagram, exec, expect, pods, test, visit } from './visit.ts'
 
 test('a runtime shows the chain of a container start, and what isolates a pod', async ({ page, troubles: _ }) => {
   await visit(page)
-  await exec(page, `kubectl run shop --image=example/shop:1 --overrides='{"spec":{"nodeName":"worker-1"}}'`)
+  await exec(page, `kubectl run shop --image=example/store:1 --overrides='{"spec":{"nodeName":"worker-1"}}'`)
   await expect(pods(page, 'shop')).toHaveAccessibleName(/stand-in/)
   await diagram(page).locator('[id="component:worker-1/containerd"]').click()
   const inspector = page.locator('.inspector')

@@ -111,6 +111,15 @@ export function readFault(value: unknown, at: string, machines: MachineNames): F
         extraMs: numberAt(fault, 'extraMs', `${at}.extraMs`, 0, 600_000),
         loss: numberAt(fault, 'loss', `${at}.loss`, 0, 1),
       }
+    case 'traffic':
+      return {
+        type,
+        target: textAt(fault, 'target', at, 330, /^(service|ingress|gateway)(\/[a-z0-9.-]+){2}$/),
+        perSecond: numberAt(fault, 'perSecond', `${at}.perSecond`, 0, 100),
+        ...(own(fault, 'port') !== undefined && { port: numberAt(fault, 'port', `${at}.port`, 1, 65_535) }),
+        ...(own(fault, 'host') !== undefined && { host: textAt(fault, 'host', at, 253) }),
+        ...(own(fault, 'path') !== undefined && { path: textAt(fault, 'path', at, 2000, /^\/\S*$/) }),
+      }
     case 'visits':
       return {
         type,

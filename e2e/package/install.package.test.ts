@@ -137,9 +137,10 @@ it.each(['nodenext', 'preserve'])('has types for "module": "%s"', async (module)
   expect(await tool('typescript/bin/tsc', 'typed.ts', '--noEmit', '--strict', '--module', module)).toBe('')
 })
 
-it('passes the example test', async () => {
+it('passes the example tests', async () => {
   write('example.test.ts', read('node_modules/wheelhouse/examples/node-failure.test.ts'))
-  expect(await tool('vitest/vitest.mjs', 'run')).toMatch(/Tests +1 passed/)
+  write('traffic.test.ts', read('node_modules/wheelhouse/examples/rollout-traffic.test.ts'))
+  expect(await tool('vitest/vitest.mjs', 'run')).toMatch(/Tests +2 passed/)
 })
 
 it('simulates in several processes', async () => {

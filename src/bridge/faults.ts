@@ -3,7 +3,7 @@
 import { create } from 'zustand'
 import type { Fault } from '../../workers/contract/fault.ts'
 import type { Target } from '../../workers/contract/target.ts'
-import type { ServiceView } from '../../workers/contract/views.ts'
+import type { ObjectView } from '../../workers/contract/views.ts'
 import type { Messages } from '../i18n/text.ts'
 import { currentCluster } from '../state/cluster-store.ts'
 import { openOverlay } from '../state/workspace.ts'
@@ -66,13 +66,13 @@ export function faultChoices(target: Target): readonly FaultChoice[] {
     case 'component': {
       const component = cluster.components.get(target.id)
       const machine = cluster.machines.get(component?.machine ?? '')
-      if (machine?.role === 'visitors') return visitChoices()
+      if (machine?.role === 'visitors') return trafficChoices()
       if (component === undefined || machine === undefined || !machine.on) return []
       return component.alive ? [crash(component.name, machine.name, machine.role === 'control-plane')] : []
     }
     case 'object': {
       const object = cluster.objects.get(target.uid)
-      if (object?.service) return visitChoices(target.uid)
+      if (object && trafficTarget(object)) return trafficChoices(target.uid)
       return object?.node ? faultChoices({ type: 'machine', name: object.name }) : []
     }
     case 'message':
@@ -80,39 +80,35 @@ export function faultChoices(target: Target): readonly FaultChoice[] {
   }
 }
 
-/** Who visits what from outside: the Services that have a door there, or one of them. */
-function visitChoices(uid?: string): readonly FaultChoice[] {
-  const { machines, components, byPlural, objects } = currentCluster()
-  const machine = [...machines.values()].find(({ role }) => role === 'visitors')
-  if (!machine?.on) return []
-  const present = components.get(`${machine.name}/visitors`)
-  const visited = String(present?.state['service'] ?? '')
-  const open = (uid === undefined ? (byPlural.get('services') ?? []) : [uid]).flatMap((each) => {
-    const { namespace = '', name = '', service } = objects.get(each) ?? {}
-    const door = service && doorOf(service)
-    return door ? [{ name: `${namespace}/${name}`, door }] : []
-  })
-  const isHere = uid === undefined ? visited !== '' : open.some(({ name }) => name === visited)
+const trafficPlurals = ['services', 'ingresses', 'gateways.gateway.networking.k8s.io']
+export const defaultRequestsPerSecond = 10
+
+/** `service/default/shop`, for the kinds that can receive traffic. */
+export function trafficTarget({ kind, plural, namespace, name }: ObjectView): string | undefined {
+  return trafficPlurals.includes(plural) ? `${kind.toLowerCase()}/${namespace}/${name}` : undefined
+}
+
+/** Starts or stops the traffic to one object, or to any of the user's. */
+function trafficChoices(uid?: string): readonly FaultChoice[] {
+  const { components, byPlural, objects } = currentCluster()
+  const reported = [...components.values()].find(({ name }) => name === 'visitors')?.state['service']
+  const active = typeof reported === 'string' ? reported.replace(/^(?=[^/]*\/[^/]*$)/, 'service/') : undefined
+  const isUsers = ({ namespace, name }: ObjectView): boolean => !namespace.startsWith('kube-') && name !== 'kubernetes'
+  const targets = (uid === undefined ? trafficPlurals.flatMap((plural) => byPlural.get(plural) ?? []) : [uid])
+    .flatMap((each) => objects.get(each) ?? [])
+    .flatMap((object) => ((uid !== undefined || isUsers(object)) && trafficTarget(object)) || [])
   return [
-    ...open.filter(({ name }) => name !== visited).map(({ name, door }) => visit(machine.name, name, door, 2)),
-    ...(isHere ? [visit(machine.name, visited, { port: 1 }, 0)] : []),
+    ...targets.filter((target) => target !== active).map((target) => traffic(target, defaultRequestsPerSecond)),
+    ...(active && (uid === undefined || targets.includes(active)) ? [traffic(active, 0)] : []),
   ]
 }
 
-type Door = { readonly port: number; readonly address?: string }
-
-/** At its load balancer, or at its port on the nodes. */
-function doorOf({ externalIP, firstPort, nodePort }: ServiceView): Door | undefined {
-  if (externalIP !== '') return { port: firstPort, address: externalIP }
-  return nodePort > 0 ? { port: nodePort } : undefined
-}
-
-function visit(machine: string, service: string, door: Door, perSecond: number): FaultChoice {
-  const name = service.replace(/^default\//, '')
+function traffic(target: string, perSecond: number): FaultChoice {
+  const name = target.replace(/^service\//, '').replace(/(^|\/)default\//, '$1')
   return {
-    name: `visit-${service}-${perSecond}`,
+    name: `traffic-${target}-${perSecond}`,
     label: ({ chaos: text }) => (perSecond > 0 ? text.actionVisit(name) : text.actionNoVisits),
-    fault: { type: 'visits', machine, service, ...door, perSecond },
+    fault: { type: 'traffic', target, perSecond },
     done: ({ chaos: { done } }) => (perSecond > 0 ? done.visits(name) : done.noVisits),
   }
 }

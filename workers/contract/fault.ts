@@ -1,6 +1,19 @@
 // Injected faults.
 
+/** Sends HTTP requests to a Service, an Ingress or a Gateway. A rate of 0 stops them. */
+export type TrafficFault = {
+  readonly type: 'traffic'
+  /** `service/default/shop`, `ingress/…` or `gateway/…`. */
+  readonly target: string
+  readonly perSecond: number
+  /** These default to the target's first port and first rule. */
+  readonly port?: number
+  readonly host?: string
+  readonly path?: string
+}
+
 export type Fault =
+  | TrafficFault
   | { readonly type: 'power'; readonly machine: string; readonly on: boolean }
   | { readonly type: 'crash'; readonly machine: string; readonly program: string }
   /** systemctl stop / start. */
@@ -13,7 +26,7 @@ export type Fault =
     }
   | { readonly type: 'slow-link'; readonly machine: string; readonly extraMs: number; readonly loss: number }
   | { readonly type: 'cordon'; readonly node: string; readonly cordoned: boolean }
-  /** People outside visit a Service (`namespace/name`) at its port on the nodes; they leave when it is no times a second. */
+  /** The traffic of runs saved by 0.1.0 and 0.2.0: to a Service (`namespace/name`) at its port on the nodes. */
   | {
       readonly type: 'visits'
       /** Where they are. */

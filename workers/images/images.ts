@@ -13,6 +13,7 @@ import { pauseImage } from './pause.ts'
 import { perlImage } from './perl.ts'
 import { memcachedImage, redisImage } from './redis.ts'
 import { runtimeImages } from './runtimes.ts'
+import { shopImage } from './shop.ts'
 import { argocdImage } from './stand-in/argocd.ts'
 import { stressImage } from './stress.ts'
 import { toolboxImages } from './toolboxes.ts'
@@ -40,6 +41,7 @@ const images: readonly ImageBehaviour[] = [
   postgresImage,
   redisImage,
   ...runtimeImages,
+  shopImage,
   stressImage,
   ...toolboxImages,
   zookeeperImage,

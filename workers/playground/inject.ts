@@ -5,6 +5,7 @@ import type { Fault } from '../contract/fault.ts'
 import type { Outcome } from './outcome.ts'
 
 export function inject(cluster: Cluster, fault: Fault): Outcome<void> {
+  if (fault.type === 'traffic') throw new Error('traffic is started by the laptop')
   const { simulation } = cluster
   const machine = simulation.machine('node' in fault ? 'laptop' : fault.machine)
   if (!machine) throw new Error(`there is no machine ${'machine' in fault ? fault.machine : 'laptop'}`)

@@ -7,6 +7,7 @@ import { clients } from '../cluster/clients.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { installVagrant } from '../cluster/install-vagrant.ts'
 import { apiServerAddress } from '../cluster/kubeadm-files.ts'
+import type { TrafficFault } from '../contract/fault.ts'
 import type { Completion, TerminalId, TerminalOutput } from '../contract/terminal.ts'
 import type { CompletionSource } from '../os/shell/completion.ts'
 import { applyText } from './apply-text.ts'
@@ -18,13 +19,17 @@ import { putFile } from './put-file.ts'
 import type { Input } from './recorder.ts'
 import { registerImage } from './register-image.ts'
 import { runScript } from './run-script.ts'
+import type { SavedFlow } from './saved/saved-state.ts'
 import { Terminal } from './terminal.ts'
+import type { TrafficGenerator } from './traffic/traffic-generator.ts'
 
 /** The outcome of what is done at once. */
 const atOnce: Outcome<void> = { result: Promise.resolve() }
 
 export class Laptop {
   readonly outside: OutsideClient
+  /** Undefined until traffic is first sent. */
+  traffic: TrafficGenerator | undefined
   readonly #cluster: Cluster
   readonly #terminals = new Map<TerminalId, Terminal>()
   readonly #createTerminal: (id: TerminalId) => Terminal
@@ -58,6 +63,13 @@ export class Laptop {
       .filter(([, script]) => script !== '')
   }
 
+  /** Virtual time stands still while the generator loads. */
+  setTraffic(fault: TrafficFault, earlier?: SavedFlow['totals']): Promise<void> {
+    return this.#cluster.simulation.agenda
+      .load(() => import('./traffic/traffic-generator.ts'))
+      .then(({ TrafficGenerator }) => (this.traffic ??= new TrafficGenerator(this.#cluster)).set(fault, earlier))
+  }
+
   #terminal(id: TerminalId = 0): Terminal {
     const terminal = this.#terminals.get(id) ?? this.#createTerminal(id)
     this.#terminals.set(id, terminal)
@@ -83,8 +95,12 @@ export class Laptop {
         return runScript(this.#cluster, input)
       case 'image':
         return registerImage(this.#cluster, input)
-      case 'chaos':
-        return inject(this.#cluster, input.fault)
+      case 'chaos': {
+        const { fault } = input
+        if (fault.type !== 'traffic') return inject(this.#cluster, fault)
+        this.#cluster.simulation.input('chaos', fault, () => void this.setTraffic(fault))
+        return atOnce
+      }
       case 'machine':
         return changeMachine(this.#cluster, input.change)
       case 'request':

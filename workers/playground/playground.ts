@@ -31,6 +31,7 @@ import { openRun } from './saved/open-run.ts'
 import type { Run } from './saved/run.ts'
 import type { RunDriver } from './saved/run-driver.ts'
 import type { RunSaver } from './saved/run-saver.ts'
+import type { FlowLog } from './traffic/flow-log.ts'
 import type { WalkthroughPlayer } from './walkthrough/walkthrough-player.ts'
 
 export class Playground implements ClusterApi {
@@ -278,6 +279,11 @@ export class Playground implements ClusterApi {
   async fingerprint() {
     const { trace, agenda } = this.#running().cluster.simulation
     return { hash: trace.hash, records: trace.count, nowMs: agenda.nowMs }
+  }
+
+  /** Oldest first. */
+  get trafficFlows(): readonly FlowLog[] {
+    return this.#run?.laptop.traffic?.flows ?? []
   }
 
   async ping(): Promise<void> {}

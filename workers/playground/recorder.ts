@@ -56,7 +56,8 @@ export class Recorder {
 
   #describe(input: RecordedInput, field: string): string {
     const machine = input.type === 'chaos' && /\.(machine|node)$/.test(field) && input.fault
-    if (machine) return `there is no machine ${'node' in machine ? machine.node : machine.machine}`
+    if (machine && machine.type !== 'traffic')
+      return `there is no machine ${'node' in machine ? machine.node : machine.machine}`
     return `the input is not valid: ${field} is missing, too long or out of range`
   }
 }

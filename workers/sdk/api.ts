@@ -62,6 +62,16 @@ export type Cluster = {
    * await cluster.chaos({ type: 'power', machine: 'worker-1', on: false })
    */
   chaos(fault: Fault): Promise<void>
+  /**
+   * Sends HTTP requests to a Service, an Ingress or a Gateway while virtual time passes. Calling it again for the same target
+   * changes the rate.
+   *
+   * @example
+   * const traffic = await cluster.sendTraffic('service/shop', { perSecond: 20 })
+   * await cluster.exec('kubectl rollout restart deployment/shop && kubectl rollout status deployment/shop')
+   * const { failed } = await traffic.stop()
+   */
+  sendTraffic(target: string, options?: TrafficOptions): Promise<Traffic>
   /** The machines as they are now, including the laptop and others outside the cluster. */
   machines(): Promise<MachineInfo[]>
   /**
@@ -100,6 +110,33 @@ export type Cluster = {
   listen(options?: ListenOptions): Promise<Listener>
   /** Stops the cluster and its listener. Pending and later calls reject. */
   close(): Promise<void>
+}
+
+export type TrafficOptions = {
+  /** Above 0, and at most 100. Default: 10. */
+  readonly perSecond?: number
+  /** Default: `default`. */
+  readonly namespace?: string
+  /** These default to the target's first port and first rule. */
+  readonly port?: number
+  readonly host?: string
+  readonly path?: string
+}
+
+export type Traffic = {
+  /** Of the requests that have finished. */
+  totals(): Promise<TrafficTotals>
+  /** Stops sending, and lets virtual time pass until the requests in flight have finished. */
+  stop(): Promise<TrafficTotals>
+}
+
+export type TrafficTotals = {
+  succeeded: number
+  failed: number
+  /** The number of failures by cause, such as `not-listening` or `no-endpoints`. */
+  causes: Record<string, number>
+  /** Of successful requests. */
+  latencyMs: { median: number; p99: number }
 }
 
 /** All but the size are for nodes that are not bare. */

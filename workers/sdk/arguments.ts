@@ -4,9 +4,10 @@ import { NotARecording } from '../../recording/fields.ts'
 import { readRecording } from '../../recording/read-recording.ts'
 import { presetMinors } from '../apimachinery/release-history.ts'
 import { topologyKind, topologyOf } from '../cluster/topology.ts'
+import type { TrafficFault } from '../contract/fault.ts'
 import type { Recording } from '../contract/recording.ts'
 import type { Simulation } from '../simulation/simulation.ts'
-import type { ClusterOptions, Duration, Fault } from './api.ts'
+import type { ClusterOptions, Duration, Fault, TrafficOptions } from './api.ts'
 import { checkKeys, invalid } from './invalid-argument.ts'
 import { withMachines } from './machine-options.ts'
 
@@ -100,4 +101,15 @@ function findNamed<T extends { readonly name: string }>(field: string, wanted: s
   const names = [...new Set(candidates.map(({ name }) => name))]
   const expected = `one of ${names.slice(0, 12).join(', ')}${names.length > 12 ? ', …' : ''}`
   return candidates.find(({ name }) => name === wanted) ?? invalid(field, expected, wanted)
+}
+
+export function trafficFault(target: string, options: TrafficOptions): TrafficFault {
+  checkKeys(options, ['perSecond', 'namespace', 'port', 'host', 'path'])
+  const [, kind, name] = (typeof target === 'string' && /^(service|ingress|gateway)\/([a-z0-9.-]+)$/.exec(target)) || []
+  if (!kind) invalid('target', 'service/NAME, ingress/NAME or gateway/NAME', target)
+  const { perSecond = 10, namespace = 'default', ...request } = options
+  if (!(typeof perSecond === 'number' && perSecond > 0 && perSecond <= 100))
+    invalid('perSecond', 'above 0 and at most 100', perSecond)
+  if (!/^[a-z0-9-]+$/.test(namespace)) invalid('namespace', 'the name of a namespace', namespace)
+  return { type: 'traffic', target: `${kind}/${namespace}/${name}`, perSecond, ...request }
 }

@@ -26,8 +26,11 @@ import type {
   MachineInfo,
   MachineOptions,
   MachineSettings,
+  Traffic,
+  TrafficOptions,
+  TrafficTotals,
 } from './api.ts'
-import { checkFault, durationMs, initialRecording } from './arguments.ts'
+import { checkFault, durationMs, initialRecording, trafficFault } from './arguments.ts'
 import { imageLabels } from './image-definition.ts'
 import { checkKeys, invalid } from './invalid-argument.ts'
 import { additionOf, infoOf, machineNamed, updateOf } from './machine-options.ts'
@@ -50,6 +53,8 @@ const defaultTimeoutMs = 3_600_000
 const interruptGraceMs = 5000
 /** The exit code of timeout(1). */
 const timedOutCode = 124
+/** Longer than the timeouts of a name lookup and a request together. */
+const drainLimitMs = 5000
 const pollMs = 2
 
 export class Session implements Cluster {
@@ -137,6 +142,22 @@ export class Session implements Cluster {
     return this.#enqueue(() => {
       checkFault(fault, this.#simulation)
       return this.#playground.chaos({ ...fault })
+    })
+  }
+
+  sendTraffic(target: string, options: TrafficOptions = {}): Promise<Traffic> {
+    return this.#enqueue(async () => {
+      const fault = trafficFault(target, options)
+      await this.#playground.chaos(fault)
+      const flow = this.#playground.trafficFlows.findLast((one) => one.fault.target === fault.target)
+      if (!flow) throw new Error(`the traffic to ${target} did not start`)
+      const totals = (): TrafficTotals => ({ ...flow.totalsAt(this.nowMs), latencyMs: flow.latencies() })
+      const stop = async (): Promise<TrafficTotals> => {
+        if (flow.fault.perSecond > 0) await this.#playground.chaos({ ...fault, perSecond: 0 })
+        if (flow.inFlight > 0) await this.#run(this.nowMs + drainLimitMs, () => flow.inFlight === 0)
+        return totals()
+      }
+      return { totals: () => this.#enqueue(async () => totals()), stop: () => this.#enqueue(stop) }
     })
   }
 

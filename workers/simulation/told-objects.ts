@@ -56,6 +56,10 @@ export class ToldObjects {
     if (this.#deleted.size > mostDeleted) this.#deleted.delete(this.#deleted.keys().next().value ?? '')
   }
 
+  stored(group: string, kind: string): readonly unknown[] {
+    return Array.from(this.#kindOf({ group, kind }).objects.values(), ({ object }) => object)
+  }
+
   /** What a list says that was not told yet, oldest first: also that a store was put back to what it had been. */
   takeIn(list: ObjectList): readonly Write[] {
     const { resourceVersion, askedAtMs } = list

@@ -183,6 +183,11 @@ export class Trace {
     for (const listener of this.#listeners) listener(record)
   }
 
+  /** The API objects of one kind, as last written. */
+  storedObjects(group: string, kind: string): readonly unknown[] {
+    return this.#told.stored(group, kind)
+  }
+
   /** How many records were appended. */
   get count(): number {
     return this.#nextId - 1

@@ -17,6 +17,7 @@ export function describeInput(input: RecordedInput | undefined): string {
       if (input.text.startsWith('{"save":')) return ':w'
       return input.text.startsWith('{"quit":') ? ':q' : input.text.trim().slice(0, maxLength)
     case 'chaos':
+      if (input.fault.type === 'traffic') return `traffic ${input.fault.target}`
       return `${input.fault.type} ${'node' in input.fault ? input.fault.node : input.fault.machine}`
     case 'machine':
       return `${input.change.action} ${input.change.machine.name}`

@@ -24,6 +24,8 @@ export function landmarkText({ what, values, lane }: Landmark, text: LateMessage
       return text.what.partition(of('machine'), isSet('cut'))
     case 'slow-link':
       return text.what.slowLink(of('machine'))
+    case 'traffic':
+      return text.what.visits(of('target').replace(/^.*\//, ''), Number(values['perSecond'] ?? 0))
     case 'visits':
       return text.what.visits(of('service'), Number(values['perSecond'] ?? 0))
     case 'cordon':

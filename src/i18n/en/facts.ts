@@ -78,7 +78,7 @@ export const facts = {
   'fault-other': one((v) => `You injected a fault: ${v['text']}.`),
   visits: one((v) =>
     Number(v['perSecond']) > 0
-      ? `You started traffic to Service ${v['service']}: ${v['perSecond']} requests per second.`
+      ? `You started traffic to ${v['service']}: ${v['perSecond']} requests per second.`
       : 'You stopped the traffic.',
   ),
   cordon: one((v) => `You ${v['cordoned'] === 1 ? 'cordoned' : 'uncordoned'} node ${v['node']}.`),

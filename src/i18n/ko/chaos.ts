@@ -64,7 +64,7 @@ export const chaos: Messages['chaos'] = {
     cordoned: (node) => `${node} 노드의 스케줄링을 차단했습니다`,
     uncordoned: (node) => `${node} 노드의 스케줄링 차단을 해제했습니다`,
     network: (machine, state) => `${machine} 네트워크: ${state}`,
-    visits: (service) => `${service} 서비스로 트래픽을 보내고 있습니다`,
+    visits: (service) => `${service}에 트래픽을 보내고 있습니다`,
     noVisits: '트래픽을 중지했습니다',
   },
   fromOutside: '외부 접근',

@@ -90,7 +90,7 @@ export const facts = {
   'fault-other': one((v) => `장애를 주입했습니다: ${v['text']}.`),
   visits: one((v) =>
     Number(v['perSecond']) > 0
-      ? `${v['service']} 서비스로 초당 ${v['perSecond']}회 요청을 보내기 시작했습니다.`
+      ? `${v['service']}에 초당 ${v['perSecond']}회 요청을 보내기 시작했습니다.`
       : '트래픽을 중지했습니다.',
   ),
   cordon: one((v) => `${v['node']} 노드를 ${v['cordoned'] === 1 ? 'cordon' : 'uncordon'}했습니다.`),

@@ -359,6 +359,7 @@ export const knownImages: readonly KnownImage[] = [
     ports: ['80/tcp'],
     versions: ['1.0', '1.0'],
   },
+  { repository: 'docker.io/example/shop', megabytes: 12, layers: 3, cmd: ['shop'], ports: ['8080/tcp'] },
   {
     repository: 'gcr.io/google-samples/hello-app',
     megabytes: 4.5,

@@ -92,6 +92,8 @@ function ofFault(fault: Readonly<Record<string, unknown>>): Fact {
       return fact('fault-slow', values)
     case 'cordon':
       return fact('cordon', values)
+    case 'traffic':
+      return fact('visits', { ...values, service: String(fault['target']).replace(/^.*\//, '') })
     case 'visits':
       return fact('visits', values)
     default:

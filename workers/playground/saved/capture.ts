@@ -15,7 +15,7 @@ export async function captureRun(run: Run, giveWay: GiveWay): Promise<Capture> {
     machines.push(captureMachine(cluster, machine))
     await giveWay()
   }
-  const state = { machines, linkFaults, shells: laptop.shellScripts() }
+  const state = { machines, linkFaults, shells: laptop.shellScripts(), traffic: laptop.traffic?.snapshot() ?? [] }
   return { atMs: nowMs, inputCount: recorder.inputs.length, replayCost, state }
 }
 

@@ -21,5 +21,7 @@ export async function restoreRun(recording: Recording, from: DecodedCheckpoint, 
   for (const fault of state.linkFaults) inject(cluster, fault)
   const laptop = await driver.createLaptop(cluster, state.shells)
   await driver.runTo(startMs + warmUpMs)
+  for (const { fault, totals } of state.traffic ?? []) void laptop.setTraffic(fault, totals)
+  await cluster.simulation.agenda.settle()
   return new Run(cluster, laptop, recording, checkpoint, state.linkFaults)
 }

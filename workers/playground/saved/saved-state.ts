@@ -1,6 +1,9 @@
 import type { MachineState } from '../../cluster/checkpoint/machine-state.ts'
-import type { Fault } from '../../contract/fault.ts'
+import type { Fault, TrafficFault } from '../../contract/fault.ts'
 import type { RecordedInput } from '../../contract/recording.ts'
+import type { TrafficTotals } from '../../contract/traffic.ts'
+
+export type SavedFlow = { readonly fault: TrafficFault; readonly totals: TrafficTotals }
 
 /** The decoded content of a checkpoint. */
 export type SavedState = {
@@ -9,6 +12,7 @@ export type SavedState = {
   readonly linkFaults: readonly Fault[]
   /** For each terminal tab, a script that restores its directory, variables, aliases and functions. */
   readonly shells: readonly (readonly [terminal: number, script: string])[]
+  readonly traffic?: readonly SavedFlow[]
 }
 
 /** The link faults that are active after `inputs`: the last one of each machine replaces those before it. */

@@ -13,9 +13,12 @@ import type { KeyValue } from '../../protocols/etcd.ts'
 import type { GiveWay } from '../../simulation/agenda.ts'
 import { hashText } from '../../simulation/random.ts'
 import { packLines, unpackLines } from './packed-lines.ts'
-import type { SavedState } from './saved-state.ts'
+import type { SavedFlow, SavedState } from './saved-state.ts'
 
-type Line = readonly [tag: 'value' | 'machine' | 'file' | 'etcd' | 'key' | 'fault' | 'shell', value: unknown]
+type Line = readonly [
+  tag: 'value' | 'machine' | 'file' | 'etcd' | 'key' | 'fault' | 'shell' | 'traffic',
+  value: unknown,
+]
 
 /** Undefined if the state is too large. A checksum follows the data, because fflate does not verify gzip's own. */
 export async function encodeState(state: SavedState, giveWay: GiveWay): Promise<string | undefined> {
@@ -29,7 +32,12 @@ export async function decodeState(text: string, topology: Topology, giveWay: Giv
   if (checksum !== `${hashText(packed)}`) fail('checkpoint.state')
   const initial = new Set(topology.machines.map(({ name }) => name))
   const names = new Set<string>()
-  const state = { machines: [] as MachineState[], linkFaults: [] as Fault[], shells: [] as [number, string][] }
+  const state = {
+    machines: [] as MachineState[],
+    linkFaults: [] as Fault[],
+    shells: [] as [number, string][],
+    traffic: [] as SavedFlow[],
+  }
   const values: unknown[] = []
   let [files, etcd, keys]: [DiskEntry[], EtcdDirectory[], KeyValue[]] = [[], [], []]
   const readers: Readonly<Record<Line[0], (value: unknown) => unknown>> = {
@@ -60,6 +68,7 @@ export async function decodeState(text: string, topology: Topology, giveWay: Giv
         etcd,
       })
     },
+    traffic: (value) => state.traffic.push(readFlow(value)),
     shell: (value) => {
       const shell = withText<{ script: string }>(value, 'script')
       state.shells.push([numberAt(shell, 'terminal', 'checkpoint.shell', 0, 99), shell.script])
@@ -71,7 +80,7 @@ export async function decodeState(text: string, topology: Topology, giveWay: Giv
   return state
 }
 
-function* linesOf({ machines, linkFaults, shells }: SavedState): Generator<Line> {
+function* linesOf({ machines, linkFaults, shells, traffic = [] }: SavedState): Generator<Line> {
   // The members of an etcd cluster hold the same values, which are written once.
   const values = new Map<unknown, number>()
   for (const { value } of machines.flatMap(({ etcd }) => etcd).flatMap(({ keys }) => keys)) {
@@ -89,6 +98,25 @@ function* linesOf({ machines, linkFaults, shells }: SavedState): Generator<Line>
   }
   yield* linkFaults.map((fault): Line => ['fault', fault])
   yield* shells.map(([terminal, script]): Line => ['shell', { terminal, script }])
+  yield* traffic.map((flow): Line => ['traffic', flow])
+}
+
+function readFlow(value: unknown): SavedFlow {
+  const at = 'checkpoint.traffic'
+  const flow = recordAt(value, at)
+  const fault = readFault(flow['fault'], at, new Set())
+  const totals = recordAt(flow['totals'], at)
+  const causes = recordAt(totals['causes'], at)
+  const count = (record: typeof totals, key: string): number => numberAt(record, key, at, 0, Number.MAX_SAFE_INTEGER)
+  if (fault.type !== 'traffic') return fail(at)
+  return {
+    fault,
+    totals: {
+      succeeded: count(totals, 'succeeded'),
+      failed: count(totals, 'failed'),
+      causes: Object.fromEntries(Object.keys(causes).map((cause) => [cause, count(causes, cause)])),
+    },
+  }
 }
 
 function withText<T>(value: unknown, field: keyof T & string): T {

@@ -1,0 +1,75 @@
+// Generated traffic: requests to a Service, an Ingress or a Gateway, and their results.
+
+/** Why a request failed. docs/traffic.md explains each. */
+export type FailureCause =
+  | 'no-address'
+  | 'name-not-found'
+  | 'dns-unavailable'
+  | 'no-route'
+  | 'no-endpoints'
+  | 'policy'
+  | 'node-unreachable'
+  | 'dropped'
+  | 'not-listening'
+  | 'pod-terminating'
+  | 'reset'
+  | 'timeout'
+  | 'overloaded'
+  | 'http-error'
+
+/** Where on its way a request stopped. `entry` is the Ingress or Gateway. */
+export type RequestStage = 'client' | 'dns' | 'entry' | 'service' | 'network' | 'pod'
+
+export type RequestFailure = {
+  readonly cause: FailureCause
+  readonly stage: RequestStage
+  /** The machine on which it stopped, or ''. */
+  readonly machine: string
+  /** What the client saw: an error message or an HTTP status line. */
+  readonly error: string
+  /** `namespace/name` of the NetworkPolicies that denied it. */
+  readonly policy?: string
+}
+
+export type TrafficRequest = {
+  /** Counts from 1 within its flow. */
+  readonly id: number
+  readonly sentAtMs: number
+  /** Absent while it is in flight. */
+  readonly doneAtMs?: number
+  /** The backend that it was routed to. */
+  readonly pod?: { readonly uid: string; readonly name: string }
+  readonly failure?: RequestFailure
+}
+
+export type TrafficTotals = {
+  readonly succeeded: number
+  readonly failed: number
+  readonly causes: Readonly<Partial<Record<FailureCause, number>>>
+}
+
+/** The requests that were sent in one second. */
+export type TrafficSecond = {
+  readonly atMs: number
+  readonly succeeded: number
+  readonly failed: number
+  readonly pending: number
+  /** Of the successful requests; 0 if there is none. */
+  readonly medianLatencyMs: number
+  readonly firstFailure?: TrafficRequest
+}
+
+/** One target's traffic at the time shown. */
+export type TrafficModel = TrafficTotals & {
+  /** `service/default/shop`. */
+  readonly target: string
+  /** 0 once it has been stopped. */
+  readonly perSecond: number
+  /** The last minute, oldest first. A second without requests is left out. */
+  readonly seconds: readonly TrafficSecond[]
+  /** The user's commands and faults in that minute. */
+  readonly actions: readonly { readonly atMs: number; readonly text: string }[]
+  /** The latest requests, for animation. */
+  readonly recent: readonly TrafficRequest[]
+  readonly lastFailure?: TrafficRequest
+}

@@ -1,0 +1,151 @@
+// The requests sent to one target. Entries are only appended and completed, so any past moment can be read back.
+import type { TrafficFault } from '../../contract/fault.ts'
+import type {
+  FailureCause,
+  TrafficModel,
+  TrafficRequest,
+  TrafficSecond,
+  TrafficTotals,
+} from '../../contract/traffic.ts'
+
+export type LoggedRequest = { -readonly [K in keyof TrafficRequest]: TrafficRequest[K] }
+type Totals = { succeeded: number; failed: number; causes: Partial<Record<FailureCause, number>> }
+
+/** Older requests still count in the totals. */
+const maxRequests = 50_000
+const windowMs = 60_000
+const maxRecent = 120
+
+export const noTotals: TrafficTotals = { succeeded: 0, failed: 0, causes: {} }
+
+export class FlowLog {
+  readonly startedAtMs: number
+  readonly #settings: { readonly atMs: number; readonly fault: TrafficFault }[]
+  #requests: LoggedRequest[] = []
+  /** Including requests that have left the log, or that were sent before a checkpoint. */
+  readonly #totals: Totals
+  #sent: number
+
+  constructor(atMs: number, fault: TrafficFault, earlier: TrafficTotals) {
+    this.startedAtMs = atMs
+    this.#settings = [{ atMs, fault }]
+    this.#totals = { ...earlier, causes: { ...earlier.causes } }
+    this.#sent = earlier.succeeded + earlier.failed
+  }
+
+  /** The settings now. */
+  get fault(): TrafficFault {
+    return this.#settingsAt(Number.POSITIVE_INFINITY)
+  }
+
+  get succeeded(): number {
+    return this.#totals.succeeded
+  }
+
+  get inFlight(): number {
+    return this.#sent - this.#totals.succeeded - this.#totals.failed
+  }
+
+  change(atMs: number, fault: TrafficFault): void {
+    this.#settings.push({ atMs, fault })
+  }
+
+  add(sentAtMs: number): LoggedRequest {
+    if (this.#requests.length >= maxRequests) this.#requests = this.#requests.slice(maxRequests / 10)
+    const request = { id: ++this.#sent, sentAtMs }
+    this.#requests.push(request)
+    return request
+  }
+
+  finish(request: LoggedRequest, doneAtMs: number, failure: TrafficRequest['failure']): void {
+    request.doneAtMs = doneAtMs
+    if (failure) request.failure = failure
+    count(this.#totals, request, 1)
+  }
+
+  /** Of the requests that had finished by `atMs`. */
+  totalsAt(atMs: number): TrafficTotals {
+    const totals = { ...this.#totals, causes: { ...this.#totals.causes } }
+    // No request lasts as long as the window.
+    for (const request of this.#sentBetween(atMs - windowMs, Number.POSITIVE_INFINITY))
+      if ((request.doneAtMs ?? 0) > atMs) count(totals, request, -1)
+    return totals
+  }
+
+  /** The median and the 99th percentile of the successful requests in the log. */
+  latencies(): { readonly median: number; readonly p99: number } {
+    const sorted = sortedLatencies(this.#requests)
+    return { median: percentile(sorted, 0.5), p99: percentile(sorted, 0.99) }
+  }
+
+  modelAt(atMs: number, actions: TrafficModel['actions']): TrafficModel {
+    const { target, perSecond } = this.#settingsAt(atMs)
+    const asOf = ({ id, sentAtMs, pod, ...end }: LoggedRequest): TrafficRequest => ({
+      id,
+      sentAtMs,
+      ...(pod && { pod }),
+      ...((end.doneAtMs ?? 0) <= atMs && end),
+    })
+    const requests = this.#sentBetween(Math.floor((atMs - windowMs) / 1000) * 1000, atMs).map(asOf)
+    const bySecond = new Map<number, TrafficRequest[]>()
+    for (const request of requests) {
+      const secondMs = Math.floor(request.sentAtMs / 1000) * 1000
+      bySecond.set(secondMs, bySecond.get(secondMs) ?? [])
+      bySecond.get(secondMs)?.push(request)
+    }
+    const totals = this.totalsAt(atMs)
+    const lastFailure =
+      totals.failed > 0 && this.#requests.findLast(({ failure, doneAtMs = 0 }) => failure && doneAtMs <= atMs)
+    return {
+      ...totals,
+      target,
+      perSecond,
+      seconds: [...bySecond].map(([secondMs, sent]) => secondOf(secondMs, sent)),
+      actions,
+      recent: requests.slice(-maxRecent),
+      ...(lastFailure && { lastFailure }),
+    }
+  }
+
+  #settingsAt(atMs: number): TrafficFault {
+    return (this.#settings.findLast((one) => one.atMs <= atMs) ?? this.#settings[0])?.fault as TrafficFault
+  }
+
+  #sentBetween(fromMs: number, untilMs: number): readonly LoggedRequest[] {
+    const end = this.#requests.findLastIndex(({ sentAtMs }) => sentAtMs <= untilMs) + 1
+    return this.#requests.slice(this.#requests.findLastIndex(({ sentAtMs }) => sentAtMs < fromMs) + 1, end)
+  }
+}
+
+function count(totals: Totals, { failure }: TrafficRequest, by: 1 | -1): void {
+  if (!failure) {
+    totals.succeeded += by
+    return
+  }
+  totals.failed += by
+  totals.causes[failure.cause] = (totals.causes[failure.cause] ?? 0) + by
+  if (totals.causes[failure.cause] === 0) delete totals.causes[failure.cause]
+}
+
+function secondOf(atMs: number, requests: readonly TrafficRequest[]): TrafficSecond {
+  const failed = requests.filter(({ failure }) => failure)
+  const latencies = sortedLatencies(requests)
+  return {
+    atMs,
+    succeeded: latencies.length,
+    failed: failed.length,
+    pending: requests.length - latencies.length - failed.length,
+    medianLatencyMs: percentile(latencies, 0.5),
+    ...(failed[0] && { firstFailure: failed[0] }),
+  }
+}
+
+function sortedLatencies(requests: readonly TrafficRequest[]): readonly number[] {
+  return requests
+    .flatMap(({ sentAtMs, doneAtMs, failure }) => (doneAtMs === undefined || failure ? [] : [doneAtMs - sentAtMs]))
+    .sort((a, b) => a - b)
+}
+
+function percentile(sorted: readonly number[], fraction: number): number {
+  return sorted[Math.floor(sorted.length * fraction)] ?? 0
+}

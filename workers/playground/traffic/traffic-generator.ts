@@ -1,0 +1,185 @@
+// Sends HTTP requests at a steady rate over the simulated network, and logs what becomes of each.
+// It stands outside the cluster: it reads API objects only to find an address, as a person would before running curl.
+import type { Pod } from '../../apis/core/types.ts'
+import type { Cluster } from '../../cluster/cluster.ts'
+import type { TrafficFault } from '../../contract/fault.ts'
+import type { RequestFailure, TrafficTotals } from '../../contract/traffic.ts'
+import type { Dns } from '../../protocols/dns.ts'
+import type { Http } from '../../protocols/http.ts'
+import type { Timer } from '../../simulation/agenda.ts'
+import type { Host } from '../../simulation/host.ts'
+import { idleProgram } from '../../simulation/idle-program.ts'
+import { Random } from '../../simulation/random.ts'
+import type { SavedFlow } from '../saved/saved-state.ts'
+import { type Destination, destinationOf, type ListObjects } from './destination.ts'
+import { diagnose, type Symptom } from './diagnose.ts'
+import { FlowLog, type LoggedRequest, noTotals } from './flow-log.ts'
+import { RequestTracker } from './request-tracker.ts'
+
+/** For the name lookup, and again for the request. */
+const timeoutMs = 2000
+/** How long an address is used before the API objects are read again. */
+const destinationTtlMs = 500
+const maxStoppedFlows = 20
+const reportEveryMs = 500
+const reportedRequests = 20
+
+export class TrafficGenerator {
+  /** Oldest first. A target that is stopped and started again gets a new flow. */
+  readonly flows: FlowLog[] = []
+  readonly #cluster: Cluster
+  readonly #random: Random
+  readonly #tracker: RequestTracker
+  readonly #timers = new Map<FlowLog, Timer>()
+  readonly #clients = new Map<string, Host>()
+  /** The errors of the latest requests, '' for a success. */
+  #latest: readonly string[] = []
+  #reportedAtMs = 0
+
+  constructor(cluster: Cluster) {
+    const { trace, seed } = cluster.simulation
+    this.#cluster = cluster
+    this.#random = new Random(seed, 'traffic')
+    this.#tracker = new RequestTracker(this.#list<Pod>('', 'Pod'))
+    trace.subscribe((record) => this.#tracker.see(record))
+  }
+
+  /** Starts, changes or, at a rate of 0, stops the traffic to a target. */
+  set(fault: TrafficFault, earlier: TrafficTotals = noTotals): void {
+    let flow = [...this.#timers.keys()].find((one) => one.fault.target === fault.target)
+    if (flow) {
+      flow.change(this.#nowMs, fault)
+      this.#timers.get(flow)?.cancel()
+      this.#timers.delete(flow)
+    } else if (fault.perSecond > 0 || earlier !== noTotals) {
+      flow = new FlowLog(this.#nowMs, fault, earlier)
+      this.flows.push(flow)
+    }
+    if (flow && fault.perSecond > 0) this.#run(flow)
+    const stopped = this.flows.filter((one) => !this.#timers.has(one))
+    if (stopped[0] && stopped.length > maxStoppedFlows) this.flows.splice(this.flows.indexOf(stopped[0]), 1)
+    this.#report()
+  }
+
+  /** For a checkpoint. */
+  snapshot(): readonly SavedFlow[] {
+    return this.flows.map((flow) => ({ fault: flow.fault, totals: flow.totalsAt(this.#nowMs) }))
+  }
+
+  get #nowMs(): number {
+    return this.#cluster.simulation.agenda.nowMs
+  }
+
+  readonly #list: ListObjects = <T>(group: string, kind: string) =>
+    this.#cluster.simulation.trace.storedObjects(group, kind) as T[]
+
+  #run(flow: FlowLog): void {
+    const { agenda } = this.#cluster.simulation
+    const { fault } = flow
+    let destination: Destination | undefined
+    let staleAtMs = 0
+    const tick = (): void => {
+      // Without a cause, so that requests do not count as effects of the input that started them.
+      this.#timers.set(flow, agenda.schedule(agenda.nowMs + 1000 / fault.perSecond, tick, 0))
+      if (agenda.nowMs >= staleAtMs) {
+        destination = destinationOf(fault, this.#list)
+        staleAtMs = agenda.nowMs + destinationTtlMs
+      }
+      this.#send(flow, destination)
+    }
+    this.#timers.set(flow, agenda.schedule(agenda.nowMs, tick, 0))
+  }
+
+  #send(flow: FlowLog, destination: Destination | undefined): void {
+    const request = flow.add(this.#nowMs)
+    const client = destination && this.#client(destination.from)
+    const fail = (cause: RequestFailure['cause'], stage: RequestFailure['stage'], error: string): void =>
+      this.#finish(flow, request, { cause, stage, machine: client?.machine.name ?? '', error })
+    if (!destination) return fail('no-address', 'entry', `${flow.fault.target} has no address`)
+    if (!client) return fail('node-unreachable', 'client', 'no machine is on to send the request from')
+    if (destination.from === 'outside')
+      return this.#get(client, this.#random.pick(destination.addresses), destination, flow, request)
+    const { name, port, nameServer } = destination
+    if (!nameServer) return fail('dns-unavailable', 'dns', `lookup ${name}: there is no Service kube-dns`)
+    client.network.ask<Dns>(
+      'dns',
+      `${nameServer}:53`,
+      { question: name, type: 'A' },
+      ({ rcode, answers }) => {
+        const addresses = answers.flatMap((one) => (one.type === 'A' ? [`${one.address}:${port}`] : []))
+        if (addresses.length > 0) this.#get(client, this.#random.pick(addresses), destination, flow, request)
+        else if (rcode === 'NXDOMAIN' || rcode === 'NOERROR')
+          fail('name-not-found', 'dns', `lookup ${name}: no such host`)
+        else fail('dns-unavailable', 'dns', `lookup ${name}: ${rcode}`)
+      },
+      ({ message }) => fail('dns-unavailable', 'dns', `lookup ${name} on ${nameServer}:53: ${message}`),
+      { timeoutMs },
+    )
+  }
+
+  #get(client: Host, address: string, destination: Destination, flow: FlowLog, request: LoggedRequest): void {
+    const { host, path, hasProxy } = destination
+    const backend = (): LoggedRequest['pod'] => {
+      const pod = sighting.pods[hasProxy ? 1 : 0]
+      return pod && { uid: pod.uid, name: pod.name }
+    }
+    const end = (symptom: Symptom | undefined): void => {
+      const pod = backend()
+      if (pod) request.pod = pod
+      this.#tracker.release(sighting)
+      this.#finish(flow, request, symptom && diagnose(symptom, sighting, hasProxy))
+    }
+    const sighting = this.#tracker.follow(hasProxy, () =>
+      client.network.ask<Http>(
+        'http',
+        address,
+        { method: 'GET', path, headers: { host, 'user-agent': 'Mozilla/5.0', accept: '*/*' }, body: '' },
+        ({ status, body }) =>
+          end(status >= 200 && status < 400 ? undefined : { status, error: status ? `HTTP ${status}` : body }),
+        ({ message }) => end({ status: 0, error: message }),
+        { timeoutMs },
+      ),
+    )
+  }
+
+  #finish(flow: FlowLog, request: LoggedRequest, failure: RequestFailure | undefined): void {
+    flow.finish(request, this.#nowMs, failure)
+    this.#latest = [...this.#latest.slice(1 - reportedRequests), failure?.error ?? '']
+    if (this.#nowMs - this.#reportedAtMs >= reportEveryMs) this.#report()
+  }
+
+  /** A process to send from: on the clients' machine or the laptop, or inside the cluster on the first node that is on. */
+  #client(from: Destination['from']): Host | undefined {
+    const known = this.#clients.get(from)
+    if (known?.alive) return known
+    const { machines, simulation } = this.#cluster
+    const machine = (from === 'outside' ? ['visitors', 'laptop'] : ['control-plane', 'worker'])
+      .flatMap((wanted) => [...machines.values()].filter(({ role }) => role === wanted))
+      .map(({ name }) => simulation.machine(name))
+      .find((one) => one?.on)
+    if (!machine) return undefined
+    const name = machines.get(machine.name)?.role === 'visitors' ? 'visitors' : 'traffic-client'
+    const client = machine.createHost(machine.start(name, idleProgram))
+    this.#clients.set(from, client)
+    return client
+  }
+
+  /** Updates the Clients card of the diagram. */
+  #report(): void {
+    const { machines, simulation } = this.#cluster
+    const machine = [...machines.values()].find(({ role }) => role === 'visitors')
+    const flow = this.flows.findLast((one) => this.#timers.has(one))
+    const errors = this.#latest.filter(Boolean)
+    this.#reportedAtMs = this.#nowMs
+    if (!machine) return
+    if (!flow) return simulation.trace.state(`${machine.name}/visitors`, { perSecond: 0 })
+    simulation.trace.state(`${machine.name}/visitors`, {
+      service: flow.fault.target.replace(/^service\//, ''),
+      perSecond: flow.fault.perSecond,
+      answered: flow.succeeded,
+      last: this.#latest.length,
+      failed: errors.length,
+      trouble: errors.at(-1) ?? '',
+    })
+  }
+}
