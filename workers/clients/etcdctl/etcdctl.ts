@@ -1,8 +1,9 @@
 // etcdctl for the v3 API: its commands and the flags that all of them have. Like etcdctl/ctlv3/ctl.go.
+
+import type { FlagSpec } from '../../lib/cobra/flag-spec.ts'
 import type { Host } from '../../simulation/host.ts'
-import type { Command } from './cobra/command.ts'
-import type { FlagSpec } from './cobra/flag-spec.ts'
-import { execute } from './cobra/run.ts'
+import type { Command } from './cobrautl/command.ts'
+import { execute } from './cobrautl/run.ts'
 import { authCommand } from './commands/auth.ts'
 import { checkCommand } from './commands/check.ts'
 import { delCommand } from './commands/del.ts'

@@ -1,8 +1,10 @@
 // etcdutl: works on etcd's files, without a running etcd. Like etcdutl/ctl.go.
+
+import { Failure } from '../../lib/cobra/exit.ts'
 import type { Host } from '../../simulation/host.ts'
-import type { Command } from './cobra/command.ts'
-import { exitCodes, Failure } from './cobra/exit.ts'
-import { execute } from './cobra/run.ts'
+import type { Command } from './cobrautl/command.ts'
+import { exitCodes } from './cobrautl/exit-codes.ts'
+import { execute } from './cobrautl/run.ts'
 import { completionCommand, helpCommand, versionCommand } from './commands/small-commands.ts'
 import type { Release } from './release.ts'
 import { defragDataDir } from './snapshot/defrag-files.ts'

@@ -1,7 +1,7 @@
 // Whole numbers as Go's strconv reads them, with its words when they are none.
 
 import { goQuote } from '../../apimachinery/go-string.ts'
-import { Failure } from './cobra/exit.ts'
+import { Failure } from '../../lib/cobra/exit.ts'
 
 /** Throws a {@link Failure} with `words` around what is wrong. */
 export function parseInteger(

@@ -1,8 +1,10 @@
 // Where and as whom to connect: from flags, or from the environment where a flag was not given. Like
 // etcdctl/ctlv3/command/global.go.
-import { type Asker, askSecret } from '../cobra/ask-secret.ts'
-import { Exit, exitCodes, Failure } from '../cobra/exit.ts'
-import { FlagError, type Flags } from '../cobra/flag-set.ts'
+
+import { Exit, Failure } from '../../../lib/cobra/exit.ts'
+import { FlagError, type Flags } from '../../../lib/cobra/flag-set.ts'
+import { type Asker, askSecret } from '../cobrautl/ask-secret.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 import type { Release } from '../release.ts'
 import { logLine, plainLogLine } from './log.ts'
 import { readTls, type Tls } from './tls.ts'

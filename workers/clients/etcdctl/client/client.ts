@@ -12,7 +12,7 @@ import type {
 } from '../../../protocols/etcd.ts'
 import type { ClientStream, Host } from '../../../simulation/host.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
-import { exitCodes } from '../cobra/exit.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 import type { Release } from '../release.ts'
 import type { ClientConfig } from './client-config.ts'
 import { authorityOf, type Endpoint, parseEndpoint } from './endpoint.ts'

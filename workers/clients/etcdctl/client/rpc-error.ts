@@ -1,5 +1,7 @@
 // What a call comes to when it fails: gRPC's code and etcd's words.
-import { exitCodes, Failure } from '../cobra/exit.ts'
+
+import { Failure } from '../../../lib/cobra/exit.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 
 export class RpcError extends Failure {
   /** gRPC's code, such as `FailedPrecondition`; `DeadlineExceeded` when nobody answered in time. */

@@ -1,7 +1,9 @@
 // The client's side of TLS: its certificate, and whom it trusts. Like client/pkg/transport.
+
+import { Failure } from '../../../lib/cobra/exit.ts'
 import { keyPairError } from '../../../lib/x509/verify.ts'
 import type { Host } from '../../../simulation/host.ts'
-import { exitCodes, Failure } from '../cobra/exit.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 
 export type Tls = {
   /** The client's certificate in PEM; empty: it has none. */

@@ -1,7 +1,9 @@
 // etcdctl auth. Like etcdctl/ctlv3/command/auth_command.go.
+
+import { Failure } from '../../../lib/cobra/exit.ts'
 import { RpcError } from '../client/rpc-error.ts'
-import type { Command, Context } from '../cobra/command.ts'
-import { exitCodes, Failure } from '../cobra/exit.ts'
+import type { Command, Context } from '../cobrautl/command.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 import type { Release } from '../release.ts'
 
 export function authCommand({ minor }: Release): Command {

@@ -1,10 +1,11 @@
 // etcdctl check perf: writes at a set rate for a minute and says how it went. Like etcdctl/ctlv3/command/check.go.
 
 import { goQuote } from '../../../apimachinery/go-string.ts'
+import { Exit, Failure } from '../../../lib/cobra/exit.ts'
+import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
 import type { Client } from '../client/client.ts'
-import type { Command, Context } from '../cobra/command.ts'
-import { Exit, exitCodes, Failure } from '../cobra/exit.ts'
-import type { FlagSpec } from '../cobra/flag-spec.ts'
+import type { Command, Context } from '../cobrautl/command.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 import type { Release } from '../release.ts'
 import { prefixEnd } from '../values.ts'
 

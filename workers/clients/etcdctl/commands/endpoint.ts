@@ -1,8 +1,10 @@
 // etcdctl endpoint: asks each endpoint for itself. Like etcdctl/ctlv3/command/ep_command.go.
+
+import { Exit, Failure } from '../../../lib/cobra/exit.ts'
 import type { Client } from '../client/client.ts'
 import { RpcError } from '../client/rpc-error.ts'
-import type { Command, Context } from '../cobra/command.ts'
-import { Exit, exitCodes, Failure } from '../cobra/exit.ts'
+import type { Command, Context } from '../cobrautl/command.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 import { formatDuration } from '../durations.ts'
 import type { EndpointHash, EndpointHealth, EndpointStatus } from '../printers/printer.ts'
 import type { Release } from '../release.ts'

@@ -1,11 +1,12 @@
 // etcdctl get. Like etcdctl/ctlv3/command/get_command.go.
 
 import { goQuote } from '../../../apimachinery/go-string.ts'
+import { Failure } from '../../../lib/cobra/exit.ts'
+import type { Flags } from '../../../lib/cobra/flag-set.ts'
+import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
 import type { RangeRequest, RangeSort } from '../../../protocols/etcd.ts'
-import type { Command, Context } from '../cobra/command.ts'
-import { exitCodes, Failure } from '../cobra/exit.ts'
-import type { Flags } from '../cobra/flag-set.ts'
-import type { FlagSpec } from '../cobra/flag-spec.ts'
+import type { Command, Context } from '../cobrautl/command.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 import type { Release } from '../release.ts'
 import { prefixEnd } from '../values.ts'
 

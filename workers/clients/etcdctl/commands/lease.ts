@@ -1,7 +1,9 @@
 // etcdctl lease. Like etcdctl/ctlv3/command/lease_command.go.
+
+import { Failure } from '../../../lib/cobra/exit.ts'
 import { restated } from '../client/rpc-error.ts'
-import type { Command, Context } from '../cobra/command.ts'
-import { exitCodes, Failure } from '../cobra/exit.ts'
+import type { Command, Context } from '../cobrautl/command.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 import { hex16 } from '../go-text.ts'
 import { parseInteger } from '../numbers.ts'
 import type { Release } from '../release.ts'

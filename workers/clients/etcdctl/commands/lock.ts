@@ -1,9 +1,10 @@
 // etcdctl lock. Like etcdctl/ctlv3/command/lock_command.go.
 
 import { goQuote } from '../../../apimachinery/go-string.ts'
+import { Failure } from '../../../lib/cobra/exit.ts'
 import { runChild } from '../child-process.ts'
-import type { Command, Context } from '../cobra/command.ts'
-import { exitCodes, Failure } from '../cobra/exit.ts'
+import type { Command, Context } from '../cobrautl/command.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 import { Contender, Session } from '../session.ts'
 
 export const lockCommand: Command = {

@@ -1,12 +1,14 @@
 // etcdctl make-mirror: copies keys to another etcd and goes on copying what changes. Like
 // etcdctl/ctlv3/command/make_mirror_command.go and client/v3/mirror.
+
+import { Failure } from '../../../lib/cobra/exit.ts'
+import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
 import type { EtcdWatchResponse, RequestOp } from '../../../protocols/etcd.ts'
 import { Client } from '../client/client.ts'
 import { userOf } from '../client/client-config.ts'
 import { readTls } from '../client/tls.ts'
-import type { Command, Context } from '../cobra/command.ts'
-import { exitCodes, Failure } from '../cobra/exit.ts'
-import type { FlagSpec } from '../cobra/flag-spec.ts'
+import type { Command, Context } from '../cobrautl/command.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 import type { Release } from '../release.ts'
 import { prefixEnd } from '../values.ts'
 

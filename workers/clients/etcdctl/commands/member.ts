@@ -1,9 +1,10 @@
 // etcdctl member. Like etcdctl/ctlv3/command/member_command.go.
 
 import { goQuote } from '../../../apimachinery/go-string.ts'
-import type { Command, Context } from '../cobra/command.ts'
-import { exitCodes, Failure } from '../cobra/exit.ts'
-import type { FlagSpec } from '../cobra/flag-spec.ts'
+import { Failure } from '../../../lib/cobra/exit.ts'
+import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
+import type { Command, Context } from '../cobrautl/command.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 import { parseInteger } from '../numbers.ts'
 import type { Release } from '../release.ts'
 import { isSerializableFlag } from './get.ts'

@@ -1,8 +1,10 @@
 // etcdctl put. Like etcdctl/ctlv3/command/put_command.go.
+
+import { Failure } from '../../../lib/cobra/exit.ts'
+import type { Flags } from '../../../lib/cobra/flag-set.ts'
 import type { PutRequest } from '../../../protocols/etcd.ts'
-import type { Command, Context } from '../cobra/command.ts'
-import { exitCodes, Failure } from '../cobra/exit.ts'
-import type { Flags } from '../cobra/flag-set.ts'
+import type { Command, Context } from '../cobrautl/command.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 import { parseInteger } from '../numbers.ts'
 
 export const putCommand: Command = {

@@ -1,9 +1,10 @@
 // etcdctl role. Like etcdctl/ctlv3/command/role_command.go.
 
+import { Failure } from '../../../lib/cobra/exit.ts'
+import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
 import type { Permission } from '../../../protocols/etcd.ts'
-import type { Command, Context } from '../cobra/command.ts'
-import { exitCodes, Failure } from '../cobra/exit.ts'
-import type { FlagSpec } from '../cobra/flag-spec.ts'
+import type { Command, Context } from '../cobrautl/command.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 import { prefixEnd } from '../values.ts'
 
 const rangeFlags = (verb: string, permission: string): readonly FlagSpec[] => [

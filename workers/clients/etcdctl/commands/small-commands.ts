@@ -1,8 +1,11 @@
 // etcdctl version, help, completion and what 3.4 had besides.
-import { type Command, type Context, nameOf } from '../cobra/command.ts'
-import { exitCodes, Failure } from '../cobra/exit.ts'
-import { showHelp } from '../cobra/run.ts'
-import { localFlags } from '../cobra/usage.ts'
+
+import { localFlags, nameOf } from '../../../lib/cobra/command.ts'
+import { Failure } from '../../../lib/cobra/exit.ts'
+import type { Command, Context } from '../cobrautl/command.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
+import { showHelp } from '../cobrautl/run.ts'
+
 import type { Release } from '../release.ts'
 
 export const versionCommand = (tool: 'etcdctl' | 'etcdutl'): Command => ({

@@ -1,9 +1,11 @@
 // etcdctl compaction, defrag, alarm, move-leader and downgrade: what keeps a group in good order. Like the files of their names in
 // etcdctl/ctlv3/command.
+
+import { Exit, Failure } from '../../../lib/cobra/exit.ts'
+import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
 import { RpcError } from '../client/rpc-error.ts'
-import type { Command, Context } from '../cobra/command.ts'
-import { Exit, exitCodes, Failure } from '../cobra/exit.ts'
-import type { FlagSpec } from '../cobra/flag-spec.ts'
+import type { Command, Context } from '../cobrautl/command.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 import { formatDuration } from '../durations.ts'
 import { parseInteger } from '../numbers.ts'
 import type { Release } from '../release.ts'

@@ -1,7 +1,9 @@
 // etcdctl user. Like etcdctl/ctlv3/command/user_command.go.
-import { askSecret } from '../cobra/ask-secret.ts'
-import type { Command, Context } from '../cobra/command.ts'
-import { exitCodes, Failure } from '../cobra/exit.ts'
+
+import { Failure } from '../../../lib/cobra/exit.ts'
+import { askSecret } from '../cobrautl/ask-secret.ts'
+import type { Command, Context } from '../cobrautl/command.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 
 export const userCommand: Command = {
   use: 'user <subcommand>',

@@ -2,13 +2,14 @@
 // each. Like etcdctl/ctlv3/command/watch_command.go.
 
 import { goQuote } from '../../../apimachinery/go-string.ts'
+import { Failure } from '../../../lib/cobra/exit.ts'
+import { FlagError, Flags } from '../../../lib/cobra/flag-set.ts'
+import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
 import type { EtcdWatchResponse } from '../../../protocols/etcd.ts'
 import { runChild } from '../child-process.ts'
 import type { Client } from '../client/client.ts'
-import type { Command, Context } from '../cobra/command.ts'
-import { exitCodes, Failure } from '../cobra/exit.ts'
-import { FlagError, Flags } from '../cobra/flag-set.ts'
-import type { FlagSpec } from '../cobra/flag-spec.ts'
+import type { Command, Context } from '../cobrautl/command.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 import type { Release } from '../release.ts'
 import { prefixEnd } from '../values.ts'
 import { argify } from './txn.ts'

@@ -1,5 +1,6 @@
 // --write-out=protobuf: answers about keys as they travel over the wire. What is not about keys is refused.
 import { fromUtf8, utf8Bytes } from '../../../apimachinery/utf8.ts'
+import { Failure } from '../../../lib/cobra/exit.ts'
 import type {
   DeleteRangeResponse,
   EtcdHeader,
@@ -9,7 +10,7 @@ import type {
   RangeResponse,
   TxnResponse,
 } from '../../../protocols/etcd.ts'
-import { exitCodes, Failure } from '../cobra/exit.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 import { textOf } from '../values.ts'
 import type { Io, Printer } from './printer.ts'
 import { innerHeaders } from './txn-headers.ts'

@@ -1,5 +1,7 @@
 // What a format cannot print ends the command.
-import { exitCodes, Failure } from '../cobra/exit.ts'
+
+import { Failure } from '../../../lib/cobra/exit.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 
 export function unsupported(format: string): never {
   throw new Failure(exitCodes.feature, `${format} not supported as output format`)

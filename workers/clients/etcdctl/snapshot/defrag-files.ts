@@ -1,6 +1,8 @@
 // Defragments a data directory that no etcd has open. Like etcdutl/etcdutl/defrag_command.go.
-import type { Context } from '../cobra/command.ts'
-import { exitCodes, Failure } from '../cobra/exit.ts'
+
+import { Failure } from '../../../lib/cobra/exit.ts'
+import type { Context } from '../cobrautl/command.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 import { formatDuration } from '../durations.ts'
 import { humanBytes } from '../go-text.ts'
 import { consoleLine, productionLine } from './console-log.ts'

@@ -1,6 +1,8 @@
 // etcdutl hashkv. Like etcdutl/etcdutl/hashkv_command.go.
-import type { Command, Context } from '../cobra/command.ts'
-import { exitCodes, Failure } from '../cobra/exit.ts'
+
+import { Failure } from '../../../lib/cobra/exit.ts'
+import type { Command, Context } from '../cobrautl/command.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 import { readDatabase } from './files.ts'
 
 export const hashKvCommand: Command = {

@@ -1,8 +1,10 @@
 // `snapshot status` and `snapshot restore`, which etcdctl had up to 3.5 and etcdutl has since. Like
 // etcdutl/etcdutl/snapshot_command.go and etcdutl/snapshot/v3_snapshot.go.
-import type { Command, Context } from '../cobra/command.ts'
-import { exitCodes, Failure } from '../cobra/exit.ts'
-import type { FlagSpec } from '../cobra/flag-spec.ts'
+
+import { Failure } from '../../../lib/cobra/exit.ts'
+import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
+import type { Command, Context } from '../cobrautl/command.ts'
+import { exitCodes } from '../cobrautl/exit-codes.ts'
 import { storageVersion } from '../printers/rows.ts'
 import type { Release } from '../release.ts'
 import { consoleLine, productionLine } from './console-log.ts'

@@ -2,7 +2,7 @@
 
 import { parseDuration } from '../../../lib/flags/pflag.ts'
 import type { Host } from '../../../simulation/host.ts'
-import { Input } from '../cobra/input.ts'
+import { Input } from '../cobrautl/input.ts'
 import type { Release } from '../release.ts'
 import { appHelp, commandHelp, readFlags, type V2Command, type V2Flag, type V2Flags, V2UsageError } from './cli.ts'
 import { keyCommands } from './commands.ts'

@@ -1,27 +1,13 @@
-// What a command of etcdctl is: its names, its flags and what it does. Like spf13/cobra, as far as etcdctl uses it.
+// The commands of etcdctl and etcdutl, and the context that they run in.
+
+import type { Command as CobraCommand } from '../../../lib/cobra/command.ts'
+import type { Flags } from '../../../lib/cobra/flag-set.ts'
 import type { Host } from '../../../simulation/host.ts'
 import type { Client } from '../client/client.ts'
 import type { Printer } from '../printers/printer.ts'
 import type { Release } from '../release.ts'
-import type { Flags } from './flag-set.ts'
-import type { FlagSpec } from './flag-spec.ts'
 
-export type Command = {
-  /** `get [options] <key> [range_end]`: its first word is the name. */
-  readonly use: string
-  readonly short: string
-  readonly long?: string
-  readonly example?: string
-  readonly flags?: readonly FlagSpec[]
-  /** Flags that subcommands have too. */
-  readonly persistentFlags?: readonly FlagSpec[]
-  readonly commands?: readonly Command[]
-  /** Flags that have to be given. */
-  readonly required?: readonly string[]
-  /** Whether `[flags]` is not added to the usage line. */
-  readonly plainUsage?: boolean
-  readonly run?: (context: Context) => Promise<number | undefined>
-}
+export type Command = CobraCommand<Context>
 
 /** What a command that runs is given. */
 export type Context = {
@@ -42,8 +28,4 @@ export type Context = {
   readonly readInput: () => Promise<string>
   /** The next line of standard input with its line break; undefined at the end. */
   readonly readLine: () => Promise<string | undefined>
-}
-
-export function nameOf(command: Command): string {
-  return command.use.split(' ', 1)[0] ?? ''
 }

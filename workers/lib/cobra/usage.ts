@@ -1,10 +1,8 @@
-// Usage and help as cobra makes them when nobody tells it otherwise.
-import type { Release } from '../release.ts'
-import { type Command, nameOf } from './command.ts'
+// Cobra's default usage template.
+import { type Command, inheritedFlags, localFlags, nameOf } from './command.ts'
 import type { FlagSpec } from './flag-spec.ts'
-import { inheritedFlags, localFlags } from './usage.ts'
 
-export function plainUsageOf(path: readonly Command[], _: Release): string {
+export function defaultUsage(path: readonly Command[]): string {
   const command = path.at(-1) as Command
   const names = path.map(nameOf).join(' ')
   const parents = path.slice(0, -1).map(nameOf)
@@ -17,8 +15,7 @@ export function plainUsageOf(path: readonly Command[], _: Release): string {
     const width = Math.max(11, ...subs.map((sub) => nameOf(sub).length))
     sections.push(`Available Commands:\n${subs.map((sub) => `  ${nameOf(sub).padEnd(width)} ${sub.short}\n`).join('')}`)
   }
-  const own = path.length === 1 ? [...localFlags(command)] : localFlags(command)
-  sections.push(`Flags:\n${flagLines(own)}`)
+  sections.push(`Flags:\n${flagLines(localFlags(command))}`)
   const inherited = inheritedFlags(path)
   if (inherited.length > 0) sections.push(`Global Flags:\n${flagLines(inherited)}`)
   if (command.commands) sections.push(`Use "${names} [command] --help" for more information about a command.\n`)

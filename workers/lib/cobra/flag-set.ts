@@ -1,6 +1,6 @@
-// The flags of a command, from its line and from ETCDCTL_ variables.
+// The flags of a command, from its command line or its environment.
 
-import { parseBool, parseDuration, parseLine, unsupportedFlags } from '../../../lib/flags/pflag.ts'
+import { parseBool, parseDuration, parseLine, unsupportedFlags } from '../flags/pflag.ts'
 import type { FlagSpec } from './flag-spec.ts'
 
 /** What is wrong with a flag, in pflag's words. */

@@ -1,8 +1,8 @@
 // The usage of a command, in etcd's own shape. Like pkg/cobrautl/help.go.
 import { goQuote } from '../../../apimachinery/go-string.ts'
+import { type Command, inheritedFlags, localFlags, nameOf } from '../../../lib/cobra/command.ts'
+import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
 import type { Release } from '../release.ts'
-import { type Command, nameOf } from './command.ts'
-import type { FlagSpec } from './flag-spec.ts'
 import { alignWithTabs } from './tabs.ts'
 
 /** `path` leads from the root to the command, both included. */
@@ -52,21 +52,6 @@ function runnable(command: Command, prefix: string): [string, string][] {
 
 function sorted(commands: readonly Command[]): readonly Command[] {
   return [...commands].sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1))
-}
-
-export function localFlags(command: Command): FlagSpec[] {
-  const help: FlagSpec = {
-    name: 'help',
-    short: 'h',
-    type: 'bool',
-    value: 'false',
-    usage: `help for ${nameOf(command)}`,
-  }
-  return [...(command.flags ?? []), ...(command.persistentFlags ?? []), help]
-}
-
-export function inheritedFlags(path: readonly Command[]): FlagSpec[] {
-  return path.slice(0, -1).flatMap((parent) => parent.persistentFlags ?? [])
 }
 
 function flagUsages(flags: readonly FlagSpec[]): string {

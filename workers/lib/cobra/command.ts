@@ -1,0 +1,43 @@
+// A tree of commands with their flags. Like spf13/cobra. `C` is the context that a program passes to `run`.
+import type { FlagSpec } from './flag-spec.ts'
+
+export type Command<C = never> = {
+  /** `get [options] <key> [range_end]`: its first word is the name. */
+  readonly use: string
+  readonly aliases?: readonly string[]
+  readonly short: string
+  readonly long?: string
+  readonly example?: string
+  readonly flags?: readonly FlagSpec[]
+  /** Flags that subcommands have too. */
+  readonly persistentFlags?: readonly FlagSpec[]
+  readonly commands?: readonly Command<C>[]
+  /** Flags that have to be given. */
+  readonly required?: readonly string[]
+  /** Whether `[flags]` is not added to the usage line. */
+  readonly plainUsage?: boolean
+  /** On the root: an unambiguous prefix selects a command. Like EnablePrefixMatching. */
+  readonly matchesPrefixes?: boolean
+  /** The least and the greatest number of arguments. Like RangeArgs. */
+  readonly argCount?: readonly [min: number, max: number]
+  readonly run?: (context: C) => Promise<number | undefined>
+}
+
+export function nameOf(command: Command): string {
+  return command.use.split(' ', 1)[0] ?? ''
+}
+
+export function localFlags(command: Command): FlagSpec[] {
+  const help: FlagSpec = {
+    name: 'help',
+    short: 'h',
+    type: 'bool',
+    value: 'false',
+    usage: `help for ${nameOf(command)}`,
+  }
+  return [...(command.flags ?? []), ...(command.persistentFlags ?? []), help]
+}
+
+export function inheritedFlags(path: readonly Command[]): FlagSpec[] {
+  return path.slice(0, -1).flatMap((parent) => parent.persistentFlags ?? [])
+}

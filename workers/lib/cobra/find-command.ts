@@ -1,0 +1,70 @@
+// Finds the subcommand that a command line names. Like spf13/cobra's Find.
+import { type Command, inheritedFlags, localFlags, nameOf } from './command.ts'
+import type { FlagSpec } from './flag-spec.ts'
+
+/** The command with its parents and the words that are left; or what is wrong. */
+export function findCommand<C>(
+  root: Command<C>,
+  words: readonly string[],
+): { path: Command<C>[]; rest: string[] } | string {
+  const path = [root]
+  const rest = [...words]
+  for (;;) {
+    const command = path.at(-1) as Command<C>
+    const at = firstPlain(rest, [...localFlags(command), ...inheritedFlags(path)])
+    const word = at < 0 ? undefined : rest[at]
+    if (word === undefined || !command.commands) return { path, rest }
+    const next = subcommand(command, word, root.matchesPrefixes === true)
+    if (!next) return command === root ? unknown(root, word) : { path, rest }
+    rest.splice(at, 1)
+    path.push(next)
+  }
+}
+
+/** The place of the first word that is neither a flag nor a flag's value; -1: there is none. */
+function firstPlain(words: readonly string[], flags: readonly FlagSpec[]): number {
+  for (let i = 0; i < words.length; i++) {
+    const word = words[i] as string
+    if (word === '--') return -1
+    if (!word.startsWith('-') || word === '-') return i
+    if (takesNext(word, flags)) i++
+  }
+  return -1
+}
+
+/** Like cobra's stripFlags, an unknown flag takes a value: it may be a subcommand's, as in `--data-dir DIR snapshot restore`. */
+function takesNext(word: string, flags: readonly FlagSpec[]): boolean {
+  const isLong = word.startsWith('--')
+  if (word.includes('=') || (!isLong && word.length > 2)) return false
+  return flags.find(({ name, short }) => (isLong ? name === word.slice(2) : short === word[1]))?.type !== 'bool'
+}
+
+function subcommand<C>(command: Command<C>, word: string, matchesPrefixes: boolean): Command<C> | undefined {
+  const exact = command.commands?.find((sub) => nameOf(sub) === word || sub.aliases?.includes(word))
+  if (exact || !matchesPrefixes) return exact
+  const like = command.commands?.filter((sub) => nameOf(sub).startsWith(word)) ?? []
+  return like.length === 1 ? like[0] : undefined
+}
+
+function unknown(root: Command, word: string): string {
+  const like = (root.commands ?? []).map(nameOf).filter((name) => isLike(word.toLowerCase(), name))
+  const hint = like.length === 0 ? '' : `\n\nDid you mean this?\n${like.map((name) => `\t${name}\n`).join('')}`
+  return `unknown command "${word}" for "${nameOf(root)}"${hint}`
+}
+
+function isLike(typed: string, name: string): boolean {
+  return name.startsWith(typed) || editDistance(typed, name) <= 2
+}
+
+function editDistance(a: string, b: string): number {
+  let row = Array.from({ length: b.length + 1 }, (_, i) => i)
+  for (let i = 1; i <= a.length; i++) {
+    const next = [i]
+    for (let j = 1; j <= b.length; j++)
+      next.push(
+        Math.min((row[j] ?? 0) + 1, (next[j - 1] ?? 0) + 1, (row[j - 1] ?? 0) + (a[i - 1] === b[j - 1] ? 0 : 1)),
+      )
+    row = next
+  }
+  return row[b.length] ?? 0
+}
