@@ -38,6 +38,17 @@ export function findCommand(words: readonly string[]): Found {
   }
 }
 
+/** How many words a plugin's name needs to take this line. Undefined: the line is a built-in command's. */
+export function pluginWordCount(words: readonly string[]): number | undefined {
+  const word = words[firstWord(words, root)]
+  if (word === undefined) return undefined
+  const command = subcommandOf(root, word)
+  if (!command) return 1
+  // Only `create` can be extended with subcommands.
+  const next = words[1] ?? '-'
+  return words[0] === 'create' && !next.startsWith('-') && !subcommandOf(command, next) ? 2 : undefined
+}
+
 /**
  * Index of the first word that is no flag and no flag's value; -1 when there is none. A subcommand's flag takes the next
  * word, as in `kubectl -o wide get pods`. Unlike in cobra, it does not take the name of a subcommand.

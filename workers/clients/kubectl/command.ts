@@ -13,6 +13,8 @@ export type Command = {
   /** What follows the command's path in its usage line. */
   readonly usage?: string
   readonly flags?: FlagTable
+  /** Alpha flags, each with the environment variable that must be `true` for it to exist. */
+  readonly gatedFlags?: Readonly<Record<string, string>>
   readonly subcommands?: readonly Command[]
   /** What a command that only has subcommands does without one: its help on standard error (1), or on output (1 or 0). */
   readonly bare?: 'error' | 'output' | 'help'
@@ -34,6 +36,8 @@ export type Context = {
   /** How many of `args` came before `--`; -1 without one. */
   readonly dashAt: number
   out(text: string): void
+  /** The path of the built-in command that takes these words, so that no plugin can. */
+  builtInFor(words: readonly string[]): string | undefined
   /** What `-h` prints. */
   help(): string
   err(text: string): void

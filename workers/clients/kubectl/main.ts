@@ -4,7 +4,7 @@ import { type Flags, type FlagTable, missingFlags, parseLine } from '../../lib/f
 import type { Host, Program } from '../../simulation/host.ts'
 import { Client, failOnWarnings } from './client.ts'
 import { type Command, type Context, kustomizedFile } from './command.ts'
-import { type Found, findCommand, root, tableOf } from './command-tree.ts'
+import { type Found, findCommand, pluginWordCount, root, tableOf } from './command-tree.ts'
 import { commandGroups } from './commands.ts'
 import { clientConfig } from './config/client-config.ts'
 import { homeFolder, readUserFile } from './config/kubeconfig.ts'
@@ -25,17 +25,44 @@ export async function runCommand(
   out: (text: string) => void,
   err: (text: string) => void,
 ): Promise<number> {
-  const manifests = new Map<string, string>()
-  try {
+  return reportingErrors(host, err, async (manifests) => {
     const { words, path: alias } = await preferred(host, typed, err)
     if (words[0] === '__complete' || words[0] === '__completeNoDesc') {
       const { completeLine } = await host.load(() => import('./complete/complete-line.ts'))
-      return await completeLine(host, words.slice(1), words[0] === '__complete', out, err)
+      return completeLine(host, words.slice(1), words[0] === '__complete', out, err)
     }
     if (words[0] === 'help') return explainCommand(words.slice(1), out, err)
+    const minWords = pluginWordCount(words)
+    if (minWords !== undefined) {
+      const { runPlugin } = await host.load(() => import('./plugins/run-plugin.ts'))
+      const code = await runPlugin(host, words, minWords)
+      if (code !== undefined) return code
+    }
     const { command, path, rest } = asAlias(findCommand(words), alias)
     await run(host, command, path, rest, { out, err, manifests })
     return 0
+  })
+}
+
+/** A plugin that is built from kubectl's own parts, such as kubectl-convert. */
+export function pluginProgram(command: Command): Program {
+  return (host) => {
+    const { stdout: out, stderr: err } = host.stdio
+    return reportingErrors(host, err, async (manifests) => {
+      await run(host, command, `kubectl ${command.name}`, host.args, { out, err, manifests })
+      return 0
+    })
+  }
+}
+
+async function reportingErrors(
+  host: Host,
+  err: (text: string) => void,
+  act: (manifests: Context['manifests']) => Promise<number>,
+): Promise<number> {
+  const manifests = new Map<string, string>()
+  try {
+    return await act(manifests)
   } catch (error) {
     const { text, code } = describeError(error)
     if (text !== '') err(text.endsWith('\n') ? text : `${text}\n`)
@@ -103,6 +130,9 @@ async function run(
   if (flags.bool('help')) return out(helpOf(command, path))
   if (!command.run) return showGroup(command, path, args, out)
   checkFlags(table, flags, path, err)
+  for (const [name, variable] of Object.entries(command.gatedFlags ?? {}))
+    if (flags.has(name) && host.env[variable]?.toLowerCase() !== 'true')
+      throw flagError(command, path, `unknown flag: --${name}`)
   let client: Client | undefined
   const wantsTemplate = /^(?:go-template|template)/.test(
     flags.string('output') || (flags.string('template') && 'template'),
@@ -122,6 +152,7 @@ async function run(
     err,
     manifests,
     help: () => helpOf(command, path),
+    builtInFor: (line) => (pluginWordCount(line) === undefined ? findCommand(line).path : undefined),
     async kustomized() {
       // The code for that is rarely needed.
       const { buildTarget } = await host.load(() => import('./kustomize/target.ts'))

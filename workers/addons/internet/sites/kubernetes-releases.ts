@@ -19,7 +19,7 @@ export const kubernetesReleaseSites: readonly Download[] = [
   ...[base, bucket].flatMap((prefix): Download[] => [
     { url: `${prefix}(stable|stable-1|latest).txt`, body: () => newestRelease },
     { url: `${prefix}stable-1.{minor}.txt`, body: ({ minor }) => releasesOf(Number(minor))[0] },
-    ...['kubeadm', 'kubectl', 'kubelet'].map(
+    ...['kubeadm', 'kubectl', 'kubectl-convert', 'kubelet'].map(
       (name): Download => ({
         url: `${prefix}v{version}/bin/linux/amd64/${name}`,
         body: ({ version }) =>
@@ -29,6 +29,13 @@ export const kubernetesReleaseSites: readonly Download[] = [
       }),
     ),
   ]),
+  {
+    url: 'github.com/kubernetes/minikube/releases/download/v{version}/minikube-linux-amd64',
+    latest: '1.37.0',
+    body: () => binary('minikube'),
+  },
+  { url: 'storage.googleapis.com/minikube/releases/{tag}/minikube-linux-amd64', body: () => binary('minikube') },
+  { url: 'kind.sigs.k8s.io/dl/{tag}/kind-linux-amd64', body: () => binary('kind') },
   { url: `${templates}/kubelet/kubelet.service`, body: () => packagedFile('kubelet.service') },
   { url: `${templates}/kubeadm/10-kubeadm.conf`, body: () => packagedFile('10-kubeadm.conf') },
 ]

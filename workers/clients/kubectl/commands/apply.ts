@@ -46,6 +46,11 @@ export const apply: Command = {
     ...validateFlags,
     ...serverSideFlags,
     ...pruneFlags,
+    applyset: {
+      type: 'string',
+      value: '',
+      help: '[RESOURCE/]NAME of the object that tracks what --prune deletes; needs KUBECTL_APPLYSET=true',
+    },
     all: { type: 'bool', value: 'false', help: 'Prune whatever its labels are; with --prune' },
     force: { type: 'bool', value: 'false', help: 'Delete and create again what cannot be patched' },
     'grace-period': {
@@ -64,6 +69,7 @@ export const apply: Command = {
     timeout: { type: 'duration', value: '0s', help: 'How long to wait before giving up on a deletion' },
     wait: { type: 'bool', value: 'false', help: 'Wait until deleted resources are gone' },
   },
+  gatedFlags: { applyset: 'KUBECTL_APPLYSET' },
   subcommands: [viewLastApplied, setLastApplied, editLastApplied],
   async run(context) {
     const files = requireFiles(context)
@@ -71,6 +77,12 @@ export const apply: Command = {
     checkPrune(context, options)
     const printer = new ApplyPrinter(context, options)
     const prunes = context.flags.bool('prune')
+    const applySet = context.flags.string('applyset')
+      ? await (await context.host.load(() => import('../apply/apply-set.ts'))).ApplySet.fromFlags(
+          context,
+          options.dryRun,
+        )
+      : undefined
     const allowlist = prunes ? await pruneResourcesOf(context.client(), context.flags.all('prune-allowlist')) : []
     const { infos, errors: problems } = await infosFromFiles(context, files, true).catch(explainUnreachable(context))
     const errors: unknown[] = [...problems]
@@ -80,7 +92,7 @@ export const apply: Command = {
       .map((info) => ({ ...info, object: recorded(context, info.object) }))
     if (chosen.length === 0 && errors.length === 0) fail('no objects passed to apply')
     const uids = new Set<string>()
-    for (const info of chosen)
+    for (const info of (await applySet?.add(chosen)) ?? chosen)
       await gather(errors, async () => {
         const applied = await applyObject(context.client(), info, options)
         uids.add(stringAt(applied.object, 'metadata', 'uid'))
@@ -88,7 +100,8 @@ export const apply: Command = {
       })
     throwAll(errors)
     printer.finish()
-    if (prunes) await pruneRest(context, options, chosen, allowlist, uids)
+    if (applySet) await applySet.prune(uids, pruner(context, options))
+    else if (prunes) await pruneRest(context, options, chosen, allowlist, uids)
   },
 }
 
@@ -154,8 +167,12 @@ export function fieldManagerOf({ flags }: Context): string {
 function checkPrune({ flags }: Context, { serverSide }: ApplyOptions): void {
   const [all, selector] = [flags.bool('all'), flags.string('selector')]
   if (all && selector !== '') fail('cannot set --all and --selector at the same time')
-  if (!flags.bool('prune')) return
+  if (!flags.bool('prune')) return flags.string('applyset') ? fail('--applyset requires --prune') : undefined
   if (flags.bool('force')) fail('--force cannot be used with --prune')
+  if (flags.string('applyset')) {
+    const other = ['all', 'selector', 'prune-allowlist'].find((name) => flags.has(name))
+    return other ? fail(`--${other} is incompatible with --applyset`) : undefined
+  }
   if (!all && selector === '')
     fail(
       'all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector',
@@ -165,26 +182,31 @@ function checkPrune({ flags }: Context, { serverSide }: ApplyOptions): void {
 
 async function pruneRest(
   context: Context,
-  { dryRun }: ApplyOptions,
+  options: ApplyOptions,
   applied: readonly Info[],
   allowlist: readonly PruneResource[],
   uids: ReadonlySet<string>,
 ): Promise<void> {
   if (allowlist.length === 0) warnOfDefaults(context)
-  const { flags } = context
   const client = context.client()
+  const namespaces = new Set(applied.filter(({ resource }) => resource.namespaced).map(({ namespace }) => namespace))
+  if (client.config.namespaceGiven) namespaces.add(client.namespace)
+  const resources = allowlist.length > 0 ? allowlist : prunedByDefault
+  await prune(client, resources, context.flags.string('selector'), { namespaces, uids }, pruner(context, options))
+}
+
+/** Deletes an object and prints that it was pruned. */
+function pruner(context: Context, { dryRun }: ApplyOptions): (info: Info) => Promise<void> {
+  const { flags } = context
   const printer = new DonePrinter(context, dryRun)
   const seconds = Number(flags.string('grace-period'))
   const propagationPolicy = { orphan: 'Orphan', foreground: 'Foreground' }[flags.string('cascade')] ?? 'Background'
   const options = { propagationPolicy, ...(seconds >= 0 ? { gracePeriodSeconds: seconds } : {}) }
-  const namespaces = new Set(applied.filter(({ resource }) => resource.namespaced).map(({ namespace }) => namespace))
-  if (client.config.namespaceGiven) namespaces.add(client.namespace)
-  const resources = allowlist.length > 0 ? allowlist : prunedByDefault
-  await prune(client, resources, flags.string('selector'), { namespaces, uids }, async (info) => {
+  return async (info) => {
     const body = dryRun === 'server' ? { ...options, dryRun: ['All'] } : options
-    if (dryRun !== 'client') await sendDelete(client, info, body)
+    if (dryRun !== 'client') await sendDelete(context.client(), info, body)
     printer.done(info.resource, info.name, 'pruned', info.object)
-  })
+  }
 }
 
 export function warnOfDefaults({ host, err }: Context): void {

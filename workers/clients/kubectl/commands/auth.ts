@@ -9,6 +9,7 @@ import { CommandError, ConnectionError, fail } from '../errors.ts'
 import { allNamespacesFlags, outputFlags } from '../flag-sets.ts'
 import { objectPrinter } from '../printers/printer.ts'
 import type { ApiResource } from '../resource/discovery.ts'
+import { listNamespace } from '../resource/scope.ts'
 import { reconcile } from './auth-reconcile.ts'
 
 export const auth: Command = {
@@ -79,7 +80,7 @@ async function listAccess(context: Context): Promise<void> {
       kind: 'SelfSubjectRulesReview',
       apiVersion: 'authorization.k8s.io/v1',
       metadata: {},
-      spec: { namespace: context.flags.bool('all-namespaces') ? '' : client.namespace },
+      spec: { namespace: listNamespace(context) },
     },
   })
   const rules = [...listAt(answer, 'status', 'resourceRules'), ...listAt(answer, 'status', 'nonResourceRules')]

@@ -10,12 +10,14 @@ import { type DryRun, dryRunOf } from '../printers/printer.ts'
 import { sendRaw } from '../raw-request.ts'
 import { readAnswer } from '../read-answer.ts'
 import { shownName } from '../resource/discovery.ts'
+import { listNamespace } from '../resource/scope.ts'
 import {
   failNothing,
   gather,
   type Info,
   infoOf,
   infosFromFiles,
+  namedTargets,
   refuseArgsWithFiles,
   refuseNamesWithSelector,
   wantedFromArgs,
@@ -144,19 +146,9 @@ async function targetsOf(context: Context): Promise<Targets> {
     failUsage(context.path, `unexpected -o output mode: ${flags.string('output')}. We only support '-o name'`)
   if (all || selector !== '' || fieldSelector !== '') await refuseNamesWithSelector(client, args)
   const wanted = await wantedFromArgs(client, args)
-  const named = [
-    ...wanted.tuples,
-    ...wanted.resources.flatMap((resource) => wanted.names.map((name) => ({ resource, name }))),
-  ]
+  const named = namedTargets(context, wanted)
   if (named.length > 0) {
-    if (flags.bool('all-namespaces')) fail('a resource cannot be retrieved by name across all namespaces')
-    const targets = named.map(({ resource, name }) => ({
-      resource,
-      name,
-      namespace: client.namespaceFor(resource),
-      object: {},
-      source: '',
-    }))
+    const targets = named.map((target) => ({ ...target, object: {}, source: '' }))
     return { targets, errors: [], ignoreMissing: flags.bool('ignore-not-found') }
   }
   if (!all && selector === '' && fieldSelector === '') fail('resource(s) were provided, but no name was specified')
@@ -164,9 +156,8 @@ async function targetsOf(context: Context): Promise<Targets> {
   const errors: unknown[] = []
   for (const resource of wanted.resources)
     await gather(errors, async () => {
-      const namespace = flags.bool('all-namespaces') ? '' : client.namespace
       const query = { labelSelector: selector || undefined, fieldSelector: fieldSelector || undefined }
-      const found = await client.list<JsonObject>(resource, namespace, query)
+      const found = await client.list<JsonObject>(resource, listNamespace(context), query)
       targets.push(...found.map((object) => infoOf(resource, object)))
     })
   return { targets, errors, ignoreMissing: !flags.has('ignore-not-found') || flags.bool('ignore-not-found') }

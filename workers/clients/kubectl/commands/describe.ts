@@ -82,7 +82,6 @@ async function found(context: Context): Promise<Pick<Selected, 'infos' | 'errors
     args,
     selector,
     all: selector === '' && !named,
-    allNamespaces: flags.bool('all-namespaces'),
   })
 }
 

@@ -11,6 +11,7 @@ import { fail } from '../errors.ts'
 import { allNamespacesFlags, outputFlags } from '../flag-sets.ts'
 import { objectPrinter } from '../printers/printer.ts'
 import { apiVersionOf } from '../resource/discovery.ts'
+import { listNamespace } from '../resource/scope.ts'
 import { withType } from '../resource/selection.ts'
 
 export const events: Command = {
@@ -33,7 +34,7 @@ export const events: Command = {
     const client = context.client()
     const types = flags.all('types').map((type) => type.toLowerCase())
     if (types.some((type) => type !== 'normal' && type !== 'warning')) fail('valid --types are Normal or Warning')
-    const namespace = flags.bool('all-namespaces') ? '' : client.namespace
+    const namespace = listNamespace(context)
     const fieldSelector = await selectorFor(context)
     const wanted = ({ type = '' }: Event): boolean => types.length === 0 || types.includes(type.toLowerCase())
     if (flags.bool('watch')) return watchEvents(context, namespace, fieldSelector, wanted)

@@ -9,12 +9,13 @@ import { printTable, type Table, type TableOptions, tableOf } from '../printers/
 import type { ApiResource } from '../resource/discovery.ts'
 import { shownName } from '../resource/discovery.ts'
 import { acceptForTables, ageOf, selectors } from '../resource/list-request.ts'
+import { listNamespace, objectNamespace } from '../resource/scope.ts'
 import { wantedFromArgs } from '../resource/selection.ts'
 
 export async function watchTables(context: Context, options: TableOptions): Promise<void> {
   const client = context.client()
   const { resource, name } = await watchTarget(context)
-  const namespace = context.flags.bool('all-namespaces') ? '' : client.namespace
+  const namespace = name ? objectNamespace(context, resource) : listNamespace(context)
   const path = pathOf(resource, client.namespaceFor(resource, namespace))
   const chosen = selectors(context)
   const query = { ...chosen, fieldSelector: name ? `metadata.name=${name}` : chosen.fieldSelector }

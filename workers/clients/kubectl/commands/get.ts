@@ -16,9 +16,11 @@ import { printTable, type Table, type TableOptions, tableOf } from '../printers/
 import { getRaw } from '../raw-request.ts'
 import { type ApiResource, shownName } from '../resource/discovery.ts'
 import { acceptForTables, ageOf, selectors } from '../resource/list-request.ts'
+import { listNamespace } from '../resource/scope.ts'
 import {
   gather,
   infosFromFiles,
+  namedTargets,
   refuseArgsWithFiles,
   refuseNamesWithSelector,
   wantedFromArgs,
@@ -176,23 +178,18 @@ async function requestsOf(context: Context, client: Client, errors: unknown[]): 
   }
   if (flags.string('selector') || flags.string('field-selector')) await refuseNamesWithSelector(client, args)
   const wanted = await wantedFromArgs(client, args)
-  const everywhere = flags.bool('all-namespaces')
-  const targets = [
-    ...wanted.tuples,
-    ...wanted.resources.flatMap((resource) => wanted.names.map((name) => ({ resource, name }))),
-  ]
+  const targets = namedTargets(context, wanted)
   if (targets.length > 0) {
-    if (everywhere) fail('a resource cannot be retrieved by name across all namespaces')
     const kinds = new Set(targets.map(({ resource }) => resource.plural))
     return {
-      list: targets.map((target) => ({ ...target, namespace: client.namespace })),
+      list: targets,
       single: targets.length === 1,
       mixed: wanted.tuples.length > 0 && kinds.size > 1,
     }
   }
   if (flags.string('subresource') !== '') fail('subresource cannot be used when bulk resources are specified')
   return {
-    list: wanted.resources.map((resource) => ({ resource, namespace: everywhere ? '' : client.namespace })),
+    list: wanted.resources.map((resource) => ({ resource, namespace: listNamespace(context) })),
     single: false,
     mixed: wanted.resources.length > 1,
   }

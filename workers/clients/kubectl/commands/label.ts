@@ -74,7 +74,6 @@ async function change(context: Context, kind: Kind): Promise<void> {
     selector: flags.string('selector'),
     fieldSelector: flags.string('field-selector'),
     all: flags.bool('all'),
-    allNamespaces: flags.bool('all-namespaces'),
   })
   if (!singular && flags.string('resource-version') !== '')
     fail('--resource-version may only be used with a single resource')

@@ -1,8 +1,9 @@
 // Commands of kubectl that need no server: plugin, options and alpha.
 
 import type { Command } from '../command.ts'
-import { CommandError, fail } from '../errors.ts'
+import { CommandError } from '../errors.ts'
 import { globalHelp } from '../help.ts'
+import { listPlugins } from '../plugins/list-plugins.ts'
 
 export const plugin: Command = {
   name: 'plugin',
@@ -16,7 +17,7 @@ export const plugin: Command = {
       short: "List all visible plugin executables on a user's PATH",
       usage: '[flags] [options]',
       flags: { 'name-only': { type: 'bool', value: 'false', help: 'Display only the name of each plugin' } },
-      run: async () => fail('unable to find any kubectl plugins in your PATH'),
+      run: async (context) => listPlugins(context),
     },
   ],
 }

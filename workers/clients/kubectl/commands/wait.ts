@@ -96,7 +96,6 @@ async function targets(
       selector: flags.string('selector'),
       fieldSelector: flags.string('field-selector'),
       all: flags.bool('all'),
-      allNamespaces: flags.bool('all-namespaces'),
     })
     const missing = selected.errors.some((error) => isApiError(error, 'NotFound'))
     if (condition.type === 'delete')

@@ -19,6 +19,7 @@ import { CommandError, ConnectionError, fail, failUsage } from '../errors.ts'
 import { type ApiResource, noMatch } from './discovery.ts'
 import { loadManifests } from './manifest-files.ts'
 import type { ManifestDocument } from './manifest-reader.ts'
+import { listNamespace, objectNamespace } from './scope.ts'
 
 /** One object that a command is about. */
 export type Info = {
@@ -64,6 +65,17 @@ export async function wantedFromArgs(client: Client, args: readonly string[], er
     else resources.push(await client.discovery.find(type))
   }
   return { resources, names, tuples: [] }
+}
+
+/** The objects that the arguments name, each with its namespace. */
+export function namedTargets(
+  context: Context,
+  { tuples, resources, names }: Wanted,
+): Pick<Info, 'resource' | 'namespace' | 'name'>[] {
+  return [...tuples, ...resources.flatMap((resource) => names.map((name) => ({ resource, name })))].map((target) => ({
+    ...target,
+    namespace: objectNamespace(context, target.resource),
+  }))
 }
 
 /** What words such as `all` among the types stand for. */
@@ -119,7 +131,6 @@ export type Selection = {
   readonly selector?: string
   readonly fieldSelector?: string
   readonly all?: boolean
-  readonly allNamespaces?: boolean
   /** Takes objects of files as they stand there, without asking the server. */
   readonly local?: boolean
   /** Takes objects of files as they stand there, but for what their kinds are. */
@@ -140,7 +151,7 @@ export type Selected = {
 /** The objects that arguments, selectors or files name, fetched from the server. Goes on after an error. */
 export async function selectObjects(context: Context, selection: Selection): Promise<Selected> {
   const files = selection.files ? context.flags.all('filename') : []
-  const { args, selector = '', fieldSelector = '', all = false, allNamespaces = false } = selection
+  const { args, selector = '', fieldSelector = '', all = false } = selection
   if (selection.local && args.length > 0) failLocalArguments()
   if (selection.local && files.length === 0) failNothing()
   if (files.length > 0) {
@@ -157,15 +168,11 @@ export async function selectObjects(context: Context, selection: Selection): Pro
   const wanted = await wantedFromArgs(client, args)
   const infos: Info[] = []
   const errors: unknown[] = []
-  const targets = [
-    ...wanted.tuples,
-    ...wanted.resources.flatMap((resource) => wanted.names.map((name) => ({ resource, name }))),
-  ]
+  const targets = namedTargets(context, wanted)
   if (targets.length > 0) {
-    if (allNamespaces) fail('a resource cannot be retrieved by name across all namespaces')
-    for (const { resource, name } of targets)
+    for (const { resource, namespace, name } of targets)
       await gather(errors, async () => {
-        const object = await getObject(client, resource, client.namespace, name)
+        const object = await getObject(client, resource, namespace, name)
         infos.push(infoOf(resource, object))
       })
     return { infos, errors, singular: targets.length === 1 }
@@ -174,7 +181,7 @@ export async function selectObjects(context: Context, selection: Selection): Pro
   for (const resource of wanted.resources)
     await gather(errors, async () => {
       const query = { labelSelector: selector || undefined, fieldSelector: fieldSelector || undefined }
-      const found = await client.list<JsonObject>(resource, allNamespaces ? '' : client.namespace, query)
+      const found = await client.list<JsonObject>(resource, listNamespace(context), query)
       for (const object of found) infos.push(infoOf(resource, withType(resource, object)))
     })
   return { infos, errors, singular: false }

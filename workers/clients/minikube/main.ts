@@ -1,0 +1,161 @@
+// A thin minikube over the cluster of the current kubeconfig, so that tutorials written for it can be followed.
+// Unlike minikube: it creates and deletes no cluster, and nodes keep their own names.
+import { execute } from '../../lib/cobra/execute.ts'
+import type { FlagSpec } from '../../lib/cobra/flag-spec.ts'
+import type { Program } from '../../simulation/host.ts'
+import { addonsCommand, setAddon } from './addons.ts'
+import { type Command, chosenNode, clusterNodes, fail, replaceWith, tryRun } from './context.ts'
+import { imageCommands } from './image.ts'
+import { serviceCommand } from './service.ts'
+
+const nodeFlag: FlagSpec = {
+  name: 'node',
+  short: 'n',
+  type: 'string',
+  value: '',
+  usage: 'The node; by default the first control plane node',
+}
+
+/** The commands that are rejected, each with what to do instead. */
+const alternatives: Readonly<Record<string, string>> = {
+  dashboard: 'The diagram shows the cluster.',
+  delete: 'Start a new cluster from the page instead.',
+  'docker-env': "Use 'minikube image load' instead.",
+  logs: "Use 'minikube ssh journalctl' or 'kubectl logs' instead.",
+  mount: 'Copy the files to a node with scp instead.',
+  node: 'Add and remove nodes on the page instead.',
+  profile: 'There is one cluster.',
+  stop: "Power a node off on the page, or with 'ssh NODE poweroff'.",
+  tunnel: "Use 'minikube service NAME --url' instead, or install MetalLB.",
+}
+
+const start: Command = {
+  use: 'start',
+  short: 'Check that the cluster is running',
+  argCount: [0, 0],
+  flags: [
+    { name: 'addons', type: 'list', value: '', usage: 'Add-ons to enable' },
+    ...['cni', 'container-runtime', 'cpus', 'driver', 'kubernetes-version', 'memory', 'nodes'].map(
+      (name): FlagSpec => ({
+        name,
+        type: 'string',
+        value: '',
+        usage: 'Reported and not applied: the cluster already exists',
+      }),
+    ),
+  ],
+  async run(context) {
+    const { flags, out } = context
+    const nodes = await clusterNodes(context)
+    for (const name of flags.specs.keys())
+      if (flags.changed(name) && name !== 'addons' && name !== 'profile')
+        context.host.stdio.stderr(`! --${name} has no effect: you cannot change an existing cluster\n`)
+    out(`* Using the running simulated cluster: ${nodes.map(({ name }) => name).join(', ')}\n`)
+    for (const name of flags.list('addons')) await setAddon(context, name, true)
+    out('* Done! kubectl is configured to use this cluster\n')
+    return 0
+  },
+}
+
+const status: Command = {
+  use: 'status',
+  short: 'Show the status of each node',
+  argCount: [0, 0],
+  async run(context) {
+    const state = (isRunning: boolean) => (isRunning ? 'Running' : 'Stopped')
+    let code = 0
+    for (const { name, address, isControlPlane } of await clusterNodes(context)) {
+      const kubelet = await tryRun(context, ['ssh', address, 'systemctl is-active kubelet'])
+      const lines = [
+        name,
+        `type: ${isControlPlane ? 'Control Plane' : 'Worker'}`,
+        `host: ${state(kubelet.code !== 255)}`,
+        `kubelet: ${state(kubelet.code === 0)}`,
+      ]
+      if (isControlPlane) {
+        const health = await tryRun(context, ['curl', '-ksf', '--max-time', '5', `https://${address}:6443/healthz`])
+        lines.push(`apiserver: ${state(health.code === 0)}`, 'kubeconfig: Configured')
+      }
+      // As in minikube, bit 0 is the host and bit 1 the cluster.
+      code |= (kubelet.code === 255 ? 1 : 0) | (lines.some((line) => line.endsWith('Stopped')) ? 2 : 0)
+      context.out(`${lines.join('\n')}\n\n`)
+    }
+    return code
+  },
+}
+
+const root: Command = {
+  use: 'minikube',
+  short: 'A thin minikube over the simulated cluster',
+  persistentFlags: [
+    {
+      name: 'profile',
+      short: 'p',
+      type: 'string',
+      value: 'minikube',
+      unsupported: true,
+      usage: 'There is only the default profile',
+    },
+  ],
+  commands: [
+    start,
+    status,
+    serviceCommand,
+    addonsCommand,
+    { use: 'image', short: 'Manage the images of the nodes', commands: imageCommands },
+    {
+      use: 'ip',
+      short: 'Print the IP address of a node',
+      argCount: [0, 0],
+      flags: [nodeFlag],
+      async run(context) {
+        context.out(`${(await chosenNode(context)).address}\n`)
+        return 0
+      },
+    },
+    {
+      use: 'ssh [flags] [-- COMMAND]',
+      short: 'Log in to a node, or run a command on it',
+      flags: [nodeFlag],
+      run: async (context) => replaceWith(context, ['ssh', (await chosenNode(context)).address, ...context.args]),
+    },
+    {
+      use: 'kubectl -- ARGUMENTS',
+      short: 'Run kubectl',
+      run: (context) => replaceWith(context, ['kubectl', ...context.args]),
+    },
+    {
+      use: 'version',
+      short: 'Print the version',
+      argCount: [0, 0],
+      async run({ out }) {
+        out('minikube version: v1.37.0 (simulated)\n')
+        return 0
+      },
+    },
+  ],
+}
+
+export const minikube: Program = async (host) => {
+  const { stdout: out, stderr: err } = host.stdio
+  const [name = '', subcommand = ''] = host.args
+  const group = root.commands?.find(({ use, run }) => use === name && !run)
+  const isUnknown =
+    group &&
+    /^\w/.test(subcommand) &&
+    !group.commands?.some(({ use, aliases }) => use.split(' ')[0] === subcommand || aliases?.includes(subcommand))
+  const rejected = (what: string, hint: string | undefined): Command => ({
+    ...root,
+    run: async () => fail(`"minikube ${what}" is not supported in this simulation. ${hint}`),
+  })
+  const command = Object.hasOwn(alternatives, name)
+    ? rejected(name, alternatives[name])
+    : isUnknown
+      ? rejected(`${name} ${subcommand}`, `See 'minikube ${name} --help'.`)
+      : root
+  return execute(command, command === root ? host.args : [], {
+    out,
+    err,
+    context: (invocation) => ({ ...invocation, host, out }),
+  })
+}

@@ -1,0 +1,69 @@
+// minikube service: the URLs of node ports. There is no browser to open, so they are only printed.
+import { listAt } from '../../apimachinery/json-value.ts'
+import type { Service } from '../../apis/core/types.ts'
+import { boxTable, type Command, type Context, clusterNodes, fail, getJson } from './context.ts'
+
+type Row = readonly [namespace: string, name: string, targetPort: string, url: string]
+
+const noNodePort = 'No node port'
+const header = ['NAMESPACE', 'NAME', 'TARGET PORT', 'URL']
+
+async function rowsOf(context: Context, scope: string): Promise<Row[]> {
+  const [{ address }] = await clusterNodes(context)
+  const scheme = context.flags.bool('https') ? 'https' : 'http'
+  const services = listAt(await getJson(context, 'services', scope), 'items') as readonly Service[]
+  return services.flatMap(({ metadata: { namespace = '', name }, spec }): Row[] => {
+    const ports = (spec.ports ?? []).filter(({ nodePort }) => nodePort)
+    if (ports.length === 0) return [[namespace, name, '', noNodePort]]
+    return ports.map((port) => [
+      namespace,
+      name,
+      port.name ? `${port.name}/${port.port}` : `${port.port}`,
+      `${scheme}://${address}:${port.nodePort}`,
+    ])
+  })
+}
+
+export const serviceCommand: Command = {
+  use: 'service [flags] SERVICE...',
+  short: 'Print the URL of a Service',
+  flags: [
+    { name: 'all', type: 'bool', value: 'false', usage: 'All Services of the namespace' },
+    { name: 'url', type: 'bool', value: 'false', usage: 'Print only the URLs' },
+  ],
+  persistentFlags: [
+    { name: 'namespace', short: 'n', type: 'string', value: 'default', usage: 'The namespace of the Service' },
+    { name: 'https', type: 'bool', value: 'false', usage: 'Print https URLs' },
+  ],
+  commands: [
+    {
+      use: 'list',
+      short: 'List the URLs of all Services',
+      argCount: [0, 0],
+      async run(context) {
+        const { flags, out } = context
+        const scope = flags.changed('namespace') ? `--namespace=${flags.string('namespace')}` : '--all-namespaces'
+        out(boxTable([header, ...(await rowsOf(context, scope))]))
+        return 0
+      },
+    },
+  ],
+  async run(context) {
+    const { args, flags, out } = context
+    const namespace = flags.string('namespace')
+    if (args.length > 0 === flags.bool('all')) fail('You must specify service name(s) or --all')
+    const rows = (await rowsOf(context, `--namespace=${namespace}`)).filter(
+      ([, name]) => flags.bool('all') || args.includes(name),
+    )
+    const missing = args.find((arg) => !rows.some(([, name]) => name === arg))
+    if (missing)
+      fail(
+        `Service '${missing}' was not found in '${namespace}' namespace.\nSelect another namespace with -n, or list all Services with 'minikube service list'.`,
+      )
+    const urls = rows.map(([, , , url]) => url).filter((url) => url !== noNodePort)
+    out(flags.bool('url') ? urls.map((url) => `${url}\n`).join('') : boxTable([header, ...rows]))
+    if (urls.length === 0) fail('no node port: use a Service of type NodePort or LoadBalancer, or kubectl port-forward')
+    if (!flags.bool('url')) out(`* There is no browser here. Try: curl ${urls[0]}\n`)
+    return 0
+  },
+}
