@@ -321,7 +321,9 @@ describe('a webhook', () => {
   })
 
   it('converts custom resources between versions', async () => {
-    const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
+    const properties = { host: { type: 'string' } }
+    const schema = { openAPIV3Schema: { type: 'object', properties, 'x-kubernetes-preserve-unknown-fields': true } }
+    const selectableFields = [{ jsonPath: '.host' }]
     const webhook = { conversionReviewVersions: ['v1'], clientConfig: clientConfig('converter', '/crdconvert') }
     await apply({
       apiVersion: 'apiextensions.k8s.io/v1',
@@ -331,7 +333,13 @@ describe('a webhook', () => {
         group: 'stable.example.com',
         scope: 'Namespaced',
         names: { plural: 'cats', kind: 'Cat' },
-        versions: ['v1', 'v2'].map((name) => ({ name, served: true, storage: name === 'v1', schema })),
+        versions: ['v1', 'v2'].map((name) => ({
+          name,
+          served: true,
+          storage: name === 'v1',
+          schema,
+          selectableFields,
+        })),
         conversion: { strategy: 'Webhook', webhook },
       },
     })
@@ -342,5 +350,15 @@ describe('a webhook', () => {
       'localhost:80 h:81',
     )
     expect(await sh("kubectl get cats.v2.stable.example.com -o jsonpath='{.items[*].port}'")).toBe('80 81')
+    const selected = 'cats.v2.stable.example.com --field-selector host=h'
+    expect(await sh(`kubectl get ${selected} -o name`)).toBe('cat.stable.example.com/b\n')
+    expect(
+      await sh(`(timeout 9 kubectl get ${selected} --watch-only --output-watch-events > events &); sleep 1
+        for change in a:h:1 a:h:2 a:x:2 a:y:2; do
+          kubectl patch cats.v1.stable.example.com \${change%%:*} --type=merge -p '{"hostPort":"'\${change#*:}'"}' >/dev/null
+        done
+        kubectl delete --raw '/apis/stable.example.com/v2/namespaces/default/cats?fieldSelector=host=h' >/dev/null
+        sleep 9; awk 'NR > 1 { print $1, $2 }' events; kubectl get cats -o name`),
+    ).toBe('ADDED a\nMODIFIED a\nDELETED a\nDELETED b\ncat.stable.example.com/a\n')
   })
 })

@@ -25,7 +25,12 @@ export type PodSandboxConfig = {
   /** Of the pod's cgroup. */
   readonly memoryLimitBytes?: number
   /** Ports of the machine that lead to the pod. */
-  readonly portMappings?: readonly { readonly hostPort: number; readonly containerPort: number }[]
+  readonly portMappings?: readonly {
+    readonly hostPort: number
+    readonly containerPort: number
+    readonly hostIp?: string
+    readonly protocol?: string
+  }[]
 }
 
 export type Mount = {

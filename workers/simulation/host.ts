@@ -140,6 +140,8 @@ export type HostNetwork = {
 export type CallOptions = {
   /** Gives up with `timeout` after this long. Without it, only the connection's own limits apply. */
   readonly timeoutMs?: number
+  /** One of the machine's addresses to send from, as after bind(2). Default: that of the route. */
+  readonly source?: string | undefined
 }
 
 export type Listener = { close(): void }

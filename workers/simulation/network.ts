@@ -91,7 +91,7 @@ export class Network {
     const exchange = new Exchange(this, this.#nextExchange++, process, protocol, address, request, handlers)
     this.#open.add(exchange)
     process.join(exchange)
-    exchange.start(options.timeoutMs)
+    exchange.start(options)
     return exchange
   }
 
@@ -201,6 +201,7 @@ class Exchange {
   #machinesPassed = 0
   /** The client's address after translation. */
   #source: string | undefined
+  #boundTo: string | undefined
   #redialMs = firstRedialMs
 
   constructor(
@@ -221,7 +222,8 @@ class Exchange {
     this.#handlers = handlers
   }
 
-  start(timeoutMs: number | undefined): void {
+  start({ timeoutMs, source }: CallOptions): void {
+    this.#boundTo = source
     const { agenda } = this.#network
     if (timeoutMs !== undefined)
       this.#deadline = agenda.schedule(agenda.nowMs + timeoutMs, () => {
@@ -242,7 +244,7 @@ class Exchange {
     if (traced.has(this.#protocol)) packet.hops = []
     this.#machinesPassed = 0
     this.#flow = { packet, returnTo: machine.stack, namespace: '' }
-    this.#follow(this.#flow, machine.stack.send(this.#flow))
+    this.#follow(this.#flow, machine.stack.send(this.#flow, this.#boundTo))
     this.#send('request', this.#request, 'server')
   }
 

@@ -98,6 +98,8 @@ function sandboxConfig(runtime: Runtime, path: string): PodSandboxConfig {
       portMappings: file.list('port_mappings').map((one) => ({
         hostPort: one.get<number>('host_port', 0),
         containerPort: one.get<number>('container_port', 0),
+        hostIp: one.get<string>('host_ip', ''),
+        protocol: ['TCP', 'UDP', 'SCTP'][one.get<number>('protocol', 0)] ?? 'TCP',
       })),
     }
   })

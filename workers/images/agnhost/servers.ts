@@ -94,9 +94,10 @@ const netexec: Subcommand = {
 const serveHostname: Subcommand = {
   flags: 'port:int=9376 http:bool=true tcp:bool udp:bool close:bool',
   run({ host, flags }) {
-    if (flags.bool('udp')) listenUdp(host, flags.int('port'), () => host.hostname)
-    else if (flags.bool('tcp')) listenTcp(host, flags.int('port'), () => host.hostname)
-    else listenHttp(host, flags.int('port'), () => textResponse(host.hostname))
+    const [port, isTcp, isUdp] = [flags.int('port'), flags.bool('tcp'), flags.bool('udp')]
+    if (isUdp) listenUdp(host, port, () => host.hostname)
+    if (isTcp) listenTcp(host, port, () => host.hostname)
+    if (!isTcp && !isUdp) listenHttp(host, port, () => textResponse(host.hostname))
     return undefined
   },
 }

@@ -139,7 +139,7 @@ export class NetworkStack implements RuleContext {
   }
 
   /** A process on this machine, or in one of its pods, opens a connection. */
-  send(flow: Flow): Outcome {
+  send(flow: Flow, boundTo?: string): Outcome {
     const { packet } = flow
     const { source, ip } = packet
     if (source !== this.address && (ip === source || isLoopback(ip))) {
@@ -158,7 +158,7 @@ export class NetworkStack implements RuleContext {
     }
     this.netfilter.deferred?.writeFor(ip, packet.port)
     if (!this.isLocal(ip) && !this.routeTo(ip)?.dev) return this.#fail(packet, 'no-route')
-    if (source === this.address) packet.source = this.sourceFor(ip)
+    if (source === this.address) packet.source = boundTo ?? this.sourceFor(ip)
     if (!this.#pass('OUTPUT', flow)) return false
     packet.inDevice = 'lo'
     return this.isLocal(packet.ip) ? this.#input(flow) : this.#transmit(flow)

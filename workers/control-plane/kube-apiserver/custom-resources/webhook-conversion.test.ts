@@ -108,7 +108,7 @@ it('without its webhook a kind is served in the version that it is stored in, an
     await expect(client.list(ropes('v2'), '')).rejects.toThrow(failure('v1'))
     await expect(client.create(ropes('v2'), '', rope('v2', 'b', {}))).rejects.toThrow(failure('v2'))
     await expect(client.list(ropes('v2'), '', { fieldSelector: 'yards=2' })).rejects.toThrow(
-      'not supported in this simulation',
+      'field label not supported: yards',
     )
     const seen = watchYards(client)
     await host.clock.sleep(2000)

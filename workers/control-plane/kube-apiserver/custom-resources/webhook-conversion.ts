@@ -1,7 +1,8 @@
 // Serves a kind whose versions a webhook converts. Handlers convert in no time, so a write is laid aside until the webhook
 // has answered, and what is shown waits on its way out.
 // Unlike Kubernetes, which has a cache for each version: the webhook is asked anew for every client.
-import type { KubeObject } from '../../../apimachinery/object.ts'
+
+import type { KubeList, KubeObject } from '../../../apimachinery/object.ts'
 import { badRequestStatus } from '../../../apimachinery/status-error.ts'
 import { apiVersionOf, type CustomType } from '../../../apis/define-kind.ts'
 import type { WatchEvent } from '../../../protocols/kube-api.ts'
@@ -11,6 +12,7 @@ import type { Representation } from '../endpoints/plain-representation.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
 import type { Registry } from '../registry/registry.ts'
 import { refuse, StatusError } from '../status-error.ts'
+import { type Selection, selectionOf } from '../storage/selection.ts'
 import type { SubresourceHandler } from '../subresources/subresources.ts'
 import { type Convert, type Converted, converterOf, withMetadataOf } from './conversion-review.ts'
 
@@ -22,7 +24,10 @@ export function withConversion(serve: SubresourceHandler): SubresourceHandler {
   return (server, registry, context) => {
     const { kind, storage } = registry
     if (!kind.custom?.webhook) return serve(server, registry, context)
-    if (kind.version !== storage.kind.version) refuseUnconverted(context)
+    const isConverted = kind.version !== storage.kind.version
+    if (isConverted && context.info.subresource === 'scale')
+      refuse(badRequestStatus('scale in a version that a webhook converts to is not supported in this simulation'))
+    const selection = isConverted && selectsOwnFields(context) ? selectionOf(kind, context.info) : undefined
     const convert = converterOf(kind.custom.webhook, admissionLookup(server))
     const show: Show = (body, done, failed) => {
       if (!(body instanceof StandIn)) return done(body)
@@ -32,25 +37,51 @@ export function withConversion(serve: SubresourceHandler): SubresourceHandler {
     }
     serve(server, writingVerbs.includes(context.info.verb) ? pausing(registry, kind.custom, convert) : registry, {
       ...context,
-      shownLater,
+      ...(selection && selectingLater(context, selection, show)),
+      shownLater: (shown) => shownLater(shown, selection),
       exchange: inOrder(context.exchange, show),
       respond: (status, body, headers) => show(body, (shown) => context.respond(status, shown, headers), context.fail),
     })
   }
 }
 
-/** These two look into objects as they are stored. */
-function refuseUnconverted({ info }: RequestContext): void {
-  const selectsOwnFields = info.query
-    .get('fieldSelector')
-    ?.split(',')
-    .some((term) => term && !term.startsWith('metadata.'))
-  if (info.subresource === 'scale' || selectsOwnFields)
-    refuse(
-      badRequestStatus(
-        'scale and selectable fields in a version that a webhook converts to are not supported in this simulation',
-      ),
-    )
+function selectsOwnFields({ info }: RequestContext): boolean {
+  return (
+    info.query
+      .get('fieldSelector')
+      ?.split(',')
+      .some((term) => term && !term.startsWith('metadata.')) ?? false
+  )
+}
+
+/** The fields exist only after conversion, so storage gets the request without its field selector. */
+function selectingLater(
+  { info, fail }: RequestContext,
+  selection: Selection,
+  show: Show,
+): Pick<RequestContext, 'info' | 'filterList'> {
+  return {
+    info: { ...info, query: new Map([...info.query].filter(([name]) => name !== 'fieldSelector')) },
+    filterList: (list, done) => {
+      const { remainingItemCount: _, ...metadata } = list.metadata
+      const filtered = new StandIn(list.items, (made) => ({
+        ...list,
+        metadata,
+        items: list.items.filter((item, i) => selection.matches(made[i] ?? item)),
+      }))
+      show(
+        filtered,
+        (shown) => {
+          try {
+            done(shown as KubeList)
+          } catch (error) {
+            fail(error)
+          }
+        },
+        fail,
+      )
+    },
+  }
 }
 
 /** The registry for one write. */
@@ -89,18 +120,48 @@ class StandIn {
 
 type Show = (body: unknown, done: (shown: unknown) => void, failed: (error: StatusError) => void) => void
 
-function shownLater(shown: Representation): Representation {
+/** What a watch event becomes when a selector is applied after conversion. */
+class Selected {
+  readonly matched: boolean
+  readonly matches: boolean
+  readonly object: unknown
+
+  constructor(matched: boolean, matches: boolean, object: unknown) {
+    this.matched = matched
+    this.matches = matches
+    this.object = object
+  }
+
+  /** An object that starts to match is added, and one that stops matching is deleted. */
+  event(type: WatchEvent['type']): WatchEvent | undefined {
+    const { matched, matches, object } = this
+    if (type !== 'BOOKMARK' && !matched && !matches) return undefined
+    return {
+      type: type !== 'MODIFIED' || matched === matches ? type : matches ? 'ADDED' : 'DELETED',
+      object,
+    } as WatchEvent
+  }
+}
+
+function shownLater(shown: Representation, selection: Selection | undefined): Representation {
   return {
     object: (object) => new StandIn([object], ([made = object]) => shown.object(made)),
     list: (list) => new StandIn(list.items, (items) => shown.list({ ...list, items })),
-    watched: (object, isFirst) => new StandIn([object], ([made = object]) => shown.watched(made, isFirst)),
+    watched: (object, isFirst, previous) =>
+      selection
+        ? new StandIn(
+            previous ? [object, previous] : [object],
+            ([made = object, before = made]) =>
+              new Selected(selection.matches(before), selection.matches(made), shown.watched(made, isFirst)),
+          )
+        : new StandIn([object], ([made = object]) => shown.watched(made, isFirst)),
     isPlain: false,
   }
 }
 
 /** Events go out as they came, however long the webhook takes for each; one that it fails at ends the watch. */
 function inOrder(exchange: RequestContext['exchange'], show: Show): RequestContext['exchange'] {
-  const waiting: { event?: WatchEvent }[] = []
+  const waiting: { isReady: boolean; event?: WatchEvent | undefined }[] = []
   let stop = () => {}
   const end = () => {
     waiting.length = 0
@@ -108,10 +169,10 @@ function inOrder(exchange: RequestContext['exchange'], show: Show): RequestConte
     exchange.end()
   }
   const flush = () => {
-    for (let event = waiting[0]?.event; event; event = waiting[0]?.event) {
-      waiting.shift()
-      exchange.push(event)
-      if (event.type === 'ERROR') end()
+    while (waiting[0]?.isReady) {
+      const event = waiting.shift()?.event
+      if (event) exchange.push(event)
+      if (event?.type === 'ERROR') end()
     }
   }
   return {
@@ -121,15 +182,16 @@ function inOrder(exchange: RequestContext['exchange'], show: Show): RequestConte
     push: (pushed) => {
       if (exchange.closed || waiting.length >= mostWaiting) return end()
       const { type, object } = pushed as WatchEvent
-      const place: (typeof waiting)[number] = {}
+      const place: (typeof waiting)[number] = { isReady: false }
       waiting.push(place)
-      const fill = (event: WatchEvent) => {
+      const fill = (event: WatchEvent | undefined) => {
+        place.isReady = true
         place.event = event
         flush()
       }
       show(
         object,
-        (shown) => fill({ type, object: shown } as WatchEvent),
+        (shown) => fill(shown instanceof Selected ? shown.event(type) : ({ type, object: shown } as WatchEvent)),
         ({ status }) => fill({ type: 'ERROR', object: status }),
       )
     },

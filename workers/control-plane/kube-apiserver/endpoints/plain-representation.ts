@@ -4,8 +4,8 @@ import type { KubeList, KubeObject } from '../../../apimachinery/object.ts'
 export type Representation = {
   object(object: KubeObject): unknown
   list(list: KubeList): unknown
-  /** One object of a watch; `isFirst` until one was sent. */
-  watched(object: KubeObject, isFirst: boolean): unknown
+  /** One object of a watch; `isFirst` until one was sent. A modification also has the `previous` state. */
+  watched(object: KubeObject, isFirst: boolean, previous?: KubeObject): unknown
   /** Whether objects go out just as they are. */
   readonly isPlain: boolean
 }

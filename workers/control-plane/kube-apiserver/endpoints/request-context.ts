@@ -1,4 +1,5 @@
 // One request on its way through the handler chain, with what the stages before have found out about it.
+import type { KubeList } from '../../../apimachinery/object.ts'
 import type { KubeApi, KubeApiRequest } from '../../../protocols/kube-api.ts'
 import type { ServerExchange } from '../../../simulation/host.ts'
 import type { Representation } from './plain-representation.ts'
@@ -20,6 +21,8 @@ export type RequestContext = {
   readonly exchange: ServerExchange<KubeApi>
   /** Where objects cannot be shown at once: makes stand-ins, which `respond` and the exchange wait for. */
   readonly shownLater?: (shown: Representation) => Representation
+  /** Applies a selector that storage cannot evaluate. */
+  readonly filterList?: (list: KubeList, done: (list: KubeList) => void) => void
   /** Answers. Warnings go with it. */
   respond(status: number, body: unknown, headers?: Readonly<Record<string, string>>): void
   /** Answers with what was thrown. */

@@ -32,8 +32,10 @@ export function readList(
   server: Server,
   registry: Registry,
   context: RequestContext,
-  answer: (list: KubeList) => void,
+  done: (list: KubeList) => void,
 ): void {
+  const { filterList } = context
+  const answer = filterList ? (list: KubeList) => filterList(list, done) : done
   const options = listOptionsOf(context.info, false)
   const selection = selectionOf(registry.kind, context.info)
   if (options.limit > 0 || options.continue !== '' || options.match === 'Exact')

@@ -152,7 +152,7 @@ class Watch {
       // Past events come from all namespaces; only live ones are routed by namespace.
       if (!this.#selection.matches(event.object)) return
       if (this.#shown.isPlain) this.#push(event.wire)
-      else this.#send(event.type, event.object)
+      else this.#send(event.type, event.object, event.previous)
       return
     }
     const matched = event.previous !== undefined && this.#matches(event.previous, event.previousIndexValue)
@@ -160,7 +160,7 @@ class Watch {
     if (matches) {
       const type = matched ? 'MODIFIED' : 'ADDED'
       if (type === event.type && this.#shown.isPlain) this.#push(event.wire)
-      else this.#send(type, event.object)
+      else this.#send(type, event.object, event.previous)
     } else if (matched && event.previous) {
       if (event.type === 'DELETED') this.#send('DELETED', event.object)
       else this.#send('DELETED', withResourceVersion(event.previous, event.resourceVersion))
@@ -172,8 +172,8 @@ class Watch {
     return isIndexOnly ? indexValue === wanted : this.#selection.matches(object)
   }
 
-  #send(type: Exclude<WatchEvent['type'], 'ERROR'>, object: KubeObject): void {
-    this.#push({ type, object: this.#shown.watched(object, !this.#sent) })
+  #send(type: Exclude<WatchEvent['type'], 'ERROR'>, object: KubeObject, previous?: KubeObject): void {
+    this.#push({ type, object: this.#shown.watched(object, !this.#sent, type === 'MODIFIED' ? previous : undefined) })
     this.#sent = true
   }
 

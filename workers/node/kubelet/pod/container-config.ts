@@ -133,10 +133,16 @@ export function sandboxConfig(host: Host, pod: Pod, attempt: number, config: Kub
 
 function portMappings({ spec }: Pod): Pick<PodSandboxConfig, 'portMappings'> {
   if (spec.hostNetwork) return {}
-  const mapped: { hostPort: number; containerPort: number }[] = []
+  const mapped: NonNullable<PodSandboxConfig['portMappings']>[number][] = []
   for (const { ports = [] } of [...(spec.initContainers ?? []), ...spec.containers])
-    for (const { hostPort, containerPort, protocol = 'TCP' } of ports)
-      if (hostPort && protocol === 'TCP') mapped.push({ hostPort, containerPort })
+    for (const { hostIP, hostPort, containerPort, protocol = 'TCP' } of ports)
+      if (hostPort)
+        mapped.push({
+          hostPort,
+          containerPort,
+          ...(hostIP && { hostIp: hostIP }),
+          ...(protocol !== 'TCP' && { protocol }),
+        })
   return mapped.length === 0 ? {} : { portMappings: mapped }
 }
 

@@ -128,10 +128,10 @@ function connectTarget({ options }: Context, { host, port }: Url): string | unde
   return name === undefined ? undefined : `${name || host}:${otherPort || port}`
 }
 
-/** A connection always has the source address of its route, so --interface can only confirm that choice. */
-async function checkInterface({ host, options }: Context, target: string): Promise<void> {
+/** The source address for --interface, if it is not the route's. Only plain HTTP to the machine itself can have another. */
+async function boundAddress({ host, options }: Context, target: string, scheme: string): Promise<string | undefined> {
   const given = options.get('interface')
-  if (given === undefined) return
+  if (given === undefined) return undefined
   const name = given.replace(/^(if|host)!/, '')
   const addresses = viewOf(host).links.flatMap((link) =>
     link.cidrs.map((cidr) => cidr.replace(/\/.*/, '')).filter((ip) => link.name === name || ip === name),
@@ -139,11 +139,12 @@ async function checkInterface({ host, options }: Context, target: string): Promi
   if (addresses.length === 0) throw new CurlError(45, `Couldn't bind to '${given}'`)
   const found = await lookUp(host, target)
   const [ip] = found.found ? found.addresses : []
-  if (ip === undefined) return
+  if (ip === undefined) return undefined
   const { stack } = host.kernel
   const source = host.address === stack.address || ip.startsWith('127.') ? stack.sourceFor(ip) : host.address
-  if (!addresses.includes(source))
-    throw new CurlError(45, `the route to ${ip} has the source ${source}; another is not supported in this simulation`)
+  if (addresses.includes(source)) return undefined
+  if (scheme === 'http' && host.address === stack.address && stack.isLocal(ip)) return addresses[0]
+  throw new CurlError(45, `the route to ${ip} has the source ${source}; another is not supported in this simulation`)
 }
 
 const opensslAlerts: Readonly<Record<string, string>> = {
@@ -218,8 +219,8 @@ async function fetchOnce(io: Context, first: Url, given: Request, output: string
       timeoutMs: seconds(io, 'connect-timeout'),
       onText,
     }
-    await checkInterface(io, details.connectTo?.split(':')[0] ?? url.host)
-    const outcome = await within(host, seconds(io, 'max-time'), () => transfer(host, details))
+    const source = await boundAddress(io, details.connectTo?.split(':')[0] ?? url.host, url.scheme)
+    const outcome = await within(host, seconds(io, 'max-time'), () => transfer(host, { ...details, source }))
     if (options.has('v')) for (const line of verboseLines(url, outcome)) io.err(`${line}\n`)
     if (outcome?.type !== 'response') throw errorOf(outcome, url, host.clock.nowMs() - startedMs)
     const { response, ip } = outcome

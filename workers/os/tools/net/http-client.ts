@@ -58,6 +58,8 @@ export type Transfer = {
   readonly authorities: string | undefined
   /** `host:port` to connect to, in place of the URL's. */
   readonly connectTo?: string | undefined
+  /** The address to send plain HTTP from. */
+  readonly source?: string | undefined
   /** Zero for no limit. */
   readonly timeoutMs: number
   /** Gets a streamed body, such as a watch, as it arrives. */
@@ -107,7 +109,10 @@ export async function transfer(
   try {
     const { headers: received, ...answer } = isSecure
       ? await askOverHttps(host, `${ip}:${port}`, request, rest.onText, timeoutMs)
-      : await host.network.call<Http>('http', `${ip}:${port}`, request, timeoutMs > 0 ? { timeoutMs } : {})
+      : await host.network.call<Http>('http', `${ip}:${port}`, request, {
+          ...(timeoutMs > 0 && { timeoutMs }),
+          source: rest.source,
+        })
     const { [noticeHeader]: notice, ...shown } = received
     if (answer.status === 0 && answer.certificate === undefined)
       throw new NetworkError('tls', 'error:0A00010B:SSL routines::wrong version number')
