@@ -41,7 +41,10 @@ async function openTools(page: Page, theme: 'light' | 'dark', language: 'en' | '
   await page.locator('[data-tab="terminal"]').click()
   await expect(page.locator('.xterm-rows')).toContainText('user@laptop')
   await check(page, 'terminal')
-  await page.locator('.time-bar [aria-expanded]').last().click()
+  await page.locator('.transport-speed').click()
+  await expect(page.getByRole('menu')).toBeVisible()
+  await check(page, 'time menu')
+  await page.locator('[data-item="lanes"]').click()
   await expect(page.locator('.time-lane')).toHaveCount(5)
   await check(page, 'timeline')
   for (const [keys, name] of [

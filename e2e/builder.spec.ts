@@ -1,11 +1,11 @@
 import type { Locator, Page } from '@playwright/test'
-import { diagram, exec, expect, test, visit } from './visit.ts'
+import { chooseMenuItem, diagram, exec, expect, test, visit } from './visit.ts'
 
 const node = (page: Page, name: string, status = ''): Locator =>
   diagram(page).locator(`[aria-label^="Machine ${name}. ${status}"]`)
 
 async function openBuilder(page: Page): Promise<Locator> {
-  await page.getByRole('button', { name: 'Cluster builder' }).first().click()
+  await chooseMenuItem(page, 'Cluster', 'Cluster builder')
   return page.getByRole('dialog', { name: 'Cluster builder' })
 }
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
-import { clusterIsUp, diagram, exec, expect, openPanel, pods, test, visit } from './visit.ts'
+import { clusterIsUp, diagram, exec, expect, openPanel, openSessions, pods, test, visit } from './visit.ts'
 
 /** Gives the worker a bug: it fails on any message that mentions `poison`, be it the input or a run to replay. */
 async function poisonWorker(page: Page, failure: string) {
@@ -49,7 +49,7 @@ test('after a hang, a new cluster leaves the stopped run in the list', async ({ 
   await expect(pods(page, 'web', '')).toHaveCount(0)
   await clusterIsUp(page)
   await exec(page, 'echo second')
-  await page.getByRole('button', { name: 'Sessions' }).click()
+  await openSessions(page)
   await expect(page.getByRole('dialog').getByRole('listitem')).toContainText(['echo second', create])
 })
 
@@ -91,7 +91,7 @@ test('two tabs keep each other’s editor files and runs', async ({ page, contex
   await page.reload()
   const files = page.getByRole('list', { name: 'Open files' }).getByRole('listitem')
   await expect(files).toHaveText(['hello-web.yaml', 'one.yaml', 'two.yaml'])
-  await page.getByRole('button', { name: 'Sessions' }).click()
+  await openSessions(page)
   await expect(page.getByRole('dialog').getByRole('listitem')).toContainText(['2 actions', '2 actions'])
 })
 
@@ -117,8 +117,10 @@ test('chunks that vanish in a redeploy leave the page usable, and a reload keeps
   await exec(page, create)
   await expect(pods(page, 'web')).toHaveCount(1)
   await page.evaluate(() => window.wheelhouse.pause())
+  await page.getByRole('button', { name: 'Cluster', exact: true }).click()
+  await expect(page.getByRole('menu')).toBeVisible()
   await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }))
-  await page.getByRole('button', { name: 'Sessions' }).click()
+  await page.getByRole('menuitem', { name: 'Sessions' }).click()
   await page.getByRole('button', { name: 'Share this run' }).click()
   await openPanel(page, 'Objects')
   const notice = page.getByRole('alert').filter({ hasText: 'could not be loaded' })

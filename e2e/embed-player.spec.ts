@@ -82,7 +82,8 @@ test('inline YAML and commands play from the start, beside the editor', async ({
   await expect(pod(frame, 'hello')).toHaveCount(0)
   await expectReadableNames(frame)
 
-  await frame.getByRole('button', { name: 'Step forward' }).click()
+  await frame.getByRole('button', { name: /^Speed and time/ }).click()
+  await frame.getByRole('menuitem', { name: 'Step forward' }).click()
   await expect(frame.locator('.caption-number')).toHaveText(/^1\//)
   await frame.getByRole('button', { name: 'Next' }).click()
   await expect(frame.locator('.caption-number')).toHaveText(/^2\//)

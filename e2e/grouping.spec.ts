@@ -1,4 +1,4 @@
-import { diagram, exec, expect, pods, test, visit } from './visit.ts'
+import { chooseMenuItem, diagram, exec, expect, pods, test, visit } from './visit.ts'
 
 const zoneLabel = 'topology.kubernetes.io/zone'
 
@@ -8,8 +8,7 @@ test('pods lie by namespace or owner, machines by zone, and a reload keeps it', 
   await exec(page, 'kubectl create deployment cart --image=nginx --replicas=3 -n shop')
   await expect(pods(page, 'cart-')).toHaveCount(3)
 
-  await page.getByRole('button', { name: 'Group by' }).click()
-  await page.getByRole('menuitemradio', { name: 'Namespace' }).click()
+  await chooseMenuItem(page, 'Display', 'Namespace')
   const shop = page.getByRole('button', { name: 'shop, 3 pods' })
   await expect(shop).toBeVisible()
   await expect(page.locator('.bay', { hasText: 'shop' }).first()).toBeVisible()

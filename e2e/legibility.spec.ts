@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { clusterIsUp, diagram, expect, test } from './visit.ts'
+import { chooseMenuItem, clusterIsUp, diagram, expect, test } from './visit.ts'
 
 const names = [
   'etcd',
@@ -84,7 +84,7 @@ test('the default cluster is readable at every screen size, zoom and type size',
   await expect.poll(() => smallestName(page)).toBeGreaterThan(normalPx * 1.2)
   await diagram(page).press('f')
 
-  await page.locator('.header-tools button').last().click()
+  await chooseMenuItem(page, 'Menu', 'Preferences')
   await page.getByRole('radio', { name: /^200/ }).check({ force: true })
   await expect.poll(() => smallestName(page)).toBeGreaterThanOrEqual(normalPx * 1.5)
 })

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import type { Page } from '@playwright/test'
-import { exec, expect, pods, test, visit } from './visit.ts'
+import { exec, expect, openSessions, pods, test, visit } from './visit.ts'
 
 const pathOf = (name: string) => fileURLToPath(new URL(`released/de8cba8/saved/${name}`, import.meta.url))
 const read = (name: string) => readFileSync(pathOf(name), 'utf8').trim()
@@ -36,7 +36,7 @@ function storedVersions(page: Page) {
 }
 
 async function openFile(page: Page, file: Parameters<Page['setInputFiles']>[1]) {
-  await page.getByRole('button', { name: 'Sessions' }).click()
+  await openSessions(page)
   await page.locator('dialog input[type=file]').setInputFiles(file)
 }
 
@@ -104,7 +104,7 @@ test('canceling returns to the previous run, and a checkpoint says where history
   await expect(page.locator('.session-notice')).toContainText('Reopened')
   expect(await exec(page, 'kubectl get configmap mine')).toBe(0)
 
-  await page.getByRole('button', { name: 'Sessions' }).click()
+  await openSessions(page)
   const download = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Save as a file', exact: true }).click()
   const session = JSON.parse(readFileSync(await (await download).path(), 'utf8'))

@@ -1,5 +1,17 @@
 import { readFileSync } from 'node:fs'
-import { apply, clusterIsUp, expect, openExample, openTerminal, pods, run, setSpeed, test, visit } from './visit.ts'
+import {
+  apply,
+  clusterIsUp,
+  expect,
+  openExample,
+  openSessions,
+  openTerminal,
+  pods,
+  run,
+  setSpeed,
+  test,
+  visit,
+} from './visit.ts'
 
 test('a run is kept over a reload, saved as a file, and had again from it', async ({ page, troubles: _ }, testInfo) => {
   await visit(page, { seed: 21 })
@@ -12,7 +24,7 @@ test('a run is kept over a reload, saved as a file, and had again from it', asyn
   await setSpeed(page, 10)
   await expect(pods(page, 'hello-web-')).toHaveCount(3, { timeout: 30_000 })
 
-  await page.getByRole('button', { name: 'Sessions' }).click()
+  await openSessions(page)
   const dialog = page.getByRole('dialog', { name: 'Sessions' })
   await expect(dialog.getByRole('listitem')).toContainText(['hello-web.yaml'])
   await dialog.getByLabel('Name of this run').fill('Three pods')
@@ -34,7 +46,7 @@ test('a run is kept over a reload, saved as a file, and had again from it', asyn
   await page.getByRole('menuitem', { name: 'Single control plane node' }).click()
   await clusterIsUp(page)
   await expect(pods(page, 'hello-web-', '')).toHaveCount(0)
-  await page.getByRole('button', { name: 'Sessions' }).click()
+  await openSessions(page)
   await page.locator('dialog input[type=file]').setInputFiles(file)
   await expect(page.getByText('Opened “Three pods” from a file.')).toBeVisible({ timeout: 60_000 })
   await expect(page.getByText('replayed exactly as recorded')).toBeVisible()
@@ -58,7 +70,7 @@ test('a recording of npm run serve is opened; a file that is none changes nothin
   const inputs = [{ atMs: 40_000, type: 'request', id: 1, request }]
   const recording = { version: 1, seed: 5, topology: { machines }, inputs, untilMs: 41_000 }
   const choose = async (name: string, text: string) => {
-    await page.getByRole('button', { name: 'Sessions' }).click()
+    await openSessions(page)
     await page
       .locator('dialog input[type=file]')
       .setInputFiles({ name, mimeType: 'application/json', buffer: Buffer.from(text) })

@@ -1,4 +1,16 @@
-import { apply, clusterIsUp, exec, expect, linkOf, openExample, pods, replaceText, test, visit } from './visit.ts'
+import {
+  apply,
+  clusterIsUp,
+  exec,
+  expect,
+  linkOf,
+  openExample,
+  openSessions,
+  pods,
+  replaceText,
+  test,
+  visit,
+} from './visit.ts'
 
 test('a link opens the very same run in another browser, with the file and the view', async ({
   page,
@@ -44,7 +56,7 @@ test('a link opened over a run of one’s own takes nothing away', async ({ page
   await apply(page)
   await expect(page.getByRole('region', { name: /^Result of/ })).toContainText('1 created', { timeout: 30_000 })
   const link = await linkOf(page)
-  await page.getByRole('button', { name: 'Sessions' }).click()
+  await openSessions(page)
   await page.getByLabel('Name of this run').fill('My own')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('dialog').getByRole('listitem')).toContainText(['My own'])

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { apply, clusterIsUp, expect, openExample, openPanel, pods, test, visit } from './visit.ts'
+import { apply, chooseTimeItem, clusterIsUp, expect, openExample, openPanel, pods, test, visit } from './visit.ts'
 
 const track = (page: Page) => page.getByRole('slider', { name: 'Playback position' })
 const shown = (page: Page) => track(page).getAttribute('aria-valuetext')
@@ -45,8 +45,7 @@ test('a run is looked back at, gone on from in another way, compared and returne
   await expect(pods(page, 'hello-web-')).toHaveCount(3)
   await expect.poll(() => shown(page)).toMatch(/^now, /)
 
-  await page.locator('.time-bar-kind').click()
-  await page.getByRole('menuitemradio', { name: 'Message', exact: true }).click()
+  await chooseTimeItem(page, 'Message')
   // Step by step, forth and back, with the clicker's keys.
   await page.locator('#diagram').focus()
   const clock = page.getByRole('banner').locator('time')
@@ -108,13 +107,11 @@ test('what was done last is undone, and what is done in the past goes on from th
 
 test('an hour is run ahead, and running ahead is called off', async ({ page, troubles: _ }) => {
   await visit(page)
-  await page.getByRole('button', { name: 'Fast-forward' }).click()
-  await page.getByRole('menuitem', { name: '1 hour' }).click()
+  await chooseTimeItem(page, '1 hour')
   await expect(page.getByRole('progressbar', { name: /Fast-forwarding/ })).toBeVisible()
   await arrives(page)
   await expect.poll(() => shown(page)).toMatch(/^now, 1:\d\d:\d\d/)
-  await page.getByRole('button', { name: 'Fast-forward' }).click()
-  await page.getByRole('menuitem', { name: '1 hour' }).click()
+  await chooseTimeItem(page, '1 hour')
   await page.getByRole('button', { name: 'Stop here' }).click()
   await expect(page.getByRole('progressbar')).toHaveCount(0)
   expect(await shown(page)).toMatch(/^now, 1:/)
@@ -125,7 +122,7 @@ test('each mark of a lane leads to its moment', async ({ page, troubles: _ }) =>
   await openExample(page, 'Hello, web')
   await apply(page)
   await expect(pods(page, 'hello-web-')).toHaveCount(3, { timeout: 30_000 })
-  await page.getByRole('button', { name: 'Show event lanes' }).click()
+  await chooseTimeItem(page, 'Show event lanes')
   const mine = page.getByRole('group', { name: 'You' }).getByRole('button', { name: /Applied hello-web\.yaml/ })
   await expect(mine).toBeVisible()
   await expect(page.getByRole('group', { name: 'Rollouts' }).getByRole('button', { name: /hello-web/ })).toBeVisible()

@@ -55,6 +55,10 @@ export async function visit(
         localStorage.setItem('wheelhouse.preferences', JSON.stringify(preferences))
       // Nobody comes for the first time but who is asked to.
       localStorage.setItem('wheelhouse.toured', '1')
+      // A returning user, whose panels have their tabs. first-screen.spec.ts opens them from the menu.
+      const opened = ['steps', 'inspector', 'objects', 'chaos', 'trace', 'why', 'scheduling', 'relations', 'merge']
+      if (localStorage.getItem('wheelhouse.workspace') === null)
+        localStorage.setItem('wheelhouse.workspace', JSON.stringify({ opened }))
     },
     { language, theme, motion: 'system' },
   )
@@ -69,6 +73,23 @@ export async function setSpeed(page: Page, speed: number) {
   await button.click()
   await page.getByRole('menuitemradio', { name: new RegExp(`^${speed}(×|배)`) }).click()
   await expect(button).toHaveText(new RegExp(`^${speed}\\D`))
+}
+
+/** Opens the menu of a button and chooses one of its items. */
+export async function chooseMenuItem(page: Page, menu: string | RegExp, item: string | RegExp) {
+  await page.getByRole('button', { name: menu, exact: true }).and(page.locator('[aria-haspopup="menu"]')).click()
+  const role = (name: 'menuitem' | 'menuitemradio' | 'menuitemcheckbox') =>
+    page.getByRole(name, { name: item, exact: true })
+  await role('menuitem').or(role('menuitemradio')).or(role('menuitemcheckbox')).click()
+}
+
+/** Chooses from the menu beside the clock. */
+export function chooseTimeItem(page: Page, item: string) {
+  return chooseMenuItem(page, /^Speed and time/, item)
+}
+
+export function openSessions(page: Page) {
+  return chooseMenuItem(page, 'Cluster', 'Sessions')
 }
 
 export async function clusterIsUp(page: Page) {

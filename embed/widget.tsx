@@ -52,7 +52,7 @@ export function Widget({ options }: { readonly options: Options }) {
           </div>
         )}
         <div className={range ? 'widget-bar has-player' : 'widget-bar'}>
-          <LazyBoundary>{isFigure ? <ArchitectureHint /> : <Transport isCompact />}</LazyBoundary>
+          <LazyBoundary>{isFigure ? <ArchitectureHint /> : <Transport />}</LazyBoundary>
           <LazyBoundary>{range && <PlayerControls range={range} />}</LazyBoundary>
           <a
             className="widget-open"

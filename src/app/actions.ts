@@ -157,6 +157,12 @@ const overlayActions: readonly Action[] = [
     perform: () => openOverlay('builder'),
   },
   {
+    name: 'empty-cluster',
+    label: (text) => text.app.actionEmptyCluster,
+    group: 'cluster',
+    perform: () => void import('./new-cluster.ts').then(({ openEmptyCluster }) => openEmptyCluster()),
+  },
+  {
     name: 'palette',
     label: (text) => text.palette.action,
     keys: 'Mod K',

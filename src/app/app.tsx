@@ -26,6 +26,7 @@ const SessionNotice = lazy(async () => ({
   default: (await import('../features/sessions/session-notice.tsx')).SessionNotice,
 }))
 const TimeBar = lazy(async () => ({ default: (await import('../features/timeline/time-bar.tsx')).TimeBar }))
+const TimeDetails = lazy(async () => ({ default: (await import('../features/timeline/time-bar.tsx')).TimeDetails }))
 const PhoneWorkspace = lazy(async () => ({ default: (await import('./phone-workspace.tsx')).PhoneWorkspace }))
 
 const Spotlight = lazy(async () => ({ default: (await import('../features/presenter/spotlight.tsx')).Spotlight }))
@@ -44,6 +45,8 @@ export function App() {
   const hasNotice = useRunNotice(({ notice }) => notice !== undefined)
   const isSpotlit = useSpotlight((spotlight) => spotlight.key !== '')
   useEffect(() => (isExam ? undefined : listenToShortcuts(actions)), [isExam])
+  const hasTimeline = useIsTimelineDue()
+  const track = <div className="time-strip" />
   const desktop = isConcealed ? <ConcealedWorkspace /> : <Workspace />
   useEffect(() => {
     document.documentElement.dataset['theme'] = theme
@@ -58,8 +61,10 @@ export function App() {
           {text.skipToDiagram}
         </a>
       )}
-      <Header isPhone={isPhone} />
-      {isPhone && !isConcealed && <TimeStrip isCompact />}
+      <Header
+        isPhone={isPhone}
+        timeline={!isConcealed && <LazyBoundary fallback={track}>{hasTimeline ? <TimeBar /> : track}</LazyBoundary>}
+      />
       <main className="app-main">
         <ConnectionNotice />
         <LazyBoundary failed={desktop}>{isPhone ? <PhoneWorkspace /> : desktop}</LazyBoundary>
@@ -71,7 +76,7 @@ export function App() {
           <SessionNotice />
         </LazyBoundary>
       )}
-      {!isPhone && !isConcealed && <TimeStrip />}
+      <LazyBoundary>{hasTimeline && !isConcealed && <TimeDetails />}</LazyBoundary>
       {!isConcealed && <LiveLog />}
       <Overlays />
       <LazyBoundary>{isSpotlit && <Spotlight />}</LazyBoundary>
@@ -80,8 +85,8 @@ export function App() {
   )
 }
 
-/** The timeline; its room is kept while it comes. It does so when the cluster is up: before that nothing has happened. */
-function TimeStrip({ isCompact = false }: { readonly isCompact?: boolean }) {
+/** The timeline loads shortly after the cluster is up, to keep it out of the first load. */
+function useIsTimelineDue(): boolean {
   const booted = usePlayback((playback) => playback.booted)
   const [isDue, setIsDue] = useState(false)
   useEffect(() => {
@@ -89,14 +94,7 @@ function TimeStrip({ isCompact = false }: { readonly isCompact?: boolean }) {
     const timer = setTimeout(() => setIsDue(true), restMs)
     return () => clearTimeout(timer)
   }, [booted])
-  const room = <div className="time-strip" />
-  return isDue ? (
-    <LazyBoundary fallback={room}>
-      <TimeBar isCompact={isCompact} />
-    </LazyBoundary>
-  ) : (
-    room
-  )
+  return isDue
 }
 
 const restMs = 1_800

@@ -1,9 +1,11 @@
 import { lazy, type ReactNode } from 'react'
 import { useText } from '../i18n/text.ts'
+import { useLesson } from '../state/lesson.ts'
 import { changeWorkspace, useWorkspace } from '../state/workspace.ts'
 import { SplitView } from '../ui/split-view.tsx'
 import { PanelBoundary } from './panel-boundary.tsx'
 import { PanelTabs } from './panel-tabs.tsx'
+import { PanelsMenu } from './panels-menu.tsx'
 import { usePanelScale } from './use-panel-scale.ts'
 
 const ConcealedBar = lazy(async () => ({
@@ -13,6 +15,7 @@ const ConcealedBar = lazy(async () => ({
 /** The terminal in place of the diagram, for an exam or a fault that the learner has yet to find. */
 export function ConcealedWorkspace(): ReactNode {
   const text = useText('app')
+  const isExam = useLesson(({ mode }) => mode === 'exam')
   const scale = usePanelScale()
   const rightSize = useWorkspace((workspace) => workspace.rightSize)
   return (
@@ -24,16 +27,18 @@ export function ConcealedWorkspace(): ReactNode {
       max={1400}
       onResize={(size) => changeWorkspace({ rightSize: size / scale })}
       first={
-        <PanelTabs
-          dock="bottom"
-          aside={
-            <PanelBoundary>
-              <ConcealedBar />
-            </PanelBoundary>
-          }
-        />
+        <div className="dock-column" data-terminal-area>
+          <PanelTabs
+            dock="bottom"
+            aside={
+              <PanelBoundary>
+                <ConcealedBar />
+              </PanelBoundary>
+            }
+          />
+        </div>
       }
-      second={<PanelTabs dock="right" aside={null} />}
+      second={<PanelTabs dock="right" aside={!isExam && <PanelsMenu />} />}
     />
   )
 }

@@ -1,47 +1,42 @@
-import { ExternalLink, GraduationCap, Languages, Moon, Settings, Sun } from 'lucide-react'
+import { ExternalLink, GraduationCap } from 'lucide-react'
+import type { ReactNode } from 'react'
 import { Transport } from '../features/timeline/transport.tsx'
 import { useText } from '../i18n/text.ts'
 import { isEmbedded, useLesson } from '../state/lesson.ts'
-import { setPreference, useTheme } from '../state/preferences.ts'
 import { openOverlay } from '../state/workspace.ts'
 import { Button } from '../ui/button.tsx'
 import { IconButton } from '../ui/icon-button.tsx'
-import { actions } from './actions.ts'
-import { HeaderTools } from './header-tools.tsx'
+import { HeaderMenus } from './header-menus.tsx'
 import { Logo } from './logo.tsx'
 
-/** Name, time controls, and what concerns the whole page. */
-export function Header({ isPhone }: { readonly isPhone: boolean }) {
+/** The name, the time controls with their `timeline`, and the menus. */
+export function Header({ isPhone, timeline }: { readonly isPhone: boolean; readonly timeline: ReactNode }): ReactNode {
   const text = useText('app')
-  const isExam = useLesson(({ mode }) => mode === 'exam')
+  const lessons = useText('lessonFrame').catalog
+  const mode = useLesson((lesson) => lesson.mode)
+  // A lesson on a phone has no room for a second row, which would hold the timeline.
+  const isOneRow = isPhone && mode !== 'none'
   return (
-    <header className="header">
+    <header className={isOneRow ? 'header is-one-row' : 'header'}>
       <div className="header-brand">
         <Logo />
-        <h1 className={isPhone ? 'sr-only' : undefined}>{text.title}</h1>
-        {!isPhone && <p>{text.tagline}</p>}
+        <h1>{text.title}</h1>
+        <p>{text.tagline}</p>
       </div>
-      {!isPhone && (isExam ? <span /> : <Transport />)}
+      {mode !== 'exam' && <Transport>{!isOneRow && timeline}</Transport>}
       <div className="header-tools">
-        {isEmbedded() ? <NewTabButton /> : <LessonsButton isPhone={isPhone} />}
-        {!isExam && !isEmbedded() && <HeaderTools isPhone={isPhone} />}
-        <ThemeButton />
-        <LanguageButton />
-        <SettingsButton />
+        {isEmbedded() ? (
+          <NewTabButton />
+        ) : (
+          !isOneRow && (
+            <Button className="header-lessons" icon={<GraduationCap />} onClick={() => openOverlay('lessons')}>
+              {lessons}
+            </Button>
+          )
+        )}
+        <HeaderMenus isPhone={isPhone} />
       </div>
-      {isPhone && !isExam && <Transport isCompact />}
     </header>
-  )
-}
-
-function LessonsButton({ isPhone }: { readonly isPhone: boolean }) {
-  const label = useText('lessonFrame').catalog
-  const open = (): void => openOverlay('lessons')
-  if (isPhone) return <IconButton label={label} icon={<GraduationCap />} onClick={open} />
-  return (
-    <Button className="header-lessons" icon={<GraduationCap />} onClick={open}>
-      <span>{label}</span>
-    </Button>
   )
 }
 
@@ -50,30 +45,4 @@ function NewTabButton() {
   url.searchParams.delete('embed')
   const open = (): void => void window.open(url, '_blank', 'noopener')
   return <IconButton label={useText('lessonFrame').openInTab} icon={<ExternalLink />} onClick={open} />
-}
-
-function ThemeButton() {
-  const text = useText('app')
-  const theme = useTheme()
-  return (
-    <IconButton
-      label={text.actionTheme}
-      icon={theme === 'dark' ? <Sun /> : <Moon />}
-      onClick={() => setPreference({ theme: theme === 'dark' ? 'light' : 'dark' })}
-    />
-  )
-}
-
-function LanguageButton() {
-  const text = useText('app')
-  return <IconButton label={text.actionLanguage} icon={<Languages />} onClick={() => perform('language')} />
-}
-
-function SettingsButton() {
-  const text = useText('app')
-  return <IconButton label={text.settings} icon={<Settings />} onClick={() => perform('preferences')} />
-}
-
-function perform(name: string): void {
-  actions.find((action) => action.name === name)?.perform()
 }

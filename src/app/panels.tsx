@@ -24,8 +24,8 @@ export type PanelSpec = {
   readonly label: (text: Messages) => string
   readonly icon: ReactNode
   readonly Panel: ComponentType
-  /** On a phone it has a tab only while it is in sight: there is room for few. */
-  readonly isOnDemand?: boolean
+  /** It has a tab from the start. The others get one when they are opened. */
+  readonly isPrimary?: boolean
 }
 
 const lessonPanel: PanelSpec = {
@@ -34,6 +34,7 @@ const lessonPanel: PanelSpec = {
   label: (text) => (useLesson.getState().mode === 'exam' ? text.lessonFrame.exam : text.lessonFrame.panel),
   icon: <GraduationCap />,
   Panel: lazy(async () => ({ default: (await import('../features/lessons/player/lesson-panel.tsx')).LessonPanel })),
+  isPrimary: true,
 }
 
 /** The panels that can be opened now. A concealed lesson has none that shows the cluster's state. */
@@ -52,6 +53,7 @@ export const panels: readonly PanelSpec[] = [
     label: (text) => text.editor.panel,
     icon: <FileCode2 />,
     Panel: lazy(async () => ({ default: (await import('../features/manifest-editor/editor-panel.tsx')).EditorPanel })),
+    isPrimary: true,
   },
   {
     name: 'steps',
@@ -87,6 +89,7 @@ export const panels: readonly PanelSpec[] = [
     label: (text) => text.terminal.panel,
     icon: <SquareTerminal />,
     Panel: lazy(async () => ({ default: (await import('../features/terminal/terminal-panel.tsx')).TerminalPanel })),
+    isPrimary: true,
   },
   {
     name: 'trace',
@@ -101,7 +104,6 @@ export const panels: readonly PanelSpec[] = [
     label: (text) => text.app.panelWhy,
     icon: <CircleHelp />,
     Panel: lazy(async () => ({ default: (await import('../features/why/why-panel.tsx')).WhyPanel })),
-    isOnDemand: true,
   },
   {
     name: 'scheduling',
@@ -111,7 +113,6 @@ export const panels: readonly PanelSpec[] = [
     Panel: lazy(async () => ({
       default: (await import('../features/scheduling/scheduling-panel.tsx')).SchedulingPanel,
     })),
-    isOnDemand: true,
   },
   {
     name: 'relations',
@@ -119,7 +120,6 @@ export const panels: readonly PanelSpec[] = [
     label: (text) => text.app.panelRelations,
     icon: <Network />,
     Panel: lazy(async () => ({ default: (await import('../features/relations/relations-panel.tsx')).RelationsPanel })),
-    isOnDemand: true,
   },
   {
     name: 'merge',
@@ -127,6 +127,5 @@ export const panels: readonly PanelSpec[] = [
     label: (text) => text.app.panelMerge,
     icon: <GitMerge />,
     Panel: lazy(async () => ({ default: (await import('../features/merge/merge-panel.tsx')).MergePanel })),
-    isOnDemand: true,
   },
 ]

@@ -1,7 +1,9 @@
-import { ScanSearch, ShipWheel } from 'lucide-react'
+import { LayoutGrid, ScanSearch, ShipWheel } from 'lucide-react'
+import type { ReactNode } from 'react'
 import { Diagram } from '../features/diagram/diagram.tsx'
 import { FlowSurface } from '../features/diagram/viewport/flow-surface.tsx'
-import { currentText, useLanguage, useText } from '../i18n/text.ts'
+import { activeTab, useTerminal } from '../features/terminal/terminal-store.ts'
+import { currentText, useText } from '../i18n/text.ts'
 import { useCluster } from '../state/cluster-store.ts'
 import { useLesson } from '../state/lesson.ts'
 import { useSelection } from '../state/selection.ts'
@@ -9,41 +11,57 @@ import { changeWorkspace, useWorkspace } from '../state/workspace.ts'
 import { Tabs } from '../ui/tabs.tsx'
 import { DiagramCaption } from './diagram-caption.tsx'
 import { PanelBoundary } from './panel-boundary.tsx'
-import { usePanels } from './panels.tsx'
+import { type PanelSpec, usePanels } from './panels.tsx'
+import { PanelsMenu } from './panels-menu.tsx'
+import './phone-workspace.css'
 
-/** On a phone: one view at a time, chosen from the tabs at the bottom. */
-export function PhoneWorkspace() {
+/**
+ * On a phone: one panel at a time, chosen from the tabs at the bottom. A lesson keeps the diagram above that panel, or its
+ * instructions above a terminal that has no diagram to go with it or has an editor open.
+ */
+export function PhoneWorkspace(): ReactNode {
   const text = useText('app')
-  useLanguage()
   const wanted = useWorkspace((workspace) => workspace.phone)
   const panels = usePanels()
+  const mode = useLesson((lesson) => lesson.mode)
   const isConcealed = useLesson((lesson) => lesson.isConcealed)
-  const panel = panels.find((each) => each.name === wanted) ?? (isConcealed ? panels[0] : undefined)
+  const isEditing = useTerminal((terminal) => activeTab(terminal)?.file !== undefined)
+  const lesson = panels.find(({ name }) => name === 'lesson')
+  const panel = panels.find(({ name }) => name === wanted) ?? lesson ?? (isConcealed ? panels[0] : undefined)
+  const hasTab = (each: PanelSpec): boolean =>
+    each === panel || (each.isPrimary === true && !(lesson && each.name === 'editor'))
   const tabs = [
-    ...(isConcealed ? [] : [{ name: 'diagram', label: text.panelDiagram, icon: <ShipWheel /> }]),
-    ...panels
-      .filter((each) => !each.isOnDemand || each.name === wanted)
-      .map((each) => ({ name: each.name, label: each.label(currentText()), icon: each.icon })),
+    ...(isConcealed || lesson ? [] : [{ name: 'diagram', label: text.panelDiagram, icon: <ShipWheel /> }]),
+    ...panels.filter(hasTab).map((each) => ({ name: each.name, label: each.label(currentText()), icon: each.icon })),
   ]
+  const diagram = (
+    <div className="phone-diagram">
+      <Diagram surface={FlowSurface} caption={<DiagramCaption />} />
+      {panel?.name !== 'inspector' && <Selected />}
+    </div>
+  )
+  const showsInstructions = panel?.name === 'terminal' && (isConcealed || isEditing)
+  const above = lesson && (showsInstructions ? <lesson.Panel /> : !isConcealed && diagram)
   return (
-    <Tabs
-      label={text.allPanels}
-      tabs={tabs}
-      selected={panel?.name ?? 'diagram'}
-      onSelect={(phone) => changeWorkspace({ phone })}
-      position="bottom"
-    >
-      <PanelBoundary key={panel?.name ?? 'diagram'}>
-        {panel ? (
-          <panel.Panel />
-        ) : (
-          <>
-            <Diagram surface={FlowSurface} caption={<DiagramCaption />} />
-            <Selected />
-          </>
-        )}
-      </PanelBoundary>
-    </Tabs>
+    <div className="phone-workspace">
+      {above && (
+        <div className="phone-above">
+          <PanelBoundary>{above}</PanelBoundary>
+        </div>
+      )}
+      <Tabs
+        label={text.allPanels}
+        tabs={tabs}
+        selected={panel?.name ?? 'diagram'}
+        onSelect={(phone) => changeWorkspace({ phone })}
+        position="bottom"
+        aside={mode !== 'exam' && <PanelsMenu icon={<LayoutGrid />} />}
+      >
+        <div className="dock-column" data-terminal-area={lesson && true}>
+          <PanelBoundary key={panel?.name ?? 'diagram'}>{panel ? <panel.Panel /> : diagram}</PanelBoundary>
+        </div>
+      </Tabs>
+    </div>
   )
 }
 

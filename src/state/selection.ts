@@ -53,7 +53,6 @@ export function selectRecord(record: number): void {
 /** Shows what led to a record. */
 export function askWhy(record: number): void {
   selectRecord(record)
-  makeRoom()
   showPanel('bottom', 'why')
 }
 

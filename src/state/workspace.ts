@@ -11,6 +11,8 @@ export type Grouping = (typeof groupings)[number]
 export type Workspace = {
   readonly right: string
   readonly bottom: string
+  /** The panels that have been opened, which keep their tabs. */
+  readonly opened: readonly string[]
   readonly isRightOpen: boolean
   readonly isBottomOpen: boolean
   readonly rightSize: number
@@ -30,12 +32,13 @@ export type Workspace = {
 const key = 'wheelhouse.workspace'
 /** Version 0.1.0 stored this size even if the dock was never resized. */
 const minDefaultBottomSize = 196
-/** The header, the timeline, and a diagram that still has room to name its components and pods. */
-const minSpaceAboveDock = 410
+/** The header, and a diagram with its caption that still has room to name its components and pods. */
+const minSpaceAboveDock = 408
 
 export const useWorkspace = create<Workspace>(() => ({
   right: 'editor',
   bottom: 'terminal',
+  opened: [],
   isRightOpen: true,
   isBottomOpen: false,
   rightSize: 392,
@@ -61,6 +64,7 @@ export function bottomDockSize(scale: number): number {
 /** Opens a panel wherever it docks; on a phone it comes to the front unless `staysBehind`. */
 export function showPanel(dock: Dock, name: string, staysBehind = false): void {
   change({
+    opened: [...new Set([...useWorkspace.getState().opened, name])],
     ...(!staysBehind && { phone: name }),
     ...(dock === 'right' ? { right: name, isRightOpen: true } : { bottom: name, isBottomOpen: true, isStage: false }),
   })
@@ -91,10 +95,11 @@ function change(changes: Partial<Workspace>): void {
 function read(): Partial<Workspace> {
   try {
     const stored = JSON.parse(localStorage.getItem(key) ?? '{}') as Record<string, unknown>
-    const { right, bottom, isRightOpen, isBottomOpen, rightSize, bottomSize, grouping } = stored
+    const { right, bottom, opened, isRightOpen, isBottomOpen, rightSize, bottomSize, grouping } = stored
     return {
       ...(typeof right === 'string' && { right }),
       ...(typeof bottom === 'string' && { bottom }),
+      ...(Array.isArray(opened) && { opened: opened.filter((name) => typeof name === 'string') }),
       ...(typeof isRightOpen === 'boolean' && { isRightOpen }),
       ...(typeof isBottomOpen === 'boolean' && { isBottomOpen }),
       ...(typeof rightSize === 'number' && { rightSize: Math.min(Math.max(rightSize, 240), 1400) }),

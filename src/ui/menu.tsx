@@ -1,5 +1,7 @@
-import { type ReactNode, useState } from 'react'
-import type { MenuItem } from './popups.tsx'
+import { ChevronDown } from 'lucide-react'
+import { type ComponentType, type ReactNode, useState } from 'react'
+import { LazyBoundary } from './lazy-boundary.tsx'
+import type { MenuEntry, MenuPopupProps } from './popups.tsx'
 import { usePopups } from './use-popups.ts'
 
 /** A button that opens a list of commands. */
@@ -8,35 +10,40 @@ export function Menu(props: {
   readonly icon?: ReactNode
   /** The text on the button. Without it, the label names the button. */
   readonly children?: ReactNode
-  readonly items: readonly MenuItem[]
+  /** Shows the label itself on the button. */
+  readonly isLabeled?: boolean
+  readonly items?: readonly MenuEntry[]
+  /** Renders the open menu in place of `MenuPopup`, so that its items can load on first use. */
+  readonly popup?: ComponentType<MenuPopupProps>
   readonly className?: string
   readonly align?: 'start' | 'end'
 }) {
+  const { label, children, isLabeled, items = [], align = 'start' } = props
   const [anchor, setAnchor] = useState<HTMLElement>()
   const popups = usePopups(anchor !== undefined)
+  const Popup = props.popup ?? popups?.MenuPopup
+  const hasText = Boolean(children) || isLabeled
+  const close = (): void => setAnchor(undefined)
   return (
     <>
       <button
         type="button"
-        className={props.className ?? (props.children ? 'ui-button is-quiet is-medium' : 'ui-icon-button')}
+        className={props.className ?? (hasText ? 'ui-button is-quiet is-medium' : 'ui-icon-button')}
         aria-haspopup="menu"
         aria-expanded={anchor !== undefined}
-        aria-label={props.children ? undefined : props.label}
-        data-tooltip={anchor ? undefined : props.label}
+        aria-label={hasText ? undefined : label}
+        data-tooltip={anchor || isLabeled ? undefined : label}
         onClick={(event) => setAnchor(anchor ? undefined : event.currentTarget)}
       >
         {props.icon}
-        {props.children && <span className="sr-only">{props.label}</span>}
-        {props.children}
+        {hasText && <span className={isLabeled ? undefined : 'sr-only'}>{label}</span>}
+        {children}
+        {hasText && <ChevronDown className="ui-menu-arrow" />}
       </button>
-      {anchor && popups && (
-        <popups.MenuPopup
-          anchor={anchor}
-          label={props.label}
-          items={props.items}
-          align={props.align ?? 'start'}
-          onClose={() => setAnchor(undefined)}
-        />
+      {anchor && Popup && (
+        <LazyBoundary onError={close}>
+          <Popup anchor={anchor} label={label} items={items} align={align} onClose={close} />
+        </LazyBoundary>
       )}
     </>
   )

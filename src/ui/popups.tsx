@@ -14,25 +14,66 @@ export type MenuItem = {
   readonly label: string
   readonly icon?: ReactNode
   readonly keys?: string
-  /** If set, the item is one of several choices. */
+  /** If set, the item is one of several choices, or with `isToggle` a setting of its own. */
   readonly checked?: boolean
+  readonly isToggle?: boolean
   readonly danger?: boolean
   readonly disabled?: boolean
   readonly onSelect: () => void
 }
 
-export function MenuPopup(props: {
+/** Items that belong together, below an optional heading. */
+type MenuSection = {
+  readonly name: string
+  readonly label?: string
+  /** Short items, shown side by side. */
+  readonly isInline?: boolean
+  readonly items: readonly MenuItem[]
+}
+
+export type MenuEntry = MenuItem | MenuSection
+
+export type MenuPopupProps = {
   readonly anchor: HTMLElement
   readonly label: string
-  readonly items: readonly MenuItem[]
+  readonly items: readonly MenuEntry[]
   readonly align: 'start' | 'end'
   readonly onClose: () => void
-}) {
+}
+
+export function MenuPopup(props: MenuPopupProps) {
   const { anchor, onClose } = props
   const closeAndRefocus = (): void => {
     anchor.focus()
     onClose()
   }
+  const hasIcons = props.items
+    .flatMap((entry) => ('items' in entry ? (entry.isInline ? [] : entry.items) : [entry]))
+    .some(({ icon, checked }) => icon || checked !== undefined)
+  const renderItem = (item: MenuItem): ReactNode => (
+    <DropdownMenu.Item
+      key={item.name}
+      data-item={item.name}
+      {...(item.checked !== undefined && {
+        role: item.isToggle ? 'menuitemcheckbox' : 'menuitemradio',
+        'aria-checked': item.checked,
+      })}
+      disabled={item.disabled ?? false}
+      className={classNames('ui-menu-item', item.danger && 'is-danger')}
+      onSelect={() => {
+        closeAndRefocus()
+        item.onSelect()
+      }}
+    >
+      {hasIcons && <span className="ui-menu-icon">{item.checked ? <Check /> : item.icon}</span>}
+      <span className="ui-menu-label">{item.label}</span>
+      {item.keys && (
+        <span className="ui-menu-keys" aria-hidden="true">
+          <Kbd keys={item.keys} />
+        </span>
+      )}
+    </DropdownMenu.Item>
+  )
   return (
     <PopupLayer anchor={anchor}>
       {(standIn) => (
@@ -60,22 +101,20 @@ export function MenuPopup(props: {
               if (event.key === 'Tab') closeAndRefocus()
             }}
           >
-            {props.items.map((item) => (
-              <DropdownMenu.Item
-                key={item.name}
-                {...(item.checked !== undefined && { role: 'menuitemradio', 'aria-checked': item.checked })}
-                disabled={item.disabled ?? false}
-                className={classNames('ui-menu-item', item.danger && 'is-danger')}
-                onSelect={() => {
-                  closeAndRefocus()
-                  item.onSelect()
-                }}
-              >
-                <span className="ui-menu-icon">{item.checked ? <Check /> : item.icon}</span>
-                <span className="ui-menu-label">{item.label}</span>
-                {item.keys && <Kbd keys={item.keys} />}
-              </DropdownMenu.Item>
-            ))}
+            {props.items.map((entry) =>
+              'items' in entry ? (
+                <DropdownMenu.Group
+                  key={entry.name}
+                  className={classNames('ui-menu-section', entry.isInline && 'is-inline')}
+                  aria-label={entry.label}
+                >
+                  {entry.label && <DropdownMenu.Label className="ui-menu-heading">{entry.label}</DropdownMenu.Label>}
+                  {entry.items.map(renderItem)}
+                </DropdownMenu.Group>
+              ) : (
+                renderItem(entry)
+              ),
+            )}
           </DropdownMenu.Content>
         </DropdownMenu.Root>
       )}

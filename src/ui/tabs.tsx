@@ -15,6 +15,8 @@ export function Tabs(props: {
   readonly tabs: readonly Tab[]
   readonly selected: string
   readonly onSelect: (name: string) => void
+  /** Right after the tabs. */
+  readonly after?: ReactNode
   /** Beside the tabs, at the end of the row. */
   readonly aside?: ReactNode
   /** The panel; nothing when it is collapsed. */
@@ -43,6 +45,7 @@ export function Tabs(props: {
           </Radix.Trigger>
         ))}
       </Radix.List>
+      {props.after}
       {props.aside && <div className="ui-tabs-aside">{props.aside}</div>}
     </div>
   )

@@ -106,8 +106,8 @@ export function Diagram({ surface: Surface, view = 'cluster', caption, controls 
       </div>
       {(view === 'cluster' || caption) && (
         <div className="diagram-bar">
-          {view === 'cluster' && <DiagramTools camera={camera} />}
           {caption && <div className="diagram-caption">{caption}</div>}
+          {view === 'cluster' && <DiagramTools camera={camera} />}
           {controls && <div className="diagram-controls">{controls}</div>}
         </div>
       )}

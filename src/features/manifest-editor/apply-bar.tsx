@@ -47,16 +47,22 @@ export function ApplyBar({ goTo }: { readonly goTo: (line: number, column: numbe
         </p>
       )}
       <div className="editor-bar-row">
-        <button
-          type="button"
-          className={classNames('editor-problem-count', problems.length > 0 && (hasErrors ? 'is-bad' : 'is-doubtful'))}
-          aria-expanded={problems.length > 0 ? isListOpen : undefined}
-          disabled={problems.length === 0}
-          onClick={() => setIsListOpen(!isListOpen)}
-        >
-          {problems.length === 0 ? <CircleCheck /> : hasErrors ? <CircleAlert /> : <TriangleAlert />}
-          {problems.length === 0 ? text.noProblems : text.problems(String(problems.length))}
-        </button>
+        {problems.length === 0 ? (
+          <span className="editor-problem-count">
+            <CircleCheck />
+            {text.noProblems}
+          </span>
+        ) : (
+          <button
+            type="button"
+            className={classNames('editor-problem-count', hasErrors ? 'is-bad' : 'is-doubtful')}
+            aria-expanded={isListOpen}
+            onClick={() => setIsListOpen(!isListOpen)}
+          >
+            {hasErrors ? <CircleAlert /> : <TriangleAlert />}
+            {text.problems(String(problems.length))}
+          </button>
+        )}
         <span className="editor-position">{text.position(String(line), String(column))}</span>
         <div className="editor-bar-actions">
           <Button

@@ -1,4 +1,4 @@
-import { BookOpen, Download, FilePlus2, FolderOpen, MoreHorizontal, PencilLine, RotateCcw, X } from 'lucide-react'
+import { BookOpen, Download, FilePlus2, FolderOpen, PencilLine, RotateCcw, X } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { useText } from '../../i18n/text.ts'
@@ -60,13 +60,15 @@ export function FileTabs({ onNotice }: { readonly onNotice: (notice: string) => 
                 {each.name}
               </button>
             )}
-            <IconButton
-              size="small"
-              label={text.closeFile(each.name)}
-              icon={<X />}
-              tabIndex={each.id === active ? 0 : -1}
-              onClick={() => close(each)}
-            />
+            {(each.kept || files.length > 1) && (
+              <IconButton
+                size="small"
+                label={text.closeFile(each.name)}
+                icon={<X />}
+                tabIndex={each.id === active ? 0 : -1}
+                onClick={() => close(each)}
+              />
+            )}
           </li>
         ))}
       </ul>
@@ -76,7 +78,8 @@ export function FileTabs({ onNotice }: { readonly onNotice: (notice: string) => 
         </Button>
         <Menu
           label={text.fileMenu}
-          icon={<MoreHorizontal />}
+          isLabeled
+          className="ui-button is-quiet is-small"
           align="end"
           items={[
             { name: 'new', label: text.newFile, icon: <FilePlus2 />, onSelect: () => newFile() },
@@ -103,6 +106,7 @@ export function FileTabs({ onNotice }: { readonly onNotice: (notice: string) => 
                     icon: <Download />,
                     onSelect: () => saveFile(new Blob([file.text], { type: 'application/yaml' }), file.name),
                   },
+                  { name: 'close', label: text.closeFile(file.name), icon: <X />, onSelect: () => close(file) },
                 ]),
             ...closed.map((each) => ({
               name: each.id,

@@ -11,8 +11,8 @@ import { closeTab, openTab, screenOf } from './terminal-tabs.ts'
 
 const suggestions = [
   'kubectl get nodes',
-  'kubectl create deployment web --image=nginx --replicas=3',
   'kubectl get pods -A',
+  'kubectl create deployment web --image=nginx --replicas=3',
 ]
 
 type Props = { readonly active: TerminalTab; readonly isMaximized: boolean; readonly onToggleSize: () => void }

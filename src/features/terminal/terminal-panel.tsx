@@ -1,5 +1,15 @@
 import * as Tabs from 'radix-ui/tabs'
-import { type KeyboardEvent, lazy, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import {
+  type KeyboardEvent,
+  lazy,
+  type ReactNode,
+  useContext,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react'
+import { createPortal } from 'react-dom'
 import { useText } from '../../i18n/text.ts'
 import { takeCommands, useCommandRequests } from '../../state/command-request.ts'
 import { useLesson } from '../../state/lesson.ts'
@@ -9,6 +19,7 @@ import { useWorkspace } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
 import { classNames } from '../../ui/class-names.ts'
 import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
+import { ToolbarSlot } from '../../ui/toolbar-slot.ts'
 import { TerminalBar } from './terminal-bar.tsx'
 import type { TerminalScreen } from './terminal-screen.ts'
 import { TerminalSearch } from './terminal-search.tsx'
@@ -76,6 +87,8 @@ function Panel({ tab, screen }: Props): ReactNode {
     event.stopPropagation()
     perform()
   }
+  const toolbar = useContext(ToolbarSlot)
+  const bar = <TerminalBar active={tab} isMaximized={isMaximized} onToggleSize={toggleSize} />
   return (
     <Tabs.Root
       ref={panel}
@@ -85,7 +98,7 @@ function Panel({ tab, screen }: Props): ReactNode {
       onValueChange={(id) => useTerminal.setState({ selectedId: Number(id) })}
       onKeyDownCapture={onShortcut}
     >
-      <TerminalBar active={tab} isMaximized={isMaximized} onToggleSize={toggleSize} />
+      {toolbar && !isMaximized ? createPortal(bar, toolbar) : bar}
       <Body tab={tab} screen={screen} />
       {tab.running !== '' && isPaused && (
         <p className="terminal-paused" role="status">

@@ -1,15 +1,21 @@
 import { type RefObject, useLayoutEffect } from 'react'
 
-/** Lays an element over the page's main area, or over the whole widget, and makes what it covers inert. */
+/**
+ * Lays an element over the page's main area, or over the whole widget, and makes what it covers inert. A lesson marks a
+ * smaller area with `data-terminal-area`, so that its instructions stay visible.
+ */
 export function useMaximized(ref: RefObject<HTMLElement | null>, isMaximized: boolean): void {
   useLayoutEffect(() => {
     const element = ref.current
     if (!element || !isMaximized) return
-    const area = element.closest('.app-main') ?? document.body
+    const area = element.closest('[data-terminal-area], .app-main') ?? document.body
     const place = (): void => {
-      const { top, bottom } = area === document.body ? { top: 0, bottom: innerHeight } : area.getBoundingClientRect()
+      const { top, right, bottom, left } =
+        area === document.body ? new DOMRect(0, 0, innerWidth, innerHeight) : area.getBoundingClientRect()
       const zoom = element.currentCSSZoom ?? 1
-      element.style.inset = `${top / zoom}px 0 ${(innerHeight - bottom) / zoom}px`
+      element.style.inset = [top, innerWidth - right, innerHeight - bottom, left]
+        .map((px) => `${px / zoom}px`)
+        .join(' ')
     }
     const covered: Element[] = []
     for (let inner = element; inner !== area && inner.parentElement; inner = inner.parentElement)

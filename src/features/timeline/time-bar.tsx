@@ -1,117 +1,86 @@
-import { ChevronDown, ChevronUp, FastForward, GitFork, ListEnd, SkipForward } from 'lucide-react'
-import { useState } from 'react'
+import { GitFork, ListEnd, StepBack, StepForward, X } from 'lucide-react'
+import { type ReactNode, useState } from 'react'
 import { cancel, seek } from '../../bridge/commands.ts'
 import { playFromHere } from '../../bridge/fork.ts'
+import { stepBackward, stepForward } from '../../bridge/walkthrough.ts'
 import { useLateText } from '../../i18n/late-text.ts'
+import { useText } from '../../i18n/text.ts'
 import { currentCluster, useCluster } from '../../state/cluster-store.ts'
 import { usePlayback } from '../../state/playback.ts'
-import { setStepKind, stepKinds, useStepKind } from '../../state/step-goal.ts'
 import { timeText } from '../../state/time-text.ts'
 import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
-import { Menu } from '../../ui/menu.tsx'
 import { FutureNotice } from './future-notice.tsx'
 import { FuturesMenu } from './futures-menu.tsx'
 import { Lanes } from './lanes.tsx'
+import { spansMs, useTimeRange } from './time-range.ts'
 import { TimeTrack } from './time-track.tsx'
 import './time-bar.css'
 
-const aheadMs = { s10: 10_000, m1: 60_000, m10: 600_000, h1: 3_600_000 } as const
-const spans = { all: Number.POSITIVE_INFINITY, m10: 600_000, m1: 60_000 } as const
-const names = <K extends string>(of: Readonly<Record<K, unknown>>) => Object.keys(of) as K[]
-
-/** The whole run as a strip: look back, run ahead, go on from the past in another way. */
-export function TimeBar({ isCompact = false }: { readonly isCompact?: boolean }) {
+/** The run as a track. Buttons appear beside it while the cluster is paused or shown in the past. */
+export function TimeBar(): ReactNode {
   const text = useLateText('time')
-  const [span, setSpan] = useState<keyof typeof spans>('all')
-  const [isOpen, setIsOpen] = useState(false)
-  const kind = useStepKind((state) => state.kind)
+  const { step, stepBack } = useText('timeline')
+  const span = useTimeRange((range) => range.span)
   const isAhead = usePlayback((playback) => playback.isAhead)
   const isPast = usePlayback((playback) => playback.isPast)
-  if (!text) return <section className={isCompact ? 'time-bar is-compact' : 'time-bar'} />
+  const isPaused = usePlayback((playback) => !playback.playing)
+  if (!text) return <div className="time-strip" />
   return (
-    <section className={isCompact ? 'time-bar is-compact' : 'time-bar'} aria-label={text.timeline}>
-      <FutureNotice />
-      {isOpen && !isCompact && <Lanes spanMs={spans[span]} />}
-      <div className={isPast ? 'time-bar-row is-past' : 'time-bar-row'}>
-        {!isCompact && (
-          <Menu
-            label={text.stepBy}
-            icon={<SkipForward />}
-            className="ui-button is-quiet is-small"
-            items={stepKinds.map((each) => ({
-              name: each,
-              label: text.stepKinds[each],
-              checked: each === kind,
-              onSelect: () => setStepKind(each),
-            }))}
-          >
-            <span className="time-bar-kind">{text.stepKindsShort[kind]}</span>
-          </Menu>
+    <section className="time-bar" aria-label={text.timeline}>
+      {isAhead ? <Running /> : <TimeTrack spanMs={spansMs[span]} />}
+      <div className="time-bar-side">
+        {isPaused && (
+          <span className="time-bar-steps">
+            <IconButton label={stepBack} keys="," icon={<StepBack />} onClick={() => void stepBackward()} />
+            <IconButton label={step} keys="." icon={<StepForward />} onClick={() => void stepForward()} />
+          </span>
         )}
-        {isAhead ? <Running /> : <TimeTrack spanMs={isCompact ? spans.all : spans[span]} />}
-        <div className="time-bar-side">
-          {isPast ? (
-            <>
-              <Button
-                size="small"
-                variant="primary"
-                icon={<GitFork />}
-                data-tooltip={text.continueHint}
-                data-tooltip-keys="b"
-                onClick={() => void playFromHere()}
-              >
-                {text.continueHere}
-              </Button>
-              <IconButton
-                size="small"
-                label={text.backToNow}
-                keys="n"
-                icon={<ListEnd />}
-                onClick={() => void seek(currentCluster().headMs)}
-              />
-            </>
-          ) : (
-            <Menu
-              label={text.runAhead}
-              icon={<FastForward />}
-              align="end"
-              items={names(aheadMs).map((each) => ({
-                name: each,
-                label: text.ahead[each],
-                disabled: isAhead,
-                onSelect: () => void seek(currentCluster().headMs + aheadMs[each]),
-              }))}
+        {isPast && (
+          <>
+            <Button
+              size="small"
+              className="time-bar-continue"
+              icon={<GitFork />}
+              data-tooltip={text.continueHint}
+              data-tooltip-keys="b"
+              onClick={() => void playFromHere()}
+            >
+              <span>{text.continueHere}</span>
+            </Button>
+            <IconButton
+              label={text.backToNow}
+              keys="n"
+              icon={<ListEnd />}
+              onClick={() => void seek(currentCluster().headMs)}
             />
-          )}
-          <FuturesMenu />
-          {!isCompact && (
-            <>
-              <Menu
-                label={text.range}
-                align="end"
-                className="ui-button is-quiet is-small time-bar-range"
-                items={names(spans).map((each) => ({
-                  name: each,
-                  label: text.ranges[each],
-                  checked: each === span,
-                  onSelect: () => setSpan(each),
-                }))}
-              >
-                {text.ranges[span]}
-              </Menu>
-              <IconButton
-                size="small"
-                label={isOpen ? text.hideLanes : text.showLanes}
-                aria-expanded={isOpen}
-                icon={isOpen ? <ChevronDown /> : <ChevronUp />}
-                onClick={() => setIsOpen(!isOpen)}
-              />
-            </>
-          )}
-        </div>
+          </>
+        )}
+        <FuturesMenu />
       </div>
     </section>
+  )
+}
+
+/** What the timeline shows at the foot of the page: the notice of a new branch, and the event lanes. */
+export function TimeDetails(): ReactNode {
+  const text = useLateText('time')
+  const { span, hasLanes } = useTimeRange()
+  return (
+    <div className="time-details">
+      <FutureNotice />
+      {hasLanes && text && (
+        <section aria-label={text.eventLanes}>
+          <Lanes spanMs={spansMs[span]} />
+          <IconButton
+            size="small"
+            label={text.hideLanes}
+            icon={<X />}
+            onClick={() => useTimeRange.setState({ hasLanes: false })}
+          />
+        </section>
+      )}
+    </div>
   )
 }
 

@@ -1,58 +1,26 @@
-import { Gauge, Pause, Play, StepBack, StepForward } from 'lucide-react'
-import { useEffect, useRef } from 'react'
-import * as commands from '../../bridge/commands.ts'
-import { stepBackward, stepForward } from '../../bridge/walkthrough.ts'
+import { lazy, type ReactNode, useEffect, useRef } from 'react'
 import { useText } from '../../i18n/text.ts'
 import { usePlayback } from '../../state/playback.ts'
 import { onShownTime } from '../../state/shown-time.ts'
-import { speeds } from '../../state/speeds.ts'
 import { timeText } from '../../state/time-text.ts'
-import { IconButton } from '../../ui/icon-button.tsx'
 import { Menu } from '../../ui/menu.tsx'
+import { PlayButton } from './play-button.tsx'
 import './transport.css'
 
-/** Play, pause, step, how fast, and what time it is in the cluster. */
-export function Transport({ isCompact = false }: { readonly isCompact?: boolean }) {
+const TimeMenu = lazy(async () => ({ default: (await import('./time-menu.tsx')).TimeMenu }))
+
+/** Play, the cluster's clock, and a menu with the other time controls. `children` is the timeline. */
+export function Transport({ children }: { readonly children?: ReactNode }): ReactNode {
   const text = useText('timeline')
-  const { playing, speed, seed, booted } = usePlayback()
+  const speed = usePlayback((playback) => playback.speed)
   return (
-    <section className={isCompact ? 'transport is-compact' : 'transport'} aria-label={text.transport}>
-      <IconButton
-        variant="primary"
-        label={playing ? text.pause : text.play}
-        keys="Space"
-        icon={playing ? <Pause fill="currentColor" /> : <Play fill="currentColor" />}
-        onClick={() => void (playing ? commands.pause() : commands.play())}
-      />
-      <IconButton label={text.stepBack} keys="," icon={<StepBack />} onClick={() => void stepBackward()} />
-      <IconButton label={text.step} keys="." icon={<StepForward />} onClick={() => void stepForward()} />
+    <section className="transport" aria-label={text.transport}>
+      <PlayButton />
       <VirtualTime />
-      <Menu
-        label={text.speed}
-        icon={<Gauge />}
-        items={[
-          {
-            name: 'story',
-            label: text.story,
-            keys: '\\',
-            checked: speed === 'story',
-            onSelect: () => void commands.setSpeed('story'),
-          },
-          ...speeds.map((each) => ({
-            name: String(each),
-            label: text.speedOf(String(each)),
-            checked: speed === each,
-            onSelect: () => void commands.setSpeed(each),
-          })),
-        ]}
-      >
+      <Menu label={text.speedMenu} popup={TimeMenu}>
         <span className="transport-speed">{speed === 'story' ? text.story : text.speedOf(String(speed))}</span>
       </Menu>
-      {!isCompact && booted && (
-        <span className="transport-seed" data-tooltip={text.seedHint}>
-          {text.seed(seed)}
-        </span>
-      )}
+      {children}
     </section>
   )
 }
@@ -61,7 +29,7 @@ export function Transport({ isCompact = false }: { readonly isCompact?: boolean 
 function VirtualTime() {
   const text = useText('timeline')
   const element = useRef<HTMLTimeElement>(null)
-  const playing = usePlayback((playback) => playback.playing)
+  const seed = text.seed(usePlayback((playback) => playback.seed))
   // In real time the milliseconds are unreadable, and would repaint an idle page ten times a second.
   const digits = usePlayback(({ rate }) => (rate === 1 ? 0 : 3))
   useEffect(() => {
@@ -75,9 +43,9 @@ function VirtualTime() {
     })
   }, [digits])
   return (
-    <span className="transport-time" data-tooltip={text.nowHint}>
-      <span className={playing ? 'transport-lamp is-on' : 'transport-lamp'} aria-hidden="true" />
+    <span className="transport-time" data-tooltip={`${text.nowHint} (${seed})`}>
       <time ref={element} />
+      <span className="transport-seed sr-only">{seed}</span>
     </span>
   )
 }

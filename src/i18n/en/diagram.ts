@@ -94,6 +94,7 @@ export const diagram = {
     noZones: (label: string) => `No node has the label ${label}, so there is no zone to group by.`,
     labelNodes: 'Label the nodes',
   },
+  display: 'Display',
   legend: 'Legend',
   legendMessages: 'Messages',
   legendPods: 'Pods',

@@ -17,5 +17,4 @@ export const palette = {
   groupChaos: 'Faults',
   hint: 'to navigate, to select, to close',
   action: 'Open the command palette',
-  button: 'Commands',
 }

@@ -92,6 +92,7 @@ export const diagram: Messages['diagram'] = {
     noZones: (label) => `${label} 레이블이 있는 노드가 없어 묶을 영역이 없습니다.`,
     labelNodes: '레이블 붙이기',
   },
+  display: '표시',
   legend: '범례',
   legendMessages: '메시지',
   legendPods: '파드',

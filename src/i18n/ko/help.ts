@@ -9,7 +9,6 @@ export const help: Messages['help'] = {
   noTerms: '일치하는 용어가 없습니다.',
   termGroups: { components: '컴포넌트', concepts: '개념', kinds: '오브젝트 종류' },
   tabTruth: '시뮬레이션 범위',
-  button: '도움말',
   action: '도움말: 단축키, 범례, 용어집',
   groupTime: '시간',
   groupView: '보기',

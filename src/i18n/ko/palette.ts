@@ -19,5 +19,4 @@ export const palette: Messages['palette'] = {
   groupChaos: '장애',
   hint: '이동, 선택, 닫기',
   action: '명령 팔레트 열기',
-  button: '명령',
 }

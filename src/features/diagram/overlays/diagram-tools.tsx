@@ -1,131 +1,75 @@
-import { Activity, Boxes, Group, LandPlot, Map as MapIcon, Minus, Plus, Scan, Search, Ship, X } from 'lucide-react'
-import { lazy, type ReactNode, useEffect, useRef, useState } from 'react'
+import { SlidersHorizontal } from 'lucide-react'
+import { lazy, type ReactNode, useEffect, useState } from 'react'
 import { useText } from '../../../i18n/text.ts'
-import { useCluster } from '../../../state/cluster-store.ts'
-import { search, useSelection } from '../../../state/selection.ts'
-import { useViewRequest } from '../../../state/view-request.ts'
-import { changeWorkspace, type Grouping, groupings, useWorkspace } from '../../../state/workspace.ts'
-import { classNames } from '../../../ui/class-names.ts'
-import { IconButton } from '../../../ui/icon-button.tsx'
+import { requestView, useViewRequest } from '../../../state/view-request.ts'
+import { changeWorkspace, groupings, useWorkspace } from '../../../state/workspace.ts'
 import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
 import { Menu } from '../../../ui/menu.tsx'
-import { matches } from '../layout/search.ts'
+import type { MenuEntry } from '../../../ui/popups.tsx'
 import type { Camera } from '../viewport/use-camera.ts'
 
 const Legend = lazy(async () => ({ default: (await import('./legend.tsx')).Legend }))
+const DiagramSearch = lazy(async () => ({ default: (await import('./diagram-search.tsx')).DiagramSearch }))
 
-/** The diagram's buttons, legend and search field. */
-export function DiagramTools({ camera }: { readonly camera: Camera }) {
+/** The diagram's Display menu, and the legend and search field that it opens. */
+export function DiagramTools({ camera }: { readonly camera: Camera }): ReactNode {
   const text = useText('diagram')
   const showsSystem = useWorkspace((workspace) => workspace.showsSystem)
-  const [hasLegend, setHasLegend] = useState(false)
-  return (
-    <>
-      <div className="diagram-tools">
-        <IconButton className="zoom" label={text.zoomIn} keys="+" icon={<Plus />} onClick={() => camera.zoomBy(1.3)} />
-        <IconButton
-          className="zoom"
-          label={text.zoomOut}
-          keys="-"
-          icon={<Minus />}
-          onClick={() => camera.zoomBy(1 / 1.3)}
-        />
-        <IconButton label={text.fit} keys="0" icon={<Scan />} onClick={camera.fit} />
-        <GroupingMenu />
-        <IconButton
-          label={text.showSystem}
-          keys="h"
-          icon={<Activity />}
-          aria-pressed={showsSystem}
-          onClick={() => changeWorkspace({ showsSystem: !showsSystem })}
-        />
-        <IconButton
-          label={text.legend}
-          icon={<MapIcon />}
-          aria-expanded={hasLegend}
-          onClick={() => setHasLegend(!hasLegend)}
-        />
-      </div>
-      <LazyBoundary>{hasLegend && <Legend onClose={() => setHasLegend(false)} />}</LazyBoundary>
-      <DiagramSearch />
-    </>
-  )
-}
-
-const icons: Readonly<Record<Grouping, ReactNode>> = {
-  machine: <Ship />,
-  namespace: <Group />,
-  owner: <Boxes />,
-  zone: <LandPlot />,
-}
-
-/** Chooses how pods and machines are grouped. */
-function GroupingMenu() {
-  const text = useText('diagram').grouping
   const grouping = useWorkspace((workspace) => workspace.grouping)
-  return (
-    <Menu
-      label={text.label}
-      className={classNames('ui-icon-button is-quiet is-medium', grouping !== 'machine' && 'is-grouped')}
-      icon={icons[grouping === 'machine' ? 'namespace' : grouping]}
-      items={groupings.map((each) => ({
-        name: each,
-        label: text.by[each],
-        icon: icons[each],
-        checked: each === grouping,
-        onSelect: () => changeWorkspace({ grouping: each }),
-      }))}
-    />
-  )
-}
-
-function DiagramSearch() {
-  const text = useText('diagram')
-  const [isOpen, setIsOpen] = useState(false)
-  const field = useRef<HTMLInputElement>(null)
-  const words = useSelection((selection) => selection.search)
-  const found = useCluster((cluster) => {
-    if (words === '') return 0
-    let count = 0
-    for (const plural of ['pods', 'services'])
-      for (const uid of cluster.byPlural.get(plural) ?? []) {
-        const object = cluster.objects.get(uid)
-        if (object && matches(object, words)) count++
-      }
-    return count
-  })
+  const [hasLegend, setHasLegend] = useState(false)
+  // Counts the requests, so that each one puts the focus in the field.
+  const [searches, setSearches] = useState(0)
   useEffect(
     () =>
-      useViewRequest.subscribe(({ request }) => {
-        if (request?.type !== 'search') return
-        setIsOpen(true)
-        requestAnimationFrame(() => field.current?.focus())
+      useViewRequest.subscribe(({ request, count }) => {
+        if (request?.type === 'search') setSearches(count)
       }),
     [],
   )
-  if (!isOpen) return null
-  const close = () => {
-    search('')
-    setIsOpen(false)
-  }
+  const items: readonly MenuEntry[] = [
+    { name: 'zoom-in', label: text.zoomIn, keys: '+', onSelect: () => camera.zoomBy(1.3) },
+    { name: 'zoom-out', label: text.zoomOut, keys: '-', onSelect: () => camera.zoomBy(1 / 1.3) },
+    { name: 'fit', label: text.fit, keys: '0', onSelect: camera.fit },
+    {
+      name: 'details',
+      items: [
+        { name: 'search', label: text.searchLabel, keys: '/', onSelect: () => requestView({ type: 'search' }) },
+        {
+          name: 'system',
+          label: text.showSystem,
+          keys: 'h',
+          isToggle: true,
+          checked: showsSystem,
+          onSelect: () => changeWorkspace({ showsSystem: !showsSystem }),
+        },
+        {
+          name: 'legend',
+          label: text.legend,
+          isToggle: true,
+          checked: hasLegend,
+          onSelect: () => setHasLegend(!hasLegend),
+        },
+      ],
+    },
+    {
+      name: 'grouping',
+      label: text.grouping.label,
+      isInline: true,
+      items: groupings.map((each) => ({
+        name: each,
+        label: text.grouping.by[each],
+        checked: each === grouping,
+        onSelect: () => changeWorkspace({ grouping: each }),
+      })),
+    },
+  ]
   return (
-    // biome-ignore lint/a11y/useSemanticElements: <search> isn't known to React's types yet.
-    <div className="diagram-search" role="search">
-      <Search aria-hidden="true" />
-      <input
-        ref={field}
-        type="text"
-        aria-label={text.searchLabel}
-        placeholder={text.searchPlaceholder}
-        value={words}
-        onChange={(event) => search(event.target.value)}
-        onKeyDown={(event) => {
-          event.stopPropagation()
-          if (event.key === 'Escape') close()
-        }}
-      />
-      <span role="status">{words && text.found(found)}</span>
-      <IconButton label={text.closeSearch} size="small" icon={<X />} onClick={close} />
-    </div>
+    <>
+      <div className="diagram-tools">
+        <Menu label={text.display} isLabeled icon={<SlidersHorizontal />} align="end" items={items} />
+      </div>
+      <LazyBoundary>{hasLegend && <Legend onClose={() => setHasLegend(false)} />}</LazyBoundary>
+      <LazyBoundary>{searches > 0 && <DiagramSearch key={searches} onClose={() => setSearches(0)} />}</LazyBoundary>
+    </>
   )
 }

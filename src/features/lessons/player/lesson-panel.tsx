@@ -31,8 +31,8 @@ export function LessonPanel(): ReactNode {
     <div className="lesson" data-ready={isStarted}>
       <header className="lesson-header">
         <h2>{heading}</h2>
-        <LessonMenu />
         {props && props.lesson.pages.length > 1 && <PageList {...props} />}
+        <LessonMenu />
       </header>
       <section
         key={`${sessionId} ${attempt?.page}`}

@@ -39,15 +39,17 @@ export function CodeAction({ block }: { readonly block: CodeBlock }): ReactNode 
         {isRun ? runIcon : copyIcon}
       </button>
     )
+  // Wrapping would destroy the indentation of YAML, so such a block scrolls sideways.
+  const isIndented = /\n[ \t]+\S/.test(code) || code.includes('<<')
   return (
-    <span className="code-block">
+    <span className={isIndented ? 'code-block is-indented' : 'code-block'}>
       {isRun ? (
         <button type="button" className="code-block-run" aria-label={`${text.run}: ${code}`} onClick={run}>
           {runIcon}
           <code>{withWholeFlags(code)}</code>
         </button>
       ) : (
-        <code>{withWholeFlags(code)}</code>
+        <code tabIndex={isIndented ? 0 : undefined}>{withWholeFlags(code)}</code>
       )}
       <IconButton size="small" label={isCopied ? text.copied : text.copy} icon={copyIcon} onClick={copy} />
     </span>

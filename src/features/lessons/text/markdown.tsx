@@ -79,6 +79,13 @@ function convert(element: Element, key: number, context: Context): ReactNode {
   if (tag === 'img') return image(element, key, context)
   const children = childrenOf(element, context)
   if (tag === 'a') return link(element.getAttribute('href') ?? '', key, children)
+  if (tag === 'table')
+    return (
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a wide table scrolls, also with the keyboard.
+      <div key={key} className="markdown-table" tabIndex={0}>
+        <table>{children}</table>
+      </div>
+    )
   // The panel has the headings above these.
   if (/^h\d$/.test(tag)) return createElement('h4', { key, className: `is-${tag}` }, children)
   return createElement(

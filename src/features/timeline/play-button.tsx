@@ -1,0 +1,20 @@
+import { Pause, Play } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { pause, play } from '../../bridge/commands.ts'
+import { useText } from '../../i18n/text.ts'
+import { usePlayback } from '../../state/playback.ts'
+import { IconButton } from '../../ui/icon-button.tsx'
+
+export function PlayButton(): ReactNode {
+  const text = useText('timeline')
+  const playing = usePlayback((playback) => playback.playing)
+  return (
+    <IconButton
+      variant="primary"
+      label={playing ? text.pause : text.play}
+      keys="Space"
+      icon={playing ? <Pause fill="currentColor" /> : <Play fill="currentColor" />}
+      onClick={() => void (playing ? pause() : play())}
+    />
+  )
+}

@@ -1,0 +1,32 @@
+import { setSpeed } from '../../bridge/commands.ts'
+import { stepBackward, stepForward } from '../../bridge/walkthrough.ts'
+import { useText } from '../../i18n/text.ts'
+import { usePlayback } from '../../state/playback.ts'
+import { speeds } from '../../state/speeds.ts'
+import type { MenuEntry } from '../../ui/popups.tsx'
+
+/** The speeds and the step commands, for the menus of the page and the widget. */
+export function usePlaybackItems(): readonly MenuEntry[] {
+  const text = useText('timeline')
+  const speed = usePlayback((playback) => playback.speed)
+  return [
+    {
+      name: 'speed',
+      label: text.speed,
+      isInline: true,
+      items: (['story', ...speeds] as const).map((each) => ({
+        name: `speed-${each}`,
+        label: each === 'story' ? text.story : text.speedOf(String(each)),
+        checked: speed === each,
+        onSelect: () => void setSpeed(each),
+      })),
+    },
+    {
+      name: 'steps',
+      items: [
+        { name: 'step', label: text.step, keys: '.', onSelect: () => void stepForward() },
+        { name: 'step-back', label: text.stepBack, keys: ',', onSelect: () => void stepBackward() },
+      ],
+    },
+  ]
+}
