@@ -52,6 +52,11 @@ const state = async (page: Page): Promise<State> => (await call(page, 'state')) 
 const pod = (frame: FrameLocator, name: string, status = ''): Locator =>
   frame.locator(`#diagram :is([aria-label^="Pod ${name}"], [aria-label^="파드 ${name}"])[aria-label*=": ${status}"]`)
 
+async function choose(frame: FrameLocator, item: string): Promise<void> {
+  await frame.getByRole('button', { name: 'More controls' }).click()
+  await frame.getByRole('menu').getByText(item, { exact: true }).click()
+}
+
 async function expectReadableNames(frame: FrameLocator): Promise<void> {
   for (const name of ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kubelet', 'control-plane', 'worker-3']) {
     const label = frame.locator('.diagram-pane').getByText(name, { exact: true }).first()
@@ -82,8 +87,8 @@ test('inline YAML and commands play from the start, beside the editor', async ({
   await expect(pod(frame, 'hello')).toHaveCount(0)
   await expectReadableNames(frame)
 
-  await frame.getByRole('button', { name: /^Speed and time/ }).click()
-  await frame.getByRole('menuitem', { name: 'Step forward' }).click()
+  await expect(frame.locator('.widget-bar').locator('button, input, a')).toHaveCount(3)
+  await choose(frame, 'Step forward')
   await expect(frame.locator('.caption-number')).toHaveText(/^1\//)
   await frame.getByRole('button', { name: 'Next' }).click()
   await expect(frame.locator('.caption-number')).toHaveText(/^2\//)
@@ -92,10 +97,10 @@ test('inline YAML and commands play from the start, beside the editor', async ({
   await frame.getByRole('slider').press('End')
   await expect(pod(frame, 'hello', 'Running')).toBeVisible()
   await expect(pod(frame, 'second', 'Running')).toBeVisible()
-  await frame.getByRole('button', { name: 'Replay' }).click()
+  await choose(frame, 'Replay')
   await expect(pod(frame, 'second')).toHaveCount(0)
   await expect(frame.locator('.caption-number')).toHaveText(/^2\//)
-  await frame.getByRole('button', { name: 'Captions' }).click()
+  await choose(frame, 'Captions')
   await expect(frame.locator('.caption')).toHaveCount(0)
 
   // Acting during playback continues from the end of the run.
@@ -105,6 +110,14 @@ test('inline YAML and commands play from the start, beside the editor', async ({
   await frame.getByRole('button', { name: 'Apply', exact: true }).click()
   await expect(frame.getByRole('region', { name: /^Result of/ })).toContainText('unchanged')
   await expect(frame.locator('.editor-host .view-lines')).toContainText('hello')
+
+  // A phone has tabs, and captions only while the diagram is shown.
+  await choose(frame, 'Captions')
+  await page.setViewportSize({ width: 390, height: 560 })
+  await expect(frame.getByRole('tab', { name: 'Diagram' })).toHaveAttribute('aria-selected', 'true')
+  await expect(frame.locator('.caption')).toBeVisible()
+  await frame.getByRole('tab', { name: 'Manifests' }).click()
+  await expect(frame.locator('.caption')).toHaveCount(0)
 })
 
 test('a manifest URL gives its own poster, stops at the end point, sleeps and loops', async ({ page, troubles: _ }) => {
@@ -114,7 +127,7 @@ test('a manifest URL gives its own poster, stops at the end point, sleeps and lo
   await expectAccessible(page, 'poster')
   await frame.getByRole('button', { name: 'Run this cluster' }).press('Enter')
   await expect(frame.getByRole('slider')).toHaveAttribute('min', '10000')
-  await expect(frame.locator('.transport button').first()).toBeFocused()
+  await expect(frame.locator('.widget-bar button').first()).toBeFocused()
   await expect.poll(() => state(page)).toMatchObject({ nowMs: 60_000, playing: false })
 
   await call(page, 'seek', 50_000)
@@ -124,7 +137,7 @@ test('a manifest URL gives its own poster, stops at the end point, sleeps and lo
   await expect(pod(frame, 'hello', 'Running')).toBeVisible()
   await expect.poll(() => state(page)).toMatchObject({ nowMs: 50_000, playing: false })
 
-  await frame.getByRole('button', { name: 'Loop' }).click()
+  await choose(frame, 'Loop')
   await call(page, 'play')
   await expect.poll(async () => (await state(page)).nowMs, { intervals: [100] }).toBeLessThan(45_000)
   await expect.poll(() => state(page)).toMatchObject({ playing: true })
@@ -182,6 +195,7 @@ test('the Share preview shows the author’s cluster, and the embed opens at its
   await page.getByRole('tab', { name: 'Embed' }).click()
   await expect(pod(page.frameLocator('.embed-frame iframe'), 'mine', 'Running')).toBeVisible({ timeout: 90_000 })
   await page.screenshot({ path: test.info().outputPath('share.png') })
+  await expect(page.getByRole('button', { name: /^Copy/ })).toBeInViewport({ ratio: 1 })
   await page.getByLabel('End at').fill('2:00')
   await page.getByLabel('End at').press('Enter')
   const snippet = page.getByLabel('Embed code')

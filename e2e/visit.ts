@@ -55,7 +55,7 @@ export async function visit(
         localStorage.setItem('wheelhouse.preferences', JSON.stringify(preferences))
       // Nobody comes for the first time but who is asked to.
       localStorage.setItem('wheelhouse.toured', '1')
-      // A returning user, whose panels have their tabs. first-screen.spec.ts opens them from the menu.
+      // A returning user, whose panels have their tabs. layout.spec.ts opens them from the menu.
       const opened = ['steps', 'inspector', 'objects', 'chaos', 'trace', 'why', 'scheduling', 'relations', 'merge']
       if (localStorage.getItem('wheelhouse.workspace') === null)
         localStorage.setItem('wheelhouse.workspace', JSON.stringify({ opened }))

@@ -19,10 +19,11 @@ const text = embedText(options.language)
 document.title = text.title
 
 const stockPoster = new URL(isDark ? '../poster-dark.svg' : '../poster-light.svg', document.baseURI).href
-/** A player never shows the stock picture, which is of another cluster. */
-const source = options.poster || (options.isPlayer ? '' : stockPoster)
-/** Without an image from the author, the poster is the cluster itself, paused at the end point. */
-const hasLivePoster = options.start === 'click' && source === ''
+/** The stock picture is of another cluster. Only a plain widget that waits for a click shows it; the others get a sketch. */
+const hasStockPoster = options.start === 'click' && !options.isPlayer && !options.view.includes('architecture')
+const source = options.poster || (hasStockPoster ? stockPoster : '')
+/** Without an image from the author, a player's poster is the cluster itself, paused at the end point. */
+const hasLivePoster = options.start === 'click' && options.isPlayer && source === ''
 let isRequested = false
 
 let running: Promise<typeof import('./run.tsx')> | undefined
@@ -57,7 +58,7 @@ const start = () => {
   isRequested = true
   load()
 }
-drawStill(options.isPlayer && options.start === 'seen' ? text.starting : text.run)
+drawStill(options.start === 'seen' ? text.starting : text.run)
 if (options.start === 'seen') onceSeen(root, start)
 else if (hasLivePoster) onceSeen(root, load)
 

@@ -37,5 +37,6 @@ test('a run, a script or a range of time makes a player with captions', () => {
   expect(optionsOf('', [], '#yaml=a')).toMatchObject(player)
   expect(optionsOf('?to=40', [])).toMatchObject(player)
   expect(optionsOf('?loop=&captions=no', [])).toMatchObject({ isPlayer: true, isLooping: true, hasCaptions: false })
+  expect(optionsOf('?view=editor,terminal', [], '#yaml=a')).toMatchObject({ isPlayer: true, hasCaptions: false })
   expect(optionsOf('?slept=1', [], '#w1:abc')).toMatchObject(noPlayer)
 })

@@ -39,6 +39,9 @@ export function optionsOf(search: string, languages: readonly string[], hash = '
   // A plain widget that was unloaded while out of sight has its own run in the hash, and resumes at the end of it.
   const hasContent = /^#(w\d+:|yaml=|commands=)/.test(hash) && !query.has('slept')
   const isPlayer = hasContent || isLooping || `${from}${to}${manifest}` !== ''
+  // Captions describe the diagram.
+  const hasOnlyPanels =
+    view.length > 0 && view.every((name) => /^(editor|terminal|objects|inspector|trace)$/.test(name))
   return {
     view: view.length === 0 ? ['diagram'] : view,
     language: oneOf(query.get('lang'), ['en', 'ko']) ?? (languages[0]?.startsWith('ko') ? 'ko' : 'en'),
@@ -49,7 +52,7 @@ export function optionsOf(search: string, languages: readonly string[], hash = '
     from,
     to,
     isLooping,
-    hasCaptions: query.has('captions') ? isOn(query.get('captions')) : isPlayer,
+    hasCaptions: query.has('captions') ? isOn(query.get('captions')) : isPlayer && !hasOnlyPanels,
     manifest,
     poster,
     isPlayer,

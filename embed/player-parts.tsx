@@ -1,5 +1,5 @@
 // The parts of the widget that only a player shows.
-import { Captions, Repeat, RotateCcw, X } from 'lucide-react'
+import { X } from 'lucide-react'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { pause } from '../src/bridge/commands.ts'
 import { seekTo } from '../src/features/timeline/seeker.ts'
@@ -11,27 +11,10 @@ import { onShownTime } from '../src/state/shown-time.ts'
 import { timeText } from '../src/state/time-text.ts'
 import { IconButton } from '../src/ui/icon-button.tsx'
 import { type Range, useClip } from './clip.ts'
-import { leavePoster, replay, setLooping } from './clip-playback.ts'
+import { leavePoster } from './clip-playback.ts'
 
-export function PlayerControls({ range }: { readonly range: Range }): ReactNode {
-  const text = playerText(useLanguage())
-  const { isLooping, hasCaptions } = useClip()
-  return (
-    <div className="widget-player">
-      <IconButton label={text.replay} icon={<RotateCcw />} onClick={() => void replay()} />
-      <Scrubber range={range} label={text.position} />
-      <IconButton label={text.loop} icon={<Repeat />} aria-pressed={isLooping} onClick={() => setLooping(!isLooping)} />
-      <IconButton
-        label={text.captions}
-        icon={<Captions />}
-        aria-pressed={hasCaptions}
-        onClick={() => useClip.setState({ hasCaptions: !hasCaptions })}
-      />
-    </div>
-  )
-}
-
-function Scrubber({ range: { fromMs, toMs }, label }: { readonly range: Range; readonly label: string }): ReactNode {
+export function Scrubber({ range: { fromMs, toMs } }: { readonly range: Range }): ReactNode {
+  const label = playerText(useLanguage()).position
   const isBounded = useClip((clip) => clip.isBounded)
   const endMs = useCluster(({ headMs }) => (isBounded ? toMs : Math.max(toMs, headMs)))
   const [atMs, setAtMs] = useState(fromMs)
@@ -43,6 +26,7 @@ function Scrubber({ range: { fromMs, toMs }, label }: { readonly range: Range; r
   return (
     <input
       type="range"
+      className="widget-scrubber"
       aria-label={label}
       aria-valuetext={`${timeText(atMs, 1)} / ${timeText(endMs, 1)}`}
       min={fromMs}

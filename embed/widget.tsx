@@ -1,31 +1,33 @@
-import { ExternalLink, ShipWheel } from 'lucide-react'
-import { lazy, type MouseEvent, type ReactNode, Suspense, useEffect, useState } from 'react'
+import { Ellipsis, ExternalLink, ShipWheel } from 'lucide-react'
+import { lazy, type ReactNode, Suspense, useEffect, useState } from 'react'
 import { PanelBoundary } from '../src/app/panel-boundary.tsx'
 import { panels } from '../src/app/panels.tsx'
-import * as commands from '../src/bridge/commands.ts'
 import { Diagram } from '../src/features/diagram/diagram.tsx'
 import { LightSurface } from '../src/features/diagram/viewport/light-surface.tsx'
-import { packRun } from '../src/features/share/run-link.ts'
-import { Transport } from '../src/features/timeline/transport.tsx'
+import { PlayButton } from '../src/features/timeline/play-button.tsx'
+import { VirtualTime } from '../src/features/timeline/virtual-time.tsx'
 import { embedText } from '../src/i18n/embed-text.ts'
 import { currentText } from '../src/i18n/text.ts'
-import { currentPageView } from '../src/state/page-view.ts'
+import { usePlayback } from '../src/state/playback.ts'
 import { usePreferences, useTheme } from '../src/state/preferences.ts'
 import { useMedia } from '../src/state/use-media.ts'
 import { LazyBoundary } from '../src/ui/lazy-boundary.tsx'
+import { Menu } from '../src/ui/menu.tsx'
 import { TooltipLayer } from '../src/ui/tooltip-layer.tsx'
 import { useClip } from './clip.ts'
+import { applicationUrl, openInApplication } from './open-in-application.ts'
 import type { Options, Viewable } from './options.ts'
 
 const Tabs = lazy(async () => ({ default: (await import('../src/ui/tabs.tsx')).Tabs }))
 const Architecture = lazy(async () => ({ default: (await import('./architecture.tsx')).Architecture }))
 const ArchitectureHint = lazy(async () => ({ default: (await import('./architecture.tsx')).ArchitectureHint }))
 const Captions = lazy(async () => ({ default: (await import('./captions.tsx')).Captions }))
-const PlayerControls = lazy(async () => ({ default: (await import('./player-parts.tsx')).PlayerControls }))
+const Scrubber = lazy(async () => ({ default: (await import('./player-parts.tsx')).Scrubber }))
+const WidgetMenu = lazy(async () => ({ default: (await import('./widget-menu.tsx')).WidgetMenu }))
 const PosterButton = lazy(async () => ({ default: (await import('./player-parts.tsx')).PosterButton }))
 const Problems = lazy(async () => ({ default: (await import('./player-parts.tsx')).Problems }))
 
-/** The requested views, with captions and the playback controls below them. */
+/** The requested views, with the caption, play, a scrubber and one menu below them. */
 export function Widget({ options }: { readonly options: Options }) {
   const theme = useTheme()
   useEffect(() => {
@@ -38,33 +40,54 @@ export function Widget({ options }: { readonly options: Options }) {
   const diagrams = view.filter((name) => name === 'diagram' || name === 'architecture')
   const isSplit = isWide && view.includes('editor') && diagrams.length > 0
   const isFigure = view.join() === 'architecture' && !range
+  const isPlaying = usePlayback((playback) => playback.playing)
+  const [chosen, setChosen] = useState<Viewable>()
+  const [chosenDiagram, setChosenDiagram] = useState<Viewable>()
+  const tabs = isSplit ? view.filter((name) => !diagrams.some((other) => other === name)) : view
+  // Captions describe the diagram, so a player opens on it, and is silent while a tab hides it.
+  const selected = chosen ?? (options.hasCaptions && !isSplit ? diagrams[0] : undefined) ?? tabs[0]
+  const isDiagramHidden = !isSplit && diagrams.length > 0 && !diagrams.some((name) => name === selected)
   return (
     <>
-      <div className="widget" inert={isPoster}>
+      <div className={isPlaying ? 'widget is-playing' : 'widget'} inert={isPoster}>
         <LazyBoundary>{problems.length > 0 && <Problems />}</LazyBoundary>
         <div className={isSplit ? 'widget-views is-split' : 'widget-views'}>
-          {isSplit && <Views names={view.filter((name) => !diagrams.some((other) => other === name))} />}
-          <Views names={isSplit ? diagrams : view} />
+          <Views names={tabs} chosen={selected} onChoose={setChosen} />
+          {isSplit && <Views names={diagrams} chosen={chosenDiagram} onChoose={setChosenDiagram} />}
         </div>
-        {hasCaptions && (
+        {hasCaptions && !isDiagramHidden && (
           <div className="widget-captions">
             <LazyBoundary>{!isPoster && <Captions />}</LazyBoundary>
           </div>
         )}
-        <div className={range ? 'widget-bar has-player' : 'widget-bar'}>
-          <LazyBoundary>{isFigure ? <ArchitectureHint /> : <Transport />}</LazyBoundary>
-          <LazyBoundary>{range && <PlayerControls range={range} />}</LazyBoundary>
-          <a
-            className="widget-open"
-            href={application}
-            target="_blank"
-            rel="noopener"
-            title={text.open}
-            onClick={openThisRun}
-          >
-            <span>{text.open}</span>
-            <ExternalLink aria-hidden="true" />
-          </a>
+        <div className="widget-bar">
+          {isFigure ? (
+            <LazyBoundary>
+              <ArchitectureHint />
+            </LazyBoundary>
+          ) : (
+            <>
+              <PlayButton />
+              <LazyBoundary>{range ? <Scrubber range={range} /> : <VirtualTime />}</LazyBoundary>
+            </>
+          )}
+          {!range && (
+            <a
+              className="widget-open"
+              href={applicationUrl}
+              target="_blank"
+              rel="noopener"
+              title={text.open}
+              onClick={(event) => {
+                event.preventDefault()
+                openInApplication()
+              }}
+            >
+              <span>{text.open}</span>
+              <ExternalLink aria-hidden="true" />
+            </a>
+          )}
+          {!isFigure && <Menu label={text.menu} icon={<Ellipsis />} align="end" popup={WidgetMenu} />}
         </div>
         <TooltipLayer />
       </div>
@@ -74,9 +97,13 @@ export function Widget({ options }: { readonly options: Options }) {
 }
 
 /** One view, or several as tabs. */
-function Views({ names }: { readonly names: readonly Viewable[] }) {
+function Views(props: {
+  readonly names: readonly Viewable[]
+  readonly chosen: Viewable | undefined
+  readonly onChoose: (name: Viewable | undefined) => void
+}) {
+  const { names, chosen, onChoose } = props
   const text = embedText(usePreferences((preferences) => preferences.language))
-  const [chosen, setChosen] = useState('')
   const selected = names.find((name) => name === chosen) ?? names[0] ?? 'diagram'
   const view = <View name={selected} />
   return (
@@ -87,7 +114,7 @@ function Views({ names }: { readonly names: readonly Viewable[] }) {
             label={text.panels}
             tabs={names.map((name) => ({ name, ...faceOf(name, text.architecture) }))}
             selected={selected}
-            onSelect={setChosen}
+            onSelect={(tab) => onChoose(names.find((name) => name === tab))}
           >
             {view}
           </Tabs>
@@ -97,20 +124,6 @@ function Views({ names }: { readonly names: readonly Viewable[] }) {
       )}
     </section>
   )
-}
-
-const application = new URL('../', document.baseURI).href
-
-/** Opens the run as it is now; as a plain link it leads to a fresh cluster. */
-function openThisRun(event: MouseEvent): void {
-  event.preventDefault()
-  void commands
-    .recording()
-    .then((recording) => packRun({ recording, view: currentPageView(), name: '' }))
-    .then(
-      (hash) => window.open(`${application}${hash}`, '_blank', 'noopener'),
-      () => window.open(application, '_blank', 'noopener'),
-    )
 }
 
 function View({ name }: { readonly name: Viewable }) {

@@ -11,6 +11,7 @@ const en = {
   panels: 'What to show',
   architecture: 'Architecture',
   open: 'Open in Wheelhouse',
+  menu: 'More controls',
 }
 
 export type EmbedText = typeof en
@@ -25,6 +26,7 @@ const ko: EmbedText = {
   panels: '볼 것',
   architecture: '아키텍처',
   open: 'Wheelhouse에서 열기',
+  menu: '더 보기',
 }
 
 export function embedText(language: Language): EmbedText {

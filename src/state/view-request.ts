@@ -4,7 +4,10 @@ import { create } from 'zustand'
 
 export type ViewRequest =
   | { readonly type: 'fit' }
+  | { readonly type: 'zoom'; readonly factor: number }
   | { readonly type: 'search' }
+  /** Shows the legend, or hides it. */
+  | { readonly type: 'legend' }
   /** Puts the cursor on a line of the reader's file. */
   | { readonly type: 'source'; readonly file: string; readonly line: number }
   /** Moves the diagram so that a thing is in sight; its key as in `targetKey`. */

@@ -49,7 +49,7 @@ export function MenuPopup(props: MenuPopupProps) {
   }
   const hasIcons = props.items
     .flatMap((entry) => ('items' in entry ? (entry.isInline ? [] : entry.items) : [entry]))
-    .some(({ icon, checked }) => icon || checked !== undefined)
+    .some(({ icon, checked }) => Boolean(icon) || checked !== undefined)
   const renderItem = (item: MenuItem): ReactNode => (
     <DropdownMenu.Item
       key={item.name}

@@ -12,6 +12,7 @@ import { Dialog } from '../../ui/dialog.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { MachineForm } from './machine-form.tsx'
 import { MachineList } from './machine-list.tsx'
+import { WorkerCount } from './worker-count.tsx'
 import './builder.css'
 
 type Mode = 'current' | 'fresh'
@@ -103,6 +104,11 @@ export function BuilderDialog(props: { readonly onClose: () => void; readonly on
                   ))}
                 </select>
               </div>
+              <WorkerCount
+                text={text}
+                machines={machines}
+                onChange={(next) => setDraft({ ...draft, machines: next })}
+              />
               {hasPresetControlPlane(machines) && (
                 <div className="builder-field">
                   <label htmlFor={`${id}-version`}>{text.version}</label>
@@ -114,6 +120,11 @@ export function BuilderDialog(props: { readonly onClose: () => void; readonly on
                 </div>
               )}
             </div>
+          )}
+          {!isLive && !hasPresetControlPlane(machines) && (
+            <p className="builder-note">
+              {text.bare} <a href="?lesson=kubeadm">{text.bareLesson}</a>
+            </p>
           )}
           <MachineList
             key={mode}

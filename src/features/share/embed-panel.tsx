@@ -132,7 +132,7 @@ export function EmbedPanel({ onSaveImage }: { readonly onSaveImage: () => Promis
         />
         <textarea
           readOnly
-          rows={4}
+          rows={3}
           aria-label={text.snippet}
           value={snippet}
           onFocus={(event) => event.target.select()}

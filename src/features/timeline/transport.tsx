@@ -1,16 +1,15 @@
-import { lazy, type ReactNode, useEffect, useRef } from 'react'
+import { lazy, type ReactNode } from 'react'
 import { useText } from '../../i18n/text.ts'
 import { usePlayback } from '../../state/playback.ts'
-import { onShownTime } from '../../state/shown-time.ts'
-import { timeText } from '../../state/time-text.ts'
 import { Menu } from '../../ui/menu.tsx'
 import { PlayButton } from './play-button.tsx'
+import { VirtualTime } from './virtual-time.tsx'
 import './transport.css'
 
 const TimeMenu = lazy(async () => ({ default: (await import('./time-menu.tsx')).TimeMenu }))
 
 /** Play, the cluster's clock, and a menu with the other time controls. `children` is the timeline. */
-export function Transport({ children }: { readonly children?: ReactNode }): ReactNode {
+export function Transport({ children }: { readonly children: ReactNode }): ReactNode {
   const text = useText('timeline')
   const speed = usePlayback((playback) => playback.speed)
   return (
@@ -22,30 +21,5 @@ export function Transport({ children }: { readonly children?: ReactNode }): Reac
       </Menu>
       {children}
     </section>
-  )
-}
-
-/** The clock: written straight into the page, so that nothing else is drawn again. */
-function VirtualTime() {
-  const text = useText('timeline')
-  const element = useRef<HTMLTimeElement>(null)
-  const seed = text.seed(usePlayback((playback) => playback.seed))
-  // In real time the milliseconds are unreadable, and would repaint an idle page ten times a second.
-  const digits = usePlayback(({ rate }) => (rate === 1 ? 0 : 3))
-  useEffect(() => {
-    let said = ''
-    return onShownTime((nowMs) => {
-      const now = timeText(nowMs, digits)
-      if (!element.current || now === said) return
-      // Of a known width, or else the whole header would be laid out for each digit.
-      if (now.length !== said.length) element.current.style.width = `${now.length}ch`
-      element.current.textContent = said = now
-    })
-  }, [digits])
-  return (
-    <span className="transport-time" data-tooltip={`${text.nowHint} (${seed})`}>
-      <time ref={element} />
-      <span className="transport-seed sr-only">{seed}</span>
-    </span>
   )
 }

@@ -1,0 +1,15 @@
+import { recording } from '../src/bridge/commands.ts'
+import { packRun } from '../src/features/share/run-link.ts'
+import { currentPageView } from '../src/state/page-view.ts'
+
+export const applicationUrl = new URL('../', document.baseURI).href
+
+/** Opens the run as it is now in the full page, in a new tab. */
+export function openInApplication(): void {
+  void recording()
+    .then((run) => packRun({ recording: run, view: currentPageView(), name: '' }))
+    .then(
+      (hash) => window.open(`${applicationUrl}${hash}`, '_blank', 'noopener'),
+      () => window.open(applicationUrl, '_blank', 'noopener'),
+    )
+}

@@ -1,0 +1,37 @@
+import { ExternalLink, RotateCcw } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { useDisplayItems } from '../src/features/diagram/overlays/display-menu.tsx'
+import { usePlaybackItems } from '../src/features/timeline/use-playback-items.ts'
+import { embedText } from '../src/i18n/embed-text.ts'
+import { playerText } from '../src/i18n/player-text.ts'
+import { useLanguage } from '../src/i18n/text.ts'
+import { type MenuEntry, MenuPopup, type MenuPopupProps } from '../src/ui/popups.tsx'
+import { useClip } from './clip.ts'
+import { replay, setLooping } from './clip-playback.ts'
+import { openInApplication } from './open-in-application.ts'
+
+/** Everything that the widget offers besides play and the scrubber. */
+export function WidgetMenu(props: MenuPopupProps): ReactNode {
+  const language = useLanguage()
+  const text = playerText(language)
+  const { range, isLooping, hasCaptions } = useClip()
+  const playback = usePlaybackItems()
+  const display = useDisplayItems()
+  const player: MenuEntry = {
+    name: 'player',
+    items: [
+      { name: 'replay', label: text.replay, icon: <RotateCcw />, onSelect: () => void replay() },
+      { name: 'loop', label: text.loop, isToggle: true, checked: isLooping, onSelect: () => setLooping(!isLooping) },
+      {
+        name: 'captions',
+        label: text.captions,
+        isToggle: true,
+        checked: hasCaptions,
+        onSelect: () => useClip.setState({ hasCaptions: !hasCaptions }),
+      },
+      { name: 'open', label: embedText(language).open, icon: <ExternalLink />, onSelect: openInApplication },
+    ],
+  }
+  const hasDiagram = document.querySelector('.diagram-tools') !== null
+  return <MenuPopup {...props} items={[...(range ? [player] : []), ...playback, ...(hasDiagram ? display : [])]} />
+}

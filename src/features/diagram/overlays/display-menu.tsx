@@ -1,0 +1,53 @@
+import type { ReactNode } from 'react'
+import { useText } from '../../../i18n/text.ts'
+import { requestView, type ViewRequest } from '../../../state/view-request.ts'
+import { changeWorkspace, groupings, useWorkspace } from '../../../state/workspace.ts'
+import { type MenuEntry, MenuPopup, type MenuPopupProps } from '../../../ui/popups.tsx'
+
+export function DisplayMenu(props: MenuPopupProps): ReactNode {
+  return <MenuPopup {...props} items={useDisplayItems()} />
+}
+
+/** Zoom, search, legend and grouping, for the menus of the page and the widget. */
+export function useDisplayItems(): readonly MenuEntry[] {
+  const text = useText('diagram')
+  const showsSystem = useWorkspace((workspace) => workspace.showsSystem)
+  const grouping = useWorkspace((workspace) => workspace.grouping)
+  const request = (view: ViewRequest) => (): void => requestView(view)
+  return [
+    {
+      name: 'zoom',
+      items: [
+        { name: 'zoom-in', label: text.zoomIn, keys: '+', onSelect: request({ type: 'zoom', factor: 1.3 }) },
+        { name: 'zoom-out', label: text.zoomOut, keys: '-', onSelect: request({ type: 'zoom', factor: 1 / 1.3 }) },
+        { name: 'fit', label: text.fit, keys: '0', onSelect: request({ type: 'fit' }) },
+      ],
+    },
+    {
+      name: 'details',
+      items: [
+        { name: 'search', label: text.searchLabel, keys: '/', onSelect: request({ type: 'search' }) },
+        { name: 'legend', label: text.legend, onSelect: request({ type: 'legend' }) },
+        {
+          name: 'system',
+          label: text.showSystem,
+          keys: 'h',
+          isToggle: true,
+          checked: showsSystem,
+          onSelect: () => changeWorkspace({ showsSystem: !showsSystem }),
+        },
+      ],
+    },
+    {
+      name: 'grouping',
+      label: text.grouping.label,
+      isInline: true,
+      items: groupings.map((each) => ({
+        name: each,
+        label: text.grouping.by[each],
+        checked: each === grouping,
+        onSelect: () => changeWorkspace({ grouping: each }),
+      })),
+    },
+  ]
+}

@@ -1,0 +1,31 @@
+import { type ReactNode, useEffect, useRef } from 'react'
+import { useText } from '../../i18n/text.ts'
+import { usePlayback } from '../../state/playback.ts'
+import { onShownTime } from '../../state/shown-time.ts'
+import { timeText } from '../../state/time-text.ts'
+import './transport.css'
+
+/** The clock: written straight into the page, so that nothing else is drawn again. */
+export function VirtualTime(): ReactNode {
+  const text = useText('timeline')
+  const element = useRef<HTMLTimeElement>(null)
+  const seed = text.seed(usePlayback((playback) => playback.seed))
+  // In real time the milliseconds are unreadable, and would repaint an idle page ten times a second.
+  const digits = usePlayback(({ rate }) => (rate === 1 ? 0 : 3))
+  useEffect(() => {
+    let said = ''
+    return onShownTime((nowMs) => {
+      const now = timeText(nowMs, digits)
+      if (!element.current || now === said) return
+      // Of a known width, or else the whole header would be laid out for each digit.
+      if (now.length !== said.length) element.current.style.width = `${now.length}ch`
+      element.current.textContent = said = now
+    })
+  }, [digits])
+  return (
+    <span className="transport-time" data-tooltip={`${text.nowHint} (${seed})`}>
+      <time ref={element} />
+      <span className="transport-seed sr-only">{seed}</span>
+    </span>
+  )
+}
