@@ -4,6 +4,7 @@ import { defineConfig, type Plugin } from 'vite'
 import { lessonBundle } from './cli/lessons/vite-plugin.ts'
 import { embedElement } from './embed/build-element.ts'
 import { serviceWorker } from './offline/build-service-worker.ts'
+import { browserCheck } from './scripts/browser-check.ts'
 import { earlyWorker } from './scripts/early-worker.ts'
 import { isolatedEntries } from './scripts/isolated-entries.ts'
 import { licenses } from './scripts/licenses.ts'
@@ -63,6 +64,7 @@ export default defineConfig({
     react(),
     lessonBundle(),
     earlyWorker(),
+    browserCheck(),
     isolatedEntries(),
     embedElement(process.env['WHEELHOUSE_URL']),
     licensePlugins.collect(),
