@@ -1,0 +1,36 @@
+// The built site in stock Firefox and in WebKitGTK, the closest engine to Safari's that runs on Linux.
+import { firefox, webKit } from './other-browsers/browsers.ts'
+import { applyAndReload, completeLesson, driveWidget, openPanels } from './other-browsers/journeys.ts'
+import { runJourney } from './other-browsers/run-journey.ts'
+import { expect, test } from './visit.ts'
+
+for (const browser of [firefox, webKit])
+  test.describe(browser.name, () => {
+    const report = (passed: readonly string[]) => ({
+      userAgent: expect.stringMatching(browser.userAgent),
+      errors: [],
+      passed,
+    })
+
+    test('applies manifests, runs kubectl and keeps the run over a reload', async () => {
+      expect(await runJourney(browser, '?seed=1', applyAndReload)).toEqual(
+        report(['boot', 'supported', 'apply', 'guestbook', 'request', 'autosave', 'reload', 'same pods']),
+      )
+    })
+
+    test('completes a lesson', async () => {
+      expect(await runJourney(browser, '?lesson=first-pod&seed=1', completeLesson)).toEqual(
+        report(['check fails', 'check passes', 'quiz']),
+      )
+    })
+
+    test('runs a widget and replays its run', async () => {
+      expect(await runJourney(browser, 'article.html', driveWidget)).toEqual(report(['apply', 'exec', 'replay']))
+    })
+
+    test('shows readable labels, steps, the terminal and the inspector', { tag: '@soak' }, async () => {
+      expect(await runJourney(browser, '?seed=1', openPanels)).toEqual(
+        report(['boot', 'labels', 'apply', 'steps', 'terminal', 'inspector']),
+      )
+    })
+  })

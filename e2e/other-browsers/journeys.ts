@@ -1,0 +1,74 @@
+// These functions run in the page, so they can use nothing but their argument and the page's globals.
+import type { Driver } from './page-driver.ts'
+
+export async function applyAndReload({ all, check, click, sh, isReloaded, reload }: Driver): Promise<void> {
+  const running = (name: string) => all(`#diagram [aria-label^="Pod ${name}"][aria-label*=": Running"]`).length
+  const uids = 'kubectl get pods -o jsonpath={.items[*].metadata.uid}'
+  if (isReloaded) {
+    await check('reload', () => window.wheelhouse && running('hello-web') === 3)
+    await window.wheelhouse.setSpeed(10)
+    return sh('same pods', `[ -s uids ] && [ "$(${uids})" = "$(cat uids)" ]`)
+  }
+  await check('boot', () => window.wheelhouse && all('#diagram [aria-label$=": Running"]')[0])
+  await check('supported', () => all('#unsupported-browser')[0]?.hidden)
+  await window.wheelhouse.setSpeed(10)
+  await click('button', 'Apply')
+  await check('apply', () => running('hello-web') === 3)
+  const guestbook = await (await fetch('manifests/guestbook.yaml')).text()
+  await sh('guestbook', `kubectl apply -f - <<'EOF' && kubectl rollout status deployment/frontend\n${guestbook}\nEOF`)
+  await sh('request', `kubectl exec deployment/hello-web -- curl -sf frontend && ${uids} > uids`)
+  await check('autosave', () => JSON.parse(localStorage.getItem('wheelhouse.last-session') ?? '{}').actions >= 3)
+  await reload()
+}
+
+export async function completeLesson({ all, check, click, until }: Driver): Promise<void> {
+  const isReady = () => all('.lesson[data-ready="true"]')[0]
+  await until('the lesson', isReady)
+  await window.wheelhouse.setSpeed(10)
+  await click('.lesson button', 'Check')
+  await check('check fails', () => all('.lesson .is-unmet')[0])
+  await window.wheelhouse.exec('kubectl run web --image=nginx && kubectl wait --for=condition=Ready pod/web')
+  await check('check passes', () => {
+    all('.lesson button', 'Check')[0]?.click()
+    return all('.lesson', 'The check passed.')[0]
+  })
+  await click('.lesson button', 'Next')
+  await click('.lesson[data-ready="true"] label', 'kube-scheduler')
+  await click('.lesson button', 'Answer')
+  await check('quiz', () => all('.lesson', 'You have completed this lesson.')[0])
+}
+
+export async function driveWidget({ equal }: Driver): Promise<void> {
+  type Widget = HTMLElement & { call<T>(verb: string, ...args: unknown[]): Promise<T> }
+  await customElements.whenDefined('wheelhouse-cluster')
+  const widget = document.querySelector('wheelhouse-cluster') as Widget
+  const pod = 'apiVersion: v1\nkind: Pod\nmetadata: { name: web }\nspec: { containers: [{ name: web, image: nginx }] }'
+  await widget.call('speed', 10)
+  equal('apply', (await widget.call<{ outcome: string }[]>('apply', pod))[0]?.outcome, 'created')
+  equal('exec', await widget.call('exec', 'kubectl wait --for=condition=Ready pod/web'), 0)
+  await widget.call('pause')
+  equal('replay', await widget.call('load', (await widget.call<{ recording: object }>('export')).recording), 'same')
+}
+
+export async function openPanels({ all, check, click, until }: Driver): Promise<void> {
+  const isReadable = (name: string): boolean =>
+    all('#diagram .react-flow *', name).some((label) => {
+      const { width, right, bottom } = label.getBoundingClientRect()
+      const px = (Number.parseFloat(getComputedStyle(label).fontSize) * width) / label.offsetWidth
+      return label.childElementCount === 0 && px >= 11.9 && right <= innerWidth && bottom <= innerHeight
+    })
+  await check('boot', () => all('[aria-label*=" coredns-"][aria-label$=": Running"]')[0])
+  await check('labels', () => ['etcd', 'kube-apiserver', 'kubelet', 'worker-3'].every(isReadable))
+  await window.wheelhouse.setSpeed(10)
+  await click('button', 'Apply')
+  await check('apply', () => all('#diagram [aria-label^="Pod hello-web"][aria-label*=": Running"]').length === 3)
+  await click('.panels-menu')
+  await click('[data-item="steps"]')
+  await check('steps', () => all('.step-list', 'The pod is Ready')[0])
+  await click('[data-tab="terminal"]')
+  await until('the prompt', () => all('.xterm-rows', 'user@laptop')[0])
+  await window.wheelhouse.exec('kubectl get deployment hello-web')
+  await check('terminal', () => all('.xterm-rows', '3/3')[0])
+  await click('[id="component:control-plane/kube-scheduler"]')
+  await check('inspector', () => all('.inspector', 'What breaks without it')[0])
+}
