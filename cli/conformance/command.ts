@@ -20,7 +20,7 @@ Flags:
   --summary          Print only the table
   --json             Print one JSON line per family
   --golden DIR       Use the recordings in DIR
-  --kubectl PATH     Run the kubectl-server recordings with a real kubectl
+  --kubectl PATH     Run the kubectl-server recordings with a real kubectl, under bubblewrap
   --raft DIR         Replay the test transcripts of etcd-io/raft under DIR
   --porcupine DIR    Check the histories in a copy of Porcupine's repository`,
   flags: {
@@ -65,7 +65,7 @@ async function* replay(flags: Flags, onFile: (family: string, result: FileResult
   const file = flags.text('file') || undefined
   const selected = flags.has('family') ? [flags.choice('family', Object.keys(families))] : Object.keys(families)
   if (flags.has('kubectl')) {
-    const { replayWithKubectl } = await import('./real-kubectl.ts')
+    const { replayWithKubectl } = await import('./sandboxed-kubectl.ts')
     yield* await replayWithKubectl(directory, flags.text('kubectl'), file, onFile)
   } else if (flags.has('raft')) {
     const { replayTranscripts } = await import('./families/raft.ts')

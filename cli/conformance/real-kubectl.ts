@@ -5,7 +5,7 @@ import { spawn, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
-import { dirname, join, resolve } from 'node:path'
+import { dirname, isAbsolute, join, resolve } from 'node:path'
 import { OutsideClient } from '../../workers/playground/outside-client.ts'
 import { httpBridge } from '../bridge/http-bridge.ts'
 import { ServedWorld } from '../bridge/served-world.ts'
@@ -23,12 +23,13 @@ import { admin, apiServer, RecordedCluster, recordedKubeconfig, users } from './
 import { type RecordedSession, recordedFiles } from './recordings.ts'
 import { type FileResult, Tally } from './result.ts'
 
-type Summary = { readonly family: string; readonly matched: number; readonly total: number }
+export type Summary = { readonly family: string; readonly matched: number; readonly total: number }
 
 /** How much longer than recorded a line may take before it is killed. */
 const patienceMs = 20_000
 
-export async function replayWithKubectl(
+/** Runs recorded lines in real bash: only real-kubectl-process.ts may call this. */
+export async function replayInSandbox(
   folder: string,
   path: string,
   only: string | undefined,
@@ -43,6 +44,7 @@ export async function replayWithKubectl(
   const adapt = minor < 36 ? asOlderClient : (output: string) => output
   for (const { name, text } of sessions) {
     const session = JSON.parse(text) as RecordedSession
+    checkFileNames(name, session)
     const real: Observed[] = []
     const recorded = await withKubectl(kubectl, name, session, adapt, (observed) => real.push(observed))
     const ours: Observed[] = []
@@ -54,6 +56,11 @@ export async function replayWithKubectl(
     against.ours.push(same)
   }
   return [sum('real kubectl, recorded', against.recorded), sum('real kubectl, ours', against.ours)]
+}
+
+function checkFileNames(name: string, { files = {} }: RecordedSession): void {
+  const outside = Object.keys(files).find((file) => isAbsolute(file) || file.split('/').includes('..'))
+  if (outside !== undefined) throw new Error(`${name}: the file name "${outside}" must be relative and have no ".."`)
 }
 
 function sum(family: string, results: readonly FileResult[]): Summary {
