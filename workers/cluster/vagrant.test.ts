@@ -46,6 +46,10 @@ describe('vagrant', { timeout: 240_000 }, () => {
     expect(await run.sh('vagrant up; cd')).toContain('That address belongs to m-k8s.')
   })
 
+  it('has an example whose prepare-os.sh stops on any other machine', async () => {
+    expect(await run.sh('bash prepare-os.sh 3; echo $?')).toBe('prepare-os.sh: the host name must end in -k8s\n1')
+  })
+
   it('builds Kubernetes 1.18.4 with Docker from the example', async () => {
     expect(await run.sh('vagrant up | grep -c "has joined the cluster"')).toBe('3')
     const nodes = await run.sh('sleep 120; vagrant ssh -c "kubectl get nodes -o wide"')

@@ -43,6 +43,12 @@ end
 # Meets kubeadm's requirements. Argument: the number of workers.
 set -e
 
+# This script rewrites system files, so it runs only on the lab's machines.
+case "$(hostname)" in
+  *-k8s) ;;
+  *) echo "prepare-os.sh: the host name must end in -k8s" >&2; exit 1 ;;
+esac
+
 # The kubelet does not start with swap on. The second line keeps it off after a reboot.
 swapoff -a
 sed -i '/ swap /s/^#*/#/' /etc/fstab

@@ -93,6 +93,8 @@ function filesOf({ name, files }: MachineState, sinceMs: number): string[] {
     if (entry.type === 'directory' || systemFile.test(entry.path)) return []
     if (entry.type === 'deleted') return [normalize(`${name}:${entry.path}`)]
     if (entry.modifiedAtMs < sinceMs) return []
+    // The Vagrant example differs between releases, and is installed at the same instant as a first input at time 0.
+    if (entry.modifiedAtMs === 0 && sinceMs === 0 && entry.path === '/home/user/prepare-os.sh') return []
     return [normalize(`${name}:${entry.path}\n${typeof entry.data === 'string' ? entry.data : ''}`)]
   })
 }
