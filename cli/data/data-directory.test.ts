@@ -96,6 +96,14 @@ it('converts a directory of release 0.1.0 and keeps the original', async () => {
   expect(readFileSync(file('inputs.jsonl.format-1'), 'utf8')).toBe(original)
 })
 
+it('opens a directory of release 0.2.0 whose log is ahead of its recording', async () => {
+  cpSync('e2e/released/12b69d0/saved/serve-data', path, { recursive: true })
+  const cluster = await BridgedCluster.start(path)
+  expect((await cluster.send('GET', `${api}/configmaps/settings`)).text).toContain('"v":"2"')
+  expect((await cluster.send('GET', `${api}/pods/web-5d79f54576-7kbc9`)).text).toContain('"track":"canary"')
+  await cluster.stop()
+})
+
 it('replaces a long log with a checkpoint', async () => {
   const cluster = await BridgedCluster.start(path)
   const body = JSON.stringify({ metadata: { name: 'big' }, data: { text: 'x'.repeat(900_000) } })

@@ -65,7 +65,15 @@ describe('the README', () => {
     async 'wheelhouse --port'(args) {
       const url = await serve([bin, ...args, '--port', '0'], { cwd })
       const [, script = 'no script'] = /src="(\S+\.js)"/.exec(await textAt(url)) ?? []
-      for (const path of [script, 'embed/', 'embed/wheelhouse-cluster.js', 'k8s/schema.json', 'service-worker.js'])
+      for (const path of [
+        script,
+        'embed/',
+        'embed/wheelhouse-cluster.js',
+        'embed/examples.html',
+        'lessons/catalog.json',
+        'k8s/schema.json',
+        'service-worker.js',
+      ])
         expect((await fetch(url + path, { method: 'HEAD' })).status, path).toBe(200)
     },
     async 'wheelhouse run'(args) {
@@ -141,6 +149,11 @@ it('passes the example tests', async () => {
   write('example.test.ts', read('node_modules/wheelhouse/examples/node-failure.test.ts'))
   write('traffic.test.ts', read('node_modules/wheelhouse/examples/rollout-traffic.test.ts'))
   expect(await tool('vitest/vitest.mjs', 'run')).toMatch(/Tests +2 passed/)
+})
+
+it('passes the SDK program of release 0.2.0, whose arguments are not the CLI’s', async () => {
+  cpSync('e2e/released/12b69d0/sdk-program.mjs', join(cwd, 'sdk-program.mjs'))
+  expect(await node(['sdk-program.mjs', '--version'], { cwd })).toBe('the SDK is as it was\n')
 })
 
 it('simulates in several processes', async () => {

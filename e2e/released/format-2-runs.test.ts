@@ -22,7 +22,7 @@ describe.each([
 
     it('has its objects', async () => {
       const run = await TestRun.open(recording)
-      if (method !== 'by replay') expect(run.replayed).toBe('restored')
+      expect(run.replayed).toMatch(method === 'by replay' ? /^(same|equivalent)$/ : 'restored')
       expect(actualOutcome(await run.api.outcome())).toEqual(expectedOutcome(name, '12b69d0'))
     })
 

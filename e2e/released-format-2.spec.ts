@@ -1,0 +1,137 @@
+// What users saved with release 0.2.0 (12b69d0) opens whole in the page. The links' addresses before `#` are stand-ins.
+import { readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import type { Page } from '@playwright/test'
+import { clusterIsUp, exec, expect, pods, test, visit } from './visit.ts'
+
+const pathOf = (name: string) => fileURLToPath(new URL(`released/12b69d0/saved/${name}`, import.meta.url))
+const read = (name: string) => readFileSync(pathOf(name), 'utf8').trim()
+const linkIn = (name: string) => read(name).replace('https://example.org/wheelhouse/', './')
+const lesson = (page: Page) => page.locator('.lesson')
+const isReady = (page: Page) => expect(lesson(page)).toHaveAttribute('data-ready', 'true', { timeout: 90_000 })
+
+async function expectCommands(page: Page, lines: readonly string[]) {
+  await page.evaluate(() => window.wheelhouse.setSpeed(10))
+  for (const line of lines) expect(await exec(page, line), line).toBe(0)
+}
+
+async function expectShop(page: Page) {
+  const pod = 'web-nginx-fd546c556-m7pzz'
+  await expect(pods(page, pod).first()).toBeAttached({ timeout: 60_000 })
+  await expectCommands(page, [
+    'helm status web | grep deployed',
+    `kubectl get pods -l track=canary | grep ${pod}`,
+    `kubectl exec ${pod} -- test -s /tmp/note`,
+    'ssh worker-1 sudo stat -c %a /root/note | grep -x 600',
+    'ssh worker-1 sudo nerdctl ps | grep side',
+  ])
+}
+
+async function expectFrozenLesson(page: Page) {
+  await isReady(page)
+  await expect(lesson(page)).toContainText(/The app is (web|shop)\./)
+  await expectCommands(page, ['kubectl get deployments -o name | grep -E "web|shop"', 'grep "an asset" ~/note.txt'])
+}
+
+/** Writes the saved storage before the page loads, with as much time left in the exam as when it was saved. */
+async function restoreStorage(page: Page, overrides: Readonly<Record<string, string>> = {}) {
+  await page.route('**/blank', (route) =>
+    route.fulfill({ contentType: 'text/html', body: '<link rel="icon" href="data:,">' }),
+  )
+  await page.goto('blank')
+  await page.evaluate(
+    async ({ text, overrides }) => {
+      const saved = JSON.parse(text, (_, value) => {
+        if (value?.$bytes !== undefined) return Uint8Array.from(atob(value.$bytes), (char) => char.charCodeAt(0))
+        return value?.$map ? new Map(value.$map) : value
+      })
+      const exam = JSON.parse(saved.localStorage['wheelhouse.exam'])
+      exam.endsAt += Date.now() - saved.savedAt
+      Object.assign(localStorage, saved.localStorage, { 'wheelhouse.exam': JSON.stringify(exam) })
+      Object.assign(sessionStorage, saved.sessionStorage, overrides)
+      for (const { name, version, stores } of saved.indexedDB) {
+        const open = indexedDB.open(name, version)
+        open.onupgradeneeded = () => {
+          for (const storeName of Object.keys(stores)) {
+            const { keyPath, entries } = stores[storeName]
+            const store = open.result.createObjectStore(storeName, { keyPath })
+            for (const { key, value } of entries) store.put(value, keyPath ? undefined : key)
+          }
+        }
+        await new Promise((resolve) => open.addEventListener('success', resolve))
+      }
+    },
+    { text: read('browser-storage.json'), overrides },
+  )
+}
+
+test('link.txt opens whole @core', async ({ page, troubles: _ }) => {
+  await page.goto(linkIn('link.txt'))
+  await expectShop(page)
+})
+
+test('session.wheelhouse.json opens whole', async ({ page, troubles: _ }) => {
+  await visit(page, { speed: 1 })
+  const dataTransfer = await page.evaluateHandle((text) => {
+    const transfer = new DataTransfer()
+    transfer.items.add(new File([text], 'session.wheelhouse.json'))
+    return transfer
+  }, read('session.wheelhouse.json'))
+  await page.locator('#diagram').dispatchEvent('drop', { dataTransfer })
+  await expectShop(page)
+})
+
+test('lesson-link.txt opens its lesson', async ({ page, troubles: _ }) => {
+  await page.goto(linkIn('lesson-link.txt'))
+  await expectFrozenLesson(page)
+})
+
+test('frozen-lesson.zip and progress.json are imported', async ({ page, troubles: _ }) => {
+  await page.goto('?lessons&seed=1')
+  await page.getByRole('tab', { name: 'Import' }).click()
+  await page.locator('input[accept=".zip"]').setInputFiles(pathOf('frozen-lesson.zip'))
+  await expectFrozenLesson(page)
+
+  await page.goto('?lessons&seed=1')
+  const chooser = page.waitForEvent('filechooser')
+  await page.getByText('Import progress').click()
+  await (await chooser).setFiles(pathOf('progress.json'))
+  await expect(page.getByRole('button', { name: /^Your first pod/ })).toContainText('1/2')
+  await page.getByRole('tab', { name: 'Import' }).click()
+  await expect(page.getByRole('button', { name: /^Frozen lesson/ })).toContainText('2/4')
+})
+
+test.describe('browser-storage.json', () => {
+  test('resumes the exam with the work of each task', async ({ page, troubles: _ }) => {
+    await restoreStorage(page)
+    await page.goto('./')
+    await isReady(page)
+    await expect(lesson(page).getByRole('heading', { name: /^Task 2/ })).toBeVisible()
+    await expectCommands(page, ['grep task-two ~/mine'])
+    await page.getByRole('button', { name: 'Task 1', exact: true }).click()
+    await expect(lesson(page).getByRole('heading', { name: /^Task 1/ })).toBeVisible()
+    await isReady(page)
+    await expectCommands(page, ['grep task-one ~/mine'])
+  })
+
+  test('resumes a built-in and an imported lesson', async ({ page, troubles: _ }) => {
+    await restoreStorage(page)
+    await page.goto('?lesson=first-pod')
+    await isReady(page)
+    await expect(lesson(page)).toContainText('Which component chose the node')
+    await expectCommands(page, ['kubectl get pod web'])
+    await page.goto('?lessons')
+    await page.getByRole('tab', { name: 'Import' }).click()
+    await page.getByRole('button', { name: /^Frozen lesson/ }).click()
+    await expect(lesson(page)).toContainText('Expose it on port', { timeout: 90_000 })
+    await isReady(page)
+    await expectCommands(page, ['kubectl get configmap second-step'])
+  })
+
+  test('keeps the run Shop', async ({ page, troubles: _ }) => {
+    await restoreStorage(page, { 'wheelhouse.tab': JSON.stringify({ id: 'my3ywgit-0qrswz0r', search: '', hash: '' }) })
+    await page.goto('./')
+    await clusterIsUp(page)
+    await expectShop(page)
+  })
+})
