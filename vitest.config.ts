@@ -39,7 +39,11 @@ export default defineConfig({
           ...inNode,
           name: 'node',
           include: ['{workers,src,embed,cli,scripts,e2e}/**/*.test.ts'],
-          exclude: ['**/*.{browser,soak,package}.test.{ts,tsx}'],
+          // scripts/test.mjs sets the variable: --exclude does not apply to projects.
+          exclude: [
+            '**/*.{browser,soak,package}.test.{ts,tsx}',
+            ...(process.env['WHEELHOUSE_EXCLUDE']?.split(',') ?? []),
+          ],
         },
       },
       {

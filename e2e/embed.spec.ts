@@ -51,7 +51,7 @@ const call = (page: Page, verb: string, ...args: unknown[]) =>
     [verb, ...args],
   )
 
-test('an article’s cluster costs nothing until it is seen, and then is the article’s to drive', async ({
+test('an article’s cluster costs nothing until it is seen, and then is the article’s to drive @core', async ({
   page,
   baseURL,
   troubles: _,

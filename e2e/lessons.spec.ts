@@ -65,7 +65,7 @@ async function importZip(page: Page, files: Readonly<Record<string, string>>): P
   await page.locator('input[accept=".zip"]').setInputFiles(zipOf(files))
 }
 
-test('a lesson opens from the first screen, names the unmet condition, resets and survives a reload', async ({
+test('a lesson opens from the first screen, names the unmet condition, resets and survives a reload @core', async ({
   page,
   troubles: _,
 }) => {

@@ -1,21 +1,25 @@
-// `npm test [-- STEP…]`: runs the named steps, or all but the soak tests, fastest first.
+// `npm test [-- STEP…]`: runs the named steps, or the default ones. `npm run test:full` names the rest, except the soak tests.
 // The last line is `N passed, N failed`, followed by `, N flaky` when a test needed a retry.
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { isSiteCurrent } from './build-stamp.mjs'
 import { playwrightResults, summary, vitestResults } from './test-reports.mjs'
 import { checkTypes, root, run } from './tools.mjs'
 
 /** The runners' JSON reports, with the duration of every test, stay here until the next run. */
 const reports = join(root, 'node_modules', '.cache', 'test-reports')
 
-const vitest = (project, ...flags) => ({
+const vitest = (project, flags, env = {}) => ({
   start: (report) =>
-    run([
-      ...`vitest run --project ${project} --reporter default --reporter json`.split(' '),
-      '--outputFile',
-      report,
-      ...flags,
-    ]),
+    run(
+      [
+        ...`vitest run --project ${project} --reporter default --reporter json`.split(' '),
+        '--outputFile',
+        report,
+        ...flags,
+      ],
+      env,
+    ),
   read: vitestResults,
 })
 
@@ -29,29 +33,45 @@ const playwright = (...flags) => ({
 /** Vitest leaves one core free by default, but these tests are CPU-bound and none depends on timing. */
 const allCores = '--maxWorkers=100%'
 
+/** The files of the `node` project that `unit` leaves to `unit-full`. */
+const slowUnitTests = [
+  'cli/conformance/conformance.test.ts',
+  'cli/conformance/sandboxed-kubectl.test.ts',
+  'cli/lessons/built-in-rest.test.ts',
+  'e2e/add-ons.test.ts',
+  'e2e/components.test.ts',
+  'e2e/kubeadm.test.ts',
+  'e2e/released/released.test.ts',
+]
+
+/** Playwright matches this against file names, titles and tags. */
+const core = String.raw`@core|\b(main-way|first-load|terminal|data-loss)\.spec\.ts`
+
 const steps = {
   lockfile: { start: () => run(['node', 'scripts/check-lock.mjs']) },
   types: { start: () => checkTypes(['workers', 'src', 'cli', 'e2e']) },
   lint: { start: () => [run(['biome', 'ci', '.']), run(['oxlint', '--type-aware'])].every(Boolean) },
   knip: { start: () => run(['knip']) },
   // No retry: a property test that fails once has found a bug.
-  unit: vitest('node', allCores),
-  browser: vitest('browser', '--retry', '1'),
+  unit: vitest('node', [allCores], { WHEELHOUSE_EXCLUDE: slowUnitTests.join() }),
+  browser: vitest('browser', ['--retry', '1']),
   build: { start: () => run(['node', 'scripts/build.mjs']) },
-  package: { needs: 'build', ...vitest('package', allCores) },
-  e2e: playwright('--grep-invert', '@soak'),
-  soak: { needs: 'build', ...vitest('soak', allCores) },
+  e2e: playwright('--grep', core, '--grep-invert', '@soak'),
+  'unit-full': vitest('node', [allCores, ...slowUnitTests]),
+  package: { needs: 'build', ...vitest('package', [allCores]) },
+  'e2e-full': playwright('--grep-invert', `${core}|@soak`),
+  soak: { needs: 'build', ...vitest('soak', [allCores]) },
   'soak-e2e': playwright('--grep', '@soak'),
 }
 
-const requested =
-  process.argv.length > 2 ? process.argv.slice(2) : Object.keys(steps).filter((name) => !name.startsWith('soak'))
+const defaultSteps = ['lockfile', 'types', 'lint', 'knip', 'unit', 'browser', 'build', 'e2e']
+const requested = process.argv.length > 2 ? process.argv.slice(2) : defaultSteps
 const unknown = requested.find((name) => !Object.hasOwn(steps, name))
 if (unknown !== undefined) {
   console.error(`error: unknown step "${unknown}". Steps: ${Object.keys(steps).join(', ')}`)
   process.exit(1)
 }
-const selected = new Set(requested.flatMap((name) => [name, steps[name].needs]))
+const selected = new Set(isSiteCurrent() ? requested : requested.flatMap((name) => [name, steps[name].needs]))
 const total = { passed: 0, flaky: [], failed: [] }
 const timings = []
 

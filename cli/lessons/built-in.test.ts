@@ -1,6 +1,6 @@
-import { beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { readLesson } from '../../lesson/read-lesson.ts'
-import { bundleCli, lessonsTimeoutMs, testWithBundle } from '../testing/bundled-lessons.ts'
+import { playLessons, sampleLessons } from '../testing/play-lessons.ts'
 import { lessonsIn, readLessonDirectory } from './lesson-directory.ts'
 
 /** The English texts anywhere in a value that have no Korean beside them. */
@@ -26,18 +26,5 @@ describe.each(lessons)('the text of $id', (lesson) => {
   })
 })
 
-describe('playing', () => {
-  let reports: ReadonlyMap<string, unknown>
-
-  beforeAll(async () => {
-    await bundleCli()
-    reports = await testWithBundle(
-      lessons.map(({ directory }) => directory),
-      1,
-    )
-  }, lessonsTimeoutMs)
-
-  it.each(lessons)('$id fails its checks before the solution and after a wrong one, and passes after it', ({ id }) => {
-    expect(reports.get(id)).toEqual({ id, problems: [], setupOk: true, failsBefore: true, passesAfter: true })
-  })
-})
+// built-in-rest.test.ts plays the others.
+playLessons(lessons.filter(({ id }) => sampleLessons.includes(id)))
