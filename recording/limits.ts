@@ -6,6 +6,8 @@ export const limits = {
   inputs: 500_000,
   /** Characters in one input: a command line, a manifest, or a file as base64. */
   inputLength: 4_000_000,
+  /** Characters in the URL of a download. */
+  urlLength: 2000,
   /** Characters in all inputs together, as JSON. */
   totalInputLength: 64_000_000,
   /** Levels of nesting in a request body. */

@@ -1,5 +1,6 @@
 // Validates one input, both when a user submits it and when a saved run is opened.
 
+import type { DownloadFailure } from '../workers/contract/download.ts'
 import type { Fault } from '../workers/contract/fault.ts'
 import type { OutsideRequest, RecordedInput } from '../workers/contract/recording.ts'
 import type { MachineChange } from '../workers/contract/topology.ts'
@@ -8,6 +9,8 @@ import { limits } from './limits.ts'
 import { readMachine } from './read-machine.ts'
 
 export type MachineNames = Pick<ReadonlySet<string>, 'has'>
+
+const downloadFailure = /^(blocked|offline|timeout|too-large|redirect|private|failed|limit|\d{3})$/
 
 export function readInput(value: unknown, at: string, machines: MachineNames): RecordedInput {
   const input = readAction(value, at, machines)
@@ -33,6 +36,16 @@ function readAction(value: unknown, at: string, machines: MachineNames): Recorde
       }
     case 'file':
       return { atMs, type, name: textAt(input, 'name', at, 300), base64: base64At(input, 'base64', at) }
+    case 'download': {
+      const failure = own(input, 'failure') !== undefined && textAt(input, 'failure', at, 20, downloadFailure)
+      return {
+        atMs,
+        type,
+        url: textAt(input, 'url', at, limits.urlLength),
+        base64: base64At(input, 'base64', at),
+        ...(failure && { failure: failure as DownloadFailure }),
+      }
+    }
     case 'exec':
       return { atMs, type, line: textAt(input, 'line', at, limits.inputLength), ...terminal }
     case 'interrupt':

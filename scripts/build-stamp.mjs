@@ -8,6 +8,7 @@ const inputs = [
   'src',
   'workers',
   'recording',
+  'download',
   'public',
   'embed',
   'offline',

@@ -2,7 +2,10 @@
 import { performance } from 'node:perf_hooks'
 import { Cluster } from '../../workers/cluster/cluster.ts'
 import { type TopologyKind, topologyOf } from '../../workers/cluster/topology.ts'
+import type { Downloader } from '../../workers/contract/download.ts'
 import type { Recording } from '../../workers/contract/recording.ts'
+import { DownloadQueue } from '../../workers/playground/downloads/download-queue.ts'
+import type { DownloadInput } from '../../workers/playground/downloads/store-download.ts'
 import { Laptop } from '../../workers/playground/laptop.ts'
 import type { OutsideHandlers, OutsideInput } from '../../workers/playground/outside-client.ts'
 import { openRun } from '../../workers/playground/saved/open-run.ts'
@@ -21,6 +24,7 @@ export type ServedOptions = {
   readonly kubernetesVersion?: string
   readonly speed: number
   readonly data: string | undefined
+  readonly downloader?: Downloader | undefined
   failed(error: unknown): void
   warn?(message: string): void
 }
@@ -42,8 +46,10 @@ export class ServedCluster {
   #saver: RunSaver
   #timer: ReturnType<typeof setInterval> | undefined
   #isSaving = false
+  /** Unlike the recorder's count, it also grows without `--data`, and is never reset. */
+  #inputCount = 0
 
-  private constructor(run: Run, data: DataDirectory | undefined, { speed, failed }: ServedOptions) {
+  private constructor(run: Run, data: DataDirectory | undefined, { speed, failed, downloader }: ServedOptions) {
     this.cluster = run.cluster
     this.#run = run
     this.#data = data
@@ -54,7 +60,10 @@ export class ServedCluster {
       1,
     )
     const perform = (input: OutsideInput, handlers?: OutsideHandlers) => this.#perform(input, handlers)
-    this.world = new ServedWorld({ simulation: run.cluster.simulation, speed, perform, failed }, firstId)
+    const { simulation } = run.cluster
+    const log = { count: () => this.#inputCount, submit: (input: DownloadInput) => this.#storeDownload(input) }
+    const downloads = downloader && new DownloadQueue(simulation.trace, downloader, log)
+    this.world = new ServedWorld({ simulation, speed, perform, failed, downloads }, firstId)
   }
 
   static async start(options: ServedOptions): Promise<ServedCluster> {
@@ -93,8 +102,15 @@ export class ServedCluster {
     }
   }
 
+  #storeDownload(input: DownloadInput): void {
+    this.#run.submit(input)
+    this.#inputCount++
+    this.#data?.append({ ...input, atMs: this.#run.nowMs })
+  }
+
   #perform(input: OutsideInput, handlers: OutsideHandlers | undefined): void {
     const run = this.#run
+    this.#inputCount++
     if (!this.#data) return run.laptop.outside.perform(input, handlers)
     try {
       run.submit(input, handlers)

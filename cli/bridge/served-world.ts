@@ -2,6 +2,7 @@
 // with its virtual time: what came in that way can be had again by replaying it.
 import { performance } from 'node:perf_hooks'
 import type { OutsideRequest } from '../../workers/contract/recording.ts'
+import type { DownloadQueue } from '../../workers/playground/downloads/download-queue.ts'
 import type { OutsideHandlers, OutsideInput } from '../../workers/playground/outside-client.ts'
 import { Pacer } from '../../workers/playground/playback/pacer.ts'
 import type { Simulation } from '../../workers/simulation/simulation.ts'
@@ -10,6 +11,7 @@ export type WorldOptions = {
   readonly simulation: Simulation
   /** Virtual seconds a second. */
   readonly speed: number
+  readonly downloads?: DownloadQueue | undefined
   perform(input: OutsideInput, handlers?: OutsideHandlers): void
   /** The simulation broke: a fault of ours. */
   failed(error: unknown): void
@@ -88,6 +90,11 @@ export class ServedWorld {
   async #slice(): Promise<void> {
     if (this.#stopped) return
     const { agenda } = this.simulation
+    const { downloads } = this.#options
+    if (downloads?.isDue) {
+      await downloads.drain()
+      this.#pacer.reset(performance.now())
+    }
     for (const act of this.#pending.splice(0)) {
       act()
       await agenda.settle()
@@ -96,7 +103,10 @@ export class ServedWorld {
     }
     const beganMs = performance.now()
     const targetMs = this.#pacer.target(agenda.nowMs, beganMs, noTale)
-    await this.simulation.run(targetMs, () => this.#pending.length > 0 || performance.now() - beganMs > sliceMs)
+    await this.simulation.run(
+      targetMs,
+      () => this.#pending.length > 0 || downloads?.isDue || performance.now() - beganMs > sliceMs,
+    )
   }
 
   /** Until something is due, or an input comes. */

@@ -1,4 +1,5 @@
 import type { LessonReport } from '../../workers/lessons/test-lesson.ts'
+import { allowDownloads } from '../allow-download.ts'
 import type { Command, Io } from '../command.ts'
 import { type Flags, UsageError } from '../flags.ts'
 import { lessonsIn } from '../lessons/lesson-directory.ts'
@@ -18,8 +19,10 @@ Flags:
   --json       Print one line of JSON per lesson: id, setupOk, failsBefore, passesAfter
   --seed N     The first seed (default 1)
   --seeds N    How many seeds to try (default 1)
-  --verbose    Print the learner's terminal to standard error`,
-  flags: { json: false, seed: '1', seeds: '1', verbose: false },
+  --verbose    Print the learner's terminal to standard error
+  --allow-download HOST
+               Let lessons fetch real files from this host over HTTPS; repeatable`,
+  flags: { json: false, seed: '1', seeds: '1', verbose: false, 'allow-download': '' },
   takesOperands: true,
   async run(flags, io) {
     const [action, ...directories] = flags.operands
@@ -38,11 +41,13 @@ Flags:
 async function test(directories: readonly string[], flags: Flags, io: Io): Promise<number> {
   const [first, count] = [flags.integer('seed', 0), flags.integer('seeds', 1, 1000)]
   const { builtInLessons, testDirectory } = await import('../lessons/test-directory.ts')
+  const downloader = allowDownloads(flags.list('allow-download'))
   let exitCode = 0
   for (const lesson of (directories.length > 0 ? directories : [builtInLessons]).flatMap((root) => lessonsIn(root))) {
     let seed = first
-    let report = await testDirectory(lesson, seed)
-    while (report.problems.length === 0 && seed < first + count - 1) report = await testDirectory(lesson, ++seed)
+    let report = await testDirectory(lesson, seed, downloader)
+    while (report.problems.length === 0 && seed < first + count - 1)
+      report = await testDirectory(lesson, ++seed, downloader)
     const { id, setupOk, failsBefore, passesAfter, problems, transcript } = report
     if (flags.has('verbose')) io.stderr(`${transcript}\n`)
     io.stdout(`${flags.has('json') ? JSON.stringify({ id, setupOk, failsBefore, passesAfter }) : summary(report)}\n`)

@@ -2,14 +2,17 @@ import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { Downloader } from '../../workers/contract/download.ts'
 import type { Cluster, TraceEntry } from '../../workers/sdk/api.ts'
 import { durationMs } from '../../workers/sdk/arguments.ts'
+import { DownloadFailed } from '../../workers/sdk/downloader.ts'
+import { allowDownloads, allowDownloadUsage } from '../allow-download.ts'
 import type { Command } from '../command.ts'
 import { asUsage, UsageError } from '../flags.ts'
 import { createCluster } from '../node-sdk.ts'
 import { clusterFlags, clusterOptions, clusterUsage } from './cluster-flags.ts'
 
-type Manifest = { readonly name: string; readonly content: Uint8Array }
+type Manifest = { readonly name: string /** Undefined for a URL. */; readonly content?: Uint8Array }
 
 const paceMs = 50
 
@@ -18,14 +21,15 @@ export const runManifestsCommand: Command = {
 
 Usage: wheelhouse run FILE... [flags]
 
-FILE is a YAML or JSON file, a directory of them, or - for standard input.
+FILE is a YAML or JSON file, a directory of them, an https:// URL, or - for standard input.
 
 Flags:
   --until DURATION      Virtual time to stop at, counted from power-on (default 120s)
   --speed N|max         Virtual seconds per second once the files are applied (default max)
   -o FORMAT             wide: kubectl get all -A -o wide (default); json: every object; trace: every event
-${clusterUsage}`,
-  flags: { ...clusterFlags, until: '120s', speed: 'max', o: 'wide' },
+${clusterUsage}
+${allowDownloadUsage}`,
+  flags: { ...clusterFlags, until: '120s', speed: 'max', o: 'wide', 'allow-download': '' },
   takesOperands: true,
   async run(flags, io) {
     if (flags.operands.length === 0) throw new UsageError('run needs at least one file')
@@ -33,7 +37,8 @@ ${clusterUsage}`,
     const speed = flags.text('speed') === 'max' ? Number.POSITIVE_INFINITY : flags.number('speed')
     if (!(speed > 0)) flags.reject('speed', 'a positive number or max')
     const format = flags.choice('o', ['wide', 'json', 'trace'])
-    const options = clusterOptions(flags)
+    const downloader = allowDownloads(flags.list('allow-download'))
+    const options = { ...clusterOptions(flags), ...(downloader && { download: downloadWith(downloader) }) }
     const manifests = (await Promise.all(flags.operands.map(readManifests))).flat()
 
     const onTrace = ({ atMs, source, text }: TraceEntry): void =>
@@ -47,9 +52,10 @@ ${clusterUsage}`,
       if (result.exitCode !== 0) exitCode = 1
     }
     for (const { name, content } of manifests) {
-      await cluster.writeFile(name, content).catch((error: Error) => {
-        throw new Error(`${name}: ${error.message}`)
-      })
+      if (content)
+        await cluster.writeFile(name, content).catch((error: Error) => {
+          throw new Error(`${name}: ${error.message}`)
+        })
       await exec(`kubectl apply -f '${name}'`, io.stderr)
     }
     await runUntil(cluster, untilMs, speed)
@@ -61,7 +67,16 @@ ${clusterUsage}`,
   },
 }
 
+function downloadWith(downloader: Downloader): (url: string) => Promise<Uint8Array | undefined> {
+  return async (url) => {
+    const result = await downloader.fetch(url)
+    if (result && 'failure' in result) throw new DownloadFailed(result.failure)
+    return result?.bytes
+  }
+}
+
 async function readManifests(path: string): Promise<Manifest[]> {
+  if (/^https?:\/\//.test(path)) return [{ name: path.replace(/[,']/g, (char) => (char === ',' ? '%2C' : '%27')) }]
   if (path === '-') return [{ name: 'STDIN', content: await buffer(process.stdin) }]
   try {
     const files = statSync(path).isDirectory() ? manifestsIn(path) : [path]

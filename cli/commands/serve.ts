@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { pendingOutcome } from '../../workers/playground/outcome.ts'
 import type { Listener } from '../../workers/sdk/api.ts'
+import { allowDownloads, allowDownloadUsage } from '../allow-download.ts'
 import { AccessPolicy } from '../bridge/access-policy.ts'
 import { isOwnKubeconfig } from '../bridge/kubeconfig.ts'
 import { serveApi } from '../bridge/serve-api.ts'
@@ -20,6 +21,7 @@ Flags:
   --data DIR            Store the cluster in DIR, and continue the one that is there
   --speed N             Virtual seconds per second, 0.001 to 1000 (default 1)
 ${clusterUsage}
+${allowDownloadUsage}
   --address ADDRESS     Address to listen on (default 127.0.0.1)
   --allow-remote        Permit an address that other machines can reach. Every client is an administrator.
   --allow-host NAME     Accept this name in the Host header; repeatable
@@ -32,6 +34,7 @@ ${clusterUsage}
     kubeconfig: '',
     address: '127.0.0.1',
     'allow-remote': false,
+    'allow-download': '',
     'allow-host': '',
     'allow-origin': '',
   },
@@ -45,6 +48,7 @@ ${clusterUsage}
     }
     // Report mistakes before the boot, which takes a while with many nodes.
     asUsage(() => new AccessPolicy(options))
+    const downloader = allowDownloads(flags.list('allow-download'))
     const speed = flags.number('speed')
     if (!(speed >= 0.001 && speed <= 1000)) flags.reject('speed', 'a number from 0.001 to 1000')
     const kubeconfig = flags.text('kubeconfig')
@@ -58,7 +62,7 @@ ${clusterUsage}
     }
     const warn = (message: string): void => io.stderr(`warning: ${message}\n`)
     const data = flags.text('data') || undefined
-    const served = await ServedCluster.start({ ...clusterOptions(flags), speed, data, failed, warn })
+    const served = await ServedCluster.start({ ...clusterOptions(flags), speed, data, failed, warn, downloader })
     void io.interrupted().then(() => exitWith(0))
     let listener: Listener | undefined
     try {

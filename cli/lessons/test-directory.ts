@@ -1,6 +1,7 @@
 import { performance } from 'node:perf_hooks'
 import { setImmediate } from 'node:timers/promises'
 import { readLesson } from '../../lesson/read-lesson.ts'
+import type { Downloader } from '../../workers/contract/download.ts'
 import { type LessonReport, testLesson } from '../../workers/lessons/test-lesson.ts'
 import { isBundled, packagePath } from '../package-path.ts'
 import { settle } from '../settle.ts'
@@ -11,9 +12,13 @@ export const builtInLessons: string = packagePath(isBundled ? 'dist/lessons' : '
 export const nodePlatform = { settle, nowMs: () => performance.now(), pause: (): Promise<void> => setImmediate() }
 
 /** Never rejects: a lesson that cannot be read or run is reported as one whose set-up fails. */
-export async function testDirectory({ id, directory }: LessonDirectory, seed: number): Promise<LessonReport> {
+export async function testDirectory(
+  { id, directory }: LessonDirectory,
+  seed: number,
+  downloader?: Downloader,
+): Promise<LessonReport> {
   try {
-    return await testLesson(readLesson(id, readLessonDirectory(directory), seed), nodePlatform)
+    return await testLesson(readLesson(id, readLessonDirectory(directory), seed), { ...nodePlatform, downloader })
   } catch (error) {
     const problems = [error instanceof Error ? error.message : String(error)]
     return { id, setupOk: false, failsBefore: null, passesAfter: null, problems, transcript: '' }

@@ -1,4 +1,5 @@
 import { lazy, useEffect, useState } from 'react'
+import { DownloadPrompt } from '../features/download/download-prompt.tsx'
 import { ProblemNotices } from '../features/sessions/problem-notices.tsx'
 import { useText } from '../i18n/text.ts'
 import { useLesson } from '../state/lesson.ts'
@@ -79,6 +80,7 @@ export function App() {
       <LazyBoundary>{hasTimeline && !isConcealed && <TimeDetails />}</LazyBoundary>
       {!isConcealed && <LiveLog />}
       <Overlays />
+      <DownloadPrompt />
       <LazyBoundary>{isSpotlit && <Spotlight />}</LazyBoundary>
       <TooltipLayer />
     </div>

@@ -9,6 +9,7 @@ import type { RecordedInput, Recording, Replayed } from '../../workers/contract/
 import { isLargeCluster } from '../state/cluster-size.ts'
 import { currentCluster } from '../state/cluster-store.ts'
 import { type StopReason, setConnection, useConnection } from '../state/connection.ts'
+import { pageDownloader } from './downloads.ts'
 import { type GuardedLink, guardLink, WorkerStoppedError } from './guarded-link.ts'
 import { moduleWorker } from './module-worker.ts'
 import { startWatchdog, type Watchdog, type WorkerStage } from './watchdog.ts'
@@ -25,7 +26,8 @@ export function openWorker(): ClusterLink {
   const worker = page.wheelhouseWorker ?? moduleWorker(clusterWorker)
   page.wheelhouseWorker = undefined
   const remote = wrap<ClusterApi>(worker)
-  const start: ClusterApi['start'] = (recording, onFrame) => remote.start(recording, proxy(onFrame))
+  const start: ClusterApi['start'] = (recording, onFrame) =>
+    remote.start(recording, proxy(onFrame), proxy(pageDownloader))
   return {
     api: new Proxy({} as ClusterApi, {
       get: (_, name) => (name === 'start' ? start : remote[name as keyof ClusterApi]),

@@ -21,10 +21,12 @@ export async function playFromHere(): Promise<void> {
 /** Goes back to before what the reader did last. False: nothing was done. */
 export async function undoLast(): Promise<boolean> {
   const whole = await recording()
-  const last = whole.inputs.at(-1)
+  // A download belongs to the command that asked for it.
+  const index = whole.inputs.findLastIndex(({ type }) => type !== 'download')
+  const last = whole.inputs[index]
   if (!last) return false
   leaveFuture({ recording: whole, outcome: await outcome(), partedAtMs: last.atMs }, 'undone')
-  await startOver(without(whole, last.atMs))
+  await startOver(without(whole, index, last.atMs))
   return true
 }
 
@@ -35,7 +37,7 @@ export async function returnTo({ name, recording: run }: Future): Promise<Replay
   return startOver(run)
 }
 
-/** The run up to its last input, without it. */
-function without({ hash: _, ...run }: Recording, untilMs: number): Recording {
-  return { ...run, inputs: run.inputs.slice(0, -1), untilMs }
+/** The run up to an input, without it. */
+function without({ hash: _, ...run }: Recording, index: number, untilMs: number): Recording {
+  return { ...run, inputs: run.inputs.slice(0, index), untilMs }
 }

@@ -2,6 +2,7 @@
 
 import type { CauseStep, Why } from './causes.ts'
 import type { DocumentResult } from './documents.ts'
+import type { Downloader } from './download.ts'
 import type { Fault } from './fault.ts'
 import type { Frame } from './frame.ts'
 import type { ImportPlan } from './import-plan.ts'
@@ -19,7 +20,7 @@ import type { WalkthroughMove, WalkthroughView } from './walkthrough.ts'
 /** What the worker exposes. Every promise rejects with a plain Error whose message can be shown. */
 export type ClusterApi = {
   /** Boots a cluster, or replays a recorded run up to its last input, and begins to send frames to `onFrame`; a promise from it holds more back. */
-  start(recording: Recording, onFrame: (frame: Frame) => unknown): Promise<Replayed>
+  start(recording: Recording, onFrame: (frame: Frame) => unknown, downloader?: Downloader): Promise<Replayed>
   play(): Promise<void>
   pause(): Promise<void>
   /** Virtual seconds a second, 0.001 to 1000, or `story`: slow while something happens that a person caused, else fast. */

@@ -1,5 +1,6 @@
 // Saved runs.
 
+import type { DownloadFailure } from './download.ts'
 import type { Fault } from './fault.ts'
 import type { TerminalId } from './terminal.ts'
 import type { MachineChange, Topology } from './topology.ts'
@@ -22,6 +23,8 @@ export type RecordedInput = {
 } & (
   | { readonly type: 'apply'; readonly text: string; readonly file: string; readonly dryRun: boolean }
   | { readonly type: 'file'; readonly name: string; readonly base64: string }
+  /** The bytes of a real URL, or why they could not be fetched. */
+  | { readonly type: 'download'; readonly url: string; readonly base64: string; readonly failure?: DownloadFailure }
   | { readonly type: 'exec'; readonly line: string; readonly terminal?: TerminalId }
   | { readonly type: 'interrupt'; readonly terminal?: TerminalId }
   | { readonly type: 'stdin'; readonly text: string; readonly terminal?: TerminalId }

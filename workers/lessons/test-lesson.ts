@@ -1,6 +1,7 @@
 // Plays a lesson from start to end as a learner who follows its solutions.
 import { lessonRecording } from '../../lesson/lesson-topology.ts'
 import { isCorrect } from '../../lesson/quiz.ts'
+import type { Downloader } from '../contract/download.ts'
 import type { CheckResult, Lesson, LessonPage } from '../contract/lesson.ts'
 import type { Surroundings } from '../playground/playback/timekeeper.ts'
 import { Playground } from '../playground/playground.ts'
@@ -23,7 +24,7 @@ export type LessonReport = {
   readonly transcript: string
 }
 
-type Platform = Omit<Surroundings, 'fail'>
+type Platform = Omit<Surroundings, 'fail'> & { readonly downloader?: Downloader | undefined }
 type Attempt = { readonly playground: Playground; readonly typist: Typist; readonly lesson: Lesson }
 
 /** A fault that heals by itself in this time is no task. */
@@ -107,7 +108,7 @@ async function begin(lesson: Lesson, platform: Platform): Promise<Attempt> {
   // A paused playground fails only inside a call, which then rejects too.
   const playground = new Playground({ ...platform, fail: () => undefined })
   const typist = new Typist(playground, lesson)
-  await playground.start(lessonRecording(lesson), ({ terminal }) => typist.follow(terminal))
+  await playground.start(lessonRecording(lesson), ({ terminal }) => typist.follow(terminal), platform.downloader)
   return { playground, typist, lesson }
 }
 

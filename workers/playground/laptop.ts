@@ -12,6 +12,7 @@ import type { Completion, TerminalId, TerminalOutput } from '../contract/termina
 import type { CompletionSource } from '../os/shell/completion.ts'
 import { applyText } from './apply-text.ts'
 import { changeMachine } from './change-machine.ts'
+import { storeDownload } from './downloads/store-download.ts'
 import { inject } from './inject.ts'
 import type { Outcome } from './outcome.ts'
 import { OutsideClient, type OutsideHandlers } from './outside-client.ts'
@@ -83,6 +84,9 @@ export class Laptop {
         return applyText(this.#cluster, input)
       case 'file':
         return putFile(this.#cluster, input)
+      case 'download':
+        storeDownload(this.#cluster, input)
+        return atOnce
       case 'exec':
         return this.#terminal(input.terminal).exec(input.line)
       case 'interrupt':

@@ -6,6 +6,7 @@ import { Cluster } from '../cluster/cluster.ts'
 import type { CauseStep, Why } from '../contract/causes.ts'
 import type { ClusterApi } from '../contract/cluster-api.ts'
 import type { DocumentResult } from '../contract/documents.ts'
+import type { Downloader } from '../contract/download.ts'
 import type { Fault } from '../contract/fault.ts'
 import type { Frame } from '../contract/frame.ts'
 import type { ImportPlan } from '../contract/import-plan.ts'
@@ -54,7 +55,7 @@ export class Playground implements ClusterApi {
     this.#surroundings = surroundings
   }
 
-  async start(recording: Recording, onFrame: (frame: Frame) => unknown): Promise<Replayed> {
+  async start(recording: Recording, onFrame: (frame: Frame) => unknown, downloader?: Downloader): Promise<Replayed> {
     // Made at once, so that the machines are drawn and calls can queue while the run opens.
     let unused: Cluster | undefined = this.#createCluster(recording, 0)
     this.#projector = new Projector(unused.simulation.trace, recording.topology)
@@ -85,6 +86,7 @@ export class Playground implements ClusterApi {
     const replayed = await time.open(recording.untilMs, async () => {
       const opened = await openRun(recording, driver)
       this.#run = opened.run
+      if (downloader) time.downloads = opened.run.serveDownloads(downloader)
       return opened.replayed
     })
     time.loop().catch((error: unknown) => this.#surroundings.fail(error))

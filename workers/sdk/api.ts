@@ -32,6 +32,14 @@ export type ClusterOptions = {
   readonly restore?: string
   /** Receives every message, write and decision, from power-on. */
   readonly onTrace?: (entry: TraceEntry) => void
+  /**
+   * Supplies a public HTTPS URL that the simulated internet lacks, or an example of kubernetes.io. Undefined declines. Virtual
+   * time stands still meanwhile, so it must not wait for the cluster. The result is saved with the run. Default: no downloads.
+   *
+   * @example
+   * await createCluster({ download: async (url) => fixtures.get(url) })
+   */
+  readonly download?: (url: string) => Promise<string | Uint8Array | undefined>
 }
 
 /** Calls run one after another, in the order in which they were made. */

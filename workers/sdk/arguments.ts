@@ -25,9 +25,11 @@ export function durationMs(name: string, duration: Duration): number {
 }
 
 export function initialRecording(options: ClusterOptions): Recording {
-  checkKeys(options, ['nodes', 'seed', 'topology', 'kubernetesVersion', 'machines', 'restore', 'onTrace'])
+  checkKeys(options, ['nodes', 'seed', 'topology', 'kubernetesVersion', 'machines', 'restore', 'onTrace', 'download'])
   const { nodes = 3, seed = 1, topology = 'single', kubernetesVersion, machines = [], restore, onTrace } = options
   if (onTrace !== undefined && typeof onTrace !== 'function') invalid('onTrace', 'a function', onTrace)
+  if (options.download !== undefined && typeof options.download !== 'function')
+    invalid('download', 'a function', options.download)
   if (restore !== undefined) {
     if ((options.nodes ?? options.seed ?? options.topology ?? kubernetesVersion ?? options.machines) !== undefined)
       throw new TypeError(

@@ -5,6 +5,7 @@ import { encodeBase64 } from '../apimachinery/base64.ts'
 import type { DocumentResult } from '../contract/documents.ts'
 import type { TerminalOutput } from '../contract/terminal.ts'
 import type { MachineChange, TopologyMachine } from '../contract/topology.ts'
+import { pendingOutcome } from '../playground/outcome.ts'
 import type { Surroundings } from '../playground/playback/timekeeper.ts'
 import { Playground } from '../playground/playground.ts'
 import { EndNames } from '../playground/projection/end-names.ts'
@@ -31,6 +32,7 @@ import type {
   TrafficTotals,
 } from './api.ts'
 import { checkFault, durationMs, initialRecording, trafficFault } from './arguments.ts'
+import { downloaderOf } from './downloader.ts'
 import { imageLabels } from './image-definition.ts'
 import { checkKeys, invalid } from './invalid-argument.ts'
 import { additionOf, infoOf, machineNamed, updateOf } from './machine-options.ts'
@@ -68,6 +70,7 @@ export class Session implements Cluster {
   #queue: Promise<unknown> = Promise.resolve()
   /** Why no call can succeed any more. */
   #stopReason: unknown
+  readonly #stopped = pendingOutcome<void>()
 
   private constructor(platform: Platform, onTrace: ClusterOptions['onTrace']) {
     this.#platform = platform
@@ -84,9 +87,16 @@ export class Session implements Cluster {
   static async start(platform: Platform, options: ClusterOptions): Promise<Session> {
     const recording = initialRecording(options)
     const session = new Session(platform, options.onTrace)
-    await session.#playground.start(recording, ({ terminal }) => {
-      for (const output of terminal) session.#output?.push(output)
-    })
+    const downloader =
+      options.download &&
+      downloaderOf(options.download, session.#stopped.outcome.result, (error) => session.#stop(error))
+    await session.#playground.start(
+      recording,
+      ({ terminal }) => {
+        for (const output of terminal) session.#output?.push(output)
+      },
+      downloader,
+    )
     session.#checkRunning()
     return session
   }
@@ -292,6 +302,7 @@ export class Session implements Cluster {
 
   #stop(reason: unknown): void {
     this.#stopReason ??= reason
+    this.#stopped.settle()
   }
 
   #checkRunning(): void {

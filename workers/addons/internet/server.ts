@@ -1,16 +1,21 @@
 // Responds to DNS queries and HTTP requests from the catalog.
+import { sha512 } from '@noble/hashes/sha2.js'
+import { bytesToHex } from '@noble/hashes/utils.js'
 import { byteLength } from '../../apimachinery/bytes-in-text.ts'
 import { utf8Bytes } from '../../apimachinery/utf8.ts'
 import { sha256 } from '../../lib/hash.ts'
 import type { Dns } from '../../protocols/dns.ts'
 import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
-import { noticeHeader, outsideNotice, registryAddress, webAddress } from '../../protocols/internet.ts'
+import { indexHost, noticeHeader, outsideNotice, registryAddress, webAddress } from '../../protocols/internet.ts'
 import type { Host, ServerExchange } from '../../simulation/host.ts'
 import { catalog } from './catalog.ts'
 import { hostPattern, matchDownload } from './download.ts'
 import { marked } from './marker.ts'
+import { findRealFile } from './real-downloads.ts'
 
-const indexHost = 'wheelhouse.internal'
+/** The only catalog entries that a real file replaces. */
+const documentationExample =
+  /^((k8s|kubernetes)\.io|raw\.githubusercontent\.com\/kubernetes\/website\/.*)\/examples\/.*[^/]$/
 const registryHosts = /^(registry\.k8s\.io|(k8s\.)?gcr\.io|(registry-1\.|index\.)?docker\.io|quay\.io|ghcr\.io)$/
 const siteHosts = catalog.map(hostPattern)
 const responseMs = 40
@@ -29,18 +34,25 @@ export function serveQuery(exchange: ServerExchange<Dns>): void {
 }
 
 export async function serveRequest(host: Host, exchange: ServerExchange<Http>): Promise<void> {
+  const { path, headers } = exchange.request
+  const [file = '', query = ''] = path.split('?')
+  const name = (headers['host'] ?? '').toLowerCase().replace(/:\d+$/, '')
+  const url = name + file.replace(/%3A/gi, ':').replace(/\/{2,}/g, '/')
   // An entry may load more code.
-  const response = await host.load(() => respond(exchange.request))
+  const simulated = await host.load(async () =>
+    name === indexHost ? index() : ((await find(url, query)) ?? (await checksum(url))),
+  )
+  const real =
+    simulated === undefined || documentationExample.test(url)
+      ? await findRealFile(host, exchange, simulated !== undefined)
+      : {}
+  const response = respond(exchange.request, name + file, real.body ?? simulated, real.reason)
   host.clock.after(responseMs, () => exchange.respond(response))
 }
 
-async function respond({ method, path, headers, handshake }: HttpRequest): Promise<HttpResponse> {
-  const name = (headers['host'] ?? '').toLowerCase().replace(/:\d+$/, '')
-  const [file = '', query = ''] = path.split('?')
-  const url = name + file.replace(/%3A/gi, ':').replace(/\/{2,}/g, '/')
-  const body = name === indexHost ? index() : ((await find(url, query)) ?? (await checksum(url)))
+function respond({ method, handshake }: HttpRequest, url: string, body?: string, reason?: string): HttpResponse {
   if (body === undefined) {
-    const notice = outsideNotice(`${handshake ? 'https' : 'http'}://${name}${file.replace(/\/git-upload-pack$/, '')}`)
+    const notice = outsideNotice(`${handshake ? 'https' : 'http'}://${url.replace(/\/git-upload-pack$/, '')}`, reason)
     return { status: 404, headers: { 'content-type': 'text/plain', [noticeHeader]: notice }, body: '404: Not Found\n' }
   }
   if (method !== 'GET' && method !== 'HEAD') return { status: 405, headers: { allow: 'GET, HEAD' }, body: '' }
@@ -61,13 +73,14 @@ async function find(url: string, query = ''): Promise<string | undefined> {
   return undefined
 }
 
-/** Every file has a `.sha256` with its bare hash and a `.sha256sum` in the format of sha256sum. */
+/** Every file has a `.sha256` and a `.sha512` with its bare hash, and a `.sha256sum` and a `.sha512sum` that also name it. */
 async function checksum(url: string): Promise<string | undefined> {
-  const [, file = '', name, suffix] = /^(.*\/([^/]+))\.(sha256|sha256sum)$/.exec(url) ?? []
-  const body = suffix && (await find(file))
+  const [, file = '', name, bits, sum] = /^(.*\/([^/]+))\.sha(256|512)(sum)?$/.exec(url) ?? []
+  const body = bits && (await find(file))
   if (!body) return undefined
-  const hash = sha256(Uint8Array.from(utf8Bytes(body)))
-  return suffix === 'sha256' ? hash : `${hash}  ${name}\n`
+  const bytes = Uint8Array.from(utf8Bytes(body))
+  const hash = bits === '256' ? sha256(bytes) : bytesToHex(sha512(bytes))
+  return sum ? `${hash}  ${name}\n` : hash
 }
 
 function contentType(body: string): string {

@@ -96,7 +96,7 @@ export class Machine {
     if (/centos|rhel|rocky|alma|oracle/i.test(box)) return 'centos-7'
     if (/debian|ubuntu|bionic|precise|focal|jammy/i.test(box)) return 'debian'
     return this.#fail(
-      `The box '${box}' is outside this simulation. Use a CentOS, Debian or Ubuntu box, such as centos/7.`,
+      `The box '${box}' is not supported in this simulation. Use a CentOS, Debian or Ubuntu box, such as centos/7.`,
     )
   }
 

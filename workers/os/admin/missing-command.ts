@@ -1,5 +1,6 @@
 // Distinguishes a command that is merely not installed from one that the simulation does not have at all.
 import type { Host } from '../../simulation/host.ts'
+import { isInContainer } from './is-in-container.ts'
 
 /** Programs that guides take for granted: interpreters, compilers, service meshes, scanners, cloud and debugging tools. */
 const wellKnown = new Set(
@@ -14,8 +15,7 @@ const wellKnown = new Set(
  * is well known. In a container, a missing command is taken to be missing from the real image too.
  */
 export function reportMissingCommand(host: Host, name: string, position = ''): string {
-  const isContainer = host.processes.list().find(({ pid }) => pid === host.pid)?.process?.container !== undefined
-  if (isContainer || name.includes('/') || host.processes.has(name)) return ''
+  if (isInContainer(host) || name.includes('/') || host.processes.has(name)) return ''
   if (wellKnown.has(name)) return `\n${name} is not supported in this simulation`
   host.trace.unsupported(name, `${position}${name}: command not found`)
   return ''

@@ -1,10 +1,13 @@
 // Fetches a URL for programs that only need its content: kubectl, helm, git and the package managers.
 import type { Http, HttpResponse } from '../../protocols/http.ts'
 import { statusText } from '../../protocols/http-status.ts'
-import { noticeHeader, unknownHostNotice } from '../../protocols/internet.ts'
+import { noticeHeader, unknownHostNotice, webAddress } from '../../protocols/internet.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
+import { clientHeaders, mayBeRealSite } from './internet-client.ts'
 import { lookUp } from './name-lookup.ts'
+
+type Headers = Readonly<Record<string, string>>
 
 const maxRedirects = 10
 
@@ -25,19 +28,19 @@ export class DownloadError extends Error {
 }
 
 /** Follows redirects and resolves with the body of a 2xx response. Certificates are not verified. */
-export async function download(host: Host, url: string): Promise<string> {
+export async function download(host: Host, url: string, headers: Headers = {}): Promise<string> {
   try {
-    return await follow(host, url)
+    return await follow(host, url, headers)
   } catch (error) {
     if (error instanceof DownloadError && error.notice) host.trace.unsupported(url, error.notice)
     throw error
   }
 }
 
-async function follow(host: Host, url: string): Promise<string> {
+async function follow(host: Host, url: string, sent: Headers): Promise<string> {
   let current = url
   for (let redirects = 0; redirects <= maxRedirects; redirects++) {
-    const { status, headers, body } = await get(host, current)
+    const { status, headers, body } = await get(host, current, sent)
     const location = headers['location']
     if (status >= 200 && status < 300) return body
     if (status < 300 || status >= 400 || location === undefined)
@@ -49,30 +52,33 @@ async function follow(host: Host, url: string): Promise<string> {
   throw new DownloadError('connection', `Get "${url}": stopped after ${maxRedirects} redirects`)
 }
 
-async function get(host: Host, url: string): Promise<HttpResponse> {
+async function get(host: Host, url: string, headers: Headers): Promise<HttpResponse> {
   const [, scheme, name, port, path = ''] = /^(https?):\/\/([^/:?#]+)(?::(\d+))?([/?][^#]*)?(?:#.*)?$/.exec(url) ?? []
   if (name === undefined) throw new DownloadError('url', `Get "${url}": not an http or https URL`)
   const found = await lookUp(host, name)
-  if (!found.found) {
-    const isUnknown = found.reason === 'no-such-name'
-    const cause = isUnknown ? 'no such host' : found.reason === 'timeout' ? 'i/o timeout' : 'connection refused'
-    throw new DownloadError(
-      'lookup',
-      `Get "${url}": dial tcp: lookup ${name} on ${found.server || '127.0.0.1'}:53: ${cause}`,
-      isUnknown ? unknownHostNotice(url) : undefined,
-    )
+  const send = async (ip: string): Promise<HttpResponse> => {
+    const isSecure = scheme === 'https'
+    try {
+      return await host.network.call<Http>('http', `${ip}:${port ?? (isSecure ? 443 : 80)}`, {
+        method: 'GET',
+        path: path.startsWith('/') ? path : `/${path}`,
+        headers: { host: port ? `${name}:${port}` : name, ...clientHeaders(host, ip), ...headers },
+        body: '',
+        ...(isSecure && { handshake: { serverName: name, authorities: undefined } }),
+      })
+    } catch (error) {
+      if (!(error instanceof NetworkError)) throw error
+      throw new DownloadError('connection', `Get "${url}": ${error.message}`)
+    }
   }
-  const isSecure = scheme === 'https'
-  try {
-    return await host.network.call<Http>('http', `${found.addresses[0]}:${port ?? (isSecure ? 443 : 80)}`, {
-      method: 'GET',
-      path: path.startsWith('/') ? path : `/${path}`,
-      headers: { host: port ? `${name}:${port}` : name },
-      body: '',
-      ...(isSecure && { handshake: { serverName: name, authorities: undefined } }),
-    })
-  } catch (error) {
-    if (!(error instanceof NetworkError)) throw error
-    throw new DownloadError('connection', `Get "${url}": ${error.message}`)
-  }
+  if (found.found) return send(found.addresses[0] ?? '')
+  const isUnknown = found.reason === 'no-such-name'
+  const response = isUnknown && (await mayBeRealSite(host, url)) ? await send(webAddress) : undefined
+  if (response && !response.headers[noticeHeader]) return response
+  const cause = isUnknown ? 'no such host' : found.reason === 'timeout' ? 'i/o timeout' : 'connection refused'
+  throw new DownloadError(
+    'lookup',
+    `Get "${url}": dial tcp: lookup ${name} on ${found.server || '127.0.0.1'}:53: ${cause}`,
+    isUnknown ? (response?.headers[noticeHeader] ?? unknownHostNotice(url)) : undefined,
+  )
 }

@@ -125,8 +125,10 @@ const update: Verb = async (invocation, installer) => {
     const report = (status: string) => print(`${status}:${at + 1} ${url} ${suite} InRelease`)
     const index = `${url}${suite && `/dists/${suite}`}/InRelease`
     try {
-      if (!packagesAt(url, 'deb'))
+      if (!packagesAt(url, 'deb')) {
+        host.trace.unsupported(url, outsideNotice(url))
         throw error(`The repository '${url} ${suite} Release' does not have a Release file.\nN: ${outsideNotice(url)}`)
+      }
       // A network failure is only a warning: apt goes on with the lists that it has.
       await fetchFile(host, index, (reason) => new Failure(`W: Failed to fetch ${index}  ${reason}`, 0))
       report(fs.access(path) ? 'Hit' : 'Get')

@@ -27,7 +27,7 @@ function readRepositories({ fs, options }: Invocation): { id: string; name: stri
       .replaceAll('$releasever', osRelease(fs, 'VERSION_ID'))
     const offered = packagesAt(baseUrl, 'rpm')
     if (!offered)
-      throw new Failure(`Cannot find a valid baseurl for repo: ${id} ('${baseUrl}' is outside this simulation)`)
+      throw new Failure(`Cannot find a valid baseurl for repo: ${id}\n${baseUrl} is not supported in this simulation`)
     const excluded = isNamedBy('disableexcludes') ? [] : field('exclude').split(/[\s,]+/)
     const packages = offered.filter(({ name }) => !excluded.some((pattern) => matchesWildcard(pattern, name)))
     return [{ id, name: field('name'), packages: packages.map((one) => ({ ...one, repository: id })) }]

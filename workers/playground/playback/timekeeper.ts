@@ -5,6 +5,7 @@ import type { Cluster } from '../../cluster/cluster.ts'
 import type { Frame } from '../../contract/frame.ts'
 import type { Speed, StepGoal } from '../../contract/playback.ts'
 import type { TerminalOutput } from '../../contract/terminal.ts'
+import type { DownloadQueue } from '../downloads/download-queue.ts'
 import type { Projector } from '../projection/projector.ts'
 import { Pacer } from './pacer.ts'
 
@@ -46,6 +47,8 @@ const mostUnseen = 6
 
 export class Timekeeper {
   readonly pacer = new Pacer()
+  /** Virtual time stands still while these are served. */
+  downloads: DownloadQueue | undefined
   readonly #surroundings: Surroundings
   #cluster: Cluster
   #projector: Projector
@@ -236,9 +239,15 @@ export class Timekeeper {
 
   /** False: it was used up before `untilMs`, or before `isDone`. */
   async #slice(untilMs: number, isDone: () => boolean): Promise<boolean> {
+    if (this.downloads?.isDue) {
+      this.sendFrame()
+      await this.downloads.drain()
+      this.pacer.reset(this.#surroundings.nowMs())
+    }
     const endMs = this.#surroundings.nowMs() + sliceMs
     let instants = 0
-    const isUsedUp = () => ++instants % instantsPerLook === 0 && this.#surroundings.nowMs() > endMs
+    const isUsedUp = () =>
+      this.downloads?.isDue || (++instants % instantsPerLook === 0 && this.#surroundings.nowMs() > endMs)
     return (await this.#cluster.simulation.run(untilMs, () => isDone() || isUsedUp())) || isDone()
   }
 

@@ -1,7 +1,9 @@
 // A cluster that is up, with the laptop that sends it inputs and everything that is needed to save it.
 import type { Cluster } from '../../cluster/cluster.ts'
+import type { Downloader } from '../../contract/download.ts'
 import type { Fault } from '../../contract/fault.ts'
 import type { Checkpoint, RecordedChoice, Recording } from '../../contract/recording.ts'
+import { DownloadQueue } from '../downloads/download-queue.ts'
 import type { Laptop } from '../laptop.ts'
 import type { Outcome } from '../outcome.ts'
 import type { OutsideHandlers } from '../outside-client.ts'
@@ -66,6 +68,12 @@ export class Run {
     const recordResult = this.recorder.add({ ...input, atMs: this.nowMs })
     void outcome.result.then(recordResult)
     return outcome
+  }
+
+  /** From now on, requests for real files go to `downloader`, and its results become inputs. */
+  serveDownloads(downloader: Downloader): DownloadQueue {
+    const log = { count: () => this.recorder.inputs.length, submit: (input: Input) => this.submit(input) }
+    return new DownloadQueue(this.cluster.simulation.trace, downloader, log)
   }
 
   /** The run up to and including a moment, without a checkpoint of that moment. */

@@ -3,7 +3,7 @@ import type { Host } from '../../../simulation/host.ts'
 import { fail } from '../errors.ts'
 
 const advice =
-  "This is outside the simulation. 'helm search hub' lists the available charts. To use another one, drop its directory or archive on the page."
+  "'helm search hub' lists the available charts. To use another one, drop its directory or archive on the page."
 
 export async function fetchUrl(host: Host, url: string): Promise<string> {
   try {
@@ -11,7 +11,10 @@ export async function fetchUrl(host: Host, url: string): Promise<string> {
   } catch (error) {
     if (!(error instanceof DownloadError)) throw error
     const message = error.reason === 'status' ? `failed to fetch ${url} : ${error.message}` : error.message
-    const notice = /(\/index\.yaml|\.tgz)$/.test(url) ? advice : error.notice
+    const reason = /, and (.*?)\. To bring/.exec(error.notice ?? '')?.[1]
+    const notice = /(\/index\.yaml|\.tgz)$/.test(url)
+      ? `This is outside the simulation${reason ? `, and ${reason}` : ''}. ${advice}`
+      : error.notice
     return fail(error.notice ? `${message}\n${notice}` : message)
   }
 }

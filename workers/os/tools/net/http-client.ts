@@ -4,9 +4,10 @@ import { askOverHttps } from '../../../client-go/https-text.ts'
 import { certificateProblem } from '../../../lib/x509/server-certificate.ts'
 import type { Http, HttpRequest, HttpResponse } from '../../../protocols/http.ts'
 import { nginxStatusText } from '../../../protocols/http-status.ts'
-import { noticeHeader, unknownHostNotice } from '../../../protocols/internet.ts'
+import { noticeHeader, unknownHostNotice, webAddress } from '../../../protocols/internet.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
+import { clientHeaders, mayBeRealSite } from '../../net/internet-client.ts'
 import { lookUp } from '../../net/name-lookup.ts'
 
 export type Url = {
@@ -92,11 +93,12 @@ export async function transfer(
   }
   const [name = url.host, port = url.port] = rest.connectTo?.split(':') ?? []
   const found = await lookUp(host, name)
-  if (!found.found) {
-    if (found.reason === 'no-such-name') notify(unknownHostNotice(url.href))
+  const isUnknown = !found.found && found.reason === 'no-such-name'
+  if (!found.found && !(isUnknown && name === url.host && (await mayBeRealSite(host, url.href)))) {
+    if (isUnknown) notify(unknownHostNotice(url.href))
     return { type: 'unresolved' }
   }
-  const [ip = ''] = found.addresses
+  const [ip = ''] = found.found ? found.addresses : [webAddress]
   const isSecure = url.scheme === 'https'
   const headers = { host: url.authority, ...(url.user && basicAuthorization(url.user)), ...rest.headers }
   const request = {
@@ -106,10 +108,11 @@ export async function transfer(
     body,
     ...(isSecure && { handshake: { serverName: url.host, authorities } }),
   }
+  const sent = { ...request, headers: { ...headers, ...clientHeaders(host, ip) } }
   try {
     const { headers: received, ...answer } = isSecure
-      ? await askOverHttps(host, `${ip}:${port}`, request, rest.onText, timeoutMs)
-      : await host.network.call<Http>('http', `${ip}:${port}`, request, {
+      ? await askOverHttps(host, `${ip}:${port}`, sent, rest.onText, timeoutMs)
+      : await host.network.call<Http>('http', `${ip}:${port}`, sent, {
           ...(timeoutMs > 0 && { timeoutMs }),
           source: rest.source,
         })
@@ -130,6 +133,7 @@ export async function transfer(
         problem: problem || 'SSL certificate problem: unable to get local issuer certificate',
       }
     notify(notice)
+    if (isUnknown && notice) return { type: 'unresolved' }
     return { type: 'response', ip, request, response: { ...answer, headers: shown } }
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error

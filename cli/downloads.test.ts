@@ -1,0 +1,90 @@
+// Real downloads through the SDK. `download` is a mock, so nothing is fetched.
+import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
+import type { Cluster } from '../workers/sdk/api.ts'
+import { createCluster } from './node-sdk.ts'
+
+const examples = 'https://raw.githubusercontent.com/kubernetes/website/main/content/en/examples'
+const configMap = (name: string) => `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}}`
+const files: Record<string, string | Uint8Array> = {
+  'https://files.example.dev/a.yaml': configMap('unknown-host'),
+  'https://files.example.dev/bytes?v=1': Uint8Array.of(0, 200, 255),
+  'https://files.example.dev/large': new Uint8Array(3_000_001),
+  'https://files.example.dev/pod.txt': '한글',
+  [`${examples}/new.yaml`]: configMap('new-example'),
+  [`${examples}/pods/simple-pod.yaml`]: configMap('real-example'),
+}
+let cluster: Cluster
+const download = vi.fn(async (url: string) => {
+  const before = cluster.nowMs
+  await new Promise((resolve) => setTimeout(resolve, 5))
+  if (url.endsWith('/broken') || cluster.nowMs !== before) throw new Error('failed')
+  return files[url]
+})
+const sh = async (line: string, on = cluster) => {
+  const { stdout, stderr } = await on.exec(line)
+  return stdout + stderr
+}
+
+beforeAll(async () => {
+  cluster = await createCluster({ nodes: 1, download })
+})
+beforeEach(() => void download.mockClear())
+afterAll(() => cluster.close())
+
+it.each([
+  ['kubectl apply -f https://files.example.dev/a.yaml', 'configmap/unknown-host created'],
+  ['kubectl apply -f https://k8s.io/examples/new.yaml', 'configmap/new-example created'],
+  ['kubectl apply -f https://k8s.io/examples/pods/simple-pod.yaml', 'configmap/real-example created'],
+  ['curl -s k8s.io/examples/application/deployment.yaml', 'not the original'],
+  ['curl -s "https://files.example.dev/bytes?v=1" | xxd -p', '00c8ff'],
+  ['curl -sS https://files.example.dev/declined', /outside this simulation. To bring a file in.*Could not resolve/s],
+  ['curl -s https://files.example.dev/large', /exceeds the limit of 3 MB.*To bring a file in/],
+  ['wget -q https://files.example.dev/broken', /the real download failed. To bring a file in/],
+  ['kubectl run p --image=alpine --restart=Never -i -q -- wget -qO- https://files.example.dev/pod.txt', '한글'],
+])('asks once for `%s`', async (line, output) => {
+  expect(await sh(line)).toMatch(output)
+  expect(download).toHaveBeenCalledTimes(1)
+})
+
+it.each([
+  ['curl -s https://files.example.dev/a.yaml', 'unknown-host'],
+  ['curl -s -d secret https://files.example.dev/b', 'only GET requests'],
+  ['curl -s -u me:secret https://files.example.dev/b', 'requests with credentials'],
+  ['curl -s https://me:secret@files.example.dev/b', 'requests with credentials'],
+  ['curl -s http://github.com/a/b', 'only public HTTPS URLs'],
+  ['curl -sk -H "Host: localhost" https://github.com/a', 'only public HTTPS URLs'],
+  ['curl -s https://dl.k8s.io/release/v1.99.0/bin/linux/amd64/kubectl', 'outside this simulation'],
+  ['curl -s https://files.example.dev/tool.deb', 'outside this simulation'],
+  ['git clone https://github.com/a/b', 'outside this simulation'],
+  [
+    'curl -s https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml',
+    'not the original',
+  ],
+])('does not ask for `%s`', async (line, output) => {
+  expect(await sh(line)).toContain(output)
+  expect(download).not.toHaveBeenCalled()
+})
+
+it('does not ask while the internet is cut off', async () => {
+  await cluster.chaos({ type: 'partition', machine: 'registry', direction: 'both', cut: true })
+  expect(await sh('curl -sS https://files.example.dev/c')).toContain('Could not resolve host')
+  await cluster.chaos({ type: 'partition', machine: 'registry', direction: 'both', cut: false })
+  expect(download).not.toHaveBeenCalled()
+})
+
+it('replays and restores a run without downloading', async () => {
+  const saved = JSON.parse(await cluster.save())
+  const replayed = await createCluster({ restore: JSON.stringify(saved), download })
+  expect(JSON.parse(await replayed.save()).hash).toBe(saved.hash)
+  await replayed.close()
+  saved.checkpoint.replayCost = 1e9
+  const restored = await createCluster({ restore: JSON.stringify(saved), download })
+  expect(await sh('curl -s https://files.example.dev/a.yaml', restored)).toContain('unknown-host')
+  await restored.close()
+  expect(download).not.toHaveBeenCalled()
+})
+
+it('stops with a clear error for a result of the wrong type', async () => {
+  download.mockResolvedValueOnce({} as never)
+  await expect(sh('curl https://files.example.dev/d')).rejects.toThrow('text, bytes or undefined')
+})

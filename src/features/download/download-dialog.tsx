@@ -1,0 +1,61 @@
+import type { ReactNode } from 'react'
+import { download as en } from '../../i18n/en/download.ts'
+import { download as ko } from '../../i18n/ko/download.ts'
+import { useLanguage } from '../../i18n/text.ts'
+import { Button } from '../../ui/button.tsx'
+import { Dialog } from '../../ui/dialog.tsx'
+import { useDownload } from './downloader.ts'
+import './download.css'
+
+/** The close button gets the focus, so that keys typed ahead for the terminal cannot give consent. */
+export function DownloadDialog(): ReactNode {
+  const text = useLanguage() === 'ko' ? ko : en
+  const current = useDownload((state) => state.current)
+  if (!current) return null
+  if (current.phase === 'fetching')
+    return (
+      <Dialog key="fetching" title={text.fetching} closeLabel={text.close} onClose={current.cancel} width={560}>
+        <div className="download-dialog">
+          <Url url={current.url} />
+          <progress aria-label={text.fetching} />
+          <footer>
+            <Button onClick={current.cancel}>{text.cancel}</Button>
+          </footer>
+        </div>
+      </Dialog>
+    )
+  const { url, requestedUrl, program, machine, isFromContainer } = current.request
+  return (
+    <Dialog key={url} title={text.title} closeLabel={text.close} onClose={current.cancel} width={560}>
+      <div className="download-dialog">
+        <p>{isFromContainer ? text.fromContainer(program, machine) : text.fromCommand(program, machine)}</p>
+        <Url url={requestedUrl} />
+        {url !== requestedUrl && (
+          <>
+            <p>{text.source}</p>
+            <Url url={url} />
+          </>
+        )}
+        <p className="download-note">{text.note(new URL(url).host)}</p>
+        <footer>
+          <Button onClick={current.cancel}>{text.deny}</Button>
+          <Button onClick={() => current.allow('site')}>{text.allowSite}</Button>
+          <Button variant="primary" onClick={() => current.allow('once')}>
+            {text.allowOnce}
+          </Button>
+        </footer>
+      </div>
+    </Dialog>
+  )
+}
+
+function Url({ url }: { readonly url: string }): ReactNode {
+  const [, scheme, host, path] = /^(\w+:\/\/)([^/]*)(.*)$/.exec(url) ?? []
+  return (
+    <code>
+      {scheme}
+      <strong>{host}</strong>
+      {path}
+    </code>
+  )
+}

@@ -1,0 +1,17 @@
+import type { download as en } from '../en/download.ts'
+
+export const download: typeof en = {
+  title: '실제 파일을 다운로드할까요?',
+  fromCommand: (program, machine) => `${machine}의 ${program} 명령이 시뮬레이션에 없는 파일을 요청합니다.`,
+  fromContainer: (program, machine) =>
+    `${machine}의 컨테이너에서 ${program} 명령이 시뮬레이션에 없는 파일을 요청합니다.`,
+  source: '파일은 다음 주소에서 가져옵니다.',
+  note: (site) =>
+    `브라우저가 쿠키 없이 요청하며, 받은 파일은 현재 실행과 함께 저장됩니다. ‘이 사이트 허용’을 선택하면 새로 고치거나 다른 실행을 열 때까지 ${site}에 대해 다시 묻지 않습니다.`,
+  deny: '허용 안 함',
+  allowSite: '이 사이트 허용',
+  allowOnce: '이번만 허용',
+  fetching: '다운로드 중',
+  cancel: '취소',
+  close: '닫기',
+}

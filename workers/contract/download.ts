@@ -1,0 +1,37 @@
+// Real downloads: what the simulation asks of its host, and gets back. See docs/internet.md.
+
+export type DownloadRequest = {
+  /** What would be fetched. */
+  readonly url: string
+  /** What the program asked for; `k8s.io/examples` differs from `url`. */
+  readonly requestedUrl: string
+  readonly machine: string
+  readonly program: string
+  readonly isFromContainer: boolean
+  /** The simulation has an equivalent, so this is not worth a question. */
+  readonly hasEquivalent: boolean
+}
+
+/** A number is the HTTP status. These values are part of the recording format. */
+export type DownloadFailure =
+  | 'blocked'
+  | 'offline'
+  | 'timeout'
+  | 'too-large'
+  | 'redirect'
+  | 'private'
+  | 'failed'
+  | 'limit'
+  | `${number}`
+
+/** Undefined: not allowed, or canceled. */
+export type DownloadResult = { readonly bytes: Uint8Array } | { readonly failure: DownloadFailure } | undefined
+
+export type Consent = 'once' | 'site' | 'denied'
+
+/** Virtual time stands still during both calls. */
+export type Downloader = {
+  /** Without it, `fetch` is called for every URL and decides itself. */
+  ask?(request: DownloadRequest): Promise<Consent>
+  fetch(url: string): Promise<DownloadResult>
+}
