@@ -37,9 +37,9 @@ it.each([
 })
 
 it('kube-apiserver does not start when it is to do what nothing here does, and says what', async () => {
-  const { said, code } = await startWith(kubeApiserver, ['--encryption-provider-config=/etc/kubernetes/enc/enc.yaml'])
+  const { said, code } = await startWith(kubeApiserver, ['--authentication-config=/etc/kubernetes/auth.yaml'])
   expect({ said, code }).toEqual({
-    said: 'Error: --encryption-provider-config: encryption at rest is not supported in this simulation\n',
+    said: 'Error: --authentication-config: structured authentication is not supported in this simulation\n',
     code: 1,
   })
 })

@@ -34,6 +34,9 @@ export const kubeApiserver: Program = component(async (host) => {
   const auditor = isAudited
     ? (await host.load(() => import('./audit/auditor.ts'))).createAuditor(host, flags)
     : undefined
+  const encryption = flags.string('encryption-provider-config')
+    ? (await host.load(() => import('./encryption/encryption.ts'))).loadEncryption(host, flags)
+    : undefined
   const range = flags.string('service-cluster-ip-range')
   const ips = new ClusterIpAllocator(range, host.choices)
   const ports = new NodePortAllocator(flags.string('service-node-port-range'), host.choices)
@@ -42,7 +45,7 @@ export const kubeApiserver: Program = component(async (host) => {
     ['namespaces', namespaceHooks],
     ['customresourcedefinitions', definitionHooks],
   ])
-  const server = new Server(host, { flags, credentials, auditor, kinds, plugins, hooks })
+  const server = new Server(host, { flags, credentials, auditor, encryption, kinds, plugins, hooks })
   if (flags.bool('anonymous-auth') && !server.allowsAnonymous)
     klog(
       host,
@@ -79,10 +82,10 @@ async function pluginsOf(host: Host, flags: Flags, isLegacy: boolean): Promise<r
   const isDefault =
     flags.bool('allow-privileged') &&
     flags.all('enable-admission-plugins').join() === 'NodeRestriction' &&
-    !flags.given().some(([name]) => name === 'disable-admission-plugins' || name.endsWith('-toleration-seconds'))
+    !flags.given().some(([name]) => /^disable-admission|^admission-control|-toleration-seconds$/.test(name))
   if (isDefault) return admissionPlugins
   const { configuredPlugins } = await host.load(() => import('./options/admission-options.ts'))
-  return configuredPlugins(flags, isLegacy ? (message) => klog(host, 'W', 'plugins.go:157', message) : failConfig)
+  return configuredPlugins(host, flags, isLegacy ? (message) => klog(host, 'W', 'plugins.go:157', message) : failConfig)
 }
 
 async function untilStopped(host: Host): Promise<void> {

@@ -9,6 +9,7 @@ import { admissionLookup } from './admission/admission-lookup.ts'
 import type { AggregatedApis } from './aggregation/added-apis.ts'
 import type { Auditor } from './audit/auditor.ts'
 import { Authorizer } from './authorization/authorizer.ts'
+import type { Encryption } from './encryption/encryption.ts'
 import type { RequestInfo } from './endpoints/request-info.ts'
 import { LateParts } from './late-parts.ts'
 import { Metrics } from './metrics.ts'
@@ -18,6 +19,7 @@ import { EtcdClient } from './storage/etcd-client.ts'
 import { LeaseManager } from './storage/lease-manager.ts'
 import { Reflector } from './storage/reflector.ts'
 import { etcdFailure, type Failed, Storage, unreachable } from './storage/storage.ts'
+import { identity } from './storage/stored-value.ts'
 import { WatchCache } from './storage/watch-cache.ts'
 import { versionOf } from './version.ts'
 
@@ -25,6 +27,7 @@ export type ServerConfig = {
   readonly flags: Flags
   readonly credentials: Credentials
   readonly auditor: Auditor | undefined
+  readonly encryption: Encryption | undefined
   readonly kinds: readonly Kind[]
   readonly plugins: readonly AdmissionPlugin[]
   /** What is special about a kind, by its plural name. */
@@ -51,6 +54,7 @@ export class Server {
   /** Registries of kinds that are served in several versions, by group, version and plural. */
   readonly #versions = new Map<string, Registry>()
   readonly #leases: LeaseManager
+  readonly #encryption: Encryption | undefined
   readonly #admission: AdmissionChain
   #kinds: readonly Kind[]
   #unready: number
@@ -69,6 +73,10 @@ export class Server {
     this.credentials = config.credentials
     this.auditor = config.auditor
     this.#kinds = config.kinds
+    this.#encryption = config.encryption
+    config.encryption?.onReload(() => {
+      for (const reflector of new Set(this.#reflectors.values())) reflector.relist()
+    })
     this.parts = new LateParts(host)
     this.startedAtMs = host.clock.unixMs()
     this.version = versionOf(releaseOf(host.disk, 'kube-apiserver'))
@@ -110,7 +118,13 @@ export class Server {
 
   #storageOf(kind: Kind): Storage {
     const cache = new WatchCache(kind, () => this.host.clock.nowMs())
-    return new Storage(this.host, this.etcd, this.#leases, cache)
+    return new Storage(
+      this.host,
+      this.etcd,
+      this.#leases,
+      cache,
+      () => this.#encryption?.transformerFor(kind) ?? identity,
+    )
   }
 
   /**

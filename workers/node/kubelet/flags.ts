@@ -16,7 +16,7 @@ const overrides =
 const implemented = {
   ...overrides,
   ...flagTable(`anonymous-auth:bool=true bootstrap-kubeconfig cert-dir=/var/lib/kubelet/pki client-ca-file cloud-provider
-    config=/var/lib/kubelet/config.yaml hostname-override kubeconfig=/etc/kubernetes/kubelet.conf node-ip node-labels:list
+    config=/var/lib/kubelet/config.yaml hostname-override kubeconfig node-ip node-labels:list
     register-with-taints:list`),
 }
 

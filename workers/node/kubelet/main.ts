@@ -50,9 +50,12 @@ export const kubelet: Program = component(async (host) => {
   )
   const tls = withErrorPrefix('failed to construct kubelet dependencies', () => loadServerTls(host, loaded))
   const config = (await checks?.prepareMachine(host, flags, loaded)) ?? loaded
-  const kubeconfig = await loadKubeconfig(host, config.kubeconfig).catch((error: Error) =>
-    failConfig(`failed to run Kubelet: invalid kubeconfig: ${error.message}`),
-  )
+  const isStandalone = config.kubeconfig === ''
+  const kubeconfig = isStandalone
+    ? (await host.load(() => import('./standalone.ts'))).enterStandaloneMode(host, flags)
+    : await loadKubeconfig(host, config.kubeconfig).catch((error: Error) =>
+        failConfig(`failed to run Kubelet: invalid kubeconfig: ${error.message}`),
+      )
   klog(host, 'I', 'server.go:529', 'Kubelet version', { kubeletVersion: releaseOf(host.disk, 'kubelet') })
   if (config.staticPodPath !== '')
     klog(host, 'I', 'kubelet.go:376', 'Adding static pod path', { path: config.staticPodPath })
@@ -73,8 +76,13 @@ export const kubelet: Program = component(async (host) => {
     await watchStaticPods(host, config.staticPodPath, config.nodeName, defaultPod, (found) =>
       manager.setStaticPods(found),
     )
-  factory.start()
-  nodeStatus.start()
+  if (isStandalone) {
+    manager.apiReady()
+    nodeStatus.startStandalone()
+  } else {
+    factory.start()
+    nodeStatus.start()
+  }
   serveKubelet(host, parts.cri, tls, {
     pods: () => [...manager.workers.values()].map((worker) => worker.pod),
     runtimeOf: (pod) => runtime.get(pod.metadata.uid ?? ''),
@@ -103,7 +111,10 @@ function assemble(host: Host, config: KubeletConfig, kubeconfig: ClientConfig) {
       timeoutMs: 30_000,
     })
   const client = connect(50, 100)
-  const recorder = new EventRecorder(host, connect(50, 100), 'kubelet', config.nodeName)
+  const recorder: Pick<EventRecorder, 'event'> =
+    config.kubeconfig === ''
+      ? { event: () => {} }
+      : new EventRecorder(host, connect(50, 100), 'kubelet', config.nodeName)
   const events = new PodEvents(host, recorder)
   const cri = new CriClient(host, criAddress(config.runtimeEndpoint))
   const factory = new InformerFactory(host, client)

@@ -98,7 +98,7 @@ export const podMakers: ReadonlySet<string> = new Set(Object.keys(templates).map
 const otherPodSubresources: ReadonlySet<string> = new Set(['', 'ephemeralcontainers', 'resize'])
 
 /** PodSecurity: whether a write has to do with any level at all. */
-export function concernsPodSecurity(attributes: Attributes, lookup: Lookup): boolean {
+export function concernsPodSecurity(attributes: Attributes, lookup: Lookup, hasDefaults = false): boolean {
   const { kind, operation, subresource, object, old, namespace } = attributes
   if (operation === 'DELETE' || !object) return false
   if (kind.group === '' && kind.plural === 'namespaces')
@@ -108,7 +108,7 @@ export function concernsPodSecurity(attributes: Attributes, lookup: Lookup): boo
   if (!Object.hasOwn(templates, name)) return false
   if (name === '/pods' ? !otherPodSubresources.has(subresource) : subresource !== '') return false
   const found = lookup.get('namespaces', '', '', namespace)
-  return found !== undefined && hasLabels(found)
+  return found !== undefined && (hasDefaults || hasLabels(found))
 }
 
 function hasLabels({ metadata: { labels } }: KubeObject): boolean {

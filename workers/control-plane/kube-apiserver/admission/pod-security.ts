@@ -21,17 +21,20 @@ const latestMinor = 36
 const mostPodsToCheck = 3000
 
 export const plugin: Omit<AdmissionPlugin, 'name'> = {
-  validate: (attributes, lookup) => {
-    const { kind, namespace } = attributes
-    if (kind.plural === 'namespaces') return validateNamespace(attributes, lookup)
-    const policy = policyOf(lookup.get('namespaces', '', '', namespace)?.metadata.labels ?? {})
-    if (kind.plural === 'pods') return validatePod(attributes, policy)
-    const template = templateOf(attributes)
-    if (template) tellWarnings(attributes, template, policy)
-  },
+  validate: (attributes, lookup) => validatePodSecurity(attributes, lookup, {}),
 }
 
-function templateOf({ kind, object }: Attributes): Pod | undefined {
+/** `defaults` apply where a namespace has no label. Their keys are those of the labels without the prefix. */
+export function validatePodSecurity(attributes: Attributes, lookup: Lookup, defaults: Labels): void {
+  const { kind, namespace } = attributes
+  if (kind.plural === 'namespaces') return validateNamespace(attributes, lookup, defaults)
+  const policy = policyOf(lookup.get('namespaces', '', '', namespace)?.metadata.labels ?? {}, defaults)
+  if (kind.plural === 'pods') return validatePod(attributes, policy)
+  const template = templateOf(attributes)
+  if (template) tellWarnings(attributes, template, policy)
+}
+
+export function templateOf({ kind, object }: Attributes): Pod | undefined {
   let found: unknown = object
   for (const field of templates[`${kind.group}/${kind.plural}`] ?? [])
     found = (found as Readonly<Record<string, unknown>> | undefined)?.[field]
@@ -63,10 +66,10 @@ function changesImages({ spec }: Pod, { spec: old }: Pod): boolean {
   return !sameJson(imagesOf(spec), imagesOf(old))
 }
 
-function validateNamespace(attributes: Attributes, lookup: Lookup): void {
+function validateNamespace(attributes: Attributes, lookup: Lookup, defaults: Labels): void {
   const { kind, name, object, old, context } = attributes
-  const policy = policyOf(object?.metadata.labels ?? {})
-  const before = old && policyOf(old.metadata.labels ?? {})
+  const policy = policyOf(object?.metadata.labels ?? {}, defaults)
+  const before = old && policyOf(old.metadata.labels ?? {}, defaults)
   if (policy.errors.length > 0 && !(before && sameJson(policy.errors, before.errors)))
     refuse(invalidStatus(kind, name, policy.errors))
   if (!before) return
@@ -115,14 +118,14 @@ function oneOfEachFirst(pods: readonly KubeObject[]): readonly KubeObject[] {
 }
 
 /** Like api.PolicyToEvaluate. What is wrong is enforced as `restricted`, and warned of not at all. */
-function policyOf(labels: Labels): Policy {
+function policyOf(labels: Labels, defaults: Labels): Policy {
   const errors: FieldError[] = []
   const wrong = (key: string, detail: string) => {
     errors.push(invalid(`metadata.labels[${prefix}${key}]`, labels[prefix + key], detail))
   }
   const read = (mode: string, fallback: Level): Rule => {
-    const level = labels[prefix + mode]
-    const version = labels[`${prefix}${mode}-version`]
+    const level = labels[prefix + mode] ?? defaults[mode]
+    const version = labels[`${prefix}${mode}-version`] ?? defaults[`${mode}-version`]
     const isLevel = level === undefined || levels.includes(level as Level)
     if (!isLevel) wrong(mode, `must be one of ${levels.join(', ')}`)
     const isVersion = version === undefined || version === 'latest' || /^v1\.([0-9]|[1-9][0-9]*)$/.test(version)
@@ -134,7 +137,8 @@ function policyOf(labels: Labels): Policy {
   read('audit', 'privileged')
   const asked = read('warn', 'privileged')
   const isDefaulted = labels[`${prefix}warn`] === undefined && levels.includes(labels[`${prefix}enforce`] as Level)
-  if (!isDefaulted || enforce.level === 'privileged') return { enforce, warn: asked, errors }
+  if (!isDefaulted || levels.indexOf(enforce.level) <= levels.indexOf(asked.level))
+    return { enforce, warn: asked, errors }
   const version = labels[`${prefix}warn-version`] === undefined ? enforce.version : asked.version
   return { enforce, warn: { level: enforce.level, version }, errors }
 }

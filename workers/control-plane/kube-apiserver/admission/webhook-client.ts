@@ -10,8 +10,11 @@ import type { Lookup } from './admission.ts'
 export type Answer = { readonly body: string; readonly status: number } | { readonly error: string }
 export type Caller = Pick<Lookup, 'get' | 'host'>
 
+/** `ip` is the address of the URL's host, if the caller has looked it up. */
+type Target = WebhookClientConfig & { readonly ip?: string | undefined }
+
 export function callWebhook(
-  clientConfig: WebhookClientConfig,
+  clientConfig: Target,
   seconds: number,
   review: object,
   lookup: Caller,
@@ -72,13 +75,14 @@ export function readReview<Review>(body: string): Review | undefined {
 
 type Place = { readonly url: string; readonly address: string; readonly path: string; readonly problem?: string }
 
-function placeOf(clientConfig: WebhookClientConfig, seconds: number, lookup: Caller): Place {
+function placeOf(clientConfig: Target, seconds: number, lookup: Caller): Place {
   const query = `?timeout=${seconds}s`
   if (clientConfig.service) return placeOfService(clientConfig.service, query, lookup)
   const url = clientConfig.url ?? ''
   const [, authority = '', given = ''] = /^https:\/\/([^/?#]+)([^?#]*)/.exec(url) ?? []
   const path = given || '/'
-  const address = authority.includes(':') ? authority : `${authority}:443`
+  const [name, port = 443] = authority.split(':')
+  const address = `${clientConfig.ip ?? name}:${port}`
   const isAddress = /^\d+\.\d+\.\d+\.\d+:\d+$/.test(address)
   const found = { url: `${url}${given === '' ? '/' : ''}${query}`, address, path: `${path}${query}` }
   const host = address.replace(/:\d+$/, '')

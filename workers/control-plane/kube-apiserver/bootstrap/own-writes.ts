@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../apimachinery/object.ts'
 
 type OwnWrite = {
   /** What was put, by identity; undefined for a deletion. */
-  readonly value: KubeObject | undefined
+  readonly value: unknown
   readonly manager: string
   /** At which revision etcd has stored it; undefined: it has not said so yet. */
   revision: number | undefined
@@ -14,7 +14,7 @@ type OwnWrite = {
 export class OwnWrites {
   readonly #writes = new Map<string, OwnWrite[]>()
 
-  begin(key: string, value: KubeObject | undefined, manager: string): OwnWrite {
+  begin(key: string, value: unknown, manager: string): OwnWrite {
     const write: OwnWrite = { value, manager, revision: undefined, object: undefined }
     const others = this.#writes.get(key)
     if (others) others.push(write)

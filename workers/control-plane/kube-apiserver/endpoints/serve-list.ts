@@ -38,6 +38,7 @@ export function readList(
   const answer = filterList ? (list: KubeList) => filterList(list, done) : done
   const options = listOptionsOf(context.info, false)
   const selection = selectionOf(registry.kind, context.info)
+  registry.storage.checkReadable(context.info.namespace)
   if (options.limit > 0 || options.continue !== '' || options.match === 'Exact')
     return server.parts.need(listPages).servePage(server, registry, context, options, selection, answer)
   readCache(server, registry, context, options.resourceVersion, () => answer(listCached(registry, selection)))

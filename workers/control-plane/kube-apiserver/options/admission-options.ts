@@ -1,22 +1,30 @@
 // Applies the admission flags when they differ from kubeadm's. Like pkg/kubeapiserver/options/admission.go.
+
 import { forbidden } from '../../../apimachinery/field-error.ts'
 import { invalidStatus } from '../../../apimachinery/status-error.ts'
 import type { Container, Pod, PodSpec } from '../../../apis/core/types.ts'
-import { failConfig } from '../../../component-base/run.ts'
+import { failConfig, withErrorPrefix } from '../../../component-base/run.ts'
 import type { Flags } from '../../../lib/flags/pflag.ts'
+import type { Host } from '../../../simulation/host.ts'
 import type { AdmissionPlugin } from '../admission/admission.ts'
 import { admissionPlugins } from '../admission/admission-plugins.ts'
 import { defaultTolerationSeconds } from '../admission/default-toleration-seconds.ts'
+import { optionalPlugins } from '../admission/optional/catalog.ts'
+import { configuredPodSecurity } from '../admission/pod-security/configuration.ts'
 import { refuse } from '../status-error.ts'
+import { readAdmissionConfig } from './admission-config.ts'
 import { defaultPlugins } from './flag-catalog.ts'
 
-const optional = ['AlwaysAdmit', 'AlwaysPullImages', 'NodeRestriction']
-const unsupported = `AlwaysDeny DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration ImagePolicyWebhook
-  LimitPodHardAntiAffinityTopology NamespaceAutoProvision NamespaceExists OwnerReferencesPermissionEnforcement
-  PodNodeSelector PodTolerationRestriction`.split(/\s+/)
+const optional = ['AlwaysAdmit', 'AlwaysPullImages', 'NodeRestriction', ...Object.keys(optionalPlugins)]
+const unsupported = `AlwaysDeny NamespaceAutoProvision NamespaceExists OwnerReferencesPermissionEnforcement
+  PodTolerationRestriction`.split(/\s+/)
 
 /** `onUnsupported` receives the message for each setting that is not simulated. */
-export function configuredPlugins(flags: Flags, onUnsupported: (message: string) => void): readonly AdmissionPlugin[] {
+export function configuredPlugins(
+  host: Host,
+  flags: Flags,
+  onUnsupported: (message: string) => void,
+): readonly AdmissionPlugin[] {
   const [enabled, disabled] = [
     pluginNames(flags, 'enable-admission-plugins'),
     pluginNames(flags, 'disable-admission-plugins'),
@@ -33,9 +41,23 @@ export function configuredPlugins(flags: Flags, onUnsupported: (message: string)
     flags.int('default-not-ready-toleration-seconds'),
     flags.int('default-unreachable-toleration-seconds'),
   )
+  const configs = readAdmissionConfig(host, flags.string('admission-control-config-file'))
+  for (const name of configs.keys())
+    if (defaultPlugins.includes(name) && name !== 'PodSecurity')
+      onUnsupported(`configuring admission plugin "${name}" is not supported in this simulation`)
+  const init = (name: string, create: () => AdmissionPlugin) =>
+    withErrorPrefix(`failed to apply admission: couldn't init admission plugin "${name}"`, create)
+  const added = Object.entries(optionalPlugins)
+    .filter(([name]) => enabled.includes(name))
+    .map(([name, create]) => init(name, () => ({ name, ...create(configs.get(name), host) })))
   return [alwaysPullImages, ...(flags.bool('allow-privileged') ? [] : [denyPrivileged]), ...admissionPlugins]
+    .flatMap((plugin) => (plugin.name === 'Priority' ? [...added, plugin] : [plugin]))
     .filter(({ name }) => (optional.includes(name) ? enabled.includes(name) : !disabled.includes(name)))
-    .map((plugin) => (plugin.name === tolerations.name ? tolerations : plugin))
+    .map((plugin) => {
+      const config = plugin.name === 'PodSecurity' && configs.get(plugin.name)
+      if (config) return init(plugin.name, () => configuredPodSecurity(config))
+      return plugin.name === tolerations.name ? tolerations : plugin
+    })
 }
 
 function pluginNames(flags: Flags, flag: string): readonly string[] {

@@ -20,7 +20,7 @@ export const catalog: FlagCatalog = {
     log-text-split-stream:bool max-mutating-requests-inflight max-requests-inflight
     permit-address-sharing:bool permit-port-sharing:bool profiling:bool show-hidden-metrics-for-version
     tls-cipher-suites tls-curve-preferences tls-min-version v vmodule watch-cache:bool watch-cache-sizes`,
-  unsupported: `admission-control admission-control-config-file aggregator-reject-forwarding-redirect
+  unsupported: `admission-control aggregator-reject-forwarding-redirect
     audit-log-format=json audit-log-truncate-enabled:bool audit-log-truncate-max-batch-size
     audit-log-truncate-max-event-size audit-log-version audit-webhook-batch-buffer-size
     audit-webhook-batch-max-size audit-webhook-batch-max-wait audit-webhook-batch-throttle-burst
@@ -33,7 +33,6 @@ export const catalog: FlagCatalog = {
     coordinated-leadership-renew-deadline coordinated-leadership-retry-period cors-allowed-origins
     debug-socket-path egress-selector-config-file emulated-version emulation-forward-compatible:bool
     enable-garbage-collector:bool=true enable-logs-handler:bool enable-priority-and-fairness:bool
-    encryption-provider-config encryption-provider-config-automatic-reload:bool
     endpoint-reconciler-type=lease etcd-healthcheck-timeout etcd-prefix=/registry etcd-readycheck-timeout
     etcd-servers-overrides event-ttl=1h external-hostname feature-gates kubelet-timeout
     kubernetes-service-node-port livez-grace-period logging-format=text max-connection-bytes-per-sec
@@ -46,7 +45,7 @@ export const catalog: FlagCatalog = {
     shutdown-send-retry-after shutdown-watch-termination-grace-period storage-backend=etcd3
     storage-initialization-timeout storage-media-type strict-transport-security-directives tls-sni-cert-key
     token-auth-file tracing-config-file`,
-  features: { 'encryption-provider-config': 'encryption at rest' },
+  features: { 'authentication-config': 'structured authentication' },
   help: {
     'enable-admission-plugins': `admission plugins that should be enabled in addition to default enabled ones (${defaultPlugins.join(', ')})`,
   },

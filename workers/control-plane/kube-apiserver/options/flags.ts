@@ -7,7 +7,8 @@ import { ipv4Range, parseIp } from '../../../lib/ip.ts'
 import type { Host } from '../../../simulation/host.ts'
 
 const implemented = {
-  ...flagTable(`advertise-address allow-privileged:bool anonymous-auth:bool=true api-audiences:list audit-log-maxbackup:int
+  ...flagTable(`admission-control-config-file encryption-provider-config encryption-provider-config-automatic-reload:bool
+    advertise-address allow-privileged:bool anonymous-auth:bool=true api-audiences:list audit-log-maxbackup:int
     audit-log-maxsize:int audit-log-path audit-policy-file authorization-mode:list=AlwaysAllow bind-address=0.0.0.0
     client-ca-file default-not-ready-toleration-seconds:int=300 default-unreachable-toleration-seconds:int=300
     disable-admission-plugins:list enable-admission-plugins:list enable-bootstrap-token-auth:bool etcd-cafile etcd-certfile

@@ -5,7 +5,6 @@ import type { Etcd, EtcdWatchResponse } from '../../../protocols/etcd.ts'
 import type { ClientStream, Host } from '../../../simulation/host.ts'
 import type { EtcdClient } from './etcd-client.ts'
 import type { Storage } from './storage.ts'
-import { storedObject } from './stored-value.ts'
 import { withResourceVersion } from './watch-cache.ts'
 
 const retryMs = 1_000
@@ -39,6 +38,14 @@ export class Reflector {
     cache.replace([], cache.resourceVersion)
   }
 
+  /** Lists again, because values may now decode differently. */
+  relist(): void {
+    if (!this.#watch) return
+    this.#watch.close()
+    this.#watch = undefined
+    this.start()
+  }
+
   start(): void {
     if (this.#stopped) return
     const retry = () => this.#host.clock.after(retryMs, () => this.start())
@@ -48,8 +55,9 @@ export class Reflector {
       ({ header, result }) => {
         if (this.#stopped) return
         if (result.type === 'error') return retry()
+        this.#storage.forgetEncodings()
         const objects = result.kvs.flatMap((kv): [string, KubeObject][] => {
-          const object = storedObject(kv.value)
+          const object = this.#storage.decode(this.#keyOf(kv.key), kv.value)
           return object ? [[this.#keyOf(kv.key), withResourceVersion(object, kv.modRevision)]] : []
         })
         this.#storage.replace(objects, header.revision, askedAtMs)

@@ -19,7 +19,7 @@ import { OwnWrites } from '../bootstrap/own-writes.ts'
 import { StatusError } from '../status-error.ts'
 import type { EtcdClient } from './etcd-client.ts'
 import type { LeaseManager } from './lease-manager.ts'
-import { storedObject } from './stored-value.ts'
+import { encryptionPrefix, storedObject, type Transformer } from './stored-value.ts'
 import { type WatchCache, withResourceVersion } from './watch-cache.ts'
 
 /** What an update makes of an object: its next state, its removal, or nothing new. */
@@ -65,8 +65,14 @@ export class Storage {
   readonly #etcd: EtcdClient
   readonly #leases: LeaseManager
   readonly #own = new OwnWrites()
+  readonly #transformer: () => Transformer
+  /** Of the keys whose values are encrypted. */
+  readonly #prefixes = new Map<string, string>()
+  /** Why a key's value cannot be decrypted. */
+  readonly #unreadable = new Map<string, StatusError>()
 
-  constructor(host: Host, etcd: EtcdClient, leases: LeaseManager, cache: WatchCache) {
+  constructor(host: Host, etcd: EtcdClient, leases: LeaseManager, cache: WatchCache, transformer: () => Transformer) {
+    this.#transformer = transformer
     this.kind = cache.kind
     this.cache = cache
     this.#host = host
@@ -174,6 +180,9 @@ export class Storage {
     } catch (error) {
       return whenCurrent(() => failed(error))
     }
+    // An update that changes nothing still rewrites the object with the current key.
+    if (changed.type === 'nothing' && existing && this.#transformer().isStale(this.#prefixes.get(key) ?? ''))
+      changed = { type: 'put', object: existing }
     if (changed.type === 'nothing')
       return whenCurrent(() => (existing ? done({ object: existing, removed: false }) : failed(this.#notFound(key))))
     if (options.dryRun) {
@@ -216,9 +225,11 @@ export class Storage {
     // Nobody counts the bytes of what is small.
     if (isLong && JSON.stringify(value ?? null).length > mostBytes)
       return failed(new StatusError(plainErrorStatus('etcdserver: request is too large')))
-    const own = this.#own.begin(key, value, manager)
+    const encoded = value && this.#transformer().toStorage(value)
+    const own = this.#own.begin(key, encoded, manager)
+    const write = op.type === 'put' && encoded !== value ? { ...op, value: encoded } : op
     this.#etcd.call(
-      { type: 'txn', compare, success: [op], failure: [{ type: 'range', key: this.pathOf(key) }] },
+      { type: 'txn', compare, success: [write], failure: [{ type: 'range', key: this.pathOf(key) }] },
       attempt(failed, ({ header, result }) => {
         if (result.type === 'error' || !result.succeeded) {
           this.#own.forget(key, own)
@@ -267,7 +278,7 @@ export class Storage {
   applyEvent(key: string, kv: KeyValue, deleted: boolean): void {
     const { cache } = this
     const own = this.#own.take(key, deleted ? undefined : kv.value, kv.modRevision)
-    const stored = deleted || own?.object ? undefined : storedObject(kv.value)
+    const stored = this.decode(key, deleted ? undefined : kv.value)
     const object = deleted ? undefined : (own?.object ?? (stored && withResourceVersion(stored, kv.modRevision)))
     const event = cache.apply(key, object, kv.modRevision)
     if (!event) return cache.progress(kv.modRevision)
@@ -284,6 +295,29 @@ export class Storage {
     this.#host.cause = before
   }
 
+  /** Decodes the latest value of a key, and notes how it is encrypted. Undefined: it is no object, or unreadable. */
+  decode(key: string, value: unknown): KubeObject | undefined {
+    const prefix = encryptionPrefix(value)
+    const plain = value === undefined ? value : this.#transformer().fromStorage(value)
+    if (prefix) this.#prefixes.set(key, prefix)
+    else this.#prefixes.delete(key)
+    if (plain instanceof Error)
+      this.#unreadable.set(key, internalError(`unable to transform key "${this.pathOf(key)}": ${plain.message}`))
+    else this.#unreadable.delete(key)
+    return storedObject(plain)
+  }
+
+  /** Before the cache is filled anew. */
+  forgetEncodings(): void {
+    this.#prefixes.clear()
+    this.#unreadable.clear()
+  }
+
+  /** Throws if a list of the namespace ('': all) would leave out an object that cannot be decrypted. */
+  checkReadable(namespace: string): void {
+    for (const [key, error] of this.#unreadable) if (namespace === '' || key.startsWith(`${namespace}/`)) throw error
+  }
+
   /** `/registry/pods/default/web`. */
   pathOf(key: string): string {
     return `${this.kind.storagePrefix}/${key}`
@@ -297,7 +331,9 @@ export class Storage {
   #objectOf(key: string, kv: KeyValue): KubeObject {
     const known = this.peek(key)
     if (known?.metadata.resourceVersion === String(kv.modRevision)) return known
-    const stored = storedObject(kv.value)
+    const plain = this.#transformer().fromStorage(kv.value)
+    if (plain instanceof Error) throw internalError(plain.message)
+    const stored = storedObject(plain)
     if (!stored) throw internalError(`unable to decode the value of ${kv.key}: it is not an object`)
     return withResourceVersion(stored, kv.modRevision)
   }

@@ -2,6 +2,27 @@
 // Unlike upstream: what is no object is not there for lists and watches, where upstream's cache would end and begin again.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 
+/** Encrypts values on their way to etcd. Like storage/value.Transformer. */
+export type Transformer = {
+  toStorage(object: KubeObject): unknown
+  /** The plain value. An Error if no provider can read it. */
+  fromStorage(value: unknown): unknown
+  /** Whether a value that starts like this would now be written with another provider or key. */
+  isStale(prefix: string): boolean
+}
+
+/** `k8s:enc:aescbc:v1:key1:`; empty for a value that is not encrypted. */
+export function encryptionPrefix(value: unknown): string {
+  return (typeof value === 'string' && /^k8s:enc:(?:[^:]*:){3}/.exec(value)?.[0]) || ''
+}
+
+export const identity: Transformer = {
+  toStorage: (object) => object,
+  fromStorage: (value) =>
+    encryptionPrefix(value) ? new Error('identity transformer tried to read encrypted data') : value,
+  isStale: (prefix) => prefix !== '',
+}
+
 /** Undefined: it is no object. */
 export function storedObject(value: unknown): KubeObject | undefined {
   const object = typeof value === 'string' ? parsed(value) : value

@@ -1,5 +1,7 @@
 // Whether a node takes a pod: does it fit, does it want to be here. Pure. Like pkg/kubelet/lifecycle/predicate.go.
+
 import { integerValue, milliValue } from '../../../apimachinery/quantity.ts'
+import { isNative } from '../../../apis/core/resource-amounts.ts'
 import type { Container, ContainerPort, Node, Pod } from '../../../apis/core/types.ts'
 import { matchesNodeSelectorTerms } from './node-affinity.ts'
 
@@ -14,15 +16,19 @@ export function rejectionOf(
 ): Rejection | undefined {
   const maxPods = integerValue(allocatable['pods'])
   if (others.length + 1 > maxPods) return outOf('pods', 1, others.length, maxPods)
+  // An extended resource that the node does not have is left to the scheduler.
+  const reported = node?.status?.allocatable ?? {}
+  const extended = Object.keys(reported).filter((name) => !isNative(name))
   for (const [name, amountOf] of [
     ['cpu', milliValue],
     ['memory', integerValue],
     ['ephemeral-storage', integerValue],
+    ...extended.map((one) => [one, integerValue] as const),
   ] as const) {
     const requested = requestOf(pod, name, amountOf)
     if (requested === 0) continue
     const used = others.reduce((sum, other) => sum + requestOf(other, name, amountOf), 0)
-    const capacity = amountOf(allocatable[name])
+    const capacity = amountOf(allocatable[name] ?? reported[name])
     if (requested > capacity - used) return outOf(name, requested, used, capacity)
   }
   if (node && !wantsNode(pod, node))

@@ -6,10 +6,10 @@ import { klog } from '../../../component-base/klog.ts'
 import type { Host } from '../../../simulation/host.ts'
 
 export class PodEvents {
-  readonly #recorder: EventRecorder
+  readonly #recorder: Pick<EventRecorder, 'event'>
   readonly #host: Host
 
-  constructor(host: Host, recorder: EventRecorder) {
+  constructor(host: Host, recorder: Pick<EventRecorder, 'event'>) {
     this.#host = host
     this.#recorder = recorder
   }

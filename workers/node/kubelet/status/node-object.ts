@@ -1,5 +1,6 @@
 // What the kubelet says of its machine: capacity, addresses, versions, images and conditions. Pure.
 // Like pkg/kubelet/nodestatus/setters.go.
+
 import {
   formatQuantity,
   integerValue,
@@ -7,6 +8,7 @@ import {
   quantityOf,
   quantityOfMillis,
 } from '../../../apimachinery/quantity.ts'
+import { isNative } from '../../../apis/core/resource-amounts.ts'
 import type { Node, NodeCondition, NodeStatus } from '../../../apis/core/types.ts'
 import type { Image } from '../../../protocols/cri.ts'
 import type { MachineFacts } from '../../../simulation/host.ts'
@@ -67,14 +69,15 @@ export function nodeObject(facts: NodeFacts): Node {
 export function nodeStatus(facts: NodeFacts, old: NodeStatus): NodeStatus {
   const { machine, config } = facts
   const { capacity, allocatable } = resourcesOf(machine, config)
+  const extended = extendedResources(old.capacity)
   const own = [
     { type: 'InternalIP', address: config.nodeIp },
     { type: 'Hostname', address: config.nodeName },
   ]
   return {
     addresses: config.isCloudExternal && old.addresses?.length ? old.addresses : own,
-    allocatable,
-    capacity,
+    allocatable: extended ? { ...allocatable, ...extended } : allocatable,
+    capacity: extended ? { ...capacity, ...extended } : capacity,
     conditions: conditionsOf(facts, old.conditions ?? []),
     daemonEndpoints: { kubeletEndpoint: { Port: 10250 } },
     images: imagesOf(facts.images),
@@ -92,6 +95,12 @@ export function nodeStatus(facts: NodeFacts, old: NodeStatus): NodeStatus {
     },
     ...(old.declaredFeatures ? { declaredFeatures: old.declaredFeatures } : {}),
   }
+}
+
+/** What an administrator has added to the node's capacity, such as `example.com/dongle`. Undefined if there is nothing. */
+function extendedResources(capacity: NodeStatus['capacity'] = {}): Record<string, string> | undefined {
+  const entries = Object.entries(capacity).filter(([name]) => !isNative(name))
+  return entries.length > 0 ? Object.fromEntries(entries) : undefined
 }
 
 type NodeResources = { readonly capacity: Record<string, string>; readonly allocatable: Record<string, string> }

@@ -29,7 +29,7 @@ export class NodeStatusUpdater {
   readonly #heartbeat: RestClient
   readonly #cri: CriClient
   readonly #config: KubeletConfig
-  readonly #recorder: EventRecorder
+  readonly #recorder: Pick<EventRecorder, 'event'>
   /** What is wrong with the container runtime, if anything. */
   readonly #runtimeProblem: () => string | undefined
   readonly #pressure: () => readonly string[]
@@ -57,7 +57,7 @@ export class NodeStatusUpdater {
     readonly heartbeat: RestClient
     readonly cri: CriClient
     readonly config: KubeletConfig
-    readonly recorder: EventRecorder
+    readonly recorder: Pick<EventRecorder, 'event'>
     runtimeProblem(): string | undefined
     pressure(): readonly string[]
     onNetworkReady(): void
@@ -91,6 +91,11 @@ export class NodeStatusUpdater {
       () => this.#host.spawn(() => this.#renewLease()),
       this.#host.random.between(10, 200),
     )
+  }
+
+  /** Without an API server there is no node, and only the runtime's network is followed. */
+  startStandalone(): void {
+    this.#host.clock.every(this.#config.nodeStatusUpdateMs, () => this.noteRuntime(), fastCheckMs)
   }
 
   /** The node's object as the watch has it: its pod CIDR is what the network waits for. */
@@ -359,6 +364,11 @@ function statusChanges(before: NodeStatus, next: NodeStatus): Readonly<Record<st
   const patch: Record<string, unknown> = {}
   for (const key of Object.keys(next) as (keyof NodeStatus)[])
     if (!deepEqual(before[key], next[key])) patch[key] = next[key]
+  if (patch['allocatable'])
+    patch['allocatable'] = {
+      ...Object.fromEntries(Object.keys(before.allocatable ?? {}).map((name) => [name, null])),
+      ...next.allocatable,
+    }
   if (patch['addresses']) patch['addresses'] = [...(next.addresses ?? []), { $patch: 'replace' }]
   if (patch['conditions']) patch['$setElementOrder/conditions'] = (next.conditions ?? []).map(({ type }) => ({ type }))
   return patch
