@@ -16,7 +16,8 @@ export async function applyAndReload({ all, check, click, sh, isReloaded, reload
   await check('apply', () => running('hello-web') === 3)
   const guestbook = await (await fetch('manifests/guestbook.yaml')).text()
   await sh('guestbook', `kubectl apply -f - <<'EOF' && kubectl rollout status deployment/frontend\n${guestbook}\nEOF`)
-  await sh('request', `kubectl exec deployment/hello-web -- curl -sf frontend && ${uids} > uids`)
+  // kube-proxy needs a moment to add the new endpoints.
+  await sh('request', `sleep 5; kubectl exec deployment/hello-web -- curl -sf frontend && ${uids} > uids`)
   await check('autosave', () => JSON.parse(localStorage.getItem('wheelhouse.last-session') ?? '{}').actions >= 3)
   await reload()
 }
