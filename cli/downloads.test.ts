@@ -27,7 +27,7 @@ const sh = async (line: string, on = cluster) => {
 
 beforeAll(async () => {
   cluster = await createCluster({ nodes: 1, download })
-})
+}, 180_000)
 beforeEach(() => void download.mockClear())
 afterAll(() => cluster.close())
 

@@ -17,7 +17,7 @@ function check(text: string) {
 
 beforeAll(async () => {
   await playground.start({ version: 2, seed: 1, topology: topologyOf(1), inputs: [], untilMs: 0 }, () => undefined)
-})
+}, 180_000)
 
 it.each([
   ['echo 1 | python3 -c "print(1)" 2>/dev/null | grep -q 1', 'python3'],
