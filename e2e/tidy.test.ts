@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)))
-const tops = ['workers', 'src', 'embed', 'cli']
+const tops = ['workers', 'src', 'embed', 'cli', 'lesson', 'recording']
 
 type Import = { readonly to: string; readonly typeOnly: boolean }
 type Source = { readonly path: string; readonly code: string; readonly imports: readonly Import[] }
@@ -107,6 +107,22 @@ describe('the architecture', () => {
     expect(breaches).toEqual([])
   })
 
+  it('keeps lesson/ and recording/ free of the front ends and the simulation', () => {
+    // The page shares the seeded RNG, so that a seed draws the same exam in every front end.
+    const rng = 'workers/simulation/random.ts'
+    const isAllowed = (from: string, { to, typeOnly }: Import) =>
+      !tops.includes(to.split('/')[0] ?? '') ||
+      to.startsWith('recording/') ||
+      (typeOnly && to.startsWith(`${contract}/`)) ||
+      (from.startsWith('lesson/') && (to.startsWith('lesson/') || to === rng))
+    const breaches = sources
+      .filter(({ path }) => /^(lesson|recording)\//.test(path) || path === rng)
+      .flatMap(({ path, imports }) =>
+        imports.filter((one) => !isAllowed(path, one)).map(({ to }) => `${path} -> ${to}`),
+      )
+    expect(breaches).toEqual([])
+  })
+
   it('keeps features apart', () => {
     const feature = (path: string) => /^src\/features\/([^/]+)\//.exec(path)?.[1]
     const breaches = sources.flatMap(({ path, imports }) =>
@@ -137,7 +153,8 @@ describe('the architecture', () => {
     const banned =
       /\b(Date\.now|new Date\(\)|Math\.random|setTimeout|setInterval|performance\.now|queueMicrotask|crypto(?!\/))\b/
     const breaches = sources.filter(
-      ({ path, code }) => path.startsWith('workers/') && path !== 'workers/cluster.worker.ts' && banned.test(code),
+      ({ path, code }) =>
+        /^(workers|lesson|recording)\//.test(path) && path !== 'workers/cluster.worker.ts' && banned.test(code),
     )
     expect(breaches.map(({ path }) => path)).toEqual([])
   })
