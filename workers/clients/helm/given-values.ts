@@ -9,7 +9,10 @@ export async function givenValues(context: Context): Promise<Values> {
   const { flags, host } = context
   let values: Values = {}
   for (const path of flags.all('values'))
-    values = mergeValues(values, parseValues(await readSource(context, path), `failed to parse ${path}: `))
+    values = mergeValues(
+      values,
+      parseValues(await readSource(context, path), `failed to parse ${path}: cannot unmarshal yaml document: `),
+    )
   const modes: readonly (readonly [flag: string, mode: SetMode])[] = [
     ['set-json', 'json'],
     ['set', 'typed'],

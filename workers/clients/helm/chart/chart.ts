@@ -1,10 +1,11 @@
 // A chart, built from its files. Like helm/pkg/chart/v2/loader.
 import { byBytes, isObject } from '../../../apimachinery/json-value.ts'
 import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
+import { decodeFile, utf16OrderOf } from '../../../lib/decode-file.ts'
 import { fail } from '../errors.ts'
 import { type ChartFiles, unpackChart } from './archive.ts'
 import { parseVersion } from './semver.ts'
-import { parseValues, type Values } from './values.ts'
+import { decodeYaml, parseValues, type Values } from './values.ts'
 
 export type Dependency = {
   readonly name: string
@@ -53,7 +54,7 @@ export const emptyMetadata: Readonly<Record<string, unknown>> = {
 
 /** Does not validate. Unknown and empty fields are dropped. */
 export function parseMetadata(text: string): Metadata {
-  const { documents, errors } = readYamlDocuments(text)
+  const { documents, errors } = readYamlDocuments(decodeYaml(text, 'cannot load Chart.yaml: '))
   if (errors[0]) fail(`cannot load Chart.yaml: ${errors[0].message}`)
   const document = documents[0]?.value ?? {}
   if (!isObject(document)) fail('cannot load Chart.yaml: it is not a map')
@@ -98,7 +99,13 @@ export function chartOf(unsorted: ChartFiles): Chart {
   const own = parseMetadata(files.get('Chart.yaml') ?? fail('Chart.yaml file is missing'))
   const metadata = { apiVersion: 'v1', ...own, ...(dependencies && { dependencies }) }
   validate(metadata)
-  const values = parseValues(files.get('values.yaml') ?? '', 'cannot load values.yaml: ')
+  for (const [path, text] of files)
+    if (path.startsWith('templates/') && utf16OrderOf(text) && decodeFile(text).includes('{{'))
+      fail(`cannot load ${path}: Helm cannot render a template in UTF-16; save the file as UTF-8`)
+  const values = parseValues(
+    files.get('values.yaml') ?? '',
+    'cannot load values.yaml: cannot unmarshal yaml document: ',
+  )
   return { metadata, values, files, subcharts: subchartsOf(files) }
 }
 

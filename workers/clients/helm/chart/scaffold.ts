@@ -1,4 +1,5 @@
-// The chart that `helm create` writes. It has the files, values and helper names of Helm's own starter.
+// The chart that `helm create` writes. Its files, values and helpers have the names of Helm's own starter, so that
+// tutorials apply, and its default values render the same objects.
 
 /** `CHARTNAME` stands for the chart's name. */
 const files: Readonly<Record<string, string>> = {
@@ -6,7 +7,7 @@ const files: Readonly<Record<string, string>> = {
     '# Files to leave out of the chart, one glob per line.\n.DS_Store\n.git/\n.gitignore\n*.swp\n*.bak\n*.tmp\n*~\n.idea/\n.vscode/\n',
   'Chart.yaml': `apiVersion: v2
 name: CHARTNAME
-description: A Helm chart for Kubernetes
+description: A web server, as a starting point for your own chart
 
 # An application can be installed; a library only provides templates to other charts.
 type: application
@@ -17,85 +18,94 @@ version: 0.1.0
 # The version of the application, and the default image tag.
 appVersion: "1.16.0"
 `,
-  'values.yaml': `# Default values for CHARTNAME. Override them with --set or --values.
+  'values.yaml': `# The settings of CHARTNAME. Change them for one release with --set or --values.
 
+# How many pods to run, unless autoscaling is on.
 replicaCount: 1
 
 image:
   repository: nginx
-  pullPolicy: IfNotPresent
-  # Defaults to the chart's appVersion.
+  # Empty means the appVersion in Chart.yaml.
   tag: ""
-
+  pullPolicy: IfNotPresent
+# Secrets with the credentials of a private registry.
 imagePullSecrets: []
+
+# Objects are named RELEASE-CHARTNAME. These replace the second part, or all of it.
 nameOverride: ""
 fullnameOverride: ""
 
+# The identity of the pods in the Kubernetes API.
 serviceAccount:
   create: true
+  # Empty means the name of the other objects, or "default" if none is created.
+  name: ""
+  # Whether the pods get a token.
   automount: true
   annotations: {}
-  # Defaults to the full name of the release.
-  name: ""
 
-podAnnotations: {}
-podLabels: {}
-
-podSecurityContext: {}
-securityContext: {}
-
+# A stable address inside the cluster. The container listens on the same port.
 service:
   type: ClusterIP
   port: 80
 
+# Access from outside, through an ingress controller.
 ingress:
   enabled: false
   className: ""
-  annotations: {}
   hosts:
     - host: chart-example.local
       paths:
-        - path: /
-          pathType: ImplementationSpecific
+        - pathType: ImplementationSpecific
+          path: /
   tls: []
+  annotations: {}
 
-# Needs the Gateway API.
+# The same through a Gateway. The cluster needs the Gateway API.
 httpRoute:
   enabled: false
-  annotations: {}
+  hostnames:
+    - chart-example.local
   parentRefs:
     - name: gateway
       sectionName: http
-  hostnames:
-    - chart-example.local
+  # Each rule takes matches and filters, and leads to the Service.
   rules:
     - matches:
-        - path:
-            type: PathPrefix
-            value: /headers
+        - path: { type: PathPrefix, value: /headers }
+  annotations: {}
 
-resources: {}
-
-livenessProbe:
-  httpGet:
-    path: /
-    port: http
-readinessProbe:
-  httpGet:
-    path: /
-    port: http
-
+# A HorizontalPodAutoscaler. It needs metrics-server, and a CPU request under resources.
 autoscaling:
   enabled: false
   minReplicas: 1
   maxReplicas: 100
   targetCPUUtilizationPercentage: 80
 
-volumes: []
+# Copied to the container. A failed liveness probe restarts it.
+livenessProbe:
+  httpGet:
+    path: /
+    port: http
+# A failed readiness probe takes the pod out of the Service.
+readinessProbe:
+  httpGet:
+    path: /
+    port: http
+resources: {}
+securityContext: {}
 volumeMounts: []
+
+# Copied to the pod.
+podLabels: {}
+podAnnotations: {}
+podSecurityContext: {}
+volumes: []
+
+# Where the pod may run.
 nodeSelector: {}
-tolerations: []
 affinity: {}
+tolerations: []
 `,
   'templates/_helpers.tpl': `{{/* Names are cut to 63 characters, the limit of a DNS label. */}}
 {{- define "CHARTNAME.name" -}}
@@ -109,14 +119,16 @@ affinity: {}
 {{- .Values.fullnameOverride | default $full | trunc 63 | trimSuffix "-" }}
 {{- end }}
 
+{{/* NAME-VERSION as a label value, which cannot contain a plus sign. */}}
 {{- define "CHARTNAME.chart" -}}
-{{- printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | trunc 63 | trimSuffix "-" }}
+{{- $version := replace "+" "_" .Chart.Version }}
+{{- list .Chart.Name $version | join "-" | trunc 63 | trimSuffix "-" }}
 {{- end }}
 
 {{/* The labels of every object. */}}
 {{- define "CHARTNAME.labels" -}}
-helm.sh/chart: {{ include "CHARTNAME.chart" . }}
-{{ include "CHARTNAME.selectorLabels" . }}
+helm.sh/chart: {{ template "CHARTNAME.chart" . }}
+{{ template "CHARTNAME.selectorLabels" . }}
 {{- with .Chart.AppVersion }}
 app.kubernetes.io/version: {{ quote . }}
 {{- end }}
@@ -125,7 +137,7 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 
 {{/* A selector cannot change, so these contain no version. */}}
 {{- define "CHARTNAME.selectorLabels" -}}
-app.kubernetes.io/name: {{ include "CHARTNAME.name" . }}
+app.kubernetes.io/name: {{ template "CHARTNAME.name" . }}
 app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end }}
 
@@ -139,38 +151,40 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 `,
   'templates/deployment.yaml': `${header('apps/v1', 'Deployment')}spec:
   {{- if not .Values.autoscaling.enabled }}
+  {{- /* Otherwise each upgrade would undo the autoscaler's choice. */}}
   replicas: {{ .Values.replicaCount }}
   {{- end }}
   selector:
     matchLabels:
-      {{- include "CHARTNAME.selectorLabels" . | nindent 6 }}
+      {{- nindent 6 (include "CHARTNAME.selectorLabels" .) }}
   template:
     metadata:
 ${optional(6, 'annotations', 'podAnnotations')}      labels:
-        {{- include "CHARTNAME.labels" . | nindent 8 }}
-        {{- with .Values.podLabels }}
-        {{- toYaml . | nindent 8 }}
+        {{- nindent 8 (include "CHARTNAME.labels" .) }}
+        {{- if .Values.podLabels }}
+        {{- nindent 8 (toYaml .Values.podLabels) }}
         {{- end }}
     spec:
-${optional(6, 'imagePullSecrets')}      serviceAccountName: {{ include "CHARTNAME.serviceAccountName" . }}
+${optional(6, 'imagePullSecrets')}      serviceAccountName: {{ template "CHARTNAME.serviceAccountName" . }}
 ${optional(6, 'securityContext', 'podSecurityContext')}      containers:
         - name: {{ .Chart.Name }}
-${optional(10, 'securityContext')}          image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
+${optional(10, 'securityContext')}          {{- $tag := default .Chart.AppVersion .Values.image.tag }}
+          image: "{{ .Values.image.repository }}:{{ $tag }}"
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           ports:
-            - name: http
-              containerPort: {{ .Values.service.port }}
+            - containerPort: {{ .Values.service.port }}
+              name: http
               protocol: TCP
 ${['livenessProbe', 'readinessProbe', 'resources', 'volumeMounts'].map((field) => optional(10, field)).join('')}${['volumes', 'nodeSelector', 'affinity', 'tolerations'].map((field) => optional(6, field)).join('')}`,
   'templates/service.yaml': `${header('v1', 'Service')}spec:
   type: {{ .Values.service.type }}
   ports:
-    - port: {{ .Values.service.port }}
-      targetPort: http
+    - name: http
       protocol: TCP
-      name: http
+      port: {{ .Values.service.port }}
+      targetPort: http
   selector:
-    {{- include "CHARTNAME.selectorLabels" . | nindent 4 }}
+    {{- nindent 4 (include "CHARTNAME.selectorLabels" .) }}
 `,
   'templates/serviceaccount.yaml': `{{- if .Values.serviceAccount.create -}}
 ${header('v1', 'ServiceAccount', 'serviceAccountName')}${optional(2, 'annotations', 'serviceAccount.annotations')}automountServiceAccountToken: {{ .Values.serviceAccount.automount }}
@@ -178,12 +192,11 @@ ${header('v1', 'ServiceAccount', 'serviceAccountName')}${optional(2, 'annotation
 `,
   'templates/hpa.yaml': `{{- if .Values.autoscaling.enabled }}
 ${header('autoscaling/v2', 'HorizontalPodAutoscaler')}spec:
+  {{- pick .Values.autoscaling "minReplicas" "maxReplicas" | toYaml | nindent 2 }}
   scaleTargetRef:
     apiVersion: apps/v1
     kind: Deployment
-    name: {{ include "CHARTNAME.fullname" . }}
-  minReplicas: {{ .Values.autoscaling.minReplicas }}
-  maxReplicas: {{ .Values.autoscaling.maxReplicas }}
+    name: {{ template "CHARTNAME.fullname" . }}
   metrics:
     {{- range $resource, $target := dict "cpu" .Values.autoscaling.targetCPUUtilizationPercentage "memory" .Values.autoscaling.targetMemoryUtilizationPercentage }}
     {{- if $target }}
@@ -199,20 +212,20 @@ ${header('autoscaling/v2', 'HorizontalPodAutoscaler')}spec:
 `,
   'templates/ingress.yaml': `{{- if .Values.ingress.enabled -}}
 ${header('networking.k8s.io/v1', 'Ingress')}${optional(2, 'annotations', 'ingress.annotations')}spec:
-  {{- with .Values.ingress.className }}
-  ingressClassName: {{ . }}
+  {{- if .Values.ingress.className }}
+  ingressClassName: {{ .Values.ingress.className }}
   {{- end }}
 ${optional(2, 'tls', 'ingress.tls')}  rules:
-    {{- range .Values.ingress.hosts }}
-    - host: {{ .host | quote }}
+    {{- range $rule := .Values.ingress.hosts }}
+    - host: {{ quote $rule.host }}
       http:
         paths:
-          {{- range .paths }}
+          {{- range $rule.paths }}
           - path: {{ .path }}
             pathType: {{ .pathType }}
             backend:
               service:
-                name: {{ include "CHARTNAME.fullname" $ }}
+                name: {{ template "CHARTNAME.fullname" $ }}
                 port:
                   number: {{ $.Values.service.port }}
           {{- end }}
@@ -224,7 +237,7 @@ ${header('gateway.networking.k8s.io/v1', 'HTTPRoute')}${optional(2, 'annotations
 ${optional(2, 'parentRefs', 'httpRoute.parentRefs')}${optional(2, 'hostnames', 'httpRoute.hostnames')}  rules:
     {{- range .Values.httpRoute.rules }}
     - backendRefs:
-        - name: {{ include "CHARTNAME.fullname" $ }}
+        - name: {{ template "CHARTNAME.fullname" $ }}
           port: {{ $.Values.service.port }}
       {{- with pick . "matches" "filters" }}
       {{- toYaml . | nindent 6 }}
@@ -235,18 +248,20 @@ ${optional(2, 'parentRefs', 'httpRoute.parentRefs')}${optional(2, 'hostnames', '
   'templates/tests/test-connection.yaml': `apiVersion: v1
 kind: Pod
 metadata:
-  name: "{{ include "CHARTNAME.fullname" . }}-test-connection"
-  labels:
-    {{- include "CHARTNAME.labels" . | nindent 4 }}
+  {{- $service := include "CHARTNAME.fullname" . }}
+  name: {{ $service }}-test-connection
   annotations:
-    "helm.sh/hook": test
+    {{- /* Only "helm test" creates this pod. The test passes if the Service responds. */}}
+    helm.sh/hook: test
+  labels:
+    {{- nindent 4 (include "CHARTNAME.labels" .) }}
 spec:
+  restartPolicy: Never
   containers:
     - name: wget
       image: busybox
-      command: ['wget']
-      args: ['{{ include "CHARTNAME.fullname" . }}:{{ .Values.service.port }}']
-  restartPolicy: Never
+      command: [wget]
+      args: ["{{ $service }}:{{ .Values.service.port }}"]
 `,
 }
 
@@ -254,15 +269,19 @@ function header(apiVersion: string, kind: string, nameHelper = 'fullname'): stri
   return `apiVersion: ${apiVersion}
 kind: ${kind}
 metadata:
-  name: {{ include "CHARTNAME.${nameHelper}" . }}
+  name: {{ template "CHARTNAME.${nameHelper}" . }}
   labels:
-    {{- include "CHARTNAME.labels" . | nindent 4 }}
+    {{- nindent 4 (include "CHARTNAME.labels" .) }}
 `
 }
 
 /** A field that is rendered only if its value is set. */
 function optional(indent: number, field: string, value = field): string {
-  const lines = [`{{- with .Values.${value} }}`, `${field}:`, `  {{- toYaml . | nindent ${indent + 2} }}`, '{{- end }}']
+  const lines = [
+    `{{- if .Values.${value} }}`,
+    `${field}: {{- nindent ${indent + 2} (toYaml .Values.${value}) }}`,
+    '{{- end }}',
+  ]
   return lines.map((line) => `${' '.repeat(indent)}${line}\n`).join('')
 }
 

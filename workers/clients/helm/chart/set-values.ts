@@ -1,4 +1,5 @@
 // The syntax of --set: `a.b[0].c=x,d={e,f}`. Like helm/pkg/strvals.
+import { typeName } from '../../../lib/go-template/values.ts'
 import { fail } from '../errors.ts'
 import { fromJson, get, isMap, put, type Values } from './values.ts'
 
@@ -53,7 +54,10 @@ export function setValues(values: Values, text: string, mode: SetMode): void {
       if (path.length > maxNesting)
         fail(`value name nested level is greater than maximum supported nested level of ${maxNesting}`)
     }
-    assign(values, path, readValue())
+    const value = readValue()
+    const empty = path.indexOf('')
+    if (empty > 0) fail(`key map "${path[empty - 1]}" has no value`)
+    if (empty < 0) assign(values, path, value)
   }
 }
 
@@ -69,12 +73,22 @@ function assign(target: unknown, [step, ...rest]: readonly (string | number)[], 
   if (step === undefined) return value
   if (typeof step === 'string') {
     const map = isMap(target) ? target : {}
-    return put(map, step, assign(get(map, step), rest, value))
+    const before = get(map, step)
+    if (before !== undefined && rest.length > 0) checkContainer(before, typeof rest[0] === 'number')
+    return put(map, step, assign(before, rest, value))
   }
   const list: unknown[] = Array.isArray(target) ? target : []
   while (list.length <= step) list.push(null)
   list[step] = assign(list[step], rest, value)
   return list
+}
+
+/** A key that an earlier flag or file has set cannot turn into a map or a list. */
+function checkContainer(value: unknown, isList: boolean): void {
+  if (isList ? Array.isArray(value) : isMap(value)) return
+  const type = value === null ? 'nil' : typeName(value)
+  const wanted = isList ? '[]interface {}' : 'map[string]interface {}'
+  fail(`unable to parse key: interface conversion: interface {} is ${type}, not ${wanted}`)
 }
 
 /** Decimals and numbers with a leading zero stay strings. */

@@ -1,6 +1,8 @@
 // Chart values, in the representation of lib/go-template: as in Helm, every number read from YAML or JSON is a float64.
+import { isUtf8 } from '../../../apimachinery/bytes-in-text.ts'
 import { byBytes, isObject } from '../../../apimachinery/json-value.ts'
 import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
+import { decodeFile, utf16OrderOf } from '../../../lib/decode-file.ts'
 import { goTypeOf, isNothing, kindOf, WholeFloat } from '../../../lib/go-template/values.ts'
 import { fail } from '../errors.ts'
 
@@ -50,15 +52,28 @@ export function deepCopy<T>(value: T): T {
     : value
 }
 
+const conversionError = 'error converting YAML to JSON: yaml: '
+
+/** Like Helm's YAML parser, reads UTF-8, and UTF-16 after a byte order mark. */
+export function decodeYaml(text: string, prefix: string): string {
+  if (utf16OrderOf(text)) return decodeFile(text)
+  return isUtf8(text) ? text : fail(`${prefix}${conversionError}invalid leading UTF-8 octet. Save the file as UTF-8`)
+}
+
 /** The documents of a YAML text as plain JSON. `prefix` starts the error message. */
 export function parseYaml(text: string, prefix: string): unknown[] {
-  const { documents, errors } = readYamlDocuments(text)
+  const { documents, errors } = readYamlDocuments(decodeYaml(text, prefix))
   if (errors[0]) fail(`${prefix}${errors[0].message}`)
   return documents.map(({ value }) => value)
 }
 
 /** Several documents are merged. */
 export function parseValues(text: string, prefix: string): Values {
+  // Helm appends a newline byte unless the file ends with one, which leaves half a UTF-16 character.
+  if (utf16OrderOf(text) && !text.endsWith('\n'))
+    fail(
+      `${prefix}${conversionError}incomplete UTF-16 character. Helm cannot read values in UTF-16; save the file as UTF-8`,
+    )
   return parseYaml(text, prefix).reduce<Values>((all, document) => {
     if (!isObject(document))
       fail(

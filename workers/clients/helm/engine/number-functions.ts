@@ -13,6 +13,8 @@ function toFloat(value: unknown): number {
 
 function toInteger(value: unknown): number {
   if (typeof value === 'string' && /^0\d+$/.test(value)) return Number(`0o${value}`) || 0
+  // Like cast.ToInt64: text may end in `.0`, but has no other fraction and no exponent.
+  if (typeof value === 'string' && !/^[-+]?(\d+|0x[\da-f]+|0o[0-7]+|0b[01]+)(\.0+)?$/i.test(value)) return 0
   return Math.trunc(toFloat(value)) + 0
 }
 
@@ -107,6 +109,6 @@ export const numberFunctions: TemplateFunctions = {
   seq: define('i*', seq),
   semver: define('s', semver),
   semverCompare: define('ss', (constraint: string, version: string) =>
-    (parseConstraint(constraint) ?? problem(`improper constraint: ${constraint}`))(versionOf(version)),
+    (parseConstraint(constraint) ?? problem(`improper constraint: "${constraint}"`))(versionOf(version)),
   ),
 }

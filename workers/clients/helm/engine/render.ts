@@ -45,7 +45,7 @@ const unsupported = `abbrevboth ago b32dec b32enc bcrypt decryptAES derivePasswo
 
 /** In Sprig these return an error where the plain ones panic. A template fails either way. */
 const withMustVariant = `append chunk compact dateModify deepCopy first fromJson has initial last merge mergeOverwrite prepend push
-  regexFind regexFindAll regexMatch regexReplaceAll regexReplaceAllLiteral regexSplit rest reverse slice toJson toPrettyJson toRawJson
+  regexFind regexFindAll regexReplaceAll regexReplaceAllLiteral regexSplit rest reverse slice toJson toPrettyJson toRawJson
   toToml toYaml uniq without`
 
 function libraryFunctions({ nowMs, seed, lookup = () => ({}), onFailure }: RenderOptions): TemplateFunctions {

@@ -179,6 +179,7 @@ export const stringFunctions: TemplateFunctions = {
   split: define('ss', (separator: string, text: string) => indexed(text.split(separator))),
   splitn: define('sis', (separator: string, count: bigint, text: string) => indexed(splitN(separator, count, text))),
   regexMatch: define('ss', (pattern: string, text: string) => goRegExp(pattern)?.matcher(text).find() ?? false),
+  mustRegexMatch: define('ss', (pattern: string, text: string) => compile(pattern).matcher(text).find()),
   regexFind: define('ss', (pattern: string, text: string) => findAll(pattern, text)[0]?.text ?? ''),
   regexFindAll: define('ssi', (pattern: string, text: string, count: bigint) =>
     findAll(pattern, text)

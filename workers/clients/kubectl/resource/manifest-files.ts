@@ -1,11 +1,10 @@
 // Finds and reads the files behind `-f`: single files, directories, standard input.
 import { isObject, stringAt } from '../../../apimachinery/json-value.ts'
-
+import { decodeFile } from '../../../lib/decode-file.ts'
 import { DownloadError, download } from '../../../os/net/download.ts'
 import { type Context, kustomizedFile } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { CommandError, fail } from '../errors.ts'
-import { decodeFile } from './decode-file.ts'
 import { type ManifestDocument, readError, readManifests } from './manifest-reader.ts'
 
 export type LoadedDocument = { readonly source: string; readonly document: ManifestDocument }

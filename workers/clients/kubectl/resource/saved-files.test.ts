@@ -1,7 +1,7 @@
 // What is accepted, and the values, are those of kubectl 1.34.3 (`kubectl label --local -f FILE x- -o json`).
 import { describe, expect, it } from 'vitest'
 import { fromUtf8 } from '../../../apimachinery/utf8.ts'
-import { decodeFile } from './decode-file.ts'
+import { decodeFile } from '../../../lib/decode-file.ts'
 import { readManifests } from './manifest-reader.ts'
 import { describeMistakes, findMistakes } from './mistakes.ts'
 
