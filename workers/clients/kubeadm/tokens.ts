@@ -16,7 +16,7 @@ import type { Host } from '../../simulation/host.ts'
 import type { Commands, Invocation } from './command.ts'
 import { readSettings } from './config/settings.ts'
 import type { BootstrapToken } from './config/types.ts'
-import { parseToken } from './config/validation.ts'
+import { allUsages, parseToken } from './config/validation.ts'
 import { fail } from './kubeadm-error.ts'
 import { NodeRun } from './node-run.ts'
 import { loadCertificate } from './phases/certs.ts'
@@ -24,7 +24,6 @@ import type { ClusterObject } from './phases/roles.ts'
 
 const namespace = 'kube-system'
 const type = 'bootstrap.kubernetes.io/token'
-const allUsages = ['signing', 'authentication']
 export const defaultTokenGroup = 'system:bootstrappers:kubeadm:default-node-token'
 const common = 'dry-run:bool kubeconfig=/etc/kubernetes/admin.conf'
 

@@ -8,6 +8,8 @@ import { NodeRun } from '../node-run.ts'
 import { kubeProxyObjects } from '../phases/addons.ts'
 import { kubeletConfigText } from '../phases/kubelet.ts'
 import { defaultTokenGroup } from '../tokens.ts'
+import { validateDiscovery } from '../workflow/discovery.ts'
+import { checkSupportedRelease } from '../workflow/preflight.ts'
 import { readConfigFile } from './config-file.ts'
 import { imagesOf } from './images.ts'
 import { readSettings } from './settings.ts'
@@ -90,6 +92,7 @@ function printJoinDefaults(call: Invocation): void {
 
 function validate(call: Invocation): void {
   const file = readConfigFile(call.host, call.flags.string('config') || fail('the --config flag is mandatory'), true)
-  readSettings(call, file['JoinConfiguration'] ? 'JoinConfiguration' : 'InitConfiguration')
+  if (file['JoinConfiguration']) validateDiscovery(readSettings(call, 'JoinConfiguration').node)
+  else checkSupportedRelease(new NodeRun(call, readSettings(call)))
   call.host.stdio.stdout('ok\n')
 }

@@ -95,6 +95,8 @@ const schemas: Readonly<Record<string, { readonly [field: string]: Schema }>> = 
   },
 }
 
+const removedInV1beta4 = ['apiServer.timeoutForControlPlane', 'discovery.timeout', 'dns.type']
+
 const componentKinds: Readonly<Record<string, string>> = {
   KubeletConfiguration: 'kubelet.config.k8s.io/v1beta1',
   KubeProxyConfiguration: 'kubeproxy.config.k8s.io/v1alpha1',
@@ -117,7 +119,7 @@ export function readConfigFile(host: Host, path: string, isStrict = false): Read
       checkVersion(host, apiVersion, kind)
       const unknown = (field: string) =>
         warn(
-          `error unmarshaling configuration ${apiVersion}, Kind=${kind}: strict decoding error: unknown field "${field}"`,
+          `error unmarshaling configuration schema.GroupVersionKind{Group:"kubeadm.k8s.io", Version:"${apiVersion.split('/')[1]}", Kind:"${kind}"}: strict decoding error: unknown field "${field}"`,
         )
       byKind[kind] = { ...(checked(fields, schema, '', { kind, apiVersion, unknown }) as Mapping), apiVersion, kind }
     } else if (componentKinds[kind] === apiVersion) byKind[kind] = JSON.parse(JSON.stringify(value))
@@ -168,8 +170,9 @@ function checked(value: unknown, schema: Schema, path: string, source: Source): 
     return (value as readonly unknown[]).map((item, at) => checked(item ?? '', schema[0], `${path}[${at}]`, source))
   const fields = Object.entries(value as Mapping).flatMap(([name, field]) => {
     const [place, own] = [path ? `${path}.${name}` : name, Object.hasOwn(schema, name) && (schema as Mapping)[name]]
-    if (!own) source.unknown(place)
-    return own && field !== null ? [[name, checked(field, own as Schema, place, source)]] : []
+    const isKnown = own && !(source.apiVersion.endsWith('4') && removedInV1beta4.includes(place))
+    if (!isKnown) source.unknown(place)
+    return isKnown && field !== null ? [[name, checked(field, own as Schema, place, source)]] : []
   })
   return Object.fromEntries(fields)
 }

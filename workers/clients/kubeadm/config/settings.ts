@@ -48,7 +48,9 @@ export function readSettings(call: Invocation, kind: keyof typeof nodeFields = '
       fail('no InitConfiguration or ClusterConfiguration kind was found in the YAML file')
   }
   const cluster = completeCluster(withFlags(file['ClusterConfiguration'], flags, clusterFields), kubeadmRelease(host))
-  const node = withFlags(file[kind], flags, nodeFields[kind]) as NodeConfiguration
+  const given = withFlags(file[kind], flags, nodeFields[kind]) as NodeConfiguration
+  const name = given.nodeRegistration?.name?.trim().toLowerCase()
+  const node = name ? { ...given, nodeRegistration: { ...given.nodeRegistration, name } } : given
   validateCluster(cluster)
   validateNode(node)
   return { cluster, node, kubelet: file['KubeletConfiguration'], proxy: file['KubeProxyConfiguration'] }

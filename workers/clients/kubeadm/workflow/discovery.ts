@@ -33,10 +33,10 @@ export function validateDiscovery({ discovery = {} }: NodeConfiguration): void {
         apiServerEndpoint,
         `address ${apiServerEndpoint}: missing port in address`,
       )
-    validateEndpoint('discovery.bootstrapToken.apiServerEndpoint', apiServerEndpoint)
+    validateEndpoint(apiServerEndpoint)
     if (caCertHashes.length === 0 && !unsafeSkipCAVerification)
       invalid(
-        'discovery.bootstrapToken',
+        'discovery.bootstrapToken.caCertHashes',
         '',
         'using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue',
       )

@@ -4,6 +4,7 @@ import { dockerInfo } from '../../../component-base/dockershim.ts'
 import { lookUp } from '../../../os/net/name-lookup.ts'
 import { enablementOf } from '../../../os/systemd/enablement.ts'
 import { imagesOf } from '../config/images.ts'
+import { invalid } from '../config/validation.ts'
 import { dockershimSocket } from '../container-runtime.ts'
 import { describeError } from '../describe-error.ts'
 import { fail } from '../kubeadm-error.ts'
@@ -22,7 +23,7 @@ export function report({ host, flags, settings }: NodeRun, findings: readonly Fi
   ]
   const ignored = new Set(given.map((name) => name.toLowerCase()))
   if (ignored.has('all') && ignored.size > 1)
-    fail("ignore-preflight-errors: don't specify individual checks if 'all' is used")
+    invalid('ignore-preflight-errors', [...ignored].sort().join(), "don't specify individual checks if 'all' is used")
   let errors = ''
   for (const [check, message, level] of findings) {
     if (!message) continue
@@ -30,10 +31,10 @@ export function report({ host, flags, settings }: NodeRun, findings: readonly Fi
       host.stdio.stderr(`\t[WARNING ${check}]: ${message}\n`)
     else errors += `\t[ERROR ${check}]: ${message}\n`
   }
-  if (errors)
-    fail(
-      `[preflight] Some fatal errors occurred:\n${errors}[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\``,
-    )
+  if (!errors) return
+  const summary = `[preflight] Some fatal errors occurred:\n${errors}[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\``
+  host.stdio.stderr(`${summary}\n`)
+  fail('preflight checks failed')
 }
 
 export function checkRoot(run: NodeRun): void {
@@ -65,6 +66,7 @@ export function controlPlaneFindings(run: NodeRun): readonly Finding[] {
   const cpus = Math.ceil(host.machine.cpuMillis / 1000)
   const megabytes = Math.floor(host.machine.memoryBytes / 2 ** 20)
   const { dataDir } = settings.cluster.etcd.local ?? {}
+  const { caFile, certFile, keyFile } = settings.cluster.etcd.external ?? {}
   const isNewer = minorOf(config.kubernetesVersion) > minor
   return [
     ['NumCPU', cpus < 2 && `the number of available CPUs ${cpus} is less than the required 2`],
@@ -84,6 +86,9 @@ export function controlPlaneFindings(run: NodeRun): readonly Finding[] {
     ...[config.bindPort, 10259, 10257].map((port) => portAvailable(run, port)),
     ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'].map((name) =>
       fileAvailable(run, `${manifestDirectory}/${name}.yaml`),
+    ),
+    ...[caFile, certFile, keyFile].map(
+      (path): Finding => ['ExternalEtcdClientCertificates', path && !host.fs.tryStat(path) && `${path} doesn't exist`],
     ),
     ...(dataDir === undefined
       ? []
