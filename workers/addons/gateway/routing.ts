@@ -18,6 +18,12 @@ export function intersect(listener: string, route: readonly string[]): string[] 
 const specificity = (hostname: string): number =>
   hostname.length + (hostname === '' || hostname.startsWith('*') ? 0 : 1000)
 
+/** Header names ignore case, and only the first entry of a name counts. */
+function distinct(headers: readonly ValueMatch[]): ValueMatch[] {
+  const names = headers.map(({ name }) => name.toLowerCase())
+  return headers.filter(({ name }, index) => names.indexOf(name.toLowerCase()) === index)
+}
+
 /** The sort is stable, so older routes and earlier rules win ties. */
 export function byPrecedence(a: ProxyRule, b: ProxyRule): number {
   const rank = ({ hostname, match: { path, method, headers = [], queryParams = [] } }: ProxyRule): number[] => [
@@ -25,7 +31,7 @@ export function byPrecedence(a: ProxyRule, b: ProxyRule): number {
     Number(path?.type === 'Exact'),
     path?.value?.length ?? 1,
     Number(method !== undefined),
-    headers.length,
+    distinct(headers).length,
     queryParams.length,
   ]
   const [left, right] = [rank(a), rank(b)]
@@ -65,7 +71,7 @@ export function matches(match: Match, { method, path: target, headers }: HttpReq
     // A prefix matches whole segments: /app matches /app/x but not /apple.
     (type === 'PathPrefix' ? `${path}/`.startsWith(`${prefixOf(match)}/`) : matchesValue({ type, value }, path)) &&
     (match.method ?? method) === method &&
-    (match.headers ?? []).every((one) => matchesValue(one, headers[one.name.toLowerCase()])) &&
+    distinct(match.headers ?? []).every((one) => matchesValue(one, headers[one.name.toLowerCase()])) &&
     (match.queryParams ?? []).every((one) => matchesValue(one, parameter(one.name)))
   )
 }
@@ -81,8 +87,8 @@ export function modifyHeaders(
   { set = [], add = [], remove = [] }: HeaderModifier = {},
 ): HttpRequest['headers'] {
   const result = new Map(Object.entries(headers))
-  for (const { name, value } of set) result.set(name.toLowerCase(), value)
-  for (const { name, value } of add)
+  for (const { name, value } of distinct(set)) result.set(name.toLowerCase(), value)
+  for (const { name, value } of distinct(add))
     result.set(name.toLowerCase(), [result.get(name.toLowerCase()), value].filter(Boolean).join(','))
   for (const name of remove) result.delete(name.toLowerCase())
   return Object.fromEntries(result)
