@@ -4,9 +4,10 @@ import type { Locator, Page } from '@playwright/test'
 import { strToU8 } from 'fflate'
 import { bind } from '../cli/bind.ts'
 import { lessonsIn, readLessonDirectory } from '../cli/lessons/lesson-directory.ts'
-import { unzipFiles, zipFiles } from '../lesson/archive.ts'
+import { zipFiles } from '../lesson/archive.ts'
 import { readCard } from '../lesson/catalog.ts'
 import { readLesson } from '../lesson/read-lesson.ts'
+import { unzipFiles } from '../lesson/unzip.ts'
 import { violationsOf } from './axe.ts'
 import { clusterIsUp, diagram, exec, expect, pods, setSpeed, test, visit } from './visit.ts'
 
@@ -179,11 +180,15 @@ test('nothing is requested from another site or from GitHub until the user confi
   const tree = ['one', 'two'].flatMap((name) =>
     Object.keys(scenario).map((path) => ({ type: 'blob', path: `${name}/${path}` })),
   )
+  const commit = 'c0ffee00'.repeat(5)
+  const api: Record<string, string> = {
+    'https://api.github.com/repos/teacher/course/commits/HEAD': commit,
+    [`https://api.github.com/repos/teacher/course/git/trees/${commit}?recursive=1`]: JSON.stringify({ tree }),
+  }
   await page.route(/^https:/, (route) => {
     const address = route.request().url()
     requests.push(address)
-    const isListing = address === 'https://api.github.com/repos/teacher/course/git/trees/HEAD?recursive=1'
-    const body = isListing ? JSON.stringify({ tree }) : scenario[address.replace(/^.*\/HEAD\/\w+\//, '')]
+    const body = api[address] ?? scenario[address.replace(new RegExp(`^.*/${commit}/\\w+/`), '')]
     return route.fulfill({ body: body ?? '', headers: { 'access-control-allow-origin': '*' } })
   })
   try {
@@ -205,8 +210,8 @@ test('nothing is requested from another site or from GitHub until the user confi
     await cards.last().click()
     await expect(page.getByRole('dialog')).toHaveCount(0)
     await isReady(page)
-    expect(requests).toContain('https://raw.githubusercontent.com/teacher/course/HEAD/two/setup.sh')
-    expect(requests).not.toContain('https://raw.githubusercontent.com/teacher/course/HEAD/one/setup.sh')
+    expect(requests).toContain(`https://raw.githubusercontent.com/teacher/course/${commit}/two/setup.sh`)
+    expect(requests).not.toContain(`https://raw.githubusercontent.com/teacher/course/${commit}/one/setup.sh`)
   } finally {
     server.close().closeAllConnections()
   }
@@ -288,7 +293,7 @@ test('a run becomes a lesson that travels as a zip or as a link, also into a san
   await page.getByLabel('Add a check…').selectOption('Deployment web has 2 ready pods')
   const download = page.waitForEvent('download')
   await button(page, 'Download as a zip').click()
-  const files = unzipFiles('lesson.zip', readFileSync(await (await download).path()))
+  const files = await unzipFiles('lesson.zip', readFileSync(await (await download).path()))
   expect(readLesson('scaling', files, 1).pages[0]?.notes?.en).toBe('Ask who creates the pod.\n')
   await button(page, 'Create a link').click()
   const link = await page.getByLabel('Link to this lesson').inputValue()

@@ -3,7 +3,7 @@ import { strFromU8 } from 'fflate'
 import picomatch from 'picomatch/posix.js'
 import type { Lesson, LessonCluster } from '../workers/contract/lesson.ts'
 import type { JsonField } from './json-field.ts'
-import { directoryOf, type LessonFiles, lessonLimits } from './lesson-files.ts'
+import { directoryOf, isLfsPointer, type LessonFiles, lessonLimits, lfsError } from './lesson-files.ts'
 import { shellQuote } from './shell-quote.ts'
 
 declare function btoa(binary: string): string
@@ -21,6 +21,7 @@ export function readAssets(field: JsonField, files: LessonFiles, cluster: Lesson
       if (matches.length === 0 && !isPattern(pattern))
         item.get('file').fail(`names assets/${pattern}, which is missing`)
       return matches.flatMap(([source, bytes]) => {
+        if (isLfsPointer(bytes)) throw lfsError(source)
         totalBytes += bytes.length
         if (totalBytes > lessonLimits.assetBytes)
           list.fail(`exceeds the limit of ${lessonLimits.assetBytes / 1e6} MB at ${source}`)

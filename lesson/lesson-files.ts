@@ -50,10 +50,20 @@ export function baseName(path: string): string {
 export function decodeText(path: string, bytes: Uint8Array): string {
   if (bytes.length > lessonLimits.textBytes)
     throw new LessonError(path, `the file exceeds the limit of ${lessonLimits.textBytes / 1000} kB`)
+  if (isLfsPointer(bytes)) throw lfsError(path)
   const text = decode(bytes)
   if (text === undefined || text.includes('\0'))
     throw new LessonError(path, 'the file is not text in UTF-8 or UTF-16. Save it as UTF-8')
   return text.replace(text.includes('\n') ? /\r+\n/g : /\r/g, '\n')
+}
+
+/** Git LFS keeps a short text in the repository, and the content elsewhere. */
+export function isLfsPointer(bytes: Uint8Array): boolean {
+  return bytes.length < 1024 && decode(bytes)?.startsWith('version https://git-lfs.github.com/spec/') === true
+}
+
+export function lfsError(path: string): LessonError {
+  return new LessonError(path, 'the file is a Git LFS pointer. Run "git lfs pull", or import the repository by its URL')
 }
 
 /** Drops a byte order mark. Other encodings cannot be told apart, so they are not guessed. */

@@ -1,16 +1,19 @@
-import type { LessonScript, LessonText, Localized } from '../workers/contract/lesson.ts'
+import type { LessonCluster, LessonScript, LessonText, Localized } from '../workers/contract/lesson.ts'
 import type { JsonField } from './json-field.ts'
 import { decodeText, directoryOf, joinPath, type LessonFiles } from './lesson-files.ts'
+import { replaceTrafficLinks } from './traffic-links.ts'
 import type { Variables } from './variables.ts'
 
 /** Reads the texts and scripts that index.json holds or names. */
 export class LessonReader {
   readonly #files: LessonFiles
   readonly #variables: Variables
+  readonly #cluster: LessonCluster
 
-  constructor(files: LessonFiles, variables: Variables) {
+  constructor(files: LessonFiles, variables: Variables, cluster: LessonCluster) {
     this.#files = files
     this.#variables = variables
+    this.#cluster = cluster
   }
 
   /** A string, or `{ "en": …, "ko": … }`. */
@@ -31,12 +34,12 @@ export class LessonReader {
     const { name, text } = this.file(field)
     const translation = koreanPath(name)
     const ko = translation === name ? undefined : this.#read(translation)
-    return { en: text, ...(ko?.trim() && { ko }), directory: directoryOf(name) }
+    return this.#markdown({ en: text, ...(ko?.trim() && { ko }) }, directoryOf(name))
   }
 
   /** The name of a Markdown file, or the text itself as in {@link label}. */
   text(field: JsonField): LessonText {
-    return namesFile(field.value, '.md') ? this.textFile(field) : { ...this.label(field), directory: '' }
+    return namesFile(field.value, '.md') ? this.textFile(field) : this.#markdown(this.label(field), '')
   }
 
   /** The name of a `.sh` file, or the script itself. */
@@ -49,8 +52,13 @@ export class LessonReader {
     return { name, text: this.#read(name) ?? field.fail(`names ${name}, which is missing`) }
   }
 
+  #markdown({ en, ko }: Localized, directory: string): LessonText {
+    const convert = (text: string): string => replaceTrafficLinks(text, this.#cluster)
+    return { en: convert(en), ...(ko !== undefined && { ko: convert(ko) }), directory }
+  }
+
   #read(path: string): string | undefined {
-    const bytes = this.#files.get(path)
+    const bytes = this.#files.get(path) ?? this.#files.get(path.normalize())
     return bytes && this.#variables.fill(path, decodeText(path, bytes))
   }
 

@@ -22,7 +22,12 @@ export function readLesson(id: string, files: LessonFiles, seed: number): Lesson
   const index = new JsonField('index.json', parseJson('index.json', decodeText('index.json', bytes)))
   const ours = index.get('wheelhouse').only(...lessonKeys.split(' '))
   const variables = readVariables(ours.get('variables'), seed)
-  const reader = new LessonReader(files, variables)
+  const backend = index
+    .get('backend')
+    .get('imageid')
+    .optional((field) => field.string())
+  const cluster = readCluster(ours, backend)
+  const reader = new LessonReader(files, variables, cluster)
   const details = index.get('details')
   const steps = details.get('steps').items()
   if (steps.length > lessonLimits.steps) details.get('steps').fail(`has more than ${lessonLimits.steps} steps`)
@@ -47,11 +52,6 @@ export function readLesson(id: string, files: LessonFiles, seed: number): Lesson
   const troubleshooting = ours.get('troubleshooting')
   if (troubleshooting.isPresent && typeof troubleshooting.value !== 'boolean')
     troubleshooting.fail('must be true or false')
-  const backend = index
-    .get('backend')
-    .get('imageid')
-    .optional((field) => field.string())
-  const cluster = readCluster(ours, backend)
   return {
     id,
     seed,

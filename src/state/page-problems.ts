@@ -9,6 +9,8 @@ export type PageProblems = {
   readonly isChunkMissing: boolean
   /** Why the cluster rejected an input that has no other place to show it, or ''. */
   readonly rejection: string
+  /** A localized message from a feature whose own text loads lazily, or ''. */
+  readonly warning: string
 }
 
 export const usePageProblems = create<PageProblems>(() => ({
@@ -16,6 +18,7 @@ export const usePageProblems = create<PageProblems>(() => ({
   areFilesUnsaved: false,
   isChunkMissing: false,
   rejection: '',
+  warning: '',
 }))
 
 /** Browsers share no error type for a failed import, only these words. */

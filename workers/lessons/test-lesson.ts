@@ -1,6 +1,6 @@
 // Plays a lesson from start to end as a learner who follows its solutions.
 import { lessonRecording } from '../../lesson/lesson-topology.ts'
-import { isCorrect } from '../../lesson/quiz.ts'
+import { isCorrect, repeatedChoice } from '../../lesson/quiz.ts'
 import type { Downloader } from '../contract/download.ts'
 import type { CheckResult, Lesson, LessonPage } from '../contract/lesson.ts'
 import type { Surroundings } from '../playground/playback/timekeeper.ts'
@@ -45,7 +45,10 @@ export async function testLesson(lesson: Lesson, platform: Platform): Promise<Le
     problems.push(...setUpProblems)
     for (const quiz of page.quizzes) {
       before.push(!isCorrect(quiz, []))
-      after.push(isCorrect(quiz, quiz.answers))
+      const repeated = repeatedChoice(quiz)
+      if (repeated !== undefined)
+        problems.push(`${name}: the quiz has "${repeated}" as a correct and as a wrong choice`)
+      after.push(repeated === undefined)
     }
     // A step may take the one before for granted, as when it deletes what that one created.
     if (page.verify && after.every(Boolean)) {

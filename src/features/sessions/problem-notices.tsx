@@ -11,7 +11,7 @@ import './recovery.css'
 /** Warnings about storage and missing code. Never lazy: they must work when nothing else loads. */
 export function ProblemNotices(): ReactNode {
   const text = useText('recovery')
-  const { isRunUnsaved, areFilesUnsaved, isChunkMissing, rejection } = usePageProblems()
+  const { isRunUnsaved, areFilesUnsaved, isChunkMissing, rejection, warning } = usePageProblems()
   return (
     <>
       {isRunUnsaved && (
@@ -26,6 +26,7 @@ export function ProblemNotices(): ReactNode {
       {rejection !== '' && (
         <Warning message={text.rejected(rejection)} onClose={() => usePageProblems.setState({ rejection: '' })} />
       )}
+      {warning !== '' && <Warning message={warning} onClose={() => usePageProblems.setState({ warning: '' })} />}
       {isChunkMissing && (
         <Warning message={text.chunkMissing} onClose={() => usePageProblems.setState({ isChunkMissing: false })}>
           <ReloadButton />

@@ -34,6 +34,8 @@ export const lessons = {
     confirm: (host: string) => `Download lessons from ${host}?`,
     confirmDetail: 'That site will see your IP address. Its scripts run only inside the simulated cluster.',
     download: 'Download',
+    unsaved:
+      'Browser storage is full or unavailable. This import lasts until you close the page. Earlier imports are kept.',
   },
   player: {
     opening: 'Opening the lesson…',

@@ -36,6 +36,8 @@ export const lessons: typeof english = {
     confirm: (host) => `${host}에서 레슨을 내려받을까요?`,
     confirmDetail: '해당 사이트에 IP 주소가 전달됩니다. 스크립트는 시뮬레이션된 클러스터 안에서만 실행됩니다.',
     download: '내려받기',
+    unsaved:
+      '브라우저 저장 공간이 가득 찼거나 사용할 수 없습니다. 이번에 가져온 레슨은 페이지를 닫으면 사라지고, 이전에 가져온 레슨은 유지됩니다.',
   },
   player: {
     opening: '레슨을 여는 중…',

@@ -59,7 +59,7 @@ export function ImportsTab({ filter }: { readonly filter: string }): ReactNode {
           </div>
         )}
       </div>
-      {imports.map(({ name, sections }) => (
+      {imports.map(({ name, sections, isUnsaved }) => (
         <div key={name} className="catalog-import">
           <div className="lesson-row">
             <code>{name}</code>
@@ -70,6 +70,7 @@ export function ImportsTab({ filter }: { readonly filter: string }): ReactNode {
               onClick={() => void removeImport(name)}
             />
           </div>
+          {isUnsaved && <p className="lesson-box is-warning">{text.unsaved}</p>}
           <LessonList sections={sections} filter={filter} untitled={text.untitled} />
         </div>
       ))}

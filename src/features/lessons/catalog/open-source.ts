@@ -24,7 +24,7 @@ export async function lessonOfLink(): Promise<Link | undefined> {
   const link = (key: string | undefined): Link | undefined =>
     key === undefined ? undefined : { key, seed: seedIn(query, 'seed') }
   if (location.hash.startsWith(packedPrefix)) {
-    const files = unpackLink(location.hash)
+    const files = await unpackLink(location.hash)
     const { title } = readCard('', 'link', files.get('index.json') ?? new Uint8Array())
     return link(await importTree(async () => treeOf(title.en, files)))
   }

@@ -1,7 +1,9 @@
 // Links to lessons. One that exists nowhere on the web travels as a zip after the `#`, which no server sees.
 import { strFromU8, strToU8 } from 'fflate'
-import { unzipFiles, zipFiles } from '../../../../lesson/archive.ts'
+import { zipFiles } from '../../../../lesson/archive.ts'
 import { LessonError, type LessonFiles } from '../../../../lesson/lesson-files.ts'
+import { unzipFiles } from '../../../../lesson/unzip.ts'
+import { isLoadFailure } from '../../../state/page-problems.ts'
 
 export const packedPrefix = '#lesson1:'
 const maxLinkLength = 32_768
@@ -23,13 +25,14 @@ export function packedLink(files: LessonFiles, query: Readonly<Record<string, st
   return link.length <= maxLinkLength ? link : undefined
 }
 
-export function unpackLink(hash: string): LessonFiles {
+export async function unpackLink(hash: string): Promise<LessonFiles> {
   try {
-    return unzipFiles(
+    return await unzipFiles(
       'link',
       strToU8(atob(hash.slice(packedPrefix.length).replaceAll('-', '+').replaceAll('_', '/')), true),
     )
-  } catch {
+  } catch (error) {
+    if (error instanceof Error && isLoadFailure(error.message)) throw error
     throw new LessonError('link', 'the lesson in this link is incomplete or damaged')
   }
 }

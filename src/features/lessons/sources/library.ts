@@ -1,27 +1,32 @@
 // The lessons that can be opened: those of the site, and imports, which are kept in IndexedDB.
 import { createStore, delMany, get, setMany, type UseStore } from 'idb-keyval'
 import { create } from 'zustand'
-import { courseLimits, unzipFiles } from '../../../../lesson/archive.ts'
+import { courseLimits } from '../../../../lesson/archive.ts'
 import { archivePath, type CatalogSection, catalogPath, readCard } from '../../../../lesson/catalog.ts'
 import { findSections } from '../../../../lesson/course.ts'
-import {
-  baseName,
-  checkSize,
-  LessonError,
-  type LessonFiles,
-  lessonLimits,
-  parseJson,
-} from '../../../../lesson/lesson-files.ts'
+import { baseName, checkSize, LessonError, type LessonFiles, parseJson } from '../../../../lesson/lesson-files.ts'
+import { unzipFiles } from '../../../../lesson/unzip.ts'
 import { readLocal, writeLocal } from '../../../state/local-json.ts'
+import { usePageProblems } from '../../../state/page-problems.ts'
+import { lessonText } from '../text/use-lesson-text.ts'
 import { download, forEachLimited, urlOf } from './download.ts'
+import { downloadFile } from './github-tree.ts'
 import type { Tree } from './tree.ts'
 
-export type Import = { readonly name: string; readonly sections: readonly CatalogSection[] }
-/** `missing` are the paths that are still to be downloaded from `base`. `url` opens the lesson in another browser. */
+export type Import = {
+  readonly name: string
+  readonly sections: readonly CatalogSection[]
+  /** Storage is full or unavailable, so the import lasts until the page is closed. */
+  readonly isUnsaved?: boolean
+}
 type StoredLesson = {
   readonly files: LessonFiles
+  /** The paths that are still to be downloaded. */
   readonly missing: readonly string[]
-  readonly base: string
+  /** The URL of each missing file. Imports of release 0.2.0 have a common `base` instead. */
+  readonly urls?: ReadonlyMap<string, string | undefined>
+  readonly base?: string
+  /** Opens the lesson in another browser. */
   readonly url: string | undefined
 }
 
@@ -29,6 +34,8 @@ const importsKey = 'wheelhouse.lesson-imports'
 const importPrefix = 'import:'
 /** Also the only copy where there is no IndexedDB. */
 const loaded = new Map<string, StoredLesson>()
+/** By name. Each hides the stored import of that name, which stays intact. */
+const unsaved = new Map<string, Import>()
 let store: UseStore | undefined
 
 export const useLibrary = create<{
@@ -53,7 +60,9 @@ export async function loadFiles(key: string): Promise<LessonFiles> {
   let lesson = loaded.get(key) ?? (await (isImported(key) ? readImported(key) : readFromSite(key)))
   if (lesson.missing.length > 0) {
     lesson = { ...lesson, files: await withMissingFiles(lesson), missing: [] }
-    await persist((db) => setMany([[key, lesson]], db))
+    // If this fails, the files are downloaded again on the next visit.
+    if (![...unsaved.values()].flatMap(keysOf).includes(key))
+      await withStore((db) => setMany([[key, lesson]], db)).catch(() => undefined)
   }
   loaded.set(key, lesson)
   let totalBytes = 0
@@ -66,7 +75,7 @@ export function sourceUrl(key: string): string | undefined {
   return loaded.get(key)?.url
 }
 
-export async function addImport({ name, paths, files, base = '', url }: Tree): Promise<Import> {
+export async function addImport({ name, paths, files, urls, url }: Tree): Promise<Import> {
   const found = findSections(paths, files)
   if (found.length === 0) throw new LessonError(name, 'it has no index.json, so it is not a lesson or a course')
   const lessons = new Map<string, StoredLesson>()
@@ -84,25 +93,55 @@ export async function addImport({ name, paths, files, base = '', url }: Tree): P
       lessons.set(key, {
         files: new Map(present),
         missing,
-        base: urlOf(base, prefix),
+        urls: new Map(missing.map((path) => [path, urls?.get(prefix + path)])),
         url: url && lessonUrl(url, directory),
       })
       return readCard(key, baseName(directory) || name, files.get(`${prefix}index.json`) ?? new Uint8Array())
     }),
   }))
-  await removeImport(name)
   for (const [key, lesson] of lessons) loaded.set(key, lesson)
-  await persist((db) => setMany([...lessons], db))
-  setImports([{ name, sections }, ...storedImports()])
+  unsaved.delete(name)
+  try {
+    await save({ name, sections }, lessons)
+  } catch (error) {
+    unsaved.set(name, { name, sections, isUnsaved: true })
+    // A sandboxed frame never has storage, which is no news to its reader.
+    if ((error as Error | null)?.name !== 'SecurityError')
+      usePageProblems.setState({ warning: `${name}: ${lessonText().imports.unsaved}` })
+  }
+  showImports()
   return { name, sections }
 }
 
-export async function removeImport(name: string): Promise<void> {
+/** Writes the new files in one transaction, then the list, and only then deletes what the previous import leaves. */
+async function save(added: Import, lessons: ReadonlyMap<string, StoredLesson>): Promise<void> {
+  await withStore((db) => setMany([...lessons], db))
   const imports = storedImports()
-  const keys = imports.filter((one) => one.name === name).flatMap(keysOf)
+  if (!writeLocal(importsKey, [added, ...imports.filter(({ name }) => name !== added.name)]))
+    throw new Error('the list of imports could not be stored')
+  const previous = imports.filter(({ name }) => name === added.name).flatMap(keysOf)
+  await deleteLessons(previous.filter((key) => !lessons.has(key)))
+}
+
+export async function removeImport(name: string): Promise<void> {
+  const temporary = unsaved.get(name)
+  if (temporary) {
+    for (const key of keysOf(temporary)) loaded.delete(key)
+    unsaved.delete(name)
+    return showImports()
+  }
+  const imports = storedImports()
+  writeLocal(
+    importsKey,
+    imports.filter((one) => one.name !== name),
+  )
+  showImports()
+  await deleteLessons(imports.filter((one) => one.name === name).flatMap(keysOf))
+}
+
+async function deleteLessons(keys: string[]): Promise<void> {
   for (const key of keys) loaded.delete(key)
-  setImports(imports.filter((one) => one.name !== name))
-  await persist((db) => delMany(keys, db))
+  await withStore((db) => delMany(keys, db)).catch(() => undefined)
 }
 
 export function keysOf({ sections }: Import): string[] {
@@ -120,39 +159,33 @@ function lessonUrl(url: string, directory: string): string {
 async function readFromSite(key: string): Promise<StoredLesson> {
   const path = archivePath(key)
   return {
-    files: unzipFiles(path, await download(path, courseLimits.totalBytes)),
+    files: await unzipFiles(path, await download(path, courseLimits.totalBytes)),
     missing: [],
-    base: '',
     url: undefined,
   }
 }
 
 async function readImported(key: string): Promise<StoredLesson> {
-  const lesson = await persist((db) => get<StoredLesson>(key, db))
+  const lesson = await withStore((db) => get<StoredLesson>(key, db)).catch(() => undefined)
   if (!lesson) throw new LessonError(key.slice(importPrefix.length), 'this import is no longer stored. Open it again')
   return lesson
 }
 
-async function withMissingFiles({ files, missing, base }: StoredLesson): Promise<LessonFiles> {
+async function withMissingFiles({ files, missing, urls, base = '', url = base }: StoredLesson): Promise<LessonFiles> {
   const all = new Map(files)
   let totalBytes = 0
-  checkSize(files.size + missing.length, 0, base)
+  checkSize(files.size + missing.length, 0, url)
   await forEachLimited(missing, async (path) => {
-    const bytes = await download(urlOf(base, path), lessonLimits.totalBytes)
+    const bytes = await downloadFile(urls?.get(path) ?? urlOf(base, path))
     checkSize(0, (totalBytes += bytes.length), path)
     all.set(path, bytes)
   })
   return all
 }
 
-/** Without storage, imports last until the page is closed. */
-async function persist<T>(use: (db: UseStore) => Promise<T>): Promise<T | undefined> {
-  try {
-    store ??= createStore('wheelhouse-lessons', 'files')
-    return await use(store)
-  } catch {
-    return undefined
-  }
+async function withStore<T>(use: (db: UseStore) => Promise<T>): Promise<T> {
+  store ??= createStore('wheelhouse-lessons', 'files')
+  return use(store)
 }
 
 function storedImports(): readonly Import[] {
@@ -160,7 +193,6 @@ function storedImports(): readonly Import[] {
   return Array.isArray(stored) ? (stored as Import[]).filter((one) => Array.isArray(one?.sections)) : []
 }
 
-function setImports(imports: readonly Import[]): void {
-  writeLocal(importsKey, imports)
-  useLibrary.setState({ imports })
+function showImports(): void {
+  useLibrary.setState({ imports: [...unsaved.values(), ...storedImports().filter(({ name }) => !unsaved.has(name))] })
 }

@@ -1,5 +1,6 @@
 // Imports from the user's disk.
-import { checkCourseSize, unzipFiles } from '../../../../lesson/archive.ts'
+import { checkCourseSize } from '../../../../lesson/archive.ts'
+import { unzipFiles } from '../../../../lesson/unzip.ts'
 import { type ImportControl, type Tree, treeOf } from './tree.ts'
 
 type Listing = readonly (readonly [path: string, file: File])[]
@@ -9,7 +10,7 @@ const ignored = /(^|\/)(\.git|node_modules)(\/|$)/
 
 export async function zipTree(file: File): Promise<Tree> {
   checkCourseSize(file.name, 1, file.size)
-  return treeOf(file.name, unzipFiles(file.name, new Uint8Array(await file.arrayBuffer())))
+  return treeOf(file.name, await unzipFiles(file.name, new Uint8Array(await file.arrayBuffer())))
 }
 
 export async function directoryTree(name: string, listing: Listing, control: ImportControl): Promise<Tree> {
@@ -23,7 +24,7 @@ export async function directoryTree(name: string, listing: Listing, control: Imp
   for (let start = 0; start < wanted.length; start += batchSize) {
     control.signal.throwIfAborted()
     const read = async ([path, file]: Listing[number]): Promise<void> => {
-      files.set(path, new Uint8Array(await file.arrayBuffer()))
+      files.set(path.normalize(), new Uint8Array(await file.arrayBuffer()))
     }
     await Promise.all(wanted.slice(start, start + batchSize).map(read))
     control.onProgress(files.size)

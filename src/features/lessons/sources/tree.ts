@@ -7,8 +7,8 @@ export type Tree = {
   readonly paths: readonly string[]
   /** At least every index.json and structure.json. */
   readonly files: LessonFiles
-  /** The URL under which the other files are. */
-  readonly base?: string
+  /** Where the other files can be downloaded, by path. */
+  readonly urls?: ReadonlyMap<string, string>
   /** What the user confirmed, for links. */
   readonly url?: string
 }

@@ -1,5 +1,5 @@
 // Imports a zip or a directory from a web server. HTTP cannot list a directory, so the files are found by their references.
-import { checkCourseSize, courseLimits, unzipFiles } from '../../../../lesson/archive.ts'
+import { checkCourseSize, courseLimits } from '../../../../lesson/archive.ts'
 import { isPattern } from '../../../../lesson/assets.ts'
 import { JsonField } from '../../../../lesson/json-field.ts'
 import {
@@ -11,6 +11,7 @@ import {
   parseJson,
 } from '../../../../lesson/lesson-files.ts'
 import { koreanPath } from '../../../../lesson/lesson-reader.ts'
+import { unzipFiles } from '../../../../lesson/unzip.ts'
 import { download, downloadIfPresent, forEachLimited, urlOf } from './download.ts'
 import { type ImportControl, type Tree, treeOf } from './tree.ts'
 
@@ -21,7 +22,7 @@ export async function webTree(url: URL, { signal, onProgress }: ImportControl): 
   const name = (url.host + url.pathname).replace(/\/((index|structure)\.json)?$/, '')
   if (url.pathname.endsWith('.zip'))
     return {
-      ...treeOf(name, unzipFiles(name, await download(url.href, courseLimits.totalBytes, signal))),
+      ...treeOf(name, await unzipFiles(name, await download(url.href, courseLimits.totalBytes, signal))),
       url: url.href,
     }
   const base = `${url.protocol}//${name}/`

@@ -42,13 +42,8 @@ export function Markdown({
   const directory = 'directory' in text ? text.directory : ''
   const content = useMemo(() => {
     const blocks: CodeBlock[] = []
-    // Killercoda opens a port in a new tab. Here only the terminal reaches it.
-    const local = source.replace(
-      /\[([^\]]*)\]\(\{\{TRAFFIC_HOST\d_(\d+)\}\}([^)]*)\)/g,
-      '$1 (`curl localhost:$2$3`{{exec}})',
-    )
     const markdown = replaceCodeBlocks(
-      local,
+      source,
       (block, indent) => `${indent}<span data-block="${blocks.push(block) - 1}"></span>`,
     )
     const html = isInline ? marked.parseInline(markdown, { async: false }) : marked.parse(markdown, { async: false })
