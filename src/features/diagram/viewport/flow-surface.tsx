@@ -35,7 +35,6 @@ const handles = (['source', 'target'] as const).map((type) => ({
 /** In a cluster with more machines, Tab skips the nodes; the arrow keys still reach them. */
 const maxTabStops = 16
 const minimapSize = { width: 150, height: 90 }
-const proOptions = { hideAttribution: true }
 /** React Flow renders a node again whenever its object is new. */
 const nodeCache = new WeakMap<Card, Node<Content>>()
 
@@ -118,7 +117,6 @@ function Flow({ layout, cards, wires, handle, onUserMove, onPaneClick, children 
       multiSelectionKeyCode={null}
       zoomActivationKeyCode={null}
       ariaLabelConfig={labels}
-      proOptions={proOptions}
       onNodesChange={onNodesChange}
       onMove={onMove}
       onPaneClick={onPaneClick}
