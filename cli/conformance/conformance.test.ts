@@ -1,42 +1,21 @@
-// What was recorded of a real Kubernetes keeps matching at least as well as it did: docs/conformance.md tells the misses.
+// Replays the recordings of a real Kubernetes. known-misses/README.md explains the steps that differ.
 import { describe, expect, it } from 'vitest'
+import { families } from './families.ts'
 import { normaliseText } from './normalise-text.ts'
 import { ownRecordings } from './recordings.ts'
 import { lineDiff } from './result.ts'
 import { runFamily } from './run.ts'
 
-/** Steps that matched, by family. They are only ever raised. */
-const floors: Readonly<Record<string, number>> = {
-  'kubectl-client': 1829,
-  'kubectl-server': 720,
-  api: 210,
-  wire: 1508,
-  scheduler: 275,
-  timelines: 789,
-  protobuf: 189,
-  etcdctl: 523,
-  'kubectl-containers': 46,
-  'kubectl-features': 74,
-  'api-stateful': 50,
-  'node-failure': 167,
-  'etcd-members': 71,
-}
-
-/** Steps that do not depend on timing, and whose failure the margin under a floor would hide. */
-const requiredSteps: Readonly<Record<string, RegExp>> = {
-  'kubectl-containers': /-- nosuchcmd|18555:8080|web:8080\/proxy/,
-  'kubectl-features': /--subresource resize|get pod restartrules|tolgt/,
-  'api-stateful': /allowWatchBookmarks/,
-  'etcd-members': /22379\/health/,
-}
-
 describe('recordings of a real Kubernetes', () => {
-  for (const [family, floor] of Object.entries(floors))
-    it(`match in ${floor} steps of ${family} or more`, async () => {
+  for (const family of Object.keys(families))
+    it(`differ only in the known misses of ${family}`, async () => {
       const { matched, total, files } = await runFamily(ownRecordings, family)
-      expect(matched).toBeGreaterThanOrEqual(floor)
-      expect(total).toBeGreaterThanOrEqual(matched)
-      expect(files.flatMap(({ misses }) => misses).filter(({ step }) => requiredSteps[family]?.test(step))).toEqual([])
+      const steps = files.flatMap(({ file, misses }) =>
+        misses.map(({ step }) => `${file}: ${step.replaceAll('\n', ' ')}\n`),
+      )
+      await expect(`${matched} of ${total} steps match\n${steps.join('')}`).toMatchFileSnapshot(
+        `known-misses/${family}.txt`,
+      )
     }, 120_000)
 })
 
