@@ -23,6 +23,7 @@ test('the tour spotlights each component by name, then follows a pod', async ({ 
   await tour.getByRole('button', { name: 'Deploy an app' }).click()
   await expect(page.getByRole('region', { name: 'Caption' })).toContainText('kubectl asks the API server to create')
   await expect(page.getByRole('list', { name: 'Follow one pod' })).toBeVisible()
+  await expect(page.locator('.step-list')).toContainText('hello-web')
 
   const nextVisit = await page.context().newPage()
   await page.close()

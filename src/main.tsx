@@ -17,6 +17,7 @@ import { PageFailure } from './features/sessions/problem-notices.tsx'
 import { guardClusterSize } from './features/sessions/size-guard.ts'
 import { followCluster } from './state/cluster-store.ts'
 import { isLoadFailure, usePageProblems } from './state/page-problems.ts'
+import { useWelcome } from './state/welcome.ts'
 import { speak } from './state/wording.ts'
 import { LazyBoundary } from './ui/lazy-boundary.tsx'
 import './ui/fonts.css'
@@ -43,7 +44,7 @@ async function open(root: HTMLElement): Promise<void> {
   const link = await clusterLink()
   listenToLessons()
   const { recording, settle } = await firstRun()
-  const wouldCrashAgain = recording.untilMs > 0 && didCrashWhileOpening()
+  const wouldCrashAgain = recording.untilMs > 0 && useWelcome.getState().stage === 'none' && didCrashWhileOpening()
   markWhileOpening()
   const connected = begin(recording, link)
   if (wouldCrashAgain) connected.stop('crashed')

@@ -18,6 +18,7 @@ import { startTour } from '../state/tour.ts'
 import { requestView } from '../state/view-request.ts'
 import { speak } from '../state/wording.ts'
 import { changeWorkspace, groupings, openOverlay, showPanel, useWorkspace } from '../state/workspace.ts'
+import { openEmptyCluster } from './new-cluster.ts'
 import { panels } from './panels.tsx'
 import { setStage } from './stage.ts'
 
@@ -160,7 +161,7 @@ const overlayActions: readonly Action[] = [
     name: 'empty-cluster',
     label: (text) => text.app.actionEmptyCluster,
     group: 'cluster',
-    perform: () => void import('./new-cluster.ts').then(({ openEmptyCluster }) => openEmptyCluster()),
+    perform: () => void openEmptyCluster(),
   },
   {
     name: 'palette',

@@ -10,6 +10,7 @@ import { BootProgress, SizeWarning } from '../features/sessions/size-notices.tsx
 import { useText } from '../i18n/text.ts'
 import { type StopReason, setConnection, useConnection } from '../state/connection.ts'
 import { isLoadFailure } from '../state/page-problems.ts'
+import { useWelcome } from '../state/welcome.ts'
 import { Button } from '../ui/button.tsx'
 import { IconButton } from '../ui/icon-button.tsx'
 import { defaultRecording } from './default-recording.ts'
@@ -20,6 +21,7 @@ export function ConnectionNotice(): ReactNode {
   const recovery = useText('recovery')
   const { connection, progress } = useConnection()
   const isTooLarge = useSizeWarning(({ excess }) => excess !== undefined)
+  const isWelcome = useWelcome(({ stage }) => stage === 'invitation')
   const progressBar = (why: StopReason): ReactNode => (
     <>
       <progress aria-label={recovery.opening} value={progress || undefined} />
@@ -32,7 +34,7 @@ export function ConnectionNotice(): ReactNode {
     case 'live':
       return <SizeWarning />
     case 'starting':
-      if (progress === undefined) return <BootProgress />
+      if (progress === undefined || isWelcome) return <BootProgress />
       return (
         <div className="notice recovery is-opening">
           <span role="status">{recovery.opening}</span>

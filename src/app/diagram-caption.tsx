@@ -1,26 +1,51 @@
 import { lazy, type ReactNode } from 'react'
+import { applyActiveFile } from '../features/manifest-editor/apply-results.ts'
+import { openExample } from '../features/manifest-editor/examples.ts'
+import { manifestFiles } from '../features/manifest-editor/manifest-files.ts'
 import { useText } from '../i18n/text.ts'
 import { currentCluster, useCluster } from '../state/cluster-store.ts'
 import { useLesson } from '../state/lesson.ts'
 import { usePlayback } from '../state/playback.ts'
 import { useTour } from '../state/tour.ts'
+import { shopFile, useWelcome } from '../state/welcome.ts'
 import { LazyBoundary } from '../ui/lazy-boundary.tsx'
+import { openEmptyCluster } from './new-cluster.ts'
 
 const Caption = lazy(async () => ({ default: (await import('../explain/caption.tsx')).Caption }))
 const Invitation = lazy(async () => ({ default: (await import('../features/tour/invitation.tsx')).Invitation }))
 const SetupCaption = lazy(async () => ({ default: (await import('../explain/setup/setup-caption.tsx')).SetupCaption }))
+const Welcome = lazy(async () => ({ default: (await import('../features/tour/welcome.tsx')).Welcome }))
 const Tour = lazy(async () => ({ default: (await import('../features/tour/tour.tsx')).Tour }))
 
 /** The content of the bar below the diagram. */
 export function DiagramCaption(): ReactNode {
   const isTouring = useTour(({ isOpen }) => isOpen)
+  const isWelcome = useWelcome(({ stage }) => stage !== 'none')
   const booted = usePlayback((playback) => playback.booted)
   const names = useCluster(({ machineNames }) => machineNames)
   const hasBareMachines = names.some((name) => currentCluster().machines.get(name)?.image)
   const isLesson = useLesson(({ mode }) => mode !== 'none')
   const hint = isLesson ? <LessonHint /> : <Invitation />
   const idle = hasBareMachines ? <SetupCaption>{hint}</SetupCaption> : hint
-  return <LazyBoundary>{isTouring ? <Tour /> : <Caption idle={booted && idle} />}</LazyBoundary>
+  const caption = <Caption idle={booted && idle} />
+  const welcome = (
+    <Welcome onEmptyCluster={() => void openEmptyCluster()} onFirstLesson={openFirstLesson}>
+      {caption}
+    </Welcome>
+  )
+  return <LazyBoundary>{isTouring ? <Tour onDeploy={deployExample} /> : isWelcome ? welcome : caption}</LazyBoundary>
+}
+
+function openFirstLesson(): void {
+  void import('./lessons.ts').then(({ startFirstLesson }) => startFirstLesson())
+}
+
+/** Applies the example that the editor shows, so that the cluster and the editor agree. */
+async function deployExample(): Promise<void> {
+  const { files, active } = manifestFiles.store.getState()
+  const isShop = files.some(({ id, example, kept }) => id === active && example === shopFile && !kept)
+  if (!isShop) await openExample('hello-web.yaml')
+  await applyActiveFile(false)
 }
 
 function LessonHint(): ReactNode {

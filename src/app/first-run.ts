@@ -1,24 +1,33 @@
 // Which run a visitor finds: what the address holds, what was open in this tab before it was loaded again, or a fresh
-// cluster. What it takes to read the first two is loaded only when it is needed.
+// cluster, which runs a shop unless the address describes one. What it takes to read the first two is loaded on demand.
 
 import type { Recording } from '../../workers/contract/recording.ts'
 import { snapshot } from '../bridge/commands.ts'
 import { keepSession, lastWrites } from '../features/sessions/keep-session.ts'
 import { currentPageView } from '../state/page-view.ts'
 import { forgetTab, lastSession, rememberTab, sessionOfTab, setRunNotice, useSession } from '../state/session.ts'
+import { ownInputs, useWelcome } from '../state/welcome.ts'
 import { defaultRecording } from './default-recording.ts'
 import { isLessonLink } from './lesson-entry.ts'
 import type { FirstRun } from './restore-run.ts'
+import { shopRun } from './shop-run.ts'
 
 export async function firstRun(): Promise<FirstRun> {
   addEventListener('pagehide', leaveRun)
   const tab = sessionOfTab()
   const fresh = defaultRecording(location.search)
-  if (!tab && !isLink() && !isLessonLink()) return { recording: fresh, settle: offerLast }
+  if (!tab && !isLink() && !isLessonLink()) return { recording: await newRun(fresh), settle: offerLast }
   const { runOfLink, runOfSession } = await import('./restore-run.ts')
   const restored = tab && (await runOfSession(tab.id, tab.left))
   if (!restored && isLessonLink() && !isLink()) return (await import('./lessons.ts')).runOfLessonLink(fresh)
-  return restored ?? (isLink() ? runOfLink(location.hash, fresh) : { recording: fresh })
+  return restored ?? (isLink() ? runOfLink(location.hash, fresh) : { recording: await newRun(fresh) })
+}
+
+/** Without the shop's manifest, as when the network fails, the page opens on the empty cluster. */
+async function newRun(empty: Recording): Promise<Recording> {
+  return /[?&](seed|topology|workers|kubernetes|fake)\b/.test(location.search)
+    ? empty
+    : shopRun(empty).catch(() => empty)
 }
 
 /** A link that is opened in a tab in which there is a run already. */
@@ -34,6 +43,8 @@ let openedId: string | undefined
 /** Autosaves the current run. */
 export function keepRun(recording: Recording): void {
   openedId = useSession.getState().id
+  if (useWelcome.getState().stage === 'invitation' && ownInputs(recording).length > 0)
+    useWelcome.setState({ stage: 'none' })
   void keepSession(recording)
 }
 
@@ -44,7 +55,7 @@ function leaveRun(): void {
   if (openedId !== id && kept === 'not-yet') return
   const recording = snapshot()
   // An untouched cluster is not worth reopening, nor is the run before it.
-  if (recording.inputs.length === 0 && kept !== 'kept') return forgetTab()
+  if (ownInputs(recording).length === 0 && kept !== 'kept') return forgetTab()
   // The editor stores its files itself.
   const { file: _, ...view } = currentPageView()
   const left = { headMs: recording.untilMs, writtenAt: lastWrites() }

@@ -3,6 +3,7 @@ import type { Recording } from '../../workers/contract/recording.ts'
 import { importDropped, lessonOfLink, showProblem } from '../features/lessons/catalog/open-source.ts'
 import { followSession as follow, prepareLesson, startLesson } from '../features/lessons/player/player.ts'
 import { setRunHost } from '../features/lessons/player/run-host.ts'
+import { loadSiteCatalog, useLibrary } from '../features/lessons/sources/library.ts'
 import { keptNotes, readNotes } from '../features/presenter/notes.ts'
 import { takeSession } from '../features/sessions/keep-session.ts'
 import { continueSession, openFresh } from '../features/sessions/open-run.ts'
@@ -21,6 +22,17 @@ setRunHost({
 
 export function followSession(): Promise<void> {
   return follow()
+}
+
+/** Starts the first lesson of the site's catalog. */
+export async function startFirstLesson(): Promise<void> {
+  try {
+    await loadSiteCatalog()
+    const first = useLibrary.getState().site?.[0]?.lessons[0]
+    if (first) await startLesson(first.key)
+  } catch (error) {
+    showProblem(error)
+  }
 }
 
 export function openDropped(source: File | FileSystemDirectoryEntry): Promise<void> {

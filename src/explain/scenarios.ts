@@ -59,11 +59,11 @@ function unusedName(base: string, taken: readonly ObjectView[]): string {
   return name
 }
 
-/** Plays a walkthrough at Auto speed, from the present. */
-export async function startScenario(kind: WalkthroughKind): Promise<void> {
+/** Plays a walkthrough at Auto speed, from the present. `command` replaces the scenario's own. */
+export async function startScenario(kind: WalkthroughKind, command?: string): Promise<void> {
   await commands.setSpeed('story')
   await resumeCluster()
-  const action = scenarioOf(kind, currentCluster())
+  const action = command ?? scenarioOf(kind, currentCluster())
   if (action === undefined) return
   showPanel('right', 'steps', true)
   changeWorkspace({ phone: 'diagram' })

@@ -15,6 +15,11 @@ const seenKey = 'wheelhouse.walkthrough-seen'
 /** The ID of the list that waits for Next. Pausing ends the wait, so that Play always advances. */
 const useManualList = create<{ readonly id: number | undefined }>(() => ({ id: undefined }))
 
+/** Makes the next walkthrough wait for Next, as a user's first one does. */
+export function waitForNext(): void {
+  writeLocal(seenKey, undefined)
+}
+
 type Props = { readonly sentence: string; readonly isEmbedded: boolean }
 
 /** Holds the step for as long as `sentence` takes to read, with a countdown bar and a button to stop the countdown. */

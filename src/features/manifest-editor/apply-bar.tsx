@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { useStore } from 'zustand'
 import { useText } from '../../i18n/text.ts'
 import { usePlayback } from '../../state/playback.ts'
+import { shopFile } from '../../state/welcome.ts'
 import { Button } from '../../ui/button.tsx'
 import { classNames } from '../../ui/class-names.ts'
 import { keyNames } from '../../ui/key-names.ts'
@@ -17,6 +18,10 @@ export function ApplyBar({ goTo }: { readonly goTo: (line: number, column: numbe
   const isSaved = useStore(manifestFiles.store, (state) => state.saved)
   const isApplying = useApplied((state) => state.applying !== '')
   const isPaused = usePlayback((playback) => !playback.playing)
+  // A dry run of the first screen's shop says nothing until the manifest is edited.
+  const isDeployed = useStore(manifestFiles.store, ({ files, active }) =>
+    files.some(({ id, example, kept }) => id === active && example === shopFile && !kept),
+  )
   const [isListOpen, setIsListOpen] = useState(false)
   const hasErrors = problems.some((problem) => problem.severity === 'error')
   return (
@@ -65,14 +70,16 @@ export function ApplyBar({ goTo }: { readonly goTo: (line: number, column: numbe
         )}
         <span className="editor-position">{text.position(String(line), String(column))}</span>
         <div className="editor-bar-actions">
-          <Button
-            variant="quiet"
-            disabled={isApplying}
-            data-tooltip={text.dryRunHint}
-            onClick={() => void applyActiveFile(true)}
-          >
-            {text.dryRun}
-          </Button>
+          {!isDeployed && (
+            <Button
+              variant="quiet"
+              disabled={isApplying}
+              data-tooltip={text.dryRunHint}
+              onClick={() => void applyActiveFile(true)}
+            >
+              {text.dryRun}
+            </Button>
+          )}
           <Button
             variant="primary"
             icon={isApplying ? <LoaderCircle className="spin" /> : <Play />}

@@ -14,8 +14,12 @@ export function fetchExamples(): Promise<readonly Example[]> {
   return index
 }
 
+export function fetchExample(file: string): Promise<string> {
+  return fetchText(`manifests/${file}`)
+}
+
 export async function openExample(file: string): Promise<void> {
-  manifestFiles.openExample(file, await fetchText(`manifests/${file}`))
+  manifestFiles.openExample(file, await fetchExample(file))
 }
 
 async function fetchText(path: string): Promise<string> {

@@ -5,6 +5,7 @@ import { usePageProblems } from '../../state/page-problems.ts'
 import { currentPageView } from '../../state/page-view.ts'
 import { requestPersistentStorage } from '../../state/persistent-storage.ts'
 import { newSessionId, rememberLast, rememberTab, type SessionHead, useSession } from '../../state/session.ts'
+import { ownInputs, useWelcome } from '../../state/welcome.ts'
 import { describeInput } from './describe-input.ts'
 import { saveSession, tidySessions } from './session-store.ts'
 
@@ -43,13 +44,14 @@ async function keep(recording: Recording): Promise<SessionHead | undefined> {
   const own = base
   const { id, name, kept } = useSession.getState()
   const { others, current } = useFutures.getState()
-  if (recording.inputs.length === 0 && name === '' && others.length === 0) return undefined
+  const inputs = ownInputs(recording)
+  if (inputs.length === 0 && name === '' && others.length === 0) return undefined
   const head: SessionHead = {
     id,
     name,
     savedAt: Date.now(),
-    actions: recording.inputs.length,
-    first: describeInput(recording.inputs[0]),
+    actions: inputs.length,
+    first: describeInput(inputs.find(({ type }) => type !== 'close-terminal')),
     nowMs: recording.untilMs,
   }
   lastAttemptAt = head.savedAt
@@ -81,6 +83,7 @@ export function lastWrites(): readonly number[] {
 /** Switches to another session. `savedAt` is that of its stored version, if it has one. */
 export function takeSession(id: string, name: string, savedAt?: number): void {
   base = { savedAt }
+  useWelcome.setState({ stage: 'none' })
   useSession.setState({ id, name, kept: 'not-yet' })
   usePageProblems.setState({ isRunUnsaved: false })
 }

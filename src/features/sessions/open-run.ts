@@ -5,6 +5,7 @@ import { useConnection } from '../../state/connection.ts'
 import { forgetFutures, restoreFutures } from '../../state/futures.ts'
 import { type PageView, showPageView } from '../../state/page-view.ts'
 import { newSessionId, rememberTab, type SessionHead, setRunNotice, useSession } from '../../state/session.ts'
+import { ownInputs } from '../../state/welcome.ts'
 import { keepSession, takeSession } from './keep-session.ts'
 import { loadSession, type Session } from './session-store.ts'
 
@@ -74,7 +75,7 @@ export async function settleOn(view: PageView): Promise<void> {
 async function leaveCurrent(next: (previous: SessionHead | undefined) => Promise<void>): Promise<void> {
   const current = await recording()
   const previous = await keepSession(current)
-  if (previous || current.inputs.length === 0) await next(previous)
+  if (previous || ownInputs(current).length === 0) await next(previous)
   else setRunNotice({ type: 'would-lose', go: () => void next(undefined) })
 }
 

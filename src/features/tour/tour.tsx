@@ -1,9 +1,12 @@
 import { ChevronLeft, ChevronRight, X } from 'lucide-react'
 import { type KeyboardEvent, type ReactNode, useEffect } from 'react'
+import { setSpeed } from '../../bridge/commands.ts'
+import { resumeCluster } from '../../bridge/walkthrough.ts'
+import { objectsOf } from '../../explain/cluster-queries.ts'
 import { GlossaryText } from '../../explain/glossary-text.tsx'
 import { startScenario } from '../../explain/scenarios.ts'
 import { useLateText } from '../../i18n/late-text.ts'
-import { currentCluster } from '../../state/cluster-store.ts'
+import { currentCluster, useCluster } from '../../state/cluster-store.ts'
 import { setSpotlight } from '../../state/spotlight.ts'
 import { endTour, useTour } from '../../state/tour.ts'
 import { useWalkthrough } from '../../state/walkthrough.ts'
@@ -13,7 +16,7 @@ import { spotlightOf, stops } from './stops.ts'
 import '../../explain/caption.css'
 
 /** Introduces each component in the caption bar, so that nothing covers the diagram. */
-export function Tour(): ReactNode {
+export function Tour({ onDeploy }: { readonly onDeploy: () => Promise<void> }): ReactNode {
   const text = useLateText('tour')
   const index = useTour((tour) => tour.stop)
   const stop = stops[index] ?? 'finish'
@@ -29,11 +32,20 @@ export function Tour(): ReactNode {
       }),
     [],
   )
+  const shop = useCluster((cluster) =>
+    objectsOf(cluster, 'deployments').find(({ name, namespace }) => name === 'shop' && namespace === 'default'),
+  )
   if (!text) return null
+  const { name, text: sentence } = stop === 'finish' && shop ? text.finishWithShop : text.stops[stop]
   const move = (by: number): void => useTour.setState({ stop: Math.max(0, Math.min(stops.length - 1, index + by)) })
   const deploy = (): void => {
     endTour()
-    void startScenario('pod')
+    if (shop)
+      void startScenario(
+        'pod',
+        `kubectl scale deployment/shop --replicas=${(shop.replicas?.desired ?? 0) + 1} -n default`,
+      )
+    else void setSpeed('story').then(resumeCluster).then(onDeploy)
   }
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || !['Escape', 'ArrowLeft', 'ArrowRight'].includes(event.key)) return
@@ -45,14 +57,14 @@ export function Tour(): ReactNode {
     <section className="caption" aria-label={text.title} onKeyDown={onKeyDown}>
       <span className="caption-number">{`${index + 1}/${stops.length}`}</span>
       <p className="caption-text" role="status">
-        <strong>{text.stops[stop].name}</strong> · <GlossaryText>{text.stops[stop].text}</GlossaryText>
+        <strong>{name}</strong> · <GlossaryText>{sentence}</GlossaryText>
       </p>
       <div className="step-buttons">
         <Button icon={<ChevronLeft />} aria-disabled={index === 0} onClick={() => move(-1)}>
           <span>{text.back}</span>
         </Button>
         <Button variant="primary" autoFocus onClick={stop === 'finish' ? deploy : () => move(1)}>
-          {stop === 'finish' ? text.deploy : <span>{text.next}</span>}
+          {stop === 'finish' ? shop ? text.addPod : text.deploy : <span>{text.next}</span>}
           <ChevronRight />
         </Button>
       </div>

@@ -108,6 +108,7 @@ export const editor = {
   exampleTitles: {
     'hello-web.yaml': 'Hello, web',
     'guestbook.yaml': 'Guestbook',
+    'small-shop.yaml': 'A small shop',
     'shop.yaml': 'A microservices shop',
     'gateway-1.yaml': 'Gateway API, step 1',
     'gateway-2.yaml': 'Gateway API, step 2',
@@ -146,6 +147,7 @@ export const editor = {
   exampleLines: {
     'hello-web.yaml': 'A Deployment of three web servers behind a Service.',
     'guestbook.yaml': 'A frontend and a data store with one leader and two followers.',
+    'small-shop.yaml': 'The application of the first screen.',
     'shop.yaml': 'Twelve Deployments that find each other through DNS.',
     'gateway-1.yaml': 'Installs the CRDs and a Gateway controller.',
     'gateway-2.yaml': 'A Gateway and an HTTPRoute that splits traffic by header and weight.',

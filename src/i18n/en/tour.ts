@@ -9,6 +9,22 @@ export const tour = {
   next: 'Next',
   back: 'Back',
   deploy: 'Deploy an app',
+  addPod: 'Add a pod',
+  finishWithShop: {
+    name: 'See them work together',
+    text: 'Ask for one more shop pod, and follow it from kubectl to Ready.',
+  },
+  welcome: {
+    title: 'Welcome',
+    starting: 'Starting a Kubernetes cluster in this tab…',
+    invitation: 'Three pods run this shop, and customers are using it. What happens if you delete one?',
+    deletePod: 'Delete a pod',
+    empty: 'Empty cluster',
+    replaced: 'Kubernetes replaced the pod by itself. Meet the parts that did it, or learn by doing.',
+    tour: 'Take the tour',
+    lesson: 'First lesson',
+    close: 'Close',
+  },
   stops: {
     controlPlane: {
       name: 'Control plane',

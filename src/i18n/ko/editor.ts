@@ -112,6 +112,7 @@ export const editor: Messages['editor'] = {
   exampleTitles: {
     'hello-web.yaml': '첫 웹 서버',
     'guestbook.yaml': '방명록',
+    'small-shop.yaml': '작은 쇼핑몰',
     'shop.yaml': '마이크로서비스 쇼핑몰',
     'gateway-1.yaml': '게이트웨이 API 1단계',
     'gateway-2.yaml': '게이트웨이 API 2단계',
@@ -150,6 +151,7 @@ export const editor: Messages['editor'] = {
   exampleLines: {
     'hello-web.yaml': '웹 서버 3개를 디플로이먼트로 실행하고 서비스로 노출합니다.',
     'guestbook.yaml': '프런트엔드와 데이터 저장소(리더 1개, 팔로워 2개)로 구성됩니다.',
+    'small-shop.yaml': '첫 화면에서 실행되는 애플리케이션입니다.',
     'shop.yaml': '디플로이먼트 12개가 DNS 이름으로 서로 통신합니다.',
     'gateway-1.yaml': 'CRD와 게이트웨이 컨트롤러를 설치합니다.',
     'gateway-2.yaml': '게이트웨이와, 헤더 및 가중치에 따라 트래픽을 나누는 HTTPRoute입니다.',

@@ -11,6 +11,22 @@ export const tour: typeof english = {
   next: '다음',
   back: '이전',
   deploy: '앱 배포하기',
+  addPod: '파드 추가하기',
+  finishWithShop: {
+    name: '함께 동작하는 모습 보기',
+    text: '쇼핑몰 파드를 하나 더 요청하고 kubectl부터 Ready까지 따라가 보세요.',
+  },
+  welcome: {
+    title: '시작하기',
+    starting: '이 탭에서 쿠버네티스 클러스터를 시작하는 중…',
+    invitation: '파드 3개가 쇼핑몰 고객의 요청을 처리하고 있습니다. 하나를 삭제하면 어떻게 될까요?',
+    deletePod: '파드 삭제하기',
+    empty: '빈 클러스터',
+    replaced: '쿠버네티스가 스스로 파드를 대체했습니다. 누가 한 일인지 둘러보거나 직접 해 보며 배워 보세요.',
+    tour: '둘러보기',
+    lesson: '첫 레슨',
+    close: '닫기',
+  },
   stops: {
     controlPlane: {
       name: '컨트롤 플레인',

@@ -1,0 +1,91 @@
+// The first screen's captions: the invitation to delete one of the shop's pods, and what to do once it is replaced.
+import { Trash2, X } from 'lucide-react'
+import { type ReactNode, useEffect } from 'react'
+import { followWalkthrough } from '../../bridge/walkthrough.ts'
+import { scenarioOf, startScenario } from '../../explain/scenarios.ts'
+import { waitForNext } from '../../explain/step-pacing.tsx'
+import { useLateText } from '../../i18n/late-text.ts'
+import { useCluster } from '../../state/cluster-store.ts'
+import { useConnection } from '../../state/connection.ts'
+import { usePlayback } from '../../state/playback.ts'
+import { startTour } from '../../state/tour.ts'
+import { useWalkthrough } from '../../state/walkthrough.ts'
+import { useWelcome } from '../../state/welcome.ts'
+import { changeWorkspace, useWorkspace } from '../../state/workspace.ts'
+import { Button } from '../../ui/button.tsx'
+import { IconButton } from '../../ui/icon-button.tsx'
+import '../../explain/caption.css'
+import './welcome.css'
+
+type Props = {
+  readonly onEmptyCluster: () => void
+  readonly onFirstLesson: () => void
+  /** The ordinary caption, which narrates the deletion. */
+  readonly children: ReactNode
+}
+
+export function Welcome({ onEmptyCluster, onFirstLesson, children }: Props): ReactNode {
+  const text = useLateText('tour')?.welcome
+  const stage = useWelcome((welcome) => welcome.stage)
+  const isLive = useConnection(({ connection }) => connection.phase === 'live')
+  const canDelete = useCluster((cluster) => stage === 'invitation' && scenarioOf('deletion', cluster) !== undefined)
+  useWalkthroughEnd()
+  if (stage === 'deleting') return children
+  if (!text) return null
+  const deletePod = (): void => {
+    useWelcome.setState({ stage: 'deleting' })
+    waitForNext()
+    void startScenario('deletion')
+  }
+  if (stage === 'invitation')
+    return (
+      <section className="caption welcome" aria-label={text.title}>
+        <p className="caption-text">{isLive ? text.invitation : text.starting}</p>
+        <Button variant="primary" size="large" icon={<Trash2 />} disabled={!canDelete || !isLive} onClick={deletePod}>
+          {text.deletePod}
+        </Button>
+        <Button variant="quiet" onClick={onEmptyCluster}>
+          {text.empty}
+        </Button>
+      </section>
+    )
+  const leave = (then?: () => void) => (): void => {
+    useWelcome.setState({ stage: 'none' })
+    then?.()
+  }
+  return (
+    <section className="caption welcome" aria-label={text.title}>
+      <p className="caption-text" role="status">
+        {text.replaced}
+      </p>
+      <Button onClick={leave(onFirstLesson)}>{text.lesson}</Button>
+      <Button variant="primary" ref={focusIfLost} onClick={leave(startTour)}>
+        {text.tour}
+      </Button>
+      <IconButton size="small" label={text.close} icon={<X />} onClick={leave()} />
+    </section>
+  )
+}
+
+/** Moves on when the cluster runs past the deletion's last step, and steps aside for any later walkthrough. */
+function useWalkthroughEnd(): void {
+  const stage = useWelcome((welcome) => welcome.stage)
+  const { current, lists } = useWalkthrough(({ view }) => view)
+  const isRunning = usePlayback(({ playing, isPast }) => playing && !isPast)
+  const deletion = lists.find(({ kind }) => kind === 'deletion')
+  const isSuperseded = deletion !== undefined && deletion !== lists.at(-1)
+  const isOver = current?.id === deletion?.id && current?.isDone === true && !current.isActive && isRunning
+  useEffect(() => {
+    if (isSuperseded) useWelcome.setState({ stage: 'none' })
+    else if (stage === 'deleting' && isOver) {
+      useWelcome.setState({ stage: 'replaced' })
+      if (useWorkspace.getState().right === 'steps') changeWorkspace({ right: 'editor' })
+    }
+  }, [stage, isSuperseded, isOver])
+  useEffect(() => (stage === 'replaced' ? followWalkthrough() : undefined), [stage])
+}
+
+/** The Next button that had the focus is gone. */
+function focusIfLost(button: HTMLButtonElement | null): void {
+  if (document.activeElement === document.body) button?.focus()
+}

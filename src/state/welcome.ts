@@ -1,0 +1,24 @@
+// The run that a visit without parameters opens: a shop with traffic. Its first inputs are ours and not the user's.
+import { create } from 'zustand'
+import type { RecordedInput, Recording } from '../../workers/contract/recording.ts'
+
+export const shopFile = 'small-shop.yaml'
+/**
+ * In virtual ms. Auto speed hurries for two minutes after the effects of Apply, so the traffic starts later than that,
+ * and the page opens in real time.
+ */
+export const shopTimes = { applyMs: 25_000, trafficMs: 145_000 }
+
+/** `invitation` until the user does something, `deleting` from the accepted invitation to the end of its walkthrough. */
+export const useWelcome = create<{ readonly stage: 'none' | 'invitation' | 'deleting' | 'replaced' }>(() => ({
+  stage: 'none',
+}))
+
+/** The inputs of a run without those that set up the shop. A run that has none is not worth saving. */
+export function ownInputs({ inputs }: Pick<Recording, 'inputs'>): readonly RecordedInput[] {
+  const [first, second] = inputs
+  if (first?.type !== 'apply' || first.file !== shopFile || second?.type !== 'chaos') return inputs
+  // A cluster that boots slowly delays both inputs by the same time.
+  const isPreset = Math.abs(second.atMs - first.atMs - (shopTimes.trafficMs - shopTimes.applyMs)) < 0.001
+  return isPreset ? inputs.slice(2) : inputs
+}
