@@ -12,8 +12,10 @@ export function endpointsOf(
   const port = service?.spec?.ports?.find(({ name, port: number }) =>
     wanted?.name ? name === wanted.name : number === wanted?.number,
   )
+  // An ExternalName Service need not list its ports.
+  const number = port?.port ?? wanted?.number
+  if (service?.spec?.type === 'ExternalName') return number ? [`${service.spec.externalName}:${number}`] : []
   if (!port) return []
-  if (service?.spec?.type === 'ExternalName') return [`${service.spec.externalName}:${port.port}`]
   const addresses = slices.flatMap(({ ports, endpoints }) => {
     // Both are null in the slice of a Service that has no pods.
     const target = ports?.find(({ name = '' }) => name === (port.name ?? ''))?.port

@@ -74,6 +74,7 @@ export function ownProgram(command: string, programs: readonly string[]): string
 
 /** By the end of the repository name: the program if it has another name, and its idle use of CPU (millis) and memory (MiB). */
 const components: Readonly<Record<string, readonly [cpu: number, memory: number, program?: string]>> = {
+  'cert-manager-controller': [1, 25],
   'cloud-controller-manager': [1, 10],
   coredns: [2, 14],
   'csi-example-driver': [1, 10],
@@ -86,6 +87,7 @@ const components: Readonly<Record<string, readonly [cpu: number, memory: number,
   'kube-proxy': [1, 18],
   'kube-scheduler': [6, 24],
   'kube-webhook-certgen': [1, 10],
+  'library/traefik': [1, 24, 'traefik'],
   'local-path-provisioner': [1, 9],
   'metrics-server': [4, 19],
   'nginx-gateway-fabric': [2, 30, 'gateway-controller'],
@@ -103,7 +105,9 @@ const busyboxComponents: Readonly<Record<string, ImageFiles>> = {
 export function componentContents(image: StoredImage): ImageContents | undefined {
   if (
     image.standIn ||
-    !/^(registry\.k8s\.io|docker\.io\/rancher|ghcr\.io\/nginx)\//.test(canonicalRepository(image.repository))
+    !/^(registry\.k8s\.io|docker\.io\/rancher|ghcr\.io\/nginx|quay\.io\/jetstack|docker\.io\/library(?=\/traefik$))\//.test(
+      canonicalRepository(image.repository),
+    )
   )
     return undefined
   const found = Object.entries(components).find(([name]) => image.repository.endsWith(`/${name}`))

@@ -1,14 +1,17 @@
 // nginx' part: answers requests from outside with what a Service's pods say, or with a page of its own. Like nginx.tmpl and the
 // Lua balancer of ingress-nginx. Unlike upstream: a port is secure by its number.
+
 import { accessLogDate } from '../../apimachinery/log-dates.ts'
+import type { Backend } from '../../client-go/ingress/routing.ts'
 import { certificateProblem } from '../../lib/x509/server-certificate.ts'
+import { isAddress, resolveEndpoint } from '../../os/net/name-lookup.ts'
 import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import type { Host, ServerExchange } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import { isForCanary, refusalOf } from './access.ts'
 import type { Options } from './annotations.ts'
 import { makeFakeCertificate } from './certificates.ts'
-import { type Backend, type Location, routeOf, type Servers } from './routes.ts'
+import { type Location, routeOf, type Servers } from './routes.ts'
 import { startingWith, sticky } from './sessions.ts'
 
 /** What nginx was last configured with. */
@@ -102,7 +105,10 @@ export class Nginx {
       return page(refusal, refusal === 401 ? { 'www-authenticate': asked } : {})
     }
     const backend = this.#chosen(route.backend, location, exchange.request)
-    const addresses = endpoints(backend)
+    const known = endpoints(backend)
+    // The only endpoint of an ExternalName Service is a name.
+    const name = known.find((one) => !isAddress(one.replace(/:\d+$/, '')))
+    const addresses = name ? [await resolveEndpoint(this.#host, name)].filter((one) => one !== undefined) : known
     if (addresses.length === 0) return this.#logged(exchange, backend, '-', page(503))
     const scheme = isSecure ? 'https' : 'http'
     const request: HttpRequest = {

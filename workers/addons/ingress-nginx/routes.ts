@@ -1,7 +1,8 @@
 // Which Service a request is for: what ingress-nginx makes of its Ingresses, as plain functions of them.
 // Like controller.go's getBackendServers and the locations of nginx that its template writes.
 
-import type { Ingress, IngressServiceBackend } from '../../apis/networking/types.ts'
+import type { Ingress } from '../../apis/networking/types.ts'
+import { type Backend, backendOf, byAge, hostPatterns, isBelow, pathsOf } from '../../client-go/ingress/routing.ts'
 import { goRegExp } from '../../lib/go-regexp.ts'
 import {
   annotationOf,
@@ -12,13 +13,6 @@ import {
   type Options,
   rulesOf,
 } from './annotations.ts'
-
-export type Backend = {
-  readonly namespace: string
-  /** The Ingress that leads there. */
-  readonly ingress: string
-  readonly service: IngressServiceBackend
-}
 
 export type Location = {
   readonly path: string
@@ -69,20 +63,11 @@ export function serversOf(all: readonly Ingress[], options: Options = {}): Serve
     if (others && rules.length === 0) others.defaultBackend ??= own
     for (const { host = '' } of rules) if (!drafts.has(host)) drafts.set(host, { locations: [], defaultBackend: own })
   }
-  for (const ingress of inOrder)
-    for (const { host = '', http } of ingress.spec.rules ?? [])
-      for (const { path = '/', pathType, backend } of http?.paths ?? []) {
-        const locations = drafts.get(host)?.locations ?? []
-        const isExact = pathType === 'Exact'
-        const isTaken = locations.some((one) => one.path === path && one.isExact === isExact)
-        if (isTaken || !backend.service) continue
-        locations.push({
-          path,
-          isExact,
-          backend: backendOf(ingress, backend.service),
-          rules: rulesOf(ingress, options),
-        })
-      }
+  for (const { ingress, host, path, isExact, backend } of inOrder.flatMap(pathsOf)) {
+    const locations = drafts.get(host)?.locations ?? []
+    if (!locations.some((one) => one.path === path && one.isExact === isExact))
+      locations.push({ path, isExact, backend, rules: rulesOf(ingress, options) })
+  }
   for (const ingress of all.filter(isCanary)) addCanary(drafts, ingress)
   const patterned = hostsWithPatterns(ingresses)
   const certified = new Set(ingresses.flatMap(({ spec }) => (spec.tls ?? []).flatMap(({ hosts = [] }) => hosts)))
@@ -121,18 +106,16 @@ export function routeOf(servers: Servers, host: string, path: string, isSecure: 
 
 /** A host by its name, then by a wildcard for its first label, then what is for all hosts. */
 function serverOf(servers: Servers, host: string): Server | undefined {
-  for (const name of [host, host.replace(/^[^.]+/, '*'), '']) if (Object.hasOwn(servers, name)) return servers[name]
+  for (const name of hostPatterns(host)) if (Object.hasOwn(servers, name)) return servers[name]
   return undefined
 }
 
 function locationOf({ locations, hasPatterns }: Server, path: string): Location | undefined {
   if (hasPatterns) return locations.find((location) => goRegExp(`(?i)^${location.path}`)?.test(path))
-  return locations.find((one) => one.isExact && one.path === path) ?? locations.find((one) => isBelow(path, one))
-}
-
-/** By elements of the path: `/foo` is above `/foo/bar` and not above `/foobar`. */
-function isBelow(path: string, { path: prefix, isExact }: Location): boolean {
-  return !isExact && `${path}/`.startsWith(prefix.endsWith('/') ? prefix : `${prefix}/`)
+  return (
+    locations.find((one) => one.isExact && one.path === path) ??
+    locations.find((one) => !one.isExact && isBelow(path, one.path))
+  )
 }
 
 /** nginx' `rewrite`: the target takes the place of the whole path, with what the groups of the path's pattern caught. */
@@ -146,14 +129,12 @@ function rewritten({ path: pattern, rules: { rewriteTarget } }: Location, path: 
 
 /** Beside each path that another Ingress has for another Service. */
 function addCanary(drafts: ReadonlyMap<string, Draft>, ingress: Ingress): void {
-  for (const { host = '', http } of ingress.spec.rules ?? [])
-    for (const { path = '/', pathType, backend } of http?.paths ?? []) {
-      const locations = drafts.get(host)?.locations ?? []
-      const at = locations.findIndex((one) => one.path === path && one.isExact === (pathType === 'Exact'))
-      const found = locations[at]
-      if (!found || found.canary || !backend.service) continue
-      locations[at] = { ...found, canary: { backend: backendOf(ingress, backend.service), policy: canaryOf(ingress) } }
-    }
+  for (const { host, path, isExact, backend } of pathsOf(ingress)) {
+    const locations = drafts.get(host)?.locations ?? []
+    const at = locations.findIndex((one) => one.path === path && one.isExact === isExact)
+    const found = locations[at]
+    if (found && !found.canary) locations[at] = { ...found, canary: { backend, policy: canaryOf(ingress) } }
+  }
 }
 
 function hostsWithPatterns(ingresses: readonly Ingress[]): ReadonlySet<string> {
@@ -165,17 +146,6 @@ function hostsWithPatterns(ingresses: readonly Ingress[]): ReadonlySet<string> {
       .map(({ host = '' }) => host)
   })
   return new Set(hosts)
-}
-
-function backendOf({ metadata }: Ingress, service: IngressServiceBackend): Backend {
-  return { namespace: metadata.namespace ?? '', ingress: metadata.name, service }
-}
-
-/** Of two that were made in the same second, the one whose name is the later comes first, as upstream has it. */
-function byAge(a: Ingress, b: Ingress): number {
-  const [left, right] = [a.metadata.creationTimestamp ?? '', b.metadata.creationTimestamp ?? '']
-  if (left !== right) return left < right ? -1 : 1
-  return `${a.metadata.namespace}/${a.metadata.name}` > `${b.metadata.namespace}/${b.metadata.name}` ? -1 : 1
 }
 
 /** The longest first: nginx takes the first expression that matches. */

@@ -320,13 +320,13 @@ describe('what a pod refers to', () => {
 
   it('is refused when it is storage that is not simulated', async () => {
     const { api, runFor, state } = await world()
-    api.putPod('nfs', {
+    api.putPod('iscsi', {
       containers: [{ name: 'c', image: 'nginx:1.26', volumeMounts: [{ name: 'v', mountPath: '/data' }] }],
-      volumes: [{ name: 'v', nfs: { server: 'x', path: '/' } }],
+      volumes: [{ name: 'v', iscsi: { targetPortal: 'x', iqn: 'iqn.2026-01.test:a', lun: 0 } }],
     })
     await runFor(5)
-    expect(state('nfs')?.waiting?.reason).toBe('ContainerCreating')
-    expect(api.events('nfs')[0]).toContain('volumes of type nfs are not supported in this simulation')
+    expect(state('iscsi')?.waiting?.reason).toBe('ContainerCreating')
+    expect(api.events('iscsi')[0]).toContain('volumes of type iscsi are not supported in this simulation')
   })
 })
 

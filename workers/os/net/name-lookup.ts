@@ -90,3 +90,11 @@ export function dnsOf({ fs }: Host): Record<'servers' | 'searches' | 'options', 
   const values = (key: string) => lines.flatMap(([first, ...rest]) => (first === key ? rest : []))
   return { servers: values('nameserver'), searches: values('search'), options: values('options') }
 }
+
+/** `host:port` with the host as an address; undefined if the name does not resolve. */
+export async function resolveEndpoint(host: Host, endpoint: string): Promise<string | undefined> {
+  const [name = '', port] = endpoint.split(':')
+  if (isAddress(name)) return endpoint
+  const found = await lookUp(host, name)
+  return found.found ? `${found.addresses[0]}:${port}` : undefined
+}

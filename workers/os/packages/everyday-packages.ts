@@ -1,6 +1,8 @@
 // Packages that installation scripts name, and that no machine image is built from.
+
 import { binaries, binary } from '../fs/executable.ts'
 import type { ImageFiles } from '../fs/image.ts'
+import { serviceUnit } from '../systemd/install-service.ts'
 import type { Package, PackageFormat } from './package.ts'
 
 /** Name, version, description and programs. */
@@ -38,7 +40,6 @@ const placeholders: readonly Row[] = [
   ['ipvsadm', '1.31-5', 'IPVS tool', 'ipvsadm'],
   ['lvm2', '2.03.31-2', 'logical volume manager', 'lvm'],
   ['make', '4.4.1-2', 'build tool', 'make'],
-  ['nfs-common', '2.8.3-1', 'NFS client', 'showmount'],
   ['socat', '1.8.0.3-1', 'socket relay', 'socat'],
   ['sshpass', '1.10-1', 'password entry for ssh', 'sshpass'],
   ['tcpdump', '4.99.5-2', 'packet capture tool', 'tcpdump'],
@@ -65,6 +66,29 @@ const colordiff: Package = {
   files: { '/usr/bin/colordiff': { text: '#!/bin/sh\nexec diff "$@"\n', mode: 0o755 } },
 }
 
+const nfsClient: Package = {
+  name: 'nfs-common',
+  version: '2.8.3-1',
+  description: 'NFS client, for the volumes of pods',
+  files: {
+    ...binaries('/usr/sbin', ['showmount']),
+    '/usr/sbin/mount.nfs': { text: binary('not-simulated'), mode: 0o755 },
+  },
+}
+
+const nfsServer: Package = {
+  name: 'nfs-kernel-server',
+  version: '2.8.3-1',
+  description: 'NFS server',
+  depends: [nfsClient.name],
+  service: 'nfs-server.service',
+  files: {
+    ...binaries('/usr/sbin', ['exportfs', 'rpc.nfsd']),
+    '/etc/exports': '# See exports(5). Example: /srv/share *(rw,no_root_squash,no_subtree_check)\n',
+    '/usr/lib/systemd/system/nfs-server.service': `${serviceUnit('NFS server and services', 'ExecStart=/usr/sbin/rpc.nfsd\nExecReload=/usr/sbin/exportfs -r')}Alias=nfs-kernel-server.service\n`,
+  },
+}
+
 export function everydayPackages(format: PackageFormat): Package[] {
   const define = (
     [name, version, description, programs = '']: Row,
@@ -86,6 +110,10 @@ export function everydayPackages(format: PackageFormat): Package[] {
       ),
     ),
     colordiff,
+    // On CentOS, one package has the client and the server.
+    ...(format === 'deb'
+      ? [nfsClient, nfsServer]
+      : [{ ...nfsClient, files: { ...nfsClient.files, ...nfsServer.files } }]),
     ...(format === 'rpm' ? [epelRelease] : []),
   ]
 }

@@ -62,6 +62,7 @@ const providers: ReadonlyMap<string, string> = new Map(
     'dnf-plugins-core': 'yum-utils',
     gnupg2: 'gnupg',
     'gpg-agent': 'gnupg-agent',
+    'nfs-server': 'nfs-kernel-server',
     'nfs-utils': 'nfs-common',
     'nmap-ncat': 'netcat-openbsd',
     'httpd-tools': 'apache2-utils',

@@ -60,7 +60,7 @@ function shapeOf({ protocol, part, payload }: MessageRecord): MessageShape {
   if (part === 'refused' || part === 'reset') return 'refused'
   if (protocol === 'cri' || protocol === 'dra' || protocol === 'csi') return 'cri'
   if (protocol === 'raft') return 'raft'
-  if (protocol === 'http' || protocol === 'tcp' || protocol === 'dns') return 'packet'
+  if (protocol === 'http' || protocol === 'tcp' || protocol === 'dns' || protocol === 'nfs') return 'packet'
   if (part === 'event') return 'watch'
   if (part === 'response') return isRefusal(payload) ? 'refused' : 'answer'
   if (part !== 'request') return 'read'

@@ -1,8 +1,8 @@
-// Charts of controllers whose images run as stand-ins, so nothing acts on their resources.
+// Charts of operators. Only cert-manager's controller acts on its resources; the other images run as stand-ins.
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import { argoCrds } from '../crds/argo-cd.ts'
-import { certManagerCrds } from '../crds/cert-manager.ts'
-import { type ChartSource, fullName, nameValues, service, when, workload } from './parts.ts'
+import { certManagerCrds, certManagerRules } from '../crds/cert-manager.ts'
+import { type ChartSource, fullName, namespace, nameValues, rbac, service, when, workload } from './parts.ts'
 
 const standInNote = 'The pods are stand-ins: they start and become ready, but do not act on custom resources.\n'
 
@@ -104,12 +104,14 @@ server:
 }
 
 function certManagerComponent(component: string, values: string, name: string): string {
+  const isController = component === 'controller'
   return workload({
     name,
     component,
     values,
     spec: `replicas: {{ ${values}.replicaCount }}\n`,
-    container: `name: cert-manager-${component}\nimage: quay.io/jetstack/cert-manager-${component}:{{ .Chart.AppVersion }}\n`,
+    pod: isController ? `serviceAccountName: ${fullName}\n` : '',
+    container: `name: cert-manager-${component}\nimage: quay.io/jetstack/cert-manager-${component}:{{ .Chart.AppVersion }}\n${isController ? `args:\n  - --cluster-resource-namespace=${namespace}\n` : ''}`,
   })
 }
 
@@ -140,13 +142,14 @@ cainjector:
       'or .Values.crds.enabled .Values.installCRDs',
       withKeepPolicy(certManagerCrds, '.Values.crds.keep'),
     ),
+    'templates/rbac.yaml': rbac(certManagerRules),
     'templates/deployment.yaml': certManagerComponent('controller', '.Values', fullName),
     'templates/webhook-deployment.yaml': certManagerComponent('webhook', '.Values.webhook', `${fullName}-webhook`),
     'templates/cainjector-deployment.yaml': when(
       '.Values.cainjector.enabled',
       certManagerComponent('cainjector', '.Values.cainjector', `${fullName}-cainjector`),
     ),
-    'templates/NOTES.txt': standInNote,
+    'templates/NOTES.txt': 'Self-signed and CA issuers work. ACME, Vault, Venafi and CA injection are not simulated.\n',
   },
 }
 
@@ -163,43 +166,5 @@ resources: {}
     }),
     'templates/NOTES.txt':
       'The pod is a stand-in and provisions nothing. The StorageClass local-path does provision volumes.\n',
-  },
-}
-
-export const traefik: ChartSource = {
-  description: 'The Traefik proxy, as a stand-in that routes nothing',
-  files: {
-    'values.yaml': `${nameValues}
-deployment:
-  replicas: 1
-resources: {}
-
-service:
-  type: LoadBalancer
-  annotations: {}
-
-ports:
-  web: {exposedPort: 80, nodePort: ""}
-  websecure: {exposedPort: 443, nodePort: ""}
-`,
-    'templates/deployment.yaml': workload({
-      spec: 'replicas: {{ .Values.deployment.replicas }}\n',
-      container: `name: traefik
-image: docker.io/traefik:{{ .Chart.AppVersion }}
-ports:
-  - {name: web, containerPort: 8000}
-  - {name: websecure, containerPort: 8443}
-`,
-    }),
-    'templates/service.yaml': service(
-      fullName,
-      '',
-      '.Values.service',
-      ...['web', 'websecure'].map(
-        (name) => [name, `{{ .Values.ports.${name}.exposedPort }}`, `.Values.ports.${name}.nodePort`] as const,
-      ),
-    ),
-    'templates/NOTES.txt':
-      'The pod is a stand-in and routes nothing. The charts ingress-nginx and nginx-gateway-fabric do route traffic.\n',
   },
 }

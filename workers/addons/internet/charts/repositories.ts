@@ -5,8 +5,9 @@ import { tarball } from '../archive.ts'
 import { gatewayFabric, ingressNginx, metricsServer } from './add-ons.ts'
 import { apache, nginx, podinfo, redis } from './applications.ts'
 import { chartRepositories, type RepositoryName } from './locations.ts'
-import { argoCd, certManager, openEbs, traefik } from './operators.ts'
+import { argoCd, certManager, openEbs } from './operators.ts'
 import { type ChartSource, helpers, qualify } from './parts.ts'
+import { traefik } from './traefik.ts'
 
 /** `chartVersion/appVersion` pairs, newest first. */
 type Listing = readonly [source: ChartSource, versions: string]

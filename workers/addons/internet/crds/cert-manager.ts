@@ -1,4 +1,4 @@
-// The kinds of cert-manager. No controller in the simulation acts on them.
+// The kinds of cert-manager, and the permissions of its controller.
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import {
   choice,
@@ -122,3 +122,16 @@ export const certManagerCrds: string = [
 ]
   .map(printYaml)
   .join('---\n')
+
+export const certManagerRules: readonly (readonly [group: string, resources: string, verbs?: string])[] = [
+  ['', 'secrets', 'get list watch create update patch'],
+  ['', 'events', 'create patch'],
+  ['cert-manager.io', 'certificates certificaterequests', 'get list watch create update patch delete'],
+  ['cert-manager.io', 'issuers clusterissuers'],
+  [
+    'cert-manager.io',
+    'certificates/status certificaterequests/status issuers/status clusterissuers/status',
+    'update patch',
+  ],
+  ['networking.k8s.io', 'ingresses'],
+]

@@ -1,7 +1,9 @@
 // The release manifests of the Gateway API, its controller and cert-manager.
+
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import type { Download } from '../download.ts'
 import { githubRepository } from '../github.ts'
+import { grant, manifest, object, rules } from '../manifests.ts'
 import { gatewayFabricSites } from './gateway-fabric.ts'
 
 const gatewayApi = async (version: string): Promise<string> =>
@@ -18,15 +20,32 @@ async function kustomization(directory: string, version: string): Promise<Record
 function certManagerDeployment(component: string, version: string): string {
   const name = component === 'controller' ? 'cert-manager' : `cert-manager-${component}`
   const labels = { app: name.replace('cert-manager-', ''), 'app.kubernetes.io/instance': 'cert-manager' }
-  const containers = [
-    { name: `cert-manager-${component}`, image: `quay.io/jetstack/cert-manager-${component}:v${version}` },
-  ]
+  const container = {
+    name: `cert-manager-${component}`,
+    image: `quay.io/jetstack/cert-manager-${component}:v${version}`,
+  }
+  const spec =
+    component === 'controller'
+      ? {
+          serviceAccountName: name,
+          containers: [{ ...container, args: ['--cluster-resource-namespace=cert-manager'] }],
+        }
+      : { containers: [container] }
   return printYaml({
     apiVersion: 'apps/v1',
     kind: 'Deployment',
     metadata: { name, namespace: 'cert-manager', labels },
-    spec: { replicas: 1, selector: { matchLabels: labels }, template: { metadata: { labels }, spec: { containers } } },
+    spec: { replicas: 1, selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
   })
+}
+
+async function certManagerRbac(): Promise<string> {
+  const { certManagerRules } = await import('../crds/cert-manager.ts')
+  const account = 'cert-manager/cert-manager'
+  return manifest([
+    object('ServiceAccount', account),
+    ...grant('cert-manager-controller', account, rules(...certManagerRules)),
+  ])
 }
 
 const certManager = 'github.com/(cert-manager|jetstack)/cert-manager/releases/download/v{version}'
@@ -52,6 +71,7 @@ export const operatorSites: readonly Download[] = [
       [
         printYaml({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'cert-manager' } }),
         await certManagerCrds(),
+        await certManagerRbac(),
         ...['cainjector', 'controller', 'webhook'].map((component) => certManagerDeployment(component, version)),
       ].join('---\n'),
   },

@@ -1,5 +1,5 @@
 // Volumes of a pod that are claims: which folder of the machine each one is. Like the volume manager's desired state of
-// the world populator, and pkg/volume/local and hostpath. Of volumes that are not on the node, only CSI volumes are simulated.
+// the world populator, and pkg/volume/local and hostpath. Of volumes that are not on the node, only CSI and NFS volumes are simulated.
 
 import { foreignClaimProblem } from '../../../apis/core/pod/ephemeral-volumes.ts'
 import { claimOf } from '../../../apis/core/pod/volume-claims.ts'
@@ -13,7 +13,7 @@ import { NetworkError } from '../../../simulation/network-error.ts'
 import type { CsiVolumes } from './csi-volumes.ts'
 import { MountError } from './mount-error.ts'
 
-/** The volume as a folder of the machine. Rejects with a {@link MountError}. */
+/** The volume as a folder of the machine, or with its NFS source. Rejects with a {@link MountError}. */
 export async function setUpClaim(
   client: RestClient,
   fs: FileSystem,
@@ -47,6 +47,11 @@ async function find(
   const { spec, metadata } = bound
   const { claimRef, local, hostPath } = spec
   if (claimRef?.uid !== claim.metadata.uid) throw new MountError('PVC is not bound')
+  if (spec.nfs)
+    return {
+      ...volume,
+      nfs: { ...spec.nfs, readOnly: spec.nfs.readOnly || (spec.mountOptions?.includes('ro') ?? false) },
+    }
   const path = spec.csi ? await (await csi.get()).setUp(pod, bound, spec.csi) : (local?.path ?? hostPath?.path)
   if (path === undefined)
     throw new MountError(`persistent volumes of type ${sourceOf(spec)} are not supported in this simulation`)

@@ -1,5 +1,5 @@
 // Sets up the volumes that a pod's containers mount, and says why when it can't. Files lie under the pod's folder on the
-// machine's disk; claims are folders of the machine itself. Other storage needs a CSI driver.
+// machine's disk; claims are folders of the machine itself. Other storage is NFS, or needs a CSI driver.
 
 import type { Container, Pod, Volume } from '../../../apis/core/types.ts'
 import type { RestClient } from '../../../client-go/rest-client.ts'
@@ -14,6 +14,7 @@ import { NotSyncedError } from '../watched-objects.ts'
 import { writeAtomically } from './atomic-writer.ts'
 import type { CsiVolumes } from './csi-volumes.ts'
 import { MountError, NotAttachedError } from './mount-error.ts'
+import type { NfsVolumes } from './nfs-volumes.ts'
 import { type ContentSources, volumeContent } from './volume-content.ts'
 
 /** Who knows the pod as it is now: files made anew show that, whatever it was when they were first made. */
@@ -39,6 +40,7 @@ export class VolumeManager {
   readonly #client: RestClient
   readonly #csi: Late<CsiVolumes>
   #usesCsi = false
+  #nfs: NfsVolumes | undefined
 
   constructor(host: Host, sources: ContentSources, events: PodEvents, client: RestClient, nodeName: string) {
     this.#csi = new Late(host, async () => {
@@ -116,6 +118,7 @@ export class VolumeManager {
     this.#mounted.delete(uid)
     this.#claimed.delete(uid)
     if (this.#usesCsi) this.#csi.use((csi) => csi.tearDown(uid))
+    this.#nfs?.tearDown(uid)
     this.#host.disk.remove(podFolder(uid))
     this.#sources.objects.release(uid)
     this.#sources.tokens.release(uid)
@@ -163,7 +166,7 @@ export class VolumeManager {
   async #setUp(pod: Pod, volume: Volume): Promise<void> {
     if (volume.emptyDir) return this.#createDirectory(pod, volume)
     if (volume.hostPath) return this.#checkHostPath(volume.hostPath.path, volume.hostPath.type ?? '')
-    if (volume.persistentVolumeClaim || volume.ephemeral) return this.#setUpClaim(pod, volume)
+    if (volume.persistentVolumeClaim || volume.ephemeral || volume.nfs) return this.#setUpClaim(pod, volume)
     if (!isProjection(volume))
       throw new MountError(`volumes of type ${sourceOf(volume)} are not supported in this simulation`)
     const payload = await volumeContent(this.#sources, pod, volume)
@@ -175,11 +178,18 @@ export class VolumeManager {
   async #setUpClaim(pod: Pod, volume: Volume): Promise<void> {
     await this.#host.clock.sleep(this.#host.random.below(populatorMs))
     const { setUpClaim } = await this.#host.load(() => import('./claim-volumes.ts'))
-    const folder = await setUpClaim(this.#client, this.#host.fs, this.#csi, pod, volume)
-    this.#checkHostPath(folder.hostPath?.path ?? '', folder.hostPath?.type ?? '')
+    const found = volume.nfs ? volume : await setUpClaim(this.#client, this.#host.fs, this.#csi, pod, volume)
     const uid = pod.metadata.uid ?? ''
+    const folder = found.nfs ? await (await this.#nfsVolumes()).setUp(uid, found, found.nfs) : found
+    this.#checkHostPath(folder.hostPath?.path ?? '', folder.hostPath?.type ?? '')
     const claimed = this.#claimed.get(uid) ?? new Map<string, Volume>()
     this.#claimed.set(uid, claimed.set(volume.name, folder))
+  }
+
+  async #nfsVolumes(): Promise<NfsVolumes> {
+    const module = await this.#host.load(() => import('./nfs-volumes.ts'))
+    this.#nfs ??= new module.NfsVolumes(this.#host)
+    return this.#nfs
   }
 
   #createDirectory(pod: Pod, volume: Volume): void {

@@ -27,7 +27,11 @@ export function volumeMounts(host: Host, pod: Pod, container: Container, expand:
     return {
       containerPath: mount.mountPath.length > 1 ? mount.mountPath.replace(/\/$/, '') : mount.mountPath,
       hostPath,
-      readonly: mount.readOnly === true || isProjection(volume) || volume.persistentVolumeClaim?.readOnly === true,
+      readonly:
+        mount.readOnly === true ||
+        isProjection(volume) ||
+        volume.persistentVolumeClaim?.readOnly === true ||
+        volume.nfs?.readOnly === true,
       ...(isInMemory(volume) && { tmpfsBytes: tmpfsBytes(host, pod, volume) }),
     }
   })

@@ -4,9 +4,9 @@ import type { Node, Pod, Service } from '../../apis/core/types.ts'
 import { ingresses } from '../../apis/networking/resources.ts'
 import type { Ingress, IngressLoadBalancerIngress } from '../../apis/networking/types.ts'
 import { nodes, pods, services } from '../../apis/resources.ts'
-import { ApiError, type RestClient } from '../../client-go/rest-client.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
+import { ApiError, type RestClient } from '../rest-client.ts'
 
 export type StatusOptions = {
   /** `--publish-service`: whose addresses they are; '' for those of the nodes that the controller runs on. */
@@ -30,15 +30,15 @@ export async function publishStatus(host: Host, options: StatusOptions, isLeavin
     const others = isLeaving ? await siblings(options) : []
     if (others.length > 1) return
     const addresses = isLeaving ? [] : (await addressesOf(options)).sort(byName)
-    for (const ingress of options.list()) await update(options.client, ingress, addresses)
+    for (const ingress of options.list()) await setAddresses(options.client, ingress, addresses)
   } catch (error) {
     if (!(error instanceof ApiError || error instanceof NetworkError)) throw error
     host.stdio.stderr(`error updating ingress status: ${error.message}\n`)
   }
 }
 
-async function update(client: RestClient, ingress: Ingress, addresses: readonly Address[]): Promise<void> {
-  if (deepEqual([...(ingress.status?.loadBalancer?.ingress ?? [])].sort(byName), addresses)) return
+export async function setAddresses(client: RestClient, ingress: Ingress, addresses: readonly Address[]): Promise<void> {
+  if (deepEqual([...(ingress.status?.loadBalancer?.ingress ?? [])].sort(byName), [...addresses].sort(byName))) return
   const { namespace = '', name } = ingress.metadata
   const current = await client.get<Ingress & { kind: string; apiVersion: string }>(ingresses, namespace, name)
   const loadBalancer = addresses.length > 0 ? { ingress: addresses } : {}

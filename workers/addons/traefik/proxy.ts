@@ -1,0 +1,115 @@
+// Traefik's entry points: they end TLS, find a router and pass the request to one of its endpoints in turn.
+import { accessLogDate } from '../../apimachinery/log-dates.ts'
+import { hostPatterns } from '../../client-go/ingress/routing.ts'
+import { issueKeyPair } from '../../lib/x509/issue.ts'
+import { certificateProblem } from '../../lib/x509/server-certificate.ts'
+import { resolveEndpoint } from '../../os/net/name-lookup.ts'
+import type { Http, HttpResponse } from '../../protocols/http.ts'
+import type { Host, ServerExchange } from '../../simulation/host.ts'
+import { NetworkError } from '../../simulation/network-error.ts'
+import type { EntryPoint, Options } from './options.ts'
+import { findRouter, type Router } from './routers.ts'
+
+type Configuration = {
+  readonly routers: readonly Router[]
+  readonly endpoints: ReadonlyMap<Router, readonly string[]>
+  /** As PEM, by host. */
+  readonly certificates: ReadonlyMap<string, string>
+}
+
+const timeoutMs = 30_000
+
+export class TraefikProxy {
+  configuration: Configuration = { routers: [], endpoints: new Map(), certificates: new Map() }
+  readonly #host: Host
+  readonly #options: Options
+  readonly #defaultCertificate: string
+  readonly #turns = new WeakMap<Router, number>()
+  #requests = 0
+
+  constructor(host: Host, options: Options) {
+    this.#host = host
+    this.#options = options
+    const notBeforeMs = host.clock.unixMs()
+    const subject = { commonName: 'TRAEFIK DEFAULT CERT', organizations: [] }
+    const template = {
+      subject,
+      dnsNames: ['traefik.default'],
+      notBeforeMs,
+      notAfterMs: notBeforeMs + 365 * 86_400_000,
+      usages: ['server auth'],
+    }
+    this.#defaultCertificate = issueKeyPair(template, 'traefik').certificate
+    for (const entryPoint of options.entryPoints)
+      host.network.listen<Http>('http', entryPoint.port, (exchange) => this.#serve(entryPoint, exchange))
+  }
+
+  async #serve(entryPoint: EntryPoint, exchange: ServerExchange<Http>): Promise<void> {
+    const { handshake } = exchange.request
+    if (!handshake) return exchange.respond(await this.#answer(entryPoint, exchange))
+    const { serverName, authorities } = handshake
+    const certificate =
+      hostPatterns(serverName)
+        .map((name) => this.configuration.certificates.get(name))
+        .find(Boolean) ?? this.#defaultCertificate
+    if (
+      authorities !== undefined &&
+      certificateProblem(certificate, serverName, authorities, this.#host.clock.unixMs())
+    )
+      return exchange.respond({ status: 0, headers: {}, body: '', certificate })
+    exchange.respond({ ...(await this.#answer(entryPoint, exchange)), certificate })
+  }
+
+  async #answer(entryPoint: EntryPoint, exchange: ServerExchange<Http>): Promise<HttpResponse> {
+    const { handshake, ...request } = exchange.request
+    const { method, path, headers } = request
+    if (entryPoint.name === 'traefik' && path === '/ping' && this.#options.hasPing) return text(200, 'OK')
+    const { host = '' } = headers
+    const client = exchange.peer.address.replace(/:\d+$/, '')
+    const router = findRouter(this.configuration.routers, entryPoint, handshake !== undefined, host, path)
+    const endpoint = router && this.#nextEndpoint(router)
+    const forwarded = {
+      'x-forwarded-for': client,
+      'x-forwarded-host': host,
+      'x-forwarded-port': /:(\d+)$/.exec(host)?.[1] ?? (handshake ? '443' : '80'),
+      'x-forwarded-proto': handshake ? 'https' : 'http',
+      'x-forwarded-server': this.#host.hostname,
+      'x-real-ip': client,
+    }
+    const response = endpoint
+      ? await this.#pass(endpoint, { ...request, headers: { ...headers, ...forwarded } })
+      : router
+        ? text(503, 'no available server\n')
+        : text(404, '404 page not found\n')
+    if (this.#options.hasAccessLog) {
+      const name = router ? `${router.backend.namespace}-${router.backend.ingress}@kubernetes` : '-'
+      const date = accessLogDate(this.#host.clock.timestamp())
+      this.#host.stdio.stdout(
+        `${client} - - [${date}] "${method} ${path} HTTP/1.1" ${response.status} ${response.body.length} "-" "-" ${++this.#requests} "${name}" "${endpoint ? `http://${endpoint}` : '-'}"\n`,
+      )
+    }
+    return response
+  }
+
+  #nextEndpoint(router: Router): string | undefined {
+    const endpoints = this.configuration.endpoints.get(router) ?? []
+    const turn = this.#turns.get(router) ?? 0
+    this.#turns.set(router, turn + 1)
+    return endpoints[turn % endpoints.length]
+  }
+
+  async #pass(endpoint: string, request: Http['request']): Promise<HttpResponse> {
+    try {
+      const address = await resolveEndpoint(this.#host, endpoint)
+      if (address) return await this.#host.network.call<Http>('http', address, request, { timeoutMs })
+    } catch (error) {
+      if (!(error instanceof NetworkError)) throw error
+      if (error.code !== 'refused' && error.code !== 'reset') return text(504, 'Gateway Timeout')
+    }
+    return text(502, 'Bad Gateway')
+  }
+}
+
+function text(status: number, body: string): HttpResponse {
+  return { status, headers: { 'content-type': 'text/plain; charset=utf-8', 'content-length': `${body.length}` }, body }
+}

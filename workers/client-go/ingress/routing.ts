@@ -1,0 +1,48 @@
+// What the Ingress API says about routing. Each controller adds its own precedence and annotations.
+import type { Ingress, IngressServiceBackend } from '../../apis/networking/types.ts'
+
+export type Backend = {
+  readonly namespace: string
+  /** The Ingress that leads there. */
+  readonly ingress: string
+  readonly service: IngressServiceBackend
+}
+
+export type IngressPath = {
+  readonly ingress: Ingress
+  /** `a.example`, `*.a.example`, or '' for any. */
+  readonly host: string
+  readonly path: string
+  readonly isExact: boolean
+  readonly backend: Backend
+}
+
+/** The paths that lead to a Service. */
+export function pathsOf(ingress: Ingress): IngressPath[] {
+  return (ingress.spec.rules ?? []).flatMap(({ host = '', http }) =>
+    (http?.paths ?? []).flatMap(({ path = '/', pathType, backend: { service } }) =>
+      service ? [{ ingress, host, path, isExact: pathType === 'Exact', backend: backendOf(ingress, service) }] : [],
+    ),
+  )
+}
+
+/** The hosts of rules that match a host name, the most specific first. */
+export function hostPatterns(host: string): string[] {
+  return [host, host.replace(/^[^.]+/, '*'), '']
+}
+
+/** By elements of the path: `/foo/bar` is below `/foo`, and `/foobar` is not. */
+export function isBelow(path: string, prefix: string): boolean {
+  return `${path}/`.startsWith(prefix.endsWith('/') ? prefix : `${prefix}/`)
+}
+
+export function backendOf({ metadata }: Ingress, service: IngressServiceBackend): Backend {
+  return { namespace: metadata.namespace ?? '', ingress: metadata.name, service }
+}
+
+/** Of two that were made in the same second, the one whose name is the later comes first, as upstream has it. */
+export function byAge(a: Ingress, b: Ingress): number {
+  const [left, right] = [a.metadata.creationTimestamp ?? '', b.metadata.creationTimestamp ?? '']
+  if (left !== right) return left < right ? -1 : 1
+  return `${a.metadata.namespace}/${a.metadata.name}` > `${b.metadata.namespace}/${b.metadata.name}` ? -1 : 1
+}
