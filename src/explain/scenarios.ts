@@ -2,7 +2,7 @@
 import { create } from 'zustand'
 import type { Fault } from '../../workers/contract/fault.ts'
 import type { ObjectView } from '../../workers/contract/views.ts'
-import type { WalkthroughKind } from '../../workers/contract/walkthrough.ts'
+import type { ScenarioKind } from '../../workers/contract/walkthrough.ts'
 import * as commands from '../bridge/commands.ts'
 import { resumeCluster } from '../bridge/walkthrough.ts'
 import { currentCluster, type ReadonlyMirror } from '../state/cluster-store.ts'
@@ -19,7 +19,7 @@ export const useScenario = create<{ readonly command: string; readonly hasFailed
 }))
 
 /** A command or a fault. Undefined while the default namespace has no Deployment with a Ready pod. */
-export function scenarioOf(kind: WalkthroughKind, cluster: ReadonlyMirror): string | Fault | undefined {
+export function scenarioOf(kind: ScenarioKind, cluster: ReadonlyMirror): string | Fault | undefined {
   const list = (plural: string): readonly ObjectView[] =>
     objectsOf(cluster, plural).filter(({ namespace }) => namespace === 'default')
   if (kind === 'pod')
@@ -39,15 +39,18 @@ export function scenarioOf(kind: WalkthroughKind, cluster: ReadonlyMirror): stri
       return { type: 'power', machine: pod.pod.node, on: false }
     case 'request': {
       const services = list('services')
-      const web = services.findLast(
-        ({ service }) => service?.firstPort === 80 && service.clusterIP !== 'None' && service.endpoints.length > 0,
-      )
+      const usable = services.filter(({ name, service }) => name !== 'kubernetes' && service?.clusterIP !== 'None')
+      // A pod that has just become Ready is not listed as an endpoint yet.
+      const web =
+        usable.findLast(({ service }) =>
+          [...(service?.endpoints ?? []), ...(service?.unready ?? [])].includes(pod.uid),
+        ) ?? usable.find(({ name }) => name === deployment.name)
       const name = web?.name ?? unusedName(deployment.name, services)
-      // kube-proxy updates its rules at most once a second.
-      const expose = web
-        ? ''
-        : `kubectl expose deployment ${deployment.name} --name=${name} --port=80 -n default && sleep 2 && `
-      return `${expose}kubectl run ${unusedName('client', list('pods'))} --rm -i --restart=Never --image=busybox -n default -- wget -T 5 -qO- ${name}`
+      const port = web?.service?.firstPort ?? 80
+      const expose = web ? '' : `kubectl expose deployment ${deployment.name} --name=${name} --port=80 -n default && `
+      // The pause lets the kubelet report the client as Running, and kube-proxy write the rules of a new Service.
+      const script = `sleep 3; wget -T 5 -qO- ${name}${port === 80 ? '' : `:${port}`}`
+      return `${expose}kubectl run ${unusedName('client', list('pods'))} --rm -i --restart=Never --image=busybox -n default -- sh -c '${script}'`
     }
   }
 }
@@ -60,7 +63,7 @@ function unusedName(base: string, taken: readonly ObjectView[]): string {
 }
 
 /** Plays a walkthrough at Auto speed, from the present. `command` replaces the scenario's own. */
-export async function startScenario(kind: WalkthroughKind, command?: string): Promise<void> {
+export async function startScenario(kind: ScenarioKind, command?: string): Promise<void> {
   await commands.setSpeed('story')
   await resumeCluster()
   const action = command ?? scenarioOf(kind, currentCluster())

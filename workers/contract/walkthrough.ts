@@ -1,7 +1,10 @@
 // Step lists and node outages.
 import type { Fact } from './causes.ts'
 
-export type WalkthroughKind = 'pod' | 'rollout' | 'deletion' | 'request' | 'node-failure'
+/** The kinds that have a button to start them. A `request` goes to the Service that is its subject. */
+export type ScenarioKind = 'pod' | 'rollout' | 'deletion' | 'request' | 'node-failure'
+/** A `pod-request` involves no Service, and a `lookup` fails before any connection. */
+export type WalkthroughKind = ScenarioKind | 'pod-request' | 'lookup'
 
 /** What a kernel does with a request's first packet. From `hop-policy-deny` on, it goes no further. */
 export type HopStepKey =
@@ -45,6 +48,7 @@ export type WalkthroughStepKey =
   | 'connect-outside'
   | 'endpoints'
   | 'connect-direct'
+  | 'connect-local'
   | 'dns-failed'
   | 'deliver'
   | 'connected'
@@ -69,7 +73,7 @@ export type WalkthroughStep = {
   readonly atMs: number
   /** Component IDs, in the order in which information flows. */
   readonly path: readonly string[]
-  /** `component:ID`, `object:UID` and `machine:NAME`. */
+  /** `component:ID`, `object:UID` and `machine:NAME`: everything that the sentence names. */
   readonly spotlight: readonly string[]
 }
 

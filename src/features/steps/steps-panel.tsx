@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef } from 'react'
-import type { WalkthroughKind } from '../../../workers/contract/walkthrough.ts'
+import type { ScenarioKind } from '../../../workers/contract/walkthrough.ts'
 import { chaos } from '../../bridge/commands.ts'
 import { resumeCluster } from '../../bridge/walkthrough.ts'
 import { CommandText } from '../../explain/command-text.tsx'
@@ -12,7 +12,7 @@ import { useWalkthrough } from '../../state/walkthrough.ts'
 import { Button } from '../../ui/button.tsx'
 import './steps-panel.css'
 
-const kinds: readonly WalkthroughKind[] = ['pod', 'rollout', 'deletion', 'request', 'node-failure']
+const kinds: readonly ScenarioKind[] = ['pod', 'rollout', 'deletion', 'request', 'node-failure']
 
 /** The current step list, and a button to start each kind of walkthrough. */
 export function StepsPanel(): ReactNode {

@@ -1,4 +1,6 @@
 // A sentence for each kind of trace record: `plain` for beginners, `exact` with protocol details.
+import { plainError } from './errors.ts'
+
 type Values = Readonly<Record<string, string | number>>
 type Sentence = { readonly plain: (v: Values) => string; readonly exact: (v: Values) => string }
 
@@ -115,12 +117,15 @@ export const facts = {
     (v) => `${where(v['who'])} calls the container runtime: ${v['text']}.`,
   ),
   'cri-answer': one(
-    (v) => (v['error'] ? `The container runtime failed: ${v['error']}.` : 'The container runtime completed the call.'),
+    (v) =>
+      v['error']
+        ? `The container runtime reports an error. ${capital(plainError(v['error']))}`
+        : 'The container runtime completed the call.',
     (v) => (v['error'] ? `containerd returns an error: ${v['error']}` : `containerd returns ${v['text']}.`),
   ),
   registry: one(
-    () => 'containerd requests the image from the registry.',
-    (v) => `containerd asks the registry: ${v['text']}.`,
+    (v) => `${where(v['who'])} requests image data from the registry.`,
+    (v) => `${where(v['who'])} asks the registry: ${v['text']}.`,
   ),
   internet: one(
     (v) =>
@@ -189,11 +194,12 @@ export const facts = {
     (v) => `The taints of node ${v['name']} change: +[${v['add'] ?? ''}] −[${v['remove'] ?? ''}].`,
   ),
   'node-silent': one(
-    (v) => `${v['name']} has sent no heartbeat for ${v['silentSeconds']} s, so it becomes NotReady.`,
+    (v) =>
+      `The last heartbeat seen from ${v['name']} is ${v['silentSeconds']} s old, past the grace period, so it becomes NotReady.`,
     (v) => `The Lease and status of ${v['name']} were not renewed for ${v['silentSeconds']} s: Ready becomes Unknown.`,
   ),
   collect: one((v) => `${named(v)} is garbage collected: ${v['why'] ?? 'its owner is gone'}.`),
-  retry: one((v) => `The attempt failed and will be retried: ${v['error']}`),
+  retry: one((v) => `The attempt failed and will be retried: ${plainError(v['error'])}`),
   denied: one((v) => `Forbidden: ${v['reason']}`),
   decision: one((v) => `${last(v['who'])} decides: ${v['decision']} ${named(v)}.`),
   sandbox: one(
@@ -205,7 +211,10 @@ export const facts = {
   ),
   pulling: one((v) => `${v['machine']} pulls the image ${v['image']}.`),
   pulled: one((v) => `${v['machine']} has pulled the image ${v['image']}.`),
-  'pull-failed': one((v) => `The image could not be pulled: ${v['image'] ?? ''} ${v['message'] ?? v['error'] ?? ''}`),
+  'pull-failed': one(
+    (v) => capital(plainError(v['message'] ?? v['error'])),
+    (v) => `The image could not be pulled: ${v['image'] ?? ''} ${v['message'] ?? v['error'] ?? ''}`,
+  ),
   container: one((v) => `Container ${v['container']} of ${v['name']} is ${v['change']}.`),
   exited: one(
     (v) =>
@@ -223,20 +232,20 @@ export const facts = {
 }
 
 function criPlain(v: Values): string {
-  const node = String(v['who']).replace(/\/.*$/, '')
+  const caller = where(v['who']).replace(/^kubelet/, 'The kubelet')
   switch (v['call']) {
     case 'RunPodSandbox':
-      return `The kubelet on ${node} creates the sandbox for Pod ${v['subject']}.`
+      return `${caller} creates the sandbox for Pod ${v['subject']}.`
     case 'PullImage':
-      return `The kubelet on ${node} requests the image ${v['subject']}.`
+      return `${caller} requests the image ${v['subject']}.`
     case 'CreateContainer':
-      return `The kubelet on ${node} creates container ${v['subject']}.`
+      return `${caller} creates container ${v['subject']}.`
     case 'StartContainer':
-      return `The kubelet on ${node} starts the container.`
+      return `${caller} starts the container.`
     case 'StopContainer':
-      return `The kubelet on ${node} stops a container.`
+      return `${caller} stops a container.`
     default:
-      return `The kubelet on ${node} calls the container runtime: ${v['call']}.`
+      return `${caller} calls the container runtime: ${v['call']}.`
   }
 }
 

@@ -1,5 +1,6 @@
 import type { Fact } from '../../../workers/contract/causes.ts'
 import type { WalkthroughStepKey } from '../../../workers/contract/walkthrough.ts'
+import { plainError } from './errors.ts'
 import { hopSteps } from './hop-steps.ts'
 
 type Step = { readonly title: string; readonly text: (v: Fact['values']) => string }
@@ -65,7 +66,7 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
     (v) => `The kubelet reports ${v['name']} as Ready. It can now receive traffic at ${v['ip']}.`,
   ),
   finished: step('The pod has finished', (v) => `Pod ${v['name']} ends in the phase ${v['phase']}.`),
-  warning: step('A warning is reported', (v) => `${v['name']}: ${v['message']} (${v['reason']})`),
+  warning: step('A warning is reported', (v) => `Warning for ${v['name']}: ${plainError(v['message'])}`),
 
   'new-replica-set': step(
     'A new ReplicaSet is created',
@@ -129,6 +130,10 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
     'The client connects',
     (v) => `“${v['client']}” connects directly to pod ${v['service']} at ${v['address']}.`,
   ),
+  'connect-local': step(
+    'The client connects',
+    (v) => `The connection stays inside pod ${v['service']}: its containers share one IP address and localhost.`,
+  ),
   connect: step(
     'The client connects',
     (v) => `“${v['client']}” connects to ${v['address']}. The address stands for the Service, not for one pod.`,
@@ -139,18 +144,19 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
   ),
   endpoints: step(
     'The Service has endpoints',
-    (v) =>
-      `Service ${v['service']} has ${count(v['count'], 'ready endpoint')}. kube-proxy has already written a rule for each.`,
+    (v) => `Service ${v['service']} has ${count(v['count'], 'ready endpoint')}. kube-proxy’s rules choose among them.`,
   ),
   deliver: step(
     'The container receives it',
     (v) => `The container ${v['container']} in pod ${v['name']} listens on ${v['address']} and accepts the connection.`,
   ),
   connected: step('The connection works', (v) => `The packet reaches ${v['name']}, and the reply finds its way back.`),
-  respond: step(
-    'The pod responds',
-    (v) => `${v['name']} responds with HTTP ${v['status']}. The request never passed through the API server.`,
-  ),
+  respond: step('The pod responds', (v) => {
+    const response = `${v['name']} responds with HTTP ${v['status']}.`
+    if (v['isClientPending']) return `${response} The client already runs; its status in the API lags behind.`
+    if (v['isSameNode']) return `${response} The client is on the same node, so the request never left it.`
+    return `${response} The request never passed through the API server.`
+  }),
   'no-endpoints': step(
     'The Service has no endpoints',
     (v) =>
@@ -202,6 +208,8 @@ export const steps = {
     rollout: 'Rolling update',
     deletion: 'Deleted pod',
     request: 'Request to a Service',
+    'pod-request': 'Request to a pod',
+    lookup: 'Name lookup',
     'node-failure': 'Node failure',
   },
   caption: 'Caption',

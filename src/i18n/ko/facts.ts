@@ -1,4 +1,5 @@
 // A sentence for each kind of trace record: `plain` for beginners, `exact` with protocol details.
+import { plainError } from './errors.ts'
 import { josa } from './josa.ts'
 import { kindName } from './kind-name.ts'
 
@@ -11,7 +12,7 @@ const full = (v: Values): string => `${[v['namespace'], v['name']].filter(Boolea
 const one = (plain: (v: Values) => string, exact = plain): Sentence => ({ plain, exact })
 const where = (id: unknown): string => {
   const [machine, program] = String(id ?? '').split('/')
-  return program === undefined ? String(machine) : `${machine}의 ${program}`
+  return program === undefined ? String(machine).replace(/^pod (.*)/, '$1 파드') : `${machine}의 ${program}`
 }
 
 const changes: Readonly<Record<string, string>> = {
@@ -127,12 +128,15 @@ export const facts = {
     (v) => `${where(v['who'])} 런타임 호출: ${v['text']}`,
   ),
   'cri-answer': one(
-    (v) => (v['error'] ? `컨테이너 런타임이 실패했습니다: ${v['error']}` : '컨테이너 런타임이 호출을 처리했습니다.'),
+    (v) =>
+      v['error']
+        ? `컨테이너 런타임이 오류를 보고합니다. ${plainError(v['error'])}`
+        : '컨테이너 런타임이 호출을 처리했습니다.',
     (v) => (v['error'] ? `containerd 오류: ${v['error']}` : `containerd 응답: ${v['text']}`),
   ),
   registry: one(
     () => '레지스트리에 이미지를 요청합니다.',
-    (v) => `containerd가 레지스트리에 요청: ${v['text']}`,
+    (v) => josa`${where(v['who'])}가 레지스트리에 요청: ${v['text']}`,
   ),
   internet: one(
     (v) => (v['protocol'] === 'dns' ? '공용 네임 서버에 주소를 묻습니다.' : '인터넷에 파일을 요청합니다.'),
@@ -200,11 +204,12 @@ export const facts = {
     (v) => `${v['name']} 노드의 테인트: +[${v['add'] ?? ''}] −[${v['remove'] ?? ''}]`,
   ),
   'node-silent': one(
-    (v) => `${v['name']} 노드가 ${v['silentSeconds']}초 동안 하트비트를 보내지 않아 NotReady가 됩니다.`,
+    (v) =>
+      `${v['name']} 노드의 마지막 하트비트를 확인한 지 ${v['silentSeconds']}초가 지나 유예 기간을 넘겼으므로 NotReady가 됩니다.`,
     (v) => `${v['name']} 노드의 리스와 상태가 ${v['silentSeconds']}초 동안 갱신되지 않아 Ready가 Unknown이 됩니다.`,
   ),
   collect: one((v) => josa`가비지 수집기가 ${named(v)}를 삭제합니다: ${v['why'] ?? '소유자 없음'}.`),
-  retry: one((v) => `실패해 다시 시도합니다: ${v['error']}`),
+  retry: one((v) => `실패해 다시 시도합니다: ${plainError(v['error'])}`),
   denied: one((v) => `권한 없음: ${v['reason']}`),
   decision: one((v) => `${last(v['who'])} 결정: ${v['decision']} ${named(v)}.`),
   sandbox: one(
@@ -216,14 +221,15 @@ export const facts = {
   ),
   pulling: one((v) => josa`${v['machine']}가 ${v['image']} 이미지를 내려받습니다.`),
   pulled: one((v) => josa`${v['machine']}가 ${v['image']} 이미지를 내려받았습니다.`),
-  'pull-failed': one((v) => `이미지를 내려받지 못했습니다: ${v['image'] ?? ''} ${v['message'] ?? v['error'] ?? ''}`),
-  container: one(
-    (v) => `${v['name']} 파드의 ${v['container']} 컨테이너: ${changes[String(v['change'])] ?? v['change']}.`,
+  'pull-failed': one(
+    (v) => plainError(v['message'] ?? v['error']),
+    (v) => `이미지를 내려받지 못했습니다: ${v['image'] ?? ''} ${v['message'] ?? v['error'] ?? ''}`,
   ),
+  container: one((v) => `${v['name']} 파드의 ${v['container']} 컨테이너가 ${happened(v['change'])}.`),
   exited: one((v) => josa`${v['name']} 파드의 ${v['container']} 컨테이너가 코드 ${v['exitCode']}로 종료되었습니다.`),
   process: one(
     (v) =>
-      `${v['machine']} 머신의 ${v['program']}: ${changes[String(v['change'])] ?? v['change']}${v['detail'] ? ` (${v['detail']})` : ''}.`,
+      josa`${v['machine']}에서 ${v['program']}가 ${happened(v['change'])}${v['detail'] ? ` (${v['detail']})` : ''}.`,
   ),
   machine: one((v) =>
     v['change'] === 'on'
@@ -234,20 +240,25 @@ export const facts = {
   lost: one((v) => `메시지가 유실되었습니다: ${v['reason']}.`),
 }
 
+/** `시작됨` as the end of a sentence: `시작되었습니다`. */
+function happened(change: unknown): string {
+  return (changes[String(change)] ?? String(change)).replace(/됨$/, '되었습니다')
+}
+
 function criPlain(v: Values): string {
-  const node = String(v['who']).replace(/\/.*$/, '')
+  const caller = josa`${where(v['who'])}가`
   switch (v['call']) {
     case 'RunPodSandbox':
-      return `${node} 노드의 kubelet이 ${v['subject']} 파드의 샌드박스를 만듭니다.`
+      return `${caller} ${v['subject']} 파드의 샌드박스를 만듭니다.`
     case 'PullImage':
-      return `${node} 노드의 kubelet이 ${v['subject']} 이미지를 요청합니다.`
+      return `${caller} ${v['subject']} 이미지를 요청합니다.`
     case 'CreateContainer':
-      return `${node} 노드의 kubelet이 ${v['subject']} 컨테이너를 생성합니다.`
+      return `${caller} ${v['subject']} 컨테이너를 생성합니다.`
     case 'StartContainer':
-      return `${node} 노드의 kubelet이 컨테이너를 시작합니다.`
+      return `${caller} 컨테이너를 시작합니다.`
     case 'StopContainer':
-      return `${node} 노드의 kubelet이 컨테이너를 중지합니다.`
+      return `${caller} 컨테이너를 중지합니다.`
     default:
-      return `${node} 노드의 kubelet이 런타임에 요청합니다: ${v['call']}.`
+      return `${caller} 런타임에 요청합니다: ${v['call']}.`
   }
 }

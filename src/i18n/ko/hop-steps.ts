@@ -7,7 +7,7 @@ const step = (title: string, text: Step['text']): Step => ({ title, text })
 const waits = '클라이언트는 응답을 받지 못합니다.'
 
 export const hopSteps: typeof english = {
-  'hop-rule': step('규칙과 일치', (v) =>
+  'hop-rule': step('규칙 적용', (v) =>
     v['chain'] === 'IPVS'
       ? josa`${v['node']}에서 ${v['address']}는 IPVS 가상 서버입니다.`
       : josa`${v['node']}에서 목적지 ${v['address']}가 ${v['chain']}의 규칙과 일치합니다.`,

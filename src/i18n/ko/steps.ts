@@ -1,4 +1,5 @@
 import type { steps as english } from '../en/steps.ts'
+import { plainError } from './errors.ts'
 import { hopSteps } from './hop-steps.ts'
 import { josa } from './josa.ts'
 import { kindName } from './kind-name.ts'
@@ -64,7 +65,7 @@ export const steps: typeof english = {
       (v) => josa`kubelet이 ${v['name']}를 Ready로 보고합니다. 이제 ${v['ip']}에서 트래픽을 받을 수 있습니다.`,
     ),
     finished: step('파드 종료', (v) => `${v['name']} 파드가 ${v['phase']} 상태로 끝났습니다.`),
-    warning: step('경고 발생', (v) => `${v['name']}: ${v['message']} (${v['reason']})`),
+    warning: step('경고 발생', (v) => `${v['name']} 경고: ${plainError(v['message'])}`),
 
     'new-replica-set': step(
       '새 레플리카셋 생성',
@@ -126,6 +127,10 @@ export const steps: typeof english = {
       '클라이언트가 접속',
       (v) => josa`${v['client']}가 ${v['service']} 파드의 주소 ${v['address']}에 직접 접속합니다.`,
     ),
+    'connect-local': step(
+      '클라이언트가 접속',
+      (v) => `연결이 ${v['service']} 파드 안에서 이루어집니다. 한 파드의 컨테이너는 IP 주소와 localhost를 공유합니다.`,
+    ),
     connect: step(
       '클라이언트가 접속',
       (v) => josa`${v['client']}가 ${v['address']}에 접속합니다. 특정 파드가 아닌 서비스의 주소입니다.`,
@@ -137,17 +142,19 @@ export const steps: typeof english = {
     endpoints: step(
       '서비스의 엔드포인트',
       (v) =>
-        `${v['service']} 서비스에 준비된 엔드포인트가 ${v['count']}개 있습니다. kube-proxy가 각각의 규칙을 미리 작성해 두었습니다.`,
+        `${v['service']} 서비스에 준비된 엔드포인트가 ${v['count']}개 있습니다. kube-proxy의 규칙이 그중 하나를 고릅니다.`,
     ),
     deliver: step(
       '컨테이너가 수신',
       (v) => `${v['name']} 파드의 ${v['container']} 컨테이너가 ${v['address']}에서 대기하다가 연결을 받습니다.`,
     ),
     connected: step('연결 성공', (v) => `패킷이 ${v['name']}에 도착하고 응답도 돌아옵니다.`),
-    respond: step(
-      '파드가 응답',
-      (v) => josa`${v['name']}가 HTTP ${v['status']}로 응답합니다. 이 요청은 API 서버를 거치지 않았습니다.`,
-    ),
+    respond: step('파드가 응답', (v) => {
+      const response = josa`${v['name']}가 HTTP ${v['status']}로 응답합니다.`
+      if (v['isClientPending']) return `${response} 클라이언트는 이미 실행 중이며, API의 상태는 조금 늦게 갱신됩니다.`
+      if (v['isSameNode']) return `${response} 클라이언트가 같은 노드에 있어 요청이 노드를 벗어나지 않았습니다.`
+      return `${response} 이 요청은 API 서버를 거치지 않았습니다.`
+    }),
     'no-endpoints': step(
       '엔드포인트 없음',
       (v) => `${v['service']} 서비스에 Ready 파드가 없어 연결이 거부됩니다. 셀렉터와 파드 상태를 확인하세요.`,
@@ -195,6 +202,8 @@ export const steps: typeof english = {
     rollout: '롤링 업데이트',
     deletion: '파드 삭제',
     request: '서비스 요청',
+    'pod-request': '파드 요청',
+    lookup: '이름 조회',
     'node-failure': '노드 장애',
   },
   caption: '자막',

@@ -104,8 +104,8 @@ function ofFault(fault: Readonly<Record<string, unknown>>): Fact {
 // -------------------------------------------------------------------------------------------------------- messages
 
 function ofMessage(record: MessageRecord, names: EndNames): Fact {
-  const who = names.of(record.from)
-  const to = names.of(record.to)
+  const who = names.said(record.from)
+  const to = names.said(record.to)
   const text = labelOf(record)
   if (record.part === 'refused' || record.part === 'reset' || record.part === 'end')
     return fact(record.part === 'end' ? 'message' : 'unheard', { who, to, text })

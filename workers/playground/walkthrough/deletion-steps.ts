@@ -21,7 +21,12 @@ export function followDeletion(list: StepList, context: TraceContext, deletion: 
   watchEndpointRemoval(list, context, new Set([uid]))
   list.waitFor((record) => {
     if (record.type === 'runtime' && record.pod.uid === uid && record.change === 'exited' && !list.has('stop'))
-      list.add('stop', record, { name, node }, { path: [`${node}/kubelet`, `${node}/containerd`], objects: [uid] })
+      list.add(
+        'stop',
+        record,
+        { name, node },
+        { path: [`${node}/kubelet`, `${node}/containerd`], objects: [uid], machines: [node] },
+      )
     if (record.type !== 'write' || record.ref.uid !== uid || record.verb !== 'deleted') return false
     addRemoval(record)
     return true

@@ -74,15 +74,16 @@ function addRuntime(list: StepList, record: Extract<TraceRecord, { type: 'runtim
   const { machine: node, container, change } = record
   const runtime = `${node}/containerd`
   const objects = [record.pod.uid]
+  const machines = [node]
   const { image = '' } = (record.detail ?? {}) as { image?: string }
   const needsImageStep = list.kind === 'pod' && !list.has('pull') && !list.has('image-present')
   if (needsImageStep && change === 'pulling')
-    list.add('pull', record, { node, image }, { path: [runtime, 'registry/registry'], objects })
+    list.add('pull', record, { node, image }, { path: [runtime, 'registry/registry'], objects, machines })
   if (needsImageStep && change === 'created')
-    list.add('image-present', record, { node, image }, { path: [runtime], objects })
+    list.add('image-present', record, { node, image }, { path: [runtime], objects, machines })
   const key = pod.spec.initContainers?.some(({ name }) => name === container) ? 'init' : 'start'
   if (change === 'started' && !list.has(key))
-    list.add(key, record, { node, container }, { path: [`${node}/kubelet`, runtime], objects })
+    list.add(key, record, { node, container }, { path: [`${node}/kubelet`, runtime], objects, machines })
 }
 
 /** Returns true at the pod's last step. */
@@ -97,10 +98,11 @@ function addWrite(list: StepList, context: TraceContext, record: Write, previous
   else if (isReady(pod)) list.add('ready', record, values, focus)
   else {
     if (list.kind !== 'pod') return false
-    if (previous && !previous.spec.nodeName && node !== '') list.add('bind', record, values, focus)
+    if (previous && !previous.spec.nodeName && node !== '')
+      list.add('bind', record, values, { ...focus, machines: [node] })
     // The kubelet's first status update shows that its watch delivered the pod.
     if (focus.path[0] === `${node}/kubelet` && !list.has('kubelet'))
-      list.add('kubelet', record, values, { ...focus, path: focus.path.toReversed() })
+      list.add('kubelet', record, values, { ...focus, path: focus.path.toReversed(), machines: [node] })
     return false
   }
   return true

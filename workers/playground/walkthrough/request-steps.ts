@@ -20,14 +20,12 @@ export function startFromMessage(id: number, context: TraceContext, message: Mes
   const pod = podAt(context, message.to)
   if (!service && !pod) return undefined
   const subject = service?.metadata.name ?? nameOf(context, message.to)
-  const list = new StepList(id, 'request', subject)
+  const list = new StepList(id, service ? 'request' : 'pod-request', subject)
   const cause = context.projector.archive.find(message.cause)
   if (cause?.type === 'message') addLookup(list, context, cause, address)
-  const key = !service
-    ? 'connect-direct'
-    : address.startsWith(`${service.spec.clusterIP}:`)
-      ? 'connect'
-      : 'connect-outside'
+  const client = podAt(context, message.from)
+  const serviceKey = address.startsWith(`${service?.spec.clusterIP}:`) ? 'connect' : 'connect-outside'
+  const key = service ? serviceKey : client === pod ? 'connect-local' : 'connect-direct'
   const focus = focusOn(context, message.from)
   const values = { service: subject, client: nameOf(context, message.from), address }
   list.add(key, message, values, { ...focus, objects: [...focus.objects, service?.metadata.uid ?? pod] })
@@ -56,7 +54,7 @@ export function startFromLookup(
   )
   if (response && (response.answers.length > 0 || !isLastTry)) return undefined
   const name = question.replace(/\.[^.]+\.svc\.cluster\.local$/, '')
-  const list = new StepList(id, 'request', name)
+  const list = new StepList(id, 'lookup', name)
   const client = focusOn(context, query.from)
   list.add('dns-query', query, { client: nameOf(context, query.from), name }, client)
   if (response) list.add('dns-failed', record, { name, code: response.rcode }, focusOn(context, message.from))
@@ -93,9 +91,13 @@ function followRequest(list: StepList, context: TraceContext, first: Message, se
     if (container && record.protocol !== 'icmp')
       list.add('deliver', record, { name, container, address: record.from.address }, server)
     const both = { ...server, objects: [...server.objects, podAt(context, first.from), service?.metadata.uid] }
-    if (record.part === 'response' && record.protocol === 'http')
-      list.add('respond', record, { name, status: (record.payload as HttpResponse).status }, both)
-    else if (record.part === 'response' || first.protocol === 'tcp') list.add('connected', record, { name }, both)
+    if (record.part === 'response' && record.protocol === 'http') {
+      const { status } = record.payload as HttpResponse
+      const isSameNode = list.kind === 'request' && record.from.machine === first.from.machine
+      const client = context.objects.get(podAt(context, first.from) ?? '') as Pod | undefined
+      const isClientPending = client?.status?.phase === 'Pending'
+      list.add('respond', record, { name, status, isSameNode: +isSameNode, isClientPending: +isClientPending }, both)
+    } else if (record.part === 'response' || first.protocol === 'tcp') list.add('connected', record, { name }, both)
     else list.add('request-failed', record, { reason: `connection ${record.part}` }, both)
     return true
   })
@@ -110,7 +112,7 @@ function addHops(list: StepList, context: TraceContext, record: TraceRecord, ser
     const uid = service?.metadata.uid
     const pod = podAt(context, { machine, program: '', address: hop.values[type === 'dnat' ? 'to' : 'address'] ?? '' })
     const values = { ...hop.values, node: machine, name: context.objects.get(pod ?? '')?.metadata.name ?? '' }
-    const proxy = isFromKubeProxy(hop) ? { path: [`${machine}/kube-proxy`] } : { machines: [machine] }
+    const proxy = { machines: [machine], path: isFromKubeProxy(hop) ? [`${machine}/kube-proxy`] : [] }
     if (service && !list.has('endpoints') && (type === 'rule' || type === 'rule-reject') && isFromKubeProxy(hop)) {
       const endpoints = endpointsOf(context, service)
       const facts = { service: service.metadata.name, count: endpoints.length }
@@ -153,7 +155,8 @@ function addLookup(list: StepList, context: TraceContext, answer: Message, addre
     address: address.replace(/:.*/, ''),
   }
   const dns = podAt(context, answer.from)
-  list.add('dns-query', query, values, { objects: [podAt(context, answer.to), dns] })
+  const client = focusOn(context, answer.to)
+  list.add('dns-query', query, values, { ...client, objects: [...client.objects, dns] })
   list.add('dns-response', answer, values, { objects: [dns, serviceAt(context, address)?.metadata.uid] })
 }
 

@@ -1,5 +1,5 @@
 // Follows a Deployment's rollout: the new ReplicaSet grows as the old one shrinks.
-import type { KubeObject } from '../../apimachinery/object.ts'
+import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
 import type { Deployment } from '../../apis/apps/types.ts'
 import type { WalkthroughStepKey } from '../../contract/walkthrough.ts'
 import { isReady, replicasOf, watchWarnings } from './pod-steps.ts'
@@ -25,7 +25,10 @@ export function followRollout(list: StepList, context: TraceContext, update: Wri
     const object = record.object as KubeObject
     const add = (key: WalkthroughStepKey): void => {
       const values = { name: record.ref.name, from: replicasOf(previous), to: replicasOf(object), strategy }
-      list.add(key, record, values, { path: context.pathOf(record), objects: [uid, record.ref.uid] })
+      list.add(key, record, values, {
+        path: context.pathOf(record),
+        objects: [uid, ...(record.ref.kind === 'Pod' ? [controllerOf(object)?.uid] : []), record.ref.uid],
+      })
     }
     if (record.ref.uid === uid) {
       if (record.verb === 'deleted' || hasNewTemplate(object, update.object)) return true

@@ -27,7 +27,7 @@ export function startFromWrite(
   if (!inputs.has(id)) return undefined
   const list = new StepList(id, kind, write.ref.name)
   const values = { kind: write.ref.kind, name: write.ref.name, method: (request.payload as KubeApiRequest).method }
-  list.add(kind === 'deletion' ? 'send-delete' : 'send', request, values, { path })
+  list.add(kind === 'deletion' ? 'send-delete' : 'send', request, values, { path, objects: [write.ref.uid] })
   if (kind === 'deletion') {
     followDeletion(list, context, write)
     return list
