@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { evenScale, trueScale } from './clock-scale.ts'
+import { evenScale, tickLabels, trueScale } from './clock-scale.ts'
 
 it('on true time a place is the part of the whole', () => {
   const scale = trueScale(1000, 3000)
@@ -18,4 +18,9 @@ it('on even steps three seconds take no more room than three milliseconds', () =
 it('a single moment has a place too', () => {
   expect(evenScale([7]).place(7)).toBe(0)
   expect(trueScale(7, 7).place(7)).toBe(0)
+})
+
+it('the axis never repeats a value', () => {
+  const { ticks } = evenScale([0, 55_200, 55_200.4, 55_201.2, 55_201.201, 360_000])
+  expect(tickLabels(ticks)).toEqual(['0.00 ms', '55.2 s', '+0.40 ms', '+1.20 ms', '', '6 min'])
 })

@@ -1,5 +1,7 @@
 // From time to place on the waterfall. On true time a pull of three seconds hides the two milliseconds in which everything
 // was decided; on even steps each stretch between two moments takes the same room. Pure.
+import { durationText } from './duration-text.ts'
+
 export type ClockScale = {
   /** 0 to 1 of the whole. */
   place(ms: number): number
@@ -36,6 +38,15 @@ export function evenScale(moments: readonly number[]): ClockScale {
     },
     ticks: sorted.flatMap((ms, index) => (index % every === 0 ? [{ at: index / steps, ms: ms - first }] : [])),
   }
+}
+
+/** Ticks that would read the same are labeled from the first of them: `55.2 s`, `+0.40 ms`, `+1.20 ms`. */
+export function tickLabels(ticks: ClockScale['ticks']): readonly string[] {
+  const labels = ticks.map(({ ms }) => {
+    const first = ticks.find((tick) => durationText(tick.ms) === durationText(ms))?.ms ?? ms
+    return first === ms ? durationText(ms) : `+${durationText(ms - first)}`
+  })
+  return labels.map((label, index) => (label === labels[index - 1] ? '' : label))
 }
 
 /** 1, 2 or 5 times a power of ten. */

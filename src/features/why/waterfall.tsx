@@ -7,7 +7,7 @@ import { classNames } from '../../ui/class-names.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import type { LinkedProps } from './cause-list.tsx'
-import { type ClockScale, evenScale, trueScale } from './clock-scale.ts'
+import { type ClockScale, evenScale, tickLabels, trueScale } from './clock-scale.ts'
 import { durationText } from './duration-text.ts'
 import { lanesOf } from './lanes.ts'
 
@@ -45,6 +45,7 @@ export function Waterfall(props: LinkedProps & { readonly text: LateMessages['wh
     return () => element.removeEventListener('wheel', onWheel)
   })
   const place = (ms: number) => (scale.place(ms) - view.from) / (view.to - view.from)
+  const labels = tickLabels(scale.ticks)
   const indexOf = new Map(lanes.map((lane, index) => [lane, index]))
   const stepOf = (record: number) => answer.steps.find((step) => step.id === record)
   return (
@@ -80,12 +81,12 @@ export function Waterfall(props: LinkedProps & { readonly text: LateMessages['wh
           ))}
         </ul>
         <div className="why-plot" ref={chart} style={{ height: lanes.length * laneHeight + 18 }}>
-          {scale.ticks.map(({ at, ms }) => {
+          {scale.ticks.map(({ at }, index) => {
             const x = (at - view.from) / (view.to - view.from)
             if (x < 0 || x > 0.985) return null
             return (
               <span key={at} className="why-tick" style={{ left: `${100 * x}%` }}>
-                {durationText(ms)}
+                {labels[index]}
               </span>
             )
           })}
