@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isBackgroundTraffic } from './background-traffic.ts'
+import { isBackgroundLine, isBackgroundTraffic } from './background-traffic.ts'
 
 const message = { from: 'worker-1/kubelet', to: 'control-plane/kube-apiserver', shape: 'write', root: 0 } as const
 const lease = 'PUT /apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/worker-1'
@@ -23,4 +23,15 @@ test.each([
   { label: lease, held: { between: ['worker-1', 'control-plane'], untilMs: 9 } },
 ] as const)('$label is shown', (change) => {
   expect(isBackgroundTraffic({ ...message, ...change })).toBe(false)
+})
+
+test.each([
+  ['message', 0, 'control-plane/kubelet → control-plane/etcd: GET /livez', true],
+  ['message', 7, 'worker-1/kubelet → pod web-1: GET /', true],
+  ['write', 0, 'Lease kube-node-lease/worker-1 modified at revision 9', true],
+  ['message', 7, 'laptop/kubectl → control-plane/kube-apiserver: GET /healthz', false],
+  ['message', 0, 'visitors/visitors → pod web-1: GET /', false],
+  ['write', 0, 'Job default/backup created at revision 9', false],
+] as const)('the trace hides routine lines: %s %i %s', (type, root, text, isHidden) => {
+  expect(isBackgroundLine({ type, root, text })).toBe(isHidden)
 })

@@ -1,4 +1,4 @@
-import type { MessageView } from '../../workers/contract/views.ts'
+import type { MessageView, TraceLine } from '../../workers/contract/views.ts'
 
 const heartbeat = /\/leases\/|^\w+ Lease |^MsgHeartbeat|^BOOKMARK/
 const userObjectChange =
@@ -20,4 +20,13 @@ export function isBackgroundTraffic(
   if (message.root !== 0) return false
   if (shape === 'packet') return ![from, to].some((end) => end.startsWith('pod:') || end.endsWith('/visitors'))
   return !userObjectChange.test(label) && !electionOrLifecycle.test(label)
+}
+
+const probe = /\/kubelet → (pod |[^:]*: GET \/(healthz|livez|readyz))|^pod .* → \S+\/kubelet: /
+
+/** Whether a line of the trace is routine: a probe, a lease renewal, or a message that no user or client caused. */
+export function isBackgroundLine({ type, root, text }: Pick<TraceLine, 'type' | 'root' | 'text'>): boolean {
+  if (type === 'write') return text.startsWith('Lease ')
+  if (type !== 'message') return false
+  return probe.test(text) || (root === 0 && !/\/visitors\b|^pod .* → pod /.test(text))
 }

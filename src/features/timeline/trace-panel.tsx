@@ -2,6 +2,7 @@ import { CircleHelp } from 'lucide-react'
 import { useDeferredValue, useEffect, useMemo, useState } from 'react'
 import type { TraceLine } from '../../../workers/contract/views.ts'
 import { useText } from '../../i18n/text.ts'
+import { isBackgroundLine } from '../../state/background-traffic.ts'
 import { currentCluster, onFrame } from '../../state/cluster-store.ts'
 import { askWhy, useSelection } from '../../state/selection.ts'
 import { onShownTime } from '../../state/shown-time.ts'
@@ -35,6 +36,7 @@ export function TracePanel() {
   const [words, setWords] = useState('')
   const [hidden, setHidden] = useState<ReadonlySet<Kind>>(new Set())
   const [isYoursOnly, setIsYoursOnly] = useState(false)
+  const [showsBackground, setShowsBackground] = useState(false)
   const record = useSelection((selection) => selection.record)
   const searched = useDeferredValue(words.toLowerCase())
   const shown = useMemo(
@@ -44,9 +46,11 @@ export function TracePanel() {
           line.text !== '' &&
           !hidden.has(line.type) &&
           (!isYoursOnly || line.root !== 0) &&
-          (searched === '' || `${line.source} ${line.text}`.toLowerCase().includes(searched)),
+          (searched === ''
+            ? showsBackground || !isBackgroundLine(line)
+            : `${line.source} ${line.text}`.toLowerCase().includes(searched)),
       ),
-    [lines, hidden, isYoursOnly, searched],
+    [lines, hidden, isYoursOnly, showsBackground, searched],
   )
   const toggle = (kind: Kind) => {
     const next = new Set(hidden)
@@ -65,6 +69,9 @@ export function TracePanel() {
           />
           <Toggle checked={isYoursOnly} onChange={setIsYoursOnly}>
             {text.yours}
+          </Toggle>
+          <Toggle checked={showsBackground} onChange={setShowsBackground}>
+            {text.background}
           </Toggle>
           <fieldset className="trace-kinds">
             <legend className="sr-only">{text.kinds}</legend>

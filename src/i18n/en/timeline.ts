@@ -19,6 +19,7 @@ export const timeline = {
   kinds: 'Records',
   all: 'All',
   yours: 'Caused by you',
+  background: 'Health checks',
   kindsOf: {
     message: 'messages',
     lost: 'lost',

@@ -11,6 +11,9 @@ const kinds: Readonly<Record<string, string>> = {
   Namespace: '네임스페이스',
   ConfigMap: '컨피그맵',
   Secret: '시크릿',
+  Event: '이벤트',
+  EndpointSlice: '엔드포인트슬라이스',
+  Lease: '리스',
 }
 
 /** The Korean name of a common kind. Other kinds keep their API name. */

@@ -21,6 +21,7 @@ export const timeline: Messages['timeline'] = {
   kinds: '기록',
   all: '전체',
   yours: '내 작업 관련',
+  background: '헬스 체크',
   kindsOf: {
     message: '메시지',
     lost: '유실',

@@ -6,6 +6,7 @@ import type { Palette } from '../palette.ts'
 import type { DrawOptions } from './draw-options.ts'
 import { type LabelPlaces, labelHeight, mergeLabels } from './label-places.ts'
 import type { Stream } from './motion.ts'
+import { plainLabel } from './plain-label.ts'
 
 const maxLabels = 10
 
@@ -31,7 +32,7 @@ export function drawCount(
   const count = counted.reduce((sum, stream) => sum + stream.length, 0)
   const placeFor = (width: number) => places.take(pointAt(way, 0.5), width, true)
   // Digit by digit: another number in every frame would have to be painted anew.
-  drawPill(context, [...`×${count}`], largest[0], options, placeFor)
+  drawPill(context, options.text.messageCount(count).match(/\d|\D+/g) ?? [], largest[0], options, placeFor)
 }
 
 /** What messages say, beside them; those of a kind on the same way say it together. */
@@ -42,7 +43,7 @@ export function drawLabels(
   places: LabelPlaces,
   options: DrawOptions,
 ): void {
-  const { selectedMessage } = options
+  const { selectedMessage, text } = options
   const alike = new Map<string, ShownMessage[]>()
   for (const message of messages) {
     const key = message.id === selectedMessage ? '' : message.route.stream
@@ -55,7 +56,10 @@ export function drawLabels(
     const [first] = list
     const point = first && points.get(first.id)
     if (!point) continue
-    const label = mergeLabels(list.map((message) => message.label))
+    const label = mergeLabels(
+      list.map((message) => plainLabel(message, text)),
+      text.messageCount,
+    )
     drawPill(context, [label], first, options, (width) => places.take(point, width))
   }
 }

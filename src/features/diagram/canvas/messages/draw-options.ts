@@ -1,3 +1,4 @@
+import type { Messages } from '../../../../i18n/text.ts'
 import type { Rect } from '../../layout/geometry.ts'
 import type { Palette } from '../palette.ts'
 import type { Sprites } from './sprites.ts'
@@ -11,6 +12,7 @@ export type DrawOptions = {
   /** The part of the diagram that is seen. */
   readonly visible: Rect
   readonly palette: Palette
+  readonly text: Messages['diagram']
   readonly sprites: Sprites
   /** Says the words on each message: when time is slow enough to read them. */
   readonly isLabelled: boolean

@@ -39,16 +39,10 @@ describe('the words of messages', () => {
     expect(at && at.y + labelHeight / 2).toBeLessThanOrEqual(bottom)
   })
 
-  test('are said once when they are much the same', () => {
-    expect(mergeLabels(['txn ok, revision 551', 'txn ok, revision 552'])).toBe('txn ok, revision ×2')
-    expect(mergeLabels(['OK', 'OK', 'OK'])).toBe('OK ×3')
-    expect(mergeLabels(['GET /api/v1/nodes', 'PUT /api/v1/nodes'])).toBe('×2')
-  })
-
-  test('leave out where every path begins', () => {
-    expect(mergeLabels(['POST /api/v1/namespaces/default/pods'])).toBe('POST …/default/pods')
-    expect(mergeLabels(['txn /registry/pods/default/web-1', 'txn /registry/pods/default/web-2'])).toBe(
-      'txn …/pods/default/ ×2',
-    )
+  test('are merged into one label with a count', () => {
+    const countOf = (count: number) => `${count} messages`
+    expect(mergeLabels(['create Pod'], countOf)).toBe('create Pod')
+    expect(mergeLabels(['OK', 'OK', 'OK'], countOf)).toBe('OK (3)')
+    expect(mergeLabels(['read Node', 'update Node'], countOf)).toBe('2 messages')
   })
 })

@@ -112,24 +112,9 @@ function textBoxesOf(machine: PlacedMachine): readonly Rect[] {
   ]
 }
 
-const longest = 40
-
-/** What messages that are alike say together: what they begin with in common, and how many they are. */
-export function mergeLabels(labels: readonly string[]): string {
-  const [first = '', ...others] = labels.map(shortened)
-  if (others.length === 0) return cut(first)
-  let length = first.length
-  for (const other of others) while (!other.startsWith(first.slice(0, length))) length--
-  // Half a word says nothing.
-  const common = length === first.length ? first : first.slice(0, length).replace(/[^\s/,:]*$/, '')
-  return `${cut(common.replace(/[\s,:]+$/, ''))} ×${labels.length}`.trim()
-}
-
-/** Where paths begin they are all the same. */
-function shortened(label: string): string {
-  return label.replace(/\/(api\/v1|apis\/[^/ ]+\/[^/ ]+|registry)\/(namespaces\/)?/, '…/')
-}
-
-function cut(label: string): string {
-  return label.length > longest ? `${label.slice(0, longest - 1)}…` : label
+/** One label for messages that travel together: their common label with a count, or else only the count. */
+export function mergeLabels(labels: readonly string[], countOf: (count: number) => string): string {
+  const [first = ''] = labels
+  if (labels.length === 1) return first
+  return labels.every((label) => label === first) ? `${first} (${labels.length})` : countOf(labels.length)
 }

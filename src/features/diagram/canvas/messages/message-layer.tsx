@@ -1,4 +1,5 @@
 import { type RefObject, useEffect, useRef } from 'react'
+import { useText } from '../../../../i18n/text.ts'
 import { currentCluster, onFrame, shownCluster } from '../../../../state/cluster-store.ts'
 import { shownMs, usePlayback } from '../../../../state/playback.ts'
 import { isMotionReduced, useColouring, usePreferences } from '../../../../state/preferences.ts'
@@ -28,6 +29,7 @@ export function MessageLayer({
 }) {
   const canvas = useRef<HTMLCanvasElement>(null)
   const colouring = useColouring()
+  const text = useText('diagram')
   // biome-ignore lint/correctness/useExhaustiveDependencies: the theme changes what the palette reads from the page.
   useEffect(() => {
     const element = canvas.current
@@ -60,6 +62,7 @@ export function MessageLayer({
         zoom: view.zoom,
         visible: visibleRect(element, view),
         palette,
+        text,
         sprites,
         isLabelled: !playing || rate < readableRate,
         spotlight: isDimmed ? keys : undefined,
@@ -104,6 +107,6 @@ export function MessageLayer({
       cancelAnimationFrame(themed)
       sprites.forget()
     }
-  }, [layout, colouring, drawn])
+  }, [layout, colouring, text, drawn])
   return <canvas ref={canvas} className="diagram-canvas is-messages" />
 }
