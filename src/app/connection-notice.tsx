@@ -37,7 +37,7 @@ export function ConnectionNotice(): ReactNode {
       if (progress === undefined || isWelcome) return <BootProgress />
       return (
         <div className="notice recovery is-opening">
-          <span role="status">{recovery.opening}</span>
+          <span role="status">{connection.keepsPicture ? recovery.replaying : recovery.opening}</span>
           {progressBar('canceled')}
         </div>
       )

@@ -48,7 +48,7 @@ function api(): ClusterApi {
 
 /** The run is remembered with the input that was just sent, which may take its time, so that a restart brings it back. */
 async function act<T>(sent: Input, send: (cluster: ClusterApi) => Promise<T>): Promise<T> {
-  if (preparing || usePlayback.getState().isPast) {
+  if (preparing || (usePlayback.getState().isPast && !isOpening())) {
     preparing ??= beforeActing?.().finally(() => {
       preparing = undefined
     })
@@ -150,8 +150,8 @@ export const stopWorker = (why: StopReason): void => connection().stop(why)
 export const outcome = (): Promise<RunOutcome> => api().outcome()
 
 /** Leaves this run and starts another, as when a link or a file is opened. Says how its replay came out. */
-export async function startOver(run: Recording): Promise<Replayed | undefined> {
-  const replayed = await connected?.restart(run)
+export async function startOver(run: Recording, keepsPicture = false): Promise<Replayed | undefined> {
+  const replayed = await connected?.restart(run, keepsPicture)
   void connected?.keep().catch(() => undefined)
   return replayed
 }

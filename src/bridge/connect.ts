@@ -61,8 +61,8 @@ export type Connected = {
   readonly keep: (sent?: Input) => Promise<void>
   /** The page's copy of the run, with unconfirmed inputs. Needs no worker. */
   readonly snapshot: () => Recording
-  /** Replaces the run; undefined if that failed or was canceled. */
-  readonly restart: (recording: Recording) => Promise<Replayed | undefined>
+  /** Replaces the run; undefined if that failed or was canceled. With `keepsPicture`, no frame is shown until it has opened. */
+  readonly restart: (recording: Recording, keepsPicture?: boolean) => Promise<Replayed | undefined>
   /** Terminates the worker and leaves the next step to the user. */
   readonly stop: (why: StopReason) => void
   readonly close: () => void
@@ -111,12 +111,17 @@ export function connect(
     setConnection({ phase: 'restarting', why })
     return start(snapshot(), 'restored')
   }
-  const start = async (recording: Recording, phase: 'live' | 'restored'): Promise<Replayed | undefined> => {
+  const start = async (
+    recording: Recording,
+    phase: 'live' | 'restored',
+    keepsPicture = false,
+  ): Promise<Replayed | undefined> => {
     const { playing, speed } = pace
     const worker = open()
     const own = guardLink(worker)
     let liveSinceMs = Number.POSITIVE_INFINITY
     let recovery: Promise<Replayed | undefined> | undefined
+    let withheld: Frame[] | undefined = keepsPicture ? [] : undefined
     const onFailure = (why: 'hung' | 'crashed', message?: string): void => {
       if (own.isStopped()) return
       if (performance.now() - liveSinceMs > stableAfterMs) restarts = 0
@@ -128,7 +133,8 @@ export function connect(
       headMs = frame.headMs
       if (isLive) pace = { playing: frame.playing, speed: frame.speed }
       else if (recording.untilMs > 0) useConnection.setState({ progress: progressOf(frame, recording) })
-      follow(frame)
+      if (withheld) withheld.push(frame)
+      else follow(frame)
     }
     link = own
     kept = recording
@@ -145,6 +151,12 @@ export function connect(
       await own.api.setSpeed(speed)
       if (playing) await own.api.play()
       const replayed = await own.api.start(recording, onFrame)
+      if (withheld) {
+        // In one task, so that the page never paints the states in between.
+        setConnection({ phase: 'starting' })
+        for (const frame of withheld) follow(frame)
+        withheld = undefined
+      }
       isLive = true
       liveSinceMs = performance.now()
       feedWatchdog('live')
@@ -179,11 +191,11 @@ export function connect(
     begun: start(first, 'live'),
     keep,
     snapshot,
-    restart: (recording) => {
+    restart: (recording, keepsPicture = false) => {
       terminate()
       restarts = 0
-      setConnection({ phase: 'starting' })
-      return start(recording, 'live')
+      setConnection({ phase: 'starting', ...(keepsPicture && { keepsPicture }) })
+      return start(recording, 'live', keepsPicture)
     },
     stop,
     close: () => {

@@ -9,7 +9,7 @@ import { outcome, play, recording, startOver } from './commands.ts'
 export async function continueFromHere(atMs: number = currentCluster().nowMs): Promise<void> {
   const [whole, before, end] = await Promise.all([recording(), recording(atMs), outcome()])
   leaveFuture({ recording: whole, outcome: end, partedAtMs: atMs }, 'forked')
-  await startOver(before)
+  await startOver(before, true)
 }
 
 /** The same, and time passes. */
@@ -26,7 +26,7 @@ export async function undoLast(): Promise<boolean> {
   const last = whole.inputs[index]
   if (!last) return false
   leaveFuture({ recording: whole, outcome: await outcome(), partedAtMs: last.atMs }, 'undone')
-  await startOver(without(whole, index, last.atMs))
+  await startOver(without(whole, index, last.atMs), true)
   return true
 }
 
@@ -34,7 +34,7 @@ export async function undoLast(): Promise<boolean> {
 export async function returnTo({ name, recording: run }: Future): Promise<Replayed | undefined> {
   const [whole, end] = await Promise.all([recording(), outcome()])
   swapFuture(name, { recording: whole, outcome: end })
-  return startOver(run)
+  return startOver(run, true)
 }
 
 /** The run up to an input, without it. */

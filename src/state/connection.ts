@@ -4,7 +4,8 @@ import { create } from 'zustand'
 export type StopReason = 'hung' | 'crashed' | 'canceled'
 
 export type Connection =
-  | { readonly phase: 'starting' }
+  /** With `keepsPicture`, the page still shows the run that is being replaced. */
+  | { readonly phase: 'starting'; readonly keepsPicture?: boolean }
   | { readonly phase: 'live' }
   /** It hung or crashed, and is being brought back. */
   | { readonly phase: 'restarting'; readonly why: 'hung' | 'crashed' }

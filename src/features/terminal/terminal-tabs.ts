@@ -25,6 +25,7 @@ export function startTerminals(): void {
   useConnection.subscribe(({ connection }, before) => {
     if (connection === before.connection || (connection.phase !== 'starting' && connection.phase !== 'restarting'))
       return
+    if (connection.phase === 'starting' && connection.keepsPicture) return
     for (const { session } of screens.values()) session.reset()
   })
   onTerminalOutput(route)

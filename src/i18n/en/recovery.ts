@@ -1,4 +1,5 @@
 export const recovery = {
+  replaying: 'Replaying the run…',
   opening: 'Opening the run…',
   cancel: 'Cancel',
   workerStopped: 'The simulation stopped before it could respond.',

@@ -1,6 +1,7 @@
 import type { recovery as english } from '../en/recovery.ts'
 
 export const recovery: typeof english = {
+  replaying: '실행을 다시 재생하는 중…',
   opening: '실행 기록을 여는 중…',
   cancel: '취소',
   workerStopped: '응답하기 전에 시뮬레이션이 중지되었습니다.',
