@@ -21,6 +21,13 @@ for (const theme of ['light', 'dark'] as const)
       await browser.send('Emulation.setEmulatedVisionDeficiency', { type })
       const seen = await swatchesAsSeen(page)
       sights.add(String(seen))
+      // Hues from cyan to pink: green, amber and red mean state.
+      if (type === 'none')
+        for (const [, a = 0, b = 0] of seen.slice(0, 11)) {
+          const hue = 180 + (Math.atan2(-b, -a) * 180) / Math.PI
+          expect.soft(hue).toBeGreaterThan(200)
+          expect.soft(hue).toBeLessThan(350)
+        }
       const alike = seen.flatMap((one, i) =>
         seen.flatMap((other, j) =>
           j <= i || distance(one, other) >= leastDistance ? [] : `${colours[i]}, ${colours[j]}`,

@@ -3,7 +3,7 @@ import type { ComponentView, ObjectView } from '../../workers/contract/views.ts'
 import type { NodeOutage } from '../../workers/contract/walkthrough.ts'
 import type { explanation } from '../i18n/en/explanation.ts'
 import type { ReadonlyMirror } from '../state/cluster-store.ts'
-import { objectsOf, runningPodCount } from './cluster-queries.ts'
+import { isStandby, objectsOf, runningPodCount } from './cluster-queries.ts'
 import type { Subject } from './subject.ts'
 
 type Text = (typeof explanation)['activity']
@@ -16,13 +16,14 @@ export function activityOf(subject: Subject, cluster: ReadonlyMirror, outages: O
   return ofComponent(subject.component, cluster, text)
 }
 
-function ofComponent({ name, machine, alive, state }: ComponentView, cluster: ReadonlyMirror, text: Text): string {
+function ofComponent(component: ComponentView, cluster: ReadonlyMirror, text: Text): string {
+  const { name, machine, alive, state } = component
   const number = (key: string): number => Number(state[key] ?? 0)
   const string = (key: string): string => (typeof state[key] === 'string' ? state[key] : '')
   if (name === 'kubectl' || name === 'kubeadm') return alive ? text.command : text.idle
   if (name === 'visitors') return text.traffic(alive ? number('perSecond') : 0, string('service'))
   if (!alive) return text.stopped
-  if (state['leader'] === false) return text.standby
+  if (isStandby(component)) return text.standby
   switch (name) {
     case 'kube-apiserver':
       return text.apiServer(number('requestsInFlight'), number('watches'))

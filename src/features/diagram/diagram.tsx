@@ -30,6 +30,7 @@ const VerdictLayer = lazy(async () => ({ default: (await import('./overlays/verd
 const GroupKey = lazy(async () => ({ default: (await import('./overlays/group-key.tsx')).GroupKey }))
 const BandLayer = lazy(async () => ({ default: (await import('./canvas/band-layer.tsx')).BandLayer }))
 const EndpointMarks = lazy(async () => ({ default: (await import('./overlays/endpoint-marks.tsx')).EndpointMarks }))
+const NameTagLayer = lazy(async () => ({ default: (await import('./overlays/name-tag-layer.tsx')).NameTagLayer }))
 const OverviewLayer = lazy(async () => ({ default: (await import('./canvas/overview-layer.tsx')).OverviewLayer }))
 
 type DiagramProps = {
@@ -60,6 +61,7 @@ export function Diagram({ surface: Surface, view = 'cluster', caption, controls 
   const hasBands = services !== '' && view === 'cluster'
   const onPointerOver = usePointed(active)
   const hasSpotlight = useSpotlight(({ isDimmed }) => isDimmed)
+  const hasSubject = useSpotlight(({ keys }) => keys.size > 0)
   const hasVerdict = usePlayedVerdict((state) => state.played !== undefined)
   const onClickCapture = (event: MouseEvent): void => {
     if (!(event.target instanceof Element) || event.target.closest('.react-flow__minimap')) return
@@ -99,6 +101,7 @@ export function Diagram({ surface: Surface, view = 'cluster', caption, controls 
             {active !== '' && <FocusRing active={active} camera={camera} />}
             <LazyBoundary>{hasBands && <EndpointMarks layout={layout} services={services} />}</LazyBoundary>
             <LazyBoundary>{hasVerdict && <VerdictLayer layout={layout} />}</LazyBoundary>
+            <LazyBoundary>{hasSubject && <NameTagLayer layout={layout} />}</LazyBoundary>
           </OverlayScale>
         </Surface>
         <LazyBoundary>{isFar && <OverviewLayer layout={layout} hasHulls={isLarge(layout)} />}</LazyBoundary>

@@ -65,6 +65,7 @@ export const diagram = {
   gaugeOwner: (name: string, amount: string) => `${name} ${amount}`,
   noController: 'All controllers are idle.',
   controllers: 'Active controllers',
+  standby: 'Standby',
   dead: 'Not running',
   installation: { absent: 'Not installed', waiting: 'Not configured' },
   restarts: (n: number) => `restarted ${n}×`,

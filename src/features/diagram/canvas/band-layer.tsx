@@ -5,6 +5,7 @@ import { bandOf } from '../layout/bands.ts'
 import { serviceColor } from '../layout/groups.ts'
 import type { Layout } from '../layout/model.ts'
 import { useEndpointVersion } from '../overlays/use-endpoint-version.ts'
+import { focusedObjects, useFocusedObjects } from '../viewport/focused-objects.ts'
 import { onViewport, viewport } from '../viewport/viewport.ts'
 import { beginDrawing } from './canvas-view.ts'
 import { drawBands, toPaths } from './draw-bands.ts'
@@ -13,6 +14,7 @@ import { drawBands, toPaths } from './draw-bands.ts'
 export function BandLayer({ layout, services }: { readonly layout: Layout; readonly services: string }) {
   const canvas = useRef<HTMLCanvasElement>(null)
   const colouring = useColouring()
+  const focusKey = useFocusedObjects().join()
   const { uids, version } = useEndpointVersion(services)
   // biome-ignore lint/correctness/useExhaustiveDependencies: theme and version change what is read from the page and the cluster.
   useEffect(() => {
@@ -22,7 +24,7 @@ export function BandLayer({ layout, services }: { readonly layout: Layout; reado
     const style = getComputedStyle(element)
     const bands = uids.map((uid, order) => {
       const token = serviceColor(cluster, layout.grouping, cluster.objects.get(uid)?.service)
-      return toPaths(bandOf(layout, cluster, uid, order), style.getPropertyValue(`--${token}`).trim())
+      return toPaths(bandOf(layout, cluster, uid, order, focusedObjects()), style.getPropertyValue(`--${token}`).trim())
     })
     let frame = 0
     const draw = () => {
@@ -40,6 +42,6 @@ export function BandLayer({ layout, services }: { readonly layout: Layout; reado
       stop()
       cancelAnimationFrame(frame)
     }
-  }, [layout, uids, version, colouring])
+  }, [layout, uids, version, colouring, focusKey])
   return <canvas ref={canvas} className="diagram-canvas is-bands" />
 }

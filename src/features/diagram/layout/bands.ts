@@ -26,9 +26,15 @@ export function endpointsOf(layout: Layout, source: SceneSource, service: Servic
 }
 
 /** The lines of a Service's band. `order` offsets it from the bands of other Services. */
-export function bandOf(layout: Layout, source: SceneSource, uid: string, order: number): Band {
+export function bandOf(
+  layout: Layout,
+  source: SceneSource,
+  uid: string,
+  order: number,
+  focus: readonly string[] = [],
+): Band {
   const service = source.objects.get(uid)?.service
-  const start = serviceBox(layout, source, uid)
+  const start = serviceBox(layout, source, uid, focus)
   if (!service || !start) return { ready: [], unready: [] }
   const endpoints = endpointsOf(layout, source, service)
   const toMachines = (uids: readonly string[]) =>

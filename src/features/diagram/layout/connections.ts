@@ -1,4 +1,4 @@
-// The permanent connections between components. Each points from the client to the server.
+// The permanent connections between components. Each points from the client to the server, except between etcd members.
 import type { MachineRole } from '../../../../workers/contract/topology.ts'
 import type { End, Layout, PlacedMachine } from './model.ts'
 import type { WirePath } from './wire-path.ts'
@@ -19,7 +19,9 @@ export function connectionsOf(layout: Layout, machines: readonly PlacedMachine[]
     others.flatMap((machine) => (machine.role === role ? on(machine, name) : []))
   const apiServers = all('control-plane', 'kube-apiserver')
   const endpoint = [...all('load-balancer', 'haproxy'), ...apiServers].slice(0, 1)
+  const members = [...all('control-plane', 'etcd'), ...all('etcd', 'etcd')]
   return machines.flatMap((machine) => {
+    const laterMembers = members.slice(members.findIndex((member) => member.machine === machine) + 1)
     const connect = (name: string, servers: readonly End[]): readonly Connection[] =>
       on(machine, name).flatMap((from) =>
         servers.map((to) => ({ id: `${componentId(from)} ${componentId(to)}`, from, to, path: pathBetween(from, to) })),
@@ -29,8 +31,11 @@ export function connectionsOf(layout: Layout, machines: readonly PlacedMachine[]
         return connect('kubectl', endpoint)
       case 'load-balancer':
         return connect('haproxy', apiServers)
+      case 'etcd':
+        return connect('etcd', laterMembers)
       case 'control-plane':
         return [
+          ...connect('etcd', laterMembers),
           ...localClients.flatMap((name) => connect(name, on(machine, 'kube-apiserver'))),
           ...connect('kube-apiserver', [...on(machine, 'etcd'), ...all('etcd', 'etcd')]),
           ...connect('kubelet', on(machine, 'containerd')),

@@ -43,9 +43,14 @@ export function waitingBox({ unscheduled, machines, bounds }: Layout, slot: numb
 }
 
 /** A Service's chip, or the whole list if it has none. */
-export function serviceBox({ objects }: Layout, source: SceneSource, uid: string): Rect | undefined {
+export function serviceBox(
+  { objects }: Layout,
+  source: SceneSource,
+  uid: string,
+  focus: readonly string[] = [],
+): Rect | undefined {
   if (!objects) return undefined
-  const panel = serviceRows(objects, source)
+  const panel = serviceRows(objects, source, focus)
   return move((panel.rows.find((row) => row.uid === uid) ?? panel).box, objects)
 }
 
@@ -77,7 +82,11 @@ export function endOf(layout: Layout, source: SceneSource, id: string): End | un
 }
 
 /** `focus` is as in `workloadRows`. */
-export function selectablesOf(layout: Layout, source: SceneSource, focus = ''): readonly Selectable[] {
+export function selectablesOf(
+  layout: Layout,
+  source: SceneSource,
+  focus: readonly string[] = [],
+): readonly Selectable[] {
   const items: Selectable[] = []
   for (const machine of layout.machines.values()) {
     const { nameplate } = machine.parts
@@ -95,7 +104,7 @@ export function selectablesOf(layout: Layout, source: SceneSource, focus = ''): 
   const { objects } = layout
   if (!objects) return items
   const workloads = workloadRows(objects, source, layout.showsSystem, focus).rows.filter(({ type }) => type === 'owner')
-  for (const { uid, box } of [...workloads, ...serviceRows(objects, source).rows])
+  for (const { uid, box } of [...workloads, ...serviceRows(objects, source, focus).rows])
     items.push({ key: `object:${uid}`, box: move(box, objects) })
   return items
 }

@@ -16,11 +16,24 @@ const gap = 2
 const chipExtra = 38
 /** More than any pane has room for. */
 const maxChips = 60
+/** What is left for the workloads above: a Deployment and the two ReplicaSets of a rollout. */
+const minWorkloadsHeight = 96
+const chipHeight = 20
 
-export function serviceRows(card: NonNullable<Layout['objects']>, source: SceneSource): ObjectPanel<ObjectRow> {
+/** The Services in `focus` come first if they would not fit otherwise. */
+export function serviceRows(
+  card: NonNullable<Layout['objects']>,
+  source: SceneSource,
+  focus: readonly string[] = [],
+): ObjectPanel<ObjectRow> {
   const [cardWidth, cardHeight] = [card.width / card.scale, card.height / card.scale]
   const width = card.isBelow ? Math.round(cardWidth * 0.42) : cardWidth
-  const maxHeight = (card.isBelow ? cardHeight : cardHeight * 0.48) - titleHeight - panelPadding
+  const maxHeight = Math.max(
+    chipHeight,
+    (card.isBelow ? cardHeight : Math.min(cardHeight * 0.48, cardHeight - minWorkloadsHeight)) -
+      titleHeight -
+      panelPadding,
+  )
   const all = [gatewaysPlural, 'services'].flatMap((plural) => source.byPlural.get(plural) ?? [])
   const first = all.slice(0, maxChips)
   const own = first.filter((uid) => !isSystemObject(source.objects.get(uid)))
@@ -28,10 +41,11 @@ export function serviceRows(card: NonNullable<Layout['objects']>, source: SceneS
     flow(source, uids, width - 2 * panelPadding, isPacked)
   const fits = ({ box }: ObjectRow): boolean => bottom(box) <= maxHeight
   const list = chips(first, false)
-  const rows =
-    first.length <= 4 && list.every(fits)
-      ? list
-      : chips([...own, ...first.filter((uid) => !own.includes(uid))], true).filter(fits)
+  const packed = (leading: readonly string[]): readonly ObjectRow[] =>
+    chips([...new Set([...leading, ...own, ...first])], true).filter(fits)
+  const usual = first.length <= 4 && list.every(fits) ? list : packed([])
+  const wanted = focus.filter((uid) => all.includes(uid))
+  const rows = wanted.every((uid) => usual.some((row) => row.uid === uid)) ? usual : packed(wanted)
   const height = card.isBelow
     ? cardHeight
     : titleHeight + panelPadding + Math.max(0, ...rows.map(({ box }) => bottom(box)))

@@ -9,8 +9,21 @@ const dataLane = 6
 /** The route is the same in both directions. */
 export function pathBetween(from: End, to: End): WirePath {
   const isDownward = from.box.y === to.box.y ? from.box.x < to.box.x : from.box.y < to.box.y
-  const route = from.machine === to.machine ? withinMachine : betweenMachines
+  const isRaft = [from, to].every(({ name, machine }) => name === 'etcd' && machine.role !== 'worker')
+  const route = from.machine === to.machine ? withinMachine : isRaft ? betweenMembers : betweenMachines
   return toWirePath(isDownward ? route(from, to) : route(to, from).toReversed())
+}
+
+/** etcd members are linked above their machines, clear of the API's wires. */
+function betweenMembers(first: End, second: End): readonly Point[] {
+  const y = Math.min(first.machine.y, second.machine.y) - 4 * first.machine.scale
+  const rise = ({ machine, box }: End): readonly Point[] => {
+    const isInMiddle = machine.role === 'control-plane' && machine.parts.form === 'row'
+    const x = isInMiddle ? center(box).x : right(machine) + 3 * machine.scale
+    const start = isInMiddle ? [{ x, y: box.y }] : [right(box), x].map((each) => ({ x: each, y: center(box).y }))
+    return [...start, { x, y }]
+  }
+  return [...rise(first), ...rise(second).toReversed()]
 }
 
 function betweenMachines(upper: End, lower: End): readonly Point[] {

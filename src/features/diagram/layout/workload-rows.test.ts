@@ -21,14 +21,14 @@ function deployment(name: string, counts: readonly number[], namespace = 'defaul
   ] as ObjectView[]
 }
 
-function panelOf(all: readonly ObjectView[], focus = '') {
+function panelOf(all: readonly ObjectView[], focus: readonly string[] = [], height = card.height) {
   const uids = (kind: string) => all.filter((object) => object.kind === kind).map(({ uid }) => uid)
   const byPlural = new Map([
     ['deployments', uids('Deployment')],
     ['replicasets', uids('ReplicaSet')],
   ])
   const objects = new Map(all.map((object) => [object.uid, object]))
-  return workloadRows(card, { holds: new Map(), holdOf: new Map(), byPlural, objects }, false, focus)
+  return workloadRows({ ...card, height }, { holds: new Map(), holdOf: new Map(), byPlural, objects }, false, focus)
 }
 
 test('a rollout shows both active ReplicaSets, without empty revisions and system workloads', () => {
@@ -43,11 +43,16 @@ test('a rollout shows both active ReplicaSets, without empty revisions and syste
 })
 
 test('among many workloads the focused one is expanded, and those that do not fit are counted', () => {
-  const { rows, box, hiddenCount } = panelOf(
-    Array.from({ length: 50 }, (_, i) => deployment(`app${i}`, [1])).flat(),
+  const { rows, box, hiddenCount } = panelOf(Array.from({ length: 50 }, (_, i) => deployment(`app${i}`, [1])).flat(), [
     'app30',
-  )
+  ])
   expect(rows.filter(({ type }) => type === 'pods').map(({ uid }) => uid)).toEqual(['app30-0'])
   expect(rows.filter(({ parentY }) => parentY === undefined).length + hiddenCount).toBe(50)
   expect(Math.max(...rows.map((row) => bottom(row.box)))).toBeLessThanOrEqual(box.height)
+})
+
+test('a low card drops other workloads and the rows of pods before a ReplicaSet of the rollout', () => {
+  const all = [...deployment('web', [1, 2, 1]), ...deployment('other', [1])]
+  const { rows, hiddenCount } = panelOf(all, ['web', 'web-0'], 126)
+  expect([rows.map(({ uid }) => uid), hiddenCount]).toEqual([['web', 'web-0', 'web-2'], 1])
 })

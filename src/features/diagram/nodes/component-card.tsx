@@ -17,6 +17,7 @@ import {
 } from 'lucide-react'
 import { memo, type ReactNode } from 'react'
 import type { ComponentView } from '../../../../workers/contract/views.ts'
+import { isStandby } from '../../../explain/cluster-queries.ts'
 import { useText } from '../../../i18n/text.ts'
 import { useCluster, useComponent } from '../../../state/cluster-store.ts'
 import { installationOf } from '../../../state/installation.ts'
@@ -70,6 +71,7 @@ export const ComponentCard = memo(function ComponentCard(props: {
       ? componentStatus(text, component)
       : [isPresent ? text.dead : text.installation[installation], '']
   const isLeader = isAlive && component !== undefined && leadsOthers(component)
+  const isWaiting = isAlive && component !== undefined && isStandby(component)
   const title = name === 'visitors' ? text.visitors : name
 
   const room = box.width - (name === 'etcd' ? 1 : padding)
@@ -92,10 +94,11 @@ export const ComponentCard = memo(function ComponentCard(props: {
       className={classNames(
         'card-item component-card',
         `is-${name}`,
+        isWaiting && 'is-standby',
         !isAlive && (isPresent ? 'is-dead' : `is-${installation}`),
       )}
       style={boxStyle(box)}
-      aria-label={text.component(title, machine, isLeader ? `${status} · ${more}` : status)}
+      aria-label={text.component(title, machine, isLeader ? `${status} · ${more}` : isWaiting ? text.standby : status)}
       data-tooltip={hasLine ? undefined : `${title} · ${isLive ? status : role}`}
     >
       {hasLargeIcon && <span className="component-icon">{icon}</span>}
@@ -104,11 +107,12 @@ export const ComponentCard = memo(function ComponentCard(props: {
           {!hasLargeIcon && (label === undefined || Math.max(labelWidth, 70) + 19 <= room) && icon}
           {label && <span>{label}</span>}
         </span>
-        {hasLine && <span className="component-line">{isLive ? status : role}</span>}
-        {hasLine && isLive && more && box.height >= 48 && <span className="component-line">{more}</span>}
+        {hasLine && <span className="component-line">{isWaiting ? text.standby : isLive ? status : role}</span>}
+        {hasLine && isLive && !isWaiting && more && box.height >= 48 && <span className="component-line">{more}</span>}
       </span>
       <span className="component-badge">
         {isLeader && <Crown aria-hidden="true" />}
+        {isWaiting && !hasLine && <span className="component-standby card-label">{text.standby}</span>}
         {!isClient && installation !== 'absent' && component !== undefined && component.restarts > 0 && (
           <span className="component-restarts card-label" title={text.restarts(component.restarts)}>
             ↻{component.restarts}

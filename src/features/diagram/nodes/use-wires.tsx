@@ -42,6 +42,7 @@ export function useWires(layout: Layout): readonly Wire[] {
 function Arrow(props: { readonly connection: Connection; readonly unit: number; readonly isSpotlit: boolean }) {
   const { connection, unit, isSpotlit } = props
   const { path, from, to } = connection
+  const isRaft = from.name === 'etcd'
   const exists = useCluster((cluster) =>
     [from, to].every((end) => installationOf(cluster, end.machine.name, end.name) === 'present'),
   )
@@ -49,14 +50,14 @@ function Arrow(props: { readonly connection: Connection; readonly unit: number; 
   const [before, tip] = [pointAt(path, 1 - 1 / path.length), pointAt(path, 1)]
   const degrees = (Math.atan2(tip.y - before.y, tip.x - before.x) * 180) / Math.PI
   return (
-    <g className={classNames('wire', isSpotlit && 'is-spotlit')} data-wire={connection.id}>
+    <g className={classNames('wire', isRaft && 'is-raft', isSpotlit && 'is-spotlit')} data-wire={connection.id}>
       <path
         d={toSvgPath(path)}
         fill="none"
-        strokeWidth={(isSpotlit ? 2.8 : 1.4) * unit}
+        strokeWidth={(isSpotlit ? 2.8 : isRaft ? 2.2 : 1.4) * unit}
         strokeDasharray={to.name === 'registry' ? 3 * unit : undefined}
       />
-      {to.name !== 'containerd' && (
+      {to.name !== 'containerd' && !isRaft && (
         <path
           d="M0 0l-6 -3.5v7z"
           stroke="none"

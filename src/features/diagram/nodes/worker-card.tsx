@@ -2,14 +2,14 @@ import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { boxStyle, type Rect, rect, right, type Size } from '../layout/geometry.ts'
 import { waterHeight } from '../layout/machine-parts.ts'
-import type { PlacedMachine } from '../layout/model.ts'
+import type { MachineParts, PlacedMachine } from '../layout/model.ts'
 import { hullPath, overviewShape } from '../layout/ship-shape.ts'
 import { fittingName } from '../layout/text-width.ts'
 import { CapacityGauge } from './capacity-gauge.tsx'
 import { useCard } from './card-frame.tsx'
 import { ComponentCard } from './component-card.tsx'
 import { useMachineState } from './machine-state.ts'
-import { OutagePlate } from './outage-plate.tsx'
+import { OutagePlate, type PlatePlace } from './outage-plate.tsx'
 import { PodArea } from './pods/pod-area.tsx'
 import { useSelectable } from './use-selectable.ts'
 import './worker-card.css'
@@ -31,7 +31,7 @@ export function WorkerCard({ placed: { name, parts } }: { readonly placed: Place
     'aria-label': `${text.machine(name)}. ${status}`,
     'data-tooltip': `${name} · ${status}`,
   }
-  const { nameplate, cards, podArea, width, height } = parts
+  const { nameplate, cards, podArea, width } = parts
   const kubelet = cards['kubelet']
 
   if (detail === 'overview' || !nameplate || !kubelet) {
@@ -86,14 +86,16 @@ export function WorkerCard({ placed: { name, parts } }: { readonly placed: Place
           <CapacityGauge machine={name} resource="memory" />
         </div>
       )}
-      {outage && (
-        <OutagePlate
-          outage={outage}
-          style={isWide ? { inset: `${deckY + 22}px -3px auto` } : { inset: `auto 0 ${height - deckY}px` }}
-        />
-      )}
+      {outage && <OutagePlate outage={outage} {...platePlace(name, parts, deckY, isWide)} />}
     </div>
   )
+}
+
+/** Never over the pods: below the name, else over the components of a column, else over the hull with the name repeated. */
+function platePlace(name: string, { form, width, height }: MachineParts, deckY: number, isWide: boolean): PlatePlace {
+  if (isWide) return { style: { inset: `${deckY + 22}px -3px auto` } }
+  if (form === 'column') return { style: { inset: `auto 0 ${height - deckY}px` } }
+  return { style: { inset: `${deckY}px -3px auto` }, name, hasTimer: width >= 190 }
 }
 
 function Ship({

@@ -5,8 +5,9 @@ import { endpointsOf } from '../layout/bands.ts'
 import { move } from '../layout/geometry.ts'
 import { serviceColor } from '../layout/groups.ts'
 import type { Layout } from '../layout/model.ts'
-import { serviceRows } from '../layout/service-rows.ts'
+import { serviceRows, titleHeight } from '../layout/service-rows.ts'
 import { isOverview } from '../viewport/detail.ts'
+import { useFocusedObjects } from '../viewport/focused-objects.ts'
 import { useViewport } from '../viewport/viewport.ts'
 import { RouteLabels } from './route-labels.tsx'
 import { useEndpointVersion } from './use-endpoint-version.ts'
@@ -18,8 +19,9 @@ export function EndpointMarks({ layout, services }: { readonly layout: Layout; r
   const { uids } = useEndpointVersion(services)
   const cluster = currentCluster()
   const isFar = useViewport(({ zoom }) => isOverview(layout, zoom))
+  const focus = useFocusedObjects()
   if (!layout.objects) return null
-  const { x, y, width } = move(serviceRows(layout.objects, cluster).box, layout.objects)
+  const { x, y, width } = move(serviceRows(layout.objects, cluster, focus).box, layout.objects)
   const shown = uids.flatMap((uid) => {
     const object = cluster.objects.get(uid)
     if (!object?.service) return []
@@ -43,7 +45,12 @@ export function EndpointMarks({ layout, services }: { readonly layout: Layout; r
             />
           )),
         )}
-      <div className="band-names" style={{ transform: `translate(${x + width}px, ${y}px) translate(-100%, -100%)` }}>
+      <div
+        className="band-names"
+        style={{
+          transform: `translate(${x + width}px, ${y + titleHeight * layout.objects.scale}px) translate(-100%, -100%)`,
+        }}
+      >
         <RouteLabels maxWidth={width} />
         {shown.map(({ uid, name, service, style }) => (
           <p key={uid} style={style}>

@@ -4,10 +4,11 @@ import { type CameraView, offerPart } from '../../../state/page-view.ts'
 import { isMotionReduced } from '../../../state/preferences.ts'
 import { useSpotlight } from '../../../state/spotlight.ts'
 import { useViewRequest } from '../../../state/view-request.ts'
-import { bottom, clamp, move, type Point, type Rect, right, type Size } from '../layout/geometry.ts'
+import { fitted, including } from '../layout/framing.ts'
+import { clamp, type Point, type Rect, type Size } from '../layout/geometry.ts'
 import type { Layout } from '../layout/model.ts'
 import { selectablesOf } from '../layout/scene.ts'
-import { focusedObject } from './focused-object.ts'
+import { focusedObjects } from './focused-objects.ts'
 import { type SurfaceHandle, zoomRange } from './surface.ts'
 import { toDiagram, type Viewport, viewport } from './viewport.ts'
 
@@ -16,7 +17,7 @@ export type Camera = {
   readonly zoomBy: (factor: number) => void
   /** Stops fitting the diagram to its pane, because the user has moved it. */
   readonly release: () => void
-  readonly reveal: (key: string) => void
+  readonly reveal: (...keys: string[]) => void
   readonly boxOf: (key: string) => Rect | undefined
 }
 
@@ -38,7 +39,7 @@ export function useCamera(
     const middle = (): Point => toDiagram({ x: size().width / 2, y: size().height / 2 })
     const animate = (view: Viewport): void => surface.current?.moveTo(view, isMotionReduced() ? 0 : moveMs)
     const boxOf = (key: string): Rect | undefined =>
-      selectablesOf(layout, currentCluster(), focusedObject()).find((item) => item.key === key)?.box
+      selectablesOf(layout, currentCluster(), focusedObjects()).find((item) => item.key === key)?.box
     const setManual = (value: boolean): void => {
       isManual.current = value
       restored.current = undefined
@@ -57,10 +58,9 @@ export function useCamera(
         setManual(true)
         animate(centered(middle(), clamp(viewport().zoom * factor, min, max), size()))
       },
-      reveal: (key: string) => {
-        const box = boxOf(key)
-        if (!box) return
-        const view = including(box, isManual.current ? viewport() : fitted(layout, size()), size())
+      reveal: (...keys: string[]) => {
+        const items = selectablesOf(layout, currentCluster(), focusedObjects())
+        const view = including(items, keys, isManual.current ? viewport() : fitted(layout, size()), size())
         if (view.x !== viewport().x || view.y !== viewport().y) animate(view)
       },
       save: (): CameraView => ({
@@ -83,6 +83,8 @@ export function useCamera(
   useEffect(() => {
     latest.current = camera
     camera.applyLayout()
+    const { keys, isDimmed } = useSpotlight.getState()
+    if (isDimmed && !isManual.current) camera.reveal(...keys)
   }, [camera])
   useEffect(() => {
     offerPart('camera', {
@@ -98,8 +100,9 @@ export function useCamera(
         if (request?.type === 'fit') latest.current.fit()
         if (request?.type === 'reveal') latest.current.reveal(request.key)
       }),
-      useSpotlight.subscribe(({ keys: [subject], isDimmed }) => {
-        if (subject && isDimmed) latest.current.reveal(subject)
+      useSpotlight.subscribe(({ keys, isDimmed }, before) => {
+        // When the spotlight ends, a fitted diagram returns to its place.
+        if (isDimmed || before.isDimmed) latest.current.reveal(...(isDimmed ? keys : []))
       }),
     ]
     return () => {
@@ -109,24 +112,6 @@ export function useCamera(
   return camera
 }
 
-/** Centers the layout, or aligns it with the top left corner where it overflows. */
-function fitted({ bounds, zoom }: Layout, pane: Size): Viewport {
-  const offset = (spare: number): number => Math.max(0, Math.round(spare / 2))
-  return { x: offset(pane.width - bounds.width * zoom), y: offset(pane.height - bounds.height * zoom), zoom }
-}
-
 function centered({ x, y }: Point, zoom: number, pane: Size): Viewport {
   return { x: pane.width / 2 - x * zoom, y: pane.height / 2 - y * zoom, zoom }
-}
-
-/** Pans just far enough to bring a box into view. */
-function including(box: Rect, view: Viewport, pane: Size): Viewport {
-  const shown = move(box, { ...view, scale: view.zoom })
-  const shift = (start: number, end: number, length: number): number =>
-    start < 0 ? 24 - start : end > length ? length - 24 - end : 0
-  return {
-    x: view.x + shift(shown.x, right(shown), pane.width),
-    y: view.y + shift(shown.y, bottom(shown), pane.height),
-    zoom: view.zoom,
-  }
 }

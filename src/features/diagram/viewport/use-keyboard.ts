@@ -5,7 +5,7 @@ import { inspectTarget, targetKey, useSelection } from '../../../state/selection
 import type { Layout } from '../layout/model.ts'
 import { type Direction, neighbor } from '../layout/neighbor.ts'
 import { selectablesOf } from '../layout/scene.ts'
-import { focusedObject } from './focused-object.ts'
+import { focusedObjects } from './focused-objects.ts'
 import type { Camera } from './use-camera.ts'
 
 const directions: Readonly<Record<string, Direction>> = {
@@ -33,7 +33,7 @@ export function useKeyboard(
     if (direction) {
       const from =
         (target === currentTarget ? active : (node ?? target.id)) || targetKey(useSelection.getState().target)
-      const next = neighbor(selectablesOf(layout, currentCluster(), focusedObject()), from, direction)
+      const next = neighbor(selectablesOf(layout, currentCluster(), focusedObjects()), from, direction)
       if (next) {
         currentTarget.focus()
         setActive(next.key)

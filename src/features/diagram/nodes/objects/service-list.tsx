@@ -9,6 +9,7 @@ import { isSystemObject, serviceColor } from '../../layout/groups.ts'
 import type { Layout } from '../../layout/model.ts'
 import { matches } from '../../layout/search.ts'
 import { type ObjectPanel, type ObjectRow, serviceRows } from '../../layout/service-rows.ts'
+import { useFocusedObjects } from '../../viewport/focused-objects.ts'
 import { useCard } from '../card-frame.tsx'
 import { useSelectable } from '../use-selectable.ts'
 import { PanelFrame } from './panel-frame.tsx'
@@ -16,7 +17,8 @@ import { useRows } from './use-rows.ts'
 
 export function ServiceList({ card }: { readonly card: NonNullable<Layout['objects']> }) {
   const text = useText('diagram')
-  const panel = useRows((cluster) => serviceRows(card, cluster))
+  const focus = useFocusedObjects()
+  const panel = useRows((cluster) => serviceRows(card, cluster, focus))
   const gateways = useCluster((cluster) => (cluster.byPlural.get(gatewaysPlural) ?? []).join())
   return (
     <>

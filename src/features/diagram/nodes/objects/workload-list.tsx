@@ -2,14 +2,15 @@ import { useMemo } from 'react'
 import { useText } from '../../../../i18n/text.ts'
 import { currentCluster, useCluster, useMachine, useObject, useObjectsOf } from '../../../../state/cluster-store.ts'
 import { inspectTarget } from '../../../../state/selection.ts'
+import { useSpotlight } from '../../../../state/spotlight.ts'
 import { classNames } from '../../../../ui/class-names.ts'
 import { boxStyle, center } from '../../layout/geometry.ts'
-import { colorOf } from '../../layout/groups.ts'
+import { colorOf, isOutdated } from '../../layout/groups.ts'
 import type { Layout } from '../../layout/model.ts'
 import { type ObjectRow, panelPadding, titleHeight } from '../../layout/service-rows.ts'
 import { textWidth } from '../../layout/text-width.ts'
 import { indent, workloadRows } from '../../layout/workload-rows.ts'
-import { useFocusedObject } from '../../viewport/focused-object.ts'
+import { useFocusedObjects } from '../../viewport/focused-objects.ts'
 import { useCard } from '../card-frame.tsx'
 import { PodGlyph } from '../pods/pod-glyph.tsx'
 import { useSelectable } from '../use-selectable.ts'
@@ -22,7 +23,7 @@ const markStep = 19
 export function WorkloadList({ card }: { readonly card: NonNullable<Layout['objects']> }) {
   const text = useText('diagram').workloads
   const { layout } = useCard()
-  const focus = useFocusedObject()
+  const focus = useFocusedObjects()
   const panel = useRows((cluster) => workloadRows(card, cluster, layout.showsSystem, focus))
   const arrows = panel.rows.map(({ box, parentY }) =>
     parentY === undefined ? '' : `M${box.x - indent + 4} ${parentY}V${center(box).y}H${box.x - 1}m-3.5 -3l3.5 3l-3.5 3`,
@@ -125,6 +126,8 @@ function OwnedPods({ uid, box }: ObjectRow) {
 function PodMark({ uid }: { readonly uid: string }) {
   const object = useObject(uid)
   const isOff = useMachine(object?.pod?.node ?? '')?.on === false
+  const isOld = useCluster((cluster) => isOutdated(cluster, object))
+  const isSpotlit = useSpotlight(({ keys }) => keys.has(`object:${uid}`))
   if (!object?.pod) return null
   const { status, node } = object.pod
   const look = isOff && object.pod.look !== 'terminating' ? 'unknown' : object.pod.look
@@ -132,7 +135,7 @@ function PodMark({ uid }: { readonly uid: string }) {
     <button
       type="button"
       tabIndex={-1}
-      className={`pod-mark is-${look}`}
+      className={classNames(`pod-mark is-${look}`, isOld && 'is-old', isSpotlit && 'is-spotlit')}
       data-tooltip={[object.name, status, node].filter(Boolean).join(' · ')}
       onClick={() => inspectTarget({ type: 'object', uid })}
     >

@@ -1,0 +1,34 @@
+import type { ReactNode } from 'react'
+import { useSpotlight } from '../../../state/spotlight.ts'
+import { bottom, boxStyle, center, clamp } from '../layout/geometry.ts'
+import type { Layout } from '../layout/model.ts'
+import { nameTags } from '../layout/name-tags.ts'
+import { textWidth } from '../layout/text-width.ts'
+import { useRows } from '../nodes/objects/use-rows.ts'
+import { detailAt, zoomStep } from '../viewport/detail.ts'
+import { useViewport } from '../viewport/viewport.ts'
+import './name-tag-layer.css'
+
+/** Outlines and names what is spotlit but too small to read. The cards already have these names for screen readers. */
+export function NameTagLayer({ layout }: { readonly layout: Layout }): ReactNode {
+  const keys = useSpotlight((spotlight) => spotlight.keys)
+  const step = useViewport(({ zoom }) => Math.min(1, zoomStep(layout, zoom)))
+  const tags = useRows((cluster) => nameTags(layout, cluster, keys, detailAt(step)))
+  return tags.map(({ machine, text, outlines, anchor, isBelow }) => {
+    const halfWidth = (textWidth(text, 12) / 2 + 8) / step
+    const left = clamp(center(anchor).x, halfWidth, layout.bounds.width - halfWidth)
+    return (
+      <div key={machine} aria-hidden="true">
+        {outlines.map((box) => (
+          <i key={`${box.x} ${box.y}`} className="name-tag-outline" style={boxStyle(box)} />
+        ))}
+        <p
+          className={isBelow ? 'name-tag is-below' : 'name-tag'}
+          style={{ left, top: isBelow ? bottom(anchor) : anchor.y }}
+        >
+          {text}
+        </p>
+      </div>
+    )
+  })
+}
