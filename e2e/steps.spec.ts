@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { violationsOf } from './axe.ts'
-import { apply, exec, expect, pods, test, visit } from './visit.ts'
+import { apply, diagram, exec, expect, openTerminal, pods, test, visit } from './visit.ts'
 
 const caption = (page: Page) => page.getByRole('region', { name: 'Caption' })
 const press = (page: Page, name: string | RegExp) => caption(page).getByRole('button', { name }).click()
@@ -114,4 +114,45 @@ test('a rolling update, a request, a deleted pod and a node failure each have a 
   await expect(pods(page, 'web-', 'Terminating')).not.toHaveCount(0)
   await press(page, 'Next')
   await expect(currentTitle(page)).toHaveText('A controller creates a replacement')
+})
+
+test('what a step names is in view and uncovered, on a laptop and on a phone', async ({ page, troubles: _ }) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await visit(page)
+  await openTerminal(page)
+  await exec(page, 'kubectl create deployment shop --image=nginx:1.28 --replicas=3')
+  await exec(page, 'kubectl create deployment web --image=nginx:1.28 --replicas=3; kubectl rollout status deploy/web')
+  await exec(page, 'kubectl set image deployment/shop nginx=nginx:1.29; kubectl rollout status deploy/shop')
+  await page.getByRole('tab', { name: 'Steps' }).click()
+  await titles(page).filter({ hasText: 'The current ReplicaSet scales up' }).first().click()
+  await expect(caption(page)).toContainText('scales ReplicaSet shop-')
+  const [name] = /shop-\w+/.exec(await caption(page).innerText()) ?? []
+  const replicaSet = diagram(page).locator(`[data-spotlit][aria-label^="ReplicaSet ${name}"]`)
+  await expect(replicaSet).toBeInViewport({ ratio: 1 })
+  await expect(diagram(page).locator('.workload.is-old')).toBeInViewport({ ratio: 1 })
+  await page.setViewportSize({ width: 390, height: 780 })
+  await page.getByRole('tab', { name: 'Diagram' }).click()
+  await expect(replicaSet).toBeInViewport({ ratio: 1 })
+
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await page.locator('.steps-scenarios').getByRole('button', { name: 'Node failure' }).click()
+  const plate = diagram(page).locator('.outage-plate')
+  await expect(plate).toBeInViewport({ ratio: 1 })
+  const bottoms = await diagram(page)
+    .locator('.pod-tile.is-ghost')
+    .evaluateAll((tiles) => tiles.map((tile) => tile.getBoundingClientRect().bottom))
+  expect(bottoms).not.toEqual([])
+  expect(Math.max(...bottoms)).toBeLessThanOrEqual((await plate.boundingBox())?.y ?? 0)
+})
+
+test('a step names its worker in a cluster of 30', async ({ page, troubles: _ }) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await visit(page, { query: '&workers=30' })
+  await exec(page, 'kubectl create deployment web --image=nginx --replicas=3; kubectl rollout status deploy/web')
+  await page.getByRole('tab', { name: 'Steps' }).click()
+  await titles(page).filter({ hasText: 'The kubelet takes over' }).click()
+  await expect(caption(page)).toContainText('The kubelet on worker-')
+  const [worker] = /worker-\d+/.exec(await caption(page).innerText()) ?? []
+  await expect(diagram(page).locator('.name-tag')).toHaveText(new RegExp(`^${worker}: web-`))
+  await expect(diagram(page).locator('.name-tag')).toBeInViewport({ ratio: 1 })
 })

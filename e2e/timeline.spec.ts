@@ -1,5 +1,17 @@
 import type { Page } from '@playwright/test'
-import { apply, chooseTimeItem, clusterIsUp, expect, openExample, openPanel, pods, test, visit } from './visit.ts'
+import {
+  apply,
+  chooseTimeItem,
+  clusterIsUp,
+  exec,
+  expect,
+  openExample,
+  openPanel,
+  openTerminal,
+  pods,
+  test,
+  visit,
+} from './visit.ts'
 
 const track = (page: Page) => page.getByRole('slider', { name: 'Playback position' })
 const shown = (page: Page) => track(page).getAttribute('aria-valuetext')
@@ -129,4 +141,32 @@ test('each mark of a lane leads to its moment', async ({ page, troubles: _ }) =>
   await mine.click()
   await expect.poll(() => shown(page)).toMatch(/^in the past/)
   await expect(pods(page, 'hello-web-', '')).toHaveCount(0)
+})
+
+test('acting in the past keeps the picture, the clock and the terminal until the replay ends', async ({
+  page,
+  troubles: _,
+}) => {
+  await visit(page)
+  const terminal = await openTerminal(page)
+  await exec(page, 'kubectl create deployment web --image=nginx; kubectl rollout status deploy/web')
+  const atMs = (Number(await track(page).getAttribute('aria-valuenow')) + 30) * 1000
+  for (const ms of [atMs + 60_000, atMs]) await page.evaluate((to) => window.wheelhouse.seek(to), ms)
+  await expect.poll(() => shown(page)).toMatch(/^in the past/)
+  const look = () =>
+    page.evaluate(() => ({
+      clock: document.querySelector('header time')?.textContent?.replace(/\..*/, ''),
+      dead: document.querySelectorAll('#diagram .is-dead').length,
+      height: document.querySelector('#diagram')?.clientHeight,
+      hasOutput: document.querySelector('.xterm-rows')?.textContent?.includes('successfully rolled out'),
+      isReplaying: document.querySelector('.notice.is-opening progress ~ button') !== null,
+    }))
+  const before = await look()
+  await page.keyboard.type('echo branched\n')
+  let during = before
+  await expect.poll(async () => (during = await look()).isReplaying, { intervals: [20] }).toBe(true)
+  for (; during.isReplaying; during = await look()) expect(during).toEqual({ ...before, isReplaying: true })
+  await page.evaluate(() => window.wheelhouse.play())
+  await expect(terminal).toContainText(/successfully rolled out.*echo branched/)
+  await expect(pods(page, 'web-')).toHaveCount(1)
 })

@@ -1,6 +1,8 @@
 import { GitBranch, X } from 'lucide-react'
+import { useEffect, useRef } from 'react'
 import { returnTo } from '../../bridge/fork.ts'
 import { useLateText } from '../../i18n/late-text.ts'
+import { useConnection } from '../../state/connection.ts'
 import { dismissNotice, useFutures } from '../../state/futures.ts'
 import { timeText } from '../../state/time-text.ts'
 import { openOverlay } from '../../state/workspace.ts'
@@ -8,11 +10,21 @@ import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { compareWith } from './compared.ts'
 
+/** The notice covers part of a panel, and the branch menu offers the same actions. */
+const shownMs = 20_000
+
 /** Says that the run was left for another, and that it is kept. */
 export function FutureNotice() {
   const text = useLateText('time')
   const { notice, others, current } = useFutures()
   const kept = others.at(-1)
+  const element = useRef<HTMLDivElement>(null)
+  const isLive = useConnection(({ connection }) => connection.phase === 'live')
+  useEffect(() => {
+    if (!notice || !isLive) return undefined
+    const timer = setInterval(() => element.current?.matches(':hover, :focus-within') || dismissNotice(), shownMs)
+    return () => clearInterval(timer)
+  }, [notice, isLive])
   if (!text || !notice || !kept) return null
   const said = {
     forked: text.forked(timeText(notice.atMs)),
@@ -20,7 +32,7 @@ export function FutureNotice() {
     returned: text.returned(current),
   }[notice.type]
   return (
-    <div className="future-notice" role="status">
+    <div ref={element} className="future-notice" role="status">
       <GitBranch aria-hidden="true" />
       <span>
         {said} {notice.type !== 'returned' && text.kept(kept.name)}

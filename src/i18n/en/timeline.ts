@@ -19,7 +19,7 @@ export const timeline = {
   kinds: 'Records',
   all: 'All',
   yours: 'Caused by you',
-  background: 'Health checks',
+  background: 'Background traffic',
   kindsOf: {
     message: 'messages',
     lost: 'lost',

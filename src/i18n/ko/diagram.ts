@@ -64,7 +64,7 @@ export const diagram: Messages['diagram'] = {
   gaugeOwner: (name, amount) => `${name} ${amount}`,
   noController: '작업 중인 컨트롤러가 없습니다.',
   controllers: '작업 중인 컨트롤러',
-  standby: '대기 중',
+  standby: '스탠바이',
   dead: '실행 중 아님',
   installation: { absent: '설치 안 됨', waiting: '설정 대기 중' },
   restarts: (n) => `${n}번 재시작`,

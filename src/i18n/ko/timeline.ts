@@ -21,7 +21,7 @@ export const timeline: Messages['timeline'] = {
   kinds: '기록',
   all: '전체',
   yours: '내 작업 관련',
-  background: '헬스 체크',
+  background: '백그라운드 트래픽',
   kindsOf: {
     message: '메시지',
     lost: '유실',

@@ -50,7 +50,7 @@ function Arrow(props: { readonly connection: Connection; readonly unit: number; 
   const [before, tip] = [pointAt(path, 1 - 1 / path.length), pointAt(path, 1)]
   const degrees = (Math.atan2(tip.y - before.y, tip.x - before.x) * 180) / Math.PI
   return (
-    <g className={classNames('wire', isRaft && 'is-raft', isSpotlit && 'is-spotlit')} data-wire={connection.id}>
+    <g className={classNames('wire', isSpotlit && 'is-spotlit')} data-wire={connection.id}>
       <path
         d={toSvgPath(path)}
         fill="none"

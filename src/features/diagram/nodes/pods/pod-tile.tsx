@@ -64,6 +64,9 @@ export const PodTile = memo(function PodTile(props: {
   const status =
     props.isGhost && look !== 'terminating' ? text.podStopped : shortWord(text, look, word, isOld, isTight, textRoom)
   const name = pod?.name ?? sandbox?.podName ?? ''
+  // A caption names a spotlit pod in full, so its tile shows the suffix too.
+  const isShort = detail === 'word' && !selectable['data-spotlit']
+  const [stem, ending] = tileName(name, pod?.namespace ?? '', rootName, isShort)
   const standIn = sandbox?.hasStandIn ? ` · ${text.standIn}` : ''
   return (
     <button
@@ -95,8 +98,8 @@ export const PodTile = memo(function PodTile(props: {
       {(detail === 'words' || detail === 'word') && (
         <span className="pod-words">
           <PodName
-            width={props.box.width - 12}
-            parts={tileName(name, pod?.namespace ?? '', rootName, detail === 'word')}
+            width={props.box.width - (detail === 'word' ? 20 : 12)}
+            parts={isShort && isOld ? [stem, `\u00a0· ${text.old}`] : [stem, ending]}
           />
           {detail === 'words' && (
             <span className="pod-state">
