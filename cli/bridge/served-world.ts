@@ -4,7 +4,6 @@ import { performance } from 'node:perf_hooks'
 import type { OutsideRequest } from '../../workers/contract/recording.ts'
 import type { DownloadQueue } from '../../workers/playground/downloads/download-queue.ts'
 import type { OutsideHandlers, OutsideInput } from '../../workers/playground/outside-client.ts'
-import { Pacer } from '../../workers/playground/playback/pacer.ts'
 import type { Simulation } from '../../workers/simulation/simulation.ts'
 
 export type WorldOptions = {
@@ -12,6 +11,8 @@ export type WorldOptions = {
   /** Virtual seconds a second. */
   readonly speed: number
   readonly downloads?: DownloadQueue | undefined
+  /** The wall clock. Default: `performance.now`. */
+  readonly wallMs?: () => number
   perform(input: OutsideInput, handlers?: OutsideHandlers): void
   /** The simulation broke: a fault of ours. */
   failed(error: unknown): void
@@ -20,12 +21,12 @@ export type WorldOptions = {
 /** How long at most before the world looks at the clock again, and how long it works without letting others in. */
 const restMs = 20
 const sliceMs = 10
-const noTale = { arrivesAtMs: 0, tookMs: 0, screenMs: 0 }
 
 export class ServedWorld {
   readonly simulation: Simulation
   readonly #options: WorldOptions
-  readonly #pacer = new Pacer()
+  /** A virtual time and the wall clock's time at which it was due. The cluster aims at the line through this point. */
+  #origin = { virtualMs: 0, wallMs: 0 }
   #pending: (() => void)[] = []
   #wake: () => void = () => {}
   #nextId: number
@@ -36,11 +37,10 @@ export class ServedWorld {
     this.#options = options
     this.simulation = options.simulation
     this.#nextId = firstId
-    this.#pacer.speed = options.speed
   }
 
   start(): void {
-    this.#pacer.reset(performance.now())
+    this.#origin = { virtualMs: this.simulation.agenda.nowMs, wallMs: this.#wallMs() }
     void this.#loop()
   }
 
@@ -68,7 +68,20 @@ export class ServedWorld {
 
   /** Lets virtual time pass as fast as it can, whatever the wall clock says. */
   async pass(ms: number): Promise<void> {
-    await this.inTurn(() => this.simulation.run(this.simulation.agenda.nowMs + ms))
+    await this.inTurn(async () => {
+      await this.simulation.run(this.simulation.agenda.nowMs + ms)
+      this.#origin = { virtualMs: this.simulation.agenda.nowMs, wallMs: this.#wallMs() }
+    })
+  }
+
+  #wallMs(): number {
+    return this.#options.wallMs?.() ?? performance.now()
+  }
+
+  /** Where virtual time should be now. What a busy slice does not reach stays due, so the cluster catches up later. */
+  #targetMs(): number {
+    const { virtualMs, wallMs } = this.#origin
+    return virtualMs + (this.#wallMs() - wallMs) * this.#options.speed
   }
 
   #input(input: OutsideInput, handlers?: OutsideHandlers): void {
@@ -91,29 +104,26 @@ export class ServedWorld {
     if (this.#stopped) return
     const { agenda } = this.simulation
     const { downloads } = this.#options
-    if (downloads?.isDue) {
-      await downloads.drain()
-      this.#pacer.reset(performance.now())
-    }
+    if (downloads?.isDue) await downloads.drain()
+    const beganMs = this.#wallMs()
+    // Before the inputs, so that they get the current time, and so that a stream of them cannot hold the clock back.
+    await this.simulation.run(
+      Math.max(agenda.nowMs, this.#targetMs()),
+      () => downloads?.isDue || this.#wallMs() - beganMs > sliceMs,
+    )
     for (const act of this.#pending.splice(0)) {
       act()
       await agenda.settle()
       // As in a replay, everything that is due at this instant happens before the next input.
       await this.simulation.run(agenda.nowMs)
     }
-    const beganMs = performance.now()
-    const targetMs = this.#pacer.target(agenda.nowMs, beganMs, noTale)
-    await this.simulation.run(
-      targetMs,
-      () => this.#pending.length > 0 || downloads?.isDue || performance.now() - beganMs > sliceMs,
-    )
   }
 
   /** Until something is due, or an input comes. */
   #rest(): Promise<void> {
     const { agenda } = this.simulation
-    if (this.#pending.length > 0) return new Promise((resolve) => setImmediate(resolve))
-    const dueMs = (agenda.nextAtMs - agenda.nowMs) / this.#options.speed
+    const dueMs = (agenda.nextAtMs - this.#targetMs()) / this.#options.speed
+    if (this.#pending.length > 0 || dueMs <= 0) return new Promise((resolve) => setImmediate(resolve))
     return new Promise((resolve) => {
       const timer = setTimeout(resolve, Math.min(restMs, dueMs))
       this.#wake = () => {
