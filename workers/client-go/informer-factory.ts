@@ -9,10 +9,19 @@ export class InformerFactory {
   readonly #host: Host
   readonly #client: RestClient
   readonly #informers = new Map<string, Informer>()
+  /** From a checkpoint that was taken while no API server could be reached. */
+  readonly #cached: Map<string, readonly KubeObject[] | false>
 
   constructor(host: Host, client: RestClient) {
     this.#host = host
     this.#client = client
+    this.#cached = new Map(
+      host.resume('informers', (isOffline) => {
+        const informers = [...this.#informers]
+        if (!isOffline && !informers.some(([, { isStale }]) => isStale)) return undefined
+        return informers.map(([key, informer]) => [key, informer.hasSynced && informer.list()] as const)
+      }),
+    )
   }
 
   /** The informer of a resource; asked again with the same options (indexers aside), the same one. */
@@ -41,7 +50,7 @@ export class InformerFactory {
 
   /** Starts all informers that are not running yet. */
   start(): void {
-    for (const informer of this.#informers.values()) informer.start()
+    for (const [key, informer] of this.#informers) informer.start(this.#cached.get(key))
   }
 
   /** Resolves when all informers asked for so far have their first list. */

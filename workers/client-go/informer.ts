@@ -42,6 +42,8 @@ export class Informer<T extends KubeObject = KubeObject> {
   #started = false
   #synced = false
   #stopped = false
+  /** Whether its watch has failed, and nothing has arrived since. */
+  isStale = false
   #endWatch: (() => void) | undefined
 
   constructor(host: Host, client: RestClient, resource: Resource, options: InformerOptions<T> = {}) {
@@ -94,10 +96,15 @@ export class Informer<T extends KubeObject = KubeObject> {
     else this.#onSynced.push(run)
   }
 
-  /** Starts to list and watch, until the program ends. Does nothing the second time. */
-  start(): void {
+  /** Starts to list and watch, until the program ends. Does nothing the second time. `cached` stands in for a list that is late. */
+  start(cached?: readonly T[] | false): void {
     if (this.#started) return
     this.#started = true
+    if (cached)
+      this.#host.clock.after(
+        1000,
+        () => this.#synced || this.#replace({ apiVersion: '', kind: '', metadata: {}, items: cached }),
+      )
     this.#host.spawn(() => this.#run())
   }
 
@@ -129,9 +136,11 @@ export class Informer<T extends KubeObject = KubeObject> {
         list = await this.#client.list<T>(this.resource, namespace, asked)
       }
       this.#replace(list)
+      this.isStale = false
       return true
     } catch (error) {
       if (!isExpected(error)) throw error
+      this.isStale = true
       const { plural } = this.resource
       const reason = this.#client.describeError('Get', pathOf(this.resource, namespace), error)
       klog(this.#host, 'E', 'reflector.go:205', 'Failed to watch', {
@@ -166,6 +175,7 @@ export class Informer<T extends KubeObject = KubeObject> {
   async #watchUntilLost(): Promise<void> {
     while (!this.#stopped) {
       const end = await this.#watch()
+      if (end === 'retry' || end === 'relist') this.isStale = true
       this.#host.cause = 0
       if (end === 'expired') this.#resourceVersion = ''
       if (end === 'expired' || end === 'relist') return
@@ -192,6 +202,7 @@ export class Informer<T extends KubeObject = KubeObject> {
       {
         onEvent: (event) => {
           events++
+          this.isStale = false
           if (event.type !== 'ERROR') return this.#apply(event)
           result = event.object.code === 410 ? 'expired' : 'relist'
           stream.close()

@@ -13,7 +13,7 @@ const maxKeys = 10_000
 const maxItems = 10_000
 const ok = { status: 'OK' }
 const wrongType = { error: 'WRONGTYPE Operation against a key holding the wrong kind of value' }
-const writes = new Set('SET DEL INCR APPEND RPUSH LPUSH RPOP LPOP FLUSHALL'.split(' '))
+export const writes: ReadonlySet<string> = new Set('SET DEL INCR APPEND RPUSH LPUSH RPOP LPOP FLUSHALL'.split(' '))
 
 /** Quotes hold words together, as at the prompt of redis-cli. */
 export function commandWords(line: string): string[] {
@@ -23,7 +23,11 @@ export function commandWords(line: string): string[] {
 }
 
 export function execute(values: Values, line: string, isFollower: boolean): Reply {
-  const [command = '', key = '', ...rest] = commandWords(line)
+  return executeWords(values, commandWords(line), isFollower)
+}
+
+export function executeWords(values: Values, words: readonly string[], isFollower: boolean): Reply {
+  const [command = '', key = '', ...rest] = words
   const name = command.toUpperCase()
   if (writes.has(name) && isFollower) return { error: "READONLY You can't write against a read only replica." }
   const value = values.get(key)
@@ -111,6 +115,19 @@ export function decodeReply(text: string): Reply {
   return readReply(text, 0).reply
 }
 
+/** The commands of an append-only file; undefined if it is damaged. */
+export function decodeCommands(text: string): (readonly string[])[] | undefined {
+  const commands: (readonly string[])[] = []
+  for (let at = 0; at < text.length; ) {
+    if (!/^\*\d{1,5}\r\n/.test(text.slice(at, at + 8))) return undefined
+    const { reply, end } = readReply(text, at)
+    if (!Array.isArray(reply) || encodeReply(reply) !== text.slice(at, end)) return undefined
+    commands.push(reply)
+    at = end
+  }
+  return commands
+}
+
 function readReply(text: string, start: number): { reply: Reply; end: number } {
   const lineEnd = text.indexOf('\r\n', start)
   const head = text.slice(start + 1, lineEnd)
@@ -129,7 +146,7 @@ function readReply(text: string, start: number): { reply: Reply; end: number } {
     default: {
       const items: string[] = []
       let at = end
-      for (let i = 0; i < Number(head); i++) {
+      for (let i = 0; i < Number(head) && text[at] === '$'; i++) {
         const item = readReply(text, at)
         items.push(String(item.reply))
         at = item.end
@@ -141,8 +158,13 @@ function readReply(text: string, start: number): { reply: Reply; end: number } {
 
 /** What a leader has answered to SYNC; undefined when whoever answers is no leader. */
 export function valuesIn(answer: string): Values | undefined {
+  return valuesOf(String(decodeReply(answer)))
+}
+
+/** Undefined unless the JSON maps keys to texts and lists. */
+export function valuesOf(json: string): Values | undefined {
   try {
-    const copied = JSON.parse(String(decodeReply(answer))) as Readonly<Record<string, string | readonly string[]>>
+    const copied = JSON.parse(json) as Readonly<Record<string, string | readonly string[]>>
     const isValue = (value: unknown) => typeof value === 'string' || Array.isArray(value)
     return Object.values(copied).every(isValue) ? new Map(Object.entries(copied)) : undefined
   } catch {

@@ -7,34 +7,67 @@ import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
 import type { Behaviour, ContainerContext, ImageBehaviour } from './behaviour.ts'
 import { serverEntrypoint } from './entrypoint.ts'
-import { decodeReply, encodeReply, execute, type Reply, showReply, type Values, valuesIn } from './redis-commands.ts'
+import {
+  commandWords,
+  decodeReply,
+  encodeReply,
+  execute,
+  executeWords,
+  type Reply,
+  showReply,
+  type Values,
+  valuesIn,
+  writes,
+} from './redis-commands.ts'
+import { Persistence } from './redis-persistence.ts'
 import { listenTcp, stopOnTerminate } from './serve.ts'
 
 const syncMs = 5_000
 
 type Leader = { readonly name: string; readonly port: number }
 
+type SavedServer = Pick<Persistence, 'changes' | 'lastSaveMs'> & {
+  readonly values: readonly (readonly [string, string | readonly string[]])[]
+  readonly settings: readonly (readonly [string, string])[]
+}
+
 const redisServer: Behaviour = (argv, context) => async (host) => {
-  const file = argv[1]?.startsWith('/') ? argv[1] : undefined
-  const text = file === undefined ? '' : host.disk.readText(file)
+  const file = argv[1]?.startsWith('-') ? undefined : argv[1]
+  const text = file === undefined ? '' : host.fs.tryRead(file)
   if (text === undefined) {
     host.stdio.stderr(`*** FATAL CONFIG FILE ERROR ***\nCan't open config file '${file}': No such file or directory\n`)
     return 1
   }
-  return runRedis(host, context, leaderFrom(argv), settingsIn(text))
+  const options = argv.join('\0').split('\0--').slice(1)
+  const settings = settingsIn([text, ...options.map((option) => option.replaceAll('\0', ' '))].join('\n'), host)
+  return runRedis(host, context, leaderFrom(argv), settings)
 }
 
-/** Lines such as `maxmemory 2mb`, over what holds without them. */
-function settingsIn(text: string): Map<string, string> {
+/** Lines such as `maxmemory 2mb`, over the defaults. */
+function settingsIn(text: string, { fs }: Host): Map<string, string> {
   const settings = new Map([
     ['maxmemory', '0'],
     ['maxmemory-policy', 'noeviction'],
     ['save', '3600 1 300 100 60 10000'],
     ['appendonly', 'no'],
+    ['appenddirname', 'appendonlydir'],
+    ['appendfilename', 'appendonly.aof'],
+    ['dbfilename', 'dump.rdb'],
+    // Images pulled by release 0.2.0 name no working directory.
+    ['dir', fs.cwd === '/' && fs.access('/data') ? '/data' : fs.cwd],
   ])
-  for (const [, name = '', value = ''] of text.matchAll(/^\s*([\w-]+)\s+(\S.*?)\s*$/gm))
-    settings.set(name.toLowerCase(), inBytes(value))
+  let savePoints = ''
+  for (const [, name = '', given = ''] of text.matchAll(/^[ \t]*([\w-]+)[ \t]+(.*?)\s*$/gm)) {
+    const [key, value] = [name.toLowerCase(), unquote(given)]
+    // Each `save` adds a save point, and an empty one removes all.
+    if (key === 'save') savePoints = value && `${savePoints} ${value}`.trim()
+    settings.set(key, key === 'save' ? savePoints : inBytes(value))
+  }
   return settings
+}
+
+function unquote(value: string): string {
+  return value.replace(/^(["'])(.*)\1$/, '$2')
 }
 
 /** `2mb`, `1gb`: powers of 1024. */
@@ -52,7 +85,7 @@ function configure(settings: Map<string, string>, line: string): Reply | undefin
   if (act.toLowerCase() === 'get') return settings.has(key) ? [key, settings.get(key) ?? ''] : []
   if (act === '') return undefined
   if (!settings.has(key)) return { error: `ERR Unknown option or number of arguments for CONFIG SET - '${name}'` }
-  settings.set(key, inBytes(value))
+  settings.set(key, inBytes(unquote(value)))
   return { status: 'OK' }
 }
 
@@ -67,13 +100,32 @@ export async function runRedis(
   host: Host,
   context: ContainerContext,
   leader: Leader | undefined,
-  settings = settingsIn(''),
+  initialSettings = settingsIn('', host),
 ): Promise<number> {
-  const values: Values = new Map()
-  const answer = (line: string) => encodeReply(configure(settings, line) ?? execute(values, line, leader !== undefined))
+  const saved = host.resume('redis', (): SavedServer => {
+    const { changes, lastSaveMs } = disk
+    return { values: [...values], settings: [...settings], changes, lastSaveMs }
+  })
+  const values: Values = new Map(saved?.values)
+  const settings = new Map(saved?.settings ?? initialSettings)
   const log = (text: string) => host.stdio.stdout(`1:M ${logDate(host)} ${text}\n`)
+  const disk = new Persistence(host, values, settings, log)
+  const answer = (line: string): string => {
+    const words = commandWords(line)
+    const name = words[0]?.toUpperCase() ?? ''
+    const wasAppending = disk.isAppending
+    const reply = configure(settings, line) ?? disk.execute(name) ?? executeWords(values, words, leader !== undefined)
+    const hasChanged = writes.has(name) && !(typeof reply === 'object' && reply && 'error' in reply)
+    if (name === 'CONFIG') disk.scheduleSnapshot()
+    const error = hasChanged ? disk.record(words) : disk.isAppending && !wasAppending && disk.rewriteLog()
+    return encodeReply(error ? { error } : reply)
+  }
   host.onTerminate(() => {
     log('# User requested shutdown...')
+    if (settings.get('save') !== '') {
+      log('* Saving the final RDB snapshot before exiting.')
+      disk.save()
+    }
     log('# Redis is now ready to exit, bye bye...')
     host.exit(0)
   })
@@ -83,6 +135,12 @@ export async function runRedis(
     return 1
   }
   log('* oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo')
+  if (saved) Object.assign(disk, { changes: saved.changes, lastSaveMs: saved.lastSaveMs }).scheduleSnapshot()
+  const problem = saved ? undefined : disk.load()
+  if (problem) {
+    log(`# ${problem}`)
+    return 1
+  }
   log('* Ready to accept connections tcp')
   context.chargeMemory(9 << 20)
   if (leader) await follow(host, leader, values, log)
@@ -162,7 +220,7 @@ const redisCli: Behaviour = (argv) => async (host) => {
 }
 
 const memcached: Behaviour = () => async (host) => {
-  const values: Values = new Map()
+  const values: Values = new Map(host.resume('memcached', (): SavedServer['values'] => [...values]))
   stopOnTerminate(host)
   if (!listenTcp(host, 11_211, (line) => showReply(execute(values, line, false), false))) {
     host.stdio.stderr('failed to listen on TCP port 11211: Address in use\n')
@@ -187,6 +245,7 @@ export const redisImage: ImageBehaviour = {
     'redis-cli': redisCli,
     'docker-entrypoint.sh': serverEntrypoint('redis-server'),
   },
+  files: { '/data': { uid: 999, gid: 999 } },
   memoryBytes: 9 << 20,
 }
 

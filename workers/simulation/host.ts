@@ -72,6 +72,12 @@ export type Host = {
   setTitle(title: string): void
   /** Reports the CPU that the process now uses (1000 is one core) to its container, if it has one. */
   chargeCpu(millis: number): void
+  /**
+   * Keeps state across a checkpoint, after which every program starts again. `save` returns JSON data that does not
+   * change later, or undefined; `isOffline` says that the machine may get no response from an API server. The result is
+   * what the same command of the same container or unit saved under `name`.
+   */
+  resume<T>(name: string, save: (isOffline: boolean) => T | undefined): T | undefined
 }
 
 export type MachineFacts = {
@@ -296,6 +302,8 @@ export type Isolation = {
 
 /** What the processes of one container share besides their files. */
 export type ContainerScope = {
+  /** Unique on the machine, and the same after a checkpoint. */
+  readonly id?: string
   /** Undefined: the machine's namespace. */
   readonly pids: PidNamespace | undefined
   hostname: string

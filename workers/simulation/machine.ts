@@ -10,7 +10,7 @@ import { NetworkStack } from './net/network-stack.ts'
 import { Sockets } from './net/sockets.ts'
 import type { Network } from './network.ts'
 import type { Listening } from './network-endpoints.ts'
-import { Process } from './process.ts'
+import { Process, type Resumption } from './process.ts'
 import { ProcessHost } from './process-host.ts'
 import type { Trace } from './trace.ts'
 
@@ -49,6 +49,7 @@ export class Machine {
   readonly choices: Choices
   readonly #executables: ReadonlyMap<string, Program>
   init: Init | undefined
+  resumption: Resumption | undefined
   readonly #processes = new Set<Process>()
   readonly #addresses = new Set<string>()
   stack: NetworkStack
@@ -137,6 +138,7 @@ export class Machine {
     this.trace.append({ type: 'machine', machine: this.name, change: 'off' })
     for (const process of [...this.#processes]) process.vanish()
     this.#processes.clear()
+    this.resumption = undefined
     this.init?.halt()
     for (const address of this.#addresses) this.announce(address, false)
     this.stack = new NetworkStack(this)

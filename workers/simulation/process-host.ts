@@ -149,6 +149,12 @@ export class ProcessHost implements Host {
     this.process.container?.chargeCpu?.(millis)
   }
 
+  resume<T>(name: string, save: (isOffline: boolean) => T | undefined): T | undefined {
+    const { process } = this
+    process.savers = process.savers.concat({ name, options: process.options, save })
+    return process.machine.resumption?.take(process, name) as T | undefined
+  }
+
   signal(): Signal {
     return new ProcessSignal(this.process)
   }

@@ -21,12 +21,20 @@ export type ProcessMachine = NetworkMachine &
     /** Removes a process that has ended. */
     reap(process: Process): void
     clockOffsetMs: number
+    readonly resumption: Resumption | undefined
     createHost(process: Process): Host
     start(name: string, program: Program, options: StartOptions | undefined, parent: Process | undefined): Process
     process(pid: number): Process | undefined
     executable(name: string): Program | undefined
     announce(address: string, isAnnounced: boolean): void
   }
+
+/** Hands the processes of a restored machine what a checkpoint holds for them. */
+export type Resumption = {
+  /** Called before each program runs. */
+  started(process: Process): void
+  take(process: Process, name: string): unknown
+}
 
 /** Unwinds the stack of a program that called `host.exit`. */
 class ProcessExit extends Error {}
@@ -47,6 +55,12 @@ export class Process implements ChildProcess {
   readonly unit: string | undefined
   options: StartOptions
   title: string | undefined
+  /** See {@link Host.resume}. `options` tell apart the programs that have run in this process. */
+  savers: readonly {
+    readonly name: string
+    readonly options: StartOptions
+    readonly save: (isOffline: boolean) => unknown
+  }[] = none
   #fs: FileSystem | undefined
   readonly startedAtMs: number
   // Many processes are the one program of a container, with one of each at most: grown by concat, which keeps no room.
@@ -128,6 +142,7 @@ export class Process implements ChildProcess {
 
   start(program: Program): void {
     this.#record('started', '')
+    this.machine.resumption?.started(this)
     if (program === idleProgram) return
     const { agenda } = this.machine.network
     agenda.soon(() => {
@@ -152,6 +167,7 @@ export class Process implements ChildProcess {
     this.address = address
     this.#fs = this.#signalHandlers = this.#stdinHandler = this.title = undefined
     this.#readsRaw = false
+    this.machine.resumption?.started(this)
     const code = await program(this.machine.createHost(this))
     return typeof code === 'number' ? code : 0
   }

@@ -28,6 +28,7 @@ function describe(image: KnownImage, tag: string): RegistryImage {
       ...(entrypoint ? { Entrypoint: entrypoint } : {}),
       ...(cmd ? { Cmd: cmd } : {}),
       Env: ['PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', ...(env ?? [])],
+      ...(image.workingDir && { WorkingDir: image.workingDir }),
       ...(image.labels && { Labels: image.labels }),
       ...(user ? { User: user } : {}),
       ...(ports ? { ExposedPorts: Object.fromEntries(ports.map((port) => [port, {}])) } : {}),

@@ -9,6 +9,7 @@ export type KnownImage = {
   readonly layers: number
   readonly entrypoint?: readonly string[]
   readonly cmd?: readonly string[]
+  readonly workingDir?: string
   readonly env?: readonly string[]
   readonly ports?: readonly string[]
   /** Whom the image runs as, if not root: a number or a name, as its configuration has it. */

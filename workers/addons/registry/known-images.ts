@@ -105,6 +105,7 @@ export const knownImages: readonly KnownImage[] = [
     layers: 7,
     entrypoint: ['docker-entrypoint.sh'],
     cmd: ['redis-server'],
+    workingDir: '/data',
     ports: ['6379/tcp'],
     versions: ['2.6', '8.4'],
     variants: debianVariants,

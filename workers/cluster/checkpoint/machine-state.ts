@@ -5,6 +5,9 @@ import type { Machine, RuntimeState } from '../../simulation/machine.ts'
 import { Cluster } from '../cluster.ts'
 import { type EtcdDirectory, extractEtcd } from './etcd-files.ts'
 import { captureNetwork, type NetworkState } from './network-state.ts'
+import { captureProcesses, hasOfflineCache, type ProcessGroup } from './process-state.ts'
+import { captureServiceRules, type ServiceRules } from './service-rules.ts'
+import { captureStartUpFiles } from './start-up-files.ts'
 
 export type MachineState = {
   readonly name: string
@@ -14,6 +17,11 @@ export type MachineState = {
   /** What a reboot would lose. */
   readonly runtime: RuntimeState
   readonly network?: NetworkState | undefined
+  readonly serviceRules?: ServiceRules | undefined
+  /** Absent in checkpoints of release 0.2.0 and earlier. */
+  readonly processes?: readonly ProcessGroup[]
+  /** The versions that running services started with, of files that have changed since. */
+  readonly startUpFiles?: readonly DiskEntry[]
   /** What differs from a newly installed machine. */
   readonly files: readonly DiskEntry[]
   readonly etcd: readonly EtcdDirectory[]
@@ -33,7 +41,21 @@ export function isStaticPodManifest(path: string): boolean {
   return path.startsWith('/etc/kubernetes/manifests/')
 }
 
-export function captureMachine(cluster: Cluster, machine: Machine): MachineState {
+/**
+ * Whether the API may be unavailable after a restore, although watches are still open: a watch outlives etcd, and takes
+ * a while to notice a machine that has gone silent.
+ */
+export function isControlPlaneDegraded({ simulation }: Cluster): boolean {
+  return simulation.machines.some(({ name, disk, processes }) => {
+    const expected = ['etcd', 'kube-apiserver'].filter((one) =>
+      disk.has(`/etc/kubernetes/pki/${one === 'etcd' ? 'etcd/server' : 'apiserver'}.key`),
+    )
+    const runs = (program: string) => [...processes].some((one) => one.name === program && !one.isStopped)
+    return expected.length > 0 && (simulation.isIsolated(name) || !expected.every(runs))
+  })
+}
+
+export function captureMachine(cluster: Cluster, machine: Machine, isDegraded: boolean): MachineState {
   const spec = cluster.machines.get(machine.name)
   const missing = new Map(spec && stockFilesOf(cluster, spec))
   const changed = machine.disk
@@ -46,12 +68,16 @@ export function captureMachine(cluster: Cluster, machine: Machine): MachineState
   const deleted = [...missing.keys()]
     .filter((path) => !machine.disk.fs.tryLstat(path))
     .map((path): DiskEntry => ({ type: 'deleted', path }))
+  const processes = captureProcesses(machine, isDegraded || cluster.simulation.isIsolated(machine.name))
   return {
     name: machine.name,
     ...(spec && !cluster.topology.machines.includes(spec) && { spec }),
     on: machine.on,
     runtime: machine.runtimeState(),
-    network: captureNetwork(machine),
+    network: captureNetwork(machine, hasOfflineCache(processes)),
+    serviceRules: captureServiceRules(machine, machine.init?.isActive('containerd') === false),
+    processes,
+    startUpFiles: captureStartUpFiles(machine),
     ...extractEtcd([...deleted, ...changed]),
   }
 }

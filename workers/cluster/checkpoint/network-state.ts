@@ -1,5 +1,6 @@
 // What a checkpoint holds of a machine's network. Daemons write their own links, routes and rules again when they start,
-// so only a machine on which a user has changed something is saved, and without what kube-proxy and pods own.
+// so a machine is saved only if a user has changed something or the daemons cannot reach an API server, and without what
+// kube-proxy and pods own.
 import { Ipvs } from '../../os/net/ipvs.ts'
 import { compileNftRule } from '../../os/net/nftables.ts'
 import type { Machine } from '../../simulation/machine.ts'
@@ -27,8 +28,8 @@ export type NetworkState = {
 
 const ofKubeProxy = /(^|-j )KUBE-|^ip kube-proxy$|^kube-ipvs0$/
 
-export function captureNetwork({ stack }: Machine): NetworkState | undefined {
-  if (!stack.isEdited) return undefined
+export function captureNetwork({ stack }: Machine, isOffline: boolean): NetworkState | undefined {
+  if (!stack.isEdited && !isOffline) return undefined
   const isKept = (device: string) => stack.links.has(device) && !ofKubeProxy.test(device)
   const services = stack.ipvs instanceof Ipvs ? [...stack.ipvs.services] : []
   return {

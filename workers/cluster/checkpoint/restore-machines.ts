@@ -1,4 +1,4 @@
-// Brings the machines of a checkpoint back. Every program starts again and recovers from its files.
+// Brings the machines of a checkpoint back. Every program starts again, and recovers from its files and its saved state.
 
 import { markForResume } from '../../runtime/containerd/core/resume.ts'
 import type { Cluster } from '../cluster.ts'
@@ -7,6 +7,9 @@ import { restoreTopology } from '../machine-changes.ts'
 import { installEtcd } from './etcd-files.ts'
 import type { MachineState } from './machine-state.ts'
 import { restoreNetwork } from './network-state.ts'
+import { ResumedProcesses } from './process-state.ts'
+import { restoreServiceRules } from './service-rules.ts'
+import { restoreStartUpFiles } from './start-up-files.ts'
 import { currentKeys, objectOf } from './stored-objects.ts'
 
 /** Call this in place of {@link Cluster.powerOn}. */
@@ -15,15 +18,29 @@ export function restoreMachines(cluster: Cluster, states: readonly MachineState[
   cluster.markBooted()
   restoreTopology(cluster, states)
   traceObjects(cluster, states)
-  for (const { name, on, runtime, network, files, etcd, isFormat1 } of states) {
+  for (const state of states) {
+    const {
+      name,
+      on,
+      runtime,
+      network,
+      serviceRules,
+      processes = [],
+      startUpFiles = [],
+      files,
+      etcd,
+      isFormat1,
+    } = state
     const machine = simulation.machine(name)
     if (!machine) continue
     machine.disk.restore(files)
     if (isFormat1) upgradeLegacyDisk(machine.disk)
     for (const directory of etcd) installEtcd(machine.disk, directory)
-    if (on) markForResume(machine.disk)
+    if (on) machine.resumption = new ResumedProcesses(processes, markForResume(machine.disk))
+    restoreStartUpFiles(machine, startUpFiles)
     machine.disk.fs.storage.flush()
     if (on && network) restoreNetwork(machine, network)
+    if (on && serviceRules) restoreServiceRules(machine, serviceRules)
     if (on) machine.powerOn(runtime)
     else simulation.trace.append({ type: 'machine', machine: name, change: 'off' })
   }

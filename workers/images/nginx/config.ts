@@ -1,8 +1,8 @@
 // Checks an nginx configuration and extracts its servers.
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import type { FileSystem } from '../../os/fs/file-system.ts'
-import { absolutePath } from '../../os/fs/path.ts'
-import { ConfigError, type Directive, failedCall, readDirectives } from './syntax.ts'
+import { absolutePath, basename, dirname } from '../../os/fs/path.ts'
+import { ConfigError, type ConfigFiles, type Directive, failedCall, readDirectives } from './syntax.ts'
 
 export type Listen = {
   readonly address: string
@@ -93,6 +93,16 @@ export function readConfig(fs: FileSystem, path: string): NginxConfig {
   const config = readFiles(fs, path)
   imageConfigs.set(inode, { path, config })
   return config
+}
+
+/** The configuration from the earlier text of its files. Certificates are read from `fs`. */
+export function restoreConfig(fs: FileSystem, path: string, texts: ReadonlyMap<string, string>): NginxConfig {
+  const earlier: ConfigFiles = {
+    readFile: (file) => texts.get(file) ?? '',
+    tryReaddir: (directory) =>
+      [...texts.keys()].filter((file) => dirname(file) === directory).map((file) => basename(file)),
+  }
+  return configOf(fs, readDirectives(earlier, path, new Map()), texts)
 }
 
 const imageConfigs = new WeakMap<object, { readonly path: string; readonly config: NginxConfig }>()

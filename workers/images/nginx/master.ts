@@ -10,7 +10,7 @@ import { NetworkError } from '../../simulation/network-error.ts'
 import type { Behaviour, ContainerContext } from '../behaviour.ts'
 import { asWorker } from '../http-server.ts'
 import { clientOf, plainPortResponse } from '../serve.ts'
-import { createRuntimeFiles, type NginxConfig, readConfig } from './config.ts'
+import { createRuntimeFiles, type NginxConfig, readConfig, restoreConfig } from './config.ts'
 import { errorPage, handle, page, type Site, version } from './requests.ts'
 import { ConfigError, failedCall } from './syntax.ts'
 
@@ -30,6 +30,7 @@ function log(host: Host, level: string, ...lines: readonly string[]): void {
 
 export const nginx: Behaviour = (argv, context) => async (host) => {
   const { stderr } = host.stdio
+  const running: { site?: Site } = {}
   let isTest = false
   let path = '/etc/nginx/nginx.conf'
   try {
@@ -40,10 +41,14 @@ export const nginx: Behaviour = (argv, context) => async (host) => {
     path = options.get('c') ?? path
     const signal = options.get('s')
     if (signal !== undefined && !Object.hasOwn(signals, signal)) throw new ConfigError(`invalid option: "-s ${signal}"`)
-    const config = readConfig(context.readOnlyFiles, path)
-    const addresses = config.hosts.size === 0 ? noAddresses : await resolveHosts(host, config)
+    const saved = host.resume('nginx', () => running.site && saveSite(context, running.site))
+    const config = saved
+      ? restoreConfig(context.readOnlyFiles, path, new Map(saved.files))
+      : readConfig(context.readOnlyFiles, path)
+    const addresses =
+      config.hosts.size === 0 ? noAddresses : saved ? new Map(saved.addresses) : await resolveHosts(host, config)
     if (signal !== undefined) return sendSignal(host, config, signals[signal] ?? '')
-    if (!isTest) return await serve(host, context, argv, path, siteOf(host, context, config, addresses))
+    if (!isTest) return await serve(host, context, argv, path, siteOf(host, context, config, addresses), running)
     if (!options.has('q'))
       stderr(
         `nginx: the configuration file ${path} syntax is ok\nnginx: configuration file ${path} test is successful\n`,
@@ -60,6 +65,18 @@ export const nginx: Behaviour = (argv, context) => async (host) => {
 }
 
 const noAddresses: Site['addresses'] = new Map()
+
+type SavedSite = {
+  readonly files: readonly (readonly [string, string])[]
+  readonly addresses: readonly (readonly [string, readonly string[]])[]
+}
+
+/** nginx keeps its configuration and the addresses of its upstreams until a reload, also across a checkpoint. */
+function saveSite({ readOnlyFiles: fs }: ContainerContext, { config, addresses }: Site): SavedSite | undefined {
+  const files = [...config.files]
+  const isPristine = fs.root.mount.readOnly && !fs.root.mount.submounts
+  return isPristine && addresses.size === 0 ? undefined : { files, addresses: [...addresses] }
+}
 
 async function resolveHosts(host: Host, { hosts }: NginxConfig): Promise<Site['addresses']> {
   const addresses = new Map<string, readonly string[]>()
@@ -98,8 +115,10 @@ async function serve(
   argv: readonly string[],
   path: string,
   first: Site,
+  running: { site?: Site },
 ): Promise<void> {
   let site = first
+  running.site = site
   let listeners = listen(host, site)
   let problem: string | undefined
   context.changeFiles((fs) => {
@@ -126,7 +145,7 @@ async function serve(
       const next = siteOf(host, context, config, await resolveHosts(host, config))
       for (const listener of listeners.splice(0)) listener.close()
       listeners = listen(host, next)
-      site = next
+      site = running.site = next
       worker.kill()
       worker = startWorker()
     } catch (error) {

@@ -15,7 +15,7 @@ const entrypoint: Behaviour = (argv, context) => async (host) => {
   if (argv[1] !== 'nginx' && argv[1] !== 'nginx-debug') return runCommandLine(argv, context)(host)
   host.stdio.stdout(entrypointLog)
   for (const name of context.readOnlyFiles.tryReaddir(templateDirectory))
-    if (name.endsWith('.template')) fillTemplate(host, name)
+    if (name.endsWith('.template') && !host.resume(`template ${name}`, () => true)) fillTemplate(host, name)
   return nginx(argv.slice(1), context)(host)
 }
 

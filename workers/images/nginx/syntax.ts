@@ -3,6 +3,8 @@ import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import type { FileSystem } from '../../os/fs/file-system.ts'
 import { absolutePath, basename, dirname } from '../../os/fs/path.ts'
 
+export type ConfigFiles = Pick<FileSystem, 'readFile' | 'tryReaddir'>
+
 export type Directive = {
   readonly name: string
   readonly args: readonly string[]
@@ -26,7 +28,7 @@ export function failedCall(call: string, { path, errno, message }: ErrnoError): 
 
 /** Parses a file, with its includes replaced by their content. `files` receives the text of each. */
 export function readDirectives(
-  fs: FileSystem,
+  fs: ConfigFiles,
   path: string,
   files: Map<string, string>,
   from = '',
@@ -51,7 +53,7 @@ export function readDirectives(
   return expand(parsed)
 }
 
-function glob(fs: FileSystem, pattern: string): string[] {
+function glob(fs: ConfigFiles, pattern: string): string[] {
   const [start = '', end] = basename(pattern).split('*')
   if (end === undefined) return [pattern]
   return fs

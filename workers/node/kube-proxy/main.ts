@@ -22,7 +22,7 @@ import type { Http } from '../../protocols/http.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
 import { iptablesBackend } from './iptables-backend.ts'
-import { type Backend, type ProxyConfig, RuleWriter } from './rule-writer.ts'
+import { type ProxyConfig, RuleWriter } from './rule-writer.ts'
 import { type OwnNode, serviceRules } from './rules.ts'
 import type { ServiceHealth } from './service-health.ts'
 
@@ -61,7 +61,7 @@ export const kubeProxy: Program = component(async (host) => {
     userAgent: `kube-proxy/${releaseOf(host.disk, 'kube-proxy')} (linux/amd64)`,
   })
   const informers = new InformerFactory(host, client)
-  const proxier = new Proxier(host, informers, nodeName, backend)
+  const proxier = new Proxier(host, informers, nodeName, new RuleWriter(backend, config))
   serveAnswers(host, proxier, mode, config.metricsBindAddress?.split(':')[0] || '127.0.0.1')
   new EventSeriesRecorder(host, client, 'kube-proxy', `kube-proxy-${nodeName}`).event(
     { reference: { kind: 'Node', name: nodeName, uid: nodeName } },
@@ -112,9 +112,9 @@ class Proxier {
   #synced = false
   lastSyncMs = Number.NEGATIVE_INFINITY
 
-  constructor(host: Host, informers: InformerFactory, nodeName: string, backend: Backend) {
+  constructor(host: Host, informers: InformerFactory, nodeName: string, writer: RuleWriter) {
     this.#host = host
-    this.#writer = new RuleWriter(host, backend)
+    this.#writer = writer
     this.#node = { name: nodeName, zone: '' }
     this.#serviceHealth = new Late(host, async () => {
       const { ServiceHealth } = await import('./service-health.ts')
@@ -175,7 +175,7 @@ class Proxier {
   #sync(): void {
     this.#scheduled = false
     this.lastSyncMs = this.#host.clock.nowMs()
-    if (!this.#synced) this.#writer.install()
+    if (!this.#synced) this.#writer.install(this.#host)
     for (const key of this.#changed) {
       const service = this.#services.get(key)
       this.#writer.replace(key, service ? serviceRules(service, this.#slices.byIndex('service', key), this.#node) : [])

@@ -35,27 +35,30 @@ function addressesOf(rules: readonly ServicePortRule[]): (string | number)[] {
 }
 
 export class RuleWriter implements DeferredRules {
-  readonly #host: Host
+  readonly config: ProxyConfig
+  /** The kube-proxy that installed the rules, which outlive it. */
+  host: Host | undefined
   readonly #backend: Backend
-  readonly #rules = new Map<string, readonly ServicePortRule[]>()
+  readonly rules = new Map<string, readonly ServicePortRule[]>()
   /** The Services that are not written yet, by IP address and by node port. */
   readonly #pending = new Map<string | number, readonly string[]>()
   readonly #written = new Map<string, readonly (() => void)[]>()
   #isSetUp = false
   #addressCount = 0
 
-  constructor(host: Host, backend: Backend) {
-    this.#host = host
+  constructor(backend: Backend, config: ProxyConfig) {
+    this.config = config
     this.#backend = backend
   }
 
   get counts(): Readonly<Record<string, number>> {
-    return { services: this.#rules.size, rules: this.#addressCount }
+    return { services: this.rules.size, rules: this.#addressCount }
   }
 
   /** Replaces what an earlier kube-proxy left, in whichever mode. */
-  install(): void {
-    const { kernel, clock } = this.#host
+  install(host: Host): void {
+    this.host = host
+    const { kernel, clock } = host
     const { stack } = kernel
     stack.netfilter.deferred?.remove()
     stack.netfilter.deferred = this
@@ -76,7 +79,7 @@ export class RuleWriter implements DeferredRules {
   replace(service: string, rules: readonly ServicePortRule[]): void {
     for (const undo of this.#written.get(service) ?? []) undo()
     this.#written.delete(service)
-    const [before, after] = [addressesOf(this.#rules.get(service) ?? []), addressesOf(rules)]
+    const [before, after] = [addressesOf(this.rules.get(service) ?? []), addressesOf(rules)]
     for (const address of [...before, ...after]) {
       const others = this.#pending.get(address)?.filter((other) => other !== service) ?? []
       if (after.includes(address)) others.push(service)
@@ -84,8 +87,8 @@ export class RuleWriter implements DeferredRules {
       else this.#pending.delete(address)
     }
     this.#addressCount += after.length - before.length
-    if (rules.length > 0) this.#rules.set(service, rules)
-    else this.#rules.delete(service)
+    if (rules.length > 0) this.rules.set(service, rules)
+    else this.rules.delete(service)
   }
 
   writeFor(ip: string, port: number): void {
@@ -103,7 +106,7 @@ export class RuleWriter implements DeferredRules {
   }
 
   #rewrite(): void {
-    for (const [service, rules] of this.#rules) this.replace(service, rules)
+    for (const [service, rules] of this.rules) this.replace(service, rules)
     this.#backend.tearDown()
     this.#isSetUp = false
     this.writeAll()
@@ -121,6 +124,6 @@ export class RuleWriter implements DeferredRules {
     this.#setUp()
     for (const service of services)
       if (!this.#written.has(service))
-        this.#written.set(service, this.#rules.get(service)?.map((rule) => this.#backend.write(rule)) ?? [])
+        this.#written.set(service, this.rules.get(service)?.map((rule) => this.#backend.write(rule)) ?? [])
   }
 }

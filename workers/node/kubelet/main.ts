@@ -84,9 +84,9 @@ export const kubelet: Program = component(async (host) => {
     nodeStatus.start()
   }
   serveKubelet(host, parts.cri, tls, {
-    pods: () => [...manager.workers.values()].map((worker) => worker.pod),
+    pods: () => manager.pods,
     runtimeOf: (pod) => runtime.get(pod.metadata.uid ?? ''),
-    statusOf: (pod) => parts.statuses.get(pod.metadata.uid ?? ''),
+    statusOf: (pod) => parts.statuses.get(pod.metadata.uid ?? '') ?? pod.status,
     nodeName: config.nodeName,
   })
   klog(host, 'I', 'server.go:1262', 'Started kubelet', {})

@@ -1,4 +1,4 @@
-// The difference between a disk and its base image as plain data, for checkpoints. Hard links become separate files.
+// The difference between a disk and its base image as plain data, for checkpoints.
 import type { FileSystem } from './file-system.ts'
 import { applyAttributes } from './image.ts'
 import type { Inode } from './inode.ts'
@@ -18,6 +18,8 @@ export type DiskEntry =
       readonly data?: string | readonly unknown[]
       /** Trailing zero bytes. */
       readonly paddingBytes?: number
+      /** An earlier entry that is a hard link to the same file. */
+      readonly sameAs?: string
     }
 
 export function* diffTree(
@@ -25,6 +27,7 @@ export function* diffTree(
   base: Inode | undefined,
   prefix: string,
   skip: (path: string) => boolean,
+  linked = new Map<Inode, string>(),
 ): Generator<DiskEntry> {
   // A directory that still overlays its base can differ only in the children that were looked up.
   const names = directory.lower === base ? directory.children?.keys() : [...directory.names(), ...(base?.names() ?? [])]
@@ -40,7 +43,11 @@ export function* diffTree(
     if (type === 'directory') {
       if (!isSame) yield entry
       // A container's writable layer is compared with its own image.
-      yield* diffTree(inode, inode.lower && !inode.lower.parent ? inode.lower : original, path, skip)
+      yield* diffTree(inode, inode.lower && !inode.lower.parent ? inode.lower : original, path, skip, linked)
+    } else if (inode.links > 1) {
+      const sameAs = linked.get(inode)
+      if (!sameAs) linked.set(inode, path)
+      yield { ...entry, ...(sameAs ? { sameAs } : { data: data.slice(), paddingBytes }) }
     } else if (!isSame || data !== original.data || paddingBytes > 0)
       yield { ...entry, data: data.slice(), ...(paddingBytes > 0 && { paddingBytes }) }
   }
@@ -52,8 +59,10 @@ export function restoreEntry(fs: FileSystem, entry: DiskEntry): void {
     storage.create(parent.inode, name, 'directory', 0o755, credentials)
   const found = fs.walk(entry.path, { noFollow: true, createParent })
   if (typeof found === 'string' || !found.parent) return
-  const kept = found.inode?.type === entry.type ? found.inode : undefined
+  const target = 'sameAs' in entry && fs.tryLocate(entry.sameAs ?? '', { noFollow: true })?.inode
+  const kept = !target && found.inode?.type === entry.type ? found.inode : undefined
   if (!kept) storage.remove(found.parent.inode, found.name)
+  if (target) return void found.parent.inode.attach(found.name, target)
   if (entry.type === 'deleted') {
     // The whiteout must also hide the file of an image that is put beneath later.
     found.parent.inode.children ??= new Map()

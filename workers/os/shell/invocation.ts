@@ -4,6 +4,7 @@ import { attempt, ErrnoError } from '../fs/errno.ts'
 import { findInPath } from '../fs/executable.ts'
 import type { FileSystem } from '../fs/file-system.ts'
 import { basename } from '../fs/path.ts'
+import { resumeShell, saveShell } from './execution/resume.ts'
 import { runExitTrap, runToEnd } from './execution/signals.ts'
 import { runInput } from './interactive.ts'
 import { createShell, readStartupFiles } from './startup.ts'
@@ -77,9 +78,16 @@ export async function runShell(host: Host, program: string): Promise<number> {
   await runToEnd(shell, async () => {
     if (Number(shell.variables.text('SHLVL')) > limits.shellDepth)
       throw limitError('the nesting of shells', limits.shellDepth)
-    if (shell.isLogin || isInteractive)
+    let isStarted = false
+    const saved = isInteractive ? undefined : host.resume('shell', () => (isStarted ? saveShell(shell) : undefined))
+    if (!saved && (shell.isLogin || isInteractive))
       await readStartupFiles(shell, { profile: shell.isLogin && !modes.has('--noprofile'), rc: !modes.has('--norc') })
     for (const [option, isOn] of options) shell.options[isOn ? 'add' : 'delete'](option)
+    isStarted = true
+    if (saved) await resumeShell(shell, saved)
+    // The saved position has the text that was running.
+    if (saved?.steps.length && !modes.has('c')) shell.status = await shell.interpreter.runSource(shell, '')
+    if (saved && !modes.has('c') && !readsInput) return shell.status
     return readsInput ? runInput(shell) : modes.has('c') ? runCommandString(shell, first) : runScript(shell, first)
   })
   return runExitTrap(shell)

@@ -42,7 +42,7 @@ function openStreams(host: Host, { input, stdout, stderr }: Streams): Pick<Shell
   files.set(1, terminal ?? { write: stdout })
   files.set(2, { isTerminal, write: stderr })
   const isContainer = host.pid !== host.fs.pid
-  const family: Family = { pacer: new Pacer(isContainer), isContainer, terminal, processCount: 0 }
+  const family: Family = { pacer: new Pacer(isContainer), isContainer, terminal, processCount: 0, jobs: new Map() }
   return { files, family }
 }
 
@@ -55,6 +55,7 @@ export function createShell(
   const input = streams?.input ?? new InputBuffer(isTerminal)
   const { files, family } = parent ?? openStreams(host, streams ?? { input, stdout, stderr })
   const shell = new Shell(host, { dialect, interpreter, family, files, isInteractive })
+  family.root ??= shell
   if (!streams && (!parent || parent.hasOwnInput)) readOwnInput(shell, input)
   shell.fs = fs
   shell.options = new Set(defaultOptions(dialect, isInteractive))

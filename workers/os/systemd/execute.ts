@@ -39,6 +39,20 @@ export function readEnvironment(fs: FileSystem, file: UnitFile): Record<string, 
   return env
 }
 
+/** The program, the environment files, and the files in options such as `--config=FILE`. */
+export function readStartUpFiles(
+  fs: FileSystem,
+  file: UnitFile,
+  [program = '', ...args]: readonly string[],
+): [string, string][] {
+  const options = args.filter((word) => /^--\w*config=/.test(word))
+  return [program, ...options, ...(file.settings.get('Service.EnvironmentFile') ?? [])].flatMap((word) => {
+    const path = word.replace(/^[^/]*/, '')
+    const text = fs.tryRead(path)
+    return text === undefined ? [] : [[path, text]]
+  })
+}
+
 /** `$NAME` as a word of its own is split into words; `${NAME}` is replaced in place. */
 export function expandCommand(line: string, env: Readonly<Record<string, string>>): string[] {
   const lookUp = (name: string) => (Object.hasOwn(env, name) ? (env[name] ?? '') : '')

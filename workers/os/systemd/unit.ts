@@ -5,7 +5,7 @@ import type { Machine } from '../../simulation/machine.ts'
 import type { Process } from '../../simulation/process.ts'
 import { epochMs } from '../fs/file-system.ts'
 import { basename } from '../fs/path.ts'
-import { describeExit, expandCommand, launcher, readEnvironment } from './execute.ts'
+import { describeExit, expandCommand, launcher, readEnvironment, readStartUpFiles } from './execute.ts'
 import type { Journal } from './journal.ts'
 import { parseTimeSpan, setting, type UnitFile } from './unit-file.ts'
 
@@ -36,6 +36,8 @@ export class Unit {
   changedAtMs: number | undefined
   restarts = 0
   main: Process | undefined
+  /** The files that the main command names, with the text that they had when it started. */
+  startUpFiles: readonly (readonly [path: string, text: string])[] = []
   lastExit: { readonly pid: number; readonly command: string; readonly status: ExitStatus } | undefined
   readonly #machine: Machine
   readonly #journal: Journal
@@ -289,6 +291,7 @@ export class Unit {
     }
     if (this.main) env['MAINPID'] = `${this.main.pid}`
     const argv = expandCommand(command.slice(command.indexOf('=') + 1), env)
+    if (command.startsWith('ExecStart=')) this.startUpFiles = readStartUpFiles(this.#machine.disk.fs, this.file, argv)
     const identifier = this.#get('SyslogIdentifier') ?? basename(argv[0] ?? '')
     const output = (text: string) => this.log(text, 6, identifier, process.pid)
     const process: Process = this.#machine.start(

@@ -1,5 +1,5 @@
 // Takes a checkpoint in two steps. Only the first, which collects references to immutable data, stops the simulation.
-import { captureMachine, type MachineState } from '../../cluster/checkpoint/machine-state.ts'
+import { captureMachine, isControlPlaneDegraded, type MachineState } from '../../cluster/checkpoint/machine-state.ts'
 import type { Checkpoint } from '../../contract/recording.ts'
 import type { GiveWay } from '../../simulation/agenda.ts'
 import type { Run } from './run.ts'
@@ -11,8 +11,9 @@ type Capture = Omit<Checkpoint, 'state'> & { readonly state: SavedState }
 export async function captureRun(run: Run, giveWay: GiveWay): Promise<Capture> {
   const { cluster, laptop, recorder, nowMs, replayCost, linkFaults } = run
   const machines: MachineState[] = []
+  const isDegraded = isControlPlaneDegraded(cluster)
   for (const machine of cluster.simulation.machines) {
-    machines.push(captureMachine(cluster, machine))
+    machines.push(captureMachine(cluster, machine, isDegraded))
     await giveWay()
   }
   const state = { machines, linkFaults, shells: laptop.shellScripts(), traffic: laptop.traffic?.snapshot() ?? [] }

@@ -45,6 +45,12 @@ export class PodManager {
     return this.#workers
   }
 
+  /** A pod that finished before this kubelet started has no worker, but still has logs. */
+  get pods(): Pod[] {
+    const finished = [...this.#apiPods].filter(([uid, pod]) => !this.#workers.has(uid) && this.#isOver(pod))
+    return [...[...this.#workers.values()].map(({ pod }) => pod), ...finished.map(([, pod]) => pod)]
+  }
+
   /** The object in the API that stands for a pod of this node. */
   apiPodOf(uid: string): Pod | undefined {
     return this.#apiPods.get(uid) ?? this.#apiPods.get(this.#mirrorUids.get(uid) ?? '')

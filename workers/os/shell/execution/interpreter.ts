@@ -2,6 +2,7 @@
 import { findBuiltin } from '../builtins/catalog.ts'
 import { createPipe, type OpenFile } from '../state/descriptors.ts'
 import { CommandError, Jump, ShellError } from '../state/errors.ts'
+import type { Step } from '../state/progress.ts'
 import type { Interpreter, Shell, SourceOptions } from '../state/shell.ts'
 import type { Command, List, Pipeline } from '../syntax/ast.ts'
 import { Parser } from '../syntax/parser.ts'
@@ -12,20 +13,32 @@ import { evaluateCondition } from './conditions.ts'
 import { startJob } from './jobs.ts'
 import { type Child, fork, waitForChildren } from './processes.ts'
 import { Redirections } from './redirections.ts'
+import { resumeShell, saveShell } from './resume.ts'
 import { handleSignals, hasTraps, pace, runTrap } from './signals.ts'
 import { runArguments, runSimpleCommand } from './simple-command.ts'
 
 export const interpreter: Interpreter = {
   runList,
   runCommand,
-  runSource: (shell, source, options) => withCallDepth(shell, () => runSource(shell, source, options)),
+  runSource: (shell, source, options) =>
+    withCallDepth(shell, async () => {
+      const step = shell.enter('source')
+      step.source = step.resumed?.source ?? source
+      try {
+        return await runSource(shell, step.source, step, options)
+      } finally {
+        shell.progress.leave()
+      }
+    }),
   runArguments,
   hasBuiltin: (shell, name) => findBuiltin(shell, name) !== undefined,
+  save: saveShell,
+  resume: resumeShell,
 }
 
 const charactersPerCommand = 500
 
-async function runSource(shell: Shell, source: string, options: SourceOptions = {}): Promise<number> {
+async function runSource(shell: Shell, source: string, step: Step, options: SourceOptions = {}): Promise<number> {
   const { firstLine = 1, origin, isLast } = options
   const warn = (message: string): void => {
     shell.line = parser.line - 1
@@ -39,10 +52,12 @@ async function runSource(shell: Shell, source: string, options: SourceOptions = 
     ...(options.ignoresAliases && { alias: () => undefined }),
   })
   shell.family.pacer.charge(shell.host, source.length / charactersPerCommand)
-  for (let status = 0; ; ) {
+  for (let status = 0, index = 0; ; index++) {
     try {
       const list = parser.next()
       if (!list) return status
+      if (index < (step.resumed?.at ?? 0)) continue
+      step.at = index
       if (shell.options.has('verbose')) shell.printError(parser.text)
       if (!shell.options.has('noexec') || shell.isInteractive)
         status = await runList(shell, list, isLast && parser.isAtEnd)
@@ -68,24 +83,34 @@ function failToParse(shell: Shell, { message, line, context }: ParseError, optio
 }
 
 async function runList(shell: Shell, list: List, isLast = false): Promise<number> {
+  const step = shell.enter('list')
+  const first = step.resumed?.at ?? 0
   let status = 0
-  for (const statement of list) {
-    if (statement.background) {
-      await pace(shell)
-      startJob(shell, statement)
-      status = shell.status = 0
-      continue
+  // Counts pipelines, and a background statement as one.
+  step.at = -1
+  try {
+    for (const statement of list) {
+      if (statement.background) {
+        if (++step.at < first) continue
+        await pace(shell)
+        startJob(shell, statement)
+        status = shell.status = 0
+        continue
+      }
+      const final = statement.pipelines.at(-1)
+      for (const pipeline of statement.pipelines) {
+        if (++step.at < first) continue
+        if (step.at > first && pipeline.operator !== '' && (pipeline.operator === '&&') !== (status === 0)) continue
+        const isTested = pipeline.negated || pipeline !== final
+        const run = () => runTimed(shell, pipeline, isLast && !isTested && statement === list.at(-1))
+        status = await (isTested ? tested(shell, run) : run())
+        if (pipeline.negated) status = Number(status === 0)
+        shell.status = status
+        if (shell.pendingSignals.length > 0) await handleSignals(shell)
+      }
     }
-    const final = statement.pipelines.at(-1)
-    for (const pipeline of statement.pipelines) {
-      if (pipeline.operator !== '' && (pipeline.operator === '&&') !== (status === 0)) continue
-      const isTested = pipeline.negated || pipeline !== final
-      const run = () => runTimed(shell, pipeline, isLast && !isTested && statement === list.at(-1))
-      status = await (isTested ? tested(shell, run) : run())
-      if (pipeline.negated) status = Number(status === 0)
-      shell.status = status
-      if (shell.pendingSignals.length > 0) await handleSignals(shell)
-    }
+  } finally {
+    shell.progress.leave()
   }
   return status
 }
@@ -111,8 +136,18 @@ async function runTimed(shell: Shell, { timed, commands }: Pipeline, isLast: boo
 
 async function runPipeline(shell: Shell, commands: readonly Command[]): Promise<number> {
   await pace(shell)
+  const step = shell.enter('pipeline')
+  try {
+    return await runStages(shell, commands, step)
+  } finally {
+    shell.progress.leave()
+  }
+}
+
+async function runStages(shell: Shell, commands: readonly Command[], step: Step): Promise<number> {
   const hasLastPipe = shell.options.has('lastpipe') && !shell.options.has('monitor')
   const children: Child[] = []
+  step.children = children
   const own: number[] = []
   const redirections = new Redirections(shell)
   try {
@@ -130,7 +165,7 @@ async function runPipeline(shell: Shell, commands: readonly Command[]): Promise<
         if (!isFinal) await subshell.host.clock.sleep(0)
         return runCommand(subshell, command, true)
       }
-      children.push(fork(shell, { files, command }, run))
+      children.push(fork(shell, { files, command, saved: step.resumed?.children?.[index] }, run))
       // The next command inherits the read end.
       redirections.set(0, pipe.reader)
     }
@@ -164,9 +199,10 @@ async function runCommand(shell: Shell, command: Command, isLast = false): Promi
   const hasErrorTrap = shell.traps.has('ERR')
   const redirections = new Redirections(shell)
   const cleanupCount = shell.cleanups.length
+  const step = shell.enter('command')
   let status: number
   try {
-    status = await runBody(shell, command, redirections, isLast && !hasTraps(shell))
+    status = await runBody(shell, command, redirections, isLast && !hasTraps(shell), step)
   } catch (error) {
     shell.reportFailure(error)
     if (!(error instanceof CommandError)) throw error
@@ -174,6 +210,7 @@ async function runCommand(shell: Shell, command: Command, isLast = false): Promi
     status = error.status
     isChecked = true
   } finally {
+    shell.progress.leave()
     redirections.undo()
     for (const cleanup of shell.cleanups.splice(cleanupCount)) await cleanup()
   }
@@ -182,30 +219,37 @@ async function runCommand(shell: Shell, command: Command, isLast = false): Promi
   return status === 0 ? 0 : checkStatus(shell, status, hasErrorTrap)
 }
 
-async function runBody(shell: Shell, command: Command, redirections: Redirections, isLast: boolean): Promise<number> {
-  if (command.type === 'simple') return runSimpleCommand(shell, command, redirections, isLast)
-  await redirections.apply(command.redirects)
+async function runBody(
+  shell: Shell,
+  command: Command,
+  redirections: Redirections,
+  isLast: boolean,
+  step: Step,
+): Promise<number> {
+  if (command.type === 'simple') return runSimpleCommand(shell, command, redirections, isLast, step)
+  await redirections.apply(command.redirects, step.resumed !== undefined)
   if (isLast) redirections.keep()
   switch (command.type) {
     case 'group':
       return runList(shell, command.body, isLast)
     case 'subshell': {
       if (isLast && shell.subshellDepth > 0) return runList(shell, command.body, true)
-      const child = fork(shell, { files: shell.files.copy() }, (subshell) => runList(subshell, command.body, true))
-      return (await waitForChildren(shell, [child]))[0] ?? 0
+      const options = { files: shell.files.copy(), saved: step.resumed?.children?.[0] }
+      step.children = [fork(shell, options, (subshell) => runList(subshell, command.body, true))]
+      return (await waitForChildren(shell, step.children))[0] ?? 0
     }
     case 'if':
-      return runIf(shell, command)
+      return runIf(shell, command, step)
     case 'case':
-      return runCase(shell, command)
+      return runCase(shell, command, step)
     case 'while':
     case 'until':
-      return runWhile(shell, command)
+      return runWhile(shell, command, step)
     case 'for':
     case 'select':
-      return runFor(shell, command)
+      return runFor(shell, command, step)
     case 'arithmetic-for':
-      return runArithmeticFor(shell, command)
+      return runArithmeticFor(shell, command, step)
     case 'arithmetic':
       return Number(!(await testArithmetic(shell, command.expression)))
     case 'condition':

@@ -1,6 +1,8 @@
 // The table of background jobs.
+import type { RunningProgram } from '../../../simulation/host.ts'
 import { CommandError } from '../state/errors.ts'
 import { InputBuffer } from '../state/input-buffer.ts'
+import type { SavedJob } from '../state/progress.ts'
 import type { Job, Shell } from '../state/shell.ts'
 import type { Statement } from '../syntax/ast.ts'
 import { printStatement } from '../syntax/printer.ts'
@@ -8,25 +10,36 @@ import { describeSignal, fork, withDescriptor } from './processes.ts'
 
 const maxFinishedJobs = 1000
 
-export function startJob(shell: Shell, { pipelines }: Statement): void {
+export function startJob(shell: Shell, { pipelines }: Statement, saved?: SavedJob): void {
   const statement = { pipelines, background: false }
   const stdin = shell.files.get(0)
   const files = withDescriptor(shell, 0, { input: InputBuffer.of('') })
   const command = pipelines[0]?.commands[0]
   // Only a pipe that was given to a compound command around it stays connected.
   if (stdin && !stdin.isTerminal && shell.subshellDepth > 0 && shell.isBash) files.set(0, stdin)
-  const child = fork(shell, { files, command, isBackground: true }, (subshell) =>
+  const child = fork(shell, { files, command, isBackground: true, saved: saved?.shell }, (subshell) =>
     subshell.interpreter.runList(subshell, [statement], true),
   )
   if (shell.jobs.length > maxFinishedJobs) for (const job of shell.jobs) if (job.exit) forgetJob(shell, job)
   const job = Object.assign(child, {
-    id: (shell.jobs.at(-1)?.id ?? 0) + 1,
+    id: saved?.id ?? (shell.jobs.at(-1)?.id ?? 0) + 1,
+    statement,
     text: printStatement(statement),
     owner: shell.process,
   })
-  shell.jobs.push(job)
+  shell.family.jobs.set(job, shell)
+  child.process.onExit(() => shell.family.jobs.delete(job))
+  if (saved) keepPid(job, saved.pid)
+  if (!saved || saved.id) shell.jobs.push(job)
   shell.lastJobPid = child.process.namespacePid
   if (announcesJobs(shell)) shell.printError(`[${job.id}] ${shell.lastJobPid}\n`)
+}
+
+/** A resumed script may hold the job's PID in a variable, for `wait` or `kill`. */
+function keepPid({ process }: Job, pid: number): void {
+  const pids = (process as Partial<RunningProgram>).container?.pids
+  if (pids) pids.lastPid = Math.max(pids.lastPid, pid)
+  Object.assign(process, { namespacePid: pid })
 }
 
 function announcesJobs(shell: Shell): boolean {

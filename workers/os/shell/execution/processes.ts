@@ -7,6 +7,7 @@ import { basename } from '../../fs/path.ts'
 import type { Descriptors, OpenFile } from '../state/descriptors.ts'
 import { CommandError, Jump, limitError, limits, ShellError } from '../state/errors.ts'
 import type { InputBuffer } from '../state/input-buffer.ts'
+import type { SavedShell, Subshell } from '../state/progress.ts'
 import { type Family, Shell } from '../state/shell.ts'
 import type { Command } from '../syntax/ast.ts'
 import { printFunction } from '../syntax/printer.ts'
@@ -29,7 +30,7 @@ export class Inheritance {
   }
 }
 
-export type Child = { readonly process: ChildProcess; exit: ExitStatus | undefined }
+export type Child = Subshell
 
 type ForkOptions = {
   /** The subshell's descriptors; it closes them. */
@@ -37,6 +38,8 @@ type ForkOptions = {
   /** Names the process, which keeps its name if this command replaces the subshell. */
   readonly command?: Command | undefined
   readonly isBackground?: boolean
+  /** The subshell's state in a checkpoint, or its exit code if it had ended. */
+  readonly saved?: SavedShell | number | undefined
 }
 
 /** The start and end of these programs on a machine appear in the trace. */
@@ -86,7 +89,7 @@ function start(shell: Shell, { files, isBackground }: ForkOptions, create: () =>
 
 export function fork(shell: Shell, options: ForkOptions, body: (subshell: Shell) => Promise<number>): Child {
   const { host, dialect, interpreter, family, isInteractive } = shell
-  const { files, command, isBackground = false } = options
+  const { files, command, isBackground = false, saved } = options
   if (shell.subshellDepth >= limits.shellDepth) {
     files.closeAll()
     throw limitError('the nesting of subshells', limits.shellDepth)
@@ -95,14 +98,17 @@ export function fork(shell: Shell, options: ForkOptions, body: (subshell: Shell)
   const processName = /^[\w./-]+$/.test(word) ? basename(word) : dialect
   const state = shell.inheritance()
   const program = async (own: Host): Promise<number> => {
+    if (typeof saved === 'number') return saved
     const subshell = Object.assign(new Shell(own, { dialect, interpreter, family, files, isInteractive }), state, {
       processName,
     })
     updateSignalHandlers(subshell, ['INT', ...subshell.traps.keys()])
+    child.save = () => interpreter.save(subshell)
+    if (saved) await interpreter.resume(subshell, saved)
     await runToEnd(subshell, () => body(subshell))
     return runExitTrap(subshell)
   }
-  return start(shell, options, () =>
+  const child = start(shell, options, () =>
     host.processes.run(processName, program, {
       calledAs: host.calledAs,
       args: host.args,
@@ -112,6 +118,7 @@ export function fork(shell: Shell, options: ForkOptions, body: (subshell: Shell)
       detached: isBackground,
     }),
   )
+  return child
 }
 
 /** Returns the exit codes. */

@@ -23,9 +23,9 @@ export class Redirections {
     this.#shell = shell
   }
 
-  /** Throws a CommandError. */
-  async apply(redirects: readonly Redirect[]): Promise<void> {
-    for (const redirect of redirects) await this.#apply(redirect)
+  /** Throws a CommandError. `isReopening`: the files were open at a checkpoint, and keep their content. */
+  async apply(redirects: readonly Redirect[], isReopening = false): Promise<void> {
+    for (const redirect of redirects) await this.#apply(redirect, isReopening)
   }
 
   set(fd: number, file: OpenFile | undefined): void {
@@ -45,7 +45,7 @@ export class Redirections {
     this.keep()
   }
 
-  async #apply(redirect: Redirect): Promise<void> {
+  async #apply(redirect: Redirect, isReopening: boolean): Promise<void> {
     const shell = this.#shell
     const { fd, operator, target, document } = redirect
     const [first] = target.parts
@@ -58,7 +58,8 @@ export class Redirections {
     const words = shell.isBash ? await expandWords(shell, [target]) : [await expandText(shell, target)]
     const [word] = words
     if (word === undefined || words.length > 1) throw new CommandError(`${target.raw}: ambiguous redirect`)
-    if (!operator.endsWith('&')) return this.#install(redirect, open(shell, word, operator.replace('&', '')))
+    if (!operator.endsWith('&'))
+      return this.#install(redirect, open(shell, word, operator.replace('&', ''), isReopening))
     if (word === '-' && typeof fd === 'string') return shell.files.set(Number(getValue(shell, { name: fd })), undefined)
     if (word === '-') return this.#install(redirect, undefined)
     if (/^\d+-?$/.test(word)) {
@@ -68,7 +69,7 @@ export class Redirections {
       this.#install(redirect, file)
       if (word.endsWith('-')) this.set(source, undefined)
     } else if (operator === '>&' && (fd ?? 1) === 1)
-      this.#install({ ...redirect, operator: '&>' }, open(shell, word, '>'))
+      this.#install({ ...redirect, operator: '&>' }, open(shell, word, '>', isReopening))
     else throw new CommandError(`${word}: ambiguous redirect`)
   }
 
@@ -86,7 +87,8 @@ export class Redirections {
   }
 }
 
-function open(shell: Shell, path: string, operator: string): OpenFile {
+function open(shell: Shell, path: string, given: string, isReopening: boolean): OpenFile {
+  const operator = isReopening && given[0] === '>' ? '>>' : given
   const { fs, files } = shell
   const [, number = standardStreams.indexOf(path)] = /^\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(path) ?? []
   const duplicate = path === '/dev/tty' ? shell.family.terminal : files.get(Number(number))

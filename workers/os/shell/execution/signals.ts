@@ -2,6 +2,7 @@
 import { defaultAction, signalNames } from '../../../simulation/signals.ts'
 import { Jump, ShellError } from '../state/errors.ts'
 import type { InputBuffer } from '../state/input-buffer.ts'
+import { Progress } from '../state/progress.ts'
 import type { Shell } from '../state/shell.ts'
 
 export function signalStatus(signal: string): number {
@@ -38,12 +39,13 @@ export function updateSignalHandlers(shell: Shell, signals: readonly string[] = 
 export async function runTrap(shell: Shell, name: string): Promise<void> {
   const action = shell.traps.get(name)
   if (!action || (shell.trapStatus !== undefined && /^(ERR|DEBUG|RETURN)$/.test(name))) return
-  const { status, pipeStatus, line, trapStatus } = shell
+  const { status, pipeStatus, line, trapStatus, progress } = shell
   shell.trapStatus = status
+  shell.progress = new Progress(progress)
   try {
     await shell.interpreter.runSource(shell, action, { firstLine: name === 'EXIT' ? 1 : line })
   } finally {
-    Object.assign(shell, { status, pipeStatus, line, trapStatus })
+    Object.assign(shell, { status, pipeStatus, line, trapStatus, progress })
   }
 }
 

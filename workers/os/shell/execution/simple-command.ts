@@ -3,6 +3,7 @@ import { findBuiltin, isSpecialBuiltin } from '../builtins/catalog.ts'
 import { type ArrayEntry, assign, assignArray, checkWritable, getValue, resolve } from '../expansion/variable-access.ts'
 import { expandArrayItems, expandAssignedValue, expandText, expandWords } from '../expansion/words.ts'
 import { CommandError, Jump, ShellError } from '../state/errors.ts'
+import type { Step } from '../state/progress.ts'
 import type { Shell } from '../state/shell.ts'
 import type { Scope } from '../state/variables.ts'
 import type { Assignment, CommandOf } from '../syntax/ast.ts'
@@ -14,16 +15,20 @@ import { trace } from './trace.ts'
 
 type Arrays = Map<string, readonly ArrayEntry[]>
 
+const maxExecRedirects = 32
+
 export async function runSimpleCommand(
   shell: Shell,
   command: CommandOf<'simple'>,
   redirections: Redirections,
   isLast: boolean,
+  step: Step,
 ): Promise<number> {
   const { assignments, redirects } = command
+  const resumed = step.resumed?.words
   shell.substitutionStatus = undefined
   const arrays: Arrays = new Map()
-  const argv = await expandArguments(shell, command, arrays)
+  const argv = resumed ?? (await expandArguments(shell, command, arrays))
   const [name, ...args] = argv
   if (name === undefined) {
     for (const assignment of assignments) await performAssignment(shell, assignment)
@@ -32,9 +37,14 @@ export async function runSimpleCommand(
   }
   const scope = assignments.length > 0 ? shell.variables.push('command') : undefined
   try {
-    for (const assignment of assignments) await performAssignment(shell, assignment, scope)
-    await trace(shell, () => argv.map(shell.dialect === 'dash' ? String : quoteIfNeeded).join(' '))
-    await redirections.apply(redirects)
+    if (!resumed) {
+      for (const assignment of assignments) await performAssignment(shell, assignment, scope)
+      await trace(shell, () => argv.map(shell.dialect === 'dash' ? String : quoteIfNeeded).join(' '))
+    }
+    await redirections.apply(redirects, resumed !== undefined)
+    step.words = argv
+    if (name === 'exec' && args.length === 0)
+      shell.execRedirects = [...shell.execRedirects, ...redirects].slice(-maxExecRedirects)
     if (isLast || name === 'exec') redirections.keep()
     const called = shell.functions.get(name)
     return await (called ? callFunction(shell, name, called, args) : runArguments(shell, argv, isLast, arrays))

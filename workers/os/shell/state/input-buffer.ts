@@ -61,6 +61,12 @@ export class InputBuffer {
     for (const text of this.#later.splice(0)) this.write(text)
   }
 
+  /** Returns to the read position of a checkpoint. */
+  restore(text: string, isEnded: boolean): void {
+    this.#text = text
+    this.#isEnded = isEnded
+  }
+
   /** Starts over, and returns the text that nobody has read. */
   reset(): string {
     const unread = this.take() + this.#later.splice(0).join('')

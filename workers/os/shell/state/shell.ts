@@ -1,14 +1,15 @@
 // The state of one shell process. Every subshell is a process with a copy of it.
-import type { ChildProcess, ExitStatus, Host, Signal } from '../../../simulation/host.ts'
+import type { ChildProcess, Host, Signal } from '../../../simulation/host.ts'
 import { recordIfUnsupported } from '../../../simulation/unsupported.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import type { FileSystem } from '../../fs/file-system.ts'
-import type { Command, Dialect, List } from '../syntax/ast.ts'
+import type { Command, Dialect, List, Redirect, Statement } from '../syntax/ast.ts'
 import type { ParserOptions } from '../syntax/scanner.ts'
 import type { Descriptors, OpenFile } from './descriptors.ts'
 import { CommandError, ShellError } from './errors.ts'
 import type { InputBuffer } from './input-buffer.ts'
 import type { Pacer } from './pacer.ts'
+import { Progress, type SavedShell, type Step, type Subshell } from './progress.ts'
 import { Variables } from './variables.ts'
 
 /** What expansions, traps and builtins need from the interpreter, which imports them. */
@@ -20,6 +21,8 @@ export type Interpreter = {
   /** Runs a builtin or program, never a function. */
   runArguments(shell: Shell, argv: readonly string[]): Promise<number>
   hasBuiltin(shell: Shell, name: string): boolean
+  save(shell: Shell): SavedShell
+  resume(shell: Shell, saved: SavedShell): Promise<void>
 }
 
 export type SourceOptions = {
@@ -39,15 +42,18 @@ export type Family = {
   /** What /dev/tty opens. */
   readonly terminal: OpenFile | undefined
   processCount: number
+  /** The first shell. */
+  root?: Shell
+  /** The running background jobs, each with the shell that started it. */
+  readonly jobs: Map<Job, Shell>
 }
 
-export type Job = {
+export type Job = Subshell & {
   readonly id: number
-  readonly process: ChildProcess
+  readonly statement: Statement
   readonly text: string
   /** The shell that started it. */
   readonly owner: ChildProcess
-  exit: ExitStatus | undefined
 }
 
 /** A call of a function or of `source`, with the place that it was made from. */
@@ -122,6 +128,11 @@ export class Shell {
   getoptsOffset = 0
   /** Run when the current command ends. */
   cleanups: (() => Promise<unknown> | undefined)[] = []
+  progress = new Progress()
+  /** How many variable scopes it started with. */
+  inheritedScopes = 1
+  /** The latest redirections of `exec`, which a resumed script applies again. */
+  execRedirects: readonly Redirect[] = []
 
   constructor(host: Host, setup: Setup) {
     const process = host.processes.find(host.fs.pid)
@@ -157,6 +168,14 @@ export class Shell {
     }
   }
 
+  /** The caller must call `progress.leave()` when the step ends. */
+  enter(kind: Step['kind']): Step {
+    const step = this.progress.enter(kind, this.args, this.files.get(0)?.input)
+    this.args = step.args
+    if (!step.resumed && !this.progress.outer) this.variables.upcoming.length = 0
+    return step
+  }
+
   /** What a subshell inherits, as of now. */
   inheritance(): Partial<Shell> {
     const keeps = (name: string) =>
@@ -169,6 +188,7 @@ export class Shell {
       ...{ directory, directoryStack, resourceLimits, history, name, args, status, pid, lastJobPid, lastArgument },
       ...{ pipeStatus, file, line, frames, inputFlag, startedAtMs, substitutionDepth, callDepth, conditionDepth },
       variables: this.variables.fork(),
+      inheritedScopes: this.variables.scopes.length,
       functions: new Map(this.functions),
       aliases: new Map(this.aliases),
       options: new Set(this.options),

@@ -92,10 +92,22 @@ export class Variables {
   readonly #scopes: Scope[]
   #weight = 0
   #token = {}
+  /** The scopes of the calls that a resumed script has yet to enter again. */
+  upcoming: Scope[] = []
 
   constructor(scopes: Scope[] = []) {
     this.global = scopes[0] ?? { kind: 'global', entries: new Map() }
     this.#scopes = [this.global, ...scopes.slice(1)]
+  }
+
+  static restored(scopes: Scope[]): Variables {
+    const variables = new Variables(scopes)
+    for (const scope of scopes) variables.#count(scope)
+    return variables
+  }
+
+  get scopes(): readonly Scope[] {
+    return this.#scopes
   }
 
   /** The scope of the running function. */
@@ -111,7 +123,8 @@ export class Variables {
   }
 
   push(kind: Scope['kind']): Scope {
-    const scope: Scope = { kind, entries: new Map() }
+    const scope: Scope = this.upcoming.shift() ?? { kind, entries: new Map() }
+    this.#count(scope)
     this.#scopes.push(scope)
     return scope
   }
@@ -171,6 +184,10 @@ export class Variables {
       for (const [name, { value, flags }] of entries)
         if (typeof value === 'string' && flags.includes('x')) exported.set(name, value)
     return Object.fromEntries(exported)
+  }
+
+  #count({ entries }: Scope): void {
+    for (const variable of entries.values()) this.#weight += weightOf(variable)
   }
 
   #checkRoom(growth: number): void {

@@ -42,6 +42,9 @@ const test: Program = async ({ args, calledAs, fs, stdio }) => {
   }
 }
 
+/** After a checkpoint, a script waits until DNS, Services and the servers behind them are up again. */
+const minResumedSleepMs = 4500
+
 const sleep = tool({ usage: 'NUMBER[smhd]...' }, async (io) => {
   io.expectOperands(1)
   let totalMs = 0
@@ -53,7 +56,11 @@ const sleep = tool({ usage: 'NUMBER[smhd]...' }, async (io) => {
         : io.usageFailure(`invalid time interval '${operand}'`)
     totalMs += ms
   }
-  await (Number.isFinite(totalMs) ? io.sleep(totalMs) : io.host.signal().wait())
+  if (!Number.isFinite(totalMs)) return io.host.signal().wait()
+  const nowMs = io.host.clock.nowMs()
+  const savedEndMs = io.host.resume('sleep', (): number => nowMs + leftMs)
+  const leftMs: number = savedEndMs === undefined ? totalMs : Math.max(minResumedSleepMs, savedEndMs - nowMs)
+  await io.sleep(leftMs)
 })
 
 const burstChunks = 256

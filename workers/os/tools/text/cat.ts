@@ -110,7 +110,8 @@ const nl = tool(
 
 const tee = tool({ usage, flags: 'a|append i|ignore-interrupts' }, (io) => {
   if (io.options.has('i')) io.host.onSignal('INT', () => {})
-  let files = io.operands.filter((file) => io.try(file, () => io.write(file, '', io.options.has('a'))))
+  const appends = io.host.resume('tee', () => true) ?? io.options.has('a')
+  let files = io.operands.filter((file) => io.try(file, () => io.write(file, '', appends)))
   return io.eachPiece('-', (text) => {
     files = files.filter((file) => io.try(file, () => io.write(file, text, true)))
     io.out(text)

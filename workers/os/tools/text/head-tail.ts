@@ -74,6 +74,12 @@ const tail = tool(
     const lengths = new Map<string, number | undefined>(
       options.has('F', 'retry') ? io.operands.map((file) => [file, undefined]) : [],
     )
+    // Following continues after a checkpoint. Null stands for a file that has not appeared yet.
+    const followed = io.host.resume('tail', () =>
+      lengths.size > 0 ? [...lengths].map(([file, length]) => [file, length ?? null] as const) : undefined,
+    )
+    for (const [file, length] of followed ?? []) lengths.set(file, length ?? undefined)
+    if (followed) return follow(io, lengths, announce)
     const print = async (file: string): Promise<void> => {
       if (amount.sign === '+' && !amount.isBytes && isStandardInput(file)) {
         announce(file)

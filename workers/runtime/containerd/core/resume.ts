@@ -3,10 +3,13 @@
 import type { HostDisk } from '../../../simulation/host.ts'
 import { RunningContainer, type SavedContainer, sandboxFolder } from './container.ts'
 
-export function markForResume(disk: Pick<HostDisk, 'list' | 'read' | 'write'>): void {
+/** Returns the IDs of the containers. */
+export function markForResume(disk: Pick<HostDisk, 'list' | 'read' | 'write'>): string[] {
   for (const path of disk.list(sandboxFolder)) disk.write(path, { ...(disk.read(path) as object), pausePid: 0 })
-  for (const path of disk.list(RunningContainer.folder)) {
+  return disk.list(RunningContainer.folder).flatMap((path) => {
     const saved = disk.read(path) as SavedContainer | undefined
-    if (saved?.container?.state === 'CONTAINER_RUNNING') disk.write(path, { ...saved, pid: 0, resume: true })
-  }
+    if (saved?.container?.state !== 'CONTAINER_RUNNING') return []
+    disk.write(path, { ...saved, pid: 0, resume: true })
+    return path.slice(RunningContainer.folder.length)
+  })
 }

@@ -99,6 +99,10 @@ export class Shim implements ContainerScope, ContainerContext {
     if (!isPlain) this.#files()
   }
 
+  get id(): string {
+    return this.#bundle.key
+  }
+
   get sandbox(): PodSandbox['config'] {
     return this.#bundle.sandbox.config
   }
