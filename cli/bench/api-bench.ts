@@ -9,6 +9,7 @@ import { topologyOf } from '../../workers/cluster/topology.ts'
 import type { Frame } from '../../workers/contract/frame.ts'
 import { etcd } from '../../workers/control-plane/etcd/main.ts'
 import { kubeApiserver } from '../../workers/control-plane/kube-apiserver/main.ts'
+import { prepareApiServer } from '../../workers/control-plane/kube-apiserver/testing/prepare-api-server.ts'
 import { installService } from '../../workers/os/systemd/install-service.ts'
 import { Playground } from '../../workers/playground/playground.ts'
 import type { KubeApi, KubeApiRequest, KubeApiResponse } from '../../workers/protocols/kube-api.ts'
@@ -44,7 +45,12 @@ class LoneServer {
     const programs: Readonly<Record<string, Program>> = { etcd, 'kube-apiserver': kubeApiserver }
     this.#machine = this.simulation.addMachine(spec, new Map(Object.entries(programs)))
     for (const executable of Object.keys(programs))
-      installService(this.#machine, { name: executable, executable, args: [], restartMs: 1000 })
+      installService(this.#machine, {
+        name: executable,
+        executable,
+        args: executable === 'etcd' ? [] : prepareApiServer(this.#machine),
+        restartMs: 1000,
+      })
     this.#machine.powerOn()
   }
 

@@ -3,6 +3,7 @@
 // Recordings with real containers had one node instead, real-1, which also ran the control plane.
 
 import '../../workers/apis/core/pod/install-spec-checks.ts'
+import { presetPki } from '../../workers/cluster/preset-pki.ts'
 import { oldEtcdDirectory } from '../../workers/cluster/program-catalog.ts'
 import { rootCertificate } from '../../workers/cluster/root-certificate.ts'
 import { addStandaloneMachine } from '../../workers/cluster/standalone-machine.ts'
@@ -30,6 +31,7 @@ const certificate = rootCertificate.replace('\n', '\n'.repeat(1116 - rootCertifi
 const bootMs = 60_000
 const traceCapacity = 1000
 const caFile = '/etc/kubernetes/pki/ca.crt'
+const caKey = '/etc/kubernetes/pki/ca.key'
 const serviceAccountKey = '/etc/kubernetes/pki/sa.key'
 const nodeNames = ['node-1', 'node-2', 'node-3']
 
@@ -85,6 +87,7 @@ export class RecordedCluster {
 
   #installControlPlane(machine: Machine): void {
     machine.disk.install(caFile, certificate)
+    machine.disk.install(caKey, presetPki().get(caKey))
     machine.disk.install(serviceAccountKey, toPem(makePrivateKey(2048, 'sa'), 'PRIVATE KEY'))
     for (const program of ['scheduler', 'controller-manager'])
       machine.disk.install(`/etc/kubernetes/${program}.conf`, componentConfig(`system:kube-${program}`))
@@ -139,6 +142,8 @@ const controlPlaneArgs: Readonly<Record<string, readonly string[]>> = {
   'kube-controller-manager': [
     '--allocate-node-cidrs=true',
     '--cluster-cidr=10.244.0.0/16',
+    `--cluster-signing-cert-file=${caFile}`,
+    `--cluster-signing-key-file=${caKey}`,
     '--kubeconfig=/etc/kubernetes/controller-manager.conf',
     '--leader-elect=true',
     `--root-ca-file=${caFile}`,

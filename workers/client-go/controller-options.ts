@@ -64,8 +64,3 @@ export async function controllerClientConfig(
     ? failConfig('--master without --kubeconfig is not supported in this simulation')
     : inClusterConfig(host)
 }
-
-/** Manifests in format 1 saved runs do not delegate authentication. */
-export function isLegacyManifest(flags: Flags): boolean {
-  return flags.has('kubeconfig') && !flags.has('authentication-kubeconfig')
-}

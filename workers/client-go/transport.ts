@@ -3,7 +3,7 @@ import { decodeBase64 } from '../apimachinery/base64.ts'
 import { memoizeText } from '../apimachinery/memoize.ts'
 import { failConfig } from '../component-base/run.ts'
 import { certificateBlocks, readCertificate } from '../lib/x509/certificate.ts'
-import { isPlainIdentity } from '../lib/x509/legacy.ts'
+import { isPlainIdentity } from '../lib/x509/identity.ts'
 import { keyPairError } from '../lib/x509/verify.ts'
 import type { RestConfig } from './rest-client.ts'
 
@@ -13,10 +13,7 @@ type ReadFile = (path: string) => string
 /** All nodes share one copy of the CA. */
 const decode = memoizeText((data) => decodeBase64(data) ?? failConfig('illegal base64 data in kubeconfig'), 100)
 
-/**
- * Unlike client-go: a cluster without a certificate authority is not verified, and its users need no key. Kubeconfigs in
- * format 1 saved runs have that form.
- */
+/** Unlike client-go: a cluster without a certificate authority is not verified, and its users need no key. */
 export function transportOf(
   url: string,
   cluster: KubeconfigEntry,

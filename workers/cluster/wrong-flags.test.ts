@@ -44,6 +44,12 @@ it('kube-apiserver does not start when it is to do what nothing here does, and s
   })
 })
 
+it('kube-apiserver does not start without its service account keys', async () => {
+  const { said, code } = await startWith(kubeApiserver, ['--etcd-servers=http://127.0.0.1:2379'])
+  expect(said).toContain('--service-account-signing-key-file are required flags')
+  expect(code).toBe(1)
+})
+
 it('etcd does not start with a flag that it does not have', async () => {
   const { said, code } = await startWith(etcd, ['--name=a', '--wal-dirr=/wal'])
   expect(said).toMatch(/^flag provided but not defined: -wal-dirr\nUsage:\n/)

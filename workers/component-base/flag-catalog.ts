@@ -12,7 +12,7 @@ export type FlagCatalog = {
   readonly harmless: string
   /** Rejected unless set to the default. */
   readonly unsupported: string
-  /** The feature behind an unsupported flag. These flags are rejected in legacy configurations too. */
+  /** The feature behind an unsupported flag. */
   readonly features?: Readonly<Record<string, string>>
   readonly help?: Readonly<Record<string, string>>
 }
@@ -21,8 +21,6 @@ export type ComponentFlags = {
   readonly name: string
   readonly implemented: FlagTable
   readonly catalog: () => Promise<{ readonly catalog: FlagCatalog }>
-  /** Whether the configuration has the form of a format 1 saved run. It must still start, so unsupported flags only warn. */
-  readonly isLegacy?: (flags: Flags) => boolean
   /** Defaults to a klog warning. */
   readonly warn?: (message: string) => void
 }
@@ -50,8 +48,7 @@ export async function parseWithCatalog(host: Host, spec: ComponentFlags): Promis
   for (const flag of unsupportedFlags(table, flags)) {
     const feature = catalog.features?.[flag]
     if (feature) throw new UsageError(`--${flag}: ${feature} is not supported in this simulation`)
-    if (!spec.isLegacy?.(flags)) throw new UsageError(`--${flag} is not supported in this simulation`)
-    warn(`Flag --${flag} is not supported in this simulation and has no effect`)
+    throw new UsageError(`--${flag} is not supported in this simulation`)
   }
   for (const flag of Object.keys(harmless)) if (flags.has(flag)) warn(`Flag --${flag} has no effect in this simulation`)
   return flags

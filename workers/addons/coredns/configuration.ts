@@ -12,10 +12,6 @@ import { Server } from './server-block.ts'
 const reloadMs = 15_000
 const maxAliases = 8
 
-/** The Corefile of release 0.1.0, which had no upstream server to forward to. Saved runs still hold it. */
-const withoutForward =
-  /^(\.:53 \{\n {4}errors\n[\s\S]* {7}ttl 30\n {4}\}\n) {4}cache 30\n( {4}loop\n {4}reload\n {4}loadbalance\n\}\n)$/
-
 export class Configuration {
   readonly #host: Host
   readonly #path: string
@@ -123,9 +119,7 @@ export class Configuration {
   /** The previous configuration stays if the new text is invalid. */
   #read(text: string): void {
     try {
-      const blocks = parseCorefile(
-        text.includes('forward') ? text : text.replace(withoutForward, '$1    forward . /etc/resolv.conf\n$2'),
-      )
+      const blocks = parseCorefile(text)
       this.#servers = blocks.map((block) => new Server(this.#host, block, this.#names))
       this.#problem = undefined
       for (const name of notSimulated(blocks))

@@ -82,9 +82,7 @@ function kubeletAuthorities(host: Host, flags: Flags, config: ClientConfig): str
   const isInsecure = flags.bool('kubelet-insecure-tls')
   if (path !== '' && isInsecure)
     failConfig('cannot use both --kubelet-certificate-authority and --kubelet-insecure-tls')
-  // The manifest in format 1 saved runs has neither flag. The real image does not start without --cert-dir.
-  const isLegacy = !flags.has('cert-dir') && !flags.has('kubelet-insecure-tls')
-  return loadCaBundle(host, path) ?? (isInsecure || isLegacy ? undefined : config.handshake?.authorities)
+  return loadCaBundle(host, path) ?? (isInsecure ? undefined : config.handshake?.authorities)
 }
 
 async function scrape(

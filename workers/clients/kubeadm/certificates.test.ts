@@ -3,6 +3,7 @@ import { checkExpiration, renew } from './certificates.ts'
 import { certificateSpecs, ensureCertificate } from './phases/certs.ts'
 import type { PhaseContext } from './phases/context.ts'
 import { defaultConfig } from './phases/context.ts'
+import { ensureKubeconfig } from './phases/kubeconfig.ts'
 
 /** Runs the steps an hour apart and returns what each printed. */
 function outputsOf(...steps: readonly ((context: PhaseContext) => void)[]) {
@@ -13,9 +14,7 @@ function outputsOf(...steps: readonly ((context: PhaseContext) => void)[]) {
     controlPlaneEndpoint: '192.0.2.1:6443',
     kubernetesVersion: '',
   }
-  const files = new Map([
-    ['/etc/kubernetes/scheduler.conf', `    client-certificate-data: ${btoa('system:kube-scheduler')}\n`],
-  ])
+  const files = new Map<string, string>()
   return steps.map((step, hour) => {
     const lines: string[] = []
     step({ config, files, nowMs: Date.UTC(2026, 0, 1, hour), print: (line) => lines.push(`${line}\n`) })
@@ -25,6 +24,7 @@ function outputsOf(...steps: readonly ((context: PhaseContext) => void)[]) {
 
 function issueAll(context: PhaseContext) {
   for (const spec of certificateSpecs) ensureCertificate(context, spec)
+  ensureKubeconfig(context, 'scheduler')
 }
 
 const rowOf = (table = '', name: string) => table.split('\n').find((line) => line.startsWith(name))

@@ -4,7 +4,6 @@ import { decodeBase64 } from '../../apimachinery/base64.ts'
 import { alignRows } from '../../apimachinery/tab-writer.ts'
 import { readCertificate } from '../../lib/x509/certificate.ts'
 import type { KeyPair } from '../../lib/x509/issue.ts'
-import { readLegacyCertificate } from '../../lib/x509/legacy.ts'
 import type { Certificate } from '../../lib/x509/types.ts'
 import type { Commands, Invocation } from './command.ts'
 import { readSettings } from './config/settings.ts'
@@ -83,13 +82,7 @@ export function renew(context: PhaseContext, wanted: string): void {
     else if (isExternal(context, authority))
       print(`Detected external ${authority}, certificate ${about} can't be renewed`)
     else {
-      // A plain-text API server certificate does not list the load balancer.
-      const endpoint =
-        old.isLegacy &&
-        name === 'apiserver' &&
-        /server: https:\/\/([\d.]+)/.exec(context.files.get(pathOf(context, 'admin.conf')) ?? '')?.[1]
-      const ipAddresses = endpoint ? [...new Set([...old.ipAddresses, endpoint])] : old.ipAddresses
-      store(context, path, issue(context, name, fileOfCa(authority), { ...old, ipAddresses }))
+      store(context, path, issue(context, name, fileOfCa(authority), old))
       print(`certificate ${about} renewed`)
     }
   }
@@ -115,7 +108,7 @@ function store(context: PhaseContext, file: string, pair: KeyPair): void {
 function certificateIn(context: PhaseContext, file: string): Certificate | undefined {
   const text = context.files.get(pathOf(context, file)) ?? ''
   const pem = decodeBase64(/client-certificate-data: (\S+)/.exec(text)?.[1] ?? '') || text
-  return readCertificate(pem) ?? readLegacyCertificate(pem)
+  return readCertificate(pem)
 }
 
 function pathOf({ config }: PhaseContext, file: string): string {

@@ -69,10 +69,13 @@ export function hasOfflineCache(groups: readonly ProcessGroup[]): boolean {
 export class ResumedProcesses implements Resumption {
   readonly #groups = new Map<string, PendingGroup>()
 
-  /** `containers` are the IDs of all that start again in place. */
-  constructor(groups: readonly ProcessGroup[], containers: readonly string[]) {
+  readonly #isRerun: boolean
+
+  /** `containers` are the IDs of all that start again in place. Without `groups`, their scripts run again. */
+  constructor(groups: readonly ProcessGroup[] | undefined, containers: readonly string[]) {
+    this.#isRerun = !groups
     for (const owner of containers) this.#groups.set(owner, { owner, memory: [] })
-    for (const group of groups) this.#groups.set(group.owner, { ...group })
+    for (const group of groups ?? []) this.#groups.set(group.owner, { ...group })
   }
 
   started(process: Process): void {
@@ -87,6 +90,7 @@ export class ResumedProcesses implements Resumption {
 
   take(process: Process, name: string): unknown {
     const group = this.#groupOf(process)
+    if (name === 'rerun') return group && this.#isRerun
     const hash = group && hashOf(process.options)
     const entry = group?.memory.find((one) => one[0] === name && one[1] === hash)
     if (group && entry) group.memory = group.memory.filter((one) => one !== entry)

@@ -19,18 +19,7 @@ export function restoreMachines(cluster: Cluster, states: readonly MachineState[
   restoreTopology(cluster, states)
   traceObjects(cluster, states)
   for (const state of states) {
-    const {
-      name,
-      on,
-      runtime,
-      network,
-      serviceRules,
-      processes = [],
-      startUpFiles = [],
-      files,
-      etcd,
-      isFormat1,
-    } = state
+    const { name, on, runtime, network, serviceRules, processes, startUpFiles = [], files, etcd, isFormat1 } = state
     const machine = simulation.machine(name)
     if (!machine) continue
     machine.disk.restore(files)

@@ -4,7 +4,7 @@ import { releaseOf } from '../../apimachinery/release.ts'
 import { kinds } from '../../apis/kinds.ts'
 import { securePortOf } from '../../component-base/flags.ts'
 import { klog } from '../../component-base/klog.ts'
-import { ConfigError, component, failConfig } from '../../component-base/run.ts'
+import { ConfigError, component } from '../../component-base/run.ts'
 import type { Flags } from '../../lib/flags/pflag.ts'
 import type { KubeApi } from '../../protocols/kube-api.ts'
 import type { Host, Program } from '../../simulation/host.ts'
@@ -23,13 +23,13 @@ import { Server } from './server.ts'
 import { startCompactor } from './storage/compactor.ts'
 
 export const kubeApiserver: Program = component(async (host) => {
-  const { flags, isLegacy } = await readFlags(host)
+  const flags = await readFlags(host)
   const address = flags.string('advertise-address') || host.address
   klog(host, 'I', 'options.go:263', `external host was not specified, using ${address}`)
   klog(host, 'I', 'server.go:150', `Version: ${releaseOf(host.disk, 'kube-apiserver')}`)
   const securePort = securePortOf(host, flags)
   const credentials = loadCredentials(host, flags)
-  const plugins = await pluginsOf(host, flags, isLegacy)
+  const plugins = await pluginsOf(host, flags)
   const isAudited = flags.has('audit-policy-file') || flags.has('audit-log-path')
   const auditor = isAudited
     ? (await host.load(() => import('./audit/auditor.ts'))).createAuditor(host, flags)
@@ -78,14 +78,14 @@ export const kubeApiserver: Program = component(async (host) => {
   return 0
 })
 
-async function pluginsOf(host: Host, flags: Flags, isLegacy: boolean): Promise<readonly AdmissionPlugin[]> {
+async function pluginsOf(host: Host, flags: Flags): Promise<readonly AdmissionPlugin[]> {
   const isDefault =
     flags.bool('allow-privileged') &&
     flags.all('enable-admission-plugins').join() === 'NodeRestriction' &&
     !flags.given().some(([name]) => /^disable-admission|^admission-control|-toleration-seconds$/.test(name))
   if (isDefault) return admissionPlugins
   const { configuredPlugins } = await host.load(() => import('./options/admission-options.ts'))
-  return configuredPlugins(host, flags, isLegacy ? (message) => klog(host, 'W', 'plugins.go:157', message) : failConfig)
+  return configuredPlugins(host, flags)
 }
 
 async function untilStopped(host: Host): Promise<void> {

@@ -2,12 +2,7 @@
 // what is wanted. Only the instance that holds the Lease works. Like cmd/kube-controller-manager.
 
 import { releaseOf } from '../../apimachinery/release.ts'
-import {
-  controllerClientConfig,
-  isLegacyManifest,
-  leaseSettings,
-  prepareSecurePort,
-} from '../../client-go/controller-options.ts'
+import { controllerClientConfig, leaseSettings, prepareSecurePort } from '../../client-go/controller-options.ts'
 import { EventRecorder } from '../../client-go/event-recorder.ts'
 import type { ClientConfig } from '../../client-go/kubeconfig.ts'
 import { runLeaderElection } from '../../client-go/leader-election.ts'
@@ -31,7 +26,6 @@ export const kubeControllerManager: Program = component(async (host) => {
     name,
     implemented: implementedFlags,
     catalog: () => import('./flag-catalog.ts'),
-    isLegacy: isLegacyManifest,
   })
   const port = await prepareSecurePort(host, flags)
   const config = await controllerClientConfig(host, flags)

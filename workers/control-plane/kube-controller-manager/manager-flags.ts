@@ -1,5 +1,5 @@
 // The flags of kube-controller-manager that this one knows, with upstream's defaults.
-import { controllerFlags, isLegacyManifest } from '../../client-go/controller-options.ts'
+import { controllerFlags } from '../../client-go/controller-options.ts'
 import { flagTable } from '../../lib/flags/flag-table.ts'
 import { type Flags, parseLine } from '../../lib/flags/pflag.ts'
 
@@ -49,12 +49,9 @@ export function parseManagerFlags(args: readonly string[]): ManagerFlags {
 }
 
 export function managerFlags(flags: Flags): ManagerFlags {
-  const rootCaFile = flags.string('root-ca-file')
-  // Manifests in format 1 saved runs name no signer and imply the root CA.
-  const impliedSigner = isLegacyManifest(flags) ? rootCaFile : ''
   return {
-    rootCaFile,
-    signingCertFile: flags.string('cluster-signing-cert-file') || impliedSigner,
+    rootCaFile: flags.string('root-ca-file'),
+    signingCertFile: flags.string('cluster-signing-cert-file'),
     signingDurationMs: flags.duration('cluster-signing-duration'),
     autoscalerSyncMs: flags.duration('horizontal-pod-autoscaler-sync-period'),
     downscaleStabilizationMs: flags.duration('horizontal-pod-autoscaler-downscale-stabilization'),

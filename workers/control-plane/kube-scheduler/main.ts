@@ -4,12 +4,7 @@ import { releaseOf } from '../../apimachinery/release.ts'
 import type { ReplicaSet } from '../../apis/apps/types.ts'
 import type { Namespace, Pod, Service } from '../../apis/core/types.ts'
 import { namespaces, pods, replicaSets, services } from '../../apis/resources.ts'
-import {
-  controllerClientConfig,
-  controllerFlags,
-  isLegacyManifest,
-  prepareSecurePort,
-} from '../../client-go/controller-options.ts'
+import { controllerClientConfig, controllerFlags, prepareSecurePort } from '../../client-go/controller-options.ts'
 import { EventRecorder } from '../../client-go/event-recorder.ts'
 import { EventSeriesRecorder } from '../../client-go/event-series-recorder.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
@@ -52,7 +47,6 @@ export const kubeScheduler: Program = component(async (host) => {
     name: 'kube-scheduler',
     implemented,
     catalog: () => import('./flag-catalog.ts'),
-    isLegacy: isLegacyManifest,
   })
   const port = await prepareSecurePort(host, flags)
   const settings = await readSettings(host, flags)

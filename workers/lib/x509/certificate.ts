@@ -5,7 +5,6 @@ import { fromUtf8 } from '../../apimachinery/utf8.ts'
 import { formatIp, ipOfBytes } from '../ip.ts'
 import { type Der, fromPem, oid, partsOf, readAll, textOf } from './der.ts'
 import { modulusOfPublicKey, oids } from './keys.ts'
-import { readLegacyCertificate } from './legacy.ts'
 import type { Certificate, Subject } from './types.ts'
 
 /** In the order of their bits in keyUsage. */
@@ -31,7 +30,7 @@ export function certificateBlocks(pem: string): readonly string[] {
 export const readCertificates: (pem: string) => readonly Certificate[] = memoizeText((pem) => {
   const blocks = certificateBlocks(pem)
   if (blocks[0] !== pem) return blocks.flatMap((block) => readCertificates(block))
-  const certificate = parseCertificate(pem) ?? readLegacyCertificate(pem)
+  const certificate = parseCertificate(pem)
   return certificate ? [certificate] : []
 }, 20_000)
 

@@ -34,8 +34,7 @@ export type CertificateTemplate = IssueOptions & {
 export type KeyPair = { readonly certificate: string; readonly key: string }
 
 /** A new key and its certificate. The same arguments give the same result. */
-export function issueKeyPair(template: CertificateTemplate, seed: string): KeyPair {
-  const modulus = newModulus(seed)
+export function issueKeyPair(template: CertificateTemplate, seed: string, modulus = newModulus(seed)): KeyPair {
   const request = {
     subjectBytes: encodeName(namePartsOf(template.subject)),
     publicKey: encodePublicKey(modulus),

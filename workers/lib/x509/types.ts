@@ -20,8 +20,6 @@ export type Certificate = {
   readonly authorityKeyId: string
   /** Whether the signature matches the content. */
   readonly isSigned: boolean
-  /** See legacy.ts. Such a certificate has no binary fields and is matched by name. */
-  readonly isLegacy?: true
 }
 
 export type CertificateRequest = {

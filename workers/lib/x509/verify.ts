@@ -4,7 +4,6 @@ import { parseIp } from '../ip.ts'
 import { readCertificate, readCertificates } from './certificate.ts'
 import { textOf } from './der.ts'
 import { modulusOf } from './keys.ts'
-import { ownerOfLegacyKey } from './legacy.ts'
 import type { Certificate } from './types.ts'
 
 /** Like tls.X509KeyPair. */
@@ -21,12 +20,8 @@ export function keyPairError(certificatePem: string, keyPem: string): string | u
       ? 'tls: found a certificate rather than a key in the PEM for the private key'
       : 'tls: failed to find any PEM data in key input'
   const modulus = modulusOf(keyPem)
-  const owner = modulus ? undefined : ownerOfLegacyKey(keyPem)
-  if (!modulus && owner === undefined) return 'tls: failed to parse private key'
-  const matches = modulus
-    ? (certificate.isLegacy ?? textOf(modulus) === certificate.modulus)
-    : owner === certificate.subject.commonName
-  return matches ? undefined : 'tls: private key does not match public key'
+  if (!modulus) return 'tls: failed to parse private key'
+  return textOf(modulus) === certificate.modulus ? undefined : 'tls: private key does not match public key'
 }
 
 /** What a client checks in a handshake. Undefined `authorities` skip verification. */
@@ -67,13 +62,8 @@ function validityError({ notBeforeMs, notAfterMs }: Certificate, nowMs: number):
   return `x509: certificate has expired or is not yet valid: current time ${formatTime(nowMs)} is ${bound}`
 }
 
-export function hostnameError(
-  { dnsNames, ipAddresses, subject, isLegacy }: Certificate,
-  hostname: string,
-): string | undefined {
+export function hostnameError({ dnsNames, ipAddresses, subject }: Certificate, hostname: string): string | undefined {
   if (ipAddresses.includes(hostname) || dnsNames.includes(hostname)) return undefined
-  // A plain-text API server certificate does not list the load balancer.
-  if (isLegacy && subject.commonName === 'kube-apiserver') return undefined
   const isIp = parseIp(hostname) !== undefined
   if (!isIp && dnsNames.includes(hostname.replace(/^[^.]+/, '*'))) return undefined
   const valid = isIp ? ipAddresses : dnsNames
@@ -98,10 +88,10 @@ function chainError(chain: readonly Certificate[], roots: readonly Certificate[]
 }
 
 function isSame(a: Certificate, b: Certificate): boolean {
-  return a.modulus !== '' && a.modulus === b.modulus && a.rawSubject === b.rawSubject
+  return a.modulus === b.modulus && a.rawSubject === b.rawSubject
 }
 
 export function isIssuedBy(certificate: Certificate, ca: Certificate): boolean {
   if (!certificate.isSigned || !ca.isCa || certificate.issuer.commonName !== ca.subject.commonName) return false
-  return certificate.isLegacy ?? ca.isLegacy ?? certificate.authorityKeyId === ca.keyId
+  return certificate.authorityKeyId === ca.keyId
 }

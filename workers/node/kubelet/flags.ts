@@ -32,8 +32,6 @@ export function kubeletMinor({ disk }: Host): number {
 }
 
 export async function readFlags(host: Host): Promise<Flags> {
-  const isLegacy = (flags: Flags) =>
-    host.disk.readText(flags.string('kubeconfig'))?.includes('certificate-authority') === false
   const minor = kubeletMinor(host)
   try {
     return await parseComponentFlags(host, {
@@ -43,7 +41,6 @@ export async function readFlags(host: Host): Promise<Flags> {
         ...flagTable(`${minor < 27 ? 'container-runtime' : ''} ${minor < 24 ? 'network-plugin' : ''}`),
       },
       catalog: () => import('./flag-catalog.ts'),
-      isLegacy,
     })
   } catch (error) {
     if (!(error instanceof UsageError)) throw error

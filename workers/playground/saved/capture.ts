@@ -3,7 +3,7 @@ import { captureMachine, isControlPlaneDegraded, type MachineState } from '../..
 import type { Checkpoint } from '../../contract/recording.ts'
 import type { GiveWay } from '../../simulation/agenda.ts'
 import type { Run } from './run.ts'
-import type { SavedState } from './saved-state.ts'
+import { currentRevision, type SavedState } from './saved-state.ts'
 import { encodeState } from './state-codec.ts'
 
 type Capture = Omit<Checkpoint, 'state'> & { readonly state: SavedState }
@@ -16,7 +16,7 @@ export async function captureRun(run: Run, giveWay: GiveWay): Promise<Capture> {
     machines.push(captureMachine(cluster, machine, isDegraded))
     await giveWay()
   }
-  const state = { machines, linkFaults, shells: laptop.shellScripts(), traffic: laptop.traffic?.snapshot() ?? [] }
+  const state = { revision: currentRevision, machines, linkFaults, shells: laptop.shellScripts(), traffic: laptop.traffic?.snapshot() ?? [] }
   return { atMs: nowMs, inputCount: recorder.inputs.length, replayCost, state }
 }
 

@@ -48,12 +48,12 @@ async function restore(recording: Recording, from: DecodedCheckpoint, driver: Ru
 /** Undefined if the checkpoint is damaged, or lies beyond the end of a run that was cut short by Undo. */
 async function decode(
   checkpoint: Checkpoint | undefined,
-  { inputs, untilMs, topology }: Recording,
+  { seed, inputs, untilMs, topology }: Recording,
   { giveWay }: RunDriver,
 ): Promise<DecodedCheckpoint | undefined> {
   if (!checkpoint || checkpoint.inputCount > inputs.length || checkpoint.atMs > untilMs) return undefined
-  return decodeState(checkpoint.state, topology, giveWay).then(
-    (state) => ({ checkpoint, state }),
-    () => undefined,
-  )
+  const state = await decodeState(checkpoint.state, topology, giveWay).catch(() => undefined)
+  if (state?.revision !== 0) return state && { checkpoint, state }
+  const { migrateState } = await import('../../cluster/checkpoint/migration/migrate.ts')
+  return { checkpoint, state: migrateState(state, seed, topology) }
 }

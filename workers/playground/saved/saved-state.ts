@@ -5,8 +5,12 @@ import type { TrafficTotals } from '../../contract/traffic.ts'
 
 export type SavedFlow = { readonly fault: TrafficFault; readonly totals: TrafficTotals }
 
+export const currentRevision = 1
+
 /** The decoded content of a checkpoint. */
 export type SavedState = {
+  /** Rises when the state of earlier checkpoints has to be migrated. */
+  readonly revision: number
   readonly machines: readonly MachineState[]
   /** Partitions and slow links. Every other fault is part of a machine's state. */
   readonly linkFaults: readonly Fault[]

@@ -13,10 +13,10 @@ import type { KeyValue } from '../../protocols/etcd.ts'
 import type { GiveWay } from '../../simulation/agenda.ts'
 import { hashText } from '../../simulation/random.ts'
 import { packLines, unpackLines } from './packed-lines.ts'
-import type { SavedFlow, SavedState } from './saved-state.ts'
+import { currentRevision, type SavedFlow, type SavedState } from './saved-state.ts'
 
 type Line = readonly [
-  tag: 'value' | 'machine' | 'file' | 'etcd' | 'key' | 'fault' | 'shell' | 'traffic',
+  tag: 'revision' | 'value' | 'machine' | 'file' | 'etcd' | 'key' | 'fault' | 'shell' | 'traffic',
   value: unknown,
 ]
 
@@ -33,6 +33,7 @@ export async function decodeState(text: string, topology: Topology, giveWay: Giv
   const initial = new Set(topology.machines.map(({ name }) => name))
   const names = new Set<string>()
   const state = {
+    revision: 0,
     machines: [] as MachineState[],
     linkFaults: [] as Fault[],
     shells: [] as [number, string][],
@@ -41,6 +42,7 @@ export async function decodeState(text: string, topology: Topology, giveWay: Giv
   const values: unknown[] = []
   let [files, etcd, keys]: [DiskEntry[], EtcdDirectory[], KeyValue[]] = [[], [], []]
   const readers: Readonly<Record<Line[0], (value: unknown) => unknown>> = {
+    revision: (value) => (state.revision = numberAt({ value }, 'value', 'checkpoint.revision', 0, currentRevision)),
     value: (value) => values.push(value),
     file: (value) => files.push(withText<DiskEntry>(value, 'path')),
     fault: (value) => state.linkFaults.push(readFault(value, 'checkpoint.fault', names)),
@@ -80,7 +82,8 @@ export async function decodeState(text: string, topology: Topology, giveWay: Giv
   return state
 }
 
-function* linesOf({ machines, linkFaults, shells, traffic = [] }: SavedState): Generator<Line> {
+function* linesOf({ revision, machines, linkFaults, shells, traffic = [] }: SavedState): Generator<Line> {
+  yield ['revision', revision]
   // The members of an etcd cluster hold the same values, which are written once.
   const values = new Map<unknown, number>()
   for (const { value } of machines.flatMap(({ etcd }) => etcd).flatMap(({ keys }) => keys)) {

@@ -95,7 +95,7 @@ function validateExisting(context: PhaseContext, { file, ca }: CertificateSpec, 
   const chainError = verifyError(pem, loadCertificate(context, ca).pem, context.nowMs)
   if (chainError) fail(`[certs] certificate ${file} not signed by CA certificate ${ca}: ${chainError}`)
   const nameError = names.map((name) => hostnameError(certificate, name)).find(Boolean)
-  if (nameError && !certificate.isLegacy) fail(`certificate ${file} is invalid: ${nameError}`)
+  if (nameError) fail(`certificate ${file} is invalid: ${nameError}`)
   context.print(`[certs] Using existing ${file} certificate and key on disk`)
 }
 

@@ -31,7 +31,7 @@ export function actingUser(server: Server, user: User, request: KubeApiRequest):
 export function authenticate(server: Server, { headers }: KubeApiRequest): User {
   const { 'x-client-cert': certificate, 'x-client-uid': uid, authorization } = headers
   const { clientCa, tokens: settings } = server.credentials
-  // A plain identity comes from the HTTP bridge, the only caller that can also send a uid, or from a format 1 saved run.
+  // A plain identity comes from the HTTP bridge, the only caller that can also send a uid.
   if (certificate !== undefined && !certificate.startsWith('-----BEGIN'))
     return uid === undefined ? userOfCertificate(certificate) : { ...userOfCertificate(certificate), uid, extra: {} }
   if (certificate !== undefined && clientCa !== undefined) {

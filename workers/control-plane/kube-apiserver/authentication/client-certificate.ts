@@ -3,7 +3,7 @@ import { memoizeText } from '../../../apimachinery/memoize.ts'
 import { sha256 } from '../../../lib/hash.ts'
 import { readCertificate } from '../../../lib/x509/certificate.ts'
 import { fromPem } from '../../../lib/x509/der.ts'
-import { subjectOfIdentity } from '../../../lib/x509/legacy.ts'
+import { subjectOfIdentity } from '../../../lib/x509/identity.ts'
 import type { User } from '../endpoints/request-context.ts'
 
 /** Takes PEM, which the caller must verify, or a plain identity. Equal input gives the same object. */

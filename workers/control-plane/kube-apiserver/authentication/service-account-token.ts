@@ -41,14 +41,11 @@ export type TokenSettings = {
   readonly publicKeys: readonly { readonly kid: string; readonly n: string }[]
 }
 
-/** Tokens in format 1 saved runs name this key. */
-const legacyKeyId = 'wheelhouse'
-
 /** Keys are given by their modulus. */
 export function tokenSettings(
   issuers: readonly string[],
   audiences: readonly string[],
-  signingKey: Uint8Array | undefined,
+  signingKey: Uint8Array,
   keys: readonly Uint8Array[],
 ): TokenSettings {
   const keyIdOf = (modulus: Uint8Array) => urlSafe(bytesToBase64(modulus.subarray(-32)))
@@ -56,8 +53,8 @@ export function tokenSettings(
   return {
     issuers,
     audiences: audiences.length > 0 ? audiences : issuers,
-    signingHeader: headerOf(signingKey ? keyIdOf(signingKey) : legacyKeyId),
-    acceptedHeaders: [...keys.map(keyIdOf), legacyKeyId].map(headerOf),
+    signingHeader: headerOf(keyIdOf(signingKey)),
+    acceptedHeaders: keys.map(keyIdOf).map(headerOf),
     publicKeys: keys.map((key) => ({ kid: keyIdOf(key), n: urlSafe(bytesToBase64(key.subarray(1))) })),
   }
 }

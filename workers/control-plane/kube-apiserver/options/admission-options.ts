@@ -19,12 +19,7 @@ const optional = ['AlwaysAdmit', 'AlwaysPullImages', 'NodeRestriction', ...Objec
 const unsupported = `AlwaysDeny NamespaceAutoProvision NamespaceExists OwnerReferencesPermissionEnforcement
   PodTolerationRestriction`.split(/\s+/)
 
-/** `onUnsupported` receives the message for each setting that is not simulated. */
-export function configuredPlugins(
-  host: Host,
-  flags: Flags,
-  onUnsupported: (message: string) => void,
-): readonly AdmissionPlugin[] {
+export function configuredPlugins(host: Host, flags: Flags): readonly AdmissionPlugin[] {
   const [enabled, disabled] = [
     pluginNames(flags, 'enable-admission-plugins'),
     pluginNames(flags, 'disable-admission-plugins'),
@@ -33,10 +28,10 @@ export function configuredPlugins(
   if (both.length > 0)
     failConfig(`[${both.join(' ')}] in enable-admission-plugins and disable-admission-plugins overlapped`)
   for (const name of enabled)
-    if (unsupported.includes(name)) onUnsupported(`admission plugin "${name}" is not supported in this simulation`)
+    if (unsupported.includes(name)) failConfig(`admission plugin "${name}" is not supported in this simulation`)
   for (const name of disabled)
     if (name.startsWith('Certificate'))
-      onUnsupported(`disabling admission plugin "${name}" is not supported in this simulation`)
+      failConfig(`disabling admission plugin "${name}" is not supported in this simulation`)
   const tolerations = defaultTolerationSeconds(
     flags.int('default-not-ready-toleration-seconds'),
     flags.int('default-unreachable-toleration-seconds'),

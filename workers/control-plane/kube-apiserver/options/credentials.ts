@@ -67,8 +67,7 @@ function loadTokenSettings(host: Host, flags: Flags): TokenSettings {
   const readSigningKey = () =>
     modulusOf(readFile(host, path)) ??
     failConfig(`error reading private key file ${path}: data does not contain a valid RSA or ECDSA private key`)
-  const signingKey =
-    path === '' ? undefined : withErrorPrefix('failed to parse service-account-issuer-key-file', readSigningKey)
+  const signingKey = withErrorPrefix('failed to parse service-account-issuer-key-file', readSigningKey)
   const publicKeys = flags.all('service-account-key-file').map((file) => {
     const pem = readFile(host, file)
     const der = fromPem(pem, 'PUBLIC KEY')

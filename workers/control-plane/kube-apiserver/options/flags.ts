@@ -24,20 +24,13 @@ const implemented = {
   ),
 }
 
-export async function readFlags(host: Host): Promise<{ readonly flags: Flags; readonly isLegacy: boolean }> {
-  const given = await parseComponentFlags(host, {
+export async function readFlags(host: Host): Promise<Flags> {
+  const flags = await parseComponentFlags(host, {
     name: 'kube-apiserver',
     implemented,
     catalog: () => import('./flag-catalog.ts'),
-    isLegacy,
   })
-  const flags = isLegacy(given)
-    ? (await host.load(() => import('./legacy-defaults.ts'))).withLegacyDefaults(host, given)
-    : given
-  if (
-    !isLegacy(given) &&
-    !['issuer', 'key-file', 'signing-key-file'].every((name) => flags.has(`service-account-${name}`))
-  )
+  if (!['issuer', 'key-file', 'signing-key-file'].every((name) => flags.has(`service-account-${name}`)))
     failConfig(
       '--service-account-issuer, --service-account-key-file and --service-account-signing-key-file are required flags',
     )
@@ -51,10 +44,5 @@ export async function readFlags(host: Host): Promise<{ readonly flags: Flags; re
   const [low = 0, high = 0] = ports.split('-').map(Number)
   if (!(low > 0 && low <= high && high < 65_536))
     failConfig(`invalid argument "${ports}" for "--service-node-port-range" flag: unable to parse port range`)
-  return { flags, isLegacy: isLegacy(given) }
-}
-
-/** Manifests in format 1 saved runs have no service account keys. The real API server would not start without them. */
-function isLegacy(flags: Flags): boolean {
-  return !flags.has('service-account-signing-key-file') && !flags.has('service-account-key-file')
+  return flags
 }

@@ -11,6 +11,7 @@ import { Simulation } from '../../../simulation/simulation.ts'
 import { settle } from '../../../simulation/testing/settle.ts'
 import { etcd } from '../../etcd/main.ts'
 import { kubeApiserver } from '../main.ts'
+import { prepareApiServer } from './prepare-api-server.ts'
 
 const spec = { name: 'control-plane', address: '192.168.1.10', cpuMillis: 2000, memoryBytes: 4e9, diskBytes: 1e11 }
 
@@ -25,7 +26,12 @@ export class ApiWorld {
     // A member alone elects itself when nobody has been heard for so long.
     const args = ['--heartbeat-interval=1', '--election-timeout=10']
     installService(this.machine, { name: 'etcd', executable: 'etcd', args, restartMs: 1000 })
-    installService(this.machine, { name: 'kube-apiserver', executable: 'kube-apiserver', args: [], restartMs: 1000 })
+    installService(this.machine, {
+      name: 'kube-apiserver',
+      executable: 'kube-apiserver',
+      args: prepareApiServer(this.machine),
+      restartMs: 1000,
+    })
     this.machine.powerOn()
   }
 

@@ -6,6 +6,7 @@ import type { Resource } from '../../../apimachinery/resource.ts'
 import type { Event } from '../../../apis/core/types.ts'
 import { events, namespaces } from '../../../apis/resources.ts'
 import { type DeleteRequest, isApiError, RestClient } from '../../../client-go/rest-client.ts'
+import { presetPki } from '../../../cluster/preset-pki.ts'
 import { rootCertificate } from '../../../cluster/root-certificate.ts'
 import { installService } from '../../../os/systemd/install-service.ts'
 import type { Host } from '../../../simulation/host.ts'
@@ -14,6 +15,7 @@ import { Simulation } from '../../../simulation/simulation.ts'
 import { settle } from '../../../simulation/testing/settle.ts'
 import { etcd } from '../../etcd/main.ts'
 import { kubeApiserver } from '../../kube-apiserver/main.ts'
+import { prepareApiServer } from '../../kube-apiserver/testing/prepare-api-server.ts'
 import { kubeControllerManager } from '../main.ts'
 import { fakeNodeAgent } from './fake-node-agent.ts'
 
@@ -32,6 +34,8 @@ const kubeconfig = {
 const flags = [
   '--kubeconfig=/etc/kubernetes/controller-manager.conf',
   '--root-ca-file=/etc/kubernetes/pki/ca.crt',
+  '--cluster-signing-cert-file=/etc/kubernetes/pki/ca.crt',
+  '--cluster-signing-key-file=/etc/kubernetes/pki/ca.key',
   '--allocate-node-cidrs=true',
   '--cluster-cidr=10.244.0.0/16',
 ]
@@ -54,8 +58,14 @@ export class ManagerWorld {
     this.machine = this.simulation.addMachine(spec, new Map(Object.entries(programs)))
     this.machine.disk.write('/etc/kubernetes/controller-manager.conf', JSON.stringify(kubeconfig))
     this.machine.disk.write('/etc/kubernetes/pki/ca.crt', rootCertificate)
+    this.machine.disk.write('/etc/kubernetes/pki/ca.key', presetPki().get('/etc/kubernetes/pki/ca.key'))
     for (const name of Object.keys(programs)) {
-      const args = name === 'kube-controller-manager' ? [...flags, ...(options.flags ?? [])] : []
+      const args =
+        name === 'kube-controller-manager'
+          ? [...flags, ...(options.flags ?? [])]
+          : name === 'etcd'
+            ? []
+            : prepareApiServer(this.machine)
       installService(this.machine, { name, executable: name, args, restartMs: 1000 })
     }
     this.simulation.trace.subscribe((record) => {

@@ -11,6 +11,7 @@ import { quoteIfNeeded } from '../syntax/quoting.ts'
 import { callFunction } from './calls.ts'
 import { canReplace, replaceWithProgram, runProgram } from './processes.ts'
 import type { Redirections } from './redirections.ts'
+import { skipsInRerun } from './rerun.ts'
 import { trace } from './trace.ts'
 
 type Arrays = Map<string, readonly ArrayEntry[]>
@@ -29,6 +30,7 @@ export async function runSimpleCommand(
   shell.substitutionStatus = undefined
   const arrays: Arrays = new Map()
   const argv = resumed ?? (await expandArguments(shell, command, arrays))
+  if (skipsInRerun(shell, argv, redirects)) return 0
   const [name, ...args] = argv
   if (name === undefined) {
     for (const assignment of assignments) await performAssignment(shell, assignment)

@@ -16,7 +16,6 @@ import {
 import { oidOf, type Parsed, parse } from '../../../lib/x509/parse.ts'
 import { certificateProblem, readServerCertificate } from '../../../lib/x509/server-certificate.ts'
 import { keyPairError, verifyError } from '../../../lib/x509/verify.ts'
-import { writtenOut } from '../../../lib/x509/written-out.ts'
 import { Failure } from '../../admin/command.ts'
 import type { Context } from '../context.ts'
 import { digests } from '../encoding/digests.ts'
@@ -214,10 +213,9 @@ async function sign(io: Context, options: Options): Promise<string> {
 }
 
 async function certificate(io: Context, options: Options): Promise<number> {
-  const text = options.has('req', 'CA', 'signkey')
+  const pem = options.has('req', 'CA', 'signkey')
     ? await sign(io, options)
     : await readPem(io, options, 'CERTIFICATE', 'certificate')
-  const pem = writtenOut(text) ?? text
   show(io, options, pem, 'CERTIFICATE')
   if (!options.has('checkend')) return 0
   const expires =

@@ -33,6 +33,7 @@ export async function convert(
     withResult({ ...input, atMs: Math.max(input.atMs, bootedAtMs ?? 0) }, outcome),
   )
   const state = {
+    revision: 0,
     machines: end.machines.map((machine) => convertMachine(machine, end.atMs)),
     linkFaults: activeLinkFaults([], inputs),
     shells: [[0, convertShell(end.shell)] as const],
