@@ -17,5 +17,6 @@ it('reads an append-only file, and rejects a damaged one', () => {
     ['set', 'k', 'a\r\nb'],
     ['del', 'x'],
   ])
-  for (const damaged of [file.slice(0, -3), `junk${file}`, '*99999\r\n', '*1\r\n$x\r\n']) expect(decodeCommands(damaged)).toBeUndefined()
+  for (const damaged of [file.slice(0, -3), `junk${file}`, '*99999\r\n', '*1\r\n$x\r\n'])
+    expect(decodeCommands(damaged)).toBeUndefined()
 })

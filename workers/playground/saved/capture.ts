@@ -16,7 +16,13 @@ export async function captureRun(run: Run, giveWay: GiveWay): Promise<Capture> {
     machines.push(captureMachine(cluster, machine, isDegraded))
     await giveWay()
   }
-  const state = { revision: currentRevision, machines, linkFaults, shells: laptop.shellScripts(), traffic: laptop.traffic?.snapshot() ?? [] }
+  const state = {
+    revision: currentRevision,
+    machines,
+    linkFaults,
+    shells: laptop.shellScripts(),
+    traffic: laptop.traffic?.snapshot() ?? [],
+  }
   return { atMs: nowMs, inputCount: recorder.inputs.length, replayCost, state }
 }
 
