@@ -24,7 +24,7 @@ describe.each([
     ['a script has not overwritten an edit', `kubectl exec ${pod} -- cat /tmp/w/page`, 'edited'],
     ['a script has not failed', `kubectl get pod ${pod} -o jsonpath={..restartCount}`, '0'],
     ['DNS works', `kubectl exec ${pod} -- nslookup kubernetes.default.svc.cluster.local | grep -c '10.96.0.1$'`, '1'],
-    ['metrics arrive', 'sleep 40; kubectl top nodes --no-headers | wc -l', '4'],
+    ['metrics arrive', 'sleep 40; kubectl top nodes --no-headers | wc -l', '3'],
     [
       'tokens in a variable, a file and a Secret are valid',
       'for t in $TOKEN $(cat token) $(kubectl get secret token -o jsonpath={.data.token} | base64 -d); do kubectl --token $t auth whoami -o jsonpath={..username}; done',
