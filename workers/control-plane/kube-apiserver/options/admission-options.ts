@@ -39,7 +39,7 @@ export function configuredPlugins(host: Host, flags: Flags): readonly AdmissionP
   const configs = readAdmissionConfig(host, flags.string('admission-control-config-file'))
   for (const name of configs.keys())
     if (defaultPlugins.includes(name) && name !== 'PodSecurity')
-      onUnsupported(`configuring admission plugin "${name}" is not supported in this simulation`)
+      failConfig(`configuring admission plugin "${name}" is not supported in this simulation`)
   const init = (name: string, create: () => AdmissionPlugin) =>
     withErrorPrefix(`failed to apply admission: couldn't init admission plugin "${name}"`, create)
   const added = Object.entries(optionalPlugins)
