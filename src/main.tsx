@@ -17,6 +17,7 @@ import { PageFailure } from './features/sessions/problem-notices.tsx'
 import { guardClusterSize } from './features/sessions/size-guard.ts'
 import { followCluster } from './state/cluster-store.ts'
 import { isLoadFailure, usePageProblems } from './state/page-problems.ts'
+import { openView } from './state/shown-view.ts'
 import { useWelcome } from './state/welcome.ts'
 import { speak } from './state/wording.ts'
 import { LazyBoundary } from './ui/lazy-boundary.tsx'
@@ -56,6 +57,8 @@ async function open(root: HTMLElement): Promise<void> {
     await settle?.(replayed)
     await connected.keep().catch(() => undefined)
   })
+  const view = new URLSearchParams(location.search).get('view')
+  if (view !== null) openView(view)
   listenToLinks()
   listenToDrops()
   offerFile()

@@ -13,6 +13,7 @@ import { currentCluster } from '../state/cluster-store.ts'
 import { usePlayback } from '../state/playback.ts'
 import { currentTheme, setPreference, usePreferences } from '../state/preferences.ts'
 import { select, selectRecord } from '../state/selection.ts'
+import { closeView } from '../state/shown-view.ts'
 import { speeds } from '../state/speeds.ts'
 import { startTour } from '../state/tour.ts'
 import { requestView } from '../state/view-request.ts'
@@ -118,7 +119,7 @@ const frameActions: readonly Action[] = [
     perform: () => {
       select(undefined)
       selectRecord(0)
-      setStage(false)
+      if (!closeView()) setStage(false)
     },
   },
   {

@@ -1,7 +1,5 @@
 import { LayoutGrid, ScanSearch, ShipWheel } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { Diagram } from '../features/diagram/diagram.tsx'
-import { FlowSurface } from '../features/diagram/viewport/flow-surface.tsx'
 import { activeTab, useTerminal } from '../features/terminal/terminal-store.ts'
 import { currentText, useText } from '../i18n/text.ts'
 import { useCluster } from '../state/cluster-store.ts'
@@ -10,6 +8,7 @@ import { useSelection } from '../state/selection.ts'
 import { changeWorkspace, useWorkspace } from '../state/workspace.ts'
 import { Tabs } from '../ui/tabs.tsx'
 import { DiagramCaption } from './diagram-caption.tsx'
+import { MainPane } from './main-pane.tsx'
 import { PanelBoundary } from './panel-boundary.tsx'
 import { type PanelSpec, usePanels } from './panels.tsx'
 import { PanelsMenu } from './panels-menu.tsx'
@@ -36,7 +35,7 @@ export function PhoneWorkspace(): ReactNode {
   ]
   const diagram = (
     <div className="phone-diagram">
-      <Diagram surface={FlowSurface} caption={<DiagramCaption />} />
+      <MainPane caption={<DiagramCaption />} />
       {panel?.name !== 'inspector' && <Selected />}
     </div>
   )

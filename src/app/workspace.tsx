@@ -1,6 +1,4 @@
 import { ChevronsDown, Minimize2, PanelRightOpen } from 'lucide-react'
-import { Diagram } from '../features/diagram/diagram.tsx'
-import { FlowSurface } from '../features/diagram/viewport/flow-surface.tsx'
 import { useText } from '../i18n/text.ts'
 import { useLesson } from '../state/lesson.ts'
 import { useIsContrastHigh } from '../state/preferences.ts'
@@ -8,6 +6,7 @@ import { bottomDockSize, changeWorkspace, useWorkspace } from '../state/workspac
 import { IconButton } from '../ui/icon-button.tsx'
 import { SplitView } from '../ui/split-view.tsx'
 import { DiagramCaption } from './diagram-caption.tsx'
+import { MainPane } from './main-pane.tsx'
 import { PanelBoundary } from './panel-boundary.tsx'
 import { PanelTabs } from './panel-tabs.tsx'
 import { PanelsMenu } from './panels-menu.tsx'
@@ -65,10 +64,9 @@ export function Workspace() {
             onResize={(size) => changeWorkspace({ bottomSize: size / scale })}
             first={
               <PanelBoundary>
-                <Diagram
+                <MainPane
                   // Canvases read their colours when they are made.
                   key={String(isContrastHigh)}
-                  surface={FlowSurface}
                   caption={<DiagramCaption />}
                   controls={controls}
                 />

@@ -14,6 +14,7 @@ import { preferences } from './en/preferences.ts'
 import { recovery } from './en/recovery.ts'
 import { terminal } from './en/terminal.ts'
 import { timeline } from './en/timeline.ts'
+import { views } from './en/views.ts'
 
 export const en = {
   app,
@@ -31,4 +32,5 @@ export const en = {
   recovery,
   terminal,
   timeline,
+  views,
 }

@@ -16,6 +16,7 @@ import { preferences } from './ko/preferences.ts'
 import { recovery } from './ko/recovery.ts'
 import { terminal } from './ko/terminal.ts'
 import { timeline } from './ko/timeline.ts'
+import { views } from './ko/views.ts'
 import type { Messages } from './messages.ts'
 
 export const ko: Messages = {
@@ -34,4 +35,5 @@ export const ko: Messages = {
   machine,
   objects,
   timeline,
+  views,
 }

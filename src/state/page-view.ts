@@ -2,6 +2,7 @@
 // Each part is known by whoever shows it; they meet here.
 import type { Target } from '../../workers/contract/target.ts'
 import { select, targetKey, useSelection } from './selection.ts'
+import { homeView, openView, useShownView } from './shown-view.ts'
 import { changeWorkspace, type Grouping, isGrouping, useWorkspace } from './workspace.ts'
 
 export type PageView = {
@@ -10,6 +11,8 @@ export type PageView = {
   /** What lies together on the diagram; absent: pods by their machine alone. */
   readonly grouping?: Grouping
   readonly file?: { readonly name: string; readonly text: string }
+  /** The name of a focused view; absent: the diagram. */
+  readonly view?: string
   readonly right?: string
   readonly bottom?: string
   /** What is marked: `object:uid`, `component:worker-1/kubelet`. */
@@ -39,7 +42,9 @@ export function currentPageView(): PageView {
   const { right, bottom, grouping } = useWorkspace.getState()
   const marker = targetKey(useSelection.getState().target)
   const [camera, file] = [parts.camera?.read(), parts.file?.read()]
+  const { name: view } = useShownView.getState()
   return {
+    ...(view !== homeView && { view }),
     ...(camera && { camera }),
     ...(grouping !== 'machine' && { grouping }),
     ...(file && { file }),
@@ -52,6 +57,7 @@ export function currentPageView(): PageView {
 export function showPageView(view: PageView): void {
   const { camera, grouping, file, right, bottom, marker } = view
   waiting[0] = view
+  if (view.view !== undefined) openView(view.view)
   if (right !== undefined || bottom !== undefined)
     changeWorkspace({ ...(right !== undefined && { right }), ...(bottom !== undefined && { bottom }) })
   // A camera looks at one arrangement.
@@ -82,13 +88,14 @@ const longest = { name: 120, text: 1_000_000, key: 300 }
 /** Whatever comes from outside, only what is a view gets through. */
 export function readPageView(value: unknown): PageView {
   if (typeof value !== 'object' || value === null) return {}
-  const { camera, grouping, file, right, bottom, marker, atMs } = value as Readonly<Record<string, unknown>>
+  const { camera, grouping, file, right, bottom, marker, atMs, view } = value as Readonly<Record<string, unknown>>
   const place = readCamera(camera)
   const { name, text } = (typeof file === 'object' && file !== null ? file : {}) as Readonly<Record<string, unknown>>
   return {
     ...(place && { camera: place }),
     ...(isGrouping(grouping) && { grouping }),
     ...(isText(name, longest.name) && isText(text, longest.text) && { file: { name, text } }),
+    ...(isText(view, 600) && { view }),
     ...(isText(right, 40) && { right }),
     ...(isText(bottom, 40) && { bottom }),
     ...(isText(marker, longest.key) && { marker }),

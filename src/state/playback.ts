@@ -14,6 +14,7 @@ export type Playback = {
   readonly isPast: boolean
   /** The cluster runs ahead as fast as can be. */
   readonly isAhead: boolean
+  readonly hasTraffic: boolean
 }
 
 export const usePlayback = create<Playback>(() => ({
@@ -24,6 +25,7 @@ export const usePlayback = create<Playback>(() => ({
   booted: false,
   isPast: false,
   isAhead: false,
+  hasTraffic: false,
 }))
 
 let clock: VirtualClock = startClock
@@ -39,6 +41,7 @@ export function followPlayback(frame: Frame, wallMs: number): void {
     booted,
     isPast: nowMs < headMs,
     isAhead: goalMs !== undefined,
+    hasTraffic: frame.hasTraffic ?? false,
   }
   const before = usePlayback.getState()
   const names = Object.keys(next) as (keyof Playback)[]

@@ -15,6 +15,7 @@ import type { Target } from './target.ts'
 import type { Completion, TerminalId } from './terminal.ts'
 import type { RunOutcome, TimelineView } from './timeline.ts'
 import type { MachineChange } from './topology.ts'
+import type { ViewName, ViewResult } from './view-models/view-result.ts'
 import type { WalkthroughMove, WalkthroughView } from './walkthrough.ts'
 
 /** What the worker exposes. Every promise rejects with a plain Error whose message can be shown. */
@@ -63,6 +64,8 @@ export type ClusterApi = {
   ): Promise<readonly { readonly name: string; readonly wideOnly: boolean; readonly numeric: boolean }[]>
   /** Everything known about one thing, for the inspector; undefined when it is gone and forgotten. */
   inspect(target: Target): Promise<Inspection | undefined>
+  /** What a focused view draws, at the time shown. Traffic totals leave out requests sent before `totalsSinceMs`. */
+  view(name: ViewName, totalsSinceMs?: number): Promise<ViewResult>
   /** A machine's files, units or processes as they are now, also while the past is shown. */
   machineDetails(machine: string, query: MachineQuery): Promise<MachineDetails>
   /** What led to a trace record, back to what a person did or what broke. */

@@ -21,6 +21,8 @@ export type Frame = {
   readonly isJump?: boolean
   /** How fast virtual time passes at present, in virtual ms a real ms; 0: paused. */
   readonly rate: number
+  /** Generated traffic is being sent. */
+  readonly hasTraffic?: boolean
   readonly playing: boolean
   readonly speed: Speed
   readonly seed: number

@@ -19,6 +19,7 @@ import type { Target } from '../contract/target.ts'
 import type { Completion, TerminalId } from '../contract/terminal.ts'
 import type { RunOutcome, TimelineView } from '../contract/timeline.ts'
 import type { MachineChange } from '../contract/topology.ts'
+import type { ViewName, ViewResult } from '../contract/view-models/view-result.ts'
 import type { WalkthroughMove, WalkthroughView } from '../contract/walkthrough.ts'
 import type { CompletionSource } from '../os/shell/completion.ts'
 import type { TraceListener } from '../simulation/trace.ts'
@@ -62,6 +63,7 @@ export class Playground implements ClusterApi {
     const pace = { speed: this.#speed, playing: this.#isPlaying }
     const time = new Timekeeper(this.#surroundings, unused, this.#projector, pace, onFrame)
     this.#time = time
+    time.pacer.hasTraffic = () => this.trafficFlows.some((flow) => flow.isRunningAt(time.shownMs))
     this.#begun.settle()
     // The laptop's programs are a third of the code: they are loaded while the cluster boots.
     const laptop = import('./laptop.ts')
@@ -207,6 +209,15 @@ export class Playground implements ClusterApi {
     const { cluster, projector, time } = this.#running()
     const { inspect } = await import('./explain/inspect.ts')
     return inspect(target, cluster.simulation, projector, time.shownMs)
+  }
+
+  async view(name: ViewName, totalsSinceMs?: number): Promise<ViewResult> {
+    await this.#begun.outcome.result
+    const { queryView } = await import('./views/query-view.ts')
+    return queryView(name, totalsSinceMs, () => {
+      const { projector, time } = this.#running()
+      return { projector, atMs: time.shownMs, flows: this.trafficFlows }
+    })
   }
 
   async why(record: number): Promise<Why> {

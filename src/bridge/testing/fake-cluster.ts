@@ -104,6 +104,7 @@ function fakeApi(kind: string): ClusterApi {
     walkthrough: async () => ({ lists: [], isStarting: false, outages: [] }),
     moveWalkthrough: async () => false,
     fingerprint: async () => ({ hash: '0', records: 0, nowMs: base.nowMs }),
+    view: async () => ({ atMs: base.nowMs }),
     ping: async () => undefined,
   }
 }

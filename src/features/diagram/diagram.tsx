@@ -1,4 +1,4 @@
-import { lazy, type MouseEvent, type ReactNode, useRef, useState } from 'react'
+import { lazy, type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { inspectTarget, select, useSelection } from '../../state/selection.ts'
@@ -40,10 +40,14 @@ type DiagramProps = {
   readonly caption?: ReactNode
   /** Buttons at the end of that bar. */
   readonly controls?: ReactNode
+  /** Shown instead of the cluster. The bar stays mounted, so that its buttons keep the focus. */
+  readonly replacement?: ReactNode
+  /** Shown between the cluster and the bar. */
+  readonly footer?: ReactNode
 }
 
 /** The cluster: machines with their components and pods, the objects that own those, and the messages between them. */
-export function Diagram({ surface: Surface, view = 'cluster', caption, controls }: DiagramProps) {
+export function Diagram({ surface: Surface, view = 'cluster', caption, controls, replacement, footer }: DiagramProps) {
   const text = useText('diagram')
   const pane = useRef<HTMLDivElement>(null)
   const handle = useRef<SurfaceHandle>(null)
@@ -55,6 +59,12 @@ export function Diagram({ surface: Surface, view = 'cluster', caption, controls 
   const camera = useCamera(layout, pane, handle)
   const [active, setActive] = useState('')
   const onKeyDown = useKeyboard(layout, active, setActive, camera)
+  const wasReplaced = useRef(false)
+  useEffect(() => {
+    // A surface that is mounted again starts without a viewport.
+    if (wasReplaced.current && !replacement) requestAnimationFrame(camera.reset)
+    wasReplaced.current = Boolean(replacement)
+  })
   const hasStarted = layout.machines.size > 0
   const isFar = useViewport(({ zoom }) => isOverview(layout, zoom))
   const services = useHighlightedServices()
@@ -72,45 +82,55 @@ export function Diagram({ surface: Surface, view = 'cluster', caption, controls 
     event.stopPropagation()
     inspectTarget(target)
   }
+  const keyboardProps = {
+    role: 'application',
+    'aria-label': `${text.name}. ${text.howTo}`,
+    'aria-activedescendant': active || undefined,
+    onKeyDown,
+  }
   return (
     <div
       id="diagram"
       className={classNames('diagram', `is-${layout.variant}`, hasSpotlight && 'has-spotlight')}
-      role="application"
-      aria-label={`${text.name}. ${text.howTo}`}
-      aria-activedescendant={active || undefined}
+      {...(replacement ? { role: 'group', 'aria-label': text.name } : keyboardProps)}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: a composite widget that is navigated with the arrow keys.
       tabIndex={0}
-      onKeyDown={onKeyDown}
       onPointerOver={onPointerOver}
       onPointerLeave={onPointerOver}
     >
-      <LazyBoundary>{hasStarted && layout.grouping !== 'machine' && <GroupKey layout={layout} />}</LazyBoundary>
-      <div ref={pane} className="diagram-pane" onClickCapture={onClickCapture}>
-        {hasStarted && <Backdrop layout={layout} machines={machines} />}
-        <LazyBoundary>{hasBands && <BandLayer layout={layout} services={services} />}</LazyBoundary>
-        <Surface
-          layout={layout}
-          cards={cards}
-          wires={wires}
-          handle={handle}
-          onUserMove={camera.release}
-          onPaneClick={clearSelection}
-        >
-          <OverlayScale layout={layout}>
-            {active !== '' && <FocusRing active={active} camera={camera} />}
-            <LazyBoundary>{hasBands && <EndpointMarks layout={layout} services={services} />}</LazyBoundary>
-            <LazyBoundary>{hasVerdict && <VerdictLayer layout={layout} />}</LazyBoundary>
-            <LazyBoundary>{hasSubject && <NameTagLayer layout={layout} />}</LazyBoundary>
-          </OverlayScale>
-        </Surface>
-        <LazyBoundary>{isFar && <OverviewLayer layout={layout} hasHulls={isLarge(layout)} />}</LazyBoundary>
-        {hasStarted ? <MessageLayer layout={layout} drawn={drawn} /> : <Starting />}
+      <LazyBoundary>
+        {!replacement && hasStarted && layout.grouping !== 'machine' && <GroupKey layout={layout} />}
+      </LazyBoundary>
+      <div ref={pane} className="diagram-pane" onClickCapture={replacement ? undefined : onClickCapture}>
+        {replacement || (
+          <>
+            {hasStarted && <Backdrop layout={layout} machines={machines} />}
+            <LazyBoundary>{hasBands && <BandLayer layout={layout} services={services} />}</LazyBoundary>
+            <Surface
+              layout={layout}
+              cards={cards}
+              wires={wires}
+              handle={handle}
+              onUserMove={camera.release}
+              onPaneClick={clearSelection}
+            >
+              <OverlayScale layout={layout}>
+                {active !== '' && <FocusRing active={active} camera={camera} />}
+                <LazyBoundary>{hasBands && <EndpointMarks layout={layout} services={services} />}</LazyBoundary>
+                <LazyBoundary>{hasVerdict && <VerdictLayer layout={layout} />}</LazyBoundary>
+                <LazyBoundary>{hasSubject && <NameTagLayer layout={layout} />}</LazyBoundary>
+              </OverlayScale>
+            </Surface>
+            <LazyBoundary>{isFar && <OverviewLayer layout={layout} hasHulls={isLarge(layout)} />}</LazyBoundary>
+            {hasStarted ? <MessageLayer layout={layout} drawn={drawn} /> : <Starting />}
+          </>
+        )}
       </div>
+      {footer}
       {(view === 'cluster' || caption) && (
         <div className="diagram-bar">
           {caption && <div className="diagram-caption">{caption}</div>}
-          {view === 'cluster' && <DiagramTools camera={camera} />}
+          {view === 'cluster' && !replacement && <DiagramTools camera={camera} />}
           {controls && <div className="diagram-controls">{controls}</div>}
         </div>
       )}

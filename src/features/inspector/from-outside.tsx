@@ -6,21 +6,25 @@ import { Button } from '../../ui/button.tsx'
 import { FaultButtons } from './fault-buttons.tsx'
 import { Section } from './sections.tsx'
 
-/** People outside can visit a Service that has a door there; another can be given one. */
+/** Sends traffic to a Service, an Ingress or a Gateway, and exposes a Service that is reachable only inside the cluster. */
 export function FromOutside({ object }: { readonly object: ObjectView }) {
   const text = useText('chaos')
   const isInCloud = useCluster(({ machines }) => [...machines.values()].some(({ role }) => role === 'cloud'))
   const { uid, name, namespace, service } = object
-  if (service?.type !== 'ClusterIP') return <FaultButtons target={{ type: 'object', uid }} title={text.fromOutside} />
+  const traffic = <FaultButtons target={{ type: 'object', uid }} title={text.traffic} />
+  if (service?.type !== 'ClusterIP') return traffic
   const isOfSystem = namespace === 'kube-system' || (namespace === 'default' && name === 'kubernetes')
-  if (isOfSystem || service.clusterIP === 'None') return null
+  if (isOfSystem || service.clusterIP === 'None') return traffic
   const type = isInCloud ? 'LoadBalancer' : 'NodePort'
   const command = `kubectl patch service ${name} -n ${namespace} -p '{"spec":{"type":"${type}"}}'`
   return (
-    <Section title={text.fromOutside}>
-      <Button size="small" data-tooltip={command} onClick={() => runInTerminal(command)}>
-        {isInCloud ? text.balanceFromOutside : text.openToOutside}
-      </Button>
-    </Section>
+    <>
+      {traffic}
+      <Section title={text.fromOutside}>
+        <Button size="small" data-tooltip={command} onClick={() => runInTerminal(command)}>
+          {isInCloud ? text.balanceFromOutside : text.openToOutside}
+        </Button>
+      </Section>
+    </>
   )
 }

@@ -8,12 +8,13 @@ import { MachineInspection } from './machine-inspection.tsx'
 import { MessageInspection } from './message-inspection.tsx'
 import { ObjectInspection } from './object-inspection.tsx'
 import { Overview } from './overview.tsx'
+import { ViewButtons } from './view-buttons.tsx'
 import './inspector.css'
 
 /** Everything about the selected thing; about the cluster when nothing is selected. */
 export function InspectorPanel() {
   const target = useSelection((selection) => selection.target)
-  return <div className="inspector">{target ? <Inspected target={target} /> : <Overview />}</div>
+  return <div className="inspector">{target && <ViewButtons target={target} />}{target ? <Inspected target={target} /> : <Overview />}</div>
 }
 
 function Inspected({ target }: { readonly target: Target }) {

@@ -1,6 +1,7 @@
 import type { Inspection } from '../../../workers/contract/inspection.ts'
 import type { ObjectView } from '../../../workers/contract/views.ts'
 import { Explanation } from '../../explain/explanation.tsx'
+import { trafficTarget } from '../../bridge/faults.ts'
 import { useText } from '../../i18n/text.ts'
 import { useCluster, useObject } from '../../state/cluster-store.ts'
 import { inspectTarget } from '../../state/selection.ts'
@@ -93,7 +94,7 @@ function Summary({ object, inspection }: { readonly object: ObjectView | undefin
         </Section>
       )}
       {object && <Owned uid={object.uid} />}
-      {object?.service && <FromOutside object={object} />}
+      {object && trafficTarget(object) && <FromOutside object={object} />}
       <Section title={text.conditions}>
         {inspection.conditions.length === 0 ? (
           <p className="inspector-quiet">{text.noConditions}</p>

@@ -69,6 +69,7 @@ export const chaos = {
     visits: (service: string) => `Sending traffic to ${service}`,
     noVisits: 'Traffic stopped',
   },
+  traffic: 'Traffic',
   fromOutside: 'External access',
   openToOutside: 'Expose as NodePort',
   balanceFromOutside: 'Expose as LoadBalancer',

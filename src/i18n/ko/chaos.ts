@@ -67,6 +67,7 @@ export const chaos: Messages['chaos'] = {
     visits: (service) => `${service}에 트래픽을 보내고 있습니다`,
     noVisits: '트래픽을 중지했습니다',
   },
+  traffic: '트래픽',
   fromOutside: '외부 접근',
   openToOutside: 'NodePort로 노출',
   balanceFromOutside: 'LoadBalancer로 노출',

@@ -47,6 +47,13 @@ export class Landmarks {
     return [...merged.values()]
   }
 
+  /** The user's inputs, oldest first. */
+  inputs(untilMs: number): readonly Landmark[] {
+    return this.#marks.filter(
+      ({ atMs, lane, what }) => atMs <= untilMs && /^(you|fault)$/.test(lane) && what !== 'panicked',
+    )
+  }
+
   see(record: TraceRecord, root: number): void {
     this.activity.see(record, root)
     switch (record.type) {

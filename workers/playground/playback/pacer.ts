@@ -10,6 +10,8 @@ export type Tale = { readonly arrivesAtMs: number; readonly tookMs: number; read
 
 /** Virtual ms a real ms in the quiet stretches of a story. */
 const storyQuietRate = 12
+/** The same while requests are sent: an outage of ten seconds must be long enough to see. */
+const trafficQuietRate = 3
 /** Virtual ms without a message of the tale after which it is over: from then on time passes as it does. */
 const storyOverMs = 120_000
 /**
@@ -27,6 +29,7 @@ export class Pacer {
   speed: Speed = 1
   /** At Auto speed: the virtual time that a walkthrough allows for now, or undefined if none is under way. */
   limit: (wallMs: number) => number | undefined = () => undefined
+  hasTraffic: () => boolean = () => false
   #limitMs: number | undefined
   #lastWallMs = 0
 
@@ -48,6 +51,10 @@ export class Pacer {
   /** Virtual ms a real ms just now. */
   rate(nowMs: number, tale: Tale): number {
     if (this.speed !== 'story') return this.speed
+    return Math.min(this.#autoRate(nowMs, tale), this.hasTraffic() ? trafficQuietRate : Number.POSITIVE_INFINITY)
+  }
+
+  #autoRate(nowMs: number, tale: Tale): number {
     if (this.#limitMs === undefined) return storyRate(nowMs, tale)
     if (this.#limitMs <= nowMs) return heldRate
     return nowMs < tale.arrivesAtMs ? walkthroughBoost * storyRate(nowMs, tale) : storyQuietRate

@@ -354,6 +354,7 @@ export class Timekeeper {
       ...(this.#conversion && { converted: this.#conversion.fraction }),
       ...(this.#isJump ? { isJump: true } : {}),
       rate: this.#playing ? this.pacer.rate(nowMs, this.#projector.tale) : 0,
+      ...(this.pacer.hasTraffic() && { hasTraffic: true }),
       playing: this.#playing,
       speed: this.pacer.speed,
       seed: simulation.seed,

@@ -86,6 +86,11 @@ export class Projector {
     return this.#arrivals.filter((atMs) => atMs > nowMs)
   }
 
+  /** The projection at the time shown. */
+  get shown(): Picture {
+    return this.#shown
+  }
+
   get objects(): ReadonlyMap<string, KnownObject> {
     return this.#shown.objects
   }

@@ -46,6 +46,10 @@ export class FlowLog {
     return this.#sent - this.#totals.succeeded - this.#totals.failed
   }
 
+  isRunningAt(atMs: number): boolean {
+    return this.#settingsAt(atMs).perSecond > 0
+  }
+
   change(atMs: number, fault: TrafficFault): void {
     this.#settings.push({ atMs, fault })
   }
@@ -78,7 +82,7 @@ export class FlowLog {
     return { median: percentile(sorted, 0.5), p99: percentile(sorted, 0.99) }
   }
 
-  modelAt(atMs: number, actions: TrafficModel['actions']): TrafficModel {
+  modelAt(atMs: number, actions: TrafficModel['actions'], sinceMs?: number): TrafficModel {
     const { target, perSecond } = this.#settingsAt(atMs)
     const asOf = ({ id, sentAtMs, pod, ...end }: LoggedRequest): TrafficRequest => ({
       id,
@@ -93,7 +97,7 @@ export class FlowLog {
       bySecond.set(secondMs, bySecond.get(secondMs) ?? [])
       bySecond.get(secondMs)?.push(request)
     }
-    const totals = this.totalsAt(atMs)
+    const totals = sinceMs === undefined ? this.totalsAt(atMs) : this.#totalsBetween(sinceMs, atMs)
     const lastFailure =
       totals.failed > 0 && this.#requests.findLast(({ failure, doneAtMs = 0 }) => failure && doneAtMs <= atMs)
     return {
@@ -105,6 +109,13 @@ export class FlowLog {
       recent: requests.slice(-maxRecent),
       ...(lastFailure && { lastFailure }),
     }
+  }
+
+  #totalsBetween(fromMs: number, untilMs: number): TrafficTotals {
+    const totals = { ...noTotals, causes: {} }
+    for (const request of this.#sentBetween(fromMs, untilMs))
+      if (request.doneAtMs !== undefined && request.doneAtMs <= untilMs) count(totals, request, 1)
+    return totals
   }
 
   #settingsAt(atMs: number): TrafficFault {

@@ -2,6 +2,7 @@ import type { MouseEvent } from 'react'
 import type { Target } from '../../../../workers/contract/target.ts'
 import { inspectTarget, targetKey, useSelection } from '../../../state/selection.ts'
 import { useSpotlight } from '../../../state/spotlight.ts'
+import { openViewOf } from '../../../state/views-of.ts'
 
 type SelectableProps = {
   readonly id: string
@@ -9,6 +10,7 @@ type SelectableProps = {
   readonly 'data-selected': true | undefined
   readonly 'data-spotlit': true | undefined
   readonly onClick: (event: MouseEvent) => void
+  readonly onDoubleClick: (event: MouseEvent) => void
 }
 
 /** Props for the button that stands for a target. The diagram's arrow keys reach it by its id. */
@@ -22,6 +24,10 @@ export function useSelectable(target: Target): SelectableProps {
     onClick: (event) => {
       event.stopPropagation()
       inspectTarget(target)
+    },
+    onDoubleClick: (event) => {
+      event.stopPropagation()
+      openViewOf(target)
     },
   }
 }

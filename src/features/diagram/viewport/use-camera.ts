@@ -14,6 +14,8 @@ import { toDiagram, type Viewport, viewport } from './viewport.ts'
 
 export type Camera = {
   readonly fit: () => void
+  /** Like `fit`, without the animation. */
+  readonly reset: () => void
   readonly zoomBy: (factor: number) => void
   /** Stops fitting the diagram to its pane, because the user has moved it. */
   readonly release: () => void
@@ -53,6 +55,10 @@ export function useCamera(
       fit: () => {
         setManual(false)
         animate(fitted(layout, size()))
+      },
+      reset: () => {
+        setManual(false)
+        surface.current?.moveTo(fitted(layout, size()), 0)
       },
       zoomBy: (factor: number) => {
         setManual(true)

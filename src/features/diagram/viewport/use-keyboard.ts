@@ -2,6 +2,7 @@ import type { KeyboardEvent } from 'react'
 import type { Target } from '../../../../workers/contract/target.ts'
 import { currentCluster } from '../../../state/cluster-store.ts'
 import { inspectTarget, targetKey, useSelection } from '../../../state/selection.ts'
+import { openViewOf } from '../../../state/views-of.ts'
 import type { Layout } from '../layout/model.ts'
 import { type Direction, neighbor } from '../layout/neighbor.ts'
 import { selectablesOf } from '../layout/scene.ts'
@@ -15,7 +16,7 @@ const directions: Readonly<Record<string, Direction>> = {
   ArrowDown: 'down',
 }
 
-/** Arrow keys move the focus, Enter selects, plus and minus zoom. */
+/** Arrow keys move the focus, Enter selects and opens a view, plus and minus zoom. */
 export function useKeyboard(
   layout: Layout,
   active: string,
@@ -39,8 +40,10 @@ export function useKeyboard(
         setActive(next.key)
         camera.reveal(next.key)
       }
-    } else if (event.key === 'Enter' && active && target === currentTarget) inspectTarget(targetOf(active))
-    else if (event.key === '+' || event.key === '=') camera.zoomBy(1.25)
+    } else if (event.key === 'Enter' && active && target === currentTarget) {
+      inspectTarget(targetOf(active))
+      if (!event.shiftKey) openViewOf(targetOf(active))
+    } else if (event.key === '+' || event.key === '=') camera.zoomBy(1.25)
     else if (event.key === '-') camera.zoomBy(0.8)
     else return
     event.preventDefault()

@@ -1,0 +1,36 @@
+import { Maximize2 } from 'lucide-react'
+import type { ReactNode } from 'react'
+import type { Target } from '../../../workers/contract/target.ts'
+import { useText } from '../../i18n/text.ts'
+import { useCluster } from '../../state/cluster-store.ts'
+import { openView } from '../../state/shown-view.ts'
+import { viewLabel } from '../../state/view-label.ts'
+import { viewsOf } from '../../state/views-of.ts'
+import { changeWorkspace } from '../../state/workspace.ts'
+import { Button } from '../../ui/button.tsx'
+
+/** Opens the views that show what is inspected. */
+export function ViewButtons({ target }: { readonly target: Target }): ReactNode {
+  const text = useText('views')
+  const names = useCluster(() => viewsOf(target).join(' '))
+  if (names === '') return null
+  const open = (name: string): void => {
+    openView(name)
+    changeWorkspace({ phone: 'diagram' })
+  }
+  return (
+    <nav className="inspector-views" aria-label={text.open}>
+      {names.split(' ').map((name) => (
+        <Button
+          key={name}
+          size="small"
+          icon={<Maximize2 />}
+          data-tooltip={viewLabel(name, text)}
+          onClick={() => open(name)}
+        >
+          {text.openType(viewLabel(name.replace(/:.*/, ''), text))}
+        </Button>
+      ))}
+    </nav>
+  )
+}

@@ -1,0 +1,32 @@
+import { Columns2 } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { useFutures } from '../../../state/futures.ts'
+import { compareBranch, useShownView } from '../../../state/shown-view.ts'
+import { Button } from '../../../ui/button.tsx'
+import { Menu } from '../../../ui/menu.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import { retryLastAction } from './retry-last-action.ts'
+import { compareText } from './text.ts'
+
+/** Starts or ends a comparison. It appears once there is an action to redo or a branch to compare with. */
+export function CompareMenu({ hasAction }: { readonly hasAction: boolean }): ReactNode {
+  const text = useViewText(compareText)
+  const others = useFutures((futures) => futures.others)
+  const isComparing = useShownView(({ comparedBranch }) => comparedBranch !== '')
+  if (isComparing)
+    return (
+      <Button size="small" icon={<Columns2 />} onClick={() => compareBranch('')}>
+        {text.stop}
+      </Button>
+    )
+  const items = [
+    ...(hasAction ? [{ name: 'retry', label: text.retry, onSelect: () => void retryLastAction() }] : []),
+    ...others.map(({ name }) => ({ name, label: text.withBranch(name), onSelect: () => compareBranch(name) })),
+  ]
+  if (items.length === 0) return null
+  return (
+    <Menu label={text.compare} icon={<Columns2 />} align="end" className="ui-button is-normal is-small" items={items}>
+      <span aria-hidden="true">{text.compare}</span>
+    </Menu>
+  )
+}

@@ -1,0 +1,85 @@
+import { type ReactNode, useEffect } from 'react'
+import type { ViewName, ViewResult } from '../../../../workers/contract/view-models/view-result.ts'
+import { dismissNotice, type Future, useFutures } from '../../../state/futures.ts'
+import { compareBranch } from '../../../state/shown-view.ts'
+import { Button } from '../../../ui/button.tsx'
+import { CommandContext } from '../kit/command.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import { ViewPicture, type ViewPictureProps } from '../view-picture.tsx'
+import { compareText } from './text.ts'
+import { useBranchResult } from './use-branch-result.ts'
+import './comparison.css'
+
+type ComparisonProps = ViewPictureProps & { readonly view: ViewName }
+
+/** Another branch beside the current one, in the same view and at the same virtual time. */
+export function Comparison({ branch, ...props }: ComparisonProps & { readonly branch: string }): ReactNode {
+  const text = useViewText(compareText)
+  const { others, current } = useFutures()
+  const other = others.find(({ name }) => name === branch)
+  useEffect(() => {
+    if (other) dismissNotice()
+    else compareBranch('')
+  }, [other])
+  if (!other) return null
+  return (
+    <div className="comparison">
+      <OtherBranch branch={other} {...props} />
+      <section className="comparison-branch is-current" aria-label={text.current(current)}>
+        <BranchTitle
+          title={text.current(current)}
+          result={props.result}
+          sinceMs={other.partedAtMs}
+          idle={text.yourTurn}
+        />
+        <ViewPicture {...props} />
+      </section>
+    </div>
+  )
+}
+
+function OtherBranch({ branch, view, ...picture }: ComparisonProps & { readonly branch: Future }) {
+  const text = useViewText(compareText)
+  const { result, progress, error } = useBranchResult(branch, view, picture.result.atMs)
+  const title = text.branch(branch.name)
+  return (
+    <section className="comparison-branch" aria-label={title}>
+      <BranchTitle title={title} result={result} sinceMs={branch.partedAtMs} idle={text.notYet} />
+      {result && error === undefined ? (
+        <CommandContext value={undefined}>
+          <ViewPicture {...picture} result={result} />
+        </CommandContext>
+      ) : (
+        <div className="view-empty" role="status">
+          {error === undefined ? text.loading(branch.name) : text.failed(error)}
+          {error === undefined && <progress value={progress} aria-label={text.loading(branch.name)} />}
+          <Button size="small" onClick={() => compareBranch('')}>
+            {text.cancel}
+          </Button>
+        </div>
+      )}
+    </section>
+  )
+}
+
+type BranchTitleProps = {
+  readonly title: string
+  readonly result: ViewResult | undefined
+  readonly sinceMs: number
+  readonly idle: string
+}
+
+/** A branch is known by the latest thing that was done in it since the two parted. */
+function BranchTitle({ title, result, sinceMs, idle }: BranchTitleProps) {
+  const action = result?.lastAction
+  return (
+    <h3 className="comparison-title">
+      {title}
+      {action && action.atMs >= sinceMs ? (
+        <code title={action.text}>{action.text}</code>
+      ) : (
+        <span>{result && idle}</span>
+      )}
+    </h3>
+  )
+}

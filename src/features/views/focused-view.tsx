@@ -1,0 +1,147 @@
+// The frame of every focused view: a header with the way back and the direct actions, the picture, and the traffic strip.
+import { ChevronLeft, Pin } from 'lucide-react'
+import { lazy, type ReactNode, Suspense, use, useEffect, useRef } from 'react'
+import { parseViewName, viewSyntax } from '../../../lesson/view-name.ts'
+import type { ViewName } from '../../../workers/contract/view-models/view-result.ts'
+import { useText } from '../../i18n/text.ts'
+import { useFutures } from '../../state/futures.ts'
+import { homeView, openView, pinView, useShownView } from '../../state/shown-view.ts'
+import { viewLabel } from '../../state/view-label.ts'
+import { Button } from '../../ui/button.tsx'
+import { IconButton } from '../../ui/icon-button.tsx'
+import { catalog, type FocusedType } from './catalog.ts'
+import { CompareMenu } from './compare/compare-menu.tsx'
+import { CommandContext } from './kit/command.tsx'
+import { kitText } from './kit/text.ts'
+import { useSize } from './kit/use-size.ts'
+import { useViewText } from './kit/use-view-text.ts'
+import type { ViewDefinition } from './kit/view-definition.ts'
+import { SendTrafficButton } from './traffic/send-traffic-button.tsx'
+import { useDirectAction } from './use-direct-action.ts'
+import { useViewResult } from './use-view-result.ts'
+import { ViewPicture } from './view-picture.tsx'
+import './kit/kit.css'
+import './focused-view.css'
+
+const Comparison = lazy(async () => ({ default: (await import('./compare/comparison.tsx')).Comparison }))
+
+/** In a larger pane, everything is drawn larger instead of further apart. */
+const comfortableSize = { width: 840, height: 380 }
+const maxScale = 2
+
+const definitions = new Map<FocusedType, Promise<ViewDefinition<FocusedType>>>()
+
+type FocusedViewProps = {
+  readonly name: string
+  /** False in the widget, which has no other view to go to. */
+  readonly hasNavigation?: boolean
+}
+
+export function FocusedView({ name, hasNavigation = true }: FocusedViewProps): ReactNode {
+  const pane = useRef<HTMLDivElement>(null)
+  const size = useSize(pane)
+  const isComparing = useShownView(({ comparedBranch }) => comparedBranch !== '')
+  const view = parseViewName(name)
+  const fit =
+    size &&
+    Math.min(size.width / comfortableSize.width / (isComparing ? 1.25 : 1), size.height / comfortableSize.height)
+  const scale = Math.min(maxScale, Math.max(1, fit ?? 1))
+  // The element that opened this view is gone, and with it the focus.
+  useEffect(() => {
+    if (hasNavigation && document.activeElement === document.body) pane.current?.focus({ preventScroll: true })
+  }, [hasNavigation])
+  return (
+    <div ref={pane} className="view-pane" data-view={name} tabIndex={-1}>
+      {size && (
+        <div className="view" style={{ width: size.width / scale, height: size.height / scale, scale }}>
+          {view && view.type !== 'diagram' ? (
+            <Suspense>
+              <KnownView name={name} view={{ ...view, type: view.type }} hasNavigation={hasNavigation} />
+            </Suspense>
+          ) : (
+            <UnknownView name={name} hasNavigation={hasNavigation} />
+          )}
+        </div>
+      )}
+    </div>
+  )
+}
+
+function KnownView(props: Required<FocusedViewProps> & { readonly view: ViewName & { readonly type: FocusedType } }) {
+  const { name, view, hasNavigation } = props
+  const text = useViewText(kitText)
+  const labels = useText('views')
+  const loading = definitions.get(view.type) ?? (catalog[view.type]() as Promise<ViewDefinition<FocusedType>>)
+  definitions.set(view.type, loading)
+  const definition = use(loading)
+  const { isPinned, comparedBranch } = useShownView()
+  const partedAtMs = useFutures(({ others }) => others.find((other) => other.name === comparedBranch)?.partedAtMs)
+  const result = useViewResult(view, partedAtMs)
+  const [run, ran] = useDirectAction()
+  const { Actions } = definition
+  const { content, traffic, atMs = 0 } = result ?? {}
+  const label = viewLabel(name, labels)
+  const picture = { definition, label }
+  return (
+    <CommandContext value={run}>
+      <div className="view-header">
+        {hasNavigation && <Breadcrumb />}
+        <h2 title={label}>{label}</h2>
+        <div className="view-actions">
+          {content && Actions && <Actions model={content.model as never} atMs={atMs} traffic={traffic} />}
+          {!traffic?.perSecond && <SendTrafficButton targets={content?.trafficTargets ?? []} />}
+          {hasNavigation && <CompareMenu hasAction={Boolean(result?.lastAction)} />}
+          {hasNavigation && (
+            <IconButton
+              size="small"
+              label={text.pin}
+              icon={<Pin />}
+              aria-pressed={isPinned}
+              onClick={() => pinView(!isPinned)}
+            />
+          )}
+        </div>
+      </div>
+      {result && comparedBranch !== '' ? (
+        <Comparison key={comparedBranch} branch={comparedBranch} view={view} result={result} {...picture} />
+      ) : (
+        result && <ViewPicture result={result} {...picture} />
+      )}
+      <p className="view-command" role="status" hidden={!ran}>
+        <span className="sr-only">{ran && text.ran}</span>
+        <code>{ran && `$ ${ran.line}`}</code>
+        {ran?.exitCode !== undefined && <strong>{text.failed(ran.exitCode)}</strong>}
+      </p>
+    </CommandContext>
+  )
+}
+
+function Breadcrumb() {
+  const text = useViewText(kitText)
+  const labels = useText('views')
+  const trail = useShownView((shown) => shown.trail)
+  return (
+    <nav className="view-breadcrumb" aria-label={text.breadcrumb}>
+      {[homeView, ...trail].map((name) => (
+        <Button key={name} size="small" variant="quiet" icon={<ChevronLeft />} onClick={() => openView(name)}>
+          <span>{viewLabel(name, labels)}</span>
+        </Button>
+      ))}
+    </nav>
+  )
+}
+
+function UnknownView({ name, hasNavigation }: Required<FocusedViewProps>) {
+  const text = useViewText(kitText)
+  return (
+    <>
+      <div className="view-header">{hasNavigation && <Breadcrumb />}</div>
+      <div className="view-empty" role="alert">
+        <strong>{text.unknown(name)}</strong>
+        <span>
+          {text.known} <code>{viewSyntax.join(', ')}</code>
+        </span>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,51 @@
+import type { ReactNode } from 'react'
+import type { Target } from '../../../../workers/contract/target.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import { useTarget } from './use-target.ts'
+
+type CardProps = {
+  /** Unique on the stage. */
+  readonly anchor: string
+  /** Small text before the name, such as the kind. */
+  readonly kind?: string
+  readonly name: ReactNode
+  /** Makes the title a button that selects this. */
+  readonly target?: Target
+  /** At the end of the title row. */
+  readonly aside?: ReactNode
+  /** One of four hues that tell owners and revisions apart. They never mean a state. */
+  readonly hue?: number
+  readonly className?: string
+  readonly children?: ReactNode
+}
+
+/** A box with a title. */
+export function Card({ anchor, kind, name, target, aside, hue, className, children }: CardProps): ReactNode {
+  const title = (
+    <>
+      {kind && <span className="view-kind">{kind} </span>}
+      <strong>{name}</strong>
+    </>
+  )
+  return (
+    <div data-anchor={anchor} className={classNames('view-card', hue !== undefined && hueClass(hue), className)}>
+      <div className="view-card-head">
+        {target ? <TargetTitle target={target}>{title}</TargetTitle> : <span className="view-card-title">{title}</span>}
+        {aside}
+      </div>
+      {children}
+    </div>
+  )
+}
+
+function TargetTitle({ target, children }: { readonly target: Target; readonly children: ReactNode }) {
+  return (
+    <button type="button" className="view-card-title" {...useTarget(target)}>
+      {children}
+    </button>
+  )
+}
+
+export function hueClass(hue: number): string {
+  return `view-hue-${hue % 4}`
+}

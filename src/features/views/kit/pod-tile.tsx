@@ -1,0 +1,130 @@
+import { Trash2 } from 'lucide-react'
+import type { ReactNode } from 'react'
+import type { PodSummary } from '../../../../workers/contract/view-models/pod-summary.ts'
+import type { PodLook } from '../../../../workers/contract/views.ts'
+import { podSigns } from '../../../state/pod-signs.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import { hueClass } from './card.tsx'
+import { kubectl, useRunCommand } from './command.tsx'
+import { Status, type Tone } from './status.tsx'
+import { kitText } from './text.ts'
+import { useTarget } from './use-target.ts'
+import { useViewText } from './use-view-text.ts'
+
+/** `tile` has three lines, `row` one, `chip` a sign and the end of the name, and `cell` only the sign. */
+export type PodSize = 'tile' | 'row' | 'chip' | 'cell'
+
+type PodTileProps = {
+  readonly pod: PodSummary
+  readonly size: PodSize
+  readonly atMs: number
+  readonly hue?: number
+  /** Replaces the node's name in the last line. */
+  readonly detail?: string | undefined
+  /** Replaces the last line with something that is wrong although the API does not say so. */
+  readonly problem?: string | undefined
+}
+
+const tones: Readonly<Record<PodLook, Tone>> = {
+  pending: 'waiting',
+  creating: 'waiting',
+  running: 'waiting',
+  ready: 'good',
+  backoff: 'bad',
+  terminating: 'neutral',
+  completed: 'good',
+  failed: 'bad',
+  unknown: 'bad',
+}
+
+/** The anchor is the pod's UID. */
+export function PodTile({ pod, size, atMs, hue = 0, detail, problem }: PodTileProps): ReactNode {
+  const text = useViewText(kitText)
+  const run = useRunCommand()
+  const look = lookOf(pod)
+  const isExact = tones[look] === 'bad' || pod.status.startsWith('Init:')
+  const state = isExact ? pod.status : look === 'creating' && pod.isPulling ? text.pod.pulling : text.pod[look]
+  const secondsLeft = pod.goneAtMs === undefined ? 0 : Math.ceil((pod.goneAtMs - atMs) / 1000)
+  const note =
+    problem ??
+    (secondsLeft > 0
+      ? text.secondsLeft(secondsLeft)
+      : pod.restarts > 0
+        ? text.restarts(pod.restarts)
+        : (detail ?? (pod.node || text.noNode)))
+  const label = `${pod.name}: ${state}, ${note}`
+  const isWorded = size === 'tile' || size === 'row'
+  const name = size === 'chip' ? pod.name.replace(/.*-/, '') : shortName(pod.name)
+  return (
+    <div
+      data-anchor={pod.uid}
+      className={classNames('view-pod', `is-${size}`, `is-${look}`, hueClass(hue), problem && 'has-problem')}
+    >
+      <button
+        type="button"
+        aria-label={isWorded ? undefined : label}
+        {...(isWorded ? { title: label } : { 'data-tooltip': label })}
+        tabIndex={size === 'cell' ? -1 : undefined}
+        {...useTarget({ type: 'object', uid: pod.uid })}
+      >
+        {size !== 'cell' && <PodName name={name} />}
+        <Status
+          tone={problem && !isWorded ? 'bad' : tones[look]}
+          sign={problem && !isWorded ? podSigns.failed : podSigns[look]}
+        >
+          {isWorded ? state : undefined}
+        </Status>
+        {isWorded && <span className="view-pod-note">{note}</span>}
+      </button>
+      {run && isWorded && look !== 'terminating' && (
+        <button
+          type="button"
+          className="view-pod-delete"
+          aria-label={text.deletePod(pod.name)}
+          data-tooltip={text.deletePod(pod.name)}
+          onClick={() => run(kubectl(`delete pod ${pod.name}`, pod))}
+        >
+          <Trash2 aria-hidden="true" />
+        </button>
+      )}
+    </div>
+  )
+}
+
+/** A long name is cut in the middle, because its end tells pods apart. */
+function PodName({ name }: { readonly name: string }) {
+  const split = Math.max(0, name.lastIndexOf('-'))
+  return (
+    <strong className="view-pod-name">
+      <span>{name.slice(0, split)}</span>
+      <span>{name.slice(split)}</span>
+    </strong>
+  )
+}
+
+/** How many pods are in each state, for when there are too many to label. */
+export function PodCounts({ pods }: { readonly pods: readonly PodSummary[] }): ReactNode {
+  const text = useViewText(kitText)
+  const looks = pods.map(lookOf)
+  return (
+    <p className="view-pod-counts">
+      {(Object.keys(tones) as PodLook[])
+        .filter((look) => looks.includes(look))
+        .map((look) => (
+          <Status key={look} tone={tones[look]} sign={podSigns[look]}>
+            {text.pod[look]} {looks.filter((one) => one === look).length}
+          </Status>
+        ))}
+    </p>
+  )
+}
+
+/** On a lost node, the containers' last report still says ready while the pod's condition does not. */
+function lookOf({ look, isReady }: PodSummary): PodLook {
+  return look === 'ready' && !isReady ? 'running' : look
+}
+
+/** Without the ReplicaSet's hash: `shop-7d876db474-k2x7p` becomes `shop-k2x7p`. */
+export function shortName(podName: string): string {
+  return podName.replace(/-[b-df-hj-np-tv-z2-9]{6,10}(-[a-z0-9]{5})$/, '$1')
+}

@@ -1,0 +1,63 @@
+import { josa } from '../../../i18n/ko/josa.ts'
+import type { ViewTexts } from './use-view-text.ts'
+
+const en = {
+  breadcrumb: 'Views',
+  back: 'Back',
+  missing: (subject: string) => `There is no ${subject} at this moment.`,
+  missingHint: 'It will appear here when it exists.',
+  unknown: (name: string) => `There is no view named “${name}”.`,
+  known: 'The views are:',
+  pin: 'Keep this view during walkthroughs',
+  ran: 'Ran in the terminal',
+  failed: (code: number) => `exit code ${code}: see the terminal`,
+  deletePod: (name: string) => `Delete pod ${name}`,
+  more: (count: number) => `+${count} more`,
+  pod: {
+    pending: 'Pending',
+    creating: 'Creating',
+    pulling: 'Pulling image',
+    running: 'Not ready',
+    ready: 'Ready',
+    backoff: 'Failing',
+    terminating: 'Terminating',
+    completed: 'Completed',
+    failed: 'Failed',
+    unknown: 'Unknown',
+  },
+  noNode: 'no node yet',
+  restarts: (count: number) => (count === 1 ? '1 restart' : `${count} restarts`),
+  secondsLeft: (seconds: number) => `${seconds} s left`,
+}
+
+export const kitText: ViewTexts<typeof en> = {
+  en,
+  ko: {
+    breadcrumb: '뷰',
+    back: '뒤로',
+    missing: (subject) => josa`이 시점에는 ${subject}가 없습니다.`,
+    missingHint: '생성되면 여기에 표시됩니다.',
+    unknown: (name) => josa`“${name}”는 없는 뷰입니다.`,
+    known: '사용할 수 있는 뷰:',
+    pin: '단계 진행 중에도 이 뷰 유지',
+    ran: '터미널에서 실행함',
+    failed: (code) => `종료 코드 ${code}: 터미널을 확인하세요`,
+    deletePod: (name) => `${name} 파드 삭제`,
+    more: (count) => `외 ${count}개`,
+    pod: {
+      pending: '대기 중',
+      creating: '생성 중',
+      pulling: '이미지 받는 중',
+      running: '준비 안 됨',
+      ready: '준비됨',
+      backoff: '오류',
+      terminating: '종료 중',
+      completed: '완료',
+      failed: '실패',
+      unknown: '알 수 없음',
+    },
+    noNode: '노드 미정',
+    restarts: (count) => `재시작 ${count}회`,
+    secondsLeft: (seconds) => `${seconds}초 남음`,
+  },
+}

@@ -1,0 +1,33 @@
+import type { KeyboardEvent } from 'react'
+import type { Target } from '../../../../workers/contract/target.ts'
+import { inspectTarget, targetKey, useSelection } from '../../../state/selection.ts'
+import { useSpotlight } from '../../../state/spotlight.ts'
+import { openViewOf } from '../../../state/views-of.ts'
+
+type TargetProps = {
+  readonly 'data-target': string
+  readonly 'data-selected': true | undefined
+  readonly 'data-spotlit': true | undefined
+  readonly onClick: () => void
+  readonly onKeyDown: (event: KeyboardEvent) => void
+}
+
+/**
+ * Props for the button that stands for an object, a machine or a component. It is highlighted while a caption names it.
+ * A click or Space selects it. A second click, which also serves touch screens, or Enter opens its view.
+ */
+export function useTarget(target: Target): TargetProps {
+  const key = targetKey(target)
+  const isSelected = useSelection((selection) => targetKey(selection.target) === key)
+  return {
+    'data-target': key,
+    'data-selected': isSelected || undefined,
+    'data-spotlit': useSpotlight(({ keys }) => keys.has(key)) || undefined,
+    onClick: () => {
+      if (!isSelected || !openViewOf(target)) inspectTarget(target)
+    },
+    onKeyDown: (event) => {
+      if (event.key === 'Enter' && openViewOf(target)) event.preventDefault()
+    },
+  }
+}

@@ -1,0 +1,20 @@
+import type { ComponentType } from 'react'
+import type { TrafficModel } from '../../../../workers/contract/traffic.ts'
+import type { ViewModels, ViewType } from '../../../../workers/contract/view-models/view-result.ts'
+
+/**
+ * All that a view may draw from. It reads no cluster store, because Compare shows the same component for another branch.
+ */
+export type ViewProps<Type extends ViewType> = {
+  readonly model: ViewModels[Type]
+  /** The virtual time of the model. */
+  readonly atMs: number
+  readonly traffic: TrafficModel | undefined
+}
+
+export type ViewDefinition<Type extends ViewType> = {
+  /** The picture. It is rendered inside a `Stage`. */
+  readonly Body: ComponentType<ViewProps<Type>>
+  /** Buttons for the header. */
+  readonly Actions?: ComponentType<ViewProps<Type>>
+}

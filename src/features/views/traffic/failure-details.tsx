@@ -1,0 +1,59 @@
+import { History, X } from 'lucide-react'
+import type { ReactNode } from 'react'
+import type { FailureCause, TrafficModel, TrafficRequest } from '../../../../workers/contract/traffic.ts'
+import { seek } from '../../../bridge/commands.ts'
+import { timeText } from '../../../state/time-text.ts'
+import { Button } from '../../../ui/button.tsx'
+import { IconButton } from '../../../ui/icon-button.tsx'
+import { shortName } from '../kit/pod-tile.tsx'
+import { Status } from '../kit/status.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import { trafficText } from './text.ts'
+
+type FailureDetailsProps = {
+  readonly traffic: TrafficModel
+  readonly request: TrafficRequest
+  readonly onClose: () => void
+}
+
+/** Late enough for the request to be drawn at the hop that stopped it. */
+const arrivalMs = 900
+
+/** Where one request stopped and why, and the count of each cause. */
+export function FailureDetails({ traffic, request, onClose }: FailureDetailsProps): ReactNode {
+  const text = useViewText(trafficText)
+  const { failure, pod, sentAtMs, doneAtMs = sentAtMs } = request
+  if (!failure) return null
+  const { cause, machine, policy = '', error } = failure
+  return (
+    <section
+      className="traffic-details"
+      aria-label={text.whyTitle}
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape') return
+        event.preventDefault()
+        onClose()
+      }}
+    >
+      <div className="traffic-details-head">
+        <Status tone="bad">{text.causes[cause]}</Status>
+        <span>{text.at(timeText(sentAtMs, 1))}</span>
+        <Button size="small" icon={<History />} onClick={() => void seek(doneAtMs + arrivalMs)}>
+          {text.rewind}
+        </Button>
+        <IconButton size="small" label={text.close} icon={<X />} onClick={onClose} />
+      </div>
+      <p role="status">{text.why[cause]({ pod: shortName(pod?.name ?? ''), machine, policy })}</p>
+      <p className="traffic-details-error">
+        {text.clientSaw}: <code>{error}</code>
+      </p>
+      <ul>
+        {Object.entries(traffic.causes).map(([each, count]) => (
+          <li key={each}>
+            {text.causes[each as FailureCause]} <strong>{count.toLocaleString('en-US')}</strong>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}

@@ -1,0 +1,39 @@
+// What views derive from the latest requests.
+import type { FailureCause, TrafficModel, TrafficRequest } from '../../../../workers/contract/traffic.ts'
+import { chaos } from '../../../bridge/commands.ts'
+import type { Link } from '../kit/route.ts'
+import type { Message } from '../kit/wires.tsx'
+
+const problemLastsMs = 2500
+
+/** A request sets out when its result is known, because a real one is over in a few milliseconds. */
+export function requestMessages(
+  traffic: TrafficModel | undefined,
+  routeOf: (request: TrafficRequest) => readonly Link[],
+): readonly Message[] {
+  return (traffic?.recent ?? []).flatMap((request) => {
+    const { id, doneAtMs: atMs, failure } = request
+    return atMs === undefined ? [] : [{ id, atMs, route: routeOf(request), kind: failure ? 'failure' : 'success' }]
+  })
+}
+
+/** By pod UID: why the latest request to that pod failed, if it did. */
+export function podFailures(traffic: TrafficModel | undefined, atMs: number): ReadonlyMap<string, FailureCause> {
+  const causes = new Map<string, FailureCause>()
+  const finished = (traffic?.recent ?? []).filter(({ doneAtMs = 0 }) => doneAtMs > atMs - problemLastsMs)
+  for (const { pod, failure } of finished.sort((a, b) => (a.doneAtMs ?? 0) - (b.doneAtMs ?? 0))) {
+    if (pod && failure) causes.set(pod.uid, failure.cause)
+    else if (pod) causes.delete(pod.uid)
+  }
+  return causes
+}
+
+export function setTraffic(target: string, perSecond: number): void {
+  chaos({ type: 'traffic', target, perSecond }).catch(() => undefined)
+}
+
+/** `service/default/shop` as `shop`, and `ingress/default/shop` as `Ingress shop`. */
+export function targetLabel(target: string): string {
+  const [kind = '', , name = ''] = target.split('/')
+  return kind === 'service' ? name : `${kind.charAt(0).toUpperCase()}${kind.slice(1)} ${name}`
+}

@@ -1,0 +1,36 @@
+import { Activity } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { defaultRequestsPerSecond } from '../../../bridge/faults.ts'
+import { Button } from '../../../ui/button.tsx'
+import { Menu } from '../../../ui/menu.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import { setTraffic, targetLabel } from './requests.ts'
+import { trafficText } from './text.ts'
+
+/** A menu if there is more than one target. */
+export function SendTrafficButton({ targets }: { readonly targets: readonly string[] }): ReactNode {
+  const text = useViewText(trafficText)
+  const [first] = targets
+  if (!first) return null
+  if (targets.length === 1)
+    return (
+      <Button
+        size="small"
+        variant="primary"
+        icon={<Activity />}
+        onClick={() => setTraffic(first, defaultRequestsPerSecond)}
+      >
+        {text.send}
+      </Button>
+    )
+  const items = [...new Set(targets)].map((target) => ({
+    name: target,
+    label: text.sendTo(targetLabel(target)),
+    onSelect: () => setTraffic(target, defaultRequestsPerSecond),
+  }))
+  return (
+    <Menu label={text.send} icon={<Activity />} align="end" className="ui-button is-primary is-small" items={items}>
+      <span aria-hidden="true">{text.send}</span>
+    </Menu>
+  )
+}

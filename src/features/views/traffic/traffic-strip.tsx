@@ -1,0 +1,78 @@
+import { ChevronDown } from 'lucide-react'
+import { type ReactNode, useState } from 'react'
+import type { TrafficModel, TrafficRequest } from '../../../../workers/contract/traffic.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import { Menu } from '../../../ui/menu.tsx'
+import { useRunCommand } from '../kit/command.tsx'
+import { Status } from '../kit/status.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import { FailureDetails } from './failure-details.tsx'
+import { setTraffic, targetLabel } from './requests.ts'
+import { trafficText } from './text.ts'
+import { TrafficChart } from './traffic-chart.tsx'
+import './traffic.css'
+
+const rates = [1, 5, 10, 20, 50, 100]
+
+type TrafficStripProps = { readonly traffic: TrafficModel; readonly atMs: number; readonly isSlim?: boolean }
+
+/** What the users of an application see: successes, failures and latency over the last minute, and the totals. */
+export function TrafficStrip({ traffic, atMs, isSlim = false }: TrafficStripProps): ReactNode {
+  const text = useViewText(trafficText)
+  const canChange = useRunCommand() !== undefined
+  const [selected, setSelected] = useState<TrafficRequest>()
+  const { target, perSecond, succeeded, failed, seconds, lastFailure } = traffic
+  const latencyMs = seconds.findLast((second) => second.succeeded > 0)?.medianLatencyMs
+  const title = (
+    <>
+      <strong>{text.title(targetLabel(target))}</strong>
+      <span>{perSecond > 0 ? text.rate(perSecond) : text.stopped}</span>
+    </>
+  )
+  const items = [
+    ...rates.map((rate) => ({
+      name: String(rate),
+      label: text.rateChoice(rate),
+      checked: rate === perSecond,
+      onSelect: () => setTraffic(target, rate),
+    })),
+    { name: 'stop', label: text.stop, disabled: perSecond === 0, onSelect: () => setTraffic(target, 0) },
+  ]
+  const failures = <Status tone={failed > 0 ? 'bad' : 'neutral'}>{text.failed(failed.toLocaleString('en-US'))}</Status>
+  return (
+    <div className={classNames('traffic', isSlim && 'is-slim')}>
+      {canChange ? (
+        <Menu label={text.rateMenu} className="traffic-title" items={items}>
+          {title}
+          <ChevronDown aria-hidden="true" />
+        </Menu>
+      ) : (
+        <span className="traffic-title">{title}</span>
+      )}
+      <div className="traffic-totals">
+        {latencyMs !== undefined && (
+          <span className="traffic-latency" title={text.latencyHint}>
+            <span className="sr-only">{text.latencyHint} </span>
+            {text.latency(Math.round(latencyMs))}
+          </span>
+        )}
+        <Status tone="good">{text.succeeded(succeeded.toLocaleString('en-US'))}</Status>
+        {failed > 0 && lastFailure ? (
+          <button
+            type="button"
+            className="traffic-failed"
+            aria-expanded={selected !== undefined}
+            data-tooltip={text.whyTitle}
+            onClick={() => setSelected(selected ? undefined : lastFailure)}
+          >
+            {failures}
+          </button>
+        ) : (
+          failures
+        )}
+      </div>
+      <TrafficChart traffic={traffic} atMs={atMs} selected={selected} onSelect={setSelected} />
+      {selected && <FailureDetails traffic={traffic} request={selected} onClose={() => setSelected(undefined)} />}
+    </div>
+  )
+}

@@ -1,0 +1,52 @@
+import { LayoutPanelLeft } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { useText } from '../../i18n/text.ts'
+import { currentCluster, useCluster } from '../../state/cluster-store.ts'
+import { useSelection } from '../../state/selection.ts'
+import { homeView, openView, pinView, useShownView } from '../../state/shown-view.ts'
+import { viewLabel } from '../../state/view-label.ts'
+import { viewsOf } from '../../state/views-of.ts'
+import { Menu } from '../../ui/menu.tsx'
+
+/** The menu lists the newest objects of these kinds. Any other is reached by selecting it. */
+const listedPlurals = ['deployments', 'statefulsets', 'daemonsets', 'cronjobs', 'jobs']
+const maxPerKind = 3
+
+/** Chooses what the main pane shows. */
+export function ViewMenu(): ReactNode {
+  const text = useText('views')
+  const { name: shown, isPinned } = useShownView()
+  const target = useSelection((selection) => selection.target)
+  useCluster(({ byPlural }) => listedPlurals.map((plural) => byPlural.get(plural)?.at(-1)).join())
+  const names = new Set([homeView, shown, ...(target ? viewsOf(target) : []), ...newestViews()])
+  return (
+    <Menu
+      label={text.menu}
+      icon={<LayoutPanelLeft />}
+      align="end"
+      className="ui-button is-quiet is-small view-menu"
+      items={[
+        ...[...names].map((name) => ({
+          name,
+          label: viewLabel(name, text),
+          checked: name === shown,
+          onSelect: () => openView(name),
+        })),
+        { name: 'follow', label: text.followSteps, checked: !isPinned, onSelect: () => pinView(!isPinned) },
+      ]}
+    >
+      <span aria-hidden="true">{text.menu}</span>
+    </Menu>
+  )
+}
+
+function newestViews(): readonly string[] {
+  const { byPlural, objects } = currentCluster()
+  const isUsers = (uid: string): boolean => {
+    const { namespace = '', name = '', owner = '' } = objects.get(uid) ?? {}
+    return !/^(kube-|local-path-)/.test(namespace) && name !== 'kubernetes' && owner === ''
+  }
+  return listedPlurals
+    .flatMap((plural) => (byPlural.get(plural) ?? []).filter(isUsers).slice(-maxPerKind))
+    .flatMap((uid) => viewsOf({ type: 'object', uid }).slice(0, 1))
+}

@@ -1,0 +1,36 @@
+import type { ReactNode } from 'react'
+import type { ViewResult } from '../../../workers/contract/view-models/view-result.ts'
+import type { FocusedType } from './catalog.ts'
+import { Stage } from './kit/stage.tsx'
+import { kitText } from './kit/text.ts'
+import { useViewText } from './kit/use-view-text.ts'
+import type { ViewDefinition } from './kit/view-definition.ts'
+import { TrafficStrip } from './traffic/traffic-strip.tsx'
+
+export type ViewPictureProps = {
+  readonly definition: ViewDefinition<FocusedType>
+  readonly result: ViewResult
+  /** Names the subject if it is missing. */
+  readonly label: string
+}
+
+/** One branch's picture, with its traffic below. */
+export function ViewPicture({ definition: { Body }, result, label }: ViewPictureProps): ReactNode {
+  const text = useViewText(kitText)
+  const { content, traffic, atMs } = result
+  return (
+    <>
+      {content ? (
+        <Stage>
+          <Body model={content.model as never} atMs={atMs} traffic={traffic} />
+        </Stage>
+      ) : (
+        <div className="view-empty" role="status">
+          <strong>{text.missing(label)}</strong>
+          <span>{text.missingHint}</span>
+        </div>
+      )}
+      {traffic && <TrafficStrip traffic={traffic} atMs={atMs} />}
+    </>
+  )
+}

@@ -1,0 +1,94 @@
+import type { CSSProperties, ReactNode } from 'react'
+import type { FailureCause } from '../../../../workers/contract/traffic.ts'
+import type { PodGroup, PodSlot } from '../../../../workers/contract/view-models/workload.ts'
+import { useSpotlight } from '../../../state/spotlight.ts'
+import { Card } from '../kit/card.tsx'
+import { PodCounts, type PodSize, PodTile } from '../kit/pod-tile.tsx'
+import { kitText } from '../kit/text.ts'
+import { useViewText } from '../kit/use-view-text.ts'
+import { trafficText } from '../traffic/text.ts'
+import { workloadText } from './text.ts'
+
+type GroupCardProps = {
+  readonly group: PodGroup
+  /** False if the workload owns its pods directly. */
+  readonly isChild: boolean
+  readonly podSize: PodSize
+  readonly maxCells: number
+  readonly atMs: number
+  readonly failures: ReadonlyMap<string, FailureCause>
+}
+
+export function groupAnchor({ owner }: PodGroup): string {
+  return `pods of ${owner.uid}`
+}
+
+/** One revision or Job with its pods. */
+export function GroupCard({ group, isChild, podSize, maxCells, atMs, failures }: GroupCardProps): ReactNode {
+  const text = useViewText(workloadText)
+  const { more } = useViewText(kitText)
+  const { causes } = useViewText(trafficText)
+  const spotlit = useSpotlight(({ keys }) => keys)
+  const { owner, images, revision, revisionIndex, ready, desired, slots, omitted } = group
+  const isNamed = ({ pod }: PodSlot): boolean => spotlit.has(`object:${pod?.uid}`)
+  // A pod that a caption names is always drawn, with its name.
+  const named = podSize === 'cell' ? slots.filter(isNamed).slice(0, 1) : []
+  const shown = slots.filter((slot) => !named.includes(slot)).slice(0, podSize === 'cell' ? maxCells : undefined)
+  const hidden = slots.length + omitted - shown.length - named.length
+  const count = owner.kind === 'Job' ? text.succeeded : ready > desired ? text.readyOver : text.ready
+  const order = owner.kind === 'StatefulSet' ? text.inOrder : owner.kind === 'DaemonSet' ? text.byNode : text.pods
+  const suffix = owner.name.replace(/.*-/, '')
+  const subtitle = isChild
+    ? `${text.kind(owner.kind)} ${suffix}${revision ? ` · ${text.revision(revision)}` : ''}`
+    : order
+  const tile = ({ key, label, pod, image, revisionIndex: hue }: PodSlot, size: PodSize): ReactNode => {
+    const failure = failures.get(pod?.uid ?? '')
+    if (pod) {
+      const detail = owner.kind === 'DaemonSet' ? label : image
+      return (
+        <PodTile
+          key={key}
+          pod={pod}
+          size={size}
+          atMs={atMs}
+          hue={hue}
+          detail={detail}
+          problem={failure && causes[failure]}
+        />
+      )
+    }
+    const vacancy = owner.kind === 'DaemonSet' ? text.noPodHere : text.vacant
+    return (
+      <div key={key} className={`workload-vacancy is-${size}`} title={`${label} ${vacancy}`}>
+        {(size === 'tile' || size === 'row') && (
+          <>
+            <span>{label}</span> <span>{vacancy}</span>
+          </>
+        )}
+      </div>
+    )
+  }
+  return (
+    <div className="workload-group" style={{ '--slots': Math.min(slots.length, 20) } as CSSProperties}>
+      <Card
+        anchor={groupAnchor(group)}
+        hue={revisionIndex}
+        className={slots.length === 0 ? 'is-empty' : ''}
+        name={<>{images.join(', ')}{isChild && <span className="workload-suffix view-note"> {suffix}</span>}</>}
+        {...(isChild && { target: { type: 'object', uid: owner.uid } })}
+        aside={slots.length > 0 && desired > 0 && <span className="workload-count">{count(ready, desired)}</span>}
+      >
+        <p className="view-note workload-subtitle" title={owner.name}>
+          {subtitle}
+        </p>
+        {podSize !== 'tile' && podSize !== 'row' && <PodCounts pods={slots.flatMap(({ pod }) => pod ?? [])} />}
+        {named.map((slot) => tile(slot, 'row'))}
+        <div className={`workload-pods is-${podSize}`}>
+          {shown.map((slot) => tile(slot, podSize))}
+          {hidden > 0 && <span className="view-note">{more(hidden)}</span>}
+          {slots.length === 0 && <p className="view-note">{group.isCurrent ? text.noPods : text.keptForUndo}</p>}
+        </div>
+      </Card>
+    </div>
+  )
+}

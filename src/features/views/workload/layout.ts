@@ -1,0 +1,40 @@
+import type { PodSize } from '../kit/pod-tile.tsx'
+import type { Size } from '../kit/use-size.ts'
+
+/**
+ * - `stacked`: the owner above its revisions, and the Service below.
+ * - `beside`: the owner on the left, for a wide and low pane.
+ * - `compact`: as `stacked`, with the owner in one line.
+ * - `list`: revisions one below the other and the Service on the left, for a phone.
+ */
+export type Arrangement = 'stacked' | 'beside' | 'compact' | 'list'
+
+export type WorkloadLayout = {
+  readonly arrangement: Arrangement
+  readonly podSize: PodSize
+  /** Secondary lines are left out to save height. */
+  readonly isLow: boolean
+}
+
+const ownerWidth = 270
+/** Per pod and per group, with gaps and padding. */
+const widths = { tile: 96, chip: 52, group: 22, emptyGroup: 150 }
+const heights = { row: 33, group: 53, lowGroup: 40, owner: 132, lowOwner: 80 }
+
+/** The most detailed layout in which every slot fits. `slotCounts` has the number of slots of each group. */
+export function layOutWorkload({ width, height }: Size, slotCounts: readonly number[]): WorkloadLayout {
+  const slots = slotCounts.reduce((sum, count) => sum + count, 0)
+  if (width < 440 && height >= 230) {
+    const needed = (owner: number, group: number): number => owner + slotCounts.length * group + slots * heights.row
+    const rowsFit = needed(heights.lowOwner, heights.lowGroup) <= height
+    const podSize = rowsFit ? 'row' : slots <= 8 ? 'chip' : 'cell'
+    return { arrangement: 'list', podSize, isLow: needed(heights.owner, heights.group) > height }
+  }
+  const arrangement = height >= 268 && width >= 620 ? 'stacked' : width >= 860 ? 'beside' : 'compact'
+  const available = width - 24 - (arrangement === 'beside' ? ownerWidth : 0)
+  const fits = (podWidth: number): boolean =>
+    slotCounts.reduce((sum, count) => sum + Math.max(widths.emptyGroup, count * podWidth + widths.group), 0) <=
+    available
+  const podSize = fits(widths.tile) ? 'tile' : fits(widths.chip) ? 'chip' : 'cell'
+  return { arrangement, podSize, isLow: height < (arrangement === 'beside' ? 184 : 204) }
+}

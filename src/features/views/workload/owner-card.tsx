@@ -1,0 +1,109 @@
+import type { ReactNode } from 'react'
+import type { ControllerAction, WorkloadModel } from '../../../../workers/contract/view-models/workload.ts'
+import { Card } from '../kit/card.tsx'
+import { Gauge } from '../kit/gauge.tsx'
+import { Status } from '../kit/status.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import { workloadText } from './text.ts'
+
+/** What was asked for, the limits that apply, and what the controllers are doing about it. */
+export function OwnerCard({ model }: { readonly model: WorkloadModel }): ReactNode {
+  const text = useViewText(workloadText)
+  const { owner, state, problem, desired, ready, active, limits, job, schedule, actions } = model
+  const isBad = problem !== '' || state === 'stalled' || state === 'failed'
+  const count = job ? text.succeeded : ready > desired ? text.readyOver : text.ready
+  const max = Math.max(job ? ready + active : active, desired + (limits?.maxSurge ?? 0))
+  const minReady = desired - (limits?.maxUnavailable ?? 0)
+  return (
+    <Card
+      anchor={owner.uid}
+      className="workload-owner"
+      kind={text.kind(owner.kind)}
+      name={owner.name}
+      target={{ type: 'object', uid: owner.uid }}
+      aside={
+        schedule ? (
+          <code>{schedule}</code>
+        ) : (
+          <Status tone={isBad ? 'bad' : ready >= desired ? 'good' : 'waiting'}>{count(ready, desired)}</Status>
+        )
+      }
+    >
+      {!schedule && (
+        <div className="workload-budget">
+          <Gauge
+            label={job ? text.succeeded(ready, desired) : text.gauge(ready, active)}
+            max={max}
+            isCounted
+            segments={[
+              { value: ready, tone: 'good' },
+              { value: job ? active : active - ready, tone: 'waiting' },
+            ]}
+            marks={limits ? [minReady, desired + limits.maxSurge] : [desired]}
+          />
+          {limits && (
+            <dl className="workload-limits">
+              <dt>maxUnavailable {limits.maxUnavailable}</dt>
+              <dd>{text.atLeast(minReady)}</dd>
+              <dt>maxSurge {limits.maxSurge}</dt>
+              <dd>{text.atMost(desired + limits.maxSurge)}</dd>
+            </dl>
+          )}
+          {job && <p className="view-note">{text.job(job.parallelism, job.failed, job.backoffLimit)}</p>}
+        </div>
+      )}
+      <div className="workload-now">
+        {actions.length > 0 && problem === '' ? (
+          actions.slice(-2).map((action) => <Action key={action.controller} action={action} />)
+        ) : (
+          <p className={isBad ? 'is-bad' : undefined} title={problem}>
+            {problem || text.states[state]}
+          </p>
+        )}
+      </div>
+    </Card>
+  )
+}
+
+function Action({ action }: { readonly action: ControllerAction }) {
+  const text = useViewText(workloadText)
+  const what =
+    action.type === 'scale'
+      ? text.scales(action.target, action.from, action.to)
+      : action.type === 'start-job'
+        ? text.startsJob
+        : text[action.type === 'create' ? 'creates' : 'deletes'](action.count)
+  return (
+    <p>
+      <strong>{text.controller(action.controller)}</strong> {what}
+    </p>
+  )
+}
+
+export function AutoscalerCard({
+  autoscaler,
+}: {
+  readonly autoscaler: NonNullable<WorkloadModel['autoscaler']>
+}): ReactNode {
+  const text = useViewText(workloadText)
+  const { uid, kind, min, max, metrics, load = 0 } = autoscaler
+  return (
+    <Card
+      anchor={uid}
+      className="workload-autoscaler"
+      name={text.kind(kind)}
+      target={{ type: 'object', uid }}
+      aside={<span className="view-note">{text.range(min, max)}</span>}
+    >
+      <Gauge
+        label={metrics}
+        max={Math.max(2, load)}
+        segments={[{ value: load, tone: load > 1.1 ? 'waiting' : 'good' }]}
+        marks={[1]}
+      />
+      <p className="view-note">
+        <strong>{metrics}</strong> {text.metricsHint}
+      </p>
+    </Card>
+  )
+}

@@ -1,0 +1,50 @@
+import { Minus, Package, Plus, Undo2 } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { CommandButton, kubectl } from '../kit/command.tsx'
+import { PromptButton } from '../kit/prompt-button.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import type { ViewProps } from '../kit/view-definition.ts'
+import { workloadText } from './text.ts'
+
+const scalable = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController']
+
+export function WorkloadActions({ model }: ViewProps<'workload'>): ReactNode {
+  const text = useViewText(workloadText)
+  const { owner, desired, canUndo, containers } = model
+  const [container] = containers
+  const subject = `${owner.kind.toLowerCase()}/${owner.name}`
+  const scaleTo = (replicas: number): string => kubectl(`scale ${subject} --replicas=${replicas}`, owner)
+  return (
+    <>
+      {scalable.includes(owner.kind) && (
+        <span className="workload-scale">
+          <CommandButton
+            label={text.scaleDown}
+            icon={<Minus />}
+            isDisabled={desired === 0}
+            line={scaleTo(Math.max(0, desired - 1))}
+          />
+          <span>{text.replicas(desired)}</span>
+          <CommandButton label={text.scaleUp} icon={<Plus />} line={scaleTo(desired + 1)} />
+        </span>
+      )}
+      {container && owner.kind !== 'Job' && (
+        <PromptButton
+          icon={<Package />}
+          label={text.imageOf(container.name)}
+          initial={container.image}
+          pattern="[\w.:@\/\-]+"
+          submit={text.rollOut}
+          lineOf={(image) => kubectl(`set image ${subject} ${container.name}=${image}`, owner)}
+        >
+          {text.changeImage}
+        </PromptButton>
+      )}
+      {canUndo && (
+        <CommandButton icon={<Undo2 />} line={kubectl(`rollout undo ${subject}`, owner)}>
+          {text.undo}
+        </CommandButton>
+      )}
+    </>
+  )
+}

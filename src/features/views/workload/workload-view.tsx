@@ -1,0 +1,129 @@
+// workload:NAME. Ownership runs down the picture, from the workload through its revisions to the pods. Requests come up from
+// the Service, and reach only the pods that are its endpoints.
+import type { ReactNode } from 'react'
+import type { TrafficRequest } from '../../../../workers/contract/traffic.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import { Card } from '../kit/card.tsx'
+import type { Link } from '../kit/route.ts'
+import { useStage } from '../kit/stage.tsx'
+import { Status } from '../kit/status.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
+import { type Wire, Wires } from '../kit/wires.tsx'
+import { podFailures, requestMessages } from '../traffic/requests.ts'
+import { trafficText } from '../traffic/text.ts'
+import { GroupCard, groupAnchor } from './group-card.tsx'
+import { layOutWorkload } from './layout.ts'
+import { AutoscalerCard, OwnerCard } from './owner-card.tsx'
+import { workloadText } from './text.ts'
+import { WorkloadActions } from './workload-actions.tsx'
+import './workload.css'
+
+export const workloadView: ViewDefinition<'workload'> = { Body: WorkloadBody, Actions: WorkloadActions }
+
+const clients = 'clients'
+/** The area of one cell, with its gap. */
+const cellArea = 27 * 27
+
+function WorkloadBody({ model, atMs, traffic }: ViewProps<'workload'>): ReactNode {
+  const text = useViewText(workloadText)
+  const words = useViewText(trafficText)
+  const stage = useStage()
+  const { owner, groups, service, autoscaler } = model
+  const { arrangement, podSize, isLow } = layOutWorkload(
+    stage,
+    groups.map(({ slots }) => slots.length),
+  )
+  const isList = arrangement === 'list'
+  const failures = podFailures(traffic, atMs)
+  const hasClients = Boolean(traffic?.perSecond)
+
+  const hasWirePerPod = isList ? podSize === 'row' : podSize !== 'cell'
+  const endOf = new Map(
+    groups.flatMap((group) =>
+      group.slots.flatMap(({ pod }) => (pod ? [[pod.uid, hasWirePerPod ? pod.uid : groupAnchor(group)] as const] : [])),
+    ),
+  )
+  const toService: Link = { from: clients, fromSide: isList ? 'top' : 'right', to: service?.uid ?? '' }
+  const fromService = (to: string): Link => ({ from: service?.uid ?? '', fromSide: isList ? 'right' : 'top', to })
+  const routeOf = ({ pod }: TrafficRequest): readonly Link[] => {
+    const end = endOf.get(pod?.uid ?? '')
+    // A Service may also select pods of other workloads.
+    return end ? [toService, fromService(end)] : [toService]
+  }
+  const endpoints = groups.flatMap(({ slots }) =>
+    slots.flatMap(({ pod }) => (pod && service?.endpoints.includes(pod.uid) ? [pod] : [])),
+  )
+  const wires: readonly Wire[] = [
+    ...(arrangement === 'stacked' ? groups : []).map(
+      (group): Wire => ({ from: owner.uid, fromSide: 'bottom', to: groupAnchor(group), kind: 'owner' }),
+    ),
+    ...(autoscaler && arrangement === 'stacked'
+      ? [{ from: autoscaler.uid, fromSide: 'right', to: owner.uid, kind: 'owner' } as const]
+      : []),
+    ...new Map(
+      endpoints.map(({ uid, name }): [string, Wire] => {
+        const end = endOf.get(uid) ?? ''
+        const description = text.routesTo(service?.name ?? '', hasWirePerPod ? name : text.endpoints(endpoints.length))
+        return [end, { ...fromService(end), kind: hasWirePerPod && failures.has(uid) ? 'broken' : 'flow', description }]
+      }),
+    ).values(),
+    ...(hasClients ? [{ ...toService, kind: 'flow' } as const] : []),
+  ]
+  const groupsWidth = stage.width - (arrangement === 'beside' ? 320 : isList ? 130 : 50)
+  const cellRows = Math.max(
+    1,
+    Math.floor((stage.height - (arrangement === 'beside' ? 90 : 180) - (service ? 60 : 0)) / 27),
+  )
+  const maxCells =
+    Math.floor(
+      (groupsWidth * cellRows * 27) / cellArea / Math.max(1, groups.filter(({ slots }) => slots.length > 0).length),
+    ) - 4
+
+  return (
+    <div className={classNames('workload', `is-${arrangement}`, isLow && 'is-low', service && 'has-service')}>
+      <div className="workload-owners">
+        {autoscaler && <AutoscalerCard autoscaler={autoscaler} />}
+        <OwnerCard model={model} />
+      </div>
+      <div className="workload-groups">
+        {groups.map((group) => (
+          <GroupCard
+            key={group.owner.uid}
+            group={group}
+            isChild={group.owner.uid !== owner.uid}
+            podSize={podSize}
+            maxCells={Math.max(8, maxCells)}
+            atMs={atMs}
+            failures={failures}
+          />
+        ))}
+        {groups.length === 0 && <p className="view-note">{owner.kind === 'CronJob' ? text.noJobs : text.noPods}</p>}
+      </div>
+      {service && (
+        <div className="workload-entry">
+          {hasClients && (
+            <span data-anchor={clients} className="workload-clients">
+              {words.clients}
+            </span>
+          )}
+          <Card
+            anchor={service.uid}
+            className="workload-service"
+            kind={text.kind('Service')}
+            name={service.name}
+            target={{ type: 'object', uid: service.uid }}
+            aside={
+              service.endpoints.length > 0 ? (
+                <span className="view-note">{text.endpoints(service.endpoints.length)}</span>
+              ) : (
+                <Status tone="bad">{text.endpoints(0)}</Status>
+              )
+            }
+          />
+        </div>
+      )}
+      <Wires wires={wires} messages={requestMessages(traffic, routeOf)} />
+    </div>
+  )
+}

@@ -1,0 +1,10 @@
+export const views = {
+  menu: 'Views',
+  followSteps: 'Let walkthroughs switch views',
+  open: 'Open a view',
+  openType: (type: string) => `${type} view`,
+  types: {
+    diagram: 'Cluster',
+    workload: 'Workload',
+  },
+}

@@ -1,0 +1,10 @@
+export const views = {
+  menu: '뷰',
+  followSteps: '단계에 맞춰 뷰 전환',
+  open: '뷰 열기',
+  openType: (type: string) => `${type} 뷰`,
+  types: {
+    diagram: '클러스터',
+    workload: '워크로드',
+  },
+}

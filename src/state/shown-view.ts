@@ -1,0 +1,53 @@
+// Which view fills the main pane, and how the user got there.
+import { create } from 'zustand'
+
+type ShownView = {
+  /** As written in `?view=`. It may be invalid, which the pane reports. */
+  readonly name: string
+  /** The views that Escape returns to, outermost first. */
+  readonly trail: readonly string[]
+  /** Walkthroughs leave a pinned view on screen. */
+  readonly isPinned: boolean
+  /** The branch shown beside the current one, or ''. */
+  readonly comparedBranch: string
+}
+
+export const homeView = 'diagram'
+const maxTrail = 3
+
+export const useShownView = create<ShownView>(() => ({
+  name: homeView,
+  trail: [],
+  isPinned: false,
+  comparedBranch: '',
+}))
+
+/** Shows a view that the user chose. Any but the diagram stays until the user leaves or unpins it. */
+export function openView(name: string): void {
+  const { name: from, trail } = useShownView.getState()
+  if (name === homeView) return useShownView.setState({ name, trail: [], isPinned: false, comparedBranch: '' })
+  const path = [...trail, from].filter((one) => one !== homeView)
+  const known = path.indexOf(name)
+  useShownView.setState({ name, trail: known < 0 ? path.slice(-maxTrail) : path.slice(0, known), isPinned: true })
+}
+
+/** Goes back one level. False if the diagram is already shown. */
+export function closeView(): boolean {
+  const { name, trail } = useShownView.getState()
+  if (name !== homeView) openView(trail.at(-1) ?? homeView)
+  return name !== homeView
+}
+
+/** Shows the view of a walkthrough's step, unless another is pinned. */
+export function suggestView(name: string): void {
+  const shown = useShownView.getState()
+  if (!shown.isPinned && shown.comparedBranch === '' && shown.name !== name) useShownView.setState({ name, trail: [] })
+}
+
+export function pinView(isPinned: boolean): void {
+  useShownView.setState({ isPinned })
+}
+
+export function compareBranch(comparedBranch: string): void {
+  useShownView.setState({ comparedBranch })
+}

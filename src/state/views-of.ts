@@ -1,0 +1,37 @@
+// The views that show an object, a machine or a component. The first is the one that a double-click opens.
+import type { Target } from '../../workers/contract/target.ts'
+import type { ObjectView } from '../../workers/contract/views.ts'
+import { currentCluster } from './cluster-store.ts'
+import { openView } from './shown-view.ts'
+
+/** By kind. A ReplicaSet or Job that has an owner is shown in its owner's view. */
+const objectViews: Readonly<Record<string, readonly string[]>> = {
+  Deployment: ['workload'],
+  StatefulSet: ['workload'],
+  DaemonSet: ['workload'],
+  CronJob: ['workload'],
+  Job: ['workload'],
+  ReplicaSet: ['workload'],
+  ReplicationController: ['workload'],
+}
+
+export function viewsOf(target: Target): readonly string[] {
+  const { objects } = currentCluster()
+  const object = target.type === 'object' ? objects.get(target.uid) : undefined
+  if (!object) return []
+  const root = objects.get(object.root) ?? object
+  const own = (objectViews[object.kind] ?? []).map((type) => viewName(type, object))
+  const owners = root !== object && objectViews[root.kind]?.includes('workload') ? [viewName('workload', root)] : []
+  return object.kind === 'Pod' ? [...own, ...owners] : [...owners, ...own]
+}
+
+/** False if nothing shows `target`. */
+export function openViewOf(target: Target): boolean {
+  const [name] = viewsOf(target)
+  if (name) openView(name)
+  return name !== undefined
+}
+
+export function viewName(type: string, { namespace, name }: Pick<ObjectView, 'namespace' | 'name'>): string {
+  return `${type}:${namespace === '' || namespace === 'default' ? '' : `${namespace}/`}${name}`
+}

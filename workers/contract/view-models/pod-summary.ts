@@ -1,0 +1,18 @@
+import type { PodLook } from '../views.ts'
+import type { ObjectName } from './object-name.ts'
+
+/** What a pod tile shows. */
+export type PodSummary = ObjectName & {
+  readonly look: PodLook
+  /** The STATUS column of `kubectl get pods`. */
+  readonly status: string
+  readonly node: string
+  readonly ip: string
+  readonly restarts: number
+  /** Its node is pulling one of its images. */
+  readonly isPulling: boolean
+  /** Its Ready condition, which also turns false when its node is lost. */
+  readonly isReady: boolean
+  /** The end of its grace period. */
+  readonly goneAtMs?: number
+}

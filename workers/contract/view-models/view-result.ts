@@ -1,0 +1,32 @@
+// The query behind the focused views: one subject at the time shown.
+import type { TrafficModel } from '../traffic.ts'
+import type { ObjectName } from './object-name.ts'
+import type { WorkloadModel } from './workload.ts'
+
+/** The model of each view. The diagram is drawn from frames, and asks only for traffic. */
+export type ViewModels = {
+  readonly diagram: undefined
+  readonly workload: WorkloadModel
+}
+
+export type ViewType = keyof ViewModels
+
+/** `workload:shop` is `{ type: 'workload', subject: 'shop' }`. */
+export type ViewName = { readonly type: ViewType; readonly subject: string }
+
+export type ViewContent<Model> = {
+  readonly model: Model
+  /** Absent from views that are not about one object. */
+  readonly subject?: ObjectName
+  /** What traffic for this view can be sent to, such as `service/default/shop`. */
+  readonly trafficTargets?: readonly string[]
+}
+
+export type ViewResult<Type extends ViewType = ViewType> = {
+  readonly atMs: number
+  /** Absent while the subject does not exist. */
+  readonly content?: ViewContent<ViewModels[Type]>
+  readonly traffic?: TrafficModel
+  /** The user's latest command or fault that changes something. */
+  readonly lastAction?: TrafficModel['actions'][number]
+}

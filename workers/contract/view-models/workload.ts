@@ -1,0 +1,82 @@
+import type { ObjectName } from './object-name.ts'
+import type { PodSummary } from './pod-summary.ts'
+
+/** A place for one pod: an ordinal of a StatefulSet, a node of a DaemonSet, or just a replica. */
+export type PodSlot = {
+  readonly key: string
+  /** The ordinal's pod name or the node's name; '' for a plain replica. */
+  readonly label: string
+  readonly pod?: PodSummary
+  /** Counts the workload's revisions from 0, in order of creation. */
+  readonly revisionIndex: number
+  /** Set where one group holds several revisions. */
+  readonly image?: string
+}
+
+/** A ReplicaSet of a Deployment, a Job of a CronJob, or all pods of any other workload. */
+export type PodGroup = {
+  readonly owner: ObjectName
+  /** Without registry and path: `shop:2`. */
+  readonly images: readonly string[]
+  /** Of a Deployment's ReplicaSet. */
+  readonly revision?: number
+  readonly revisionIndex: number
+  readonly isCurrent: boolean
+  readonly desired: number
+  /** Ready pods, or a Job's successful ones. */
+  readonly ready: number
+  readonly slots: readonly PodSlot[]
+  /** Slots beyond those listed. */
+  readonly omitted: number
+}
+
+/** A decision of a controller in the last seconds. */
+export type ControllerAction = { readonly atMs: number; readonly controller: string } & (
+  | { readonly type: 'scale'; readonly target: string; readonly from: number; readonly to: number }
+  | { readonly type: 'create' | 'delete'; readonly count: number }
+  | { readonly type: 'start-job' }
+)
+
+export type WorkloadState =
+  | 'steady'
+  | 'scaling'
+  | 'rolling'
+  | 'recreating'
+  | 'waiting-for-delete'
+  | 'stalled'
+  | 'paused'
+  | 'running'
+  | 'complete'
+  | 'failed'
+  | 'scheduled'
+
+export type WorkloadModel = {
+  readonly owner: ObjectName
+  readonly state: WorkloadState
+  /** Why it cannot create pods, or why it failed, in the API's words. */
+  readonly problem: string
+  readonly desired: number
+  /** Ready pods, or a Job's successful ones. */
+  readonly ready: number
+  /** Pods that are neither terminating nor finished. */
+  readonly active: number
+  readonly containers: readonly { readonly name: string; readonly image: string }[]
+  /** Of a Deployment with rolling updates, as numbers of pods. */
+  readonly limits?: { readonly maxSurge: number; readonly maxUnavailable: number }
+  readonly canUndo: boolean
+  readonly groups: readonly PodGroup[]
+  /** The latest decision of each controller, oldest first. */
+  readonly actions: readonly ControllerAction[]
+  readonly autoscaler?: ObjectName & {
+    readonly min: number
+    readonly max: number
+    /** As in `kubectl get hpa`: `cpu: 40%/50%`. */
+    readonly metrics: string
+    /** The first metric's value divided by its target. Absent while it is unknown. */
+    readonly load?: number
+  }
+  /** The first Service that selects its pods, with the UIDs of the ready endpoints. */
+  readonly service?: ObjectName & { readonly endpoints: readonly string[] }
+  readonly job?: { readonly parallelism: number; readonly failed: number; readonly backoffLimit: number }
+  readonly schedule?: string
+}

@@ -1,0 +1,53 @@
+// Answers the page's query for a view. The catalog has one line for each view, whose code loads when it is first shown.
+import type { TrafficModel } from '../../contract/traffic.ts'
+import type { ViewContent, ViewModels, ViewName, ViewResult, ViewType } from '../../contract/view-models/view-result.ts'
+import type { Projector } from '../projection/projector.ts'
+import type { FlowLog } from '../traffic/flow-log.ts'
+import { ViewContext } from './view-context.ts'
+
+/** Undefined while the subject does not exist. */
+type ViewQuery<Model> = (context: ViewContext, subject: string) => ViewContent<Model> | undefined
+
+const catalog: { readonly [Type in ViewType]: () => Promise<ViewQuery<ViewModels[Type]>> } = {
+  diagram: async () => () => ({ model: undefined }),
+  workload: async () => (await import('./workload/query-workload.ts')).queryWorkload,
+}
+
+const stripMs = 60_000
+
+/** `now` is called after loading, because virtual time goes on meanwhile. */
+export async function queryView(
+  { type, subject }: ViewName,
+  totalsSinceMs: number | undefined,
+  now: () => { readonly projector: Projector; readonly atMs: number; readonly flows: readonly FlowLog[] },
+): Promise<ViewResult> {
+  const query: ViewQuery<ViewModels[ViewType]> = await catalog[type]()
+  const { projector, atMs, flows } = now()
+  const content = query(new ViewContext(projector, atMs), subject)
+  const actions = userActions(projector, atMs)
+  const started = flows.filter(
+    ({ startedAtMs, fault }) =>
+      startedAtMs <= atMs && (type === 'diagram' || content?.trafficTargets?.includes(fault.target)),
+  )
+  const flow = started.findLast((one) => one.isRunningAt(atMs)) ?? started.at(-1)
+  const traffic = flow?.modelAt(
+    atMs,
+    actions.filter((action) => action.atMs > atMs - stripMs),
+    totalsSinceMs,
+  )
+  const lastAction = actions.at(-1)
+  return { atMs, ...(content && { content }), ...(traffic && { traffic }), ...(lastAction && { lastAction }) }
+}
+
+const readOnlyCommand =
+  /^\s*((kubectl|k) (get|describe|logs|top|wait|rollout (status|history))|sleep|ls|cat|clear)\b[^;&\n]*$/
+
+/** What the user changed, as commands or as a fault's type and machine. */
+function userActions({ landmarks }: Projector, untilMs: number): TrafficModel['actions'] {
+  return landmarks.inputs(untilMs).flatMap(({ atMs, what, values }) => {
+    const { line, file, machine = '' } = values
+    if (what === 'traffic' || (what === 'exec' && readOnlyCommand.test(String(line)))) return []
+    const text = what === 'exec' ? String(line) : what === 'apply' ? `kubectl apply -f ${file}` : `${what} ${machine}`
+    return [{ atMs, text: text.trim().split('\n')[0] ?? '' }]
+  })
+}

@@ -1,0 +1,28 @@
+import { listAt, stringAt } from '../../apimachinery/json-value.ts'
+import type { KubeObject } from '../../apimachinery/object.ts'
+import type { ViewContext } from './view-context.ts'
+
+/** The Service itself, then each Ingress and Gateway that routes to it. */
+export function trafficTargetsOf(context: ViewContext, { metadata: { namespace, name } }: KubeObject): string[] {
+  const ingresses = context.list('Ingress', namespace).filter((ingress) => {
+    const paths = listAt(ingress, 'spec', 'rules').flatMap((rule) => listAt(rule, 'http', 'paths'))
+    return (
+      stringAt(ingress, 'spec', 'defaultBackend', 'service', 'name') === name ||
+      paths.some((path) => stringAt(path, 'backend', 'service', 'name') === name)
+    )
+  })
+  const gateways = context
+    .list('HTTPRoute', namespace)
+    .filter((route) =>
+      listAt(route, 'spec', 'rules').some((rule) =>
+        listAt(rule, 'backendRefs').some((backend) => stringAt(backend, 'name') === name),
+      ),
+    )
+    .flatMap((route) => listAt(route, 'spec', 'parentRefs'))
+    .map((parent) => `gateway/${stringAt(parent, 'namespace') || namespace}/${stringAt(parent, 'name')}`)
+  return [
+    `service/${namespace}/${name}`,
+    ...ingresses.map(({ metadata }) => `ingress/${namespace}/${metadata.name}`),
+    ...new Set(gateways),
+  ]
+}

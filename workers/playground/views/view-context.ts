@@ -1,0 +1,86 @@
+// What a view's query may read: the projection at the time shown, and the trace before it. Never the live simulation, so
+// that a view is the same whether its moment is played or rewound to.
+import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
+import type { Pod } from '../../apis/core/types.ts'
+import type { ObjectName } from '../../contract/view-models/object-name.ts'
+import type { PodSummary } from '../../contract/view-models/pod-summary.ts'
+import type { ObjectView } from '../../contract/views.ts'
+import type { TraceRecord } from '../../simulation/trace.ts'
+import type { KnownObject } from '../known-object.ts'
+import { viewObject } from '../projection/object-view.ts'
+import type { Picture } from '../projection/picture.ts'
+import type { Projector } from '../projection/projector.ts'
+
+/** A known object never changes, and table cells are costly. */
+const podViews = new WeakMap<KnownObject, ObjectView>()
+
+export class ViewContext {
+  readonly projector: Projector
+  readonly picture: Picture
+  readonly atMs: number
+  readonly #byKind = new Map<string, KubeObject[]>()
+
+  constructor(projector: Projector, atMs: number) {
+    this.projector = projector
+    this.picture = projector.shown
+    this.atMs = atMs
+  }
+
+  /** In order of creation. */
+  list<T extends KubeObject = KubeObject>(kind: string, namespace?: string): readonly T[] {
+    if (this.#byKind.size === 0)
+      for (const { object } of this.picture.objects.values()) {
+        const objects = this.#byKind.get(object.kind ?? '') ?? []
+        if (objects.push(object) === 1) this.#byKind.set(object.kind ?? '', objects)
+      }
+    const all = (this.#byKind.get(kind) ?? []) as T[]
+    return namespace === undefined ? all : all.filter(({ metadata }) => metadata.namespace === namespace)
+  }
+
+  /** `subject` is `NAMESPACE/NAME`, or a name that is looked for in `default` first. Earlier kinds win. */
+  find<T extends KubeObject = KubeObject>(kinds: readonly string[], subject: string): T | undefined {
+    const [name, namespace] = subject.split('/').reverse()
+    const named = kinds.flatMap((kind) => this.list<T>(kind, namespace)).filter((one) => one.metadata.name === name)
+    return named.find(({ metadata }) => metadata.namespace === 'default') ?? named[0]
+  }
+
+  ownedBy<T extends KubeObject = KubeObject>(kind: string, { metadata }: KubeObject): readonly T[] {
+    return this.list<T>(kind).filter((one) => controllerOf(one)?.uid === metadata.uid)
+  }
+
+  /** The trace records of the last `spanMs`, newest first. */
+  *recent(spanMs: number): Generator<TraceRecord> {
+    for (const record of this.projector.history.backwards(this.atMs)) {
+      if (record.atMs < this.atMs - spanMs) return
+      yield record
+    }
+  }
+
+  podSummary(pod: Pod): PodSummary {
+    const name = nameOf(pod)
+    const known = this.picture.objects.get(name.uid) as KnownObject
+    const view = podViews.get(known) ?? viewObject(known, this.projector.kinds, this.picture.endpoints)
+    podViews.set(known, view)
+    const { look = 'unknown', status = '', node = '', ip = '', restarts = 0 } = view.pod ?? {}
+    const machine = this.picture.renamed.get(node) ?? node
+    return {
+      ...name,
+      look,
+      status,
+      node,
+      ip,
+      restarts,
+      isPulling: this.picture.sandboxes.get(`${machine}/${name.uid}`)?.pull !== undefined,
+      isReady: isPodReady(pod),
+      ...(view.goneAtMs !== undefined && { goneAtMs: view.goneAtMs }),
+    }
+  }
+}
+
+export function nameOf({ kind = '', metadata: { uid = '', namespace = '', name } }: KubeObject): ObjectName {
+  return { uid, kind, namespace, name }
+}
+
+export function isPodReady({ status }: Pod): boolean {
+  return status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') ?? false
+}

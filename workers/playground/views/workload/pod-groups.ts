@@ -1,0 +1,115 @@
+// Arranges a workload's pods as its controller sees them: by ReplicaSet, by Job, by ordinal or by node.
+import type { KubeObject } from '../../../apimachinery/object.ts'
+import type { Node, Pod, PodSpec } from '../../../apis/core/types.ts'
+import type { PodGroup, PodSlot } from '../../../contract/view-models/workload.ts'
+import { isPodReady, nameOf, type ViewContext } from '../view-context.ts'
+import { desiredOf, podSpecOf, type Workload } from './workload.ts'
+
+const maxSlots = 400
+const maxJobs = 4
+
+export function podGroups(context: ViewContext, workload: Workload): readonly PodGroup[] {
+  switch (workload.kind) {
+    case 'Deployment':
+      return replicaSetGroups(context, workload)
+    case 'CronJob':
+      return context
+        .ownedBy<Workload>('Job', workload)
+        .slice(-maxJobs)
+        .map((job) => groupOf(context, job, 0))
+    default:
+      return [groupOf(context, workload, 0)]
+  }
+}
+
+export function isActive({ metadata, status }: Pod): boolean {
+  return !metadata.deletionTimestamp && status?.phase !== 'Succeeded' && status?.phase !== 'Failed'
+}
+
+export function revisionOf({ metadata }: KubeObject): number {
+  return Number(metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0)
+}
+
+/** The newest two revisions, which Undo switches between, and any other that still has pods. */
+function replicaSetGroups(context: ViewContext, deployment: Workload): readonly PodGroup[] {
+  const replicaSets = context.ownedBy<Workload>('ReplicaSet', deployment)
+  const [current, previous] = [...replicaSets].sort((a, b) => revisionOf(b) - revisionOf(a))
+  return replicaSets.flatMap((replicaSet, index) => {
+    const group = groupOf(context, replicaSet, index)
+    if (group.slots.length === 0 && replicaSet !== current && replicaSet !== previous) return []
+    return [{ ...group, revision: revisionOf(replicaSet), isCurrent: replicaSet === current }]
+  })
+}
+
+function groupOf(context: ViewContext, owner: Workload, revisionIndex: number): PodGroup {
+  const pods = context.ownedBy<Pod>('Pod', owner)
+  const slots = slotsOf(context, owner, pods)
+  const revisions = context.ownedBy('ControllerRevision', owner).map(({ metadata }) => metadata.name)
+  const indexOf = ({ metadata }: Pod): number =>
+    revisions.findIndex((name) => name.endsWith(metadata.labels?.['controller-revision-hash'] ?? '?'))
+  const currentIndex = revisions.indexOf(owner.status?.updateRevision ?? '')
+  return {
+    owner: nameOf(owner),
+    images: imagesOf(podSpecOf(owner)),
+    revisionIndex: revisions.length === 0 ? revisionIndex : currentIndex >= 0 ? currentIndex : revisions.length - 1,
+    isCurrent: true,
+    desired: desiredOf(owner),
+    ready:
+      owner.kind === 'Job'
+        ? (owner.status?.succeeded ?? 0)
+        : pods.filter((pod) => isActive(pod) && isPodReady(pod)).length,
+    slots: slots.slice(0, maxSlots).map(
+      ({ key, label, pod }): PodSlot => ({
+        key,
+        label,
+        revisionIndex: pod && revisions.length > 0 ? Math.max(0, indexOf(pod)) : revisionIndex,
+        ...(pod && { pod: context.podSummary(pod) }),
+        ...(pod && revisions.length > 1 && { image: imagesOf(pod.spec).join(', ') }),
+      }),
+    ),
+    omitted: Math.max(0, slots.length - maxSlots),
+  }
+}
+
+type Slot = { readonly key: string; readonly label: string; readonly pod?: Pod | undefined }
+
+function slotsOf(context: ViewContext, owner: Workload, pods: readonly Pod[]): readonly Slot[] {
+  const filled = (pod: Pod, label = ''): Slot => ({ key: pod.metadata.uid ?? '', label, pod })
+  const wanted = Math.min(desiredOf(owner), maxSlots + 1)
+  if (owner.kind === 'DaemonSet') {
+    const onNode = new Map<string, readonly Pod[]>()
+    for (const pod of pods) onNode.set(nodeOf(pod), [...(onNode.get(nodeOf(pod)) ?? []), pod])
+    return context
+      .list<Node>('Node')
+      .flatMap(
+        ({ metadata: { name } }) => onNode.get(name)?.map((pod) => filled(pod, name)) ?? [{ key: name, label: name }],
+      )
+  }
+  if (owner.kind === 'StatefulSet') {
+    const first = owner.spec.ordinals?.start ?? 0
+    const byName = new Map(pods.map((pod) => [pod.metadata.name, pod]))
+    const names = Array.from({ length: wanted }, (_, index) => `${owner.metadata.name}-${first + index}`)
+    return [...new Set([...names, ...byName.keys()])]
+      .sort((a, b) => ordinalOf(a) - ordinalOf(b))
+      .map((name) => ({ key: name, label: name, pod: byName.get(name) }))
+  }
+  const missing = owner.kind === 'Job' ? 0 : Math.max(0, wanted - pods.filter(isActive).length)
+  return [
+    ...pods.map((pod) => filled(pod)),
+    ...Array.from({ length: missing }, (_, index) => ({ key: `${owner.metadata.uid}-${index}`, label: '' })),
+  ]
+}
+
+/** Until it is scheduled, a DaemonSet's pod names its node only in its affinity. */
+function nodeOf({ spec }: Pod): string {
+  const [term] = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? []
+  return spec.nodeName ?? term?.matchFields?.[0]?.values?.[0] ?? ''
+}
+
+function ordinalOf(podName: string): number {
+  return Number(podName.slice(podName.lastIndexOf('-') + 1))
+}
+
+function imagesOf(spec: PodSpec | undefined): readonly string[] {
+  return (spec?.containers ?? []).map(({ image = '' }) => image.replace(/@.*/, '').replace(/^.*\//, ''))
+}

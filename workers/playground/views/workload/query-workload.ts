@@ -1,0 +1,110 @@
+// The model of `workload:NAME`: how do I get the pods that I asked for?
+import { fromLabels, matchesSelector } from '../../../apimachinery/label-selector.ts'
+import { milliValue } from '../../../apimachinery/quantity.ts'
+import { formatMetrics } from '../../../apis/autoscaling/horizontal-pod-autoscaler/metrics-cell.ts'
+import type { HorizontalPodAutoscaler } from '../../../apis/autoscaling/v2-types.ts'
+import type { Pod, Service } from '../../../apis/core/types.ts'
+import type { ViewContent } from '../../../contract/view-models/view-result.ts'
+import type { PodGroup, WorkloadModel, WorkloadState } from '../../../contract/view-models/workload.ts'
+import { trafficTargetsOf } from '../traffic-targets.ts'
+import { nameOf, type ViewContext } from '../view-context.ts'
+import { controllerActions } from './controller-actions.ts'
+import { isActive, podGroups } from './pod-groups.ts'
+import { desiredOf, podSpecOf, templateOf, type Workload, workloadKinds } from './workload.ts'
+
+export function queryWorkload(context: ViewContext, subject: string): ViewContent<WorkloadModel> | undefined {
+  const workload = context.find<Workload>(workloadKinds, subject)
+  if (!workload) return undefined
+  const { kind, metadata, spec, status } = workload
+  const owner = nameOf(workload)
+  const groups = podGroups(context, workload)
+  const labels = templateOf(workload)?.metadata?.labels
+  const services = context
+    .list<Service>('Service', metadata.namespace)
+    .filter((one) => one.spec.selector && matchesSelector(fromLabels(one.spec.selector), labels))
+  const autoscaler = context
+    .list<HorizontalPodAutoscaler>('HorizontalPodAutoscaler', metadata.namespace)
+    .find(({ spec: { scaleTargetRef } }) => scaleTargetRef.kind === kind && scaleTargetRef.name === metadata.name)
+  const uids = new Set([owner.uid, autoscaler?.metadata.uid ?? '', ...groups.map((group) => group.owner.uid)])
+  const counts = {
+    desired: desiredOf(workload),
+    ready: groups.reduce((sum, group) => sum + group.ready, 0),
+    active: context
+      .list<Pod>('Pod', metadata.namespace)
+      .filter((pod) => isActive(pod) && pod.metadata.ownerReferences?.some(({ uid }) => uids.has(uid))).length,
+  }
+  const problem = status?.conditions?.find(
+    ({ type = '', status: value }) => value === 'True' && ['ReplicaFailure', 'Failed'].includes(type),
+  )
+  const [service] = services
+  const model: WorkloadModel = {
+    owner,
+    state: stateOf(workload, groups, counts),
+    problem: problem?.message ?? '',
+    ...counts,
+    containers: (podSpecOf(workload)?.containers ?? []).map(({ name, image = '' }) => ({ name, image })),
+    ...(kind === 'Deployment' && spec.strategy?.type !== 'Recreate' && { limits: limitsOf(workload) }),
+    canUndo: context.ownedBy(kind === 'Deployment' ? 'ReplicaSet' : 'ControllerRevision', workload).length > 1,
+    groups,
+    actions: controllerActions(context, uids, groups),
+    ...(autoscaler && { autoscaler: autoscalerOf(autoscaler) }),
+    ...(service && { service: { ...nameOf(service), endpoints: context.picture.endpoints.of(service).pods } }),
+    ...(kind === 'Job' && {
+      job: { parallelism: spec.parallelism ?? 1, failed: status?.failed ?? 0, backoffLimit: spec.backoffLimit ?? 6 },
+    }),
+    ...(spec.schedule !== undefined && { schedule: spec.schedule }),
+  }
+  return { model, subject: owner, trafficTargets: services.flatMap((one) => trafficTargetsOf(context, one)) }
+}
+
+function stateOf(
+  { kind, spec, status }: Workload,
+  groups: readonly PodGroup[],
+  { desired, ready, active }: Pick<WorkloadModel, 'desired' | 'ready' | 'active'>,
+): WorkloadState {
+  const holds = (type: string): boolean =>
+    status?.conditions?.some((one) => one.type === type && one.status === 'True') ?? false
+  if (spec.paused || spec.suspend) return 'paused'
+  if (kind === 'CronJob') return 'scheduled'
+  if (kind === 'Job') return holds('Complete') ? 'complete' : holds('Failed') ? 'failed' : 'running'
+  if (status?.conditions?.some(({ reason }) => reason === 'ProgressDeadlineExceeded')) return 'stalled'
+  const strategy = (spec.strategy ?? spec.updateStrategy)?.type
+  const hasOldPods = groups.some((group) =>
+    group.slots.some(
+      ({ pod, revisionIndex }) =>
+        pod &&
+        (!group.isCurrent || revisionIndex !== group.revisionIndex) &&
+        (strategy === 'Recreate' || !['terminating', 'failed', 'completed'].includes(pod.look)),
+    ),
+  )
+  if (!hasOldPods) return ready === desired && active === desired ? 'steady' : 'scaling'
+  return strategy === 'Recreate' ? 'recreating' : strategy === 'OnDelete' ? 'waiting-for-delete' : 'rolling'
+}
+
+/** Like ResolveFenceposts: of 3 replicas, 25% is a surge of 1 (rounded up) and 0 unavailable (rounded down). */
+function limitsOf(deployment: Workload): NonNullable<WorkloadModel['limits']> {
+  const replicas = desiredOf(deployment)
+  const pods = (value: number | string = 0): number =>
+    typeof value === 'number' ? value : (Number.parseInt(value, 10) * replicas) / 100
+  const maxSurge = Math.ceil(pods(deployment.spec.strategy?.rollingUpdate?.maxSurge))
+  const maxUnavailable = Math.floor(pods(deployment.spec.strategy?.rollingUpdate?.maxUnavailable))
+  return { maxSurge, maxUnavailable: Math.min(replicas, maxSurge === 0 ? maxUnavailable || 1 : maxUnavailable) }
+}
+
+function autoscalerOf(autoscaler: HorizontalPodAutoscaler): NonNullable<WorkloadModel['autoscaler']> {
+  const { minReplicas = 1, maxReplicas, metrics = [] } = autoscaler.spec
+  const current = autoscaler.status?.currentMetrics ?? []
+  const [target, value] = [metrics[0]?.resource?.target, current[0]?.resource?.current]
+  const load = target?.averageUtilization
+    ? (value?.averageUtilization ?? Number.NaN) / target.averageUtilization
+    : target?.averageValue && value?.averageValue
+      ? milliValue(value.averageValue) / milliValue(target.averageValue)
+      : Number.NaN
+  return {
+    ...nameOf(autoscaler),
+    min: minReplicas,
+    max: maxReplicas,
+    metrics: formatMetrics(metrics, current),
+    ...(Number.isFinite(load) && { load }),
+  }
+}
