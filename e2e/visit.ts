@@ -8,13 +8,15 @@ declare global {
   interface Window {
     /** What src/bridge/scripting.ts offers to scripts. */
     wheelhouse: {
-      chaos(fault: { readonly type: 'power'; readonly machine: string; readonly on: boolean }): Promise<void>
+      chaos(fault: { readonly type: string; readonly [field: string]: unknown }): Promise<void>
       exec(line: string): Promise<number>
+      now(): number
       pause(): Promise<void>
       play(): Promise<void>
       /** Shows a moment, in virtual ms. */
       seek(atMs: number): Promise<number>
       setSpeed(speed: number | 'story'): Promise<void>
+      show(view: string): Promise<void>
       step(): Promise<boolean>
     }
   }

@@ -40,3 +40,7 @@ test('a run, a script or a range of time makes a player with captions', () => {
   expect(optionsOf('?view=editor,terminal', [], '#yaml=a')).toMatchObject({ isPlayer: true, hasCaptions: false })
   expect(optionsOf('?slept=1', [], '#w1:abc')).toMatchObject(noPlayer)
 })
+
+test('focused views keep their order among the panels', () => {
+  expect(optionsOf('?view=workload:dev/shop,terminal', []).view).toEqual(['workload:dev/shop', 'terminal'])
+})

@@ -1,7 +1,14 @@
 // What the widget's address asks for. Whatever is written there, only known values get through.
+import { parseViewName } from '../lesson/view-name.ts'
 
 export const viewable = ['diagram', 'architecture', 'editor', 'terminal', 'objects', 'inspector', 'trace'] as const
-export type Viewable = (typeof viewable)[number]
+/** One of `viewable`, or the name of a focused view. */
+export type Viewable = string
+
+/** A misspelled name with a subject counts too, so that its place shows an error with the valid names. */
+export function isFocusedView(name: string): boolean {
+  return name !== 'diagram' && (name.includes(':') || parseViewName(name) !== undefined)
+}
 
 export type Options = {
   /** The panels, the first of which shows at first. */
@@ -30,7 +37,7 @@ export type Options = {
 export function optionsOf(search: string, languages: readonly string[], hash = ''): Options {
   const query = new URLSearchParams(search)
   const asked = (query.get('view') ?? '').split(/[\s,]+/)
-  const view = viewable.filter((name) => asked.includes(name)).sort((a, b) => asked.indexOf(a) - asked.indexOf(b))
+  const view = [...new Set(asked)].filter((name) => oneOf(name, viewable) !== undefined || isFocusedView(name))
   const speed = Number(query.get('speed') ?? Number.NaN)
   const [from = '', to = '', manifest = '', poster = ''] = ['from', 'to', 'manifest', 'poster'].map(
     (name) => query.get(name) ?? '',

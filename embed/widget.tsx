@@ -11,12 +11,13 @@ import { currentText } from '../src/i18n/text.ts'
 import { usePlayback } from '../src/state/playback.ts'
 import { usePreferences, useTheme } from '../src/state/preferences.ts'
 import { useMedia } from '../src/state/use-media.ts'
+import { viewLabel } from '../src/state/view-label.ts'
 import { LazyBoundary } from '../src/ui/lazy-boundary.tsx'
 import { Menu } from '../src/ui/menu.tsx'
 import { TooltipLayer } from '../src/ui/tooltip-layer.tsx'
 import { useClip } from './clip.ts'
 import { applicationUrl, openInApplication } from './open-in-application.ts'
-import type { Options, Viewable } from './options.ts'
+import { isFocusedView, type Options, type Viewable } from './options.ts'
 
 const Tabs = lazy(async () => ({ default: (await import('../src/ui/tabs.tsx')).Tabs }))
 const Architecture = lazy(async () => ({ default: (await import('./architecture.tsx')).Architecture }))
@@ -25,6 +26,7 @@ const Captions = lazy(async () => ({ default: (await import('./captions.tsx')).C
 const Scrubber = lazy(async () => ({ default: (await import('./player-parts.tsx')).Scrubber }))
 const WidgetMenu = lazy(async () => ({ default: (await import('./widget-menu.tsx')).WidgetMenu }))
 const PosterButton = lazy(async () => ({ default: (await import('./player-parts.tsx')).PosterButton }))
+const WidgetFocusedView = lazy(async () => ({ default: (await import('./focused-view.tsx')).WidgetFocusedView }))
 const Problems = lazy(async () => ({ default: (await import('./player-parts.tsx')).Problems }))
 
 /** The requested views, with the caption, play, a scrubber and one menu below them. */
@@ -37,7 +39,7 @@ export function Widget({ options }: { readonly options: Options }) {
   const { range, hasCaptions, isPoster, problems } = useClip()
   const { view } = options
   const isWide = useMedia('(min-width: 700px)')
-  const diagrams = view.filter((name) => name === 'diagram' || name === 'architecture')
+  const diagrams = view.filter((name) => name === 'diagram' || name === 'architecture' || isFocusedView(name))
   const isSplit = isWide && view.includes('editor') && diagrams.length > 0
   const isFigure = view.join() === 'architecture' && !range
   const isPlaying = usePlayback((playback) => playback.playing)
@@ -131,7 +133,9 @@ function View({ name }: { readonly name: Viewable }) {
   const panel = panels.find((each) => each.name === name)
   return (
     <PanelBoundary key={name}>
-      <Suspense>{panel ? <panel.Panel /> : <Architecture />}</Suspense>
+      <Suspense>
+        {panel ? <panel.Panel /> : isFocusedView(name) ? <WidgetFocusedView name={name} /> : <Architecture />}
+      </Suspense>
     </PanelBoundary>
   )
 }
@@ -141,5 +145,9 @@ function faceOf(name: Viewable, architecture: string): { readonly label: string;
   const panel = panels.find((each) => each.name === name)
   return panel
     ? { label: panel.label(text), icon: panel.icon }
-    : { label: name === 'diagram' ? text.app.panelDiagram : architecture, icon: <ShipWheel aria-hidden="true" /> }
+    : {
+        label:
+          name === 'diagram' ? text.app.panelDiagram : isFocusedView(name) ? viewLabel(name, text.views) : architecture,
+        icon: <ShipWheel aria-hidden="true" />,
+      }
 }

@@ -14,7 +14,12 @@ import './inspector.css'
 /** Everything about the selected thing; about the cluster when nothing is selected. */
 export function InspectorPanel() {
   const target = useSelection((selection) => selection.target)
-  return <div className="inspector">{target && <ViewButtons target={target} />}{target ? <Inspected target={target} /> : <Overview />}</div>
+  return (
+    <div className="inspector">
+      {target && <ViewButtons target={target} />}
+      {target ? <Inspected target={target} /> : <Overview />}
+    </div>
+  )
 }
 
 function Inspected({ target }: { readonly target: Target }) {

@@ -1,7 +1,7 @@
 import type { Inspection } from '../../../workers/contract/inspection.ts'
 import type { ObjectView } from '../../../workers/contract/views.ts'
-import { Explanation } from '../../explain/explanation.tsx'
 import { trafficTarget } from '../../bridge/faults.ts'
+import { Explanation } from '../../explain/explanation.tsx'
 import { useText } from '../../i18n/text.ts'
 import { useCluster, useObject } from '../../state/cluster-store.ts'
 import { inspectTarget } from '../../state/selection.ts'

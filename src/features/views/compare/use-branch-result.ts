@@ -12,7 +12,11 @@ type BranchResult = {
 }
 
 /** Replays another branch in a worker of its own, and keeps it at `atMs`: in its history, or running on past its end. */
-export function useBranchResult({ recording, partedAtMs }: Future, { type, subject }: ViewName, atMs: number): BranchResult {
+export function useBranchResult(
+  { recording, partedAtMs }: Future,
+  { type, subject }: ViewName,
+  atMs: number,
+): BranchResult {
   const [api, setApi] = useState<{ readonly cluster: ClusterApi }>()
   const [result, setResult] = useState<ViewResult>()
   const [progress, setProgress] = useState(0)

@@ -55,7 +55,9 @@ export function TrafficChart({ traffic, atMs, selected, onSelect }: TrafficChart
   }
   const marks = actions.filter((action) => action.atMs >= startMs)
   // Of marks that are close together, only the latest is labeled.
-  const labeled = marks.filter((action, index) => xOf(marks[index + 1]?.atMs ?? Infinity) - xOf(action.atMs) > labelWidth)
+  const labeled = marks.filter(
+    (action, index) => xOf(marks[index + 1]?.atMs ?? Infinity) - xOf(action.atMs) > labelWidth,
+  )
   return (
     <div ref={frame} className="traffic-chart">
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: the failure count is a button that opens the same details. */}
@@ -101,8 +103,16 @@ export function TrafficChart({ traffic, atMs, selected, onSelect }: TrafficChart
         )}
       </svg>
       {labeled.map((action) => (
-        <code key={action.atMs} className="traffic-action-label" style={{ left: Math.min(width - labelWidth, xOf(action.atMs)) }}>
-          {action.text.replace(/^(kubectl|k) /, '').split(' ').slice(0, 2).join(' ')}
+        <code
+          key={action.atMs}
+          className="traffic-action-label"
+          style={{ left: Math.min(width - labelWidth, xOf(action.atMs)) }}
+        >
+          {action.text
+            .replace(/^(kubectl|k) /, '')
+            .split(' ')
+            .slice(0, 2)
+            .join(' ')}
         </code>
       ))}
     </div>

@@ -74,7 +74,12 @@ export function GroupCard({ group, isChild, podSize, maxCells, atMs, failures }:
         anchor={groupAnchor(group)}
         hue={revisionIndex}
         className={slots.length === 0 ? 'is-empty' : ''}
-        name={<>{images.join(', ')}{isChild && <span className="workload-suffix view-note"> {suffix}</span>}</>}
+        name={
+          <>
+            {images.join(', ')}
+            {isChild && <span className="workload-suffix view-note"> {suffix}</span>}
+          </>
+        }
         {...(isChild && { target: { type: 'object', uid: owner.uid } })}
         aside={slots.length > 0 && desired > 0 && <span className="workload-count">{count(ready, desired)}</span>}
       >

@@ -1,0 +1,73 @@
+import { beforeAll, expect, it } from 'vitest'
+import type { WorkloadModel } from '../../../contract/view-models/workload.ts'
+import { TestRun } from '../../saved/testing/test-run.ts'
+
+let run: TestRun
+beforeAll(async () => {
+  run = await TestRun.start(2)
+}, 120_000)
+
+async function model(subject: string) {
+  return (await run.api.view({ type: 'workload', subject })).content?.model as WorkloadModel
+}
+
+const slots = ({ groups }: WorkloadModel) =>
+  groups.map(
+    (group) => `${group.images.join()}: ${group.slots.map(({ label, pod }) => `${label}=${pod?.look}`).join(' ')}`,
+  )
+
+it('shows both revisions of a stuck rollout, and the same model when that moment is rewound to', async () => {
+  await run.sh(`kubectl create deployment web --image=nginx:1.27 --replicas=3; kubectl expose deployment web --port 80
+    kubectl rollout status deployment/web; kubectl set image deployment/web nginx=nginx:1.91; sleep 20`)
+  const atMs = run.frame.headMs
+  const stuck = await model('web')
+  // 25% of 3 replicas is a surge of 1 and no unavailable pod.
+  expect(stuck).toMatchObject({ state: 'rolling', ready: 3, active: 4, limits: { maxSurge: 1, maxUnavailable: 0 } })
+  expect(slots(stuck)).toEqual(['nginx:1.27: =ready =ready =ready', 'nginx:1.91: =backoff'])
+  expect(stuck.service?.endpoints).toHaveLength(3)
+
+  await run.sh('kubectl rollout undo deployment/web; sleep 1')
+  const undone = await model('default/web')
+  expect(undone.groups.map(({ revision, isCurrent }) => [revision, isCurrent])).toEqual([
+    [3, true],
+    [2, false],
+  ])
+  expect(undone.actions).toMatchObject([
+    { controller: 'Deployment', type: 'scale', target: 'nginx:1.91', from: 1, to: 0 },
+    { controller: 'ReplicaSet', type: 'delete', count: 1 },
+  ])
+  const { headMs } = run.frame
+  await run.api.seek(atMs)
+  expect(await model('web')).toEqual(stuck)
+  await run.api.seek(headMs)
+})
+
+it('keeps a place for each ordinal of a StatefulSet and each node of a DaemonSet', async () => {
+  const labels = { app: 'db' }
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'db', image: 'nginx:1.91' }] } }
+  const object = (kind: string, spec: object) =>
+    JSON.stringify({
+      apiVersion: 'apps/v1',
+      kind,
+      metadata: { name: kind.toLowerCase() },
+      spec: { selector: { matchLabels: labels }, template, ...spec },
+    })
+  await run.sh(
+    `echo '${object('StatefulSet', { replicas: 3 })} ${object('DaemonSet', {})}' | kubectl create -f -; sleep 20`,
+  )
+  expect(slots(await model('statefulset'))).toEqual([
+    'nginx:1.91: statefulset-0=backoff statefulset-1=undefined statefulset-2=undefined',
+  ])
+  expect(slots(await model('daemonset'))).toEqual([
+    'nginx:1.91: control-plane=undefined worker-1=backoff worker-2=backoff',
+  ])
+})
+
+it('groups the pods of a CronJob by Job, and has no model for a deleted workload', async () => {
+  await run.sh(`kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- true; sleep 135`)
+  const { groups, schedule } = await model('tick')
+  expect(schedule).toBe('* * * * *')
+  expect(groups.slice(0, 2)).toMatchObject([{ owner: { kind: 'Job' }, ready: 1 }, { ready: 1 }])
+  await run.sh('kubectl delete cronjob tick')
+  expect(await model('tick')).toBeUndefined()
+})
