@@ -47,6 +47,11 @@ export function addRealNode(simulation: Simulation, size: MachineSpec): Machine 
   machine.disk.install('/etc/cni/net.d/00-ptp.conflist', JSON.stringify(cniConfig))
   machine.disk.install('/var/lib/kubelet/config.yaml', kubeletConfig)
   for (const name of ['containerd', 'kubelet'])
-    installService(machine, { name, executable: name, args: [], restartMs: 5000 })
+    installService(machine, {
+      name,
+      executable: name,
+      args: name === 'kubelet' ? ['--kubeconfig=/etc/kubernetes/kubelet.conf'] : [],
+      restartMs: 5000,
+    })
   return machine
 }

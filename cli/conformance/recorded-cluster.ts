@@ -104,7 +104,7 @@ export class RecordedCluster {
     installKubeletKubeconfig(machine)
     machine.disk.install('/var/lib/kubelet/config.yaml', 'syncFrequency: 10s')
     installService(machine, { name: 'containerd', executable: 'containerd', args: [], restartMs: 5000 })
-    const args = [`--hostname-override=${name}`, `--node-ip=${address}`]
+    const args = [`--hostname-override=${name}`, `--node-ip=${address}`, '--kubeconfig=/etc/kubernetes/kubelet.conf']
     installService(machine, { name: 'kubelet', executable: 'kubelet', args, restartMs: 5000 })
   }
 }
