@@ -9,11 +9,14 @@ export async function unpackAndConfigure(
   installer: Installer,
   packages: readonly Package[],
 ): Promise<void> {
+  const added = packages.filter(({ name }) => !installer.find(name))
   for (const one of packages) {
     const before = installer.find(one.name)
     await installer.install(one)
     print(`Unpacking ${one.name} (${one.version})${before ? ` over (${before.version})` : ''} ...`)
   }
+  // Services start after everything is unpacked, so the kubelet has kubeadm's drop-in. An upgrade restarts none.
+  for (const one of added) installer.startService(one)
   print(...packages.map(({ name, version }) => `Setting up ${name} (${version}) ...`))
 }
 

@@ -92,12 +92,10 @@ export class Installer {
     return this.installed.find((one) => fs.access(path) && pathsOf(one).includes(fs.realpath(path)))
   }
 
-  /** An upgrade does not restart the package's service. */
   async install(one: Package): Promise<void> {
     const { host } = this.#invocation
     const fs = host.fs.with({ umask: 0o022 })
     await host.clock.sleep(unpackMs)
-    const isNew = !this.find(one.name)
     for (const [path, entry] of Object.entries(one.files)) {
       const { text, mode = 0o644 } = typeof entry === 'string' ? { text: entry } : entry
       fs.mkdir(text === undefined ? path : dirname(path), { recursive: true })
@@ -107,9 +105,14 @@ export class Installer {
     }
     this.record(one.name, one)
     systemdOf(host)?.reload()
-    if (!isNew || !one.service || this.#format !== 'deb') return
-    enable(fs, one.service)
-    systemdOf(host)?.start(one.service)
+  }
+
+  /** Enables and starts the service of a newly installed package. */
+  startService({ service }: Package): void {
+    const { host } = this.#invocation
+    if (!service || this.#format !== 'deb') return
+    enable(host.fs.with({ umask: 0o022 }), service)
+    systemdOf(host)?.start(service)
   }
 
   remove(one: InstalledPackage, purge: boolean): void {
