@@ -13,6 +13,7 @@ import { measureRaft } from './bench/raft-bench.ts'
 import { measureReopen } from './bench/reopen-bench.ts'
 import { measureScheduler } from './bench/scheduler-bench.ts'
 import { measureSizes } from './bench/size-bench.ts'
+import { measureViews } from './bench/views-bench.ts'
 import { measureVisit } from './bench/visit-bench.ts'
 import { measureWidgets } from './bench/widgets-bench.ts'
 import { measureWorker } from './bench/worker-bench.ts'
@@ -32,6 +33,7 @@ const sources: readonly Source[] = [
   measureWorker,
   measureSizes,
   measurePage,
+  measureViews,
   measureVisit,
   measureCrowd,
   measureWidgets,

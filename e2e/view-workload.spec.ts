@@ -1,5 +1,5 @@
 import { advance, expectViewToFit, showView } from './views.ts'
-import { diagram, exec, expect, test, visit } from './visit.ts'
+import { chooseMenuItem, diagram, exec, expect, test, visit } from './visit.ts'
 
 const shop = `kubectl create deployment shop --image=example/shop:1 --replicas=3
 kubectl expose deployment shop --port 80 --target-port 8080; kubectl rollout status deployment/shop; sleep 3`
@@ -69,4 +69,24 @@ test('the widget shows a focused view', async ({ page, troubles: _ }) => {
   await expect(page.locator('.view-pane')).toContainText('2 of 2 ready', { timeout: 60_000 })
   await page.getByRole('button', { name: 'Scale up' }).click()
   await expect(page.locator('.view-pane')).toContainText('3 of 3 ready')
+})
+
+test('the rollout walkthrough switches to the workload view, and highlights what it names', async ({
+  page,
+  troubles: _,
+}) => {
+  await visit(page)
+  await chooseMenuItem(page, 'Views', 'Let walkthroughs switch views')
+  await exec(page, 'kubectl create deployment web --image=nginx:1.28 --replicas=3; kubectl rollout status deploy/web')
+  await exec(page, 'kubectl set image deployment/web nginx=nginx:1.29; kubectl rollout status deploy/web')
+  await page.getByRole('tab', { name: 'Steps' }).click()
+  const steps = page.getByRole('list', { name: 'Rolling update' }).getByRole('listitem')
+  await steps
+    .getByRole('button', { name: /The current ReplicaSet scales up/ })
+    .first()
+    .click()
+  await expect(page.locator('[data-view="workload:web"] [data-spotlit]', { hasText: 'nginx:1.29' })).toBeVisible()
+  await expectViewToFit(page, [/nginx:1\.28/, /nginx:1\.29/])
+  await steps.first().getByRole('button').first().click()
+  await expect(diagram(page)).toContainText('kube-apiserver')
 })

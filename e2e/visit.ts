@@ -60,7 +60,7 @@ export async function visit(
       // A returning user, whose panels have their tabs. layout.spec.ts opens them from the menu.
       const opened = ['steps', 'inspector', 'objects', 'chaos', 'trace', 'why', 'scheduling', 'relations', 'merge']
       if (localStorage.getItem('wheelhouse.workspace') === null)
-        localStorage.setItem('wheelhouse.workspace', JSON.stringify({ opened }))
+        localStorage.setItem('wheelhouse.workspace', JSON.stringify({ opened, isDiagramPinned: true }))
     },
     { language, theme, motion: 'system' },
   )

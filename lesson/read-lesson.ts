@@ -10,10 +10,11 @@ import { LessonReader } from './lesson-reader.ts'
 import { lessonTopology } from './lesson-topology.ts'
 import { solutionIn } from './published-solution.ts'
 import { readVariables } from './variables.ts'
+import { parseViewName, unknownViewMessage } from './view-name.ts'
 
 const lessonKeys =
   'title description minutes topology workers login troubleshooting domain variables intro steps finish'
-const pageKeys = 'title fault solution wrong hints quiz focus notes explanation'
+const pageKeys = 'title fault solution wrong hints quiz focus view notes explanation'
 
 /** Throws a {@link LessonError} that names the file and the cause. */
 export function readLesson(id: string, files: LessonFiles, seed: number): Lesson {
@@ -129,6 +130,7 @@ function readPage(
       .get('focus')
       .oneOrMore()
       .map((one) => reader.label(one).en),
+    view: ours.get('view').optional(readView),
     notes: markdown('notes'),
     explanation: markdown('explanation'),
   }
@@ -148,4 +150,9 @@ function readQuiz(reader: LessonReader, field: JsonField): Quiz {
   if (answers.length === 0) field.get('answer').fail('is missing')
   const explanation = field.get('explanation').optional((one) => reader.text(one))
   return { question: reader.text(field.get('question')), choices, answers, explanation }
+}
+
+function readView(field: JsonField): string {
+  const name = field.string()
+  return parseViewName(name) ? name : field.fail(unknownViewMessage(name))
 }

@@ -1,6 +1,7 @@
 import { lazy, type ReactNode } from 'react'
 import { Diagram } from '../features/diagram/diagram.tsx'
 import { FlowSurface } from '../features/diagram/viewport/flow-surface.tsx'
+import { useStepView } from '../features/views/use-step-view.ts'
 import { ViewMenu } from '../features/views/view-menu.tsx'
 import { usePlayback } from '../state/playback.ts'
 import { homeView, useShownView } from '../state/shown-view.ts'
@@ -16,6 +17,7 @@ const DiagramTraffic = lazy(async () => ({
 export function MainPane(props: { readonly caption?: ReactNode; readonly controls?: ReactNode }): ReactNode {
   const name = useShownView((shown) => shown.name)
   const hasTraffic = usePlayback((playback) => playback.hasTraffic)
+  useStepView()
   return (
     <Diagram
       surface={FlowSurface}

@@ -83,6 +83,8 @@ function candidates(cluster: ReadonlyMirror, lastId: number): readonly TraceLine
   for (let i = trace.length - 1; i >= Math.max(0, trace.length - mostLooked); i--) {
     const line = trace[i]
     if (!line || line.id <= lastId || !isPresent(line, cluster)) break
+    // The traffic strip reports generated requests.
+    if (line.type === 'message' && /\/(visitors|traffic-client)\b/.test(line.text)) continue
     if (line.root !== 0 || isPaused) found.push(line)
   }
   return found

@@ -1,5 +1,6 @@
 // Which view fills the main pane, and how the user got there.
 import { create } from 'zustand'
+import { changeWorkspace, useWorkspace } from './workspace.ts'
 
 type ShownView = {
   /** As written in `?view=`. It may be invalid, which the pane reports. */
@@ -18,16 +19,23 @@ const maxTrail = 3
 export const useShownView = create<ShownView>(() => ({
   name: homeView,
   trail: [],
-  isPinned: false,
+  isPinned: useWorkspace.getState().isDiagramPinned,
   comparedBranch: '',
 }))
 
 /** Shows a view that the user chose. Any but the diagram stays until the user leaves or unpins it. */
 export function openView(name: string): void {
   const { name: from, trail } = useShownView.getState()
-  if (name === homeView) return useShownView.setState({ name, trail: [], isPinned: false, comparedBranch: '' })
+  if (name === homeView)
+    return useShownView.setState({
+      name,
+      trail: [],
+      isPinned: useWorkspace.getState().isDiagramPinned,
+      comparedBranch: '',
+    })
   const path = [...trail, from].filter((one) => one !== homeView)
-  const known = path.indexOf(name)
+  // Going from one pod to another, say, is a step sideways and not a level deeper.
+  const known = path.findIndex((one) => one.split(':')[0] === name.split(':')[0])
   useShownView.setState({ name, trail: known < 0 ? path.slice(-maxTrail) : path.slice(0, known), isPinned: true })
 }
 
@@ -46,6 +54,7 @@ export function suggestView(name: string): void {
 
 export function pinView(isPinned: boolean): void {
   useShownView.setState({ isPinned })
+  if (!isPinned || useShownView.getState().name === homeView) changeWorkspace({ isDiagramPinned: isPinned })
 }
 
 export function compareBranch(comparedBranch: string): void {

@@ -21,6 +21,8 @@ export type Workspace = {
   readonly grouping: Grouping
   /** Whether the diagram shows health checks, leases, system pods and component counters. */
   readonly showsSystem: boolean
+  /** Walkthroughs do not replace the diagram with a focused view. */
+  readonly isDiagramPinned: boolean
   /** Only the diagram is shown. */
   readonly isStage: boolean
   /** The tab of the phone layout; `diagram` or a panel's name. */
@@ -45,6 +47,7 @@ export const useWorkspace = create<Workspace>(() => ({
   bottomSize: undefined,
   grouping: 'machine',
   showsSystem: false,
+  isDiagramPinned: false,
   isStage: false,
   phone: 'diagram',
   ...read(),
@@ -104,6 +107,7 @@ function read(): Partial<Workspace> {
       ...(typeof isBottomOpen === 'boolean' && { isBottomOpen }),
       ...(typeof rightSize === 'number' && { rightSize: Math.min(Math.max(rightSize, 240), 1400) }),
       showsSystem: stored['showsSystem'] === true,
+      isDiagramPinned: stored['isDiagramPinned'] === true,
       ...(isGrouping(grouping) && { grouping }),
       ...(typeof bottomSize === 'number' &&
         bottomSize !== minDefaultBottomSize && { bottomSize: Math.min(Math.max(bottomSize, 100), 1000) }),

@@ -37,6 +37,8 @@ export type LessonPage = {
   readonly quizzes: readonly Quiz[]
   /** `worker-1`, `worker-1/kubelet`, `etcd` or `Pod/web`. */
   readonly focus: readonly string[]
+  /** The name of the view to show. */
+  readonly view?: string | undefined
   readonly notes: LessonText | undefined
   readonly explanation: LessonText | undefined
 }

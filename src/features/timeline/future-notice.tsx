@@ -5,7 +5,6 @@ import { useLateText } from '../../i18n/late-text.ts'
 import { useConnection } from '../../state/connection.ts'
 import { dismissNotice, useFutures } from '../../state/futures.ts'
 import { timeText } from '../../state/time-text.ts'
-import { openOverlay } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { compareWith } from './compared.ts'
@@ -39,13 +38,7 @@ export function FutureNotice() {
       </span>
       {notice.type !== 'returned' && (
         <>
-          <Button
-            size="small"
-            onClick={() => {
-              compareWith(kept.name)
-              openOverlay('compare')
-            }}
-          >
+          <Button size="small" onClick={() => compareWith(kept.name)}>
             {text.compare}
           </Button>
           <Button size="small" onClick={() => void returnTo(kept)}>

@@ -2,7 +2,6 @@ import { GitBranch } from 'lucide-react'
 import { returnTo } from '../../bridge/fork.ts'
 import { useLateText } from '../../i18n/late-text.ts'
 import { dropFuture, useFutures } from '../../state/futures.ts'
-import { openOverlay } from '../../state/workspace.ts'
 import { Menu } from '../../ui/menu.tsx'
 import { compareWith } from './compared.ts'
 
@@ -27,10 +26,7 @@ export function FuturesMenu() {
           name: `compare ${future.name}`,
           label: text.compareWith(future.name),
           disabled: future.outcome === undefined,
-          onSelect: () => {
-            compareWith(future.name)
-            openOverlay('compare')
-          },
+          onSelect: () => compareWith(future.name),
         },
         {
           name: `drop ${future.name}`,

@@ -122,7 +122,7 @@ function Breadcrumb() {
   const trail = useShownView((shown) => shown.trail)
   return (
     <nav className="view-breadcrumb" aria-label={text.breadcrumb}>
-      {[homeView, ...trail].map((name) => (
+      {[homeView, ...trail.slice(-1)].map((name) => (
         <Button key={name} size="small" variant="quiet" icon={<ChevronLeft />} onClick={() => openView(name)}>
           <span>{viewLabel(name, labels)}</span>
         </Button>

@@ -32,11 +32,16 @@ export function ViewMenu(): ReactNode {
           checked: name === shown,
           onSelect: () => openView(name),
         })),
-        { name: 'follow', label: text.followSteps, checked: !isPinned, onSelect: () => pinView(!isPinned) },
+        {
+          name: 'follow',
+          label: text.followSteps,
+          isToggle: true,
+          checked: !isPinned,
+          onSelect: () => pinView(!isPinned),
+        },
       ]}
-    >
-      <span aria-hidden="true">{text.menu}</span>
-    </Menu>
+      isLabeled
+    />
   )
 }
 

@@ -10,6 +10,7 @@ import { firstChangeMs, replay } from './page-actions.ts'
 import { usePlayer } from './player-store.ts'
 import { QuizForm } from './quiz-form.tsx'
 import { useFocus } from './use-focus.ts'
+import { usePageView } from './use-page-view.ts'
 
 export type PageProps = { readonly lesson: Lesson; readonly attempt: Attempt; readonly page: LessonPage }
 
@@ -24,6 +25,7 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
   const lastHint = useScrollTo<HTMLDivElement>(hints.length)
   const feedback = useScrollTo<HTMLDivElement>(result)
   useFocus(page.focus)
+  usePageView(page.view)
   return (
     <>
       <Markdown text={page.text} />

@@ -25,8 +25,13 @@ export function CompareMenu({ hasAction }: { readonly hasAction: boolean }): Rea
   ]
   if (items.length === 0) return null
   return (
-    <Menu label={text.compare} icon={<Columns2 />} align="end" className="ui-button is-normal is-small" items={items}>
-      <span aria-hidden="true">{text.compare}</span>
-    </Menu>
+    <Menu
+      label={text.compare}
+      icon={<Columns2 />}
+      align="end"
+      className="ui-button is-normal is-small"
+      items={items}
+      isLabeled
+    />
   )
 }

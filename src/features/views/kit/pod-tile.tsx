@@ -124,7 +124,7 @@ function lookOf({ look, isReady }: PodSummary): PodLook {
   return look === 'ready' && !isReady ? 'running' : look
 }
 
-/** Without the ReplicaSet's hash: `shop-7d876db474-k2x7p` becomes `shop-k2x7p`. */
+/** Without the ReplicaSet's hash or the CronJob's time: `shop-7d876db474-k2x7p` becomes `shop-k2x7p`. */
 export function shortName(podName: string): string {
-  return podName.replace(/-[b-df-hj-np-tv-z2-9]{6,10}(-[a-z0-9]{5})$/, '$1')
+  return podName.replace(/-(?:[b-df-hj-np-tv-z2-9]{6,10}|\d{8})(-[a-z0-9]{5})$/, '$1')
 }

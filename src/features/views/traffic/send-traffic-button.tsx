@@ -29,8 +29,13 @@ export function SendTrafficButton({ targets }: { readonly targets: readonly stri
     onSelect: () => setTraffic(target, defaultRequestsPerSecond),
   }))
   return (
-    <Menu label={text.send} icon={<Activity />} align="end" className="ui-button is-primary is-small" items={items}>
-      <span aria-hidden="true">{text.send}</span>
-    </Menu>
+    <Menu
+      label={text.send}
+      icon={<Activity />}
+      align="end"
+      className="ui-button is-primary is-small"
+      items={items}
+      isLabeled
+    />
   )
 }

@@ -1,4 +1,3 @@
-import { ChevronDown } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import type { TrafficModel, TrafficRequest } from '../../../../workers/contract/traffic.ts'
 import { classNames } from '../../../ui/class-names.ts'
@@ -44,7 +43,6 @@ export function TrafficStrip({ traffic, atMs, isSlim = false }: TrafficStripProp
       {canChange ? (
         <Menu label={text.rateMenu} className="traffic-title" items={items}>
           {title}
-          <ChevronDown aria-hidden="true" />
         </Menu>
       ) : (
         <span className="traffic-title">{title}</span>

@@ -30,7 +30,7 @@ export function layOutWorkload({ width, height }: Size, slotCounts: readonly num
     const podSize = rowsFit ? 'row' : slots <= 8 ? 'chip' : 'cell'
     return { arrangement: 'list', podSize, isLow: needed(heights.owner, heights.group) > height }
   }
-  const arrangement = height >= 268 && width >= 620 ? 'stacked' : width >= 860 ? 'beside' : 'compact'
+  const arrangement = height >= 268 && width >= 620 ? 'stacked' : width >= 820 ? 'beside' : 'compact'
   const available = width - 24 - (arrangement === 'beside' ? ownerWidth : 0)
   const fits = (podWidth: number): boolean =>
     slotCounts.reduce((sum, count) => sum + Math.max(widths.emptyGroup, count * podWidth + widths.group), 0) <=

@@ -79,7 +79,7 @@ export const workloadText: ViewTexts<typeof en> = {
     noPodHere: '파드 없음',
     endpoints: (count) => `엔드포인트 ${count}개`,
     routesTo: (service, pod) => josa`${service} 서비스가 ${pod}로 요청을 보냅니다.`,
-    controller: (kind) => (kind === 'HorizontalPodAutoscaler' ? '오토스케일러' : `${kindName(kind)} 컨트롤러`),
+    controller: (kind) => (kind === 'HorizontalPodAutoscaler' ? '오토스케일러:' : `${kindName(kind)} 컨트롤러:`),
     scales: (target, from, to) => josa`${target}를 ${from}개에서 ${to}개로 조정`,
     creates: (count) => `파드 ${count}개 생성`,
     deletes: (count) => `파드 ${count}개 삭제`,

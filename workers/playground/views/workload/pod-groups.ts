@@ -81,9 +81,9 @@ function slotsOf(context: ViewContext, owner: Workload, pods: readonly Pod[]): r
     for (const pod of pods) onNode.set(nodeOf(pod), [...(onNode.get(nodeOf(pod)) ?? []), pod])
     return context
       .list<Node>('Node')
-      .flatMap(
-        ({ metadata: { name } }) => onNode.get(name)?.map((pod) => filled(pod, name)) ?? [{ key: name, label: name }],
-      )
+      .map(({ metadata }) => metadata.name)
+      .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+      .flatMap((name) => onNode.get(name)?.map((pod) => filled(pod, name)) ?? [{ key: name, label: name }])
   }
   if (owner.kind === 'StatefulSet') {
     const first = owner.spec.ordinals?.start ?? 0

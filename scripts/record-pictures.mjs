@@ -1,0 +1,149 @@
+// Records the pictures of the manual and the README's animation from the production build.
+//   npm run build && node scripts/record-pictures.mjs [views] [page] [demo]
+import { spawn } from 'node:child_process'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { chromium, expect } from '@playwright/test'
+import { chromiumArgs, findChromium } from './chromium.mjs'
+import { encodeGif } from './encode-gif.mjs'
+
+const address = 'http://127.0.0.1:4189/'
+const directory = 'docs/pictures'
+const viewport = { width: 1280, height: 680 }
+const shop = readFileSync('public/manifests/small-shop.yaml', 'utf8')
+const traffic = { type: 'traffic', target: 'service/default/shop', perSecond: 10 }
+
+// The commands in this file run in the simulated terminal.
+const uploads = `apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: uploads}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: site, labels: {app: site}}
+spec:
+  volumes: [{name: files, persistentVolumeClaim: {claimName: uploads}}]
+  initContainers: [{name: prepare, image: busybox, command: ["true"]}]
+  containers:
+    - name: server
+      image: nginx
+      resources: {requests: {cpu: 100m, memory: 32Mi}, limits: {memory: 64Mi}}
+      volumeMounts: [{name: files, mountPath: /data}]
+      readinessProbe: {httpGet: {port: 80}}
+    - {name: backup, image: busybox, command: [sleep, 1d], volumeMounts: [{name: files, mountPath: /source}]}
+`
+const report = `apiVersion: v1
+kind: Pod
+metadata: {name: report}
+spec: {containers: [{name: report, image: nginx, resources: {requests: {cpu: 1750m}}}]}
+`
+const applying = (manifest) => `kubectl apply -f - <<'END'\n${manifest}END`
+
+/** The view, and the commands that lead to its picture. */
+const scenes = [
+  ['service:shop', ''],
+  ['pod:site', `${applying(uploads)}\nkubectl wait pod/site --for=condition=Ready; sleep 20`],
+  ['storage:uploads', ''],
+  ['node:worker-1', ''],
+  ['etcd', ''],
+  ['scheduler:report', `${applying(report)}\nsleep 5`],
+  ['apiserver', 'kubectl create configmap settings --from-literal=theme=dark; sleep 1'],
+  ['workload:shop', 'kubectl set image deployment/shop shop=example/shop:2; sleep 18'],
+  ['apply:deployment/shop', `kubectl scale deployment shop --replicas=5\n${applying(shop.replace('200m', '250m'))}`],
+]
+
+const recorders = { views: recordViews, page: recordPage, demo: recordDemo }
+const requested = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(recorders)
+const browser = await chromium.launch({
+  executablePath: findChromium(),
+  args: [...chromiumArgs, '--disable-lcd-text', '--font-render-hinting=none'],
+})
+const server = spawn(process.execPath, ['scripts/serve.mjs', 'dist', '/', new URL(address).port], { stdio: 'ignore' })
+try {
+  mkdirSync(directory, { recursive: true })
+  for (const name of requested) await recorders[name]()
+} finally {
+  server.kill()
+  await browser.close()
+}
+
+async function recordViews() {
+  const { page, call, run } = await open('?seed=1')
+  await run(`${applying(shop)}\nkubectl rollout status deployment/shop; sleep 3`)
+  await call('chaos', traffic)
+  await run('sleep 30')
+  for (const [view, commands] of scenes) {
+    if (commands) await run(commands)
+    await call('show', 'diagram')
+    await call('show', view)
+    await page.locator('.view-stage').waitFor()
+    await page.waitForTimeout(1200)
+    await page.locator('.view-pane').screenshot({ path: `${directory}/${view.replace(/:.*/, '')}.png` })
+  }
+}
+
+async function recordPage() {
+  const first = await open('')
+  await first.page.locator('.traffic').waitFor()
+  await first.page.waitForTimeout(3000)
+  await first.page.screenshot({ path: `${directory}/first-screen.png` })
+  const lesson = await open('?lesson=rolling-update&seed=1')
+  await lesson.page.getByText('3 of 3 ready').first().waitFor()
+  await lesson.run('kubectl set image deployment/web nginx=nginx:1.28; sleep 2')
+  await lesson.page.waitForTimeout(1500)
+  await lesson.page.screenshot({ path: `${directory}/lesson.png` })
+}
+
+/** The ships, a rollout that drops requests, and the same rollout with a readiness probe beside it. */
+async function recordDemo() {
+  const { page, call, run } = await open('?seed=1')
+  const frames = []
+  const capture = async (count, stepMs, delayMs) => {
+    for (let index = 0; index < count; index++) {
+      await call('seek', (await call('now')) + stepMs)
+      await page.waitForTimeout(700)
+      frames.push({ png: await page.locator('#diagram').screenshot(), delayMs })
+    }
+  }
+  await run(
+    `${applying(shop.replace(/ +# Gets requests.*?periodSeconds: 2\n/s, ''))}\nkubectl rollout status deploy/shop`,
+  )
+  await run('sleep 3')
+  await call('chaos', traffic)
+  await run('sleep 20')
+  await page.addStyleTag({ content: '.diagram-bar { display: none }' })
+  await capture(1, 100, 2000)
+  await call('show', 'workload:shop')
+  await capture(6, 230, 200)
+  await run('kubectl set image deployment/shop shop=example/shop:2')
+  await capture(22, 530, 260)
+  await page.getByRole('button', { name: 'Compare' }).click()
+  await page.getByRole('menuitem').first().click()
+  await page.locator('.comparison .view-stage').nth(1).waitFor()
+  await run(`cat > with-probe.yaml <<'END'\n${shop.replace('shop:1', 'shop:2')}END`)
+  await run('kubectl apply -f with-probe.yaml')
+  await capture(24, 1030, 280)
+  await capture(1, 1030, 3000)
+  writeFileSync('docs/demo.gif', encodeGif(frames))
+}
+
+async function open(query) {
+  const page = await browser.newPage({ viewport, colorScheme: 'light', locale: 'en-US', serviceWorkers: 'block' })
+  page.setDefaultTimeout(120_000)
+  await expect(() => page.goto(address + query)).toPass({ timeout: 30_000 })
+  await page.waitForFunction(() => window.wheelhouse)
+  const call = (method, ...args) =>
+    page.evaluate(([name, values]) => window.wheelhouse[name](...values), [method, args])
+  /** Runs a line, and pauses as soon as it has finished. */
+  const run = (line) =>
+    page.evaluate(async (text) => {
+      const { exec, pause, play, setSpeed } = window.wheelhouse
+      await setSpeed(text.includes('sleep') ? 10 : 1)
+      const result = exec(text)
+      await play()
+      const exitCode = await result
+      await pause()
+      if (exitCode !== 0) throw new Error(`exit code ${exitCode}: ${text}`)
+    }, line)
+  return { page, call, run }
+}
