@@ -3,6 +3,7 @@ import { releaseOf } from '../apimachinery/release.ts'
 import { flagTable } from '../lib/flags/flag-table.ts'
 import { type Flags, type FlagTable, parseLine, unsupportedFlags } from '../lib/flags/pflag.ts'
 import type { Host } from '../simulation/host.ts'
+import { featureGateError } from './feature-gates.ts'
 import { klog } from './klog.ts'
 import { UsageError } from './run.ts'
 
@@ -46,12 +47,18 @@ export async function parseWithCatalog(host: Host, spec: ComponentFlags): Promis
       `"${name}" does not take any arguments, got [${args.map((arg) => JSON.stringify(arg)).join(' ')}]`,
     )
   for (const flag of unsupportedFlags(table, flags)) {
+    if (flag === 'feature-gates' && name !== 'etcd' && holdsAlready(flags.string(flag))) continue
     const feature = catalog.features?.[flag]
     if (feature) throw new UsageError(`--${flag}: ${feature} is not supported in this simulation`)
     throw new UsageError(`--${flag} is not supported in this simulation`)
   }
   for (const flag of Object.keys(harmless)) if (flags.has(flag)) warn(`Flag --${flag} has no effect in this simulation`)
   return flags
+}
+
+function holdsAlready(gates: string): boolean {
+  const settings = gates.split(',').map((pair) => pair.trim().split('=') as [string, string])
+  return featureGateError(settings) === undefined
 }
 
 function usage({ name, implemented }: ComponentFlags, { harmless, help = {} }: FlagCatalog): string {

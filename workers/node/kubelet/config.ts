@@ -4,12 +4,14 @@ import type { Taint } from '../../apis/core/types.ts'
 import { readYaml } from '../../client-go/read-yaml.ts'
 import { failConfig } from '../../component-base/run.ts'
 import { containerdEndpoint } from '../../lib/cri-endpoint.ts'
-import type { Flags } from '../../lib/flags/pflag.ts'
+import { type Flags, parseDuration } from '../../lib/flags/pflag.ts'
 import type { Host } from '../../simulation/host.ts'
 import { type EvictionConfig, evictionConfig } from './eviction/eviction-config.ts'
 import { overriddenFields } from './flags.ts'
 
 export type KubeletConfig = {
+  /** The file's fields, with those that flags override. */
+  readonly fields: Readonly<Record<string, unknown>>
   readonly nodeName: string
   readonly nodeIp: string
   readonly kubeconfig: string
@@ -50,7 +52,10 @@ export async function loadConfig(host: Host, flags: Flags): Promise<KubeletConfi
   const file = { ...(await readConfiguration(host, flags.string('config'))), ...overriddenFields(flags) }
   const authentication = file['authentication'] as Authentication | undefined
   const text = (key: string, otherwise: string) => (typeof file[key] === 'string' ? (file[key] as string) : otherwise)
+  const maxPods = Number(file['maxPods']) || 110
+  const podsByCores = Number(file['podsPerCore']) * Math.floor(host.machine.cpuMillis / 1000)
   return {
+    fields: file,
     nodeName: flags.string('hostname-override') || host.hostname.toLowerCase(),
     nodeIp: flags.string('node-ip') || host.machine.address,
     kubeconfig: flags.string('kubeconfig'),
@@ -74,7 +79,7 @@ export async function loadConfig(host: Host, flags: Flags): Promise<KubeletConfi
       ? taintsOf(flags.all('register-with-taints').join())
       : taintList(file['registerWithTaints']),
     isCloudExternal: flags.string('cloud-provider') === 'external',
-    maxPods: typeof file['maxPods'] === 'number' ? file['maxPods'] : 110,
+    maxPods: Math.min(maxPods, podsByCores || maxPods),
     serializeImagePulls: file['serializeImagePulls'] !== false,
     nodeStatusUpdateMs: durationMs(file['nodeStatusUpdateFrequency'], 10_000),
     nodeStatusReportMs: durationMs(file['nodeStatusReportFrequency'], 300_000),
@@ -91,7 +96,7 @@ async function readConfiguration(host: Host, path: string): Promise<Readonly<Rec
   if (content === undefined) return {}
   const value = await readYaml(host, content)
   if (typeof value !== 'object' || value === null || Array.isArray(value))
-    throw new Error(`failed to load kubelet config file, path: ${path}, error: it is no KubeletConfiguration`)
+    throw new Error(`failed to load kubelet config file, path: ${path}, error: it is not a KubeletConfiguration`)
   return value as Readonly<Record<string, unknown>>
 }
 
@@ -124,12 +129,7 @@ function stringMap(value: unknown): Record<string, string> {
   return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, String(one)]))
 }
 
-/** `10s`, `5m0s`, `1h`. */
+/** Zero means the default, as upstream. */
 function durationMs(value: unknown, otherwise: number): number {
-  if (typeof value !== 'string') return otherwise
-  const units: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1_000, ms: 1 }
-  let total = 0
-  for (const [, amount, unit] of value.matchAll(/([\d.]+)(ms|h|m|s)/g))
-    total += Number(amount) * (units[unit ?? ''] ?? 0)
-  return total > 0 ? total : otherwise
+  return (typeof value === 'string' && parseDuration(value)) || otherwise
 }

@@ -11,11 +11,12 @@ const overrides =
   eviction-hard eviction-max-pod-grace-period:int eviction-pressure-transition-period:duration eviction-soft
   eviction-soft-grace-period:map fail-swap-on:bool=true kube-reserved:map max-pods:int=110
   node-status-update-frequency:duration=10s pod-manifest-path rotate-server-certificates:bool
-  serialize-image-pulls:bool=true sync-frequency:duration=1m system-reserved:map tls-cert-file tls-private-key-file`)
+  serialize-image-pulls:bool=true sync-frequency:duration=1m system-reserved:map tls-cert-file tls-private-key-file
+  enable-debugging-handlers:bool=true healthz-bind-address healthz-port:int=10248 pods-per-core:int read-only-port:int`)
 
 const implemented = {
   ...overrides,
-  ...flagTable(`anonymous-auth:bool=true bootstrap-kubeconfig cert-dir=/var/lib/kubelet/pki client-ca-file cloud-provider
+  ...flagTable(`authorization-mode anonymous-auth:bool=true bootstrap-kubeconfig cert-dir=/var/lib/kubelet/pki client-ca-file cloud-provider
     config=/var/lib/kubelet/config.yaml hostname-override kubeconfig node-ip node-labels:list
     register-with-taints:list`),
 }
@@ -58,6 +59,7 @@ export function overriddenFields(flags: Flags): Record<string, unknown> {
         flags,
         name,
       )
+  if (flags.has('authorization-mode')) fields['authorization'] = { mode: flags.string('authorization-mode') }
   return fields
 }
 

@@ -88,6 +88,8 @@ export const kubelet: Program = component(async (host) => {
     runtimeOf: (pod) => runtime.get(pod.metadata.uid ?? ''),
     statusOf: (pod) => parts.statuses.get(pod.metadata.uid ?? '') ?? pod.status,
     nodeName: config.nodeName,
+    config,
+    client: parts.client,
   })
   klog(host, 'I', 'server.go:1262', 'Started kubelet', {})
   if (tls.certificate === undefined) {
@@ -234,7 +236,7 @@ function assemble(host: Host, config: KubeletConfig, kubeconfig: ClientConfig) {
     const node = { reference: { kind: 'Node', name: config.nodeName } }
     recorder.event(node, 'Warning', 'EvictionThresholdMet', `Attempting to reclaim ${resource}`)
   })
-  return { manager, factory, nodeStatus, runtime, informers, cri, statuses }
+  return { manager, factory, nodeStatus, runtime, informers, cri, statuses, client }
 }
 
 async function introduceStorage(host: Host, client: RestClient, node: Node | undefined): Promise<void> {

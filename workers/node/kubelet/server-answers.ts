@@ -10,11 +10,24 @@ import type { ServerSources } from './server-sources.ts'
 
 type Exchange = ServerExchange<Kubelet>
 
+const debuggingPaths = /^\/(attach|configz|containerLogs|debug|exec|logs|portForward|run|runningpods)\b/
+/** The rest of the real kubelet's endpoints. */
+const unsupportedPaths = /^\/(checkpoint|debug|flagz|logs|metrics\/(cadvisor|probes|slis)|runningpods|statusz)\b/
+
 export function answer(host: Host, cri: CriClient, sources: ServerSources, exchange: Exchange): void {
   const [path = '', query = ''] = exchange.request.path.split('?')
   const parts = path.split('/').slice(1).map(decodeURIComponentSafely)
   const options = readQuery(query)
+  if (sources.config.fields['enableDebuggingHandlers'] === false && debuggingPaths.test(path))
+    return exchange.respond(refusal(405, 'Debug endpoints are disabled.'))
+  if (unsupportedPaths.test(path))
+    return exchange.respond(refusal(501, `the kubelet's ${path} is not supported in this simulation`))
   switch (parts[0]) {
+    case 'configz':
+      return host.spawn(async () => {
+        const { withDefaults } = await host.load(() => import('./config-fields.ts'))
+        exchange.respond(ok({ kubeletconfig: withDefaults(sources.config.fields) }))
+      })
     case 'containerLogs':
       return containerLogs(host, cri, sources, exchange, parts, options)
     case 'exec':
@@ -32,6 +45,11 @@ export function answer(host: Host, cri: CriClient, sources: ServerSources, excha
         exchange.respond(await answerOf(summary(host, cri, sources)))
       })
     case 'metrics':
+      if (!parts[1])
+        return host.spawn(async () => {
+          const { kubeletMetrics } = await host.load(() => import('./server-metrics.ts'))
+          exchange.respond(ok(kubeletMetrics(sources)))
+        })
       if (parts[1] !== 'resource') return exchange.respond(refusal(404, '404 page not found'))
       return host.spawn(async () => {
         const { resourceMetrics } = await host.load(() => import('./resource-usage.ts'))

@@ -1,4 +1,4 @@
-// The kubelet's own server on port 10250: logs, commands, the pods it knows, what they use; and /healthz on 10248.
+// The kubelet's own server on port 10250: logs, commands, the pods it knows, what they use; /healthz on 10248; and the read-only port.
 
 import { acceptHandshake } from '../../component-base/handshake.ts'
 import { klog } from '../../component-base/klog.ts'
@@ -12,13 +12,21 @@ import type { ServerTls } from './tls/server-tls.ts'
 import { isAuthenticated } from './tls/server-tls.ts'
 
 export function serveKubelet(host: Host, cri: CriClient, tls: ServerTls, sources: ServerSources): void {
-  host.network.listen<Http>(
-    'http',
-    10248,
-    (exchange) =>
-      exchange.respond({ status: exchange.request.path === '/healthz' ? 200 : 404, headers: {}, body: 'ok' }),
-    '127.0.0.1',
-  )
+  const { healthzPort = 10248, healthzBindAddress, readOnlyPort } = sources.config.fields
+  if (healthzPort)
+    host.network.listen<Http>(
+      'http',
+      Number(healthzPort),
+      (exchange) =>
+        exchange.respond({ status: exchange.request.path === '/healthz' ? 200 : 404, headers: {}, body: 'ok' }),
+      (healthzBindAddress as string | undefined) || '127.0.0.1',
+    )
+  for (const port of [10250, Number(readOnlyPort)])
+    if (port)
+      host.network.listen<Http>('http', port, async (exchange) => {
+        const { serveHttp } = await host.load(() => import('./server-http.ts'))
+        await serveHttp(host, cri, sources, exchange, port === 10250 ? tls : undefined)
+      })
   const answers = new Late(host, () => import('./server-answers.ts'))
   host.network.listen<Kubelet>('kubelet', 10250, (exchange) => {
     if (!acceptHandshake(host, exchange, tls.certificate)) return

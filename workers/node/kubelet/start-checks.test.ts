@@ -92,6 +92,40 @@ it.each([
   expect(await start([...flags, ...more], files)).toEqual({ code: 1, problem })
 })
 
+it.each([
+  ['syncFrequency: soon', 'time: invalid duration "soon"'],
+  ['syncFrequency: "10"', 'time: missing unit in duration "10"'],
+  ['readOnlyPort: "1"', 'KubeletConfiguration.readOnlyPort of type int32'],
+  ['readOnlyPort: 70000', 'readOnlyPort (--read-only-port) 70000 must be between 0 and 65535'],
+  ['featureGates: {NoSuchGate: true}', 'unrecognized feature gate: NoSuchGate'],
+  ['featureGates: {MemoryQoS: true}', 'feature gate MemoryQoS=true is not supported in this simulation'],
+  ['cpuManagerPolicy: static', 'cpuManagerPolicy is not supported in this simulation'],
+  ['registerNode: false', 'registerNode is not supported in this simulation'],
+  ['authorization: {mode: RBAC}', 'unknown authorization mode RBAC'],
+])('rejects the field %s', async (line, problem) => {
+  expect(await start(flags, { [configFile]: config + line })).toEqual({
+    code: 1,
+    problem: expect.stringContaining(problem),
+  })
+})
+
+it('accepts the zero values that kubeadm writes, and warns of fields without effect', async () => {
+  const fields = `shutdownGracePeriod: 0s
+crashLoopBackOff: {}
+port: 10250
+featureGates: {SidecarContainers: true, MemoryQoS: false}
+eventRecordQPS: 5
+maxPod: 3`
+  const { code, problem } = await start([...flags, '--feature-gates=SidecarContainers=true'], {
+    [configFile]: config + fields,
+  })
+  expect(code).toBeUndefined()
+  expect(problem.match(/Field \w+ has no effect|unknown field \S+/g)).toEqual([
+    'Field eventRecordQPS has no effect',
+    'unknown field "maxPod"',
+  ])
+})
+
 it('gives up where no container runtime runs', async () => {
   const { code, problem } = await start(flags, {}, false)
   expect(problem).toMatch(/^failed to run Kubelet: validate service connection: .*connect: no such file or directory"$/)

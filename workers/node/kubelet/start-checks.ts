@@ -10,6 +10,7 @@ import type { Flags } from '../../lib/flags/pflag.ts'
 import { readCertificate } from '../../lib/x509/certificate.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { KubeletConfig } from './config.ts'
+import { reviewFields, typeError } from './config-fields.ts'
 import { CriClient } from './cri-client.ts'
 import { kubeletMinor } from './flags.ts'
 import { startLegacyRuntime } from './legacy-runtime.ts'
@@ -38,42 +39,24 @@ function notAnObject(value: unknown): string {
   return `couldn't get version/kind; json parse error: json: cannot unmarshal ${type} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`
 }
 
-/** Types of the fields that are acted on here; what is not known is left out, as the original does it. */
-const fieldTypes: Readonly<Record<string, string>> = {
-  clusterDNS: '[]string',
-  clusterDomain: 'string',
-  maxPods: 'int32',
-  registerWithTaints: '[]v1.Taint',
-  serializeImagePulls: 'bool',
-  staticPodPath: 'string',
-}
-
 function decodeProblem(value: object): string | undefined {
   const { apiVersion = '', kind = '' } = value as Readonly<Record<string, unknown>>
   if (kind === '') return `Object 'Kind' is missing in '${JSON.stringify(value)}'`
   if (kind !== 'KubeletConfiguration' || apiVersion !== 'kubelet.config.k8s.io/v1beta1')
     return `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/kubelet/apis/config/scheme/scheme.go:33"`
-  for (const [field, type] of Object.entries(fieldTypes)) {
-    const found = jsonType((value as Readonly<Record<string, unknown>>)[field])
-    if (found !== undefined && found !== jsonTypeOf(type))
-      return `json: cannot unmarshal ${found} into Go struct field KubeletConfiguration.${field} of type ${type}`
-  }
-  return undefined
+  return typeError(value as Readonly<Record<string, unknown>>)
 }
 
-function jsonType(value: unknown): string | undefined {
-  if (value === undefined || value === null) return undefined
-  if (typeof value === 'boolean') return 'bool'
-  return Array.isArray(value) ? 'array' : typeof value
-}
-
-function jsonTypeOf(type: string): string {
-  if (type.startsWith('[]')) return 'array'
-  return type === 'int32' ? 'number' : type
+/** Logs the fields that have no effect. */
+function checkFields(host: Host, { fields }: KubeletConfig): void {
+  const { error, warnings } = reviewFields(fields)
+  for (const warning of warnings) klog(host, 'W', 'server.go:226', warning)
+  if (error) failConfig(`failed to validate kubelet configuration, error: ${error}`)
 }
 
 /** Also obtains a client certificate if there is none. Returns the configuration with the runtime's actual endpoint. */
 export async function prepareMachine(host: Host, flags: Flags, config: KubeletConfig): Promise<KubeletConfig> {
+  checkFields(host, config)
   const bootstrap = flags.string('bootstrap-kubeconfig')
   const needsBootstrap = bootstrap !== '' && !(await hasCredentials(host, config.kubeconfig))
   if (needsBootstrap && !host.disk.has(bootstrap))

@@ -1,5 +1,6 @@
 // /metrics: what the API server has counted, in Prometheus' text. Times are virtual.
 // Like apiserver/pkg/endpoints/metrics and apiserver/pkg/storage/etcd3/metrics; only what is really counted is told.
+import { featureGateMetrics } from '../../../component-base/feature-gates.ts'
 import { bounds, type Histogram } from '../metrics.ts'
 import type { Server } from '../server.ts'
 
@@ -47,6 +48,7 @@ export function metricsText(server: Server): string {
       etcd.map(([labels, { count }]) => [labels, count]),
     ),
     gauge('kubernetes_build_info', 'BETA', 'What was built.', [[buildLabels(server), 1]]),
+    featureGateMetrics(),
     gauge('process_start_time_seconds', 'ALPHA', 'When the process started.', [[{}, server.startedAtMs / 1000]]),
   ].join('')
 }

@@ -36,7 +36,6 @@ export function evictionConfig(
     if (graceMs === 0) throw new Error(`grace period must be specified for the soft eviction threshold ${signal}`)
     return thresholdOf(machine, signal, String(value), graceMs)
   })
-  if (map('evictionMinimumReclaim')) throw new Error('evictionMinimumReclaim is not supported')
   return {
     thresholds: [...hard.flatMap(([signal, value]) => thresholdOf(machine, signal, String(value), 0)), ...soft],
     transitionMs: durationMs(file['evictionPressureTransitionPeriod'], 300_000),

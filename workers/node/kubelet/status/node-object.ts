@@ -126,7 +126,8 @@ function capacityOf(
     'ephemeral-storage': kibibytes(diskBytes),
     'hugepages-1Gi': '0',
     'hugepages-2Mi': '0',
-    memory: kibibytes(memoryBytes),
+    // A real kernel keeps some memory, so the rest is no whole number of Mi and is shown in Ki. Here it keeps one page.
+    memory: kibibytes(memoryBytes - 4096),
     pods: `${maxPods}`,
   }
 }

@@ -47,11 +47,11 @@ function selfSigned(host: Host, { certDir, nodeName }: KubeletConfig): string | 
   return certificate
 }
 
-/** Unlike Kubernetes: bearer tokens, which only metrics-server sends, are not reviewed. */
+/** Unlike Kubernetes: metrics-server's bearer token is not reviewed. Those of other clients are, in server-auth.ts. */
 export function isAuthenticated(
   host: Host,
   { clientCa, allowsAnonymous }: ServerTls,
-  { headers }: KubeApiRequest,
+  { headers }: Pick<KubeApiRequest, 'headers'>,
 ): boolean {
   const certificate = headers['x-client-cert']
   if (certificate === undefined || clientCa === undefined) return allowsAnonymous || 'authorization' in headers

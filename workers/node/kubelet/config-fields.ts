@@ -1,0 +1,124 @@
+// Every field of KubeletConfiguration v1beta1: implemented, harmless, or rejected unless it has its default, as flags are.
+import { featureGateError } from '../../component-base/feature-gates.ts'
+import { parseDuration } from '../../lib/flags/pflag.ts'
+
+type Fields = Readonly<Record<string, unknown>>
+type Field = { readonly support: keyof typeof tables; readonly type: string; readonly otherwise: unknown }
+
+/** `name:type=default`. The type is Go's, and `string` if it is left out. A `list` and an `object` have elements that are not checked. */
+const tables = {
+  implemented: `allowedUnsafeSysctls:[]string authentication:object authorization:object cgroupDriver=cgroupfs
+    clusterDNS:[]string clusterDomain containerRuntimeEndpoint=unix:///run/containerd/containerd.sock
+    enableDebuggingHandlers:bool=true evictionHard:object evictionMaxPodGracePeriod:int32
+    evictionPressureTransitionPeriod:duration=5m0s evictionSoft:object evictionSoftGracePeriod:object failSwapOn:bool=true
+    featureGates:object healthzBindAddress=127.0.0.1 healthzPort:int32=10248 kubeReserved:object maxPods:int32=110
+    mergeDefaultEvictionSettings:bool=false nodeStatusReportFrequency:duration=5m0s nodeStatusUpdateFrequency:duration=10s
+    podsPerCore:int32 readOnlyPort:int32 registerWithTaints:[]v1.Taint serializeImagePulls:bool=true serverTLSBootstrap:bool
+    staticPodPath syncFrequency:duration=1m0s systemReserved:object tlsCertFile tlsPrivateKeyFile`,
+  /** Tuning, diagnostics and housekeeping that no object or response shows here. */
+  harmless: `cgroupRoot configMapAndSecretChangeDetectionStrategy=Watch containerLogMaxFiles:int32=5 containerLogMaxSize=10Mi
+    containerLogMaxWorkers:int32=1 containerLogMonitorInterval:duration=10s contentType=application/vnd.kubernetes.protobuf
+    cpuCFSQuotaPeriod:duration=100ms cpuManagerReconcilePeriod:duration=10s enableContentionProfiling:bool
+    enableDebugFlagsHandler:bool=true enableProfilingHandler:bool=true enableSystemLogHandler:bool=true eventBurst:int32=100
+    eventRecordQPS:int32=50 failCgroupV1:bool fileCheckFrequency:duration=20s hairpinMode=promiscuous-bridge
+    httpCheckFrequency:duration=20s imageGCHighThresholdPercent:int32=85 imageGCLowThresholdPercent:int32=80
+    imageMaximumGCAge:duration=0s imageMinimumGCAge:duration=2m0s iptablesDropBit:int32=15 iptablesMasqueradeBit:int32=14
+    kernelMemcgNotification:bool kubeAPIBurst:int32=100 kubeAPIQPS:int32=50 kubeletCgroups kubeReservedCgroup logging:object
+    makeIPTablesUtilChains:bool=true maxOpenFiles:int64=1000000 memoryThrottlingFactor:float64=0.9 oomScoreAdj:int32=-999
+    protectKernelDefaults:bool registryBurst:int32=10 registryPullQPS:int32=5 rotateCertificates:bool
+    runtimeRequestTimeout:duration=2m0s seccompDefault:bool=false showHiddenMetricsForVersion
+    streamingConnectionIdleTimeout:duration=4h0m0s systemCgroups systemReservedCgroup tlsCipherSuites:[]string tlsMinVersion
+    volumePluginDir=/usr/libexec/kubernetes/kubelet-plugins/volume/exec/ volumeStatsAggPeriod:duration=1m0s`,
+  unsupported: `address=0.0.0.0 cgroupsPerQOS:bool=true cpuCFSQuota:bool=true cpuManagerPolicy=none cpuManagerPolicyOptions:object
+    crashLoopBackOff:object enableControllerAttachDetach:bool=true enableServer:bool=true enableSystemLogQuery:bool=false
+    enforceNodeAllocatable:[]string=pods evictionMinimumReclaim:object imagePullCredentialsVerificationPolicy
+    imageServiceEndpoint localStorageCapacityIsolation:bool=true maxParallelImagePulls:int32 memoryManagerPolicy=None
+    memorySwap:object nodeLeaseDurationSeconds:int32=40 nodeStatusMaxImages:int32=50 podCIDR podLogsDir=/var/log/pods
+    podPidsLimit:int64=-1 port:int32=10250 preloadedImagesVerificationAllowlist:[]string providerID qosReserved:object
+    registerNode:bool=true reservedMemory:[]MemoryReservation reservedSystemCPUs resolvConf=/etc/resolv.conf runOnce:bool
+    shutdownGracePeriod:duration=0s shutdownGracePeriodByPodPriority:[]ShutdownGracePeriodByPodPriority
+    shutdownGracePeriodCriticalPods:duration=0s singleProcessOOMKill:bool staticPodURL staticPodURLHeader:object
+    topologyManagerPolicy=none topologyManagerPolicyOptions:object topologyManagerScope=container tracing:object
+    userNamespaces:object`,
+}
+
+/** Other values that mean what the default does. Machines here have no systemd-resolved, whose file kubeadm would name. */
+const likeDefault = ['resolvConf="/run/systemd/resolve/resolv.conf"', 'memorySwap={"swapBehavior":"NoSwap"}']
+
+const jsonTypeOf = (type: string): string =>
+  type.startsWith('[]') ? 'array' : /^(int|float)/.test(type) ? 'number' : type === 'duration' ? 'string' : type
+
+const fields = new Map<string, Field>(
+  Object.entries(tables).flatMap(([support, table]) =>
+    table.split(/\s+/).map((entry): [string, Field] => {
+      const [, name = '', type = 'string', text] = /^(\w+)(?::([^=]+))?(?:=(.*))?$/.exec(entry) ?? []
+      const json = jsonTypeOf(type)
+      const otherwise: unknown = text && (json === 'string' ? text : json === 'array' ? [text] : JSON.parse(text))
+      return [name, { support: support as Field['support'], type, otherwise }]
+    }),
+  ),
+)
+
+/** A value of the wrong type, in the words of Go's decoder. */
+export function typeError(file: Fields): string | undefined {
+  for (const [name, value] of Object.entries(file)) {
+    const type = fields.get(name)?.type
+    if (type === undefined || value === null) continue
+    const found = typeof value === 'boolean' ? 'bool' : Array.isArray(value) ? 'array' : typeof value
+    const goType = { duration: 'string', object: 'struct' }[type] ?? type
+    if (found !== jsonTypeOf(type) || (type.startsWith('int') && !Number.isInteger(value)))
+      return `json: cannot unmarshal ${found} into Go struct field KubeletConfiguration.${name} of type ${goType}`
+    if (type === 'duration' && parseDuration(value as string) === undefined)
+      return `time: ${/^[\d.]+$/.test(value as string) ? 'missing unit in' : 'invalid'} duration ${JSON.stringify(value)}`
+  }
+  return undefined
+}
+
+/** For a file without a type error. The kubelet does not start if there is an `error`. */
+export function reviewFields(file: Fields): {
+  readonly error: string | undefined
+  readonly warnings: readonly string[]
+} {
+  const warnings: string[] = []
+  const errors = [valueError(file)]
+  for (const [name, value] of Object.entries(file)) {
+    const field = fields.get(name)
+    if (name === 'apiVersion' || name === 'kind') continue
+    if (!field) warnings.push(`strict decoding error: unknown field "${name}"`)
+    else if (field.support === 'implemented' || isDefault(name, field, value)) continue
+    else if (field.support === 'harmless') warnings.push(`Field ${name} has no effect in this simulation`)
+    else errors.push(`${name} is not supported in this simulation`)
+  }
+  return { error: errors.find(Boolean), warnings }
+}
+
+/** Go cannot distinguish most zero values from missing ones, and kubeadm writes them out. */
+function isDefault(name: string, { type, otherwise = false }: Field, value: unknown): boolean {
+  const json = JSON.stringify(value)
+  if (type === 'duration') return [0, parseDuration(String(otherwise))].includes(parseDuration(String(value ?? '0s')))
+  return (
+    [JSON.stringify(otherwise), 'null', '0', '""', '{}', '[]'].includes(json) || likeDefault.includes(`${name}=${json}`)
+  )
+}
+
+/** Like ValidateKubeletConfiguration, for the fields that are implemented. */
+function valueError(file: Fields): string | undefined {
+  const flagOf = (name: string): string =>
+    `${name} (--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)})`
+  const port = ['healthzPort', 'readOnlyPort'].find((name) => Number(file[name]) < 0 || Number(file[name]) > 65_535)
+  if (port) return `invalid configuration: ${flagOf(port)} ${Number(file[port])} must be between 0 and 65535, inclusive`
+  const count = ['maxPods', 'podsPerCore'].find((name) => Number(file[name]) < 0)
+  if (count) return `invalid configuration: ${flagOf(count)} ${Number(file[count])} must not be a negative number`
+  const mode = (file['authorization'] as { readonly mode?: string } | undefined)?.mode
+  if (mode && mode !== 'Webhook' && mode !== 'AlwaysAllow') return `unknown authorization mode ${mode}`
+  return featureGateError(Object.entries(file['featureGates'] ?? {}))
+}
+
+/** What /configz shows. */
+export function withDefaults({ apiVersion: _version, kind: _kind, ...file }: Fields): Fields {
+  const entries = [...fields].map(([name, field]) => {
+    const isUnset = field.type === 'duration' && isDefault(name, field, file[name])
+    return [name, isUnset ? field.otherwise : (file[name] ?? field.otherwise)] as const
+  })
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined))
+}
