@@ -1,4 +1,4 @@
-import { topologyKind, topologyOf } from '../recording/topologies.ts'
+import { mebibyte, topologyKind, topologyOf } from '../recording/topologies.ts'
 import type { Lesson, LessonCluster } from '../workers/contract/lesson.ts'
 import type { Recording } from '../workers/contract/recording.ts'
 import type { Topology, TopologyMachine } from '../workers/contract/topology.ts'
@@ -15,10 +15,11 @@ export function lessonRecording({ seed, cluster }: Lesson): Recording {
   return { version: 2, seed, topology: lessonTopology(cluster), inputs: [], untilMs: 0 }
 }
 
-/** Scenarios spell out both the names and the addresses. */
+/** Scenarios spell out the names, the addresses and the interface, and size their pods for about 2 GB. */
 function asOnKillercoda(machine: TopologyMachine): TopologyMachine {
-  if (machine.role === 'control-plane') return { ...machine, name: 'controlplane', address: '172.30.1.2' }
+  const node = { ...machine, interface: 'enp1s0', memoryBytes: 2048 * mebibyte }
+  if (machine.role === 'control-plane') return { ...node, name: 'controlplane', address: '172.30.1.2' }
   if (machine.role !== 'worker') return machine
   const number = Number(machine.name.replace('worker-', ''))
-  return { ...machine, name: `node${String(number).padStart(2, '0')}`, address: `172.30.${number + 1}.2` }
+  return { ...node, name: `node${String(number).padStart(2, '0')}`, address: `172.30.${number + 1}.2` }
 }

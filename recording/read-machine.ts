@@ -22,6 +22,7 @@ export function readMachine(value: unknown, at: string): TopologyMachine {
     cpuMillis: numberAt(machine, 'cpuMillis', `${at}.cpuMillis`, 1, 1e9),
     memoryBytes: numberAt(machine, 'memoryBytes', `${at}.memoryBytes`, 1, 2 ** 50),
     ...(has('image') && { image: textAt(machine, 'image', at, 20, /^(debian|centos-7)$/) as MachineImage }),
+    ...(has('interface') && { interface: textAt(machine, 'interface', at, 15, /^e[a-z0-9]+$/) }),
     ...(has('zone') && { zone: textAt(machine, 'zone', at, 63, labelValue) }),
     ...(has('labels') && { labels: readLabels(machine['labels'], `${at}.labels`) }),
     ...(has('taints') && { taints: readTaints(machine['taints'], `${at}.taints`) }),

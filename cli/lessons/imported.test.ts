@@ -8,6 +8,7 @@ git clone https://github.com/kubernetes/autoscaler.git
 autoscaler/vertical-pod-autoscaler/hack/vpa-up.sh
 helm install openebs openebs --repo https://openebs.github.io/charts
 apt-get install -y colordiff
+docker run --rm busybox true
 kubectl run web --image=public.ecr.aws/nginx/nginx:stable --port=80 --expose
 kubectl run api --image=python:3.11-slim --port=8080 --expose -- python -c 'HTTPServer(("", 8080), H).serve_forever()'
 kubectl wait --for=condition=Available deployments --all -A --timeout=3m

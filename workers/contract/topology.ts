@@ -20,6 +20,8 @@ export type TopologyMachine = {
   readonly address: string
   readonly cpuMillis: number
   readonly memoryBytes: number
+  /** The name of its network interface. Default: `eth0`. */
+  readonly interface?: string
   /** The value of the label topology.kubernetes.io/zone. This and the following fields are for nodes that are not bare. */
   readonly zone?: string
   readonly labels?: Readonly<Record<string, string>>

@@ -6,6 +6,9 @@ const rootShell = `echo 'alias k=kubectl' >> ~/.bashrc
 if [ -f /etc/kubernetes/admin.conf ]; then mkdir -p ~/.kube && cp /etc/kubernetes/admin.conf ~/.kube/config; fi`
 /** Killercoda's single node takes workloads. */
 const removeTaint = 'kubectl taint node controlplane node-role.kubernetes.io/control-plane-'
+/** Killercoda always has Docker. Here it is installed only where it is used, so that other scenarios start sooner. */
+const usesDocker = /docker (run|ps|pull|images?|container|exec|inspect|logs|save|load|tag|info|version|build)\b/
+const installDocker = 'apt-get update -qq && apt-get install -qq -y docker.io'
 
 export async function setUpPage(playground: Playground, lesson: Lesson, index: number): Promise<SetUpResult> {
   const problems: SetUpProblem[] = []
@@ -20,6 +23,8 @@ export async function setUpPage(playground: Playground, lesson: Lesson, index: n
     const { login, isKillercoda, workers } = lesson.cluster
     const text = isKillercoda && workers === 0 ? `${rootShell}\n${removeTaint}` : rootShell
     if (login) await run({ name: 'backend', text })
+    if (isKillercoda && usesDocker.test(JSON.stringify(lesson.pages)))
+      await run({ name: 'backend', text: installDocker })
     for (const { machine, ...script } of lesson.assets)
       await run(script, { machine }).catch((error: Error) =>
         problems.push({ script: script.name, type: 'unsupported', message: error.message }),

@@ -91,6 +91,8 @@ export type ContainerConfig = {
     readonly appArmor?: string
     readonly deniedWrites: readonly string[]
     readonly mayExecute: boolean
+    /** File operations, such as `mkdir`, that seccomp denies. */
+    readonly deniedCalls?: readonly string[]
   }
   /** Who its processes run as; default: the image's user. */
   readonly user?: { readonly uid?: number; readonly gid?: number; readonly groups?: readonly number[] }

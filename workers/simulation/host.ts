@@ -316,6 +316,8 @@ export type ContainerScope = {
   readonly memoryBytes?: number
   readonly cpu?: { usedMs(nowMs: number): number }
   chargeCpu?(millis: number): void
+  /** Sets the container's memory use, which may bring the OOM killer. */
+  chargeMemory?(bytes: number): void
 }
 
 export type ExitStatus = { readonly code: number; readonly signal?: `SIG${string}`; readonly message: string }

@@ -18,6 +18,7 @@ import type { Trace } from './trace.ts'
 export type MachineSpec = {
   readonly name: string
   readonly address: string
+  readonly interface?: string
   readonly cpuMillis: number
   readonly memoryBytes: number
   readonly diskBytes: number

@@ -54,6 +54,10 @@ export const helm: Program = async (host) => {
   }
 }
 
+/** Releases are always stored in Secrets. The others have flags, which work. */
+const unsupportedVariables =
+  /^HELM_(DRIVER=(?!secrets?$)|(KUBE(APISERVER|ASGROUPS|ASUSER|CAFILE|TOKEN|INSECURE_SKIP_TLS_VERIFY|TLS_SERVER_NAME)|MAX_HISTORY)=)/
+
 const nameOf = ({ names }: Command): string => names.split(' ')[0] ?? ''
 
 async function run(host: Host): Promise<void> {
@@ -63,6 +67,9 @@ async function run(host: Host): Promise<void> {
   const { flags, args } = parseLine(words, table, (message) => new HelmError(message))
   if (flags.bool('help') || !command.run) return out(helpOf(command, path))
   for (const name of unsupportedFlags(table, flags)) fail(`--${name} is not supported in this simulation`)
+  for (const [name, value] of Object.entries(host.env))
+    if (value !== '' && unsupportedVariables.test(`${name}=${value}`))
+      fail(`${name} is not supported in this simulation`)
   for (const [name, { deprecated }] of Object.entries(table))
     if (deprecated && flags.has(name)) err(`Flag --${name} has been deprecated, ${deprecated}\n`)
   if (flags.has('output') && !['table', 'json', 'yaml'].includes(flags.string('output')))

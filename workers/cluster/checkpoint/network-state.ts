@@ -72,7 +72,7 @@ export function restoreNetwork(
   for (const { cidr, dev } of addresses) {
     const [ip = ''] = cidr.split('/')
     stack.addAddress(cidr, dev)
-    if (dev === 'eth0' && !machine.network.machineAt(ip)) machine.announce(ip, true)
+    if (dev === machine.stack.device && !machine.network.machineAt(ip)) machine.announce(ip, true)
   }
   stack.removeRoutes(() => true)
   for (const route of routes) stack.addRoute(route)

@@ -97,7 +97,7 @@ function routeTo(stack: NetworkStack, to: string, remote: string, pool: PoolSpec
     return {
       to,
       via: remote,
-      dev: 'eth0',
+      dev: stack.device,
       attributes: tunnel?.link.kind === 'vxlan' ? 'proto 80 onlink' : 'proto bird',
     }
   const { name: dev, kind } = tunnel.link
@@ -151,7 +151,11 @@ export const calicoNode = agent('calico-node', logError, async (host, client) =>
     failConfig('calico-node needs the host network and CAP_NET_ADMIN')
   let isReady = false
   serveHealth(host, healthPort, (path) => isReady || path === '/liveness', '127.0.0.1')
-  log(host, 'INFO', `startup/startup.go: Using autodetected IPv4 address on interface eth0: ${stack.address}/24`)
+  log(
+    host,
+    'INFO',
+    `startup/startup.go: Using autodetected IPv4 address on interface ${stack.device}: ${stack.address}/24`,
+  )
   await ensureDefaultPool(host, client)
   const informers = new InformerFactory(host, client)
   const filter = networkPolicyFilter(informers, name)

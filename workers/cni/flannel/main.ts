@@ -86,13 +86,13 @@ function writeRules({ netfilter }: NetworkStack, network: string, subnet: string
   ])
 }
 
-function routeTo({ metadata, spec }: Node, backend: string): Route[] {
+function routeTo({ metadata, spec }: Node, backend: string, lanDevice: string): Route[] {
   const [remote, to] = [metadata.annotations?.[`${annotation}/public-ip`], spec?.podCIDR]
   if (!remote || !to) return []
   return [
     backend === 'vxlan'
       ? { to, via: baseOf(to), dev: device, remote, attributes: 'onlink' }
-      : { to, via: remote, dev: 'eth0' },
+      : { to, via: remote, dev: lanDevice },
   ]
 }
 
@@ -110,8 +110,8 @@ const flanneld = agent('flanneld', logError, async (host, client) => {
   const isOn = (flag: string) => flag in flags && flags[flag] !== 'false'
   if (!isOn('kube-subnet-mgr'))
     failConfig('Failed to create SubnetManager: etcd is not supported in this simulation: pass --kube-subnet-mgr')
-  if ((flags['iface'] ?? 'eth0') !== 'eth0' && flags['iface'] !== stack.address)
-    failConfig(`Could not find valid interface matching ${flags['iface']}: the machine has only eth0`)
+  if ((flags['iface'] ?? stack.device) !== stack.device && flags['iface'] !== stack.address)
+    failConfig(`Could not find valid interface matching ${flags['iface']}: the machine has only ${stack.device}`)
   const { network, backend, port } = readNetConf(host, flags['net-config-path'] ?? '/etc/kube-flannel/net-conf.json')
   if (!state.modules.includes('br_netfilter'))
     failConfig(
@@ -148,7 +148,7 @@ const flanneld = agent('flanneld', logError, async (host, client) => {
   return reconcileLoop(host, { informers: [known], onError: ({ message }) => logError(host, message) }, async () => {
     const peers = known.list().filter(({ metadata }) => metadata.name !== name)
     const wanted = new Map(
-      peers.flatMap((node) => routeTo(node, backend)).map((route) => [JSON.stringify(route), route]),
+      peers.flatMap((node) => routeTo(node, backend, stack.device)).map((route) => [JSON.stringify(route), route]),
     )
     for (const [key, { to }] of written) if (!wanted.has(key)) stack.removeRoutes((route) => route.to === to)
     for (const [key, route] of wanted) if (!written.has(key)) stack.addRoute(route)

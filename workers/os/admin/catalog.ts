@@ -18,7 +18,7 @@ const groups: Readonly<Record<string, () => Promise<{ commands: Commands }>>> = 
   'iptables iptables-restore iptables-save': () => import('../net/commands/iptables.ts'),
   'ipset ipvsadm': () => import('../net/commands/ipvsadm.ts'),
   nft: () => import('../net/commands/nft.ts'),
-  'netstat ss': () => import('../net/commands/sockets.ts'),
+  'lsof netstat ss': () => import('../net/commands/sockets.ts'),
   apk: () => import('../packages/apk.ts'),
   'apt apt-cache apt-get apt-mark': () => import('../packages/apt.ts'),
   dpkg: () => import('../packages/dpkg.ts'),

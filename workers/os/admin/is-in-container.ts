@@ -1,5 +1,9 @@
-import type { Host } from '../../simulation/host.ts'
+import type { ContainerScope, Host } from '../../simulation/host.ts'
+
+export function containerOf(host: Host): ContainerScope | undefined {
+  return host.processes.list().find(({ pid }) => pid === host.pid)?.process?.container
+}
 
 export function isInContainer(host: Host): boolean {
-  return host.processes.list().find(({ pid }) => pid === host.pid)?.process?.container !== undefined
+  return containerOf(host) !== undefined
 }

@@ -18,6 +18,7 @@ function columnsOf({ host, fs }: Invocation): Readonly<Record<string, Column>> {
   const args = ({ argv, indent = '' }: Row) => indent + argv.join(' ').replaceAll('\n', ' ')
   const cpu: Column = ['%CPU', -4, (row) => cpuPercent(row).toFixed(1)]
   const memory: Column = ['%MEM', -4, (row) => ((bytes(row) / host.machine.memoryBytes) * 100).toFixed(1)]
+  const state = (row: Row) => (row.process?.isStopped ? 'T' : row.pid === host.pid || cpuPercent(row) >= 50 ? 'R' : 'S')
   const isSmall = isBusybox(fs)
   return {
     pid: ['PID', isSmall ? -5 : -7, ({ pid }) => pid],
@@ -28,11 +29,18 @@ function columnsOf({ host, fs }: Invocation): Readonly<Record<string, Column>> {
     args: ['COMMAND', 0, args],
     command: ['COMMAND', 0, args],
     cmd: ['CMD', 0, args],
-    stat: [
-      'STAT',
-      4,
-      (row) => (row.process?.isStopped ? 'T' : row.pid === host.pid || cpuPercent(row) >= 50 ? 'R' : 'S'),
-    ],
+    stat: ['STAT', 4, state],
+    s: ['S', 1, state],
+    state: ['S', 1, state],
+    // No process here changes its priority or sleeps in a named kernel function. 4: it has used superuser privileges.
+    f: ['F', 1, ({ uid }) => (uid === 0 ? 4 : 0)],
+    pri: ['PRI', -3, () => 19],
+    opri: ['PRI', -3, () => 80],
+    ni: ['NI', -3, () => 0],
+    nice: ['NI', -3, () => 0],
+    addr: ['ADDR', 4, () => '-'],
+    wchan: ['WCHAN', 6, () => '-'],
+    sz: ['SZ', -5, (row) => Math.ceil(bytes(row) / 4096)],
     tty: ['TTY', 8, ({ process }) => (process?.options.isTerminal ? 'pts/0' : '?')],
     stime: ['STIME', 5, (row) => new Date(host.clock.unixMs() - ageMs(row)).toISOString().slice(11, 16)],
     etimes: ['ELAPSED', -7, (row) => Math.floor(ageMs(row) / 1000)],
@@ -112,13 +120,17 @@ function formatOf({ fs, options }: Invocation): string {
   if (options.has('o')) return options.all('o').join(',')
   if (isBusybox(fs)) return 'pid,user,time,args'
   if (options.has('user-format')) return 'user,pid,%cpu,%mem,vsz,rss,tty,stat,stime=START,bsdtime,args'
+  if (options.has('l'))
+    return options.has('f')
+      ? 'f,s,user=UID,pid,ppid,c,opri,ni,addr,sz,wchan,stime,tty,time,cmd'
+      : 'f,s,uid,pid,ppid,c,opri,ni,addr,sz,wchan,tty,time,comm=CMD'
   if (options.has('f')) return 'user=UID,pid,ppid,c,stime,tty,time,cmd'
   return options.has('bsd') ? 'pid,tty,stat,bsdtime,args' : 'pid,tty,time,comm=CMD'
 }
 
 const ps = command(
   {
-    flags: 'e|A|a f H p|pid= ppid= C= u|U|user= o|format= sort= forest no-headers|no-heading bsd user-format',
+    flags: 'e|A|a f l H p|pid= ppid= C= u|U|user= o|format= sort= forest no-headers|no-heading bsd user-format',
     harmless: 'w',
     rewrite,
   },

@@ -11,6 +11,8 @@ export type Credentials = {
   readonly noNewPrivileges?: boolean | undefined
   /** The write rules of an AppArmor profile. */
   readonly deniesWrite?: ((path: string) => boolean) | undefined
+  /** File operations, such as `mkdir`, that a seccomp filter fails with EPERM. */
+  readonly deniedCalls?: readonly string[] | undefined
 }
 
 export const rootCredentials: Credentials = { uid: 0, gid: 0, groups: [] }

@@ -165,6 +165,7 @@ export class FileSystem {
   }
 
   mkdir(path: string, options?: { readonly recursive?: boolean; readonly mode?: number }): void {
+    this.#checkCall('mkdir', path)
     const createParent = (missing: Missing) => this.#create(missing, path, 'directory', 0o777 & ~this.umask)
     const found = this.#resolve(path, options?.recursive ? { createParent } : noFollow)
     if (!found.inode) this.#create(found, path, 'directory', (options?.mode ?? 0o777) & ~this.umask)
@@ -172,6 +173,7 @@ export class FileSystem {
   }
 
   symlink(target: string, path: string): void {
+    this.#checkCall('symlink', path)
     if (target === '') throw new ErrnoError('ENOENT', path)
     const missing = this.#vacant(path)
     this.#create(missing, path, 'symlink', 0o777).data = target
@@ -179,6 +181,7 @@ export class FileSystem {
   }
 
   link(existing: string, path: string): void {
+    this.#checkCall('link', path)
     const { inode, mount } = this.locate(existing, noFollow)
     const missing = this.#vacant(path)
     if (inode.type === 'directory') throw new ErrnoError('EPERM', existing)
@@ -188,12 +191,14 @@ export class FileSystem {
   }
 
   unlink(path: string): void {
+    this.#checkCall('unlink', path)
     const found = this.locate(path, noFollow)
     if (found.inode.type === 'directory') throw new ErrnoError('EISDIR', path)
     this.storage.remove(this.#removableFrom(found, path), found.name)
   }
 
   rmdir(path: string): void {
+    this.#checkCall('rmdir', path)
     const found = this.locate(path, noFollow)
     if (found.inode.type !== 'directory') throw new ErrnoError('ENOTDIR', path)
     if (/(^|\/)\.\/*$/.test(path)) throw new ErrnoError('EINVAL', path)
@@ -213,6 +218,7 @@ export class FileSystem {
 
   /** Fails with EXDEV between mounts. */
   rename(from: string, to: string): void {
+    this.#checkCall('rename', from)
     const source = this.locate(from, noFollow)
     const target = this.#resolve(to, noFollow)
     if (source.inode === target.inode) return
@@ -230,6 +236,7 @@ export class FileSystem {
   }
 
   chmod(path: string, mode: number): void {
+    this.#checkCall('chmod', path)
     const inode = this.#changeable(path)
     if (!this.#owns(inode)) throw new ErrnoError('EPERM', path)
     inode.mode = mode & 0o7777
@@ -242,6 +249,7 @@ export class FileSystem {
     gid: number | undefined,
     options?: { readonly noFollow?: boolean },
   ): void {
+    this.#checkCall('chown', path)
     const inode = this.#changeable(path, options)
     const keepsOwner = inode.uid === this.credentials.uid && (uid ?? inode.uid) === inode.uid
     const isOwnGroup = gid === undefined || gid === inode.gid || isInGroup(this.credentials, gid)
@@ -360,6 +368,10 @@ export class FileSystem {
     if (growth > 0 && usedBytes + growth > capacityBytes) throw new ErrnoError('ENOSPC', path)
     this.storage.markDurable(inode)
     this.storage.setData(inode, mount, data, paddingBytes)
+  }
+
+  #checkCall(operation: string, path: string): void {
+    if (this.credentials.deniedCalls?.includes(operation)) throw new ErrnoError('EPERM', path)
   }
 
   #vacant(path: string): Missing {

@@ -19,10 +19,12 @@ export function mountSys(fs: FileSystem, machine: MachineView, container?: Conta
   mount(fs, '/sys', { root, source: 'sysfs', type: 'sysfs', readOnly: container !== undefined, capacityBytes: 0 })
 }
 
-function entriesOf({ facts, kernel }: MachineView, container: ContainerView | undefined): Entries {
+function entriesOf({ facts, kernel, stack }: MachineView, container: ContainerView | undefined): Entries {
   const values: Record<string, string | number> = {
     'class/dmi/id/product_uuid': `00000000-0000-4000-8000-${macAddress(facts.address).replaceAll(':', '')}`,
-    'class/net/eth0/address': macAddress(container?.address ?? facts.address),
+    [`class/net/${container && container.address !== facts.address ? 'eth0' : stack.device}/address`]: macAddress(
+      container?.address ?? facts.address,
+    ),
     'class/net/lo/address': '00:00:00:00:00:00',
     'fs/cgroup/cgroup.controllers': 'cpuset cpu io memory hugetlb pids',
     ...(kernel.selinux === 'disabled'

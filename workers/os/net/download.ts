@@ -6,6 +6,7 @@ import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import { clientHeaders, mayBeRealSite } from './internet-client.ts'
 import { lookUp } from './name-lookup.ts'
+import { proxyError } from './proxy-variable.ts'
 
 type Headers = Readonly<Record<string, string>>
 
@@ -55,6 +56,8 @@ async function follow(host: Host, url: string, sent: Headers): Promise<string> {
 async function get(host: Host, url: string, headers: Headers): Promise<HttpResponse> {
   const [, scheme, name, port, path = ''] = /^(https?):\/\/([^/:?#]+)(?::(\d+))?([/?][^#]*)?(?:#.*)?$/.exec(url) ?? []
   if (name === undefined) throw new DownloadError('url', `Get "${url}": not an http or https URL`)
+  const proxy = proxyError(host.env, url, { isGo: true })
+  if (proxy) throw new DownloadError('connection', `Get "${url}": ${proxy}`)
   const found = await lookUp(host, name)
   const send = async (ip: string): Promise<HttpResponse> => {
     const isSecure = scheme === 'https'

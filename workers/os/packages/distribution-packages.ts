@@ -11,7 +11,6 @@ const rows: readonly (readonly [string, string, string, string?])[] = [
   ['apache2-utils', '2.4.65-2', 'web server utilities', 'htpasswd'],
   ['apt-transport-https', '3.0.3', 'transitional package', ''],
   ['bash', '5.2.37-2', 'GNU shell'],
-  ['bash-completion', '2.16.0-7', 'shell completion (built in)', ''],
   ['bc', '1.07.1-4', 'calculator'],
   ['bind9-dnsutils', '9.20.11-4', 'DNS clients', 'dig host nslookup'],
   ['bsdextrautils', '2.41-5', 'text tools', 'column hexdump'],

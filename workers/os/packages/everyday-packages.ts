@@ -13,6 +13,7 @@ const simulated: Readonly<Record<'all' | 'deb' | 'rpm', readonly Row[]>> = {
     ['git', '2.47.3-1', 'version control (clone, checkout and pull)', 'git'],
     ['gnupg', '2.4.7-21', 'OpenPGP tool (--dearmor)', 'gpg'],
     ['gzip', '1.13-1', 'compression tool', 'gzip gunzip zcat'],
+    ['lsof', '4.99.4-2', 'socket lister (-i)', 'lsof'],
     ['tar', '1.35-3', 'archiver', 'tar'],
   ],
   deb: [
@@ -89,6 +90,20 @@ const nfsServer: Package = {
   },
 }
 
+const completionScript = '# Completion is built into this shell.\n_init_completion() { :; }\n'
+
+const bashCompletion: Package = {
+  name: 'bash-completion',
+  version: '2.16.0-7',
+  description: 'shell completion (built in)',
+  files: {
+    '/etc/bash_completion': '. /usr/share/bash-completion/bash_completion\n',
+    '/etc/bash_completion.d': {},
+    '/usr/share/bash-completion/bash_completion': completionScript,
+    '/usr/share/bash-completion/completions': {},
+  },
+}
+
 export function everydayPackages(format: PackageFormat): Package[] {
   const define = (
     [name, version, description, programs = '']: Row,
@@ -109,6 +124,7 @@ export function everydayPackages(format: PackageFormat): Package[] {
         Object.fromEntries(names.map((one) => [`/usr/bin/${one}`, placeholder])),
       ),
     ),
+    bashCompletion,
     colordiff,
     // On CentOS, one package has the client and the server.
     ...(format === 'deb'

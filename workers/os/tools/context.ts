@@ -5,6 +5,7 @@ import type { Host, Program } from '../../simulation/host.ts'
 import { command, Failure, type Invocation, isBusybox, type Spec } from '../admin/command.ts'
 import { attempt, ErrnoError } from '../fs/errno.ts'
 import type { FileSystem } from '../fs/file-system.ts'
+import { exhaustMemory } from './process/exhaust-memory.ts'
 import { StandardInput } from './standard-input.ts'
 import { ToolError } from './tool-error.ts'
 
@@ -131,6 +132,10 @@ export class Context {
 
   /** A whole file or standard input. Throws an ErrnoError. */
   async read(file: string): Promise<string> {
+    // Such a device has no end, and /dev/zero not even a line.
+    if (file === '/dev/zero' && /^(sort|tac|tail)$/.test(this.name)) return exhaustMemory(this.host)
+    if (/^\/dev\/(zero|u?random)$/.test(file))
+      throw this.failure(`reading all of ${file} is not supported in this simulation`)
     return isStandardInput(file) ? this.stdin.readAll() : this.fs.readFile(file)
   }
 

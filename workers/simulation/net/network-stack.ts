@@ -46,7 +46,7 @@ export type Flow = {
 type Outcome = NetworkStack | boolean
 
 type StackMachine = {
-  readonly spec: { readonly name: string; readonly address: string }
+  readonly spec: { readonly name: string; readonly address: string; readonly interface?: string }
   readonly kernel: { readonly modules: readonly string[]; readonly sysctl: Readonly<Record<string, string>> }
   readonly network: {
     readonly agenda: { readonly nowMs: number }
@@ -61,6 +61,8 @@ const isLoopback = (ip: string): boolean => ip.startsWith('127.')
 export class NetworkStack implements RuleContext {
   readonly #machine: StackMachine
   readonly address: string
+  /** The interface on the LAN. */
+  readonly device: string
   /** The router of the LAN. It reaches every address that a machine has announced. */
   readonly gateway: string
   readonly links = new Map<string, Link>()
@@ -83,11 +85,12 @@ export class NetworkStack implements RuleContext {
   constructor(machine: StackMachine) {
     this.#machine = machine
     this.address = machine.spec.address
+    this.device = machine.spec.interface ?? 'eth0'
     this.gateway = this.address.replace(/\d+$/, '1')
     this.addLink({ name: 'lo', kind: 'loopback', isUp: true })
     this.addresses.set('127.0.0.1', { cidr: '127.0.0.1/8', dev: 'lo' })
-    this.addLink({ name: 'eth0', kind: 'ether', isUp: true }, `${this.address}/24`)
-    this.addRoute({ to: '0.0.0.0/0', via: this.gateway, dev: 'eth0' })
+    this.addLink({ name: this.device, kind: 'ether', isUp: true }, `${this.address}/24`)
+    this.addRoute({ to: '0.0.0.0/0', via: this.gateway, dev: this.device })
   }
 
   get nowMs(): number {
@@ -133,7 +136,7 @@ export class NetworkStack implements RuleContext {
   sourceFor(ip: string): string {
     if (isLoopback(ip)) return '127.0.0.1'
     const device = this.deviceTo(ip)
-    if (device !== 'eth0' && device !== 'lo')
+    if (device !== this.device && device !== 'lo')
       for (const [own, { dev }] of this.addresses) if (dev === device) return own
     return this.address
   }
@@ -165,7 +168,7 @@ export class NetworkStack implements RuleContext {
   }
 
   /** A packet comes in from another machine or from a pod. */
-  receive(flow: Flow, device = 'eth0'): Outcome {
+  receive(flow: Flow, device = this.device): Outcome {
     const { packet, tunnel } = flow
     if (tunnel) {
       flow.tunnel = undefined

@@ -142,6 +142,7 @@ export const podExamples: Readonly<Record<string, readonly Fields[]>> = {
     'debian',
     { command: ['printenv'], args: ['HOSTNAME', 'KUBERNETES_PORT'] },
     { restartPolicy: 'OnFailure' },
+    { labels: { purpose: 'demonstrate-command' } },
   ),
   'pods/init-containers': pod('init-demo', 'nginx', 'nginx', mount('workdir', webRoot), {
     initContainers: [
@@ -267,7 +268,9 @@ export const podExamples: Readonly<Record<string, readonly Fields[]>> = {
       fieldEnv('MY_POD_SERVICE_ACCOUNT', 'spec.serviceAccountName'),
     ],
   }),
-  'pods/inject/secret': [object('Secret', 'test-secret', { stringData: { username: 'my-app', password: 'example' } })],
+  'pods/inject/secret': [
+    object('Secret', 'test-secret', { stringData: { username: 'my-app', password: '39528$vdg7Jb' } }),
+  ],
   'pods/inject/secret-pod': pod(
     'secret-test-pod',
     'test-container',
@@ -302,7 +305,11 @@ export const podExamples: Readonly<Record<string, readonly Fields[]>> = {
     { ...sh('ls /etc/config/'), ...mount('config-volume', '/etc/config') },
     volume('config-volume', { configMap: { name: 'special-config' } }),
   ),
-  'application/shell-demo': pod('shell-demo', 'nginx', 'nginx', mount('shared-data', webRoot), volume('shared-data')),
+  'application/shell-demo': pod('shell-demo', 'nginx', 'nginx', mount('shared-data', webRoot), {
+    ...volume('shared-data'),
+    hostNetwork: true,
+    dnsPolicy: 'Default',
+  }),
   'debug/counter-pod': pod('counter', 'count', busybox, sh(counter)),
   'debug/termination': pod(
     'termination-demo',

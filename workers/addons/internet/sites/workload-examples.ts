@@ -9,14 +9,19 @@ function podOf(name: string, image: string, port?: number, container: Fields = {
   return { containers: [{ name, image, ...(port && { ports: [{ containerPort: port }] }), ...container }] }
 }
 
-const deployment = (name: string, labels: Labels, replicas: number, pod: Fields): Fields[] => [
-  workload('Deployment', name, labels, pod, { replicas }),
-]
+/** Without `replicas`, applying the file again keeps the scaled count. */
+const deployment = (
+  name: string,
+  labels: Labels,
+  replicas: number | undefined,
+  pod: Fields,
+  spec: Fields = {},
+): Fields[] => [workload('Deployment', name, labels, pod, { ...(replicas && { replicas }), ...spec })]
 const service = (name: string, labels: Labels, port: number, spec: Fields = {}): Fields[] => [
   object('Service', name, { spec: { selector: labels, ports: [{ port }], ...spec } }, { labels }),
 ]
-const nginx = (replicas: number, tag: string, name = 'nginx-deployment'): Fields[] =>
-  deployment(name, { app: 'nginx' }, replicas, podOf('nginx', `nginx:${tag}`, 80))
+const nginx = (replicas: number | undefined, tag: string, name = 'nginx-deployment', spec: Fields = {}): Fields[] =>
+  deployment(name, { app: 'nginx' }, replicas, podOf('nginx', `nginx:${tag}`, 80), spec)
 const jobSpec = (name: string, image: string, command: readonly string[], restartPolicy: string): Fields => ({
   template: { spec: { ...podOf(name, image, undefined, { command }), restartPolicy } },
 })
@@ -45,8 +50,8 @@ export const workloadExamples: Readonly<Record<string, readonly Fields[]>> = {
   'application/deployment': nginx(2, '1.14.2'),
   'application/deployment-update': nginx(2, '1.16.1'),
   'application/deployment-scale': nginx(4, '1.16.1'),
-  'application/simple_deployment': nginx(1, '1.14.2'),
-  'application/update_deployment': nginx(1, '1.16.1'),
+  'application/simple_deployment': nginx(undefined, '1.14.2', 'nginx-deployment', { minReadySeconds: 5 }),
+  'application/update_deployment': nginx(undefined, '1.16.1'),
   'application/nginx-app': [
     ...service('my-nginx-svc', { app: 'nginx' }, 80, { type: 'LoadBalancer' }),
     ...nginx(3, '1.14.2', 'my-nginx'),
@@ -144,7 +149,7 @@ export const workloadExamples: Readonly<Record<string, readonly Fields[]>> = {
     ...deployment(
       'php-apache',
       phpApache,
-      1,
+      undefined,
       podOf('php-apache', 'registry.k8s.io/hpa-example', 80, {
         resources: { requests: { cpu: '200m' }, limits: { cpu: '500m' } },
       }),

@@ -1,9 +1,11 @@
 // The server, credentials and namespace, from flags, the environment and kubeconfig files.
+
 import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import { type ClientConfig, inClusterConfig } from '../../../client-go/kubeconfig.ts'
 import { type KubeconfigEntry, textField, transportOf } from '../../../client-go/transport.ts'
 import { ConfigError } from '../../../component-base/run.ts'
 import { absolutePath, dirname } from '../../../os/fs/path.ts'
+import { proxyError } from '../../../os/net/proxy-variable.ts'
 import { parseYaml } from '../chart/values.ts'
 import type { Context } from '../command.ts'
 import { fail } from '../errors.ts'
@@ -74,6 +76,8 @@ export function clientConfigOf(context: Context): ClientConfig & { readonly url:
     /\/+$/,
     '',
   )
+  const proxy = proxyError(host.env, url, { isGo: true })
+  if (proxy) fail(proxy)
   const address = url.replace(/^https?:\/\//, '').replace(/^localhost\b/, '127.0.0.1')
   try {
     const config =

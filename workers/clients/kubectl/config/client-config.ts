@@ -6,6 +6,7 @@ import { type KubeconfigEntry, transportOf } from '../../../client-go/transport.
 import { readFile } from '../../../component-base/files.ts'
 import { ConfigError } from '../../../component-base/run.ts'
 import { type Flags, parseDuration } from '../../../lib/flags/pflag.ts'
+import { proxyError } from '../../../os/net/proxy-variable.ts'
 import type { Handshake } from '../../../protocols/http.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { CommandError, fail } from '../errors.ts'
@@ -40,6 +41,8 @@ export function clientConfig(host: Host, flags: Flags): ClientConfig {
     '',
   )
   const withScheme = /^https?:\/\//.test(serverUrl) ? serverUrl : `http://${serverUrl}`
+  const proxy = proxyError(host.env, withScheme, { isGo: true })
+  if (proxy) fail(proxy)
   const { identity, handshake } = transport(
     host,
     withScheme,

@@ -16,7 +16,8 @@ const version = 'OpenSSL 3.0.17 1 Jul 2025 (Library: OpenSSL 3.0.17 1 Jul 2025)'
 const maxRandomBytes = 1_000_000
 
 async function password(io: Context, options: Options): Promise<void> {
-  if (!options.has('apr1')) throw new Failure('passwd: only -apr1 is supported in this simulation')
+  if (!options.has('apr1'))
+    throw new Failure('passwd: this algorithm is not supported in this simulation. Supported: -apr1.')
   const words = options.operands.length > 0 ? options.operands : splitLines(await io.read('-'))
   for (const word of words) io.print(apr1(word, options.get('salt') ?? randomSalt(io)))
 }
@@ -71,6 +72,13 @@ const subcommands: Readonly<Record<string, Subcommand>> = {
   version: { run: (io) => io.print(version) },
 }
 
+const many = Number.POSITIVE_INFINITY
+/** The other subcommands take none. */
+const maxOperands: Readonly<Record<string, number>> = {
+  ...{ genrsa: 1, rand: 1, s_client: 1 },
+  ...{ dgst: many, md5: many, passwd: many, sha1: many, sha256: many, sha512: many, verify: many },
+}
+
 const openssl = tool({ usage: 'COMMAND [OPTION]...', stopAtOperand: true, version }, (io) => {
   const [name = 'help', ...args] = io.operands
   if (name === 'help') return io.print(`Standard commands\n${Object.keys(subcommands).sort().join(' ')}`)
@@ -78,7 +86,10 @@ const openssl = tool({ usage: 'COMMAND [OPTION]...', stopAtOperand: true, versio
   try {
     // openssl has no clusters of one-letter options: `-days` is one name, whether or not it is known.
     const words = args.map((arg) => (/^-[a-z]\w/i.test(arg) ? `-${arg}` : arg))
-    return subcommand.run(io, getopt(words, subcommand))
+    const options = getopt(words, subcommand)
+    const extra = options.operands[maxOperands[name] ?? 0]
+    if (extra !== undefined) throw new Failure(`${name}: Extra option: "${extra}"\n${name}: Use -help for summary.`)
+    return subcommand.run(io, options)
   } catch (error) {
     if (!(error instanceof OptionError)) throw error
     const option = error.option.replace(/^--/, '-')
@@ -89,6 +100,7 @@ const openssl = tool({ usage: 'COMMAND [OPTION]...', stopAtOperand: true, versio
     const message = /unrecognized|invalid/.test(error.message)
       ? `Unknown option: ${option}`
       : error.message.replace(error.option, option)
+    if (message.startsWith('Unknown')) io.host.trace.unsupported(`openssl ${name} ${option}`, `${name}: ${message}`)
     throw new Failure(`${name}: ${message}\n${name}: Use -help for summary.`)
   }
 })

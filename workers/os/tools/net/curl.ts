@@ -1,4 +1,5 @@
 // curl, for HTTP and HTTPS. It shows no progress meter, and header lines end without a carriage return.
+
 import { byteLength } from '../../../apimachinery/bytes-in-text.ts'
 import { utf8Bytes } from '../../../apimachinery/utf8.ts'
 import { readServerCertificate } from '../../../lib/x509/server-certificate.ts'
@@ -8,6 +9,7 @@ import type { Commands } from '../../admin/command.ts'
 import { attempt } from '../../fs/errno.ts'
 import { viewOf } from '../../net/commands/ip-view.ts'
 import { lookUp } from '../../net/name-lookup.ts'
+import { proxyError } from '../../net/proxy-variable.ts'
 import { type Context, tool } from '../context.ts'
 import { joinPath, parentPath } from '../files/tree-walk.ts'
 import {
@@ -74,7 +76,10 @@ async function bodyOf(io: Context): Promise<string | undefined> {
 function requestOf(io: Context, data: string | undefined): Request {
   const { fs, options } = io
   const body = options.has('G') ? undefined : data
-  const [certificatePath, authorityPath] = [options.get('E'), options.get('cacert') ?? io.host.env['CURL_CA_BUNDLE']]
+  const [certificatePath, authorityPath] = [
+    options.get('E'),
+    options.get('cacert') ?? io.host.env['CURL_CA_BUNDLE'] ?? io.host.env['SSL_CERT_FILE'],
+  ]
   const certificate = certificatePath === undefined ? undefined : fs.tryRead(certificatePath)
   if (certificatePath !== undefined) {
     const keyPath = options.get('key') ?? certificatePath
@@ -116,6 +121,14 @@ function urlOf(text: string): Url {
   if (!url) throw new CurlError(3, 'URL rejected: Malformed input to a URL function')
   if (!/^https?$/.test(url.scheme)) throw new CurlError(1, `Protocol "${url.scheme}" not supported`)
   return url
+}
+
+/** `--proto`: `=` allows only that protocol, `-` removes one, and `+` or nothing adds one. */
+function allowsProtocol(list: string | undefined, scheme: string): boolean {
+  return (list?.split(',') ?? []).reduce((isAllowed, entry) => {
+    const isNamed = [scheme, 'all'].includes(entry.replace(/^[-+=]/, ''))
+    return isNamed ? !entry.startsWith('-') : isAllowed && !entry.startsWith('=')
+  }, true)
 }
 
 function connectTarget({ options }: Context, { host, port }: Url): string | undefined {
@@ -210,6 +223,10 @@ async function fetchOnce(io: Context, first: Url, given: Request, output: string
   let [url, request] = [first, given]
   for (progress.redirects = 0; ; progress.redirects++) {
     progress.url = url
+    if (!allowsProtocol(options.get('proto'), url.scheme))
+      throw new CurlError(1, `Protocol "${url.scheme}" is disabled`)
+    const proxy = proxyError(host.env, url.href, { noProxy: options.get('noproxy') })
+    if (proxy) throw new CurlError(5, proxy)
     const onText = (text: string): void =>
       void attempt(() => (output === '-' ? host.stdio.stdout(text) : io.write(output, text, true)))
     const details = {
@@ -340,11 +357,11 @@ async function fetchUrl(
 const curl = tool(
   {
     usage: 'URL...',
-    flags: `s|silent S|show-error f|fail fail-with-body L|location max-redirs= k|insecure i|include|show-headers I|head v|verbose o|output= O|remote-name
+    flags: `s|silent S|show-error f|fail fail-with-body L|location max-redirs= proto= noproxy= k|insecure i|include|show-headers I|head v|verbose o|output= O|remote-name
       remote-name-all output-dir= create-dirs D|dump-header= w|write-out= X|request= H|header= A|user-agent= e|referer= b|cookie= u|user= oauth2-bearer=
       d|data|data-ascii= data-raw= data-binary= data-urlencode= json= G|get T|upload-file= url= max-time|m= connect-timeout= retry= retry-delay=
       retry-connrefused retry-all-errors resolve= connect-to= interface= cacert= E|cert= key=`,
-    harmless: `#|progress-bar no-progress-meter N|no-buffer 4|ipv4 g|globoff compressed http1.1 tlsv1.2 tlsv1.3 proto= noproxy= no-keepalive q|disable`,
+    harmless: `#|progress-bar no-progress-meter N|no-buffer 4|ipv4 g|globoff compressed http1.1 tlsv1.2 tlsv1.3 no-keepalive q|disable`,
     unsupported:
       'F|form= x|proxy= c|cookie-jar= C|continue-at= K|config= unix-socket= 6|ipv6 http2 J|remote-header-name',
     failureCode: 2,

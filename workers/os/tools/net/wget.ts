@@ -1,8 +1,10 @@
 // wget, with the messages of GNU wget or, in a busybox image, of busybox.
+
 import { byteLength } from '../../../apimachinery/bytes-in-text.ts'
 import type { HttpResponse } from '../../../protocols/http.ts'
 import { nginxStatusText } from '../../../protocols/http-status.ts'
 import { type Commands, Failure } from '../../admin/command.ts'
+import { proxyError } from '../../net/proxy-variable.ts'
 import { type Context, tool } from '../context.ts'
 import { joinPath } from '../files/tree-walk.ts'
 import { strftime } from '../format/strftime.ts'
@@ -45,6 +47,9 @@ class Download {
       if (!url || !first || !/^https?$/.test(url.scheme))
         return this.#fail(1, `${target}: Invalid URL.`, `bad address '${target}'`)
       this.#log(`--${this.#now()}--  ${url.href}\n`, '')
+      const isDirect = io.options.has('no-proxy') || io.options.get('Y') === 'off'
+      const proxy = isDirect ? undefined : proxyError(io.host.env, url.href)
+      if (proxy) throw io.failure(proxy, 4)
       const outcome = await transfer(io.host, { ...this.#request, url })
       if (outcome.type !== 'response') {
         const code = this.#report(url, outcome)
@@ -173,10 +178,10 @@ class Download {
 const wget = tool(
   {
     usage: 'URL...',
-    flags: `q|quiet no-verbose O|output-document= P|directory-prefix= S|server-response spider T|timeout|connect-timeout|read-timeout= t|tries=
+    flags: `q|quiet no-verbose O|output-document= P|directory-prefix= S|server-response spider T|timeout|connect-timeout|read-timeout= t|tries= no-proxy Y=
       retry-connrefused header= U|user-agent= user|http-user= password|http-password= post-data|body-data= post-file= method= no-check-certificate
       ca-certificate= no-clobber N|timestamping c|continue i|input-file=`,
-    harmless: 'v|verbose show-progress progress= https-only 4|inet4-only no-cache no-proxy Y= secure-protocol=',
+    harmless: 'v|verbose show-progress progress= https-only 4|inet4-only no-cache secure-protocol=',
     failureCode: 2,
     rewrite: (args) => args.map((arg) => (arg === '-nv' ? '--no-verbose' : arg === '-nc' ? '--no-clobber' : arg)),
     version: 'GNU Wget 1.25.0 built on linux-gnu.',

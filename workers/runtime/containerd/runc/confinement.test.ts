@@ -15,3 +15,17 @@ it('no container is made with a seccomp profile that is none', () => {
     confinement: { mayExecute: false },
   })
 })
+
+it('enforces the rules about files, and rejects those that it cannot enforce', () => {
+  const denying = (name: string) =>
+    madeWith(
+      JSON.stringify({ defaultAction: 'SCMP_ACT_ALLOW', syscalls: [{ names: [name], action: 'SCMP_ACT_ERRNO' }] }),
+    )
+  expect(denying('fchmodat')).toMatchObject({ confinement: { deniedCalls: ['chmod'] } })
+  expect(denying('connect')).toContain('a rule that restricts connect is not supported in this simulation')
+  expect(denying('keyctl')).toEqual({ confinement: { deniedWrites: [], mayExecute: true } })
+  const syscalls = [{ names: ['execve', 'mkdirat'], action: 'SCMP_ACT_ALLOW' }]
+  expect(madeWith(JSON.stringify({ defaultAction: 'SCMP_ACT_ERRNO', syscalls }))).toMatchObject({
+    confinement: { deniedCalls: ['chmod', 'chown', 'link', 'rename', 'rmdir', 'symlink', 'unlink'] },
+  })
+})

@@ -1,5 +1,5 @@
-// Profiles of AppArmor and seccomp that a node has: what of them can be felt here is whether a container starts, and which
-// files it may not write.
+// Profiles of AppArmor and seccomp that a node has: what of them can be felt here is whether a container starts, which
+// files it may not write, and which file operations fail.
 import { appArmorDirectory } from '../../../os/kernel/sysfs.ts'
 import type { ContainerConfig } from '../../../protocols/cri.ts'
 import type { HostDisk } from '../../../simulation/host.ts'
@@ -8,9 +8,28 @@ import { withDevices } from './cdi.ts'
 const seccompFolder = '/var/lib/kubelet/seccomp'
 const unfiltered = '{"defaultAction":"SCMP_ACT_ALLOW"}'
 
+/** The system calls behind each file operation that a filter can deny. */
+const fileCalls: Readonly<Record<string, readonly string[]>> = {
+  chmod: ['chmod', 'fchmod', 'fchmodat'],
+  chown: ['chown', 'fchown', 'fchownat', 'lchown'],
+  link: ['link', 'linkat'],
+  mkdir: ['mkdir', 'mkdirat'],
+  rename: ['rename', 'renameat', 'renameat2'],
+  rmdir: ['rmdir'],
+  symlink: ['symlink', 'symlinkat'],
+  unlink: ['unlink', 'unlinkat'],
+}
+/** Other calls that ordinary programs depend on. Denying one that is in neither list changes nothing here. */
+const visibleCalls =
+  /^(accept4?|bind|chdir|clone|connect|v?fork|getdents64|kill|listen|(clock_)?nanosleep|open(at)?|read|socket|uname|write)$/
+
 type Seccomp = {
   readonly defaultAction: string
-  readonly syscalls?: readonly { readonly names?: readonly string[]; readonly action?: string }[]
+  readonly syscalls?: readonly {
+    readonly names?: readonly string[]
+    readonly action?: string
+    readonly args?: readonly unknown[] | null
+  }[]
 }
 
 /** The configuration with what its devices and profiles bring, or why the container cannot be made. */
@@ -30,12 +49,17 @@ export function withMachineParts(disk: HostDisk, config: ContainerConfig): Conta
   const parsed = parseSeccomp(filter)
   if (!parsed)
     return `failed to create containerd container: decoding seccomp profile failed "${seccomp}": invalid character`
+  const unsupported = mayExecute(parsed) ? unenforcedCall(parsed) : undefined
+  if (unsupported)
+    return `seccomp profile "${seccomp}": a rule that restricts ${unsupported} is not supported in this simulation`
+  const deniedCalls = Object.keys(fileCalls).filter((operation) => denies(parsed, fileCalls[operation] ?? []))
   return {
     ...given,
     confinement: {
       ...(appArmor === undefined ? {} : { appArmor }),
       deniedWrites: deniedWrites(text),
       mayExecute: mayExecute(parsed),
+      ...(deniedCalls.length > 0 && { deniedCalls }),
     },
   }
 }
@@ -60,7 +84,27 @@ function isRule(rule: { readonly names?: unknown } | null): boolean {
 /** Without execve not even the first program runs. */
 function mayExecute({ defaultAction, syscalls = [] }: Seccomp): boolean {
   const own = syscalls.findLast(({ names }) => names?.includes('execve'))
-  return /^SCMP_ACT_(ALLOW|LOG|TRACE)$/.test(own?.action ?? defaultAction)
+  return allows(own?.action ?? defaultAction)
+}
+
+function allows(action = ''): boolean {
+  return /^SCMP_ACT_(ALLOW|LOG|TRACE)$/.test(action)
+}
+
+/** Programs differ in which of an operation's calls they use: denying any of them denies it, and allowing any allows it. */
+function denies({ defaultAction, syscalls = [] }: Seccomp, calls: readonly string[]): boolean {
+  const rules = syscalls.filter(({ names }) => names?.some((name) => calls.includes(name)))
+  return rules.length > 0 ? rules.some(({ action }) => !allows(action)) : !allows(defaultAction)
+}
+
+/** A call that a rule denies, or for some arguments, where programs here would carry on regardless. */
+function unenforcedCall({ syscalls = [] }: Seccomp): string | undefined {
+  const enforced = Object.values(fileCalls).flat()
+  return syscalls
+    .filter(({ action }) => !allows(action))
+    .flatMap(({ names = [], args }) =>
+      names.filter((name) => (args?.length ? enforced.includes(name) : visibleCalls.test(name))),
+    )[0]
 }
 
 /** The patterns of `deny /** w,`. */

@@ -31,6 +31,12 @@ export function containerCredentials(fs: FileSystem, config: ContainerConfig, im
   }
 }
 
+/** The filter applies to the container's processes, and not to the runtime while it builds their root. */
+export function withSeccomp(fs: FileSystem, { confinement }: ContainerConfig): FileSystem {
+  const deniedCalls = confinement?.deniedCalls
+  return deniedCalls ? fs.with({ credentials: { ...fs.credentials, deniedCalls } }) : fs
+}
+
 /** Like containerd: `ALL` applies first, then single additions, then single removals. */
 function boundingSet({ add = [], drop = [] }: NonNullable<ContainerConfig['capabilities']>): string[] {
   const has = (list: readonly string[], name: string) =>

@@ -24,7 +24,7 @@ import type {
   StartOptions,
 } from '../../../simulation/host.ts'
 import { cgroupPath, type Placement } from '../core/shim-process.ts'
-import { containerCredentials, defaultCredentials } from './container-credentials.ts'
+import { containerCredentials, defaultCredentials, withSeccomp } from './container-credentials.ts'
 import { execProblem, runtimeFiles } from './container-program.ts'
 import { CpuAccount } from './cpu-account.ts'
 import { buildRootFs, InitError } from './root-fs.ts'
@@ -244,7 +244,7 @@ export class Shim implements ContainerScope, ContainerContext {
       args: argv.slice(1),
       container: this,
       uid: this.uid,
-      fs: () => this.#files(),
+      fs: () => withSeccomp(this.#files(), this.config),
       env: () => ({ HOME: findUser(this.readOnlyFiles, this.uid)?.home ?? '/', ...this.#variables() }),
       address: sandbox.ip || parent.address,
       stdout: (text) => output('stdout', text),
