@@ -36,6 +36,10 @@ it.each([
     /^function\n\/etc/,
   ],
   ['ssh node01 ps -elf', /^F S UID +PID +PPID +C PRI +NI ADDR +SZ WCHAN +STIME TTY +TIME CMD\n4 S root +1 +0/],
+  [
+    'kubectl label --dry-run=server ns kube-system pod-security.kubernetes.io/enforce=baseline',
+    /kube-proxy.*hostPath volumes, privileged/,
+  ],
   ['openssl x509 -noout -in a.crt b.crt', 'x509: Extra option: "b.crt"'],
   ['curl -sS --proto =https http://example.com', 'curl: (1) Protocol "http" is disabled'],
   ['curl -sS --proto =https https://example.com', 'Example Domain'],
