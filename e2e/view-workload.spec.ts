@@ -7,7 +7,7 @@ kubectl expose deployment shop --port 80 --target-port 8080; kubectl rollout sta
 test('a rollout without a probe drops requests, and Compare shows one with a probe beside it', {
   tag: '@core',
 }, async ({ page, troubles: _ }) => {
-  await visit(page, { query: '&view=workload:shop' })
+  await page.goto('?seed=1&view=workload:shop')
   const view = page.locator('.view-pane')
   await expect(view).toContainText('There is no Workload shop at this moment')
   await exec(page, shop)
@@ -81,12 +81,11 @@ test('the rollout walkthrough switches to the workload view, and highlights what
   await exec(page, 'kubectl set image deployment/web nginx=nginx:1.29; kubectl rollout status deploy/web')
   await page.getByRole('tab', { name: 'Steps' }).click()
   const steps = page.getByRole('list', { name: 'Rolling update' }).getByRole('listitem')
-  await steps
-    .getByRole('button', { name: /The current ReplicaSet scales up/ })
-    .first()
-    .click()
+  const scaleUp = steps.getByRole('button', { name: /The current ReplicaSet scales up/ }).first()
+  await scaleUp.click()
   await expect(page.locator('[data-view="workload:web"] [data-spotlit]', { hasText: 'nginx:1.29' })).toBeVisible()
-  await expectViewToFit(page, [/nginx:1\.28/, /nginx:1\.29/])
   await steps.first().getByRole('button').first().click()
   await expect(diagram(page)).toContainText('kube-apiserver')
+  await scaleUp.click()
+  await expectViewToFit(page, [/nginx:1\.28/, /nginx:1\.29/])
 })

@@ -21,11 +21,14 @@ export function advance(page: Page, seconds: number) {
 /** At each size: the picture needs no scrolling, no text is under 12 px, and every `wanted` text is on screen. */
 export async function expectViewToFit(page: Page, wanted: readonly RegExp[]) {
   const original = page.viewportSize()
+  const name = (await page.locator('[data-view]').getAttribute('data-view')) ?? ''
   for (const [width, height] of [
     [1366, 650],
     [390, 750],
   ] as const) {
     await page.setViewportSize({ width, height })
+    // On a phone, a panel that was opened last would hide the view.
+    await page.evaluate((view) => window.wheelhouse.show(view), name)
     await expect
       .poll(
         () =>
