@@ -6,7 +6,7 @@ test('the main way without a mouse: palette, example, apply, pod, help', async (
   await expect(page.getByRole('combobox')).toBeFocused()
   await page.keyboard.type('hello')
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('button', { name: 'hello-web.yaml', exact: true })).toHaveAttribute(
+  await expect(page.getByRole('list', { name: 'Open files' }).getByText('hello-web.yaml')).toHaveAttribute(
     'aria-current',
     'true',
   )

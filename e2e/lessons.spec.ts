@@ -95,6 +95,8 @@ test('a lesson opens from the first screen, names the unmet condition, resets an
   await page.reload()
   await isReady(page)
   await expect(pods(page, 'web')).toHaveCount(1)
+  await button(page, 'Go to the question').click()
+  await expect(panel(page).getByRole('radio').first()).toBeFocused()
   await page.getByLabel('kubelet', { exact: true }).check()
   await button(page, 'Answer').click()
   await expect(panel(page)).toContainText('Not quite')

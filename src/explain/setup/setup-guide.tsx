@@ -4,6 +4,7 @@ import { resumeCluster } from '../../bridge/walkthrough.ts'
 import { useLateText } from '../../i18n/late-text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { runInTerminal } from '../../state/command-request.ts'
+import { useLesson } from '../../state/lesson.ts'
 import { Button } from '../../ui/button.tsx'
 import { GlossaryText } from '../glossary-text.tsx'
 import { setupSteps } from './setup-steps.ts'
@@ -19,6 +20,7 @@ export function SetupGuide({
 }): ReactNode {
   const text = useLateText('setup')
   const cluster = useCluster((mirror) => mirror)
+  const isLesson = useLesson(({ mode }) => mode !== 'none')
   const view = cluster.machines.get(machine)
   const steps = view ? setupSteps(view, cluster) : []
   const next = steps.find(({ isDone }) => !isDone)
@@ -56,6 +58,7 @@ export function SetupGuide({
         ))}
       </ol>
       <small>{text.versions}</small>
+      {!isReadOnly && !isLesson && <a href="?lesson=kubeadm">{text.lesson}</a>}
     </section>
   )
 }

@@ -46,6 +46,11 @@ export function FileTabs({ onNotice }: { readonly onNotice: (notice: string) => 
           <li key={each.id} data-file={each.id} className={classNames('editor-tab', each.id === active && 'is-active')}>
             {renaming === each.id ? (
               <NameField file={each} onDone={() => setRenaming('')} />
+            ) : files.length === 1 && !each.kept ? (
+              // A lone example needs no tab to choose or close.
+              <span className="editor-tab-name is-untouched" aria-current>
+                {each.name}
+              </span>
             ) : (
               <button
                 type="button"

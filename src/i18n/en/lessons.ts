@@ -63,6 +63,7 @@ export const lessons = {
     hintsLeft: (count: number) => `Hint (${count})`,
     showMe: 'Show me',
     next: 'Next',
+    toQuestion: 'Go to the question',
     nextLesson: 'Next lesson',
     explanation: 'What happened',
     complete: 'You have completed this lesson.',

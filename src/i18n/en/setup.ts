@@ -6,6 +6,7 @@ export const setup = {
     'These machines are empty. vagrant up reads the Vagrantfile on the laptop and runs its scripts on each one, which install Docker and Kubernetes 1.18.',
   run: 'Run',
   done: 'Done',
+  lesson: 'Open the kubeadm lesson',
   versions: 'You can install any release from 1.18 to 1.36. The simulated API is always that of 1.36.',
   steps: {
     kernel: {

@@ -66,6 +66,7 @@ export const lessons: typeof english = {
     hintsLeft: (count) => `힌트 (${count})`,
     showMe: '풀이 보기',
     next: '다음',
+    toQuestion: '문제로 이동',
     nextLesson: '다음 레슨',
     explanation: '해설',
     complete: '이 레슨을 마쳤습니다.',

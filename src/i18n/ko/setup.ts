@@ -9,6 +9,7 @@ export const setup: Translated<typeof english> = {
     '아직 빈 머신입니다. vagrant up은 노트북의 Vagrantfile을 읽고 머신마다 스크립트를 실행해 Docker와 쿠버네티스 1.18을 설치합니다.',
   run: '실행',
   done: '완료',
+  lesson: 'kubeadm 레슨 열기',
   versions: '1.18부터 1.36까지 어느 릴리스든 설치할 수 있습니다. 시뮬레이션의 API는 항상 1.36입니다.',
   steps: {
     kernel: {

@@ -1,4 +1,4 @@
-import { ArrowRight, Lightbulb, ListChecks, Play } from 'lucide-react'
+import { ArrowDown, ArrowRight, Lightbulb, ListChecks, Play } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
 import { openOverlay } from '../../../state/workspace.ts'
 import { Button } from '../../../ui/button.tsx'
@@ -28,6 +28,7 @@ export function PageFooter({ lesson, attempt, page }: PageProps): ReactNode {
         icon: <ListChecks />,
         perform: () => void check(),
       }
+    if (!isDone) return { label: text.player.toQuestion, icon: <ArrowDown />, perform: showOpenQuestion }
     if (index < lesson.pages.length - 1) return next(text.player.next, () => openPage(index + 1))
     if (nextKey && !attempt.exam)
       return next(text.player.nextLesson, () => void startLesson(nextKey).catch(showProblem))
@@ -36,7 +37,7 @@ export function PageFooter({ lesson, attempt, page }: PageProps): ReactNode {
     )
   }
   const { label, icon, perform } = primary()
-  const isBlocked = activity !== 'idle' || (!isDone && (!page.verify || attempt.passed.includes(index)))
+  const isBlocked = activity !== 'idle'
   return (
     <footer className="lesson-footer">
       {!isDone && hintsLeft > 0 && (
@@ -56,6 +57,13 @@ export function PageFooter({ lesson, attempt, page }: PageProps): ReactNode {
       </Button>
     </footer>
   )
+}
+
+/** The question that keeps the page from being solved may be below the fold. */
+function showOpenQuestion(): void {
+  const quiz = document.querySelector('.lesson-quiz:not(:has(strong.is-right))')
+  quiz?.scrollIntoView({ block: 'nearest' })
+  quiz?.querySelector('input')?.focus()
 }
 
 export function openCatalog(tab: string): void {

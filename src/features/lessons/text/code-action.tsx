@@ -58,7 +58,7 @@ export function CodeAction({ block }: { readonly block: CodeBlock }): ReactNode 
 
 /** Browsers break lines after a hyphen, which would split `--image`. */
 function withWholeFlags(code: string): ReactNode[] {
-  return code.split(/( --?\w)/).map((part, index) =>
+  return code.split(/( --?\w[\w-]*)/).map((part, index) =>
     index % 2 === 0 ? (
       part
     ) : (
