@@ -20,7 +20,7 @@ test('a presenter drives the page from a second window: cards, commands, time, s
   await expect(desk.getByText('The end.', { exact: true })).toBeVisible()
 
   await desk.getByRole('button', { name: 'Pause' }).click()
-  await expect(page.getByRole('button', { name: 'Play' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   await desk.getByRole('button', { name: 'kube-scheduler' }).click()
   await expect(page.locator('.spotlight')).toBeVisible()
   await desk.bringToFront()
@@ -50,7 +50,7 @@ test('a class: a link opens the scenario, the teacher steps back and forth, and 
 
   // A clicker's keys: back to before something happened, and forth again.
   await desk.getByRole('button', { name: 'Pause' }).click()
-  await expect(projector.getByRole('button', { name: 'Play' })).toBeVisible()
+  await expect(projector.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   const before = await clock.textContent()
   for (let i = 0; i < 10; i++) await desk.keyboard.press(',')
   await expect(clock).not.toHaveText(before ?? '')

@@ -50,7 +50,7 @@ test('a run is looked back at, gone on from in another way, compared and returne
   await track(page).focus()
   await page.keyboard.press('PageDown')
   await expect.poll(() => shown(page)).toMatch(/^in the past, at /)
-  await expect(page.getByRole('button', { name: 'Play' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   for (let i = 0; i < 20 && (await pods(page, 'hello-web-', '').count()) > 0; i++) await go(page, 'PageDown')
   await expect(pods(page, 'hello-web-', '')).toHaveCount(0)
   await page.keyboard.press('End')
