@@ -31,8 +31,8 @@ export type ContainerContext = {
 /** Makes the program for `argv` (the command itself first). */
 export type Behaviour = (argv: readonly string[], context: ContainerContext) => Program
 
-/** Which everyday commands an image has: those of busybox, those of a Debian, or none at all. */
-type Userland = 'busybox' | 'debian' | 'none'
+/** Which everyday commands an image has: those of busybox, those of a Debian with or (`debian-base`) without curl, or none at all. */
+type Userland = 'busybox' | 'debian' | 'debian-base' | 'none'
 
 export type ImageBehaviour = {
   readonly repositories: readonly string[]
@@ -45,6 +45,8 @@ export type ImageBehaviour = {
   readonly tools?: readonly string[]
   readonly distribution?: Distribution
   readonly files?: ImageFiles
+  /** Files that depend on the image's version. */
+  versionedFiles?(version: string): ImageFiles
   /** `image`: any command that it lacks is a stand-in. `scripts`: only the scripts that it is asked to run are. */
   readonly standIn?: 'image' | 'scripts'
   /** What the container uses when idle. */

@@ -1,10 +1,19 @@
 // Entrypoint scripts of official images: they prepare something and then run the command they are given.
 import { attempt, ErrnoError } from '../os/fs/errno.ts'
+import type { FileSystem } from '../os/fs/file-system.ts'
+import type { ImageFiles } from '../os/fs/image.ts'
+import { systemGroups, systemUsers } from '../os/fs/skeleton.ts'
+import type { Host, StartOptions } from '../simulation/host.ts'
 import type { Behaviour } from './behaviour.ts'
 
+/** The user and group of the server in the official database images. */
+export const serverId = 999
+
 /** `docker-entrypoint.sh COMMAND …`: runs the command. */
-export const runCommandLine: Behaviour = (argv) => async (host) => {
-  const running = attempt(() => host.processes.replace(argv.slice(1)))
+export const runCommandLine: Behaviour = (argv) => (host) => exec(host, argv)
+
+async function exec(host: Host, argv: readonly string[], options?: StartOptions): Promise<number> {
+  const running = attempt(() => host.processes.replace(argv.slice(1), options))
   if (!(running instanceof ErrnoError)) return running
   host.stdio.stderr(
     `${argv[0]}: line 12: exec: ${argv[1] ?? ''}: ${running.code === 'ENOENT' ? 'not found' : running.message}\n`,
@@ -12,8 +21,37 @@ export const runCommandLine: Behaviour = (argv) => async (host) => {
   return running.code === 'ENOENT' ? 127 : 126
 }
 
-/** Like the scripts of the database images: a command line that starts with an option is the server's. */
-export function serverEntrypoint(server: string): Behaviour {
-  return ([script = '', ...words], context) =>
-    runCommandLine([script, ...(/^-|\.conf$/.test(words[0] ?? '') ? [server] : []), ...words], context)
+/**
+ * Like the scripts of the database images: a command line that starts with an option is the server's. With a data
+ * directory, root hands that to the server's account and runs the server as that account.
+ */
+export function serverEntrypoint(server: string, dataDirectory?: (host: Host) => string): Behaviour {
+  return ([script = '', ...words]) =>
+    (host) => {
+      const argv = [script, ...(/^-|\.conf$/.test(words[0] ?? '') ? [server] : []), ...words]
+      if (!dataDirectory || argv[1] !== server || host.fs.credentials.uid !== 0) return exec(host, argv)
+      const { fs } = host
+      // Without CAP_CHOWN, the server stays root.
+      if (!fs.can('CHOWN')) return exec(host, argv)
+      attempt(() => {
+        fs.mkdir(dataDirectory(host), { recursive: true })
+        chownTree(fs, dataDirectory(host))
+      })
+      return exec(host, argv, {
+        fs: fs.with({ credentials: { ...fs.credentials, uid: serverId, gid: serverId, groups: [] } }),
+      })
+    }
+}
+
+function chownTree(fs: FileSystem, path: string): void {
+  const { type, uid } = fs.lstat(path)
+  if (type !== 'symlink' && uid !== serverId) attempt(() => fs.chown(path, serverId, serverId))
+  if (type === 'directory') for (const name of fs.tryReaddir(path)) chownTree(fs, `${path}/${name}`)
+}
+
+export function serverAccount(name: string, home: string): ImageFiles {
+  return {
+    '/etc/passwd': `${systemUsers}${name}:x:${serverId}:${serverId}::${home}:/bin/sh\n`,
+    '/etc/group': `${systemGroups}${name}:x:${serverId}:\n`,
+  }
 }

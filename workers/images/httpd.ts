@@ -6,10 +6,11 @@ import type { Host } from '../simulation/host.ts'
 import type { Behaviour, ImageBehaviour } from './behaviour.ts'
 import { asWorker, serveSite } from './http-server.ts'
 import { stopOnTerminate } from './serve.ts'
+import { imageVersion } from './version.ts'
 
-const version = '2.4.65'
-
-const httpd: Behaviour = (_argv, context) => async (host) => {
+const httpd: Behaviour = (argv, context) => async (host) => {
+  const version = imageVersion(context, '2.4.65')
+  if (argv[1] === '-v') return host.stdio.stdout(`Server version: Apache/${version} (Unix)\n`)
   const stamp = () => `[${errorLogDate(host)}]`
   stopOnTerminate(
     host,

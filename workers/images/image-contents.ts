@@ -32,12 +32,20 @@ export const userlands = {
       ),
     ]),
   ),
-  debian: memoize((distribution: Distribution) =>
-    systemImage(distribution, [
-      ...toolNames.debian,
-      ...`${adminTools} bash dash sh findmnt getent groupadd groupdel useradd userdel usermod`.split(' '),
-    ]),
+  debian: memoize((distribution: Distribution) => systemImage(distribution, debianTools())),
+  'debian-base': memoize((distribution: Distribution) =>
+    systemImage(
+      distribution,
+      debianTools().filter((name) => name !== 'curl'),
+    ),
   ),
+}
+
+function debianTools(): string[] {
+  return [
+    ...toolNames.debian,
+    ...`${adminTools} bash dash sh findmnt getent groupadd groupdel useradd userdel usermod`.split(' '),
+  ]
 }
 
 export const busybox: Distribution = {

@@ -1,5 +1,7 @@
 // Base images: a userland and nothing that runs by itself. Their shells end at once when nobody types into them.
+
 import { binaries } from '../os/fs/executable.ts'
+import type { ImageFiles } from '../os/fs/image.ts'
 import { type Distribution, debian } from '../os/packages/system-image.ts'
 import type { ImageBehaviour } from './behaviour.ts'
 import { busyboxHttpd } from './busybox-httpd.ts'
@@ -22,6 +24,14 @@ function base(
 
 const release = (id: string, name: string, version: string) =>
   `PRETTY_NAME="${name} ${version}"\nNAME="${name}"\nVERSION_ID="${version}"\nID=${id}\n`
+
+const osRelease =
+  (id: string, name: string) =>
+  (version: string): ImageFiles => ({ '/etc/os-release': release(id, name, version) })
+
+/** The latest release keeps the distribution's own file, which has the codename. */
+const olderDebian = (version: string): ImageFiles =>
+  version === '13' ? {} : osRelease('debian', 'Debian GNU/Linux')(version)
 
 export const alpine: Distribution = {
   format: 'apk',
@@ -72,8 +82,12 @@ export const baseImages: readonly ImageBehaviour[] = [
     repositories: ['docker.io/radial/busyboxplus'],
     tools: ['curl'],
   },
-  base('alpine', 'busybox', alpine),
-  base('debian', 'debian', debian, 'registry.k8s.io/build-image/debian-base'),
-  base('ubuntu', 'debian', ubuntu),
-  base('centos', 'debian', centos),
+  { ...base('alpine', 'busybox', alpine), versionedFiles: osRelease('alpine', 'Alpine Linux') },
+  { ...base('debian', 'debian-base', debian, 'registry.k8s.io/build-image/debian-base'), versionedFiles: olderDebian },
+  {
+    ...base('ubuntu', 'debian-base', ubuntu),
+    tools: ['free', 'pgrep', 'pkill', 'ps', 'sysctl', 'top', 'uptime', 'watch'],
+    versionedFiles: osRelease('ubuntu', 'Ubuntu'),
+  },
+  { ...base('centos', 'debian', centos), versionedFiles: osRelease('centos', 'CentOS Linux') },
 ]

@@ -1,5 +1,7 @@
 // perl, as far as the Job of Kubernetes' documentation goes, which works out the digits of pi. Other programs are not run here.
+
 import type { Behaviour, ImageBehaviour } from './behaviour.ts'
+import { imageVersion } from './version.ts'
 
 const maxDigits = 20_000
 /** What 2000 digits take a processor. */
@@ -8,7 +10,9 @@ const msForTwoThousand = 4_000
 const perl: Behaviour = (argv, context) => async (host) => {
   const { stdout, stderr } = host.stdio
   if (argv.includes('-v')) {
-    stdout('\nThis is perl 5, version 34, subversion 0 (v5.34.0) built for x86_64-linux-gnu\n')
+    const version = imageVersion(context, '5.34.0')
+    const [, minor, patch] = version.split('.')
+    stdout(`\nThis is perl 5, version ${minor}, subversion ${patch} (v${version}) built for x86_64-linux-gnu\n`)
     return 0
   }
   const digits = Number(/^\s*print\s+bpi\((\d+)\)\s*;?\s*$/.exec(argv.at(-1) ?? '')?.[1] ?? 0)

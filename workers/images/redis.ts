@@ -6,7 +6,7 @@ import type { Tcp } from '../protocols/http.ts'
 import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
 import type { Behaviour, ContainerContext, ImageBehaviour } from './behaviour.ts'
-import { serverEntrypoint } from './entrypoint.ts'
+import { serverAccount, serverEntrypoint } from './entrypoint.ts'
 import {
   commandWords,
   decodeReply,
@@ -21,8 +21,10 @@ import {
 } from './redis-commands.ts'
 import { Persistence } from './redis-persistence.ts'
 import { listenTcp, stopOnTerminate } from './serve.ts'
+import { imageVersion } from './version.ts'
 
 const syncMs = 5_000
+const defaultVersion = '8.4.0'
 
 type Leader = { readonly name: string; readonly port: number }
 
@@ -32,6 +34,10 @@ type SavedServer = Pick<Persistence, 'changes' | 'lastSaveMs'> & {
 }
 
 const redisServer: Behaviour = (argv, context) => async (host) => {
+  if (argv[1] === '--version' || argv[1] === '-v')
+    return host.stdio.stdout(
+      `Redis server v=${imageVersion(context, defaultVersion)} sha=00000000:0 malloc=jemalloc-5.3.0 bits=64\n`,
+    )
   const file = argv[1]?.startsWith('-') ? undefined : argv[1]
   const text = file === undefined ? '' : host.fs.tryRead(file)
   if (text === undefined) {
@@ -177,8 +183,9 @@ async function askLeader(host: Host, { name, port }: Leader): Promise<string | u
 }
 
 /** `redis-cli -h HOST -p PORT COMMAND…`. */
-const redisCli: Behaviour = (argv) => async (host) => {
+const redisCli: Behaviour = (argv, context) => async (host) => {
   const { stdout } = host.stdio
+  if (argv[1] === '--version' || argv[1] === '-v') return stdout(`redis-cli ${imageVersion(context, defaultVersion)}\n`)
   const option = (letter: string) => {
     const at = argv.indexOf(letter)
     return at < 0 ? undefined : argv[at + 1]
@@ -243,9 +250,9 @@ export const redisImage: ImageBehaviour = {
   commands: {
     'redis-server': redisServer,
     'redis-cli': redisCli,
-    'docker-entrypoint.sh': serverEntrypoint('redis-server'),
+    'docker-entrypoint.sh': serverEntrypoint('redis-server', () => '/data'),
   },
-  files: { '/data': { uid: 999, gid: 999 } },
+  files: { ...serverAccount('redis', '/data'), '/data': { uid: 999, gid: 999 } },
   memoryBytes: 9 << 20,
 }
 

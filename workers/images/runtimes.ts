@@ -1,18 +1,24 @@
 // Images of programming languages, and hello-world. Programs in those languages are not run here.
+
 import { absolutePath } from '../os/fs/path.ts'
 import type { HttpRequest, HttpResponse } from '../protocols/http.ts'
 import type { Behaviour, ImageBehaviour } from './behaviour.ts'
 import { runCommandLine } from './entrypoint.ts'
 import { listenHttp, stopOnTerminate, textResponse } from './serve.ts'
 import { standIn } from './stand-in/server.ts'
+import { imageVersion } from './version.ts'
 
 const startsServer = /\b(serve_forever|listen|app\.run|uvicorn\.run)\(/
 
 /** Without a script it reads one from its standard input, which ends at once; a stand-in runs in place of a script. */
 const interpreter: Behaviour = (argv, context) => async (host) => {
   const script = argv.slice(1).find((arg) => !arg.startsWith('-'))
-  if (argv.includes('--version') || argv.includes('-V')) {
-    host.stdio.stdout(argv[0]?.startsWith('node') ? 'v24.11.0\n' : 'Python 3.14.0\n')
+  if (argv.includes('--version') || argv[1] === (argv[0]?.startsWith('node') ? '-v' : '-V')) {
+    host.stdio.stdout(
+      argv[0]?.startsWith('node')
+        ? `v${imageVersion(context, '24.11.0')}\n`
+        : `Python ${imageVersion(context, '3.14.0')}\n`,
+    )
     return 0
   }
   if (argv[1] === '-m' && argv[2] === 'http.server') return pythonHttpServer(argv, context)(host)

@@ -7,3 +7,6 @@ export const registeredLabel = 'wheelhouse/registered'
 export function registeredImagePath(repository: string, tag: string): string {
   return `/var/lib/registry/${repository}:${tag}`
 }
+
+/** The version of an image's program, which follows the tag that it was pulled by. */
+export const versionLabel = 'org.opencontainers.image.version'

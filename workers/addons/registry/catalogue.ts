@@ -1,8 +1,10 @@
 // What a registry tells of an image: its digests, its configuration and its layers, of about their real sizes.
+
 import type { ImageConfig } from '../../protocols/containerd.ts'
+import { versionLabel } from '../../protocols/registry.ts'
 import { Random } from '../../simulation/random.ts'
 import type { KnownImage } from './known-image.ts'
-import { hasTag } from './tags.ts'
+import { hasTag, versionOf } from './tags.ts'
 
 export type RegistryImage = {
   readonly digest: string
@@ -20,16 +22,19 @@ function describe(image: KnownImage, tag: string): RegistryImage {
   const random = new Random(0, `${image.repository}:${tag}${image.labels ? JSON.stringify(image.labels) : ''}`)
   const word = Object.keys(image.smaller ?? {}).find((one) => tag.includes(one))
   const megabytes = (word === undefined ? undefined : image.smaller?.[word]) ?? image.megabytes
-  const { entrypoint, cmd, env, ports, user } = image
+  const { entrypoint, cmd, ports, user, versionVariable } = image
+  const version = versionOf(image, tag)
+  const env = [...(image.env ?? []), ...(version && versionVariable ? [`${versionVariable}=${version}`] : [])]
+  const labels = version ? { ...image.labels, [versionLabel]: version } : image.labels
   return {
     digest: digestFrom(random),
     configDigest: digestFrom(random),
     config: {
       ...(entrypoint ? { Entrypoint: entrypoint } : {}),
       ...(cmd ? { Cmd: cmd } : {}),
-      Env: ['PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', ...(env ?? [])],
+      Env: ['PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', ...env],
       ...(image.workingDir && { WorkingDir: image.workingDir }),
-      ...(image.labels && { Labels: image.labels }),
+      ...(labels && { Labels: labels }),
       ...(user ? { User: user } : {}),
       ...(ports ? { ExposedPorts: Object.fromEntries(ports.map((port) => [port, {}])) } : {}),
     },

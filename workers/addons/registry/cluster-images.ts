@@ -55,14 +55,6 @@ export const clusterImages: readonly KnownImage[] = [
     layers: 2,
     entrypoint: ['/csi-example-driver'],
   },
-  { repository: 'docker.io/library/traefik', megabytes: 49.7, layers: 4, entrypoint: ['traefik'], ports: ['80/tcp'] },
-  {
-    repository: 'quay.io/jetstack/cert-manager-controller',
-    megabytes: 21.3,
-    layers: 3,
-    entrypoint: ['/usr/bin/cert-manager-controller'],
-    user: '1000',
-  },
   {
     repository: 'ghcr.io/nginx/nginx-gateway-fabric',
     megabytes: 21.5,

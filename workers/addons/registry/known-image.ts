@@ -19,6 +19,12 @@ export type KnownImage = {
   readonly tags?: readonly string[]
   /** First and last version that exist, as dotted numbers; a leading `v` is allowed. Absent: any version. */
   readonly versions?: readonly [string, string]
+  /** The newest release of each line, the latest first. A tag stands for the first that it is a prefix of. */
+  readonly releases?: readonly string[]
+  /** Tags that stand for another line than the latest: `{ stable: '1.28' }`. */
+  readonly aliases?: Readonly<Record<string, string>>
+  /** The environment variable that holds the version. */
+  readonly versionVariable?: string
   /** What may follow a version or a named tag after a dash: `alpine`. */
   readonly variants?: readonly string[]
 }

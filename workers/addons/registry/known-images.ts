@@ -12,6 +12,15 @@ const debianVariants = [
   'alpine',
 ]
 
+const nginxReleases = {
+  releases:
+    '1.29.3 1.28.0 1.27.5 1.26.3 1.25.5 1.23.4 1.22.1 1.21.6 1.20.2 1.19.10 1.17.10 1.16.1 1.15.12 1.14.2 1.7.12'.split(
+      ' ',
+    ),
+  aliases: { stable: '1.28' },
+  versionVariable: 'NGINX_VERSION',
+}
+
 export const knownImages: readonly KnownImage[] = [
   {
     repository: 'registry.k8s.io/provider-harbour/cloud-controller-manager',
@@ -44,7 +53,7 @@ export const knownImages: readonly KnownImage[] = [
     layers: 7,
     entrypoint: ['/docker-entrypoint.sh'],
     cmd: ['nginx', '-g', 'daemon off;'],
-    env: ['NGINX_VERSION=1.29.3'],
+    ...nginxReleases,
     ports: ['80/tcp'],
     tags: ['stable', 'mainline', 'alpine', 'perl'],
     versions: ['1.7', '1.29'],
@@ -57,7 +66,7 @@ export const knownImages: readonly KnownImage[] = [
     layers: 8,
     entrypoint: ['/docker-entrypoint.sh'],
     cmd: ['nginx', '-g', 'daemon off;'],
-    env: ['NGINX_VERSION=1.29.3'],
+    ...nginxReleases,
     ports: ['8080/tcp'],
     user: '101',
     tags: ['stable', 'mainline', 'alpine', 'perl'],
@@ -90,6 +99,8 @@ export const knownImages: readonly KnownImage[] = [
   },
   {
     repository: 'docker.io/library/httpd',
+    releases: '2.4.65 2.2.34'.split(' '),
+    versionVariable: 'HTTPD_VERSION',
     megabytes: 58.1,
     smaller: { alpine: 24.2 },
     layers: 6,
@@ -100,6 +111,8 @@ export const knownImages: readonly KnownImage[] = [
   },
   {
     repository: 'docker.io/library/redis',
+    releases: '8.4.0 8.2.3 7.4.7 7.2.12 7.0.15 6.2.21 5.0.14'.split(' '),
+    versionVariable: 'REDIS_VERSION',
     megabytes: 52.4,
     smaller: { alpine: 17.3 },
     layers: 7,
@@ -123,6 +136,8 @@ export const knownImages: readonly KnownImage[] = [
   },
   {
     repository: 'docker.io/library/postgres',
+    releases: '18.1 17.7 16.11 15.15 14.20 13.23 12.22 9.6.24'.split(' '),
+    versionVariable: 'PG_VERSION',
     megabytes: 156.3,
     smaller: { alpine: 107.2 },
     layers: 9,
@@ -135,6 +150,9 @@ export const knownImages: readonly KnownImage[] = [
   },
   {
     repository: 'docker.io/library/mysql',
+    releases: '9.5.0 8.4.7 8.0.44 5.7.44 5.6.51'.split(' '),
+    aliases: { lts: '8.4' },
+    versionVariable: 'MYSQL_VERSION',
     megabytes: 243.8,
     layers: 8,
     entrypoint: ['docker-entrypoint.sh'],
@@ -146,6 +164,8 @@ export const knownImages: readonly KnownImage[] = [
   },
   {
     repository: 'docker.io/library/mongo',
+    releases: '8.2.2 8.0.16 7.0.26 6.0.26 5.0.31 4.4.29'.split(' '),
+    versionVariable: 'MONGO_VERSION',
     megabytes: 284.1,
     layers: 8,
     entrypoint: ['docker-entrypoint.sh'],
@@ -165,6 +185,7 @@ export const knownImages: readonly KnownImage[] = [
   },
   {
     repository: 'docker.io/library/alpine',
+    releases: '3.22.2 3.21.5 3.20.8 3.19.9 3.18.12'.split(' '),
     megabytes: 3.8,
     layers: 1,
     cmd: ['/bin/sh'],
@@ -173,6 +194,8 @@ export const knownImages: readonly KnownImage[] = [
   },
   {
     repository: 'docker.io/library/ubuntu',
+    releases: '24.04 22.04 20.04'.split(' '),
+    aliases: { jammy: '22.04', focal: '20.04', plucky: '25.04', questing: '25.10', rolling: '25.10', devel: '26.04' },
     megabytes: 29.7,
     layers: 1,
     cmd: ['/bin/bash'],
@@ -181,6 +204,8 @@ export const knownImages: readonly KnownImage[] = [
   },
   {
     repository: 'docker.io/library/debian',
+    releases: '13 12 11 10'.split(' '),
+    aliases: { bookworm: '12', bullseye: '11', buster: '10' },
     megabytes: 48.5,
     smaller: { slim: 28.2 },
     layers: 1,
@@ -198,6 +223,8 @@ export const knownImages: readonly KnownImage[] = [
   },
   {
     repository: 'docker.io/library/centos',
+    releases: '8 7'.split(' '),
+    aliases: { centos7: '7' },
     megabytes: 83.5,
     layers: 1,
     cmd: ['/bin/bash'],
@@ -206,6 +233,9 @@ export const knownImages: readonly KnownImage[] = [
   },
   {
     repository: 'docker.io/library/node',
+    releases: '24.11.0 22.21.1 20.19.5 18.20.8'.split(' '),
+    aliases: { iron: '20', jod: '22' },
+    versionVariable: 'NODE_VERSION',
     megabytes: 401.6,
     smaller: { alpine: 55.6, slim: 79.3 },
     layers: 8,
@@ -217,12 +247,30 @@ export const knownImages: readonly KnownImage[] = [
   },
   {
     repository: 'docker.io/library/python',
+    releases: '3.14.0 3.13.9 3.12.12 3.11.14 3.10.19 3.9.25 2.7.18'.split(' '),
+    versionVariable: 'PYTHON_VERSION',
     megabytes: 391.8,
     smaller: { alpine: 17.4, slim: 45.1 },
     layers: 7,
     cmd: ['python3'],
     versions: ['2.7', '3.14'],
     variants: debianVariants,
+  },
+  { repository: 'docker.io/library/traefik', megabytes: 49.7, layers: 4, entrypoint: ['traefik'], ports: ['80/tcp'] },
+  {
+    repository: 'quay.io/jetstack/cert-manager-controller',
+    megabytes: 21.3,
+    layers: 3,
+    entrypoint: ['/usr/bin/cert-manager-controller'],
+    user: '1000',
+  },
+  {
+    repository: 'docker.io/library/perl',
+    megabytes: 380.2,
+    smaller: { slim: 58.4 },
+    layers: 7,
+    cmd: ['perl', '-de0'],
+    releases: ['5.42.0', '5.34.3'],
   },
   { repository: 'docker.io/library/hello-world', megabytes: 0.01, layers: 1, cmd: ['/hello'], tags: ['linux'] },
   { repository: 'docker.io/polinux/stress', megabytes: 4.3, layers: 3, cmd: ['/bin/sh'], versions: ['1.0', '1.0'] },

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { parseImageReference } from '../../apimachinery/image-reference.ts'
 import { clusterImages } from './cluster-images.ts'
 import { findPublicImage } from './public-images.ts'
-import { hasTag } from './tags.ts'
+import { hasTag, versionOf } from './tags.ts'
 
 function exists(name: string): boolean {
   const { repository = '', tag = '' } = parseImageReference(name) ?? {}
@@ -22,3 +22,16 @@ it.each(
     /\s+/,
   ),
 )('%s does not exist', (name) => expect(exists(name)).toBe(false))
+
+it.each([
+  ['nginx', 'latest', '1.29.3'],
+  ['nginx', '1.16.1', '1.16.1'],
+  ['nginx', 'stable-alpine', '1.28.0'],
+  ['nginx', '1.24', '1.24.0'],
+  ['mysql', '8', '8.4.7'],
+  ['postgres', '16-alpine', '16.11'],
+  ['ubuntu', 'jammy', '22.04'],
+])('%s:%s has version %s', (name, tag, version) => {
+  const image = findPublicImage(`docker.io/library/${name}`)
+  expect(image && versionOf(image, tag)).toBe(version)
+})

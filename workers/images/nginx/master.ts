@@ -1,4 +1,5 @@
 // nginx's master process: it loads the configuration, opens the ports and reloads on SIGHUP.
+
 import { accessLogDate } from '../../apimachinery/log-dates.ts'
 import { getopt, OptionError } from '../../lib/flags/getopt.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
@@ -10,8 +11,9 @@ import { NetworkError } from '../../simulation/network-error.ts'
 import type { Behaviour, ContainerContext } from '../behaviour.ts'
 import { asWorker } from '../http-server.ts'
 import { clientOf, plainPortResponse } from '../serve.ts'
+import { imageVersion } from '../version.ts'
 import { createRuntimeFiles, type NginxConfig, readConfig, restoreConfig } from './config.ts'
-import { errorPage, handle, page, type Site, version } from './requests.ts'
+import { errorPage, handle, page, type Site } from './requests.ts'
 import { ConfigError, failedCall } from './syntax.ts'
 
 export const workerUid = 101
@@ -36,7 +38,7 @@ export const nginx: Behaviour = (argv, context) => async (host) => {
   try {
     const options = getopt(argv.slice(1), { flags: 'c= g= s= t T v V q', harmless: 'e= p=' })
     if (options.operands.length > 0) throw new ConfigError(`invalid option: "${options.operands[0]}"`)
-    if (options.has('v', 'V')) return stderr(`nginx version: nginx/${version}\n`)
+    if (options.has('v', 'V')) return stderr(`nginx version: nginx/${versionOf(context)}\n`)
     isTest = options.has('t', 'T')
     path = options.get('c') ?? path
     const signal = options.get('s')
@@ -63,6 +65,8 @@ export const nginx: Behaviour = (argv, context) => async (host) => {
     return 1
   }
 }
+
+const versionOf = (context: ContainerContext): string => imageVersion(context, '1.29.3')
 
 const noAddresses: Site['addresses'] = new Map()
 
@@ -93,6 +97,7 @@ function siteOf(host: Host, context: ContainerContext, config: NginxConfig, addr
     log(host, 'warn', `the "${name}" directive is not supported in this simulation and has no effect in ${at}`)
   const files = () => asWorker(context.readOnlyFiles, workerUid)
   return {
+    version: versionOf(context),
     host,
     config,
     addresses,
@@ -156,7 +161,7 @@ async function serve(
   }
   host.onSignal('HUP', () => host.spawn(reload))
   host.onSignal('USR1', () => log(host, 'notice', 'reopening logs'))
-  log(host, 'notice', 'using the "epoll" event method', `nginx/${version}`, 'start worker processes')
+  log(host, 'notice', 'using the "epoll" event method', `nginx/${site.version}`, 'start worker processes')
   await host.signal().wait()
 }
 
@@ -207,7 +212,7 @@ function respond(site: Site, exchange: ServerExchange<Http>, port: number): void
   }
   if (request.handshake && !has('isTls')) return exchange.respond(plainPortResponse)
   if (!server || (!request.handshake && has('isTls')))
-    return send(page(400, errorPage(400, 'The plain HTTP request was sent to HTTPS port')))
+    return send(page(site, 400, errorPage(site.version, 400, 'The plain HTTP request was sent to HTTPS port')))
   const response = handle(site, server, request, client, port)
   return response instanceof Promise ? response.then(send) : send(response)
 }

@@ -6,7 +6,6 @@ import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
 import { runCommandLine } from '../entrypoint.ts'
 import { mainConfig } from './config.ts'
 import { nginx, workerUid } from './master.ts'
-import { errorPage } from './requests.ts'
 
 const templateDirectory = '/etc/nginx/templates'
 
@@ -58,7 +57,11 @@ Further configuration is required.</p>
 `
 
 function pages(folder: string): Readonly<Record<string, string>> {
-  return { [`${folder}/index.html`]: welcomePage, [`${folder}/50x.html`]: errorPage(500, 'Error') }
+  return {
+    [`${folder}/index.html`]: welcomePage,
+    [`${folder}/50x.html`]:
+      '<html>\n<head><title>Error</title></head>\n<body><h1>An error occurred.</h1></body>\n</html>\n',
+  }
 }
 
 function defaultSite(port: number): string {

@@ -7,9 +7,8 @@ import { NetworkError } from '../../simulation/network-error.ts'
 import { find, type NginxConfig, type Server } from './config.ts'
 import type { Directive } from './syntax.ts'
 
-export const version = '1.29.3'
-
 export type Site = {
+  readonly version: string
   readonly host: Host
   readonly config: NginxConfig
   /** Of the configuration's hosts, as they were when it was loaded. */
@@ -46,7 +45,7 @@ const reasons: Readonly<Record<number, string>> = {
   504: 'Gateway Time-out',
 }
 
-export function errorPage(status: number, text = reasons[status] ?? ''): string {
+export function errorPage(version: string, status: number, text = reasons[status] ?? ''): string {
   return `<html>
 <head><title>${status} ${text}</title></head>
 <body>
@@ -57,7 +56,12 @@ export function errorPage(status: number, text = reasons[status] ?? ''): string 
 `
 }
 
-export function page(status: number, body = errorPage(status), headers: HttpResponse['headers'] = {}): HttpResponse {
+export function page(
+  { version }: Site,
+  status: number,
+  body = errorPage(version, status),
+  headers: HttpResponse['headers'] = {},
+): HttpResponse {
   return {
     status,
     headers: {
@@ -79,7 +83,7 @@ export function handle(
 ): HttpResponse | Promise<HttpResponse> {
   const uri = request.path.replace(/[?#].*$/, '')
   site.requestCount += 1
-  return uri.split('/').includes('..') ? page(400) : route({ site, request, client, port, uri }, server, uri, 0)
+  return uri.split('/').includes('..') ? page(site, 400) : route({ site, request, client, port, uri }, server, uri, 0)
 }
 
 /** The innermost block that has the directive decides. */
@@ -130,7 +134,7 @@ function route(visit: Visit, server: Server, target: string, redirects: number):
   if (find(innermost, 'stub_status').length > 0) {
     const count = visit.site.requestCount
     const text = `Active connections: 1 \nserver accepts handled requests\n ${count} ${count} ${count} \nReading: 0 Writing: 1 Waiting: 0 \n`
-    return finish(page(200, text, { 'content-type': 'text/plain' }))
+    return finish(page(visit.site, 200, text, { 'content-type': 'text/plain' }))
   }
   const alias = find(innermost, 'alias')[0]?.args[0]
   const pathOf = (uri: string) =>
@@ -141,10 +145,11 @@ function route(visit: Visit, server: Server, target: string, redirects: number):
     const found = candidates.find(
       (uri) => visit.site.files().tryStat(pathOf(uri))?.type === (uri.endsWith('/') ? 'directory' : 'file'),
     )
-    if (found === undefined && fallback.startsWith('=')) return finish(page(Number(fallback.slice(1)) || 500))
+    if (found === undefined && fallback.startsWith('='))
+      return finish(page(visit.site, Number(fallback.slice(1)) || 500))
     if (found === undefined && redirects === maxRedirects) {
       visit.site.logError(`rewrite or internal redirection cycle while internally redirecting to "${fallback}"`)
-      return page(500)
+      return page(visit.site, 500)
     }
     visit.uri = found?.replace(/\/+$/, '/') ?? (fallback.startsWith('@') ? visit.uri : fallback.replace(/\?.*/, ''))
     if (found === undefined) return route(visit, server, fallback.replace(/\?.*/, ''), redirects + 1)
@@ -155,13 +160,15 @@ function route(visit: Visit, server: Server, target: string, redirects: number):
 function returnResponse(visit: Visit, scopes: Scopes, [first = '', second]: readonly string[]): HttpResponse {
   const [status, given] = /^\d+$/.test(first) ? [Number(first), second] : [302, first]
   const text = given === undefined ? undefined : expand(visit, scopes, given)
-  if (status > 300 && status < 309) return page(status, undefined, { location: text ?? '' })
-  if (text === undefined && status >= 400) return page(status)
-  return page(status, text ?? '', { 'content-type': inherited(scopes, 'default_type')[0]?.args[0] ?? 'text/plain' })
+  if (status > 300 && status < 309) return page(visit.site, status, undefined, { location: text ?? '' })
+  if (text === undefined && status >= 400) return page(visit.site, status)
+  return page(visit.site, status, text ?? '', {
+    'content-type': inherited(scopes, 'default_type')[0]?.args[0] ?? 'text/plain',
+  })
 }
 
 function serveFile({ site, request, uri }: Visit, scopes: Scopes, path: string): HttpResponse {
-  if (request.method !== 'GET' && request.method !== 'HEAD') return page(405)
+  if (request.method !== 'GET' && request.method !== 'HEAD') return page(site, 405)
   const fs = site.files()
   const indexes = inherited(scopes, 'index').flatMap(({ args }) => args)
   const names = !uri.endsWith('/') ? [''] : indexes.length > 0 ? indexes : ['index.html']
@@ -170,17 +177,19 @@ function serveFile({ site, request, uri }: Visit, scopes: Scopes, path: string):
     if (text === undefined) continue
     const extension = (path + name).split('.').at(-1) ?? ''
     const type = inherited(scopes, 'types')[0]?.block?.find(({ args }) => args.includes(extension))?.name
-    return page(200, text, { 'content-type': type ?? inherited(scopes, 'default_type')[0]?.args[0] ?? 'text/plain' })
+    return page(site, 200, text, {
+      'content-type': type ?? inherited(scopes, 'default_type')[0]?.args[0] ?? 'text/plain',
+    })
   }
   const type = fs.tryStat(path)?.type
   if (type === 'directory' && !uri.endsWith('/'))
-    return page(301, undefined, { location: `http://${request.headers['host']}${uri}/` })
+    return page(site, 301, undefined, { location: `http://${request.headers['host']}${uri}/` })
   const isDenied = type === 'file' || fs.walk(path) === 'EACCES'
   const cause = isDenied ? '13: Permission denied' : '2: No such file or directory'
   site.logError(
     type === 'directory' ? `directory index of "${path}" is forbidden` : `open() "${path}" failed (${cause})`,
   )
-  return page(isDenied || type === 'directory' ? 403 : 404)
+  return page(site, isDenied || type === 'directory' ? 403 : 404)
 }
 
 async function proxyTo(visit: Visit, scopes: Scopes, given: string, prefix: string): Promise<HttpResponse> {
@@ -213,7 +222,8 @@ async function proxyTo(visit: Visit, scopes: Scopes, given: string, prefix: stri
       const { certificate: _, ...response } = await site.host.network.call<Http>('http', peer, forwarded, {
         timeoutMs: proxyTimeoutMs,
       })
-      if (response.status !== 0) return { ...response, headers: { ...response.headers, server: `nginx/${version}` } }
+      if (response.status !== 0)
+        return { ...response, headers: { ...response.headers, server: `nginx/${site.version}` } }
       site.logError(`SSL_do_handshake() failed while SSL handshaking to upstream, upstream: "${scheme}://${peer}"`)
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
@@ -223,7 +233,7 @@ async function proxyTo(visit: Visit, scopes: Scopes, given: string, prefix: stri
       site.logError(`${cause} while connecting to upstream, upstream: "${scheme}://${peer}${forwarded.path}"`)
     }
   }
-  return page(status)
+  return page(site, status)
 }
 
 /** A variable that is not simulated is empty. */
@@ -239,7 +249,7 @@ function expand({ site, request, client, port, uri }: Visit, scopes: Scopes, tex
       is_args: query && '?',
       host: headers['host']?.replace(/:\d+$/, ''),
       hostname: site.host.hostname,
-      nginx_version: version,
+      nginx_version: site.version,
       proxy_add_x_forwarded_for: [headers['x-forwarded-for'] ?? [], client].flat().join(', '),
       remote_addr: client,
       request_method: method,

@@ -18,7 +18,7 @@ import { buildImage } from '../../../os/fs/image.ts'
 import { debian } from '../../../os/packages/system-image.ts'
 import { toolNames } from '../../../os/tools/catalog.ts'
 import type { StoredImage } from '../../../protocols/containerd.ts'
-import { registeredLabel } from '../../../protocols/registry.ts'
+import { registeredLabel, versionLabel } from '../../../protocols/registry.ts'
 
 export { withMachineParts } from '../runc/confinement.ts'
 
@@ -47,7 +47,8 @@ export function contentsOf(image: StoredImage): ImageContents {
   const isAlpine = /:[^/]*alpine/.test(image.repoTags[0] ?? '')
   const behavior = modelOf(image)
   const isStandIn = behavior.standIn === 'image'
-  return cachedContents(`${behavior === unknownImage ? '' : image.repository} ${isAlpine}`, () => {
+  const version = (behavior.versionedFiles && image.config.Labels?.[versionLabel]) ?? ''
+  return cachedContents(`${behavior === unknownImage ? '' : image.repository} ${isAlpine} ${version}`, () => {
     const { userland, commands, tools = isStandIn ? likelyTools : [] } = behavior
     const distribution = behavior.distribution ?? (isAlpine ? alpine : userland === 'busybox' ? busybox : debian)
     const programs = Object.keys(commands)
@@ -57,6 +58,7 @@ export function contentsOf(image: StoredImage): ImageContents {
         ...binaries(behavior.binDirectory ?? '/usr/local/bin', programs),
         ...entrypointFile(image, programs),
         ...behavior.files,
+        ...(version && behavior.versionedFiles?.(version)),
       },
       userland === 'none' ? undefined : userlands[userland](distribution),
     )
