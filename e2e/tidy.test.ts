@@ -77,6 +77,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(
     ['crictl', 'ctr', 'docker'].map((name) => [`workers/clients/${name}`, [...shared, 'workers/runtime-client']]),
   ),
+  'workers/addons/registry': [...shared, 'workers/images/known-image.ts', 'workers/images/known-images.ts'],
   'workers/runtime/containerd': [...shared, 'workers/images'],
   'workers/control-plane/etcd': shared.filter((module) => module !== 'workers/apis' && module !== 'workers/client-go'),
   'workers/control-plane/kube-apiserver': shared.filter((module) => module !== 'workers/client-go'),

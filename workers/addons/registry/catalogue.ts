@@ -1,9 +1,9 @@
 // What a registry tells of an image: its digests, its configuration and its layers, of about their real sizes.
 
+import type { KnownImage } from '../../images/known-image.ts'
 import type { ImageConfig } from '../../protocols/containerd.ts'
 import { versionLabel } from '../../protocols/registry.ts'
 import { Random } from '../../simulation/random.ts'
-import type { KnownImage } from './known-image.ts'
 import { hasTag, versionOf } from './tags.ts'
 
 export type RegistryImage = {

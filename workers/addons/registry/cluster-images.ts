@@ -1,5 +1,5 @@
 // The images that the cluster itself is made of.
-import type { KnownImage } from './known-image.ts'
+import type { KnownImage } from '../../images/known-image.ts'
 
 /** Every release runs the same programs, which report the version of their image. */
 const simulated: KnownImage['versions'] = ['1.16', '1.36']

@@ -1,5 +1,7 @@
 // The image registry on "the internet": serves manifests and layers over HTTP, at a limited rate per connection. It
 // stands for every registry there is; which one is meant tells the host header. Nothing can be pushed to it.
+
+import type { KnownImage } from '../../images/known-image.ts'
 import { canonicalRepository } from '../../lib/image-aliases.ts'
 import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import { registeredImagePath } from '../../protocols/registry.ts'
@@ -7,7 +9,6 @@ import type { Program, ServerExchange } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
 import { describeTag, type RegistryImage } from './catalogue.ts'
 import { clusterImages } from './cluster-images.ts'
-import type { KnownImage } from './known-image.ts'
 
 /** What one connection carries. */
 const bytesPerMs = 24_000

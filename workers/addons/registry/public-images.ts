@@ -1,13 +1,14 @@
 // Which images there are beside the cluster's own: the official ones with their real commands and about their real sizes,
 // and, for registries and users that nobody can list, any image that is asked for.
+
+import type { KnownImage } from '../../images/known-image.ts'
+import { knownImages } from '../../images/known-images.ts'
 import { networkImages } from '../../lib/network-images.ts'
 import { registeredLabel } from '../../protocols/registry.ts'
 import { Random } from '../../simulation/random.ts'
+import { addOnImages } from './add-on-images.ts'
 import { clusterImages } from './cluster-images.ts'
-import type { KnownImage } from './known-image.ts'
-import { knownImages } from './known-images.ts'
 import { otherOfficialNames } from './official-names.ts'
-import { testImages } from './test-images.ts'
 
 const networkAddons = networkImages.flatMap(({ repositories, megabytes, executables, user }) =>
   repositories.map(
@@ -22,10 +23,10 @@ const networkAddons = networkImages.flatMap(({ repositories, megabytes, executab
 )
 
 const byRepository = new Map(
-  [...knownImages, ...testImages, ...networkAddons].map((image) => [image.repository, image]),
+  [...knownImages, ...addOnImages, ...networkAddons].map((image) => [image.repository, image]),
 )
 
-const wellKnown = [...knownImages, ...clusterImages]
+const wellKnown = [...knownImages, ...addOnImages, ...clusterImages]
   .map(({ repository }) => repository)
   .filter((name) => !name.startsWith('docker.io/library/'))
 

@@ -1,5 +1,5 @@
 // Which tags exist. The simulation cannot know them all, so any plausible one does.
-import type { KnownImage } from './known-image.ts'
+import type { KnownImage } from '../../images/known-image.ts'
 
 /** Tags that people write to make a pull fail, and misspellings of `latest`. */
 const impossible =

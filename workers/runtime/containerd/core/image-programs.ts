@@ -10,7 +10,7 @@ import {
   userlands,
 } from '../../../images/image-contents.ts'
 import { behaviourOf } from '../../../images/images.ts'
-import { alpine } from '../../../images/operating-systems.ts'
+import { alpine } from '../../../images/operating-systems/image.ts'
 import { assumedFiles, standInProgram } from '../../../images/stand-in/assumed-files.ts'
 import { standIn } from '../../../images/stand-in/server.ts'
 import { binaries } from '../../../os/fs/executable.ts'

@@ -1,0 +1,37 @@
+// The images of add-ons that a booting cluster does not pull. Their programs are in the program catalog.
+import type { KnownImage } from '../../images/known-image.ts'
+
+export const addOnImages: readonly KnownImage[] = [
+  {
+    repository: 'registry.k8s.io/provider-harbour/cloud-controller-manager',
+    megabytes: 19.8,
+    layers: 4,
+    entrypoint: ['/cloud-controller-manager'],
+    versions: ['1.36', '1.36'],
+  },
+  {
+    // Unlike the original: no dumb-init stands before the controller.
+    repository: 'registry.k8s.io/ingress-nginx/controller',
+    megabytes: 110.4,
+    layers: 15,
+    cmd: ['/nginx-ingress-controller'],
+    ports: ['80/tcp', '443/tcp'],
+    user: '101',
+    versions: ['1.0', '1.15'],
+  },
+  {
+    repository: 'registry.k8s.io/ingress-nginx/kube-webhook-certgen',
+    megabytes: 25.9,
+    layers: 4,
+    entrypoint: ['/kube-webhook-certgen'],
+    user: '65532',
+  },
+  { repository: 'docker.io/library/traefik', megabytes: 49.7, layers: 4, entrypoint: ['traefik'], ports: ['80/tcp'] },
+  {
+    repository: 'quay.io/jetstack/cert-manager-controller',
+    megabytes: 21.3,
+    layers: 3,
+    entrypoint: ['/usr/bin/cert-manager-controller'],
+    user: '1000',
+  },
+]

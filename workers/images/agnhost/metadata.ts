@@ -1,0 +1,35 @@
+import type { KnownImage } from '../known-image.ts'
+
+export const metadata: readonly KnownImage[] = [
+  {
+    repository: 'registry.k8s.io/e2e-test-images/agnhost',
+    megabytes: 54.1,
+    layers: 9,
+    entrypoint: ['/agnhost'],
+    cmd: ['pause'],
+    versions: ['2.1', '2.99'],
+  },
+  { repository: 'registry.k8s.io/serve_hostname', megabytes: 2.5, layers: 2, cmd: ['/serve_hostname'] },
+  { repository: 'registry.k8s.io/e2e-test-images/nonewprivs', megabytes: 3.3, layers: 3, cmd: ['/usr/local/bin/nnp'] },
+  {
+    repository: 'registry.k8s.io/e2e-test-images/jessie-dnsutils',
+    megabytes: 112,
+    layers: 3,
+    entrypoint: ['/agnhost'],
+    cmd: ['pause'],
+  },
+  {
+    repository: 'registry.k8s.io/e2e-test-images/nautilus',
+    megabytes: 49.6,
+    layers: 3,
+    entrypoint: ['/agnhost'],
+    cmd: ['test-webserver'],
+  },
+  {
+    repository: 'registry.k8s.io/e2e-test-images/kitten',
+    megabytes: 49.6,
+    layers: 3,
+    entrypoint: ['/agnhost'],
+    cmd: ['test-webserver'],
+  },
+]

@@ -1,0 +1,110 @@
+// Cassandra as Kubernetes' tutorial runs it: nodes find each other through their seeds, and nodetool shows the ring.
+// Unlike the original: it holds no data.
+
+import { lookUp } from '../../os/net/name-lookup.ts'
+import type { Tcp } from '../../protocols/http.ts'
+import type { Host } from '../../simulation/host.ts'
+import { NetworkError } from '../../simulation/network-error.ts'
+import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import { listenTcp, stopOnTerminate } from '../serve.ts'
+import { type Ring, readRing, withNews } from './ring.ts'
+
+const gossipPort = 7000
+const cqlPort = 9042
+const gossipMs = 10_000
+const timeoutMs = 2_000
+/** What a JVM and a ring of its own size take. */
+const startMs = 12_000
+
+const cassandra: Behaviour = () => async (host) => {
+  stopOnTerminate(host, '', 143)
+  const log = (text: string) => host.stdio.stdout(`INFO  ${host.clock.timestamp().slice(11, 19)} ${text}\n`)
+  const seeds = (host.env['CASSANDRA_SEEDS'] ?? '').split(',').filter((seed) => seed !== '')
+  const file = '/cassandra_data/host-id'
+  const id = host.disk.readText(file) ?? uuid(host)
+  host.disk.write(file, id)
+  let ring: Ring = {}
+  const own = host.address
+  const kib = host.random.between(70, 110)
+  const merge = (text: string): string => {
+    ring = withNews({ ...ring, [own]: { id, kib, seenMs: host.clock.nowMs() } }, text)
+    return JSON.stringify(ring)
+  }
+  log(`Cluster name ${host.env['CASSANDRA_CLUSTER_NAME'] ?? 'Test Cluster'}; seeds ${seeds.join(',')}`)
+  await host.clock.sleep(startMs)
+  listenTcp(host, gossipPort, merge)
+  listenTcp(host, cqlPort, () => 'CQL is not supported in this simulation. The server only accepts connections.')
+  log(`Node /${own} state jump to NORMAL`)
+  log(`Starting listening for CQL clients on /0.0.0.0:${cqlPort} (unencrypted)...`)
+  for (;;) {
+    const text = merge('{}')
+    const others = Object.keys(ring).filter((address) => address !== own)
+    for (const other of [...seeds, ...others]) {
+      const answer = await ask(host, other, text)
+      if (answer !== undefined) merge(answer)
+    }
+    await host.clock.sleep(gossipMs)
+  }
+}
+
+async function ask(host: Host, name: string, line: string): Promise<string | undefined> {
+  const found = await lookUp(host, name)
+  if (!found.found) return undefined
+  try {
+    const target = `${found.addresses[0]}:${gossipPort}`
+    return (await host.network.call<Tcp>('tcp', target, { line }, { timeoutMs })).line
+  } catch (error) {
+    if (error instanceof NetworkError) return undefined
+    throw error
+  }
+}
+
+function uuid(host: Host): string {
+  return [8, 4, 4, 4, 12].map((length) => host.random.hex(length)).join('-')
+}
+
+const nodetool: Behaviour = (argv) => async (host) => {
+  const { stdout, stderr } = host.stdio
+  const answer = await ask(host, '127.0.0.1', '{}')
+  if (answer === undefined) {
+    stderr(
+      "nodetool: Failed to connect to '127.0.0.1:7199' - ConnectException: 'Connection refused (Connection refused)'.\n",
+    )
+    return 1
+  }
+  if (argv[1] === 'drain') return 0
+  if (argv[1] !== 'status') {
+    stderr(`nodetool: ${argv[1] ?? ''} is not supported in this simulation: only status and drain are\n`)
+    return 1
+  }
+  stdout(statusOf(readRing(answer), host))
+  return 0
+}
+
+function statusOf(ring: Ring, host: Host): string {
+  const members = Object.entries(ring)
+  const owns = `${(Math.min(1, 2 / members.length) * 100).toFixed(1)}%`
+  const rack = host.env['CASSANDRA_RACK'] ?? 'rack1'
+  const title = `Datacenter: ${host.env['CASSANDRA_DC'] ?? 'datacenter1'}`
+  const rows = members.map(([address, { id, kib, seenMs }]) => {
+    const isUp = host.clock.nowMs() - seenMs < 3 * gossipMs
+    return `${isUp ? 'U' : 'D'}N  ${address.padEnd(11)} ${kib.toFixed(2).padStart(6)} KiB  32           ${owns.padEnd(17)} ${id}  ${rack}\n`
+  })
+  return `${title}
+${'='.repeat(title.length)}
+Status=Up/Down
+|/ State=Normal/Leaving/Joining/Moving
+--  Address     Load        Tokens       Owns (effective)  Host ID                               Rack
+${rows.join('')}
+`
+}
+
+/** The probe of the tutorial: whether this node is up. */
+const readyProbe: Behaviour = () => async (host) => ((await ask(host, '127.0.0.1', '{}')) === undefined ? 1 : 0)
+
+export const cassandraImage: ImageBehaviour = {
+  repositories: ['gcr.io/google-samples/cassandra'],
+  userland: 'debian',
+  commands: { 'run.sh': cassandra, 'ready-probe.sh': readyProbe, nodetool },
+  memoryBytes: 420 << 20,
+}

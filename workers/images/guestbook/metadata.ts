@@ -1,0 +1,44 @@
+import type { KnownImage } from '../known-image.ts'
+
+export const metadata: readonly KnownImage[] = [
+  {
+    repository: 'registry.k8s.io/guestbook',
+    megabytes: 61.4,
+    layers: 5,
+    cmd: ['./guestbook'],
+    ports: ['3000/tcp'],
+    versions: ['3', '3'],
+  },
+  {
+    repository: 'gcr.io/google-samples/gb-frontend',
+    megabytes: 215.7,
+    layers: 14,
+    cmd: ['apache2-foreground'],
+    ports: ['80/tcp'],
+    versions: ['3', '6'],
+  },
+  {
+    repository: 'us-docker.pkg.dev/google-samples/containers/gke/gb-frontend',
+    megabytes: 215.7,
+    layers: 14,
+    cmd: ['apache2-foreground'],
+    ports: ['80/tcp'],
+    versions: ['5', '6'],
+  },
+  {
+    repository: 'gcr.io/google-samples/gb-redis-follower',
+    megabytes: 36.9,
+    layers: 6,
+    cmd: ['/run.sh'],
+    ports: ['6379/tcp'],
+    versions: ['1', '2'],
+  },
+  {
+    repository: 'us-docker.pkg.dev/google-samples/containers/gke/gb-redis-follower',
+    megabytes: 36.9,
+    layers: 6,
+    cmd: ['/run.sh'],
+    ports: ['6379/tcp'],
+    versions: ['1', '2'],
+  },
+]

@@ -1,0 +1,68 @@
+// Apache httpd: serves /usr/local/apache2/htdocs on port 80.
+
+import { accessLogDate } from '../../apimachinery/log-dates.ts'
+import { attempt, ErrnoError } from '../../os/fs/errno.ts'
+import type { Host } from '../../simulation/host.ts'
+import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import { asWorker, serveSite } from '../http-server.ts'
+import { stopOnTerminate } from '../serve.ts'
+import { imageVersion } from '../version.ts'
+
+const httpd: Behaviour = (argv, context) => async (host) => {
+  const version = imageVersion(context, '2.4.65')
+  if (argv[1] === '-v') return host.stdio.stdout(`Server version: Apache/${version} (Unix)\n`)
+  const stamp = () => `[${errorLogDate(host)}]`
+  stopOnTerminate(
+    host,
+    `${stamp()} [mpm_event:notice] [pid 1:tid 1] AH00492: caught SIGWINCH, shutting down gracefully\n`,
+  )
+  const address = host.address
+  host.stdio.stderr(
+    `AH00558: httpd: Could not reliably determine the server's fully qualified domain name, using ${address}. Set the 'ServerName' directive globally to suppress this message\n`,
+  )
+  const error = attempt(() => host.fs.writeFile('/usr/local/apache2/logs/httpd.pid', `${host.pid}\n`))
+  if (error instanceof ErrnoError) {
+    host.stdio.stderr(
+      `${stamp()} [core:error] [pid 1:tid 1] (${error.errno})${error.message}: AH00099: could not create ${error.path}\n`,
+    )
+    return 1
+  }
+  try {
+    serveSite(host, {
+      port: 80,
+      documentRoot: '/usr/local/apache2/htdocs',
+      server: `Apache/${version} (Unix)`,
+      files: () => asWorker(host.fs, 33),
+      errorPage: (status, text) =>
+        `<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">\n<html><head>\n<title>${status} ${text}</title>\n</head><body>\n<h1>${text}</h1>\n</body></html>\n`,
+      accessLog: ({ method, path }, { status, body }, client) =>
+        `${client} - - [${accessLogDate(host.clock.timestamp())}] "${method} ${path} HTTP/1.1" ${status} ${body.length}\n`,
+    })
+  } catch {
+    host.stdio.stderr(
+      '(98)Address already in use: AH00072: make_sock: could not bind to address 0.0.0.0:80\nno listening sockets available, shutting down\n',
+    )
+    return 1
+  }
+  host.stdio.stderr(
+    `${stamp()} [mpm_event:notice] [pid 1:tid 1] AH00489: Apache/${version} (Unix) configured -- resuming normal operations\n`,
+  )
+  context.chargeMemory(6 << 20)
+  await host.signal().wait()
+  return 0
+}
+
+function errorLogDate(host: Host): string {
+  return host.clock.timestamp().slice(0, 19).replace('T', ' ')
+}
+
+export const httpdImage: ImageBehaviour = {
+  repositories: ['docker.io/library/httpd', 'registry.k8s.io/e2e-test-images/httpd'],
+  userland: 'debian',
+  commands: { 'httpd-foreground': httpd, httpd },
+  files: {
+    '/usr/local/apache2/htdocs/index.html': '<html><body><h1>It works!</h1></body></html>\n',
+    '/usr/local/apache2/logs': {},
+  },
+  memoryBytes: 6 << 20,
+}

@@ -1,0 +1,23 @@
+import { debianVariants, type KnownImage } from '../known-image.ts'
+
+export const metadata: readonly KnownImage[] = [
+  {
+    repository: 'docker.io/library/httpd',
+    releases: '2.4.65 2.2.34'.split(' '),
+    versionVariable: 'HTTPD_VERSION',
+    megabytes: 58.1,
+    smaller: { alpine: 24.2 },
+    layers: 6,
+    cmd: ['httpd-foreground'],
+    ports: ['80/tcp'],
+    versions: ['2.2', '2.4'],
+    variants: debianVariants,
+  },
+  {
+    repository: 'registry.k8s.io/e2e-test-images/httpd',
+    megabytes: 41.9,
+    layers: 3,
+    cmd: ['httpd-foreground'],
+    ports: ['80/tcp'],
+  },
+]

@@ -1,0 +1,41 @@
+// An entry of the registry's lists of images.
+
+export type KnownImage = {
+  /** `docker.io/library/nginx`. */
+  readonly repository: string
+  readonly megabytes: number
+  /** Compressed size of images whose tag holds this word: `alpine`. */
+  readonly smaller?: Readonly<Record<string, number>>
+  readonly layers: number
+  readonly entrypoint?: readonly string[]
+  readonly cmd?: readonly string[]
+  readonly workingDir?: string
+  readonly env?: readonly string[]
+  readonly ports?: readonly string[]
+  /** Whom the image runs as, if not root: a number or a name, as its configuration has it. */
+  readonly user?: string
+  readonly labels?: Readonly<Record<string, string>>
+  /** Tags that are no version numbers; `latest` goes without saying. */
+  readonly tags?: readonly string[]
+  /** First and last version that exist, as dotted numbers; a leading `v` is allowed. Absent: any version. */
+  readonly versions?: readonly [string, string]
+  /** The newest release of each line, the latest first. A tag stands for the first that it is a prefix of. */
+  readonly releases?: readonly string[]
+  /** Tags that stand for another line than the latest: `{ stable: '1.28' }`. */
+  readonly aliases?: Readonly<Record<string, string>>
+  /** The environment variable that holds the version. */
+  readonly versionVariable?: string
+  /** What may follow a version or a named tag after a dash: `alpine`. */
+  readonly variants?: readonly string[]
+}
+
+export const debianVariants: readonly string[] = [
+  'bookworm',
+  'trixie',
+  'bullseye',
+  'slim',
+  'slim-bookworm',
+  'slim-trixie',
+  'bookworm-slim',
+  'alpine',
+]

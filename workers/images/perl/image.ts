@@ -1,0 +1,53 @@
+// perl, as far as the Job of Kubernetes' documentation goes, which works out the digits of pi. Other programs are not run here.
+
+import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import { imageVersion } from '../version.ts'
+
+const maxDigits = 20_000
+/** What 2000 digits take a processor. */
+const msForTwoThousand = 4_000
+
+const perl: Behaviour = (argv, context) => async (host) => {
+  const { stdout, stderr } = host.stdio
+  if (argv.includes('-v')) {
+    const version = imageVersion(context, '5.34.0')
+    const [, minor, patch] = version.split('.')
+    stdout(`\nThis is perl 5, version ${minor}, subversion ${patch} (v${version}) built for x86_64-linux-gnu\n`)
+    return 0
+  }
+  const digits = Number(/^\s*print\s+bpi\((\d+)\)\s*;?\s*$/.exec(argv.at(-1) ?? '')?.[1] ?? 0)
+  if (digits < 1 || digits > maxDigits) {
+    stderr('perl: this program is not supported in this simulation. Supported: print bpi(N).\n')
+    return 2
+  }
+  context.chargeCpu(1000)
+  await host.clock.sleep(msForTwoThousand * (digits / 2000) ** 2)
+  stdout(`${pi(digits)}\n`)
+  return 0
+}
+
+/** By Machin's formula, in whole numbers with a few digits more than are asked for. */
+function pi(digits: number): string {
+  const one = 10n ** BigInt(digits + 10)
+  const value = 4n * (4n * arcCotangent(5n, one) - arcCotangent(239n, one))
+  // Rounded to the last digit; the first one stands before the point.
+  const text = `${(value + 5n * 10n ** 10n) / 10n ** 11n}`
+  return digits === 1 ? text : `${text.slice(0, 1)}.${text.slice(1)}`
+}
+
+function arcCotangent(x: bigint, one: bigint): bigint {
+  let power = one / x
+  let sum = power
+  for (let n = 3n, sign = -1n; power > 0n; n += 2n, sign = -sign) {
+    power /= x * x
+    sum += (sign * power) / n
+  }
+  return sum
+}
+
+export const perlImage: ImageBehaviour = {
+  repositories: ['docker.io/library/perl'],
+  userland: 'debian',
+  commands: { perl },
+  memoryBytes: 12 << 20,
+}

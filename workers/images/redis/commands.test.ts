@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest'
+import { decodeReply, encodeReply, execute, showReply, valuesIn } from './commands.ts'
+
+it('redis keeps texts, numbers and lists, and its client shows on a terminal which is which', () => {
+  const values = new Map()
+  const type = (line: string) => showReply(decodeReply(encodeReply(execute(values, line, false))), true)
+  expect(['set a 1', 'incr a', 'get a', 'get b', 'rpush a x'].map(type)).toEqual([
+    'OK',
+    '(integer) 2',
+    '"2"',
+    '(nil)',
+    '(error) WRONGTYPE Operation against a key holding the wrong kind of value',
+  ])
+  expect(
+    ['rpush job2 "apple"', 'lpush job2 fig', 'llen job2', 'lrange job2 0 -1', 'lrange job2 5 6'].map(type),
+  ).toEqual(['(integer) 1', '(integer) 2', '(integer) 2', '1) "fig"\n2) "apple"', '(empty array)'])
+  expect(['lpop job2', 'lpop job2', 'lpop job2', 'exists job2'].map(type)).toEqual([
+    '"fig"',
+    '"apple"',
+    '(nil)',
+    '(integer) 0',
+  ])
+})
+
+it('a follower of redis copies what its leader has, and nothing from whoever is no leader', () => {
+  const values = new Map<string, string | readonly string[]>([
+    ['a', '1'],
+    ['list', ['x', 'y']],
+  ])
+  expect(valuesIn(encodeReply(execute(values, 'sync', false)))).toEqual(values)
+  for (const text of ['', 'ERROR', '-ERR unknown command', '$4\r\nnull\r\n', '$7\r\n{"a":1}\r\n'])
+    expect(valuesIn(text)).toBeUndefined()
+})

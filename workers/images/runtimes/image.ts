@@ -1,0 +1,91 @@
+// Images of programming languages, and hello-world. Programs in those languages are not run here.
+
+import { absolutePath } from '../../os/fs/path.ts'
+import type { HttpRequest, HttpResponse } from '../../protocols/http.ts'
+import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import { runCommandLine } from '../entrypoint.ts'
+import { listenHttp, stopOnTerminate, textResponse } from '../serve.ts'
+import { standIn } from '../stand-in/server.ts'
+import { imageVersion } from '../version.ts'
+
+const startsServer = /\b(serve_forever|listen|app\.run|uvicorn\.run)\(/
+
+/** Without a script it reads one from its standard input, which ends at once; a stand-in runs in place of a script. */
+const interpreter: Behaviour = (argv, context) => async (host) => {
+  const script = argv.slice(1).find((arg) => !arg.startsWith('-'))
+  if (argv.includes('--version') || argv[1] === (argv[0]?.startsWith('node') ? '-v' : '-V')) {
+    host.stdio.stdout(
+      argv[0]?.startsWith('node')
+        ? `v${imageVersion(context, '24.11.0')}\n`
+        : `Python ${imageVersion(context, '3.14.0')}\n`,
+    )
+    return 0
+  }
+  if (argv[1] === '-m' && argv[2] === 'http.server') return pythonHttpServer(argv, context)(host)
+  if (script === undefined && argv.length === 1) return 0
+  if (argv[1] === '-c' || argv[1] === '-e') {
+    if (startsServer.test(argv[2] ?? '')) return standIn(`The program after ${argv[0]} ${argv[1]}`)(argv, context)(host)
+    host.stdio.stderr(`${argv[0]}: programs given on the command line are not supported in this simulation\n`)
+    return 1
+  }
+  if (script !== undefined && /\.(py|[cm]?js)$/.test(script) && !host.fs.access(script)) {
+    const path = absolutePath(host.fs.cwd, script)
+    const isNode = argv[0]?.endsWith('node')
+    host.stdio.stderr(
+      isNode
+        ? `Error: Cannot find module '${path}'\n`
+        : `${argv[0]}: can't open file '${path}': [Errno 2] No such file or directory\n`,
+    )
+    return isNode ? 1 : 2
+  }
+  return standIn(`${argv[0]} ${argv.slice(1).join(' ')}`)(argv, context)(host)
+}
+
+const pythonHttpServer: Behaviour = (argv) => async (host) => {
+  const after = (pattern: RegExp) => argv.find((_, at) => pattern.test(argv[at - 1] ?? ''))
+  const port = Number(argv.slice(3).find((arg) => /^\d+$/.test(arg)) ?? 8000)
+  const address = after(/^(-b|--bind)$/) ?? '0.0.0.0'
+  const root = absolutePath(host.fs.cwd, after(/^(-d|--directory)$/) ?? '.')
+  stopOnTerminate(host)
+  host.stdio.stdout(`Serving HTTP on ${address} port ${port} (http://${address}:${port}/) ...\n`)
+  const respond = ({ path }: HttpRequest): HttpResponse => {
+    const file = root + absolutePath('/', path.replace(/\?.*/, ''))
+    const text = host.fs.tryRead(file) ?? host.fs.tryRead(`${file}/index.html`)
+    if (text !== undefined || !host.fs.access(file))
+      return text === undefined ? textResponse('File not found\n', 404) : textResponse(text)
+    const items = host.fs.tryReaddir(file).map((name) => `<li>${name}</li>\n`)
+    return textResponse(`<h1>Directory listing for ${path}</h1>\n<ul>\n${items.join('')}</ul>\n`)
+  }
+  if (listenHttp(host, port, respond, { address })) return host.signal().wait()
+  host.stdio.stderr('OSError: [Errno 98] Address already in use\n')
+  return 1
+}
+
+const notInstalled: Behaviour = (argv) => async (host) => {
+  host.stdio.stderr(`${argv[0]} is not supported in this simulation: nothing was installed.\n`)
+  return 1
+}
+
+const hello: Behaviour = () => async (host) => {
+  host.stdio.stdout(
+    '\nHello from Docker!\nThis message shows that your installation appears to be working correctly.\n\n',
+  )
+}
+
+export const runtimeImages: readonly ImageBehaviour[] = [
+  {
+    repositories: ['docker.io/library/node'],
+    userland: 'debian',
+    commands: { node: interpreter, npm: standIn('npm'), 'docker-entrypoint.sh': runCommandLine },
+    standIn: 'scripts',
+    memoryBytes: 40 << 20,
+  },
+  {
+    repositories: ['docker.io/library/python'],
+    userland: 'debian',
+    commands: { python: interpreter, python3: interpreter, pip: notInstalled, pip3: notInstalled },
+    standIn: 'scripts',
+    memoryBytes: 12 << 20,
+  },
+  { repositories: ['docker.io/library/hello-world'], userland: 'none', commands: { hello }, memoryBytes: 1 << 18 },
+]

@@ -1,0 +1,118 @@
+// example/shop, the sample application of the first screen and the lessons. docs/traffic.md describes it for users.
+import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
+import type { Host, ServerExchange } from '../../simulation/host.ts'
+import type { Behaviour, ContainerContext, ImageBehaviour } from '../behaviour.ts'
+import { plainPortResponse, textResponse } from '../serve.ts'
+import { standIn } from '../stand-in/server.ts'
+
+type Release = { readonly startDelaySeconds: number; readonly isBroken: boolean }
+
+const releases: Readonly<Record<string, Release>> = {
+  '1': { startDelaySeconds: 0, isBroken: false },
+  '2': { startDelaySeconds: 10, isBroken: false },
+  '3': { startDelaySeconds: 0, isBroken: true },
+}
+
+/** With a limit of 100m, a request takes 5 ms / 0.1 = 50 ms, so the container serves 20 a second. */
+const requestCpuMs = 5
+/** A request that would wait longer than this for the CPU is rejected. */
+const maxQueueMs = 1500
+
+const shop: Behaviour = (argv, context) => {
+  const version = /:([^:/]+)$/.exec(context.image)?.[1] ?? ''
+  const release = releases[version]
+  return release ? (host) => run(host, context, version, release) : standIn()(argv, context)
+}
+
+async function run(host: Host, context: ContainerContext, version: string, release: Release): Promise<number> {
+  const log = (text: string): void => host.stdio.stdout(`${host.clock.timestamp()} ${text}\n`)
+  const defaults = { PORT: 8080, START_DELAY_SECONDS: release.startDelaySeconds, RESPONSE_TIME_MS: 20, MEMORY_MB: 24 }
+  const invalid = Object.keys(defaults).find((name) => !/^\d{1,5}$/.test(host.env[name] ?? '0'))
+  if (invalid) {
+    host.stdio.stderr(`${invalid} must be a whole number from 0 to 99999, got "${host.env[invalid]}"\n`)
+    return 2
+  }
+  const setting = (name: keyof typeof defaults): number => Number(host.env[name] ?? defaults[name])
+
+  log(`shop ${version} is starting`)
+  host.onTerminate(() => host.exit(0))
+  context.chargeMemory(setting('MEMORY_MB') * 2 ** 20)
+  await host.clock.sleep(setting('START_DELAY_SECONDS') * 1000)
+
+  let isHealthy = !release.isBroken
+  let inFlight = 0
+  let isStopping = false
+  const exitIfDrained = (): void => {
+    if (!isStopping || inFlight > 0) return
+    log('stopped')
+    host.exit(0)
+  }
+  const route = ({ method, path }: HttpRequest): HttpResponse => {
+    const name = path.replace(/\?.*/, '')
+    if (name === '/break' || name === '/repair') {
+      if (method !== 'POST') return textResponse('use POST\n', 405)
+      isHealthy = name === '/repair' && !release.isBroken
+      log(isHealthy ? 'healthy again' : 'unhealthy')
+      return textResponse(isHealthy ? 'healthy\n' : 'unhealthy\n')
+    }
+    if (name !== '/' && name !== '/healthz') return textResponse('not found\n', 404)
+    if (!isHealthy) return textResponse('unhealthy\n', 500)
+    return textResponse(name === '/' ? `shop ${version} on ${host.hostname}\n` : 'ok\n')
+  }
+  const reserveCpu = cpuQueue(host, context)
+  const serve = (exchange: ServerExchange<Http>): void => {
+    if (exchange.request.handshake) return exchange.respond(plainPortResponse)
+    const waitMs = reserveCpu()
+    if (waitMs === undefined) return exchange.respond(textResponse('overloaded\n', 503))
+    inFlight++
+    host.clock.after(waitMs + (exchange.request.path === '/healthz' ? 0 : setting('RESPONSE_TIME_MS')), () => {
+      exchange.respond(route(exchange.request))
+      inFlight--
+      exitIfDrained()
+    })
+  }
+  const listener = host.network.listen<Http>('http', setting('PORT'), serve)
+  log(`listening on port ${setting('PORT')}`)
+  host.onTerminate(() => {
+    if (host.env['GRACEFUL_SHUTDOWN'] === 'false') host.exit(1)
+    log(`SIGTERM: accepting no new connections, finishing ${inFlight} requests`)
+    listener.close()
+    isStopping = true
+    exitIfDrained()
+  })
+  await host.signal().wait()
+  return 0
+}
+
+/** Returns a function that queues one request's work. It gives the time until that is done, or undefined if the queue is full. */
+function cpuQueue(host: Host, context: ContainerContext): () => number | undefined {
+  let busyUntilMs = 0
+  let served = 0
+  let isReporting = false
+  const report = (): void => {
+    context.chargeCpu(1 + served * requestCpuMs)
+    isReporting = served > 0
+    served = 0
+    if (isReporting) host.clock.after(1000, report)
+  }
+  return () => {
+    const nowMs = host.clock.nowMs()
+    if (busyUntilMs - nowMs > maxQueueMs) return undefined
+    const cores = Math.min(1, context.config.cpuLimitMillis / 1000 || 1)
+    busyUntilMs = Math.max(busyUntilMs, nowMs) + requestCpuMs / cores
+    served++
+    if (!isReporting) host.clock.after(1000, report)
+    isReporting = true
+    return busyUntilMs - nowMs
+  }
+}
+
+export const shopImage: ImageBehaviour = {
+  repositories: ['docker.io/example/shop'],
+  userland: 'busybox',
+  tools: ['curl'],
+  standIn: 'image',
+  commands: { shop },
+  memoryBytes: 8 << 20,
+  idleCpuMillis: 1,
+}

@@ -1,0 +1,5 @@
+import type { KnownImage } from '../known-image.ts'
+
+export const metadata: readonly KnownImage[] = [
+  { repository: 'docker.io/example/shop', megabytes: 12, layers: 3, cmd: ['shop'], ports: ['8080/tcp'] },
+]

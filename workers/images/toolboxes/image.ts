@@ -1,0 +1,36 @@
+// Images that people run to debug a network. They have tools and no server.
+import { binary } from '../../os/fs/executable.ts'
+import type { ImageFiles } from '../../os/fs/image.ts'
+import type { ImageBehaviour } from '../behaviour.ts'
+import { alpine } from '../operating-systems/image.ts'
+
+const script = (text: string) => ({ text: `#!/bin/sh\n${text}\n`, mode: 0o755 })
+
+const notSimulated: ImageFiles = Object.fromEntries(
+  'drill iperf3 mtr nmap socat tcpdump tshark'
+    .split(' ')
+    .map((name) => [`/usr/bin/${name}`, script(`echo "${name} is not supported in this simulation" >&2; exit 127`)]),
+)
+
+export const toolboxImages: readonly ImageBehaviour[] = [
+  {
+    repositories: ['docker.io/nicolaka/netshoot'],
+    userland: 'busybox',
+    distribution: alpine,
+    commands: {},
+    tools: ['bash', 'curl', 'dig', 'host', 'jq', 'openssl', 'ss', 'vim'],
+    files: { ...notSimulated, '/usr/bin/zsh': { text: binary('bash'), mode: 0o755 } },
+    memoryBytes: 4 << 20,
+  },
+  {
+    repositories: ['docker.io/curlimages/curl', 'quay.io/curl/curl', 'docker.io/alpine/curl'],
+    userland: 'busybox',
+    distribution: alpine,
+    commands: {},
+    tools: ['curl'],
+    files: {
+      '/entrypoint.sh': script('case $1 in -*) ;; *) command -v "$1" >/dev/null && exec "$@" ;; esac\nexec curl "$@"'),
+    },
+    memoryBytes: 1 << 20,
+  },
+]
