@@ -361,7 +361,7 @@ describe('containers', () => {
       expect(await exec(host, containerId, 'perl', '-Mbignum=bpi', '-wle', 'print bpi(30)')).toBe(
         '3.14159265358979323846264338328\n',
       )
-      expect(await exec(host, containerId, 'perl', '-e', 'print 1')).toContain('is simulated here')
+      expect(await exec(host, containerId, 'perl', '-e', 'print 1')).toContain('is not supported in this simulation')
     })
   })
 
