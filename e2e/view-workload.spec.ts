@@ -10,6 +10,7 @@ test('a rollout without a probe drops requests, and Compare shows one with a pro
   await page.goto('?seed=1&view=workload:shop')
   const view = page.locator('.view-pane')
   await expect(view).toContainText('There is no Workload shop at this moment')
+  await page.evaluate(() => window.wheelhouse.setSpeed(10))
   await exec(page, shop)
   await expect(view).toContainText('3 of 3 ready')
   await view.getByRole('button', { name: 'Send traffic' }).click()

@@ -5,6 +5,8 @@ import type { Link } from '../kit/route.ts'
 import type { Message } from '../kit/wires.tsx'
 
 const problemLastsMs = 2500
+/** A later success does not clear a failure while that is still drawn on its wire. */
+const drawnForMs = 1300
 
 /** A request sets out when its result is known, because a real one is over in a few milliseconds. */
 export function requestMessages(
@@ -17,13 +19,13 @@ export function requestMessages(
   })
 }
 
-/** By pod UID: why the latest request to that pod failed, if it did. */
+/** By pod UID: why requests to that pod are failing, if they are. */
 export function podFailures(traffic: TrafficModel | undefined, atMs: number): ReadonlyMap<string, FailureCause> {
   const causes = new Map<string, FailureCause>()
   const finished = (traffic?.recent ?? []).filter(({ doneAtMs = 0 }) => doneAtMs > atMs - problemLastsMs)
-  for (const { pod, failure } of finished.sort((a, b) => (a.doneAtMs ?? 0) - (b.doneAtMs ?? 0))) {
+  for (const { pod, failure, doneAtMs = 0 } of finished.sort((a, b) => (a.doneAtMs ?? 0) - (b.doneAtMs ?? 0))) {
     if (pod && failure) causes.set(pod.uid, failure.cause)
-    else if (pod) causes.delete(pod.uid)
+    else if (pod && doneAtMs < atMs - drawnForMs) causes.delete(pod.uid)
   }
   return causes
 }
