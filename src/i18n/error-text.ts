@@ -21,3 +21,10 @@ export function pullFailureOf(message: unknown): { readonly image: string; reado
 export function withoutRpcStatus(message: unknown): string {
   return String(message).replaceAll(/rpc error: code = \w+ desc = /g, '')
 }
+
+/** A probe that failed with an HTTP status or a refused connection. `detail` is that status, or `refused`. */
+export function probeFailureOf(message: unknown): { readonly probe: string; readonly detail: string } | undefined {
+  const [, probe, rest = ''] = /^(Readiness|Liveness|Startup) probe failed:(.*)/s.exec(String(message)) ?? []
+  const detail = /statuscode: (\d+)/.exec(rest)?.[1] ?? (rest.includes('connection refused') ? 'refused' : '')
+  return probe === undefined || detail === '' ? undefined : { probe: probe.toLowerCase(), detail }
+}

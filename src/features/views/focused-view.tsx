@@ -91,7 +91,7 @@ function KnownView(props: Required<FocusedViewProps> & { readonly view: ViewName
           {content && Actions && <Actions model={content.model as never} atMs={atMs} traffic={traffic} />}
           {!traffic?.perSecond && <SendTrafficButton targets={content?.trafficTargets ?? []} />}
           {hasNavigation && <CompareMenu hasAction={Boolean(result?.lastAction)} />}
-          {hasNavigation && (
+          {hasNavigation && comparedBranch === '' && (
             <IconButton
               size="small"
               label={text.pin}

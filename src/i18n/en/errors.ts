@@ -1,4 +1,4 @@
-import { type PullFailure, pullFailureOf, withoutRpcStatus } from '../error-text.ts'
+import { type PullFailure, probeFailureOf, pullFailureOf, withoutRpcStatus } from '../error-text.ts'
 
 const causes: Readonly<Record<Exclude<PullFailure, 'other'>, string>> = {
   'not-found': 'the registry has no such name or tag',
@@ -9,6 +9,9 @@ const causes: Readonly<Record<Exclude<PullFailure, 'other'>, string>> = {
 
 /** An error of the kubelet or the runtime, as a caption gives it. */
 export function plainError(message: unknown): string {
+  const probed = probeFailureOf(message)
+  if (probed)
+    return `Its ${probed.probe} probe failed: ${probed.detail === 'refused' ? 'nothing listens on that port' : `it responded ${probed.detail}`}.`
   const failure = pullFailureOf(message)
   if (!failure || failure.cause === 'other') return withoutRpcStatus(message)
   return `The image ${failure.image} cannot be pulled: ${causes[failure.cause]}.`

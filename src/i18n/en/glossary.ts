@@ -77,7 +77,7 @@ export const glossary = {
     },
     visitors: {
       name: 'external client',
-      what: 'Users of your application. They reach a Service from outside the cluster through a node port or a load balancer.',
+      what: 'Users of your application. They send requests to a Service, an Ingress or a Gateway.',
       without: 'Nothing breaks. Send traffic to see whether users notice a rollout or a failure.',
     },
   },

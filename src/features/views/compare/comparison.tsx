@@ -6,6 +6,7 @@ import { Button } from '../../../ui/button.tsx'
 import { CommandContext } from '../kit/command.tsx'
 import { useViewText } from '../kit/use-view-text.ts'
 import { ViewPicture, type ViewPictureProps } from '../view-picture.tsx'
+import { useBranchWorker } from './branch-worker.ts'
 import { compareText } from './text.ts'
 import { useBranchResult } from './use-branch-result.ts'
 import './comparison.css'
@@ -40,7 +41,8 @@ export function Comparison({ branch, ...props }: ComparisonProps & { readonly br
 
 function OtherBranch({ branch, view, ...picture }: ComparisonProps & { readonly branch: Future }) {
   const text = useViewText(compareText)
-  const { result, progress, error } = useBranchResult(branch, view, picture.result.atMs)
+  const result = useBranchResult(branch, view, picture.result.atMs)
+  const { progress, error } = useBranchWorker()
   const title = text.branch(branch.name)
   return (
     <section className="comparison-branch" aria-label={title}>

@@ -1,0 +1,45 @@
+// The worker that holds the compared branch. It outlives views and layouts, and ends with the comparison.
+import { create } from 'zustand'
+import type { ClusterApi } from '../../../../workers/contract/cluster-api.ts'
+import type { Recording } from '../../../../workers/contract/recording.ts'
+import { openWorker } from '../../../bridge/connect.ts'
+import { useShownView } from '../../../state/shown-view.ts'
+
+type BranchWorker = {
+  /** Set once the branch has been replayed. */
+  readonly api: ClusterApi | undefined
+  /** Of the replay, from 0 to 1. */
+  readonly progress: number
+  readonly error: string | undefined
+}
+
+const idle: BranchWorker = { api: undefined, progress: 0, error: undefined }
+
+export const useBranchWorker = create<BranchWorker>(() => idle)
+
+let open: { readonly recording: Recording; readonly close: () => void } | undefined
+
+/** Does nothing if `recording` is open already. */
+export function openBranch(recording: Recording): void {
+  if (open?.recording === recording) return
+  open?.close()
+  const link = openWorker()
+  const close = (): void => {
+    unsubscribe()
+    link.terminate()
+    open = undefined
+    useBranchWorker.setState(idle)
+  }
+  const unsubscribe = useShownView.subscribe(({ comparedBranch }) => comparedBranch === '' && close())
+  open = { recording, close }
+  link.onCrash(failBranch)
+  // From its checkpoint, a branch would have no history before its end.
+  const { checkpoint: _, ...replayed } = recording
+  link.api
+    .start(replayed, ({ headMs }) => useBranchWorker.setState({ progress: Math.min(1, headMs / recording.untilMs) }))
+    .then(() => useBranchWorker.setState({ api: link.api }), failBranch)
+}
+
+export function failBranch(failure: unknown): void {
+  useBranchWorker.setState({ error: failure instanceof Error ? failure.message : String(failure) })
+}
