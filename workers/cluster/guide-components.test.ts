@@ -123,10 +123,20 @@ it('runs static pods, and only those, in a kubelet without a kubeconfig', async 
   await write('worker-1', '/srv/alone.yaml', config)
   expect(await sh('ssh worker-1 kubelet --config /srv/alone.yaml')).toContain('cannot use webhook authentication')
   const open = { authentication: { webhook: { enabled: false } }, authorization: { mode: 'AlwaysAllow' } }
-  await write('worker-1', '/srv/alone.yaml', { ...config, ...open })
+  await write('worker-1', '/srv/alone.yaml', {
+    ...config,
+    ...open,
+    enableServer: false,
+    address: '127.0.0.1',
+    readOnlyPort: 10255,
+  })
   const spec = { containers: [{ name: 'web', image: 'nginx' }] }
   await write('worker-1', '/srv/pods/web.yaml', { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec })
-  const output = await sh("ssh worker-1 'timeout 60 kubelet --config /srv/alone.yaml; crictl ps'")
+  const output = await sh(`ssh worker-1 'timeout 60 kubelet --config /srv/alone.yaml & sleep 59; crictl ps; ss -ltn
+    curl -s $(curl -s localhost:10255/pods | jq -r ".items[].status.podIP")'`)
+  expect(output).toContain('Welcome to nginx')
+  expect(output).toContain('127.0.0.1:10255')
+  expect(output).not.toContain(':10250')
   expect(output).toContain('standalone mode')
   expect(output).toMatch(/Running +web /)
   expect(output).not.toMatch(/Running +first /)

@@ -13,6 +13,7 @@ const tables = {
     evictionPressureTransitionPeriod:duration=5m0s evictionSoft:object evictionSoftGracePeriod:object failSwapOn:bool=true
     featureGates:object healthzBindAddress=127.0.0.1 healthzPort:int32=10248 kubeReserved:object maxPods:int32=110
     mergeDefaultEvictionSettings:bool=false nodeStatusReportFrequency:duration=5m0s nodeStatusUpdateFrequency:duration=10s
+    address=0.0.0.0 enableServer:bool=true
     podsPerCore:int32 readOnlyPort:int32 registerWithTaints:[]v1.Taint serializeImagePulls:bool=true serverTLSBootstrap:bool
     staticPodPath syncFrequency:duration=1m0s systemReserved:object tlsCertFile tlsPrivateKeyFile`,
   /** Tuning, diagnostics and housekeeping that no object or response shows here. */
@@ -29,8 +30,8 @@ const tables = {
     runtimeRequestTimeout:duration=2m0s seccompDefault:bool=false showHiddenMetricsForVersion
     streamingConnectionIdleTimeout:duration=4h0m0s systemCgroups systemReservedCgroup tlsCipherSuites:[]string tlsMinVersion
     volumePluginDir=/usr/libexec/kubernetes/kubelet-plugins/volume/exec/ volumeStatsAggPeriod:duration=1m0s`,
-  unsupported: `address=0.0.0.0 cgroupsPerQOS:bool=true cpuCFSQuota:bool=true cpuManagerPolicy=none cpuManagerPolicyOptions:object
-    crashLoopBackOff:object enableControllerAttachDetach:bool=true enableServer:bool=true enableSystemLogQuery:bool=false
+  unsupported: `cgroupsPerQOS:bool=true cpuCFSQuota:bool=true cpuManagerPolicy=none cpuManagerPolicyOptions:object
+    crashLoopBackOff:object enableControllerAttachDetach:bool=true enableSystemLogQuery:bool=false
     enforceNodeAllocatable:[]string=pods evictionMinimumReclaim:object imagePullCredentialsVerificationPolicy
     imageServiceEndpoint localStorageCapacityIsolation:bool=true maxParallelImagePulls:int32 memoryManagerPolicy=None
     memorySwap:object nodeLeaseDurationSeconds:int32=40 nodeStatusMaxImages:int32=50 podCIDR podLogsDir=/var/log/pods

@@ -38,7 +38,14 @@ export function answer(host: Host, cri: CriClient, sources: ServerSources, excha
     case 'portForward':
       return portForward(host, sources, exchange, parts, options)
     case 'pods':
-      return exchange.respond(ok({ kind: 'PodList', apiVersion: 'v1', metadata: {}, items: sources.pods() }))
+      return exchange.respond(
+        ok({
+          kind: 'PodList',
+          apiVersion: 'v1',
+          metadata: {},
+          items: sources.pods().map((pod) => ({ ...pod, status: sources.statusOf(pod) })),
+        }),
+      )
     case 'stats':
       return host.spawn(async () => {
         const { summary } = await host.load(() => import('./resource-usage.ts'))

@@ -12,7 +12,8 @@ import type { ServerTls } from './tls/server-tls.ts'
 import { isAuthenticated } from './tls/server-tls.ts'
 
 export function serveKubelet(host: Host, cri: CriClient, tls: ServerTls, sources: ServerSources): void {
-  const { healthzPort = 10248, healthzBindAddress, readOnlyPort } = sources.config.fields
+  const { healthzPort = 10248, healthzBindAddress, readOnlyPort, address, enableServer } = sources.config.fields
+  const bind = /^[1-9].*/.exec(String(address))?.[0]
   if (healthzPort)
     host.network.listen<Http>(
       'http',
@@ -21,19 +22,30 @@ export function serveKubelet(host: Host, cri: CriClient, tls: ServerTls, sources
         exchange.respond({ status: exchange.request.path === '/healthz' ? 200 : 404, headers: {}, body: 'ok' }),
       (healthzBindAddress as string | undefined) || '127.0.0.1',
     )
-  for (const port of [10250, Number(readOnlyPort)])
+  for (const port of [enableServer === false ? 0 : 10250, Number(readOnlyPort)])
     if (port)
-      host.network.listen<Http>('http', port, async (exchange) => {
-        const { serveHttp } = await host.load(() => import('./server-http.ts'))
-        await serveHttp(host, cri, sources, exchange, port === 10250 ? tls : undefined)
-      })
+      host.network.listen<Http>(
+        'http',
+        port,
+        async (exchange) => {
+          const { serveHttp } = await host.load(() => import('./server-http.ts'))
+          await serveHttp(host, cri, sources, exchange, port === 10250 ? tls : undefined)
+        },
+        bind,
+      )
+  if (enableServer === false) return
   const answers = new Late(host, () => import('./server-answers.ts'))
-  host.network.listen<Kubelet>('kubelet', 10250, (exchange) => {
-    if (!acceptHandshake(host, exchange, tls.certificate)) return
-    if (isAuthenticated(host, tls, exchange.request))
-      return answers.use(({ answer }) => answer(host, cri, sources, exchange))
-    exchange.respond({ status: 401, headers: {}, body: 'Unauthorized' })
-    exchange.end()
-  })
-  klog(host, 'I', 'server.go:180', 'Starting to listen', { address: '0.0.0.0', port: 10250 })
+  host.network.listen<Kubelet>(
+    'kubelet',
+    10250,
+    (exchange) => {
+      if (!acceptHandshake(host, exchange, tls.certificate)) return
+      if (isAuthenticated(host, tls, exchange.request))
+        return answers.use(({ answer }) => answer(host, cri, sources, exchange))
+      exchange.respond({ status: 401, headers: {}, body: 'Unauthorized' })
+      exchange.end()
+    },
+    bind,
+  )
+  klog(host, 'I', 'server.go:180', 'Starting to listen', { address: bind ?? '0.0.0.0', port: 10250 })
 }
