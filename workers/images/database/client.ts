@@ -1,6 +1,6 @@
 // What the database clients share.
 import { lookUp } from '../../os/net/name-lookup.ts'
-import { StandardInput } from '../../os/tools/standard-input.ts'
+import type { StandardInput } from '../../os/tools/standard-input.ts'
 import type { Tcp } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
@@ -34,6 +34,7 @@ export async function ask(
  */
 export async function runStatements(
   host: Host,
+  input: StandardInput,
   script: string | undefined,
   prompt: string,
   run: (query: string) => Promise<number>,
@@ -50,7 +51,6 @@ export async function runStatements(
   }
   if (script !== undefined) return runLine(script)
   const { isTerminal, stdout } = host.stdio
-  const input = new StandardInput(host, () => {})
   for (;;) {
     if (isTerminal) stdout(prompt)
     const line = await input.readLine()
@@ -58,4 +58,10 @@ export async function runStatements(
     const code = await runLine(line)
     if (code !== 0 && !isTerminal) return code
   }
+}
+
+/** Unlike the real clients: a terminal shows what is typed. */
+export async function askPassword({ stdio }: Host, input: StandardInput, prompt: string): Promise<string> {
+  stdio.stderr(prompt)
+  return ((await input.readLine()) ?? '').replace(/\r?\n$/, '')
 }

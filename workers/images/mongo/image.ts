@@ -1,5 +1,7 @@
 // MongoDB: it checks the root account and answers the commands that probes use.
+
 import { command, Failure } from '../../os/admin/command.ts'
+import { StandardInput } from '../../os/tools/standard-input.ts'
 import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
 import { ask, runStatements } from '../database/client.ts'
 import {
@@ -76,7 +78,9 @@ const mongosh: Behaviour = () =>
         else print(...reply.rows.flat())
         return 'error' in reply ? 1 : 0
       }
-      return (await run('')) || runStatements(host, options.get('eval'), 'test> ', run)
+      return (
+        (await run('')) || runStatements(host, new StandardInput(host, () => {}), options.get('eval'), 'test> ', run)
+      )
     },
   )
 

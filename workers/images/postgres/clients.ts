@@ -1,9 +1,11 @@
 // psql and pg_isready.
+
 import type { Options } from '../../lib/flags/getopt.ts'
 import { command, Failure } from '../../os/admin/command.ts'
+import { StandardInput } from '../../os/tools/standard-input.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Behaviour } from '../behaviour.ts'
-import { ask, runStatements } from '../database/client.ts'
+import { ask, askPassword, runStatements } from '../database/client.ts'
 import type { Table } from '../database/server.ts'
 import { imageVersion } from '../version.ts'
 import { defaultVersion } from './server.ts'
@@ -43,8 +45,8 @@ export const psql: Behaviour = (_argv, context) =>
   command(
     {
       usage: '[DBNAME [USERNAME]]',
-      flags: `${connectionFlags} c|command= t|tuples-only A|no-align V|version`,
-      harmless: 'w|no-password X|no-psqlrc',
+      flags: `${connectionFlags} c|command= t|tuples-only A|no-align V|version w|no-password`,
+      harmless: 'X|no-psqlrc',
     },
     async ({ host, options, operands, print }) => {
       if (options.has('V')) return print(`psql (PostgreSQL) ${imageVersion(context, defaultVersion)}`)
@@ -62,10 +64,16 @@ export const psql: Behaviour = (_argv, context) =>
           throw failed(name.startsWith('/') ? 'No such file or directory' : 'Connection refused')
         return reply
       }
-      const first = await send('')
+      const input = new StandardInput(host, () => {})
+      let first = await send('')
+      if ('error' in first && first.error.startsWith('fe_sendauth') && host.stdio.isTerminal && !options.has('w')) {
+        login.password = await askPassword(host, input, `Password for user ${login.user}: `)
+        first = await send('')
+      }
       if ('error' in first) throw failed(first.error)
       return runStatements(
         host,
+        input,
         options.has('c') ? options.all('c').join(';') : undefined,
         `${login.database}=# `,
         async (query) => {
