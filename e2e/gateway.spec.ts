@@ -1,6 +1,6 @@
 import { apply, diagram, exec, expect, openExample, test, visit } from './visit.ts'
 
-test('a Gateway shows its routes on the diagram and in the inspector', async ({ page, troubles: _ }) => {
+test('a Gateway shows its routes on the diagram and in the Service view', async ({ page, troubles: _ }) => {
   test.slow()
   await visit(page)
   for (const title of ['Gateway API, step 1', 'Gateway API, step 2']) {
@@ -11,8 +11,10 @@ test('a Gateway shows its routes on the diagram and in the inspector', async ({ 
   await diagram(page).getByRole('button', { name: 'Gateway shop, HTTP :80', exact: true }).click({ timeout: 30_000 })
   await expect(diagram(page).locator('.band-names')).toContainText('shop.example / → stable 80%, canary 20%')
   await expect(diagram(page).locator('.endpoint-mark')).toHaveCount(4)
-  await expect(page.locator('.route')).toContainText('Accepted')
-  await expect(page.locator('.route li').first()).toHaveText('/ X-Canary=yes→canary')
+  await page.getByRole('button', { name: 'Service view' }).click()
+  const view = page.locator('[data-view="service:canary"]')
+  await expect(view.locator('.service-host')).toHaveText('shop.exampleAccepted')
+  await expect(view.locator('.service-route')).toHaveText(['/ X-Canary=yes→canary', '/→stable80%', '/→canary20%'])
 })
 
 test('a chart directory that is dropped on the page can be rendered in the terminal', async ({ page, troubles: _ }) => {

@@ -5,6 +5,8 @@ import type { ViewName, ViewType } from '../workers/contract/view-models/view-re
 const subjects: Readonly<Record<ViewType, string>> = {
   diagram: '',
   workload: 'NAME',
+  service: 'NAME',
+  storage: 'CLAIM',
 }
 
 const objectName = /^([a-z0-9][a-z0-9.-]{0,62}\/)?[a-z0-9][a-z0-9.:-]{0,252}$/

@@ -6,7 +6,6 @@ import {
   GraduationCap,
   List,
   ListOrdered,
-  Network,
   Radar,
   ScanSearch,
   SquareTerminal,
@@ -113,13 +112,6 @@ export const panels: readonly PanelSpec[] = [
     Panel: lazy(async () => ({
       default: (await import('../features/scheduling/scheduling-panel.tsx')).SchedulingPanel,
     })),
-  },
-  {
-    name: 'relations',
-    dock: 'bottom',
-    label: (text) => text.app.panelRelations,
-    icon: <Network />,
-    Panel: lazy(async () => ({ default: (await import('../features/relations/relations-panel.tsx')).RelationsPanel })),
   },
   {
     name: 'merge',

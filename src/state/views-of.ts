@@ -2,6 +2,7 @@
 import type { Target } from '../../workers/contract/target.ts'
 import type { ObjectView } from '../../workers/contract/views.ts'
 import { currentCluster } from './cluster-store.ts'
+import { routesOf } from './gateways.ts'
 import { openView } from './shown-view.ts'
 
 /** By kind. A ReplicaSet or Job that has an owner is shown in its owner's view. */
@@ -13,6 +14,8 @@ const objectViews: Readonly<Record<string, readonly string[]>> = {
   Job: ['workload'],
   ReplicaSet: ['workload'],
   ReplicationController: ['workload'],
+  Service: ['service'],
+  PersistentVolumeClaim: ['storage'],
 }
 
 export function viewsOf(target: Target): readonly string[] {
@@ -22,7 +25,23 @@ export function viewsOf(target: Target): readonly string[] {
   const root = objects.get(object.root) ?? object
   const own = (objectViews[object.kind] ?? []).map((type) => viewName(type, object))
   const owners = root !== object && objectViews[root.kind]?.includes('workload') ? [viewName('workload', root)] : []
-  return object.kind === 'Pod' ? [...own, ...owners] : [...owners, ...own]
+  return [...(object.kind === 'Pod' ? [...own, ...owners] : [...owners, ...own]), ...relatedViews(object)]
+}
+
+/** The view of the first Service that an object routes to or is behind, or of a volume's claim. */
+function relatedViews(object: ObjectView): readonly string[] {
+  const cluster = currentCluster()
+  const { uid, kind, refersTo } = object
+  const rules = routesOf(cluster, uid).flatMap(({ route }) => route?.rules ?? [])
+  const [namespace = '', name] = (refersTo ?? rules.flatMap(({ backends }) => backends)[0]?.service ?? '').split('/')
+  if (name) return [viewName(kind === 'PersistentVolume' ? 'storage' : 'service', { namespace, name })]
+  const service = (kind === 'Pod' || kind === 'EndpointSlice' ? (cluster.byPlural.get('services') ?? []) : [])
+    .map((one) => cluster.objects.get(one))
+    .find(
+      (one) =>
+        one?.uid === object.owner || one?.service?.endpoints.includes(uid) || one?.service?.unready.includes(uid),
+    )
+  return service ? [viewName('service', service)] : []
 }
 
 /** False if nothing shows `target`. */

@@ -67,6 +67,8 @@ export type ObjectView = {
   readonly pod?: PodView
   readonly node?: NodeView
   readonly service?: ServiceView
+  /** `namespace/name` of an Ingress's first backend Service, or of a PersistentVolume's claim. */
+  readonly refersTo?: string
   readonly gateway?: GatewayView
   readonly route?: RouteView
 }

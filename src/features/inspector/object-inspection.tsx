@@ -9,7 +9,6 @@ import { timeText } from '../../state/time-text.ts'
 import { Badge, type Tone } from '../../ui/badge.tsx'
 import { FromOutside } from './from-outside.tsx'
 import { MergeButton } from './merge-button.tsx'
-import { RouteList } from './route-list.tsx'
 import { SchedulingTable } from './scheduling-table.tsx'
 import { Code, Facts, Head, type Page, Pages, Records, Section } from './sections.tsx'
 import { useWorkingsPage } from './workings/use-workings-page.tsx'
@@ -81,7 +80,6 @@ function Summary({ object, inspection }: { readonly object: ObjectView | undefin
       {object && <Explanation target={{ type: 'object', uid: object.uid }} />}
       {object && <ObjectFacts object={object} />}
       {inspection.merge && <MergeButton />}
-      {object && (object.gateway || object.route) && <RouteList object={object} />}
       {inspection.owners.length > 1 && (
         <Section title={text.owners}>
           <ul className="chips">

@@ -6,4 +6,6 @@ export type FocusedType = Exclude<ViewType, 'diagram'>
 
 export const catalog: { readonly [Type in FocusedType]: () => Promise<ViewDefinition<Type>> } = {
   workload: async () => (await import('./workload/workload-view.tsx')).workloadView,
+  service: async () => (await import('./service/service-view.tsx')).serviceView,
+  storage: async () => (await import('./storage/storage-view.tsx')).storageView,
 }

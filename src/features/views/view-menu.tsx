@@ -9,7 +9,15 @@ import { viewsOf } from '../../state/views-of.ts'
 import { Menu } from '../../ui/menu.tsx'
 
 /** The menu lists the newest objects of these kinds. Any other is reached by selecting it. */
-const listedPlurals = ['deployments', 'statefulsets', 'daemonsets', 'cronjobs', 'jobs']
+const listedPlurals = [
+  'deployments',
+  'statefulsets',
+  'daemonsets',
+  'cronjobs',
+  'jobs',
+  'services',
+  'persistentvolumeclaims',
+]
 const maxPerKind = 3
 
 /** Chooses what the main pane shows. */

@@ -36,7 +36,6 @@ export const app = {
   panelSteps: 'Steps',
   panelWhy: 'Why?',
   panelScheduling: 'Scheduling',
-  panelRelations: 'Relations',
   panelMerge: 'Merge',
   actionTogglePlay: 'Play or pause',
   actionStep: 'Step forward',

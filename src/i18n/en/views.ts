@@ -6,5 +6,7 @@ export const views = {
   types: {
     diagram: 'Cluster',
     workload: 'Workload',
+    service: 'Service',
+    storage: 'Storage',
   },
 }

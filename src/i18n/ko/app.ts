@@ -38,7 +38,6 @@ export const app: Messages['app'] = {
   panelSteps: '단계',
   panelWhy: '왜?',
   panelScheduling: '스케줄링',
-  panelRelations: '관계',
   panelMerge: '병합',
   actionTogglePlay: '재생 또는 일시 정지',
   actionStep: '한 단계 앞으로',

@@ -6,5 +6,7 @@ export const views = {
   types: {
     diagram: '클러스터',
     workload: '워크로드',
+    service: '서비스',
+    storage: '스토리지',
   },
 }

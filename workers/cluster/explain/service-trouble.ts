@@ -54,7 +54,7 @@ function meantSelector(wanted: Labels, pods: readonly Pod[]): Labels {
   return best
 }
 
-function isSimilar(a: string, b: string): boolean {
+export function isSimilar(a: string, b: string): boolean {
   return a.includes(b) || b.includes(a) || distance(a, b) <= mostSlips
 }
 

@@ -1,12 +1,16 @@
 // The query behind the focused views: one subject at the time shown.
 import type { TrafficModel } from '../traffic.ts'
 import type { ObjectName } from './object-name.ts'
+import type { ServiceModel } from './service.ts'
+import type { StorageModel } from './storage.ts'
 import type { WorkloadModel } from './workload.ts'
 
 /** The model of each view. The diagram is drawn from frames, and asks only for traffic. */
 export type ViewModels = {
   readonly diagram: undefined
   readonly workload: WorkloadModel
+  readonly service: ServiceModel
+  readonly storage: StorageModel
 }
 
 export type ViewType = keyof ViewModels

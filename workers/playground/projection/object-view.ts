@@ -1,4 +1,5 @@
 // What the page is told of an API object: its names, its table row, and for pods, nodes and Services how to draw them.
+import { at, stringAt } from '../../apimachinery/json-value.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import { controllerOf } from '../../apimachinery/object.ts'
 import { integerValue, milliValue } from '../../apimachinery/quantity.ts'
@@ -37,6 +38,7 @@ export function viewObject(known: KnownObject, kinds: ShownKinds, endpoints: Ser
     record: known.record,
     ...revision(object),
     ...replicas(object),
+    ...reference(object),
     cells: [...row.values()],
     ...(object.kind === 'Pod' ? { pod: viewPod(object as Pod, row) } : {}),
     ...(object.kind === 'Node' ? { node: viewNode(object as Node) } : {}),
@@ -88,6 +90,15 @@ function replicas(object: KubeObject): Pick<ObjectView, 'replicas'> {
   return {
     replicas: { desired: spec?.replicas ?? 1, current: status?.replicas ?? 0, ready: status?.readyReplicas ?? 0 },
   }
+}
+
+function reference(object: KubeObject): Pick<ObjectView, 'refersTo'> {
+  if (object.kind !== 'Ingress' && object.kind !== 'PersistentVolume') return {}
+  const spec = at(object, 'spec')
+  const backend = at(spec, 'rules', 0, 'http', 'paths', 0, 'backend') ?? at(spec, 'defaultBackend')
+  const target = at(backend, 'service') ?? at(spec, 'claimRef')
+  const namespace = object.metadata.namespace ?? stringAt(target, 'namespace')
+  return target ? { refersTo: `${namespace}/${stringAt(target, 'name')}` } : {}
 }
 
 function virtualMs(timestamp: string | undefined): number | undefined {

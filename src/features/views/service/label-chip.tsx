@@ -1,0 +1,21 @@
+import type { ReactNode } from 'react'
+import type { Label } from '../../../../workers/contract/view-models/service.ts'
+import { classNames } from '../../../ui/class-names.ts'
+
+type LabelChipProps = {
+  readonly label: Label
+  /** The number of further labels that it stands for. */
+  readonly more?: number
+  readonly isMiss?: boolean
+}
+
+/** A label that matches looks the same on the Service and on a pod. A long key loses its prefix, then its end. */
+export function LabelChip({ label: { key, value }, more = 0, isMiss = false }: LabelChipProps): ReactNode {
+  return (
+    <span className={classNames('service-label view-hue-0', isMiss && 'is-miss')}>
+      {isMiss && <b>≠ </b>}
+      <span>{`${key.replace(/.*\//, '…/')}=${value}`}</span>
+      {more > 0 && <b> +{more}</b>}
+    </span>
+  )
+}

@@ -1,0 +1,157 @@
+import type { EntryRoute, ServiceEntry, ServiceModel } from '../../../../workers/contract/view-models/service.ts'
+import type { Size } from '../kit/use-size.ts'
+
+/** One way for a client to reach the Service. */
+export type Source =
+  | { readonly type: 'inside' | 'outside'; readonly anchor: string }
+  | { readonly type: 'entry'; readonly anchor: string; readonly entry: ServiceEntry }
+
+export type ServiceLayout = {
+  /** `columns` reads from left to right, `compact` does so without secondary text, and `list` reads downward on a phone. */
+  readonly arrangement: 'columns' | 'compact' | 'list'
+  readonly isLow: boolean
+  readonly headlineLines: 1 | 2 | 3
+  /** The one that the traffic takes, or else the outermost. It is always among `sources`. */
+  readonly active: Source
+  readonly sources: readonly Source[]
+  /** Clients get addresses from DNS and connect to them, so the Service is not on their path. */
+  readonly isDirect: boolean
+  /** There is room for more text and longer wires. */
+  readonly isTall: boolean
+  /** A pod's row has room for the port after its address. */
+  readonly showsPodPorts: boolean
+  readonly maxRoutes: number
+  /** Other Services that the rules lead to. One is above the subject if its rule comes first, so that wires do not cross. */
+  readonly siblings: readonly (ServiceModel['siblings'][number] & { readonly isAbove: boolean })[]
+  readonly maxNearMisses: number
+  /** Set if the selected pods do not fit in rows. */
+  readonly maxCells: number | undefined
+}
+
+/** With gaps and padding. */
+const heights = {
+  row: 33,
+  cell: 27,
+  heading: 21,
+  policy: 58,
+  route: 24,
+  host: 17,
+  entry: 106,
+  inside: 112,
+  outside: 60,
+  service: 150,
+  tallService: 210,
+  lowService: 122,
+  sibling: 38,
+  listService: 104,
+}
+
+/** `target` is the traffic's, such as `ingress/default/shop`, or ''. */
+export function layOutService({ width, height }: Size, model: ServiceModel, target: string): ServiceLayout {
+  const arrangement = width >= 660 ? 'columns' : height >= (width < 440 ? 270 : 330) ? 'list' : 'compact'
+  const isList = arrangement === 'list'
+  const isLow = height < (isList ? 400 : 232)
+  const headlineLines = isList ? (isLow ? 2 : 3) : isLow ? 1 : 2
+  const available = height - 12 - Math.max(26, headlineLines * 17)
+
+  const all = sourcesOf(model)
+  const active =
+    all.find((source) => source.anchor === target) ??
+    all.find(({ type }) => target.startsWith('service/') && type !== 'entry') ??
+    (all[0] as Source)
+  const hasNoProxy = model.clusterIP === 'None' || model.type === 'ExternalName'
+  const isDirect = hasNoProxy && active.type === 'inside'
+  const routes = active.type === 'entry' ? active.entry.routes : []
+  const hostsHeight = isList || isLow ? 0 : new Set(routes.map(({ host }) => host)).size * heights.host
+  const routeRoom = isList ? 0 : available - (isLow ? 72 : heights.entry) - hostsHeight
+  const maxRoutes = isList ? (isLow ? 2 : 3) : Math.max(1, Math.floor(routeRoom / heights.route))
+  // The wires of an Ingress or Gateway fan out, and would cross those of another source.
+  let spare = arrangement === 'columns' && !hasNoProxy && active.type !== 'entry' ? available - heights[active.type] : 0
+  const sources = all.filter((source) => {
+    if (source === active) return true
+    if (source.type === 'entry' || heights[source.type] > spare) return false
+    spare -= heights[source.type]
+    return true
+  })
+
+  const sourceHeight = 18 + Math.max(46, 30 + Math.min(maxRoutes, routes.length) * heights.route)
+  const hasHeading = !isLow
+  const podRoom =
+    available -
+    (isList ? heights.listService + sourceHeight : 0) -
+    (model.policies.length > 0 ? (isLow ? 34 : heights.policy) : 0) -
+    (hasHeading ? heights.heading : 0)
+  const rows = Math.floor(
+    (podRoom + 4 - (hasHeading && model.nearMisses.length > 0 ? heights.heading : 0)) / heights.row,
+  )
+  const selectedRows = Math.max(1, model.pods.length)
+  // One near miss is worth turning the selected pods into cells, which take two rows.
+  const rowsFit = selectedRows + (rows > 2 ? Math.min(1, model.nearMisses.length) : 0) <= rows || model.pods.length <= 1
+  const maxNearMisses = Math.min(
+    model.nearMisses.length,
+    Math.max(0, rowsFit ? rows - selectedRows : Math.min(1, rows - 2)),
+  )
+  const cellRows = Math.max(1, Math.floor(((rows - maxNearMisses) * heights.row - 36) / heights.cell))
+  const cellColumns = Math.floor((isList ? width - 70 : Math.min(width, 1000) * 0.42 - 24) / heights.cell)
+  const shown = active.type === 'entry' ? shownRoutes(active.entry, model, maxRoutes) : []
+  const siblings = model.siblings.flatMap((sibling) => {
+    const position = shown.findIndex(({ route }) => route.service?.uid === sibling.uid)
+    return position < 0 ? [] : { ...sibling, isAbove: position < shown.findIndex(({ isOwn }) => isOwn) }
+  })
+  const labelLength = (model.selector[0]?.key.length ?? 0) + (model.selector[0]?.value.length ?? 0)
+  const siblingRoom = available - heights[isLow ? 'lowService' : 'service']
+  return {
+    arrangement,
+    isLow,
+    headlineLines,
+    active,
+    sources,
+    isDirect,
+    isTall:
+      arrangement === 'columns' &&
+      available >= Math.max(heights.tallService + Math.min(2, siblings.length) * heights.sibling, 266),
+    showsPodPorts: width >= (active.type === 'entry' ? 840 : 700) + 14 * labelLength,
+    maxRoutes,
+    siblings: siblings.slice(0, isList ? 0 : Math.max(0, Math.min(2, Math.floor(siblingRoom / heights.sibling)))),
+    maxNearMisses,
+    maxCells: rowsFit ? undefined : cellRows * cellColumns,
+  }
+}
+
+/** From the outermost to the innermost. */
+function sourcesOf({ entries, externalIP, ports }: ServiceModel): readonly Source[] {
+  const isExposed = externalIP !== '' || ports.some(({ nodePort }) => nodePort !== '')
+  return [
+    ...entries.map(
+      (entry): Source => ({
+        type: 'entry',
+        anchor: `${entry.kind.toLowerCase()}/${entry.namespace}/${entry.name}`,
+        entry,
+      }),
+    ),
+    ...(isExposed ? [{ type: 'outside', anchor: 'outside' } as const] : []),
+    { type: 'inside', anchor: 'inside' },
+  ]
+}
+
+/** It needs no header, query or method, so generated requests can match it. */
+export function isPlain({ match }: EntryRoute): boolean {
+  return !match.includes(' ')
+}
+
+/** At most `max` routes with their indexes, in their order. Those to the Service are kept first. */
+export function shownRoutes(
+  { routes }: ServiceEntry,
+  { service }: ServiceModel,
+  max: number,
+): readonly { readonly route: EntryRoute; readonly index: number; readonly isOwn: boolean }[] {
+  return routes
+    .map((route, index) => ({
+      route,
+      index,
+      isOwn: route.service?.name === service.name && route.service.namespace === service.namespace,
+    }))
+    .sort((a, b) => Number(b.isOwn) - Number(a.isOwn) || Number(isPlain(b.route)) - Number(isPlain(a.route)))
+    .slice(0, max)
+    .sort((a, b) => a.index - b.index)
+}

@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest'
+import type { TrafficRequest } from '../../../../workers/contract/traffic.ts'
+import type { ServiceModel } from '../../../../workers/contract/view-models/service.ts'
+import { layOutService } from './layout.ts'
+import { pathsOf } from './paths.ts'
+
+const named = (kind: string, name: string) => ({ uid: name, kind, namespace: 'default', name })
+const route = (name: string) => ({ host: '', match: '/', filters: [], service: named('Service', name), isActive: true })
+const model = {
+  service: named('Service', 'shop'),
+  type: 'ClusterIP',
+  clusterIP: '10.96.0.2',
+  externalIP: '',
+  externalName: '',
+  ports: [{ nodePort: '', port: '80', targetPort: '8080' }],
+  selector: [],
+  pods: [{ pod: { uid: 'a' }, isEndpoint: true }],
+  nearMisses: [],
+  addresses: ['10.244.1.2'],
+  entries: [{ ...named('Gateway', 'web'), routes: [route('shop'), route('canary')] }],
+  siblings: [{ ...named('Service', 'canary'), endpoints: ['b'] }],
+  policies: [],
+} as unknown as ServiceModel
+
+it.each([
+  ['service', 'a', undefined, 'dns, client of inside, port, row of a'],
+  ['service', '', { stage: 'dns' }, 'dns'],
+  ['service', '', { stage: 'service' }, 'dns, client of inside, port'],
+  ['service', 'a', { stage: 'network', cause: 'policy' }, 'dns, client of inside, port, backends'],
+  ['service', 'a', { stage: 'pod' }, 'dns, client of inside, port, row of a'],
+  ['gateway', '', { stage: 'entry' }, 'gateway/default/web'],
+  ['gateway', 'a', undefined, 'gateway/default/web, port, row of a'],
+  ['gateway', 'b', undefined, 'gateway/default/web, canary'],
+])('a request to a %s, for pod "%s" with failure %j, passes %s', (kind, uid, failure, hops) => {
+  const target = kind === 'service' ? 'service/default/shop' : 'gateway/default/web'
+  const { routeOf } = pathsOf(model, layOutService({ width: 840, height: 300 }, model, target), new Set())
+  const request = { ...(uid && { pod: { uid } }), failure } as TrafficRequest
+  expect(routeOf(request).map(({ to }) => to)).toEqual(hops.split(', '))
+})

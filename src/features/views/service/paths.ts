@@ -1,0 +1,121 @@
+// The wires of the picture, and the part of them that each request travels.
+import type { TrafficRequest } from '../../../../workers/contract/traffic.ts'
+import type { ServiceModel } from '../../../../workers/contract/view-models/service.ts'
+import type { Link } from '../kit/route.ts'
+import type { Wire } from '../kit/wires.tsx'
+import { isPlain, type ServiceLayout, type Source, shownRoutes } from './layout.ts'
+
+export const anchors = {
+  service: 'service',
+  nodePort: 'nodePort',
+  port: 'port',
+  targetPort: 'targetPort',
+  /** The corner of the Service from which wires run down on a phone. */
+  outlet: 'outlet',
+  dns: 'dns',
+  /** All selected pods together, and the boundary at which a policy stops a request. */
+  backends: 'backends',
+  client: (source: Source): string => `client of ${source.anchor}`,
+  route: (source: Source, index: number): string => `route ${index} of ${source.anchor}`,
+  row: (uid: string): string => `row of ${uid}`,
+} as const
+
+export type Paths = {
+  readonly wires: readonly Wire[]
+  readonly routeOf: (request: TrafficRequest) => readonly Link[]
+}
+
+/** `failing` has the UIDs of the pods whose latest request failed. */
+export function pathsOf(model: ServiceModel, layout: ServiceLayout, failing: Pick<ReadonlySet<string>, 'has'>): Paths {
+  const { arrangement, active, sources, isDirect, maxRoutes, siblings, maxCells } = layout
+  const isList = arrangement === 'list'
+  const exists = model.service.uid !== ''
+
+  const toService = (from: string, port: string): Link =>
+    isList
+      ? { from, fromSide: 'bottom', to: anchors.service }
+      : { from, fromSide: 'right', to: exists ? port : anchors.service }
+  const toHelper = (source: Source, to: string): Link => ({
+    from: anchors.client(source),
+    fromSide: isList ? 'right' : 'bottom',
+    to,
+  })
+  const fromDns: Link = { from: anchors.dns, fromSide: isList ? 'left' : 'top', to: anchors.client(active) }
+  const fromClient = (source: Source): Link =>
+    toService(anchors.client(source), source.type === 'outside' && !model.externalIP ? anchors.nodePort : anchors.port)
+  const toBackend = (to: string): Link =>
+    isList
+      ? { from: anchors.outlet, fromSide: 'bottom', to, toSide: 'left' }
+      : { from: isDirect ? anchors.client(active) : anchors.targetPort, fromSide: 'right', to }
+  const fromEntry = (source: Source) =>
+    source.type !== 'entry'
+      ? []
+      : shownRoutes(source.entry, model, maxRoutes).flatMap(({ route, index, isOwn }) => {
+          const from = isList ? source.anchor : anchors.route(source, index)
+          const sibling = siblings.find(({ uid }) => uid === route.service?.uid)
+          const link = isOwn
+            ? toService(from, anchors.port)
+            : sibling && ({ from, fromSide: 'right', to: sibling.uid } as const)
+          return link ? { link, isOwn, sibling, isActive: route.isActive, isPlain: isPlain(route) } : []
+        })
+
+  const sourceWires = (source: Source): readonly Wire[] => {
+    if (source.type === 'entry')
+      return [
+        { ...toHelper(source, source.anchor), kind: 'flow' },
+        ...fromEntry(source).map(
+          ({ link, isOwn, isActive }): Wire => ({
+            ...link,
+            kind: isOwn && !exists ? 'broken' : isActive ? 'flow' : 'idle',
+          }),
+        ),
+      ]
+    const lookup: readonly Wire[] = source.type === 'inside' ? [{ ...toHelper(source, anchors.dns), kind: 'idle' }] : []
+    const records: Wire = {
+      from: anchors.service,
+      fromSide: isList ? 'bottom' : 'right',
+      to: anchors.dns,
+      kind: 'idle',
+    }
+    return [...lookup, isDirect ? records : { ...fromClient(source), kind: 'flow' }]
+  }
+  const hasRows = maxCells === undefined && model.pods.length > 0
+  const hasBackend = model.addresses.length > 0 || model.externalName !== ''
+  const backendWires: readonly Wire[] = hasRows
+    ? model.pods
+        .filter(({ isEndpoint }) => isEndpoint)
+        .map(({ pod: { uid } }) => ({ ...toBackend(anchors.row(uid)), kind: failing.has(uid) ? 'broken' : 'flow' }))
+    : hasBackend
+      ? [{ ...toBackend(anchors.backends), kind: 'flow' }]
+      : []
+  const wires = [...sources.flatMap(sourceWires), ...backendWires]
+
+  const exits = fromEntry(active).sort((a, b) => Number(b.isPlain) - Number(a.isPlain))
+  const known = new Set([...model.pods, ...model.nearMisses].map(({ pod }) => pod.uid))
+  const routeOf = ({ pod, failure }: TrafficRequest): readonly Link[] => {
+    const stage = failure?.stage
+    if (stage === 'client') return []
+    const links: Link[] = []
+    if (active.type === 'entry') {
+      links.push(toHelper(active, active.anchor))
+      if (stage === 'entry') return links
+      if (pod && !known.has(pod.uid)) {
+        const exit = exits.find(({ sibling }) => sibling?.endpoints.includes(pod.uid))
+        return exit ? [...links, exit.link] : links
+      }
+      // Without a pod, nothing tells which Service was chosen, unless only this one has no endpoints.
+      const own = exits.find(({ isOwn }) => isOwn)
+      if (!own || (!pod && hasBackend && model.siblings.length > 0)) return links
+      links.push(own.link)
+    } else {
+      if (active.type === 'inside') links.push(toHelper(active, anchors.dns))
+      if (stage === 'dns') return links
+      if (active.type === 'inside') links.push(fromDns)
+      if (!isDirect) links.push(fromClient(active))
+    }
+    if (stage === 'service' || (!pod && failure)) return links
+    const isAtRow = hasRows && pod && known.has(pod.uid) && failure?.cause !== 'policy'
+    return [...links, toBackend(isAtRow ? anchors.row(pod.uid) : anchors.backends)]
+  }
+  return { wires: [...new Map(wires.map((wire) => [`${wire.from} ${wire.to}`, wire])).values()], routeOf }
+}

@@ -1,0 +1,130 @@
+// service:NAME. A request runs from a client, through DNS or a proxy, to the Service's ports and on to a pod whose labels match
+// the selector. One that fails stops at the hop that dropped it.
+import { Wrench } from 'lucide-react'
+import type { ReactNode } from 'react'
+import type { TrafficRequest } from '../../../../workers/contract/traffic.ts'
+import type { ServiceModel } from '../../../../workers/contract/view-models/service.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import { Card } from '../kit/card.tsx'
+import { CommandButton } from '../kit/command.tsx'
+import { Headline } from '../kit/headline.tsx'
+import { useStage } from '../kit/stage.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
+import { Wires } from '../kit/wires.tsx'
+import { podFailures, requestMessages } from '../traffic/requests.ts'
+import { trafficText } from '../traffic/text.ts'
+import { Backends } from './backends.tsx'
+import { layOutService, type ServiceLayout } from './layout.ts'
+import { anchors, pathsOf } from './paths.ts'
+import { ServiceActions } from './service-actions.tsx'
+import { ServiceCard } from './service-card.tsx'
+import { SourceCards } from './source-cards.tsx'
+import { serviceText } from './text.ts'
+import './service.css'
+
+export const serviceView: ViewDefinition<'service'> = { Body: ServiceBody, Actions: ServiceActions }
+
+/** Longer than a request's timeout, so that the sentence holds while requests keep failing. */
+const failureLastsMs = 2500
+
+function ServiceBody({ model, atMs, traffic }: ViewProps<'service'>): ReactNode {
+  const text = useViewText(serviceText)
+  const { causes } = useViewText(trafficText)
+  const stage = useStage()
+  const layout = layOutService(stage, model, traffic?.target ?? '')
+  const { arrangement, isLow, isTall, isDirect, active, sources, maxRoutes, siblings } = layout
+  const failures = podFailures(traffic, atMs)
+  const { wires, routeOf } = pathsOf(model, layout, failures)
+  const failed = (traffic?.lastFailure?.doneAtMs ?? 0) > atMs - failureLastsMs ? traffic?.lastFailure : undefined
+  const atSource = failed?.failure && ['dns', 'entry'].includes(failed.failure.stage) ? failed.failure : undefined
+  const isList = arrangement === 'list'
+  return (
+    <div
+      className={classNames(
+        'service',
+        `is-${arrangement}`,
+        isLow && 'is-low',
+        isTall && 'is-tall',
+        isDirect && 'is-direct',
+        active.type === 'entry' && 'has-entry',
+      )}
+    >
+      <ServiceHeadline model={model} layout={layout} failed={failed} />
+      <div className="service-picture">
+        <div className="service-sources">
+          {sources.map((source) => (
+            <SourceCards
+              key={source.anchor}
+              source={source}
+              model={model}
+              maxRoutes={maxRoutes}
+              problem={source === active && atSource ? causes[atSource.cause] : undefined}
+            />
+          ))}
+          {isList && isDirect && <i data-anchor={anchors.outlet} className="service-outlet" />}
+        </div>
+        <div className="service-services">
+          <ServiceCard model={model} hasOutlet={isList && !isDirect} />
+          {siblings.map(({ uid, name, isAbove }) => (
+            <Card
+              key={uid}
+              anchor={uid}
+              className={classNames('service-sibling', isAbove && 'is-above')}
+              kind={text.kind('Service')}
+              name={name}
+              target={{ type: 'object', uid }}
+            />
+          ))}
+        </div>
+        <Backends model={model} layout={layout} atMs={atMs} failures={failures} />
+      </div>
+      <Wires wires={wires} messages={requestMessages(traffic, routeOf)} />
+    </div>
+  )
+}
+
+type ServiceHeadlineProps = {
+  readonly model: ServiceModel
+  readonly layout: ServiceLayout
+  /** A request that has just failed. */
+  readonly failed: TrafficRequest | undefined
+}
+
+/** A fault in the objects comes first, because it explains the failures that follow from it. */
+function ServiceHeadline({ model, layout: { active, headlineLines: lines }, failed }: ServiceHeadlineProps) {
+  const text = useViewText(serviceText)
+  const { why } = useViewText(trafficText)
+  const { service, trouble, externalName, clusterIP, selector, addresses, pods, nearMisses } = model
+  const bad = (sentence: string, fix = ''): ReactNode => (
+    <Headline tone="bad" lines={lines} sentence={sentence}>
+      {fix !== '' && (
+        <CommandButton icon={<Wrench />} line={fix}>
+          {text.fix}
+        </CommandButton>
+      )}
+    </Headline>
+  )
+  const problem = active.type === 'entry' ? active.entry.problem : undefined
+  if (service.uid === '') return bad(text.missing(service.name))
+  if (problem) return bad(text.problems[problem.type](problem.detail))
+  if (trouble?.type === 'no-match') {
+    const elsewhere = nearMisses.find(({ pod }) => pod.namespace !== service.namespace)
+    return elsewhere ? bad(text.otherNamespace(elsewhere.pod.namespace)) : bad(text.noMatch, trouble.fix)
+  }
+  if (trouble?.type === 'none-ready') return bad(text.noneReady)
+  if (trouble) return bad(text.ports[trouble.type](trouble.port, trouble.has), trouble.fix)
+  if (failed?.failure) {
+    const { cause, machine, policy = '' } = failed.failure
+    return bad(why[cause]({ pod: failed.pod?.name ?? '', machine, policy }))
+  }
+  const waiting = pods.filter(({ isEndpoint }) => !isEndpoint).length
+  const sentence = externalName
+    ? text.externalName(externalName)
+    : selector.length === 0
+      ? text.noSelector
+      : clusterIP === 'None'
+        ? text.direct
+        : `${text.balances(addresses.length)}${waiting > 0 ? ` ${text.leftOut(waiting)}` : ''}`
+  return <Headline tone="neutral" lines={lines} sentence={sentence} />
+}

@@ -1,0 +1,40 @@
+import { Folder } from 'lucide-react'
+import type { ReactNode } from 'react'
+import type { StorageModel } from '../../../../workers/contract/view-models/storage.ts'
+import { useSpotlight } from '../../../state/spotlight.ts'
+import { PodTile } from '../kit/pod-tile.tsx'
+import { kitText } from '../kit/text.ts'
+import { useViewText } from '../kit/use-view-text.ts'
+import { storageText } from './text.ts'
+
+type ConsumersProps = { readonly model: StorageModel; readonly atMs: number; readonly maxPods: number }
+
+/** The pods that use the claim, and the path at which they see it. */
+export function Consumers({ model: { pods }, atMs, maxPods }: ConsumersProps): ReactNode {
+  const text = useViewText(storageText)
+  const { more } = useViewText(kitText)
+  const spotlit = useSpotlight(({ keys }) => keys)
+  // A pod that a caption names comes first, then one that cannot start.
+  const rank = ({ pod }: StorageModel['pods'][number]): number =>
+    spotlit.has(`object:${pod.uid}`) ? 0 : pod.look === 'pending' || pod.look === 'creating' ? 1 : 2
+  const kept = pods.toSorted((a, b) => rank(a) - rank(b)).slice(0, maxPods)
+  const shown = pods.filter((one) => kept.includes(one))
+  const mounts = shown.flatMap((one) => one.mounts)
+  const paths = new Set(mounts.map(({ path, isReadOnly }) => (isReadOnly ? text.readOnly(path) : path)))
+  return (
+    <div data-anchor="pods" className={`storage-pods${pods.length === 0 ? ' storage-vacancy' : ''}`}>
+      {shown.map(({ pod }) => (
+        <PodTile key={pod.uid} pod={pod} size="tile" atMs={atMs} />
+      ))}
+      {pods.length === 0 ? (
+        text.noPod
+      ) : (
+        <p className="storage-mount" title={mounts.map(({ container, path }) => `${container}: ${path}`).join('\n')}>
+          <Folder aria-hidden="true" />
+          <strong>{[...paths].join(', ') || text.notMounted}</strong>
+          {pods.length > shown.length && <span className="view-note">{more(pods.length - shown.length)}</span>}
+        </p>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,147 @@
+// storage:CLAIM. A chain of references leads from the path in a container, through the claim and the volume, to a disk.
+import { Trash2 } from 'lucide-react'
+import type { ReactNode } from 'react'
+import type { StorageModel, StorageState } from '../../../../workers/contract/view-models/storage.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import { CommandButton, kubectl } from '../kit/command.tsx'
+import { Headline } from '../kit/headline.tsx'
+import type { Link } from '../kit/route.ts'
+import { useStage } from '../kit/stage.tsx'
+import { Status, type Tone } from '../kit/status.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
+import { type Wire, Wires } from '../kit/wires.tsx'
+import { ClaimCard, ClassCard, DiskCard, VolumeCard } from './cards.tsx'
+import { Consumers } from './consumers.tsx'
+import { storageText } from './text.ts'
+import './storage.css'
+
+export const storageView: ViewDefinition<'storage'> = { Body: StorageBody, Actions: StorageActions }
+
+/** `chain` is one row, `steps` has the volume below the claim, and `list` also has the pods above it, for a phone. */
+type Arrangement = 'chain' | 'steps' | 'list'
+
+const tones: Readonly<Record<StorageState, Tone>> = {
+  'in-use': 'neutral',
+  unused: 'neutral',
+  'pod-waiting': 'waiting',
+  'node-down': 'bad',
+  'waiting-for-pod': 'waiting',
+  'waiting-for-scheduler': 'waiting',
+  provisioning: 'waiting',
+  'provisioning-failed': 'bad',
+  'no-volume': 'bad',
+  'no-class': 'bad',
+  'named-volume': 'bad',
+  terminating: 'waiting',
+  lost: 'bad',
+  released: 'neutral',
+  'no-claim': 'bad',
+}
+
+function StorageBody({ model, atMs }: ViewProps<'storage'>): ReactNode {
+  const text = useViewText(storageText)
+  const { width, height } = useStage()
+  const { state, message, claim, storageClass, volume, onDelete } = model
+  const arrangement: Arrangement = width >= 660 ? 'chain' : height >= (width < 440 ? 300 : 380) ? 'list' : 'steps'
+  const isLow = height < { chain: 320, steps: 330, list: 440 }[arrangement]
+  const hasClass = storageClass !== undefined && (arrangement !== 'chain' || height >= 260)
+  const hasEffects = height >= { chain: 200, steps: 290, list: 400 }[arrangement]
+  const disk = volume?.disk
+  const sentence = text.states[state]({
+    place: disk ? text.places[disk.type](disk.place) : '',
+    className: storageClass?.name ?? '',
+    provisioner: storageClass?.provisioner ?? '',
+    claim: claim.name,
+  })
+  return (
+    <div className={classNames('storage', `is-${arrangement}`, isLow && 'is-low')}>
+      <Headline
+        tone={tones[state]}
+        lines={arrangement === 'list' && height >= 330 ? 3 : height < 190 ? 1 : 2}
+        sentence={`${sentence} ${message}`.trim()}
+      />
+      <div className="storage-picture">
+        <Consumers model={model} atMs={atMs} maxPods={arrangement === 'chain' && height >= 330 ? 2 : 1} />
+        <ClaimCard model={model} namesClass={!hasClass} />
+        {hasClass && <ClassCard storageClass={storageClass} />}
+        <VolumeCard model={model} />
+        {disk && <DiskCard disk={disk} />}
+      </div>
+      {hasEffects && onDelete && <DeletionEffects onDelete={onDelete} />}
+      <Wires wires={wiresOf(model, arrangement)} />
+    </div>
+  )
+}
+
+function wiresOf({ state, claim, pods, volume }: StorageModel, arrangement: Arrangement): readonly Wire[] {
+  const isChain = arrangement === 'chain'
+  const wire = (from: string, fromSide: Link['fromSide'], to: string, kind: Wire['kind']): Wire => ({
+    from,
+    fromSide,
+    to,
+    kind,
+  })
+  const isBound = claim.uid !== '' && volume !== undefined
+  const isMounted = isBound && pods.some(({ pod }) => pod.node !== '')
+  const provisions = volume?.isProvisioned ? 'owner' : 'idle'
+  return [
+    wire(
+      'pods',
+      arrangement === 'list' ? 'bottom' : 'right',
+      'claim',
+      state === 'no-claim' ? 'broken' : isMounted ? 'active' : 'idle',
+    ),
+    wire('claim', isChain ? 'right' : 'bottom', 'volume', state === 'lost' ? 'broken' : isBound ? 'active' : 'idle'),
+    wire('volume', 'right', 'disk', state === 'node-down' ? 'broken' : 'active'),
+    ...(isChain
+      ? [
+          { ...wire('claim', 'top', 'class', 'owner'), toSide: 'left' } as const,
+          { ...wire('class', 'right', 'volume', provisions), toSide: 'top' } as const,
+        ]
+      : [wire('claim', 'right', 'class', 'owner')]),
+  ]
+}
+
+function DeletionEffects({ onDelete: { pod, claim } }: { readonly onDelete: NonNullable<StorageModel['onDelete']> }) {
+  const text = useViewText(storageText)
+  const isLostWithClaim = claim === 'deleted' || claim === 'recycled'
+  const effect = (title: string, isLost: boolean, why: string): ReactNode => (
+    <div>
+      <dt>
+        {title} <Status tone={isLost ? 'bad' : 'good'}>{isLost ? text.dataLost : text.dataStays}</Status>
+      </dt>
+      <dd className="view-note">{why}</dd>
+    </div>
+  )
+  return (
+    <dl className="storage-effects">
+      {effect(text.ifPodDeleted, pod === 'claim-deleted' && isLostWithClaim, text.podEffects[pod])}
+      {effect(text.ifClaimDeleted, isLostWithClaim, text.claimEffects[claim])}
+    </dl>
+  )
+}
+
+function StorageActions({ model: { claim, pods } }: ViewProps<'storage'>): ReactNode {
+  const text = useViewText(storageText)
+  const pod = pods.find((one) => one.pod.look !== 'terminating')?.pod
+  return (
+    <>
+      {pod && (
+        <CommandButton icon={<Trash2 />} line={kubectl(`delete pod ${pod.name}`, pod)}>
+          {text.deletePod}
+        </CommandButton>
+      )}
+      {claim.uid !== '' && (
+        // kubectl would otherwise block the terminal for as long as a pod uses the claim.
+        <CommandButton
+          icon={<Trash2 />}
+          isDisabled={claim.phase === 'Terminating'}
+          line={kubectl(`delete pvc ${claim.name} --wait=false`, claim)}
+        >
+          {text.deleteClaim}
+        </CommandButton>
+      )}
+    </>
+  )
+}

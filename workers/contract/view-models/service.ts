@@ -1,0 +1,78 @@
+import type { ServiceTrouble } from '../workings.ts'
+import type { ObjectName } from './object-name.ts'
+import type { PodSummary } from './pod-summary.ts'
+
+export type Label = { readonly key: string; readonly value: string }
+
+export type ServicePod = {
+  readonly pod: PodSummary
+  /** For each key of the selector: the pod's label, or its closest one. Absent if it has nothing comparable. */
+  readonly labels: readonly { readonly wanted: Label; readonly actual?: Label; readonly isMatch: boolean }[]
+  /** An EndpointSlice lists it as ready. */
+  readonly isEndpoint: boolean
+  /** Its address and first target port; '' while it has no address. */
+  readonly address: string
+}
+
+/** One backend of one rule. A rule without backends, such as a redirect, has one route with `service` absent. */
+export type EntryRoute = {
+  /** '' matches any host. */
+  readonly host: string
+  /** Such as `/api X-Canary=yes`; '' for an Ingress's default backend. */
+  readonly match: string
+  readonly filters: readonly string[]
+  /** `uid` is '' if that Service does not exist. */
+  readonly service?: ObjectName
+  /** Set if the rule has several backends. */
+  readonly percent?: number
+  /** The HTTPRoute that has the rule. */
+  readonly source?: ObjectName
+  /** False if that HTTPRoute is not accepted. */
+  readonly isActive: boolean
+}
+
+/** An Ingress or a Gateway with a rule that names the Service. `uid` is '' for a Gateway that does not exist. */
+export type ServiceEntry = ObjectName & {
+  readonly className: string
+  readonly listeners: readonly string[]
+  readonly routes: readonly EntryRoute[]
+  /** `detail` is the class, the HTTPRoute's name, or the API's message. */
+  readonly problem?: {
+    readonly type: 'no-gateway' | 'no-controller' | 'not-programmed' | 'route-pending' | 'route-rejected'
+    readonly detail: string
+  }
+}
+
+/** A NetworkPolicy that restricts connections to some of the selected pods. */
+export type ServicePolicy = ObjectName & {
+  /** For each ingress rule. An empty list of peers or ports admits all. */
+  readonly rules: readonly { readonly peers: readonly string[]; readonly ports: readonly string[] }[]
+  readonly podCount: number
+}
+
+export type ServiceModel = {
+  /** `uid` is '' if an Ingress or an HTTPRoute names a Service that does not exist. */
+  readonly service: ObjectName
+  readonly type: string
+  /** `None` for a headless Service. */
+  readonly clusterIP: string
+  readonly externalIP: string
+  readonly externalName: string
+  /** Each with its protocol unless that is TCP. A named target port reads `http (8080)`. */
+  readonly ports: readonly { readonly nodePort: string; readonly port: string; readonly targetPort: string }[]
+  readonly selector: readonly Label[]
+  readonly pods: readonly ServicePod[]
+  /** Pods that the selector misses narrowly, closest first. */
+  readonly nearMisses: readonly ServicePod[]
+  /** The ready addresses in its EndpointSlices. */
+  readonly addresses: readonly string[]
+  readonly trouble?: ServiceTrouble
+  /** The cluster's DNS Service. */
+  readonly dns?: ObjectName
+  readonly entries: readonly ServiceEntry[]
+  /** Other Services that those entries route to, with the UIDs of their ready pods. */
+  readonly siblings: readonly (ObjectName & { readonly endpoints: readonly string[] })[]
+  readonly policies: readonly ServicePolicy[]
+  /** Some pod runs an agent that enforces NetworkPolicies. */
+  readonly isPolicyEnforced: boolean
+}

@@ -1,0 +1,100 @@
+// The Ingresses and Gateways in front of a Service, with all of their rules.
+import { keyOf } from '../../../apimachinery/object.ts'
+import type { Ingress, IngressBackend } from '../../../apis/networking/types.ts'
+import type { RouteView } from '../../../contract/gateway.ts'
+import type { ObjectName } from '../../../contract/view-models/object-name.ts'
+import type { EntryRoute, ServiceEntry } from '../../../contract/view-models/service.ts'
+import { viewGatewayObject } from '../../projection/gateway-view.ts'
+import { nameOf, type ViewContext } from '../view-context.ts'
+
+type HttpRoute = RouteView & { readonly source: ObjectName }
+
+export function entriesOf(context: ViewContext, service: ObjectName): readonly ServiceEntry[] {
+  const key = `${service.namespace}/${service.name}`
+  const ingresses = context
+    .list<Ingress>('Ingress', service.namespace)
+    .map((ingress) => ingressEntry(context, ingress))
+    .filter(({ routes }) => routes.some((route) => route.service?.name === service.name))
+  const routes = context.list('HTTPRoute').flatMap((object): HttpRoute[] => {
+    const { route } = viewGatewayObject(object)
+    return route ? [{ ...route, source: nameOf(object) }] : []
+  })
+  const own = routes.filter(({ rules }) => rules.some(({ backends }) => backends.some((one) => one.service === key)))
+  const gateways = [...new Set(own.flatMap((route) => route.gateways))].map((gateway) => {
+    const isAttached = (route: HttpRoute): boolean => route.gateways.includes(gateway)
+    return gatewayEntry(context, gateway, routes.filter(isAttached), own.filter(isAttached))
+  })
+  return [...ingresses, ...gateways]
+}
+
+/** The name of the object `namespace/name`, with the UID '' if it does not exist. */
+function lookUp(context: ViewContext, kind: string, key: string): ObjectName {
+  const [namespace = '', name = ''] = key.split('/')
+  return { uid: context.find([kind], key)?.metadata.uid ?? '', kind, namespace, name }
+}
+
+function ingressEntry(context: ViewContext, ingress: Ingress): ServiceEntry {
+  const { metadata, spec } = ingress
+  const route = (host: string, match: string, { service }: IngressBackend): EntryRoute => ({
+    host,
+    match,
+    filters: [],
+    ...(service && { service: lookUp(context, 'Service', `${metadata.namespace}/${service.name}`) }),
+    isActive: true,
+  })
+  const className = spec?.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'] ?? ''
+  const hasClass = context.list('IngressClass').some((one) => className === '' || one.metadata.name === className)
+  const isServed = hasClass || Boolean(ingress.status?.loadBalancer?.ingress?.length)
+  return {
+    ...nameOf(ingress),
+    className,
+    listeners: [],
+    routes: [
+      ...(spec?.rules ?? []).flatMap(({ host = '', http }) =>
+        (http?.paths ?? []).map(({ path, backend }) => route(host, path || '/', backend)),
+      ),
+      ...(spec?.defaultBackend ? [route('', '', spec.defaultBackend)] : []),
+    ],
+    ...(!isServed && { problem: { type: 'no-controller', detail: className } }),
+  }
+}
+
+/** `own` are those of `routes` that name the Service. */
+function gatewayEntry(
+  context: ViewContext,
+  key: string,
+  routes: readonly HttpRoute[],
+  own: readonly HttpRoute[],
+): ServiceEntry {
+  const object = context.list('Gateway').find((one) => keyOf(one) === key)
+  const gateway = object && viewGatewayObject(object).gateway
+  const faulty = own.find(({ state, problems }) => state !== 'accepted' || problems.length > 0)
+  const problem: ServiceEntry['problem'] = !gateway
+    ? { type: 'no-gateway', detail: key }
+    : !gateway.isProgrammed
+      ? { type: 'not-programmed', detail: gateway.className }
+      : faulty?.state === 'pending'
+        ? { type: 'route-pending', detail: faulty.source.name }
+        : faulty && {
+            type: 'route-rejected',
+            detail: `${faulty.source.name}: ${[...new Set(faulty.problems)].join(' ')}`,
+          }
+  return {
+    ...lookUp(context, 'Gateway', key),
+    className: gateway?.className ?? '',
+    listeners: gateway?.listeners ?? [],
+    routes: routes.flatMap(({ hostnames, rules, state, source }) =>
+      rules.flatMap(({ matches, filters, backends }): EntryRoute[] => {
+        const match = matches.join(' | ') || '/'
+        const rule = { host: hostnames.join(', '), match, filters, source, isActive: state === 'accepted' }
+        if (backends.length === 0) return [rule]
+        return backends.map(({ service, percent }) => ({
+          ...rule,
+          service: lookUp(context, 'Service', service),
+          ...(backends.length > 1 && { percent }),
+        }))
+      }),
+    ),
+    ...(problem && { problem }),
+  }
+}

@@ -1,0 +1,45 @@
+// Pods that a selector misses narrowly, and the label that makes the difference.
+import type { Pod } from '../../../apis/core/types.ts'
+import { isSimilar } from '../../../cluster/explain/service-trouble.ts'
+import type { Label, ServicePod } from '../../../contract/view-models/service.ts'
+
+const maxNearMisses = 4
+
+export function compareLabels(selector: readonly Label[], { metadata }: Pod): ServicePod['labels'] {
+  const labels = Object.entries(metadata.labels ?? {}).map(([key, value]) => ({ key, value }))
+  return selector.map((wanted) => {
+    const actual = labels.find(({ key }) => key === wanted.key) ?? labels.find(({ value }) => value === wanted.value)
+    return { wanted, ...(actual && { actual }), isMatch: actual?.key === wanted.key && actual.value === wanted.value }
+  })
+}
+
+/** While nothing is selected, any pod of the namespace counts, and so does a matching pod in another namespace. */
+export function nearMissesOf(
+  selector: readonly Label[],
+  namespace: string,
+  selected: readonly Pod[],
+  pods: readonly Pod[],
+): readonly Pod[] {
+  if (selector.length === 0) return []
+  const isSelected = new Set(selected)
+  const prefixes = new Set(selected.flatMap(({ metadata }) => metadata.generateName ?? []))
+  const closeness = (pod: Pod): number => {
+    const isLocal = pod.metadata.namespace === namespace
+    if (isSelected.has(pod) || pod.metadata.deletionTimestamp || (!isLocal && selected.length > 0)) return 0
+    const labels = compareLabels(selector, pod)
+    if (!isLocal) return labels.every(({ isMatch }) => isMatch) ? 4 * labels.length : 0
+    const score = labels.reduce(
+      (sum, { wanted, actual, isMatch }) =>
+        sum + (isMatch ? 3 : actual && isSimilar(wanted.value, actual.value) ? 2 : 0),
+      0,
+    )
+    // A pod that was relabeled still has the name prefix of its former siblings.
+    return score + (prefixes.has(pod.metadata.generateName ?? '') ? 3 : 0) + (selected.length === 0 ? 1 : 0)
+  }
+  return pods
+    .map((pod) => ({ pod, score: closeness(pod) }))
+    .filter(({ score }) => score > 0)
+    .sort((a, b) => b.score - a.score)
+    .slice(0, maxNearMisses)
+    .map(({ pod }) => pod)
+}

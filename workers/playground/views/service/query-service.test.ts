@@ -1,0 +1,84 @@
+import { beforeAll, expect, it } from 'vitest'
+import type { ServiceModel, ServicePod } from '../../../contract/view-models/service.ts'
+import { TestRun } from '../../saved/testing/test-run.ts'
+
+let run: TestRun
+beforeAll(async () => {
+  run = await TestRun.start(1)
+  await run.sh(`kubectl create deployment shop --image=example/shop:1 --replicas=2
+    kubectl create service nodeport shop --tcp=80:8080 --node-port=30123
+    kubectl run typo --image=nginx -l app=shp; kubectl run other --image=nginx -l app=database
+    kubectl rollout status deployment/shop; sleep 2`)
+}, 120_000)
+
+async function model(subject: string) {
+  return (await run.api.view({ type: 'service', subject })).content?.model as ServiceModel
+}
+
+const labels = (pods: readonly ServicePod[]) =>
+  pods.map(({ pod, labels: [label] }) => `${pod.name.replace(/-.*/, '')} ${label?.actual?.value}`)
+
+it('lists the ports, the endpoints and the near misses, and the same when that moment is rewound to', async () => {
+  const atMs = run.frame.headMs
+  const before = await model('shop')
+  expect(before.ports).toEqual([{ nodePort: '30123', port: '80', targetPort: '8080' }])
+  expect(before.pods.map(({ address }) => address).sort()).toEqual(before.addresses.map((ip) => `${ip}:8080`).sort())
+  expect(before.pods.map(({ isEndpoint }) => isEndpoint)).toEqual([true, true])
+  expect(labels(before.nearMisses)).toEqual(['typo shp'])
+
+  await run.sh(`kubectl label pod ${before.pods[0]?.pod.name} app=quarantine --overwrite; sleep 10`)
+  const after = await model('default/shop')
+  expect(labels(after.pods)).toEqual(['shop shop', 'shop shop'])
+  expect(labels(after.nearMisses)).toEqual(['shop quarantine', 'typo shp'])
+  const { headMs } = run.frame
+  await run.api.seek(atMs)
+  expect(await model('shop')).toEqual(before)
+  await run.api.seek(headMs)
+})
+
+it('shows matching pods of another namespace while nothing is selected', async () => {
+  await run.sh('kubectl create namespace team; kubectl create service clusterip shop --tcp=80 -n team')
+  const { pods, nearMisses, trouble } = await model('team/shop')
+  expect(pods).toEqual([])
+  expect(trouble?.type).toBe('no-match')
+  expect(nearMisses.map(({ pod }) => pod.namespace)).toEqual(['default', 'default'])
+})
+
+it('has the rules of an Ingress, also for a backend that does not exist', async () => {
+  await run.sh('kubectl create ingress web --class=nginx --rule=a.example/=shop:80 --rule=a.example/api=api:80')
+  const { service, entries, siblings } = await model('api')
+  expect(service.uid).toBe('')
+  expect(entries).toMatchObject([
+    {
+      name: 'web',
+      problem: { type: 'no-controller', detail: 'nginx' },
+      routes: [
+        { host: 'a.example', match: '/', service: { name: 'shop' } },
+        { host: 'a.example', match: '/api', service: { name: 'api', uid: '' } },
+      ],
+    },
+  ])
+  expect(siblings.map(({ name, endpoints }) => [name, endpoints.length])).toEqual([['shop', 2]])
+  expect(await model('nothing')).toBeUndefined()
+})
+
+it('lists only the policies that restrict connections to the selected pods', async () => {
+  const policy = (name: string, app: string, spec: object) =>
+    JSON.stringify({
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'NetworkPolicy',
+      metadata: { name },
+      spec: { podSelector: { matchLabels: { app } }, ...spec },
+    })
+  const from = [{ namespaceSelector: {}, podSelector: { matchLabels: { app: 'web' } } }]
+  const objects = [
+    policy('in', 'shop', { ingress: [{ from, ports: [{ port: 8080 }] }] }),
+    policy('out', 'shop', { policyTypes: ['Egress'] }),
+    policy('elsewhere', 'database', {}),
+  ]
+  await run.sh(`echo '${objects.join(' ')}' | kubectl create -f -; sleep 5`)
+  expect(await model('shop')).toMatchObject({
+    isPolicyEnforced: true,
+    policies: [{ name: 'in', podCount: 2, rules: [{ peers: ['namespace * + pod app=web'], ports: ['8080/TCP'] }] }],
+  })
+})

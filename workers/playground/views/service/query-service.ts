@@ -1,0 +1,114 @@
+// The model of `service:NAME`: how does a request find a pod?
+import { formatLabelSelector, matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
+import type { Pod, Service, ServicePort } from '../../../apis/core/types.ts'
+import type { NetworkPolicy, NetworkPolicyPeer } from '../../../apis/networking/types.ts'
+import { troubleOf } from '../../../cluster/explain/service-trouble.ts'
+import type { ServiceModel, ServicePod, ServicePolicy } from '../../../contract/view-models/service.ts'
+import type { ViewContent } from '../../../contract/view-models/view-result.ts'
+import { trafficTargetsOf } from '../traffic-targets.ts'
+import { nameOf, type ViewContext } from '../view-context.ts'
+import { entriesOf } from './entries.ts'
+import { compareLabels, nearMissesOf } from './near-misses.ts'
+
+export function queryService(context: ViewContext, subject: string): ViewContent<ServiceModel> | undefined {
+  const [name = '', wantedNamespace = 'default'] = subject.split('/').reverse()
+  const found = context.find<Service>(['Service'], subject)
+  const service: Service = found ?? { kind: 'Service', metadata: { name, namespace: wantedNamespace }, spec: {} }
+  const owner = nameOf(service)
+  const entries = entriesOf(context, owner)
+  // A rule that names a missing Service is worth a picture.
+  if (!found && entries.length === 0) return undefined
+
+  const { type = '', clusterIP = '', externalName = '', ports = [] } = service.spec
+  const selector = Object.entries((type !== 'ExternalName' && service.spec.selector) || {}).map(([key, value]) => ({
+    key,
+    value,
+  }))
+  const endpoints = context.picture.endpoints.of(service)
+  const ready = new Set(endpoints.pods)
+  const neighbors = context.list<Pod>('Pod', owner.namespace).filter(isUnfinished)
+  const selected = neighbors.filter(
+    ({ metadata }) => selector.length > 0 && selector.every(({ key, value }) => metadata.labels?.[key] === value),
+  )
+  const numberOf = ({ name: portName = '', port, targetPort = port }: ServicePort): string => {
+    if (typeof targetPort === 'number') return String(targetPort)
+    const resolved = endpoints.ports.filter((one) => one.startsWith(`${portName} `))
+    return resolved.length === 1 ? (resolved[0]?.slice(portName.length + 1) ?? '') : ''
+  }
+  const firstPort = ports[0] && numberOf(ports[0])
+  const describe = (pod: Pod): ServicePod => ({
+    pod: context.podSummary(pod),
+    labels: compareLabels(selector, pod),
+    isEndpoint: ready.has(pod.metadata.uid ?? ''),
+    address: pod.status?.podIP ? [pod.status.podIP, firstPort].filter(Boolean).join(':') : '',
+  })
+  const trouble = selector.length > 0 && troubleOf(service, selected, neighbors)
+  const dns = context.find(['Service'], 'kube-system/kube-dns')
+  const routed = new Set(entries.flatMap(({ routes }) => routes.map((route) => route.service?.uid)))
+  const policies = context
+    .list<NetworkPolicy>('NetworkPolicy', owner.namespace)
+    .flatMap((one) => policyOf(one, selected))
+  const model: ServiceModel = {
+    service: owner,
+    type,
+    clusterIP,
+    externalIP: service.status?.loadBalancer?.ingress?.[0]?.ip ?? '',
+    externalName,
+    ports: ports.map((one) => {
+      const { nodePort, port, targetPort = port, protocol = 'TCP' } = one
+      const suffix = protocol === 'TCP' ? '' : `/${protocol}`
+      const number = typeof targetPort === 'string' && numberOf(one)
+      return {
+        nodePort: nodePort ? `${nodePort}${suffix}` : '',
+        port: `${port}${suffix}`,
+        targetPort: number ? `${targetPort} (${number})` : String(targetPort),
+      }
+    }),
+    selector,
+    pods: selected.map(describe),
+    nearMisses: nearMissesOf(selector, owner.namespace, selected, context.list<Pod>('Pod').filter(isUnfinished)).map(
+      describe,
+    ),
+    addresses: endpoints.addresses,
+    ...(trouble && { trouble }),
+    ...(dns && { dns: nameOf(dns) }),
+    entries,
+    siblings: context
+      .list('Service')
+      .filter((one) => one !== service && routed.has(one.metadata.uid))
+      .map((one) => ({ ...nameOf(one), endpoints: context.picture.endpoints.of(one).pods })),
+    policies,
+    isPolicyEnforced: policies.length > 0 && context.list<Pod>('Pod').some(isPolicyAgent),
+  }
+  return { model, ...(found && { subject: owner }), trafficTargets: trafficTargetsOf(context, service) }
+}
+
+function isUnfinished({ status }: Pod): boolean {
+  return status?.phase !== 'Succeeded' && status?.phase !== 'Failed'
+}
+
+function isPolicyAgent({ spec }: Pod): boolean {
+  return spec.containers.some(({ image = '' }) => /\/kube-network-policies|calico\/node/.test(image))
+}
+
+/** Empty unless the policy restricts connections to one of `pods`. */
+function policyOf(policy: NetworkPolicy, pods: readonly Pod[]): readonly ServicePolicy[] {
+  const { podSelector = {}, policyTypes, ingress = [] } = policy.spec
+  const podCount = pods.filter(({ metadata }) => matchesLabelSelector(podSelector, metadata.labels)).length
+  if (podCount === 0 || !policyTypes?.includes('Ingress')) return []
+  const rules = ingress.map(({ from = [], ports = [] }) => ({
+    peers: from.map(formatPeer),
+    ports: ports.map(
+      ({ port = '*', endPort, protocol = 'TCP' }) => `${port}${endPort ? `-${endPort}` : ''}/${protocol}`,
+    ),
+  }))
+  return [{ ...nameOf(policy), rules, podCount }]
+}
+
+/** Such as `pod app=web`, `namespace team=a + pod *` or `10.0.0.0/8`. */
+function formatPeer({ ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer): string {
+  if (ipBlock) return [ipBlock.cidr, ...(ipBlock.except ?? [])].join(' − ')
+  return Object.entries({ namespace: namespaceSelector, pod: podSelector })
+    .flatMap(([kind, selector]) => (selector ? `${kind} ${formatLabelSelector(selector).replace('<none>', '*')}` : []))
+    .join(' + ')
+}
