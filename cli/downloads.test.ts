@@ -1,6 +1,7 @@
 // Real downloads through the SDK. `download` is a mock, so nothing is fetched.
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import type { Cluster } from '../workers/sdk/api.ts'
+import { ServedCluster } from './bridge/served-cluster.ts'
 import { createCluster } from './node-sdk.ts'
 
 const examples = 'https://raw.githubusercontent.com/kubernetes/website/main/content/en/examples'
@@ -87,4 +88,31 @@ it('replays and restores a run without downloading', async () => {
 it('stops with a clear error for a result of the wrong type', async () => {
   download.mockResolvedValueOnce({} as never)
   await expect(sh('curl https://files.example.dev/d')).rejects.toThrow('text, bytes or undefined')
+})
+
+it('serves a pod of `wheelhouse serve`', async () => {
+  const fetch = vi.fn(async () => ({ bytes: Uint8Array.of(111, 107) }))
+  const options = { seed: 1, nodes: 1, topology: 'single', speed: 100, data: undefined } as const
+  const served = await ServedCluster.start({ ...options, downloader: { fetch }, failed: () => undefined })
+  let phase: unknown
+  served.cluster.simulation.trace.subscribe((record) => {
+    if (record.type === 'write' && record.ref.name === 'p')
+      phase = (record.object as { status?: { phase?: string } }).status?.phase
+  })
+  const command = ['sh', '-c', 'wget -qO- https://files.example.dev/e | grep ok']
+  const body = {
+    metadata: { name: 'p' },
+    spec: { restartPolicy: 'OnFailure', containers: [{ name: 'p', image: 'alpine', command }] },
+  }
+  const headers = { 'x-client-cert': 'kubernetes-admin;O=kubeadm:cluster-admins' }
+  served.world.send(
+    { method: 'POST', path: '/api/v1/namespaces/default/pods', headers, body },
+    { onResponse() {}, onEvent() {}, onEnd() {} },
+  )
+  try {
+    await vi.waitFor(() => expect(phase).toBe('Succeeded'), 60_000)
+  } finally {
+    await served.stop()
+  }
+  expect(fetch.mock.calls).toEqual([['https://files.example.dev/e']])
 })

@@ -28,7 +28,10 @@ it('sets up and verifies a scenario that uses the downloads and images of public
   const directory = temporaryDirectory({
     'index.json': JSON.stringify({
       title: 'Imported',
-      details: { steps: [{ text: 'step.md', background: 'setup.sh', verify: 'verify.sh' }] },
+      details: {
+        intro: { text: 'step.md' },
+        steps: [{ text: 'step.md', background: 'setup.sh', verify: 'verify.sh' }],
+      },
       backend: { imageid: 'kubernetes-kubeadm-1node' },
     }),
     'setup.sh': setUp,

@@ -1,10 +1,12 @@
 // Writes Events about objects, as most components do: repeats raise a count, many similar ones become one, and floods are
 // dropped. Like client-go/tools/record.
+
 import type { KubeObject } from '../apimachinery/object.ts'
 import type { ObjectReference } from '../apis/core/types.ts'
 import { events } from '../apis/resources.ts'
 import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
+import { recordIfUnsupported } from '../simulation/unsupported.ts'
 import { EventCorrelator, type Verdict } from './event-correlator.ts'
 import { EventNames } from './event-names.ts'
 import { ApiError, isApiError, type RestClient } from './rest-client.ts'
@@ -56,6 +58,7 @@ export class EventRecorder {
     options: { readonly fieldPath?: string } = {},
   ): void {
     if (this.#waiting.length >= maxWaiting) return
+    recordIfUnsupported(this.#host, message)
     const involvedObject = referenceTo(object, options.fieldPath)
     const name = this.#names.next(involvedObject.name ?? '')
     const namespace = involvedObject.namespace || 'default'

@@ -126,7 +126,11 @@ async function enter(attempt: Attempt, index: number): Promise<string[]> {
 }
 
 function solve(attempt: Attempt, page: LessonPage): Promise<string[]> {
-  return type(attempt, page.solution ?? page.commands)
+  // An introduction may share its file with a step. The solution in it is then that step's.
+  const isRepeated =
+    page.type === 'intro' &&
+    attempt.lesson.pages.some(({ verify, text }) => verify && !page.verify && text.en === page.text.en)
+  return type(attempt, isRepeated ? undefined : (page.solution ?? page.commands))
 }
 
 /** Returns the messages about what is unsupported. */

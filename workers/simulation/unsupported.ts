@@ -15,7 +15,7 @@ export type Unsupported = {
 const wording =
   /^(?!\+)(?:\S+: (?:-c: )?(?:line )?\d+: |-?(?:ba)?sh: )?(?:(?:error|warning|[EN]):? )?(.+?),? (?:or )?(?:is|are) not supported in this simulation.*/im
 
-/** Records an error message if it has the wording. Every program's standard error passes through here. */
+/** Records an error message if it has the wording. Standard error and Events pass through here. */
 export function recordIfUnsupported(source: { readonly trace: HostTrace }, text: string): void {
   const [message, feature] = (text.includes('not supported in this simulation') && wording.exec(text)) || []
   if (message && feature) source.trace.unsupported(feature, message)
