@@ -126,6 +126,13 @@ it('reaches backends through an Ingress and a Gateway', async () => {
   expect(Object.keys((await during('sleep 1', {}, 'ingress/hello')).causes)).toEqual(['no-endpoints'])
 })
 
+it('leaves other tags of the sample image to stand-ins', async () => {
+  await enterNewNamespace()
+  await cluster.registerImage('example/shop:own', { ports: [80] })
+  await run('kubectl run own --image=example/shop:own; kubectl run other --image=example/shop:v7; sleep 15')
+  for (const pod of ['own', 'other']) expect(await run(`kubectl logs ${pod}`)).toContain('A stand-in runs in its place')
+})
+
 it('rejects bad arguments', async () => {
   await expect(cluster.sendTraffic('shop')).rejects.toThrow('target must be service/NAME, ingress/NAME or gateway/NAME')
   await expect(cluster.sendTraffic('service/shop', { perSecond: 101 })).rejects.toThrow('perSecond must be above 0')

@@ -111,8 +111,8 @@ export const shopImage: ImageBehaviour = {
   repositories: ['docker.io/example/shop'],
   userland: 'busybox',
   tools: ['curl'],
-  standIn: 'image',
-  commands: { shop },
+  // An image that the SDK registers under this name has the entrypoint of a stand-in.
+  commands: { shop, app: standIn() },
   memoryBytes: 8 << 20,
   idleCpuMillis: 1,
 }

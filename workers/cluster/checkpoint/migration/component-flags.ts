@@ -11,6 +11,7 @@ import type { DiskEntry } from '../../../os/fs/disk-entries.ts'
 import type { PodSandbox } from '../../../protocols/cri.ts'
 import type { SavedContainer } from '../../../runtime/containerd/core/container.ts'
 import { isStaticPodManifest } from '../machine-state.ts'
+import { migrateKubeletConfig } from './kubelet-config.ts'
 import { type SavedDisk, textOf } from './saved-disk.ts'
 
 const pki = '/etc/kubernetes/pki'
@@ -121,6 +122,7 @@ export function migrateComponentFlags(disk: SavedDisk, includesCopies: boolean):
     const [text, isActive] = [textOf(entry), isStaticPodManifest(entry.path)]
     if (text === undefined) return entry
     if (kubeletFlagFile.test(entry.path)) return { ...entry, data: migrateKubeletFlags(text, disk) }
+    if (entry.path === '/var/lib/kubelet/config.yaml') return { ...entry, data: migrateKubeletConfig(text) }
     const migrated = (isActive || includesCopies) && migrateManifest(text, disk)
     if (migrated && isActive) replaced.add(migrated.name)
     return migrated ? { ...entry, data: migrated.text } : entry

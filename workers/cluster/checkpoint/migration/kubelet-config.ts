@@ -1,0 +1,19 @@
+// Releases up to 0.2.0 ignored the kubelet's configuration fields that they did not implement. Today's kubelet rejects those.
+import { isMap, parseDocument, stringify } from 'yaml'
+import { reviewFields, typeError } from '../../../node/kubelet/config-fields.ts'
+
+/** Turns each such field into a comment, so that the kubelet runs as it did and the user's text is kept. */
+export function migrateKubeletConfig(text: string): string {
+  if (text.length > 100_000 || !text.includes('KubeletConfiguration')) return text
+  const document = parseDocument(text)
+  if (document.errors.length > 0 || !isMap(document.contents) || document.get('kind') !== 'KubeletConfiguration')
+    return text
+  const rejected = Object.entries(document.toJS() as Readonly<Record<string, unknown>>).filter(([name, value]) => {
+    const field = { [name]: value }
+    return !typeError(field) && reviewFields(field).error
+  })
+  if (rejected.length === 0) return text
+  for (const [name] of rejected) document.delete(name)
+  const comment = stringify(Object.fromEntries(rejected)).replace(/^(?=.)/gm, '# ')
+  return `${document.toString({ indentSeq: false, lineWidth: 0 })}# Not supported in this simulation:\n${comment}`
+}
