@@ -7,6 +7,8 @@ const subjects: Readonly<Record<ViewType, string>> = {
   workload: 'NAME',
   service: 'NAME',
   storage: 'CLAIM',
+  pod: 'NAME',
+  node: 'NAME',
 }
 
 const objectName = /^([a-z0-9][a-z0-9.-]{0,62}\/)?[a-z0-9][a-z0-9.:-]{0,252}$/

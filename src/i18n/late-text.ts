@@ -12,7 +12,6 @@ import type { merge } from './en/merge.ts'
 import type { message } from './en/message.ts'
 import type { presenter } from './en/presenter.ts'
 import type { raft } from './en/raft.ts'
-import type { runtime } from './en/runtime.ts'
 import type { scheduling } from './en/scheduling.ts'
 import type { sessions } from './en/sessions.ts'
 import type { setup } from './en/setup.ts'
@@ -33,7 +32,6 @@ export type LateMessages = Translated<{
   message: typeof message
   presenter: typeof presenter
   raft: typeof raft
-  runtime: typeof runtime
   scheduling: typeof scheduling
   sessions: typeof sessions
   setup: typeof setup
@@ -60,7 +58,6 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     message: async () => (await import('./en/message.ts')).message,
     presenter: async () => (await import('./en/presenter.ts')).presenter,
     raft: async () => (await import('./en/raft.ts')).raft,
-    runtime: async () => (await import('./en/runtime.ts')).runtime,
     scheduling: async () => (await import('./en/scheduling.ts')).scheduling,
     sessions: async () => (await import('./en/sessions.ts')).sessions,
     setup: async () => (await import('./en/setup.ts')).setup,
@@ -82,7 +79,6 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     message: async () => (await import('./ko/message.ts')).message,
     presenter: async () => (await import('./ko/presenter.ts')).presenter,
     raft: async () => (await import('./ko/raft.ts')).raft,
-    runtime: async () => (await import('./ko/runtime.ts')).runtime,
     scheduling: async () => (await import('./ko/scheduling.ts')).scheduling,
     sessions: async () => (await import('./ko/sessions.ts')).sessions,
     setup: async () => (await import('./ko/setup.ts')).setup,

@@ -16,10 +16,19 @@ const objectViews: Readonly<Record<string, readonly string[]>> = {
   ReplicationController: ['workload'],
   Service: ['service'],
   PersistentVolumeClaim: ['storage'],
+  Pod: ['pod'],
+  Node: ['node'],
 }
 
+const nodeComponents = ['kubelet', 'containerd', 'kube-proxy']
+
 export function viewsOf(target: Target): readonly string[] {
-  const { objects } = currentCluster()
+  const { objects, machines, components } = currentCluster()
+  const machine = target.type === 'machine' ? machines.get(target.name) : undefined
+  if (machine && (machine.image || machine.role === 'worker' || machine.role === 'control-plane'))
+    return [`node:${machine.name}`]
+  const component = target.type === 'component' ? components.get(target.id) : undefined
+  if (component && nodeComponents.includes(component.name)) return [`node:${component.machine}`]
   const object = target.type === 'object' ? objects.get(target.uid) : undefined
   if (!object) return []
   const root = objects.get(object.root) ?? object

@@ -1,12 +1,9 @@
 // A machine's files, units and processes.
 
-import type { RuntimeLink, ShimView } from './runtime.ts'
-
 export type MachineQuery =
   | { readonly type: 'path'; readonly path: string }
   | { readonly type: 'units' }
   | { readonly type: 'processes' }
-  | { readonly type: 'runtime' }
 
 export type MachineDetails =
   | { readonly type: 'directory'; readonly entries: readonly FileView[]; readonly omitted: number }
@@ -14,7 +11,6 @@ export type MachineDetails =
   | { readonly type: 'file'; readonly text: string | undefined }
   | { readonly type: 'units'; readonly units: readonly UnitView[] }
   | { readonly type: 'processes'; readonly processes: readonly ProcessView[] }
-  | { readonly type: 'runtime'; readonly chain: readonly RuntimeLink[]; readonly shims: readonly ShimView[] }
   | { readonly type: 'error'; readonly message: string }
 
 export type FileView = {

@@ -9,7 +9,6 @@ import { loadUnitFile, setting } from '../os/systemd/unit-file.ts'
 import { groupName, userName } from '../os/users/accounts.ts'
 import type { Machine } from '../simulation/machine.ts'
 import { visibleProcesses } from '../simulation/process-table.ts'
-import { runtimeChain, shimsOf } from './runtime-details.ts'
 
 const maxEntries = 1000
 const maxPreviewBytes = 200_000
@@ -17,7 +16,6 @@ const maxPreviewBytes = 200_000
 export function machineDetails(machine: Machine, query: MachineQuery): MachineDetails {
   if (query.type === 'units') return { type: 'units', units: unitsOf(machine) }
   if (query.type === 'processes') return { type: 'processes', processes: machine.on ? processTree(machine) : [] }
-  if (query.type === 'runtime') return { type: 'runtime', chain: runtimeChain(machine), shims: shimsOf(machine) }
   try {
     return readPath(machine.disk.fs, query.path)
   } catch (error) {

@@ -67,6 +67,7 @@ export class Playground implements ClusterApi {
     this.#begun.settle()
     // The laptop's programs are a third of the code: they are loaded while the cluster boots.
     const laptop = import('./laptop.ts')
+    const reporter = import('../cluster/explain/report-machines.ts')
     const driver: RunDriver = {
       createCluster: (startMs) => {
         const cluster = (startMs === 0 && unused) || this.#createCluster(recording, startMs)
@@ -78,8 +79,16 @@ export class Playground implements ClusterApi {
         unused = undefined
         return cluster
       },
-      createLaptop: async (cluster, shells) =>
-        new (await laptop).Laptop(cluster, namesIn(this.#running().projector), (output) => time.print(output), shells),
+      createLaptop: async (cluster, shells) => {
+        const { reportMachines } = await reporter
+        reportMachines(cluster)
+        return new (await laptop).Laptop(
+          cluster,
+          namesIn(this.#running().projector),
+          (output) => time.print(output),
+          shells,
+        )
+      },
       runTo: (untilMs, isDone) => time.runTo(untilMs, isDone),
       onConverting: (fraction) => time.reportConversion(fraction),
       settle: () => this.#surroundings.settle(),

@@ -445,6 +445,9 @@ export type HostTrace = {
     change: string,
     detail?: unknown,
   ): number
-  /** Tells the program's inner state, for its card. Replaces the one before; call it when something changed. */
-  state(state: Readonly<Record<string, unknown>>): void
+  /**
+   * Reports the program's inner state for its card, replacing the one before. Call it when something has changed.
+   * A report with a `topic` has the source `machine/program/topic`, and is read only by views.
+   */
+  state(state: Readonly<Record<string, unknown>>, topic?: string): void
 }

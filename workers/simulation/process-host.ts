@@ -516,7 +516,7 @@ class ProcessTrace implements HostTrace {
     return this.#trace.append({ type: 'runtime', machine: this.#machine, pod, container, change, detail })
   }
 
-  state(state: Readonly<Record<string, unknown>>): void {
-    this.#trace.state(this.#source, state)
+  state(state: Readonly<Record<string, unknown>>, topic?: string): void {
+    this.#trace.state(topic ? `${this.#source}/${topic}` : this.#source, state)
   }
 }

@@ -11,7 +11,6 @@ import { FaultButtons } from './fault-buttons.tsx'
 import { Facts, Head, Pages, Records } from './sections.tsx'
 
 const EtcdRaft = lazy(async () => ({ default: (await import('./etcd-raft.tsx')).EtcdRaft }))
-const RuntimeView = lazy(async () => ({ default: (await import('./runtime/runtime-view.tsx')).RuntimeView }))
 
 type OfComponent = Extract<Inspection, { type: 'component' }>
 
@@ -40,11 +39,6 @@ export function ComponentInspection({ inspection }: { readonly inspection: OfCom
             content: () => (
               <>
                 <Explanation target={{ type: 'component', id: view.id }} />
-                {view.name === 'containerd' && (
-                  <LazyBoundary>
-                    <RuntimeView machine={view.machine} />
-                  </LazyBoundary>
-                )}
                 <Facts
                   facts={[
                     [

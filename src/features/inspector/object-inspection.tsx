@@ -126,13 +126,6 @@ function ObjectFacts({ object }: { readonly object: ObjectView }) {
       facts={[
         [text.node, pod?.node && <NodeReference key="node" name={pod.node} />],
         [text.ip, pod?.ip],
-        [text.containers, pod && `${pod.ready}/${pod.containers}`],
-        [text.restarts, pod && String(pod.restarts)],
-        [
-          text.requests,
-          pod && (pod.cpuMillis > 0 || pod.memoryBytes > 0) && requestsOf(pod.cpuMillis, pod.memoryBytes),
-        ],
-        [text.truth, pod?.node && <Truth key="truth" machine={pod.node} uid={object.uid} />],
         [text.type, service?.type],
         [text.clusterIP, service?.clusterIP],
         [text.externalIP, service?.externalIP],
@@ -165,21 +158,6 @@ function ObjectFacts({ object }: { readonly object: ObjectView }) {
 
 function requestsOf(cpuMillis: number, memoryBytes: number): string {
   return `${cpuMillis >= 1000 ? cpuMillis / 1000 : `${cpuMillis}m`} CPU, ${Math.round(memoryBytes / 2 ** 20)}Mi`
-}
-
-/** What the container runtime has of a pod. */
-function Truth({ machine, uid }: { readonly machine: string; readonly uid: string }) {
-  const text = useText('inspector')
-  const sandbox = useCluster((cluster) => cluster.sandboxes.get(`${machine}/${uid}`))
-  return (
-    <span data-tooltip={text.truthHint}>
-      {sandbox
-        ? sandbox.containers
-            .map(({ name, state, exitCode }) => `${name}: ${state}${exitCode === undefined ? '' : ` (${exitCode})`}`)
-            .join(', ') || sandbox.podName
-        : text.noSandbox}
-    </span>
-  )
 }
 
 function Endpoints({ uids }: { readonly uids: readonly string[] }) {

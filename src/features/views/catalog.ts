@@ -8,4 +8,6 @@ export const catalog: { readonly [Type in FocusedType]: () => Promise<ViewDefini
   workload: async () => (await import('./workload/workload-view.tsx')).workloadView,
   service: async () => (await import('./service/service-view.tsx')).serviceView,
   storage: async () => (await import('./storage/storage-view.tsx')).storageView,
+  pod: async () => (await import('./pod/pod-view.tsx')).podView,
+  node: async () => (await import('./node/node-view.tsx')).nodeView,
 }

@@ -17,6 +17,8 @@ const listedPlurals = [
   'jobs',
   'services',
   'persistentvolumeclaims',
+  'pods',
+  'nodes',
 ]
 const maxPerKind = 3
 

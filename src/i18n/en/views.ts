@@ -8,5 +8,7 @@ export const views = {
     workload: 'Workload',
     service: 'Service',
     storage: 'Storage',
+    pod: 'Pod',
+    node: 'Node',
   },
 }

@@ -8,5 +8,7 @@ export const views = {
     workload: '워크로드',
     service: '서비스',
     storage: '스토리지',
+    pod: '파드',
+    node: '노드',
   },
 }

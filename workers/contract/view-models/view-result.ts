@@ -1,6 +1,8 @@
 // The query behind the focused views: one subject at the time shown.
 import type { TrafficModel } from '../traffic.ts'
+import type { NodeModel } from './node.ts'
 import type { ObjectName } from './object-name.ts'
+import type { PodModel } from './pod.ts'
 import type { ServiceModel } from './service.ts'
 import type { StorageModel } from './storage.ts'
 import type { WorkloadModel } from './workload.ts'
@@ -11,6 +13,8 @@ export type ViewModels = {
   readonly workload: WorkloadModel
   readonly service: ServiceModel
   readonly storage: StorageModel
+  readonly pod: PodModel
+  readonly node: NodeModel
 }
 
 export type ViewType = keyof ViewModels

@@ -1,7 +1,7 @@
 // Linux namespaces and cgroups as /proc and lsns report them. See namespaces(7).
 import type { Isolation, RunningProgram } from '../../simulation/host.ts'
 
-/** What a runtime adds for the inspector. `pod` is `namespace/name`, or empty outside of a pod. */
+/** What a runtime adds for the node view. `pod` is `namespace/name`, or empty outside of a pod. */
 export type ContainerIsolation = Isolation & {
   readonly about: { readonly pod: string; readonly name: string; readonly image: string; readonly isStandIn?: boolean }
   readonly limits?: { readonly memoryBytes: number; readonly cpuMillis: number }

@@ -28,6 +28,8 @@ export class Picture {
   readonly objects: Map<string, KnownObject>
   /** By `machine/pod uid`, as the runtime knows them. */
   readonly sandboxes: Map<string, SandboxView>
+  /** The latest `MachineReport` of each machine. */
+  readonly reports: Map<string, unknown>
   readonly verdicts: Map<string, SchedulingView>
   readonly endpoints: ServiceEndpoints
   /** uids of Services by `namespace/name`, and of Nodes by machine. */
@@ -46,6 +48,7 @@ export class Picture {
     this.components = new Map(from?.components)
     this.objects = new Map(from?.objects)
     this.sandboxes = new Map(from?.sandboxes)
+    this.reports = new Map(from?.reports)
     this.verdicts = new Map(from?.verdicts)
     this.endpoints = new ServiceEndpoints(from?.endpoints)
     this.services = new Map(from?.services)
@@ -224,6 +227,7 @@ export class Picture {
   }
 
   #seeState(record: Extract<TraceRecord, { type: 'state' }>, changes: Changes): void {
+    if (record.source.startsWith('report:')) return void this.reports.set(record.source.slice(7), record.state)
     if (record.source.endsWith('/setup'))
       return this.#seeSetup(record.source.slice(0, -6), record.state as MachineSetup, changes)
     const known = this.components.get(record.source)

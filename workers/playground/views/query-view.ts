@@ -13,6 +13,8 @@ const catalog: { readonly [Type in ViewType]: () => Promise<ViewQuery<ViewModels
   workload: async () => (await import('./workload/query-workload.ts')).queryWorkload,
   service: async () => (await import('./service/query-service.ts')).queryService,
   storage: async () => (await import('./storage/query-storage.ts')).queryStorage,
+  pod: async () => (await import('./pod/query-pod.ts')).queryPod,
+  node: async () => (await import('./node/query-node.ts')).queryNode,
 }
 
 const stripMs = 60_000

@@ -13,6 +13,7 @@ import { containerConfig } from './container-config.ts'
 import { ConfigError, containerEnvironment, type EnvironmentSources } from './container-environment.ts'
 import { type PodEvents, podText } from './pod-events.ts'
 import type { PodKiller } from './pod-killer.ts'
+import { reportContainer } from './report-container.ts'
 import type { StandIns } from './stand-ins.ts'
 
 export type StartRequest = {
@@ -163,6 +164,7 @@ export class ContainerStarter {
       const text = `Back-off restarting failed container ${container.name} in pod ${name}_${namespace}(${uid})`
       this.#events.warning(pod, container.name, 'BackOff', text)
       const waitMs = this.#backOff.get(key)
+      reportContainer(this.#host, pod, container.name, { type: 'back-off', waitMs })
       return {
         reason: 'CrashLoopBackOff',
         message: `back-off ${goSeconds(waitMs)} restarting failed container=${container.name} pod=${podText(pod)}`,

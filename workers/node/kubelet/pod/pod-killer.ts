@@ -10,6 +10,7 @@ import { isSidecar } from './container-restart.ts'
 import { runHook } from './lifecycle-hooks.ts'
 import type { PodEvents } from './pod-events.ts'
 import { type PodRuntime, runningContainers } from './pod-runtime.ts'
+import { reportContainer } from './report-container.ts'
 
 const minGraceSeconds = 2
 
@@ -30,6 +31,7 @@ export class PodKiller {
   async killContainer(pod: Pod, run: RuntimeContainer, message: string, graceSeconds: number): Promise<void> {
     const { name } = run.config.metadata
     this.#events.normal(pod, name, 'Killing', message)
+    reportContainer(this.#host, pod, name, { type: 'stop', message, graceSeconds })
     const container = findContainer(pod, name)
     const preStop = container?.lifecycle?.preStop
     const startedMs = this.#host.clock.nowMs()
@@ -39,6 +41,7 @@ export class PodKiller {
       graceSeconds <= 0
         ? 0
         : Math.max(graceSeconds - spentSeconds, preStop ? minGraceSeconds : graceSeconds - spentSeconds)
+    reportContainer(this.#host, pod, name, { type: 'signal', graceSeconds: left })
     await this.#act(() => this.#cri.act({ type: 'StopContainer', containerId: run.id, timeoutSeconds: left }))
   }
 

@@ -6,6 +6,7 @@ import type { CriClient } from '../cri-client.ts'
 import { containerRuns } from '../pod/container-runs.ts'
 import type { PodEvents } from '../pod/pod-events.ts'
 import type { PodRuntime } from '../pod/pod-runtime.ts'
+import { reportContainer } from '../pod/report-container.ts'
 import { prepareProbe } from './probe.ts'
 import type { ProbeKind, ProbeOutcome, ProbeTarget } from './probe-outcome.ts'
 
@@ -173,7 +174,16 @@ export class Prober {
     if (streak.last === result) streak.length += 1
     else Object.assign(streak, { last: result, length: 1 })
     const threshold = result === 'success' ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3)
-    if (streak.length >= threshold) this.#settle(watch, target, kind, result === 'success', isFirst)
+    const hasPassed = result === 'success'
+    if (streak.length <= threshold)
+      reportContainer(this.#host, pod, container.name, {
+        type: 'probe',
+        kind,
+        hasPassed,
+        streak: streak.length,
+        output,
+      })
+    if (streak.length >= threshold) this.#settle(watch, target, kind, hasPassed, isFirst)
     // That a container is not ready is news at first, and what is told of an unready one has it probed at once.
     if (isFirst && kind === 'Readiness' && result === 'failure')
       this.#repeat(watch, target, kind, probe, this.#options.nextLookMs(), streak)

@@ -24,13 +24,23 @@ export class CpuAccount implements Meter {
 
   /** Milliseconds of processor time since the container began. */
   usedMs(nowMs: number): number {
-    const elapsedMs = Math.max(0, nowMs - this.#sinceMs)
-    const wanted = (this.#rateMillis / 1000) * elapsedMs + this.#owedMs
-    const granted = this.#limitMillis > 0 ? Math.min(wanted, (this.#limitMillis / 1000) * elapsedMs) : wanted
+    const { wanted, granted } = this.#unsettled(nowMs)
     this.#usedMs += granted
     this.#owedMs = Math.min(wanted - granted, maxOwedMs)
     this.#sinceMs = nowMs
     return this.#usedMs
+  }
+
+  /** Like `usedMs`, for observers: settling the account would change later readings. */
+  peekMs(nowMs: number): number {
+    return this.#usedMs + this.#unsettled(nowMs).granted
+  }
+
+  #unsettled(nowMs: number): { readonly wanted: number; readonly granted: number } {
+    const elapsedMs = Math.max(0, nowMs - this.#sinceMs)
+    const wanted = (this.#rateMillis / 1000) * elapsedMs + this.#owedMs
+    const granted = this.#limitMillis > 0 ? Math.min(wanted, (this.#limitMillis / 1000) * elapsedMs) : wanted
+    return { wanted, granted }
   }
 
   /** From now on so much is used all the time. */

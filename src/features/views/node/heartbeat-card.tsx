@@ -1,0 +1,82 @@
+import type { ReactNode } from 'react'
+import type { Heartbeat, NodeModel } from '../../../../workers/contract/view-models/node.ts'
+import { Card } from '../kit/card.tsx'
+import { Gauge } from '../kit/gauge.tsx'
+import { Status } from '../kit/status.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import { type NodeText, nodeText } from './text.ts'
+
+/** The kubelet renews its Lease every 10 s, with some jitter. */
+const overdueSeconds = 12
+
+export const heartbeatAnchor = 'heartbeat'
+
+/** What the cluster knows of the machine, and one sentence on what is happening there. */
+export function HeartbeatCard({ model, atMs }: { readonly model: NodeModel; readonly atMs: number }): ReactNode {
+  const text = useViewText(nodeText)
+  const { heartbeat } = model
+  const sentence = summaryOf(model, atMs, text)
+  const seconds = heartbeat ? silentSeconds(heartbeat, atMs) : 0
+  const age = Number.isFinite(seconds) ? text.lastHeartbeat(seconds) : text.noHeartbeat
+  return (
+    <div className="nodeview-top">
+      <Card
+        anchor={heartbeatAnchor}
+        className="nodeview-heartbeat"
+        name={text.apiServer}
+        {...(heartbeat && { target: { type: 'object', uid: heartbeat.nodeUid } })}
+        aside={
+          <Status tone={!heartbeat ? 'neutral' : heartbeat.ready === 'True' ? 'good' : 'bad'}>
+            {heartbeat ? text.readiness[heartbeat.ready] : text.notJoined}
+          </Status>
+        }
+      >
+        {heartbeat && (
+          <div className="nodeview-countdown">
+            <span>{age}</span>
+            <Gauge
+              label={`${age}, ${text.allowed(heartbeat.graceSeconds)}`}
+              max={heartbeat.graceSeconds}
+              segments={[
+                {
+                  value: seconds,
+                  tone: seconds >= heartbeat.graceSeconds ? 'bad' : seconds > overdueSeconds ? 'waiting' : 'good',
+                },
+              ]}
+              marks={[heartbeat.graceSeconds]}
+            />
+            <span className="view-note">{text.allowed(heartbeat.graceSeconds)}</span>
+          </div>
+        )}
+      </Card>
+      <p className="nodeview-summary" title={sentence}>
+        {sentence}
+      </p>
+    </div>
+  )
+}
+
+function silentSeconds({ renewedAtMs = Number.NEGATIVE_INFINITY }: Heartbeat, atMs: number): number {
+  return Math.max(0, Math.floor((atMs - renewedAtMs) / 1000))
+}
+
+function summaryOf({ machine, heartbeat, chain, pods }: NodeModel, atMs: number, text: NodeText): string {
+  const missing = chain.findLast(({ state }) => state === 'missing')
+  const stopped = chain.findLast(({ name, state }) => state === 'stopped' && name !== 'dockershim')
+  if (machine.on && missing) return text.notInstalled(missing.name)
+  if (machine.on && stopped && stopped.name !== 'kubelet') {
+    const hasShims = stopped.name === 'containerd' && pods.some(({ containers }) => containers.length > 0)
+    return `${text.daemonDown(stopped.name)} ${hasShims ? text.shimsKeep : ''}`
+  }
+  if (!heartbeat) return machine.on ? text.unregistered : text.isOff
+  const { ready, graceSeconds, isWatched, evictsAtMs, message } = heartbeat
+  const seconds = silentSeconds(heartbeat, atMs)
+  const fault = !machine.on ? text.isOff : machine.partition !== 'none' ? text.isCutOff : stopped && text.kubeletDown
+  const cause = fault ?? (seconds > overdueSeconds ? text.silent : undefined)
+  if (!cause) return ready === 'True' ? text.healthy : message
+  if (!isWatched) return `${cause} ${text.unwatched}`
+  if (ready !== 'Unknown') return `${cause} ${text.lostIn(graceSeconds - seconds)}`
+  return evictsAtMs !== undefined && evictsAtMs > atMs
+    ? `${cause} ${text.evictsIn(Math.ceil((evictsAtMs - atMs) / 1000))}`
+    : cause
+}

@@ -1,0 +1,40 @@
+// Decides which parts of the node view fit. The sizes follow node.css.
+import type { NodeModel } from '../../../../workers/contract/view-models/node.ts'
+import type { Size } from '../kit/use-size.ts'
+
+export type NodeLayout = {
+  /** The chain runs down the left side, not along the top. */
+  readonly isList: boolean
+  /** `low` has only names and signs, and `full` also says what each program does. */
+  readonly detail: 'low' | 'medium' | 'full'
+  readonly hasFiles: boolean
+  /** Undefined if there is no room for kube-proxy. */
+  readonly ruleCount: number | undefined
+  readonly podColumns: number
+  readonly maxPods: number
+}
+
+const podWidth = 156
+const podRowHeight = 60
+const proxyWidth = 270
+
+export function layOutNode({ width, height }: Size, { chain, proxy }: NodeModel): NodeLayout {
+  if (width < 560 && height >= 280) {
+    const maxPods = Math.max(2, Math.floor((height - (proxy ? 214 : 146)) / podRowHeight))
+    const hasFiles = height - 140 >= (chain.length + 3) * 42
+    return { isList: true, detail: 'low', hasFiles, ruleCount: 1, podColumns: 1, maxPods }
+  }
+  const programWidth = width / (chain.length + 3)
+  const detail = height < 262 || programWidth < 100 ? 'low' : height < 316 ? 'medium' : 'full'
+  const hasProxy = proxy !== undefined && width >= 700
+  const podColumns = Math.max(2, Math.floor((width - 40 - (hasProxy ? proxyWidth : 0)) / podWidth))
+  const rows = detail === 'full' ? Math.max(1, Math.floor((height - 256) / podRowHeight)) : 1
+  return {
+    isList: false,
+    detail,
+    hasFiles: programWidth >= 115,
+    ruleCount: hasProxy ? (detail === 'low' ? 0 : rows > 1 ? 4 : 1) : undefined,
+    podColumns,
+    maxPods: podColumns * rows,
+  }
+}

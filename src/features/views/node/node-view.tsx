@@ -1,0 +1,144 @@
+// node:NAME. The API server is outside the machine and knows only its heartbeat. Inside, a container start runs from the kubelet to
+// runc, and each pod's processes hang below a shim.
+import { type CSSProperties, type ReactNode, useState } from 'react'
+import type { NodeModel, NodePod } from '../../../../workers/contract/view-models/node.ts'
+import { useSpotlight } from '../../../state/spotlight.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import { Card } from '../kit/card.tsx'
+import type { Link } from '../kit/route.ts'
+import { useStage } from '../kit/stage.tsx'
+import { Status } from '../kit/status.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
+import { type Message, type Wire, Wires } from '../kit/wires.tsx'
+import { HeartbeatCard, heartbeatAnchor } from './heartbeat-card.tsx'
+import { IsolationTable } from './isolation-table.tsx'
+import { layOutNode } from './layout.ts'
+import { NodeActions } from './node-actions.tsx'
+import { MorePods, moreAnchor, PodBox } from './pod-box.tsx'
+import { filesAnchor, RuntimeChain } from './runtime-chain.tsx'
+import { nodeText } from './text.ts'
+import './node.css'
+
+export const nodeView: ViewDefinition<'node'> = { Body: NodeBody, Actions: NodeActions }
+
+function NodeBody({ model, atMs }: ViewProps<'node'>): ReactNode {
+  const text = useViewText(nodeText)
+  const { isList, detail, hasFiles, ruleCount, podColumns, maxPods } = layOutNode(useStage(), model)
+  const spotlit = useSpotlight(({ keys }) => keys)
+  const [opened, open] = useState('')
+  const { machine, heartbeat, chain, staticPods, proxy, starts } = model
+  const running = model.pods.filter(isRunning)
+  const openedPod = running.find(({ key }) => key === opened)
+  if (openedPod) return <IsolationTable pod={openedPod} pods={running} onChoose={open} />
+
+  // A pod that a caption names is always drawn.
+  const isNamed = ({ summary }: NodePod): number => Number(spotlit.has(`object:${summary?.uid}`))
+  const fits = model.pods.length <= maxPods
+  const pods = fits ? model.pods : model.pods.toSorted((a, b) => isNamed(b) - isNamed(a))
+  const shown = fits ? pods : pods.slice(0, maxPods - 1)
+  const hidden = pods.slice(shown.length)
+
+  const fromSide = isList ? 'bottom' : 'right'
+  const names = [...chain.map(({ name }) => name), 'shim', 'runc']
+  const calls = names.slice(1).map((to, index): Wire => {
+    const [caller, callee] = [chain[index], chain[index + 1]]
+    const isBroken = caller?.state === 'running' && callee?.state === 'stopped'
+    const isLive = caller?.state === 'running' && callee?.state !== 'missing'
+    const from = names[index] ?? ''
+    return {
+      from,
+      fromSide,
+      to,
+      kind: isBroken ? 'broken' : isLive ? 'flow' : 'idle',
+      description: text.calls(from, to),
+    }
+  })
+  const toApi: Link = isList
+    ? { from: 'kubelet', fromSide: 'left', to: heartbeatAnchor, toSide: 'left' }
+    : { from: 'kubelet', fromSide: 'top', to: heartbeatAnchor }
+  const isHeard = machine.partition === 'none' && chain[0]?.state === 'running'
+  const children = [...shown.map((pod) => isRunning(pod) && pod.key), hidden.some(isRunning) && moreAnchor]
+  const wires: readonly Wire[] = [
+    ...calls,
+    ...(heartbeat ? [{ ...toApi, kind: isHeard ? 'flow' : 'broken' } as const] : []),
+    { from: filesAnchor, fromSide, to: 'kubelet', kind: staticPods?.files.length ? 'flow' : 'idle' },
+    // Wires to further rows would cross the first.
+    ...children
+      .slice(0, isList ? undefined : podColumns)
+      .flatMap((to): Wire[] =>
+        to ? [{ from: 'shim', fromSide: isList ? 'right' : 'bottom', to, kind: 'owner' }] : [],
+      ),
+  ]
+  const messages: readonly Message[] = [
+    ...starts.map(({ id, atMs: ms }): Message => ({ id, atMs: ms, route: calls, kind: 'plain' })),
+    ...(heartbeat?.renewedAtMs === undefined
+      ? []
+      : [{ id: 0, atMs: heartbeat.renewedAtMs, route: [toApi], kind: 'success' } as const]),
+  ]
+  return (
+    <div className={classNames('nodeview', `is-${detail}`, isList ? 'is-list' : 'is-row')}>
+      <HeartbeatCard model={model} atMs={atMs} />
+      <Card
+        anchor={machine.name}
+        className={classNames('nodeview-machine', !machine.on && 'is-off')}
+        kind={text.machine}
+        name={machine.name}
+        target={{ type: 'machine', name: machine.name }}
+        aside={
+          machine.on && machine.partition === 'none' ? (
+            <span className="view-note">{machine.address}</span>
+          ) : (
+            <Status tone="bad">{machine.on ? text.cutOff : text.off}</Status>
+          )
+        }
+      >
+        <RuntimeChain model={model} hasFiles={hasFiles} isBrief={detail === 'low'} />
+        <div className="nodeview-below">
+          {proxy && ruleCount !== undefined && <ProxyCard proxy={proxy} machine={machine.name} count={ruleCount} />}
+          <div className="nodeview-pods" style={{ '--columns': podColumns } as CSSProperties}>
+            {shown.map((pod) => (
+              <PodBox key={pod.key} pod={pod} machine={machine.name} onOpen={open} />
+            ))}
+            {hidden.length > 0 && <MorePods pods={hidden} onOpen={open} />}
+            {pods.length === 0 && <p className="view-note">{text.noPods}</p>}
+          </div>
+        </div>
+      </Card>
+      <Wires wires={wires} messages={messages} />
+    </div>
+  )
+}
+
+function isRunning({ containers }: NodePod): boolean {
+  return containers.length > 0
+}
+
+type ProxyCardProps = {
+  readonly proxy: NonNullable<NodeModel['proxy']>
+  readonly machine: string
+  /** How many rules fit. */
+  readonly count: number
+}
+
+function ProxyCard({ proxy: { isRunning: isAlive, mode, total, rules }, machine, count }: ProxyCardProps) {
+  const text = useViewText(nodeText)
+  return (
+    <Card
+      anchor="kube-proxy"
+      className="nodeview-program nodeview-proxy"
+      name="kube-proxy"
+      target={{ type: 'component', id: `${machine}/kube-proxy` }}
+      aside={<Status tone={isAlive ? 'good' : 'bad'}>{text.states[isAlive ? 'running' : 'stopped']}</Status>}
+    >
+      <p className="view-note">{text.services(mode, total)}</p>
+      {rules.slice(0, count).map(({ service, address, endpoints }) => (
+        <p key={service} className="nodeview-rule" title={`${service} ${address} → ${endpoints.join(', ')}`}>
+          <strong>{service.replace(/.*\//, '')}</strong>
+          <span className="view-note">{address}</span>
+          <span>→ {text.endpoints(endpoints.length)}</span>
+        </p>
+      ))}
+    </Card>
+  )
+}

@@ -1,0 +1,60 @@
+import type { ReactNode } from 'react'
+import type { NodePod } from '../../../../workers/contract/view-models/node.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import { Card } from '../kit/card.tsx'
+import { PodCounts, shortName } from '../kit/pod-tile.tsx'
+import { Status } from '../kit/status.tsx'
+import { kitText } from '../kit/text.ts'
+import { useViewText } from '../kit/use-view-text.ts'
+import { nodeText } from './text.ts'
+
+export const moreAnchor = 'more pods'
+
+type PodBoxProps = { readonly pod: NodePod; readonly machine: string; readonly onOpen: (key: string) => void }
+
+/** The processes under one shim. The anchor is the pod's key. */
+export function PodBox({ pod, machine, onOpen }: PodBoxProps): ReactNode {
+  const text = useViewText(nodeText)
+  const { key, name, isPod, isStatic, summary, containers } = pod
+  const note = isStatic ? text.isStatic : !isPod && text.noPod
+  return (
+    <Card
+      anchor={key}
+      hue={isPod ? 0 : 1}
+      className={classNames('nodeview-pod', containers.length === 0 && 'is-empty')}
+      name={<span title={key}>{isStatic ? name.replace(`-${machine}`, '') : shortName(name)}</span>}
+      {...(summary && { target: { type: 'object', uid: summary.uid } })}
+      aside={note && <span className="view-note">{note}</span>}
+    >
+      {containers.length > 0 ? (
+        <button type="button" className="nodeview-processes" title={text.inside(name)} onClick={() => onOpen(key)}>
+          {containers.map((container, index) => (
+            <span key={container.pid} className={isPod && index === 0 ? 'is-pause' : undefined}>
+              {container.name}{' '}
+            </span>
+          ))}
+        </button>
+      ) : (
+        <Status tone="neutral">{text.noContainers}</Status>
+      )}
+    </Card>
+  )
+}
+
+/** Stands for the pods that do not fit. */
+export function MorePods(props: {
+  readonly pods: readonly NodePod[]
+  readonly onOpen: (key: string) => void
+}): ReactNode {
+  const { pods, onOpen } = props
+  const { more } = useViewText(kitText)
+  const running = pods.find(({ containers }) => containers.length > 0)
+  return (
+    <div data-anchor={moreAnchor} className="view-card nodeview-pod is-more">
+      <button type="button" className="view-card-title" disabled={!running} onClick={() => onOpen(running?.key ?? '')}>
+        <strong>{more(pods.length)}</strong>
+      </button>
+      <PodCounts pods={pods.flatMap(({ summary }) => summary ?? [])} />
+    </div>
+  )
+}

@@ -1,0 +1,61 @@
+// The programs that a container start passes through, from the kubelet to runc.
+import type { ReactNode } from 'react'
+import type { NodeModel } from '../../../../workers/contract/view-models/node.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import { Card } from '../kit/card.tsx'
+import { Status, type Tone } from '../kit/status.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import { nodeText } from './text.ts'
+
+export const filesAnchor = 'static pod files'
+
+const tones = { running: 'good', stopped: 'bad', missing: 'neutral' } as const
+
+type RuntimeChainProps = {
+  readonly model: NodeModel
+  readonly hasFiles: boolean
+  /** Each program has only a sign beside its name. */
+  readonly isBrief: boolean
+}
+
+/** Each program's anchor is its name. */
+export function RuntimeChain({ model, hasFiles, isBrief }: RuntimeChainProps): ReactNode {
+  const text = useViewText(nodeText)
+  const { machine, chain, staticPods, pods, starts } = model
+  const shimCount = new Set(pods.flatMap(({ containers }) => containers.map(({ shimPid }) => shimPid))).size
+  const [start] = starts
+  const program = (name: keyof typeof text.roles, tone: Tone, state: string, isAbsent: boolean): ReactNode => (
+    <Card
+      key={name}
+      anchor={name}
+      className={classNames(
+        'nodeview-program',
+        `is-${tone}`,
+        isAbsent && 'is-absent',
+        name === chain[1]?.name && 'is-cri',
+      )}
+      name={<span title={`${state}. ${text.roles[name]}`}>{name}</span>}
+      {...((name === 'kubelet' || name === 'containerd') &&
+        !isAbsent && { target: { type: 'component', id: `${machine.name}/${name}` } })}
+      aside={isBrief && <Status tone={tone} />}
+    >
+      {isBrief ? <span className="sr-only">{state}</span> : <Status tone={tone}>{state}</Status>}
+      <p className="view-note nodeview-role">{text.roles[name]}</p>
+    </Card>
+  )
+  return (
+    <div className="nodeview-chain">
+      {hasFiles && staticPods && (
+        <Card anchor={filesAnchor} className="nodeview-program is-files" name={text.staticPods}>
+          <p className="view-note" title={staticPods.files.join('\n')}>
+            {text.files(staticPods.files.length)}
+          </p>
+          <p className="view-note nodeview-role">{staticPods.path.replaceAll('/', '/\u200b').replace('\u200b', '')}</p>
+        </Card>
+      )}
+      {chain.map(({ name, state }) => program(name, tones[state], text.states[state], state === 'missing'))}
+      {program('shim', shimCount > 0 ? 'good' : 'neutral', text.shims(shimCount), shimCount === 0)}
+      {program('runc', start ? 'good' : 'neutral', start ? text.starts(start.name) : text.runsBriefly, !start)}
+    </div>
+  )
+}

@@ -1,0 +1,124 @@
+import type { ReactNode } from 'react'
+import type { ContainerModel, ProbeModel, ResourceUse } from '../../../../workers/contract/view-models/pod.ts'
+import { Card } from '../kit/card.tsx'
+import { Gauge } from '../kit/gauge.tsx'
+import { cpuText, memoryText } from '../kit/quantity-text.ts'
+import { Status } from '../kit/status.tsx'
+import { kitText } from '../kit/text.ts'
+import { useViewText } from '../kit/use-view-text.ts'
+import { hasResources, type PodLayout } from './layout.ts'
+import { containerState } from './summary.ts'
+import { podText } from './text.ts'
+
+export function mountAnchor({ name }: ContainerModel, path: string): string {
+  return `${name} at ${path}`
+}
+
+export function ContainerCard(props: { readonly container: ContainerModel; readonly layout: PodLayout }): ReactNode {
+  const { container, layout } = props
+  const text = useViewText(podText)
+  const kit = useViewText(kitText)
+  const { name, image, role, restarts, probes, cpu, memory, mounts } = container
+  const { tone, words } = containerState(container, text)
+  const isNarrow = layout.cardSize === 'narrow'
+  return (
+    <Card
+      anchor={`container ${name}`}
+      className={`podview-container is-${layout.cardSize} is-${tone}`}
+      name={name}
+      {...(!isNarrow && { kind: text.roles[role] })}
+      aside={<Status tone={tone}>{words}</Status>}
+    >
+      <p className="view-note podview-line">
+        <span title={image}>{isNarrow && role !== 'app' ? `${text.roles[role]} · ${image}` : image}</span>
+        {restarts > 0 && <strong>{kit.restarts(restarts)}</strong>}
+      </p>
+      <div className="podview-details">
+        {layout.hasProbes && (
+          <div>
+            {probes.map((probe) => (
+              <Probe key={probe.kind} probe={probe} />
+            ))}
+            {probes.length === 0 && <p className="view-note podview-line">{text.noProbes}</p>}
+          </div>
+        )}
+        {layout.hasUsage && (
+          <div>
+            {hasResources(container) ? (
+              <>
+                <Usage label={text.cpu} use={cpu} format={cpuText} hasRequest={!isNarrow} />
+                <Usage label={text.memory} use={memory} format={memoryText} hasRequest={!isNarrow} />
+              </>
+            ) : (
+              <p className="view-note podview-line">
+                {memory.used !== undefined && (
+                  <span>{`${text.cpu} ${cpuText(cpu.used ?? 0)} · ${text.memory} ${memoryText(memory.used)}`}</span>
+                )}
+                {!isNarrow && <span>{text.noResources}</span>}
+              </p>
+            )}
+          </div>
+        )}
+      </div>
+      {layout.hasVolumes && mounts.length > 0 && (
+        <p className="podview-mounts">
+          {mounts.map(({ path, isReadOnly }) => (
+            <code key={path} data-anchor={mountAnchor(container, path)} title={path}>
+              {path}
+              {isReadOnly && <span className="view-note"> {text.readOnly}</span>}
+            </code>
+          ))}
+        </p>
+      )}
+    </Card>
+  )
+}
+
+function Probe({ probe }: { readonly probe: ProbeModel }) {
+  const text = useViewText(podText)
+  const { kind, result, failures, failureThreshold, action, periodSeconds, output } = probe
+  const isCounting = result === 'failed' && (kind !== 'Readiness' || failures < failureThreshold)
+  const schedule = text.every(action, periodSeconds)
+  return (
+    <p className="podview-line" title={`${schedule}\n${output}`.trim()}>
+      <Status tone={result === 'idle' ? 'neutral' : result === 'passed' ? 'good' : 'bad'}>
+        {text.probes[kind]} {isCounting ? text.failedOf(failures, failureThreshold) : text.probeResults[result]}
+      </Status>
+      <span className="view-note podview-schedule">{schedule}</span>
+    </p>
+  )
+}
+
+type UsageProps = {
+  readonly label: string
+  readonly use: ResourceUse
+  readonly format: (amount: number) => string
+  /** Whether there is room for the request beside the limit. */
+  readonly hasRequest: boolean
+}
+
+function Usage({ label, use: { used, request, limit }, format, hasRequest }: UsageProps) {
+  const text = useViewText(podText)
+  const isRequestShown = request > 0 && (hasRequest || limit === 0)
+  const bounds = [
+    ...(isRequestShown ? [text.request(format(request))] : []),
+    ...(limit > 0 ? [text.limit(format(limit))] : hasRequest || request === 0 ? [text.noLimit] : []),
+  ].join(' · ')
+  const amount = `${label} ${used === undefined ? '–' : format(used)}`
+  return (
+    <div className="podview-usage">
+      <p className="podview-line">
+        <strong>{amount}</strong>
+        <span className="view-note">{bounds}</span>
+      </p>
+      {request + limit > 0 && (
+        <Gauge
+          label={`${amount}, ${bounds}`}
+          max={limit || Math.max(2 * request, used ?? 0)}
+          segments={[{ value: used ?? 0, tone: limit > 0 && (used ?? 0) >= 0.9 * limit ? 'waiting' : 'neutral' }]}
+          marks={[isRequestShown ? request : 0, limit].filter((mark) => mark > 0)}
+        />
+      )}
+    </div>
+  )
+}

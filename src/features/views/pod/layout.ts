@@ -1,0 +1,73 @@
+// Decides which parts of the pod view fit. The heights follow pod.css.
+import type { ContainerModel, PodModel } from '../../../../workers/contract/view-models/pod.ts'
+import type { Size } from '../kit/use-size.ts'
+
+export type PodLayout = {
+  /** The containers that get a card. The others are listed. */
+  readonly cards: readonly ContainerModel[]
+  readonly listed: readonly ContainerModel[]
+  /** The containers on the time line. */
+  readonly lanes: readonly ContainerModel[]
+  readonly cardSize: 'narrow' | 'medium' | 'wide'
+  /** Init containers are beside the cards, not above them. */
+  readonly hasInitColumn: boolean
+  readonly hasProbes: boolean
+  readonly hasVolumes: boolean
+  readonly hasUsage: boolean
+}
+
+const heights = { frame: 130, list: 32, probe: 18, gauges: 54, usage: 18, volumes: 70, axis: 24, lane: 24 }
+const minCardWidth = 172
+const initColumnWidth = 200
+
+export function layOutPod({ width, height }: Size, model: PodModel, focus: ContainerModel): PodLayout {
+  const { containers, volumes } = model
+  const initCount = containers.filter(isInitial).length
+  const hasInitColumn = initCount > 0 && initCount <= 2 && width >= 700
+  const rowWidth = width - 34 - (hasInitColumn ? initColumnWidth : 0)
+  const longRunning = containers.filter(({ role }) => role !== 'init')
+  const cards = mostImportant(focus, longRunning, Math.max(1, Math.floor(rowWidth / minCardWidth)))
+  const listed = longRunning.filter((one) => !cards.includes(one) && !isInitial(one))
+  const cardWidth = rowWidth / cards.length
+  const cardSize = cardWidth >= 540 ? 'wide' : cardWidth >= 270 ? 'medium' : 'narrow'
+
+  const lists = Number(initCount > 0 && !hasInitColumn) + Number(listed.length > 0)
+  let free = height - heights.frame - lists * heights.list - (hasInitColumn ? (initCount - 1) * 24 : 0)
+  const take = (wanted: number): boolean => {
+    if (wanted > free) return false
+    free -= wanted
+    return true
+  }
+  const probesHeight = heights.probe * Math.max(1, ...cards.map(({ probes }) => probes.length))
+  const usageHeight = cards.some(hasResources) ? heights.gauges : heights.usage
+  const started = containers.filter(({ spans }) => spans.length > 0)
+  // While a container stops, its time line is what matters most.
+  const hasUrgentLane = focus.stop !== undefined && take(heights.axis + heights.lane)
+  const hasProbes = take(probesHeight)
+  const hasLane = hasUrgentLane || take(heights.axis + heights.lane)
+  const hasVolumes = volumes.length > 0 && take(heights.volumes)
+  const hasUsage = take(cardSize === 'wide' && hasProbes ? Math.max(0, usageHeight - probesHeight) : usageHeight)
+  const lanes = hasLane ? mostImportant(focus, started, 1 + Math.floor(free / heights.lane)) : []
+  return { cards, listed, lanes, cardSize, hasInitColumn, hasProbes, hasVolumes, hasUsage }
+}
+
+export function isInitial({ role }: ContainerModel): boolean {
+  return role === 'init' || role === 'sidecar'
+}
+
+export function hasResources({ cpu, memory }: ContainerModel): boolean {
+  return cpu.request + cpu.limit + memory.request + memory.limit > 0
+}
+
+const importance = ['app', 'ephemeral', 'sidecar', 'init']
+
+/** `focus` and the most important others, up to `count`, in their order. */
+function mostImportant(
+  focus: ContainerModel,
+  all: readonly ContainerModel[],
+  count: number,
+): readonly ContainerModel[] {
+  const rank = (one: ContainerModel): number => (one === focus ? -1 : importance.indexOf(one.role))
+  const kept = all.toSorted((a, b) => rank(a) - rank(b)).slice(0, count)
+  return all.filter((one) => kept.includes(one))
+}

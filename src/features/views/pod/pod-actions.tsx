@@ -1,0 +1,45 @@
+import { Trash2, Zap } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { Menu } from '../../../ui/menu.tsx'
+import { CommandButton, kubectl, useRunCommand } from '../kit/command.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import type { ViewProps } from '../kit/view-definition.ts'
+import { podText } from './text.ts'
+
+export function PodActions({ model }: ViewProps<'pod'>): ReactNode {
+  const text = useViewText(podText)
+  const run = useRunCommand()
+  const { pod, machine, machineState, containers, deletedAtMs } = model
+  if (deletedAtMs !== undefined) return null
+  const running = machineState === 'cut-off' ? [] : containers.filter(({ pid }) => pid !== undefined)
+  // From inside a container, its first process cannot be sent SIGKILL.
+  const crashLine = (pid = 0): string => `ssh ${machine} sudo kill -9 ${pid}`
+  return (
+    <>
+      {running.length > 1 ? (
+        <Menu
+          label={text.crash}
+          isLabeled
+          icon={<Zap />}
+          className="ui-button is-normal is-small"
+          items={running.map(({ name, pid }) => ({
+            name,
+            label: text.crashContainer(name),
+            onSelect: () => run?.(crashLine(pid)),
+          }))}
+        />
+      ) : (
+        <CommandButton icon={<Zap />} isDisabled={!running[0]} line={running[0] ? crashLine(running[0].pid) : ''}>
+          {text.crash}
+        </CommandButton>
+      )}
+      <CommandButton
+        icon={<Trash2 />}
+        isDisabled={pod.goneAtMs !== undefined}
+        line={kubectl(`delete pod ${pod.name}`, pod)}
+      >
+        {text.delete}
+      </CommandButton>
+    </>
+  )
+}

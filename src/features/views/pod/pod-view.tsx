@@ -1,0 +1,160 @@
+// pod:NAME. The pod is a box with one address. Inside it, containers start from left to right and mount the volumes below them.
+import { HardDrive, Network } from 'lucide-react'
+import { type ReactNode, useState } from 'react'
+import type { ContainerModel, PodModel, VolumeModel } from '../../../../workers/contract/view-models/pod.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import { Card } from '../kit/card.tsx'
+import { useStage } from '../kit/stage.tsx'
+import { Status } from '../kit/status.tsx'
+import { useTarget } from '../kit/use-target.ts'
+import { useViewText } from '../kit/use-view-text.ts'
+import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
+import { type Wire, Wires } from '../kit/wires.tsx'
+import { ContainerCard, mountAnchor } from './container-card.tsx'
+import { isInitial, layOutPod } from './layout.ts'
+import { PodActions } from './pod-actions.tsx'
+import { containerState, focusOf, podSummary } from './summary.ts'
+import { podText } from './text.ts'
+import { Timeline } from './timeline.tsx'
+import './pod.css'
+
+export const podView: ViewDefinition<'pod'> = { Body: PodBody, Actions: PodActions }
+
+const volumeAnchor = (name: string): string => `volume ${name}`
+
+function PodBody({ model, atMs }: ViewProps<'pod'>): ReactNode {
+  const text = useViewText(podText)
+  const stage = useStage()
+  const [chosen, choose] = useState('')
+  const { pod, containers, deletedAtMs } = model
+  const focus = containers.find(({ name }) => name === chosen) ?? focusOf(model)
+  const layout = layOutPod(stage, model, focus)
+  const { cards, listed, lanes, hasInitColumn, hasVolumes } = layout
+  const { tone, words } = podSummary(model, focus, atMs, text)
+  const initial = containers.filter(isInitial)
+  const isDeleted = deletedAtMs !== undefined
+  const mounted = containers.flatMap(({ mounts }) => mounts.map(({ volume }) => volume))
+  const rank = ({ name }: VolumeModel): number => (mounted.includes(name) ? mounted.indexOf(name) : mounted.length)
+  const volumes = model.volumes.toSorted((a, b) => rank(a) - rank(b))
+  const mountWire = (container: ContainerModel, { volume, path }: ContainerModel['mounts'][number]): Wire => ({
+    from: mountAnchor(container, path),
+    fromSide: 'bottom',
+    to: volumeAnchor(volume),
+    kind: container.pid === undefined ? 'idle' : 'flow',
+    description: text.mountedAt(volume, container.name, path),
+  })
+  // Only a wire from the last init container to the first volume crosses no card.
+  const initWires = (hasInitColumn ? initial.slice(-1) : []).flatMap((container): Wire[] => {
+    const mount = container.mounts.find(({ volume }) => volume === volumes[0]?.name)
+    if (!mount || container.role !== 'init') return []
+    return [{ ...mountWire(container, mount), from: `step ${container.name}`, toSide: 'left' }]
+  })
+  const wires = [...initWires, ...cards.flatMap((one) => one.mounts.map((mount) => mountWire(one, mount)))]
+  const step = (container: ContainerModel, order?: number): ReactNode => {
+    const state = containerState(container, text)
+    const isCrowded = stage.width / (order ? initial.length : listed.length) < 180
+    const mounts = container.mounts.map(({ path }) => path)
+    return (
+      <li key={container.name} data-anchor={`${order ? 'step' : 'listed'} ${container.name}`}>
+        <button
+          type="button"
+          aria-pressed={container.name === chosen}
+          title={[container.name, container.image, state.words, ...mounts].join(' · ')}
+          onClick={() => choose(container.name === chosen ? '' : container.name)}
+        >
+          {order && <span className="view-note">{order}</span>}
+          <strong>{container.name}</strong>
+          <Status tone={state.tone}>{isCrowded ? undefined : state.words}</Status>
+        </button>
+      </li>
+    )
+  }
+  return (
+    <div className={classNames('podview', stage.width < 560 && 'is-narrow', hasInitColumn && 'has-init-column')}>
+      <p className={`podview-summary is-${tone}`} title={words}>
+        <Status tone={tone} />
+        <span>{words}</span>
+      </p>
+      <Card
+        anchor={pod.uid}
+        hue={0}
+        className={classNames('podview-pod', isDeleted && 'is-deleted')}
+        kind={text.pod}
+        name={pod.name}
+        {...(!isDeleted && { target: { type: 'object', uid: pod.uid } })}
+        aside={isDeleted ? <Status tone="neutral">{text.isDeleted}</Status> : <Placement model={model} />}
+      >
+        <div className="podview-inside">
+          {initial.length > 0 && (
+            <div className="podview-init">
+              <span className="view-note">{hasInitColumn ? text.initOrder : text.roles.init}</span>
+              <ol className="podview-steps">{initial.map((container, index) => step(container, index + 1))}</ol>
+            </div>
+          )}
+          <div className="podview-containers">
+            {cards.map((container) => (
+              <ContainerCard key={container.name} container={container} layout={layout} />
+            ))}
+          </div>
+        </div>
+        {hasVolumes && (
+          <div className="podview-volumes">
+            {volumes.map((volume) => (
+              <Volume key={volume.name} volume={volume} />
+            ))}
+          </div>
+        )}
+        {listed.length > 0 && <ul className="podview-steps">{listed.map((container) => step(container))}</ul>}
+      </Card>
+      {lanes.length > 0 && (
+        <Timeline
+          lanes={lanes}
+          focus={focus}
+          atMs={deletedAtMs ?? atMs}
+          isDeleted={isDeleted}
+          isOnlyContainer={containers.length === 1}
+        />
+      )}
+      <Wires wires={hasVolumes ? wires : []} />
+    </div>
+  )
+}
+
+function Placement({ model: { pod, machine, hasHostNetwork } }: { readonly model: PodModel }) {
+  const text = useViewText(podText)
+  const node = useTarget({ type: 'machine', name: machine })
+  return (
+    <span className="podview-placement">
+      <span className="podview-address">
+        <Network aria-hidden="true" />
+        {pod.ip ? <strong>{pod.ip}</strong> : text.noAddress}
+        {pod.ip && <span className="view-note">{hasHostNetwork ? text.nodeAddress : text.sharedAddress}</span>}
+      </span>
+      {machine && (
+        <button type="button" className="view-note" {...node}>
+          {text.onNode(pod.node)}
+        </button>
+      )}
+    </span>
+  )
+}
+
+function Volume({ volume: { name, type, source, uid } }: { readonly volume: VolumeModel }) {
+  return (
+    <Card
+      anchor={volumeAnchor(name)}
+      className="podview-volume"
+      name={
+        <>
+          <HardDrive aria-hidden="true" /> {name}
+        </>
+      }
+      {...(uid && { target: { type: 'object', uid } })}
+      aside={
+        <span className="view-note" title={`${type} ${source}`}>
+          {type} {source}
+        </span>
+      }
+    />
+  )
+}

@@ -1,0 +1,98 @@
+// Puts the state of a pod and of its containers into words.
+import type { ContainerModel, PodModel, ProbeModel } from '../../../../workers/contract/view-models/pod.ts'
+import type { Tone } from '../kit/status.tsx'
+import type { PodText } from './text.ts'
+
+type Statement = { readonly tone: Tone; readonly words: string }
+
+const normalWaits = ['', 'ContainerCreating', 'PodInitializing']
+
+/** The container that needs attention most. */
+export function focusOf({ containers }: PodModel): ContainerModel {
+  const urgency = (container: ContainerModel): number => {
+    const { phase, probes, restarts, role } = container
+    if (phase === 'preStop' || phase === 'stopping') return 7
+    if (phase === 'backOff' || hasFailed(container)) return 6
+    if (probes.some(({ result }) => result === 'failed')) return 5
+    if (phase === 'pulling' || (role === 'init' && phase !== 'exited' && phase !== 'waiting')) return 4
+    if (role === 'init') return 0
+    return phase === 'running' ? 3 : restarts > 0 ? 2 : role === 'app' ? 1 : 0
+  }
+  return containers.reduce((most, one) => (urgency(one) > urgency(most) ? one : most))
+}
+
+function hasFailed({ phase, reason, exits }: ContainerModel): boolean {
+  return phase === 'exited' ? exits.at(-1)?.exitCode !== 0 : phase === 'waiting' && !normalWaits.includes(reason)
+}
+
+export function containerState(container: ContainerModel, text: PodText): Statement {
+  const { phase, role, reason, exits } = container
+  const exit = exits.at(-1)
+  const tone = hasFailed(container) ? 'bad' : 'waiting'
+  switch (phase) {
+    case 'exited':
+      if (exit?.exitCode === 0) return { tone: 'good', words: text.completed }
+      return { tone, words: exit?.reason === 'OOMKilled' ? exit.reason : text.exit(exit?.exitCode ?? 0) }
+    case 'waiting':
+      return { tone, words: tone === 'bad' ? reason : text.phases.waiting }
+    case 'running':
+    case 'ready':
+      if (role === 'init' || role === 'ephemeral') return { tone: 'waiting', words: text.running }
+      return { tone: phase === 'ready' ? 'good' : 'waiting', words: text.phases[phase] }
+    case 'backOff':
+    case 'lost':
+      return { tone: 'bad', words: text.phases[phase] }
+    case 'pulling':
+    case 'preStop':
+    case 'stopping':
+      return { tone: 'waiting', words: text.phases[phase] }
+  }
+}
+
+/** One sentence on what is happening, told about `focus` unless it concerns the whole pod. */
+export function podSummary(model: PodModel, focus: ContainerModel, atMs: number, text: PodText): Statement {
+  const { pod, machine, machineState, problem, deletedAtMs, containers } = model
+  const { name, phase, stop, probes, restarts, exits } = focus
+  const secondsTo = (ms = 0): number => Math.max(0, Math.ceil((ms - atMs) / 1000))
+  const say = (tone: Tone, ...parts: readonly string[]): Statement => ({ tone, words: parts.join(' ').trim() })
+  const lastExit = exitSentence(focus, text)
+  if (deletedAtMs !== undefined) return say('neutral', text.deleted, lastExit)
+  if (machineState !== 'up') return say('bad', text.machine[machineState](machine))
+  if (stop && (phase === 'preStop' || phase === 'stopping')) {
+    const why = stop.cause === 'other' ? '' : text.stoppedFor[stop.cause](name)
+    return say('waiting', why, text[phase](name, secondsTo(stop.sigkillAtMs)))
+  }
+  if (machine === '') return say(problem ? 'bad' : 'waiting', text.unscheduled, problem)
+  if (problem) return say('bad', problem)
+  if (phase === 'backOff') return say('bad', lastExit, text.backOff(secondsTo(focus.restartAtMs)))
+  if (phase === 'pulling') return say('waiting', text.pulling(focus.image))
+  if (phase === 'waiting' && hasFailed(focus)) return say('bad', `${name}: ${focus.message || focus.reason}`)
+  if (phase === 'exited') return say(hasFailed(focus) ? 'bad' : 'good', lastExit)
+  if (phase === 'lost') return say('bad', text.lost(name))
+  if (phase === 'waiting') return say('waiting', pod.goneAtMs === undefined ? text.preparing : text.cleaningUp)
+  if (focus.role === 'init') return say('waiting', text.initializing(name))
+  const failing = probes.find(({ result }) => result === 'failed')
+  if (failing) return say(failing.kind === 'Liveness' ? 'bad' : 'waiting', probeSentence(focus, failing, text))
+  if (restarts > 0 && exits.length > 0) return say('waiting', lastExit, text.restarted)
+  if (!pod.isReady)
+    return say('waiting', phase === 'running' && probes.length > 0 ? text.awaitsProbe(name) : text.notReady)
+  const isProbed = containers.some((one) => one.probes.some(({ kind }) => kind === 'Readiness'))
+  return say('good', isProbed ? text.ready : text.readyUnprobed)
+}
+
+function probeSentence({ name, phase }: ContainerModel, probe: ProbeModel, text: PodText): string {
+  const left = Math.max(0, probe.failureThreshold - probe.failures)
+  if (probe.kind !== 'Readiness') return text.probeWillRestart(name, probe.kind, left)
+  return phase === 'ready' && left > 0 ? text.readinessWillFail(name, left) : text.readinessFails(name)
+}
+
+function exitSentence({ name, exits, memory, stop }: ContainerModel, text: PodText): string {
+  const exit = exits.at(-1)
+  if (!exit) return ''
+  const { reason, exitCode, stoppedFor } = exit
+  if (reason === 'OOMKilled') return memory.limit > 0 ? text.overLimit(name) : text.outOfMemory(name)
+  if (stoppedFor && stoppedFor !== 'other') return text.stoppedFor[stoppedFor](name)
+  if (stop?.sigtermAtMs !== undefined)
+    return exit.atMs >= stop.sigkillAtMs ? text.ignoredSigterm(name) : text.obeyedSigterm(name, exitCode)
+  return exitCode === 137 ? text.killed(name) : text.exited(name, exitCode)
+}

@@ -1,0 +1,113 @@
+// What happened to each container, on one time axis. While a container stops, the axis shows its grace period.
+import type { CSSProperties, ReactNode } from 'react'
+import type { ContainerModel, ContainerSpan } from '../../../../workers/contract/view-models/pod.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import { useStage } from '../kit/stage.tsx'
+import { Status } from '../kit/status.tsx'
+import { kitText } from '../kit/text.ts'
+import { useViewText } from '../kit/use-view-text.ts'
+import { podText } from './text.ts'
+
+type TimelineProps = {
+  readonly lanes: readonly ContainerModel[]
+  readonly focus: ContainerModel
+  readonly atMs: number
+  readonly isDeleted: boolean
+  /** The lane needs no name. */
+  readonly isOnlyContainer: boolean
+}
+
+const maxPastMs = 300_000
+const minWindowMs = 20_000
+/** Of a 12 px label: a Hangul syllable is twice as wide as a Latin letter. */
+const widthOf = (label: string): number => 6.3 * (label.length + (label.match(/[가-힣]/g)?.length ?? 0)) + 6
+
+export function Timeline({ lanes, focus, atMs, isDeleted, isOnlyContainer }: TimelineProps): ReactNode {
+  const text = useViewText(podText)
+  const kit = useViewText(kitText)
+  const nameWidth = isOnlyContainer ? 0 : 76
+  const trackWidth = useStage().width - 24 - nameWidth
+  const stop = isDeleted || focus.phase === 'preStop' || focus.phase === 'stopping' ? focus.stop : undefined
+  const graceMs = stop ? Math.max(1000, stop.sigkillAtMs - stop.fromMs) : 0
+  const firstMs = Math.min(...lanes.map(({ spans }) => spans[0]?.fromMs ?? atMs))
+  const fromMs = stop ? stop.fromMs - 0.18 * graceMs : Math.max(firstMs, atMs - maxPastMs)
+  const lastMs = Math.max(atMs, ...lanes.map(({ restartAtMs = 0 }) => restartAtMs))
+  const toMs = stop ? stop.fromMs + 1.03 * graceMs : fromMs + 1.03 * Math.max(minWindowMs, lastMs - fromMs)
+  const share = (ms: number): number => Math.min(1, Math.max(0, (ms - fromMs) / (toMs - fromMs)))
+  const at = (ms: number): CSSProperties => ({ left: `${100 * share(ms)}%` })
+
+  const bar = (kind: string, startMs: number, endMs: number, label: string): ReactNode => {
+    const length = share(endMs) - share(startMs)
+    if (length <= 0) return null
+    return (
+      <span
+        key={`${kind} ${startMs}`}
+        className={`podview-span is-${kind}`}
+        style={{ ...at(startMs), width: `${100 * length}%` }}
+        title={label}
+      >
+        <span className={length * trackWidth < widthOf(label) + 2 ? 'sr-only' : undefined}>{label} </span>
+      </span>
+    )
+  }
+  const labelOf = ({ role }: ContainerModel, { phase, waitMs = 0 }: ContainerSpan): string => {
+    if (phase === 'stopping') return 'SIGTERM'
+    if (phase === 'backOff') return text.waits(waitMs / 1000)
+    return phase === 'running' && role === 'init' ? text.running : text.phases[phase]
+  }
+  const ticks = stop
+    ? [
+        { label: text.grace(Math.round(graceMs / 1000)), ms: stop.fromMs },
+        { label: 'SIGKILL', ms: stop.sigkillAtMs },
+      ]
+    : [
+        { label: text.ago(Math.round((atMs - fromMs) / 1000)), ms: fromMs },
+        { label: text.now, ms: atMs },
+      ]
+  // The first label gives way to the second.
+  const gap = (share(ticks.at(-1)?.ms ?? 0) - share(ticks[0]?.ms ?? 0)) * trackWidth
+  return (
+    <section
+      className="podview-timeline"
+      aria-label={text.timeline}
+      style={{ '--name': `${nameWidth}px` } as CSSProperties}
+    >
+      {lanes.map((container) => {
+        const { name, spans, exits, restartAtMs, stop: own } = container
+        const endMs = spans.at(-1)?.toMs ?? atMs
+        if (endMs < fromMs) return null
+        const secondsLeft = Math.ceil(((own?.sigkillAtMs ?? 0) - atMs) / 1000)
+        const restLabel = container.pid === undefined ? text.exitedInTime : kit.secondsLeft(secondsLeft)
+        return (
+          <div key={name} className="podview-lane">
+            <strong title={name}>{!isOnlyContainer && name}</strong>
+            <div>
+              {spans.map((span) => bar(span.phase, span.fromMs, span.toMs ?? atMs, labelOf(container, span)))}
+              {restartAtMs !== undefined && bar('ahead', atMs, restartAtMs, '')}
+              {stop && own && bar('ahead', endMs, own.sigkillAtMs, restLabel)}
+              {exits
+                .filter((exit) => exit.atMs >= fromMs && exit.atMs <= toMs)
+                .map(({ atMs: ms, exitCode, reason }) => (
+                  <span key={ms} className="podview-exit" style={at(ms)} title={`${text.exit(exitCode)} (${reason})`}>
+                    <Status tone={exitCode === 0 ? 'good' : 'bad'} />
+                    <span className="sr-only">{text.exit(exitCode)} </span>
+                  </span>
+                ))}
+            </div>
+          </div>
+        )
+      })}
+      <div className="podview-axis">
+        {ticks.slice(gap < 110 ? -1 : 0).map(({ label, ms }, index, shown) => (
+          <span
+            key={index === shown.length - 1 ? 'last' : 'first'}
+            className={classNames('view-note', share(ms) > 0.8 && 'is-end', stop && 'is-signal')}
+            style={at(ms)}
+          >
+            {label}
+          </span>
+        ))}
+      </div>
+    </section>
+  )
+}

@@ -1,0 +1,116 @@
+// Reports what runs on each machine as trace state, so that the pod and node views can be rewound. It only reads, and it sets no
+// timers: it looks at a machine when the trace shows a change there, and at resource use when any record comes late enough.
+import type { ContainerProcess, NodeModel } from '../../contract/view-models/node.ts'
+import type { RuleWriter } from '../../node/kube-proxy/rule-writer.ts'
+import type { ServicePortRule } from '../../node/kube-proxy/rules.ts'
+import type { ContainerIsolation } from '../../os/kernel/namespaces.ts'
+import type { Shim } from '../../runtime/containerd/runc/shim.ts'
+import type { Machine } from '../../simulation/machine.ts'
+import type { Process } from '../../simulation/process.ts'
+import type { Cluster } from '../cluster.ts'
+import { runtimeChain } from './runtime-chain.ts'
+
+export type MachineReport = Pick<NodeModel, 'chain' | 'staticPods'> & {
+  readonly containers: readonly ContainerProcess[]
+  readonly proxy?: { readonly mode: string; readonly total: number; readonly rules: readonly ServicePortRule[] }
+}
+
+/** What to look at again. Resource use is cheap to read, and files are not. */
+type Part = 'containers' | 'daemons' | 'rules'
+type Sample = { view: ContainerProcess; config: unknown; atMs: number; cpuMs: number }
+
+const usagePeriodMs = 2000
+const maxRules = 4
+
+export function reportMachines({ simulation, machines }: Cluster): void {
+  const { agenda, trace } = simulation
+  const reports = new WeakMap<Machine, MachineReport>()
+  const samples = new WeakMap<Process, Sample>()
+  const due = new Map<string, Set<Part>>()
+  let sampledAtMs = agenda.nowMs
+
+  const report = (machine: Machine, parts: ReadonlySet<Part>): void => {
+    const old = reports.get(machine)
+    const containers = [...machine.processes].flatMap((process) => sample(process, samples, agenda.nowMs) ?? [])
+    const isSame =
+      old?.containers.length === containers.length && containers.every((one, index) => one === old.containers[index])
+    const { chain, staticPods } = old && !parts.has('daemons') ? old : runtimeChain(machine)
+    const hasSameDaemons =
+      chain === old?.chain || JSON.stringify([chain, staticPods]) === JSON.stringify([old?.chain, old?.staticPods])
+    if (isSame && hasSameDaemons && !parts.has('rules')) return
+    const proxy = old && !parts.has('rules') ? old.proxy : proxyOf(machine)
+    const next: MachineReport = { chain, containers, ...(staticPods && { staticPods }), ...(proxy && { proxy }) }
+    reports.set(machine, next)
+    trace.state(`report:${machine.name}`, next)
+  }
+  const flush = (): void => {
+    for (const [name, parts] of due) {
+      const machine = simulation.machine(name)
+      if (machine) report(machine, parts)
+    }
+    due.clear()
+  }
+  const mark = (name: string, part: Part): void => {
+    if (due.size === 0) agenda.soon(flush, 0)
+    due.set(name, (due.get(name) ?? new Set<Part>()).add(part))
+  }
+
+  for (const name of machines.keys()) due.set(name, new Set())
+  flush()
+  trace.subscribe((record) => {
+    if (record.type === 'process' || record.type === 'machine' || record.type === 'topology')
+      mark(record.machine, 'daemons')
+    if (record.type === 'machine') mark(record.machine, 'rules')
+    else if (record.type === 'runtime') mark(record.machine, 'containers')
+    else if (record.type === 'state') {
+      if (record.source.endsWith('/kube-proxy')) mark(record.source.slice(0, record.source.indexOf('/')), 'rules')
+    } else if (record.atMs >= sampledAtMs + usagePeriodMs) {
+      sampledAtMs = record.atMs
+      for (const name of machines.keys()) mark(name, 'containers')
+    }
+  })
+}
+
+/** Returns the same object as long as nothing has changed. Undefined unless `process` is a child of a shim. */
+function sample(process: Process, samples: WeakMap<Process, Sample>, nowMs: number): ContainerProcess | undefined {
+  const { parent, container, pid } = process
+  if (parent?.name !== 'containerd-shim' || !container) return undefined
+  // The pause container has no Shim of its own.
+  const { config, cpu, memoryBytes = 0 } = container as Partial<Shim>
+  const old = samples.get(process)
+  const isFresh = old !== undefined && nowMs - old.atMs < usagePeriodMs / 2
+  const [atMs, cpuMs] = isFresh ? [old.atMs, old.cpuMs] : [nowMs, cpu?.peekMs(nowMs) ?? 0]
+  const rate = !old || isFresh ? (old?.view.cpuMillis ?? 0) : ((cpuMs - old.cpuMs) * 1000) / (nowMs - old.atMs)
+  const cpuMillis = Math.round(Math.min(rate, config?.cpuLimitMillis || rate))
+  if (old && old.config === config) {
+    const isSame = old.view.cpuMillis === cpuMillis && old.view.memoryBytes === memoryBytes
+    old.view = isSame ? old.view : { ...old.view, cpuMillis, memoryBytes }
+    old.atMs = atMs
+    old.cpuMs = cpuMs
+    return old.view
+  }
+  const { about, cgroup, limits, namespaces } = container.isolation as ContainerIsolation
+  const { net, uts, ipc, pid: pids, mnt } = namespaces
+  const view: ContainerProcess = {
+    ...about,
+    pid,
+    shimPid: parent.pid,
+    isStandIn: about.isStandIn === true,
+    namespaces: { net, uts, ipc, pid: pids, mnt },
+    cgroup,
+    memoryBytes,
+    cpuMillis,
+    memoryLimitBytes: limits?.memoryBytes ?? 0,
+    cpuLimitMillis: limits?.cpuMillis ?? 0,
+  }
+  samples.set(process, { view, config, atMs, cpuMs })
+  return view
+}
+
+function proxyOf({ stack }: Machine): MachineReport['proxy'] {
+  const writer = stack.netfilter.deferred as RuleWriter | undefined
+  if (!writer) return undefined
+  const newest = [...writer.rules.values()].slice(-maxRules).reverse()
+  const rules = newest.flatMap((ports) => ports.slice(0, 1))
+  return { mode: writer.config.mode || 'iptables', total: writer.rules.size, rules }
+}

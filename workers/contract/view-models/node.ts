@@ -1,0 +1,79 @@
+import type { MachineView } from '../views.ts'
+import type { PodSummary } from './pod-summary.ts'
+
+/** A daemon that a container start passes through before it reaches a shim. */
+export type RuntimeLink = {
+  readonly name: 'kubelet' | 'dockershim' | 'cri-dockerd' | 'dockerd' | 'containerd'
+  /** dockershim has the kubelet's. */
+  readonly state: 'running' | 'stopped' | 'missing'
+}
+
+export type NamespaceType = 'net' | 'uts' | 'ipc' | 'pid' | 'mnt'
+
+/** The first process of a running container. */
+export type ContainerProcess = {
+  /** `namespace/name`, or '' outside of a pod. */
+  readonly pod: string
+  readonly name: string
+  readonly image: string
+  readonly pid: number
+  readonly shimPid: number
+  readonly isStandIn: boolean
+  /** For each type, the PID of the process that created its namespace. Undefined: the machine's own. */
+  readonly namespaces: Readonly<Record<NamespaceType, number | undefined>>
+  readonly cgroup: string
+  readonly memoryBytes: number
+  /** The mean over the last seconds. */
+  readonly cpuMillis: number
+  /** 0: no limit. */
+  readonly memoryLimitBytes: number
+  readonly cpuLimitMillis: number
+}
+
+/** A pod that runs on the machine or is bound to it, or a container outside of any pod. */
+export type NodePod = {
+  readonly key: string
+  readonly name: string
+  readonly isPod: boolean
+  readonly isStatic: boolean
+  /** Absent if the API does not know it. */
+  readonly summary?: PodSummary
+  /** The children of its shim. A pod's first is the pause container. */
+  readonly containers: readonly ContainerProcess[]
+}
+
+export type ProxyRule = { readonly service: string; readonly address: string; readonly endpoints: readonly string[] }
+
+export type Heartbeat = {
+  readonly nodeUid: string
+  readonly ready: 'True' | 'False' | 'Unknown'
+  /** Of the Ready condition. */
+  readonly message: string
+  /** Absent if the last renewal of its Lease is older than the history. */
+  readonly renewedAtMs?: number
+  readonly graceSeconds: number
+  /** Whether a kube-controller-manager is there to notice silence. */
+  readonly isWatched: boolean
+  /** When the first of its pods is evicted, once it is tainted. */
+  readonly evictsAtMs?: number
+}
+
+export type NodeModel = {
+  readonly machine: Pick<MachineView, 'name' | 'address' | 'role' | 'on' | 'partition'>
+  /** Absent while the machine is no Node. */
+  readonly heartbeat?: Heartbeat
+  readonly chain: readonly RuntimeLink[]
+  /** Absent if the kubelet has no static pod path. */
+  readonly staticPods?: { readonly path: string; readonly files: readonly string[] }
+  /** Users' pods first. */
+  readonly pods: readonly NodePod[]
+  /** The newest of `total` Services. Rules outlive kube-proxy. */
+  readonly proxy?: {
+    readonly isRunning: boolean
+    readonly mode: string
+    readonly total: number
+    readonly rules: readonly ProxyRule[]
+  }
+  /** The containers that were started in the last seconds, newest first. */
+  readonly starts: readonly { readonly id: number; readonly atMs: number; readonly name: string }[]
+}

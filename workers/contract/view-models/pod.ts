@@ -1,0 +1,99 @@
+import type { PodSummary } from './pod-summary.ts'
+
+export type ProbeModel = {
+  readonly kind: 'Startup' | 'Liveness' | 'Readiness'
+  /** `GET :8080/healthz`, `TCP :80`, `gRPC :9000` or the command. */
+  readonly action: string
+  readonly periodSeconds: number
+  readonly failureThreshold: number
+  /** Of the container's current run. `idle`: it has not been probed. */
+  readonly result: 'idle' | 'passed' | 'failed'
+  /** Consecutive failures, up to the threshold. */
+  readonly failures: number
+  /** Of the last reported failure. */
+  readonly output: string
+}
+
+/** In millicores or bytes. A request or limit of 0 is not set. */
+export type ResourceUse = { readonly used?: number; readonly request: number; readonly limit: number }
+
+/** `running` is not ready, and `stopping` has received SIGTERM. */
+export type SpanPhase = 'pulling' | 'running' | 'ready' | 'preStop' | 'stopping' | 'backOff'
+
+/** The last span of a container may be open. */
+export type ContainerSpan = {
+  readonly phase: SpanPhase
+  readonly fromMs: number
+  readonly toMs?: number
+  /** Of a back-off. */
+  readonly waitMs?: number
+}
+
+export type ContainerExit = {
+  readonly atMs: number
+  readonly exitCode: number
+  /** As the runtime reports it: `Error`, `OOMKilled`, `Completed`. */
+  readonly reason: string
+  /** Why the kubelet stopped it, if it did. */
+  readonly stoppedFor?: 'liveness' | 'startup' | 'change' | 'other'
+}
+
+/** A graceful stop that is under way, or that ended the last run. */
+export type ContainerStop = {
+  readonly fromMs: number
+  /** Absent while preStop runs, and without a grace period. */
+  readonly sigtermAtMs?: number
+  readonly sigkillAtMs: number
+  readonly cause: NonNullable<ContainerExit['stoppedFor']>
+}
+
+export type ContainerModel = {
+  readonly name: string
+  /** Without registry and path. */
+  readonly image: string
+  readonly role: 'init' | 'sidecar' | 'app' | 'ephemeral'
+  /** On the machine, whatever the API says. `lost`: the API says that it runs, and it does not. */
+  readonly phase: SpanPhase | 'waiting' | 'exited' | 'lost'
+  /** Of a waiting container, in the API's words. */
+  readonly reason: string
+  readonly message: string
+  /** On the machine. Absent unless it runs. */
+  readonly pid?: number
+  readonly restarts: number
+  /** The end of its back-off. */
+  readonly restartAtMs?: number
+  readonly probes: readonly ProbeModel[]
+  readonly cpu: ResourceUse
+  readonly memory: ResourceUse
+  readonly mounts: readonly { readonly volume: string; readonly path: string; readonly isReadOnly: boolean }[]
+  /** Oldest first. */
+  readonly spans: readonly ContainerSpan[]
+  readonly exits: readonly ContainerExit[]
+  readonly stop?: ContainerStop
+}
+
+export type VolumeModel = {
+  readonly name: string
+  /** `emptyDir`, `ConfigMap`, `PersistentVolumeClaim`. */
+  readonly type: string
+  /** The name of its object, or its path on the node. */
+  readonly source: string
+  /** Of its object, if that exists. */
+  readonly uid?: string
+}
+
+export type PodModel = {
+  readonly pod: PodSummary
+  /** When it was removed from the API. Its last state is shown for a while. */
+  readonly deletedAtMs?: number
+  /** '' until it is scheduled. */
+  readonly machine: string
+  readonly machineState: 'up' | 'off' | 'cut-off' | 'no-kubelet'
+  readonly hasHostNetwork: boolean
+  /** Why it is not scheduled, cannot start or has failed, in the API's words. */
+  readonly problem: string
+  /** Init containers and sidecars first, in the order in which they start. */
+  readonly containers: readonly ContainerModel[]
+  /** Without the service account token that every pod gets. */
+  readonly volumes: readonly VolumeModel[]
+}

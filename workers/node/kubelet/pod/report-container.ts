@@ -1,0 +1,8 @@
+import type { Pod } from '../../../apis/core/types.ts'
+import type { ContainerEvent, ContainerReport } from '../../../protocols/container-report.ts'
+import type { Host } from '../../../simulation/host.ts'
+
+/** For the pod view. */
+export function reportContainer(host: Host, pod: Pod, container: string, event: ContainerEvent): void {
+  host.trace.state({ pod: pod.metadata, container, event } satisfies ContainerReport, 'container')
+}

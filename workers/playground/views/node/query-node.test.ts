@@ -1,0 +1,67 @@
+import { beforeAll, expect, it } from 'vitest'
+import type { NodeModel } from '../../../contract/view-models/node.ts'
+import { TestRun } from '../../saved/testing/test-run.ts'
+
+let run: TestRun
+beforeAll(async () => {
+  run = await TestRun.start(2)
+}, 120_000)
+
+async function model(subject: string) {
+  return (await run.api.view({ type: 'node', subject })).content?.model as NodeModel
+}
+
+const chainOf = ({ chain }: NodeModel) => chain.map(({ name, state }) => `${name} ${state}`)
+
+it('lists the static pod files of a control plane', async () => {
+  const { staticPods, pods } = await model('control-plane')
+  expect(staticPods?.path).toBe('/etc/kubernetes/manifests')
+  expect(staticPods?.files).toContain('etcd.yaml')
+  expect(pods.filter(({ isStatic }) => isStatic)).toHaveLength(4)
+  expect(await model('nowhere')).toBeUndefined()
+})
+
+it('shows containers that outlive the kubelet, the end of its heartbeat, and the same when rewound', async () => {
+  await run.sh(`kubectl run web --image=nginx --overrides='{"spec":{"nodeName":"worker-1"}}'
+    kubectl expose pod web --port 80; kubectl wait pod/web --for=condition=Ready; sleep 3`)
+  const atMs = run.frame.headMs
+  const healthy = await model('worker-1')
+  expect(chainOf(healthy)).toEqual(['kubelet running', 'containerd running'])
+  const [pause, web] = healthy.pods[0]?.containers ?? []
+  expect([pause?.name, web?.name]).toEqual(['pause', 'web'])
+  expect(web?.namespaces).toMatchObject({ net: pause?.pid, mnt: web?.pid })
+  expect(healthy.proxy?.rules[0]).toMatchObject({ service: 'web', endpoints: [`${healthy.pods[0]?.summary?.ip}:80`] })
+  expect(atMs - (healthy.heartbeat?.renewedAtMs ?? 0)).toBeLessThan(11_000)
+
+  await run.sh('ssh worker-1 sudo systemctl stop kubelet; sleep 70')
+  const silent = await model('worker-1')
+  expect(chainOf(silent)).toEqual(['kubelet stopped', 'containerd running'])
+  expect(silent.pods[0]?.containers).toHaveLength(2)
+  expect(silent.heartbeat).toMatchObject({ ready: 'Unknown', graceSeconds: 50 })
+  expect(silent.heartbeat?.evictsAtMs).toBeGreaterThan(run.frame.headMs + 250_000)
+  const { headMs } = run.frame
+  await run.api.seek(atMs)
+  expect(await model('worker-1')).toEqual(healthy)
+  await run.api.seek(headMs)
+})
+
+it('follows a Docker node and a bare machine that are added later', async () => {
+  const size = { role: 'worker', cpuMillis: 2000, memoryBytes: 2 ** 32 } as const
+  for (const machine of [
+    { ...size, name: 'docker-1', address: '192.168.1.141', runtime: 'docker' },
+    { ...size, name: 'bare-1', address: '192.168.1.142', image: 'debian' },
+  ] as const)
+    await run.api.changeMachine({ action: 'add', machine })
+  await run.sh('sleep 30')
+  expect((await model('docker-1')).chain.filter(({ state }) => state === 'running')).toHaveLength(4)
+  await run.sh('ssh docker-1 sudo systemctl stop cri-docker; sleep 1')
+  expect(chainOf(await model('docker-1'))).toEqual([
+    'kubelet running',
+    'cri-dockerd stopped',
+    'dockerd running',
+    'containerd running',
+  ])
+  const bare = await model('bare-1')
+  expect(chainOf(bare)).toEqual(['kubelet missing', 'containerd missing'])
+  expect(bare.heartbeat).toBeUndefined()
+})

@@ -1,0 +1,97 @@
+// node:NAME. NAME is a machine or its Node, so a machine that has not joined a cluster has this view too.
+import type { Node, Pod } from '../../../apis/core/types.ts'
+import { nodeWorkings } from '../../../cluster/explain/node.ts'
+import type { MachineReport } from '../../../cluster/explain/report-machines.ts'
+import type { Heartbeat, NodeModel, NodePod } from '../../../contract/view-models/node.ts'
+import type { ViewContent } from '../../../contract/view-models/view-result.ts'
+import { epochMs } from '../../../simulation/process-host.ts'
+import { lastLease } from '../../explain/last-lease.ts'
+import { nameOf, type ViewContext } from '../view-context.ts'
+
+const startsShownMs = 3000
+
+export function queryNode(context: ViewContext, subject: string): ViewContent<NodeModel> | undefined {
+  const { picture } = context
+  const machineOf = (node: string): string => picture.renamed.get(node) ?? node
+  const machine = picture.machines.get(machineOf(subject))
+  if (!machine) return undefined
+  const { name, address, role, on, partition } = machine
+  const node = context.list<Node>('Node').find(({ metadata }) => machineOf(metadata.name) === name)
+  const isAlive = (program: string): boolean => picture.components.get(`${name}/${program}`)?.alive === true
+  // Machines report once the cluster has booted.
+  const report = (picture.reports.get(name) as MachineReport | undefined) ?? {
+    chain: (['kubelet', 'containerd'] as const).map((one) => ({
+      name: one,
+      state: isAlive(one) ? 'running' : 'stopped',
+    })),
+    containers: [],
+  }
+  const { chain, staticPods, proxy } = report
+  const bound = context.list<Pod>('Pod').filter(({ spec }) => spec.nodeName && machineOf(spec.nodeName) === name)
+  const rules = (proxy?.rules ?? []).map((rule) => ({
+    service: rule.name.replace(/^default\//, '').replace(/:.*/, ''),
+    address: `${rule.clusterIP}:${rule.port}`,
+    endpoints: rule.targets().internal,
+  }))
+  return {
+    ...(node && { subject: nameOf(node) }),
+    model: {
+      machine: { name, address, role, on, partition },
+      chain,
+      pods: podsOf(context, bound, report),
+      starts: startsOn(context, name),
+      ...(staticPods && { staticPods }),
+      ...(node && { heartbeat: heartbeatOf(context, node) }),
+      ...(proxy && { proxy: { ...proxy, rules, isRunning: isAlive('kube-proxy') } }),
+    },
+  }
+}
+
+function podsOf(context: ViewContext, bound: readonly Pod[], { containers }: MachineReport): readonly NodePod[] {
+  const pods = new Map<string, NodePod>()
+  for (const pod of bound) {
+    const { namespace, name, annotations } = pod.metadata
+    if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') continue
+    const key = `${namespace}/${name}`
+    const isStatic = annotations?.['kubernetes.io/config.source'] === 'file'
+    pods.set(key, { key, name, isPod: true, isStatic, summary: context.podSummary(pod), containers: [] })
+  }
+  for (const container of containers) {
+    const isPod = container.pod !== ''
+    const key = container.pod || `${container.name} ${container.shimPid}`
+    const name = isPod ? container.pod.replace(/.*\//, '') : container.name
+    const known = pods.get(key) ?? { key, name, isPod, isStatic: false, containers: [] }
+    pods.set(key, { ...known, containers: [...known.containers, container] })
+  }
+  const rank = ({ key, isStatic }: NodePod): number =>
+    /^(kube-|local-path-storage\/)/.test(key) ? (isStatic ? 1 : 2) : 0
+  return [...pods.values()].sort((a, b) => rank(a) - rank(b))
+}
+
+function startsOn(context: ViewContext, machine: string): NodeModel['starts'] {
+  const starts: NodeModel['starts'][number][] = []
+  for (const record of context.recent(startsShownMs))
+    if (record.type === 'runtime' && record.machine === machine && record.change === 'started')
+      starts.push({ id: record.id, atMs: record.atMs, name: record.container })
+  return starts
+}
+
+function heartbeatOf(context: ViewContext, node: Node): Heartbeat {
+  const { projector, atMs } = context
+  const { ready, renewedAtMs, graceSeconds, isWatched, pods } = nodeWorkings(
+    node,
+    [...context.list('Node'), ...context.list('Pod')],
+    (name) => lastLease(projector.history, atMs, name),
+    epochMs + atMs,
+  )
+  const evictions = pods.flatMap(({ fate }) => (fate.type === 'leaves' ? (fate.atMs ?? []) : []))
+  return {
+    nodeUid: node.metadata.uid ?? '',
+    ready,
+    message: node.status?.conditions?.find(({ type }) => type === 'Ready')?.message ?? '',
+    graceSeconds,
+    isWatched,
+    ...(renewedAtMs !== undefined && { renewedAtMs }),
+    ...(evictions.length > 0 && { evictsAtMs: Math.min(...evictions) }),
+  }
+}

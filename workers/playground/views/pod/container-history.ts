@@ -1,0 +1,96 @@
+// Folds the records of one pod into what happened to one of its containers.
+import type { ContainerStatus, Pod } from '../../../apis/core/types.ts'
+import type { ContainerExit, ContainerSpan, ContainerStop, SpanPhase } from '../../../contract/view-models/pod.ts'
+import type { ContainerEvent } from '../../../protocols/container-report.ts'
+import type { TraceRecord } from '../../../simulation/trace.ts'
+import { containerReportOf } from './pod-records.ts'
+
+type ProbeEvent = Extract<ContainerEvent, { type: 'probe' }>
+
+export class ContainerHistory {
+  readonly spans: ContainerSpan[] = []
+  readonly exits: ContainerExit[] = []
+  /** The latest results of the latest run. */
+  readonly probes = new Map<ProbeEvent['kind'], ProbeEvent>()
+  stop: ContainerStop | undefined
+  readonly #hasPreStop: boolean
+
+  constructor(name: string, hasPreStop: boolean, records: readonly TraceRecord[]) {
+    this.#hasPreStop = hasPreStop
+    for (const record of records) {
+      const report = containerReportOf(record)
+      if (report?.container === name) this.#seeKubelet(report.event, record.atMs)
+      else if (record.type === 'runtime' && record.container === name) this.#seeRuntime(record)
+      else if (record.type === 'write') this.#seeStatus(statusOf(record.object as Pod, name), record.atMs)
+    }
+  }
+
+  /** The span that has not ended. */
+  get current(): ContainerSpan | undefined {
+    const last = this.spans.at(-1)
+    return last?.toMs === undefined ? last : undefined
+  }
+
+  #enter(phase: SpanPhase | undefined, atMs: number, waitMs?: number): void {
+    const { current } = this
+    if (current?.phase === phase) return
+    if (current) this.spans[this.spans.length - 1] = { ...current, toMs: atMs }
+    if (phase) this.spans.push({ phase, fromMs: atMs, ...(waitMs !== undefined && { waitMs }) })
+  }
+
+  #seeRuntime({ change, detail, atMs }: Extract<TraceRecord, { type: 'runtime' }>): void {
+    if (change === 'pulling') this.#enter('pulling', atMs)
+    else if (change === 'pulled' || change === 'pull-failed') this.#enter(undefined, atMs)
+    else if (change === 'started') {
+      this.probes.clear()
+      this.stop = undefined
+      this.#enter(undefined, atMs)
+      this.#enter('running', atMs)
+    } else if (change === 'exited') {
+      const { exitCode, reason } = detail as { exitCode: number; reason: string }
+      this.exits.push({ atMs, exitCode, reason, ...(this.stop && { stoppedFor: this.stop.cause }) })
+      this.#enter(undefined, atMs)
+    }
+  }
+
+  #seeStatus(status: ContainerStatus | undefined, atMs: number): void {
+    const phase = this.current?.phase
+    if (status?.state?.running && (phase === 'running' || phase === 'ready'))
+      this.#enter(status.ready ? 'ready' : 'running', atMs)
+  }
+
+  #seeKubelet(event: ContainerEvent, atMs: number): void {
+    const phase = this.current?.phase
+    switch (event.type) {
+      case 'probe':
+        this.probes.set(event.kind, event)
+        return
+      case 'back-off':
+        return this.#enter('backOff', this.spans.at(-1)?.toMs ?? atMs, event.waitMs)
+      case 'stop':
+        this.stop ??= { fromMs: atMs, sigkillAtMs: atMs + event.graceSeconds * 1000, cause: causeOf(event.message) }
+        if (this.#hasPreStop && phase !== 'stopping') this.#enter('preStop', atMs)
+        return
+      case 'signal':
+        if (!this.stop || phase === undefined || phase === 'stopping') return
+        this.stop = {
+          ...this.stop,
+          sigkillAtMs: atMs + event.graceSeconds * 1000,
+          ...(event.graceSeconds > 0 && { sigtermAtMs: atMs }),
+        }
+        this.#enter('stopping', atMs)
+    }
+  }
+}
+
+export function statusOf({ status }: Pod, name: string): ContainerStatus | undefined {
+  return [status?.initContainerStatuses, status?.containerStatuses, status?.ephemeralContainerStatuses]
+    .flatMap((statuses) => statuses ?? [])
+    .find((one) => one.name === name)
+}
+
+function causeOf(message: string): ContainerStop['cause'] {
+  if (message.includes('failed liveness probe')) return 'liveness'
+  if (message.includes('failed startup probe')) return 'startup'
+  return message.includes('definition changed') ? 'change' : 'other'
+}

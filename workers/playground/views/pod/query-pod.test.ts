@@ -1,0 +1,105 @@
+import { beforeAll, expect, it } from 'vitest'
+import type { PodModel } from '../../../contract/view-models/pod.ts'
+import { TestRun } from '../../saved/testing/test-run.ts'
+
+let run: TestRun
+beforeAll(async () => {
+  run = await TestRun.start(1)
+}, 120_000)
+
+async function model(subject: string) {
+  return (await run.api.view({ type: 'pod', subject })).content?.model as PodModel
+}
+
+async function container(pod: string) {
+  return (await model(pod)).containers.find(({ role }) => role === 'app')
+}
+
+function create(name: string, spec: object) {
+  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec }
+  return run.sh(
+    `echo '${JSON.stringify(pod)}' | kubectl apply -f -; kubectl wait pod/${name} --for=condition=Ready --timeout=2m`,
+  )
+}
+
+it('counts liveness failures, names them as the cause of the restart, and rewinds', async () => {
+  await create('shop', {
+    volumes: [{ name: 'cache', emptyDir: {} }],
+    initContainers: [
+      { name: 'prepare', image: 'busybox', command: ['true'] },
+      { name: 'proxy', image: 'nginx', restartPolicy: 'Always' },
+    ],
+    containers: [
+      {
+        name: 'shop',
+        image: 'example/shop:1',
+        volumeMounts: [{ name: 'cache', mountPath: '/cache' }],
+        livenessProbe: { httpGet: { path: '/healthz', port: 8080 }, periodSeconds: 5 },
+        resources: { requests: { cpu: '50m' }, limits: { memory: '64Mi' } },
+      },
+    ],
+  })
+  await run.sh('sleep 6')
+  const { containers, volumes } = await model('shop')
+  expect(containers.map(({ role, phase }) => `${role} ${phase}`)).toEqual(['init exited', 'sidecar ready', 'app ready'])
+  expect(volumes).toEqual([{ name: 'cache', type: 'emptyDir', source: '' }])
+  expect(containers[2]).toMatchObject({
+    mounts: [{ volume: 'cache', path: '/cache' }],
+    probes: [{ kind: 'Liveness', action: 'GET :8080/healthz', result: 'passed' }],
+    cpu: { request: 50, limit: 0 },
+    memory: { limit: 64 * 2 ** 20 },
+  })
+  expect(containers[2]?.memory.used).toBeGreaterThan(0)
+
+  await run.sh('kubectl exec shop -c shop -- curl -s -X POST localhost:8080/break; sleep 5')
+  const atMs = run.frame.headMs
+  const failing = await model('shop')
+  expect(failing.containers[2]?.probes).toMatchObject([{ result: 'failed', failures: 1, failureThreshold: 3 }])
+  await run.sh('sleep 15')
+  expect(await container('shop')).toMatchObject({ phase: 'ready', restarts: 1, exits: [{ stoppedFor: 'liveness' }] })
+  const { headMs } = run.frame
+  await run.api.seek(atMs)
+  expect(await model('shop')).toEqual(failing)
+  await run.api.seek(headMs)
+})
+
+it('shows the back-off after a second crash, and the grace period of a deleted pod', async () => {
+  const lifecycle = { preStop: { sleep: { seconds: 5 } } }
+  await create('idle', { containers: [{ name: 'idle', image: 'busybox', command: ['sleep', '9999'], lifecycle }] })
+  const crash = async () => run.sh(`ssh worker-1 sudo kill -9 ${(await container('idle'))?.pid}; sleep 4`)
+  await crash()
+  await crash()
+  const waiting = await container('idle')
+  expect(waiting).toMatchObject({ phase: 'backOff', exits: [{ exitCode: 137 }, { exitCode: 137 }] })
+  expect((waiting?.restartAtMs ?? 0) - (waiting?.exits[1]?.atMs ?? 0)).toBeCloseTo(10_000)
+
+  await run.sh('kubectl wait pod/idle --for=condition=Ready; kubectl delete pod idle --wait=false; sleep 2')
+  expect((await container('idle'))?.phase).toBe('preStop')
+  // As PID 1, sleep ignores SIGTERM.
+  await run.sh('sleep 40')
+  const { deletedAtMs, containers } = await model('idle')
+  const { fromMs = 0, sigtermAtMs = 0, sigkillAtMs = 0 } = containers[0]?.stop ?? {}
+  const times = [sigtermAtMs, sigkillAtMs, containers[0]?.exits.at(-1)?.atMs ?? 0]
+  expect(times.map((ms) => Math.round((ms - fromMs) / 1000))).toEqual([5, 30, 30])
+  expect(deletedAtMs).toBeGreaterThan(sigkillAtMs)
+  await run.sh('sleep 120')
+  expect(await model('idle')).toBeUndefined()
+})
+
+it('measures CPU use, follows a static pod, and does not trust the API about a machine that is off', async () => {
+  const scheduler = await container('kube-system/kube-scheduler-control-plane')
+  expect(scheduler?.probes.filter(({ result }) => result === 'passed')).toHaveLength(scheduler?.probes.length ?? -1)
+
+  await run.sh('kubectl expose pod shop --port 8080 --selector a=b; kubectl label pod shop a=b; sleep 3')
+  await run.api.chaos({ type: 'traffic', target: 'service/default/shop', perSecond: 10 })
+  await run.sh('sleep 10')
+  // 10 requests a second take 5 ms each.
+  const used = (await container('shop'))?.cpu.used
+  expect(used).toBeGreaterThan(35)
+  expect(used).toBeLessThan(70)
+
+  await run.api.chaos({ type: 'power', machine: 'worker-1', on: false })
+  await run.sh('sleep 1')
+  expect(await model('shop')).toMatchObject({ machineState: 'off', pod: { status: 'Running' } })
+  expect((await container('shop'))?.phase).toBe('lost')
+})

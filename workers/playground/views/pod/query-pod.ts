@@ -1,0 +1,128 @@
+// pod:NAME. The spec comes from the API, and the state of each container from its machine.
+import { stringAt } from '../../../apimachinery/json-value.ts'
+import type { Container, Event, Pod } from '../../../apis/core/types.ts'
+import type { MachineReport } from '../../../cluster/explain/report-machines.ts'
+import type { PodModel, VolumeModel } from '../../../contract/view-models/pod.ts'
+import type { PodSummary } from '../../../contract/view-models/pod-summary.ts'
+import type { ViewContent } from '../../../contract/view-models/view-result.ts'
+import type { TraceRecord } from '../../../simulation/trace.ts'
+import { nameOf, type ViewContext } from '../view-context.ts'
+import { containerModel } from './container-model.ts'
+import { containerReportOf, podRecords } from './pod-records.ts'
+
+/** Most pods stop within a second, which is too short to read how. */
+const shownAfterDeletionMs = 120_000
+
+export function queryPod(context: ViewContext, subject: string): ViewContent<PodModel> | undefined {
+  const { picture, projector, atMs } = context
+  const [name = '', namespace] = subject.split('/').reverse()
+  const named = podRecords(projector.history, name, atMs)
+  const existing = context.find<Pod>(['Pod'], subject)
+  const deletion = existing ? undefined : lastDeletion(named, namespace, atMs)
+  const pod = existing ?? deletion?.pod
+  if (!pod) return undefined
+  const { metadata, spec } = pod
+  const machine = picture.renamed.get(spec.nodeName ?? '') ?? spec.nodeName ?? ''
+  // The kubelet knows a static pod by the hash of its manifest.
+  const uids = [metadata.uid, metadata.annotations?.['kubernetes.io/config.mirror']].filter(Boolean)
+  const report = picture.reports.get(machine) as MachineReport | undefined
+  const volumes = volumesOf(context, pod)
+  const facts = {
+    pod,
+    records: named.filter((record) => uids.includes(uidOf(record))),
+    processes: report?.containers.filter((one) => one.pod === `${metadata.namespace}/${name}`),
+    volumes: new Set(volumes.map((volume) => volume.name)),
+  }
+  const summary = existing ? context.podSummary(pod) : deletedSummary(pod)
+  return {
+    subject: nameOf(pod),
+    model: {
+      pod: summary,
+      machine,
+      machineState: machineStateOf(context, machine),
+      hasHostNetwork: spec.hostNetwork === true,
+      problem: problemOf(context, pod, summary),
+      containers: [
+        ...(spec.initContainers ?? []).map((one) =>
+          containerModel(facts, one, one.restartPolicy === 'Always' ? 'sidecar' : 'init'),
+        ),
+        ...spec.containers.map((one) => containerModel(facts, one, 'app')),
+        ...(spec.ephemeralContainers ?? []).map((one) => containerModel(facts, one as Container, 'ephemeral')),
+      ],
+      volumes,
+      ...(deletion && { deletedAtMs: deletion.atMs }),
+    },
+  }
+}
+
+function lastDeletion(
+  records: readonly TraceRecord[],
+  namespace: string | undefined,
+  nowMs: number,
+): { readonly pod: Pod; readonly atMs: number } | undefined {
+  return records
+    .flatMap((record) =>
+      record.type === 'write' && record.verb === 'deleted' ? [{ pod: record.object as Pod, atMs: record.atMs }] : [],
+    )
+    .findLast(
+      ({ pod: { metadata }, atMs }) =>
+        nowMs - atMs < shownAfterDeletionMs && metadata.namespace === (namespace ?? metadata.namespace),
+    )
+}
+
+function deletedSummary(pod: Pod): PodSummary {
+  const node = pod.spec.nodeName ?? ''
+  return {
+    ...nameOf(pod),
+    look: 'terminating',
+    status: '',
+    node,
+    ip: '',
+    restarts: 0,
+    isPulling: false,
+    isReady: false,
+  }
+}
+
+function uidOf(record: TraceRecord): string | undefined {
+  if (record.type === 'write') return record.ref.uid
+  return record.type === 'runtime' ? record.pod.uid : containerReportOf(record)?.pod.uid
+}
+
+function machineStateOf({ picture }: ViewContext, name: string): PodModel['machineState'] {
+  const machine = picture.machines.get(name)
+  if (!machine) return name === '' ? 'up' : 'off'
+  if (!machine.on) return 'off'
+  if (machine.partition !== 'none') return 'cut-off'
+  return picture.components.get(`${name}/kubelet`)?.alive ? 'up' : 'no-kubelet'
+}
+
+function problemOf(context: ViewContext, { metadata, status }: Pod, { look }: PodSummary): string {
+  const unscheduled = status?.conditions?.find((one) => one.type === 'PodScheduled' && one.status === 'False')
+  const own = status?.message ?? unscheduled?.message
+  if (own || status?.podIP || (look !== 'creating' && look !== 'pending')) return own ?? ''
+  // Only events say why a volume or the sandbox is not ready.
+  const warning = context
+    .list<Event>('Event', metadata.namespace)
+    .findLast((event) => event.involvedObject?.uid === metadata.uid && event.reason !== 'FailedScheduling')
+  return (warning?.type === 'Warning' && warning.message) || ''
+}
+
+/** By the field of a volume: the kind of its object, and the field that names it. */
+const volumeObjects: Readonly<Record<string, readonly [kind: string, field: string]>> = {
+  configMap: ['ConfigMap', 'name'],
+  secret: ['Secret', 'secretName'],
+  persistentVolumeClaim: ['PersistentVolumeClaim', 'claimName'],
+}
+
+function volumesOf(context: ViewContext, { metadata, spec }: Pod): readonly VolumeModel[] {
+  return (spec.volumes ?? [])
+    .filter(({ name }) => !name.startsWith('kube-api-access-'))
+    .map((volume) => {
+      const key = Object.keys(volume).find((one) => one !== 'name') ?? 'emptyDir'
+      const [type, field] = volumeObjects[key] ?? [key, 'path']
+      const source = stringAt(volume, key, field)
+      const uid = context.list(type, metadata.namespace).find((one) => one.metadata.name === source)?.metadata.uid
+      return { name: volume.name, type, source, ...(uid && { uid }) }
+    })
+}
