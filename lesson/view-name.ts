@@ -9,6 +9,8 @@ const subjects: Readonly<Record<ViewType, string>> = {
   storage: 'CLAIM',
   pod: 'NAME',
   node: 'NAME',
+  apiserver: '',
+  etcd: '',
 }
 
 const objectName = /^([a-z0-9][a-z0-9.-]{0,62}\/)?[a-z0-9][a-z0-9.:-]{0,252}$/

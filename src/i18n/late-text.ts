@@ -11,7 +11,6 @@ import type { glossary } from './en/glossary.ts'
 import type { merge } from './en/merge.ts'
 import type { message } from './en/message.ts'
 import type { presenter } from './en/presenter.ts'
-import type { raft } from './en/raft.ts'
 import type { scheduling } from './en/scheduling.ts'
 import type { sessions } from './en/sessions.ts'
 import type { setup } from './en/setup.ts'
@@ -31,7 +30,6 @@ export type LateMessages = Translated<{
   merge: typeof merge
   message: typeof message
   presenter: typeof presenter
-  raft: typeof raft
   scheduling: typeof scheduling
   sessions: typeof sessions
   setup: typeof setup
@@ -57,7 +55,6 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     merge: async () => (await import('./en/merge.ts')).merge,
     message: async () => (await import('./en/message.ts')).message,
     presenter: async () => (await import('./en/presenter.ts')).presenter,
-    raft: async () => (await import('./en/raft.ts')).raft,
     scheduling: async () => (await import('./en/scheduling.ts')).scheduling,
     sessions: async () => (await import('./en/sessions.ts')).sessions,
     setup: async () => (await import('./en/setup.ts')).setup,
@@ -78,7 +75,6 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     merge: async () => (await import('./ko/merge.ts')).merge,
     message: async () => (await import('./ko/message.ts')).message,
     presenter: async () => (await import('./ko/presenter.ts')).presenter,
-    raft: async () => (await import('./ko/raft.ts')).raft,
     scheduling: async () => (await import('./ko/scheduling.ts')).scheduling,
     sessions: async () => (await import('./ko/sessions.ts')).sessions,
     setup: async () => (await import('./ko/setup.ts')).setup,

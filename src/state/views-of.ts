@@ -20,6 +20,8 @@ const objectViews: Readonly<Record<string, readonly string[]>> = {
   Node: ['node'],
 }
 
+/** By program. These views have no subject, so the Views menu always lists them. */
+export const controlPlaneViews: Readonly<Record<string, string>> = { 'kube-apiserver': 'apiserver', etcd: 'etcd' }
 const nodeComponents = ['kubelet', 'containerd', 'kube-proxy']
 
 export function viewsOf(target: Target): readonly string[] {
@@ -29,6 +31,8 @@ export function viewsOf(target: Target): readonly string[] {
     return [`node:${machine.name}`]
   const component = target.type === 'component' ? components.get(target.id) : undefined
   if (component && nodeComponents.includes(component.name)) return [`node:${component.machine}`]
+  const controlPlaneView = component && controlPlaneViews[component.name]
+  if (controlPlaneView) return [controlPlaneView]
   const object = target.type === 'object' ? objects.get(target.uid) : undefined
   if (!object) return []
   const root = objects.get(object.root) ?? object

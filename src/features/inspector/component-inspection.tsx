@@ -1,16 +1,13 @@
-import { lazy } from 'react'
 import type { Inspection } from '../../../workers/contract/inspection.ts'
 import { Explanation } from '../../explain/explanation.tsx'
 import { useText } from '../../i18n/text.ts'
 import { useComponent } from '../../state/cluster-store.ts'
 import { inspectTarget } from '../../state/selection.ts'
 import { Badge } from '../../ui/badge.tsx'
-import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
 import { Counters } from './counters.tsx'
 import { FaultButtons } from './fault-buttons.tsx'
 import { Facts, Head, Pages, Records } from './sections.tsx'
 
-const EtcdRaft = lazy(async () => ({ default: (await import('./etcd-raft.tsx')).EtcdRaft }))
 
 type OfComponent = Extract<Inspection, { type: 'component' }>
 
@@ -56,11 +53,6 @@ export function ComponentInspection({ inspection }: { readonly inspection: OfCom
                   ]}
                 />
                 <FaultButtons target={{ type: 'component', id: view.id }} />
-                {view.name === 'etcd' && (
-                  <LazyBoundary>
-                    <EtcdRaft />
-                  </LazyBoundary>
-                )}
                 <Counters component={view} />
               </>
             ),

@@ -3,8 +3,8 @@ import type { ComponentView } from '../../../workers/contract/views.ts'
 import { useLateText } from '../../i18n/late-text.ts'
 import { Facts, Section } from './sections.tsx'
 
-/** The Raft view shows these. */
-const shownElsewhere = new Set(['role', 'vote', 'terms'])
+/** The etcd view uses these. */
+const shownElsewhere = new Set(['role', 'vote', 'terms', 'name', 'clusterId', 'members', 'learners'])
 
 /** The state that a component reports about itself: single values, then tables. */
 export function Counters({ component }: { readonly component: ComponentView }): ReactNode {

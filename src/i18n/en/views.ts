@@ -10,5 +10,7 @@ export const views = {
     storage: 'Storage',
     pod: 'Pod',
     node: 'Node',
+    apiserver: 'API server',
+    etcd: 'etcd',
   },
 }

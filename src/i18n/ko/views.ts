@@ -10,5 +10,7 @@ export const views = {
     storage: '스토리지',
     pod: '파드',
     node: '노드',
+    apiserver: 'API 서버',
+    etcd: 'etcd',
   },
 }

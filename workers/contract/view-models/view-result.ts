@@ -1,6 +1,8 @@
 // The query behind the focused views: one subject at the time shown.
 import type { TrafficModel } from '../traffic.ts'
 import type { NodeModel } from './node.ts'
+import type { ApiServerModel } from './apiserver.ts'
+import type { EtcdModel } from './etcd.ts'
 import type { ObjectName } from './object-name.ts'
 import type { PodModel } from './pod.ts'
 import type { ServiceModel } from './service.ts'
@@ -15,6 +17,8 @@ export type ViewModels = {
   readonly storage: StorageModel
   readonly pod: PodModel
   readonly node: NodeModel
+  readonly apiserver: ApiServerModel
+  readonly etcd: EtcdModel
 }
 
 export type ViewType = keyof ViewModels

@@ -21,6 +21,8 @@ export type RaftApplication = {
   /** All that has been applied so far. */
   snapshot(): Snapshot
   roleChanged(now: SoftState, before: SoftState): void
+  /** The log or the vote has changed, with nothing to apply yet. */
+  logChanged(): void
   readable(reads: readonly ReadState[]): void
 }
 
@@ -145,7 +147,7 @@ export class RaftLoop {
     if (softState) {
       this.#tick(!this.leadsAlone)
       this.#application.roleChanged(softState, before)
-    }
+    } else if (ready.mustSync && !snapshot && committedEntries.length === 0) this.#application.logChanged()
     const finish = (): void => {
       if (snapshot) this.#takeOver(snapshot)
       if (entries.length > 0) this.storage.append(entries)

@@ -8,6 +8,8 @@ const shownEntries = 16
 export class MemberState {
   readonly #server: ConnectedMember
   readonly #names = new Map<number, string>()
+  #members: readonly string[] | undefined
+  #learners: readonly string[] | undefined
 
   constructor(server: ConnectedMember) {
     this.#server = server
@@ -16,12 +18,17 @@ export class MemberState {
   /** The group has changed: names may have. */
   forgetNames(): void {
     this.#names.clear()
+    this.#members = undefined
+    this.#learners = undefined
   }
 
   tell(dbBytes: number): void {
-    const { raft, machine, appliedIndex: applied, host, peers } = this.#server
+    const { raft, machine, appliedIndex: applied, host, clusterId, config } = this.#server
     const { store } = machine
     const { term, vote, commit } = raft.state
+    const { log } = raft.node.raft
+    this.#members ??= machine.membership.members.map(({ name }) => name)
+    this.#learners ??= machine.membership.members.filter(({ isLearner }) => isLearner).map(({ name }) => name)
     host.trace.state({
       revision: store.revision,
       leader: this.#nameOf(raft.soft.lead),
@@ -32,9 +39,13 @@ export class MemberState {
       vote: this.#nameOf(vote),
       commit,
       applied,
-      last: raft.node.raft.log.lastIndex,
-      // Who is alone has nobody to compare its log with.
-      ...(peers && { terms: this.#newestTerms() }),
+      last: log.lastIndex,
+      name: config.name,
+      clusterId,
+      members: this.#members,
+      learners: this.#learners,
+      // Left out in the usual case, in which they all equal the current term.
+      ...(log.term(Math.max(1, log.lastIndex - shownEntries + 1)) !== term && { terms: this.#newestTerms() }),
     })
   }
 

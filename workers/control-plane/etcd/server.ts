@@ -392,6 +392,11 @@ export class EtcdServer implements RaftApplication {
     this.tellState()
   }
 
+  logChanged(): void {
+    // A single member commits as soon as its disk has written, and reports then.
+    if (!this.raft.leadsAlone) this.#state.tell(this.#database)
+  }
+
   readable(reads: readonly ReadState[]): void {
     this.#reads.answered(reads)
   }

@@ -15,6 +15,8 @@ const catalog: { readonly [Type in ViewType]: () => Promise<ViewQuery<ViewModels
   storage: async () => (await import('./storage/query-storage.ts')).queryStorage,
   pod: async () => (await import('./pod/query-pod.ts')).queryPod,
   node: async () => (await import('./node/query-node.ts')).queryNode,
+  apiserver: async () => (await import('./apiserver/query-apiserver.ts')).queryApiServer,
+  etcd: async () => (await import('./etcd/query-etcd.ts')).queryEtcd,
 }
 
 const stripMs = 60_000

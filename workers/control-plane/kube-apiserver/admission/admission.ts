@@ -25,7 +25,7 @@ export type Attributes = {
   /** What webhooks and policies see as the object of a subresource: an Eviction, a Binding or PodExecOptions. */
   readonly payload?: Payload
   readonly dryRun: boolean
-  readonly context: Pick<RequestContext, 'user' | 'warnings'>
+  readonly context: Pick<RequestContext, 'user' | 'warnings' | 'report'>
   /** All plugins have been asked, and one of those that anybody may bring along has changed the object. */
   readonly isSecondRound?: boolean
 }
@@ -160,16 +160,21 @@ export class AdmissionChain {
     let admitted = before?.object ?? object
     let i = before?.admitted ?? 0
     let last = i >= count ? 2 * count : count
+    const { report } = attributes.context
+    report?.({ type: 'mutating' })
     try {
       for (; i < last; i++) {
         const plugin = this.#plugins[i % count]
         const round = i < count ? attributes : { ...attributes, isSecondRound: true }
         const next = plugin?.admit?.(round, admitted, this.#lookup) ?? admitted
         if (plugin?.mayReinvoke && next !== admitted) last = 2 * count
+        if (plugin && next !== admitted)
+          report?.({ type: 'mutated', plugin: plugin.name, before: admitted, after: next })
         admitted = next
       }
     } catch (error) {
       if (error instanceof Pause) this.#remember(attributes, { admitted: i, object: admitted })
+      else report?.({ type: 'denied', plugin: this.#plugins[i % count]?.name ?? '' })
       throw error
     }
     this.#last = admitted
@@ -178,11 +183,15 @@ export class AdmissionChain {
 
   validate(attributes: Attributes): void {
     const object = this.#last
+    const { report } = attributes.context
+    report?.({ type: 'validating' })
+    let current: AdmissionPlugin | undefined
     try {
-      for (const plugin of this.#plugins) plugin.validate?.(attributes, this.#lookup)
+      for (current of this.#plugins) current.validate?.(attributes, this.#lookup)
+      report?.({ type: 'admitted' })
     } catch (error) {
-      if (error instanceof Pause && attributes.object)
-        this.#remember(attributes, { admitted: 2 * this.#plugins.length, object })
+      if (!(error instanceof Pause)) report?.({ type: 'denied', plugin: current?.name ?? '' })
+      else if (attributes.object) this.#remember(attributes, { admitted: 2 * this.#plugins.length, object })
       throw error
     }
   }

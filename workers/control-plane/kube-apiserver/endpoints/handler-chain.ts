@@ -16,6 +16,7 @@ import { serveDiscovery } from './discovery.ts'
 import { mediaTypes, takesJson } from './media-types.ts'
 import { type RequestContext, toldWarnings } from './request-context.ts'
 import { isServedMethod, type RequestInfo, requestInfo } from './request-info.ts'
+import { stepReporter } from './request-steps.ts'
 import { serveResource } from './resource-handlers.ts'
 
 const loadOpenapi = () => import('../openapi/serve-openapi.ts')
@@ -33,12 +34,14 @@ export function handle(server: Server, securePort: number, connection: ServerExc
   const startedMs = clock.nowMs()
   let info: RequestInfo | undefined
   const warnings: string[] = []
+  const report = stepReporter(server.host, request)
   let answered = false
   const respond = (status: number, body: unknown, headers?: Readonly<Record<string, string>>) => {
     if (answered) return
     answered = true
     server.countAnswer(isRead, info, status, clock.nowMs() - startedMs)
     audit?.responded(info, status, body)
+    report?.({ type: 'responded', status, body })
     const { accept } = request.headers
     const told = headersOf(headers, warnings)
     if (takesJson(accept)) exchange.respond({ status, headers: told, body })
@@ -57,16 +60,20 @@ export function handle(server: Server, securePort: number, connection: ServerExc
       info = requestInfo(request)
       const caller = authenticate(server, request)
       audit?.received(info, caller)
+      report?.({ type: 'authenticated', caller })
       const user = actingUser(server, caller, request)
       audit?.authorizing(user)
+      report?.({ type: 'authorizing', user })
       authorize(server, user, info, request.method)
       audit?.authorized()
+      report?.({ type: 'authorized' })
       serve(server, securePort, {
         request: readable(server, request, info),
         info,
         user,
         warnings,
         exchange,
+        report,
         respond,
         fail,
       })

@@ -4,6 +4,7 @@ import type { KubeApi, KubeApiRequest } from '../../../protocols/kube-api.ts'
 import type { ServerExchange } from '../../../simulation/host.ts'
 import type { Representation } from './plain-representation.ts'
 import type { RequestInfo } from './request-info.ts'
+import type { ReportStep } from './request-steps.ts'
 
 export type User = {
   readonly name: string
@@ -19,6 +20,8 @@ export type RequestContext = {
   /** What goes into Warning headers. */
   readonly warnings: string[]
   readonly exchange: ServerExchange<KubeApi>
+  /** Present for the requests of users. */
+  readonly report?: ReportStep | undefined
   /** Where objects cannot be shown at once: makes stand-ins, which `respond` and the exchange wait for. */
   readonly shownLater?: (shown: Representation) => Representation
   /** Applies a selector that storage cannot evaluate. */

@@ -1,0 +1,101 @@
+// apiserver. The request travels along one path with a sign at each stage, and the path ends where it was rejected.
+import type { CSSProperties, ReactNode } from 'react'
+import type { RequestStage } from '../../../../workers/contract/view-models/apiserver.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import { Card } from '../kit/card.tsx'
+import type { Link } from '../kit/route.ts'
+import { useStage } from '../kit/stage.tsx'
+import { Status } from '../kit/status.tsx'
+import type { Size } from '../kit/use-size.ts'
+import { useViewText } from '../kit/use-view-text.ts'
+import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
+import { type Message, type Wire, Wires } from '../kit/wires.tsx'
+import { ExchangeCards, requestAnchor } from './exchange-cards.tsx'
+import { boxAnchor, StageStation } from './stage-station.tsx'
+import { apiServerText } from './text.ts'
+import './apiserver.css'
+
+export const apiServerView: ViewDefinition<'apiserver'> = { Body: ApiServerBody }
+
+/**
+ * - `rows`: the client, the server's stages, and then etcd and the watchers, each in a row.
+ * - `line`: all stages in one row, for a wide and low pane.
+ * - `list`: stages one below the other, for a narrow pane.
+ */
+type Arrangement = 'rows' | 'line' | 'list'
+
+const serverStages: readonly RequestStage[] = ['authentication', 'authorization', 'mutation', 'validation', 'admission']
+const stages: readonly RequestStage[] = [...serverStages, 'etcd', 'watchers']
+const lineHeight = 15
+
+function ApiServerBody({ model, atMs }: ViewProps<'apiserver'>): ReactNode {
+  const text = useViewText(apiServerText)
+  const { arrangement, lines, isLow } = layOut(useStage())
+  const { server, isRunning, etcd, request } = model
+  const stop = stages.find((stage) => /rejected|pending/.test(request?.stages[stage] ?? ''))
+  const last = stop ?? stages.findLast((stage) => request?.stages[stage] === 'passed')
+  const legs = stages.map((_, index) => linksTo(index, arrangement))
+  const travelled = legs.slice(0, last ? stages.indexOf(last) + 1 : 0).flat()
+  const wires = legs.flat().map((link): Wire => ({ ...link, kind: travelled.includes(link) ? 'active' : 'idle' }))
+  const kind = !request?.response ? 'plain' : request.response.status >= 400 ? 'failure' : 'success'
+  const messages: readonly Message[] = request ? [{ id: request.id, atMs: request.atMs, route: travelled, kind }] : []
+  return (
+    <div
+      className={classNames('apiserver', `is-${arrangement}`, isLow && 'is-low')}
+      style={{ '--lines': lines } as CSSProperties}
+    >
+      <ExchangeCards request={request} stop={stop} atMs={atMs} />
+      <Card
+        anchor="server"
+        className="apiserver-server"
+        name="kube-apiserver"
+        target={{ type: 'component', id: server }}
+        aside={!isRunning && <Status tone="bad">{text.notRunning}</Status>}
+      >
+        <div className="apiserver-stages">
+          <i data-anchor="entry" />
+          {serverStages.map((stage) => (
+            <StageStation key={stage} stage={stage} request={request} />
+          ))}
+          <i data-anchor="exit" />
+        </div>
+      </Card>
+      <div className="apiserver-storage">
+        <StageStation stage="etcd" request={request} component={etcd} />
+        <StageStation stage="watchers" request={request} />
+      </div>
+      <Wires wires={wires} messages={messages} />
+    </div>
+  )
+}
+
+/** `lines` is the number of text lines that a stage has room for. The constants are the heights of everything else. */
+function layOut({ width, height }: Size): { arrangement: Arrangement; lines: number; isLow: boolean } {
+  const linesIn = (room: number): number => Math.max(1, Math.min(7, Math.floor(room / lineHeight)))
+  if (width < 680) {
+    const isLow = height < 320
+    return { arrangement: 'list', isLow, lines: isLow ? 1 : linesIn((height - 160) / stages.length) }
+  }
+  if (height >= 276) return { arrangement: 'rows', isLow: false, lines: linesIn(height - 214) }
+  const isLow = height < 210
+  return { arrangement: 'line', isLow, lines: linesIn(height - (isLow ? 108 : 146)) }
+}
+
+/** The path from the previous stage, or the client, to the stage at `index`. */
+function linksTo(index: number, arrangement: Arrangement): readonly Link[] {
+  const [from, to = 'watchers'] = [stages[index - 1], stages[index]]
+  if (arrangement === 'list') return from ? [{ from, fromSide: 'bottom', to }] : []
+  if (!from)
+    return [
+      { from: requestAnchor, fromSide: 'left', to: 'entry', toSide: 'left' },
+      { from: 'entry', fromSide: 'right', to },
+    ]
+  if (arrangement === 'rows' && to === 'etcd')
+    return [
+      { from, fromSide: 'right', to: 'exit' },
+      { from: 'exit', fromSide: 'right', to: boxAnchor(to), toSide: 'right' },
+    ]
+  if (arrangement === 'rows' && to === 'watchers')
+    return [{ from: boxAnchor(from), fromSide: 'left', to: boxAnchor(to) }]
+  return [{ from, fromSide: 'right', to }]
+}

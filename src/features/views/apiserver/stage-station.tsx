@@ -1,0 +1,61 @@
+import type { ReactNode } from 'react'
+import type { ApiRequest, RequestStage, StageResult } from '../../../../workers/contract/view-models/apiserver.ts'
+import { Status, type Tone } from '../kit/status.tsx'
+import { useTarget } from '../kit/use-target.ts'
+import { useViewText } from '../kit/use-view-text.ts'
+import { stageLines } from './stage-lines.ts'
+import { apiServerText } from './text.ts'
+
+type StageStationProps = {
+  readonly stage: RequestStage
+  readonly request: ApiRequest | undefined
+  /** Makes the title a button that selects this component. */
+  readonly component?: string | undefined
+}
+
+const tones: Readonly<Record<StageResult, Tone | undefined>> = {
+  passed: 'good',
+  rejected: 'bad',
+  pending: 'waiting',
+  skipped: 'neutral',
+  unreached: undefined,
+}
+
+export function boxAnchor(stage: RequestStage): string {
+  return `${stage} box`
+}
+
+/** One stage: a sign on the request's path, whose anchor is the stage's name, and what the stage found. */
+export function StageStation({ stage, request, component }: StageStationProps): ReactNode {
+  const text = useViewText(apiServerText)
+  const result = request?.stages[stage] ?? 'unreached'
+  const tone = tones[result]
+  const [finding, ...details] = request ? stageLines(stage, request, text) : [text.questions[stage]]
+  return (
+    <div data-anchor={boxAnchor(stage)} className={`apiserver-stage is-${result} is-${stage}`}>
+      <span data-anchor={stage} className="apiserver-sign">
+        {tone && <Status tone={tone} />}
+      </span>
+      {component ? (
+        <ComponentTitle id={component}>{text.stages[stage]}</ComponentTitle>
+      ) : (
+        <strong className="apiserver-title">{text.stages[stage]}</strong>
+      )}
+      {(result === 'passed' || result === 'rejected') && <span className="sr-only">{text.results[result]}</span>}
+      <p className="apiserver-lines" title={[finding, ...details].join('\n')}>
+        <b>{finding}</b>
+        {details.map((detail) => (
+          <span key={detail}> {detail}</span>
+        ))}
+      </p>
+    </div>
+  )
+}
+
+function ComponentTitle({ id, children }: { readonly id: string; readonly children: ReactNode }) {
+  return (
+    <button type="button" className="apiserver-title" {...useTarget({ type: 'component', id })}>
+      {children}
+    </button>
+  )
+}

@@ -1,0 +1,102 @@
+// etcd. From left to right: who leads, what each member's log holds, and the keys that the committed entries add up to.
+import type { ReactNode } from 'react'
+import type { EtcdModel } from '../../../../workers/contract/view-models/etcd.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import { useStage } from '../kit/stage.tsx'
+import { Status } from '../kit/status.tsx'
+import type { Size } from '../kit/use-size.ts'
+import { useViewText } from '../kit/use-view-text.ts'
+import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
+import { MemberLogs } from './member-logs.tsx'
+import { MemberRing, RingWires } from './member-ring.tsx'
+import { RegistryCard } from './registry-card.tsx'
+import { etcdText } from './text.ts'
+import './etcd.css'
+
+export const etcdView: ViewDefinition<'etcd'> = { Body: EtcdBody }
+
+type EtcdLayout = {
+  /** The logs go below the ring and the tree, for a phone. */
+  readonly isStacked: boolean
+  /** A member takes one line instead of two. */
+  readonly isDense: boolean
+  /** Legends are left out. */
+  readonly isLow: boolean
+  readonly ringWidth: number
+  /** 0 if there is no room for the tree. */
+  readonly treeWidth: number
+  readonly columns: number
+  readonly maxDirectories: number
+}
+
+const heights = {
+  summary: 34,
+  stackedSummary: 56,
+  stackedRing: 124,
+  legend: 22,
+  member: 52,
+  treeFrame: 92,
+  directory: 18,
+}
+const entryWidth = 20
+
+function EtcdBody({ model }: ViewProps<'etcd'>): ReactNode {
+  const { members, registry, keys } = model
+  const layout = layOut(useStage(), members.length, registry !== undefined)
+  const { isStacked, isDense, isLow, ringWidth, treeWidth } = layout
+  const gridTemplateColumns = isStacked
+    ? `minmax(0, 1fr) ${treeWidth}px`
+    : `${ringWidth}px minmax(0, 1fr) ${treeWidth ? `${treeWidth}px` : ''}`
+  return (
+    <div
+      className={classNames('etcd', isStacked && 'is-stacked', isDense && 'is-dense', isLow && 'is-low')}
+      style={{ gridTemplateColumns }}
+    >
+      <Summary model={model} />
+      <MemberRing model={model} />
+      <MemberLogs members={members} columns={layout.columns} />
+      {registry && treeWidth > 0 && (
+        <RegistryCard registry={registry} keys={keys} maxDirectories={layout.maxDirectories} />
+      )}
+      <RingWires model={model} />
+    </div>
+  )
+}
+
+function Summary({ model: { members, voters, quorum, available, leader } }: { readonly model: EtcdModel }) {
+  const text = useViewText(etcdText)
+  const leading = members.find(({ id }) => id === leader)
+  const candidate = members.find(({ role, isPartitioned }) => role.endsWith('candidate') && !isPartitioned)
+  const sentence = (): string => {
+    if (voters === 1 && members.length === 1) return available === 1 ? text.alone : text.aloneStopped
+    if (available < quorum) return text.noQuorum(quorum)
+    if (leading) return text.leads(leading.name, leading.term, quorum)
+    return candidate ? text.electing(candidate.name, quorum) : text.timingOut
+  }
+  return (
+    <p className="etcd-summary">
+      <Status tone={available < quorum ? 'bad' : leading && available >= voters ? 'good' : 'waiting'}>
+        {text.available(available, voters)}
+      </Status>{' '}
+      {sentence()}
+    </p>
+  )
+}
+
+function layOut({ width, height }: Size, members: number, hasTree: boolean): EtcdLayout {
+  const isStacked = width < 560 && height >= 300
+  const room = height - (isStacked ? heights.stackedSummary + heights.stackedRing : heights.summary)
+  const isDense = members * heights.member > room - (isStacked ? 0 : heights.legend)
+  const memberHeight = isDense ? heights.member / 2 : heights.member
+  const isLow = members * memberHeight + heights.legend > room || height < 210
+  const ringWidth = width >= 800 ? 220 : width >= 560 ? 180 : 140
+  const treeWidth = !hasTree ? 0 : isStacked ? 184 : width >= 800 ? 210 : width >= 700 ? 184 : 0
+  const logsWidth = isStacked ? width - 16 : width - ringWidth - treeWidth - 52
+  // Beside the entries: the commit index, or in one line the badge, the term and the buttons.
+  const columns = Math.max(4, Math.min(16, Math.floor((logsWidth - (isDense ? 140 : 84)) / entryWidth)))
+  const treeHeight = isStacked
+    ? heights.stackedRing + room - members * memberHeight - (isLow ? 0 : heights.legend)
+    : room
+  const maxDirectories = Math.max(1, Math.min(10, Math.floor((treeHeight - heights.treeFrame) / heights.directory)))
+  return { isStacked, isDense, isLow, ringWidth, treeWidth, columns, maxDirectories }
+}

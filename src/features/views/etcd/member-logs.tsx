@@ -1,0 +1,109 @@
+// One row for each member. An index has the same column in every row, so a missing entry is a gap.
+import { Plug, Power, Unplug } from 'lucide-react'
+import type { CSSProperties, ReactNode } from 'react'
+import type { RaftMember } from '../../../../workers/contract/view-models/etcd.ts'
+import { partition, performFault, power } from '../../../bridge/faults.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import { IconButton } from '../../../ui/icon-button.tsx'
+import { hueClass } from '../kit/card.tsx'
+import { useRunCommand } from '../kit/command.tsx'
+import { Status } from '../kit/status.tsx'
+import { useTarget } from '../kit/use-target.ts'
+import { useViewText } from '../kit/use-view-text.ts'
+import { MemberBadge } from './member-ring.tsx'
+import { etcdText } from './text.ts'
+
+type MemberLogsProps = { readonly members: readonly RaftMember[]; readonly columns: number }
+
+export function MemberLogs({ members, columns }: MemberLogsProps): ReactNode {
+  const text = useViewText(etcdText)
+  const first = Math.max(1, Math.max(...members.map(({ lastIndex }) => lastIndex)) - columns + 1)
+  const indexes = Array.from({ length: columns }, (_, column) => first + column)
+  return (
+    <div className="etcd-logs" style={{ '--columns': columns } as CSSProperties}>
+      <p className="etcd-legend">
+        <strong>{text.logs}</strong>
+        <i className="etcd-entry is-committed" /> {text.committed} <i className="etcd-entry" /> {text.uncommitted}
+        <span>{text.numbers}</span>
+      </p>
+      <ul>
+        {members.map((member) => (
+          <MemberRow key={member.id} member={member} members={members} indexes={indexes} />
+        ))}
+      </ul>
+    </div>
+  )
+}
+
+type RowProps = {
+  readonly member: RaftMember
+  readonly members: readonly RaftMember[]
+  readonly indexes: readonly number[]
+}
+
+function MemberRow({ member, members, indexes }: RowProps) {
+  const text = useViewText(etcdText)
+  const { id, name, role, term, vote, isPartitioned, commitIndex, lastIndex, terms } = member
+  const votedFor = members.findIndex((one) => one.name === vote) + 1
+  const isBehind = lastIndex > 0 && lastIndex < (indexes[0] ?? 0)
+  return (
+    <li className="etcd-member">
+      <button type="button" className="etcd-name" title={name} {...useTarget({ type: 'component', id })}>
+        <MemberBadge member={member} number={members.indexOf(member) + 1} />
+        <strong>{name}</strong>
+        <span className="sr-only">{text.roles[role]}</span>
+      </button>
+      <span className="etcd-facts view-note">
+        <span>{text.term(term)}</span>
+        {role === 'stopped' || isPartitioned ? (
+          <Status tone="bad">{role === 'stopped' ? text.roles.stopped : text.disconnected}</Status>
+        ) : (
+          votedFor > 0 && members.length > 1 && <span>{text.voted(`#${votedFor}`)}</span>
+        )}
+      </span>
+      <div className="etcd-log" role="img" aria-label={text.log(name, lastIndex, commitIndex)}>
+        {isBehind ? (
+          <span className="view-note">← {text.behind((indexes.at(-1) ?? 0) - lastIndex)}</span>
+        ) : (
+          indexes.map((index) => {
+            if (index > lastIndex) return <i key={index} className="etcd-entry is-missing" />
+            const entryTerm = terms.at(index - lastIndex - 1) ?? 0
+            return (
+              <i
+                key={index}
+                className={classNames('etcd-entry', hueClass(entryTerm), index <= commitIndex && 'is-committed')}
+                title={entryTerm > 0 ? text.entry(index, entryTerm) : undefined}
+              >
+                {entryTerm || ''}
+              </i>
+            )
+          })
+        )}
+      </div>
+      <span className="etcd-commit view-note">{text.commitIndex(commitIndex)}</span>
+      <MemberFaults member={member} />
+    </li>
+  )
+}
+
+/** These need no confirmation, because the same button undoes them. */
+function MemberFaults({ member: { machine, isPoweredOn, isPartitioned } }: { readonly member: RaftMember }) {
+  const text = useViewText(etcdText)
+  if (!useRunCommand() || isPoweredOn === undefined) return null
+  return (
+    <span className="etcd-faults">
+      <IconButton
+        size="small"
+        label={(isPartitioned ? text.reconnect : text.disconnect)(machine)}
+        icon={isPartitioned ? <Plug /> : <Unplug />}
+        onClick={() => void performFault(partition(machine, isPartitioned ? 'none' : 'both', true))}
+      />
+      <IconButton
+        size="small"
+        label={(isPoweredOn ? text.powerOff : text.powerOn)(machine)}
+        icon={<Power />}
+        onClick={() => void performFault(power(machine, true, !isPoweredOn))}
+      />
+    </span>
+  )
+}

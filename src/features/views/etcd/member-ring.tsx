@@ -1,0 +1,104 @@
+// The members on a circle, with the connections and messages between them.
+import { Crown } from 'lucide-react'
+import type { ReactNode } from 'react'
+import type { EtcdModel, RaftMember, RaftMessageView } from '../../../../workers/contract/view-models/etcd.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import type { Link, Point } from '../kit/route.ts'
+import { useViewText } from '../kit/use-view-text.ts'
+import { type Message, type Wire, Wires } from '../kit/wires.tsx'
+import { etcdText } from './text.ts'
+
+const client = 'client'
+const messageKinds: Readonly<Record<RaftMessageView['type'], Message['kind']>> = {
+  request: 'plain',
+  accepted: 'success',
+  rejected: 'failure',
+  lost: 'failure',
+}
+
+export function MemberRing({ model }: { readonly model: EtcdModel }): ReactNode {
+  const text = useViewText(etcdText)
+  const { members, registry } = model
+  const points = ringPoints(members.length)
+  return (
+    <div className="etcd-ring" aria-hidden="true">
+      <div className="etcd-ring-area">
+        {members.length === 1 && (
+          <i data-anchor={client} className="etcd-point" style={{ left: '50%', top: 0 }}>
+            <span className="etcd-client">{registry ? 'kube-apiserver' : text.clients}</span>
+          </i>
+        )}
+        {members.map((member, index) => {
+          const { x = 0, y = 0 } = points[index] ?? {}
+          return (
+            <i
+              key={member.id}
+              data-anchor={member.id}
+              className={classNames('etcd-point', y < 0.5 && 'is-upper')}
+              style={{ left: `${100 * x}%`, top: `${100 * y}%` }}
+            >
+              <MemberBadge member={member} number={index + 1} />
+              <span className={`etcd-role is-${member.role}`}>
+                {member.role === 'leader' && <Crown />}
+                {text.roles[member.role]}
+              </span>
+            </i>
+          )
+        })}
+      </div>
+      <p className="etcd-legend">
+        <i className="etcd-dot" /> {text.request} <i className="etcd-dot is-accepted" /> {text.accepted}
+      </p>
+    </div>
+  )
+}
+
+export function MemberBadge({ member, number }: { readonly member: RaftMember; readonly number: number }): ReactNode {
+  return <span className={classNames('etcd-badge', `is-${member.role}`)}>{number}</span>
+}
+
+export function RingWires({ model: { members, messages } }: { readonly model: EtcdModel }): ReactNode {
+  const points = ringPoints(members.length)
+  const pointOf = (id: string): Point => points[members.findIndex((one) => one.id === id)] ?? { x: 0.5, y: 0 }
+  // A link that leaves and enters on the same side is an arc. It bends away from the center of the ring.
+  const link = (from: string, to: string): Link => {
+    if (from === '') return { from: client, fromSide: 'bottom', to }
+    const [a, b] = [pointOf(from), pointOf(to)]
+    const isLevel = Math.abs(a.y - b.y) < 0.01
+    const side = isLevel ? (a.y < 0.5 ? 'top' : 'bottom') : a.x + b.x < 1 ? 'left' : 'right'
+    return { from, fromSide: side, to, toSide: side }
+  }
+  const [first] = members
+  const wires: readonly Wire[] =
+    first && members.length === 1
+      ? [{ ...link('', first.id), kind: first.role === 'stopped' ? 'broken' : 'flow' }]
+      : members.flatMap((a, index) =>
+          members.slice(index + 1).map((b) => ({ ...link(a.id, b.id), kind: wireKind(a, b) })),
+        )
+  return (
+    <Wires
+      wires={wires}
+      messages={messages.map(({ id, atMs, from, to, type }) => ({
+        id,
+        atMs,
+        route: [link(from, to)],
+        kind: messageKinds[type],
+      }))}
+    />
+  )
+}
+
+function wireKind(a: RaftMember, b: RaftMember): Wire['kind'] {
+  if (a.role === 'stopped' || b.role === 'stopped') return 'idle'
+  if (a.isPartitioned || b.isPartitioned) return 'broken'
+  return a.role === 'leader' || b.role === 'leader' ? 'flow' : 'idle'
+}
+
+/** Clockwise from the top, stretched to fill the unit square. A single member sits below its client. */
+function ringPoints(count: number): readonly Point[] {
+  if (count === 1) return [{ x: 0.5, y: 1 }]
+  const angles = Array.from({ length: count }, (_, index) => (2 * Math.PI * index) / count)
+  const width = Math.max(0.5, ...angles.map(Math.sin))
+  const height = Math.max(...angles.map((angle) => 1 - Math.cos(angle)))
+  return angles.map((angle) => ({ x: 0.5 + Math.sin(angle) / width / 2, y: (1 - Math.cos(angle)) / height }))
+}

@@ -1,0 +1,48 @@
+import type { ReactNode } from 'react'
+import type { Registry } from '../../../../workers/contract/view-models/etcd.ts'
+import { Card } from '../kit/card.tsx'
+import { kitText } from '../kit/text.ts'
+import { useViewText } from '../kit/use-view-text.ts'
+import { etcdText } from './text.ts'
+
+type RegistryCardProps = {
+  readonly registry: Registry
+  readonly keys: number
+  readonly maxDirectories: number
+}
+
+/** The key tree, with the directory of the latest write open. */
+export function RegistryCard({
+  registry: { directories, latest },
+  keys,
+  maxDirectories,
+}: RegistryCardProps): ReactNode {
+  const text = useViewText(etcdText)
+  const { more } = useViewText(kitText)
+  const shown = directories.slice(0, maxDirectories).sort((a, b) => a.name.localeCompare(b.name))
+  return (
+    <Card
+      anchor="registry"
+      className="etcd-registry"
+      name="/registry"
+      aside={<span className="view-note">{text.keys(keys)}</span>}
+    >
+      <ul>
+        {shown.map((directory) => (
+          <li key={directory.name}>
+            <p>
+              <code title={directory.name}>{directory.name}/</code> <span className="view-note">{directory.count}</span>
+            </p>
+            {directory === directories[0] && (
+              <div className="etcd-latest" title={`${text.latest}: /registry/${directory.name}/${latest.key}`}>
+                <span className="sr-only">{text.latest}: </span>
+                <code>{latest.key}</code> <span>{text.written(text.verbs[latest.verb], latest.revision)}</span>
+              </div>
+            )}
+          </li>
+        ))}
+        {directories.length > shown.length && <li className="view-note">{more(directories.length - shown.length)}</li>}
+      </ul>
+    </Card>
+  )
+}

@@ -1,0 +1,85 @@
+import { beforeAll, expect, it } from 'vitest'
+import type { ApiRequest, ApiServerModel } from '../../../contract/view-models/apiserver.ts'
+import { TestRun } from '../../saved/testing/test-run.ts'
+
+let run: TestRun
+beforeAll(async () => {
+  run = await TestRun.start(1)
+  await run.sh('kubectl wait --for=condition=Ready nodes --all --timeout=120s')
+}, 120_000)
+
+async function shown() {
+  const { content } = await run.api.view({ type: 'apiserver', subject: '' })
+  return (content?.model as ApiServerModel | undefined)?.request as ApiRequest
+}
+
+async function requestOf(line: string) {
+  await run.sh(`${line}; sleep 2`)
+  return shown()
+}
+
+const signs = { passed: '+', rejected: 'x', pending: '?', skipped: '-', unreached: '.' }
+const path = ({ stages }: ApiRequest) =>
+  Object.values(stages)
+    .map((result) => signs[result])
+    .join('')
+
+it('follows a write through admission and etcd to its watchers, also after a rewind', async () => {
+  const created = await requestOf('kubectl run web --image=nginx; kubectl get pods')
+  const atMs = run.frame.headMs
+  expect(path(created)).toBe('+++++++')
+  expect(created).toMatchObject({
+    verb: 'create',
+    name: 'web',
+    caller: 'kubernetes-admin',
+    permission: { binding: 'ClusterRoleBinding kubeadm:cluster-admins', role: 'ClusterRole cluster-admin' },
+    write: { key: '/registry/pods/default/web' },
+    response: { status: 201 },
+  })
+  expect(created.mutations).toContainEqual({ plugin: 'DefaultTolerationSeconds', fields: ['tolerations'] })
+  expect(created.watchers).toContainEqual({ program: 'kube-scheduler', count: 1 })
+
+  expect((await requestOf('kubectl get nodes')).resource).toBe('nodes')
+  const { headMs } = run.frame
+  await run.api.seek(atMs)
+  expect(await shown()).toEqual(created)
+  await run.api.seek(headMs)
+})
+
+it.each([
+  ['kubectl describe pod web', '++---+-', { resource: 'pods' }],
+  ['kubectl get pod absent', '++---x.', { response: { status: 404 } }],
+  ['kubectl get pods --as=jane', '+x.....', { caller: 'kubernetes-admin', user: 'jane', resource: 'pods' }],
+  [
+    'kubectl get pods --kubeconfig=/dev/null --token=wrong --insecure-skip-tls-verify -s $(kubectl config view -o jsonpath={..server})',
+    'x......',
+    { credential: 'token' },
+  ],
+  ['kubectl run a --image=nginx -n absent', '++x....', { deniedBy: 'NamespaceLifecycle' }],
+  ['kubectl run A --image=nginx', '+++x...', { invalidFields: expect.arrayContaining(['metadata.name']) }],
+  ['kubectl run web --image=nginx', '+++++x.', { response: { reason: 'AlreadyExists' } }],
+  ['kubectl run a --image=nginx --dry-run=server', '+++++--', { isDryRun: true }],
+  ['kubectl expose pod web --port=80', '+++++++', { write: { key: '/registry/services/specs/default/web' } }],
+  ['kubectl delete pod web', '++--+++', { verb: 'delete' }],
+  [
+    'kubectl label ns default pod-security.kubernetes.io/enforce=restricted; kubectl run a --image=nginx',
+    '++++x..',
+    { deniedBy: 'PodSecurity' },
+  ],
+])('%s takes the path %s', async (line, expected, facts) => {
+  const request = await requestOf(line)
+  expect(request).toMatchObject(facts)
+  expect(path(request)).toBe(expected)
+})
+
+it('names the rule that allowed a request, even after its binding is deleted', async () => {
+  await run.sh(`kubectl create role admin --verb=delete --resource=rolebindings
+    kubectl create rolebinding jane --role=admin --user=jane`)
+  expect((await requestOf('kubectl delete rolebinding jane --as=jane --wait=false')).permission).toEqual({
+    type: 'rbac',
+    binding: 'RoleBinding jane',
+    role: 'Role admin',
+    verbs: ['delete'],
+    resources: ['rolebindings'],
+  })
+})

@@ -1,0 +1,47 @@
+import { beforeAll, expect, it } from 'vitest'
+import type { EtcdModel } from '../../../contract/view-models/etcd.ts'
+import { TestRun } from '../../saved/testing/test-run.ts'
+
+let run: TestRun
+beforeAll(async () => {
+  run = await TestRun.start(1, 'stacked')
+  await run.sh('kubectl wait --for=condition=Ready nodes --all --timeout=120s; sleep 30')
+}, 120_000)
+
+async function model() {
+  return (await run.api.view({ type: 'etcd', subject: '' })).content?.model as EtcdModel
+}
+
+async function partition(machine: string, cut: boolean) {
+  await run.api.submit({ type: 'chaos', fault: { type: 'partition', machine, direction: 'both', cut } })
+  await run.sh('sleep 8')
+}
+
+it('shows the latest write under its key, including a deletion', async () => {
+  await run.sh('kubectl create secret generic token; sleep 0.1')
+  expect((await model()).registry?.latest).toMatchObject({ key: 'default/token', verb: 'created' })
+  await run.sh('kubectl delete secret token; sleep 0.1')
+  const { registry } = await model()
+  expect(registry?.latest).toMatchObject({ key: 'default/token', verb: 'deleted' })
+  expect(registry?.directories[0]?.name).toBe('secrets')
+  expect(registry?.directories).toContainEqual({ name: 'minions', count: 4 })
+})
+
+it('shows an election after the leader is partitioned, and the loss of quorum after the next one is', async () => {
+  const before = await model()
+  expect(before).toMatchObject({ voters: 3, quorum: 2, available: 3 })
+  const leaderOf = ({ members, leader }: EtcdModel) => members.find(({ id }) => id === leader)
+  const { machine = '', id, term = 0 } = leaderOf(before) ?? {}
+  expect(before.messages.some(({ from, type }) => from === id && type === 'request')).toBe(true)
+
+  await partition(machine, true)
+  const after = await model()
+  const next = leaderOf(after)
+  expect(next?.term).toBeGreaterThan(term)
+  expect(after.members.filter(({ vote }) => vote === next?.name)).toHaveLength(2)
+  expect(after.members.find((one) => one.id === id)?.commitIndex).toBeLessThan(next?.commitIndex ?? 0)
+
+  await partition(next?.machine ?? '', true)
+  const lost = await model()
+  expect([lost.available, lost.leader]).toEqual([1, undefined])
+})
