@@ -41,7 +41,12 @@ function ApiServerBody({ model, atMs }: ViewProps<'apiserver'>): ReactNode {
   const messages: readonly Message[] = request ? [{ id: request.id, atMs: request.atMs, route: travelled, kind }] : []
   return (
     <div
-      className={classNames('apiserver', `is-${arrangement}`, isLow && 'is-low')}
+      className={classNames(
+        'apiserver',
+        `is-${arrangement}`,
+        isLow && 'is-low',
+        arrangement === 'rows' && lines >= 8 && 'is-tall',
+      )}
       style={{ '--lines': lines } as CSSProperties}
     >
       <ExchangeCards request={request} stop={stop} atMs={atMs} />
@@ -71,12 +76,12 @@ function ApiServerBody({ model, atMs }: ViewProps<'apiserver'>): ReactNode {
 
 /** `lines` is the number of text lines that a stage has room for. The constants are the heights of everything else. */
 function layOut({ width, height }: Size): { arrangement: Arrangement; lines: number; isLow: boolean } {
-  const linesIn = (room: number): number => Math.max(1, Math.min(7, Math.floor(room / lineHeight)))
+  const linesIn = (room: number): number => Math.max(1, Math.floor(room / lineHeight))
   if (width < 680) {
     const isLow = height < 320
-    return { arrangement: 'list', isLow, lines: isLow ? 1 : linesIn((height - 160) / stages.length) }
+    return { arrangement: 'list', isLow, lines: isLow ? 1 : Math.min(3, linesIn((height - 132) / stages.length - 3)) }
   }
-  if (height >= 276) return { arrangement: 'rows', isLow: false, lines: linesIn(height - 214) }
+  if (height >= 290) return { arrangement: 'rows', isLow: false, lines: linesIn(height - 230) }
   const isLow = height < 210
   return { arrangement: 'line', isLow, lines: linesIn(height - (isLow ? 108 : 146)) }
 }

@@ -42,7 +42,7 @@ export function ExchangeCards({ request, stop, atMs }: ExchangeCardsProps): Reac
       <Card
         anchor={requestAnchor}
         className="apiserver-request"
-        kind={client}
+        kind={text.asks(client)}
         name={`${verb} ${resource} ${name}`.trim()}
         aside={<span className="view-note">{text.ago(Math.floor((atMs - request.atMs) / 1000))}</span>}
       >

@@ -26,8 +26,8 @@ export function stageLines(stage: RequestStage, request: ApiRequest, text: Text)
       if (isRejected) return [text.deniedBy(deniedBy)]
       if (mutations.length === 0) return [text.noChanges]
       return [
-        mutations.map(({ plugin }) => plugin).join(', '),
-        text.sets(mutations.flatMap(({ fields }) => fields).join(', ')),
+        text.changedBy(mutations.length),
+        ...mutations.map(({ plugin, fields }) => `${plugin}: ${fields.join(', ')}`),
       ]
     case 'validation':
       return isRejected ? [text.invalid, ...request.invalidFields] : [text.valid]

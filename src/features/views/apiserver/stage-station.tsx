@@ -42,6 +42,7 @@ export function StageStation({ stage, request, component }: StageStationProps): 
         <strong className="apiserver-title">{text.stages[stage]}</strong>
       )}
       {(result === 'passed' || result === 'rejected') && <span className="sr-only">{text.results[result]}</span>}
+      {request && <p className="apiserver-question">{text.questions[stage]}</p>}
       <p className="apiserver-lines" title={[finding, ...details].join('\n')}>
         <b>{finding}</b>
         {details.map((detail) => (

@@ -1,5 +1,5 @@
 // etcd. From left to right: who leads, what each member's log holds, and the keys that the committed entries add up to.
-import type { ReactNode } from 'react'
+import type { CSSProperties, ReactNode } from 'react'
 import type { EtcdModel } from '../../../../workers/contract/view-models/etcd.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { useStage } from '../kit/stage.tsx'
@@ -25,6 +25,7 @@ type EtcdLayout = {
   readonly ringWidth: number
   /** 0 if there is no room for the tree. */
   readonly treeWidth: number
+  readonly memberGap: number
   readonly columns: number
   readonly maxDirectories: number
 }
@@ -42,7 +43,8 @@ const entryWidth = 20
 
 function EtcdBody({ model }: ViewProps<'etcd'>): ReactNode {
   const { members, registry, keys } = model
-  const layout = layOut(useStage(), members.length, registry !== undefined)
+  const stage = useStage()
+  const layout = layOut(stage, members.length, registry !== undefined)
   const { isStacked, isDense, isLow, ringWidth, treeWidth } = layout
   const gridTemplateColumns = isStacked
     ? `minmax(0, 1fr) ${treeWidth}px`
@@ -50,7 +52,7 @@ function EtcdBody({ model }: ViewProps<'etcd'>): ReactNode {
   return (
     <div
       className={classNames('etcd', isStacked && 'is-stacked', isDense && 'is-dense', isLow && 'is-low')}
-      style={{ gridTemplateColumns }}
+      style={{ gridTemplateColumns, height: stage.height, '--member-gap': `${layout.memberGap}px` } as CSSProperties}
     >
       <Summary model={model} />
       <MemberRing model={model} />
@@ -98,5 +100,7 @@ function layOut({ width, height }: Size, members: number, hasTree: boolean): Etc
     ? heights.stackedRing + room - members * memberHeight - (isLow ? 0 : heights.legend)
     : room
   const maxDirectories = Math.max(1, Math.min(10, Math.floor((treeHeight - heights.treeFrame) / heights.directory)))
-  return { isStacked, isDense, isLow, ringWidth, treeWidth, columns, maxDirectories }
+  const spare = (room - heights.legend) / members - heights.member
+  const memberGap = isStacked ? 6 : Math.max(6, Math.min(20, Math.floor(spare)))
+  return { isStacked, isDense, isLow, ringWidth, treeWidth, memberGap, columns, maxDirectories }
 }
