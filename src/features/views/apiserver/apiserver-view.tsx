@@ -83,7 +83,7 @@ function layOut({ width, height }: Size): { arrangement: Arrangement; lines: num
   }
   if (height >= 290) return { arrangement: 'rows', isLow: false, lines: linesIn(height - 230) }
   const isLow = height < 210
-  return { arrangement: 'line', isLow, lines: linesIn(height - (isLow ? 108 : 146)) }
+  return { arrangement: 'line', isLow, lines: linesIn(height - (isLow ? 114 : 150)) }
 }
 
 /** The path from the previous stage, or the client, to the stage at `index`. */

@@ -83,7 +83,7 @@ export const apiServerText: ViewTexts<typeof en> = {
       authentication: '누구인가요?',
       authorization: '권한이 있나요?',
       mutation: '추가할 것이 있나요?',
-      validation: '올바른 오브젝트인가요?',
+      validation: '형식이 맞나요?',
       admission: '정책에 맞나요?',
       etcd: '오브젝트를 저장합니다.',
       watchers: '변경 알림을 받습니다.',

@@ -32,6 +32,7 @@ type EtcdLayout = {
 
 const heights = {
   summary: 34,
+  body: 310,
   stackedSummary: 56,
   stackedRing: 124,
   legend: 22,
@@ -52,7 +53,7 @@ function EtcdBody({ model }: ViewProps<'etcd'>): ReactNode {
   return (
     <div
       className={classNames('etcd', isStacked && 'is-stacked', isDense && 'is-dense', isLow && 'is-low')}
-      style={{ gridTemplateColumns, height: stage.height, '--member-gap': `${layout.memberGap}px` } as CSSProperties}
+      style={{ gridTemplateColumns, height: stage.height, '--ring-width': `${ringWidth}px`, '--member-gap': `${layout.memberGap}px` } as CSSProperties}
     >
       <Summary model={model} />
       <MemberRing model={model} />
@@ -91,7 +92,7 @@ function layOut({ width, height }: Size, members: number, hasTree: boolean): Etc
   const isDense = members * heights.member > room - (isStacked ? 0 : heights.legend)
   const memberHeight = isDense ? heights.member / 2 : heights.member
   const isLow = members * memberHeight + heights.legend > room || height < 210
-  const ringWidth = width >= 800 ? 220 : width >= 560 ? 180 : 140
+  const ringWidth = width >= 800 ? 220 : width >= 560 || isStacked ? 180 : 140
   const treeWidth = !hasTree ? 0 : isStacked ? 184 : width >= 800 ? 210 : width >= 700 ? 184 : 0
   const logsWidth = isStacked ? width - 16 : width - ringWidth - treeWidth - 52
   // Beside the entries: the commit index, or in one line the badge, the term and the buttons.
@@ -100,7 +101,7 @@ function layOut({ width, height }: Size, members: number, hasTree: boolean): Etc
     ? heights.stackedRing + room - members * memberHeight - (isLow ? 0 : heights.legend)
     : room
   const maxDirectories = Math.max(1, Math.min(10, Math.floor((treeHeight - heights.treeFrame) / heights.directory)))
-  const spare = (room - heights.legend) / members - heights.member
+  const spare = (Math.min(room, heights.body) - heights.legend) / members - heights.member
   const memberGap = isStacked ? 6 : Math.max(6, Math.min(20, Math.floor(spare)))
   return { isStacked, isDense, isLow, ringWidth, treeWidth, memberGap, columns, maxDirectories }
 }

@@ -21,7 +21,7 @@ export function MemberRing({ model }: { readonly model: EtcdModel }): ReactNode 
   const { members, registry } = model
   const points = ringPoints(members.length)
   return (
-    <div className="etcd-ring" aria-hidden="true">
+    <div className={classNames('etcd-ring', members.length > 3 && 'is-crowded')} aria-hidden="true">
       <div className="etcd-ring-area">
         {members.length === 1 && (
           <i data-anchor={client} className="etcd-point" style={{ left: '50%', top: 0 }}>
@@ -57,7 +57,7 @@ export function MemberBadge({ member, number }: { readonly member: RaftMember; r
   return <span className={classNames('etcd-badge', `is-${member.role}`)}>{number}</span>
 }
 
-export function RingWires({ model: { members, messages } }: { readonly model: EtcdModel }): ReactNode {
+export function RingWires({ model: { members, messages, leader } }: { readonly model: EtcdModel }): ReactNode {
   const points = ringPoints(members.length)
   const pointOf = (id: string): Point => points[members.findIndex((one) => one.id === id)] ?? { x: 0.5, y: 0 }
   // A link that leaves and enters on the same side is an arc. It bends away from the center of the ring.
@@ -75,9 +75,10 @@ export function RingWires({ model: { members, messages } }: { readonly model: Et
       : members.flatMap((a, index) =>
           members.slice(index + 1).map((b) => ({ ...link(a.id, b.id), kind: wireKind(a, b) })),
         )
+  // Followers exchange messages only in an election, and in a larger ring their wires would hide the leader's.
   return (
     <Wires
-      wires={wires}
+      wires={members.length > 3 && leader ? wires.filter(({ from, to }) => from === leader || to === leader) : wires}
       messages={messages.map(({ id, atMs, from, to, type }) => ({
         id,
         atMs,

@@ -27,6 +27,18 @@ it('shows the latest write under its key, including a deletion', async () => {
   expect(registry?.directories).toContainEqual({ name: 'minions', count: 4 })
 })
 
+it('shows every entry as committed between writes', async () => {
+  const { headMs } = run.frame
+  let settled = 0
+  for (let step = 1; step <= 10; step++) {
+    await run.api.seek(headMs - step * 737)
+    if ((await model()).members.every(({ commitIndex, lastIndex }) => commitIndex === lastIndex)) settled++
+  }
+  await run.api.seek(headMs)
+  // A commit takes milliseconds, and an idle cluster writes a few times a second.
+  expect(settled).toBeGreaterThanOrEqual(9)
+})
+
 it('shows an election after the leader is partitioned, and the loss of quorum after the next one is', async () => {
   const before = await model()
   expect(before).toMatchObject({ voters: 3, quorum: 2, available: 3 })
