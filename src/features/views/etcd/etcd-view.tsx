@@ -53,7 +53,14 @@ function EtcdBody({ model }: ViewProps<'etcd'>): ReactNode {
   return (
     <div
       className={classNames('etcd', isStacked && 'is-stacked', isDense && 'is-dense', isLow && 'is-low')}
-      style={{ gridTemplateColumns, height: stage.height, '--ring-width': `${ringWidth}px`, '--member-gap': `${layout.memberGap}px` } as CSSProperties}
+      style={
+        {
+          gridTemplateColumns,
+          height: stage.height,
+          '--ring-width': `${ringWidth}px`,
+          '--member-gap': `${layout.memberGap}px`,
+        } as CSSProperties
+      }
     >
       <Summary model={model} />
       <MemberRing model={model} />

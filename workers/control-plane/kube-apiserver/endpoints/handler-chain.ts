@@ -16,8 +16,8 @@ import { serveDiscovery } from './discovery.ts'
 import { mediaTypes, takesJson } from './media-types.ts'
 import { type RequestContext, toldWarnings } from './request-context.ts'
 import { isServedMethod, type RequestInfo, requestInfo } from './request-info.ts'
-import { stepReporter } from './request-steps.ts'
 import { serveResource } from './resource-handlers.ts'
+import { stepReporter } from './step-reporter.ts'
 
 const loadOpenapi = () => import('../openapi/serve-openapi.ts')
 

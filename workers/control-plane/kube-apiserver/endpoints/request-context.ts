@@ -4,7 +4,7 @@ import type { KubeApi, KubeApiRequest } from '../../../protocols/kube-api.ts'
 import type { ServerExchange } from '../../../simulation/host.ts'
 import type { Representation } from './plain-representation.ts'
 import type { RequestInfo } from './request-info.ts'
-import type { ReportStep } from './request-steps.ts'
+import type { ReportStep } from './step-reporter.ts'
 
 export type User = {
   readonly name: string

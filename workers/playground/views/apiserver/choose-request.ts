@@ -1,7 +1,8 @@
 // Finds the request that best stands for the user's latest command. One kubectl command sends several: discovery, a read
 // to see whether the object exists, the write, and then reads or a watch to wait for the result.
-import type { RequestStep, StepReport } from '../../../control-plane/kube-apiserver/endpoints/request-steps.ts'
+
 import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
+import type { RequestStep, StepReport } from '../../../protocols/request-step.ts'
 import type { TraceRecord } from '../../../simulation/trace.ts'
 import { parseRequestPath } from '../../request-path.ts'
 import type { ViewContext } from '../view-context.ts'
