@@ -1,5 +1,5 @@
 import { advance, expectViewToFit } from './views.ts'
-import { chooseMenuItem, exec, expect, test, visit } from './visit.ts'
+import { chooseMenuItem, diagram, exec, expect, test, visit } from './visit.ts'
 
 test('the API server view follows a write to its watchers, and shows where a request was denied', async ({
   page,
@@ -18,7 +18,8 @@ test('the API server view follows a write to its watchers, and shows where a req
 })
 
 test('the etcd view shows a new leader after the old one is disconnected', async ({ page, troubles: _ }) => {
-  await visit(page, { query: '&topology=stacked&view=etcd' })
+  await visit(page, { query: '&topology=stacked' })
+  await diagram(page).getByRole('button', { name: /^etcd/ }).first().dblclick()
   await exec(page, 'kubectl create configmap settings')
   const summary = page.locator('.etcd-summary')
   await expect(summary).toContainText(/3 of 3 available.*leads term/)
