@@ -8,7 +8,6 @@ import { Counters } from './counters.tsx'
 import { FaultButtons } from './fault-buttons.tsx'
 import { Facts, Head, Pages, Records } from './sections.tsx'
 
-
 type OfComponent = Extract<Inspection, { type: 'component' }>
 
 export function ComponentInspection({ inspection }: { readonly inspection: OfComponent }) {

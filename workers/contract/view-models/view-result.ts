@@ -1,8 +1,8 @@
 // The query behind the focused views: one subject at the time shown.
 import type { TrafficModel } from '../traffic.ts'
-import type { NodeModel } from './node.ts'
 import type { ApiServerModel } from './apiserver.ts'
 import type { EtcdModel } from './etcd.ts'
+import type { NodeModel } from './node.ts'
 import type { ObjectName } from './object-name.ts'
 import type { PodModel } from './pod.ts'
 import type { ServiceModel } from './service.ts'
