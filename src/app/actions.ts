@@ -185,8 +185,8 @@ const overlayActions: readonly Action[] = [
     perform: () => openOverlay('lesson-author'),
   },
   { name: 'tour', label: (text) => text.app.actionTour, group: 'help', perform: startTour },
-  { name: 'glossary', label: (text) => text.help.tabGlossary, group: 'help', perform: () => openOverlay('glossary') },
-  { name: 'help', label: (text) => text.help.action, keys: '?', group: 'help', perform: () => openOverlay('help') },
+  { name: 'glossary', label: (text) => text.app.actionGlossary, group: 'help', perform: () => openOverlay('glossary') },
+  { name: 'help', label: (text) => text.app.actionHelp, keys: '?', group: 'help', perform: () => openOverlay('help') },
   {
     name: 'preferences',
     label: (text) => text.preferences.action,

@@ -3,7 +3,6 @@ import { app } from './en/app.ts'
 import { chaos } from './en/chaos.ts'
 import { diagram } from './en/diagram.ts'
 import { editor } from './en/editor.ts'
-import { help } from './en/help.ts'
 import { inspector } from './en/inspector.ts'
 import { lessonFrame } from './en/lesson-frame.ts'
 import { machine } from './en/machine.ts'
@@ -21,7 +20,6 @@ export const en = {
   chaos,
   diagram,
   editor,
-  help,
   inspector,
   lessonFrame,
   machine,

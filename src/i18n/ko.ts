@@ -5,7 +5,6 @@ import { app } from './ko/app.ts'
 import { chaos } from './ko/chaos.ts'
 import { diagram } from './ko/diagram.ts'
 import { editor } from './ko/editor.ts'
-import { help } from './ko/help.ts'
 import { inspector } from './ko/inspector.ts'
 import { lessonFrame } from './ko/lesson-frame.ts'
 import { machine } from './ko/machine.ts'
@@ -26,7 +25,6 @@ export const ko: Messages = {
   preferences,
   palette,
   picture,
-  help,
   editor,
   chaos,
   diagram,

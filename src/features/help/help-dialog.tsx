@@ -8,6 +8,7 @@ import { keyNames } from '../../ui/key-names.ts'
 import { Tabs } from '../../ui/tabs.tsx'
 import { Glossary } from './glossary.tsx'
 import { Legend, type Signs } from './legend.tsx'
+import { useHelpText } from './use-help-text.ts'
 import './help.css'
 
 /** Shortcuts, legend, glossary, and what is simulated and what is not. */
@@ -16,7 +17,7 @@ export function HelpDialog(props: {
   readonly signs: Signs
   readonly onClose: () => void
 }) {
-  const text = useText('help')
+  const text = useHelpText()
   const app = useText('app')
   const [tab, setTab] = useState(useWorkspace.getState().overlay === 'glossary' ? 'glossary' : 'keys')
   const panels: Readonly<Record<string, () => ReactNode>> = {
@@ -47,7 +48,7 @@ export function HelpDialog(props: {
 }
 
 function Keys({ actions }: { readonly actions: readonly Action[] }) {
-  const text = useText('help')
+  const text = useHelpText()
   const groups = [
     ['time', text.groupTime],
     ['view', text.groupView],
@@ -109,7 +110,7 @@ function KeyList(props: { readonly heading: string; readonly keys: readonly (rea
 }
 
 function Truth() {
-  const text = useText('help')
+  const text = useHelpText()
   return (
     <div className="help-truth">
       <p>{text.truthIntro}</p>

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { MessageShape, PodLook } from '../../../workers/contract/views.ts'
-import { useText } from '../../i18n/text.ts'
+import { useHelpText } from './use-help-text.ts'
 
 /** How the diagram draws its signs: given by the page, which knows the diagram. */
 export type Signs = {
@@ -10,7 +10,7 @@ export type Signs = {
 
 /** What the shapes and glyphs of the diagram mean, in whole sentences. */
 export function Legend({ signs }: { readonly signs: Signs }) {
-  const text = useText('help')
+  const text = useHelpText()
   const pods: readonly (readonly [PodLook, string])[] = [
     ['pending', text.podPending],
     ['creating', text.podCreating],

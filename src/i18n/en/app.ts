@@ -49,6 +49,8 @@ export const app = {
   actionFaster: 'Faster',
   actionSlower: 'Slower',
   actionStory: 'Auto speed',
+  actionHelp: 'Help: shortcuts, legend, glossary',
+  actionGlossary: 'Glossary',
   actionClearSelection: 'Clear selection',
   actionSearch: 'Search objects',
   actionFit: 'Show the whole cluster',

@@ -7,7 +7,6 @@ export const help = {
   noTerms: 'No term matches.',
   termGroups: { components: 'Components', concepts: 'Concepts', kinds: 'Kinds of objects' },
   tabTruth: 'What is simulated',
-  action: 'Help: shortcuts, legend, glossary',
   groupTime: 'Time',
   groupView: 'View',
   groupCluster: 'Cluster',

@@ -51,6 +51,8 @@ export const app: Messages['app'] = {
   actionFaster: '더 빠르게',
   actionSlower: '더 느리게',
   actionStory: '자동 속도',
+  actionHelp: '도움말: 단축키, 범례, 용어집',
+  actionGlossary: '용어집',
   actionClearSelection: '선택 해제',
   actionSearch: '오브젝트 검색',
   actionFit: '클러스터 전체 보기',

@@ -1,6 +1,7 @@
-import type { Messages } from '../messages.ts'
+import type { help as en } from '../en/help.ts'
+import type { Translated } from '../messages.ts'
 
-export const help: Messages['help'] = {
+export const help: Translated<typeof en> = {
   title: '도움말',
   tabKeys: '단축키',
   tabLegend: '범례',
@@ -9,7 +10,6 @@ export const help: Messages['help'] = {
   noTerms: '일치하는 용어가 없습니다.',
   termGroups: { components: '컴포넌트', concepts: '개념', kinds: '오브젝트 종류' },
   tabTruth: '시뮬레이션 범위',
-  action: '도움말: 단축키, 범례, 용어집',
   groupTime: '시간',
   groupView: '보기',
   groupCluster: '클러스터',
