@@ -58,7 +58,7 @@ export async function visit(
       // Nobody comes for the first time but who is asked to.
       localStorage.setItem('wheelhouse.toured', '1')
       // A returning user, whose panels have their tabs. layout.spec.ts opens them from the menu.
-      const opened = ['steps', 'inspector', 'objects', 'chaos', 'trace', 'why', 'scheduling', 'merge']
+      const opened = ['steps', 'inspector', 'objects', 'chaos', 'trace', 'why']
       if (localStorage.getItem('wheelhouse.workspace') === null)
         localStorage.setItem('wheelhouse.workspace', JSON.stringify({ opened, isDiagramPinned: true }))
     },

@@ -1,4 +1,4 @@
-import { diagram, expect, pods, test, visit } from './visit.ts'
+import { expect, pods, test, visit } from './visit.ts'
 
 test('a pod that asks for too much: why it waits, what would help, and the help applied', async ({
   page,
@@ -29,17 +29,15 @@ test('a pod that asks for too much: why it waits, what would help, and the help 
     .click()
   await expect(page.locator('.why-step.is-linked')).not.toHaveCount(0)
 
-  // The verdict, node by node, on the machines themselves too.
-  await waiting.click()
-  await page.getByRole('region', { name: 'Bottom panels' }).getByRole('tab', { name: 'Scheduling' }).click()
-  const matrix = page.getByRole('table', { name: 'Plugin results for each node' })
-  await expect(matrix.getByRole('row', { name: /NodeResourcesFit/ })).toContainText('Insufficient cpu')
-  await page.getByRole('button', { name: 'Play in the diagram' }).click()
-  await expect(diagram(page).locator('.verdict-mark-box.is-out')).toHaveCount(4, { timeout: 15_000 })
-
-  // What would help was tried; doing it brings the pod to Running.
-  const fixes = page.getByRole('complementary', { name: 'How to make it schedulable' })
-  await fixes.getByRole('listitem').filter({ hasText: 'Request less cpu' }).getByRole('button').click()
+  // A pod without a node opens the scheduler view, and a suggested fix replaces it with one that fits.
+  await waiting.dblclick()
+  const view = page.locator('.view-pane')
+  await expect(view.locator('.scheduler-lane.is-rejected')).toHaveCount(4)
+  await expect(view.getByRole('listitem').filter({ hasText: 'worker-1' })).toContainText('Insufficient CPU: needs 4')
+  await view.getByRole('button', { name: /^Lower the CPU request/ }).click()
+  await expect(view).toContainText('This is the newest pod of its workload', { timeout: 60_000 })
+  await expect(view.locator('.scheduler-lane.is-chosen .view-pod')).toBeVisible()
+  await view.getByRole('button', { name: 'Cluster' }).click()
   await expect(pods(page, 'big', 'Pending')).toHaveCount(0, { timeout: 60_000 })
   await expect(pods(page, 'big')).toHaveCount(1, { timeout: 60_000 })
 })

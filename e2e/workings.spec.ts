@@ -1,5 +1,7 @@
 // The small exact views: how a thing comes to be as it is, reckoned by the programs that make it so.
+
 import type { Page } from '@playwright/test'
+import { expectViewToFit } from './views.ts'
 import { apply, diagram, exec, expect, openPanel, pods, replaceText, results, setSpeed, test, visit } from './visit.ts'
 
 /** Opens the page of an object's workings, found in the list of objects. */
@@ -82,20 +84,21 @@ test('what Apply makes of each field: tried first, then done, and what was chang
   await exec(page, 'kubectl label deployment hello-web tier=front')
   await page.getByRole('button', { name: 'Dry run', exact: true }).click()
   await results(page).getByRole('button', { name: 'Show how Apply merges hello-web, field by field' }).first().click()
-  const merge = page.getByRole('region', { name: 'How Apply merges your changes' })
-  await expect(merge).toContainText('Dry run: nothing was stored')
-  const replicas = merge.getByRole('row', { name: /^spec\.replicas/ })
-  await expect(replicas).toContainText('changed; previously set by kubectl (scale)')
-  await expect(merge.getByRole('row', { name: /^metadata\.labels\.tier/ })).toContainText(
-    'kept: managed by kubectl-label',
+  const merge = page.locator('[data-view="apply:deployment/hello-web"]')
+  await expect(merge).toContainText('Dry run: 1 field would change. Nothing was stored.')
+  const replicas = merge.getByRole('listitem').filter({ hasText: 'spec.replicas' })
+  await expect(replicas).toContainText('Changed: overwrites kubectl (scale)')
+  await expect(merge.getByRole('listitem').filter({ hasText: 'metadata.labels.tier' })).toContainText(
+    'Kept: managed by kubectl-label',
   )
+  await expectViewToFit(page, [/Last applied/, /Your file/, /Live/, /replicas/])
 
   // Without the number in the file it is taken out, and the default comes back.
   await replaceText(page, withoutReplicas)
   await apply(page)
   await results(page).getByRole('button', { name: 'Show how Apply merges hello-web, field by field' }).first().click()
   await expect(merge).toContainText('Applied')
-  await expect(replicas).toContainText('removed from the file: reset to the default, 1')
+  await expect(replicas).toContainText(/Result: 1.*no longer in the file, so the default returns/)
 })
 
 const withoutReplicas = `apiVersion: apps/v1

@@ -11,6 +11,8 @@ const subjects: Readonly<Record<ViewType, string>> = {
   node: 'NAME',
   apiserver: '',
   etcd: '',
+  scheduler: 'POD',
+  apply: 'KIND/NAME',
 }
 
 const objectName = /^([a-z0-9][a-z0-9.-]{0,62}\/)?[a-z0-9][a-z0-9.:-]{0,252}$/

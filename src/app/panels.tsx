@@ -2,11 +2,9 @@
 import {
   CircleHelp,
   FileCode2,
-  GitMerge,
   GraduationCap,
   List,
   ListOrdered,
-  Radar,
   ScanSearch,
   SquareTerminal,
   Waypoints,
@@ -103,21 +101,5 @@ export const panels: readonly PanelSpec[] = [
     label: (text) => text.app.panelWhy,
     icon: <CircleHelp />,
     Panel: lazy(async () => ({ default: (await import('../features/why/why-panel.tsx')).WhyPanel })),
-  },
-  {
-    name: 'scheduling',
-    dock: 'bottom',
-    label: (text) => text.app.panelScheduling,
-    icon: <Radar />,
-    Panel: lazy(async () => ({
-      default: (await import('../features/scheduling/scheduling-panel.tsx')).SchedulingPanel,
-    })),
-  },
-  {
-    name: 'merge',
-    dock: 'bottom',
-    label: (text) => text.app.panelMerge,
-    icon: <GitMerge />,
-    Panel: lazy(async () => ({ default: (await import('../features/merge/merge-panel.tsx')).MergePanel })),
   },
 ]

@@ -10,7 +10,6 @@ import type { LessonApi } from '../../workers/contract/lesson.ts'
 import type { MachineDetails, MachineQuery } from '../../workers/contract/machine-details.ts'
 import type { Speed, StepGoal } from '../../workers/contract/playback.ts'
 import type { Recording, Replayed } from '../../workers/contract/recording.ts'
-import type { SchedulingFix } from '../../workers/contract/scheduling.ts'
 import type { Target } from '../../workers/contract/target.ts'
 import type { Completion, TerminalId } from '../../workers/contract/terminal.ts'
 import type { RunOutcome, TimelineView } from '../../workers/contract/timeline.ts'
@@ -125,8 +124,6 @@ export const why = (record: number): Promise<Why> => api().why(record)
 export const tell = (record: number): Promise<CauseStep | undefined> => api().tell(record)
 export const walkthrough = (): Promise<WalkthroughView> => api().walkthrough()
 export const moveWalkthrough = (move: WalkthroughMove): Promise<boolean> => api().moveWalkthrough(move)
-export const schedulingFixes = (podUid: string): Promise<readonly SchedulingFix[] | undefined> =>
-  api().schedulingFixes(podUid)
 
 /** The run so far, or up to a moment. The whole run is available even when the worker is not. */
 export async function recording(untilMs?: number): Promise<Recording> {

@@ -8,10 +8,8 @@ import type { explanation } from './en/explanation.ts'
 import type { facts } from './en/facts.ts'
 import type { gateway } from './en/gateway.ts'
 import type { glossary } from './en/glossary.ts'
-import type { merge } from './en/merge.ts'
 import type { message } from './en/message.ts'
 import type { presenter } from './en/presenter.ts'
-import type { scheduling } from './en/scheduling.ts'
 import type { sessions } from './en/sessions.ts'
 import type { setup } from './en/setup.ts'
 import type { share } from './en/share.ts'
@@ -27,10 +25,8 @@ export type LateMessages = Translated<{
   builder: typeof builder
   embed: typeof embed
   facts: typeof facts
-  merge: typeof merge
   message: typeof message
   presenter: typeof presenter
-  scheduling: typeof scheduling
   sessions: typeof sessions
   setup: typeof setup
   share: typeof share
@@ -52,10 +48,8 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     builder: async () => (await import('./en/builder.ts')).builder,
     embed: async () => (await import('./en/embed.ts')).embed,
     facts: async () => (await import('./en/facts.ts')).facts,
-    merge: async () => (await import('./en/merge.ts')).merge,
     message: async () => (await import('./en/message.ts')).message,
     presenter: async () => (await import('./en/presenter.ts')).presenter,
-    scheduling: async () => (await import('./en/scheduling.ts')).scheduling,
     sessions: async () => (await import('./en/sessions.ts')).sessions,
     setup: async () => (await import('./en/setup.ts')).setup,
     share: async () => (await import('./en/share.ts')).share,
@@ -72,10 +66,8 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     builder: async () => (await import('./ko/builder.ts')).builder,
     embed: async () => (await import('./ko/embed.ts')).embed,
     facts: async () => (await import('./ko/facts.ts')).facts,
-    merge: async () => (await import('./ko/merge.ts')).merge,
     message: async () => (await import('./ko/message.ts')).message,
     presenter: async () => (await import('./ko/presenter.ts')).presenter,
-    scheduling: async () => (await import('./ko/scheduling.ts')).scheduling,
     sessions: async () => (await import('./ko/sessions.ts')).sessions,
     setup: async () => (await import('./ko/setup.ts')).setup,
     share: async () => (await import('./ko/share.ts')).share,

@@ -1,10 +1,7 @@
 // What is selected: one thing for the whole page, and what the diagram should look for.
 import { create } from 'zustand'
 import type { Target } from '../../workers/contract/target.ts'
-import { bottomDockSize, changeWorkspace, showPanel, useWorkspace } from './workspace.ts'
-
-/** Causes and verdicts need room to be read, in px. */
-const leastSize = 290
+import { showPanel, useWorkspace } from './workspace.ts'
 
 export type Selection = {
   readonly target: Target | undefined
@@ -56,17 +53,6 @@ export function askWhy(record: number): void {
   showPanel('bottom', 'why')
 }
 
-/** Shows how the scheduler judged the nodes for the selected pod. */
-export function openVerdict(): void {
-  showPanel('bottom', 'scheduling')
-}
-
-/** Shows what `kubectl apply` makes, or would make, of the selected thing. */
-export function openMerge(): void {
-  makeRoom()
-  showPanel('bottom', 'merge')
-}
-
 export function search(text: string): void {
   useSelection.setState({ search: text })
 }
@@ -78,11 +64,6 @@ export function point(uid: string): void {
 /** Has the pods of a group stand out. */
 export function lightGroup(group: string | undefined): void {
   useSelection.setState({ group })
-}
-
-/** Makes the lower panels at least as high as what is to be read there. */
-export function makeRoom(): void {
-  if (bottomDockSize(1) < leastSize) changeWorkspace({ bottomSize: leastSize })
 }
 
 /** A target as one string, to compare and to name things on the diagram: `object:uid`, `component:worker-1/kubelet`. */

@@ -25,6 +25,15 @@ export const controlPlaneViews: Readonly<Record<string, string>> = { 'kube-apise
 const nodeComponents = ['kubelet', 'containerd', 'kube-proxy']
 
 export function viewsOf(target: Target): readonly string[] {
+  const { objects, components } = currentCluster()
+  if (target.type === 'component' && components.get(target.id)?.name === 'kube-scheduler') return latestSchedulerView()
+  const object = target.type === 'object' ? objects.get(target.uid) : undefined
+  const scheduler = object?.pod ? [viewName('scheduler', object)] : []
+  const apply = object?.isApplied ? [applyViewName(object)] : []
+  return [...new Set([...(object?.pod?.node === '' ? scheduler : []), ...mainViews(target), ...scheduler, ...apply])]
+}
+
+function mainViews(target: Target): readonly string[] {
   const { objects, machines, components } = currentCluster()
   const machine = target.type === 'machine' ? machines.get(target.name) : undefined
   if (machine && (machine.image || machine.role === 'worker' || machine.role === 'control-plane'))
@@ -66,4 +75,17 @@ export function openViewOf(target: Target): boolean {
 
 export function viewName(type: string, { namespace, name }: Pick<ObjectView, 'namespace' | 'name'>): string {
   return `${type}:${namespace === '' || namespace === 'default' ? '' : `${namespace}/`}${name}`
+}
+
+export function applyViewName({ kind, namespace, name }: Pick<ObjectView, 'kind' | 'namespace' | 'name'>): string {
+  return viewName('apply', { namespace, name }).replace(':', `:${kind.toLowerCase()}/`)
+}
+
+/** The scheduler view of the newest pod. Static pods, which their node owns, never pass through the scheduler. */
+export function latestSchedulerView(): readonly string[] {
+  const { byPlural, objects } = currentCluster()
+  const pod = (byPlural.get('pods') ?? [])
+    .map((uid) => objects.get(uid))
+    .findLast((one) => one && objects.get(one.owner)?.kind !== 'Node')
+  return pod ? [viewName('scheduler', pod)] : []
 }

@@ -10,7 +10,6 @@ import type { Inspection } from './inspection.ts'
 import type { MachineDetails, MachineQuery } from './machine-details.ts'
 import type { Speed, StepGoal } from './playback.ts'
 import type { Recording, Replayed } from './recording.ts'
-import type { SchedulingFix } from './scheduling.ts'
 import type { Target } from './target.ts'
 import type { Completion, TerminalId } from './terminal.ts'
 import type { RunOutcome, TimelineView } from './timeline.ts'
@@ -76,11 +75,6 @@ export type ClusterApi = {
   walkthrough(): Promise<WalkthroughView>
   /** False: there is no such step, or it is older than the recorded history. */
   moveWalkthrough(move: WalkthroughMove): Promise<boolean>
-  /**
-   * What would let a pod fit that found no node: each one tried on the cluster as it is now, with all of the scheduler's
-   * filters, and told only if it works. Undefined: the pod has a node, or is gone, or nothing was tried.
-   */
-  schedulingFixes(podUid: string): Promise<readonly SchedulingFix[] | undefined>
   /**
    * The run so far, or up to and including a moment. With `recent`, for autosaves, a large cluster reuses its last checkpoint.
    */

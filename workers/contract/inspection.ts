@@ -1,7 +1,5 @@
 // What the inspector shows.
 
-import type { MergeView } from './merge.ts'
-import type { SchedulingView } from './scheduling.ts'
 import type { ComponentView, MachineView, TraceLine } from './views.ts'
 import type { Workings } from './workings.ts'
 
@@ -26,11 +24,7 @@ export type Inspection =
       /** From the object itself up to its topmost owner. */
       readonly owners: readonly { readonly uid: string; readonly kind: string; readonly name: string }[]
       readonly history: readonly TraceLine[]
-      /** Of a pod that was scheduled or could not be: verdicts of the last attempt. */
-      readonly scheduling?: SchedulingView
       readonly workings?: Workings
-      /** Of what was applied: what applying it again would do. */
-      readonly merge?: MergeView
     }
   | { readonly type: 'component'; readonly view: ComponentView; readonly recent: readonly TraceLine[] }
   | {
@@ -80,6 +74,6 @@ export type ApiExchange = {
   readonly diff: string
   /** Fields that the server added to what was sent, and which part of it did. */
   readonly added: readonly { readonly path: string; readonly value: string; readonly by: string }[]
-  /** Of `kubectl apply`. */
-  readonly merge?: MergeView
+  /** The object, if the request applies one that exists. */
+  readonly applied?: { readonly kind: string; readonly namespace: string; readonly name: string }
 }

@@ -36,6 +36,8 @@ export type MergeFate =
   | 'removed'
   /** Somebody else owns it: the server refuses. */
   | 'conflict'
+  /** It would have changed, but the request was rejected. */
+  | 'rejected'
   /** Not in the file, but somebody else's. */
   | 'kept'
   /** Not in the file, and filled in by the API server. */

@@ -53,6 +53,8 @@ export type ObjectView = {
   readonly createdAtMs: number
   /** Virtual ms at which its grace period ends; undefined: not being deleted. */
   readonly goneAtMs?: number
+  /** `kubectl apply` has written it. */
+  readonly isApplied?: true
   /** The trace record of its last write. */
   readonly record: number
   /**

@@ -1,7 +1,6 @@
 // The cluster as the page uses it: runs it at a pace, hands it what a person does, records that, and tells in frames
 // what changed. Inputs are taken in only between two instants, so that a replay finds them at the same place.
 
-import type { Pod } from '../apis/core/types.ts'
 import { Cluster } from '../cluster/cluster.ts'
 import type { CauseStep, Why } from '../contract/causes.ts'
 import type { ClusterApi } from '../contract/cluster-api.ts'
@@ -14,7 +13,6 @@ import type { Inspection } from '../contract/inspection.ts'
 import type { MachineDetails, MachineQuery } from '../contract/machine-details.ts'
 import type { Speed, StepGoal } from '../contract/playback.ts'
 import type { Recording, Replayed } from '../contract/recording.ts'
-import type { SchedulingFix } from '../contract/scheduling.ts'
 import type { Target } from '../contract/target.ts'
 import type { Completion, TerminalId } from '../contract/terminal.ts'
 import type { RunOutcome, TimelineView } from '../contract/timeline.ts'
@@ -256,17 +254,6 @@ export class Playground implements ClusterApi {
     const { cluster, projector, time } = this.#running()
     this.#player ??= new WalkthroughPlayer(cluster.simulation.trace, projector, time, () => this.#command !== undefined)
     return this.#player
-  }
-
-  async schedulingFixes(podUid: string): Promise<readonly SchedulingFix[] | undefined> {
-    const { schedulingFixes } = await import('../cluster/scheduling-fixes.ts')
-    const { objects } = this.#running().projector
-    const pod = objects.get(podUid)?.object
-    if (pod?.kind !== 'Pod') return undefined
-    return schedulingFixes(
-      pod as Pod,
-      [...objects.values()].map(({ object }) => object),
-    )
   }
 
   /** Holds every input that was sent before it was asked for. */

@@ -99,7 +99,6 @@ function fakeApi(kind: string): ClusterApi {
     inspect: async () => undefined,
     why: async () => ({ origin: 'forgotten', steps: [], spans: [] }),
     tell: async () => undefined,
-    schedulingFixes: async () => undefined,
     recording: async () => ({ version: 1, seed: base.seed, topology: { machines }, inputs: [], untilMs: base.nowMs }),
     walkthrough: async () => ({ lists: [], isStarting: false, outages: [] }),
     moveWalkthrough: async () => false,

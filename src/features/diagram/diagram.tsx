@@ -3,7 +3,6 @@ import { useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { inspectTarget, select, useSelection } from '../../state/selection.ts'
 import { useSpotlight } from '../../state/spotlight.ts'
-import { usePlayedVerdict } from '../../state/verdict.ts'
 import { classNames } from '../../ui/class-names.ts'
 import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
 import { Backdrop } from './canvas/backdrop.tsx'
@@ -26,7 +25,6 @@ import { toDiagram, useViewport } from './viewport/viewport.ts'
 import { useOneByOne, useVisibleMachines } from './viewport/visible-machines.ts'
 import './diagram.css'
 
-const VerdictLayer = lazy(async () => ({ default: (await import('./overlays/verdict-layer.tsx')).VerdictLayer }))
 const GroupKey = lazy(async () => ({ default: (await import('./overlays/group-key.tsx')).GroupKey }))
 const BandLayer = lazy(async () => ({ default: (await import('./canvas/band-layer.tsx')).BandLayer }))
 const EndpointMarks = lazy(async () => ({ default: (await import('./overlays/endpoint-marks.tsx')).EndpointMarks }))
@@ -72,7 +70,6 @@ export function Diagram({ surface: Surface, view = 'cluster', caption, controls,
   const onPointerOver = usePointed(active)
   const hasSpotlight = useSpotlight(({ isDimmed }) => isDimmed)
   const hasSubject = useSpotlight(({ keys }) => keys.size > 0)
-  const hasVerdict = usePlayedVerdict((state) => state.played !== undefined)
   const onClickCapture = (event: MouseEvent): void => {
     if (!(event.target instanceof Element) || event.target.closest('.react-flow__minimap')) return
     const { left, top } = event.currentTarget.getBoundingClientRect()
@@ -117,7 +114,6 @@ export function Diagram({ surface: Surface, view = 'cluster', caption, controls,
               <OverlayScale layout={layout}>
                 {active !== '' && <FocusRing active={active} camera={camera} />}
                 <LazyBoundary>{hasBands && <EndpointMarks layout={layout} services={services} />}</LazyBoundary>
-                <LazyBoundary>{hasVerdict && <VerdictLayer layout={layout} />}</LazyBoundary>
                 <LazyBoundary>{hasSubject && <NameTagLayer layout={layout} />}</LazyBoundary>
               </OverlayScale>
             </Surface>

@@ -4,10 +4,11 @@ import { useText } from '../../i18n/text.ts'
 import { currentCluster } from '../../state/cluster-store.ts'
 import { inspectTarget } from '../../state/selection.ts'
 import { timeText } from '../../state/time-text.ts'
+import { applyViewName } from '../../state/views-of.ts'
 import { Badge } from '../../ui/badge.tsx'
 import { DiffText } from '../../ui/diff-text.tsx'
-import { MergeButton } from './merge-button.tsx'
 import { Code, Facts, Head, type Page, Pages } from './sections.tsx'
+import { ViewLinks } from './view-buttons.tsx'
 
 type OfMessage = Extract<Inspection, { type: 'message' }>
 type Text = LateMessages['message']
@@ -62,7 +63,7 @@ function Overview({ inspection, text }: { readonly inspection: OfMessage; readon
         [text.from, <End key="from" id={inspection.from} />],
         [text.to, <End key="to" id={inspection.to} />],
         [text.requestLine, api && <code key="line" className="request-line">{`${api.method} ${api.path}`}</code>],
-        ['', api?.merge && <MergeButton key="merge" isDone />],
+        ['', api?.applied && <ViewLinks key="apply" names={[applyViewName(api.applied)]} />],
         [text.who, api?.user.name],
         [text.groups, api?.user.groups.join(', ')],
         [text.allowed, api && <Rule key="rule" api={api} text={text} />],

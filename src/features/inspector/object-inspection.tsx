@@ -8,8 +8,6 @@ import { inspectTarget } from '../../state/selection.ts'
 import { timeText } from '../../state/time-text.ts'
 import { Badge, type Tone } from '../../ui/badge.tsx'
 import { FromOutside } from './from-outside.tsx'
-import { MergeButton } from './merge-button.tsx'
-import { SchedulingTable } from './scheduling-table.tsx'
 import { Code, Facts, Head, type Page, Pages, Records, Section } from './sections.tsx'
 import { useWorkingsPage } from './workings/use-workings-page.tsx'
 
@@ -20,7 +18,6 @@ export function ObjectInspection({ uid, inspection }: { readonly uid: string; re
   const object = useObject(uid)
   const self = inspection.owners[0]
   const kind = object?.kind ?? self?.kind ?? ''
-  const { scheduling } = inspection
   const workings = useWorkingsPage(inspection.workings)
   const pages: Page[] = [
     {
@@ -31,9 +28,6 @@ export function ObjectInspection({ uid, inspection }: { readonly uid: string; re
     ...workings,
     { name: 'yaml', label: text.yaml, content: () => <Code code={inspection.yaml} /> },
     { name: 'events', label: text.events, content: () => <Events inspection={inspection} /> },
-    ...(scheduling
-      ? [{ name: 'scheduling', label: text.scheduling, content: () => <SchedulingTable scheduling={scheduling} /> }]
-      : []),
     { name: 'trace', label: text.trace, content: () => <Records lines={inspection.history} /> },
   ]
   return (
@@ -79,7 +73,6 @@ function Summary({ object, inspection }: { readonly object: ObjectView | undefin
       {object?.pod && object.pod.reason !== '' && <p className="inspector-reason">{object.pod.reason}</p>}
       {object && <Explanation target={{ type: 'object', uid: object.uid }} />}
       {object && <ObjectFacts object={object} />}
-      {inspection.merge && <MergeButton />}
       {inspection.owners.length > 1 && (
         <Section title={text.owners}>
           <ul className="chips">

@@ -11,16 +11,19 @@ import { Button } from '../../ui/button.tsx'
 
 /** Opens the views that show what is inspected. */
 export function ViewButtons({ target }: { readonly target: Target }): ReactNode {
-  const text = useText('views')
   const names = useCluster(() => viewsOf(target).join(' '))
-  if (names === '') return null
+  return names === '' ? null : <ViewLinks names={names.split(' ')} />
+}
+
+export function ViewLinks({ names }: { readonly names: readonly string[] }): ReactNode {
+  const text = useText('views')
   const open = (name: string): void => {
     openView(name)
     changeWorkspace({ phone: 'diagram' })
   }
   return (
     <nav className="inspector-views" aria-label={text.open}>
-      {names.split(' ').map((name) => (
+      {names.map((name) => (
         <Button
           key={name}
           size="small"

@@ -3,8 +3,11 @@ import { useStore } from 'zustand'
 import type { DocumentResult } from '../../../workers/contract/documents.ts'
 import { type Messages, useText } from '../../i18n/text.ts'
 import { currentCluster } from '../../state/cluster-store.ts'
-import { openMerge, select, targetKey } from '../../state/selection.ts'
+import { select, targetKey } from '../../state/selection.ts'
+import { openView } from '../../state/shown-view.ts'
 import { requestView } from '../../state/view-request.ts'
+import { applyViewName } from '../../state/views-of.ts'
+import { changeWorkspace } from '../../state/workspace.ts'
 import { classNames } from '../../ui/class-names.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { type Applied, clearApplied, useApplied } from './apply-results.ts'
@@ -68,8 +71,8 @@ function ResultRow(props: { readonly result: DocumentResult; readonly goTo: (lin
           label={text.openMerge(result.name)}
           icon={<GitMerge />}
           onClick={() => {
-            select({ type: 'message', id: result.record })
-            openMerge()
+            openView(applyViewName(result))
+            changeWorkspace({ phone: 'diagram' })
           }}
         />
       )}

@@ -12,4 +12,6 @@ export const catalog: { readonly [Type in FocusedType]: () => Promise<ViewDefini
   node: async () => (await import('./node/node-view.tsx')).nodeView,
   apiserver: async () => (await import('./apiserver/apiserver-view.tsx')).apiServerView,
   etcd: async () => (await import('./etcd/etcd-view.tsx')).etcdView,
+  scheduler: async () => (await import('./scheduler/scheduler-view.tsx')).schedulerView,
+  apply: async () => (await import('./apply/apply-view.tsx')).applyView,
 }

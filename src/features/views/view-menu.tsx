@@ -5,7 +5,7 @@ import { currentCluster, useCluster } from '../../state/cluster-store.ts'
 import { useSelection } from '../../state/selection.ts'
 import { homeView, openView, pinView, useShownView } from '../../state/shown-view.ts'
 import { viewLabel } from '../../state/view-label.ts'
-import { controlPlaneViews, viewsOf } from '../../state/views-of.ts'
+import { controlPlaneViews, latestSchedulerView, viewsOf } from '../../state/views-of.ts'
 import { Menu } from '../../ui/menu.tsx'
 
 /** The menu lists the newest objects of these kinds. Any other is reached by selecting it. */
@@ -28,11 +28,13 @@ export function ViewMenu(): ReactNode {
   const { name: shown, isPinned } = useShownView()
   const target = useSelection((selection) => selection.target)
   useCluster(({ byPlural }) => listedPlurals.map((plural) => byPlural.get(plural)?.at(-1)).join())
+  const schedulerView = useCluster(() => latestSchedulerView()[0] ?? homeView)
   const names = new Set([
     homeView,
     shown,
     ...(target ? viewsOf(target) : []),
     ...newestViews(),
+    schedulerView,
     ...Object.values(controlPlaneViews),
   ])
   return (

@@ -35,8 +35,6 @@ export const app = {
   panelTrace: 'Trace',
   panelSteps: 'Steps',
   panelWhy: 'Why?',
-  panelScheduling: 'Scheduling',
-  panelMerge: 'Merge',
   actionTogglePlay: 'Play or pause',
   actionStep: 'Step forward',
   actionStepBack: 'Step back',

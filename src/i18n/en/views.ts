@@ -12,5 +12,7 @@ export const views = {
     node: 'Node',
     apiserver: 'API server',
     etcd: 'etcd',
+    scheduler: 'Scheduler',
+    apply: 'Apply',
   },
 }

@@ -8,10 +8,6 @@ export const workings = {
   ago: (time: string) => `${time} ago`,
   more: (n: number) => `and ${n} more`,
 
-  apply: 'kubectl apply',
-  openMerge: 'Preview the next apply',
-  openMerged: 'Show the merge by field',
-
   // A Deployment.
   most: (n: number) => `at most ${n} ${n === 1 ? 'pod' : 'pods'}`,
   least: (n: number) => (n === 0 ? 'no minimum availability' : `at least ${n} available`),

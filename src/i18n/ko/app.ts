@@ -37,8 +37,6 @@ export const app: Messages['app'] = {
   panelTrace: '트레이스',
   panelSteps: '단계',
   panelWhy: '왜?',
-  panelScheduling: '스케줄링',
-  panelMerge: '병합',
   actionTogglePlay: '재생 또는 일시 정지',
   actionStep: '한 단계 앞으로',
   actionStepBack: '한 단계 뒤로',

@@ -12,5 +12,7 @@ export const views = {
     node: '노드',
     apiserver: 'API 서버',
     etcd: 'etcd',
+    scheduler: '스케줄러',
+    apply: '적용',
   },
 }

@@ -12,10 +12,6 @@ export const workings: Translated<typeof english> = {
   ago: (time) => `${time} 전`,
   more: (n) => `외 ${n}개`,
 
-  apply: 'kubectl apply',
-  openMerge: '다음 적용 미리 보기',
-  openMerged: '필드별 병합 결과 보기',
-
   most: (n) => `파드 최대 ${n}개`,
   least: (n) => (n === 0 ? '사용 가능한 파드가 없어도 됨' : `최소 ${n}개 사용 가능`),
   bar: (there, available) => `파드 ${there}개, 그중 ${available}개 사용 가능`,

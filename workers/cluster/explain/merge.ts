@@ -50,9 +50,9 @@ export function mergeView(merge: Merge): MergeView {
       const owners = ownersOf(live, steps, (entry) => !isApplier(entry, manager)).map(nameOf)
       const wasSaid =
         way === 'client' ? was.has(path) : ownersOf(live, steps, (entry) => isApplier(entry, manager)).length > 0
-      const fate = conflicts.has(path)
-        ? 'conflict'
-        : fateOf(before.get(path), after.get(path), said.has(path), wasSaid, owners.length > 0)
+      let fate = fateOf(before.get(path), after.get(path), said.has(path), wasSaid, owners.length > 0)
+      if (!result && (said.has(path) || wasSaid) && said.get(path)?.text !== before.get(path)?.text) fate = 'rejected'
+      if (conflicts.has(path)) fate = 'conflict'
       return {
         path,
         name: pathText(steps.slice(-1)).replace(/^\./, ''),

@@ -1,10 +1,12 @@
 // The query behind the focused views: one subject at the time shown.
 import type { TrafficModel } from '../traffic.ts'
 import type { ApiServerModel } from './apiserver.ts'
+import type { ApplyModel } from './apply.ts'
 import type { EtcdModel } from './etcd.ts'
 import type { NodeModel } from './node.ts'
 import type { ObjectName } from './object-name.ts'
 import type { PodModel } from './pod.ts'
+import type { SchedulerModel } from './scheduler.ts'
 import type { ServiceModel } from './service.ts'
 import type { StorageModel } from './storage.ts'
 import type { WorkloadModel } from './workload.ts'
@@ -19,6 +21,8 @@ export type ViewModels = {
   readonly node: NodeModel
   readonly apiserver: ApiServerModel
   readonly etcd: EtcdModel
+  readonly scheduler: SchedulerModel
+  readonly apply: ApplyModel
 }
 
 export type ViewType = keyof ViewModels

@@ -31,7 +31,7 @@ type NodeVerdict = {
 
 /** More nodes than these are not told one by one: of those that passed, the best. */
 const mostPassed = 30
-const mostRejected = 20
+const mostRejected = 40
 
 /** Tells the trace what was decided of a pod; returns the record's id. */
 export function recordVerdict(host: Host, { pod, namespace, uid }: PodInfo, verdict: Verdict): number {

@@ -2,7 +2,6 @@
 import { stringify } from 'yaml'
 import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
 import type { Event, Pod } from '../../apis/core/types.ts'
-import { nextApply } from '../../cluster/explain/merge.ts'
 import { workingsOf } from '../../cluster/explain/workings-of.ts'
 import type { Inspection } from '../../contract/inspection.ts'
 import type { Target } from '../../contract/target.ts'
@@ -76,9 +75,7 @@ async function inspectObject(uid: string, projector: Projector, atMs: number): P
   const known = projector.objects.get(uid)
   if (!known) return undefined
   const { object } = known
-  const scheduling = projector.verdict(uid)
   const workings = await workingsAt(object, projector, atMs)
-  const merge = nextApply(object)
   return {
     type: 'object',
     yaml: toYaml(withoutManagedFields(object)),
@@ -86,9 +83,7 @@ async function inspectObject(uid: string, projector: Projector, atMs: number): P
     events: eventsOf(uid, projector.objects),
     owners: ownersOf(object, projector.objects),
     history: recent(projector, atMs, ({ about }) => about === uid),
-    ...(scheduling ? { scheduling } : {}),
     ...(workings ? { workings } : {}),
-    ...(merge ? { merge } : {}),
   }
 }
 

@@ -15,7 +15,7 @@ import { labelOf } from '../projection/message-view.ts'
 import type { Projector } from '../projection/projector.ts'
 import { parseRequestPath } from '../request-path.ts'
 import { addedTo } from './added-fields.ts'
-import { mergeOf } from './message-merge.ts'
+import { isApplyRequest } from './apply-request.ts'
 
 type Message = TraceRecord & MessageRecord
 type Write = Extract<TraceRecord, { type: 'write' }> & { readonly id: number }
@@ -73,8 +73,7 @@ function apiPart(
   const before = write && objectBefore(write, all)
   const stored = write?.object as KubeObject | undefined
   const kind = projector.kinds.withPlural(asked.resource)?.kind ?? ''
-  const known = [...projector.archive.records(), ...all]
-  const merge = mergeOf(request.id, request.payload as KubeApiRequest, response, kind, known)
+  const isApply = method === 'PATCH' && isApplyRequest(request.payload as KubeApiRequest)
   return {
     method,
     path,
@@ -85,7 +84,7 @@ function apiPart(
     revision: write?.resourceVersion ?? revisionIn(answer),
     diff: before && stored ? unifiedHunks(toYaml(bare(before)), toYaml(bare(stored))).slice(0, maxBodyText) : '',
     added: method === 'POST' && stored && isObject(body) && body['kind'] === stored.kind ? addedTo(body, stored) : [],
-    ...(merge ? { merge } : {}),
+    ...(isApply && kind !== '' && { applied: { kind, namespace: asked.namespace, name: asked.name } }),
   }
 }
 

@@ -35,6 +35,7 @@ export function viewObject(known: KnownObject, kinds: ShownKinds, endpoints: Ser
     labels: metadata.labels ?? {},
     createdAtMs: virtualMs(metadata.creationTimestamp) ?? 0,
     ...deletion(object),
+    ...(isApplied(object) && { isApplied: true }),
     record: known.record,
     ...revision(object),
     ...replicas(object),
@@ -45,6 +46,13 @@ export function viewObject(known: KnownObject, kinds: ShownKinds, endpoints: Ser
     ...(object.kind === 'Service' ? { service: viewService(object as Service, endpoints.of(object)) } : {}),
     ...(known.group === 'gateway.networking.k8s.io' ? viewGatewayObject(object) : {}),
   }
+}
+
+function isApplied({ metadata: { annotations, managedFields = [] } }: KubeObject): boolean {
+  return (
+    annotations?.['kubectl.kubernetes.io/last-applied-configuration'] !== undefined ||
+    managedFields.some(({ manager, operation }) => manager === 'kubectl' && operation === 'Apply')
+  )
 }
 
 type Cell = string | number | boolean | null

@@ -2,7 +2,6 @@
 // shows either of the two.
 
 import type { Frame } from '../../contract/frame.ts'
-import type { SchedulingView } from '../../contract/scheduling.ts'
 import type { Topology } from '../../contract/topology.ts'
 import type { ComponentView, MachineView, MessageView, ObjectView, TraceLine } from '../../contract/views.ts'
 import type { MessageRecord, Trace, TraceRecord } from '../../simulation/trace.ts'
@@ -110,10 +109,6 @@ export class Projector {
 
   component(id: string): ComponentView | undefined {
     return this.#shown.components.get(id)
-  }
-
-  verdict(podUid: string): SchedulingView | undefined {
-    return this.#shown.verdicts.get(podUid)
   }
 
   /** Id of the first API server. */

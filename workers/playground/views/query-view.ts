@@ -17,6 +17,8 @@ const catalog: { readonly [Type in ViewType]: () => Promise<ViewQuery<ViewModels
   node: async () => (await import('./node/query-node.ts')).queryNode,
   apiserver: async () => (await import('./apiserver/query-apiserver.ts')).queryApiServer,
   etcd: async () => (await import('./etcd/query-etcd.ts')).queryEtcd,
+  scheduler: async () => (await import('./scheduler/query-scheduler.ts')).queryScheduler,
+  apply: async () => (await import('./apply/query-apply.ts')).queryApply,
 }
 
 const stripMs = 60_000

@@ -1,0 +1,132 @@
+// apply:KIND/NAME. As in a merge tool, the result stands between its sources: the file, with the last applied one beside it,
+// on the left, and the live object on the right.
+import { ChevronLeft, ChevronRight } from 'lucide-react'
+import { type CSSProperties, type ReactNode, useState } from 'react'
+import type { MergeFate, MergeView } from '../../../../workers/contract/merge.ts'
+import { Button } from '../../../ui/button.tsx'
+import { classNames } from '../../../ui/class-names.ts'
+import { IconButton } from '../../../ui/icon-button.tsx'
+import { useStage } from '../kit/stage.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
+import { type Column, changes, FieldRow } from './field-row.tsx'
+import { applyText } from './text.ts'
+import './apply.css'
+
+export const applyView: ViewDefinition<'apply'> = { Body: ApplyBody }
+
+/** What deserves a look comes first. */
+const fateOrder: readonly MergeFate[] = ['conflict', 'rejected', ...changes, 'kept', 'same', 'default']
+const maxRows = 7
+
+function ApplyBody({ model: { latest, next, isLatestOutdated } }: ViewProps<'apply'>): ReactNode {
+  const text = useViewText(applyText)
+  // The user's choice holds until there is another apply, or the object drifts.
+  const situation = `${latest?.atMs} ${isLatestOutdated}`
+  const [choice, setChoice] = useState<{ readonly situation: string; readonly showsNext: boolean }>()
+  const showsNext = choice?.situation === situation ? choice.showsNext : isLatestOutdated
+  const merge = showsNext ? (next ?? latest) : (latest ?? next)
+  if (!merge)
+    return (
+      <div className="view-empty">
+        <strong>{text.neverApplied}</strong>
+        <span>{text.neverAppliedHint}</span>
+      </div>
+    )
+  return (
+    <Merge situation={`${situation} ${showsNext}`} merge={merge} error={merge === latest ? latest.error : ''}>
+      {latest && next && (
+        <fieldset className="apply-choice" aria-label={text.which}>
+          {[false, true].map((isNext) => (
+            <Button
+              key={String(isNext)}
+              size="small"
+              variant="quiet"
+              aria-pressed={isNext === showsNext}
+              onClick={() => setChoice({ situation, showsNext: isNext })}
+            >
+              {isNext ? text.next : text.latest}
+            </Button>
+          ))}
+        </fieldset>
+      )}
+    </Merge>
+  )
+}
+
+type MergeProps = {
+  /** Paging starts again when this changes. */
+  readonly situation: string
+  readonly merge: MergeView
+  readonly error: string
+  readonly children: ReactNode
+}
+
+function Merge({ situation, merge: { way, outcome, fields }, error, children }: MergeProps) {
+  const text = useViewText(applyText)
+  const { width, height } = useStage()
+  const [paging, setPaging] = useState({ situation, first: 0 })
+  const isNarrow = width < 660
+  const isLow = height < 300
+  const rowHeight = isNarrow ? (isLow ? 48 : 62) : isLow ? 28 : 42
+  const frameHeight = isLow ? (isNarrow ? 92 : 78) : isNarrow ? 134 : 126
+  const rows = Math.max(1, Math.min(maxRows, Math.floor((height - frameHeight) / rowHeight)))
+  const sorted = fateOrder.flatMap((fate) => fields.filter((field) => field.fate === fate))
+  const first = paging.situation === situation && paging.first < sorted.length ? paging.first : 0
+  const shown = sorted.slice(first, first + rows)
+  const changed = fields.filter(({ fate }) => changes.includes(fate)).length
+  const columns: readonly Column[] = [...(way === 'client' ? (['applied'] as const) : []), 'wanted', 'result', 'live']
+  const sentences = {
+    applied: text.applied(changed),
+    'dry-run': text.dryRun(changed),
+    refused: text.refused,
+    next: text.preview(changed),
+  }
+  return (
+    <div
+      className={classNames('apply', `is-${way}`, isNarrow && 'is-narrow', isLow && 'is-low')}
+      style={{ '--row': `${rowHeight}px`, '--rows': Math.min(rows, sorted.length) } as CSSProperties}
+    >
+      <p className={classNames('apply-sentence', error && 'is-refused')} title={error || undefined}>
+        <strong>{sentences[outcome]}</strong> <span>{error || (!isLow && text.way[way])}</span>
+      </p>
+      <div className="apply-board">
+        <div className="apply-columns" aria-hidden="true">
+          {columns.map((column) => (
+            <div key={column} className={`apply-column is-${column}`}>
+              <strong>{text.columns[column]}</strong>
+              {!isLow && !isNarrow && <span className="view-note">{text.hints[column]}</span>}
+            </div>
+          ))}
+        </div>
+        <ul>
+          {shown.map((field) => (
+            <FieldRow key={field.path} field={field} columns={columns} />
+          ))}
+        </ul>
+      </div>
+      <div className="apply-footer">
+        {children}
+        {sorted.length > rows && (
+          <span className="apply-pages">
+            <span className="view-note">{text.range(first + 1, first + shown.length, sorted.length)}</span>
+            <IconButton
+              size="small"
+              label={text.previousPage}
+              icon={<ChevronLeft />}
+              disabled={first === 0}
+              onClick={() => setPaging({ situation, first: Math.max(0, first - rows) })}
+            />
+            <IconButton
+              size="small"
+              label={text.nextPage}
+              icon={<ChevronRight />}
+              disabled={first + rows >= sorted.length}
+              onClick={() => setPaging({ situation, first: first + rows })}
+            />
+          </span>
+        )}
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,60 @@
+import { ArrowLeft, ArrowRight, X } from 'lucide-react'
+import type { ReactNode } from 'react'
+import type { MergedField, MergeFate } from '../../../../workers/contract/merge.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import { useViewText } from '../kit/use-view-text.ts'
+import { applyText } from './text.ts'
+
+export type Column = 'applied' | 'wanted' | 'result' | 'live'
+
+/** The fates in which the file changes the object. */
+export const changes: readonly MergeFate[] = ['removed', 'changed', 'added']
+
+/** One field. An arrow and a color show whether its result comes from the file or from the live object. */
+export function FieldRow(props: { readonly field: MergedField; readonly columns: readonly Column[] }): ReactNode {
+  const { field, columns } = props
+  const text = useViewText(applyText)
+  const { path, name, fate, owners, live, result } = field
+  const isChange = changes.includes(fate)
+  const isBlocked = fate === 'conflict' || fate === 'rejected'
+  const source = isChange ? 'wanted' : fate !== 'same' && live !== undefined && live === result ? 'live' : undefined
+  const managers = owners.join(', ')
+  let reason = text.reasons[fate]
+  if (fate === 'removed' && result !== undefined) reason = text.resetToDefault
+  else if (managers && fate === 'changed') reason = text.overwrites(managers)
+  else if (managers && (fate === 'kept' || fate === 'conflict')) reason = text.managedBy(managers)
+  return (
+    <li className={classNames('apply-row', `is-${fate}`, source && `is-from-${source}`)}>
+      <p className="apply-field" title={path}>
+        <span className="view-note">
+          <bdi>{path.slice(0, path.length - name.length).replace(/\[name="([^"]*)"\]/g, '[$1]')}</bdi>
+        </span>
+        <strong>{name}</strong>
+      </p>
+      {columns.map((column) => {
+        const value = field[column]
+        return (
+          <p
+            key={column}
+            className={classNames(
+              'apply-value',
+              `is-${column}`,
+              value === undefined && 'is-absent',
+              column === 'live' && isChange && value !== undefined && 'is-replaced',
+            )}
+            title={value}
+          >
+            <span className="sr-only">{text.columns[column]}: </span>
+            <span>{value ?? text.absent}</span>
+          </p>
+        )
+      })}
+      {isChange && <ArrowRight className="apply-arrow is-wanted" aria-hidden="true" />}
+      {isBlocked && <X className="apply-arrow is-wanted is-blocked" aria-hidden="true" />}
+      {source === 'live' && <ArrowLeft className="apply-arrow is-live" aria-hidden="true" />}
+      <p className="apply-reason" title={reason}>
+        <strong>{text.fates[fate]}:</strong> {reason}
+      </p>
+    </li>
+  )
+}

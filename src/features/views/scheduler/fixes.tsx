@@ -1,0 +1,68 @@
+import { ChevronRight, Wrench } from 'lucide-react'
+import { type ReactNode, useState } from 'react'
+import type { SchedulingFix } from '../../../../workers/contract/scheduling.ts'
+import { Button } from '../../../ui/button.tsx'
+import { CommandButton, useRunCommand } from '../kit/command.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import { listNames, resourceName, shortKey } from './format.ts'
+import { schedulerText } from './text.ts'
+
+/** Changes after which the pod passes every filter, `perPage` at a time. */
+export function Fixes(props: { readonly fixes: readonly SchedulingFix[]; readonly perPage: number }): ReactNode {
+  const { fixes, perPage } = props
+  const text = useViewText(schedulerText)
+  const canRun = useRunCommand() !== undefined
+  const [turns, setTurns] = useState(0)
+  const pages = Math.ceil(fixes.length / perPage)
+  const page = turns % (pages || 1)
+  if (fixes.length === 0) return <p className="view-note">{text.noFixes}</p>
+  return (
+    <section className="scheduler-fixes" aria-label={text.fixes}>
+      <strong>{text.fixes}</strong>
+      <ul>
+        {fixes.slice(page * perPage, (page + 1) * perPage).map(({ change, commands, nodes }) => (
+          <li key={JSON.stringify(change)} title={commands.length > 0 ? text.fitsOn(listNames(nodes, 4)) : undefined}>
+            {canRun && commands.length > 0 ? (
+              <CommandButton icon={<Wrench />} line={commands.join(' && ')}>
+                <Change change={change} />
+              </CommandButton>
+            ) : (
+              <Change change={change} />
+            )}
+          </li>
+        ))}
+      </ul>
+      {pages > 1 && (
+        <Button
+          size="small"
+          variant="quiet"
+          icon={<ChevronRight />}
+          data-tooltip={text.showMore}
+          onClick={() => setTurns(page + 1)}
+        >
+          {text.nextFix(page + 1, pages)}
+        </Button>
+      )}
+    </section>
+  )
+}
+
+function Change({ change }: { readonly change: SchedulingFix['change'] }): string {
+  const { fix } = useViewText(schedulerText)
+  switch (change.type) {
+    case 'smaller-request':
+      return fix['smaller-request'](resourceName(change.resource), change.to)
+    case 'toleration':
+      return fix.toleration(shortKey(`${change.key}${change.value && `=${change.value}`}:${change.effect}`))
+    case 'node-label':
+      return fix['node-label'](change.node, shortKey(`${change.key}=${change.value}`))
+    case 'uncordon':
+      return fix.uncordon(change.node)
+    case 'delete-pod':
+      return fix['delete-pod'](change.pod)
+    case 'bigger-node':
+      return fix['bigger-node'](resourceName(change.resource), change.needed)
+    case 'without':
+      return fix.without(change.field.replace(/^affinity\.(\w+)\.required\w+$/, '$1'))
+  }
+}

@@ -1,0 +1,101 @@
+import { Ban } from 'lucide-react'
+import type { ReactNode } from 'react'
+import type { SchedulerNode } from '../../../../workers/contract/view-models/scheduler.ts'
+import { Card } from '../kit/card.tsx'
+import { CommandButton } from '../kit/command.tsx'
+import { Gauge } from '../kit/gauge.tsx'
+import { useTarget } from '../kit/use-target.ts'
+import { useViewText } from '../kit/use-view-text.ts'
+import { formatAmount, resourceName, shortKey } from './format.ts'
+import type { Lane } from './layout.ts'
+import { schedulerText } from './text.ts'
+
+type Resource = SchedulerNode['resources'][number]
+
+export function freeOf({ allocatable, used }: Resource): number {
+  return Math.max(0, allocatable - used)
+}
+
+export function isInsufficient(resource: Resource): boolean {
+  return resource.requested > freeOf(resource)
+}
+
+type NodeCardProps = { readonly node: SchedulerNode; readonly hasPod: boolean; readonly isNominated: boolean }
+
+/** A node's taints, labels and free capacity. The pod's request is added to each gauge. */
+export function NodeCard({ node, hasPod, isNominated }: NodeCardProps): ReactNode {
+  const text = useViewText(schedulerText)
+  const { uid, name, isCordoned, taints, labels } = node
+  const tags = [
+    ...(isNominated ? [text.nominated] : []),
+    ...(isCordoned ? [text.cordoned] : []),
+    ...taints.map((taint) => text.taint(shortKey(taint.text))),
+    ...labels.map(shortKey),
+  ]
+  const resources = [...node.resources].sort((a, b) => Number(isInsufficient(b)) - Number(isInsufficient(a)))
+  return (
+    <Card
+      anchor={uid}
+      className="scheduler-node"
+      name={name}
+      target={{ type: 'object', uid }}
+      aside={
+        <>
+          <span className="scheduler-tags" title={[...taints.map((taint) => taint.text), ...labels].join('\n')}>
+            {tags.slice(0, 2).map((tag) => (
+              <span key={tag}>{tag}</span>
+            ))}
+            {tags.length > 2 && `+${tags.length - 2}`}
+          </span>
+          <CommandButton
+            icon={<Ban />}
+            label={isCordoned ? text.fix.uncordon(name) : text.cordonNode(name)}
+            line={`kubectl ${isCordoned ? 'uncordon' : 'cordon'} ${name}`}
+          />
+        </>
+      }
+    >
+      <div className="scheduler-resources">
+        {resources.slice(0, 2).map((one) => {
+          const free = Math.max(0, freeOf(one) - (hasPod ? one.requested : 0))
+          const label = text.free(resourceName(one.resource), formatAmount(one.resource, free))
+          return (
+            <div key={one.resource} title={label}>
+              <span aria-hidden="true">{label}</span>
+              <Gauge
+                label={label}
+                max={one.allocatable}
+                segments={[
+                  { value: one.used, tone: 'neutral' },
+                  { value: one.requested, tone: isInsufficient(one) ? 'bad' : 'good' },
+                ]}
+              />
+            </div>
+          )
+        })}
+      </div>
+    </Card>
+  )
+}
+
+const maxCells = 32
+
+/** Nodes that share a lane, as one small box each. */
+export function NodeGroup({ lane }: { readonly lane: Lane }): ReactNode {
+  const text = useViewText(schedulerText)
+  return (
+    <div className="view-card scheduler-node scheduler-group">
+      <strong>{text.nodes(lane.length)}</strong>
+      <span className="scheduler-cells">
+        {lane.slice(0, maxCells).map((node) => (
+          <NodeCell key={node.uid} node={node} />
+        ))}
+      </span>
+    </div>
+  )
+}
+
+function NodeCell({ node }: { readonly node: SchedulerNode }) {
+  const { 'data-target': target, 'data-spotlit': isSpotlit } = useTarget({ type: 'object', uid: node.uid })
+  return <i role="img" aria-label={node.name} title={node.name} data-target={target} data-spotlit={isSpotlit} />
+}

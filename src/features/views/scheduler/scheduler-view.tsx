@@ -1,0 +1,96 @@
+// scheduler:POD. Each node is a lane that runs from left to right through the filters. Those that get through are scored,
+// and the pod moves to the end of the winner's lane.
+import { Ban, Droplet } from 'lucide-react'
+import type { CSSProperties, ReactNode } from 'react'
+import { classNames } from '../../../ui/class-names.ts'
+import { PromptButton } from '../kit/prompt-button.tsx'
+import { useStage } from '../kit/stage.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
+import { Fixes } from './fixes.tsx'
+import { layOutScheduler } from './layout.ts'
+import { NodeLane } from './node-lane.tsx'
+import { ScoreLegend, scoreScale } from './scores.tsx'
+import { Summary } from './summary.tsx'
+import { schedulerText } from './text.ts'
+import './scheduler.css'
+
+export const schedulerView: ViewDefinition<'scheduler'> = { Body: SchedulerBody, Actions: SchedulerActions }
+
+function SchedulerBody({ model, atMs }: ViewProps<'scheduler'>): ReactNode {
+  const text = useViewText(schedulerText)
+  const stage = useStage()
+  const layout = layOutScheduler(stage, model)
+  const { isNarrow, isLow, isTall, laneHeight, lanes, filters } = layout
+  const scale = scoreScale(model.nodes)
+  return (
+    <div
+      className={classNames(
+        'scheduler',
+        isNarrow && 'is-narrow',
+        isLow && 'is-low',
+        isTall && 'is-tall',
+        `has-${layout.podSize}`,
+      )}
+      style={{ '--filters': Math.max(1, filters.length), '--lane': `${laneHeight}px` } as CSSProperties}
+    >
+      <Summary model={model} atMs={atMs} />
+      <div className="scheduler-board">
+        <div className="scheduler-columns">
+          <span>{isNarrow ? text.nodes(model.nodes.length) : text.nodesNow(model.nodes.length)}</span>
+          {isNarrow
+            ? filters.length > 0 && <strong className="scheduler-filters">{text.filtersTitle}</strong>
+            : filters.map(({ plugin, left }) => (
+                <span key={plugin} className="scheduler-filter" title={plugin}>
+                  <strong>{text.filters[plugin] ?? plugin}</strong>
+                  {left !== undefined && !isLow && <span>{text.left(left)}</span>}
+                </span>
+              ))}
+          {scale && <strong className="scheduler-scores">{text.scoresTitle}</strong>}
+        </div>
+        <ul>
+          {lanes.map((lane) => (
+            <NodeLane key={lane[0].uid} lane={lane} model={model} layout={layout} scale={scale} atMs={atMs} />
+          ))}
+        </ul>
+      </div>
+      <div className="scheduler-footer">
+        {scale && <ScoreLegend scale={scale} />}
+        {(model.state === 'unschedulable' || model.state === 'gated') && (
+          <Fixes fixes={model.fixes} perPage={isNarrow ? 1 : stage.width < 800 ? 2 : 3} />
+        )}
+      </div>
+    </div>
+  )
+}
+
+function SchedulerActions({ model: { node, nodes } }: ViewProps<'scheduler'>): ReactNode {
+  const text = useViewText(schedulerText)
+  const suggested = node || (nodes.find(({ taints }) => taints.length === 0) ?? nodes[0])?.name
+  if (!suggested) return null
+  const isCordoned = (name: string): boolean => nodes.some((one) => one.name === name && one.isCordoned)
+  return (
+    <>
+      <PromptButton
+        icon={<Ban />}
+        label={text.cordonPrompt}
+        initial={suggested}
+        pattern="[a-z0-9][a-z0-9.\-]*"
+        submit={text.run}
+        lineOf={(name) => `kubectl ${isCordoned(name) ? 'uncordon' : 'cordon'} ${name}`}
+      >
+        {text.cordon}
+      </PromptButton>
+      <PromptButton
+        icon={<Droplet />}
+        label={text.taintPrompt}
+        initial={`${suggested} dedicated=gpu:NoSchedule`}
+        pattern="[a-z0-9][a-z0-9.\-]* \w[\w.=:\/\-]*"
+        submit={text.run}
+        lineOf={(value) => `kubectl taint node ${value}`}
+      >
+        {text.addTaint}
+      </PromptButton>
+    </>
+  )
+}

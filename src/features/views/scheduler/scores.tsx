@@ -1,0 +1,89 @@
+import type { ReactNode } from 'react'
+import type { SchedulerNode } from '../../../../workers/contract/view-models/scheduler.ts'
+import { hueClass } from '../kit/card.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import { schedulerText } from './text.ts'
+
+export type ScoreScale = {
+  /** The plugins that get a segment of their own. */
+  readonly plugins: readonly string[]
+  /** The points of the other plugins, which are equal on all nodes and decide nothing. */
+  readonly base: number
+  readonly highest: number
+}
+
+export function pointsOf({ scores }: SchedulerNode, plugin: string): number {
+  const score = scores.find((one) => one.plugin === plugin)
+  return score ? score.normalized * score.weight : 0
+}
+
+/** Undefined if no node was scored. */
+export function scoreScale(nodes: readonly SchedulerNode[]): ScoreScale | undefined {
+  const scored = nodes.filter(({ scores }) => scores.length > 0)
+  const [first] = scored
+  if (!first) return undefined
+  const all = first.scores.map(({ plugin }) => plugin)
+  const differing = all.filter((plugin) => scored.some((node) => pointsOf(node, plugin) !== pointsOf(first, plugin)))
+  const plugins = differing.length > 0 ? differing : all.filter((plugin) => pointsOf(first, plugin) > 0)
+  const base = plugins.reduce((rest, plugin) => rest - pointsOf(first, plugin), first.total)
+  return { plugins, base, highest: Math.max(...scored.map(({ total }) => total)) }
+}
+
+function segmentClass(index: number): string {
+  return `scheduler-segment ${hueClass(index)}${index >= 4 ? ' is-underlined' : ''}`
+}
+
+export function ScoreBar({ node, scale }: { readonly node: SchedulerNode; readonly scale: ScoreScale }): ReactNode {
+  const text = useViewText(schedulerText)
+  const describe = (isMeant: (plugin: string) => boolean): string =>
+    node.scores
+      .filter(({ plugin }) => isMeant(plugin))
+      .map(({ plugin, normalized, weight }) => text.score(plugin, normalized, weight))
+      .join('\n')
+  return (
+    <span className="scheduler-score">
+      <span className="scheduler-bar" role="img" aria-label={describe(() => true)}>
+        {scale.base > 0 && (
+          <span className="scheduler-segment is-base" title={describe((plugin) => !scale.plugins.includes(plugin))}>
+            <span>{scale.base}</span>
+          </span>
+        )}
+        {scale.plugins.map((plugin, index) => {
+          const points = pointsOf(node, plugin)
+          return (
+            points > 0 && (
+              <span
+                key={plugin}
+                className={segmentClass(index)}
+                style={{ flexGrow: points }}
+                title={describe((one) => one === plugin)}
+              >
+                <span>{points}</span>
+              </span>
+            )
+          )
+        })}
+        <span style={{ flexGrow: scale.highest - node.total }} />
+      </span>
+      <strong>{node.total}</strong>
+    </span>
+  )
+}
+
+export function ScoreLegend({ scale }: { readonly scale: ScoreScale }): ReactNode {
+  const text = useViewText(schedulerText)
+  return (
+    <ul className="scheduler-legend">
+      {scale.base > 0 && (
+        <li>
+          <i className="scheduler-segment is-base" /> {text.equalScores}
+        </li>
+      )}
+      {scale.plugins.map((plugin, index) => (
+        <li key={plugin} title={plugin}>
+          <i className={segmentClass(index)} /> {text.scores[plugin] ?? plugin}
+        </li>
+      ))}
+    </ul>
+  )
+}

@@ -1,0 +1,71 @@
+import type { ReactNode } from 'react'
+import type { SchedulerModel } from '../../../../workers/contract/view-models/scheduler.ts'
+import { Card } from '../kit/card.tsx'
+import { PodTile, shortName } from '../kit/pod-tile.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import { formatAmount, listNames, resourceName, shortKey } from './format.ts'
+import { pointsOf } from './scores.tsx'
+import { schedulerText } from './text.ts'
+
+/** What the pod asks for, and one sentence on the result. The pod waits here until it has a node. */
+export function Summary({ model, atMs }: { readonly model: SchedulerModel; readonly atMs: number }): ReactNode {
+  const text = useViewText(schedulerText)
+  const { pod, requests, nodeSelector, tolerations, constraints, priority, replaces, message } = model
+  const amounts = requests.map(({ resource, amount }) => `${formatAmount(resource, amount)} ${resourceName(resource)}`)
+  const demands = [
+    amounts.length > 0 ? text.requests(amounts.join(', ')) : text.noRequests,
+    ...nodeSelector.map((label) => `nodeSelector ${shortKey(label)}`),
+    ...(priority === 0 ? [] : [text.priority(priority)]),
+    ...constraints,
+    ...tolerations.map((key) => text.tolerates(shortKey(key))),
+  ].join(' · ')
+  const host = model.nodes.find(({ name }) => name === pod.node)
+  const isBlocked = host?.isCordoned || host?.taints.some((one) => one.isBlocking && one.text.endsWith(':NoSchedule'))
+  const note = replaces ? text.replaces(shortName(replaces)) : isBlocked && model.state === 'scheduled' && text.stays
+  const demandsLine = (
+    <p className="scheduler-demands" title={demands}>
+      {demands}
+    </p>
+  )
+  return (
+    <div className="scheduler-summary">
+      {host ? (
+        <Card anchor="demands" kind={text.pod} name={shortName(pod.name)} target={{ type: 'object', uid: pod.uid }}>
+          {demandsLine}
+        </Card>
+      ) : (
+        <div className="scheduler-waiting">
+          <PodTile pod={pod} size="row" atMs={atMs} />
+          {demandsLine}
+        </div>
+      )}
+      <p className="scheduler-sentence" title={message || undefined}>
+        <strong>
+          <Sentence model={model} />
+        </strong>{' '}
+        {note && <span className="view-note">{note}</span>}
+      </p>
+    </div>
+  )
+}
+
+function Sentence({ model }: { readonly model: SchedulerModel }): string {
+  const text = useViewText(schedulerText)
+  const { state, node, nodes, feasible } = model
+  const victims = listNames(model.preempted.map(shortName), 2)
+  if (state === 'queued') return text.queued(model.schedulerName)
+  if (state === 'gated' || state === 'unschedulable') return text[state]
+  if (state === 'preempting') return text.preempting(victims, node)
+  if (state === 'unrecorded') return text.unrecorded(node)
+  if (victims !== '') return text.afterPreemption(victims, node)
+  if (feasible === 1 && nodes.every(({ result }) => result !== 'unknown')) return text.onlyNode(node)
+  const winner = nodes.find(({ name }) => name === node)
+  const rivals = nodes.filter((one) => one !== winner && one.scores.length > 0).sort((a, b) => b.total - a.total)
+  const [second] = rivals
+  if (!winner || !second) return text.chosen(node)
+  if (second.total === winner.total)
+    return text.tie(node, 1 + rivals.filter(({ total }) => total === winner.total).length)
+  const lead = (plugin: string): number => pointsOf(winner, plugin) - pointsOf(second, plugin)
+  const [plugin = ''] = winner.scores.map((score) => score.plugin).sort((a, b) => lead(b) - lead(a))
+  return text.highest(node, winner.total - second.total, text.scores[plugin] ?? plugin)
+}

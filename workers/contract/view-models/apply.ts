@@ -1,0 +1,15 @@
+import type { MergeView } from '../merge.ts'
+
+/** Both merges are absent if the object was never applied. */
+export type ApplyModel = {
+  /** The latest apply or dry run that sent a change. */
+  readonly latest?: MergeView & {
+    readonly atMs: number
+    /** The API server's message if it rejected the request, or ''. */
+    readonly error: string
+  }
+  /** What applying the last applied file again would do. */
+  readonly next?: MergeView
+  /** Since `latest`, a field of the file has changed in the cluster, or an apply found nothing to change. */
+  readonly isLatestOutdated: boolean
+}
