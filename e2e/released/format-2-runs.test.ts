@@ -8,6 +8,12 @@ import { actualOutcome, expectedOutcome, fixture } from './outcome.ts'
 /** A command, and what it printed in the cluster that was saved. */
 type Probe = { readonly line: string; readonly stdout: string }
 
+/**
+ * A replay would give the user other files than those saved: today's `helm create` scaffold, and today's image configuration in
+ * an archive. These runs must fall back to their checkpoints. Their probes must also hold after a replay alone.
+ */
+const withChangedFiles = ['helm-releases', 'runtimes-added-machines']
+
 describe.each([
   'bare-kubeadm-flannel',
   'files-and-volumes',
@@ -22,12 +28,14 @@ describe.each([
 
     it('has its objects', async () => {
       const run = await TestRun.open(recording)
-      expect(run.replayed).toMatch(method === 'by replay' ? /^(same|equivalent)$/ : 'restored')
+      const isReplayed = method === 'by replay' && !withChangedFiles.includes(name)
+      expect(run.replayed).toMatch(isReplayed ? /^(same|equivalent)$/ : 'restored')
       expect(actualOutcome(await run.api.outcome())).toEqual(expectedOutcome(name, '12b69d0'))
     })
 
     it('gives the same output for its probes', async () => {
-      const cluster = await createCluster({ restore: JSON.stringify(recording) })
+      const isForced = method === 'by replay' && withChangedFiles.includes(name)
+      const cluster = await createCluster({ restore: JSON.stringify(isForced ? { ...saved, checkpoint: undefined } : recording) })
       for (const { line, stdout } of JSON.parse(fixture(`12b69d0/runs/${name}.probes.json`)) as Probe[]) {
         const result = await cluster.exec(line, { timeout: '15m' })
         expect.soft(result.stdout, `${line}\n${result.stderr}`).toBe(stdout)

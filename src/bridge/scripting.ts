@@ -1,5 +1,4 @@
 // The cluster for scripts in the browser's console, and for the benchmark: `await wheelhouse.exec('kubectl get pods')`.
-import { parseViewName, unknownViewMessage } from '../../lesson/view-name.ts'
 import { currentCluster } from '../state/cluster-store.ts'
 import { openView } from '../state/shown-view.ts'
 import { changeWorkspace } from '../state/workspace.ts'
@@ -7,8 +6,10 @@ import { chaos, exec, pause, play, seek, setSpeed, step } from './commands.ts'
 import { afterTypedAhead } from './typed-ahead.ts'
 
 const execInOrder: typeof exec = (line, terminal = 0) => afterTypedAhead(terminal, () => exec(line, terminal))
+
 /** Shows a view, such as `workload:shop`. Rejects an unknown name. */
 async function show(name: string): Promise<void> {
+  const { parseViewName, unknownViewMessage } = await import('../../lesson/view-name.ts')
   if (!parseViewName(name)) throw new Error(unknownViewMessage(name))
   openView(name)
   changeWorkspace({ phone: 'diagram' })

@@ -66,7 +66,7 @@ function machineOf(node: JsonObject): ImportPlan['workers'][number] {
     name,
     role: 'worker',
     cpuMillis: Math.ceil(cpuMillis / 1000) * 1000,
-    memoryBytes: Math.floor(memoryBytes / 2 ** 20) * 2 ** 20,
+    memoryBytes: Math.round(memoryBytes / 2 ** 20) * 2 ** 20,
     ...(zone && { zone }),
     ...(taints.length > 0 && { taints }),
   }

@@ -1,75 +1,20 @@
 import { LayoutPanelLeft } from 'lucide-react'
-import type { ReactNode } from 'react'
+import { lazy, type ReactNode } from 'react'
 import { useText } from '../../i18n/text.ts'
-import { currentCluster, useCluster } from '../../state/cluster-store.ts'
-import { useSelection } from '../../state/selection.ts'
-import { homeView, openView, pinView, useShownView } from '../../state/shown-view.ts'
-import { viewLabel } from '../../state/view-label.ts'
-import { controlPlaneViews, latestSchedulerView, viewsOf } from '../../state/views-of.ts'
 import { Menu } from '../../ui/menu.tsx'
 
-/** The menu lists the newest objects of these kinds. Any other is reached by selecting it. */
-const listedPlurals = [
-  'deployments',
-  'statefulsets',
-  'daemonsets',
-  'cronjobs',
-  'jobs',
-  'services',
-  'persistentvolumeclaims',
-  'pods',
-  'nodes',
-]
-const maxPerKind = 3
+const ViewMenuPopup = lazy(async () => ({ default: (await import('./view-menu-popup.tsx')).ViewMenuPopup }))
 
 /** Chooses what the main pane shows. */
 export function ViewMenu(): ReactNode {
-  const text = useText('views')
-  const { name: shown, isPinned } = useShownView()
-  const target = useSelection((selection) => selection.target)
-  useCluster(({ byPlural }) => listedPlurals.map((plural) => byPlural.get(plural)?.at(-1)).join())
-  const schedulerView = useCluster(() => latestSchedulerView()[0] ?? homeView)
-  const names = new Set([
-    homeView,
-    shown,
-    ...(target ? viewsOf(target) : []),
-    ...newestViews(),
-    schedulerView,
-    ...Object.values(controlPlaneViews),
-  ])
   return (
     <Menu
-      label={text.menu}
+      label={useText('views').menu}
       icon={<LayoutPanelLeft />}
       align="end"
       className="ui-button is-quiet is-small view-menu"
-      items={[
-        ...[...names].map((name) => ({
-          name,
-          label: viewLabel(name, text),
-          checked: name === shown,
-          onSelect: () => openView(name),
-        })),
-        {
-          name: 'follow',
-          label: text.followSteps,
-          isToggle: true,
-          checked: !isPinned,
-          onSelect: () => pinView(!isPinned),
-        },
-      ]}
+      popup={ViewMenuPopup}
       isLabeled
     />
   )
-}
-
-function newestViews(): readonly string[] {
-  const { byPlural, objects } = currentCluster()
-  const isUsers = (uid: string): boolean => {
-    const { namespace = '', name = '', owner = '' } = objects.get(uid) ?? {}
-    return !/^(kube-|local-path-)/.test(namespace) && name !== 'kubernetes' && owner === ''
-  }
-  return listedPlurals
-    .flatMap((plural) => (byPlural.get(plural) ?? []).filter(isUsers).slice(-maxPerKind))
-    .flatMap((uid) => viewsOf({ type: 'object', uid }).slice(0, 1))
 }

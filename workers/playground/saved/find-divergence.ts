@@ -7,7 +7,7 @@ import { epochMs } from '../../simulation/process-host.ts'
 
 const derivedKinds = /^(Event|Lease|Endpoints|EndpointSlice|CSINode|IPAddress)$/
 const systemNamespace = /^(kube-(system|public|node-lease)|local-path-storage)$/
-const systemManager = /^(kube-(apiserver|controller-manager|scheduler)|kubelet|api-priority-and-fairness.*)$/
+const systemManager = /^(kube-(apiserver|controller-manager|scheduler)|kubelet|kubeadm|api-priority-and-fairness.*)$/
 const systemKey = /^(compact_rev_key$|\/registry\/(masterleases|ranges)\/)/
 const systemFile = new RegExp(
   [
