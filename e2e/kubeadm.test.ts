@@ -19,7 +19,7 @@ async function start(options: ClusterOptions) {
 function installation(repository: string, version = '*'): string {
   return `swapoff -a; modprobe br_netfilter; sysctl -w net.ipv4.ip_forward=1
 echo "deb [trusted=yes] ${repository}" > /etc/apt/sources.list.d/kubernetes.list
-apt-get update; apt-get install -y "kubelet=${version}" "kubeadm=${version}" "kubectl=${version}"`
+apt-get update; apt-get install -y "kubelet=${version}"; sleep 5; apt-get install -y "kubeadm=${version}" "kubectl=${version}"`
 }
 
 const copyKubeconfig = 'mkdir -p ~/.kube; ssh control-plane cat /etc/kubernetes/admin.conf > ~/.kube/config'

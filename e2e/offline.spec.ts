@@ -13,6 +13,8 @@ test('after the first visit everything works without a network', async ({ page, 
   await context.setOffline(true)
   await page.reload()
   await clusterIsUp(page)
+  // At Auto speed, the first walkthrough would wait for Next.
+  await page.evaluate(() => window.wheelhouse.setSpeed(10))
   await openExample(page, 'Hello, web')
   await editor(page)
   await apply(page)

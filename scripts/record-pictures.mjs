@@ -88,7 +88,10 @@ async function recordPage() {
   await first.page.waitForTimeout(3000)
   await first.page.screenshot({ path: `${directory}/first-screen.png` })
   const lesson = await open('?lesson=rolling-update&seed=1')
-  await lesson.page.getByText('3 of 3 ready').first().waitFor()
+  await lesson.page
+    .getByText(/^\d of \d ready$/)
+    .first()
+    .waitFor()
   await lesson.run('kubectl set image deployment/web nginx=nginx:1.28; sleep 2')
   await lesson.page.waitForTimeout(1500)
   await lesson.page.screenshot({ path: `${directory}/lesson.png` })

@@ -16,6 +16,7 @@ export async function unpackAndConfigure(
     print(`Unpacking ${one.name} (${one.version})${before ? ` over (${before.version})` : ''} ...`)
   }
   // Services start after everything is unpacked, so the kubelet has kubeadm's drop-in. An upgrade restarts none.
+  for (const one of added) installer.restartReconfigured(one)
   for (const one of added) installer.startService(one)
   print(...packages.map(({ name, version }) => `Setting up ${name} (${version}) ...`))
 }

@@ -107,6 +107,11 @@ export class Installer {
     systemdOf(host)?.reload()
   }
 
+  restartReconfigured({ reconfigures }: Package): void {
+    const systemd = systemdOf(this.#invocation.host)
+    if (reconfigures && systemd?.isActive(reconfigures)) systemd.restart(reconfigures)
+  }
+
   /** Enables and starts the service of a newly installed package. */
   startService({ service }: Package): void {
     const { host } = this.#invocation

@@ -73,6 +73,8 @@ export function kubernetesPackages(
         [`${unitPath}.d/10-kubeadm.conf`]: dropIn(extraArgsFile),
       }),
       depends: ['cri-tools'],
+      // A kubelet that was installed earlier runs standalone, and would keep port 10250.
+      reconfigures: 'kubelet.service',
     },
     define('kubectl', 'Kubernetes command-line client'),
     {

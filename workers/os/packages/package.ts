@@ -11,6 +11,8 @@ export type Package = {
   readonly files: ImageFiles
   /** A unit that Debian enables and starts on installation. */
   readonly service?: string
+  /** Another package's unit, for which this one has a drop-in. Installation restarts it if it is running. */
+  readonly reconfigures?: string
 }
 
 export type InstalledPackage = Pick<Package, 'name' | 'version' | 'description'> & { readonly isHeld?: boolean }

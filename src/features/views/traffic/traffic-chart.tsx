@@ -110,6 +110,7 @@ export function TrafficChart({ traffic, atMs, selected, onSelect }: TrafficChart
         >
           {action.text
             .replace(/^(kubectl|k) /, '')
+            .replace(/ -.*/, '')
             .split(' ')
             .slice(0, 2)
             .join(' ')}
