@@ -76,7 +76,9 @@ test('a recording of npm run serve is opened; a file that is none changes nothin
       .setInputFiles({ name, mimeType: 'application/json', buffer: Buffer.from(text) })
   }
   await choose('broken.json', JSON.stringify({ ...recording, inputs: [{ atMs: 1, type: 'eval' }] }))
-  await expect(page.getByRole('alert')).toContainText('This file is not a valid run (inputs[0].type)')
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText(
+    'This file is not a valid run (inputs[0].type)',
+  )
   await page.keyboard.press('Escape')
   await expect(page.getByRole('banner')).toContainText('seed 22')
 

@@ -154,5 +154,6 @@ test('a step names its worker in a cluster of 30', async ({ page, troubles: _ })
   await expect(caption(page)).toContainText('The kubelet on worker-')
   const [worker] = /worker-\d+/.exec(await caption(page).innerText()) ?? []
   await expect(diagram(page).locator('.name-tag')).toHaveText(new RegExp(`^${worker}: web-`))
-  await expect(diagram(page).locator('.name-tag')).toBeInViewport({ ratio: 1 })
+  // The ratio of a scaled element is rounded in single precision.
+  await expect(diagram(page).locator('.name-tag')).toBeInViewport({ ratio: 0.9999 })
 })

@@ -22,7 +22,7 @@ async function* measureVisits(browser: Browser): AsyncGenerator<Measure> {
 async function* measureFirstView(page: Page): AsyncGenerator<Measure> {
   // A browser that has just been started is busy with itself.
   await page.waitForTimeout(2000)
-  await page.goto(address, { waitUntil: 'commit' })
+  await page.goto(`${address}?seed=1`, { waitUntil: 'commit' })
   yield { name: 'page: diagram drawn', value: await secondsUntil(page, '.chart-card .ship'), unit: 's', goal: 1 }
   const value = await secondsUntil(page, '[aria-label*=" coredns-"][aria-label$=": Running"]')
   yield { name: 'page: cluster up', value, unit: 's', goal: null }
@@ -43,7 +43,7 @@ async function* measureHourAhead(browser: Browser): AsyncGenerator<Measure> {
   const seconds: number[] = []
   for (let run = 0; run < 5; run++) {
     const page = await browser.newPage({ viewport, serviceWorkers: 'block' })
-    await page.goto(address)
+    await page.goto(`${address}?seed=1`)
     const nowMs = 1000 * Number(await page.locator('.time-track').getAttribute('aria-valuemax'))
     const beganMs = performance.now()
     await page.evaluate((atMs) => window.wheelhouse?.seek(atMs), nowMs + 3_600_000)

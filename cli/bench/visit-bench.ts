@@ -61,7 +61,7 @@ async function openSite(directory: string, port: number, cleanups: Cleanup[]): P
   const context = await chromium.launchPersistentContext(profile, { ...launchOptions(), viewport })
   cleanups.push(() => context.close())
   const page = await context.newPage()
-  await page.goto(address)
+  await page.goto(`${address}?seed=1`)
   await page.evaluate(async () => void (await navigator.serviceWorker.ready))
   await page.close()
   return { context, address }

@@ -5,9 +5,17 @@ import { currentCluster } from '../../state/cluster-store.ts'
 let wanted: number | undefined
 /** The frame at which the seek under way was asked for; 0: none is. A run that was left never answers. */
 let askedAtFrame = 0
+let latestMs = 0
+
+/** Where the latest seek leads while it is under way, so that a quick second key press continues from there. */
+export function positionMs(): number {
+  const { frame, nowMs } = currentCluster()
+  return askedAtFrame > 0 && frame >= askedAtFrame ? latestMs : nowMs
+}
 
 export function seekTo(atMs: number): void {
   wanted = atMs
+  latestMs = atMs
   if (askedAtFrame === 0 || currentCluster().frame < askedAtFrame) void follow()
 }
 

@@ -8,7 +8,7 @@ import { onShownTime } from '../../state/shown-time.ts'
 import { timeText } from '../../state/time-text.ts'
 import { drawTrack, readTrackPalette, type TrackPalette } from './draw-track.ts'
 import { landmarkText } from './landmark-text.ts'
-import { seekTo } from './seeker.ts'
+import { positionMs, seekTo } from './seeker.ts'
 import { useTimeline } from './use-timeline.ts'
 import { useWidth } from './use-width.ts'
 
@@ -126,7 +126,8 @@ function onKey(
   recordedFromMs: number,
   go: (atMs: number) => void,
 ): void {
-  const { nowMs, headMs } = currentCluster()
+  const { headMs } = currentCluster()
+  const nowMs = positionMs()
   const stepMs = view ? (view.toMs - view.fromMs) / 100 : 1000
   const marks = view?.landmarks.map(({ atMs }) => atMs) ?? []
   const to = {

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react'
 import type { TimelineView } from '../../../workers/contract/timeline.ts'
 import { timeline } from '../../bridge/commands.ts'
 import { currentCluster } from '../../state/cluster-store.ts'
+import { useConnection } from '../../state/connection.ts'
 import { usePlayback } from '../../state/playback.ts'
 
 const everyMs = 400
@@ -25,6 +26,8 @@ export function useTimeline(spanMs: number, width: number): TimelineView | undef
     let askedAtFrame = 0
     let asked = ''
     const look = () => {
+      // While a branch is replayed, the picture is the old run's and the worker is the new one's.
+      if (useConnection.getState().connection.phase === 'starting') return
       const { headMs, nowMs, frame } = currentCluster()
       // A stretch that ends now, or where the past that is looked at is in sight.
       const fromMs = Math.max(0, Math.min(headMs - spanMs, nowMs - spanMs * 0.1))
