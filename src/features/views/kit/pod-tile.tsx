@@ -1,5 +1,5 @@
 import { Trash2 } from 'lucide-react'
-import type { ReactNode } from 'react'
+import { memo, type ReactNode } from 'react'
 import type { PodSummary } from '../../../../workers/contract/view-models/pod-summary.ts'
 import type { PodLook } from '../../../../workers/contract/views.ts'
 import { podSigns } from '../../../state/pod-signs.ts'
@@ -37,8 +37,14 @@ const tones: Readonly<Record<PodLook, Tone>> = {
   unknown: 'bad',
 }
 
-/** The anchor is the pod's UID. */
-export function PodTile({ pod, size, atMs, hue = 0, detail, problem }: PodTileProps): ReactNode {
+/** The anchor is the pod's UID. Every query returns new objects, so a tile is rendered again only if their content differs. */
+export const PodTile = memo(PodTileContent, (before, after) => appearanceOf(before) === appearanceOf(after))
+
+function appearanceOf({ atMs, ...props }: PodTileProps): string {
+  return JSON.stringify([props, Math.ceil(((props.pod.goneAtMs ?? atMs) - atMs) / 1000)])
+}
+
+function PodTileContent({ pod, size, atMs, hue = 0, detail, problem }: PodTileProps): ReactNode {
   const text = useViewText(kitText)
   const run = useRunCommand()
   const look = lookOf(pod)

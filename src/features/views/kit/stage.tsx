@@ -17,7 +17,8 @@ const StageContext = createContext<Size & { readonly anchors: Anchors }>({
 })
 
 const slide: KeyframeAnimationOptions = { duration: 380, easing: 'cubic-bezier(0.2, 0.7, 0.3, 1)' }
-const maxAnimated = 120
+/** In a larger grid, every removal would slide most of the cells. */
+const maxAnimated = 60
 
 /** The space that a view has, in its own px. Choose a layout by it, and never shrink text. */
 export function useStage(): Size & { readonly anchors: Anchors } {
