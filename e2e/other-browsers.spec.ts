@@ -1,6 +1,6 @@
 // The built site in stock Firefox and in WebKitGTK, the closest engine to Safari's that runs on Linux.
 import { firefox, webKit } from './other-browsers/browsers.ts'
-import { applyAndReload, completeLesson, driveWidget, openPanels } from './other-browsers/journeys.ts'
+import { applyAndReload, completeLesson, driveWidget, openPanels, showViews } from './other-browsers/journeys.ts'
 import { runJourney } from './other-browsers/run-journey.ts'
 import { expect, test } from './visit.ts'
 
@@ -26,6 +26,12 @@ for (const browser of [firefox, webKit])
 
     test('runs a widget and replays its run', async () => {
       expect(await runJourney(browser, 'article.html', driveWidget)).toEqual(report(['apply', 'exec', 'replay']))
+    })
+
+    test('draws every focused view', async () => {
+      expect(await runJourney(browser, '?seed=1', showViews)).toEqual(
+        report('set-up workload service pod storage scheduler node apiserver etcd apply requests'.split(' ')),
+      )
     })
 
     test('shows readable labels, steps, the terminal and the inspector', { tag: '@soak' }, async () => {

@@ -51,6 +51,39 @@ export async function driveWidget({ equal }: Driver): Promise<void> {
   equal('replay', await widget.call('load', (await widget.call<{ recording: object }>('export')).recording), 'same')
 }
 
+export async function showViews({ all, check, sh, until }: Driver): Promise<void> {
+  await until('the page', () => window.wheelhouse && all('#diagram [aria-label$=": Running"]')[0])
+  await window.wheelhouse.setSpeed(10)
+  const shop = await (await fetch('manifests/small-shop.yaml')).text()
+  const claim = 'kind: PersistentVolumeClaim\napiVersion: v1\nmetadata: {name: data}\n'
+  const spec = 'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}'
+  await sh(
+    'set-up',
+    `kubectl apply -f - <<'EOF' && kubectl rollout status deployment/shop && kubectl run site --image=nginx\n${shop}---\n${claim}${spec}\nEOF`,
+  )
+  await window.wheelhouse.chaos({ type: 'traffic', target: 'service/default/shop', perSecond: 10 })
+  await window.wheelhouse.setSpeed(1)
+  for (const [name, text] of [
+    ['workload:shop', '3 of 3 ready'],
+    ['service:shop', 'targetPort'],
+    ['pod:site', 'nginx'],
+    ['storage:data', 'local-path'],
+    ['scheduler:site', 'worker-3'],
+    ['node:worker-1', 'containerd'],
+    ['apiserver', 'Authorization'],
+    ['etcd', 'Leader'],
+    ['apply:deployment/shop', 'replicas'],
+  ] as const) {
+    await window.wheelhouse.show(name)
+    await check(name.replace(/:.*/, ''), () => {
+      const [stage] = all(`[data-view="${name}"] .view-stage`, text)
+      return stage && stage.clientHeight > 200 && stage.scrollHeight <= stage.clientHeight + 1
+    })
+  }
+  await window.wheelhouse.show('workload:shop')
+  await check('requests', () => all('.view-wires .is-flow').length === 4 && all('.view-messages .is-success')[0])
+}
+
 export async function openPanels({ all, check, click, until }: Driver): Promise<void> {
   const isReadable = (name: string): boolean =>
     all('#diagram .react-flow *', name).some((label) => {

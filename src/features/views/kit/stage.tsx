@@ -1,19 +1,25 @@
 // The area in which a view draws. Views lay themselves out with CSS. Every element with `data-anchor` is measured after each
 // render: wires attach to it, and it slides from its previous place instead of jumping.
-import { createContext, type ReactNode, useContext, useLayoutEffect, useMemo, useRef } from 'react'
+import { createContext, type ReactNode, useContext, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { isMotionReduced } from '../../../state/preferences.ts'
 import type { Box } from './route.ts'
 import { type Size, useSize } from './use-size.ts'
 
-type Anchors = {
-  boxes: ReadonlyMap<string, Box>
-  readonly listeners: Set<() => void>
+/** The latest measurements, which change without a render of the stage. */
+class Anchors {
+  boxes: ReadonlyMap<string, Box> = new Map()
+  readonly listeners = new Set<() => void>()
+
+  update(boxes: ReadonlyMap<string, Box>): void {
+    this.boxes = boxes
+    for (const listener of this.listeners) listener()
+  }
 }
 
 const StageContext = createContext<Size & { readonly anchors: Anchors }>({
   width: 0,
   height: 0,
-  anchors: { boxes: new Map(), listeners: new Set() },
+  anchors: new Anchors(),
 })
 
 const slide: KeyframeAnimationOptions = { duration: 380, easing: 'cubic-bezier(0.2, 0.7, 0.3, 1)' }
@@ -29,7 +35,7 @@ export function Stage({ children }: { readonly children: ReactNode }): ReactNode
   const frame = useRef<HTMLDivElement>(null)
   const content = useRef<HTMLDivElement>(null)
   const size = useSize(frame)
-  const anchors = useRef<Anchors>({ boxes: new Map(), listeners: new Set() }).current
+  const [anchors] = useState(() => new Anchors())
   const measured = useRef<Size>(undefined)
   const context = useMemo(() => size && { ...size, anchors }, [size, anchors])
   useLayoutEffect(() => {
@@ -40,8 +46,7 @@ export function Stage({ children }: { readonly children: ReactNode }): ReactNode
       const boxes = new Map(elements.map((element) => [anchorOf(element), boxIn(root, element)]))
       if (isAnimated && elements.length <= maxAnimated)
         for (const element of elements) animate(element, anchors.boxes, boxes)
-      anchors.boxes = boxes
-      for (const listener of anchors.listeners) listener()
+      anchors.update(boxes)
     }
     measure(measured.current === size && anchors.boxes.size > 0 && !isMotionReduced())
     measured.current = size
