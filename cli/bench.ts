@@ -7,6 +7,7 @@ import { measureCluster } from './bench/cluster-bench.ts'
 import { type Comparisons, measureCold } from './bench/cold/cold-bench.ts'
 import { measureCrowd } from './bench/crowd-bench.ts'
 import { measureEtcd } from './bench/etcd-bench.ts'
+import { measureFirstCommand } from './bench/first-command-bench.ts'
 import { measureLessons } from './bench/lesson-bench.ts'
 import type { Measure } from './bench/measure.ts'
 import { measurePage } from './bench/page-bench.ts'
@@ -36,6 +37,7 @@ const sources: readonly Source[] = [
   measurePage,
   measureViews,
   measureVisit,
+  measureFirstCommand,
   measureCrowd,
   measureWidgets,
   measureArticle,
