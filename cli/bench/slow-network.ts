@@ -49,7 +49,7 @@ export async function slowProxy(address: string): Promise<SlowProxy> {
   return {
     address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
     count: () => count,
-    stop: () => void server.close().closeAllConnections(),
+    stop: () => server.close().closeAllConnections(),
   }
 }
 
