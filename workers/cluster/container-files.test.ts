@@ -126,3 +126,28 @@ it('logs are files on the node, and are removed with the pod', async () => {
   await wait(65)
   expect(node.disk.fs.readdir('/var/log/pods').join()).not.toContain('_script_')
 })
+
+it('a local volume is mounted only once its directory exists', async () => {
+  const size = { storage: '1Gi' }
+  const common = { storageClassName: 'local', accessModes: ['ReadWriteOnce'] }
+  const matchExpressions = [{ key: 'kubernetes.io/hostname', operator: 'In', values: ['worker-1'] }]
+  const nodeAffinity = { required: { nodeSelectorTerms: [{ matchExpressions }] } }
+  const items = Object.entries({
+    PersistentVolume: { ...common, capacity: size, local: { path: '/mnt/disk' }, nodeAffinity },
+    PersistentVolumeClaim: { ...common, resources: { requests: size } },
+    Pod: {
+      containers: [{ name: 'box', ...box, volumeMounts: [{ name: 'data', mountPath: '/data' }] }],
+      volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'disk' } }],
+    },
+  }).map(([kind, spec]) => ({ apiVersion: 'v1', kind, metadata: { name: 'disk' }, spec }))
+  laptop.disk.install('/tmp/local.json', JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
+  await kubectl('create -f /tmp/local.json')
+  await wait(20)
+  expect(await kubectl('describe pod disk')).toContain(
+    'MountVolume.NewMounter initialization failed for volume "disk" : path "/mnt/disk" does not exist',
+  )
+  expect(node.disk.fs.access('/mnt/disk')).toBe(false)
+  node.disk.install('/mnt/disk/note', 'kept')
+  await wait(40)
+  expect(await kubectl('exec disk -- cat /data/note')).toBe('kept')
+})

@@ -56,11 +56,15 @@ async function find(
   if (path === undefined)
     throw new MountError(`persistent volumes of type ${sourceOf(spec)} are not supported in this simulation`)
   const isProvisioned = metadata.annotations?.['pv.kubernetes.io/provisioned-by'] === 'rancher.io/local-path'
-  if ((local || isProvisioned) && !fs.access(path)) {
-    fs.mkdir(path, { recursive: true })
+  if (isProvisioned && !fs.access(path)) {
     // Upstream, the provisioner's helper pod does this.
-    if (isProvisioned) fs.chmod(path, 0o777)
+    fs.mkdir(path, { recursive: true })
+    fs.chmod(path, 0o777)
   }
+  if (local && !fs.access(path))
+    throw Object.assign(new MountError(`path "${path}" does not exist`), {
+      operation: `NewMounter initialization failed for volume "${volumeName}"`,
+    })
   const fsGroup = pod.spec.securityContext?.fsGroup
   if ((local || spec.csi) && fsGroup !== undefined) setGroup(fs, fs.realpath(path), fsGroup)
   return { ...volume, hostPath: { path, type: hostPath?.type ?? 'DirectoryOrCreate' } }

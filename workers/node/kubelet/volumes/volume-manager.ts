@@ -157,8 +157,8 @@ export class VolumeManager {
       if (error instanceof NotAttachedError) return 'not-attached'
       if (!(error instanceof MountError || error instanceof NotSyncedError || error instanceof ErrnoError)) throw error
       const reason = error instanceof ErrnoError ? `${error.path}: ${error.message.toLowerCase()}` : error.message
-      const text = `MountVolume.SetUp failed for volume "${volume.name}" : ${reason}`
-      this.#events.warning(pod, '', 'FailedMount', text)
+      const operation = (error as MountError).operation ?? `SetUp failed for volume "${volume.name}"`
+      this.#events.warning(pod, '', 'FailedMount', `MountVolume.${operation} : ${reason}`)
       return 'failed'
     }
   }
