@@ -203,6 +203,25 @@ it('resolves a Service with getent, and an ExternalName as a CNAME', async () =>
   )
 })
 
+it.each([
+  ['', 3, 15],
+  ['+time=2 +tries=1', 1, 2],
+  ['+timeout=1 +retry=1', 2, 2],
+  ['+time=0 +tries=0', 1, 1],
+])('dig %s asks a silent server %i times in %i s', async (options, tries, seconds) => {
+  const startMs = cluster.nowMs
+  const { stdout, exitCode } = await cluster.exec(
+    `kubectl exec client -- dig +short ${options} @10.96.0.99 example.com`,
+  )
+  const errors = ';; communications error to 10.96.0.99#53: timed out\n'.repeat(tries)
+  expect([stdout, exitCode]).toEqual([`${errors};; no servers could be reached\n`, 9])
+  expect(Math.floor((cluster.nowMs - startMs) / 1000)).toBe(seconds)
+})
+
+it('dig rejects a limit that is not a number', async () => {
+  expect(await inClient('dig +tries=many example.com')).toContain("invalid tries 'many': not a valid number")
+})
+
 it('tests a port with nc and telnet', async () => {
   expect(await inClient('echo hostName | nc -v -t -w 2 netexec 8080')).toMatch(
     /^HTTP\/1.1 400 Bad Request[\s\S]*open\n$/,

@@ -15,8 +15,6 @@ export type Lookup =
       readonly name: string
     }
 
-const timeoutMs = 5_000
-
 export function isAddress(name: string): boolean {
   return /^\d+\.\d+\.\d+\.\d+$/.test(name)
 }
@@ -67,6 +65,7 @@ export async function askServer(
   question: string,
   type: DnsRequest['type'],
   isTcp = false,
+  timeoutMs = 5_000,
 ): Promise<DnsResponse | 'timeout' | 'no-server'> {
   try {
     if (isTcp) {

@@ -1,6 +1,5 @@
 // nslookup, dig and host.
 import type { DnsAnswer, DnsRequest, DnsResponse } from '../../../protocols/dns.ts'
-import type { Host } from '../../../simulation/host.ts'
 import { type Commands, choose } from '../../admin/command.ts'
 import { askServer, candidates, dnsOf, isAddress, lookUp } from '../../net/name-lookup.ts'
 import { type Context, tool } from '../context.ts'
@@ -9,17 +8,16 @@ type RecordType = DnsRequest['type']
 
 const types: Readonly<Record<string, RecordType>> = { A: 'A', AAAA: 'AAAA', CNAME: 'CNAME', PTR: 'PTR', SRV: 'SRV' }
 
+type Ask = (name: string) => ReturnType<typeof askServer>
+
 /** The first name with records, or else the first name. Undefined if the server does not respond. */
 async function search(
-  host: Host,
-  server: string,
   names: readonly string[],
-  type: RecordType,
-  isTcp = false,
+  ask: Ask,
 ): Promise<(DnsResponse & { readonly name: string }) | undefined> {
   let first: (DnsResponse & { readonly name: string }) | undefined
   for (const name of names) {
-    const response = await askServer(host, server, name, type, isTcp)
+    const response = await ask(name)
     if (typeof response === 'string') return undefined
     if (response.answers.length > 0) return { ...response, name }
     if (!first || (response.rcode === 'NOERROR' && first.rcode !== 'NOERROR')) first = { ...response, name }
@@ -52,7 +50,8 @@ const nslookup = tool({ usage: 'NAME [SERVER]', flags: 'type|query|querytype|q='
   const [name = '', given] = io.operands
   const type = isAddress(name) ? 'PTR' : choose('nslookup', types, (io.options.get('type') ?? 'A').toUpperCase())
   const server = await serverOf(io, given)
-  const response = await search(host, server, isAddress(name) ? [reverseName(name)] : candidates(host, name), type)
+  const names = isAddress(name) ? [reverseName(name)] : candidates(host, name)
+  const response = await search(names, (one) => askServer(host, server, one, type))
   if (!response) {
     io.print(';; connection timed out; no servers could be reached\n')
     return 1
@@ -71,12 +70,29 @@ const nslookup = tool({ usage: 'NAME [SERVER]', flags: 'type|query|querytype|q='
 
 const digOptions = { '+short': true, '+search': true, '+noall': true, '+answer': true, '+tcp': true, '+notcp': true }
 
+/** Checks the `+` options, and reads those with a number. The last one wins, and 0 seconds or tries count as 1. */
+function digLimits(io: Context): { timeoutMs: number; tries: number } {
+  const limits = { timeoutMs: 5000, tries: 3 }
+  for (const word of io.operands.filter((operand) => operand.startsWith('+'))) {
+    const [, key, value = ''] = /^\+(time|timeout|tries|retry)(?:=(.*))?$/.exec(word) ?? []
+    if (key === undefined) choose('dig', digOptions, word)
+    else if (!/^\d+$/.test(value)) throw io.failure(`invalid ${key} '${value}': not a valid number`)
+    else if (key.startsWith('time')) limits.timeoutMs = Math.max(Number(value), 1) * 1000
+    else limits.tries = key === 'retry' ? Number(value) + 1 : Math.max(Number(value), 1)
+  }
+  return limits
+}
+
 const dig = tool(
-  { usage: '[@SERVER] NAME [TYPE] [+short] [+search] [+tcp] [+noall +answer]', flags: 't= x=', harmless: '4' },
+  {
+    usage: '[@SERVER] NAME [TYPE] [+short] [+search] [+tcp] [+noall +answer] [+timeout=SECONDS] [+tries=N] [+retry=N]',
+    flags: 't= x=',
+    harmless: '4',
+  },
   async (io) => {
     const { host, operands, options } = io
     const isType = (word: string) => /^(A|AAAA|ANY|SRV|PTR|MX|NS|TXT|CNAME|SOA)$/i.test(word)
-    for (const word of operands) if (word.startsWith('+')) choose('dig', digOptions, word)
+    const { timeoutMs, tries } = digLimits(io)
     const address = options.get('x')
     const type = address
       ? 'PTR'
@@ -87,9 +103,19 @@ const dig = tool(
       : (operands.find((word) => !/^([+@]|IN$)/i.test(word) && !isType(word)) ?? '.')
     const names = operands.includes('+search') ? candidates(host, name) : [name.replace(/\.$/, '')]
     const isTcp = operands.lastIndexOf('+tcp') > operands.lastIndexOf('+notcp')
-    const response = await search(host, server, names, type, isTcp)
+    const response = await search(names, async (one) => {
+      for (let attempt = 1; ; attempt++) {
+        const result = await askServer(host, server, one, type, isTcp, timeoutMs)
+        if (typeof result !== 'string') return result
+        io.print(
+          `;; communications error to ${server}#53: ${result === 'timeout' ? 'timed out' : 'connection refused'}`,
+        )
+        io.flush()
+        if (attempt >= tries) return result
+      }
+    })
     if (!response) {
-      io.print(';; communications error: timed out\n;; no servers could be reached')
+      io.print(';; no servers could be reached')
       return 9
     }
     const { rcode, answers } = response
@@ -128,7 +154,7 @@ const hostTool = tool({ usage: 'NAME [SERVER]', flags: 't= T', harmless: '4', un
   const type = isAddress(name) ? 'PTR' : choose('host', types, (options.get('t') ?? 'A').toUpperCase())
   const server = await serverOf(io, given)
   const names = isAddress(name) ? [reverseName(name)] : candidates(host, name)
-  const response = await search(host, server, names, type, options.has('T'))
+  const response = await search(names, (one) => askServer(host, server, one, type, options.has('T')))
   if (!response) {
     io.print(`;; communications error to ${server}#53: timed out\n;; no servers could be reached`)
     return 1
