@@ -14,6 +14,9 @@ export type ClusterNames = {
   slicesAt(address: string): readonly EndpointSlice[]
 }
 
+/** The kubernetes plugin's view of the cluster. */
+export type ClusterCache = ClusterNames & { readonly isSynced: boolean }
+
 const clusterDomain = 'cluster.local'
 const ttlSeconds = 30
 const notFound: DnsResponse = { rcode: 'NXDOMAIN', answers: [] }

@@ -2,11 +2,12 @@ import { describe, expect, it } from 'vitest'
 import type { DnsRequest } from '../../protocols/dns.ts'
 import { Simulation } from '../../simulation/simulation.ts'
 import { settle } from '../../simulation/testing/settle.ts'
-import type { ClusterNames } from './cluster-names.ts'
+import type { ClusterCache } from './cluster-names.ts'
 import { Configuration } from './configuration.ts'
 
 const path = '/etc/coredns/Corefile'
-const names: ClusterNames = {
+const names: ClusterCache = {
+  isSynced: true,
   hasNamespace: (name) => name === 'default',
   service: (namespace, name) =>
     name === 'web'
@@ -27,7 +28,7 @@ async function ask(corefile: string, questions: readonly string[], next?: string
   const peer = { machine: 'node', program: 'pod', address: '10.244.1.5' }
   let log = ''
   const start = async (host: Parameters<Parameters<typeof machine.start>[1]>[0]) => {
-    const configuration = new Configuration(host, path, corefile, names)
+    const configuration = new Configuration(host, path, corefile, () => names)
     const askAll = () => {
       for (const question of questions) {
         const request: DnsRequest = { question, type: 'A' }

@@ -1,7 +1,7 @@
 // Serves what the Corefile says, and reloads it. Unlike CoreDNS: the log shows no digest of the configuration.
 import type { Dns, DnsRequest, DnsResponse } from '../../protocols/dns.ts'
 import type { Host, ServerExchange } from '../../simulation/host.ts'
-import type { ClusterNames } from './cluster-names.ts'
+import type { ClusterCache } from './cluster-names.ts'
 import { CorefileError, isInZone, notSimulated, parseCorefile } from './corefile.ts'
 import { LoopDetector } from './forward.ts'
 import type { Ports } from './ports.ts'
@@ -15,7 +15,7 @@ const maxAliases = 8
 export class Configuration {
   readonly #host: Host
   readonly #path: string
-  readonly #names: ClusterNames
+  readonly #connect: () => ClusterCache | string
   #text: string
   #servers: readonly Server[] = []
   #loops: readonly LoopDetector[] = []
@@ -23,16 +23,21 @@ export class Configuration {
   /** What is wrong with the Corefile. */
   #problem: string | undefined
 
-  constructor(host: Host, path: string, text: string, names: ClusterNames) {
+  /** `connect` is called only for the kubernetes plugin. A string is the reason why that failed. */
+  constructor(host: Host, path: string, text: string, connect: () => ClusterCache | string) {
     this.#host = host
     this.#path = path
     this.#text = text
-    this.#names = names
+    this.#connect = connect
     this.#read(text)
   }
 
   get problem(): string | undefined {
     return this.#problem
+  }
+
+  get usesCluster(): boolean {
+    return this.#servers.some((server) => server.all('kubernetes').length > 0)
   }
 
   get ports(): Ports {
@@ -120,7 +125,12 @@ export class Configuration {
   #read(text: string): void {
     try {
       const blocks = parseCorefile(text)
-      this.#servers = blocks.map((block) => new Server(this.#host, block, this.#names))
+      const connect = (): ClusterCache => {
+        const cache = this.#connect()
+        if (typeof cache === 'string') throw new CorefileError(cache)
+        return cache
+      }
+      this.#servers = blocks.map((block) => new Server(this.#host, block, connect))
       this.#problem = undefined
       for (const name of notSimulated(blocks))
         this.#host.stdio.stdout(`[WARNING] plugin/${name}: is not supported in this simulation and does nothing\n`)

@@ -7,8 +7,9 @@ import { coredns } from './main.ts'
 
 const env = { KUBERNETES_SERVICE_HOST: '192.168.1.10', KUBERNETES_SERVICE_PORT: '6443' }
 
-function world() {
+function world(corefile?: string) {
   const fake = withFakeApi()
+  if (corefile) fake.machine.disk.write('/etc/coredns/Corefile', corefile)
   fake.machine.disk.write('/var/run/secrets/kubernetes.io/serviceaccount/token', 'secret')
   fake.machine.disk.write('/etc/resolv.conf', 'nameserver 8.8.8.8\n')
   fake.api.put('/api/v1/namespaces/default', { metadata: { name: 'default' } })
@@ -45,6 +46,37 @@ describe('CoreDNS', () => {
     })
     await simulation.run(40_000)
     expect(seen).toEqual([200, 503, 'SERVFAIL', 200, '10.96.0.50'])
+  })
+
+  const hosts = 'hosts {\n10.0.0.7 printer.lan\nfallthrough\n}'
+  it.each([
+    ['without the kubernetes plugin, and needs no credentials', '', {}, 200],
+    ['while the kubernetes plugin waits', 'kubernetes cluster.local', env, 503],
+  ])('serves other names without an API server %s', async (_, plugin, variables, readiness) => {
+    const { simulation, machine } = withFakeApi()
+    machine.disk.write('/var/run/secrets/kubernetes.io/serviceaccount/token', 'secret')
+    machine.disk.write('/etc/coredns/Corefile', `.:53 {\nready\n${hosts}\n${plugin}\n}\n`)
+    machine.start('coredns', coredns, { env: variables })
+    const seen: unknown[] = []
+    machine.start('asker', async (host) => {
+      await host.clock.sleep(6000)
+      seen.push(await get(host, 8181, '/ready'), await ask(host, 'printer.lan'))
+      seen.push(await ask(host, 'web.default.svc.cluster.local'))
+    })
+    await simulation.run(7000)
+    expect(seen).toEqual([readiness, '10.0.0.7', 'SERVFAIL'])
+  })
+
+  it('connects to the API server when a reload adds the kubernetes plugin', async () => {
+    const { simulation, machine, startServer, run } = world('.:53 {\nreload\n}\n')
+    startServer()
+    await simulation.run(1000)
+    machine.disk.write('/etc/coredns/Corefile', '.:53 {\nkubernetes cluster.local\n}\n')
+    await simulation.run(20_000)
+    const seen: unknown[] = []
+    run(async (host) => void seen.push(await ask(host, 'web.default.svc.cluster.local')))
+    await simulation.run(21_000)
+    expect(seen).toEqual(['10.96.0.50'])
   })
 
   it('ends and says why when it has no way to the API', async () => {

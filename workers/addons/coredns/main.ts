@@ -3,7 +3,7 @@ import type { Namespace, Service } from '../../apis/core/types.ts'
 import type { EndpointSlice } from '../../apis/discovery/types.ts'
 import { endpointSlices, namespaces, services } from '../../apis/resources.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
-import { type ClientConfig, inClusterConfig } from '../../client-go/kubeconfig.ts'
+import { inClusterConfig } from '../../client-go/kubeconfig.ts'
 import { RestClient } from '../../client-go/rest-client.ts'
 import { addonFlags } from '../../component-base/addon-flags.ts'
 import { kubeadmCorefile } from '../../lib/kubeadm-corefile.ts'
@@ -12,7 +12,7 @@ import type { Http, Tcp } from '../../protocols/http.ts'
 import { publicNameServers } from '../../protocols/internet.ts'
 import type { Host, Listener, Program, ServerExchange } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
-import type { ClusterNames } from './cluster-names.ts'
+import type { ClusterCache } from './cluster-names.ts'
 import { kubeadmPorts, type Ports } from './ports.ts'
 
 const serviceNameLabel = 'kubernetes.io/service-name'
@@ -24,32 +24,37 @@ export const coredns: Program = async (host) => {
   const flags = addonFlags(host, { implemented: 'conf', harmless: 'pidfile quiet:bool', unsupported: 'p plugins:bool' })
   const corefilePath = flags['conf'] ?? '/etc/coredns/Corefile'
   const corefile = host.disk.readText(corefilePath) ?? kubeadmCorefile
-  const config = clusterConfig(host)
-  if (!config) return 1
-  const client = new RestClient(host, { ...config, userAgent: `coredns/${version} (linux/amd64)`, qps: 0 })
-  const informers = new InformerFactory(host, client)
-  const names = namesOf(informers)
+  let cache: Cache | undefined
+  const connect = (): Cache | string => {
+    try {
+      cache ??= createCache(host)
+      return cache
+    } catch (error) {
+      return `plugin/kubernetes: ${(error as Error).message}`
+    }
+  }
   const configuration = new Late(host, async () => {
     const { Configuration } = await import('./configuration.ts')
-    return new Configuration(host, corefilePath, corefile, names)
+    return new Configuration(host, corefilePath, corefile, connect)
   })
   // kubeadm's Corefile with a public upstream server is valid and has no loop, so boot need not check it.
   const isStock =
     corefile === kubeadmCorefile && host.fs.tryRead('/etc/resolv.conf') === `nameserver ${publicNameServers[0]}\n`
   const custom = isStock ? undefined : await configuration.get()
-  if (custom?.problem !== undefined) {
-    host.stdio.stdout(`${custom.problem}\n`)
+  const problem = custom ? custom.problem : connect()
+  if (typeof problem === 'string') {
+    host.stdio.stdout(`${problem}\n`)
     return 1
   }
   let ports = custom?.ports ?? kubeadmPorts
   let listeners: Listener[] = []
   let queries = 0
-  let ready = false
+  let usesCluster = custom?.usesCluster ?? true
+  const traceState = (): void => host.trace.state({ names: cache?.size ?? 0, queries })
   const serveDns = (port: number, query: Query, respond: (response: DnsResponse) => void): void => {
     queries++
-    if (!ready) respond({ rcode: 'SERVFAIL', answers: [] })
-    else configuration.use((part) => part.serve(query, port, respond))
-    host.trace.state({ names: names.size, queries })
+    configuration.use((part) => part.serve(query, port, respond))
+    traceState()
   }
   const listen = (next: Ports): void => {
     ports = next
@@ -67,7 +72,7 @@ export const coredns: Program = async (host) => {
         }),
       ]),
       ...serveText(host, ports.health, '/health', () => 'OK'),
-      ...serveText(host, ports.ready, '/ready', () => (ready ? 'OK' : undefined)),
+      ...serveText(host, ports.ready, '/ready', () => (!usesCluster || cache?.isSynced ? 'OK' : undefined)),
       ...serveText(host, ports.metrics, '/metrics', () => `coredns_dns_requests_total ${queries}\n`),
     ]
   }
@@ -75,6 +80,8 @@ export const coredns: Program = async (host) => {
   host.disk.watch(corefilePath, () =>
     configuration.use((part) =>
       part.noteChange(() => {
+        usesCluster = part.usesCluster
+        cache?.informers.start()
         listen(part.ports)
         part.detectLoops()
       }),
@@ -84,26 +91,20 @@ export const coredns: Program = async (host) => {
     `${ports.dns.map((port) => `.:${port}\n`).join('')}CoreDNS-${version}\nlinux/amd64, go1.24.1, 707c7c1\n`,
   )
   host.onTerminate(() => host.clock.after(ports.lameduckMs, () => host.exit(0)))
-  informers.start()
-  await informers.waitForSync()
-  ready = true
+  cache?.informers.start()
+  await cache?.informers.waitForSync()
   custom?.detectLoops()
-  host.trace.state({ names: names.size, queries })
+  traceState()
   await host.signal().wait()
   return 0
 }
 
-/** Undefined, and said so, when the pod was not given what it takes to reach the API. */
-function clusterConfig(host: Host): ClientConfig | undefined {
-  try {
-    return inClusterConfig(host)
-  } catch (error) {
-    host.stdio.stdout(`plugin/kubernetes: ${error instanceof Error ? error.message : String(error)}\n`)
-    return undefined
-  }
-}
+type Cache = ClusterCache & { readonly size: number; readonly informers: InformerFactory }
 
-function namesOf(informers: InformerFactory): ClusterNames & { readonly size: number } {
+/** Throws if the pod has no in-cluster configuration. */
+function createCache(host: Host): Cache {
+  const config = { ...inClusterConfig(host), userAgent: `coredns/${version} (linux/amd64)`, qps: 0 }
+  const informers = new InformerFactory(host, new RestClient(host, config))
   const known = {
     namespaces: informers.informer<Namespace>(namespaces),
     services: informers.informer<Service>(services, {
@@ -124,6 +125,10 @@ function namesOf(informers: InformerFactory): ClusterNames & { readonly size: nu
     slices: (namespace, name) => known.slices.byIndex('service', `${namespace}/${name}`),
     servicesAt: (address) => known.services.byIndex('address', address),
     slicesAt: (address) => known.slices.byIndex('address', address),
+    informers,
+    get isSynced() {
+      return Object.values(known).every((informer) => informer.hasSynced)
+    },
     get size() {
       return known.services.size
     },

@@ -1,7 +1,7 @@
 // The plugins of one server block, in the order in which CoreDNS runs them.
 import type { DnsAnswer, DnsRequest, DnsResponse } from '../../protocols/dns.ts'
 import type { Host } from '../../simulation/host.ts'
-import { answerQuestion, type ClusterNames } from './cluster-names.ts'
+import { answerQuestion, type ClusterCache, type ClusterNames } from './cluster-names.ts'
 import { type Directive, isInZone, type ServerBlock, zoneOf } from './corefile.ts'
 import { Forwarder } from './forward.ts'
 
@@ -16,14 +16,15 @@ const failed: DnsResponse = { rcode: 'SERVFAIL', answers: [] }
 export class Server {
   readonly block: ServerBlock
   readonly #host: Host
-  readonly #names: ClusterNames
+  /** Undefined without the kubernetes plugin. */
+  readonly #names: ClusterCache | undefined
   readonly #forwarders: readonly Forwarder[]
   readonly #cache = new Map<string, { readonly response: DnsResponse; readonly untilMs: number }>()
 
-  constructor(host: Host, block: ServerBlock, names: ClusterNames) {
+  constructor(host: Host, block: ServerBlock, connect: () => ClusterCache) {
     this.block = block
     this.#host = host
-    this.#names = names
+    this.#names = this.all('kubernetes').length > 0 ? connect() : undefined
     this.#forwarders = this.all('forward').map((directive) => new Forwarder(host, directive))
   }
 
@@ -57,9 +58,10 @@ export class Server {
       const zones =
         plugin.args.length === 0 ? this.block.zones.map((zone) => zone || clusterDomain) : plugin.args.map(zoneOf)
       const [zone] = zones.filter((one) => isInZone(name, one)).sort((a, b) => b.length - a.length)
-      if (zone === undefined) continue
+      if (zone === undefined || !this.#names) continue
       const response = answerInZone(name, zone, type, this.#names, plugin)
       if (response.rcode === 'NXDOMAIN' && fallsThrough(plugin)) continue
+      if (response.rcode === 'NXDOMAIN' && !this.#names.isSynced) return done(failed)
       const [alias] = response.answers
       if (alias?.type !== 'CNAME' || type === 'CNAME') return done(response)
       return follow(zoneOf(alias.target), ({ answers }) => done({ rcode: 'NOERROR', answers: [alias, ...answers] }))
