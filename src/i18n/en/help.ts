@@ -55,7 +55,7 @@ export const help = {
     'etcd with revisions, watches, leases and transactions',
     'kube-apiserver: all verbs, watch, patch, validation, defaults, admission, tables',
     'kube-scheduler: queues, filters, scores and preemption',
-    'Controllers: Deployment, ReplicaSet, DaemonSet, Job, endpoints, namespaces, garbage collection, node lifecycle, taint eviction',
+    'Controllers: Deployment, ReplicaSet, StatefulSet, DaemonSet, Job, CronJob, autoscaling, volumes, endpoints, namespaces, garbage collection, node lifecycle, taint eviction',
     'kubelet: probes, hooks, init containers, restarts with back-off, graceful termination, ConfigMaps, Secrets, static pods',
     'containerd with image pulls, kube-proxy, CoreDNS',
     'kubectl output and errors, power failures and network partitions',
@@ -68,7 +68,7 @@ export const help = {
   ],
   different: [
     'Containers run small models of nginx, httpd, redis, postgres, mysql, busybox and a few more; other images are generic servers',
-    'CPU and memory are accounted for, not consumed: a container is killed only if it exceeds its memory limit',
+    'CPU and memory use are models, which drive throttling, OOM kills and evictions but do not predict real performance',
     'Certificates identify users and servers, but traffic is not encrypted',
     'As on a real cluster, an Ingress needs a controller, which the Ingress example includes',
   ],
