@@ -42,6 +42,23 @@ test('the first load is small: no editor, terminal or schema before they are nee
   expect(ofCluster.kib, ofCluster.files).toBeLessThanOrEqual(maxWorkerKib)
 })
 
+test('a first visit and its first command load the worker in a few files', async ({ page, troubles: _ }) => {
+  const names = new Set<string>()
+  page.on('request', (request) => names.add(request.url().split('/').at(-1) ?? ''))
+  // A first visit draws its seed, and a rare race would load one more part.
+  await page.addInitScript(() => {
+    const random = crypto.getRandomValues.bind(crypto)
+    crypto.getRandomValues = ((array: Uint32Array<ArrayBuffer>) =>
+      array instanceof Uint32Array && array.length === 1 ? array.fill(1) : random(array)) as typeof random
+  })
+  await page.goto('./')
+  await clusterIsUp(page)
+  expect(await page.evaluate(() => window.wheelhouse.exec('kubectl get nodes'))).toBe(0)
+  const chunks = [...names].flatMap((name) => /^(first|laptop|workload|part)-/.exec(name)?.[1] ?? [])
+  // The one part is the bundler's runtime. Add the module of any other to scripts/chunk-groups.ts.
+  expect(chunks.sort(), [...names].join(' ')).toEqual(['first', 'laptop', 'part', 'workload'])
+})
+
 const staticImport = /(?:from|import)\s*["'`]\.\/([\w.-]+\.js)/g
 
 /** A script of the build with all loaded ones that it, or one of these, refers to. */

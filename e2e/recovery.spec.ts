@@ -31,12 +31,12 @@ test('code that cannot be had when the cluster needs it is asked for again by a 
   troubles,
 }) => {
   await visit(page)
-  await page.route(/image-programs-.*\.js$/, (route) => route.abort())
-  await openExample(page, 'Hello, web')
+  await page.route(/\/job-.*\.js$/, (route) => route.abort())
+  await openExample(page, 'A Job')
   await apply(page)
   await expect(page.locator('.notice')).toContainText('Restarting', { timeout: 20_000 })
-  await page.unroute(/image-programs-.*\.js$/)
+  await page.unroute(/\/job-.*\.js$/)
   await expect(page.getByText('The cluster was restored')).toBeVisible({ timeout: 40_000 })
-  await expect(pods(page, 'hello-web-')).toHaveCount(3)
+  await expect(pods(page, 'count-stars-', 'Completed')).toHaveCount(6, { timeout: 40_000 })
   troubles.splice(0)
 })

@@ -12,8 +12,11 @@ function starter(workerFile: string): string {
 `
 }
 
+/** The first visit's run cannot start without one of these. */
+const shopManifests = ['manifests/small-shop.yaml', 'manifests/ko/small-shop.yaml']
+
 export function earlyWorker(): Plugin {
-  let fileName: string | undefined
+  let tags = ''
   return {
     name: 'wheelhouse-early-worker',
     apply: 'build',
@@ -21,15 +24,19 @@ export function earlyWorker(): Plugin {
       const workerFile = Object.keys(bundle).find((name) => /\/cluster\.worker-[\w-]+\.js$/.test(name))
       if (!workerFile) this.error('the bundle has no cluster worker')
       const source = starter(workerFile)
-      fileName = `assets/start-worker-${createHash('sha256').update(source).digest('hex').slice(0, 8)}.js`
+      const fileName = `assets/start-worker-${createHash('sha256').update(source).digest('hex').slice(0, 8)}.js`
       this.emitFile({ type: 'asset', fileName, source })
+      // A preload link would serve only the page. These fill the HTTP cache, which the worker shares.
+      const prefetched = [...shopManifests, ...Object.keys(bundle).filter((name) => name.startsWith('assets/first-'))]
+      tags = [
+        `<script async src="./${fileName}"></script>`,
+        ...prefetched.map((name) => `<link rel="prefetch" href="./${name}">`),
+      ].join('\n    ')
     },
     transformIndexHtml: {
       order: 'post',
       handler: (html, { path }) =>
-        path === '/index.html'
-          ? html.replace('<script type="module"', `<script async src="./${fileName}"></script>\n    $&`)
-          : html,
+        path === '/index.html' ? html.replace('<script type="module"', `${tags}\n    $&`) : html,
     },
   }
 }

@@ -5,9 +5,15 @@ import { readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
 
 /** Browser tests look for these. The bundler numbers the others. */
-const namedChunks = /^(first|laptop|image-programs|convert)$/
+const namedChunks = /^(first|laptop|workload|job|convert)$/
 /** What shapes the output besides the modules. */
-const buildFiles = ['../package-lock.json', '../vite.config.ts', './worker-chunk-names.ts']
+const buildFiles = [
+  '../package-lock.json',
+  '../vite.config.ts',
+  './chunk-groups.ts',
+  './hoist-imports.ts',
+  './worker-chunk-names.ts',
+]
 
 export function workerChunkNames(): Plugin {
   let hash = ''

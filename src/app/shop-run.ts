@@ -13,6 +13,8 @@ export async function shopRun(empty: Recording): Promise<Recording> {
   if (!manifestFiles.store.getState().files.some(({ kept }) => kept)) manifestFiles.openExample(shopFile, text)
   changeWorkspace({ right: 'editor' })
   useWelcome.setState({ stage: 'invitation' })
+  // Loaded while the cluster boots, so that the strip appears with the shop.
+  import('../features/views/traffic/diagram-traffic.tsx').catch(() => undefined)
   return {
     ...empty,
     inputs: [

@@ -147,10 +147,12 @@ export function connect(
     )
     useConnection.setState({ progress: recording.untilMs > 0 ? 0 : undefined })
     try {
-      // Before the start, so that a pace chosen while the cluster boots is kept.
-      await own.api.setSpeed(speed)
-      if (playing) await own.api.play()
-      const replayed = await own.api.start(recording, onFrame)
+      // The pace goes first, so that one chosen during boot is kept. Awaiting it would delay the boot until the page has rendered.
+      const [, , replayed] = await Promise.all([
+        own.api.setSpeed(speed),
+        playing && own.api.play(),
+        own.api.start(recording, onFrame),
+      ])
       if (withheld) {
         // In one task, so that the page never paints the states in between.
         setConnection({ phase: 'starting' })

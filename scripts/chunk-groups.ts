@@ -1,0 +1,77 @@
+// Groups modules into files by when they are needed. Left to itself, the bundler writes one file for each lazy module and
+// each set of modules that they share, and a first visit waits for over a hundred round trips.
+
+type ModuleGraph = {
+  getModuleInfo(id: string): { readonly importers: readonly string[]; readonly isEntry: boolean } | null
+}
+
+type Group = { readonly name: (id: string, graph: ModuleGraph) => string | null }
+
+/** Whether `entry` imports the module statically, directly or not. */
+function isLoadedWith(entry: RegExp, id: string, graph: ModuleGraph, seen = new Set<string>()): boolean {
+  if (seen.has(id)) return false
+  seen.add(id)
+  const { importers = [] } = graph.getModuleInfo(id) ?? {}
+  return entry.test(id) || importers.some((importer) => isLoadedWith(entry, importer, graph, seen))
+}
+
+/** One file for the modules that all of `entries` load, unless an earlier group has them. */
+function oneFile(name: string, ...entries: readonly RegExp[]): Group {
+  const belongs = (id: string, graph: ModuleGraph): boolean =>
+    !graph.getModuleInfo(id)?.isEntry && entries.every((entry) => isLoadedWith(entry, id, graph))
+  return { name: (id, graph) => (belongs(id, graph) ? name : null) }
+}
+
+const anyOf = (directory: string, modules: readonly string[]): RegExp =>
+  new RegExp(`/${directory}/(${modules.join('|')})\\.tsx?$`)
+
+/** Every run loads these while its cluster boots. */
+const laptop = anyOf('workers', [
+  'playground/laptop',
+  'playground/saved/reopen-run',
+  'playground/saved/run-saver',
+  'cluster/explain/report-machines',
+  'apis/core/pod/install-spec-checks',
+])
+
+/** What the first workload and the first command load. `e2e/first-load.spec.ts` fails if a first visit needs more. */
+const workload = anyOf('workers', [
+  'addons/registry/public-images',
+  'apis/flowcontrol/flow-schema/kind',
+  'apis/networking/ip-address/kind',
+  'apis/storage/csi-node/kind',
+  'control-plane/kube-apiserver/admission/node-restriction',
+  'control-plane/kube-apiserver/bootstrap/(bootstrap-objects|endpoint-reconciler|own-objects)',
+  'control-plane/kube-apiserver/endpoints/(aggregated-discovery|negotiation)',
+  'control-plane/kube-apiserver/registry/service-changes',
+  'control-plane/kube-apiserver/storage/list-pages',
+  'control-plane/kube-scheduler/failed-scheduling',
+  'node/kubelet/volumes/csi-node',
+  'playground/explain/causes/causes',
+  'playground/traffic/traffic-generator',
+  'playground/views/query-view',
+  'playground/walkthrough/walkthrough-player',
+  'runtime/containerd/core/image-programs',
+])
+
+export const workerGroups = [
+  oneFile('first', /\/cluster\.worker\.ts$/),
+  oneFile('laptop', laptop),
+  oneFile('workload', workload),
+  // kubectl loads the types of all lazy kinds together.
+  { name: 'late-types', test: /types-table\.ts$/ },
+]
+
+const page = /\/src\/main\.tsx$/
+
+export const pageGroups = [
+  oneFile('beginning', page, /\/embed\/main\.ts$/),
+  oneFile('chart', page, /\/embed\/run\.tsx$/),
+  // Without this, a player or a focused view in a widget would load all of `app` for the few modules that they share.
+  oneFile(
+    'captions',
+    page,
+    /\/(embed\/(captions|focused-view|open-clip|perform|try-it)|app\/offer-file|explain\/glossary-text|features\/views\/\w+\/\w+-view)\.tsx?$/,
+  ),
+  oneFile('app', /\/src\/(app\/app\.tsx|bridge\/typed-ahead\.ts)$/),
+]
