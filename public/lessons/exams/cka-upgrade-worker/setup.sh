@@ -28,6 +28,7 @@ sed -i s/v1.36/v1.35/ /etc/apt/sources.list.d/kubernetes.list
 apt-get update
 apt-get install -y --allow-downgrades --allow-change-held-packages {kubeadm,kubelet,kubectl}='1.35.1-*'
 apt-mark hold kubeadm kubelet kubectl
+echo 'maxPods: 60' >> /var/lib/kubelet/config.yaml
 systemctl daemon-reload
 systemctl restart kubelet
 EOF

@@ -7,12 +7,21 @@ intact() {
 
 address=$(kubectl -n edge get service shared-nginx -o jsonpath='{.spec.clusterIP}')
 get() { curl -sm 2 -H 'Host: app.example.com' -H "X-Tester: $2" "$address$1"; }
+# The proxy picks at random, so requests show that both backends answer, and the route gives the exact ratio.
+both_answer() {
+  local first=$(get /api/items off) other
+  for _ in $(seq 200); do
+    other=$(get /api/items off)
+    [ "$other" = "$first" ] || break
+  done
+  [[ $first/$other =~ ^(current/next|next/current)$ ]]
+}
 
 [ "$(for _ in 1 2 3 4 5; do get /api/items on; done | sort -u)" = next ]
 check 'API requests of testers go to next' '테스터의 API 요청이 next로 전달됩니다' 2
 get /api/items off | grep -Ex 'current|next' && k get httproute release -o json | jq -e --argjson share "$SHARE" '
   def weight(name): [.backendRefs[]? | select(.name == name) | .weight // 1] | add // 0;
-  any(.spec.rules[]; any(.matches[]; (.path.value | startswith("/api")) and .headers == null) and weight("next") > 0 and weight("next") * (100 - $share) == weight("current") * $share)'
+  any(.spec.rules[]; any(.matches[]; (.path.value | startswith("/api")) and .headers == null) and weight("next") > 0 and weight("next") * (100 - $share) == weight("current") * $share)' && both_answer
 check "next receives $SHARE% of the other API requests" "그 밖의 API 요청 중 $SHARE%가 next로 전달됩니다" 3
 [ "$(get /about on) $(get / off)" = 'pages pages' ]
 check 'Other paths go to pages' '다른 경로가 pages로 전달됩니다' 2

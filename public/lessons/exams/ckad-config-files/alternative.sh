@@ -1,12 +1,22 @@
-kubectl -n {{NS}} create configmap portal-env --from-env-file=/opt/portal/portal.env
-kubectl -n {{NS}} create configmap portal-notice --from-file=notice.txt=/opt/portal/notice-v2.txt
-kubectl -n {{NS}} patch configmap portal-notice -p '{"immutable":true}'
+cat > /opt/portal/kustomization.yaml <<'EOF'
+namespace: {{NS}}
+generatorOptions: {disableNameSuffixHash: true}
+configMapGenerator:
+  - {name: portal-env, envs: [portal.env]}
+  - {name: portal-notice, files: [notice.txt=notice-v2.txt], options: {immutable: true}}
+EOF
+kubectl apply -k /opt/portal
 kubectl -n {{NS}} set env deployment/portal --from=configmap/portal-env
 kubectl -n {{NS}} patch deployment portal -p '
 spec:
   template:
     spec:
-      volumes: [{name: notice, projected: {sources: [{configMap: {name: portal-notice}}]}}]
+      volumes: [{name: notice, configMap: {name: portal-notice}}, {name: site, emptyDir: {}}]
+      initContainers:
+        - name: assemble
+          image: nginx:1.29
+          command: [cp, /usr/share/nginx/html/index.html, /notice/notice.txt, /site]
+          volumeMounts: [{name: notice, mountPath: /notice}, {name: site, mountPath: /site}]
       containers:
         - name: nginx
-          volumeMounts: [{name: notice, mountPath: /usr/share/nginx/html/notice.txt, subPath: notice.txt}]'
+          volumeMounts: [{name: site, mountPath: /usr/share/nginx/html}]'

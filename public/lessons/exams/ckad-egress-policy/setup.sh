@@ -18,15 +18,17 @@ shop='containers: [{name: app, image: "example/shop:1", ports: [{containerPort: 
 available() { k wait deployments "$@" --for=condition=Available --timeout=3m; }
 
 kubectl create namespace "$NS"
-kubectl create namespace "$NS-backend"
-for app in ledger archive; do
-  kubectl -n "$NS-backend" create deployment $app --image=example/shop:1
-  kubectl -n "$NS-backend" create service clusterip $app --tcp=80:8080
-done
-for app in gateway ledger; do
-  deploy $app 1 "$shop"
-  k create service clusterip $app --tcp=80:8080
-done
+listener='containers: [{name: app, image: hashicorp/http-echo, args: ["-listen=:443", -text=internal], securityContext: {runAsUser: 0}}]'
+deploy webhooks 1 "$shop"
+deploy billing 1 "$shop"
+deploy ledger 1 "$listener"
+deploy agent 1 "hostNetwork: true, nodeName: control-plane, $listener"
+k create service clusterip ledger --tcp=443:443
+k apply -f - <<'EOF'
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: default-deny}
+spec: {podSelector: {}, policyTypes: [Egress]}
+EOF
 available --all
-kubectl -n "$NS-backend" wait deployments --all --for=condition=Available --timeout=2m
 sleep 2

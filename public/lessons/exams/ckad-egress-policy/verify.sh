@@ -1,14 +1,19 @@
 k() { kubectl -n "$NS" "$@"; }
-holds() { [ "$(k get "$1" -o json | jq "$2")" = true ]; }
 inside() { k exec "deploy/$1" -- "${@:2}"; }
+reaches() { inside "$1" curl -sm 1 -o /dev/null "${@:2}"; }
+address() { k get pods -l "app=$1" -o jsonpath='{.items[0].status.podIP}'; }
+# The target must be up, or any policy would seem to block it.
+blocked() { curl -sm 1 "$(address "$1"):443" && ! reaches webhooks "$(address "$1"):443"; }
 
-reaches() { inside "$1" curl -fsm 1 "$2"; }
-address() { kubectl -n "$1" get service "$2" -o jsonpath='{.spec.clusterIP}'; }
-holds networkpolicy/gateway-egress 'any(.spec.policyTypes[]; . == "Egress") and any(.spec.egress[].ports[]?; .port == 8080)' && reaches gateway "ledger.$NS-backend"
-check 'The policy allows ledger by name, and limits the ports' '폴리시가 이름을 통한 ledger 접속을 허용하고 포트를 제한합니다' 3
-reaches gateway "$(address "$NS-backend" ledger)" && ! reaches gateway "$(address "$NS-backend" archive)"
-check 'In the backend namespace, only ledger is reachable' '백엔드 네임스페이스에서 ledger에만 접속됩니다' 2
-inside gateway true && ! reaches gateway "$(address "$NS" ledger)"
-check 'The test copy of ledger is blocked' '테스트용 ledger가 차단되었습니다' 2
-reaches ledger gateway && reaches ledger "archive.$NS-backend"
-check 'Other connections still work' '다른 연결은 계속 동작합니다' 0
+inside webhooks timeout 2 nslookup "ledger.$NS.svc.cluster.local"
+check 'webhooks resolves names' 'webhooks가 이름을 조회합니다' 1
+is_online=false
+reaches webhooks https://example.com && is_online=true
+$is_online && ! reaches webhooks http://example.com
+check 'It reaches the internet on port 443 only' '인터넷에 443 포트로만 접속합니다' 2
+$is_online && blocked ledger
+check 'The opening does not include pods' '허용 범위에 파드가 포함되지 않습니다' 2
+$is_online && blocked agent
+check 'The opening does not include nodes' '허용 범위에 노드가 포함되지 않습니다' 2
+[ "$(k get networkpolicy default-deny -o jsonpath='{.metadata.generation}')" = 1 ] && inside billing true && ! reaches billing https://example.com
+check 'default-deny is unchanged, and other pods stay cut off' 'default-deny가 그대로이고 다른 파드는 계속 차단됩니다' 0

@@ -1,5 +1,4 @@
-echo example/shop:3 > /opt/answers/booking-image.txt
-echo 2 > /opt/answers/booking-revision.txt
-kubectl -n {{NS}} set image deployment/booking app=example/shop:1
-kubectl -n {{NS}} set env deployment/booking PORT-
-kubectl -n {{NS}} patch deployment booking -p '{"spec":{"paused":false}}'
+kubectl -n {{NS}} get pod booking-0 -o jsonpath='{.metadata.labels.controller-revision-hash}' > /opt/answers/booking-revision.txt
+kubectl -n {{NS}} patch statefulset booking -p "spec: {replicas: $(({{COUNT}} - 1)), updateStrategy: {rollingUpdate: {partition: {{COUNT}} }}}"
+kubectl -n {{NS}} wait pod booking-$(({{COUNT}} - 1)) --for=delete
+kubectl -n {{NS}} get statefulset booking -o json | jq '.spec |= (.replicas += 1 | .updateStrategy.rollingUpdate.partition = .replicas - 1 | .template.spec.containers[0] |= (.image = "example/shop:1" | del(.env))) | del(.metadata.resourceVersion)' | kubectl replace -f -

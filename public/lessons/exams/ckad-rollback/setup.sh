@@ -20,13 +20,27 @@ available() { k wait deployments "$@" --for=condition=Available --timeout=3m; }
 mkdir -p /opt/answers
 kubectl create namespace "$NS"
 deploy billing 1 "$shop"
-deploy booking "$COUNT" 'containers: [{name: app, image: "example/shop:1"}]'
-k create service clusterip booking --tcp=80:8080
-available --all
-for setting in CURRENCY=EUR PORT=9090; do
-  k set env deployment/booking $setting
-  k rollout status deployment booking --timeout=2m
-done
-k set image deployment/booking app=example/shop:3
-k rollout status deployment booking --timeout=2m
-k rollout pause deployment booking
+k create service clusterip booking --clusterip=None
+k apply -f - <<EOF
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: booking}
+spec:
+  serviceName: booking
+  replicas: $COUNT
+  selector: {matchLabels: {app: booking}}
+  template:
+    metadata: {labels: {app: booking}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      containers:
+        - name: app
+          image: example/shop:1
+          readinessProbe: {httpGet: {path: /healthz, port: 8080}, periodSeconds: 1}
+EOF
+available billing
+k rollout status statefulset booking --timeout=2m
+k patch statefulset booking -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","image":"example/shop:3","env":[{"name":"CURRENCY","value":"EUR"}]}]}}}}'
+k get pods $(seq -f booking-%g 0 $((COUNT - 2))) -o jsonpath='{.items[*].metadata.uid}' > /var/tmp/.healthy
+k get statefulset booking -o jsonpath='{.status.currentRevision}' > /var/tmp/.revision
+sleep 5

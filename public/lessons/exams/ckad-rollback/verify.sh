@@ -1,18 +1,16 @@
 k() { kubectl -n "$NS" "$@"; }
 field() { k get "$1" -o jsonpath="{$2}"; }
-holds() { [ "$(k get "$1" -o json | jq "$2")" = true ]; }
-rolled() { [ "$(k get deployment "$1" -o json | jq '.spec.replicas as $n | .metadata.generation == .status.observedGeneration and ([.status | .replicas, .updatedReplicas, .availableReplicas] == [$n, $n, $n])')" = true ]; }
 untouched() { k get deployment "$1" -o jsonpath='{.metadata.generation} {.status.availableReplicas}' | grep -q '^1 [1-9]'; }
-answer() { xargs < "/opt/answers/$1"; }
-inside() { k exec "deploy/$1" -- "${@:2}"; }
 
-answer booking-image.txt | grep -qE '^(docker.io/)?example/shop:3$'
-check 'The file names the image of the failed release' '파일에 실패한 릴리스의 이미지가 적혀 있습니다' 1
-[ "$(answer booking-revision.txt)" = 2 ]
-check 'The file names the last working revision' '파일에 마지막 정상 리비전이 적혀 있습니다' 1
-rolled booking && holds deployment/booking '.spec.paused != true and (.spec.template.spec.containers[0] | .image == "example/shop:1" and .env == [{"name": "CURRENCY", "value": "EUR"}])'
-check 'That revision is rolled out' '해당 리비전이 롤아웃되었습니다' 3
-inside billing curl -fsm 2 booking
-check 'The Service answers' '서비스가 응답합니다' 2
-[ "$(field service/booking '.spec.ports[0].targetPort')" = 8080 ] && untouched billing
-check 'The Service and billing are unchanged' '서비스와 billing이 그대로입니다' 0
+good=$(cat /var/tmp/.revision)
+last=$((COUNT - 1))
+[ "$(xargs < /opt/answers/booking-revision.txt)" = "$good" ]
+check 'The file names the revision of the healthy pods' '파일에 정상 파드의 리비전이 적혀 있습니다' 1
+[ "$(field statefulset/booking .status.updateRevision)" = "$good" ]
+check 'The template is that revision again' '템플릿이 그 리비전으로 돌아왔습니다' 2
+[ "$(field statefulset/booking .status.readyReplicas)" = "$COUNT" ] && curl -fsm 2 "$(field "pod/booking-$last" .status.podIP):8080" | grep -q '^shop 1'
+check 'All pods are ready, and the last one answers with the old version' '모든 파드가 준비되었고 마지막 파드가 이전 버전으로 응답합니다' 2
+[ "$(field statefulset/booking .spec.updateStrategy.rollingUpdate.partition)" = "$last" ]
+check 'The next change reaches only the last pod' '다음 변경이 마지막 파드에만 적용됩니다' 2
+[ "$(k get pods $(seq -f booking-%g 0 $((last - 1))) -o jsonpath='{.items[*].metadata.uid}')" = "$(cat /var/tmp/.healthy)" ] && untouched billing
+check 'The healthy pods were not replaced, and billing is unchanged' '정상 파드가 교체되지 않았고 billing이 그대로입니다' 0

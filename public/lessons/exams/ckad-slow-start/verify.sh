@@ -5,10 +5,16 @@ untouched() { k get deployment "$1" -o jsonpath='{.metadata.generation} {.status
 inside() { k exec "deploy/$1" -- "${@:2}"; }
 
 container() { holds deployment/pricing ".spec.template.spec.containers[0] | $1"; }
-container '.startupProbe | ((.initialDelaySeconds // 0) + .periodSeconds * .failureThreshold) as $time | $time >= 90 and $time <= 120 and (.initialDelaySeconds // 0) <= 25 and .periodSeconds <= 30'
-check 'A probe allows 90 to 120 seconds to start' '프로브가 시작 시간을 90~120초 허용합니다' 2
-container '.readinessProbe | .httpGet.path == "/healthz" and .periodSeconds == 4 and .failureThreshold == 2'
-check 'A probe takes unhealthy pods out of the Service' '프로브가 비정상 파드를 서비스에서 제외합니다' 2
+# pod_has PROBE FILTER: a pod runs with the template's probe, and its container's status passes the filter.
+pod_has() {
+  local probe=$(k get deployment pricing -o json | jq -c ".spec.template.spec.containers[0].$1")
+  holds pods "any(.items[]; .metadata.labels.app == \"pricing\" and .spec.containers[0].$1 == $probe and (.status.containerStatuses[0] | $2))"
+}
+
+container '.startupProbe | ((.initialDelaySeconds // 0) + .periodSeconds * .failureThreshold) as $time | $time >= 90 and $time <= 120 and (.initialDelaySeconds // 0) <= 25 and .periodSeconds <= 30' && pod_has startupProbe '.started and .restartCount == 0'
+check 'A probe allows 90 to 120 seconds, and the pod starts without a restart' '프로브가 시작 시간을 90~120초 허용하고 파드가 재시작 없이 시작됩니다' 2
+container '.readinessProbe | .httpGet.path == "/healthz" and .periodSeconds == 4 and .failureThreshold == 2' && pod_has readinessProbe .ready
+check 'The pod passes a probe that would take it out of the Service' '실패하면 서비스에서 제외되는 프로브를 파드가 통과합니다' 2
 rolled pricing && inside billing curl -fsm 2 pricing
 check 'The rollout is finished and the Service answers' '롤아웃이 끝났고 서비스가 응답합니다' 3
 container '(.livenessProbe | .periodSeconds == 3 and .failureThreshold == 2 and (.initialDelaySeconds // 0) == 0) and any(.env[]; .value == "25")'

@@ -18,13 +18,11 @@ available() { k wait deployments "$@" --for=condition=Available --timeout=3m; }
 
 kubectl create namespace "$NS"
 kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.13.0/deploy/static/provider/baremetal/deploy.yaml
-for app in account status; do deploy $app 1 "containers: [{name: app, image: hashicorp/http-echo, args: [-text=$app]}]"; done
-k create service clusterip account --tcp=80:5678
+for app in account admin status; do deploy $app 1 "containers: [{name: app, image: hashicorp/http-echo, args: [-text=$app]}]"; done
+for app in account admin; do k create service clusterip $app --tcp=80:5678; done
 k create service clusterip status --tcp=8081:5678
-mkdir -p /opt/certs
-certificate() { openssl req -x509 -newkey rsa:2048 -nodes -days 365 -keyout "/opt/certs/$1.key" -out "/opt/certs/$1.crt" -subj "/CN=$2" -addext "subjectAltName=DNS:$2"; }
-certificate a "$SITE.example.org"
-certificate b "$SITE.example.com"
+mkdir -p /opt/admin
+echo 'ops:{SHA}Dr5T/IIKVEeYAAGI05v9qU9T/jc=' > /opt/admin/users.htpasswd
 available --all
 kubectl -n ingress-nginx rollout status deployment ingress-nginx-controller --timeout=5m
 sleep 2

@@ -1,0 +1,2 @@
+kubectl -n {{NS}} create secret generic admin-users --from-file=auth=/opt/admin/users.htpasswd
+kubectl -n {{NS}} create ingress all --class=nginx --rule='*.{{SITE}}.example.com/*=account:80' --rule='*.{{SITE}}.example.com/status=status:8081' --rule='admin.{{SITE}}.example.com/*=admin:80' --annotation nginx.ingress.kubernetes.io/auth-type=basic --annotation nginx.ingress.kubernetes.io/auth-secret=admin-users
