@@ -5,12 +5,16 @@ import type { Host } from '../simulation/host.ts'
 import { Informer, type InformerOptions } from './informer.ts'
 import type { RestClient } from './rest-client.ts'
 
+/** After a checkpoint the API server starts again too. Backing off in this time would leave caches empty once the run has opened. */
+const resumeMs = 4000
+
 export class InformerFactory {
   readonly #host: Host
   readonly #client: RestClient
   readonly #informers = new Map<string, Informer>()
   /** From a checkpoint that was taken while no API server could be reached. */
   readonly #cached: Map<string, readonly KubeObject[] | false>
+  readonly #retriesQuicklyUntilMs: number
 
   constructor(host: Host, client: RestClient) {
     this.#host = host
@@ -22,6 +26,7 @@ export class InformerFactory {
         return informers.map(([key, informer]) => [key, informer.hasSynced && informer.list()] as const)
       }),
     )
+    this.#retriesQuicklyUntilMs = host.resume('resumed', () => undefined) ? host.clock.nowMs() + resumeMs : 0
   }
 
   /** The informer of a resource; asked again with the same options (indexers aside), the same one. */
@@ -50,7 +55,7 @@ export class InformerFactory {
 
   /** Starts all informers that are not running yet. */
   start(): void {
-    for (const [key, informer] of this.#informers) informer.start(this.#cached.get(key))
+    for (const [key, informer] of this.#informers) informer.start(this.#cached.get(key), this.#retriesQuicklyUntilMs)
   }
 
   /** Resolves when all informers asked for so far have their first list. */

@@ -97,7 +97,7 @@ export class Informer<T extends KubeObject = KubeObject> {
   }
 
   /** Starts to list and watch, until the program ends. Does nothing the second time. `cached` stands in for a list that is late. */
-  start(cached?: readonly T[] | false): void {
+  start(cached?: readonly T[] | false, retriesQuicklyUntilMs = 0): void {
     if (this.#started) return
     this.#started = true
     if (cached)
@@ -105,7 +105,7 @@ export class Informer<T extends KubeObject = KubeObject> {
         1000,
         () => this.#synced || this.#replace({ apiVersion: '', kind: '', metadata: {}, items: cached }),
       )
-    this.#host.spawn(() => this.#run())
+    this.#host.spawn(() => this.#run(retriesQuicklyUntilMs))
   }
 
   /** Watches no longer; what is known stays. For resources that are no more. */
@@ -114,11 +114,13 @@ export class Informer<T extends KubeObject = KubeObject> {
     this.#endWatch?.()
   }
 
-  async #run(): Promise<void> {
+  async #run(retriesQuicklyUntilMs: number): Promise<void> {
     while (!this.#stopped) {
       this.#host.cause = 0
       if (await this.#list()) await this.#watchUntilLost()
-      if (!this.#stopped) await this.#backOff.wait()
+      if (this.#stopped) return
+      const { clock } = this.#host
+      await (clock.nowMs() < retriesQuicklyUntilMs ? clock.sleep(400) : this.#backOff.wait())
     }
   }
 

@@ -90,6 +90,7 @@ export class ResumedProcesses implements Resumption {
 
   take(process: Process, name: string): unknown {
     const group = this.#groupOf(process)
+    if (name === 'resumed') return group !== undefined
     if (name === 'rerun') return group && this.#isRerun
     const hash = group && hashOf(process.options)
     const entry = group?.memory.find((one) => one[0] === name && one[1] === hash)

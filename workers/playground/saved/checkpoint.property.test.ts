@@ -73,7 +73,10 @@ const clusterQueries = [
 /** The messages of an unreachable API server vary with timing. */
 const withoutErrors = (query: string) => `{ ${query}\n} 2> /dev/null`
 
-it.each(Array.from({ length: caseCount({ normal: 4, soak: 60 }) }, (_, seed) => seed))(
+/** With seed 30, CoreDNS starts long before the API server. */
+const seeds = new Set([...Array.from({ length: caseCount({ normal: 4, soak: 60 }) }, (_, seed) => seed), 30])
+
+it.each([...seeds])(
   'a checkpoint changes nothing that a user can query, with seed %d',
   { timeout: 120_000 },
   async (seed) => {
