@@ -22,6 +22,8 @@ export const gatewayProxy: Program = component(async (host) => {
   const proxy = new GatewayProxy(host)
   let [version, lastError] = ['', '']
   for (;;) {
+    // The next poll is routine, and no effect of the change that ended the last one.
+    host.cause = 0
     const result = await poll(host, flags.string('controller'), `/config/${flags.string('gateway')}?version=${version}`)
     if (typeof result === 'string') {
       if (result !== lastError) klog(host, 'W', 'agent.go:1', 'Cannot reach the controller', { err: result })

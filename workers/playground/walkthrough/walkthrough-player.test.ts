@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { defaultTopology, topologyOf } from '../../cluster/topology.ts'
 import { settle } from '../../simulation/testing/settle.ts'
@@ -218,6 +219,19 @@ it('follows a pod through the load balancer of a highly available control plane'
   expect(keys).toEqual(podSteps)
   expect(steps[0]?.path).toEqual(['laptop/kubectl', 'load-balancer/haproxy', expect.stringMatching(/kube-apiserver$/)])
   expect(steps[4]?.path[0]).toMatch(/kube-controller-manager$/)
+})
+
+it('a change to a route does not start a list for the proxy’s own request to its controller', async () => {
+  const { playground, run, wait } = await boot(topologyOf(1))
+  for (const file of ['gateway-1.yaml', 'gateway-2.yaml']) {
+    void playground.apply(readFileSync(`public/manifests/${file}`, 'utf8'), file, false)
+    await wait(60_000)
+  }
+  await run(`kubectl patch httproute shop --type=merge -p '{"spec":{"hostnames":["other.example"]}}'`)
+  expect((await playground.walkthrough()).lists.filter(({ kind }) => kind.endsWith('request'))).toEqual([])
+  expect((await run(`curl -H 'Host: other.example' worker-1:30081`)).steps.at(-1)?.values).toMatchObject({
+    status: 200,
+  })
 })
 
 it('Play is not undone by moves that were requested before it', async () => {
