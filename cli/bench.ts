@@ -13,6 +13,7 @@ import type { Measure } from './bench/measure.ts'
 import { measurePage } from './bench/page-bench.ts'
 import { measureRaft } from './bench/raft-bench.ts'
 import { measureReopen } from './bench/reopen-bench.ts'
+import { measureRewind } from './bench/rewind-bench.ts'
 import { measureScheduler } from './bench/scheduler-bench.ts'
 import { measureSizes } from './bench/size-bench.ts'
 import { measureViews } from './bench/views-bench.ts'
@@ -31,6 +32,7 @@ const sources: readonly Source[] = [
   measureCluster,
   measureCold,
   measureReopen,
+  measureRewind,
   measureLessons,
   measureWorker,
   measureSizes,

@@ -101,7 +101,7 @@ declare global {
   interface Window {
     /** What the page offers to scripts; see src/bridge/scripting.ts. */
     wheelhouse?: {
-      exec(line: string): Promise<number>
+      exec(line: string, terminal?: number): Promise<number>
       setSpeed(speed: number): Promise<void>
       seek(atMs: number): Promise<unknown>
       play(): Promise<void>

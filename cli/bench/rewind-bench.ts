@@ -1,0 +1,216 @@
+// The wait after Undo, an action in the past and the reset of a lesson's step, 30 virtual minutes into a run, and what the idle
+// page costs at that point. With a baseline build the two take turns, and the ratios have goals.
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { strToU8, zipSync } from 'fflate'
+import { type Browser, chromium, type Page } from 'playwright'
+import { percentile } from './frame-gaps.ts'
+import { launchOptions, serveBuild, viewport } from './in-browser.ts'
+import type { Measure } from './measure.ts'
+import { proportionalBytes } from './process-memory.ts'
+
+const firstPort = 4191
+const roundCount = 3
+const minuteMs = 60_000
+/** Real time between the user's last action and the rewind: enough to read a result, or to type a command. */
+const thinkMs = 8000
+const idleMs = 10_000
+
+/** By the virtual minute at which each is entered. */
+const commands: readonly (readonly [number, string])[] = [
+  [1, 'kubectl create deployment web --image=nginx --replicas=3'],
+  [3, 'kubectl expose deployment web --port=80'],
+  [6, 'kubectl create deployment cache --image=redis --replicas=2'],
+  [9, 'kubectl scale deployment web --replicas=6'],
+  [12, 'kubectl get pods -o wide'],
+  [16, 'kubectl set image deployment/web nginx=nginx:1.27'],
+  [20, 'kubectl delete pod -l app=cache'],
+  [23, 'kubectl describe deployment web'],
+  [26, 'kubectl rollout undo deployment/web'],
+  [29, 'kubectl scale deployment web --replicas=2'],
+]
+const stepStartMinute = 25
+const lesson = {
+  'index.json': JSON.stringify({
+    title: 'Rewind',
+    details: { steps: [{ text: 'one.md' }, { text: 'two.md' }] },
+    backend: { imageid: 'kubernetes-kubeadm-2nodes' },
+  }),
+  'one.md': 'The first step.',
+  'two.md': 'The second step.',
+}
+
+const figures = {
+  undo: { what: 'Undo of minute 29', unit: 's', goal: 0.3 },
+  late: { what: 'act at minute 28', unit: 's', goal: 0.3 },
+  middle: { what: 'act at minute 15', unit: 's', goal: 0.3 },
+  sudden: { what: 'act at minute 15 at once', unit: 's', goal: null },
+  reset: { what: `reset a step of minute ${stepStartMinute}`, unit: 's', goal: 0.3 },
+  cpu: { what: 'idle CPU, all processes', unit: '% core', goal: null },
+  memory: { what: 'idle memory, all processes', unit: 'MB', goal: null },
+} as const
+
+type Figure = keyof typeof figures
+type Sample = Partial<Record<Figure, number>>
+/** What `countStoppedWorkers` adds to the page. */
+type Counting = { stoppedWorkers: number }
+
+/** `baseline` is a built checkout of another version, or ''. */
+export async function* measureRewind(
+  only: string | undefined,
+  { baseline }: { readonly baseline: string },
+): AsyncGenerator<Measure> {
+  if (only !== undefined && !'rewind'.includes(only)) return
+  if (baseline !== '' && !existsSync(join(baseline, 'dist/index.html')))
+    throw new Error(`--baseline ${baseline} has no dist/index.html: run npm run build there`)
+  const sites: { address: string; stop: () => void }[] = []
+  try {
+    for (const directory of baseline === '' ? ['dist'] : ['dist', join(baseline, 'dist')])
+      sites.push(await serveBuild(directory, firstPort + sites.length))
+    for (const scenario of [inLesson, inPlayground]) {
+      const samples = sites.map((): Sample[] => [])
+      for (let round = 0; round < roundCount; round++)
+        for (const [index, { address }] of sites.entries()) samples[index]?.push(await inNewBrowser(address, scenario))
+      yield* compare(samples)
+    }
+  } finally {
+    for (const { stop } of sites) stop()
+  }
+}
+
+/** `samples` are those of this build, then of the baseline. */
+function* compare(samples: readonly Sample[][]): Generator<Measure> {
+  for (const key of Object.keys(samples[0]?.[0] ?? {}) as Figure[]) {
+    const { what, unit, goal } = figures[key]
+    const [own = 0, base] = samples.map((all) => median(all.flatMap((one) => one[key] ?? [])))
+    yield { name: `rewind: ${what}`, value: own, unit, goal: null }
+    if (base === undefined) continue
+    yield { name: `rewind: ${what}, baseline`, value: base, unit, goal: null }
+    yield { name: `rewind: ${what}, ratio`, value: own / base, unit: '×', goal }
+  }
+}
+
+async function inNewBrowser(
+  address: string,
+  scenario: (page: Page, browser: Browser) => Promise<Sample>,
+): Promise<Sample> {
+  const browser = await chromium.launch(launchOptions())
+  try {
+    const page = await browser.newPage({ viewport, locale: 'en-US', serviceWorkers: 'block' })
+    page.setDefaultTimeout(120_000)
+    await page.addInitScript(countStoppedWorkers)
+    await page.goto(`${address}?seed=1`)
+    await page.locator('.time-track').waitFor()
+    return await scenario(page, browser)
+  } finally {
+    await browser.close()
+  }
+}
+
+function countStoppedWorkers(): void {
+  localStorage.setItem('wheelhouse.toured', '1')
+  const page = Object.assign(window, { stoppedWorkers: 0 })
+  window.Worker = class extends Worker {
+    override terminate(): void {
+      page.stoppedWorkers++
+      super.terminate()
+    }
+  }
+}
+
+async function inPlayground(page: Page, browser: Browser): Promise<Sample> {
+  await work(page, 0, 30)
+  await page.waitForTimeout(thinkMs)
+  const before = await usage(browser)
+  await page.waitForTimeout(idleMs)
+  const after = await usage(browser)
+  const undo = await timeRewind(page, 'undo')
+  const actAt = async (minute: number, waitMs: number): Promise<number> => {
+    await work(page, 29, 30)
+    await page.waitForTimeout(thinkMs)
+    await seek(page, minute)
+    await page.waitForTimeout(waitMs)
+    return timeRewind(page, 'act')
+  }
+  return {
+    cpu: (100_000 * (after.cpuSeconds - before.cpuSeconds)) / (after.atMs - before.atMs),
+    memory: after.bytes / 1e6,
+    undo,
+    late: await actAt(28, thinkMs),
+    middle: await actAt(15, thinkMs),
+    sudden: await actAt(15, 0),
+  }
+}
+
+async function inLesson(page: Page): Promise<Sample> {
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  const files = Object.entries(lesson).map(([name, text]) => [`rewind/${name}`, strToU8(text)] as const)
+  const buffer = Buffer.from(zipSync(Object.fromEntries(files)))
+  await button('Lessons').click()
+  await page.getByRole('tab', { name: 'Import' }).click()
+  await page.locator('input[accept=".zip"]').setInputFiles({ name: 'rewind.zip', mimeType: 'application/zip', buffer })
+  await page.locator('.lesson[data-ready="true"]', { hasText: lesson['one.md'] }).waitFor()
+  await work(page, 0, stepStartMinute)
+  await page.locator('.lesson').getByRole('button', { name: 'Next', exact: true }).click()
+  await page.locator('.lesson[data-ready="true"]', { hasText: lesson['two.md'] }).waitFor()
+  await work(page, stepStartMinute, 30)
+  await page.waitForTimeout(thinkMs)
+  await button('Lesson options').click()
+  await page.getByRole('menuitem', { name: 'Reset this step' }).waitFor()
+  return { reset: await timeRewind(page, 'reset') }
+}
+
+/** Enters the commands of these minutes, and leaves the cluster playing in real time. */
+async function work(page: Page, fromMinute: number, untilMinute: number): Promise<void> {
+  await page.evaluate(() => window.wheelhouse?.setSpeed(10))
+  for (const [minute, line] of commands.filter(([at]) => at >= fromMinute && at < untilMinute)) {
+    // An Undo may have left the run a moment after the whole minute.
+    await seek(page, minute + fromMinute / 100)
+    await page.evaluate(() => window.wheelhouse?.play())
+    // A lesson's first terminal is logged in to a node.
+    if ((await page.evaluate((text) => window.wheelhouse?.exec(text, 1), line)) !== 0) throw new Error(`${line} failed`)
+  }
+  await page.evaluate(() => window.wheelhouse?.setSpeed(1))
+  await seek(page, untilMinute)
+}
+
+async function seek(page: Page, minute: number): Promise<void> {
+  await page.evaluate((atMs) => window.wheelhouse?.seek(atMs), minute * minuteMs)
+}
+
+/** Seconds from the action until the new run has answered a command and the page has painted. */
+function timeRewind(page: Page, action: 'undo' | 'act' | 'reset'): Promise<number> {
+  return page.evaluate(async (type) => {
+    const stopped = (): number => (window as unknown as Counting).stoppedWorkers
+    const [before, startMs] = [stopped(), performance.now()]
+    if (type === 'undo') document.dispatchEvent(new KeyboardEvent('keydown', { key: 'u' }))
+    if (type === 'reset')
+      [...document.querySelectorAll<HTMLElement>('[role="menuitem"]')]
+        .find((item) => item.textContent.includes('Reset this step'))
+        ?.click()
+    if (type !== 'act') while (stopped() === before) await new Promise((resolve) => setTimeout(resolve, 2))
+    await window.wheelhouse?.exec('true', 1)
+    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))
+    if (stopped() === before) throw new Error('the run was not replaced')
+    return (performance.now() - startMs) / 1000
+  }, action)
+}
+
+/** Of the browser, GPU, renderer and utility processes. */
+async function usage(browser: Browser): Promise<{ cpuSeconds: number; bytes: number; atMs: number }> {
+  const session = await browser.newBrowserCDPSession()
+  const { processInfo } = await session.send('SystemInfo.getProcessInfo')
+  await session.detach()
+  return {
+    cpuSeconds: processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0),
+    bytes: processInfo.reduce((sum, { id }) => sum + proportionalBytes(id), 0),
+    atMs: performance.now(),
+  }
+}
+
+function median(values: number[]): number {
+  return percentile(
+    values.sort((a, b) => a - b),
+    0.5,
+  )
+}
