@@ -2,6 +2,7 @@
 import { expose } from 'comlink'
 import type { LessonApi } from './contract/lesson.ts'
 import type { ReviewApi } from './contract/review.ts'
+import type { StandbyApi } from './contract/standby.ts'
 import type { Surroundings } from './playground/playback/timekeeper.ts'
 import { Playground } from './playground/playground.ts'
 import { letMessagesIn, settle } from './settle.worker.ts'
@@ -31,4 +32,8 @@ const review: ReviewApi = {
   sampleChecks: async (...args) => (await loadReview()).sampleChecks(surroundings, ...args),
 }
 
-expose(Object.assign(playground, lessons, review))
+const standby: StandbyApi = {
+  standBy: async (...args) => (await import('./playground/saved/standby.ts')).standBy(playground, ...args),
+}
+
+expose(Object.assign(playground, lessons, review, standby))

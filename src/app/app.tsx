@@ -20,6 +20,7 @@ import { listenToShortcuts } from './shortcuts.ts'
 import { UpdateNotice } from './update-notice.tsx'
 import { useIsPhone } from './use-is-phone.ts'
 import { usePanelScale } from './use-panel-scale.ts'
+import { useStandby } from './use-standby.ts'
 import { Workspace } from './workspace.tsx'
 import './app.css'
 
@@ -46,6 +47,7 @@ export function App() {
   const hasNotice = useRunNotice(({ notice }) => notice !== undefined)
   const isSpotlit = useSpotlight((spotlight) => spotlight.key !== '')
   useEffect(() => (isExam ? undefined : listenToShortcuts(actions)), [isExam])
+  useStandby()
   const hasTimeline = useIsTimelineDue()
   const track = <div className="time-strip" />
   const desktop = isConcealed ? <ConcealedWorkspace /> : <Workspace />

@@ -39,6 +39,13 @@ export function openWorker(): ClusterLink {
   }
 }
 
+let takeStandby: ((recording: Recording) => ClusterLink | undefined) | undefined
+
+/** `take` may return a worker that has already replayed a part of the recording. It is asked on each rewind. */
+export function offerStandby(take: typeof takeStandby): void {
+  takeStandby = take
+}
+
 const keepEveryMs = 5000
 /** A larger checkpoint is copied and stored less often, at about this many characters for each `keepEveryMs`. */
 const keepLength = 2_000_000
@@ -117,7 +124,7 @@ export function connect(
     keepsPicture = false,
   ): Promise<Replayed | undefined> => {
     const { playing, speed } = pace
-    const worker = open()
+    const worker = (keepsPicture && takeStandby?.(recording)) || open()
     const own = guardLink(worker)
     let liveSinceMs = Number.POSITIVE_INFINITY
     let recovery: Promise<Replayed | undefined> | undefined

@@ -22,13 +22,18 @@ export async function playFromHere(): Promise<void> {
 /** Goes back to before what the reader did last. False: nothing was done. */
 export async function undoLast(): Promise<boolean> {
   const whole = await recording()
-  // A download belongs to the command that asked for it, and a script to the lesson.
-  const index = whole.inputs.findLastIndex(({ type }) => type !== 'download' && type !== 'script')
+  const index = lastUndoable(whole)
   const last = whole.inputs[index]
   if (!last) return false
   const left = { recording: whole, outcome: await outcome(), partedAtMs: last.atMs }
   await switchBranch(whole, without(whole, index, last.atMs), () => leaveFuture(left, 'undone'))
   return true
+}
+
+/** The index of the input that Undo removes, or -1. */
+export function lastUndoable({ inputs }: Recording): number {
+  // A download belongs to the command that asked for it, and a script to the lesson.
+  return inputs.findLastIndex(({ type }) => type !== 'download' && type !== 'script')
 }
 
 /** Takes up another future where it was left; the run in hand is kept in its place. */

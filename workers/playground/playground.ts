@@ -35,6 +35,8 @@ import type { FlowLog } from './traffic/flow-log.ts'
 import type { WalkthroughPlayer } from './walkthrough/walkthrough-player.ts'
 
 export class Playground implements ClusterApi {
+  /** How `start` opens its run. A standby replaces it. */
+  openRun = openRun
   readonly #surroundings: Surroundings
   #speed: Speed = 1
   #isPlaying = false
@@ -95,7 +97,7 @@ export class Playground implements ClusterApi {
       giveWay: () => time.giveWay(),
     }
     const replayed = await time.open(recording.untilMs, async () => {
-      const opened = await openRun(recording, driver)
+      const opened = await this.openRun(recording, driver)
       this.#run = opened.run
       if (downloader) time.downloads = opened.run.serveDownloads(downloader)
       return opened.replayed

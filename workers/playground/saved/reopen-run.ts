@@ -3,7 +3,7 @@ import type { Checkpoint, Recording, Replayed } from '../../contract/recording.t
 import { bootRun } from './boot-run.ts'
 import { captureRun } from './capture.ts'
 import { findDivergence } from './find-divergence.ts'
-import { Replay } from './replay.ts'
+import { isWithin, Replay } from './replay.ts'
 import { type DecodedCheckpoint, restoreRun } from './restore-run.ts'
 import type { Run } from './run.ts'
 import type { RunDriver } from './run-driver.ts'
@@ -14,20 +14,27 @@ export type OpenedRun = { readonly run: Run; readonly replayed: Replayed }
 /** In trace records: about an hour of the default cluster. */
 const maxReplayCost = 100_000
 
-export async function reopenRun(saved: Recording, driver: RunDriver): Promise<OpenedRun> {
+/** `prepared` is a replay in progress, which is continued if it leads to `saved`. */
+export async function reopenRun(saved: Recording, driver: RunDriver, prepared?: Replay): Promise<OpenedRun> {
   const recording = saved.version === 1 ? await (await import('./format-1/convert.ts')).convert(saved, driver) : saved
-  const opened = await open(recording, driver)
+  const opened = await open(recording, driver, prepared)
   // Format 1 was also written by builds before the release that the converter reproduces.
   return saved.hash !== undefined && saved.hash !== recording.hash ? { ...opened, replayed: 'different' } : opened
 }
 
-async function open(recording: Recording, driver: RunDriver): Promise<OpenedRun> {
+/** Continues `prepared` if it leads to the recording, and else brings up a cluster at the start of its history. */
+export async function beginReplay(recording: Recording, driver: RunDriver, prepared?: Replay): Promise<Replay> {
+  if (prepared?.switchTo(recording)) return prepared
+  const base = await decode(recording.base, recording, driver)
+  return new Replay(await (base ? restoreRun(recording, base, driver) : bootRun(recording, driver)), recording, driver)
+}
+
+async function open(recording: Recording, driver: RunDriver, prepared?: Replay): Promise<OpenedRun> {
   const latest = await decode(recording.checkpoint, recording, driver)
   if (latest && latest.checkpoint.replayCost > maxReplayCost) return restore(recording, latest, driver)
-  const base = await decode(recording.base, recording, driver)
-  const run = await (base ? restoreRun(recording, base, driver) : bootRun(recording, driver))
-  const replay = new Replay(run, recording, driver)
-  if (latest) {
+  const replay = await beginReplay(recording, driver, prepared)
+  const { run } = replay
+  if (latest && !(replay === prepared && replay.hasPassed(latest.checkpoint.inputCount, latest.checkpoint.atMs))) {
     await replay.advance(latest.checkpoint.inputCount, latest.checkpoint.atMs)
     const { machines } = (await captureRun(run, driver.giveWay)).state
     const divergence = findDivergence(latest.state.machines, machines, recording.inputs[0]?.atMs ?? run.nowMs)
@@ -48,10 +55,11 @@ async function restore(recording: Recording, from: DecodedCheckpoint, driver: Ru
 /** Undefined if the checkpoint is damaged, or lies beyond the end of a run that was cut short by Undo. */
 async function decode(
   checkpoint: Checkpoint | undefined,
-  { seed, inputs, untilMs, topology }: Recording,
+  recording: Recording,
   { giveWay }: RunDriver,
 ): Promise<DecodedCheckpoint | undefined> {
-  if (!checkpoint || checkpoint.inputCount > inputs.length || checkpoint.atMs > untilMs) return undefined
+  if (!isWithin(checkpoint, recording)) return undefined
+  const { seed, topology } = recording
   const state = await decodeState(checkpoint.state, topology, giveWay).catch(() => undefined)
   if (state?.revision !== 0) return state && { checkpoint, state }
   const { migrateState } = await import('../../cluster/checkpoint/migration/migrate.ts')

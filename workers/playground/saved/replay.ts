@@ -1,14 +1,14 @@
 // Performs the inputs of a recording again, each at its time.
-import type { Recording } from '../../contract/recording.ts'
+import type { Checkpoint, RecordedChoice, RecordedInput, Recording } from '../../contract/recording.ts'
 import type { Run } from './run.ts'
 import type { RunDriver } from './run-driver.ts'
 
 export class Replay {
   readonly run: Run
-  readonly #recording: Recording
+  #recording: Recording
   readonly #driver: RunDriver
-  /** If the cluster came up later than its first input, all inputs are late by as much and keep their distances. */
-  readonly #delayMs: number
+  /** Where the run stood when the cluster was up. */
+  readonly #start: { readonly inputCount: number; readonly atMs: number }
   #next: number
   #hasRejectedInput = false
 
@@ -17,7 +17,7 @@ export class Replay {
     this.#recording = recording
     this.#driver = driver
     this.#next = run.recorder.inputs.length
-    this.#delayMs = Math.max(0, run.nowMs - (recording.inputs[this.#next]?.atMs ?? run.nowMs))
+    this.#start = { inputCount: this.#next, atMs: run.nowMs }
   }
 
   /** Whether an input that succeeded in the recording has failed. */
@@ -28,9 +28,36 @@ export class Replay {
     )
   }
 
-  async advance(inputCount: number, untilMs: number): Promise<void> {
+  /** Whether the replay has gone beyond a point of `recording`. */
+  hasPassed(inputCount: number, atMs: number, recording = this.#recording): boolean {
+    return this.#next > inputCount || this.run.nowMs > Math.max(this.#start.atMs, atMs + this.#delayOf(recording))
+  }
+
+  /** Continues with another recording, if a replay of that one would have come through the present state. */
+  switchTo(recording: Recording): boolean {
+    const { inputs, untilMs, base, choices = [] } = recording
+    const previous = this.#recording
+    const { simulation } = this.run.cluster
+    if (this.hasPassed(inputs.length, Math.min(untilMs, inputs[this.#next]?.atMs ?? untilMs), recording)) return false
+    const usedBase = isWithin(base, recording) ? base : undefined
+    if (usedBase?.state !== (isWithin(previous.base, previous) ? previous.base.state : undefined)) return false
+    if (!previous.inputs.slice(0, this.#next).every((input, at) => isSameInput(input, inputs[at]))) return false
+    const reusable = usedBase ? choices.filter(([atMs]) => atMs > usedBase.atMs) : choices
+    const remaining = remainingChoices(reusable, simulation.choices.made)
+    if (!remaining) return false
+    simulation.choices.reuse(remaining)
+    this.run.keepChoices(choices)
+    this.#recording = recording
+    return true
+  }
+
+  /** `isInterrupted` ends it between two instants. A later call continues from there. */
+  async advance(inputCount: number, untilMs: number, isInterrupted?: () => boolean): Promise<void> {
+    const delayMs = this.#delayOf(this.#recording)
     for (const { atMs, result: _result, ...input } of this.#recording.inputs.slice(this.#next, inputCount)) {
-      await this.#driver.runTo(atMs + this.#delayMs)
+      await this.#driver.runTo(atMs + delayMs, isInterrupted)
+      if (isInterrupted?.()) return
+      this.#next++
       try {
         this.run.perform(input)
       } catch {
@@ -39,12 +66,46 @@ export class Replay {
       await this.run.cluster.simulation.agenda.settle()
       await this.#driver.giveWay()
     }
-    this.#next = inputCount
-    await this.#driver.runTo(Math.max(this.run.nowMs, untilMs + this.#delayMs))
+    await this.#driver.runTo(Math.max(this.run.nowMs, untilMs + delayMs), isInterrupted)
   }
 
   async finish(): Promise<void> {
     await this.advance(this.#recording.inputs.length, this.#recording.untilMs)
     this.run.cluster.simulation.choices.reuse([])
   }
+
+  /** If the cluster came up later than its first input, all inputs are late by as much and keep their distances. */
+  #delayOf({ inputs }: Recording): number {
+    const { inputCount, atMs } = this.#start
+    return Math.max(0, atMs - (inputs[inputCount]?.atMs ?? atMs))
+  }
+}
+
+/** False if the checkpoint lies beyond the end of a run that was cut short by Undo. */
+export function isWithin(checkpoint: Checkpoint | undefined, { inputs, untilMs }: Recording): checkpoint is Checkpoint {
+  return checkpoint !== undefined && checkpoint.inputCount <= inputs.length && checkpoint.atMs <= untilMs
+}
+
+/** A result is recorded only when it is known, and a replay does not depend on it. */
+function isSameInput(one: RecordedInput, other: RecordedInput | undefined): boolean {
+  return JSON.stringify({ ...one, result: undefined }) === JSON.stringify({ ...other, result: undefined })
+}
+
+/** The recorded choices that have not been made yet. Undefined if one was made differently. */
+function remainingChoices(
+  recorded: readonly RecordedChoice[],
+  made: readonly RecordedChoice[],
+): RecordedChoice[] | undefined {
+  const values = new Map<string, string[]>()
+  for (const [, key, value] of made.toReversed()) {
+    if (!values.has(key)) values.set(key, [])
+    values.get(key)?.push(value)
+  }
+  const remaining: RecordedChoice[] = []
+  for (const choice of recorded) {
+    const value = values.get(choice[1])?.pop()
+    if (value === undefined) remaining.push(choice)
+    else if (value !== choice[2]) return undefined
+  }
+  return remaining
 }

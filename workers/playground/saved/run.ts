@@ -49,6 +49,11 @@ export class Run {
     return this.cluster.simulation.agenda.nowMs
   }
 
+  /** Replaces the choices that came with the run, which every later recording keeps. */
+  keepChoices(choices: readonly RecordedChoice[]): void {
+    this.#needed = new NeededChoices(choices)
+  }
+
   /** Performs and records a new input. One that is rejected throws and is not recorded. */
   submit(input: Input, handlers?: OutsideHandlers): Outcome<unknown> {
     this.recorder.check({ ...input, atMs: this.nowMs })

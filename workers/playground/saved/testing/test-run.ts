@@ -14,18 +14,18 @@ export class TestRun {
     fail: (error) => {
       throw error
     },
+    onCluster: () => this.clusterCount++,
   })
   replayed: Replayed = 'unknown'
   frame!: Frame
-  #output = ''
+  clusterCount = 0
+  /** What the terminals have printed since the run opened, or since the last `sh`. */
+  output = ''
 
   /** Opens a recording as if it came from a file. */
   static async open(recording: unknown): Promise<TestRun> {
     const run = new TestRun()
-    run.replayed = await run.api.start(readRecording(JSON.parse(JSON.stringify(recording))), (frame) => {
-      run.frame = frame
-      for (const { text } of frame.terminal) if (!text.startsWith('\x1b]')) run.#output += text
-    })
+    await run.start(recording)
     return run
   }
 
@@ -38,12 +38,20 @@ export class TestRun {
     return TestRun.open({ ...recording, checkpoint: { ...recording.checkpoint, replayCost: 1e9 } })
   }
 
+  async start(recording: unknown): Promise<void> {
+    this.replayed = await this.api.start(readRecording(JSON.parse(JSON.stringify(recording))), (frame) => {
+      this.frame = frame
+      if (frame.number === 1) this.output = ''
+      for (const { text } of frame.terminal) if (!text.startsWith('\x1b]')) this.output += text
+    })
+  }
+
   async sh(line: string): Promise<string> {
     let isDone = false
-    this.#output = ''
+    this.output = ''
     const { result } = await this.api.submit({ type: 'exec', line })
     void result.then(() => (isDone = true))
     await this.api.runUntil(this.frame.headMs + 900_000, () => isDone)
-    return this.#output.trim()
+    return this.output.trim()
   }
 }

@@ -1,0 +1,92 @@
+// Starts, moves and ends the page's one standby worker, and offers it to the next Undo, branch or reset of a step.
+import { currentCluster, onFrame } from '../../state/cluster-store.ts'
+import { useConnection } from '../../state/connection.ts'
+import { useLesson } from '../../state/lesson.ts'
+import { usePlayback } from '../../state/playback.ts'
+import { recording, snapshot } from '../commands.ts'
+import { offerStandby, openWorker } from '../connect.ts'
+import { standbyTarget } from './standby-target.ts'
+import { type StandbyWorker, startStandby } from './standby-worker.ts'
+
+/** In real time: the gap between updates, and the pause after a rewind in which the new run has the processor to itself. */
+const delayMs = { update: 300, afterOpening: 1500 }
+/** A standby doubles the memory that the cluster takes. */
+const maxSize = { machines: 20, pods: 300 }
+
+/** Returns the function that stops it. */
+export function keepStandby(minReplayMs: number): () => void {
+  if (!hasCapacity()) return () => undefined
+  let standby: { readonly worker: StandbyWorker; readonly atMs: number } | undefined
+  /** After a failure, or once the cluster was large, this run gets no standby. */
+  let isRuledOut = false
+  let isStopped = false
+  let timer: ReturnType<typeof setTimeout> | undefined
+
+  const release = (): void => {
+    standby?.worker.terminate()
+    standby = undefined
+  }
+  const ruleOut = (): void => {
+    isRuledOut = true
+    release()
+  }
+  const update = async (): Promise<void> => {
+    const { nowMs, headMs, machines, byPlural } = currentCluster()
+    if (machines.size > maxSize.machines || (byPlural.get('pods')?.length ?? 0) > maxSize.pods) ruleOut()
+    const { connection } = useConnection.getState()
+    const isLive = connection.phase === 'live' || connection.phase === 'restored'
+    if (isStopped || isRuledOut || !isLive || document.hidden || usePlayback.getState().isAhead) return
+    const { stepStartMs } = useLesson.getState()
+    const pastMs = nowMs < headMs ? nowMs : undefined
+    const atMs = standbyTarget({ run: snapshot(), pastMs, stepStartMs, standbyMs: standby?.atMs }, minReplayMs)
+    if (atMs === undefined) return release()
+    if (atMs === standby?.atMs || atMs >= headMs) return
+    const run = await recording(atMs)
+    if (isStopped || isRuledOut || connection !== useConnection.getState().connection) return
+    standby?.worker.moveTo(run)
+    standby = { worker: standby?.worker ?? startStandby(openWorker(), run, ruleOut), atMs }
+  }
+  const schedule = (afterMs = delayMs.update): void => {
+    timer ??= setTimeout(() => {
+      timer = undefined
+      // The connection notice reports a live worker that has stopped.
+      update().catch(() => undefined)
+    }, afterMs)
+  }
+
+  offerStandby((run) => {
+    if (!standby?.worker.canOpen(run)) release()
+    const link = standby?.worker.take()
+    standby = undefined
+    return link
+  })
+  const stops = [
+    onFrame(() => schedule()),
+    useLesson.subscribe(() => schedule()),
+    useConnection.subscribe(({ connection }, { connection: before }) => {
+      if (connection === before) return
+      const isRewind = [connection, before].some((one) => one.phase === 'starting' && one.keepsPicture)
+      if (connection.phase === 'starting' && !isRewind) isRuledOut = false
+      if (connection.phase !== 'live' && !isRewind) release()
+      clearTimeout(timer)
+      timer = undefined
+      schedule(delayMs.afterOpening)
+    }),
+  ]
+  schedule()
+  return () => {
+    isStopped = true
+    for (const stop of stops) stop()
+    offerStandby(undefined)
+    release()
+  }
+}
+
+/** Only Chromium reports the device's memory. Elsewhere, a device without a mouse is taken to have little. */
+function hasCapacity(): boolean {
+  // The fake cluster of development builds has no run to replay.
+  if (new URLSearchParams(location.search).has('fake')) return false
+  const { deviceMemory, hardwareConcurrency } = navigator as Navigator & { deviceMemory?: number }
+  const hasMemory = deviceMemory === undefined ? matchMedia('(any-pointer: fine)').matches : deviceMemory > 4
+  return hasMemory && hardwareConcurrency > 1
+}
