@@ -30,7 +30,10 @@ export function* diffTree(
   linked = new Map<Inode, string>(),
 ): Generator<DiskEntry> {
   // A directory that still overlays its base can differ only in the children that were looked up.
-  const names = directory.lower === base ? directory.children?.keys() : [...directory.names(), ...(base?.names() ?? [])]
+  const names =
+    directory.lower === base
+      ? Array.from(directory.entries(), ([name]) => name)
+      : [...directory.names(), ...(base?.names() ?? [])]
   for (const name of [...new Set(names)].sort()) {
     const path = `${prefix}/${name}`
     if (skip(path)) continue
@@ -65,8 +68,7 @@ export function restoreEntry(fs: FileSystem, entry: DiskEntry): void {
   if (target) return void found.parent.inode.attach(found.name, target)
   if (entry.type === 'deleted') {
     // The whiteout must also hide the file of an image that is put beneath later.
-    found.parent.inode.children ??= new Map()
-    found.parent.inode.children.set(found.name, undefined)
+    found.parent.inode.hide(found.name)
     return
   }
   const inode = kept ?? storage.create(found.parent.inode, found.name, entry.type, entry.mode, entry)

@@ -1,7 +1,9 @@
 // The file system calls of a process. Changes made here are durable at once; buffered writes are in record-files.ts.
+
 import { type Credentials, hasCapability, isInGroup } from './credentials.ts'
 import { attempt, type ErrnoCode, ErrnoError } from './errno.ts'
 import type { FileType, Inode, Location } from './inode.ts'
+import { internedName } from './path.ts'
 import type { Storage } from './storage.ts'
 import { sizeOf, type Usage, usageOf } from './usage.ts'
 import { type Missing, pathOf, type WalkOptions, walk } from './walk.ts'
@@ -176,7 +178,7 @@ export class FileSystem {
     this.#checkCall('symlink', path)
     if (target === '') throw new ErrnoError('ENOENT', path)
     const missing = this.#vacant(path)
-    this.#create(missing, path, 'symlink', 0o777).data = target
+    this.#create(missing, path, 'symlink', 0o777).data = internedName(target)
     this.storage.notify(missing.parent.inode, missing.name)
   }
 

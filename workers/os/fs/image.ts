@@ -45,7 +45,7 @@ export function underlay(upper: Inode, lower: Inode): void {
   upper.data = lower.data
   // A checkpoint omits unchanged directories, so they were created with default attributes.
   if (upper.mode === 0o755 && upper.uid === 0 && upper.gid === 0) applyAttributes(upper, lower)
-  for (const [name, child] of upper.children ?? []) {
+  for (const [name, child] of upper.entries()) {
     const shared = lower.peek(name)
     if (child?.type === 'directory' && shared?.type === 'directory') underlay(child, shared)
   }

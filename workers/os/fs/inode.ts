@@ -1,5 +1,6 @@
 // Inodes and mounts. A directory can overlay a directory of a shared image: a child is copied up when it is first looked
 // up, so a machine or container pays only for the paths it touches.
+import { type Children, childIn, type Entry, entriesOf, hasEntry, withEntry, withoutEntry } from './children.ts'
 import { type Credentials, hasCapability, isInGroup } from './credentials.ts'
 
 export type FileType = 'file' | 'directory' | 'symlink' | 'device'
@@ -40,7 +41,7 @@ export type Location = {
   readonly parent: Location | undefined
 }
 
-const empty: readonly unknown[] = []
+const empty: readonly never[] = []
 
 export class Inode {
   readonly type: FileType
@@ -58,8 +59,7 @@ export class Inode {
   paddingBytes = 0
   /** What the inode adds to the disk's usage counter. */
   chargedBytes = 0
-  /** An undefined value hides the child of `lower`. */
-  children: Map<string, Inode | undefined> | undefined
+  #children: Children<Inode> = empty
   lower: Inode | undefined
   driver: Driver | undefined
 
@@ -81,7 +81,7 @@ export class Inode {
   }
 
   child(name: string): Inode | undefined {
-    const own = this.children?.get(name)
+    const own = childIn(this.#children, name)
     if (own || !this.lower) return own
     const shared = this.peek(name)
     return shared && this.attach(name, shared.overlay())
@@ -89,30 +89,39 @@ export class Inode {
 
   /** Like `child` without the copy; the result must not be changed. */
   peek(name: string): Inode | undefined {
-    return this.children?.has(name) ? this.children.get(name) : this.lower?.peek(name)
+    return hasEntry(this.#children, name) ? childIn(this.#children, name) : this.lower?.peek(name)
+  }
+
+  /** The entries of this layer, without those of `lower`, in the order in which they were added. */
+  entries(): Iterable<Entry<Inode>> {
+    return entriesOf(this.#children)
   }
 
   names(): string[] {
-    const names = this.lower?.names().filter((name) => !this.children?.has(name)) ?? []
-    for (const [name, child] of this.children ?? []) if (child) names.push(name)
+    const names = this.lower?.names().filter((name) => !hasEntry(this.#children, name)) ?? []
+    for (const [name, child] of this.entries()) if (child) names.push(name)
     return names
   }
 
   attach(name: string, child: Inode): Inode {
-    this.children ??= new Map()
-    this.children.set(name, child)
     if (child.links++ === 0) {
       child.name = name
       child.parent = this
     }
+    this.#children = withEntry(this.#children, name, child)
     return child
   }
 
   detach(name: string): void {
     const child = this.child(name)
     if (child) child.links--
-    if (this.lower?.peek(name)) this.children?.set(name, undefined)
-    else this.children?.delete(name)
+    if (this.lower?.peek(name)) this.hide(name)
+    else this.#children = withoutEntry(this.#children, name)
+  }
+
+  /** Adds a whiteout. */
+  hide(name: string): void {
+    this.#children = withEntry(this.#children, name, undefined)
   }
 
   /** The path on the machine; empty for the root. */

@@ -18,3 +18,13 @@ export function dirname(path: string): string {
   const slash = path.lastIndexOf('/')
   return slash < 0 ? '.' : path.slice(0, slash) || '/'
 }
+
+/**
+ * The same text, as the engine's one copy for property keys. A substring would keep its whole path in memory, and every pod
+ * has files with the same names.
+ */
+export function internedName(name: string): string {
+  const keys: Record<string, boolean> = Object.create(null)
+  keys[name] = true
+  return Object.keys(keys)[0] as string
+}

@@ -70,9 +70,10 @@ export abstract class RecordFiles {
   append(path: string, record: unknown): void {
     const file = this.#openLog(path)
     if (!file) return
-    // New inodes share one empty array, which must not grow.
-    const records = (file.inode.data.length === 0 ? [] : file.inode.records) as unknown[]
-    records.push(record)
+    let records = (file.inode.data.length === 0 ? [] : file.inode.records) as unknown[]
+    // Most containers log very little, and `push` reserves room for 16 more records.
+    if (records.length < 4) records = records.concat([record])
+    else records.push(record)
     this.fs.storage.setData(file.inode, file.mount, records)
   }
 

@@ -1,5 +1,7 @@
 // The state behind all views of one machine's files: usage counter, watchers and page cache. Every change goes through here.
+
 import { Inode, type Mount } from './inode.ts'
+import { internedName } from './path.ts'
 
 export const blockBytes = 4096
 
@@ -51,7 +53,7 @@ export class Storage {
     inode.uid = owner.uid
     inode.gid = setgid ? directory.gid : owner.gid
     inode.modifiedAtMs = directory.modifiedAtMs = this.nowMs
-    return directory.attach(name, inode)
+    return directory.attach(internedName(name), inode)
   }
 
   setData(inode: Inode, mount: Mount, data: Inode['data'], paddingBytes = 0): void {
@@ -67,7 +69,7 @@ export class Storage {
     const inode = directory.child(name)
     if (!inode) return
     this.unlinkCount++
-    for (const [inner, child] of inode.children ?? []) if (child) this.remove(inode, inner)
+    for (const [inner, child] of inode.entries()) if (child) this.remove(inode, inner)
     directory.detach(name)
     directory.modifiedAtMs = this.nowMs
     this.markDurable(inode)

@@ -17,7 +17,7 @@ export function sizeOf(inode: Inode): number {
 export function usageOf(inode: Inode, directoryBytes = blockBytes, isTop = true): Usage {
   let usedBytes = 0
   let inodesUsed = 0
-  for (const child of inode.children?.values() ?? []) {
+  for (const [, child] of inode.entries()) {
     const inner = child && usageOf(child, directoryBytes, false)
     usedBytes += inner?.usedBytes ?? 0
     inodesUsed += inner?.inodesUsed ?? 0
