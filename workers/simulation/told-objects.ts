@@ -19,18 +19,21 @@ export type ObjectList = {
   /** When it was asked for: what had been told by then is no newer. */
   readonly askedAtMs: number
   readonly objects: Iterable<Omit<Write, 'type' | 'verb'>>
+  readonly refOf: (object: unknown) => Write['ref']
   /** The last state of an object that is there no more. */
   readonly lastState: (object: unknown) => unknown
 }
 
-type Kind = { resourceVersion: number; toldAtMs: number; readonly objects: Map<string, WriteRecord> }
+/** The part of an object's last record that is kept for as long as the object. */
+type Told = Pick<WriteRecord, 'id' | 'atMs' | 'resourceVersion' | 'object'>
+type Kind = { resourceVersion: number; toldAtMs: number; readonly objects: Map<string, Told> }
 
 /** Deleted objects that are remembered, for servers that hear of it late. */
 const mostDeleted = 8192
 
 export class ToldObjects {
   readonly #kinds = new Map<string, Kind>()
-  readonly #deleted = new Map<string, WriteRecord>()
+  readonly #deleted = new Map<string, Told>()
 
   /** The record that told this, or something newer, already; 0 where it is forgotten. */
   recordOf({ ref, resourceVersion }: Omit<Write, 'type'>): number | undefined {
@@ -42,17 +45,17 @@ export class ToldObjects {
     return told?.id ?? 0
   }
 
-  add(record: WriteRecord): void {
-    const { ref, verb, resourceVersion, atMs } = record
+  add({ id, atMs, ref, verb, resourceVersion, object }: WriteRecord): void {
+    const told = { id, atMs, resourceVersion, object }
     const kind = this.#kindOf(ref)
     kind.resourceVersion = Math.max(kind.resourceVersion, resourceVersion)
     kind.toldAtMs = atMs
     if (verb !== 'deleted') {
-      kind.objects.set(ref.uid, record)
+      kind.objects.set(ref.uid, told)
       return
     }
     kind.objects.delete(ref.uid)
-    this.#deleted.set(ref.uid, record)
+    this.#deleted.set(ref.uid, told)
     if (this.#deleted.size > mostDeleted) this.#deleted.delete(this.#deleted.keys().next().value ?? '')
   }
 
@@ -64,7 +67,7 @@ export class ToldObjects {
   takeIn(list: ObjectList): readonly Write[] {
     const { resourceVersion, askedAtMs } = list
     const kind = this.#kindOf(list)
-    const isNewer = (told: WriteRecord | undefined) =>
+    const isNewer = (told: Told | undefined) =>
       told !== undefined && told.atMs >= askedAtMs && told.resourceVersion > resourceVersion
     const news: Write[] = []
     const listed = new Set<string>()
@@ -76,10 +79,10 @@ export class ToldObjects {
       news.push({ ...entry, type: 'write', verb: told ? 'modified' : 'created' })
     }
     news.sort((a, b) => a.resourceVersion - b.resourceVersion)
-    for (const told of kind.objects.values()) {
-      if (listed.has(told.ref.uid) || isNewer(told)) continue
+    for (const [uid, told] of kind.objects) {
+      if (listed.has(uid) || isNewer(told)) continue
       const object = list.lastState(told.object)
-      news.push({ type: 'write', verb: 'deleted', ref: told.ref, resourceVersion, object, manager: '' })
+      news.push({ type: 'write', verb: 'deleted', ref: list.refOf(object), resourceVersion, object, manager: '' })
     }
     if (resourceVersion > kind.resourceVersion || kind.toldAtMs < askedAtMs) kind.resourceVersion = resourceVersion
     return news

@@ -90,7 +90,7 @@ const pod = (uid: string, resourceVersion: number, verb: Write['verb'] = 'modifi
   verb,
   ref: { group: '', kind: 'Pod', namespace: 'default', name: uid, uid },
   resourceVersion,
-  object: {},
+  object: { uid },
   manager: '',
 })
 
@@ -110,6 +110,14 @@ async function tracePods(...writes: readonly Write[]) {
     return news
   }
   const list = (askedAtMs: number, resourceVersion: number, ...objects: readonly Write[]) =>
-    trace.list({ group: '', kind: 'Pod', resourceVersion, askedAtMs, objects, lastState: (object) => object })
+    trace.list({
+      group: '',
+      kind: 'Pod',
+      resourceVersion,
+      askedAtMs,
+      objects,
+      refOf: (object) => pod((object as { uid: string }).uid, 0).ref,
+      lastState: (object) => object,
+    })
   return { trace, list, told }
 }

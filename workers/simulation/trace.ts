@@ -128,7 +128,7 @@ export class Trace {
     for (const entry of this.#told.takeIn(list)) this.#tell(entry)
   }
 
-  /** The last record of each object is kept as long as the object: made at one go it takes a third less. */
+  /** A record that is made in one literal takes a third less memory. */
   #tell({ verb, ref, resourceVersion, object, manager }: Omit<Write, 'type'>): number {
     const { nowMs: atMs, cause } = this.#agenda
     const id = this.#nextId

@@ -104,7 +104,15 @@ export class MvccStore {
         const createRevision = before?.createRevision ?? revision
         record(
           'PUT',
-          { key, value, createRevision, modRevision: revision, version: (before?.version ?? 0) + 1, lease },
+          // All versions share one copy of the key.
+          {
+            key: before?.key ?? key,
+            value,
+            createRevision,
+            modRevision: revision,
+            version: (before?.version ?? 0) + 1,
+            lease,
+          },
           before,
         )
         return before

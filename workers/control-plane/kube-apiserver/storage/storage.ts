@@ -268,6 +268,7 @@ export class Storage {
         object,
         manager: this.#own.latest(key)?.manager ?? '',
       })),
+      refOf: (object) => this.#refOf(object as KubeObject),
       lastState: (object) => withResourceVersion(object as KubeObject, resourceVersion),
     })
     this.#own.clear()
