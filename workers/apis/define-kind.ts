@@ -40,6 +40,8 @@ export type Strategy<T> = {
   prepareForCreate?(object: T): T
   /** Notes in a new object who asked for it. */
   withRequester?(object: T, requester: Requester): T
+  /** Saves memory: returns an equal update whose parts are shared with other objects. */
+  intern?(object: T, old: T): T
   /**
    * Keeps what this endpoint may not change (status, or all but status) and raises the generation. `now` gives the
    * time, as objects hold it.

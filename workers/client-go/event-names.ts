@@ -1,4 +1,5 @@
 // Names of Events: the object's name and the time in nanoseconds as 16 hexadecimal digits.
+import { inOnePiece } from '../apimachinery/in-one-piece.ts'
 import type { Host } from '../simulation/host.ts'
 
 export class EventNames {
@@ -15,6 +16,6 @@ export class EventNames {
   next(objectName: string): string {
     const now = BigInt(this.#epochMs) * 1_000_000n + BigInt(Math.floor(this.#host.clock.nowMs() * 1_000_000))
     this.#last = now > this.#last ? now : this.#last + 1n
-    return `${objectName}.${this.#last.toString(16)}`
+    return inOnePiece(objectName, '.', this.#last.toString(16))
   }
 }

@@ -1,8 +1,9 @@
 // Writes Events about objects, as most components do: repeats raise a count, many similar ones become one, and floods are
 // dropped. Like client-go/tools/record.
 
+import { interned } from '../apimachinery/interned.ts'
 import type { KubeObject } from '../apimachinery/object.ts'
-import type { ObjectReference } from '../apis/core/types.ts'
+import type { EventSource, ObjectReference } from '../apis/core/types.ts'
 import { events } from '../apis/resources.ts'
 import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
@@ -35,6 +36,7 @@ export class EventRecorder {
   readonly #client: RestClient
   readonly #component: string
   readonly #instance: string
+  readonly #source: EventSource
   readonly #names: EventNames
   readonly #correlator: EventCorrelator
   #waiting: EventDraft[] = []
@@ -45,6 +47,7 @@ export class EventRecorder {
     this.#client = client
     this.#component = component
     this.#instance = reportingInstance
+    this.#source = reportingInstance === '' ? { component } : { component, host: reportingInstance }
     this.#names = new EventNames(host)
     this.#correlator = new EventCorrelator(host)
   }
@@ -59,11 +62,11 @@ export class EventRecorder {
   ): void {
     if (this.#waiting.length >= maxWaiting) return
     recordIfUnsupported(this.#host, message)
-    const involvedObject = referenceTo(object, options.fieldPath)
+    const involvedObject = interned(referenceTo(object, options.fieldPath))
     const name = this.#names.next(involvedObject.name ?? '')
     const namespace = involvedObject.namespace || 'default'
     const [timestamp, cause] = [this.#host.clock.timestamp(), this.#host.cause]
-    this.#waiting.push({ name, namespace, involvedObject, type, reason, message, timestamp, cause })
+    this.#waiting.push({ name, namespace, involvedObject, type, reason, message: interned(message), timestamp, cause })
     if (this.#sending) return
     this.#sending = true
     this.#host.spawn(() => this.#sendAll())
@@ -125,7 +128,7 @@ export class EventRecorder {
       involvedObject,
       reason,
       message,
-      source: { component: this.#component, ...(this.#instance === '' ? {} : { host: this.#instance }) },
+      source: this.#source,
       firstTimestamp,
       lastTimestamp: timestamp,
       count,

@@ -1,5 +1,6 @@
 // Writes Events in the newer style of events.k8s.io, as kube-scheduler does: with a microsecond eventTime, an action, and a
 // series for repeats. Like client-go/tools/events.
+import { interned } from '../apimachinery/interned.ts'
 import type { ObjectReference } from '../apis/core/types.ts'
 import { newerEvents } from '../apis/resources.ts'
 import type { Host } from '../simulation/host.ts'
@@ -26,6 +27,7 @@ const finishMs = 6 * 60_000
 const refreshMs = 30 * 60_000
 const maxTries = 12
 const retryMs = 10_000
+const noSource = {}
 
 export class EventSeriesRecorder {
   readonly #host: Host
@@ -78,7 +80,7 @@ export class EventSeriesRecorder {
       type,
       reason,
       action,
-      note,
+      note: interned(note),
       eventTime,
     }
     const fresh: Known = { draft, eventMs: nowMs, lastMs: nowMs, series: undefined }
@@ -138,7 +140,7 @@ export class EventSeriesRecorder {
       ...(related ? { related } : {}),
       note,
       type,
-      deprecatedSource: {},
+      deprecatedSource: noSource,
       deprecatedFirstTimestamp: null,
       deprecatedLastTimestamp: null,
     }

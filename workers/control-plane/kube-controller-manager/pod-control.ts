@@ -1,4 +1,5 @@
 // Creates and deletes the pods of a controller, and writes the events about it. Like RealPodControl.
+import { interned } from '../../apimachinery/interned.ts'
 import type { OwnerReference, Status } from '../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Pod, PodTemplateSpec } from '../../apis/core/types.ts'
@@ -27,11 +28,11 @@ export class PodControl {
       kind: 'Pod',
       apiVersion: 'v1',
       metadata: {
-        generateName,
+        generateName: interned(generateName),
         ...(labels ? { labels } : {}),
         ...(annotations ? { annotations } : {}),
         ...(finalizers ? { finalizers } : {}),
-        ownerReferences: [controllerReference(owner)],
+        ownerReferences: interned([controllerReference(owner)]),
       },
       spec: template.spec,
     }

@@ -27,10 +27,10 @@ export function takenByPod(pod: Pod): { readonly requests: Resources; readonly n
   const { spec, status } = pod
   const ofContainer =
     status && mayBeResized(pod) ? (container: Container) => resizedSums(container, status) : containerSums
-  return {
-    requests: toResources(podSums(spec, ofContainer)),
-    nonZeroRequests: toResources(podSums(spec, (container) => withMinimum(ofContainer(container)))),
-  }
+  const requests = toResources(podSums(spec, ofContainer))
+  const nonZero = toResources(podSums(spec, (container) => withMinimum(ofContainer(container))))
+  const isSame = nonZero.milliCpu === requests.milliCpu && nonZero.memory === requests.memory
+  return { requests, nonZeroRequests: isSame ? requests : nonZero }
 }
 
 /** Its spec is not as it was at first. */

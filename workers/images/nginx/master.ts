@@ -1,5 +1,6 @@
 // nginx's master process: it loads the configuration, opens the ports and reloads on SIGHUP.
 
+import { interned } from '../../apimachinery/interned.ts'
 import { accessLogDate } from '../../apimachinery/log-dates.ts'
 import { getopt, OptionError } from '../../lib/flags/getopt.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
@@ -24,10 +25,10 @@ const bindErrors: Readonly<Record<string, string>> = {
   'no-address': '99: Cannot assign requested address',
 }
 
-/** Joined, so that the log of a container is one text and not a tree of pieces. */
+/** Interned, because the replicas that start in one second log the same text. */
 function log(host: Host, level: string, ...lines: readonly string[]): void {
   const date = host.clock.timestamp().slice(0, 19).replace('T', ' ').replaceAll('-', '/')
-  host.stdio.stderr(lines.map((line) => [date, ' [', level, '] 1#1: ', line, '\n'].join('')).join(''))
+  host.stdio.stderr(interned(lines.map((line) => `${date} [${level}] 1#1: ${line}\n`).join('')))
 }
 
 export const nginx: Behaviour = (argv, context) => async (host) => {
@@ -134,7 +135,7 @@ async function serve(
     log(host, 'notice', 'signal 15 (SIGTERM) received, exiting')
     host.exit(0)
   })
-  host.setTitle(`nginx: master process ${argv.join(' ')}`)
+  host.setTitle(interned(`nginx: master process ${argv.join(' ')}`))
   const startWorker = () =>
     host.processes.run('nginx: worker process', idleProgram, {
       quiet: true,
@@ -187,7 +188,8 @@ function listen(host: Host, site: Site): Listener[] {
       )
     }
   }
-  return listeners
+  // A copy has no spare capacity.
+  return listeners.slice()
 }
 
 function respond(site: Site, exchange: ServerExchange<Http>, port: number): void | Promise<void> {

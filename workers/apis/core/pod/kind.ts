@@ -1,3 +1,4 @@
+import { interned } from '../../../apimachinery/interned.ts'
 import { joined, withFields } from '../../../apimachinery/share.ts'
 import { defineKind } from '../../define-kind.ts'
 import { lateUpdate } from '../../late-update.ts'
@@ -41,6 +42,7 @@ export const podKind = defineKind<Pod>({
   },
   status: {
     strategy: {
+      intern: internConditions,
       // The kubelets of old corrupted owner references; the QoS class was decided at creation.
       prepareForUpdate: (pod, old) => ({
         ...keepSpec(pod, old),
@@ -67,6 +69,13 @@ export const podKind = defineKind<Pod>({
   }),
   watchIndex: 'spec.nodeName',
 })
+
+/** Replicas that start in the same seconds have equal conditions. */
+function internConditions(pod: Pod, old: Pod): Pod {
+  const conditions = pod.status?.conditions
+  if (!conditions || conditions === old.status?.conditions) return pod
+  return { ...pod, status: { ...pod.status, conditions: interned(conditions) } }
+}
 
 const completed = { type: 'Completed', status: 'True' }
 const succeeded = [{ ...completed, reason: 'Succeeded', message: 'The pod has completed successfully.' }]

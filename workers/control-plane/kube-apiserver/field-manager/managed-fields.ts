@@ -1,5 +1,6 @@
 // Who owns which fields of an object: told by comparing what was with what is written. The sets of fields are shared
 // between objects that are written alike. Like apimachinery/pkg/util/managedfields.
+import { interned } from '../../../apimachinery/interned.ts'
 import type { ManagedFieldsEntry } from '../../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { joined } from '../../../apimachinery/share.ts'
@@ -14,11 +15,11 @@ import { emptyStruct, type MapType } from '../../../apimachinery/structured-merg
 import { apiVersionOf, type Kind } from '../../../apis/define-kind.ts'
 import { type ChangeIn, changesOf, mergeTypeOfKind } from './field-changes.ts'
 import {
+  creationEntries,
   creationStep,
   type Endpoint,
   fieldsOf,
   mayOwn,
-  PendingEntry,
   type Step,
   steppedEntry,
   updateStep,
@@ -106,7 +107,7 @@ function pendingEntries(
   if (endpoint === undefined) return undefined
   if (live === undefined) {
     const step = entries.length === 0 ? creationStep(endpoint, sent) : undefined
-    return step && [new PendingEntry(endpoint.owner(by.manager), by.time, undefined, step)]
+    return step && creationEntries(endpoint.owner(by.manager), by.time, step)
   }
   const step = updateStep(endpoint, live, sent)
   if (step === undefined) return undefined
@@ -139,7 +140,9 @@ function comparedEntries(
   const { changed, removed } = changeIn(apiVersionOf(kind))
   if (changed.isEmpty && removed.isEmpty) return entries.length === 0 ? undefined : entries
   const updated = cappedEntries(bookChange(entries, ownEntry(kind, by), changeIn))
-  return updated.length === 0 ? undefined : sortedEntries(updated)
+  if (updated.length === 0) return undefined
+  // The nodes that renew their Leases in one second have equal entries, and etcd keeps every version for minutes.
+  return kind.plural === 'leases' ? interned(sortedEntries(updated)) : sortedEntries(updated)
 }
 
 /**

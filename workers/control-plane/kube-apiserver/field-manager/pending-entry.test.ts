@@ -73,6 +73,14 @@ describe('an entry of managedFields', () => {
     })
   })
 
+  it('is shared only by objects that one manager creates in the same second', () => {
+    const create = (manager: string, time: string) =>
+      updatedManagedFields(pods, { manager, subresource: '', time }, undefined, pod({}))
+    expect(create('a', 't0')).toBe(create('a', 't0'))
+    expect(create('b', 't0')).toMatchObject([{ manager: 'b', time: 't0' }])
+    expect(create('b', 't1')).toMatchObject([{ manager: 'b', time: 't1' }])
+  })
+
   it('keeps but a few of the states that it was written by', () => {
     const kubelet = replay(false)[1] as PendingEntry
     expect(kubelet.steps).toBe(6)

@@ -37,6 +37,8 @@ export type Step = {
   readonly after: Plain
   /** What it takes, once somebody has asked. */
   difference?: Difference
+  /** Of a creation: the entries of the last object that was created with it. */
+  entries?: readonly [PendingEntry]
 }
 
 const mostCreations = 8
@@ -173,6 +175,14 @@ export function creationStep(endpoint: Endpoint, sent: Plain): Step | undefined 
     return step
   }
   return undefined
+}
+
+/** The entries of a new object. Objects that one manager creates alike in the same second share them. */
+export function creationEntries(owner: ManagedFieldsEntry, time: string, step: Step): readonly ManagedFieldsEntry[] {
+  const last = step.entries
+  if (last?.[0].time === time && last[0].manager === owner.manager) return last
+  step.entries = [new PendingEntry(owner, time, undefined, step)]
+  return step.entries
 }
 
 /** A write that changes something in one field of the object and nothing else, when that is plain to see. */

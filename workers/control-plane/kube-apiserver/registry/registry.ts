@@ -213,7 +213,8 @@ export class Registry {
       begun = undefined
       if (!stored) refuse(notFoundStatus(this.kind, write.name))
       const existing = conversion?.fromStorage(stored) ?? stored
-      const sent = next(existing)
+      const asked = next(existing)
+      const sent = strategy.intern?.(asked, existing) ?? asked
       const admitted = this.#admitChange(write, strategy, existing, sent)
       begun = this.hooks.begin?.(admitted.object, existing)
       const changed = begun?.object ?? admitted.object

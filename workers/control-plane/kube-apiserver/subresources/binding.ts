@@ -1,6 +1,8 @@
 // `pods/binding`: the scheduler says on which node a pod shall run. That it does is the kubelet's to see to.
 // Like pkg/registry/core/pod/storage BindingREST.
+
 import { type FieldError, formatFieldError, notSupported, required } from '../../../apimachinery/field-error.ts'
+import { interned } from '../../../apimachinery/interned.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { joined } from '../../../apimachinery/share.ts'
 import {
@@ -68,7 +70,7 @@ function bind(
       ...(annotations === undefined ? {} : { annotations: { ...metadata.annotations, ...annotations } }),
     },
     spec: joined(pod.spec ?? {}, { nodeName: binding.target.name }),
-    status: joined(status, { conditions: withScheduled(pod.status?.conditions, time) }),
+    status: joined(status, { conditions: interned(withScheduled(pod.status?.conditions, time)) }),
   }
   return { type: 'put', object: object as KubeObject }
 }

@@ -1,4 +1,5 @@
 // What the runtime is told of a container, from the pod's spec. Like kuberuntime generateContainerConfig.
+import { interned } from '../../../apimachinery/interned.ts'
 import { integerValue, milliValue } from '../../../apimachinery/quantity.ts'
 import { podQosClass } from '../../../apis/core/pod/qos-class.ts'
 import type { Container, Pod } from '../../../apis/core/types.ts'
@@ -30,7 +31,7 @@ export function containerConfig(
   }
   const { name, namespace = '', uid = '' } = pod.metadata
   return {
-    metadata: { name: container.name, attempt },
+    metadata: interned({ name: container.name, attempt }),
     image,
     command: expanded(container.command),
     args: expanded(container.args),
@@ -45,11 +46,11 @@ export function containerConfig(
       [runtimeLabels.podNamespace]: namespace,
       [runtimeLabels.podUid]: uid,
     },
-    annotations: {
+    annotations: interned({
       [runtimeLabels.restartCount]: `${attempt}`,
       [runtimeLabels.image]: container.image ?? '',
       [runtimeLabels.gracePeriod]: `${pod.spec.terminationGracePeriodSeconds ?? 30}`,
-    },
+    }),
     ports: (container.ports ?? []).map(({ containerPort, protocol = 'TCP' }) => ({ containerPort, protocol })),
     memoryLimitBytes: integerValue(limitOf(pod.spec, container, 'memory')),
     cpuLimitMillis: milliValue(limitOf(pod.spec, container, 'cpu')),
@@ -108,9 +109,11 @@ function valuesOf(env: readonly EnvEntry[]): Record<string, string> {
   return values
 }
 
+const noAnnotations = {}
+
 /** The sandbox of a pod: its names, its network, how it looks names up. */
 export function sandboxConfig(host: Host, pod: Pod, attempt: number, config: KubeletConfig): PodSandboxConfig {
-  const { name, uid = '', namespace = '', labels = {}, annotations = {} } = pod.metadata
+  const { name, uid = '', namespace = '', labels = {}, annotations = noAnnotations } = pod.metadata
   const { hostNetwork = false, hostname, hostnameOverride, subdomain, setHostnameAsFQDN } = pod.spec
   const sysctls = pod.spec.securityContext?.sysctls
   const memoryLimitBytes = podMemoryLimit(pod)
@@ -124,7 +127,7 @@ export function sandboxConfig(host: Host, pod: Pod, attempt: number, config: Kub
     labels,
     annotations,
     hostNetwork,
-    cgroupParent: `/kubepods/${qosClass === 'Guaranteed' ? '' : `${qosClass.toLowerCase()}/`}pod${uid}`,
+    cgroupParent: interned(`/kubepods/${qosClass === 'Guaranteed' ? '' : `${qosClass.toLowerCase()}/`}pod`) + uid,
     dns: dnsOf(host, pod, config),
     ...(sysctls && { sysctls: Object.fromEntries(sysctls.map((one) => [one.name.replaceAll('/', '.'), one.value])) }),
     ...(memoryLimitBytes > 0 && { memoryLimitBytes }),

@@ -1,6 +1,8 @@
 // What the API is told of each container, from what the runtime has of it. Pure.
 // Like pkg/kubelet/kubelet_pods.go convertToAPIContainerStatuses.
+
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
+import { interned } from '../../../apimachinery/interned.ts'
 import type {
   Container,
   ContainerState,
@@ -54,6 +56,7 @@ export function containerStatuses(
 }
 
 const none: readonly never[] = []
+const noState: ContainerState = {}
 
 /** Nobody probes ephemeral containers: they are never ready, and whether they have started is not told. */
 export function ephemeralStatuses(
@@ -95,7 +98,7 @@ function absentStatus(
   hasInit: boolean,
 ): ContainerStatus {
   if (old?.state?.terminated) return old
-  const lastState = old?.lastState ?? {}
+  const lastState = old?.lastState ?? noState
   const wasRunning = old?.state?.running !== undefined && lastState.terminated === undefined
   const state: ContainerState = wasRunning
     ? {
@@ -105,7 +108,7 @@ function absentStatus(
           message: 'The container could not be located when the pod was deleted.  The container used to be Running',
         },
       }
-    : { waiting: { reason: hasInit ? 'PodInitializing' : 'ContainerCreating' } }
+    : interned({ waiting: { reason: hasInit ? 'PodInitializing' : 'ContainerCreating' } })
   const restarts = (old?.restartCount ?? 0) + (wasRunning && !pod.metadata.deletionTimestamp ? 1 : 0)
   return {
     name: container.name,
@@ -131,7 +134,8 @@ function runStatus(
   return {
     name: container.name,
     state: stateOf(input, container, run),
-    lastState: previous?.state === 'CONTAINER_EXITED' ? stateOf(input, container, previous) : (old?.lastState ?? {}),
+    lastState:
+      previous?.state === 'CONTAINER_EXITED' ? stateOf(input, container, previous) : (old?.lastState ?? noState),
     ready: false,
     restartCount: run.config.metadata.attempt,
     image: run.config.image,
@@ -141,7 +145,7 @@ function runStatus(
     ...(requests && Object.keys(requests).length > 0 ? { allocatedResources: requests } : {}),
     resources: actualResources(input.resize?.actual?.get(container.name) ?? container.resources, run),
     ...volumeMounts(container),
-    ...(run.user && { user: { linux: run.user } }),
+    ...(run.user && { user: interned({ linux: run.user }) }),
   }
 }
 
@@ -189,7 +193,7 @@ function readiness(
 function stateOf(input: ContainerStatusInput, container: Container, run: RuntimeContainer): ContainerState {
   switch (run.state) {
     case 'CONTAINER_RUNNING':
-      return { running: { startedAt: timestampOf(run.startedAtMs) } }
+      return interned({ running: { startedAt: timestampOf(run.startedAtMs) } })
     case 'CONTAINER_CREATED':
       return { waiting: {} }
     default:
@@ -216,8 +220,10 @@ function volumeMounts(container: Container): { volumeMounts?: VolumeMountStatus[
   const mounts = container.volumeMounts ?? []
   if (mounts.length === 0) return {}
   return {
-    volumeMounts: mounts.map(({ name, mountPath, readOnly }) =>
-      readOnly ? { name, mountPath, readOnly, recursiveReadOnly: 'Disabled' } : { name, mountPath },
+    volumeMounts: interned(
+      mounts.map(({ name, mountPath, readOnly }) =>
+        readOnly ? { name, mountPath, readOnly, recursiveReadOnly: 'Disabled' } : { name, mountPath },
+      ),
     ),
   }
 }

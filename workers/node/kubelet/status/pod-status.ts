@@ -1,5 +1,6 @@
 // The status of a pod: its phase and conditions, from its spec and what the runtime has of it. Pure.
 // Like pkg/kubelet/kubelet_pods.go generateAPIPodStatus and pkg/kubelet/status/generate.go.
+import { interned } from '../../../apimachinery/interned.ts'
 import { joined } from '../../../apimachinery/share.ts'
 import { podQosClass } from '../../../apis/core/pod/qos-class.ts'
 import type { Container, ContainerStatus, Pod, PodCondition, PodStatus } from '../../../apis/core/types.ts'
@@ -34,7 +35,7 @@ export function podStatus(input: PodStatusInput): PodStatus {
     ...(old.message === undefined ? {} : { message: old.message }),
     conditions: conditionsOf(input, phase, init, main),
     hostIP: hostIp,
-    hostIPs: [{ ip: hostIp }],
+    hostIPs: interned([{ ip: hostIp }]),
     ...(ip ? { podIP: ip, podIPs: [{ ip }] } : {}),
     startTime: old.startTime ?? now,
     ...(init.length === 0 ? {} : { initContainerStatuses: init }),

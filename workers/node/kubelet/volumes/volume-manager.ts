@@ -1,6 +1,7 @@
 // Sets up the volumes that a pod's containers mount, and says why when it can't. Files lie under the pod's folder on the
 // machine's disk; claims are folders of the machine itself. Other storage is NFS, or needs a CSI driver.
 
+import { inOnePiece } from '../../../apimachinery/in-one-piece.ts'
 import type { Container, Pod, Volume } from '../../../apis/core/types.ts'
 import type { RestClient } from '../../../client-go/rest-client.ts'
 import { ErrnoError } from '../../../os/fs/errno.ts'
@@ -238,7 +239,7 @@ export function volumeFolder(pod: Pod, volume: Volume): string {
   } as const
   const source = sourceOf(volume)
   const plugin = source in plugins ? plugins[source as keyof typeof plugins] : 'empty-dir'
-  return `${podFolder(pod.metadata.uid ?? '')}/volumes/kubernetes.io~${plugin}/${volume.name}`
+  return inOnePiece(podFolder(pod.metadata.uid ?? ''), '/volumes/kubernetes.io~', plugin, '/', volume.name)
 }
 
 /** The volumes that a container of the pod mounts; the others are of no interest to a node. */

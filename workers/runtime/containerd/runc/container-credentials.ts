@@ -1,5 +1,6 @@
 // The user and capabilities of a container's processes.
 
+import { interned } from '../../../apimachinery/interned.ts'
 import type { Credentials } from '../../../os/fs/credentials.ts'
 import type { FileSystem } from '../../../os/fs/file-system.ts'
 import { capabilityNames } from '../../../os/kernel/capabilities.ts'
@@ -43,7 +44,7 @@ export function containerCredentials(fs: FileSystem, config: ContainerConfig, im
 
 /** As the CRI reports it: the primary group is among the supplementary ones. */
 export function reportedUser({ uid, gid, groups }: Credentials): ContainerUser {
-  return { uid, gid, supplementalGroups: [...new Set([gid, ...groups])] }
+  return interned({ uid, gid, supplementalGroups: [...new Set([gid, ...groups])] })
 }
 
 /** The filter applies to the container's processes, and not to the runtime while it builds their root. */
