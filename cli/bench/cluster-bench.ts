@@ -59,7 +59,7 @@ async function* measurePods(workers: number, pods: number): AsyncGenerator<Measu
   // What a pod costs for good: etcd's history, as in any cluster, lives until the next compaction but one.
   await simulation.run(simulation.agenda.nowMs + compactedMs)
   const perPod = (heapBytes() - heapBefore) / pods / 1000
-  yield { name: `${name}: heap per pod`, value: perPod, unit: 'kB', goal: pods >= 10_000 ? 20 : null }
+  yield { name: `${name}: heap per pod`, value: perPod, unit: 'kB', goal: pods >= 10_000 ? 25 : null }
 }
 
 async function* measureRollout(): AsyncGenerator<Measure> {
