@@ -217,7 +217,7 @@ test('the review shows the moments of an attempt, which survives the model answe
   await exec(page, builtIn('service-without-endpoints', 1))
   await checkUntilPassed(page)
   const entries = timeline(page).getByRole('listitem')
-  const story = ['The fault is injected', 'is changed', 'my-attempt', 'Met: client gets', 'All conditions hold']
+  const story = ['The fault is injected', 'is changed', 'my-attempt', 'Met: “client gets', 'All conditions hold']
   await expect(entries).toContainText(story, { timeout: 90_000 })
   await button(page, /is changed$/).click()
   await expect(page.getByRole('button', { name: 'Continue from here' }).first()).toBeVisible()
@@ -231,6 +231,38 @@ test('the review shows the moments of an attempt, which survives the model answe
   await page.reload()
   await button(page, 'Back to your attempt').click({ timeout: 90_000 })
   await expect(entries).toContainText(story, { timeout: 90_000 })
+})
+
+test('canceling a review ends its worker and keeps the commands, and it can be completed later', async ({
+  page,
+  troubles: _,
+}) => {
+  await page.goto('?lesson=service-without-endpoints&seed=1')
+  await isReady(page)
+  await exec(page, builtIn('service-without-endpoints', 1))
+  // The next worker gets no message, so the review cannot finish before the click.
+  await page.evaluate(() => {
+    const Original = Worker
+    window.Worker = class extends Original {
+      constructor(...args: ConstructorParameters<typeof Worker>) {
+        super(...args)
+        window.Worker = Original
+      }
+      override postMessage(): void {}
+    }
+  })
+  const started = page.waitForEvent('worker', { timeout: 90_000 })
+  await checkUntilPassed(page)
+  const closed = (await started).waitForEvent('close')
+  await expect(timeline(page).getByRole('progressbar')).toBeInViewport()
+  await timeline(page).getByRole('button', { name: 'Cancel' }).click()
+  await closed
+  await expect(timeline(page).getByRole('status')).toHaveText('The timeline is incomplete.')
+  await expect(timeline(page)).toContainText('kubectl')
+  await expect(timeline(page)).not.toContainText('All conditions hold')
+  await timeline(page).getByRole('button', { name: 'Try again' }).click()
+  await expect(timeline(page)).toContainText('All conditions hold', { timeout: 90_000 })
+  await expect(timeline(page).getByRole('status')).toHaveCount(0)
 })
 
 test.describe('without the Content-Security-Policy, so that only the sanitizer protects', () => {
@@ -377,7 +409,7 @@ test('an exam keeps its tasks over a reload, gives partial credit when time is u
   await expect(panel(page).getByRole('heading', { name: 'About storage' })).toBeVisible()
   await expect(button(page, 'Replay your attempt')).toBeVisible({ timeout: 90_000 })
   await expect(diagram(page)).toBeVisible()
-  await expect(timeline(page).getByRole('listitem')).toContainText(['create ns a', 'Met: a exists'], {
+  await expect(timeline(page).getByRole('listitem')).toContainText(['create ns a', 'Met: “a exists”'], {
     timeout: 90_000,
   })
 })

@@ -1,6 +1,13 @@
 // The built site in stock Firefox and in WebKitGTK, the closest engine to Safari's that runs on Linux.
 import { firefox, webKit } from './other-browsers/browsers.ts'
-import { applyAndReload, completeLesson, driveWidget, openPanels, showViews } from './other-browsers/journeys.ts'
+import {
+  applyAndReload,
+  completeLesson,
+  driveWidget,
+  openPanels,
+  showViews,
+  takeExam,
+} from './other-browsers/journeys.ts'
 import { runJourney } from './other-browsers/run-journey.ts'
 import { expect, test } from './visit.ts'
 
@@ -21,6 +28,13 @@ for (const browser of [firefox, webKit])
     test('completes a lesson', async () => {
       expect(await runJourney(browser, '?lesson=first-pod&seed=1', completeLesson)).toEqual(
         report(['check fails', 'prediction', 'complete']),
+      )
+    })
+
+    test('takes an exam task and reviews it', { tag: '@soak' }, async () => {
+      // The first task of this seed's workload practice is cka-restore-revision.
+      expect(await runJourney(browser, '?exam=17', takeExam)).toEqual(
+        report(['task', 'answer', 'reload', 'report', 'review', 'model answer']),
       )
     })
 

@@ -106,3 +106,33 @@ export async function openPanels({ all, check, click, until }: Driver): Promise<
   await click('[id="component:control-plane/kube-scheduler"]')
   await check('inspector', () => all('.inspector', 'What breaks without it')[0])
 }
+
+export async function takeExam({ all, check, click, until, isReloaded, reload }: Driver): Promise<void> {
+  const isReady = () => all('.exam-running[data-ready="true"]')[0]
+  const paste = (text: string): void => {
+    const event = new Event('paste', { bubbles: true, cancelable: true })
+    all('.xterm-helper-textarea')[0]?.dispatchEvent(Object.assign(event, { clipboardData: { getData: () => text } }))
+    all('.xterm-helper-textarea')[0]?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', keyCode: 13 }))
+  }
+  if (!isReloaded) {
+    await click('[aria-label="Practice: Workloads and scheduling"]')
+    await check('task', () => isReady() && all('[role="timer"]', '0:2')[0] && all('.xterm-rows', 'user@laptop')[0])
+    paste('ssh control-plane')
+    await until('the host', () => all('.xterm-rows', 'root@control-plane')[0])
+    paste('echo 2 | tee /opt/answers/revision.txt | sed s/^/written-/')
+    await check('answer', () => all('.xterm-rows', 'written-2')[0])
+    await click('.lesson-footer button', 'Flag')
+    await until('the autosave', () => JSON.parse(localStorage.getItem('wheelhouse.last-session') ?? '{}').actions >= 2)
+    await reload()
+  }
+  await check('reload', () => isReady() && all('.is-flagged')[0] && all('.xterm-rows', 'written-2')[0])
+  await click('.lesson-footer button', 'Finish')
+  await click('dialog button', 'Finish and grade')
+  await check('report', () => all('.exam-result', 'Time spent')[0]?.textContent?.includes('14%'))
+  await click('.exam-result button', 'Review')
+  await check('review', () => all('.review-timeline .is-met', 'The file names the last good revision')[0])
+  await click('.lesson button', 'Play the model answer')
+  await until('the branch', () => all('.review-footer')[0])
+  await window.wheelhouse.setSpeed(10)
+  await check('model answer', () => all('.xterm-rows', 'rolled back')[0])
+}

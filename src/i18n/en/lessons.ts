@@ -210,6 +210,7 @@ export const lessons = {
     notOpened: 'Not opened',
     notGraded: 'Could not be graded',
     review: 'Review',
+    forfeited: (constraint: string) => `This task earns nothing, because you broke the constraint “${constraint}”.`,
     timeSpent: (clock: string) => `Time spent ${clock}`,
     recommended: 'Study next',
     history: 'Score history',

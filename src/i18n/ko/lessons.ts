@@ -211,6 +211,7 @@ export const lessons: typeof english = {
     notOpened: '열지 않음',
     notGraded: '채점하지 못함',
     review: '복습하기',
+    forfeited: (constraint) => `“${constraint}” 제약 조건을 어겨 이 문제는 0점입니다.`,
     timeSpent: (clock) => `소요 시간 ${clock}`,
     recommended: '추천 레슨',
     history: '점수 기록',

@@ -71,7 +71,7 @@ function Running({ exam }: { readonly exam: Exam }): ReactNode {
         </h3>
         {error && <code className="lesson-box is-danger">{error}</code>}
         {page && lesson && <TaskFacts lesson={lesson} />}
-        {page ? <Markdown text={page.text} /> : <SetUpStatus />}
+        {page ? <Markdown text={page.text} /> : <SetUpStatus isExam />}
       </section>
       <footer className="lesson-footer">
         <Button

@@ -7,11 +7,11 @@ import { timeText } from '../../../state/time-text.ts'
 import { Badge } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { showProblem } from '../catalog/open-source.ts'
-import { Conditions } from '../player/conditions.tsx'
 import { startLesson } from '../player/player.ts'
 import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
 import { type Exam, reviewTask, scoreOf, type Task } from './exam.ts'
 import { formatLabel } from './format-label.ts'
+import { GradedConditions } from './graded-conditions.tsx'
 
 type Props = { readonly exam: Exam; readonly cards: readonly LessonCard[] }
 
@@ -68,7 +68,7 @@ function TaskResult({ task, index }: { readonly task: Task; readonly index: numb
       <div>
         {title}
         {spentMs !== undefined && <small>{text.timeSpent(timeText(spentMs, 0))}</small>}
-        {result && !result.isPassed && <Conditions result={result} />}
+        {result && !result.isPassed && <GradedConditions result={result} />}
       </div>
       <span>{result ? `${Math.round(result.score * 100)}%` : sessionId ? text.notGraded : text.notOpened}</span>
       <Button

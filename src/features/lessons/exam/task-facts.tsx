@@ -25,7 +25,7 @@ export function TaskFacts({ lesson: { cluster, docs } }: { readonly lesson: Less
           <dd>
             {docs.map((url) => (
               <a key={url} href={url} target="_blank" rel="noreferrer" data-tooltip={url}>
-                {url.split(/[/#]/).findLast(Boolean)}
+                {linkLabel(url)}
                 <ExternalLink aria-hidden="true" />
               </a>
             ))}
@@ -34,4 +34,15 @@ export function TaskFacts({ lesson: { cluster, docs } }: { readonly lesson: Less
       )}
     </dl>
   )
+}
+
+/** `network policies`, or `helm.sh: helm upgrade` outside the Kubernetes documentation. */
+function linkLabel(url: string): string {
+  const [, site, ...path] = url.split(/[/#]/).filter(Boolean)
+  const topic = path
+    .at(-1)
+    ?.replace(/\.html$/, '')
+    .replace(/[-_]/g, ' ')
+  if (!topic) return site ?? url
+  return site === 'kubernetes.io' ? topic : `${site}: ${topic}`
 }

@@ -4,13 +4,13 @@ import { isTeaching } from '../../../../lesson/lesson-kind.ts'
 import { splitAtPrediction } from '../../../../lesson/quiz.ts'
 import type { Lesson, LessonPage } from '../../../../workers/contract/lesson.ts'
 import { Button } from '../../../ui/button.tsx'
+import { GradedConditions } from '../exam/graded-conditions.tsx'
 import { TaskFacts } from '../exam/task-facts.tsx'
 import { useIsModelAnswer } from '../review/model-answer.ts'
-import { Review } from '../review/review.tsx'
+import { PlayModelAnswer, Review } from '../review/review.tsx'
 import { Markdown } from '../text/markdown.tsx'
 import { useLessonText } from '../text/use-lesson-text.ts'
 import { type Attempt, isPredicting, isSolved, solvedCount } from './attempt.ts'
-import { Conditions } from './conditions.tsx'
 import { firstChangeMs, replay } from './page-actions.ts'
 import { usePlayer } from './player-store.ts'
 import { PredictionForm, PredictionResult } from './prediction.tsx'
@@ -27,13 +27,15 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
   const isAsking = isPredicting(lesson, attempt)
   const isChecked = page.verify ? attempt.passed.includes(index) : !isAsking
   const [problem, action] = prediction ? splitAtPrediction(page.text) : [page.text]
-  const hints = page.hints.slice(0, attempt.hints[index] ?? 0)
   const isDone = isSolved(lesson, attempt, index)
   const hasTask = page.verify !== undefined || page.quizzes.length > 0 || prediction !== undefined
   const isReview = attempt.exam === 'review'
   const hasReview =
     page.verify !== undefined && (isReview || (isDone && (lesson.isTroubleshooting || lesson.domain !== undefined)))
   const isModelAnswer = useIsModelAnswer()
+  // The review takes the place of the task and its hints, so that it is in sight.
+  const isFolded = hasReview || isModelAnswer
+  const hints = isFolded ? [] : page.hints.slice(0, attempt.hints[index] ?? 0)
   const result = usePlayer(({ results }) => results[index])
   const graded = isReview && !isModelAnswer ? result : undefined
   const task = (
@@ -48,7 +50,7 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
   useFocus(page.focus)
   return (
     <>
-      {isReview || isModelAnswer ? (
+      {isFolded ? (
         <details className="lesson-box">
           <summary>
             {text.task}
@@ -56,7 +58,7 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
           </summary>
           <div className="lesson-stack">
             {task}
-            {graded && <Conditions result={graded} />}
+            {graded && <GradedConditions result={graded} />}
           </div>
         </details>
       ) : (
@@ -82,7 +84,7 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
             <Markdown text={page.explanation} />
           </div>
         )}
-        {hasReview && !isModelAnswer && <Replays attempt={attempt} />}
+        {hasReview && !isModelAnswer && <Replays attempt={attempt} page={page} />}
       </div>
       {hasReview && <Review attempt={attempt} page={page} />}
       {page.explanation && !hasTask && (
@@ -98,7 +100,7 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
   )
 }
 
-function Replays({ attempt }: { readonly attempt: Attempt }): ReactNode {
+function Replays({ attempt, page }: Omit<PageProps, 'lesson'>): ReactNode {
   const text = useLessonText().player
   const results = attempt.entries.slice(0, attempt.page + 1).map(({ result }) => result)
   const causeMs = results.findLast((result) => result?.faultAtMs !== undefined)?.faultAtMs
@@ -106,15 +108,16 @@ function Replays({ attempt }: { readonly attempt: Attempt }): ReactNode {
   return (
     <div className="lesson-row">
       {causeMs !== undefined && (
-        <Button icon={<History />} onClick={() => void replay(causeMs)}>
+        <Button size="small" icon={<History />} onClick={() => void replay(causeMs)}>
           {text.replayCause}
         </Button>
       )}
       {repairMs !== undefined && (
-        <Button icon={<Wrench />} onClick={() => void replay(repairMs)}>
+        <Button size="small" icon={<Wrench />} onClick={() => void replay(repairMs)}>
           {attempt.exam || causeMs === undefined ? text.replayAttempt : text.replayRepair}
         </Button>
       )}
+      <PlayModelAnswer attempt={attempt} page={page} />
     </div>
   )
 }

@@ -8,7 +8,7 @@ import { usePlayer } from './player-store.ts'
 import { startPage } from './set-up.ts'
 
 /** Shown in place of a page until it is set up and the learner has seen its problems. */
-export function SetUpStatus(): ReactNode {
+export function SetUpStatus({ isExam = false }: { readonly isExam?: boolean }): ReactNode {
   const text = useLessonText().player
   const frame = useText('lessonFrame')
   const { lesson, attempt, activity, error } = usePlayer()
@@ -19,9 +19,12 @@ export function SetUpStatus(): ReactNode {
       <div className="lesson-waiting">
         <span role="status">{text.settingUp}</span>
         <progress aria-label={text.settingUp} />
-        <Button size="small" onClick={() => void leaveLesson()}>
-          {text.cancel}
-        </Button>
+        {/* In an exam, opening another task cancels the set-up. Leaving would hide a clock that keeps running. */}
+        {!isExam && (
+          <Button size="small" onClick={() => void leaveLesson()}>
+            {text.cancel}
+          </Button>
+        )}
       </div>
     )
   const isUnsupported = result.problems.some(({ type }) => type === 'unsupported')

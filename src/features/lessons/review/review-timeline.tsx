@@ -4,8 +4,10 @@ import type { LessonPage } from '../../../../workers/contract/lesson.ts'
 import type { ReviewEntry } from '../../../../workers/contract/review.ts'
 import { seek } from '../../../bridge/commands.ts'
 import { currentCluster } from '../../../state/cluster-store.ts'
+import { homeView, openView } from '../../../state/shown-view.ts'
 import { timeText } from '../../../state/time-text.ts'
 import { Button } from '../../../ui/button.tsx'
+import { targetLabel } from '../../views/traffic/requests.ts'
 import { replay } from '../player/page-actions.ts'
 import { reportFailure } from '../player/set-up.ts'
 import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
@@ -95,8 +97,10 @@ export function ReviewTimeline({ page, readyAtMs }: Props): ReactNode {
 
 /** A cause plays from its start, and a result is shown paused. */
 async function showMoment({ type, atMs }: ReviewEntry): Promise<void> {
-  if (type === 'fault' || type === 'command' || type === 'save' || type === 'control') await replay(atMs)
-  else await seek(Math.min(atMs, currentCluster().headMs - 1))
+  if (type === 'fault' || type === 'command' || type === 'save' || type === 'control') return replay(atMs)
+  // The task's view may not have the traffic strip.
+  if (type === 'failures' || type === 'recovery') openView(homeView)
+  await seek(Math.min(atMs, currentCluster().headMs - 1))
 }
 
 function rowOf(
@@ -118,13 +122,16 @@ function rowOf(
     case 'failures':
       return {
         kind: entry.isHarm ? 'harm' : 'effect',
-        label: text.failures(entry.target, entry.count),
+        label: text.failures(targetLabel(entry.target), entry.count),
         code: entry.error,
       }
     case 'recovery':
-      return { kind: 'met', label: text.recovery(entry.target) }
+      return { kind: 'met', label: text.recovery(targetLabel(entry.target)) }
     case 'condition':
-      return { kind: conditionKinds[entry.change], label: `${text.conditions[entry.change]}: ${localize(entry.text)}` }
+      return {
+        kind: conditionKinds[entry.change],
+        label: `${text.conditions[entry.change]}: “${localize(entry.text)}”`,
+      }
     case 'solved':
       return { kind: 'solved', label: text.solved }
   }

@@ -18,8 +18,6 @@ type Props = { readonly attempt: Attempt; readonly page: LessonPage }
 export function Review({ attempt, page }: Props): ReactNode {
   const text = useLessonText().review
   const isModelAnswer = useIsModelAnswer()
-  // Returning to an earlier page's start would undo the later pages.
-  const canPlay = !isModelAnswer && page.solution !== undefined && attempt.page === attempt.entries.length - 1
   return (
     <div className="review">
       {!isModelAnswer && (
@@ -36,16 +34,20 @@ export function Review({ attempt, page }: Props): ReactNode {
               />
             </div>
           )}
-          {canPlay && (
-            <div className="lesson-row">
-              <Button icon={<Play />} onClick={() => void playModelAnswer(page).catch(reportFailure)}>
-                {text.play}
-              </Button>
-            </div>
-          )}
         </section>
       )}
     </div>
+  )
+}
+
+export function PlayModelAnswer({ attempt, page }: Props): ReactNode {
+  const text = useLessonText().review
+  // Returning to an earlier page's start would undo the later pages.
+  if (page.solution === undefined || attempt.page !== attempt.entries.length - 1) return null
+  return (
+    <Button size="small" icon={<Play />} onClick={() => void playModelAnswer(page).catch(reportFailure)}>
+      {text.play}
+    </Button>
   )
 }
 

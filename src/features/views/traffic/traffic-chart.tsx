@@ -1,5 +1,6 @@
 import { type MouseEvent, type ReactNode, useId, useRef } from 'react'
 import type { TrafficModel, TrafficRequest } from '../../../../workers/contract/traffic.ts'
+import { useLesson } from '../../../state/lesson.ts'
 import { useSize } from '../kit/use-size.ts'
 import { useViewText } from '../kit/use-view-text.ts'
 import { trafficText } from './text.ts'
@@ -23,6 +24,7 @@ export function TrafficChart({ traffic, atMs, selected, onSelect }: TrafficChart
   const hatch = useId()
   const { width = 0, height = 0 } = useSize(frame) ?? {}
   const { seconds, actions, perSecond } = traffic
+  const stepStartMs = useLesson((lesson) => lesson.stepStartMs)
   const startMs = Math.max(seconds[0]?.atMs ?? 0, (Math.floor(atMs / 1000) + 1 - barCount) * 1000)
   const shown = seconds.filter((second) => second.atMs >= startMs)
   const step = width / barCount
@@ -53,7 +55,10 @@ export function TrafficChart({ traffic, atMs, selected, onSelect }: TrafficChart
       .sort((a, b) => Math.abs(a.atMs - clickedMs) - Math.abs(b.atMs - clickedMs))
     if (nearest?.firstFailure) onSelect(nearest.firstFailure)
   }
-  const marks = actions.filter((action) => action.atMs >= startMs)
+  // A lesson's fault script is recorded like a command, but the learner did not run it.
+  const marks = actions.filter(
+    (action) => action.atMs >= startMs && !(action.atMs < stepStartMs && action.text.startsWith('bash ')),
+  )
   // Of marks that are close together, only the latest is labeled.
   const labeled = marks.filter(
     (action, index) => xOf(marks[index + 1]?.atMs ?? Infinity) - xOf(action.atMs) > labelWidth,

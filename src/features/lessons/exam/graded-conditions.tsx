@@ -1,0 +1,18 @@
+import type { ReactNode } from 'react'
+import type { CheckResult } from '../../../../workers/contract/lesson.ts'
+import { Conditions } from '../player/conditions.tsx'
+import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import './exam.css'
+
+/** A task's conditions, and why those that are met earned nothing. */
+export function GradedConditions({ result }: { readonly result: CheckResult }): ReactNode {
+  const text = useLessonText().exam
+  const localize = useLocalize()
+  const broken = result.conditions.find(({ isMet, weight }) => !isMet && weight === 0)
+  return (
+    <>
+      <Conditions result={result} />
+      {broken && <p className="exam-forfeited">{text.forfeited(localize(broken.text))}</p>}
+    </>
+  )
+}
