@@ -4,6 +4,7 @@ import { readLesson } from '../../lesson/read-lesson.ts'
 import { commandEntries, conditionEntries, quietPeriods } from '../../lesson/review-entries.ts'
 import type { CheckSample, ReviewEntry } from '../../workers/contract/review.ts'
 import { advance } from '../../workers/lessons/hidden-script.ts'
+import { FaultEffects } from '../../workers/lessons/review/fault-effects.ts'
 import { findEffects, sampleChecks } from '../../workers/lessons/review/replay-attempt.ts'
 import { setUpPage } from '../../workers/lessons/set-up-page.ts'
 import { Playground } from '../../workers/playground/playground.ts'
@@ -20,6 +21,16 @@ it("lists the learner's commands, with a here-document as one and an editor's wr
     { atMs: 5, type: 'command', text: 'vi a.yaml', isChange: true },
     { atMs: 6, type: 'save', path: 'a.yaml' },
   ])
+})
+
+it.each([
+  ['kubectl -n shop get pods | grep kube-dns', false],
+  ['clear', false],
+  ['kubectl get configmap a -o yaml | sed s/x/y/ | kubectl replace -f -', true],
+  ['kubectl get pods -o name | xargs kubectl delete', true],
+  ['cat answer | tee /opt/answers/a.txt', true],
+])('`%s` counts as a change: %s', (line, isChange) => {
+  expect(commandEntries([typed(0, line)])).toMatchObject([{ isChange }])
 })
 
 describe('the periods to check', () => {
@@ -69,6 +80,14 @@ it.each([
     return { atMs, result: { isPassed: state === '11', score: 0, detail: '', conditions } }
   })
   expect(conditionEntries(samples).map(summary).join()).toBe(expected)
+})
+
+it('a pod that the fault deletes is listed as deleted while it still terminates', () => {
+  const effects = new FaultEffects({ fromMs: 0, writesUntilMs: 10, untilMs: 10 })
+  const ref = { kind: 'Pod', namespace: 'default', name: 'web', uid: '1' }
+  const object = { metadata: { deletionTimestamp: '2026-01-01T00:00:30Z' } }
+  effects.see({ type: 'write', atMs: 1, verb: 'modified', manager: 'kubectl', ref, object } as never)
+  expect(effects.entries.map(summary)).toEqual(['deleted Pod default/web'])
 })
 
 it('a replay finds the effects of a fault, the repair and the harm, and its checks leave no trace', async () => {

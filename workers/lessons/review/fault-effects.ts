@@ -46,7 +46,9 @@ export class FaultEffects {
   #seeWrite({ atMs, verb, ref, manager, ...write }: Write): void {
     const object = write.object as Written
     const isByScript = verb === 'deleted' ? !transientKinds.test(ref.kind) : manager.startsWith('kubectl')
-    if (isByScript && atMs <= this.#span.writesUntilMs) this.#add(atMs, verb, subjectOf(ref))
+    // A graceful deletion begins as an update.
+    const change = object.metadata.deletionTimestamp ? 'deleted' : verb
+    if (isByScript && atMs <= this.#span.writesUntilMs) this.#add(atMs, change, subjectOf(ref))
     if (ref.kind === 'Event' && object.type === 'Warning' && verb !== 'deleted')
       this.#add(atMs, 'warning', subjectOf(object.involvedObject ?? {}), `${object.reason}: ${object.message}`)
     if (verb !== 'deleted' && isReady(ref.kind, object)) this.#ready.add(ref.uid)

@@ -49,7 +49,7 @@ export async function queryView(
 }
 
 const readOnlyCommand =
-  /^\s*((kubectl|k) (get|describe|logs|top|wait|rollout (status|history))|sleep|ls|cat|clear)\b[^;&\n]*$/
+  /^(?!.*\|\s*(kubectl|k|xargs) )\s*((kubectl|k)( -n \S+)? (get|describe|logs|top|wait|rollout (status|history))|sleep|ls|cat|clear)\b[^;&\n]*$/
 
 /** What the user changed, as commands or as a fault's type and machine. */
 function userActions({ landmarks }: Projector, untilMs: number): TrafficModel['actions'] {

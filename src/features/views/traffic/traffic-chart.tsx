@@ -114,7 +114,7 @@ export function TrafficChart({ traffic, atMs, selected, onSelect }: TrafficChart
           style={{ left: Math.min(width - labelWidth, xOf(action.atMs)) }}
         >
           {action.text
-            .replace(/^(kubectl|k) /, '')
+            .replace(/^(kubectl|k) (-n \S+ )?/, '')
             .replace(/ -.*/, '')
             .split(' ')
             .slice(0, 2)
