@@ -1,10 +1,11 @@
 import { Activity } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { defaultRequestsPerSecond } from '../../../bridge/faults.ts'
+import { targetLabel } from '../../../state/target-label.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Menu } from '../../../ui/menu.tsx'
 import { useViewText } from '../kit/use-view-text.ts'
-import { setTraffic, targetLabel } from './requests.ts'
+import { setTraffic } from './requests.ts'
 import { trafficText } from './text.ts'
 
 /** A menu if there is more than one target. */
