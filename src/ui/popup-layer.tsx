@@ -24,5 +24,6 @@ export function PopupLayer(props: {
 }
 
 function show(layer: HTMLElement | null): void {
-  layer?.showPopover()
+  // The dialog that holds the anchor may have closed while the popups were loading.
+  if (layer?.isConnected) layer.showPopover()
 }

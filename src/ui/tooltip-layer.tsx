@@ -44,5 +44,5 @@ export function TooltipLayer() {
       listening.abort()
     }
   }, [])
-  return anchor && popups && <popups.TooltipPopup anchor={anchor} />
+  return anchor?.isConnected && popups && <popups.TooltipPopup anchor={anchor} />
 }
