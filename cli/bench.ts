@@ -6,6 +6,7 @@ import { measureCapacity } from './bench/capacity-bench.ts'
 import { measureCluster } from './bench/cluster-bench.ts'
 import { type Comparisons, measureCold } from './bench/cold/cold-bench.ts'
 import { measureCrowd } from './bench/crowd-bench.ts'
+import { measureDownload } from './bench/download-bench.ts'
 import { measureEtcd } from './bench/etcd-bench.ts'
 import { measureFirstCommand } from './bench/first-command-bench.ts'
 import { measureLessons } from './bench/lesson-bench.ts'
@@ -36,6 +37,7 @@ const sources: readonly Source[] = [
   measureLessons,
   measureWorker,
   measureSizes,
+  measureDownload,
   measurePage,
   measureViews,
   measureVisit,

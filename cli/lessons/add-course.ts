@@ -12,7 +12,8 @@ export function courseFiles(site: string, course: string): Map<string, Uint8Arra
   const list = JSON.parse(header.slice(header.indexOf('{'))) as { build: string; files: string[] }
   const hash = createHash('sha256').update(list.build)
   for (const content of files.values()) hash.update(content)
-  const updated = { build: hash.digest('hex').slice(0, 16), files: [...new Set([...list.files, ...files.keys()])] }
+  const core = [...new Set([...list.files, ...files.keys()])]
+  const updated = { ...list, build: hash.digest('hex').slice(0, 16), files: core }
   return files.set(
     'service-worker.js',
     Buffer.from([`self.wheelhouse = ${JSON.stringify(updated)}`, ...code].join('\n')),

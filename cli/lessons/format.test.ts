@@ -145,7 +145,7 @@ it('orders a course by structure.json, with unlisted lessons last and no assets'
 it('adds a course to an exported site, ahead of its lessons and to its offline cache', async () => {
   const site = temporaryDirectory({
     'lessons/catalog.json': JSON.stringify([{ title: { en: 'Built in' }, lessons: [{ key: 'taken' }] }]),
-    'service-worker.js': 'self.wheelhouse = {"build":"old","files":["./"]}\ncode',
+    'service-worker.js': 'self.wheelhouse = {"build":"old","files":["./"],"optional":{"a.zip":1}}\ncode',
   })
   const course = temporaryDirectory({ 'mine/index.json': '{"title":"Mine"}' })
   const files = courseFiles(site, course)
@@ -154,7 +154,9 @@ it('adds a course to an exported site, ahead of its lessons and to its offline c
     { lessons: [{ key: 'mine', title: { en: 'Mine' } }] },
     { title: { en: 'Built in' } },
   ])
-  expect(text('service-worker.js')).toMatch(/"build":"[0-9a-f]{16}".*"lessons\/mine\.zip".*\ncode$/)
+  expect(text('service-worker.js')).toMatch(
+    /"build":"[0-9a-f]{16}".*"lessons\/mine\.zip".*"optional":\{"a\.zip":1\}.*\ncode$/,
+  )
   const archive = await unzipFiles('mine.zip', files.get('lessons/mine.zip') ?? new Uint8Array())
   expect(archive.get('index.json')).toEqual(new Uint8Array(readFileSync(`${course}/mine/index.json`)))
   expect(() => courseFiles(site, temporaryDirectory({ 'taken/index.json': '{"title":"T"}' }))).toThrow(

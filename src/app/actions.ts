@@ -192,6 +192,7 @@ const overlayActions: readonly Action[] = [
   },
   { name: 'tour', label: (text) => text.app.actionTour, group: 'help', perform: startTour },
   { name: 'article', label: (text) => text.app.actionArticle, group: 'help', perform: openArticle },
+  { name: 'offline', label: (text) => text.app.actionOffline, group: 'help', perform: () => openOverlay('offline') },
   { name: 'glossary', label: (text) => text.app.actionGlossary, group: 'help', perform: () => openOverlay('glossary') },
   { name: 'help', label: (text) => text.app.actionHelp, keys: '?', group: 'help', perform: () => openOverlay('help') },
   {

@@ -66,7 +66,8 @@ function Stopped({ why, message }: { readonly why: StopReason | undefined; reado
   const text = useText('recovery')
   const isChunkMissing = isLoadFailure(message)
   const run = snapshot()
-  const last = isChunkMissing ? undefined : lastInputOf(run)
+  // A format 1 run needs its converter, whatever its inputs are.
+  const last = isChunkMissing && run.version === 1 ? undefined : lastInputOf(run)
   const isBoot = run.untilMs === 0
   const reason = why === 'canceled' && isBoot ? text.bootCanceled : why ? text.stopped[why] : app.failed
   const startFresh = (): void => {
@@ -86,7 +87,11 @@ function Stopped({ why, message }: { readonly why: StopReason | undefined; reado
       <div className="recovery-buttons">
         {isChunkMissing && <ReloadButton />}
         {last && (
-          <Button size="small" variant={why === 'canceled' ? 'normal' : 'primary'} onClick={() => void dropLastInput()}>
+          <Button
+            size="small"
+            variant={why === 'canceled' || isChunkMissing ? 'normal' : 'primary'}
+            onClick={() => void dropLastInput()}
+          >
             {text.dropLastInput}
           </Button>
         )}

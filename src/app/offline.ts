@@ -5,7 +5,17 @@ import { useUpdate } from '../state/update.ts'
 const askAgainMs = 3_600_000
 const tellBusyEveryMs = 1000
 
-export async function keepForOffline(): Promise<void> {
+let registered: Promise<ServiceWorkerRegistration> | undefined
+
+/** Registers the service worker, or registers it again if its first installation failed. */
+export async function keepForOffline(): Promise<ServiceWorkerRegistration> {
+  const known = await registered?.catch(() => undefined)
+  if (known?.active || known?.installing) return known
+  registered = register()
+  return registered
+}
+
+async function register(): Promise<ServiceWorkerRegistration> {
   const registration = await navigator.serviceWorker.register('./service-worker.js', { updateViaCache: 'none' })
   const tell = () => {
     // Without a page of an older build there is nothing to update.
@@ -15,14 +25,24 @@ export async function keepForOffline(): Promise<void> {
   }
   tell()
   registration.addEventListener('updatefound', () => registration.installing?.addEventListener('statechange', tell))
-  if (navigator.serviceWorker.controller)
-    navigator.serviceWorker.addEventListener('controllerchange', () => {
-      if (useUpdate.getState().isWanted) location.reload()
-      // Another tab has asked for it: this one goes on with what it has until its reader agrees.
-      else useUpdate.setState({ update: () => location.reload() })
-    })
+  let isControlled = navigator.serviceWorker.controller !== null
+  navigator.serviceWorker.oncontrollerchange = () => {
+    if (!isControlled) reportUsedFiles()
+    else if (useUpdate.getState().isWanted) location.reload()
+    // Another tab has asked for it: this one goes on with what it has until its reader agrees.
+    else useUpdate.setState({ update: () => location.reload() })
+    isControlled = true
+  }
+  registration.active?.postMessage({ type: 'complete' })
   setInterval(() => void registration.update().catch(() => undefined), askAgainMs)
   tellWhenBusy(registration)
+  return registration
+}
+
+/** What a first visit loaded before the service worker took control is cached too. */
+function reportUsedFiles(): void {
+  const argument = performance.getEntriesByType('resource').map(({ name }) => name)
+  navigator.serviceWorker.controller?.postMessage({ type: 'used', argument })
 }
 
 /** The picture comes before the keeping of files. */

@@ -61,6 +61,10 @@ const overlays: readonly OverlaySpec[] = [
     Overlay: lazy(async () => ({ default: (await import('./import-overlay.tsx')).ImportOverlay })),
   },
   {
+    name: 'offline',
+    Overlay: lazy(async () => ({ default: (await import('./offline-overlay.tsx')).OfflineOverlay })),
+  },
+  {
     name: 'compare',
     Overlay: lazy(async () => ({ default: (await import('../features/timeline/compare-dialog.tsx')).CompareDialog })),
   },

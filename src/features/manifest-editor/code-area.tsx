@@ -1,12 +1,14 @@
-import { type RefObject, useEffect, useRef, useState } from 'react'
+import { lazy, type RefObject, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { useLanguage, useText } from '../../i18n/text.ts'
 import { usePreferences } from '../../state/preferences.ts'
-import { Button } from '../../ui/button.tsx'
+import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
 import { useApplied } from './apply-results.ts'
 import type { CodeEditor } from './code-editor.ts'
 import { manifestFiles } from './manifest-files.ts'
 import { TextPreview } from './text-preview.tsx'
+
+const PlainFileEditor = lazy(async () => ({ default: (await import('./plain-file-editor.tsx')).PlainFileEditor }))
 
 type Phase = 'waiting' | 'loading' | 'ready' | 'failed'
 
@@ -54,28 +56,28 @@ export function CodeArea({ editor }: { readonly editor: RefObject<CodeEditor | u
     wantsFocus.current = false
   }, [phase, text, size, editor])
 
+  const request = () => setPhase((before) => (before === 'waiting' ? 'loading' : before))
+  const preview = (
+    <TextPreview
+      text={content ?? ''}
+      size={size}
+      label={text.loading}
+      onNear={request}
+      onWanted={() => {
+        wantsFocus.current = true
+        request()
+      }}
+    />
+  )
   return (
     <div className="editor-code" data-typing lang={language}>
       <div className="editor-host" ref={host} />
-      {phase !== 'ready' && (
-        <TextPreview
-          text={content ?? ''}
-          size={size}
-          label={text.loading}
-          onNear={() => setPhase((before) => (before === 'waiting' ? 'loading' : before))}
-          onWanted={() => {
-            wantsFocus.current = true
-            setPhase((before) => (before === 'waiting' ? 'loading' : before))
-          }}
-        />
-      )}
-      {phase === 'failed' && (
-        <div className="editor-notice" role="alert">
-          {text.loadFailed}{' '}
-          <Button size="small" onClick={() => setPhase('loading')}>
-            {text.retry}
-          </Button>
-        </div>
+      {phase === 'failed' ? (
+        <LazyBoundary fallback={preview}>
+          <PlainFileEditor size={size} onRetry={() => setPhase('loading')} />
+        </LazyBoundary>
+      ) : (
+        phase !== 'ready' && preview
       )}
     </div>
   )

@@ -7,6 +7,7 @@ import { useLessonFile } from '../../state/lesson-file.ts'
 import { usePreferences } from '../../state/preferences.ts'
 import { Button } from '../../ui/button.tsx'
 import { ToolbarSlot } from '../../ui/toolbar-slot.ts'
+import { PlainEditor } from './plain-editor.tsx'
 import './lesson-file-panel.css'
 
 /** The manifest of a lesson's step. It is a file on the lesson's machine, and Apply runs kubectl on it. */
@@ -52,15 +53,25 @@ export function LessonFilePanel(): ReactNode {
     <div className="lesson-file" data-typing>
       {toolbar ? createPortal(bar, toolbar) : bar}
       {phase === 'loading' && <p className="panel-note">{text.loading}</p>}
-      {hasFailed && (
-        <p className="panel-note" role="alert">
-          {text.loadFailed}{' '}
-          <Button size="small" onClick={() => setPhase('loading')}>
-            {text.retry}
-          </Button>
-        </p>
-      )}
-      <div className="lesson-file-host" ref={host} />
+      <div className="lesson-file-host" ref={host} hidden={hasFailed} />
+      {hasFailed && <PlainLessonEditor name={name} size={size} onRetry={() => setPhase('loading')} />}
     </div>
+  )
+}
+
+function PlainLessonEditor(props: {
+  readonly name: string
+  readonly size: number
+  readonly onRetry: () => void
+}): ReactNode {
+  const { text, save, apply } = useLessonFile()
+  return (
+    <PlainEditor
+      {...props}
+      text={text}
+      onChange={(changed) => useLessonFile.setState({ text: changed })}
+      onBlur={() => void save()}
+      onApply={(isDryRun) => void (isDryRun || apply())}
+    />
   )
 }

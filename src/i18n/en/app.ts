@@ -48,6 +48,7 @@ export const app = {
   actionSlower: 'Slower',
   actionStory: 'Auto speed',
   actionHelp: 'Help: shortcuts, legend, glossary',
+  actionOffline: 'Make available offline',
   actionArticle: 'How Kubernetes works',
   actionGlossary: 'Glossary',
   actionClearSelection: 'Clear selection',

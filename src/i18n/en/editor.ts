@@ -29,7 +29,7 @@ export const editor = {
   onLaptop: (file: string) => `${file} is a binary file. It was copied to your home directory in the terminal.`,
   loading: 'Loading the editor…',
   paused: 'The simulation is paused. Play or step to continue.',
-  loadFailed: 'The editor could not be loaded. Your text is safe.',
+  loadFailed: 'The full editor is unavailable. You can still edit and apply the text.',
   retry: 'Try again',
   showOnDiagram: (name: string) => `Show ${name} on the diagram`,
   notSaved: 'Not saved: these changes will be lost on reload',

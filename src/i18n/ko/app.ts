@@ -50,6 +50,7 @@ export const app: Messages['app'] = {
   actionSlower: '더 느리게',
   actionStory: '자동 속도',
   actionHelp: '도움말: 단축키, 범례, 용어집',
+  actionOffline: '오프라인 사용 설정',
   actionArticle: '쿠버네티스는 어떻게 동작할까',
   actionGlossary: '용어집',
   actionClearSelection: '선택 해제',

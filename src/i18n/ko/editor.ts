@@ -32,7 +32,7 @@ export const editor: Messages['editor'] = {
   onLaptop: (file) => `${file} 파일은 바이너리여서 터미널의 홈 디렉터리에 복사했습니다.`,
   loading: '편집기를 불러오는 중…',
   paused: '시뮬레이션이 일시 정지되었습니다. 계속하려면 재생하거나 다음 단계로 이동하세요.',
-  loadFailed: '편집기를 불러오지 못했습니다. 입력한 내용은 안전합니다.',
+  loadFailed: '전체 기능 편집기를 불러오지 못했습니다. 텍스트는 계속 편집하고 적용할 수 있습니다.',
   retry: '다시 시도',
   showOnDiagram: (name) => `${name} 다이어그램에서 보기`,
   notSaved: '저장되지 않음: 새로고침하면 변경 내용이 사라집니다',

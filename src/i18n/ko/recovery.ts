@@ -31,7 +31,8 @@ export const recovery: typeof english = {
   freeSpace: '이전 기록 삭제',
   filesUnsaved:
     '매니페스트가 저장되지 않고 있습니다. 브라우저 저장 공간이 부족하거나 파일이 1MB를 넘습니다. 파일 메뉴에서 다운로드하세요.',
-  chunkMissing: 'Wheelhouse의 일부를 불러오지 못했습니다. 사이트가 업데이트되었거나 오프라인 상태일 수 있습니다.',
+  chunkMissing:
+    'Wheelhouse의 일부를 불러오지 못했습니다. 오프라인 상태인데 저장되지 않은 부분이거나, 사이트가 업데이트되었습니다. 온라인일 때 새로 고친 뒤 메뉴 > 오프라인 사용 설정을 선택하세요.',
   pageFailed: 'Wheelhouse를 표시할 수 없습니다',
   pageFailedHint: '연결을 확인하고 새로고침하세요. 저장된 실행 기록과 매니페스트는 그대로 있습니다.',
 }

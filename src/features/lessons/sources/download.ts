@@ -4,6 +4,9 @@ const concurrency = 8
 const maxRetries = 4
 const maxRetryDelayMs = 60_000
 
+/** There was no response. */
+export class UnreachableError extends LessonError {}
+
 /** Undefined for a missing file. Sends no cookies to other sites and stops at `maxBytes`. */
 export async function downloadIfPresent(
   url: string,
@@ -33,7 +36,7 @@ async function fetchWithRetries(url: string, accept: string, signal?: AbortSigna
     const options = { signal: signal ?? null, referrerPolicy: 'no-referrer', headers: { accept } } as const
     const response = await fetch(url, options).catch((error: unknown) => {
       if (signal?.aborted) throw error
-      throw new LessonError(
+      throw new UnreachableError(
         url,
         'the request failed. The server is unreachable or does not allow cross-origin requests (CORS)',
       )

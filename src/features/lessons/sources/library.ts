@@ -14,10 +14,11 @@ import { findSections } from '../../../../lesson/course.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
 import { baseName, checkSize, LessonError, type LessonFiles, parseJson } from '../../../../lesson/lesson-files.ts'
 import { unzipFiles } from '../../../../lesson/unzip.ts'
+import { currentText } from '../../../i18n/text.ts'
 import { readLocal, writeLocal } from '../../../state/local-json.ts'
 import { usePageProblems } from '../../../state/page-problems.ts'
 import { lessonText } from '../text/use-lesson-text.ts'
-import { download, forEachLimited, urlOf } from './download.ts'
+import { download, forEachLimited, UnreachableError, urlOf } from './download.ts'
 import { downloadFile } from './github-tree.ts'
 import type { Tree } from './tree.ts'
 
@@ -168,11 +169,10 @@ function lessonUrl(url: string, directory: string): string {
 
 async function readFromSite(key: string): Promise<StoredLesson> {
   const path = archivePath(key)
-  return {
-    files: await unzipFiles(path, await download(path, courseLimits.totalBytes)),
-    missing: [],
-    url: undefined,
-  }
+  const archive = await download(path, courseLimits.totalBytes).catch((error: unknown) => {
+    throw error instanceof UnreachableError ? new Error(currentText().recovery.chunkMissing) : error
+  })
+  return { files: await unzipFiles(path, archive), missing: [], url: undefined }
 }
 
 async function readImported(key: string): Promise<StoredLesson> {

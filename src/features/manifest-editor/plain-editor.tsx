@@ -1,0 +1,41 @@
+import type { ReactNode } from 'react'
+import { useText } from '../../i18n/text.ts'
+import { Button } from '../../ui/button.tsx'
+import './plain-editor.css'
+
+/** Takes Monaco's place when it cannot be loaded, as when it was never used before going offline. */
+export function PlainEditor(props: {
+  readonly name: string
+  readonly text: string
+  readonly size: number
+  readonly onChange: (text: string) => void
+  readonly onBlur?: () => void
+  readonly onApply: (isDryRun: boolean) => void
+  readonly onRetry: () => void
+}): ReactNode {
+  const text = useText('editor')
+  return (
+    <div className="plain-editor">
+      <textarea
+        aria-label={text.text(props.name)}
+        value={props.text}
+        style={{ fontSize: props.size }}
+        wrap="off"
+        spellCheck={false}
+        autoCapitalize="off"
+        autoCorrect="off"
+        onChange={({ target }) => props.onChange(target.value)}
+        onBlur={props.onBlur}
+        onKeyDown={({ key, ctrlKey, metaKey, shiftKey }) => {
+          if (key === 'Enter' && (ctrlKey || metaKey)) props.onApply(shiftKey)
+        }}
+      />
+      <p role="alert">
+        {text.loadFailed}{' '}
+        <Button size="small" onClick={props.onRetry}>
+          {text.retry}
+        </Button>
+      </p>
+    </div>
+  )
+}
