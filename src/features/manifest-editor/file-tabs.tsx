@@ -7,9 +7,9 @@ import { classNames } from '../../ui/class-names.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { Menu } from '../../ui/menu.tsx'
 import { saveFile } from '../../ui/save-file.ts'
+import { chooseFiles, openDroppedFiles } from './choose-files.ts'
 import { openGallery } from './gallery.ts'
 import { manifestFiles } from './manifest-files.ts'
-import { chooseFiles, openDroppedFiles } from './open-files.ts'
 import type { ManifestFile } from './saved-files.ts'
 
 /** The open files, and what can be done with files. */

@@ -6,9 +6,9 @@ import { manifestFiles } from './manifest-files.ts'
 import { longestText } from './saved-files.ts'
 
 /** Returns a sentence about the first file that was not opened. */
-export async function openDroppedFiles(files: FileList, text: Messages['editor']): Promise<string | undefined> {
+export async function openFiles(files: readonly File[], text: Messages['editor']): Promise<string | undefined> {
   let notice: string | undefined
-  for (const file of [...files].slice(0, 20)) {
+  for (const file of files.slice(0, 20)) {
     if (file.size > longestText) {
       notice ??= text.tooLarge(file.name)
       continue
@@ -44,16 +44,4 @@ function base64Of(bytes: Uint8Array): string {
   let binary = ''
   for (const byte of bytes) binary += String.fromCharCode(byte)
   return btoa(binary)
-}
-
-/** Lets the reader choose files. */
-export function chooseFiles(onChosen: (files: FileList) => void): void {
-  const input = document.createElement('input')
-  input.type = 'file'
-  input.multiple = true
-  input.accept = '.yaml,.yml,.json,text/yaml,application/json'
-  input.addEventListener('change', () => {
-    if (input.files !== null) onChosen(input.files)
-  })
-  input.click()
 }

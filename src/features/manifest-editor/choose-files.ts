@@ -1,0 +1,20 @@
+import type { Messages } from '../../i18n/text.ts'
+
+/** Returns a sentence about the first file that was not opened. */
+export async function openDroppedFiles(files: FileList, text: Messages['editor']): Promise<string | undefined> {
+  // A drop's list is emptied when its event ends.
+  const dropped = [...files]
+  return (await import('./open-files.ts')).openFiles(dropped, text)
+}
+
+/** Lets the reader choose files. */
+export function chooseFiles(onChosen: (files: FileList) => void): void {
+  const input = document.createElement('input')
+  input.type = 'file'
+  input.multiple = true
+  input.accept = '.yaml,.yml,.json,text/yaml,application/json'
+  input.addEventListener('change', () => {
+    if (input.files !== null) onChosen(input.files)
+  })
+  input.click()
+}
