@@ -4,6 +4,7 @@ import { defineConfig, type Plugin } from 'vite'
 import { lessonBundle } from './cli/lessons/vite-plugin.ts'
 import { article } from './embed/article/vite-plugin.ts'
 import { embedElement } from './embed/build-element.ts'
+import { widgetScenes } from './embed/build-scenes.ts'
 import { serviceWorker } from './offline/build-service-worker.ts'
 import { browserCheck } from './scripts/browser-check.ts'
 import { pageGroups, workerGroups } from './scripts/chunk-groups.ts'
@@ -49,6 +50,7 @@ export default defineConfig({
     browserCheck(),
     isolatedEntries(),
     embedElement(process.env['WHEELHOUSE_URL']),
+    widgetScenes(),
     article(process.env['WHEELHOUSE_URL']),
     licensePlugins.collect(),
     licensePlugins.emit,

@@ -19,6 +19,7 @@ import { measureScheduler } from './bench/scheduler-bench.ts'
 import { measureSizes } from './bench/size-bench.ts'
 import { measureViews } from './bench/views-bench.ts'
 import { measureVisit } from './bench/visit-bench.ts'
+import { measureWidgetPicture } from './bench/widget-picture-bench.ts'
 import { measureWidgets } from './bench/widgets-bench.ts'
 import { measureWorker } from './bench/worker-bench.ts'
 import { type Command, runCommand, runProcess } from './command.ts'
@@ -44,6 +45,7 @@ const sources: readonly Source[] = [
   measureFirstCommand,
   measureCrowd,
   measureWidgets,
+  measureWidgetPicture,
   measureArticle,
   measureCapacity,
 ]

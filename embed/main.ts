@@ -1,5 +1,6 @@
 // The widget's page: a still picture that costs next to nothing, and the cluster once it is seen, clicked or asked for.
 import { embedText } from '../src/i18n/embed-text.ts'
+import { startEarly } from './early-start.ts'
 import { isolateStorage } from './memory-storage.ts'
 import { optionsOf } from './options.ts'
 import { offerPlayer } from './player.ts'
@@ -29,9 +30,9 @@ let isRequested = false
 let running: Promise<typeof import('./run.tsx')> | undefined
 /** Loads and starts the cluster, once. */
 const run = () =>
-  (running ??= import('./run.tsx')
-    .then(async (module) => {
-      await module.run(root, options, drawStill, () => isRequested)
+  (running ??= Promise.all([import('./run.tsx'), startEarly(options)])
+    .then(async ([module, scene]) => {
+      await module.run(root, options, scene, drawStill, () => isRequested)
       return module
     })
     .catch((error: unknown) => {

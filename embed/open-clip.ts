@@ -16,16 +16,21 @@ const fetchTimeoutMs = 20_000
 /** The length of a clip in which nobody does anything. */
 const idleClipMs = 30_000
 
-/** Needs a paused cluster, and leaves it paused: at the start point, or as a poster at the end point. */
-export async function openClip(options: Options, isRequested: () => boolean): Promise<void> {
-  const text = playerText(options.language)
-  const { setup, played, actions } = scriptOf(location.hash)
+/** Starts the player's downloads while the cluster boots, and returns the function that opens it afterward. */
+export function prepareClip(options: Options): (isRequested: () => boolean) => Promise<void> {
   // Loaded before playback begins, so that the first steps have their controls and captions.
   const parts = Promise.allSettled([
     import('./player-parts.tsx'),
     options.hasCaptions && import('./captions.tsx'),
-    actions.length > 0 && import('./try-it.tsx'),
+    scriptOf(location.hash).actions.length > 0 && import('./try-it.tsx'),
   ])
+  return (isRequested) => openClip(options, parts, isRequested)
+}
+
+/** Needs a paused cluster, and leaves it paused: at the start point, or as a poster at the end point. */
+async function openClip(options: Options, parts: Promise<unknown>, isRequested: () => boolean): Promise<void> {
+  const text = playerText(options.language)
+  const { setup, played, actions } = scriptOf(location.hash)
   const problems: string[] = []
   // The manifest is applied first, so it belongs to the setup if there is one.
   const first = setup.length > 0 || options.traffic !== '' ? setup : played

@@ -6,7 +6,7 @@ import { type Connected, connect, openWorker } from '../src/bridge/connect.ts'
 import { followTerminal } from '../src/bridge/terminal-output.ts'
 import type { SharedRun } from '../src/features/share/run-link.ts'
 import { embedText } from '../src/i18n/embed-text.ts'
-import { loadLanguage } from '../src/i18n/text.ts'
+import { currentText, loadLanguage } from '../src/i18n/text.ts'
 import { currentCluster, followCluster, resetCluster } from '../src/state/cluster-store.ts'
 import { currentPageView, showPageView } from '../src/state/page-view.ts'
 import { usePlayback } from '../src/state/playback.ts'
@@ -18,8 +18,9 @@ import type { Recording } from '../workers/contract/recording.ts'
 import { useClip } from './clip.ts'
 import { rest } from './dormancy.ts'
 import { playerState, tellHappenings } from './happenings.ts'
-import type { Options } from './options.ts'
+import { isFocusedView, type Options } from './options.ts'
 import { type Perform, tell } from './player.ts'
+import type { Scene } from './scene.ts'
 import { until } from './until.ts'
 import { Widget } from './widget.tsx'
 import '../src/ui/fonts.css'
@@ -36,6 +37,7 @@ let life: ReturnType<typeof rest> | undefined
 export async function run(
   root: HTMLElement,
   options: Options,
+  scene: Scene | undefined,
   drawStill: () => void,
   isRequested: () => boolean,
 ): Promise<void> {
@@ -43,14 +45,22 @@ export async function run(
   isPausedAtStart = options.isPaused
   useClip.setState({ hasCaptions: options.hasCaptions })
   usePreferences.setState({ theme: options.theme, language: options.language })
-  const { recording, view } = await askedFor().catch(() => {
+  const { recording, view } = await askedFor(scene).catch(() => {
     throw new Error(embedText(options.language).notARun)
   })
-  await Promise.all([bringUp(recording, options.speed, !isPlayer), loadLanguage(options.language)])
-  if (isPlayer) await (await import('./open-clip.ts')).openClip(options, isRequested)
-  if (options.isPaused) await commands.pause()
-  else if (isPlayer && !useClip.getState().isPoster) await commands.play()
-  show(root, options)
+  if (scene && JSON.stringify(scene.recording) === JSON.stringify(recording)) await openWithScene(root, options, scene)
+  else {
+    if (options.view.some(isFocusedView))
+      import('./preload-views.ts').then(({ preloadViews }) => preloadViews(options.view)).catch(() => undefined)
+    const [openClip] = await Promise.all([
+      isPlayer && import('./open-clip.ts').then((module) => module.prepareClip(options)),
+      bringUp(recording, options.speed, !isPlayer && !options.isPaused),
+      loadLanguage(options.language),
+    ])
+    if (openClip) await openClip(isRequested)
+    if (isPlayer && !options.isPaused && !useClip.getState().isPoster) await commands.play()
+    show(root, options)
+  }
   showPageView(view)
   if (options.isViewChosen) openView(homeView)
   tellHappenings()
@@ -86,22 +96,54 @@ export const perform: Perform = (verb, args) => {
 }
 
 /** The run of the link in the address, or a fresh cluster. */
-async function askedFor(): Promise<Pick<SharedRun, 'recording' | 'view'>> {
+async function askedFor(scene: Scene | undefined): Promise<Pick<SharedRun, 'recording' | 'view'>> {
   const [link = ''] = location.hash.split('&')
   if (/^#w\d+:/.test(link)) return (await import('../src/features/share/run-link.ts')).unpackRun(link)
-  return { recording: defaultRecording(location.search), view: {} }
+  const fresh = defaultRecording(location.search)
+  return { recording: scene ? { ...fresh, seed: scene.recording.seed } : fresh, view: {} }
+}
+
+function follow(frame: Frame): void {
+  followTerminal(frame.terminal, frame.number === 1)
+  followCluster(frame)
 }
 
 /** Resolves when the run is where it was recorded to, and has that speed. */
 async function bringUp(recording: Recording, speed: Speed, playing: boolean): Promise<void> {
-  const follow = (frame: Frame): void => {
-    followTerminal(frame.terminal, frame.number === 1)
-    followCluster(frame)
-  }
   connected = connect(recording, openWorker, follow, undefined, { playing, speed })
   commands.setConnected(connected)
   await connected.begun
   await until(() => usePlayback.getState().booted)
+}
+
+/** Shows the scene at once, and resolves when the live run has taken its place. */
+async function openWithScene(root: HTMLElement, options: Options, scene: Scene): Promise<void> {
+  const pace = { playing: !options.isPaused, speed: options.speed }
+  let withheld: Frame[] | undefined = []
+  const onFrame = (frame: Frame): void => {
+    if (!withheld) return follow(frame)
+    withheld.push(frame)
+    if (!frame.booted) return
+    // In one task, so that the page never paints the boot.
+    const boot = withheld
+    withheld = undefined
+    for (const each of boot) follow(each)
+  }
+  // The worker queues what the reader does meanwhile.
+  connected = connect(scene.recording, openWorker, onFrame, undefined, pace)
+  commands.setConnected(connected)
+  for (const frame of scene.frames) followCluster({ ...frame, ...pace })
+  try {
+    await loadLanguage(options.language)
+    show(root, options)
+    if (!(await connected.begun)) throw new Error(currentText().recovery.workerStopped)
+  } catch (error) {
+    // A picture that will never move must not stay.
+    connected.close()
+    shown?.unmount()
+    throw error
+  }
+  await until(() => !withheld && usePlayback.getState().booted)
 }
 
 function show(root: HTMLElement, options: Options): void {

@@ -1,0 +1,48 @@
+// Adds the opening scenes of the default cluster to the build, and tells the widget's page where they and the worker's first
+// files are. The simulation runs in a process of its own, which keeps it out of the build's configuration.
+import { execFile } from 'node:child_process'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import type { Plugin } from 'vite'
+import type { EarlyFiles, Scene } from './scene.ts'
+
+const script = fileURLToPath(new URL('../scripts/print-scenes.mjs', import.meta.url))
+/** A widget without a seed draws one of these. */
+const seeds = ['1', '2', '3', '4']
+
+export function widgetScenes(): Plugin {
+  let printing: Promise<{ stdout: string }>
+  let scenes: EarlyFiles['scenes']
+  return {
+    name: 'wheelhouse-widget-scenes',
+    apply: 'build',
+    buildStart() {
+      printing = promisify(execFile)(process.execPath, [script, ...seeds], { maxBuffer: 2 ** 26 })
+      // generateBundle reports a failure.
+      printing.catch(() => undefined)
+    },
+    generateBundle: {
+      order: 'pre',
+      async handler() {
+        const printed: readonly Scene[] = JSON.parse((await printing).stdout)
+        const emit = (scene: Scene): string =>
+          this.getFileName(this.emitFile({ type: 'asset', name: 'scene.json', source: JSON.stringify(scene) }))
+        scenes = Object.fromEntries(printed.map((scene) => [scene.recording.seed, emit(scene)]))
+      },
+    },
+    transformIndexHtml: {
+      order: 'post',
+      handler: (_, { path, bundle = {} }) => {
+        if (path !== '/embed/index.html') return []
+        const named = (pattern: RegExp): string[] => Object.keys(bundle).filter((name) => pattern.test(name))
+        const files: EarlyFiles = {
+          scenes,
+          worker: named(/^assets\/cluster\.worker-/).join(),
+          boot: named(/^assets\/(first|laptop)-/),
+          workload: named(/^assets\/workload-[0-9a-f]+\.js$/),
+        }
+        return [{ tag: 'meta', attrs: { name: 'wheelhouse-files', content: JSON.stringify(files) }, injectTo: 'head' }]
+      },
+    },
+  }
+}

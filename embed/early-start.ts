@@ -1,0 +1,28 @@
+// Starts what a widget will need while its own scripts load, so that the downloads and the boot do not queue behind them.
+import { moduleWorker } from '../src/bridge/module-worker.ts'
+import type { Options } from './options.ts'
+import { type EarlyFiles, type Scene, sceneSeed } from './scene.ts'
+
+/** Resolves with the widget's opening scene, if the build has one. */
+export async function startEarly(options: Options): Promise<Scene | undefined> {
+  const content = document.querySelector<HTMLMetaElement>('meta[name=wheelhouse-files]')?.content
+  // The development server has no built files.
+  if (!content) return undefined
+  const { scenes, worker, boot, workload }: EarlyFiles = JSON.parse(content)
+  // src/bridge/connect.ts takes the worker over.
+  const page = globalThis as { wheelhouseWorker?: Worker | undefined }
+  page.wheelhouseWorker ??= moduleWorker(`../${worker}`)
+  page.wheelhouseWorker.onerror = () => {
+    page.wheelhouseWorker = undefined
+  }
+  const seed = sceneSeed(options, location.search, location.hash, Object.keys(scenes))
+  // With a scene, the bandwidth goes to the picture first.
+  if (seed !== undefined)
+    return fetch(`../${scenes[seed]}`)
+      .then((response): Promise<Scene> => response.json())
+      .catch(() => undefined)
+  // A preload link would serve only the page. These fill the HTTP cache, which the worker shares.
+  for (const file of options.isPlayer ? [...boot, ...workload] : boot)
+    document.head.append(Object.assign(document.createElement('link'), { rel: 'prefetch', href: `../${file}` }))
+  return undefined
+}

@@ -1,0 +1,35 @@
+// The first picture of a run, which the build has computed: see build-scenes.ts.
+import type { Frame } from '../workers/contract/frame.ts'
+import type { Recording } from '../workers/contract/recording.ts'
+import type { Options } from './options.ts'
+
+export type Scene = { readonly recording: Recording; readonly frames: readonly Frame[] }
+
+/** Paths from the site's root. */
+export type EarlyFiles = {
+  /** By seed. */
+  readonly scenes: Readonly<Record<string, string>>
+  readonly worker: string
+  /** The chunks that the worker needs to boot, and for a first workload. */
+  readonly boot: readonly string[]
+  readonly workload: readonly string[]
+}
+
+/**
+ * The seed of the scene that a widget may open with: the author's, or else one of `seeds`. Undefined if the widget shows anything
+ * but the default cluster's diagram.
+ */
+export function sceneSeed(
+  options: Options,
+  search: string,
+  hash: string,
+  seeds: readonly string[],
+): string | undefined {
+  const query = new URLSearchParams(search)
+  const isDefault = (name: string, value: string): boolean => (query.get(name) ?? value) === value
+  const isDefaultCluster = isDefault('workers', '3') && isDefault('topology', 'single') && !query.has('kubernetes')
+  const isDiagram = options.view.every((name) => name === 'diagram' || name === 'architecture')
+  if (!isDefaultCluster || !isDiagram || options.isPlayer || options.hasCaptions || hash !== '') return undefined
+  const seed = query.get('seed') ?? seeds[Math.floor(Math.random() * seeds.length)]
+  return seeds.find((each) => each === seed)
+}
