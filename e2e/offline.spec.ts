@@ -39,8 +39,7 @@ type Site = {
 }
 
 const test = base.extend<{ site: Site }>({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from the pattern.
-  site: async ({}, use) => {
+  site: async ({ browserName: _ }, use) => {
     const site: Site = { url: '', isDown: false, replaced: {} }
     const files = siteServer(directory, '/site/')
     const server = createServer((request, response) => {
