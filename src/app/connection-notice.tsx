@@ -1,19 +1,27 @@
 import { X } from 'lucide-react'
-import type { ReactNode } from 'react'
+import { lazy, type ReactNode } from 'react'
 import { snapshot, stopWorker } from '../bridge/commands.ts'
 import { describeInput } from '../features/sessions/describe-input.ts'
 import { dropLastInput, lastInputOf } from '../features/sessions/drop-last-input.ts'
 import { openFresh, retryOpening } from '../features/sessions/open-run.ts'
 import { ReloadButton, SaveButton } from '../features/sessions/problem-notices.tsx'
 import { useSizeWarning } from '../features/sessions/size-guard.ts'
-import { BootProgress, SizeWarning } from '../features/sessions/size-notices.tsx'
 import { useText } from '../i18n/text.ts'
+import { nodeCountOf } from '../state/cluster-size.ts'
 import { type StopReason, setConnection, useConnection } from '../state/connection.ts'
 import { isLoadFailure } from '../state/page-problems.ts'
 import { useWelcome } from '../state/welcome.ts'
 import { Button } from '../ui/button.tsx'
 import { IconButton } from '../ui/icon-button.tsx'
+import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { defaultRecording } from './default-recording.ts'
+
+const loadSizeNotices = () => import('../features/sessions/size-notices.tsx')
+const BootProgress = lazy(async () => ({ default: (await loadSizeNotices()).BootProgress }))
+const SizeWarning = lazy(async () => ({ default: (await loadSizeNotices()).SizeWarning }))
+
+/** A smaller cluster is up before a progress bar could be read. */
+const minNodesForProgress = 20
 
 /** Shows that the cluster is opening, restarting or stopped, and what the user can do about it. */
 export function ConnectionNotice(): ReactNode {
@@ -30,11 +38,15 @@ export function ConnectionNotice(): ReactNode {
       </Button>
     </>
   )
+  const sizeWarning = <LazyBoundary>{isTooLarge && <SizeWarning />}</LazyBoundary>
   switch (connection.phase) {
     case 'live':
-      return <SizeWarning />
+      return sizeWarning
     case 'starting':
-      if (progress === undefined || isWelcome) return <BootProgress />
+      if (progress === undefined || isWelcome)
+        return (
+          <LazyBoundary>{nodeCountOf(snapshot().topology) >= minNodesForProgress && <BootProgress />}</LazyBoundary>
+        )
       return (
         <div className="notice recovery is-opening">
           <span role="status">{connection.keepsPicture ? recovery.replaying : recovery.opening}</span>
@@ -49,7 +61,7 @@ export function ConnectionNotice(): ReactNode {
         </div>
       )
     case 'restored':
-      if (isTooLarge) return <SizeWarning />
+      if (isTooLarge) return sizeWarning
       return (
         <div className="notice recovery is-success" role="status">
           <span>{text.restored}</span>

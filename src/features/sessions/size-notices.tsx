@@ -10,8 +10,6 @@ import { dropLastInput, lastInputOf } from './drop-last-input.ts'
 import { SaveButton } from './problem-notices.tsx'
 import { useSizeWarning } from './size-guard.ts'
 
-/** A smaller cluster is up before a progress bar could be read. */
-const minNodesForProgress = 20
 /** Typical virtual times, which hardly depend on the number of nodes. */
 const controlPlaneUpMs = 7500
 const clusterUpMs = 24_000
@@ -23,7 +21,6 @@ export function BootProgress(): ReactNode {
   const total = nodeCountOf(topology)
   const nowMs = useCluster((cluster) => cluster.nowMs)
   const ready = useCluster(readyNodeCount)
-  if (total < minNodesForProgress) return null
   const isTooLarge = maxPodsWith(total) === 0
   return (
     <div className={`notice recovery ${isTooLarge ? 'is-warning' : 'is-opening'}`}>
