@@ -22,6 +22,17 @@ it('redis keeps texts, numbers and lists, and its client shows on a terminal whi
   ])
 })
 
+it.each([
+  ['hset a b c', 'ERR the command HSET is not supported in this simulation'],
+  ['set a 1 EX 10', 'ERR SET with EX is not supported in this simulation'],
+  ['keys user:*', 'ERR KEYS with a pattern other than * is not supported in this simulation'],
+  ['nonsense', "ERR unknown command 'nonsense'"],
+])('%s is rejected and stores nothing', (line, error) => {
+  const values = new Map()
+  expect(execute(values, line, false)).toEqual({ error })
+  expect(values.size).toBe(0)
+})
+
 it('a follower of redis copies what its leader has, and nothing from whoever is no leader', () => {
   const values = new Map<string, string | readonly string[]>([
     ['a', '1'],

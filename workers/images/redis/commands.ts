@@ -14,6 +14,12 @@ const maxItems = 10_000
 const ok = { status: 'OK' }
 const wrongType = { error: 'WRONGTYPE Operation against a key holding the wrong kind of value' }
 export const writes: ReadonlySet<string> = new Set('SET DEL INCR APPEND RPUSH LPUSH RPOP LPOP FLUSHALL'.split(' '))
+/** Commands that redis has and this model lacks. */
+const missingCommand =
+  /^(H(M?[GS]ET|GETALL|DEL|KEYS|VALS|LEN|EXISTS|INCRBY)|S(ADD|REM|MEMBERS|ISMEMBER|CARD|POP)|Z(ADD|REM|RANGE|SCORE|CARD|RANK)|X(ADD|READ|RANGE|LEN)|B[LR]POP|L(INDEX|SET|REM|TRIM|MOVE)|M[GS]ET|SET(EX|NX)|GET(SET|DEL)|(IN|DE)CRBY|DECR|STRLEN|P?EXPIRE|P?TTL|PERSIST|RENAME|SCAN|FLUSHDB|SELECT|ECHO|MULTI|EXEC|EVAL|PUBLISH|P?SUBSCRIBE|MONITOR|CLIENT|CLUSTER|ACL)$/
+const setOption = /^(EX|PX|EXAT|PXAT|NX|XX|GET|KEEPTTL)$/i
+
+const unsupported = (what: string): Reply => ({ error: `ERR ${what} is not supported in this simulation` })
 
 /** Quotes hold words together, as at the prompt of redis-cli. */
 export function commandWords(line: string): string[] {
@@ -36,6 +42,7 @@ export function executeWords(values: Values, words: readonly string[], isFollowe
     case 'PING':
       return key === '' ? { status: 'PONG' } : key
     case 'SET':
+      if (setOption.test(rest[1] ?? '')) return unsupported(`SET with ${rest[1]}`)
       if (values.size < maxKeys) values.set(key, rest.join(' '))
       return ok
     case 'GET':
@@ -57,7 +64,7 @@ export function executeWords(values: Values, words: readonly string[], isFollowe
     case 'TYPE':
       return { status: value === undefined ? 'none' : isList ? 'list' : 'string' }
     case 'KEYS':
-      return [...values.keys()]
+      return key === '*' ? [...values.keys()] : unsupported('KEYS with a pattern other than *')
     case 'DBSIZE':
       return values.size
     case 'INFO':
@@ -68,6 +75,7 @@ export function executeWords(values: Values, words: readonly string[], isFollowe
     case 'SYNC':
       return JSON.stringify(Object.fromEntries(values))
   }
+  if (missingCommand.test(name)) return unsupported(`the command ${name}`)
   if (!/^([RL]PUSH|[RL]POP|LLEN|LRANGE)$/.test(name)) return { error: `ERR unknown command '${command}'` }
   if (typeof value === 'string') return wrongType
   return onList(values, name, key, value ?? [], rest)
