@@ -72,5 +72,6 @@ export const help = {
     'Certificates identify users and servers, but traffic is not encrypted',
     'As on a real cluster, an Ingress needs a controller, which the Ingress example includes',
   ],
-  privacy: 'Nothing leaves this tab: no server, no account, no telemetry.',
+  privacy:
+    'Your work stays in this browser: no backend, no account, no telemetry. Other sites are contacted only for downloads and imports that you confirm.',
 }
