@@ -3,11 +3,17 @@
 import { createHash } from 'node:crypto'
 import type { Plugin } from 'vite'
 
-/** A script of its own, because a strict Content-Security-Policy allows none inline. */
-function starter(workerFile: string): string {
+/**
+ * A script of its own, because a strict Content-Security-Policy allows none inline. Unlike a preload, a prefetch serves the
+ * worker too. It is for Chromium only: Safari ignores it, and Firefox blocks it under `default-src 'none'`.
+ */
+function starter(workerFile: string, prefetched: readonly string[]): string {
   return `if (!('wheelhouseWorker' in self) && origin !== 'null' && !location.search.includes('presenter=')) {
   self.wheelhouseWorker = new Worker(${JSON.stringify(workerFile)}, { type: 'module' })
   self.wheelhouseWorker.onerror = () => { self.wheelhouseWorker = undefined }
+  if (navigator.vendor === 'Google Inc.')
+    for (const href of ${JSON.stringify(prefetched)})
+      document.head.append(Object.assign(document.createElement('link'), { rel: 'prefetch', href }))
 }
 `
 }
@@ -16,27 +22,24 @@ function starter(workerFile: string): string {
 const shopManifests = ['manifests/small-shop.yaml', 'manifests/ko/small-shop.yaml']
 
 export function earlyWorker(): Plugin {
-  let tags = ''
+  let fileName: string | undefined
   return {
     name: 'wheelhouse-early-worker',
     apply: 'build',
     generateBundle(_, bundle) {
       const workerFile = Object.keys(bundle).find((name) => /\/cluster\.worker-[\w-]+\.js$/.test(name))
       if (!workerFile) this.error('the bundle has no cluster worker')
-      const source = starter(workerFile)
-      const fileName = `assets/start-worker-${createHash('sha256').update(source).digest('hex').slice(0, 8)}.js`
+      const engine = Object.keys(bundle).filter((name) => name.startsWith('assets/first-'))
+      const source = starter(workerFile, [...shopManifests, ...engine])
+      fileName = `assets/start-worker-${createHash('sha256').update(source).digest('hex').slice(0, 8)}.js`
       this.emitFile({ type: 'asset', fileName, source })
-      // A preload link would serve only the page. These fill the HTTP cache, which the worker shares.
-      const prefetched = [...shopManifests, ...Object.keys(bundle).filter((name) => name.startsWith('assets/first-'))]
-      tags = [
-        `<script async src="./${fileName}"></script>`,
-        ...prefetched.map((name) => `<link rel="prefetch" href="./${name}">`),
-      ].join('\n    ')
     },
     transformIndexHtml: {
       order: 'post',
       handler: (html, { path }) =>
-        path === '/index.html' ? html.replace('<script type="module"', `${tags}\n    $&`) : html,
+        path === '/index.html'
+          ? html.replace('<script type="module"', `<script async src="./${fileName}"></script>\n    $&`)
+          : html,
     },
   }
 }
