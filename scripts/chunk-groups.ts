@@ -74,4 +74,5 @@ export const pageGroups = [
     /\/(embed\/(captions|focused-view|open-clip|perform|try-it)|app\/offer-file|explain\/glossary-text|features\/views\/\w+\/\w+-view)\.tsx?$/,
   ),
   oneFile('app', /\/src\/(app\/app\.tsx|bridge\/typed-ahead\.ts)$/),
+  oneFile('caption', /\/src\/explain\/caption\.tsx$/),
 ]
