@@ -35,6 +35,28 @@ test.describe('without JavaScript', () => {
   })
 })
 
+test('the next figure is ready before it is seen, and waits for the reader', async ({ page, troubles: _ }) => {
+  await page.goto(article)
+  const figure = page.locator('#figure-rollout')
+  await figure.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - innerHeight - 100))
+  const button = figure.frameLocator('iframe').locator('.widget-try')
+  await expect(button).toHaveText('Roll out version 2', { timeout: 60_000 })
+  await expect(figure).not.toBeInViewport()
+  const clock = () =>
+    figure.locator('wheelhouse-cluster').evaluate(async (widget) => {
+      const { call } = widget as unknown as { call: (verb: string) => Promise<{ nowMs: number }> }
+      return (await call.call(widget, 'state')).nowMs
+    })
+  // Longer than a widget takes to fall asleep.
+  await page.waitForTimeout(5000)
+  expect(await button.count()).toBe(1)
+  const waitedAtMs = await clock()
+  await page.waitForTimeout(500)
+  expect(await clock()).toBe(waitedAtMs)
+  await figure.scrollIntoViewIfNeeded()
+  await expect.poll(clock).toBeGreaterThan(waitedAtMs)
+})
+
 test('on a phone, a figure works by keyboard, and so does its markup in a blank page', async ({
   page,
   troubles: _,

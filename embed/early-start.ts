@@ -21,6 +21,8 @@ export async function startEarly(options: Options): Promise<Scene | undefined> {
     return fetch(`../${scenes[seed]}`)
       .then((response): Promise<Scene> => response.json())
       .catch(() => undefined)
+  // Safari ignores a prefetch, and Firefox blocks it under `default-src 'none'`.
+  if (navigator.vendor !== 'Google Inc.') return undefined
   // A preload link would serve only the page. These fill the HTTP cache, which the worker shares.
   for (const file of options.isPlayer ? [...boot, ...workload] : boot)
     document.head.append(Object.assign(document.createElement('link'), { rel: 'prefetch', href: `../${file}` }))

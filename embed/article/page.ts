@@ -65,6 +65,7 @@ export function articlePage({ markdown, language, style, site }: Page): string {
 <style>${style}</style>
 <script type="module" src="../embed/wheelhouse-cluster.js"></script>
 <script type="module" src="markup-tools.js"></script>
+<script type="module" src="prepare-figures.js"></script>
 <header><a href="../"><img src="../icon.svg" alt="" width="24" height="24">Wheelhouse</a>${text.other}</header>
 <main>
 <noscript><p class="notice">${text.noScript}</p></noscript>

@@ -20,7 +20,7 @@ export function article(site = 'https://example.org/wheelhouse/'): Plugin {
       }
       for (const language of ['en', 'ko'] as const)
         emit(pageFiles[language], articlePage({ markdown: read(`${language}.md`), language, style, site }))
-      emit('markup-tools.js', read('markup-tools.js'))
+      for (const script of ['markup-tools.js', 'prepare-figures.js']) emit(script, read(script))
     },
   }
 }
