@@ -124,15 +124,15 @@ async function openWithScene(root: HTMLElement, options: Options, scene: Scene):
     if (!withheld) return follow(frame)
     withheld.push(frame)
     if (!frame.booted) return
-    // In one task, so that the page never paints the boot.
+    // In one task and as jumps, so that neither the diagram nor the clock plays the boot.
     const boot = withheld
     withheld = undefined
-    for (const each of boot) follow(each)
+    for (const each of boot) follow({ ...each, isJump: true })
   }
   // The worker queues what the reader does meanwhile.
   connected = connect(scene.recording, openWorker, onFrame, undefined, pace)
   commands.setConnected(connected)
-  for (const frame of scene.frames) followCluster({ ...frame, ...pace })
+  for (const frame of scene.frames) followCluster({ ...frame, ...pace, isJump: true })
   try {
     await loadLanguage(options.language)
     show(root, options)
