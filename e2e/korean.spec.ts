@@ -17,7 +17,7 @@ test('Korean has a face of its own, for readers whose system has none', async ({
 
 test('who learnt that the control plane is 마스터 can have it called so', async ({ page, troubles: _ }) => {
   await visit(page, { language: 'ko' })
-  await chooseMenuItem(page, '메뉴', /설정/)
+  await chooseMenuItem(page, '메뉴', /환경 ?설정/)
   await page.getByRole('radio', { name: '마스터' }).check({ force: true })
   await page.keyboard.press('Escape')
   await page.getByRole('tab', { name: '카오스' }).click()
