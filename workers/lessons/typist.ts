@@ -75,7 +75,9 @@ export class Typist {
   async #waitForPrompt(limitMs: number): Promise<boolean> {
     const isReady = (): boolean => !this.#isRunning || prompt.test(this.#recent)
     for (let waitedMs = 0, spanMs = 10; waitedMs < limitMs; waitedMs += spanMs, spanMs = Math.min(spanMs * 2, 1000)) {
-      await advance(this.#playground, spanMs, isReady)
+      // Only a slow machine sends a frame within a span. Its prompt must not end the span, or the run would depend on real time.
+      const wasReady = isReady()
+      await advance(this.#playground, spanMs, () => wasReady || !this.#isRunning)
       if (this.#isEditing) return false
       if (isReady()) return true
     }
