@@ -61,7 +61,8 @@ export const webKit: Browser = {
     const [display] = await once(xvfb.stdout, 'data')
     const port = await freePort()
     const env = { HOME: home, DISPLAY: `:${String(display).trim()}`, GDK_BACKEND: 'x11', LANGUAGE: 'en_US' }
-    track(start(found.driver, [`--port=${port}`], env))
+    // Without a GPU, Skia's GL threads sometimes crash in Mesa's software driver.
+    track(start(found.driver, [`--port=${port}`], { ...env, WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1' }))
     const post = async (path: string, body: object): Promise<{ sessionId: string }> => {
       const response = await fetch(`http://127.0.0.1:${port}${path}`, { method: 'POST', body: JSON.stringify(body) })
       if (!response.ok) throw new Error(`WebDriver ${path}: ${await response.text()}`)

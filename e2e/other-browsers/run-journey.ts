@@ -28,7 +28,12 @@ export async function runJourney(browser: Browser, path: string, journey: Journe
   let log = ''
   const track = (child: ChildProcess): void => {
     children.push(child)
-    child.stderr?.on('data', (chunk) => (log += String(chunk)))
+    child.stderr?.on('data', (chunk) => {
+      log += String(chunk)
+      // WebKit's window outlives a crash of its page.
+      if (log.includes('WebProcess CRASHED') && server.listenerCount('report') > 0)
+        server.emit('error', new Error('the page crashed'))
+    })
     child.on('exit', (code) => {
       if (server.listenerCount('report') > 0) server.emit('error', new Error(`${child.spawnfile} exited with ${code}`))
     })
