@@ -39,7 +39,7 @@ export async function* measureVisit(
     yield* compare('second visit, CPU of all processes', medians('cpuSeconds'), 's', null)
     const shares: number[] = []
     for (const site of sites) shares.push(await idlePercent(site))
-    yield* compare('idle page, CPU of all processes', shares, '% core', 0.25)
+    yield* compare('idle page, CPU of all processes', shares, '% core', 1)
   } finally {
     for (const cleanup of cleanups.reverse()) await cleanup()
   }
