@@ -435,7 +435,7 @@ export type HostTrace = {
    * Records that the simulation lacks `feature`. Only for a `message` in the real tool's words: one on standard error that says
    * "… is not supported in this simulation" is recorded by itself.
    */
-  unsupported(feature: string, message: string): void
+  unsupported(feature: string, message: string, isSkipped?: true): void
   /** Records what an API object became in storage. */
   write(entry: Omit<Extract<TraceRecord, { type: 'write' }>, 'type' | 'id' | 'atMs' | 'cause'>): number
   /** Records what a list of a kind shows to have happened that nobody has told. */

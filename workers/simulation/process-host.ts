@@ -494,15 +494,16 @@ class ProcessTrace implements HostTrace {
     return this.#trace.append({ type: 'decision', source: this.#source, decision, about, detail })
   }
 
-  unsupported(feature: string, message: string): void {
+  unsupported(feature: string, message: string, isSkipped?: true): void {
     const { container, unit = 'ssh', machine, alive } = this.#process
     // A shell passes its child's message on in the same instant.
     const key = `${machine.network.agenda.nowMs} ${message}`
     if (!alive || lastUnsupported.get(this.#process) === key) return
     for (let one: Process | undefined = this.#process; one; one = one.parent) lastUnsupported.set(one, key)
-    if (container) container.unsupported ??= { feature, message }
+    if (container && !isSkipped) container.unsupported ??= { feature, message }
     const isBackground = container !== undefined || !unit.startsWith('ssh')
-    this.decision('unsupported', undefined, { feature, message, isBackground } satisfies Unsupported)
+    const detail: Unsupported = { feature, message, isBackground, ...(isSkipped && { isSkipped }) }
+    this.decision('unsupported', undefined, detail)
   }
 
   write(entry: Parameters<HostTrace['write']>[0]): number {

@@ -1,6 +1,7 @@
-// The one way to report that the simulation lacks something: a program says "X is not supported in this simulation", and the
-// trace gets one `unsupported` decision. Lessons read that record, so redirecting the message does not hide it.
-import type { HostTrace } from './host.ts'
+// How a program reports that the simulation lacks something. A command fails with "X is not supported in this simulation";
+// a component or container that would run on a real cluster calls `reportNoEffect` and keeps running. Either way the trace gets
+// one `unsupported` decision. Lessons read that record, so redirecting the message does not hide it.
+import type { Host, HostTrace } from './host.ts'
 
 /** The detail of an `unsupported` decision. */
 export type Unsupported = {
@@ -9,6 +10,8 @@ export type Unsupported = {
   readonly message: string
   /** Reported by a container or a service, and not by a command that someone ran. */
   readonly isBackground: boolean
+  /** The program skipped the feature and went on, instead of failing. */
+  readonly isSkipped?: true
 }
 
 /** Lines that start with `+` come from `set -x`. The optional prefixes are a shell's position and an error label. */
@@ -19,4 +22,18 @@ const wording =
 export function recordIfUnsupported(source: { readonly trace: HostTrace }, text: string): void {
   const [message, feature] = (text.includes('not supported in this simulation') && wording.exec(text)) || []
   if (message && feature) source.trace.unsupported(feature, message)
+}
+
+/**
+ * Reports a valid setting that a component or container skips because the simulation lacks it. The program keeps running.
+ * `log` writes the sentence to the program's log in its own format; the default is standard error.
+ */
+export function reportNoEffect(
+  host: Pick<Host, 'trace' | 'stdio'>,
+  feature: string,
+  log: (message: string) => void = (message) => host.stdio.stderr(`${message}\n`),
+): void {
+  const message = `${feature} has no effect in this simulation`
+  log(message)
+  host.trace.unsupported(feature, message, true)
 }
