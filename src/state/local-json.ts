@@ -1,24 +1,81 @@
-/** Holds what localStorage does not accept, until the page is closed. */
-const unsaved = new Map<string, unknown>()
+// JSON values in localStorage, which all tabs share. A tab never writes back a copy that it read earlier: it passes a change, which is
+// applied to what is stored at that moment.
+import { create } from 'zustand'
+
+/** Must be pure, because it runs again if it could not be saved and another tab has written since. */
+type Change = (stored: unknown) => unknown
+/** `value` is the result of applying `changes` to the stored text `base`. */
+type Pending = { readonly base: string | null; readonly changes: readonly Change[]; readonly value: unknown }
+
+/** Holds what localStorage does not accept, until it does or the page is closed. */
+const pending = new Map<string, Pending>()
+
+/** The keys whose latest change will not survive a reload. */
+export const useUnsavedKeys = create<{ readonly keys: readonly string[] }>(() => ({ keys: [] }))
 
 export function readLocal(key: string): unknown {
-  if (unsaved.has(key)) return unsaved.get(key)
-  try {
-    return JSON.parse(localStorage.getItem(key) ?? 'null') ?? undefined
-  } catch {
-    return undefined
-  }
+  return current(key).value
 }
 
-/** Undefined removes the key. Returns whether the value will survive a reload. */
+/** A change that returns undefined removes the key. Returns whether the result will survive a reload. */
+export function updateLocal(key: string, change: Change): boolean {
+  const { base, changes, value } = current(key)
+  return save(key, { base, changes: [...changes, change], value: change(value) })
+}
+
+/** For a value that does not depend on the stored one. */
 export function writeLocal(key: string, value: unknown): boolean {
+  return save(key, { base: storedText(key), changes: [() => value], value })
+}
+
+/** Calls `listener` when another tab changes the key. */
+export function watchLocal(key: string, listener: () => void): void {
+  globalThis.addEventListener?.('storage', (event) => {
+    if (event.key === key || event.key === null) listener()
+  })
+}
+
+function current(key: string): Pending {
+  const base = storedText(key)
+  const known = pending.get(key)
+  if (known?.base === base) return known
+  const changes = known?.changes ?? []
+  return { base, changes, value: changes.reduce((value, change) => change(value), parse(base)) }
+}
+
+function save(key: string, entry: Pending): boolean {
+  const isSaved = store(key, entry.value)
+  if (isSaved) pending.delete(key)
+  else pending.set(key, entry)
+  // There may be room again for the others.
+  if (isSaved) for (const other of pending.keys()) if (store(other, readLocal(other))) pending.delete(other)
+  const keys = [...pending.keys()]
+  if (keys.join() !== useUnsavedKeys.getState().keys.join()) useUnsavedKeys.setState({ keys })
+  return isSaved
+}
+
+function store(key: string, value: unknown): boolean {
   try {
     if (value === undefined) localStorage.removeItem(key)
     else localStorage.setItem(key, JSON.stringify(value))
-    unsaved.delete(key)
     return true
   } catch {
-    unsaved.set(key, value)
     return false
+  }
+}
+
+function storedText(key: string): string | null {
+  try {
+    return localStorage.getItem(key)
+  } catch {
+    return null
+  }
+}
+
+function parse(text: string | null): unknown {
+  try {
+    return JSON.parse(text ?? 'null') ?? undefined
+  } catch {
+    return undefined
   }
 }

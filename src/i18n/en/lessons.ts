@@ -181,6 +181,11 @@ export const lessons = {
     byDomain: 'Practice by domain',
     byDomainDetail: 'Up to four tasks in 30 minutes. The percentages are the weights in the curriculum.',
     noSeed: 'Optional',
+    link: 'Link to this exam',
+    inAnotherTab: 'The exam is open in another tab',
+    inAnotherTabDetail:
+      'An exam runs in one tab at a time. Your answers are saved, and you can continue in either tab.',
+    continueHere: 'Continue in this tab',
     host: 'Solve on',
     docs: 'Documentation',
     unofficial: 'This exam is unofficial. It is not affiliated with or endorsed by the CNCF or the Linux Foundation.',

@@ -182,6 +182,11 @@ export const lessons: typeof english = {
     byDomain: '영역별 연습',
     byDomainDetail: '30분 동안 최대 4문제를 풉니다. 백분율은 커리큘럼의 출제 비중입니다.',
     noSeed: '선택 사항',
+    link: '이 시험의 링크',
+    inAnotherTab: '시험이 다른 탭에서 열려 있습니다',
+    inAnotherTabDetail:
+      '시험은 한 번에 한 탭에서만 진행됩니다. 답안은 저장되어 있으며 어느 탭에서든 이어서 할 수 있습니다.',
+    continueHere: '이 탭에서 계속',
     host: '작업 호스트',
     docs: '참고 문서',
     unofficial: '비공식 시험이며 CNCF 및 Linux Foundation과 관련이 없고 승인을 받지도 않았습니다.',

@@ -1,4 +1,5 @@
 import { create } from 'zustand'
+import type { ExamLink } from '../../../../lesson/exam-draws/exam-link.ts'
 
 export type CatalogState = {
   /** `site`, `incidents`, `exam` or `imports`. */
@@ -8,7 +9,7 @@ export type CatalogState = {
   readonly unconfirmedUrl: string | undefined
   /** An import that is under way. */
   readonly loading: { readonly files: number; cancel(): void } | undefined
-  readonly examSeed: number | undefined
+  readonly examLink: ExamLink | undefined
 }
 
 export const useCatalog = create<CatalogState>(() => ({
@@ -16,5 +17,5 @@ export const useCatalog = create<CatalogState>(() => ({
   problem: undefined,
   unconfirmedUrl: undefined,
   loading: undefined,
-  examSeed: undefined,
+  examLink: undefined,
 }))

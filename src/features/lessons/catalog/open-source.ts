@@ -1,5 +1,6 @@
 // Opens lessons from links, URLs and the user's disk, and reports in the catalog what goes wrong.
 import { readCard } from '../../../../lesson/catalog.ts'
+import { readExamLink } from '../../../../lesson/exam-draws/exam-link.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
 import { baseName, LessonError } from '../../../../lesson/lesson-files.ts'
 import { openOverlay } from '../../../state/workspace.ts'
@@ -29,7 +30,7 @@ export async function lessonOfLink(): Promise<Link | undefined> {
     const { title } = readCard('', 'link', files.get('index.json') ?? new Uint8Array())
     return link(await importTree(async () => treeOf(title.en, files)))
   }
-  if (query.has('exam')) return showCatalog({ tab: 'exam', examSeed: seedIn(query, 'exam') })
+  if (query.has('exam')) return showCatalog({ tab: 'exam', examLink: readExamLink(query) })
   if (!wanted) return showCatalog({})
   if (parseIncidentKey(wanted)) return link(wanted)
   await loadSiteCatalog()

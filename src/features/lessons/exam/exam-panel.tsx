@@ -9,7 +9,7 @@ import { usePlayer } from '../player/player-store.ts'
 import { SetUpStatus } from '../player/set-up-status.tsx'
 import { Markdown } from '../text/markdown.tsx'
 import { useLessonText } from '../text/use-lesson-text.ts'
-import { type Exam, finishExam, openTask, updateTask, useExam } from './exam.ts'
+import { type Exam, finishExam, isOwned, openTask, updateTask, useExam } from './exam.ts'
 import { TaskFacts } from './task-facts.tsx'
 import { useTimeLeft } from './use-time-left.ts'
 import './exam.css'
@@ -19,7 +19,26 @@ const lastMinutesSeconds = 600
 export function ExamPanel(): ReactNode {
   const { exam } = useExam()
   if (!exam) return <SetUpStatus />
+  if (!isOwned(exam)) return <InAnotherTab />
   return exam.phase === 'running' ? <Running exam={exam} /> : <Grading exam={exam} />
+}
+
+function InAnotherTab(): ReactNode {
+  const text = useLessonText().exam
+  // The reload opens the task as the other tab left it. The dialog keeps the learner from typing into a terminal that no longer counts.
+  const takeOver = (): void => location.reload()
+  return (
+    <Dialog title={text.inAnotherTab} closeLabel={text.continueHere} onClose={takeOver} width={440}>
+      <div className="lesson-stack">
+        <p>{text.inAnotherTabDetail}</p>
+        <div className="lesson-row">
+          <Button variant="primary" onClick={takeOver}>
+            {text.continueHere}
+          </Button>
+        </div>
+      </div>
+    </Dialog>
+  )
 }
 
 function Running({ exam }: { readonly exam: Exam }): ReactNode {

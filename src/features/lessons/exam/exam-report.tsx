@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import type { LessonCard } from '../../../../lesson/catalog.ts'
 import { domainLessons } from '../../../../lesson/domain-lessons.ts'
 import { passingPercent } from '../../../../lesson/exam.ts'
+import { examQuery } from '../../../../lesson/exam-draws/exam-link.ts'
 import { timeText } from '../../../state/time-text.ts'
 import { Badge } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
@@ -31,7 +32,15 @@ export function ExamReport({ exam, cards }: Props): ReactNode {
           </h3>
           <p>
             {formatLabel(exam, all)}
-            {!exam.avoidsRepeats && ` · ${text.seed} ${exam.seed}`}. {text.reportDetail(passingPercent)}
+            {!exam.avoidsRepeats && (
+              <>
+                {' · '}
+                <a href={examQuery(exam)} title={text.link} target="_blank" rel="noreferrer">
+                  {text.seed} {exam.seed}
+                </a>
+              </>
+            )}
+            . {text.reportDetail(passingPercent)}
           </p>
         </div>
       </header>

@@ -1,13 +1,16 @@
 // The mock exam. Each task has a cluster and a session of its own, and all are graded when the exam ends.
+// One tab owns it, and only that tab changes it: the one that last opened a task.
 import { create } from 'zustand'
 import type { LessonCard } from '../../../../lesson/catalog.ts'
 import { drawTasks, type ExamFormat, type ExamScore, examSize, scoreExam } from '../../../../lesson/exam.ts'
+import { currentDraw, type ExamLink, tasksOfLink } from '../../../../lesson/exam-draws/exam-link.ts'
 import type { CheckResult, ExamDomain, Localized } from '../../../../workers/contract/lesson.ts'
 import { useConnection } from '../../../state/connection.ts'
-import { readLocal, writeLocal } from '../../../state/local-json.ts'
+import { readLocal, updateLocal, watchLocal, writeLocal } from '../../../state/local-json.ts'
 import { useSession } from '../../../state/session.ts'
 import { closeOverlay, openOverlay } from '../../../state/workspace.ts'
 import { useCatalog } from '../catalog/catalog-store.ts'
+import { showProblem } from '../catalog/open-source.ts'
 import { loadAttempt, removeAttempt, saveAttempt } from '../player/attempt.ts'
 import { check, firstChangeMs, replay } from '../player/page-actions.ts'
 import { abortSetUp, prepareLesson, randomSeed } from '../player/player.ts'
@@ -30,8 +33,9 @@ export type Task = {
   readonly result?: CheckResult
 }
 
-export type Exam = ExamFormat & {
-  readonly seed: number
+export type Exam = ExamLink & {
+  /** The ID of the tab that owns it. */
+  readonly owner?: string
   /** The draw depended on earlier exams, so the seed does not reproduce it. */
   readonly avoidsRepeats?: boolean
   /** In real time, so the clock runs while the page is closed. */
@@ -42,24 +46,27 @@ export type Exam = ExamFormat & {
 }
 
 const key = 'wheelhouse.exam'
+const tabId = crypto.getRandomValues(new Uint32Array(2)).join('-')
 /** Time for the last change to take effect. */
 const patienceMs = 62_000
 /** A hidden tab ticks once a minute. A longer gap means that the computer was asleep. */
 const maxTickMs = 90_000
 
-export const useExam = create<{ readonly exam: Exam | undefined; readonly isBusy: boolean }>(() => {
-  const exam = readLocal(key) as Omit<Exam, keyof ExamFormat> | undefined
-  // Release 0.2.0 stored no format.
-  return { exam: Array.isArray(exam?.tasks) ? { name: 'cka', scope: 'full', ...exam } : undefined, isBusy: false }
-})
+export const useExam = create<{ readonly exam: Exam | undefined; readonly isBusy: boolean }>(() => ({
+  exam: asExam(readLocal(key)),
+  isBusy: false,
+}))
+watchLocal(key, refresh)
 
-// A task's run continues under a new ID if another tab has written its session.
 usePlayer.subscribe(({ sessionId, attempt }, before) => {
-  if (!attempt?.exam || attempt !== before.attempt || sessionId === before.sessionId) return
+  if (!attempt?.exam || (sessionId === before.sessionId && before.attempt)) return
+  if (attempt !== before.attempt) return claimOpenTask()
+  // A task's run continues under a new ID if another tab has written its session.
   updateTask(useExam.getState().exam?.tasks.findIndex((task) => task.sessionId === before.sessionId) ?? -1, {
     sessionId,
   })
 })
+claimOpenTask()
 
 let tickedAtMs = Date.now()
 // Not in a component: on a phone the terminal takes the place of the exam's panel.
@@ -68,30 +75,48 @@ setInterval(() => {
   const { sessionId, activity } = usePlayer.getState()
   const elapsedMs = Date.now() - tickedAtMs
   tickedAtMs += elapsedMs
-  const shown = exam?.phase === 'running' ? exam.tasks.findIndex((task) => task.sessionId === sessionId) : -1
+  if (!exam || !isOwned(exam)) return
+  const shown = exam.phase === 'running' ? exam.tasks.findIndex((task) => task.sessionId === sessionId) : -1
   if (shown >= 0 && activity === 'idle' && elapsedMs > 0 && elapsedMs < maxTickMs) addTaskTime(shown, elapsedMs)
-  const isOver = exam?.phase === 'grading' || (exam?.phase === 'running' && Date.now() >= exam.endsAt)
+  const isOver = exam.phase === 'grading' || (exam.phase === 'running' && Date.now() >= exam.endsAt)
   if (isOver && usePlayer.getState().attempt?.exam === 'running') void finishExam()
 }, 1000)
 
 /** A chosen seed gives everybody the same exam. Without one, the draw avoids the tasks of earlier exams. */
-export async function startExam(pool: readonly LessonCard[], format: ExamFormat, chosenSeed?: number): Promise<void> {
+export async function startExam(
+  pool: readonly LessonCard[],
+  format: ExamFormat,
+  chosen?: Pick<ExamLink, 'seed' | 'draw'>,
+): Promise<void> {
   const earlier = useExam.getState().exam?.tasks ?? []
-  const [seed, avoidsRepeats] = [chosenSeed ?? randomSeed(), chosenSeed === undefined]
+  const link = { ...format, ...(chosen ?? { seed: randomSeed(), draw: currentDraw }) }
   const seen = [...storedHistory().flatMap(({ tasks }) => tasks), ...earlier.map((task) => task.key)]
-  const tasks = drawTasks(pool, format, seed, avoidsRepeats ? seen : []).flatMap(
+  const tasks = (chosen ? tasksOfLink(pool, link) : drawTasks(pool, format, link.seed, seen)).flatMap(
     ({ key: lesson, title, domain, weight }) => (domain ? [{ key: lesson, title, domain, weight }] : []),
   )
   const endsAt = Date.now() + examSize(format).durationMs
   clearTaskTimes()
-  save({ ...format, seed, avoidsRepeats, endsAt, phase: 'running', current: 0, tasks })
+  writeLocal(key, {
+    ...link,
+    owner: tabId,
+    avoidsRepeats: !chosen,
+    endsAt,
+    phase: 'running',
+    current: 0,
+    tasks,
+  } satisfies Exam)
+  refresh()
   await openTask(0)
   for (const { sessionId } of earlier) if (sessionId) await removeAttempt(sessionId)
 }
 
 export function openTask(index: number): Promise<void> {
   return exclusively(async () => {
+    const { exam } = useExam.getState()
+    // This tab's cluster is older than the one that the owner has saved.
+    if (exam && !isOwned(exam) && usePlayer.getState().attempt?.exam === 'running') return location.reload()
     closeOverlay()
+    claim()
     updateExam({ current: index })
     await switchTo(index)
   })
@@ -100,6 +125,10 @@ export function openTask(index: number): Promise<void> {
 export function updateTask(index: number, change: Partial<Task>): void {
   const tasks = useExam.getState().exam?.tasks ?? []
   updateExam({ tasks: tasks.map((task, at) => (at === index ? { ...task, ...change } : task)) })
+}
+
+export function isOwned({ owner = tabId }: Exam): boolean {
+  return owner === tabId
 }
 
 /** Ends the exam and grades each task that was opened. After a reload it continues with those that are left. */
@@ -114,6 +143,7 @@ export function finishExam(): Promise<void> {
       const checked = await check(patienceMs)
       if (checked) updateTask(index, { result: checked })
     }
+    if (useExam.getState().exam?.owner !== tabId) return
     for (const { sessionId = '' } of useExam.getState().exam?.tasks ?? []) {
       const attempt = loadAttempt(sessionId)
       if (attempt) saveAttempt(sessionId, { ...attempt, exam: 'review', isConcealed: false })
@@ -196,11 +226,39 @@ async function exclusively(task: () => Promise<void>): Promise<void> {
 }
 
 function updateExam(change: Partial<Exam>): void {
-  const { exam } = useExam.getState()
-  if (exam) save({ ...exam, ...change })
+  updateLocal(key, (stored) => {
+    const exam = asExam(stored)
+    return exam && isOwned(exam) ? { ...exam, ...change } : stored
+  })
+  refresh()
 }
 
-function save(exam: Exam): void {
-  writeLocal(key, exam)
-  useExam.setState({ exam })
+function claim(): void {
+  updateLocal(key, (stored) => (asExam(stored) ? { ...asExam(stored), owner: tabId } : stored))
+  refresh()
+}
+
+/** A reload and the list of sessions open a task too. Another tab may have continued it in another session since. */
+function claimOpenTask(): void {
+  const { sessionId, attempt } = usePlayer.getState()
+  if (attempt?.exam !== 'running' || useExam.getState().isBusy) return
+  claim()
+  const { exam } = useExam.getState()
+  if (!exam) return
+  const index = exam.tasks.findIndex((task) => task.sessionId === sessionId)
+  if (index >= 0) updateExam({ current: index })
+  else
+    void whenReady()
+      .then(() => (exam.phase === 'finished' ? reviewTask : openTask)(exam.current))
+      .catch(showProblem)
+}
+
+function refresh(): void {
+  useExam.setState({ exam: asExam(readLocal(key)) })
+}
+
+/** Release 0.2.0 stored no format, and 0.3.0 no draw. */
+function asExam(stored: unknown): Exam | undefined {
+  const exam = stored as Omit<Exam, keyof ExamFormat | 'draw'> | undefined
+  return Array.isArray(exam?.tasks) ? { name: 'cka', scope: 'full', draw: 1, ...exam } : undefined
 }

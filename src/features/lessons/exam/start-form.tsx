@@ -2,6 +2,7 @@ import { Play } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import type { LessonCard } from '../../../../lesson/catalog.ts'
 import { curricula, drawTasks, type ExamFormat, examNames, examSize, passingPercent } from '../../../../lesson/exam.ts'
+import { currentDraw, examQuery } from '../../../../lesson/exam-draws/exam-link.ts'
 import type { ExamName } from '../../../../workers/contract/lesson.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
@@ -14,15 +15,16 @@ type Props = { readonly pool: readonly LessonCard[]; readonly previous: Exam | u
 
 export function StartForm({ pool, previous }: Props): ReactNode {
   const { exam: text, domains } = useLessonText()
-  const linkedSeed = useCatalog((state) => state.examSeed)
-  const [seed, setSeed] = useState(String(linkedSeed ?? ''))
-  const [name, setName] = useState<ExamName>((linkedSeed === undefined && previous?.name) || 'cka')
-  const [scope, setScope] = useState<'full' | 'short'>('full')
+  const link = useCatalog((state) => state.examLink)
+  const [seed, setSeed] = useState(String(link?.seed ?? ''))
+  const [name, setName] = useState<ExamName>(link?.name ?? previous?.name ?? 'cka')
+  const [scope, setScope] = useState<ExamFormat['scope']>(link?.scope ?? 'full')
+  const draw = link && Number(seed) === link.seed ? link.draw : currentDraw
   const countOf = (format: ExamFormat): number => drawTasks(pool, format, 1).length
   const start = (format: ExamFormat): void => {
     // The link's seed is for one exam, and the next should have other tasks.
-    useCatalog.setState({ examSeed: undefined })
-    startExam(pool, format, seed === '' ? undefined : Number(seed)).catch(showProblem)
+    useCatalog.setState({ examLink: undefined })
+    startExam(pool, format, seed === '' ? undefined : { seed: Number(seed), draw }).catch(showProblem)
   }
   const format = { name, scope }
   return (
@@ -40,11 +42,19 @@ export function StartForm({ pool, previous }: Props): ReactNode {
             label={text.certification}
             options={examNames.map((value) => ({ value, label: value.toUpperCase() }))}
             value={name}
-            onChange={setName}
+            onChange={(value) => {
+              setName(value)
+              if (scope !== 'short') setScope('full')
+            }}
           />
           <Segmented
             label={text.length}
-            options={(['full', 'short'] as const).map((value) => ({ value, label: text.scopes[value] }))}
+            options={[...new Set(['full', 'short', link?.name === name ? link.scope : 'full'] as const)].map(
+              (value) => ({
+                value,
+                label: value === 'full' || value === 'short' ? text.scopes[value] : domains[value],
+              }),
+            )}
             value={scope}
             onChange={setScope}
           />
@@ -71,6 +81,11 @@ export function StartForm({ pool, previous }: Props): ReactNode {
             />
           </label>
         </div>
+        {/^\d{1,9}$/.test(seed) && (
+          <a href={examQuery({ ...format, seed: Number(seed), draw })} target="_blank" rel="noreferrer">
+            {text.link}
+          </a>
+        )}
         <p className="catalog-note">{text.unofficial}</p>
       </div>
       <section className="exam-weights" aria-label={text.byDomain}>
