@@ -75,7 +75,12 @@ export default defineConfig({
     sourcemap: false,
     manifest: true,
     modulePreload: { polyfill: false },
+    reportCompressedSize: false,
+    // In kB. The largest chunk is Monaco, which loads lazily; e2e/first-load.spec.ts has the budgets that matter.
+    chunkSizeWarningLimit: 4000,
     rolldownOptions: {
+      // Vite builds each worker inside a plugin callback, which this check takes for a slow plugin.
+      checks: { bundlerTimings: false },
       preserveEntrySignatures: 'strict',
       input: { main: 'index.html', embed: 'embed/index.html' },
       output: {

@@ -8,6 +8,9 @@ import { alias } from './vite.config.ts'
 
 const executablePath = findChromium()
 
+/** Every directory with source. `scripts/collected-tests.test.ts` fails if a test file is in no project. */
+const source = '{cli,download,e2e,embed,lesson,offline,recording,scripts,src,workers}'
+
 const inNode = {
   environment: 'node',
   testTimeout: 180_000,
@@ -38,7 +41,7 @@ export default defineConfig({
         test: {
           ...inNode,
           name: 'node',
-          include: ['{workers,src,embed,cli,scripts,e2e}/**/*.test.ts'],
+          include: [`${source}/**/*.test.ts`],
           // scripts/test.mjs sets the variable: --exclude does not apply to projects.
           exclude: [
             '**/*.{browser,soak,package}.test.{ts,tsx}',
@@ -51,7 +54,7 @@ export default defineConfig({
         test: {
           ...inNode,
           name: 'soak',
-          include: ['{workers,src,cli,e2e}/**/*.{soak,property}.test.ts', 'cli/bridge/http-bridge.test.ts'],
+          include: [`${source}/**/*.{soak,property}.test.ts`, 'cli/bridge/http-bridge.test.ts'],
           env: { WHEELHOUSE_SOAK: '1' },
         },
       },
@@ -63,7 +66,7 @@ export default defineConfig({
         optimizeDeps: { entries: ['src/**/*.{ts,tsx}', 'workers/*.ts'] },
         test: {
           name: 'browser',
-          include: ['{workers,src}/**/*.browser.test.{ts,tsx}'],
+          include: [`${source}/**/*.browser.test.{ts,tsx}`],
           testTimeout: 180_000,
           browser: {
             enabled: true,

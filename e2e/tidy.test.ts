@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)))
-const tops = ['workers', 'src', 'embed', 'cli', 'lesson', 'recording']
+const tops = ['workers', 'src', 'embed', 'cli', 'lesson', 'recording', 'download', 'offline']
 
 type Import = { readonly to: string; readonly typeOnly: boolean }
 type Source = { readonly path: string; readonly code: string; readonly imports: readonly Import[] }
@@ -58,7 +58,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   'workers/oci': shared,
   'workers/images': [...shared, 'workers/oci'],
   'workers/runtime-client': [...shared, 'workers/oci'],
-  'workers/cluster': [...programs, 'workers/images', ...shared, contract],
+  'workers/cluster': [...programs, 'workers/images', ...shared, contract, 'recording'],
   'workers/playground': [
     'workers/cluster',
     'workers/clients/kubectl/resource/manifest-reader.ts',
@@ -66,9 +66,20 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     'workers/clients/kubectl/completion.ts',
     ...shared,
     contract,
+    'recording',
+    'download/url-policy.ts',
+    'lesson/learner-inputs.ts',
   ],
-  'workers/lessons': ['workers/sdk', 'workers/playground', 'workers/cluster', ...shared, contract],
-  'workers/sdk': ['workers/playground', 'workers/cluster', ...shared, contract],
+  'workers/lessons': [
+    'workers/sdk',
+    'workers/playground',
+    'workers/cluster',
+    ...shared,
+    contract,
+    'lesson',
+    'recording',
+  ],
+  'workers/sdk': ['workers/playground', 'workers/cluster', ...shared, contract, 'recording'],
   [contract]: [],
   'workers/cluster.worker.ts': ['workers/playground', 'workers/lessons', contract, 'workers/settle.worker.ts'],
   'workers/settle.worker.ts': [],
@@ -82,6 +93,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     ]),
   ),
   'workers/node/kubelet': [...shared, 'workers/oci'],
+  'workers/addons/internet': [...shared, 'download/url-policy.ts'],
   'workers/addons/registry': [
     ...shared,
     'workers/oci',
@@ -118,16 +130,17 @@ describe('the architecture', () => {
     expect(breaches).toEqual([])
   })
 
-  it('keeps lesson/ and recording/ free of the front ends and the simulation', () => {
+  it('keeps lesson/, recording/, download/ and offline/ free of the front ends and the simulation', () => {
     // The page shares the seeded RNG, so that a seed draws the same exam in every front end.
     const rng = 'workers/simulation/random.ts'
     const isAllowed = (from: string, { to, typeOnly }: Import) =>
       !tops.includes(to.split('/')[0] ?? '') ||
       to.startsWith('recording/') ||
       (typeOnly && to.startsWith(`${contract}/`)) ||
-      (from.startsWith('lesson/') && (to.startsWith('lesson/') || to === rng))
+      (from !== rng && to.split('/')[0] === from.split('/')[0]) ||
+      (from.startsWith('lesson/') && to === rng)
     const breaches = sources
-      .filter(({ path }) => /^(lesson|recording)\//.test(path) || path === rng)
+      .filter(({ path }) => /^(lesson|recording|download|offline)\//.test(path) || path === rng)
       .flatMap(({ path, imports }) =>
         imports.filter((one) => !isAllowed(path, one)).map(({ to }) => `${path} -> ${to}`),
       )
@@ -216,9 +229,9 @@ describe('the architecture', () => {
 })
 
 function isBreach(from: string, to: string): boolean {
-  if (!to.startsWith('workers/') && !to.startsWith('src/')) return false
+  if (!tops.includes(to.split('/')[0] ?? '')) return false
   const module = moduleOf(from)
-  if (module === undefined || to.startsWith('src/')) return true
+  if (module === undefined) return true
   if (to === module || to.startsWith(`${module}/`)) return false
   return !(allowed[module] ?? []).some((place) => to === place || to.startsWith(`${place}/`))
 }

@@ -6,7 +6,10 @@ const commands = [
   ['node', 'scripts/gen-editor-schema.mjs'],
   ['node', 'scripts/gen-descriptions.mjs'],
   ['node', 'scripts/format-1/unpack-engine.mjs'],
-  ['vite', 'build', ...process.argv.slice(2)],
+  ['vite', 'build', '--logLevel', 'warn', ...process.argv.slice(2)],
 ]
+const startMs = Date.now()
+console.log('[build] building the page')
 if (!commands.every((command) => run(command))) process.exit(1)
 if (process.argv.length === 2) stampSite()
+console.log(`[build] done in ${((Date.now() - startMs) / 1000).toFixed(1)} s`)

@@ -5,7 +5,7 @@ type ModuleGraph = {
   getModuleInfo(id: string): { readonly importers: readonly string[]; readonly isEntry: boolean } | null
 }
 
-type Group = { readonly name: (id: string, graph: ModuleGraph) => string | null }
+type Group = { readonly debugName: string; readonly name: (id: string, graph: ModuleGraph) => string | null }
 
 /** Whether `entry` imports the module statically, directly or not. */
 function isLoadedWith(entry: RegExp, id: string, graph: ModuleGraph, seen = new Set<string>()): boolean {
@@ -19,7 +19,7 @@ function isLoadedWith(entry: RegExp, id: string, graph: ModuleGraph, seen = new 
 function oneFile(name: string, ...entries: readonly RegExp[]): Group {
   const belongs = (id: string, graph: ModuleGraph): boolean =>
     !graph.getModuleInfo(id)?.isEntry && entries.every((entry) => isLoadedWith(entry, id, graph))
-  return { name: (id, graph) => (belongs(id, graph) ? name : null) }
+  return { debugName: name, name: (id, graph) => (belongs(id, graph) ? name : null) }
 }
 
 const anyOf = (directory: string, modules: readonly string[]): RegExp =>

@@ -1,18 +1,30 @@
 import { expect, it } from 'vitest'
-import { nearestTests } from './nearest-tests.mjs'
+import { changedLessons, nearestTests } from './nearest-tests.mjs'
 
 const sources = new Map([
-  ['a/main.ts', "const part = () => import('./part.ts')"],
+  ['a/main.ts', "const part = () => import('./parts/part.ts'); import '../c/command.ts'; import '../d/image.ts'"],
   ['a/main.test.ts', "import { main } from './main.ts'"],
-  ['a/part.soak.test.ts', "import { part } from './part.ts'"],
+  ['a/parts/part.soak.test.ts', "import { part } from './part.ts'"],
   ['b/all.ts', "import { main } from '../a/main.ts'"],
   ['b/all.test.ts', "import { all } from './all.ts'"],
+  ['c/commands.test.ts', "import { all } from '../b/all.ts'"],
+  ['d/image.ts', "import './client.ts'"],
 ])
 
-it('selects the tests that are the fewest imports away, without soak tests', () => {
-  expect(nearestTests(['a/part.ts'], sources)).toEqual(['a/main.test.ts'])
+it.each([
+  ['the fewest imports away, without soak tests', ['a/parts/part.ts'], ['a/main.test.ts']],
+  ['in the same directory, however they reach the file', ['c/command.ts'], ['a/main.test.ts', 'c/commands.test.ts']],
+  ['that changed, and none for a document', ['b/all.test.ts', 'README.md'], ['b/all.test.ts']],
+])('selects the tests %s', (_, changed, tests) => {
+  expect(nearestTests(changed, sources)).toEqual({ tests, uncovered: [] })
 })
 
-it('selects a changed test itself, and nothing for a file that nothing imports', () => {
-  expect(nearestTests(['b/all.test.ts', 'README.md'], sources)).toEqual(['b/all.test.ts'])
+it('names a file that only distant tests import', () => {
+  expect(nearestTests(['d/client.ts'], sources)).toEqual({ tests: [], uncovered: ['d/client.ts'] })
+})
+
+it('finds the lessons of changed files', () => {
+  const files = ['public/lessons/a/pod/index.json', 'public/lessons/a/pods/index.json']
+  const changed = ['public/lessons/a/pods/step1/verify.sh', 'public/lessons/structure.json']
+  expect(changedLessons(changed, files)).toEqual(['public/lessons/a/pods'])
 })

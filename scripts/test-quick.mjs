@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { nearestTests } from './nearest-tests.mjs'
+import { changedLessons, nearestTests } from './nearest-tests.mjs'
 import { checkTypes, root, run } from './tools.mjs'
 
 /** The existing files that a git command lists. */
@@ -22,10 +22,11 @@ const changed = [...gitFiles('diff', '--name-only', ref ?? 'HEAD', '--'), ...unt
 if (changed.length === 0 && ref === undefined) changed.push(...gitFiles('show', '--name-only', '--format='))
 
 const isCode = (path) => /\.(tsx?|mjs)$/.test(path)
-const sources = new Map(
-  [...gitFiles('ls-files'), ...untracked].filter(isCode).map((path) => [path, readFileSync(join(root, path), 'utf8')]),
-)
-const tests = [...new Set(['e2e/tidy.test.ts', ...nearestTests(changed, sources)])]
+const files = [...gitFiles('ls-files'), ...untracked]
+const sources = new Map(files.filter(isCode).map((path) => [path, readFileSync(join(root, path), 'utf8')]))
+const { tests: nearest, uncovered } = nearestTests(changed, sources)
+const lessons = changedLessons(changed, files)
+const tests = [...new Set(['e2e/tidy.test.ts', ...nearest])]
 const scenarios = changed
   .filter((path) => /^workers\/cluster\/scenarios\/.*\.txt$/.test(path))
   .map((path) => basename(path))
@@ -36,7 +37,9 @@ const projects = [
   ...(tests.some((path) => path.includes('.browser.')) ? ['--project', 'browser'] : []),
 ]
 
-console.log(`${changed.length} changed files: running ${tests.length} test files and ${scenarios.length} scenarios`)
+console.log(
+  `${changed.length} changed files: running ${tests.length} test files, ${scenarios.length} scenarios and ${lessons.length} lessons`,
+)
 const results = {
   biome:
     changed.length === 0 || run(['biome', 'ci', '--no-errors-on-unmatched', '--files-ignore-unknown=true', ...changed]),
@@ -45,7 +48,11 @@ const results = {
   tests: run(['vitest', 'run', ...projects, ...tests]),
   scenarios:
     scenarios.length === 0 || run(['vitest', 'run', '--project', 'node', 'scenarios.test', '-t', scenarios.join('|')]),
+  lessons: lessons
+    .map((directory) => run(['node', '--import', 'tsx', 'cli/wheelhouse.ts', 'lesson', 'test', directory]))
+    .every(Boolean),
 }
+if (uncovered.length > 0) console.log(`No unit test is near these files:\n  ${uncovered.join('\n  ')}`)
 const failed = Object.keys(results).filter((name) => !results[name])
 console.log(failed.length === 0 ? 'All quick checks passed' : `Failed: ${failed.join(', ')}`)
 process.exitCode = failed.length === 0 ? 0 : 1

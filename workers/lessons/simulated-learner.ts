@@ -1,6 +1,8 @@
 // Takes a lesson's pages as the player and a learner do together.
+
 import { branchPoint } from '../../lesson/learner-inputs.ts'
 import { lessonRecording } from '../../lesson/lesson-topology.ts'
+import { showMeRewinds } from '../../lesson/show-me.ts'
 import type { Downloader } from '../contract/download.ts'
 import type { CheckResult, Lesson, LessonPage, LessonScript } from '../contract/lesson.ts'
 import type { Recording } from '../contract/recording.ts'
@@ -48,6 +50,14 @@ export class SimulatedLearner {
   async returnTo(start: PageStart): Promise<SimulatedLearner> {
     const learner = await this.#replay(start.atMs, start.inputCount, start)
     await learner.type(this.#lesson.pages[start.index]?.foreground)
+    return learner
+  }
+
+  /** Solves the page as Show me does, and returns the learner whose run has the solution. */
+  async showMe(page: LessonPage, lastCheck: CheckResult): Promise<SimulatedLearner> {
+    const rewinds = showMeRewinds(this.#playground.inputs, this.start.inputCount, lastCheck)
+    const learner = rewinds ? await this.returnTo(this.start) : this
+    await learner.solve(page)
     return learner
   }
 

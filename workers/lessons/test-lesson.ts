@@ -1,5 +1,5 @@
 // Plays a lesson from start to end as a learner who follows its solutions.
-import { isCorrect, repeatedChoice } from '../../lesson/quiz.ts'
+import { repeatedChoice } from '../../lesson/quiz.ts'
 import type { CheckResult, Lesson, LessonPage } from '../contract/lesson.ts'
 import { maxWaitMs } from './check-page.ts'
 import { choicePrefix } from './check-prelude.ts'
@@ -43,7 +43,6 @@ export async function testLesson(lesson: Lesson, platform: Platform, isQuick = f
     setupOk &&= setUpProblems.length === 0
     problems.push(...setUpProblems)
     for (const quiz of page.quizzes) {
-      before.push(!isCorrect(quiz, []))
       const repeated = repeatedChoice(quiz)
       if (repeated !== undefined) report(`the quiz has "${repeated}" as a correct and as a wrong choice`)
       after.push(repeated === undefined)
@@ -83,10 +82,12 @@ export async function testLesson(lesson: Lesson, platform: Platform, isQuick = f
     problems.push(...(await testAlternatives(learner, page)))
     problems.push(...(await testWrongSolutions(learner, page, after.at(-1) === true)))
   }
+  // The reader rejects a quiz that could pass without an answer.
+  const hasQuiz = lesson.pages.some(({ quizzes }) => quizzes.length > 0)
   return {
     id: lesson.id,
     setupOk,
-    failsBefore: before.length === 0 ? null : before.every(Boolean),
+    failsBefore: before.length === 0 && !hasQuiz ? null : before.every(Boolean),
     passesAfter: after.includes(false) ? false : after.length === 0 || after.includes(null) ? null : true,
     problems: [...new Set(problems)],
     transcript: learner.typist.transcript,
@@ -105,7 +106,7 @@ async function testAlternatives(solved: SimulatedLearner, page: LessonPage): Pro
   return problems
 }
 
-/** Each must fail the check. After the first, the page returns to its start and solves it, as Show me does. */
+/** Each must fail the check. After the first, Show me must still solve the page. */
 async function testWrongSolutions(solved: SimulatedLearner, page: LessonPage, isSolvable: boolean): Promise<string[]> {
   const problems: string[] = []
   for (const wrong of page.wrong) {
@@ -113,11 +114,10 @@ async function testWrongSolutions(solved: SimulatedLearner, page: LessonPage, is
     const lines = await learner.type(wrong.text)
     await learner.wait(settlingMs)
     // What the cluster is still working on must not pass later either.
-    const { isPassed } = await learner.check(isEventual(page) ? patienceMs.plain : 0)
-    if (isPassed) lines.push('the check accepts this wrong solution')
+    const wrongResult = await learner.check(isEventual(page) ? patienceMs.plain : 0)
+    if (wrongResult.isPassed) lines.push('the check accepts this wrong solution')
     if (isSolvable && wrong === page.wrong[0]) {
-      const again = await learner.returnTo(solved.start)
-      await again.solve(page)
+      const again = await learner.showMe(page, wrongResult)
       const result = await again.check(patienceOf(page))
       if (!result.isPassed) lines.push(`Show me fails after this wrong solution: ${unmet(result)}`)
     }

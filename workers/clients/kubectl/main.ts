@@ -67,7 +67,7 @@ async function reportingErrors(
     const { text, code } = describeError(error)
     if (text !== '') err(text.endsWith('\n') ? text : `${text}\n`)
     if (manifests.size > 0) {
-      const { describeMistakes } = await host.load(() => import('./resource/mistakes.ts'))
+      const { describeMistakes } = await host.load(() => import('./resource/mistake-hints.ts'))
       for (const [file, source] of manifests) for (const hint of describeMistakes(source, file)) err(`${hint}\n`)
     }
     return code

@@ -1,5 +1,6 @@
 // What the learner can do on a page.
-import { branchPoint, isChange } from '../../../../lesson/learner-inputs.ts'
+import { isChange } from '../../../../lesson/learner-inputs.ts'
+import { showMeRewinds } from '../../../../lesson/show-me.ts'
 import type { CheckResult, LessonPage } from '../../../../workers/contract/lesson.ts'
 import { lessonApi, play, seek, setSpeed, snapshot } from '../../../bridge/commands.ts'
 import { typeInTerminal, typeOnLessonMachine } from '../../../state/command-request.ts'
@@ -55,7 +56,7 @@ export async function tryAgain(): Promise<void> {
 export async function showSolution(page: LessonPage): Promise<void> {
   const { attempt, results } = usePlayer.getState()
   const inputCount = attempt?.entries[attempt.page]?.result?.inputCount ?? 0
-  if (branchPoint(snapshot().inputs, inputCount) || results[attempt?.page ?? 0]?.mistakes) await resetPage()
+  if (showMeRewinds(snapshot().inputs, inputCount, results[attempt?.page ?? 0])) await resetPage()
   await typeSolution(page)
 }
 

@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { fromUtf8 } from '../../../apimachinery/utf8.ts'
 import { decodeFile } from '../../../lib/decode-file.ts'
 import { readManifests } from './manifest-reader.ts'
-import { describeMistakes, findMistakes } from './mistakes.ts'
+import { describeMistakes } from './mistake-hints.ts'
+import { findMistakes } from './mistakes.ts'
 
 const head = 'apiVersion: v1\nkind: ConfigMap\n'
 const yaml = (name: string) => `${head}data:\n  a: ${name}\n`
