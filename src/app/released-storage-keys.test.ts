@@ -1,9 +1,10 @@
 // The localStorage keys of release 0.1.0 that its saved browser storage does not contain, in that release's format.
 import { expect, it, vi } from 'vitest'
 import { keptNotes } from '../features/presenter/notes.ts'
-import { loadHistory } from '../features/terminal/saved-history.ts'
 
-it('reads the terminal history and the presenter notes', () => {
+it('reads the terminal history and the presenter notes', async () => {
+  vi.resetModules()
+  const { loadHistory } = await import('../features/terminal/saved-history.ts')
   const stored = new Map([
     ['wheelhouse.history', '["kubectl get pods","ls"]'],
     ['wheelhouse.notes', 'Hello\n---\n$ kubectl get nodes'],

@@ -1,7 +1,7 @@
 // Runs that were there before this page was: in the browser's storage, or in the link that brought the reader here.
 import type { Recording, Replayed } from '../../workers/contract/recording.ts'
 import { NotARecording, readRecording } from '../bridge/read-recording.ts'
-import { takeSession } from '../features/sessions/keep-session.ts'
+import { newCopyOf, takeSession } from '../features/sessions/keep-session.ts'
 import { openRun, preserveOriginal, settleOn } from '../features/sessions/open-run.ts'
 import { loadSession } from '../features/sessions/session-store.ts'
 import { unpackRun } from '../features/share/run-link.ts'
@@ -23,7 +23,7 @@ export async function runOfSession(id: string, left: LeftRun): Promise<FirstRun 
   const name = session?.head.name ?? ''
   const savedAt = session?.head.savedAt
   const isTakenByOtherTab = savedAt !== undefined && Array.isArray(left.writtenAt) && !left.writtenAt.includes(savedAt)
-  takeSession(isTakenByOtherTab ? newSessionId() : id, name, savedAt)
+  takeSession(isTakenByOtherTab ? newCopyOf(id) : id, name, savedAt)
   if (session) restoreFutures(session.futures)
   const { hash: _, ...run } = recording
   return {

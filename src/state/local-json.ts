@@ -28,11 +28,13 @@ export function writeLocal(key: string, value: unknown): boolean {
   return save(key, { base: storedText(key), changes: [() => value], value })
 }
 
-/** Calls `listener` when another tab changes the key. */
-export function watchLocal(key: string, listener: () => void): void {
-  globalThis.addEventListener?.('storage', (event) => {
-    if (event.key === key || event.key === null) listener()
-  })
+/** Calls `listener` when another tab changes such a key. Returns the function that stops it. */
+export function watchLocal(wanted: string | RegExp, listener: () => void): () => void {
+  const onStorage = ({ key }: StorageEvent): void => {
+    if (key === null || (typeof wanted === 'string' ? key === wanted : wanted.test(key))) listener()
+  }
+  globalThis.addEventListener?.('storage', onStorage)
+  return () => globalThis.removeEventListener?.('storage', onStorage)
 }
 
 function current(key: string): Pending {

@@ -2,6 +2,7 @@
 
 import { create } from 'zustand'
 import { detectLanguage, type Language } from '../i18n/language.ts'
+import { readLocal, updateLocal } from './local-json.ts'
 import { useMedia } from './use-media.ts'
 
 export type Theme = 'light' | 'dark'
@@ -32,11 +33,7 @@ export const usePreferences = create<Preferences>(() => read())
 
 export function setPreference(change: Partial<Preferences>): void {
   usePreferences.setState(change)
-  try {
-    localStorage.setItem(key, JSON.stringify(usePreferences.getState()))
-  } catch {
-    // No storage (a sandboxed frame): the choice holds until the page is closed.
-  }
+  updateLocal(key, (stored) => ({ ...(stored as object), ...change }))
 }
 
 /** The theme in force. */
@@ -91,11 +88,7 @@ function read(): Preferences {
     terminalSize: 13,
     isTerminalRead: false,
   }
-  try {
-    return sane({ ...defaults, ...(JSON.parse(localStorage.getItem(key) ?? '{}') as Partial<Preferences>) }, defaults)
-  } catch {
-    return defaults
-  }
+  return sane({ ...defaults, ...(readLocal(key) as Partial<Preferences>) }, defaults)
 }
 
 /** Whatever lies in storage, only known values get through. */

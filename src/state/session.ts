@@ -1,6 +1,7 @@
 // The session that this tab works on: a run with a name, kept in the browser's storage when there is any.
 import { create } from 'zustand'
 import type { Replayed } from '../../workers/contract/recording.ts'
+import { readLocal, writeLocal } from './local-json.ts'
 
 export type SessionHead = {
   readonly id: string
@@ -61,20 +62,11 @@ const lastKey = 'wheelhouse.last-session'
 
 /** Remembers the newest session apart from the others, so that it can be offered without looking through them. */
 export function rememberLast(session: SessionHead | undefined): void {
-  try {
-    if (session) localStorage.setItem(lastKey, JSON.stringify(session))
-    else localStorage.removeItem(lastKey)
-  } catch {
-    // No storage: there is no session to offer either.
-  }
+  writeLocal(lastKey, session)
 }
 
 export function lastSession(): SessionHead | undefined {
-  try {
-    return readSessionHead(JSON.parse(localStorage.getItem(lastKey) ?? 'null'))
-  } catch {
-    return undefined
-  }
+  return readSessionHead(readLocal(lastKey))
 }
 
 /** Whatever lies in storage, only what is a head gets through. */

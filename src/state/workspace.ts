@@ -1,5 +1,6 @@
 // Which panels are open, how large they are, and which dialog lies over the page.
 import { create } from 'zustand'
+import { readLocal, writeLocal } from './local-json.ts'
 
 /** Where a panel docks. On a phone all panels are tabs. */
 export type Dock = 'right' | 'bottom'
@@ -88,32 +89,24 @@ export function closeOverlay(): void {
 function change(changes: Partial<Workspace>): void {
   useWorkspace.setState(changes)
   const { overlay: _, phone: __, isStage: ___, ...kept } = useWorkspace.getState()
-  try {
-    localStorage.setItem(key, JSON.stringify(kept))
-  } catch {
-    // No storage: the arrangement holds until the page is closed.
-  }
+  writeLocal(key, kept)
 }
 
 function read(): Partial<Workspace> {
-  try {
-    const stored = JSON.parse(localStorage.getItem(key) ?? '{}') as Record<string, unknown>
-    const { right, bottom, opened, isRightOpen, isBottomOpen, rightSize, bottomSize, grouping } = stored
-    return {
-      ...(typeof right === 'string' && { right }),
-      ...(typeof bottom === 'string' && { bottom }),
-      ...(Array.isArray(opened) && { opened: opened.filter((name) => typeof name === 'string') }),
-      ...(typeof isRightOpen === 'boolean' && { isRightOpen }),
-      ...(typeof isBottomOpen === 'boolean' && { isBottomOpen }),
-      ...(typeof rightSize === 'number' && { rightSize: Math.min(Math.max(rightSize, 240), 1400) }),
-      showsSystem: stored['showsSystem'] === true,
-      isDiagramPinned: stored['isDiagramPinned'] === true,
-      ...(isGrouping(grouping) && { grouping }),
-      ...(typeof bottomSize === 'number' &&
-        bottomSize !== minDefaultBottomSize && { bottomSize: Math.min(Math.max(bottomSize, 100), 1000) }),
-    }
-  } catch {
-    return {}
+  const stored = (readLocal(key) ?? {}) as Record<string, unknown>
+  const { right, bottom, opened, isRightOpen, isBottomOpen, rightSize, bottomSize, grouping } = stored
+  return {
+    ...(typeof right === 'string' && { right }),
+    ...(typeof bottom === 'string' && { bottom }),
+    ...(Array.isArray(opened) && { opened: opened.filter((name) => typeof name === 'string') }),
+    ...(typeof isRightOpen === 'boolean' && { isRightOpen }),
+    ...(typeof isBottomOpen === 'boolean' && { isBottomOpen }),
+    ...(typeof rightSize === 'number' && { rightSize: Math.min(Math.max(rightSize, 240), 1400) }),
+    showsSystem: stored['showsSystem'] === true,
+    isDiagramPinned: stored['isDiagramPinned'] === true,
+    ...(isGrouping(grouping) && { grouping }),
+    ...(typeof bottomSize === 'number' &&
+      bottomSize !== minDefaultBottomSize && { bottomSize: Math.min(Math.max(bottomSize, 100), 1000) }),
   }
 }
 

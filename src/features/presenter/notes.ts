@@ -1,4 +1,5 @@
 // A speaker's notes: cards parted by lines of dashes. A line that begins with `$ ` is a command that the card can run.
+import { watchLocal } from '../../state/local-json.ts'
 
 export type Note = { readonly text: string; readonly commands: readonly string[] }
 
@@ -27,6 +28,11 @@ export function keptNotes(): string {
   } catch {
     return ''
   }
+}
+
+/** Reports edits in other windows, so that the next edit here builds on them. */
+export function watchNotes(listener: (text: string) => void): () => void {
+  return watchLocal(key, () => listener(keptNotes()))
 }
 
 /** False: storage is full or unavailable, or the notes are too long. */

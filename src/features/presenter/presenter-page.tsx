@@ -10,7 +10,7 @@ import { IconButton } from '../../ui/icon-button.tsx'
 import { Menu } from '../../ui/menu.tsx'
 import { TooltipLayer } from '../../ui/tooltip-layer.tsx'
 import { channelOf, type Telling, type Wish } from './channel.ts'
-import { keepNotes, keptNotes, readNotes } from './notes.ts'
+import { keepNotes, keptNotes, readNotes, watchNotes } from './notes.ts'
 import './presenter.css'
 
 /** The presenter's window: notes and controls that the audience does not see. */
@@ -51,6 +51,8 @@ function Presenter({ channel }: { readonly channel: BroadcastChannel }) {
 function Desk({ text, state, send }: { readonly text: Text; readonly state: Telling; readonly send: Send }) {
   const [notes, setNotes] = useState(keptNotes)
   const [isSaved, setIsSaved] = useState(true)
+  // Text that could not be saved exists only here.
+  useEffect(() => (isSaved ? watchNotes(setNotes) : undefined), [isSaved])
   const [isEditing, setIsEditing] = useState(false)
   const [card, setCard] = useState(0)
   const shownNotes = state.lessonNotes || notes

@@ -1,6 +1,9 @@
 // Autosave: stores the current run after every input and every few seconds. A run without inputs or a name is not stored.
 import type { Recording } from '../../../workers/contract/recording.ts'
 import { useFutures } from '../../state/futures.ts'
+import { attemptKey } from '../../state/lesson.ts'
+import { copyDraft } from '../../state/lesson-drafts.ts'
+import { readLocal, writeLocal } from '../../state/local-json.ts'
 import { usePageProblems } from '../../state/page-problems.ts'
 import { currentPageView } from '../../state/page-view.ts'
 import { requestPersistentStorage } from '../../state/persistent-storage.ts'
@@ -61,7 +64,9 @@ async function keep(recording: Recording): Promise<SessionHead | undefined> {
   if (own !== base) return undefined
   if (result === 'conflict') {
     // Another tab has written this session: continue in a copy.
-    useSession.setState({ id: newSessionId() })
+    const copyId = newSessionId()
+    copyDraft(id, copyId)
+    useSession.setState({ id: copyId })
     return keep(recording)
   }
   useSession.setState({ kept: result === 'saved' ? 'kept' : 'no-storage' })
@@ -78,6 +83,14 @@ async function keep(recording: Recording): Promise<SessionHead | undefined> {
 /** The values of `savedAt` that the stored session can have if no other tab wrote it: a write may be in flight. */
 export function lastWrites(): readonly number[] {
   return [base.savedAt ?? 0, lastAttemptAt]
+}
+
+/** The ID for a copy of a session, which has the original's lesson attempt and draft. */
+export function newCopyOf(id: string): string {
+  const copyId = newSessionId()
+  copyDraft(id, copyId)
+  writeLocal(attemptKey(copyId), readLocal(attemptKey(id)))
+  return copyId
 }
 
 /** Switches to another session. `savedAt` is that of its stored version, if it has one. */

@@ -3,6 +3,7 @@ import type { Recording, Replayed } from '../../../workers/contract/recording.ts
 import { recording, seek, snapshot, startOver } from '../../bridge/commands.ts'
 import { useConnection } from '../../state/connection.ts'
 import { forgetFutures, restoreFutures } from '../../state/futures.ts'
+import { copyDraft } from '../../state/lesson-drafts.ts'
 import { type PageView, showPageView } from '../../state/page-view.ts'
 import { newSessionId, rememberTab, type SessionHead, setRunNotice, useSession } from '../../state/session.ts'
 import { ownInputs } from '../../state/welcome.ts'
@@ -62,7 +63,10 @@ export async function retryOpening(): Promise<void> {
 
 /** A run that did not open whole continues as a copy, so that autosave does not replace the stored one. */
 export function preserveOriginal(replayed: Replayed): void {
-  if (replayed === 'different') takeSession(newSessionId(), useSession.getState().name)
+  if (replayed !== 'different') return
+  const [{ id, name }, copyId] = [useSession.getState(), newSessionId()]
+  copyDraft(id, copyId)
+  takeSession(copyId, name)
 }
 
 /** Restores the view that a run was saved with. */

@@ -1,6 +1,7 @@
 import { TriangleAlert, X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { useText } from '../../i18n/text.ts'
+import { useUnsavedKeys } from '../../state/local-json.ts'
 import { usePageProblems } from '../../state/page-problems.ts'
 import { openOverlay } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
@@ -12,6 +13,9 @@ import './recovery.css'
 export function ProblemNotices(): ReactNode {
   const text = useText('recovery')
   const { isRunUnsaved, areFilesUnsaved, isChunkMissing, rejection, warning } = usePageProblems()
+  const isProgressUnsaved = useUnsavedKeys(({ keys }) =>
+    keys.some((key) => /\.(attempt|exam|lesson-progress)/.test(key)),
+  )
   return (
     <>
       {isRunUnsaved && (
@@ -22,6 +26,7 @@ export function ProblemNotices(): ReactNode {
           </Button>
         </Warning>
       )}
+      {isProgressUnsaved && !isRunUnsaved && <Warning message={text.progressUnsaved} />}
       {areFilesUnsaved && <Warning message={text.filesUnsaved} />}
       {rejection !== '' && (
         <Warning message={text.rejected(rejection)} onClose={() => usePageProblems.setState({ rejection: '' })} />

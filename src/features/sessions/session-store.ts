@@ -3,6 +3,7 @@
 import type { Recording } from '../../../workers/contract/recording.ts'
 import { readRecording } from '../../bridge/read-recording.ts'
 import type { Future, SavedFutures } from '../../state/futures.ts'
+import { readDraft, updateStoredDraft } from '../../state/lesson-drafts.ts'
 import { type PageView, readPageView } from '../../state/page-view.ts'
 import { lastSession, readSessionHead, rememberLast, type SessionHead } from '../../state/session.ts'
 
@@ -118,12 +119,13 @@ export async function removeSession(id: string): Promise<void> {
     headStore.delete(id)
     runStore.delete(id)
   })
+  updateStoredDraft(id, () => undefined)
   if (lastSession()?.id === id) rememberLast(undefined)
 }
 
-/** Lets go of the oldest sessions that nobody has named. */
+/** Deletes the oldest sessions that have neither a name nor a lesson draft. */
 export async function tidySessions(): Promise<void> {
-  const unnamed = (await listSessions()).filter(({ name }) => name === '')
+  const unnamed = (await listSessions()).filter(({ id, name }) => name === '' && !readDraft(id))
   for (const { id } of unnamed.slice(mostUnnamed)) await removeSession(id)
 }
 

@@ -271,5 +271,9 @@ export const lessons = {
     removeStep: 'Remove this step',
     createLink: 'Create a link',
     tryIt: 'Try it',
+    trying: 'You are trying your draft.',
+    backToEditing: 'Back to editing',
+    runDeleted: 'The run of this draft has been deleted.',
+    unsaved: 'Browser storage is full or unavailable, so a reload will lose this draft. Download it as a zip.',
   },
 }

@@ -27,6 +27,7 @@ export const recovery = {
   rejected: (message: string) => `Not applied: ${message}`,
   runUnsaved: 'Browser storage is full or unavailable, so this run is not being saved.',
   freeSpace: 'Delete old runs',
+  progressUnsaved: 'Browser storage is full or unavailable, so a reload will lose your progress in lessons and exams.',
   filesUnsaved:
     'Your manifests are not being saved: browser storage is full or unavailable, or a file exceeds 1 MB. Download them from the Files menu.',
   chunkMissing:

@@ -271,5 +271,10 @@ export const lessons: typeof english = {
     removeStep: '이 단계 제거',
     createLink: '링크 만들기',
     tryIt: '실행해 보기',
+    trying: '초안을 미리 해 보는 중입니다.',
+    backToEditing: '편집으로 돌아가기',
+    runDeleted: '이 초안의 실행 기록이 삭제되었습니다.',
+    unsaved:
+      '브라우저 저장 공간이 가득 찼거나 사용할 수 없어, 새로 고치면 이 초안이 사라집니다. zip으로 다운로드해 두세요.',
   },
 }

@@ -29,6 +29,7 @@ export const recovery: typeof english = {
   rejected: (message) => `적용하지 못했습니다: ${message}`,
   runUnsaved: '브라우저 저장 공간이 가득 찼거나 사용할 수 없어 실행 기록이 저장되지 않고 있습니다.',
   freeSpace: '이전 기록 삭제',
+  progressUnsaved: '브라우저 저장 공간이 가득 찼거나 사용할 수 없어, 새로 고치면 레슨과 시험의 진행 상황이 사라집니다.',
   filesUnsaved:
     '매니페스트가 저장되지 않고 있습니다. 브라우저 저장 공간이 부족하거나 파일이 1MB를 넘습니다. 파일 메뉴에서 다운로드하세요.',
   chunkMissing:

@@ -4,13 +4,16 @@ import type { LessonFiles } from '../../../../lesson/lesson-files.ts'
 import { readLesson } from '../../../../lesson/read-lesson.ts'
 import { incompletePart, type LessonDraft, writeLesson } from '../../../../lesson/write-lesson.ts'
 import { useText } from '../../../i18n/text.ts'
+import { useUnsavedKeys } from '../../../state/local-json.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog } from '../../../ui/dialog.tsx'
 import { importAndStart } from '../catalog/open-source.ts'
 import { CopyField, saveZip } from '../player/share-lesson.tsx'
 import { packedLink } from '../sources/lesson-link.ts'
+import { importKey } from '../sources/library.ts'
 import { treeOf } from '../sources/tree.ts'
 import { useLessonText } from '../text/use-lesson-text.ts'
+import { BackToEditing, rememberTrial } from './back-to-editing.tsx'
 import { newStep, openDraft, updateDraft, useDraft } from './draft.ts'
 import { loadRunChoices, maxObjects, type RunChoices } from './run-choices.ts'
 import { StepForm } from './step-form.tsx'
@@ -21,6 +24,7 @@ export function AuthorDialog({ onClose }: { readonly onClose: () => void }): Rea
   const { author: text, close } = useLessonText()
   const frame = useText('lessonFrame')
   const { draft } = useDraft()
+  const isUnsaved = useUnsavedKeys(({ keys }) => keys.some((key) => key.includes('lesson-draft')))
   const [choices, setChoices] = useState<RunChoices>({ checks: [], views: [], isTruncated: false })
   const [loadProblem, setLoadProblem] = useState<string>()
   useEffect(openDraft, [])
@@ -30,6 +34,12 @@ export function AuthorDialog({ onClose }: { readonly onClose: () => void }): Rea
     <Dialog title={frame.author} closeLabel={close} onClose={onClose} width={1080}>
       <div className="author">
         <section className="lesson-stack">
+          <BackToEditing />
+          {isUnsaved && (
+            <p className="lesson-box is-danger" role="alert">
+              {text.unsaved}
+            </p>
+          )}
           <label className="lesson-field">
             {text.title}
             <input
@@ -140,6 +150,12 @@ function Export({ draft }: { readonly draft: LessonDraft }): ReactNode {
     const link = packedLink(files)
     setOutcome(link ? { draft, link } : { draft, problem: share.tooLarge })
   }
+  const tryLesson = (files: LessonFiles): void => {
+    // A draft that has not been edited is not stored yet.
+    updateDraft({})
+    rememberTrial(importKey(title, ''), title)
+    void importAndStart(async () => treeOf(title, files))
+  }
   const { link, problem } = outcome?.draft === draft ? outcome : {}
   return (
     <footer className="lesson-stack">
@@ -156,11 +172,7 @@ function Export({ draft }: { readonly draft: LessonDraft }): ReactNode {
         <Button icon={<Link />} onClick={withFiles(createLink)}>
           {text.createLink}
         </Button>
-        <Button
-          variant="primary"
-          icon={<Play />}
-          onClick={withFiles((files) => importAndStart(async () => treeOf(title, files)))}
-        >
+        <Button variant="primary" icon={<Play />} onClick={withFiles(tryLesson)}>
           {text.tryIt}
         </Button>
       </div>

@@ -1,24 +1,25 @@
-// The lesson that is being made from the run. It is kept while the dialog is closed, so the teacher can go on with the run.
+// The lesson that is being made from the run. Each run has its own, so the teacher can go on with the run or try the lesson.
 import { create } from 'zustand'
 import { runActions } from '../../../../lesson/run-actions.ts'
 import type { LessonDraft, StepDraft } from '../../../../lesson/write-lesson.ts'
 import { snapshot } from '../../../bridge/commands.ts'
-import { readLocal, writeLocal } from '../../../state/local-json.ts'
+import { readDraft, updateStoredDraft, watchDrafts } from '../../../state/lesson-drafts.ts'
 import { useSession } from '../../../state/session.ts'
 import { runHost } from '../player/run-host.ts'
 import { lessonText } from '../text/use-lesson-text.ts'
 
-type Stored = { readonly sessionId: string; readonly draft: LessonDraft }
-
-const key = 'wheelhouse.lesson-draft'
-
 export const useDraft = create<{ readonly draft: LessonDraft | undefined }>(() => ({ draft: undefined }))
 
-/** Continues this session's draft. Actions that are new since then join its last step. */
-export function openDraft(): void {
+/** Shows the draft, and follows other tabs' edits until the returned function is called. */
+export function openDraft(): () => void {
+  loadDraft()
+  return watchDrafts(loadDraft)
+}
+
+/** Actions that are new since the last edit join the last step. */
+function loadDraft(): void {
   const { id, name } = useSession.getState()
-  const stored = readLocal(key) as Stored | undefined
-  const earlier = stored?.sessionId === id ? stored.draft : undefined
+  const earlier = readDraft(id)
   const { inputs, topology } = snapshot()
   const notes = runHost().presenterNotes().join('\n---\n')
   const steps = earlier?.steps ?? [{ ...newStep(1), notes }]
@@ -36,9 +37,9 @@ export function openDraft(): void {
 export function updateDraft(change: Partial<LessonDraft>): void {
   const { draft: before } = useDraft.getState()
   if (!before) return
-  const draft = { ...before, ...change }
-  useDraft.setState({ draft })
-  writeLocal(key, { sessionId: useSession.getState().id, draft } satisfies Stored)
+  useDraft.setState({ draft: { ...before, ...change } })
+  const { actions, topology } = before
+  updateStoredDraft(useSession.getState().id, (stored = before) => ({ ...stored, actions, topology, ...change }))
 }
 
 export function newStep(number: number): StepDraft {

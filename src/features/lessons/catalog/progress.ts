@@ -2,7 +2,7 @@
 import { create } from 'zustand'
 import { JsonField } from '../../../../lesson/json-field.ts'
 import { decodeText, parseJson } from '../../../../lesson/lesson-files.ts'
-import { readLocal, writeLocal } from '../../../state/local-json.ts'
+import { readLocal, updateLocal, watchLocal } from '../../../state/local-json.ts'
 import { addToHistory, readExamRecord, storedHistory } from '../exam/exam-history.ts'
 
 export type LessonProgress = {
@@ -21,13 +21,15 @@ const key = 'wheelhouse.lesson-progress'
 const format = 'wheelhouse-lesson-progress'
 
 export const useProgress = create<Progress>(stored)
+watchLocal(key, refresh)
 
 export function updateProgress(lesson: string, change: Partial<LessonProgress>): void {
-  // Read again, because another tab may have written.
-  const all = stored()
-  const before = all[lesson] ?? { solved: 0, total: 1, isDone: false }
-  const isDone = before.isDone || change.isDone === true
-  save({ ...all, [lesson]: { ...before, ...change, isDone, updatedAtMs: Date.now() } })
+  const updatedAtMs = Date.now()
+  update((all) => {
+    const before = all[lesson] ?? { solved: 0, total: 1, isDone: false }
+    const isDone = before.isDone || change.isDone === true
+    return { ...all, [lesson]: { ...before, ...change, isDone, updatedAtMs } }
+  })
 }
 
 export function progressFile(): string {
@@ -44,24 +46,44 @@ export function progressFile(): string {
 export function mergeProgress(name: string, bytes: Uint8Array): void {
   const file = new JsonField(name, parseJson(name, decodeText(name, bytes)))
   file.get('format').choice([format])
-  const all = new Map(Object.entries(stored()))
-  for (const item of file.get('lessons').items()) {
-    const lesson = item.get('lesson').string()
-    const own = all.get(lesson)
-    const total = item.get('total').integer(1, 1000)
-    const solved = Math.max(own?.solved ?? 0, item.get('solved').integer(0, total))
-    all.set(lesson, { ...own, solved, total, isDone: own?.isDone === true || item.get('isDone').value === true })
-  }
+  const lessons = file
+    .get('lessons')
+    .items()
+    .map((item) => {
+      const total = item.get('total').integer(1, 1000)
+      const solved = item.get('solved').integer(0, total)
+      return { lesson: item.get('lesson').string(), total, solved, isDone: item.get('isDone').value === true }
+    })
   addToHistory(file.get('exams').items().map(readExamRecord))
-  save(Object.fromEntries(all))
+  update((before) => {
+    const all = new Map(Object.entries(before))
+    for (const { lesson, total, solved, isDone } of lessons) {
+      const own = all.get(lesson)
+      all.set(lesson, {
+        ...own,
+        solved: Math.max(own?.solved ?? 0, solved),
+        total,
+        isDone: own?.isDone === true || isDone,
+      })
+    }
+    return Object.fromEntries(all)
+  })
 }
 
-function save(progress: Progress): void {
-  writeLocal(key, progress)
-  useProgress.setState(progress, true)
+function update(change: (progress: Progress) => Progress): void {
+  updateLocal(key, (value) => change(asProgress(value)))
+  refresh()
+}
+
+function refresh(): void {
+  useProgress.setState(stored(), true)
 }
 
 function stored(): Progress {
-  const entries = Object.entries(readLocal(key) ?? {}) as [string, LessonProgress | null][]
+  return asProgress(readLocal(key))
+}
+
+function asProgress(value: unknown): Progress {
+  const entries = Object.entries(value ?? {}) as [string, LessonProgress | null][]
   return Object.fromEntries(entries.filter(([, one]) => typeof one?.total === 'number')) as Progress
 }

@@ -2,7 +2,7 @@
 import { create } from 'zustand'
 import { domainsOf, type ExamFormat, type ExamScore, examNames } from '../../../../lesson/exam.ts'
 import { JsonField } from '../../../../lesson/json-field.ts'
-import { readLocal, writeLocal } from '../../../state/local-json.ts'
+import { readLocal, updateLocal, watchLocal } from '../../../state/local-json.ts'
 
 export type ExamRecord = ExamFormat &
   ExamScore & {
@@ -19,17 +19,25 @@ const maxTimeMs = 8.64e15
 
 /** Oldest first. */
 export const useExamHistory = create<{ readonly records: readonly ExamRecord[] }>(() => ({ records: storedHistory() }))
+watchLocal(key, refresh)
 
 export function addToHistory(added: readonly ExamRecord[]): void {
-  const byStart = new Map([...storedHistory(), ...added].map((record) => [record.startedAtMs, record]))
-  const records = [...byStart.values()].sort((a, b) => a.startedAtMs - b.startedAtMs).slice(-maxRecords)
-  writeLocal(key, records)
-  useExamHistory.setState({ records })
+  updateLocal(key, (stored) => {
+    const byStart = new Map([...asHistory(stored), ...added].map((record) => [record.startedAtMs, record]))
+    return [...byStart.values()].sort((a, b) => a.startedAtMs - b.startedAtMs).slice(-maxRecords)
+  })
+  refresh()
 }
 
-/** Reads storage each time, because another tab may have written. */
+function refresh(): void {
+  useExamHistory.setState({ records: storedHistory() })
+}
+
 export function storedHistory(): ExamRecord[] {
-  const stored = readLocal(key)
+  return asHistory(readLocal(key))
+}
+
+function asHistory(stored: unknown): ExamRecord[] {
   return (Array.isArray(stored) ? stored : []).flatMap((value) => {
     try {
       return [readExamRecord(new JsonField(key, value))]

@@ -1,5 +1,5 @@
 // The real time spent on each task of the running exam. It is stored apart from the exam, so that a tick overwrites nothing else.
-import { readLocal, writeLocal } from '../../../state/local-json.ts'
+import { readLocal, updateLocal, writeLocal } from '../../../state/local-json.ts'
 
 const key = 'wheelhouse.exam-times'
 
@@ -9,8 +9,10 @@ export function taskTimes(): Readonly<Record<number, number>> {
 }
 
 export function addTaskTime(index: number, elapsedMs: number): void {
-  const times = taskTimes()
-  writeLocal(key, { ...times, [index]: (times[index] ?? 0) + elapsedMs })
+  updateLocal(key, (stored) => {
+    const times = (stored ?? {}) as Record<number, number>
+    return { ...times, [index]: (times[index] ?? 0) + elapsedMs }
+  })
 }
 
 export function clearTaskTimes(): void {

@@ -3,7 +3,7 @@
 import { isCorrect } from '../../../../lesson/quiz.ts'
 import type { Lesson, SetUpResult } from '../../../../workers/contract/lesson.ts'
 import { attemptKey } from '../../../state/lesson.ts'
-import { readLocal, writeLocal } from '../../../state/local-json.ts'
+import { readLocal, updateLocal, writeLocal } from '../../../state/local-json.ts'
 import { runHost } from './run-host.ts'
 
 /** A point in the run: after this many inputs, at this virtual time. */
@@ -64,6 +64,12 @@ export function loadAttempt(sessionId: string): Attempt | undefined {
 
 export function saveAttempt(sessionId: string, attempt: Attempt): void {
   writeLocal(attemptKey(sessionId), attempt)
+}
+
+/** Keeps the other fields as they are stored, because another tab may have the same attempt open. */
+export function saveChange(sessionId: string, before: Attempt, change: Partial<Attempt>): void {
+  const changed = Object.entries(change).filter(([name, value]) => value !== before[name as keyof Attempt])
+  updateLocal(attemptKey(sessionId), (stored) => ({ ...(stored ?? before), ...Object.fromEntries(changed) }))
 }
 
 /** The session stays. */

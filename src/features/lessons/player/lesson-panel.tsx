@@ -3,6 +3,7 @@ import { type ReactNode, useState } from 'react'
 import { classNames } from '../../../ui/class-names.ts'
 import { Menu } from '../../../ui/menu.tsx'
 import type { MenuItem } from '../../../ui/popups.tsx'
+import { BackToEditing } from '../author/back-to-editing.tsx'
 import { showProblem } from '../catalog/open-source.ts'
 import { ExamPanel } from '../exam/exam-panel.tsx'
 import { useIsModelAnswer } from '../review/model-answer.ts'
@@ -40,6 +41,7 @@ export function LessonPanel(): ReactNode {
         {props && props.lesson.pages.length > 1 && !isModelAnswer && <PageList {...props} />}
         <LessonMenu />
       </header>
+      <BackToEditing />
       <section
         key={`${sessionId} ${attempt?.page}`}
         className="lesson-body"

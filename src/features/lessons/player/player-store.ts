@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import type { LessonFiles } from '../../../../lesson/lesson-files.ts'
 import type { CheckResult, Lesson } from '../../../../workers/contract/lesson.ts'
 import { updateProgress } from '../catalog/progress.ts'
-import { type Attempt, saveAttempt, solvedCount } from './attempt.ts'
+import { type Attempt, saveChange, solvedCount } from './attempt.ts'
 
 export type Player = {
   readonly sessionId: string
@@ -46,8 +46,9 @@ export const usePlayer = create<Player>(() => noPlayer)
 export function updateAttempt(change: (attempt: Attempt) => Partial<Attempt>): void {
   const { sessionId, lesson, attempt: before } = usePlayer.getState()
   if (!lesson || !before) return
-  const attempt = { ...before, ...change(before) }
-  saveAttempt(sessionId, attempt)
+  const changed = change(before)
+  const attempt = { ...before, ...changed }
+  saveChange(sessionId, before, changed)
   usePlayer.setState({ attempt })
   const [solved, total] = [solvedCount(lesson, attempt), lesson.pages.length]
   if (!attempt.exam) updateProgress(attempt.key, { solved, total, isDone: solved === total, sessionId })

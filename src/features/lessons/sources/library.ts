@@ -15,7 +15,7 @@ import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
 import { baseName, checkSize, LessonError, type LessonFiles, parseJson } from '../../../../lesson/lesson-files.ts'
 import { unzipFiles } from '../../../../lesson/unzip.ts'
 import { currentText } from '../../../i18n/text.ts'
-import { readLocal, writeLocal } from '../../../state/local-json.ts'
+import { readLocal, updateLocal, watchLocal } from '../../../state/local-json.ts'
 import { usePageProblems } from '../../../state/page-problems.ts'
 import { lessonText } from '../text/use-lesson-text.ts'
 import { download, forEachLimited, UnreachableError, urlOf } from './download.ts'
@@ -53,6 +53,12 @@ export const useLibrary = create<{
   readonly siteCards: readonly LessonCard[]
   readonly imports: readonly Import[]
 }>(() => ({ site: undefined, siteCards: [], imports: storedImports() }))
+
+watchLocal(importsKey, showImports)
+
+export function importKey(name: string, directory: string): string {
+  return `${importPrefix}${name}/${directory}`
+}
 
 export function isImported(key: string): boolean {
   return key.startsWith(importPrefix)
@@ -99,7 +105,7 @@ export async function addImport({ name, paths, files, urls, url }: Tree): Promis
         const bytes = files.get(prefix + path)
         return bytes ? [[path, bytes] as const] : []
       })
-      const key = `${importPrefix}${name}/${directory}`
+      const key = importKey(name, directory)
       const missing = own.filter((path) => !files.has(prefix + path))
       lessons.set(key, {
         files: new Map(present),
@@ -128,7 +134,7 @@ export async function addImport({ name, paths, files, urls, url }: Tree): Promis
 async function save(added: Import, lessons: ReadonlyMap<string, StoredLesson>): Promise<void> {
   await withStore((db) => setMany([...lessons], db))
   const imports = storedImports()
-  if (!writeLocal(importsKey, [added, ...imports.filter(({ name }) => name !== added.name)]))
+  if (!updateLocal(importsKey, (stored) => [added, ...asImports(stored).filter(({ name }) => name !== added.name)]))
     throw new Error('the list of imports could not be stored')
   const previous = imports.filter(({ name }) => name === added.name).flatMap(keysOf)
   await deleteLessons(previous.filter((key) => !lessons.has(key)))
@@ -142,10 +148,7 @@ export async function removeImport(name: string): Promise<void> {
     return showImports()
   }
   const imports = storedImports()
-  writeLocal(
-    importsKey,
-    imports.filter((one) => one.name !== name),
-  )
+  updateLocal(importsKey, (stored) => asImports(stored).filter((one) => one.name !== name))
   showImports()
   await deleteLessons(imports.filter((one) => one.name === name).flatMap(keysOf))
 }
@@ -199,7 +202,10 @@ async function withStore<T>(use: (db: UseStore) => Promise<T>): Promise<T> {
 }
 
 function storedImports(): readonly Import[] {
-  const stored = readLocal(importsKey)
+  return asImports(readLocal(importsKey))
+}
+
+function asImports(stored: unknown): readonly Import[] {
   return Array.isArray(stored) ? (stored as Import[]).filter((one) => Array.isArray(one?.sections)) : []
 }
 
