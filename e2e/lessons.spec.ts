@@ -298,6 +298,7 @@ test.describe('without the Content-Security-Policy, so that only the sanitizer p
     await button(page, 'Check').click()
     await expect(panel(page)).toContainText('node01 has no label')
     await button(page, 'Show me').click()
+    await expect(terminal(page)).toContainText('node/node01 labeled')
     await checkUntilPassed(page)
     await expect(page).toHaveTitle('Wheelhouse')
     expect(requests).not.toContain('images.test')

@@ -18,6 +18,9 @@ const lessonKeys =
   'title description minutes revision topology workers login host troubleshooting domain exams weight docs variables intro steps finish'
 const pageKeys =
   'title fault solution alternatives wrong hints quiz predict proof focus view speed traffic editor compare notes explanation'
+/** The keys that 0.2.0 rejects. A lesson with one of them was written for checks that repeat. */
+const repeatingKeys =
+  'revision host exams weight docs alternatives predict proof view speed traffic editor compare'.split(' ')
 
 /** Throws a {@link LessonError} that names the file and the cause. */
 export function readLesson(id: string, files: LessonFiles, seed: number): Lesson {
@@ -66,6 +69,9 @@ export function readLesson(id: string, files: LessonFiles, seed: number): Lesson
     minutes: ours.get('minutes').optional((field) => field.integer(1, 600)),
     revision: ours.get('revision').optional((field) => field.integer(1, 1_000_000)) ?? 1,
     isNative: ours.isPresent,
+    repeatsChecks: [ours, ours.get('intro'), ...additions, ours.get('finish')].some((field) =>
+      repeatingKeys.some((key) => field.get(key).isPresent),
+    ),
     isTroubleshooting: (troubleshooting.value ?? domain === 'troubleshooting') === true,
     ...task,
     cluster,

@@ -81,9 +81,10 @@ export function readComparison(
   return view && view !== 'diagram' ? [before, after] : field.fail('needs a view other than the diagram')
 }
 
-const speeds = [0.1, 0.25, 0.5, 1, 2, 5, 10, 30]
-
 export function readSpeed(field: JsonField): LessonPage['speed'] {
   if (field.value === 'auto') return 'story'
-  return speeds.find((speed) => speed === field.value) ?? field.fail(`must be "auto" or one of ${speeds.join(', ')}`)
+  const { value } = field
+  return typeof value === 'number' && value >= 0.1 && value <= 30
+    ? value
+    : field.fail('must be "auto" or a number from 0.1 to 30')
 }

@@ -89,6 +89,8 @@ export function writeLesson({ title, description, topology, steps, actions }: Le
     details: { steps: pages.map(({ step }) => step) },
     ...(isKillercoda && { backend: { imageid: `kubernetes-kubeadm-${workers === 0 ? '1node' : '2nodes'}` } }),
     wheelhouse: {
+      // Makes the checks repeat, which is safe because they only read.
+      revision: 1,
       ...(!isKillercoda && { topology: presetOf(topology) }),
       workers,
       steps: pages.map(({ addition }) => addition),

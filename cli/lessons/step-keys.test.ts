@@ -2,6 +2,7 @@ import { strToU8 } from 'fflate'
 import { expect, it } from 'vitest'
 import { markedLines } from '../../lesson/editor-file.ts'
 import { branchPoint } from '../../lesson/learner-inputs.ts'
+import { isTeaching } from '../../lesson/lesson-kind.ts'
 import { splitAtPrediction } from '../../lesson/quiz.ts'
 import { readLesson } from '../../lesson/read-lesson.ts'
 import { testLesson } from '../../workers/lessons/test-lesson.ts'
@@ -16,6 +17,19 @@ function read(steps: readonly object[], scripts: Readonly<Record<string, string>
   const files = Object.entries({ 'index.json': index, 'one/a.yaml': yaml, ...scripts })
   return readLesson('t', new Map(files.map(([path, text]) => [path, strToU8(text)])), 1)
 }
+
+it.each([0.1, 0.3, 4, 30])('reads the speed %d', (speed) => {
+  expect(read([{ speed }]).pages[0]?.speed).toBe(speed)
+})
+
+it.each([
+  [{ hints: 'A hint', focus: 'pod/web' }, false],
+  [{ view: 'etcd' }, true],
+  [{ speed: 1 }, true],
+])('a lesson with the step %j repeats its checks: %s', (step, expected) => {
+  const lesson = read([step])
+  expect([lesson.repeatsChecks, isTeaching(lesson)]).toEqual([expected, expected])
+})
 
 it('reads a prediction, traffic and a file', () => {
   const traffic = ['service/shop', { target: 'ingress/web', namespace: 'dev', perSecond: 3, path: '/a' }]
@@ -39,7 +53,8 @@ it.each([
   [{ compare: ['a', 'b'] }, 'compare needs a view'],
   [{ compare: ['a'], view: 'etcd' }, 'compare must list two labels'],
   [{ compare: ['a', 'b'], view: 'etcd' }, 'on the first page'],
-  [{ speed: 3 }, 'speed must be "auto" or one of'],
+  [{ speed: 31 }, 'speed must be "auto" or a number from 0.1 to 30'],
+  [{ speed: '4' }, 'speed must be "auto" or a number'],
 ])('rejects %j', (step, message) => {
   expect(() => read([step])).toThrow(message)
 })

@@ -94,6 +94,8 @@ export type Lesson = {
   readonly revision: number
   /** Whether index.json has the `wheelhouse` key. */
   readonly isNative: boolean
+  /** Its checks may run without the learner's request. Scripts that were written for 0.2.0 or Killercoda may not be safe to repeat. */
+  readonly repeatsChecks: boolean
   readonly isTroubleshooting: boolean
   /** Set for a task of the mock exam. */
   readonly domain: ExamDomain | undefined

@@ -9,12 +9,14 @@ import type { MenuEntry } from '../../ui/popups.tsx'
 export function usePlaybackItems(): readonly MenuEntry[] {
   const text = useText('timeline')
   const speed = usePlayback((playback) => playback.speed)
+  // A lesson's step may set any speed.
+  const listed = speed === 'story' ? speeds : [...new Set([...speeds, speed])].sort((a, b) => a - b)
   return [
     {
       name: 'speed',
       label: text.speed,
       isInline: true,
-      items: (['story', ...speeds] as const).map((each) => ({
+      items: (['story', ...listed] as const).map((each) => ({
         name: `speed-${each}`,
         label: each === 'story' ? text.story : text.speedOf(String(each)),
         checked: speed === each,

@@ -1,4 +1,5 @@
 // Answers the page's query for a view. The catalog has one line for each view, whose code loads when it is first shown.
+import { mayChange } from '../../../lesson/command-effect.ts'
 import type { TrafficModel } from '../../contract/traffic.ts'
 import type { ViewContent, ViewModels, ViewName, ViewResult, ViewType } from '../../contract/view-models/view-result.ts'
 import type { Projector } from '../projection/projector.ts'
@@ -48,14 +49,11 @@ export async function queryView(
   return { atMs, ...(content && { content }), ...(traffic && { traffic }), ...(lastAction && { lastAction }) }
 }
 
-const readOnlyCommand =
-  /^(?!.*\|\s*(kubectl|k|xargs) )\s*((kubectl|k)( -n \S+)? (get|describe|logs|top|wait|rollout (status|history))|sleep|ls|cat|clear)\b[^;&\n]*$/
-
 /** What the user changed, as commands or as a fault's type and machine. */
 function userActions({ landmarks }: Projector, untilMs: number): TrafficModel['actions'] {
   return landmarks.inputs(untilMs).flatMap(({ atMs, what, values }) => {
     const { line, file, machine = '' } = values
-    if (what === 'traffic' || (what === 'exec' && readOnlyCommand.test(String(line)))) return []
+    if (what === 'traffic' || (what === 'exec' && !mayChange(String(line)))) return []
     const text = what === 'exec' ? String(line) : what === 'apply' ? `kubectl apply -f ${file}` : `${what} ${machine}`
     return [{ atMs, text: text.trim().split('\n')[0] ?? '' }]
   })

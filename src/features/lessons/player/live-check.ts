@@ -42,6 +42,7 @@ async function holdPicture(page: number): Promise<void> {
 
 /** Returns the function that stops it. */
 export function startLiveCheck(lesson: Lesson, page: number, sinceMs: number): () => void {
+  if (!lesson.repeatsChecks) return () => undefined
   let isStopped = false
   let isRunning = false
   let last = { atMs: Number.NEGATIVE_INFINITY, wallMs: 0 }
