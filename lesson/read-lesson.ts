@@ -15,7 +15,7 @@ import { readVariables } from './variables.ts'
 import { parseViewName, unknownViewMessage } from './view-name.ts'
 
 const lessonKeys =
-  'title description minutes revision topology workers login host troubleshooting domain exams weight docs variables intro steps finish'
+  'title description minutes revision topology workers login host user troubleshooting domain exams weight docs variables intro steps finish'
 const pageKeys =
   'title fault solution alternatives wrong hints quiz predict proof focus view speed traffic editor compare notes explanation'
 /** The keys that 0.2.0 rejects. A lesson with one of them was written for checks that repeat. */
@@ -100,7 +100,12 @@ function readCluster(ours: JsonField, backend: string | undefined): LessonCluste
       : { preset: preset ?? 'single', workers: workers ?? 2, isKillercoda: false, login }
   const names = lessonTopology(cluster).machines.map(({ name }) => name)
   if (login !== undefined) machine.choice(names.filter((name) => name !== 'laptop'))
-  return needsSsh ? { ...cluster, needsSsh } : cluster
+  const user = ours.get('user').optional((field) => {
+    if (!needsSsh) field.fail('needs the key host')
+    const name = field.string()
+    return /^(?!root$)[a-z][a-z0-9-]{0,31}$/.test(name) ? name : field.fail('must be a lowercase name other than root')
+  })
+  return needsSsh ? { ...cluster, needsSsh, ...(user && { user }) } : cluster
 }
 
 function readPage(

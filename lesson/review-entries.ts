@@ -80,9 +80,10 @@ export function conditionEntries(samples: readonly CheckSample[]): ReviewEntry[]
       entries.push({ atMs, type: 'condition', change, text })
     }
     if (!before) continue
-    for (const text of result.mistakes ?? [])
-      if (!before.mistakes?.some(({ en }) => en === text.en))
-        entries.push({ atMs, type: 'condition', change: 'mistake', text })
+    for (const change of ['mistake', 'detour'] as const)
+      for (const text of result[`${change}s`] ?? [])
+        if (!before[`${change}s`]?.some(({ en }) => en === text.en))
+          entries.push({ atMs, type: 'condition', change, text })
     if (result.isPassed && !before.isPassed) entries.push({ atMs, type: 'solved' })
   }
   return entries

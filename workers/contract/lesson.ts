@@ -82,6 +82,8 @@ export type LessonCluster = {
   readonly login: string | undefined
   /** The terminal starts on the laptop, and the learner reaches `login` with ssh, as in the exams. */
   readonly needsSsh?: boolean
+  /** The learner's account on every machine but the laptop. With one, the laptop has no kubectl, and ssh cannot be nested. */
+  readonly user?: string
 }
 
 export type Lesson = {
@@ -144,6 +146,8 @@ export type CheckResult = {
   readonly conditions: readonly Condition[]
   /** What the learner has done wrong, as opposed to not done yet. */
   readonly mistakes?: readonly Localized[]
+  /** Restarts and reverted changes of what had to stay unchanged. They cost no credit. */
+  readonly detours?: readonly Localized[]
   /** The end of the script's output, or else its commands, if it failed without naming a condition. */
   readonly detail: string
   /** What the script needed that the simulation lacks. If it did not pass, the answer is then unknown and not wrong. */

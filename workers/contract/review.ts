@@ -30,7 +30,7 @@ export type ReviewEntry = { readonly atMs: number } & (
   | {
       readonly type: 'condition'
       /** `broken` and `restored` are of constraints. */
-      readonly change: 'met' | 'lost' | 'broken' | 'restored' | 'mistake'
+      readonly change: 'met' | 'lost' | 'broken' | 'restored' | 'mistake' | 'detour'
       readonly text: Localized
     }
   | { readonly type: 'solved' }

@@ -1,6 +1,7 @@
 import type { CheckResult, Condition, Lesson, LessonScript } from '../contract/lesson.ts'
 import type { Playground } from '../playground/playground.ts'
-import { checkPrelude, conditionMarker as marker } from './check-prelude.ts'
+import { checkPrelude } from './check-prelude.ts'
+import { conditionMarker as marker } from './condition-marker.ts'
 import { advance, runHidden } from './hidden-script.ts'
 import { plainText } from './plain-text.ts'
 
@@ -70,6 +71,7 @@ function grade(exitCode: number, output: string, script: string): CheckResult {
     lines.filter((line) => new RegExp(`^${marker}(${types})\t`).test(line)).map(readCondition)
   const conditions = reported('check|eventually')
   const mistakes = reported('mistake').flatMap(({ isMet, text }) => (isMet ? [text] : []))
+  const detours = [...new Map(reported('detour').map(({ text }) => [text.en, text])).values()]
   const unmet = conditions.filter(({ isMet }) => !isMet)
   const isPassed = exitCode === 0 && unmet.length + mistakes.length === 0
   const printed = lines.filter((line) => line.trim() !== '' && !line.startsWith(marker))
@@ -83,6 +85,7 @@ function grade(exitCode: number, output: string, script: string): CheckResult {
     score: isPassed ? 1 : earnsCredit ? 1 - weightOf(unmet) / weightOf(conditions) : 0,
     conditions,
     ...(mistakes.length > 0 && { mistakes }),
+    ...(detours.length > 0 && { detours }),
     detail: isPassed || unmet.length + mistakes.length > 0 ? '' : detail.join('\n').slice(-2000),
   }
 }

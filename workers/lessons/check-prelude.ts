@@ -1,9 +1,8 @@
 // The functions and variables that a check can use. They become part of the recorded script, so it gets only those that it names.
 import { shellQuote } from '../../lesson/shell-quote.ts'
 import type { Playground } from '../playground/playground.ts'
+import { conditionMarker } from './condition-marker.ts'
 import { virtualNow } from './hidden-script.ts'
-
-export const conditionMarker = '::condition::'
 
 /** The span of RECENTLY_FAILED and RECENTLY_SUCCEEDED. */
 const recentMs = 5000

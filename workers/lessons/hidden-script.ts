@@ -3,6 +3,8 @@ import { shellQuote } from '../../lesson/shell-quote.ts'
 import type { Lesson, LessonScript } from '../contract/lesson.ts'
 import type { Playground } from '../playground/playground.ts'
 import type { ScriptResult } from '../playground/run-script.ts'
+import { hiddenScriptVariable } from './exam-hosts.ts'
+import { helperDefinitions } from './script-helpers.ts'
 import { collectNeeds, type Need } from './unsupported.ts'
 
 export type ScriptOptions = {
@@ -44,7 +46,11 @@ export async function runHidden(
     return { result: { exitCode: 126, output: message, stderr: message }, needs: [{ feature: interpreter, message }] }
   }
   const variables = Object.entries(lesson.variables).map(([key, value]) => `${key}=${shellQuote(value)}`)
-  const first = [`export ${variables.join(' ')}`, prelude, flags && `set ${flags}`].filter(Boolean).join('; ')
+  if (lesson.cluster.user) variables.push(`${hiddenScriptVariable}=1`)
+  const helpers = lesson.isNative ? helperDefinitions(text) : []
+  const first = [`export ${variables.join(' ')}`, ...helpers, prelude, flags && `set ${flags}`]
+    .filter(Boolean)
+    .join('; ')
   const input = { type: 'script', machine, name, text: `${first}; ${text}`, isTraced, timeoutMs } as const
   return collectNeeds(playground, async () => {
     const outcome = await playground.submit(input)

@@ -1,8 +1,11 @@
+import { lessonTopology } from '../../lesson/lesson-topology.ts'
 import { shellQuote } from '../../lesson/shell-quote.ts'
 import type { TrafficFault } from '../contract/fault.ts'
 import type { Lesson, LessonScript, SetUpProblem, SetUpResult } from '../contract/lesson.ts'
 import type { Playground } from '../playground/playground.ts'
+import { accountScript, handOverScript, laptopScript } from './exam-hosts.ts'
 import { advance, runHidden, type ScriptOptions, virtualNow } from './hidden-script.ts'
+import { snapshotScript } from './script-helpers.ts'
 
 const rootShell = `echo 'alias k=kubectl' >> ~/.bashrc
 if [ -f /etc/kubernetes/admin.conf ]; then mkdir -p ~/.kube && cp /etc/kubernetes/admin.conf ~/.kube/config; fi`
@@ -14,6 +17,7 @@ const containerTools = {
     /docker (run|ps|pull|push|images?|container|exec|inspect|logs|save|load|tag|info|version|buildx?|login|commit|history)\b|(re)?start docker\b|Dockerfile/,
   podman: /\bpodman\b|\/etc\/containers\/|(Docker|Container)file/i,
 }
+const hostRoles = /^(control-plane|worker|etcd|load-balancer)$/
 /** Traffic runs for this long before the page opens, so that the strip shows what is normal. */
 const trafficLeadMs = 12_000
 
@@ -26,6 +30,12 @@ export async function setUpPage(playground: Playground, lesson: Lesson, index: n
     const last = (result.stderr || result.output).trim().split('\n').slice(-3).join('\n').slice(-600)
     problems.push({ script: script.name, type: 'failed', message: `${last}\nexit code ${result.exitCode}`.trim() })
   }
+  const { user } = lesson.cluster
+  if (index === 0 && user)
+    for (const { name: machine, role } of lessonTopology(lesson.cluster).machines) {
+      const script = role === 'laptop' ? laptopScript : hostRoles.test(role) ? accountScript : undefined
+      if (script) await run({ name: 'backend', text: script(user) }, { machine })
+    }
   if (index === 0) {
     const { login, isKillercoda, workers } = lesson.cluster
     const text = isKillercoda && workers === 0 ? `${rootShell}\n${removeTaint}` : rootShell
@@ -46,8 +56,13 @@ export async function setUpPage(playground: Playground, lesson: Lesson, index: n
   for (const script of page?.setUp ?? []) if (script !== fault) await run(script)
   if (page?.file) await writeLessonFile(playground, lesson, page.file.name, page.file.text)
   if (page?.traffic) await replaceTraffic(playground, page.traffic)
+  const snapshot = lesson.isNative ? snapshotScript(page?.verify?.text ?? '') : undefined
+  // A fault may stop the API server.
+  if (snapshot && page?.fault) await run({ name: 'snapshot', text: snapshot })
   const faultAtMs = fault && (await virtualNow(playground))
   if (fault) await run(fault, { isTraced: true })
+  if (user) await run({ name: 'backend', text: handOverScript(user) })
+  if (snapshot) await run({ name: 'snapshot', text: snapshot })
   return { problems, faultAtMs, readyAtMs: await virtualNow(playground) }
 }
 

@@ -151,6 +151,7 @@ export const lessons = {
       broken: 'Constraint broken',
       restored: 'Constraint restored',
       mistake: 'Mistake',
+      detour: 'Unneeded change',
     },
     solved: 'All conditions hold',
     modelAnswer: 'Model answer',

@@ -152,6 +152,7 @@ export const lessons: typeof english = {
       broken: '제약 조건 위반',
       restored: '제약 조건 회복',
       mistake: '실수',
+      detour: '불필요한 변경',
     },
     solved: '모든 조건 충족',
     modelAnswer: '모범 답안',

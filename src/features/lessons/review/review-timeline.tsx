@@ -23,7 +23,14 @@ const icons = {
   harm: TriangleAlert,
   solved: Flag,
 }
-const conditionKinds = { met: 'met', restored: 'met', lost: 'lost', broken: 'harm', mistake: 'harm' } as const
+const conditionKinds = {
+  met: 'met',
+  restored: 'met',
+  lost: 'lost',
+  broken: 'harm',
+  mistake: 'harm',
+  detour: 'harm',
+} as const
 
 type Row = { readonly kind: keyof typeof icons; readonly label?: string; readonly code?: string }
 type Props = { readonly page: LessonPage; readonly readyAtMs: number }
