@@ -218,3 +218,16 @@ roleRef:
   kind: Role
   name: ${4:pod-reader}
 $0
+---
+apiVersion: wheelhouse/v1
+kind: ImageDescription
+metadata:
+  name: ${1:my-images}
+images:
+  - name: ${2:example/api}
+    tags: ["${3:1.0}"]
+    ports: [${4:8080}]
+    responses:
+      /: ${5:hello}
+      /healthz: ok
+$0

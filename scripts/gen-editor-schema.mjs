@@ -1,11 +1,12 @@
 // Writes public/k8s/schema.json, which the editor completes, explains and checks manifests by: the kinds that this cluster
-// serves and no others. Types, enums and required fields come from scripts/api-facts.json (read off a real API server),
+// serves, and ImageDescription. Types, enums and required fields come from scripts/api-facts.json (read off a real API server),
 // descriptions from the packages @kubernetes/client-node (1.36) and cdk8s-plus-34. Does nothing when it is up to date.
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { descriptions, shortName as short } from './api-descriptions.mjs'
+import { imageDescriptionSchema } from './image-description-schema.mjs'
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)))
 const outFile = resolve(process.argv[2] ?? join(root, 'public/k8s/schema.json'))
@@ -83,6 +84,7 @@ const servedKinds = [
 const stamp = createHash('sha256')
   .update(readFileSync(fileURLToPath(import.meta.url)))
   .update(readFileSync(join(root, 'scripts/api-descriptions.mjs')))
+  .update(JSON.stringify(imageDescriptionSchema))
   .update(readFileSync(factsFile))
   .update(readFileSync(snippetsFile))
   .update(readFileSync(join(root, 'package-lock.json')))
@@ -120,8 +122,8 @@ function editorSchema() {
       required: [...new Set(['apiVersion', 'kind', ...(definition.required ?? [])])],
     }
   }
-  const versions = [...new Set(kinds.map((one) => one.apiVersion))]
-  const kindNames = [...kinds.map((one) => one.kind), 'List']
+  const versions = [...new Set(kinds.map((one) => one.apiVersion)), 'wheelhouse/v1']
+  const kindNames = [...kinds.map((one) => one.kind), 'List', 'ImageDescription']
   const customVersion = { type: 'string', pattern: '^(?!.*\\.k8s\\.io/)[a-z0-9-]+(\\.[a-z0-9-]+)+/v\\w+$' }
   const servedKind = { properties: { kind: { enum: kindNames } } }
   const fieldOf = (field) => definitions['core.v1.Pod'].properties[field].description
@@ -139,6 +141,7 @@ function editorSchema() {
     allOf: [
       { if: { properties: { apiVersion: customVersion }, required: ['apiVersion'] }, else: servedKind },
       ...kinds.map(({ name, kind }) => branch(kind, { $ref: `#/definitions/${name}` })),
+      branch('ImageDescription', imageDescriptionSchema),
       branch('List', { properties: { apiVersion: { const: 'v1' }, items: { type: 'array', items: { $ref: '#' } } } }),
     ],
     definitions,

@@ -5,6 +5,8 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { kinds } from '../workers/apis/kinds.ts'
+import { imageSettings } from '../workers/lib/image-description.ts'
+import { imageDescriptionSchema } from './image-description-schema.mjs'
 
 type Schema = {
   readonly properties: { readonly kind: { readonly anyOf: readonly { readonly enum?: readonly string[] }[] } }
@@ -24,15 +26,21 @@ beforeAll(() => {
 const kindNames = () => schema.properties.kind.anyOf[0]?.enum ?? []
 
 describe('the editor’s schema', () => {
-  it('knows exactly the kinds that the API server lets one create, and List', () => {
+  it('knows exactly the kinds that the API server lets one create, List and ImageDescription', () => {
     const created = kinds.filter(({ verbs }) => verbs.includes('create'))
-    expect([...kindNames()].sort()).toEqual([...new Set([...created.map(({ kind }) => kind), 'List'])].sort())
+    expect([...kindNames()].sort()).toEqual(
+      [...new Set([...created.map(({ kind }) => kind), 'List', 'ImageDescription'])].sort(),
+    )
   })
 
   it('explains the fields of a Pod and of a Deployment', () => {
     for (const type of ['PodSpec', 'Container', 'DeploymentSpec', 'Probe'])
       for (const [field, { description }] of Object.entries(schema.definitions[type]?.properties ?? {}))
         expect(description, `${type}.${field}`).toMatch(/\w{3}/)
+  })
+
+  it('completes every setting of an image', () => {
+    expect(Object.keys(imageDescriptionSchema.properties.images.items.properties)).toEqual(['name', ...imageSettings])
   })
 
   it('offers skeletons of kinds that there are', () => {

@@ -2,7 +2,7 @@
 import type { FileSystem } from '../os/fs/file-system.ts'
 import type { ImageFiles } from '../os/fs/image.ts'
 import type { Distribution } from '../os/packages/system-image.ts'
-import type { ContainerConfig, PodSandboxConfig } from '../protocols/cri.ts'
+import type { ContainerConfig, PodSandboxConfig, StandInWarning } from '../protocols/cri.ts'
 import type { Host, Program } from '../simulation/host.ts'
 
 /** The container around a running program. */
@@ -12,6 +12,8 @@ export type ContainerContext = {
   readonly imageLabels: Readonly<Record<string, string>>
   /** Set while a stand-in is the container's program. Its exec probes then pass, and `listen` gets the ports of new Services. */
   standIn: { readonly isReady: boolean; listen?(ports: readonly number[]): void } | undefined
+  /** Reports a stand-in's guess once, in the container's log and as a Warning Event of its pod. */
+  warn(reason: StandInWarning['reason'], message: string): void
   /** Whether the process comes from an exec, and not from the container's own command. */
   isExec(host: Host): boolean
   /** `docker.io/library/nginx:1.29`. */

@@ -2,14 +2,14 @@
 import { memoize } from '../apimachinery/memoize.ts'
 import { canonicalRepository } from '../lib/image-aliases.ts'
 import { binaries, binary } from '../os/fs/executable.ts'
+import type { FileSystem } from '../os/fs/file-system.ts'
 import { buildImage, type ImageFiles } from '../os/fs/image.ts'
 import type { Inode } from '../os/fs/inode.ts'
 import { absolutePath, basename } from '../os/fs/path.ts'
 import { type Distribution, debian, systemImage } from '../os/packages/system-image.ts'
 import { toolNames } from '../os/tools/catalog.ts'
 import type { StoredImage } from '../protocols/containerd.ts'
-import type { ContainerConfig } from '../protocols/cri.ts'
-import type { ImageBehaviour } from './behaviour.ts'
+import type { ContainerContext, ImageBehaviour } from './behaviour.ts'
 
 export type ImageContents = Pick<ImageBehaviour, 'commands' | 'memoryBytes' | 'idleCpuMillis' | 'requestCpuMs'> & {
   readonly root: Inode
@@ -17,9 +17,13 @@ export type ImageContents = Pick<ImageBehaviour, 'commands' | 'memoryBytes' | 'i
   readonly component?: string
   /** The program to assume for a command that is not among the known files. */
   assumeProgram(command: string): string | undefined
-  /** Files to assume for one container; `exists` looks in `root`. */
-  assumeFiles?(config: ContainerConfig, exists: (path: string) => boolean): ImageFiles
+  /** Files to assume for one container. Its volumes are on `node`, and `exists` looks in `root`. */
+  assumeFiles?(context: ContainerContext, node: FileSystem, exists: (path: string) => boolean): ImageFiles
+  /** Wraps the output of the container's first process. */
+  watchOutput?(context: ContainerContext, output: Output): Output
 }
+
+type Output = (stream: 'stdout' | 'stderr', text: string) => void
 
 const adminTools =
   'addgroup adduser chroot df groups id kill mount mountpoint nproc nsenter pidof su swapoff swapon sync umount whoami'
@@ -115,7 +119,8 @@ export function componentContents(image: StoredImage): ImageContents | undefined
   if (
     image.standIn ||
     image.base ||
-    !/^(registry\.k8s\.io|docker\.io\/rancher|ghcr\.io\/nginx|quay\.io\/jetstack|docker\.io\/library(?=\/traefik$))\//.test(
+    // Monitoring charts use forks of kube-webhook-certgen.
+    !/\/kube-webhook-certgen$|^(registry\.k8s\.io|docker\.io\/rancher|ghcr\.io\/nginx|quay\.io\/jetstack|docker\.io\/library(?=\/traefik$))\//.test(
       canonicalRepository(image.repository),
     )
   )

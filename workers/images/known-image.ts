@@ -12,11 +12,15 @@ export type KnownImage = {
   readonly workingDir?: string
   readonly env?: readonly string[]
   readonly ports?: readonly string[]
+  /** Its `VOLUME` directories. */
+  readonly volumes?: readonly string[]
   /** Whom the image runs as, if not root: a number or a name, as its configuration has it. */
   readonly user?: string
   readonly labels?: Readonly<Record<string, string>>
   /** Tags that are no version numbers; `latest` goes without saying. */
   readonly tags?: readonly string[]
+  /** If set, no other tag exists. */
+  readonly onlyTags?: readonly string[]
   /** First and last version that exist, as dotted numbers; a leading `v` is allowed. Absent: any version. */
   readonly versions?: readonly [string, string]
   /** The newest release of each line, the latest first. A tag stands for the first that it is a prefix of. */

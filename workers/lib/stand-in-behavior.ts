@@ -1,10 +1,16 @@
 // The behavior that a user defines for a stand-in, in a pod's annotations or in the labels of a registered image.
 import { integerValue, milliValue, parseQuantity } from '../apimachinery/quantity.ts'
+import { parseCallTarget } from './call-target.ts'
 import { parseDuration } from './flags/pflag.ts'
 
 export const behaviorPrefix = 'stand-in.wheelhouse/'
 
-export type StandInResponse = { readonly status: number; readonly body?: string }
+type StandInResponse = {
+  readonly status: number
+  readonly body?: string
+  /** URLs that must respond first. They may refer to variables. */
+  readonly calls?: readonly string[]
+}
 
 export type StandInBehavior = {
   readonly startDelayMs?: number
@@ -16,6 +22,12 @@ export type StandInBehavior = {
   readonly cpuMillis?: number
   readonly exitCode?: number
   readonly exitAfterMs?: number
+  /** What it does on SIGTERM. A number is for how many ms it keeps accepting connections. */
+  readonly shutdown?: 'immediate' | 'graceful' | 'ignore' | number
+  readonly logs?: readonly string[]
+  readonly requiredEnv?: readonly string[]
+  /** Read by the registry. */
+  readonly tags?: readonly string[]
 }
 
 type Setting = readonly [expected: string, read: (text: string) => StandInBehavior | undefined]
@@ -54,27 +66,71 @@ const settings: Readonly<Record<string, Setting>> = {
     },
   ],
   responses: ['JSON such as {"/": "hello", "/healthz": 503}', readResponses],
+  shutdown: [
+    'immediate, graceful, ignore or a duration such as 5s',
+    (text) => {
+      if (text === 'immediate' || text === 'graceful' || text === 'ignore') return { shutdown: text }
+      const delayMs = parseDuration(text) ?? -1
+      return delayMs >= 0 ? { shutdown: delayMs } : undefined
+    },
+  ],
+  logs: list('logs', 'a list of lines such as ["starting", "ready"]', /^/),
+  'required-env': [
+    'names of environment variables',
+    (text) => {
+      const requiredEnv = text.trim() === '' ? [] : text.split(',').map((name) => name.trim())
+      return requiredEnv.every((name) => /^[A-Za-z_][\w.-]*$/.test(name)) ? { requiredEnv } : undefined
+    },
+  ],
+  tags: list('tags', 'a list of quoted tags such as ["1.0", "latest"]', /^\w[\w.-]{0,127}$/),
 }
 
-function readResponses(text: string): StandInBehavior | undefined {
-  let given: unknown
+function list(field: 'logs' | 'tags', expected: string, item: RegExp): Setting {
+  return [
+    expected,
+    (text) => {
+      const given = parseJson(text)
+      return isTextList(given) && given.every((one) => item.test(one)) ? { [field]: given } : undefined
+    },
+  ]
+}
+
+function isTextList(value: unknown): value is string[] {
+  return Array.isArray(value) && value.every((one) => typeof one === 'string')
+}
+
+function parseJson(text: string): unknown {
   try {
-    given = JSON.parse(text)
+    return JSON.parse(text)
   } catch {
     return undefined
   }
+}
+
+/** One that refers to a variable can be checked only in its container. */
+function isCall(url: string): boolean {
+  return /\$\(\w+\)/.test(url) || parseCallTarget(url) !== undefined
+}
+
+function readResponses(text: string): StandInBehavior | undefined {
+  const given = parseJson(text)
   if (typeof given !== 'object' || given === null) return undefined
   const responses: Record<string, StandInResponse> = {}
   for (const [path, value] of Object.entries(given)) {
     const {
       status = 200,
       body,
+      calls,
       ...others
     } = typeof value === 'number' ? { status: value } : typeof value === 'string' ? { body: value } : (value ?? {})
     const isValid =
-      isWhole(status, 200, 599) && (body === undefined || typeof body === 'string') && Object.keys(others).length === 0
+      isWhole(status, 200, 599) &&
+      (body === undefined || typeof body === 'string') &&
+      (calls === undefined || (isTextList(calls) && calls.every(isCall))) &&
+      typeof value !== 'boolean' &&
+      Object.keys(others).length === 0
     if (!isValid || !/^(\/|\*$)/.test(path)) return undefined
-    responses[path] = { status, ...(body !== undefined && { body }) }
+    responses[path] = { status, ...(body !== undefined && { body }), ...(calls && { calls }) }
   }
   return { responses }
 }

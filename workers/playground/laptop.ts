@@ -13,6 +13,7 @@ import type { CompletionSource } from '../os/shell/completion.ts'
 import { applyText } from './apply-text.ts'
 import { changeMachine } from './change-machine.ts'
 import { storeDownload } from './downloads/store-download.ts'
+import { expireDescribedImages } from './expire-images.ts'
 import { inject } from './inject.ts'
 import type { Outcome } from './outcome.ts'
 import { OutsideClient, type OutsideHandlers } from './outside-client.ts'
@@ -34,6 +35,7 @@ export class Laptop {
   readonly #cluster: Cluster
   readonly #terminals = new Map<TerminalId, Terminal>()
   readonly #createTerminal: (id: TerminalId) => Terminal
+  #stopExpiringImages: (() => void) | undefined
 
   /** Installs what it runs and switches its terminal on. */
   constructor(
@@ -79,6 +81,9 @@ export class Laptop {
 
   /** Does what was asked for, now or again in a replay. */
   perform(input: Input, handlers?: OutsideHandlers): Outcome<unknown> {
+    // A machine forgets its watchers when it loses power, so this one is renewed.
+    this.#stopExpiringImages?.()
+    this.#stopExpiringImages = expireDescribedImages(this.#cluster)
     switch (input.type) {
       case 'apply':
         return applyText(this.#cluster, input)

@@ -1,8 +1,7 @@
 // Publishes an image that the user defined in the simulated registry.
-import { parseImageReference } from '../apimachinery/image-reference.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { RecordedInput } from '../contract/recording.ts'
-import { registeredImagePath } from '../protocols/registry.ts'
+import { registeredPathOf } from '../protocols/registry.ts'
 import type { Outcome } from './outcome.ts'
 
 export function registerImage(
@@ -10,10 +9,9 @@ export function registerImage(
   { name, labels }: Omit<Extract<RecordedInput, { type: 'image' }>, 'atMs'>,
 ): Outcome<void> {
   const registry = simulation.machine('registry')
-  const reference = parseImageReference(name)
-  if (!registry || !reference)
+  const path = registeredPathOf(name)
+  if (!registry || !path)
     throw new Error(`cannot register "${name}": ${registry ? 'invalid image name' : 'there is no registry'}`)
-  const path = registeredImagePath(reference.repository, /:[^/]+$/.test(name) ? reference.tag : '')
   simulation.input('exec', `registerImage ${name}`, () => registry.disk.install(path, JSON.stringify(labels)))
   return { result: Promise.resolve() }
 }

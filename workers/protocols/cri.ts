@@ -64,6 +64,9 @@ export type ContainerConfig = {
     readonly ports: readonly number[]
     readonly probeCommands: readonly (readonly string[])[]
     readonly mustComplete: boolean
+    /** Its pod is not restarted when it succeeds. */
+    readonly mayComplete?: boolean
+    readonly isOnlyContainer?: boolean
   }
   /** 0: no limit. */
   readonly memoryLimitBytes: number
@@ -99,6 +102,12 @@ export type ContainerConfig = {
   /** The image's /etc/group adds no supplementary groups. */
   readonly hasStrictGroups?: true
 }
+
+/** Beyond the CRI: a guess of a stand-in that could hide a mistake. */
+export type StandInWarning = { readonly reason: `StandIn${string}`; readonly message: string }
+
+/** Has a log of warnings for each container, by its ID. The runtime appends, and the kubelet turns them into Events. */
+export const standInWarningsDirectory = '/var/lib/containerd/stand-in-warnings/'
 
 export type ContainerState = 'CONTAINER_CREATED' | 'CONTAINER_RUNNING' | 'CONTAINER_EXITED' | 'CONTAINER_UNKNOWN'
 export type SandboxState = 'SANDBOX_READY' | 'SANDBOX_NOTREADY'

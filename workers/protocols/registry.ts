@@ -1,4 +1,5 @@
 // Images that a user registered. Each is a file of image labels on the registry's machine, so that checkpoints keep it.
+import { parseImageReference } from '../apimachinery/image-reference.ts'
 
 /** Makes an image run as a stand-in, even if its repository has a model. */
 export const registeredLabel = 'wheelhouse/registered'
@@ -6,6 +7,23 @@ export const registeredLabel = 'wheelhouse/registered'
 /** An empty tag stands for all tags. */
 export function registeredImagePath(repository: string, tag: string): string {
   return `/var/lib/registry/${repository}:${tag}`
+}
+
+/** For a name such as `shop/api` or `shop/api:2.0`. Undefined if it is invalid. */
+export function registeredPathOf(name: string): string | undefined {
+  const reference = parseImageReference(name)
+  return reference && registeredImagePath(reference.repository, /:[^/]+$/.test(name) ? reference.tag : '')
+}
+
+/** The URL path at which the registry accepts the images of an ImageDescription. */
+export const descriptionsPath = '/image-descriptions'
+
+/** A file on the registry's machine with the name of the image whose description changed last. */
+export const describedPath = '/var/lib/registry/described'
+
+/** A file on a node that makes its kubelet pull the image again. */
+export function outdatedImagePath(id: string): string {
+  return `/var/lib/kubelet/image_manager/outdated/${id}`
 }
 
 /** The version of an image's program, which follows the tag that it was pulled by. */

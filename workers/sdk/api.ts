@@ -184,8 +184,27 @@ export type ImageDefinition = {
   readonly startDelay?: Duration
   /** The only ports that it listens on. */
   readonly ports?: readonly number[]
-  /** A body, a status or both, by path. `*` is any other path, and `$(HOSTNAME)` in a body is the pod's host name. */
-  readonly responses?: Readonly<Record<string, string | number | { readonly status?: number; readonly body?: string }>>
+  /**
+   * A body, a status or both, by path. `*` is any other path. `calls` are URLs that must respond first, or else the status is
+   * 502. `$(NAME)` in a body or a URL is an environment variable, such as `HOSTNAME`.
+   */
+  readonly responses?: Readonly<
+    Record<
+      string,
+      string | number | { readonly status?: number; readonly body?: string; readonly calls?: readonly string[] }
+    >
+  >
+  /**
+   * What it does on SIGTERM: exit at once (`immediate`, the default), finish its requests (`graceful`), serve for a duration
+   * and then finish them, or `ignore` it.
+   */
+  readonly shutdown?: Duration
+  /** Lines that it logs when it starts. */
+  readonly logs?: readonly string[]
+  /** It exits with 1 if one of these variables is unset or empty. */
+  readonly requiredEnv?: readonly string[]
+  /** The only tags that exist, for a name without a tag. */
+  readonly tags?: readonly string[]
   /** What it uses, as quantities: `300Mi` and `250m`. */
   readonly memory?: string
   readonly cpu?: string

@@ -36,6 +36,7 @@ function describe(image: KnownImage, tag: string): RegistryImage {
       ...(image.workingDir && { WorkingDir: image.workingDir }),
       ...(labels && { Labels: labels }),
       ...(user ? { User: user } : {}),
+      ...(image.volumes && { Volumes: Object.fromEntries(image.volumes.map((path) => [path, {}])) }),
       ...(ports ? { ExposedPorts: Object.fromEntries(ports.map((port) => [port, {}])) } : {}),
     },
     layers: splitIntoLayers(Math.round(megabytes * 1e6), image.layers, random),

@@ -4,7 +4,7 @@
 import type { KnownImage } from '../../images/known-image.ts'
 import { canonicalRepository } from '../../lib/image-aliases.ts'
 import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
-import { registeredImagePath, registeredOnlyHeader } from '../../protocols/registry.ts'
+import { descriptionsPath, registeredImagePath, registeredOnlyHeader } from '../../protocols/registry.ts'
 import type { Program, ServerExchange } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
 import { describeTag, type RegistryImage } from './catalogue.ts'
@@ -33,15 +33,20 @@ export const registry: Program = async (host) => {
   const userImages = new Late(host, () => import('./user-images.ts'))
   host.network.listen<Http>('http', 443, (exchange) => {
     const { request } = exchange
+    if (request.path.startsWith(descriptionsPath))
+      return host.spawn(async () => {
+        const outcome = await (await host.load(() => import('./descriptions.ts'))).storeDescriptions(host, request)
+        exchange.respond(plain(outcome ? 200 : 400, {}, outcome ?? 'bad request').response)
+      })
     const { host: name = '', authorization } = request.headers
     const domain = hubHosts.includes(name) ? 'docker.io' : name
     const asked = readRequest(request, domain)
-    const labels =
-      asked &&
-      [asked.reference, ''].map((tag) => host.disk.readText(registeredImagePath(asked.repository, tag))).find(Boolean)
-    if (labels && !authorization)
+    const labelsOf = (tag: string) => asked && host.disk.readText(registeredImagePath(asked.repository, tag))
+    const ofTag = asked && labelsOf(asked.reference)
+    const labels = ofTag ?? labelsOf('')
+    if (asked && labels && !authorization)
       return publicImages.use(({ registeredImage }) =>
-        send(exchange, answer(shelf, asked, registeredImage(asked.repository, labels))),
+        send(exchange, answer(shelf, asked, registeredImage(asked.repository, labels, ofTag && asked.reference))),
       )
     const root = `/var/lib/user-images/${domain.replaceAll('/', '')}`
     if (asked && !authorization && !request.headers[registeredOnlyHeader] && !host.fs.access(root))

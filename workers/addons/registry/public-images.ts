@@ -4,6 +4,7 @@
 import type { KnownImage } from '../../images/known-image.ts'
 import { knownImages } from '../../images/known-images.ts'
 import { networkImages } from '../../lib/network-images.ts'
+import { readBehavior } from '../../lib/stand-in-behavior.ts'
 import { registeredLabel } from '../../protocols/registry.ts'
 import { Random } from '../../simulation/random.ts'
 import { addOnImages } from './add-on-images.ts'
@@ -34,6 +35,8 @@ const wellKnown = [...knownImages, ...addOnImages, ...clusterImages]
 export function findPublicImage(repository: string): KnownImage | undefined {
   const known = byRepository.get(repository)
   if (known) return known
+  if (repository.endsWith('/kube-webhook-certgen') && !wellKnown.some((name) => differsByTypo(name, repository)))
+    return { ...unknownImage(repository), entrypoint: ['/kube-webhook-certgen'], user: '65532' }
   const official = /^docker\.io\/library\/(.+)$/.exec(repository)?.[1]
   if (
     official === undefined
@@ -44,12 +47,16 @@ export function findPublicImage(repository: string): KnownImage | undefined {
   return unknownImage(repository)
 }
 
-/** `labels` is the JSON that defines its stand-in. */
-export function registeredImage(repository: string, labels: string): KnownImage {
+/** `json` has the labels that define its stand-in. `tag` is set if they are for that tag alone. */
+export function registeredImage(repository: string, json: string, tag: string | undefined): KnownImage {
+  const labels = JSON.parse(json) as Record<string, string>
+  const behavior = readBehavior(labels)
+  const onlyTags = tag ? [tag] : typeof behavior === 'string' ? undefined : behavior.tags
   return {
     ...unknownImage(repository),
     entrypoint: ['/app'],
-    labels: { ...JSON.parse(labels), [registeredLabel]: 'true' },
+    labels: { ...labels, [registeredLabel]: 'true' },
+    ...(onlyTags && { onlyTags }),
   }
 }
 

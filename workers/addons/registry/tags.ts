@@ -11,7 +11,8 @@ const qualifier =
 const minorHeadroom = 8
 
 export function hasTag(image: KnownImage, tag: string): boolean {
-  const { tags = [], versions, variants } = image
+  const { tags = [], versions, variants, onlyTags } = image
+  if (onlyTags) return tag.startsWith('sha256:') || onlyTags.includes(tag)
   if (tag.startsWith('sha256:') || tag === 'latest' || tags.includes(tag) || variants?.includes(tag)) return true
   if (!versions && !variants) return !impossible.test(tag)
   const [base = '', ...rest] = tag.split('-')

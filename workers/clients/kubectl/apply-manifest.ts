@@ -6,6 +6,7 @@ import { normalizeLines } from '../../apimachinery/yaml-lines.ts'
 import { ApiError } from '../../client-go/rest-client.ts'
 import type { DocumentResult } from '../../contract/documents.ts'
 import { Flags } from '../../lib/flags/pflag.ts'
+import { isImageDescription } from '../../lib/is-image-description.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { applyObject } from './apply/apply-object.ts'
 import type { ApplyOptions } from './apply/apply-options.ts'
@@ -34,7 +35,13 @@ export function applyManifest({ text, file, dryRun, done }: ApplyRequest): Progr
     const { documents, errors } = readManifests(text)
     const results = errors.map((error) => unreadable(error, file))
     const applier = new Applier(host, file, dryRun)
-    for (const document of documents) results.push(await applier.apply(document))
+    // Descriptions come first, so that no pod of the same file starts without them.
+    for (const document of documents.filter(({ value }) => isImageDescription(value))) {
+      const { sendDescription } = await host.load(() => import('./resource/image-descriptions.ts'))
+      results.push(await sendDescription(host, document, { source: file, method: 'PUT', dryRun }))
+    }
+    for (const document of documents.filter(({ value }) => !isImageDescription(value)))
+      results.push(await applier.apply(document))
     results.sort((a, b) => a.document - b.document)
     for (const result of results) (hasFailed(result) ? host.stdio.stderr : host.stdio.stdout)(`${result.message}\n`)
     done(results.some(hasFailed) ? withMistakes(results, text) : results)

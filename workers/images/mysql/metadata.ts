@@ -3,6 +3,7 @@ import type { KnownImage } from '../known-image.ts'
 export const metadata: readonly KnownImage[] = [
   {
     repository: 'docker.io/library/mysql',
+    volumes: ['/var/lib/mysql'],
     releases: '9.5.0 8.4.7 8.0.44 5.7.44 5.6.51'.split(' '),
     aliases: { lts: '8.4' },
     versionVariable: 'MYSQL_VERSION',

@@ -3,6 +3,7 @@ import { debianVariants, type KnownImage } from '../known-image.ts'
 export const metadata: readonly KnownImage[] = [
   {
     repository: 'docker.io/library/postgres',
+    volumes: ['/var/lib/postgresql/data'],
     releases: '18.1 17.7 16.11 15.15 14.20 13.23 12.22 9.6.24'.split(' '),
     versionVariable: 'PG_VERSION',
     megabytes: 156.3,

@@ -3,6 +3,7 @@ import { debianVariants, type KnownImage } from '../known-image.ts'
 export const metadata: readonly KnownImage[] = [
   {
     repository: 'docker.io/library/redis',
+    volumes: ['/data'],
     releases: '8.4.0 8.2.3 7.4.7 7.2.12 7.0.15 6.2.21 5.0.14'.split(' '),
     versionVariable: 'REDIS_VERSION',
     megabytes: 52.4,

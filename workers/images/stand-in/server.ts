@@ -1,22 +1,31 @@
-// The program of an image that has no model. It does what its pod expects: it serves, passes probes or completes.
+// The program of an image that has no model. It does what its description says, and otherwise what its pod expects: it serves,
+// passes probes or completes. A guess that could hide a mistake is reported through `context.warn`.
 import { readBehavior, type StandInBehavior } from '../../lib/stand-in-behavior.ts'
-import type { HttpRequest, HttpResponse } from '../../protocols/http.ts'
-import { buildStepLabel } from '../../protocols/registry.ts'
+import { basename } from '../../os/fs/path.ts'
+import { buildStepLabel, registeredLabel } from '../../protocols/registry.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Behaviour, ContainerContext } from '../behaviour.ts'
-import { healthResponse, listenHttp, listenUdp, stopOnTerminate, textResponse } from '../serve.ts'
+import { Listeners } from './listeners.ts'
+import { expandVariables } from './responses.ts'
+
+/** What a checkpoint keeps. The times are virtual. */
+type Progress = { readonly readyAtMs: number; readonly isReady: boolean }
 
 const idleMemoryBytes = 24 * 2 ** 20
 const completionMs = 2000
 /** Names that are unlikely to be an application's own subcommand. */
 const everydayCommand =
   /^((\/usr)?\/bin\/)?(bash|cat|curl|date|dig|echo|env|hostname|id|ls|nc|nslookup|printenv|sh|sleep|tail|wget)$/
+/** Programs that do one thing against a server and end. */
+const clientCommand =
+  /^(psql|pg_(isready|dump|dumpall|restore)|pgbench|(mysql|mariadb)(-?(admin|dump))?|mongo(sh|dump|restore|import|export)?|(redis|valkey)-(cli|benchmark)|cqlsh|clickhouse-client|sqlcmd|etcdctl|rabbitmq(ctl|admin|-diagnostics)|kafka-(topics|console-\w+|configs|consumer-groups)(\.sh)?|zkCli\.sh|grpcurl|ldapsearch)$/
 
 /** `subject` says what is not run; default: the image. */
 export function standIn(subject?: string): Behaviour {
   return (argv, context) => async (host) => {
+    const { config } = context
     const notice = `${subject ?? context.image} is not simulated.`
-    if (context.config.labels[buildStepLabel]) {
+    if (config.labels[buildStepLabel]) {
       host.stdio.stderr(
         `${argv[0]} is not supported in this simulation: a build cannot run compilers, interpreters or other programs without a model\n`,
       )
@@ -29,43 +38,19 @@ export function standIn(subject?: string): Behaviour {
       host.stdio.stderr(`${behavior}\n`)
       return 2
     }
-    const { config } = context
     // `kubectl run -it` with a toolbox image.
     if (config.tty && config.stdin && config.command.length + config.args.length === 0) {
       host.stdio.stdout(`${notice} This is a stand-in with a shell.\n`)
       return host.processes.replace(['sh'])
     }
     // Many images have no entrypoint, so their arguments are a command line.
-    if (subject === undefined && config.command.length === 0 && everydayCommand.test(argv[1] ?? ''))
-      return host.processes.replace([(argv[1] ?? '').replace(/.*\//, ''), ...argv.slice(2)])
-    const { startDelayMs = 0, exitCode, exitAfterMs, cpuMillis, memoryBytes } = behavior
-    const mustComplete = config.expectations?.mustComplete || exitCode !== undefined
-    const lifetimeMs = exitAfterMs ?? (mustComplete ? completionMs : undefined)
-    const plan =
-      lifetimeMs === undefined
-        ? 'passes its probes and responds to HTTP'
-        : `exits with code ${exitCode ?? 0} after ${lifetimeMs / 1000}s`
-    host.stdio.stdout(`${notice} A stand-in runs in its place, which ${plan}.\n`)
-    stopOnTerminate(host)
-    context.standIn = { isReady: false }
-    if (startDelayMs > 0) await host.clock.sleep(startDelayMs)
-    context.chargeMemory(memoryBytes ?? Math.min(idleMemoryBytes, config.memoryLimitBytes / 2 || idleMemoryBytes))
-    if (cpuMillis !== undefined) context.chargeCpu(cpuMillis)
-    const listen = (ports: readonly number[]): void => {
-      for (const port of ports)
-        if (listenHttp(host, port, (request) => respond(host, behavior, request), { tls: 'optional' }))
-          host.stdio.stdout(`Listening on port ${port}\n`)
-    }
-    const fromEnvironment = config.envs.flatMap(({ key, value }) =>
-      key === 'PORT' && /^[1-9]\d{0,3}$/.test(value) ? [Number(value)] : [],
-    )
-    listen(behavior.ports ?? [...context.ports, ...(context.config.expectations?.ports ?? []), ...fromEnvironment])
-    for (const { containerPort, protocol } of behavior.ports ? [] : config.ports)
-      if (protocol === 'UDP') listenUdp(host, containerPort, () => '')
-    context.standIn = { isReady: true, ...(!behavior.ports && { listen }) }
-    await (lifetimeMs === undefined ? host.signal().wait() : host.clock.sleep(lifetimeMs))
-    context.standIn = undefined
-    return exitCode ?? 0
+    const hasCommandInArgs = subject === undefined && config.command.length === 0
+    if (hasCommandInArgs && everydayCommand.test(argv[1] ?? ''))
+      return host.processes.replace([basename(argv[1] ?? ''), ...argv.slice(2)])
+    const client = argv.slice(0, hasCommandInArgs ? 2 : 1).find((word) => clientCommand.test(basename(word)))
+    if (client && behavior.exitCode === undefined && behavior.exitAfterMs === undefined)
+      return runClient(host, context, basename(client))
+    return runServer(host, context, behavior, notice)
   }
 }
 
@@ -75,37 +60,72 @@ function behaviorOf({ imageLabels, sandbox, config }: ContainerContext): StandIn
   return typeof ofImage === 'string' ? ofImage : typeof ofPod === 'string' ? ofPod : { ...ofImage, ...ofPod }
 }
 
-function respond({ hostname }: Host, { responses = {} }: StandInBehavior, request: HttpRequest): HttpResponse {
-  const defined = responses[request.path.replace(/\?.*/, '')] ?? responses['*']
-  if (request.headers['content-type'] === 'application/grpc') return healthResponse((defined?.status ?? 200) < 400)
-  if (defined) return textResponse(defined.body?.replaceAll('$(HOSTNAME)', hostname) ?? `${hostname}\n`, defined.status)
-  return webhookResponse(request) ?? textResponse(`${hostname}\n`)
+/** A client that a person runs fails. One that a Job, an init container or a script depends on succeeds, with a warning. */
+async function runClient(host: Host, context: ContainerContext, name: string): Promise<number> {
+  const { expectations, command, args, stdin } = context.config
+  const isInScript = ![command[0], args[0]].some((word) => basename(word ?? '') === name)
+  if (!expectations?.mustComplete && (stdin || !isInScript)) {
+    host.stdio.stderr(`${name} is not supported in this simulation: ${context.image} runs as a stand-in\n`)
+    return 1
+  }
+  context.warn(
+    'StandInSkippedCommand',
+    `${name} did not run or connect to anything. The stand-in reports success for it.`,
+  )
+  await host.clock.sleep(completionMs)
+  return 0
 }
 
-type Review = {
-  readonly apiVersion?: string
-  readonly kind?: string
-  readonly request?: {
-    readonly uid?: string
-    readonly desiredAPIVersion?: string
-    readonly objects?: readonly object[]
-  }
+async function runServer(
+  host: Host,
+  context: ContainerContext,
+  behavior: StandInBehavior,
+  notice: string,
+): Promise<number> {
+  const { clock, stdio } = host
+  const { config } = context
+  const { startDelayMs = 0, exitCode, exitAfterMs, cpuMillis, memoryBytes } = behavior
+  const mustComplete = config.expectations?.mustComplete || exitCode !== undefined
+  const lifetimeMs = exitAfterMs ?? (mustComplete ? completionMs : undefined)
+  const plan =
+    lifetimeMs !== undefined
+      ? `exits with code ${exitCode ?? 0} after ${lifetimeMs / 1000}s`
+      : context.imageLabels[registeredLabel]
+        ? 'follows its description'
+        : 'passes its probes and responds to HTTP'
+  stdio.stdout(`${notice} A stand-in runs in its place, which ${plan}.\n`)
+  const missing = behavior.requiredEnv?.filter((name) => !host.env[name]) ?? []
+  for (const name of missing) stdio.stderr(`error: the environment variable ${name} is required\n`)
+  if (missing.length > 0) return 1
+  for (const line of behavior.logs ?? []) stdio.stdout(`${expandVariables(host, line)}\n`)
+
+  let progress: Progress = { readyAtMs: clock.nowMs() + startDelayMs, isReady: false }
+  progress = host.resume('stand-in', () => progress) ?? progress
+  const listeners = new Listeners(host, context, behavior)
+  handleShutdown(host, behavior, listeners)
+  context.standIn = { isReady: false }
+  if (!progress.isReady && progress.readyAtMs > clock.nowMs()) await clock.sleep(progress.readyAtMs - clock.nowMs())
+  progress = { ...progress, isReady: true }
+  context.chargeMemory(memoryBytes ?? Math.min(idleMemoryBytes, config.memoryLimitBytes / 2 || idleMemoryBytes))
+  if (cpuMillis !== undefined) context.chargeCpu(cpuMillis)
+  listeners.open(lifetimeMs === undefined)
+  context.standIn = { isReady: true, ...(!behavior.ports && { listen: (ports) => listeners.expect(ports) }) }
+  if (listeners.isGuessing && config.expectations?.mayComplete && !context.imageLabels[registeredLabel])
+    context.warn(
+      'StandInKeepsRunning',
+      'The pod is not restarted when it ends, so its command may be meant to end. The stand-in runs until it is stopped.',
+    )
+  if (lifetimeMs === undefined) await host.signal().wait()
+  else await clock.sleep(Math.max(0, progress.readyAtMs + lifetimeMs - clock.nowMs()))
+  context.standIn = undefined
+  return exitCode ?? 0
 }
 
-/** As a webhook it allows everything, and converts an object by changing its apiVersion. */
-function webhookResponse({ body }: HttpRequest): HttpResponse | undefined {
-  if (!/"(Admission|Conversion)Review"/.test(body)) return undefined
-  try {
-    const { apiVersion, kind, request: { uid, desiredAPIVersion, objects = [] } = {} } = JSON.parse(body) as Review
-    const convertedObjects = objects.map((object) => ({ ...object, apiVersion: desiredAPIVersion }))
-    const response =
-      kind === 'AdmissionReview' ? { uid, allowed: true } : { uid, result: { status: 'Success' }, convertedObjects }
-    return {
-      status: 200,
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify({ apiVersion, kind, response }),
-    }
-  } catch {
-    return undefined
-  }
+function handleShutdown(host: Host, { shutdown = 'immediate' }: StandInBehavior, listeners: Listeners): void {
+  const drain = (): void => listeners.drain(() => host.exit(0))
+  host.onTerminate(() => {
+    if (shutdown === 'immediate') host.exit(0)
+    else if (shutdown === 'graceful') drain()
+    else if (shutdown !== 'ignore') host.clock.after(shutdown, drain)
+  })
 }

@@ -3,6 +3,7 @@
 import { parseImageReference } from '../../apimachinery/image-reference.ts'
 import type { Container, Pod } from '../../apis/core/types.ts'
 import type { Image, PodSandboxConfig } from '../../protocols/cri.ts'
+import { outdatedImagePath } from '../../protocols/registry.ts'
 import type { Host, Signal } from '../../simulation/host.ts'
 import { type CriClient, CriError } from './cri-client.ts'
 import { ItemBackOff } from './item-back-off.ts'
@@ -59,7 +60,9 @@ export class ImageManager {
     if (policy !== 'Always') {
       const present = await this.#find(image)
       if (typeof present === 'string') return this.#inspectFailed(pod, container, image, present)
-      if (present && (this.#pulledWith(present)?.some((one) => credentials.includes(one)) ?? true)) {
+      // Unlike Kubernetes: a copy from before the image's description changed is pulled again.
+      const isOutdated = present && policy !== 'Never' && this.#host.disk.has(outdatedImagePath(present.id))
+      if (present && !isOutdated && (this.#pulledWith(present)?.some((one) => credentials.includes(one)) ?? true)) {
         this.#events.normal(
           pod,
           container.name,
@@ -124,6 +127,7 @@ export class ImageManager {
     const found = await this.#find(image)
     const { sizeBytes: size = 0, standIn } = typeof found === 'object' ? found : {}
     if (typeof found === 'object') {
+      disk.remove(outdatedImagePath(found.id))
       if (credentials.length === 0) disk.remove(pullRecords + found.id)
       else disk.write(pullRecords + found.id, [...new Set([...(this.#pulledWith(found) ?? []), ...credentials])])
     }

@@ -110,8 +110,11 @@ async function runCommandString(shell: Shell, text: string): Promise<number> {
 async function runScript(shell: Shell, name: string): Promise<number> {
   const { fs, dialect } = shell
   if (name === '/dev/stdin') return runInput(shell)
+  // Only bash also searches PATH.
   const path =
-    fs.access(name) || name.includes('/') ? name : (findInPath(fs, name, shell.variables.text('PATH')) ?? name)
+    fs.access(name) || name.includes('/') || !shell.isBash
+      ? name
+      : (findInPath(fs, name, shell.variables.text('PATH')) ?? name)
   const text = attempt(() => fs.readFile(path))
   if (text instanceof ErrnoError) {
     const problems = {

@@ -85,13 +85,18 @@ export const apply: Command = {
         )
       : undefined
     const allowlist = prunes ? await pruneResourcesOf(context.client(), context.flags.all('prune-allowlist')) : []
-    const { infos, errors: problems } = await infosFromFiles(context, files, true).catch(explainUnreachable(context))
+    const {
+      infos,
+      errors: problems,
+      hasDescriptions,
+    } = await infosFromFiles(context, files, true).catch(explainUnreachable(context))
     const errors: unknown[] = [...problems]
     const selector = context.flags.string('selector')
     const chosen = infos
       .filter(({ object }) => selector === '' || matchesLabels(selector, object))
       .map((info) => ({ ...info, object: recorded(context, info.object) }))
-    if (chosen.length === 0 && errors.length === 0) fail('no objects passed to apply')
+    // With nothing to keep, pruning would delete everything.
+    if (chosen.length === 0 && errors.length === 0 && (prunes || !hasDescriptions)) fail('no objects passed to apply')
     const uids = new Set<string>()
     for (const info of (await applySet?.add(chosen)) ?? chosen)
       await gather(errors, async () => {

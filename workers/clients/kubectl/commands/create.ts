@@ -127,6 +127,7 @@ async function createFromFiles(context: Context, files: readonly string[]): Prom
         throw withSource('creating', info.source, error)
       }
     })
-  if (infos.length === 0 && errors.length === 0) throw new CommandError('error: no objects passed to create')
+  if (infos.length === 0 && errors.length === 0 && !loaded.hasDescriptions)
+    throw new CommandError('error: no objects passed to create')
   throwAll(errors)
 }

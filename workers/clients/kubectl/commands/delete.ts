@@ -50,7 +50,7 @@ export const deleteCommand: Command = {
   async run(context) {
     if (context.flags.string('raw') !== '') return sendRaw(context, 'DELETE')
     const options = deleteOptions(context)
-    const { targets, errors, ignoreMissing } = await targetsOf(context)
+    const { targets, errors, ignoreMissing, hasDescriptions } = await targetsOf(context)
     if (options.force)
       context.err(
         'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.\n',
@@ -70,7 +70,7 @@ export const deleteCommand: Command = {
         context.out(doneLine(context, info, options))
         deleted.push({ info, uid })
       })
-    if (targets.length === 0 && errors.length === 0) context.out('No resources found\n')
+    if (targets.length === 0 && errors.length === 0 && !hasDescriptions) context.out('No resources found\n')
     if (options.wait)
       for (const { info, uid } of deleted)
         await gather(errors, async () => {
@@ -116,7 +116,12 @@ export function deleteOptions(context: Context): DeleteOptions {
   }
 }
 
-type Targets = { readonly targets: readonly Info[]; readonly errors: unknown[]; readonly ignoreMissing: boolean }
+type Targets = {
+  readonly hasDescriptions?: boolean
+  readonly targets: readonly Info[]
+  readonly errors: unknown[]
+  readonly ignoreMissing: boolean
+}
 
 /** What is to be deleted. Names are taken as they are; selectors are looked up. */
 async function targetsOf(context: Context): Promise<Targets> {
@@ -127,8 +132,8 @@ async function targetsOf(context: Context): Promise<Targets> {
   const client = context.client()
   if (files.length > 0) {
     await refuseArgsWithFiles(context)
-    const { infos, errors } = await infosFromFiles(context, files)
-    return { targets: infos, errors, ignoreMissing: flags.bool('ignore-not-found') }
+    const { infos, errors, hasDescriptions } = await infosFromFiles(context, files)
+    return { targets: infos, errors, hasDescriptions, ignoreMissing: flags.bool('ignore-not-found') }
   }
   if (args.length === 0 && (all || selector !== '' || fieldSelector !== ''))
     fail('at least one resource must be specified to use a selector')

@@ -13,6 +13,7 @@ import {
 import { parseApiVersion } from '../../../apimachinery/object.ts'
 import { namespaces } from '../../../apis/resources.ts'
 import { isApiError } from '../../../client-go/rest-client.ts'
+import { isImageDescription } from '../../../lib/is-image-description.ts'
 import type { Client } from '../client.ts'
 import type { Context } from '../command.ts'
 import { CommandError, ConnectionError, fail, failUsage } from '../errors.ts'
@@ -241,14 +242,20 @@ export async function infosFromFiles(
   files: readonly string[],
   validates = false,
   check?: Check,
-): Promise<{ infos: Info[]; errors: unknown[]; singular: boolean }> {
+): Promise<{ infos: Info[]; errors: unknown[]; singular: boolean; hasDescriptions: boolean }> {
   const checked = validates && !['false', 'ignore'].includes(context.flags.string('validate'))
   const loaded = await loadManifests(context, files, checked)
+  const descriptions = loaded.documents.filter(({ document }) => isImageDescription(document.value))
+  const documents = loaded.documents.filter((one) => !descriptions.includes(one))
   const errors: unknown[] = [...loaded.errors]
+  if (descriptions.length > 0) {
+    const { takeDescriptions } = await context.host.load(() => import('./take-descriptions.ts'))
+    errors.push(...(await takeDescriptions(context, descriptions)))
+  }
   const infos: Info[] = []
   // Without a server it is the schema that cannot be fetched, or else the kind of each object that is not known.
-  if (loaded.documents.length > 0) context.client().discovery.attempts = checked ? 0 : 1
-  for (const { source, document } of loaded.documents)
+  if (documents.length > 0) context.client().discovery.attempts = checked ? 0 : 1
+  for (const { source, document } of documents)
     await gather(errors, async () => {
       for (const object of flatten(document.value)) {
         check?.(object, source)
@@ -260,7 +267,7 @@ export async function infosFromFiles(
         )
       }
     })
-  return { infos, errors, singular: loaded.singular }
+  return { infos, errors, singular: loaded.singular, hasDescriptions: descriptions.length > 0 }
 }
 
 /** Places an object of a manifest: its resource, and the namespace it goes to. */

@@ -13,6 +13,7 @@ import { containerConfig } from './container-config.ts'
 import { ConfigError, containerEnvironment, type EnvironmentSources } from './container-environment.ts'
 import { type PodEvents, podText } from './pod-events.ts'
 import type { PodKiller } from './pod-killer.ts'
+import { latestRun, type PodRuntime } from './pod-runtime.ts'
 import { reportContainer } from './report-container.ts'
 import type { StandIns } from './stand-ins.ts'
 
@@ -91,16 +92,26 @@ export class ContainerStarter {
     }
     this.#events.normal(pod, container.name, 'Created', 'Container created')
     if (outcome.standIn === 'image') {
-      const text = `Image "${container.image}" is not simulated. A stand-in that satisfies the pod's ports and probes runs in its place.`
+      const text = `Image "${container.image}" is not simulated. A stand-in runs in its place. Unless the image is described, it satisfies the pod's ports and probes.`
       this.#events.normal(pod, container.name, 'StandIn', text)
     }
     standIns?.started(pod, container, containerId, config)
     return this.#run(request, containerId)
   }
 
+  /** Follows the running stand-ins of a pod, which a kubelet before this one may have started. */
+  adoptStandIns(pod: Pod, current: PodRuntime): void {
+    for (const container of pod.spec.containers) {
+      const run = latestRun(current, container.name)
+      if (run?.state !== 'CONTAINER_RUNNING' || !run.config.expectations) continue
+      if (this.#standIns) this.#standIns.started(pod, container, run.id, run.config)
+      else this.#host.spawn(async () => (await this.#loadStandIns()).started(pod, container, run.id, run.config))
+    }
+  }
+
   async #loadStandIns(): Promise<StandIns> {
     const module = await this.#host.load(() => import('./stand-ins.ts'))
-    this.#standIns ??= new module.StandIns(this.#host, this.#cri, this.#sources.services.informer)
+    this.#standIns ??= new module.StandIns(this.#host, this.#cri, this.#events, this.#sources.services.informer)
     return this.#standIns
   }
 

@@ -219,6 +219,7 @@ export class PodWorker {
     if (!runtime.healthy) return
     const current = runtime.get(this.uid)
     prober.follow(pod, current)
+    this.#tools.starter.adoptStandIns(pod, current)
     const status = this.#tellStatus(current, false)
     if (status.phase === 'Succeeded' || status.phase === 'Failed') {
       // What comes next is decided on a newer picture of the runtime.

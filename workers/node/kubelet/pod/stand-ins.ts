@@ -1,14 +1,25 @@
-// Unlike Kubernetes: tells a container whose image has no model what its pod and the pod's Services expect of it.
+// Unlike Kubernetes: tells a container whose image has no model what its pod and the pod's Services expect of it, and
+// reports the guesses of its stand-in as Events.
 import type { Container, Pod, Service } from '../../../apis/core/types.ts'
 import type { Informer } from '../../../client-go/informer.ts'
-import { readBehavior } from '../../../lib/stand-in-behavior.ts'
-import type { ContainerConfig } from '../../../protocols/cri.ts'
+import { behaviorPrefix, readBehavior } from '../../../lib/stand-in-behavior.ts'
+import { type ContainerConfig, type StandInWarning, standInWarningsDirectory } from '../../../protocols/cri.ts'
 import type { Host } from '../../../simulation/host.ts'
 import type { CriClient } from '../cri-client.ts'
 import { portNumber } from '../prober/http-get.ts'
 import { ConfigError } from './container-environment.ts'
+import type { PodEvents } from './pod-events.ts'
 
-type Tracked = { readonly pod: Pod; readonly container: Container; id: string; ports: readonly number[] }
+type Tracked = {
+  readonly pod: Pod
+  readonly container: Container
+  readonly id: string
+  ports: readonly number[]
+  /** Whether it is given the ports of new Services yet. */
+  takesPorts: boolean
+}
+
+type StoredWarning = StandInWarning & { readonly isReported?: true }
 
 /** The conventional user of images that do not run as root. */
 const nonRootUid = 65_532
@@ -18,24 +29,33 @@ const siblingGraceMs = 60_000
 export class StandIns {
   readonly #host: Host
   readonly #cri: CriClient
+  readonly #events: PodEvents
   readonly #services: Informer<Service>
   /** By `pod UID/container name`. */
   readonly #running = new Map<string, Tracked>()
 
-  constructor(host: Host, cri: CriClient, services: Informer<Service>) {
+  constructor(host: Host, cri: CriClient, events: PodEvents, services: Informer<Service>) {
     this.#host = host
     this.#cri = cri
+    this.#events = events
     this.#services = services
     const changed = (service: Service) => {
       for (const tracked of this.#running.values()) this.#update(tracked, [service])
     }
     services.addHandler({ onAdd: changed, onUpdate: (_old, service) => changed(service), onDelete: () => {} })
+    host.disk.watch(standInWarningsDirectory, (path) => {
+      const id = path.slice(standInWarningsDirectory.length)
+      const tracked = [...this.#running.values()].find((one) => one.id === id)
+      if (tracked) host.clock.after(0, () => this.#report(tracked))
+    })
   }
 
   /** Throws a {@link ConfigError} for an invalid annotation. */
   configure(pod: Pod, container: Container, config: ContainerConfig, isNonRoot: boolean): ContainerConfig {
     const problem = readBehavior(pod.metadata.annotations ?? {})
     if (typeof problem === 'string') throw new ConfigError(`annotation ${problem}`)
+    if (problem.tags)
+      throw new ConfigError(`annotation ${behaviorPrefix}tags has no effect on a pod. Use an ImageDescription`)
     const probes = [container.startupProbe, container.readinessProbe, container.livenessProbe].flatMap(
       (one) => one ?? [],
     )
@@ -54,20 +74,39 @@ export class StandIns {
         ports: unclaimed(pod, container, [...probed, ...(isOnly ? targetPorts(pod, this.#services.list()) : [])]),
         probeCommands: probes.flatMap(({ exec }) => (exec?.command ? [exec.command] : [])),
         mustComplete: isInit ? container.restartPolicy !== 'Always' : isJob,
+        mayComplete: pod.spec.restartPolicy === 'Never' || pod.spec.restartPolicy === 'OnFailure',
+        isOnlyContainer: isOnly && pod.spec.containers[0]?.name === container.name,
       },
     }
   }
 
-  /** From now on, the container learns of the ports of new Services. */
+  /** From now on, the container learns of the ports of new Services, and its warnings become Events. */
   started(pod: Pod, container: Container, id: string, { expectations }: ContainerConfig): void {
+    const key = `${pod.metadata.uid}/${container.name}`
+    if (this.#running.get(key)?.id === id) return
+    const tracked = { pod, container, id, ports: expectations?.ports ?? [], takesPorts: false }
+    this.#running.set(key, tracked)
+    this.#report(tracked)
     if (!pod.spec.containers.some(({ name }) => name === container.name)) return
-    const tracked = { pod, container, id, ports: expectations?.ports ?? [] }
-    const track = () => {
-      this.#running.set(`${pod.metadata.uid}/${container.name}`, tracked)
+    const givePorts = () => {
+      if (this.#running.get(key) !== tracked) return
+      tracked.takesPorts = true
       this.#update(tracked, this.#services.list())
     }
-    if (pod.spec.containers.length === 1) track()
-    else this.#host.clock.after(siblingGraceMs, track)
+    if (pod.spec.containers.length === 1) givePorts()
+    else this.#host.clock.after(siblingGraceMs, givePorts)
+  }
+
+  #report({ pod, container, id }: Tracked): void {
+    const { disk } = this.#host
+    const warnings = disk.readLog(standInWarningsDirectory + id) as readonly StoredWarning[]
+    const unreported = warnings.filter(({ isReported, reason }) => reason && !isReported)
+    if (unreported.length === 0) return
+    for (const { reason, message } of unreported) this.#events.warning(pod, container.name, reason, message)
+    disk.writeLog(
+      standInWarningsDirectory + id,
+      warnings.map((one) => ({ ...one, isReported: true })),
+    )
   }
 
   forget(uid: string): void {
@@ -76,6 +115,7 @@ export class StandIns {
 
   #update(tracked: Tracked, services: readonly Service[]): void {
     const { pod, container, id } = tracked
+    if (!tracked.takesPorts) return
     const ports = unclaimed(pod, container, targetPorts(pod, services)).filter((port) => !tracked.ports.includes(port))
     if (ports.length === 0) return
     tracked.ports = [...tracked.ports, ...ports]

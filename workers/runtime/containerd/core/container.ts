@@ -3,7 +3,12 @@
 import type { ImageContents } from '../../../images/image-contents.ts'
 import { basename } from '../../../os/fs/path.ts'
 import type { StoredImage } from '../../../protocols/containerd.ts'
-import type { Container, ExecOverrides, PodSandbox } from '../../../protocols/cri.ts'
+import {
+  type Container,
+  type ExecOverrides,
+  type PodSandbox,
+  standInWarningsDirectory,
+} from '../../../protocols/cri.ts'
 import type { ChildProcess, ExitStatus, Host } from '../../../simulation/host.ts'
 import { parseSignal } from '../../../simulation/signals.ts'
 import { argvOf } from '../runc/container-program.ts'
@@ -248,6 +253,7 @@ export class RunningContainer {
     this.log.remove()
     disk.remove(folder + this.#key)
     disk.remove(this.layerPath)
+    if (this.image.standIn) disk.remove(standInWarningsDirectory + this.#key)
   }
 
   /** For a stand-in: more ports to listen on, now and when it is resumed. */

@@ -18,7 +18,13 @@ export function execSync(
 ): void {
   if (!container.alive) return refuse(exchange, notRunning(container))
   const { standIn, config } = container.shim ?? {}
-  if (standIn && config?.expectations?.probeCommands.some((probe) => probe.join('\0') === command.join('\0')))
+  // With described ports, a probe that calls one is run, so that a wrong port or path fails.
+  const isTestable = standIn?.isReady && !standIn.listen && /(^|[\s/])(curl|wget|nc) /.test(command.join(' '))
+  if (
+    standIn &&
+    !isTestable &&
+    config?.expectations?.probeCommands.some((probe) => probe.join('\0') === command.join('\0'))
+  )
     return exchange.respond({
       type: 'ExecSync',
       stdout: standIn.isReady ? '' : 'the stand-in is still starting',

@@ -13,7 +13,7 @@ import {
 } from '../../../images/image-contents.ts'
 import { behaviourOf } from '../../../images/images.ts'
 import { alpine } from '../../../images/operating-systems/image.ts'
-import { assumedFiles, standInProgram } from '../../../images/stand-in/assumed-files.ts'
+import { assumedFiles, standInProgram, watchForMissingFiles } from '../../../images/stand-in/assumed-files.ts'
 import { standIn } from '../../../images/stand-in/server.ts'
 import { binaries } from '../../../os/fs/executable.ts'
 import { buildImage } from '../../../os/fs/image.ts'
@@ -88,6 +88,7 @@ function modelContents(image: StoredImage): ImageContents {
       commands: { [standInProgram]: standIn(), ...commands },
       assumeProgram: (command) => (/^\S+$/.test(command) ? standInProgram : undefined),
       assumeFiles: assumedFiles,
+      watchOutput: watchForMissingFiles,
     }
   })
 }

@@ -17,6 +17,8 @@ export type RootSpec = {
   readonly path: string
   readonly image: Inode
   readonly mounts: readonly Mount[]
+  /** The image's `VOLUME` directories. */
+  readonly imageVolumes: readonly string[]
   readonly workingDir: string
   readonly readOnly: boolean
   assumeProgram(command: string): string | undefined
@@ -37,6 +39,12 @@ export function buildRootFs(node: HostDisk, spec: RootSpec): FileSystem {
     mount(view, '/dev/shm', { ...tmpfs(deviceBytes), source: 'shm' })
     return view
   })
+  // Unlike containerd: they stay in the writable layer, and are mounts only where that makes a difference.
+  for (const path of spec.readOnly ? spec.imageVolumes : [])
+    step(`error mounting the image's volume at "${path}"`, () => {
+      fs.mkdir(path, { recursive: true })
+      mount(fs, path, bindOf(fs.locate(path), false))
+    })
   const outermostFirst = spec.mounts.toSorted((a, b) => a.containerPath.length - b.containerPath.length)
   const readOnly = outermostFirst.flatMap((one) => {
     step(`error mounting "${one.hostPath}" to rootfs at "${one.containerPath}"`, () => bindVolume(node, fs, one))

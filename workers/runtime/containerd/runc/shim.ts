@@ -14,7 +14,14 @@ import { mountProc, type ProcView } from '../../../os/kernel/procfs.ts'
 import { mountSys } from '../../../os/kernel/sysfs.ts'
 import { findUser } from '../../../os/users/accounts.ts'
 import type { StoredImage } from '../../../protocols/containerd.ts'
-import type { ContainerConfig, ContainerUser, ExecOverrides, PodSandbox } from '../../../protocols/cri.ts'
+import {
+  type ContainerConfig,
+  type ContainerUser,
+  type ExecOverrides,
+  type PodSandbox,
+  type StandInWarning,
+  standInWarningsDirectory,
+} from '../../../protocols/cri.ts'
 import type {
   ChildProcess,
   ContainerScope,
@@ -44,6 +51,7 @@ type Bundle = {
 /** Mounts that every pod has. They hide nothing of an image. */
 const standardMount = /^\/(dev\/termination-log|var\/run\/secrets\/kubernetes\.io\/serviceaccount)$/
 const usualRequestCpuMs = 0.3
+const maxWarnings = 20
 
 export function writableLayerPath(id: string): string {
   return `/var/lib/containerd/rootfs/${id}`
@@ -67,6 +75,9 @@ export class Shim implements ContainerScope, ContainerContext {
   /** The container whose PID namespace it joined. */
   readonly #pidTarget: Shim | undefined
   #firstPid = 0
+  /** Of the first process. */
+  #output: Output | undefined
+  #earlyWarnings: readonly StandInWarning[] = []
   #fs: FileSystem | undefined
   #pendingChanges: readonly ((fs: FileSystem) => void)[] = []
 
@@ -122,6 +133,19 @@ export class Shim implements ContainerScope, ContainerContext {
     let process = host.processes.list().find(({ pid }) => pid === host.pid)?.process
     while (process?.parent?.container === this) process = process.parent
     return process?.pid !== this.#firstPid
+  }
+
+  warn(reason: StandInWarning['reason'], message: string): void {
+    if (!this.#output) {
+      this.#earlyWarnings = [...this.#earlyWarnings, { reason, message }]
+      return
+    }
+    const { disk } = this.#host
+    const path = standInWarningsDirectory + this.id
+    const earlier = disk.readLog(path) as readonly StandInWarning[]
+    if (earlier.length >= maxWarnings || earlier.some((one) => one.message === message)) return
+    disk.writeLog(path, [...earlier, { reason, message }])
+    this.#output('stderr', `Warning: ${message}\n`)
   }
 
   get ports(): number[] {
@@ -214,8 +238,18 @@ export class Shim implements ContainerScope, ContainerContext {
     options: StartOptions,
     overrides?: ExecOverrides,
   ): ChildProcess {
-    const process = this.#spawn(parent, name, command, output, options, overrides && this.#overridden(overrides))
-    this.#firstPid ||= process.pid
+    const isFirst = this.#firstPid === 0
+    const watched = (isFirst && this.#bundle.contents.watchOutput?.(this, output)) || output
+    const process = this.#spawn(parent, name, command, watched, options, overrides && this.#overridden(overrides))
+    if (!isFirst) return process
+    this.#firstPid = process.pid
+    this.#output = output
+    // Its log opens after this call.
+    const early = this.#earlyWarnings
+    if (early.length > 0)
+      this.#host.clock.after(0, () => {
+        for (const { reason, message } of early) this.warn(reason, message)
+      })
     return process
   }
 
@@ -330,17 +364,19 @@ export class Shim implements ContainerScope, ContainerContext {
 
   #files(): FileSystem {
     if (this.#fs) return this.#fs
-    const { key, sandbox, contents } = this.#bundle
+    const { key, sandbox, contents, image } = this.#bundle
     const { disk, kernel, address } = this.#host
     const { machine } = kernel
     const assumed = contents.assumeFiles?.(
-      this.config,
+      this,
+      disk.fs,
       (path) => this.readOnlyFiles.walk(path) === 'ENOTDIR' || this.readOnlyFiles.access(path),
     )
     const fs = buildRootFs(disk, {
       path: writableLayerPath(key),
       image: buildImage({ ...assumed, ...runtimeFiles(disk.fs, sandbox) }, contents.root),
       mounts: this.config.mounts,
+      imageVolumes: Object.keys(image.config.Volumes ?? {}),
       workingDir: this.#workingDir,
       readOnly: this.config.readonlyRootfs === true,
       assumeProgram: contents.assumeProgram,

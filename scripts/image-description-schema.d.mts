@@ -1,0 +1,5 @@
+export const imageDescriptionSchema: {
+  readonly properties: {
+    readonly images: { readonly items: { readonly properties: Readonly<Record<string, unknown>> } }
+  }
+}

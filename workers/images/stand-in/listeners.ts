@@ -1,0 +1,118 @@
+// The ports of a stand-in. Unless they are described, it opens those that its pod expects, and warns about each one that the
+// container does not declare: there the real image might refuse the connection.
+import type { StandInBehavior } from '../../lib/stand-in-behavior.ts'
+import type { Http } from '../../protocols/http.ts'
+import type { Host, Listener, ServerExchange } from '../../simulation/host.ts'
+import { NetworkError } from '../../simulation/network-error.ts'
+import type { ContainerContext } from '../behaviour.ts'
+import { listenUdp, textResponse } from '../serve.ts'
+import { hopsHeader, makeCalls } from './calls.ts'
+import { planResponse } from './responses.ts'
+
+/** Opened while nothing names a port, because first labs call a pod before they introduce Services. */
+const commonPorts = [80, 3000, 5000, 8000, 8080]
+
+export class Listeners {
+  readonly #host: Host
+  readonly #context: ContainerContext
+  readonly #behavior: StandInBehavior
+  readonly #declared: readonly number[]
+  readonly #open = new Map<number, Listener>()
+  #isGuessing = false
+  #isClosed = false
+  #inFlight = 0
+  #onIdle: (() => void) | undefined
+
+  constructor(host: Host, context: ContainerContext, behavior: StandInBehavior) {
+    this.#host = host
+    this.#context = context
+    this.#behavior = behavior
+    const fromEnvironment = context.config.envs.flatMap(({ key, value }) =>
+      key === 'PORT' && /^[1-9]\d{0,3}$/.test(value) ? [Number(value)] : [],
+    )
+    this.#declared = behavior.ports ?? [...context.ports, ...fromEnvironment]
+  }
+
+  /** Whether neither a description nor the pod names a port. */
+  get isGuessing(): boolean {
+    return this.#isGuessing
+  }
+
+  open(mayGuess: boolean): void {
+    const host = this.#host
+    const { ports, expectations } = this.#context.config
+    for (const port of this.#declared) if (this.#listen(port)) host.stdio.stdout(`Listening on port ${port}\n`)
+    if (this.#behavior.ports) return
+    this.expect(expectations?.ports ?? [])
+    for (const { containerPort, protocol } of ports) if (protocol === 'UDP') listenUdp(host, containerPort, () => '')
+    if (!mayGuess || this.#open.size + ports.length > 0) return
+    this.#isGuessing = true
+    // A guess must not take a port from the node or from another container.
+    if (!expectations?.isOnlyContainer || host.address === host.machine.address)
+      return host.stdio.stdout('The container declares no port, so the stand-in listens on none.\n')
+    for (const port of commonPorts) this.#listen(port)
+    host.stdio.stdout(`The container declares no port, so the stand-in listens on ${commonPorts.join(', ')}.\n`)
+  }
+
+  /** Opens the ports of probes and Services. They replace the common ones. */
+  expect(ports: readonly number[]): void {
+    if (ports.length === 0 || this.#isClosed) return
+    if (this.#isGuessing) this.#closeAll()
+    this.#isGuessing = false
+    for (const port of ports) {
+      if (!this.#listen(port)) continue
+      this.#host.stdio.stdout(`Listening on port ${port}\n`)
+      this.#warn(port, 'listens on it because a probe or a Service uses it')
+    }
+  }
+
+  /** Accepts no more connections, and calls `done` when the requests in progress are finished. */
+  drain(done: () => void): void {
+    this.#isClosed = true
+    this.#closeAll()
+    if (this.#inFlight === 0) done()
+    else this.#onIdle = done
+  }
+
+  #closeAll(): void {
+    for (const listener of this.#open.values()) listener.close()
+    this.#open.clear()
+  }
+
+  #warn(port: number, guess: string): void {
+    const declared = this.#declared.length > 0 ? `only ${[...new Set(this.#declared)].join(', ')}` : 'none'
+    this.#context.warn(
+      'StandInUndeclaredPort',
+      `Port ${port} is not declared: the container declares ${declared}. The stand-in ${guess}, but the real image may refuse the connection.`,
+    )
+  }
+
+  /** False if the port is taken. */
+  #listen(port: number): boolean {
+    try {
+      this.#open.set(
+        port,
+        this.#host.network.listen<Http>('http', port, (exchange) => this.#serve(port, exchange)),
+      )
+      return true
+    } catch (error) {
+      if (error instanceof NetworkError) return false
+      throw error
+    }
+  }
+
+  #serve(port: number, exchange: ServerExchange<Http>): void {
+    const host = this.#host
+    const { request } = exchange
+    if (this.#isGuessing) this.#warn(port, 'responded on it because it is a common port')
+    const { response, calls } = planResponse(host, this.#behavior, request)
+    if (calls.length === 0) return exchange.respond(response)
+    this.#inFlight++
+    host.spawn(async () => {
+      const problem = await makeCalls(host, calls, Number(request.headers[hopsHeader]) || 0)
+      if (problem) host.stdio.stderr(`error: ${request.method} ${request.path}: ${problem}\n`)
+      exchange.respond(problem ? textResponse(`bad gateway: ${problem}\n`, 502) : response)
+      if (--this.#inFlight === 0) this.#onIdle?.()
+    })
+  }
+}
