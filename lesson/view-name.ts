@@ -1,9 +1,10 @@
 // The names of views, as written in `?view=`, the widget's `view` list, a lesson step and `wheelhouse.show()`.
 import type { ViewName, ViewType } from '../workers/contract/view-models/view-result.ts'
 
-/** What follows the colon in each name; '' for a view without a subject. */
+/** What follows the colon in each name; '' for a view without a subject. One in brackets is optional. */
 const subjects: Readonly<Record<ViewType, string>> = {
   diagram: '',
+  app: '[NAMESPACE]',
   workload: 'NAME',
   service: 'NAME',
   storage: 'CLAIM',
@@ -17,9 +18,14 @@ const subjects: Readonly<Record<ViewType, string>> = {
 
 const objectName = /^([a-z0-9][a-z0-9.-]{0,62}\/)?[a-z0-9][a-z0-9.:-]{0,252}$/
 const kindAndName = /^[a-z][a-z0-9.]{0,252}\/([a-z0-9][a-z0-9.-]{0,62}\/)?[a-z0-9][a-z0-9.:-]{0,252}$/i
+const patterns: Readonly<Record<string, RegExp>> = {
+  '': /^$/,
+  '[NAMESPACE]': /^([a-z0-9][a-z0-9-]{0,62})?$/,
+  'KIND/NAME': kindAndName,
+}
 
 export const viewSyntax: readonly string[] = Object.entries(subjects).map(([type, subject]) =>
-  subject ? `${type}:${subject}` : type,
+  subject ? `${type}:${subject}`.replace(':[', '[:') : type,
 )
 
 /** Undefined if `text` is not the name of a view. A subject may start with its namespace: `workload:shop/cart`. */
@@ -27,8 +33,7 @@ export function parseViewName(text: string): ViewName | undefined {
   const [, type = '', subject = ''] = /^([a-z]+)(?::(.+))?$/.exec(text) ?? []
   if (!Object.hasOwn(subjects, type)) return undefined
   const expected = subjects[type as ViewType]
-  const isValid = expected === '' ? subject === '' : (expected === 'KIND/NAME' ? kindAndName : objectName).test(subject)
-  return isValid ? { type: type as ViewType, subject } : undefined
+  return (patterns[expected] ?? objectName).test(subject) ? { type: type as ViewType, subject } : undefined
 }
 
 export function unknownViewMessage(text: string): string {

@@ -16,6 +16,7 @@ import { kitText } from './kit/text.ts'
 import { useSize } from './kit/use-size.ts'
 import { useViewText } from './kit/use-view-text.ts'
 import type { ViewDefinition } from './kit/view-definition.ts'
+import { ViewScaleContext } from './kit/view-scale.ts'
 import { SendTrafficButton } from './traffic/send-traffic-button.tsx'
 import { useDirectAction } from './use-direct-action.ts'
 import { useViewResult } from './use-view-result.ts'
@@ -56,7 +57,9 @@ export function FocusedView({ name, hasNavigation = true }: FocusedViewProps): R
         <div className="view" style={{ width: size.width / scale, height: size.height / scale, scale }}>
           {view && view.type !== 'diagram' ? (
             <Suspense>
-              <KnownView name={name} view={{ ...view, type: view.type }} hasNavigation={hasNavigation} />
+              <ViewScaleContext value={scale}>
+                <KnownView name={name} view={{ ...view, type: view.type }} hasNavigation={hasNavigation} />
+              </ViewScaleContext>
             </Suspense>
           ) : (
             <UnknownView name={name} hasNavigation={hasNavigation} />
@@ -88,7 +91,9 @@ function KnownView(props: Required<FocusedViewProps> & { readonly view: ViewName
         {hasNavigation && <Breadcrumb />}
         <h2 title={label}>{label}</h2>
         <div className="view-actions">
-          {content && Actions && <Actions model={content.model as never} atMs={atMs} traffic={traffic} />}
+          {content && Actions && (
+            <Actions model={content.model as never} atMs={atMs} traffic={traffic} problems={result?.problems} />
+          )}
           {!traffic?.perSecond && <SendTrafficButton targets={content?.trafficTargets ?? []} />}
           {hasNavigation && <CompareMenu hasAction={Boolean(result?.lastAction)} />}
           {hasNavigation && comparedBranch === '' && (

@@ -29,6 +29,7 @@ export function ViewMenuPopup(props: MenuPopupProps): ReactNode {
   const schedulerView = useCluster(() => latestSchedulerView()[0] ?? homeView)
   const names = new Set([
     homeView,
+    'app',
     shown,
     ...(target ? viewsOf(target) : []),
     ...newestViews(),

@@ -22,7 +22,7 @@ export function ViewPicture({ definition: { Body }, result, label }: ViewPicture
     <>
       {content ? (
         <Stage>
-          <Body model={content.model as never} atMs={atMs} traffic={traffic} />
+          <Body model={content.model as never} atMs={atMs} traffic={traffic} problems={result.problems} />
         </Stage>
       ) : (
         <div className="view-empty" role="status">

@@ -5,6 +5,7 @@ export const views = {
   openType: (type: string) => `${type} view`,
   types: {
     diagram: 'Cluster',
+    app: 'Application',
     workload: 'Workload',
     service: 'Service',
     storage: 'Storage',

@@ -5,6 +5,7 @@ export const views = {
   openType: (type: string) => `${type} 뷰`,
   types: {
     diagram: '클러스터',
+    app: '애플리케이션',
     workload: '워크로드',
     service: '서비스',
     storage: '스토리지',

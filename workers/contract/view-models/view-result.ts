@@ -1,6 +1,8 @@
 // The query behind the focused views: one subject at the time shown.
+import type { Problem } from '../problems.ts'
 import type { TrafficModel } from '../traffic.ts'
 import type { ApiServerModel } from './apiserver.ts'
+import type { AppModel } from './app.ts'
 import type { ApplyModel } from './apply.ts'
 import type { EtcdModel } from './etcd.ts'
 import type { NodeModel } from './node.ts'
@@ -14,6 +16,7 @@ import type { WorkloadModel } from './workload.ts'
 /** The model of each view. The diagram is drawn from frames, and asks only for traffic. */
 export type ViewModels = {
   readonly diagram: undefined
+  readonly app: AppModel
   readonly workload: WorkloadModel
   readonly service: ServiceModel
   readonly storage: StorageModel
@@ -43,6 +46,7 @@ export type ViewResult<Type extends ViewType = ViewType> = {
   /** Absent while the subject does not exist. */
   readonly content?: ViewContent<ViewModels[Type]>
   readonly traffic?: TrafficModel
+  readonly problems?: readonly Problem[]
   /** The user's latest command or fault that changes something. */
   readonly lastAction?: TrafficModel['actions'][number]
 }

@@ -11,6 +11,7 @@ type ViewQuery<Model> = (context: ViewContext, subject: string) => ViewContent<M
 
 const catalog: { readonly [Type in ViewType]: () => Promise<ViewQuery<ViewModels[Type]>> } = {
   diagram: async () => () => ({ model: undefined }),
+  app: async () => (await import('./app/query-app.ts')).queryApp,
   workload: async () => (await import('./workload/query-workload.ts')).queryWorkload,
   service: async () => (await import('./service/query-service.ts')).queryService,
   storage: async () => (await import('./storage/query-storage.ts')).queryStorage,

@@ -23,6 +23,8 @@ type PodTileProps = {
   readonly detail?: string | undefined
   /** Replaces the last line with something that is wrong although the API does not say so. */
   readonly problem?: string | undefined
+  /** False where the stage need not measure it: it has no wire, and does not slide. */
+  readonly isAnchored?: boolean
 }
 
 const tones: Readonly<Record<PodLook, Tone>> = {
@@ -44,7 +46,7 @@ function appearanceOf({ atMs, ...props }: PodTileProps): string {
   return JSON.stringify([props, Math.ceil(((props.pod.goneAtMs ?? atMs) - atMs) / 1000)])
 }
 
-function PodTileContent({ pod, size, atMs, hue = 0, detail, problem }: PodTileProps): ReactNode {
+function PodTileContent({ pod, size, atMs, hue = 0, detail, problem, isAnchored = true }: PodTileProps): ReactNode {
   const text = useViewText(kitText)
   const run = useRunCommand()
   const look = lookOf(pod)
@@ -63,7 +65,7 @@ function PodTileContent({ pod, size, atMs, hue = 0, detail, problem }: PodTilePr
   const name = size === 'chip' ? pod.name.replace(/.*-/, '') : shortName(pod.name)
   return (
     <div
-      data-anchor={pod.uid}
+      data-anchor={isAnchored ? pod.uid : undefined}
       className={classNames('view-pod', `is-${size}`, `is-${look}`, hueClass(hue), problem && 'has-problem')}
     >
       <button

@@ -1,4 +1,5 @@
 import type { ComponentType } from 'react'
+import type { Problem } from '../../../../workers/contract/problems.ts'
 import type { TrafficModel } from '../../../../workers/contract/traffic.ts'
 import type { ViewModels, ViewType } from '../../../../workers/contract/view-models/view-result.ts'
 
@@ -10,6 +11,7 @@ export type ViewProps<Type extends ViewType> = {
   /** The virtual time of the model. */
   readonly atMs: number
   readonly traffic: TrafficModel | undefined
+  readonly problems?: readonly Problem[] | undefined
 }
 
 export type ViewDefinition<Type extends ViewType> = {

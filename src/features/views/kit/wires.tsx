@@ -1,7 +1,7 @@
-import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { shownMs, usePlayback } from '../../../state/playback.ts'
 import { isMotionReduced } from '../../../state/preferences.ts'
-import { type Box, curveOf, type Link, pathOf, pointAlong } from './route.ts'
+import { type Box, type Curve, curveOf, type Link, pathOf, pointAlong } from './route.ts'
 import { useStage } from './stage.tsx'
 
 export type Wire = Link & {
@@ -20,6 +20,8 @@ export type Message = {
   readonly kind: 'success' | 'failure' | 'plain'
 }
 
+export type RoutedMessage = Omit<Message, 'route'> & { readonly curves: readonly Curve[] }
+
 /** At real-time speed and below. It grows with the speed, so that a message stays on screen as long. */
 const travelMs = 900
 /** A failure stays at its last hop for this share of the travel time. */
@@ -37,6 +39,14 @@ export function Wires(props: { readonly wires: readonly Wire[]; readonly message
     anchors.listeners.add(update)
     return () => void anchors.listeners.delete(update)
   }, [anchors])
+  const routed = useMemo(
+    () =>
+      messages.map((one) => ({
+        ...one,
+        curves: one.route.map((link) => curveOf(link, boxes)).filter((curve) => curve !== undefined),
+      })),
+    [messages, boxes],
+  )
   return (
     <>
       <svg className="view-wires" aria-hidden="true">
@@ -45,7 +55,7 @@ export function Wires(props: { readonly wires: readonly Wire[]; readonly message
           return curve && <path key={`${wire.from} ${wire.to}`} className={`is-${wire.kind}`} d={pathOf(curve)} />
         })}
       </svg>
-      <Messages messages={messages} boxes={boxes} />
+      <MovingMessages messages={routed} />
       {wires.some(({ description }) => description) && (
         <ul className="sr-only">
           {wires.map(({ from, to, description }) => description && <li key={`${from} ${to}`}>{description}</li>)}
@@ -55,21 +65,11 @@ export function Wires(props: { readonly wires: readonly Wire[]; readonly message
   )
 }
 
-function Messages({
-  messages,
-  boxes,
-}: {
-  readonly messages: readonly Message[]
-  readonly boxes: ReadonlyMap<string, Box>
-}) {
+export function MovingMessages({ messages: routed }: { readonly messages: readonly RoutedMessage[] }): ReactNode {
   const layer = useRef<HTMLDivElement>(null)
   useEffect(() => {
     const element = layer.current
     if (!element) return
-    const routed = messages.map((one) => ({
-      ...one,
-      curves: one.route.map((link) => curveOf(link, boxes)).filter((curve) => curve !== undefined),
-    }))
     let frame = 0
     let drawnMs = Number.NaN
     const draw = (): void => {
@@ -96,7 +96,7 @@ function Messages({
     }
     draw()
     return () => cancelAnimationFrame(frame)
-  }, [messages, boxes])
+  }, [routed])
   return <div ref={layer} className="view-messages" aria-hidden="true" />
 }
 

@@ -1,0 +1,60 @@
+import { PanelRight, Search } from 'lucide-react'
+import { type ReactNode, useEffect, useRef } from 'react'
+import { useViewRequest } from '../../../state/view-request.ts'
+import { Button } from '../../../ui/button.tsx'
+import { classNames } from '../../../ui/class-names.ts'
+import { useViewText } from '../kit/use-view-text.ts'
+import type { ViewProps } from '../kit/view-definition.ts'
+import { useMapState } from './map-store.ts'
+import { appText } from './text.ts'
+
+/** A smaller map is taken in at a glance. */
+const minCardsToSearch = 7
+
+export function AppActions({ model: { cards }, problems = [] }: ViewProps<'app'>): ReactNode {
+  const text = useViewText(appText)
+  const isSideOpen = useMapState((state) => state.isSideOpen)
+  const workloads = cards.filter(({ type }) => type === 'workload')
+  const ready = workloads.filter(({ replicas }) => !replicas || replicas.ready >= replicas.desired)
+  return (
+    <>
+      {workloads.length > 0 && <span className="map-summary">{text.summary(workloads.length, ready.length)}</span>}
+      {cards.length >= minCardsToSearch && <SearchField />}
+      <Button
+        size="small"
+        className={classNames('map-side-toggle', problems.length > 0 && 'has-problem')}
+        icon={<PanelRight />}
+        aria-expanded={isSideOpen}
+        onClick={() => useMapState.setState({ isSideChosen: !isSideOpen })}
+      >
+        {problems.length > 0 ? text.problems(problems.length) : text.checks}
+      </Button>
+    </>
+  )
+}
+
+function SearchField() {
+  const text = useViewText(appText)
+  const search = useMapState((state) => state.search)
+  const input = useRef<HTMLInputElement>(null)
+  useEffect(() => {
+    const unsubscribe = useViewRequest.subscribe(({ request }) => request?.type === 'search' && input.current?.focus())
+    return () => {
+      unsubscribe()
+      useMapState.setState({ search: '' })
+    }
+  }, [])
+  return (
+    <label className="map-search">
+      <Search aria-hidden="true" />
+      <input
+        ref={input}
+        type="search"
+        aria-label={text.search}
+        value={search}
+        spellCheck={false}
+        onChange={({ target }) => useMapState.setState({ search: target.value })}
+      />
+    </label>
+  )
+}

@@ -1,0 +1,80 @@
+// Joins the model with the problems: which card and which row carries each number. Nothing is diagnosed here.
+import type { ObjectKey, Problem } from '../../../../workers/contract/problems.ts'
+import type { AppArrow, AppCard, AppModel, AppRow } from '../../../../workers/contract/view-models/app.ts'
+
+export type DrawnRow = AppRow & { readonly problems: readonly number[] }
+
+export type DrawnCard = Omit<AppCard, 'rows' | 'members'> & {
+  readonly rows: readonly DrawnRow[]
+  /** How many rows were left out. */
+  readonly moreRows: number
+  /** The numbers of the problems that no row carries. */
+  readonly problems: readonly number[]
+  /** Those of problems whose cause is on another card. */
+  readonly effects: readonly number[]
+  /** Its namespace, if the map has cards of several. */
+  readonly namespace: string
+  /** How many cards name it, if so many do that their arrows are drawn only on demand. Otherwise 0. */
+  readonly callers: number
+}
+
+const maxRows = 4
+/** A Service that more cards name, such as a telemetry collector, would hide the structure behind its arrows. */
+const maxCallers = 6
+
+export function drawnCards(model: AppModel, problems: readonly Problem[]): readonly DrawnCard[] {
+  const known = new Set(model.cards.flatMap(({ members }) => members))
+  const unplaced = problems.filter(
+    ({ object, missing, effects }) =>
+      missing && ![object, missing, ...effects.map((effect) => effect.object)].some((one) => known.has(idOf(one))),
+  )
+  const cards = [...model.cards, ...new Map(unplaced.map(({ object }) => [idOf(object), absentCard(object)])).values()]
+  const namespaces = new Set(cards.map(({ object }) => object.namespace).filter(Boolean))
+  return cards.map(({ members, ...card }) => {
+    const has = (object: ObjectKey | undefined): boolean => object !== undefined && members.includes(idOf(object))
+    const rows = card.rows.map((row) => ({ ...row, problems: [] as number[] }))
+    const own: number[] = []
+    const effects: number[] = []
+    for (const [index, { object, missing, effects: affected }] of problems.entries()) {
+      const rowOf = (key: ObjectKey | undefined) => key && rows.find((row) => idOf(row) === idOf(key))
+      const row = rowOf(missing) ?? (missing ? undefined : rowOf(object))
+      const isMissingCard = missing !== undefined && cards.some(({ id }) => id === idOf(missing))
+      const isAffected = affected.some((effect) => has(effect.object))
+      // A cause outside the map, such as a quota, is marked on the cards that it affects.
+      const isCause = has(object) || (isAffected && !known.has(idOf(object)))
+      if (row) row.problems.push(index + 1)
+      else if (isMissingCard ? has(missing) : isCause && !missing) own.push(index + 1)
+      else if (isCause && missing && !isMissingCard)
+        rows.push({ ...missing, uid: '', detail: '', isPending: false, problems: [index + 1] })
+      else if (isAffected || isCause) effects.push(index + 1)
+    }
+    const shown = rows.filter((row, index) => rows.length <= maxRows || index < maxRows - 1 || row.problems.length > 0)
+    const callers = model.arrows.filter(({ to, type }) => to === card.id && type === 'reference').length
+    return {
+      ...card,
+      rows: shown,
+      moreRows: rows.length - shown.length,
+      problems: own,
+      effects,
+      namespace: namespaces.size > 1 ? card.object.namespace : '',
+      callers: callers > maxCallers ? callers : 0,
+    }
+  })
+}
+
+/** The arrows that are always drawn, and that shape the layout. */
+export function standingArrows(arrows: readonly AppArrow[], cards: readonly DrawnCard[]): readonly AppArrow[] {
+  const shared = new Set(cards.filter(({ callers }) => callers > 0).map(({ id }) => id))
+  return arrows.filter(({ to, type }) => type !== 'reference' || !shared.has(to))
+}
+
+function idOf({ kind, namespace, name }: ObjectKey): string {
+  return `${kind}/${namespace}/${name}`
+}
+
+/** For a document that the API server rejected. */
+function absentCard(object: ObjectKey): AppCard {
+  const id = idOf(object)
+  const empty = { details: [], services: [], pods: [], podCount: 0, rows: [], badges: [] }
+  return { id, type: 'custom', object: { ...object, uid: '' }, caption: object.kind, members: [id], ...empty }
+}

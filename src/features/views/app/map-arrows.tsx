@@ -1,0 +1,49 @@
+import { memo, type ReactNode } from 'react'
+import type { AppArrow } from '../../../../workers/contract/view-models/app.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import { type Box, type Curve, pathOf } from '../kit/route.ts'
+import { curvesThrough, edgeKey, type GraphEdge, type Placement } from './layered-layout.ts'
+
+/** The route that the layout made for an arrow, or else a direct curve. Empty if a card is not on the map. */
+export function pathBetween({ paths, boxes }: Placement, edge: GraphEdge): readonly Curve[] {
+  const [from, to] = [boxes.get(edge.from), boxes.get(edge.to)]
+  if (!from || !to) return []
+  return paths.get(edgeKey(edge)) ?? directPath(from, to)
+}
+
+function directPath(from: Box, to: Box): readonly Curve[] {
+  const side = ({ x, y, width, height }: Box, isRight: boolean) => ({ x: isRight ? x + width : x, y: y + height / 2 })
+  if (from.x + from.width < to.x || to.x + to.width < from.x)
+    return curvesThrough([side(from, from.x < to.x), side(to, from.x > to.x)])
+  const [start, end] = [side(from, false), side(to, false)]
+  return [[start, { ...start, x: start.x - 32 }, { ...end, x: end.x - 32 }, end]]
+}
+
+type MapArrowsProps = {
+  readonly arrows: readonly AppArrow[]
+  readonly placement: Placement
+  /** The ID of the card whose arrows stand out, or ''. */
+  readonly active: string
+}
+
+export const MapArrows = memo(function MapArrows({ arrows, placement, active }: MapArrowsProps): ReactNode {
+  return (
+    <svg className={classNames('map-arrows', active && 'has-active')} aria-hidden="true">
+      {arrows.map((arrow) => {
+        const isActive = arrow.from === active || arrow.to === active
+        const curves = isActive || placement.paths.has(edgeKey(arrow)) ? pathBetween(placement, arrow) : []
+        const [, , before, tip] = curves.at(-1) ?? []
+        if (!before || !tip) return null
+        const line = curves.map((curve, index) => pathOf(curve).replace(index === 0 ? /^$/ : /^M[^C]+/, '')).join('')
+        const back = before.x > tip.x ? 7 : -7
+        return (
+          <g key={edgeKey(arrow)} className={classNames(`is-${arrow.type}`, isActive && 'is-active')}>
+            <path d={line} />
+            <polygon points={`${tip.x},${tip.y} ${tip.x + back},${tip.y - 4} ${tip.x + back},${tip.y + 4}`} />
+            <path className="map-arrow-target" d={line} data-tooltip={arrow.reasons.join(', ') || undefined} />
+          </g>
+        )
+      })}
+    </svg>
+  )
+})

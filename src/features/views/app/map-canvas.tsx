@@ -1,0 +1,194 @@
+// The map's surface. It follows the content until the user pans or zooms.
+import { Maximize, Minus, Plus } from 'lucide-react'
+import { type FocusEvent, type ReactNode, type SyntheticEvent, useEffect, useMemo, useState } from 'react'
+import { type Node, ReactFlow, useReactFlow, type Viewport, ViewportPortal } from 'reactflow'
+import type { AppArrow } from '../../../../workers/contract/view-models/app.ts'
+import { isMotionReduced } from '../../../state/preferences.ts'
+import { useViewRequest } from '../../../state/view-request.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import { IconButton } from '../../../ui/icon-button.tsx'
+import type { Box } from '../kit/route.ts'
+import type { Size } from '../kit/use-size.ts'
+import { useViewText } from '../kit/use-view-text.ts'
+import { MovingMessages, type RoutedMessage } from '../kit/wires.tsx'
+import type { Placement } from './layered-layout.ts'
+import { zoomToFit } from './layout.ts'
+import { MapArrows } from './map-arrows.tsx'
+import { MapCard, type MapCardProps } from './map-card.tsx'
+import { appText } from './text.ts'
+import 'reactflow/dist/base.css'
+
+type MapCanvasProps = {
+  readonly cards: readonly Omit<MapCardProps, 'width'>[]
+  readonly arrows: readonly AppArrow[]
+  readonly messages: readonly RoutedMessage[]
+  readonly placement: Placement
+  /** The canvas, in screen px. */
+  readonly size: Size
+  /** The largest zoom that fitting chooses. */
+  readonly maxFitZoom: number
+  /** A list scrolls with the page instead of panning. */
+  readonly isList: boolean
+  readonly selected: string
+  /** The IDs of the cards that match the search, if there is one. */
+  readonly matches: readonly string[] | undefined
+}
+
+export const margin = { x: 12, y: 10 }
+const nodeTypes = { card: ({ data }: { readonly data: MapCardProps }) => <MapCard {...data} /> }
+const zoomStep = 1.3
+
+export function MapCanvas(props: MapCanvasProps): ReactNode {
+  const { cards, messages, placement, size, maxFitZoom, isList, selected, matches } = props
+  const text = useViewText(appText)
+  const flow = useReactFlow()
+  const [pointed, setPointed] = useState('')
+  const [isMoved, setMoved] = useState(false)
+  const nodes = useNodes(cards, placement, matches)
+  const arrowsKey = JSON.stringify(props.arrows)
+  const arrows = useMemo(() => JSON.parse(arrowsKey) as readonly AppArrow[], [arrowsKey])
+
+  const found = isList ? [] : (matches ?? []).flatMap((id) => placement.boxes.get(id) ?? [])
+  const whole = viewportOf({ x: 0, y: 0, width: placement.width, height: placement.height }, size, maxFitZoom)
+  const { x, y, zoom } = found.length > 0 && whole.zoom < 0.9 ? viewportOf(boundsOf(found), size, 1) : whole
+  useEffect(() => {
+    if (!isMoved) void flow.setViewport({ x, y, zoom })
+  }, [flow, isMoved, x, y, zoom])
+  const matchKey = matches?.join()
+  useEffect(() => {
+    if (matchKey) setMoved(false)
+  }, [matchKey])
+
+  const zoomBy = (factor: number): void => {
+    setMoved(true)
+    void flow.zoomTo(flow.getZoom() * factor, { duration: isMotionReduced() ? 0 : 150 })
+  }
+  useEffect(() =>
+    useViewRequest.subscribe(({ request }) => {
+      if (request?.type === 'fit') setMoved(false)
+      if (request?.type === 'zoom' && !isList) zoomBy(request.factor)
+    }),
+  )
+  const cardOf = ({ target }: SyntheticEvent): string =>
+    (target as Element).closest<HTMLElement>('.react-flow__node')?.dataset['id'] ?? ''
+  const reveal = (event: FocusEvent): void => {
+    const box = placement.boxes.get(cardOf(event))
+    if (!box || !event.target.matches(':focus-visible')) return
+    setPointed(cardOf(event))
+    const view = flow.getViewport()
+    const [left, top] = [view.x + box.x * view.zoom, view.y + box.y * view.zoom]
+    const isInside =
+      left >= 0 && top >= 0 && left + box.width * view.zoom <= size.width && top + box.height * view.zoom <= size.height
+    if (isInside) return
+    setMoved(true)
+    void flow.setViewport(viewportOf(box, size, view.zoom))
+  }
+  return (
+    <>
+      <ReactFlow
+        className={classNames('map-flow', isList && 'is-list')}
+        aria-label={text.map}
+        style={size}
+        nodes={nodes}
+        nodeTypes={nodeTypes}
+        defaultViewport={whole}
+        minZoom={Math.min(0.5, whole.zoom)}
+        maxZoom={Math.max(2, maxFitZoom)}
+        nodesDraggable={false}
+        nodesConnectable={false}
+        nodesFocusable={false}
+        elementsSelectable={false}
+        disableKeyboardA11y
+        panOnDrag={!isList}
+        zoomOnScroll={!isList && window.self === window.top}
+        zoomOnPinch={!isList}
+        preventScrolling={!isList && window.self === window.top}
+        zoomOnDoubleClick={false}
+        paneClickDistance={4}
+        // These keys belong to the page: Space, for example, pauses.
+        panActivationKeyCode={null}
+        deleteKeyCode={null}
+        selectionKeyCode={null}
+        multiSelectionKeyCode={null}
+        zoomActivationKeyCode={null}
+        onMove={(event) => event && setMoved(true)}
+        onNodeMouseEnter={(_, { id }) => setPointed(id)}
+        onNodeMouseLeave={() => setPointed('')}
+        onFocus={reveal}
+        onBlur={() => setPointed('')}
+      >
+        <ViewportPortal>
+          <MapArrows arrows={arrows} placement={placement} active={pointed || selected} />
+          <MovingMessages messages={messages} />
+        </ViewportPortal>
+      </ReactFlow>
+      <div className="map-footer">
+        <p className="map-legend" aria-hidden="true">
+          {(['route', 'reference', 'owner'] as const)
+            .filter((type) => arrows.some((arrow) => arrow.type === type))
+            .map((type) => (
+              <span key={type} className={`is-${type}`}>
+                {text.legend[type]}
+              </span>
+            ))}
+        </p>
+        {!isList && (
+          <>
+            <IconButton size="small" label={text.zoomOut} icon={<Minus />} onClick={() => zoomBy(1 / zoomStep)} />
+            <IconButton size="small" label={text.zoomIn} icon={<Plus />} onClick={() => zoomBy(zoomStep)} />
+            <IconButton size="small" label={text.fit} icon={<Maximize />} onClick={() => setMoved(false)} />
+          </>
+        )}
+      </div>
+    </>
+  )
+}
+
+/** In the order of reading, which is that of Tab. React Flow renders a node again whenever its object is new. */
+function useNodes(
+  cards: MapCanvasProps['cards'],
+  { boxes }: Placement,
+  matches: MapCanvasProps['matches'],
+): Node<MapCardProps>[] {
+  const [cache] = useState(() => new Map<string, { readonly key: string; readonly node: Node<MapCardProps> }>())
+  for (const id of cache.keys()) if (!boxes.has(id)) cache.delete(id)
+  const nodes = cards.flatMap((props) => {
+    const { id } = props.card
+    const box = boxes.get(id)
+    if (!box) return []
+    const { x, y, width, height } = box
+    const node = {
+      id,
+      type: 'card',
+      position: { x, y },
+      width,
+      height,
+      measured: { width, height },
+      className: !matches ? '' : matches.includes(id) ? 'is-match' : 'is-dimmed',
+      data: { ...props, width },
+    }
+    const key = JSON.stringify(node)
+    if (cache.get(id)?.key !== key) cache.set(id, { key, node })
+    return cache.get(id)?.node ?? []
+  })
+  return nodes.sort((a, b) => a.position.x - b.position.x || a.position.y - b.position.y)
+}
+
+export function roomIn({ width, height }: Size): Size {
+  return { width: width - 2 * margin.x, height: height - 2 * margin.y }
+}
+
+function viewportOf(box: Box, size: Size, maxZoom: number): Viewport {
+  const zoom = Math.max(0.05, Math.min(maxZoom, zoomToFit(box, roomIn(size))))
+  return {
+    x: Math.round(size.width / 2 - (box.x + box.width / 2) * zoom),
+    y: Math.round(size.height / 2 - (box.y + box.height / 2) * zoom),
+    zoom,
+  }
+}
+
+function boundsOf(boxes: readonly Box[]): Box {
+  const [x, y] = [Math.min(...boxes.map((box) => box.x)), Math.min(...boxes.map((box) => box.y))]
+  const width = Math.max(...boxes.map((box) => box.x + box.width)) - x
+  return { x, y, width, height: Math.max(...boxes.map((box) => box.y + box.height)) - y }
+}

@@ -1,0 +1,63 @@
+import { josa } from '../../../i18n/ko/josa.ts'
+import type { ViewTexts } from '../kit/use-view-text.ts'
+
+const en = {
+  map: 'Map of the application',
+  summary: (workloads: number, ready: number) => `${workloads} workload${workloads === 1 ? '' : 's'} · ${ready} ready`,
+  empty: 'There are no workloads or Services yet.',
+  emptyHint: 'Apply your manifests, and the application appears here.',
+  search: 'Find on the map',
+  found: (count: number) => `${count} found`,
+  zoomIn: 'Zoom in',
+  zoomOut: 'Zoom out',
+  fit: 'Fit the map',
+  checks: 'Checks',
+  problems: (count: number) => (count === 1 ? '1 problem' : `${count} problems`),
+  problem: (number: number) => `Problem ${number}`,
+  affected: (number: number) => `Affected by problem ${number}`,
+  legend: { route: 'routes to', reference: 'names it in its configuration', owner: 'owns' },
+  arrow: {
+    route: (from: string, to: string) => `${from} routes to ${to}`,
+    reference: (from: string, to: string) => `${from} names ${to} in its configuration`,
+    owner: (from: string, to: string) => `${from} owns ${to}`,
+  },
+  callers: (count: number) => `named by ${count}`,
+  callersHint: 'Point at a card or select it to see these arrows.',
+  ready: (ready: number, desired: number) => `${ready} of ${desired} ready`,
+  completed: (done: number, desired: number) => `${done} of ${desired} completed`,
+  noEndpoints: 'no ready endpoint',
+  pending: 'Pending',
+  absent: 'does not exist',
+}
+
+export const appText: ViewTexts<typeof en> = {
+  en,
+  ko: {
+    map: '애플리케이션 맵',
+    summary: (workloads, ready) => `워크로드 ${workloads}개 · ${ready}개 준비됨`,
+    empty: '아직 워크로드나 서비스가 없습니다.',
+    emptyHint: '매니페스트를 적용하면 애플리케이션이 여기에 표시됩니다.',
+    search: '맵에서 찾기',
+    found: (count) => `${count}개 찾음`,
+    zoomIn: '확대',
+    zoomOut: '축소',
+    fit: '맵 전체 보기',
+    checks: '점검',
+    problems: (count) => `문제 ${count}개`,
+    problem: (number) => `문제 ${number}`,
+    affected: (number) => `문제 ${number}의 영향을 받음`,
+    legend: { route: '라우팅', reference: '설정에서 참조', owner: '소유' },
+    arrow: {
+      route: (from, to) => `${from}에서 ${to} 쪽으로 라우팅`,
+      reference: (from, to) => josa`${from}의 설정이 ${to}를 참조`,
+      owner: (from, to) => josa`${from}가 ${to}를 소유`,
+    },
+    callers: (count) => `${count}곳에서 참조`,
+    callersHint: '카드를 가리키거나 선택하면 이 화살표가 표시됩니다.',
+    ready: (ready, desired) => `${desired}개 중 ${ready}개 준비됨`,
+    completed: (done, desired) => `${desired}개 중 ${done}개 완료`,
+    noEndpoints: '준비된 엔드포인트 없음',
+    pending: '대기 중',
+    absent: '존재하지 않음',
+  },
+}

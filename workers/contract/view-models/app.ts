@@ -1,0 +1,72 @@
+import type { ObjectName } from './object-name.ts'
+import type { PodSummary } from './pod-summary.ts'
+
+export type AppService = ObjectName & {
+  /** Such as `80 → 8080`, or `6379` if the target port is the same. */
+  readonly ports: readonly string[]
+  readonly hasEndpoints: boolean
+}
+
+/** A ConfigMap, Secret, claim or HTTPRoute. `uid` is '' if it does not exist. */
+export type AppRow = ObjectName & {
+  /** A claim's size. */
+  readonly detail: string
+  /** A claim that is not bound. */
+  readonly isPending: boolean
+}
+
+/** An autoscaler, a disruption budget or a NetworkPolicy. */
+export type AppBadge = ObjectName & { readonly label: string }
+
+export type AppCard = {
+  /** `Kind/namespace/name`. */
+  readonly id: string
+  /** An `entry` is an Ingress, a Gateway, or a Service that is exposed outside the cluster. */
+  readonly type: 'entry' | 'workload' | 'service' | 'custom'
+  /** `uid` is '' if a route names it but it does not exist. */
+  readonly object: ObjectName
+  /** The object's kind, or the type of an exposed Service. */
+  readonly caption: string
+  /** Hosts, listeners, ports or a schedule. */
+  readonly details: readonly string[]
+  /** The Services that select this workload and no other. */
+  readonly services: readonly AppService[]
+  /** At most `maxPodsPerCard`, starting with those that are not ready. */
+  readonly pods: readonly PodSummary[]
+  readonly podCount: number
+  /** Ready and desired pods, or a Job's completions. Absent for a CronJob. */
+  readonly replicas?: { readonly ready: number; readonly desired: number }
+  readonly rows: readonly AppRow[]
+  readonly badges: readonly AppBadge[]
+  /** `Kind/namespace/name` of every object that the card stands for, including all of its pods. */
+  readonly members: readonly string[]
+}
+
+export const maxPodsPerCard = 12
+
+export type AppArrow = {
+  readonly from: string
+  readonly to: string
+  /** `reference`: a variable, an argument or a mounted ConfigMap names the Service. */
+  readonly type: 'route' | 'reference' | 'owner'
+  /** The rules of a route, or the variables and ConfigMaps of a reference. */
+  readonly reasons: readonly string[]
+}
+
+/** A finished request from a pod of one card to another card. */
+export type AppCall = {
+  readonly id: number
+  readonly atMs: number
+  readonly from: string
+  readonly to: string
+  readonly hasFailed: boolean
+}
+
+export type AppModel = {
+  /** The namespaces that the map covers, including empty ones. */
+  readonly namespaces: readonly string[]
+  /** Sorted by namespace and name, so that the layout does not depend on the order of creation. */
+  readonly cards: readonly AppCard[]
+  readonly arrows: readonly AppArrow[]
+  readonly calls: readonly AppCall[]
+}

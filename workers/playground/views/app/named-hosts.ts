@@ -1,0 +1,77 @@
+// Finds the host names in a pod's configuration. A bare word counts only where a host is expected, because Services have
+// names such as `user` and `cart` that also occur as database names and in prose.
+import type { KubeObject } from '../../../apimachinery/object.ts'
+import type { Container, PodSpec } from '../../../apis/core/types.ts'
+
+export type ConfigMap = KubeObject & { readonly data?: Readonly<Record<string, string>> }
+
+/** `source` is the variable, the ConfigMap, or `args`. */
+export type NamedHost = { readonly host: string; readonly source: string }
+
+const name = '[a-z][a-z0-9-]{0,62}(?:\\.[a-z0-9-]{1,63}){0,6}'
+const end = '(?![\\w-]|\\.\\w)'
+const hostPatterns = [
+  `(?://|@)(${name})${end}(?!:[^\\s/@]{0,200}@|@)`,
+  `(?<![\\w./-])(${name}):\\d{2,5}(?![\\w.@-])`,
+  `(?<![\\w.-])(${name}\\.svc(?:\\.cluster\\.local)?)${end}`,
+  `(?:[Hh]ost(?:name)?|HOST|[Ss]erver|[Aa]ddr(?:ess)?|[Ee]ndpoint)["']?[ :=]{1,3}["']?(${name})${end}`,
+  `\\b(?:nslookup|ping|curl|wget|nc|getent hosts| -h)(?: +-\\S{1,30}(?: \\d+)?){0,6} +(${name})${end}`,
+].map((pattern) => new RegExp(pattern, 'g'))
+const wholeValue = new RegExp(`^${name}$`)
+const nonHostVariable =
+  /(USER(NAME)?|PASS(WORD)?|DATABASE|(POSTGRES|MYSQL|MONGO)_DB|(DB|DATABASE|APP|APPLICATION|OTEL_SERVICE)_?NAME|NAMESPACE|TYPE|DRIVER|DIALECT|ENGINE|CLIENT|CONNECTION|PROFILES?(_ACTIVE)?|EXPORTER|MODE|ROLE|TOPIC|QUEUE|^APP)$/i
+
+export function hostsInText(text: string): readonly string[] {
+  return [...new Set(hostPatterns.flatMap((pattern) => [...text.matchAll(pattern)].map((match) => match[1] ?? '')))]
+}
+
+export function hostsInVariable(variable: string, value: string): readonly string[] {
+  return wholeValue.test(value) ? (nonHostVariable.test(variable) ? [] : [value]) : hostsInText(value)
+}
+
+/** A stored object never changes, and a ConfigMap can hold a megabyte. */
+const hostsInFiles = new WeakMap<ConfigMap, readonly string[]>()
+
+export function namedHosts(spec: PodSpec, configMap: (name: string) => ConfigMap | undefined): readonly NamedHost[] {
+  const containers = [...(spec.initContainers ?? []), ...spec.containers]
+  const mounted = (spec.volumes ?? [])
+    .flatMap((volume) => [volume, ...(volume.projected?.sources ?? [])])
+    .flatMap((source) => configMap(source.configMap?.name ?? '') ?? [])
+  return [
+    ...containers.flatMap((container) => containerHosts(container, configMap)),
+    ...mounted.flatMap((one) => {
+      const hosts =
+        hostsInFiles.get(one) ?? Object.entries(one.data ?? {}).flatMap(([key, text]) => hostsInVariable(key, text))
+      hostsInFiles.set(one, hosts)
+      return hosts.map((host) => ({ host, source: `ConfigMap ${one.metadata.name}` }))
+    }),
+  ]
+}
+
+function containerHosts(container: Container, configMap: (name: string) => ConfigMap | undefined): NamedHost[] {
+  const variables = new Map<string, string>()
+  const expand = (text: string): string => text.replace(/\$\((\w+)\)/g, (all, key: string) => variables.get(key) ?? all)
+  for (const { prefix = '', configMapRef } of container.envFrom ?? [])
+    for (const [key, value] of Object.entries(configMap(configMapRef?.name ?? '')?.data ?? {}))
+      variables.set(prefix + key, value)
+  for (const { name: key, value = '', valueFrom } of container.env ?? []) {
+    const reference = valueFrom?.configMapKeyRef
+    variables.set(key, reference ? (configMap(reference.name ?? '')?.data?.[reference.key] ?? '') : expand(value))
+  }
+  const line = expand([...(container.command ?? []), ...(container.args ?? [])].join(' '))
+  return [
+    ...[...variables].flatMap(([source, value]) => hostsInVariable(source, value).map((host) => ({ host, source }))),
+    ...hostsInText(line).map((host) => ({ host, source: 'args' })),
+  ]
+}
+
+/**
+ * The `namespace/name` of each Service that `host` could resolve to from `namespace`, in the order of the pod's search path.
+ * A first label may be a pod's own name under a headless Service, as in `db-0.db`.
+ */
+export function serviceKeysOf(host: string, namespace: string): readonly string[] {
+  const [first, second, third, ...rest] = host.replace(/\.svc(\.cluster(\.local)?)?$/, '').split('.')
+  if (second === undefined) return [`${namespace}/${first}`]
+  if (third !== undefined) return rest.length === 0 ? [`${third}/${second}`] : []
+  return [`${second}/${first}`, ...(/-\d+$/.test(first ?? '') ? [`${namespace}/${second}`] : [])]
+}

@@ -1,0 +1,185 @@
+// The model of `app` and `app:NAMESPACE`: what does my application consist of? Cards and arrows follow from specs alone,
+// never from pods or endpoints, so they stay the same while pods come and go.
+import { fromLabels, matchesSelector } from '../../../apimachinery/label-selector.ts'
+import { controllerOf, type KubeObject, keyOf } from '../../../apimachinery/object.ts'
+import type { Pod, Service } from '../../../apis/core/types.ts'
+import type { AppArrow, AppCard, AppModel, AppService } from '../../../contract/view-models/app.ts'
+import type { ViewContent } from '../../../contract/view-models/view-result.ts'
+import { nameOf, type ViewContext } from '../view-context.ts'
+import { type Workload, workloadKinds } from '../workload/workload.ts'
+import { idOf, plainCard } from './card.ts'
+import { type Entry, entriesIn } from './entry-cards.ts'
+import { type ConfigMap, namedHosts, serviceKeysOf } from './named-hosts.ts'
+import { recentCalls } from './recent-calls.ts'
+import { podTemplateOf, podTiles, workloadCard } from './workload-card.ts'
+
+/** Namespaces of the cluster and its add-ons, which only `app:NAMESPACE` shows. */
+const infrastructure =
+  /^(kube-.*|local-path-storage|(calico|metallb|envoy-gateway)-system|tigera-operator|ingress-nginx|traefik|nginx-gateway)$/
+
+/** The map while it is built. */
+class Graph {
+  readonly cards = new Map<string, AppCard>()
+  readonly arrows = new Map<string, AppArrow>()
+  /** By a Service's `namespace/name`: the card that a request to it arrives at. */
+  readonly backends = new Map<string, string>()
+  readonly cardsByAddress = new Map<string, string>()
+
+  add(card: AppCard): void {
+    this.cards.set(card.id, card)
+  }
+
+  connect(from: string, to: string, type: AppArrow['type'], reason = ''): void {
+    if (from === to) return
+    const old = this.arrows.get(`${from} ${to}`)
+    const reasons = [...new Set([...(old?.reasons ?? []), reason])].filter(Boolean)
+    this.arrows.set(`${from} ${to}`, { from, to, type: old?.type ?? type, reasons })
+  }
+}
+
+export function queryApp(context: ViewContext, subject: string): ViewContent<AppModel> | undefined {
+  const namespaces = context
+    .list('Namespace')
+    .map(({ metadata }) => metadata.name)
+    .filter((name) => (subject === '' ? !infrastructure.test(name) : name === subject))
+  if (subject !== '' && namespaces.length === 0) return undefined
+  const list = <T extends KubeObject>(kind: string): readonly T[] =>
+    context.list<T>(kind).filter(({ metadata }) => namespaces.includes(metadata.namespace ?? ''))
+
+  const graph = new Graph()
+  const customs = context
+    .list<KubeObject & { spec: { group: string; names: { kind: string } } }>('CustomResourceDefinition')
+    .filter(({ spec }) => spec.group !== 'gateway.networking.k8s.io')
+    .flatMap(({ spec }) => list(spec.names.kind).filter(({ apiVersion }) => apiVersion?.startsWith(`${spec.group}/`)))
+  const workloads = addOwners(context, graph, customs, [...workloadKinds, 'Pod'].flatMap(list))
+  const entries = entriesIn(context, namespaces)
+  const services = list<Service>('Service').filter((one) => keyOf(one) !== 'default/kubernetes')
+  const routed = new Set(entries.flatMap(({ routes }) => routes.map(({ service }) => service)))
+  for (const service of services) addService(context, graph, service, workloads, routed.has(keyOf(service)))
+  for (const entry of entries) addEntry(context, graph, entry)
+  for (const workload of workloads) addReferences(context, graph, workload)
+  addOwnerArrows(context, graph)
+
+  const sortKey = ({ object }: AppCard): string => `${object.namespace} ${object.name} ${object.kind}`
+  const cards = [...graph.cards.values()].sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1))
+  const arrows = [...graph.arrows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, arrow]) => arrow)
+  const targets = [
+    ...cards.filter(({ type, object }) => type === 'entry' && object.uid !== '').map(({ object }) => object),
+    ...services.map(nameOf).sort((a, b) => (a.name < b.name ? -1 : 1)),
+  ].map(({ kind, namespace, name }) => `${kind.toLowerCase()}/${namespace}/${name}`)
+  return {
+    model: { namespaces, cards, arrows, calls: recentCalls(context, graph.cardsByAddress) },
+    trafficTargets: [...new Set(targets)],
+  }
+}
+
+/** Adds the custom resources and the workloads that no other workload controls, and returns those workloads. */
+function addOwners(
+  context: ViewContext,
+  graph: Graph,
+  customs: readonly KubeObject[],
+  candidates: readonly KubeObject[],
+): readonly Workload[] {
+  const byUid = new Map([...candidates, ...customs].map((one) => [one.metadata.uid, one]))
+  const isCustom = new Set(customs)
+  const groups = new Map<KubeObject, KubeObject[]>(customs.map((one) => [one, []]))
+  for (const object of candidates) {
+    let top = object
+    // Owner references can form a cycle. The longest real chain is CronJob, Job, Pod.
+    for (let depth = 0; depth < 2 && !isCustom.has(top); depth++) {
+      const owner = byUid.get(controllerOf(top)?.uid)
+      if (owner && (top.kind === 'Pod' || !isCustom.has(owner))) top = owner
+    }
+    const group = groups.get(top) ?? []
+    if (group.push(object) === 1) groups.set(top, group)
+  }
+  for (const [top, owned] of groups) {
+    const pods = owned.filter((one): one is Pod => one.kind === 'Pod')
+    graph.add(
+      isCustom.has(top)
+        ? { ...plainCard('custom', nameOf(top)), ...podTiles(context, pods), members: [top, ...pods].map(idOf) }
+        : workloadCard(context, top as Workload, owned),
+    )
+    for (const { spec, status } of pods)
+      if (status?.podIP && status.phase === 'Running' && !spec.hostNetwork)
+        graph.cardsByAddress.set(status.podIP, idOf(top))
+  }
+  return [...groups.keys()].filter((one) => !isCustom.has(one)) as Workload[]
+}
+
+function addService(
+  context: ViewContext,
+  graph: Graph,
+  service: Service,
+  workloads: readonly Workload[],
+  isRouted: boolean,
+): void {
+  const { type = '', selector = {}, clusterIP = '', externalName, ports = [] } = service.spec
+  const wanted = type !== 'ExternalName' && Object.keys(selector).length > 0 && fromLabels(selector)
+  const selected = workloads
+    .filter((one) => one.metadata.namespace === service.metadata.namespace)
+    .filter((one) => wanted && matchesSelector(wanted, podTemplateOf(one).metadata?.labels))
+    .map(idOf)
+  const summary: AppService = {
+    ...nameOf(service),
+    ports: ports.map(({ port, targetPort = port }) => (targetPort === port ? `${port}` : `${port} → ${targetPort}`)),
+    hasEndpoints: context.picture.endpoints.of(service).addresses.length > 0,
+  }
+  const only = selected.length === 1 ? graph.cards.get(selected[0] ?? '') : undefined
+  // Behind an Ingress, a node port is only how a cloud's load balancer reaches the pods.
+  const isEntry = type === 'LoadBalancer' || (type === 'NodePort' && !isRouted)
+  graph.backends.set(keyOf(service), only?.id ?? idOf(service))
+  graph.cardsByAddress.set(clusterIP, only?.id ?? idOf(service))
+  if (only && !isEntry)
+    return graph.add({ ...only, services: [...only.services, summary], members: [...only.members, idOf(service)] })
+  const details =
+    type === 'NodePort'
+      ? ports.map(({ nodePort, port, targetPort = port }) => `${nodePort} → ${targetPort}`)
+      : summary.ports
+  graph.add({
+    ...plainCard(isEntry ? 'entry' : 'service', nameOf(service)),
+    caption: type === 'ClusterIP' ? 'Service' : type,
+    details: externalName ? [externalName] : details,
+  })
+  for (const id of selected) graph.connect(idOf(service), id, 'route')
+}
+
+function addEntry(context: ViewContext, graph: Graph, { card, routes }: Entry): void {
+  graph.add(card)
+  for (const { service, rule } of routes)
+    graph.connect(card.id, graph.backends.get(service) ?? addOutsideService(context, graph, service), 'route', rule)
+}
+
+/** A Service of a namespace that is not shown, or one that does not exist. Returns the card's ID. */
+function addOutsideService(context: ViewContext, graph: Graph, key: string): string {
+  const [namespace = '', name = ''] = key.split('/')
+  const card = plainCard('service', { uid: context.picture.services.get(key) ?? '', kind: 'Service', namespace, name })
+  graph.add(card)
+  return card.id
+}
+
+function addReferences(context: ViewContext, graph: Graph, workload: Workload): void {
+  const { namespace } = nameOf(workload)
+  const { spec } = podTemplateOf(workload)
+  const configMap = (name: string) =>
+    name ? context.find<ConfigMap>(['ConfigMap'], `${namespace}/${name}`) : undefined
+  for (const { host, source } of spec ? namedHosts(spec, configMap) : []) {
+    const key = serviceKeysOf(host, namespace).find((one) => context.picture.services.has(one))
+    if (!key || key === 'default/kubernetes' || key === 'kube-system/kube-dns') continue
+    graph.connect(
+      idOf(workload),
+      graph.backends.get(key) ?? addOutsideService(context, graph, key),
+      'reference',
+      source,
+    )
+  }
+}
+
+function addOwnerArrows(context: ViewContext, graph: Graph): void {
+  const byUid = new Map([...graph.cards.values()].map(({ id, object }) => [object.uid, id]))
+  for (const [uid, id] of byUid)
+    for (const owner of context.picture.objects.get(uid)?.object.metadata.ownerReferences ?? []) {
+      const from = byUid.get(owner.uid)
+      if (from) graph.connect(from, id, 'owner')
+    }
+}
