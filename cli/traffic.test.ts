@@ -126,6 +126,82 @@ it('reaches backends through an Ingress and a Gateway', async () => {
   expect(Object.keys((await during('sleep 1', {}, 'ingress/hello')).causes)).toEqual(['no-endpoints'])
 })
 
+it('is green through TLS, redirects and patterns, and red once the backend is gone', async () => {
+  await deployShop({}, 'ClusterIP', 1)
+  await run(`openssl req -x509 -newkey rsa:2048 -nodes -keyout tls.key -out tls.crt -subj /CN=secure.test 2>/dev/null
+    kubectl create secret tls secure --cert tls.crt --key tls.key`)
+  // The controllers are those of the previous test, whose Gateway holds the only node port for HTTP.
+  await run('kubectl -n default delete gateway shop; sleep 5')
+  const nginx = 'nginx.ingress.kubernetes.io'
+  const ingress = (name: string, flags: string) => run(`kubectl create ingress ${name} --class nginx ${flags}`)
+  await ingress('tls', "--rule 'secure.test/*=shop:80,tls=secure'")
+  await ingress('wildcard', "--rule '*.wild.test/healthz=shop:80'")
+  await ingress('fallback', '--default-backend shop:80')
+  await ingress('moved', `--rule 'old.test/*=shop:80' --annotation ${nginx}/permanent-redirect=https://secure.test/`)
+  await ingress('loop', `--rule 'loop.test/*=shop:80' --annotation ${nginx}/permanent-redirect=http://loop.test/`)
+  await ingress('away', `--rule 'away.test/*=shop:80' --annotation ${nginx}/permanent-redirect=https://example.org/`)
+  const backend = { service: { name: 'shop', port: { number: 80 } } }
+  const paths = [{ path: '/shop(/|$)(.*)', pathType: 'ImplementationSpecific', backend }]
+  const gateway = 'gateway.networking.k8s.io/v1'
+  const gatewayClassName = await run("kubectl get gatewayclass -o jsonpath='{.items[0].metadata.name}'")
+  const listener = (name: string, port: number, secret: string) => ({
+    name,
+    port,
+    hostname: `${name}.test`,
+    protocol: 'HTTPS',
+    tls: { certificateRefs: [{ name: secret }] },
+  })
+  const route = (name: string, sectionName: string, rule: object) => ({
+    apiVersion: gateway,
+    kind: 'HTTPRoute',
+    metadata: { name },
+    spec: { parentRefs: [{ name: 'edge', sectionName }], rules: [rule] },
+  })
+  const objects = [
+    {
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'Ingress',
+      metadata: { name: 'pattern', annotations: { [`${nginx}/rewrite-target`]: '/$2' } },
+      spec: { ingressClassName: 'nginx', rules: [{ host: 'pattern.test', http: { paths } }] },
+    },
+    {
+      apiVersion: gateway,
+      kind: 'Gateway',
+      metadata: { name: 'edge' },
+      spec: {
+        gatewayClassName,
+        listeners: [{ name: 'http', port: 80, protocol: 'HTTP' }, listener('secure', 443, 'secure')],
+      },
+    },
+    route('a-redirect', 'http', { filters: [{ type: 'RequestRedirect', requestRedirect: { scheme: 'https' } }] }),
+    route('shop', 'secure', { backendRefs: [{ name: 'shop', port: 80 }] }),
+  ]
+  await cluster.apply(objects.map((object) => JSON.stringify(object)).join('\n---\n'))
+  await run('kubectl run cache --image=redis:7 --port=6379 --expose; sleep 45')
+
+  const routes: readonly (readonly [string, TrafficOptions?])[] = [
+    ['ingress/tls'],
+    ['ingress/tls', { port: 443 }],
+    ['ingress/pattern'],
+    ['ingress/wildcard'],
+    ['ingress/fallback'],
+    ['ingress/moved'],
+    ['gateway/edge'],
+    ['gateway/edge', { port: 80, host: 'secure.test' }],
+    ['service/cache'],
+  ]
+  const outcome = async (target: string, options?: TrafficOptions) => {
+    const { succeeded, causes } = await during('sleep 0.2', options, target)
+    return [...(succeeded > 0 ? ['ok'] : []), ...Object.keys(causes)].join()
+  }
+  for (const [target, options] of routes) expect.soft(await outcome(target, options), target).toBe('ok')
+  expect.soft(await outcome('ingress/away')).toBe('ok')
+  expect.soft(await outcome('ingress/loop')).toBe('redirect-loop')
+  expect.soft(await outcome('gateway/edge', { host: 'other.test', port: 443 })).toBe('tls')
+  await run('kubectl scale deployment shop --replicas 0; kubectl delete pod cache; sleep 5')
+  for (const [target, options] of routes) expect.soft(await outcome(target, options), target).toBe('no-endpoints')
+})
+
 it('leaves other tags of the sample image to stand-ins', async () => {
   await enterNewNamespace()
   await cluster.registerImage('example/shop:own', { ports: [80] })

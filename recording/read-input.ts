@@ -132,6 +132,7 @@ export function readFault(value: unknown, at: string, machines: MachineNames): F
         ...(own(fault, 'port') !== undefined && { port: numberAt(fault, 'port', `${at}.port`, 1, 65_535) }),
         ...(own(fault, 'host') !== undefined && { host: textAt(fault, 'host', at, 253) }),
         ...(own(fault, 'path') !== undefined && { path: textAt(fault, 'path', at, 2000, /^\/\S*$/) }),
+        ...(own(fault, 'service') !== undefined && { service: textAt(fault, 'service', at, 253) }),
       }
     case 'visits':
       return {

@@ -6,10 +6,15 @@ export type TrafficFault = {
   /** `service/default/shop`, `ingress/…` or `gateway/…`. */
   readonly target: string
   readonly perSecond: number
-  /** These default to the target's first port and first rule. */
+} & TrafficSettings
+
+export type TrafficSettings = {
+  /** These default to the target's first TCP port and first rule. */
   readonly port?: number
   readonly host?: string
   readonly path?: string
+  /** Of an Ingress or a Gateway, prefer the rules that lead to the Service of this name. */
+  readonly service?: string
 }
 
 export type Fault =

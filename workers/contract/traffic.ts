@@ -1,4 +1,5 @@
 // Generated traffic: requests to a Service, an Ingress or a Gateway, and their results.
+import type { TrafficSettings } from './fault.ts'
 
 /** Why a request failed. docs/traffic.md explains each. */
 export type FailureCause =
@@ -16,6 +17,8 @@ export type FailureCause =
   | 'timeout'
   | 'overloaded'
   | 'http-error'
+  | 'tls'
+  | 'redirect-loop'
 
 /** Where on its way a request stopped. `entry` is the Ingress or Gateway. */
 export type RequestStage = 'client' | 'dns' | 'entry' | 'service' | 'network' | 'pod'
@@ -35,6 +38,8 @@ export type TrafficRequest = {
   /** Counts from 1 within its flow. */
   readonly id: number
   readonly sentAtMs: number
+  /** Before any redirect. Absent if the target has no address. */
+  readonly url?: string
   /** Absent while it is in flight. */
   readonly doneAtMs?: number
   /** The backend that it was routed to. */
@@ -65,6 +70,7 @@ export type TrafficModel = TrafficTotals & {
   readonly target: string
   /** 0 once it has been stopped. */
   readonly perSecond: number
+  readonly settings: TrafficSettings
   /** The last minute, oldest first. A second without requests is left out. */
   readonly seconds: readonly TrafficSecond[]
   /** The user's commands and faults in that minute. */

@@ -125,7 +125,7 @@ export type TrafficOptions = {
   readonly perSecond?: number
   /** Default: `default`. */
   readonly namespace?: string
-  /** These default to the target's first port and first rule. */
+  /** These default to the target's first TCP port and first rule. An HTTPS port gets HTTPS. */
   readonly port?: number
   readonly host?: string
   readonly path?: string

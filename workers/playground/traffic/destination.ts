@@ -3,12 +3,21 @@ import { listAt, stringAt } from '../../apimachinery/json-value.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Node, Service } from '../../apis/core/types.ts'
 import type { TrafficFault } from '../../contract/fault.ts'
+import { coversHost, type EntryRule, gatewayRules, ingressRules, isHttpsListener } from './entry-rules.ts'
+import { acceptsTcp, isHttpsPort, tcpPortOf } from './service-port.ts'
 
 export type ListObjects = <T = KubeObject>(group: string, kind: string) => readonly T[]
 
 export type Destination = {
+  readonly target: string
   readonly host: string
   readonly path: string
+  /** Set if the rule matches only such requests. */
+  readonly method?: string | undefined
+  readonly headers?: Readonly<Record<string, string>> | undefined
+  /** The port in the URL. */
+  readonly servicePort: number
+  readonly isTls: boolean
   /** Whether a proxy pod stands between the client and the backend. */
   readonly hasProxy: boolean
 } & Route
@@ -19,9 +28,10 @@ type Route =
   /** A client inside looks `name` up at `nameServer` for each request. */
   | { readonly from: 'inside'; readonly name: string; readonly port: number; readonly nameServer: string | undefined }
 
+const ingressGroup = 'networking.k8s.io'
 const gatewayGroup = 'gateway.networking.k8s.io'
 
-/** Undefined if an Ingress or Gateway does not exist or no controller serves it. */
+/** Undefined if an Ingress or Gateway does not exist or no controller serves it, or if a Service has no TCP port. */
 export function destinationOf(fault: TrafficFault, list: ListObjects): Destination | undefined {
   const [kind, namespace = '', name = ''] = fault.target.split('/')
   const find = <T extends KubeObject>(group: string, objectKind: string): T | undefined =>
@@ -29,30 +39,114 @@ export function destinationOf(fault: TrafficFault, list: ListObjects): Destinati
   if (kind === 'service') {
     // A Service that does not exist is looked up all the same, and DNS says so.
     const service = find<Service>('', 'Service') ?? ({ metadata: { namespace, name }, spec: {} } as Service)
+    if (!acceptsTcp(service)) return undefined
+    const servicePort = tcpPortOf(service, fault.port)
+    const port = fault.port ?? servicePort?.port ?? 80
     return {
+      target: fault.target,
       host: fault.host ?? name,
       path: fault.path ?? '/',
+      servicePort: port,
+      isTls: isHttpsPort(servicePort ?? { port }),
       hasProxy: false,
       ...routeTo(service, fault.port, list),
     }
   }
-  const entry = kind === 'ingress' ? find('networking.k8s.io', 'Ingress') : find(gatewayGroup, 'Gateway')
+  const entry = kind === 'ingress' ? find(ingressGroup, 'Ingress') : find(gatewayGroup, 'Gateway')
   const proxy = entry && (kind === 'ingress' ? ingressProxy(entry, list) : gatewayProxy(entry, list))
   const published = listAt(entry, 'status', 'loadBalancer', 'ingress').flatMap((one) => stringAt(one, 'ip') || [])
   if (!entry || (!proxy && published.length === 0)) return undefined
-  const rule = kind === 'ingress' ? firstIngressRule(entry) : firstGatewayRule(entry, list)
-  const port = fault.port ?? rule.port
+  const rule = chooseRule(rulesOf(entry, list), fault)
+  const port = fault.port ?? rule?.port ?? 80
   return {
-    host: fault.host ?? (rule.host.replace('*', 'www') || name),
-    path: fault.path ?? (rule.path || '/'),
+    target: fault.target,
+    host: fault.host ?? (concreteHost(rule?.host ?? '', list) || name),
+    path: fault.path ?? rule?.path ?? '/',
+    ...(fault.path === undefined && { method: rule?.method, headers: rule?.headers }),
+    servicePort: port,
+    isTls: kind === 'ingress' ? port === 443 : isHttpsListener(entry, port),
     hasProxy: true,
     // A controller without a Service listens on its node's own ports.
     ...(proxy ? routeTo(proxy, port, list) : { from: 'outside', addresses: published.map((ip) => `${ip}:${port}`) }),
   }
 }
 
-function routeTo({ metadata, spec, status }: Service, wantedPort: number | undefined, list: ListObjects): Route {
-  const servicePort = spec.ports?.find(({ port }) => wantedPort === undefined || port === wantedPort)
+/** Where a redirect leads. `outside` if nothing in the cluster has that host name. */
+export function redirectedTo(
+  location: string,
+  from: Destination,
+  list: ListObjects,
+): Destination | 'outside' | undefined {
+  const [, scheme, name, digits, rest = ''] = /^(?:(?:(\w+):)?\/\/([^/:?#]*)(?::(\d+))?)?([^#]*)/.exec(location) ?? []
+  if (name === undefined) {
+    const directory = rest.startsWith('/') ? '' : from.path.replace(/[^/]*(\?.*)?$/, '')
+    return { ...from, path: directory + rest }
+  }
+  const host = name.toLowerCase()
+  const isTls = scheme === undefined ? from.isTls : scheme.toLowerCase() === 'https'
+  const isSameHost = host === from.host.toLowerCase().replace(/:\d+$/, '')
+  const target = isSameHost ? from.target : targetNamed(host, from.target, list)
+  if (target === undefined) return 'outside'
+  // The Host header has no port, so a server that builds the URL from it leaves the port out too.
+  const impliedPort = isSameHost && isTls === from.isTls ? from.servicePort : isTls ? 443 : 80
+  const [port, path] = [digits ? Number(digits) : impliedPort, rest.startsWith('/') ? rest : `/${rest}`]
+  const next = destinationOf({ type: 'traffic', target, perSecond: 0, port, host, path }, list)
+  return next && { ...next, isTls, headers: from.headers }
+}
+
+export function urlOf({ isTls, host, servicePort, path }: Destination): string {
+  const isImplied = servicePort === (isTls ? 443 : 80) || host.includes(':')
+  return `${isTls ? 'https' : 'http'}://${host}${isImplied ? '' : `:${servicePort}`}${path}`
+}
+
+/** An Ingress, a Gateway or a Service that is known by this host name. */
+function targetNamed(host: string, current: string, list: ListObjects): string | undefined {
+  const targetOf = ({ kind = '', metadata }: KubeObject): string =>
+    `${kind.toLowerCase()}/${metadata.namespace}/${metadata.name}`
+  const [name, namespace = current.split('/')[1]] = host.replace(/\.svc(\.cluster\.local)?$/, '').split(/\.(.*)/)
+  const targets = [
+    ...entries(list).filter((one) => rulesOf(one, list).some((rule) => rule.host && coversHost(rule.host, host))),
+    ...list('', 'Service').filter(({ metadata }) => metadata.name === name && metadata.namespace === namespace),
+  ].map(targetOf)
+  return targets.includes(current) ? current : targets[0]
+}
+
+function entries(list: ListObjects): readonly KubeObject[] {
+  return [...list(ingressGroup, 'Ingress'), ...list(gatewayGroup, 'Gateway')]
+}
+
+function rulesOf(entry: KubeObject, list: ListObjects): readonly EntryRule[] {
+  return entry.kind === 'Ingress' ? ingressRules(entry) : gatewayRules(entry, list(gatewayGroup, 'HTTPRoute'))
+}
+
+/** The first rule that agrees with each setting in turn, as far as any does, and that has a backend. */
+function chooseRule(all: readonly EntryRule[], { host, port, path, service }: TrafficFault): EntryRule | undefined {
+  const preferences: readonly ((rule: EntryRule) => boolean)[] = [
+    (rule) => host === undefined || coversHost(rule.host, host),
+    (rule) => port === undefined || rule.port === port,
+    (rule) => service === undefined || rule.services.includes(service),
+    (rule) => path === undefined || path.startsWith(rule.path),
+    (rule) => rule.services.length > 0,
+  ]
+  return preferences.reduce(
+    (rules, isPreferred) => (rules.some(isPreferred) ? rules.filter(isPreferred) : rules),
+    all,
+  )[0]
+}
+
+/** A name under a wildcard that no rule names exactly, because that rule would take the request. */
+function concreteHost(pattern: string, list: ListObjects): string {
+  if (!pattern.startsWith('*')) return pattern
+  const taken = new Set(entries(list).flatMap((entry) => rulesOf(entry, list).map(({ host }) => host)))
+  for (let count = 1; ; count++) {
+    const host = pattern.replace('*', count === 1 ? 'www' : `www${count}`)
+    if (!taken.has(host)) return host
+  }
+}
+
+function routeTo(service: Service, wantedPort: number | undefined, list: ListObjects): Route {
+  const { metadata, spec, status } = service
+  const servicePort = tcpPortOf(service, wantedPort)
   const port = wantedPort ?? servicePort?.port ?? 80
   const balancer = status?.loadBalancer?.ingress?.[0]?.ip
   if (balancer) return { from: 'outside', addresses: [`${balancer}:${port}`] }
@@ -84,9 +178,7 @@ function nodeAddresses(list: ListObjects): readonly string[] {
 function ingressProxy(ingress: KubeObject, list: ListObjects): Service | undefined {
   const wanted =
     stringAt(ingress, 'spec', 'ingressClassName') || ingress.metadata.annotations?.['kubernetes.io/ingress.class']
-  const classes = list('networking.k8s.io', 'IngressClass').filter(
-    ({ metadata }) => !wanted || metadata.name === wanted,
-  )
+  const classes = list(ingressGroup, 'IngressClass').filter(({ metadata }) => !wanted || metadata.name === wanted)
   const isDefault = ({ metadata }: KubeObject): boolean =>
     metadata.annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true'
   const controller = stringAt(classes.find(isDefault) ?? classes[0], 'spec', 'controller')
@@ -101,30 +193,4 @@ function gatewayProxy({ metadata: { namespace, name } }: KubeObject, list: ListO
   return list<Service>('', 'Service').find(
     ({ metadata }) => metadata.namespace === namespace && metadata.labels?.[`${gatewayGroup}/gateway-name`] === name,
   )
-}
-
-type Rule = { readonly host: string; readonly path: string; readonly port: number }
-
-function firstIngressRule(ingress: KubeObject): Rule {
-  const [rule] = listAt(ingress, 'spec', 'rules')
-  return { host: stringAt(rule, 'host'), path: stringAt(listAt(rule, 'http', 'paths')[0], 'path'), port: 80 }
-}
-
-function firstGatewayRule(gateway: KubeObject, list: ListObjects): Rule {
-  const listeners = listAt(gateway, 'spec', 'listeners')
-  const listener = listeners.find((one) => stringAt(one, 'protocol') === 'HTTP') ?? listeners[0]
-  const route = list(gatewayGroup, 'HTTPRoute').find((one) =>
-    listAt(one, 'spec', 'parentRefs').some(
-      (parent) =>
-        stringAt(parent, 'name') === gateway.metadata.name &&
-        (stringAt(parent, 'namespace') || one.metadata.namespace) === gateway.metadata.namespace,
-    ),
-  )
-  const [match] = listAt(listAt(route, 'spec', 'rules')[0], 'matches')
-  const [hostname] = listAt(route, 'spec', 'hostnames')
-  return {
-    host: typeof hostname === 'string' ? hostname : stringAt(listener, 'hostname'),
-    path: stringAt(match, 'path', 'value'),
-    port: (listener as { readonly port?: number } | undefined)?.port ?? 80,
-  }
 }

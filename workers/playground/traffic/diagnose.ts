@@ -2,11 +2,16 @@ import type { RequestFailure } from '../../contract/traffic.ts'
 import type { Sighting } from './request-tracker.ts'
 
 /** What the client saw of a failed request. `status` is 0 if it got no response. */
-export type Symptom = { readonly status: number; readonly error: string }
+export type Symptom = {
+  readonly status: number
+  readonly error: string
+  /** Set if the client itself can tell. */
+  readonly cause?: 'tls' | 'redirect-loop'
+}
 
 /** Names the cause of a failed request, and the stage at which it stopped. */
 export function diagnose(
-  { status, error }: Symptom,
+  { status, error, cause: known }: Symptom,
   { pods, machine, stop }: Sighting,
   hasProxy: boolean,
 ): RequestFailure {
@@ -19,6 +24,7 @@ export function diagnose(
     error,
   })
   const pod = backend ?? pods[0]
+  if (known) return found(known, 'pod')
   switch (stop?.type) {
     case undefined:
       if (status === 0) return found('timeout', 'pod')

@@ -54,9 +54,9 @@ export class FlowLog {
     this.#settings.push({ atMs, fault })
   }
 
-  add(sentAtMs: number): LoggedRequest {
+  add(sentAtMs: number, url?: string): LoggedRequest {
     if (this.#requests.length >= maxRequests) this.#requests = this.#requests.slice(maxRequests / 10)
-    const request = { id: ++this.#sent, sentAtMs }
+    const request = { id: ++this.#sent, sentAtMs, ...(url !== undefined && { url }) }
     this.#requests.push(request)
     return request
   }
@@ -83,10 +83,11 @@ export class FlowLog {
   }
 
   modelAt(atMs: number, actions: TrafficModel['actions'], sinceMs?: number): TrafficModel {
-    const { target, perSecond } = this.#settingsAt(atMs)
-    const asOf = ({ id, sentAtMs, pod, ...end }: LoggedRequest): TrafficRequest => ({
+    const { type: _, target, perSecond, ...settings } = this.#settingsAt(atMs)
+    const asOf = ({ id, sentAtMs, url, pod, ...end }: LoggedRequest): TrafficRequest => ({
       id,
       sentAtMs,
+      ...(url !== undefined && { url }),
       ...(pod && { pod }),
       ...((end.doneAtMs ?? 0) <= atMs && end),
     })
@@ -104,6 +105,7 @@ export class FlowLog {
       ...totals,
       target,
       perSecond,
+      settings,
       seconds: [...bySecond].map(([secondMs, sent]) => secondOf(secondMs, sent)),
       actions,
       recent: requests.slice(-maxRecent),

@@ -17,6 +17,10 @@ export type Sighting = {
   readonly pods: KnownPod[]
   /** The machine that its latest connection was sent to. */
   machine: string
+  /** The address that its latest connection was sent to, after translation. */
+  address: string
+  /** Whether a server ended the connection without a response. */
+  isClosed: boolean
   /** Why its latest connection did not get through. */
   stop: Hop | { readonly type: 'lost' | 'reset'; readonly machine: string } | undefined
 }
@@ -54,7 +58,7 @@ export class RequestTracker {
 
   /** Follows the connection that `open` makes, until `release`. */
   follow(hasProxy: boolean, open: () => void): Sighting {
-    const sighting: Sighting = { pods: [], machine: '', stop: undefined }
+    const sighting: Sighting = { pods: [], machine: '', address: '', isClosed: false, stop: undefined }
     this.#opening = { sighting, podIndex: 0, maxPodIndex: hasProxy ? 1 : 0 }
     open()
     this.#opening = undefined
@@ -88,10 +92,12 @@ export class RequestTracker {
       sighting.stop = undefined
     } else if (record.part === 'refused') sighting.stop = failureIn(record.hops)
     else if (record.part === 'reset') sighting.stop = { type: 'reset', machine: record.from.machine }
+    else if (record.part === 'end') sighting.isClosed = true
   }
 
   #seeRoute({ sighting, podIndex }: Connection, hops: readonly Hop[] | undefined, address: string): void {
     const target = hops?.findLast(({ type }) => type === 'dnat')?.values['to'] ?? address
+    if (target) sighting.address = target
     const pod = this.#podsByAddress.get(target.replace(/:\d+$/, ''))
     if (pod) sighting.pods[podIndex] = pod
   }

@@ -5,17 +5,21 @@ import type { Cluster } from '../../cluster/cluster.ts'
 import type { TrafficFault } from '../../contract/fault.ts'
 import type { RequestFailure, TrafficTotals } from '../../contract/traffic.ts'
 import type { Dns } from '../../protocols/dns.ts'
-import type { Http } from '../../protocols/http.ts'
+import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import type { Timer } from '../../simulation/agenda.ts'
 import type { Host } from '../../simulation/host.ts'
 import { idleProgram } from '../../simulation/idle-program.ts'
 import { Random } from '../../simulation/random.ts'
 import type { SavedFlow } from '../saved/saved-state.ts'
-import { type Destination, destinationOf, type ListObjects } from './destination.ts'
+import { type Destination, destinationOf, type ListObjects, redirectedTo, urlOf } from './destination.ts'
 import { diagnose, type Symptom } from './diagnose.ts'
 import { FlowLog, type LoggedRequest, noTotals } from './flow-log.ts'
-import { RequestTracker } from './request-tracker.ts'
+import { RequestTracker, type Sighting } from './request-tracker.ts'
 
+type Attempt = { readonly flow: FlowLog; readonly request: LoggedRequest; readonly redirects: number }
+
+/** As in Go's HTTP client. */
+const maxRedirects = 10
 /** For the name lookup, and again for the request. */
 const timeoutMs = 2000
 /** How long an address is used before the API objects are read again. */
@@ -77,28 +81,38 @@ export class TrafficGenerator {
     const { agenda } = this.#cluster.simulation
     const { fault } = flow
     let destination: Destination | undefined
+    let url: string | undefined
     let staleAtMs = 0
     const tick = (): void => {
       // Without a cause, so that requests do not count as effects of the input that started them.
       this.#timers.set(flow, agenda.schedule(agenda.nowMs + 1000 / fault.perSecond, tick, 0))
       if (agenda.nowMs >= staleAtMs) {
         destination = destinationOf(fault, this.#list)
+        url = destination && urlOf(destination)
         staleAtMs = agenda.nowMs + destinationTtlMs
       }
-      this.#send(flow, destination)
+      this.#send({ flow, request: flow.add(agenda.nowMs, url), redirects: 0 }, destination)
     }
     this.#timers.set(flow, agenda.schedule(agenda.nowMs, tick, 0))
   }
 
-  #send(flow: FlowLog, destination: Destination | undefined): void {
-    const request = flow.add(this.#nowMs)
+  #send(attempt: Attempt, destination: Destination | undefined): void {
+    const { flow, request } = attempt
     const client = destination && this.#client(destination.from)
     const fail = (cause: RequestFailure['cause'], stage: RequestFailure['stage'], error: string): void =>
       this.#finish(flow, request, { cause, stage, machine: client?.machine.name ?? '', error })
-    if (!destination) return fail('no-address', 'entry', `${flow.fault.target} has no address`)
+    const { target } = flow.fault
+    if (!destination && attempt.redirects === 0 && target.startsWith('service/'))
+      return fail('no-address', 'service', `${target} has no TCP port`)
+    if (!destination)
+      return fail(
+        'no-address',
+        'entry',
+        `${attempt.redirects > 0 ? 'the target of a redirect' : target} has no address`,
+      )
     if (!client) return fail('node-unreachable', 'client', 'no machine is on to send the request from')
     if (destination.from === 'outside')
-      return this.#get(client, this.#random.pick(destination.addresses), destination, flow, request)
+      return this.#get(client, this.#random.pick(destination.addresses), destination, attempt)
     const { name, port, nameServer } = destination
     if (!nameServer) return fail('dns-unavailable', 'dns', `lookup ${name}: there is no Service kube-dns`)
     client.network.ask<Dns>(
@@ -107,7 +121,7 @@ export class TrafficGenerator {
       { question: name, type: 'A' },
       ({ rcode, answers }) => {
         const addresses = answers.flatMap((one) => (one.type === 'A' ? [`${one.address}:${port}`] : []))
-        if (addresses.length > 0) this.#get(client, this.#random.pick(addresses), destination, flow, request)
+        if (addresses.length > 0) this.#get(client, this.#random.pick(addresses), destination, attempt)
         else if (rcode === 'NXDOMAIN' || rcode === 'NOERROR')
           fail('name-not-found', 'dns', `lookup ${name}: no such host`)
         else fail('dns-unavailable', 'dns', `lookup ${name}: ${rcode}`)
@@ -117,29 +131,40 @@ export class TrafficGenerator {
     )
   }
 
-  #get(client: Host, address: string, destination: Destination, flow: FlowLog, request: LoggedRequest): void {
-    const { host, path, hasProxy } = destination
-    const backend = (): LoggedRequest['pod'] => {
-      const pod = sighting.pods[hasProxy ? 1 : 0]
-      return pod && { uid: pod.uid, name: pod.name }
-    }
+  #get(client: Host, address: string, destination: Destination, attempt: Attempt): void {
+    const { flow, request, redirects } = attempt
+    const { hasProxy } = destination
     const end = (symptom: Symptom | undefined): void => {
-      const pod = backend()
-      if (pod) request.pod = pod
-      this.#tracker.release(sighting)
+      const pod = sighting.pods[hasProxy ? 1 : 0]
+      if (pod) request.pod = { uid: pod.uid, name: pod.name }
       this.#finish(flow, request, symptom && diagnose(symptom, sighting, hasProxy))
     }
+    const onResponse = ({ status, headers: { location }, body }: HttpResponse): void => {
+      this.#tracker.release(sighting)
+      if (status === 0) return end({ status, error: body || 'TLS handshake failed', cause: 'tls' })
+      if (status >= 400) return end({ status, error: `HTTP ${status}` })
+      const next = status >= 300 && location !== undefined ? redirectedTo(location, destination, this.#list) : 'outside'
+      if (next === 'outside') return end(undefined)
+      if (redirects >= maxRedirects)
+        return end({ status, error: `stopped after ${maxRedirects} redirects`, cause: 'redirect-loop' })
+      this.#send({ ...attempt, redirects: redirects + 1 }, next)
+    }
+    const onError = ({ message }: Error): void => {
+      this.#tracker.release(sighting)
+      if (!hasProxy && this.#speaksAnotherProtocol(sighting)) return end(undefined)
+      // A Gateway without a certificate for the name closes the connection.
+      const isHandshake = destination.isTls && sighting.isClosed && sighting.pods.length <= 1
+      end({ status: 0, error: message, ...(isHandshake && { cause: 'tls' }) })
+    }
     const sighting = this.#tracker.follow(hasProxy, () =>
-      client.network.ask<Http>(
-        'http',
-        address,
-        { method: 'GET', path, headers: { host, 'user-agent': 'Mozilla/5.0', accept: '*/*' }, body: '' },
-        ({ status, body }) =>
-          end(status >= 200 && status < 400 ? undefined : { status, error: status ? `HTTP ${status}` : body }),
-        ({ message }) => end({ status: 0, error: message }),
-        { timeoutMs },
-      ),
+      client.network.ask<Http>('http', address, requestTo(destination), onResponse, onError, { timeoutMs }),
     )
+  }
+
+  /** A server such as a database accepts the connection, and resets it when it reads HTTP. It is reachable. */
+  #speaksAnotherProtocol({ stop, machine, address }: Sighting): boolean {
+    const socket = this.#cluster.simulation.machine(machine)?.sockets.find(address, 'http')
+    return stop?.type === 'reset' && socket !== undefined && socket.protocol !== 'http'
   }
 
   #finish(flow: FlowLog, request: LoggedRequest, failure: RequestFailure | undefined): void {
@@ -181,5 +206,16 @@ export class TrafficGenerator {
       failed: errors.length,
       trouble: errors.at(-1) ?? '',
     })
+  }
+}
+
+/** Certificates are not verified: most here are self-signed, or stand in for those of a public authority. */
+function requestTo({ host, path, method = 'GET', headers, isTls }: Destination): HttpRequest {
+  return {
+    method,
+    path,
+    headers: { host, 'user-agent': 'Mozilla/5.0', accept: '*/*', ...headers },
+    body: '',
+    ...(isTls && { handshake: { serverName: host.replace(/:\d+$/, ''), authorities: undefined } }),
   }
 }

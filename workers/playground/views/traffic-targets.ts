@@ -2,6 +2,7 @@ import { listAt, stringAt } from '../../apimachinery/json-value.ts'
 import { fromLabels, matchesSelector } from '../../apimachinery/label-selector.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Service } from '../../apis/core/types.ts'
+import { acceptsTcp } from '../traffic/service-port.ts'
 import type { ViewContext } from './view-context.ts'
 
 export function servicesSelecting(
@@ -15,7 +16,9 @@ export function servicesSelecting(
 }
 
 /** The Service itself, then each Ingress and Gateway that routes to it. */
-export function trafficTargetsOf(context: ViewContext, { metadata: { namespace, name } }: KubeObject): string[] {
+export function trafficTargetsOf(context: ViewContext, service: KubeObject): string[] {
+  if (!acceptsTcp(service as Service)) return []
+  const { namespace, name } = service.metadata
   const ingresses = context.list('Ingress', namespace).filter((ingress) => {
     const paths = listAt(ingress, 'spec', 'rules').flatMap((rule) => listAt(rule, 'http', 'paths'))
     return (

@@ -45,7 +45,7 @@ export function FailureDetails({ traffic, request, onClose }: FailureDetailsProp
       </div>
       <p role="status">{text.why[cause]({ pod: shortName(pod?.name ?? ''), machine, policy })}</p>
       <p className="traffic-details-error">
-        {text.clientSaw}: <code>{error}</code>
+        {text.clientSaw}: <code>{request.url ? `${request.url}: ${error}` : error}</code>
       </p>
       <ul>
         {Object.entries(traffic.causes).map(([each, count]) => (

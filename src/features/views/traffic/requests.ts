@@ -1,4 +1,5 @@
 // What views derive from the latest requests.
+import type { TrafficSettings } from '../../../../workers/contract/fault.ts'
 import type { FailureCause, TrafficModel, TrafficRequest } from '../../../../workers/contract/traffic.ts'
 import { chaos } from '../../../bridge/commands.ts'
 import type { Link } from '../kit/route.ts'
@@ -30,6 +31,6 @@ export function podFailures(traffic: TrafficModel | undefined, atMs: number): Re
   return causes
 }
 
-export function setTraffic(target: string, perSecond: number): void {
-  chaos({ type: 'traffic', target, perSecond }).catch(() => undefined)
+export function setTraffic(target: string, perSecond: number, settings: TrafficSettings = {}): void {
+  chaos({ type: 'traffic', target, perSecond, ...settings }).catch(() => undefined)
 }

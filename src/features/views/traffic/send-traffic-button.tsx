@@ -1,5 +1,6 @@
 import { Activity } from 'lucide-react'
 import type { ReactNode } from 'react'
+import type { TrafficSettings } from '../../../../workers/contract/fault.ts'
 import { defaultRequestsPerSecond } from '../../../bridge/faults.ts'
 import { targetLabel } from '../../../state/target-label.ts'
 import { Button } from '../../../ui/button.tsx'
@@ -24,10 +25,16 @@ export function SendTrafficButton({ targets }: { readonly targets: readonly stri
         {text.send}
       </Button>
     )
+  // A view lists each Service before the Ingresses and Gateways that lead to it, whose first rule may lead elsewhere.
+  const settingsFor = (target: string): TrafficSettings => {
+    const before = targets.slice(0, targets.indexOf(target)).findLast((one) => one.startsWith('service/'))
+    const service = before?.split('/')[2]
+    return service && !target.startsWith('service/') ? { service } : {}
+  }
   const items = [...new Set(targets)].map((target) => ({
     name: target,
     label: text.sendTo(targetLabel(target)),
-    onSelect: () => setTraffic(target, defaultRequestsPerSecond),
+    onSelect: () => setTraffic(target, defaultRequestsPerSecond, settingsFor(target)),
   }))
   return (
     <Menu

@@ -12,6 +12,12 @@ const en = {
   rateMenu: 'Request rate',
   rate: (perSecond: number) => `${perSecond}/s`,
   rateChoice: (perSecond: number) => `${perSecond} a second`,
+  editRequest: 'Change host and path…',
+  fields: { host: 'Host', path: 'Path', port: 'Port' },
+  requestHint:
+    'An empty field follows the target’s first port and rule. Redirects are followed, and an HTTPS port gets HTTPS.',
+  hostRule: 'A host name, such as shop.example.com',
+  pathRule: 'Starts with / and has no spaces',
   stop: 'Stop traffic',
   stopped: 'stopped',
   succeeded: (count: string) => `${count} succeeded`,
@@ -40,9 +46,12 @@ const en = {
     timeout: 'Timed out',
     overloaded: 'Overloaded',
     'http-error': 'Returns errors',
+    tls: 'TLS failed',
+    'redirect-loop': 'Redirect loop',
   } satisfies Record<FailureCause, string>,
   why: {
-    'no-address': (_: Where) => 'The Ingress or Gateway has no address: it does not exist, or no controller serves it.',
+    'no-address': (_: Where) =>
+      'There is no address to send to: the Ingress or Gateway does not exist or has no controller, or the Service has no TCP port.',
     'name-not-found': (_: Where) => 'Cluster DNS has no address for the Service’s name.',
     'dns-unavailable': (_: Where) => 'Cluster DNS did not answer, so the client never learned the Service’s address.',
     'no-route': (_: Where) => 'The request reached the proxy, but no rule matches its host and path.',
@@ -61,6 +70,8 @@ const en = {
     overloaded: ({ pod }: Where) => `Pod ${pod} responded that it cannot take more requests.`,
     'http-error': ({ pod }: Where) =>
       pod ? `Pod ${pod} responded with an error.` : 'The proxy responded with an error.',
+    tls: (_: Where) => 'The TLS handshake failed: the port serves plain HTTP, or has no certificate for this host.',
+    'redirect-loop': (_: Where) => 'Each response redirected to another, and the client gave up after ten.',
   } satisfies Record<FailureCause, (where: Where) => string>,
 }
 
@@ -73,6 +84,12 @@ export const trafficText: ViewTexts<typeof en> = {
     rateMenu: '요청 속도',
     rate: (perSecond) => `초당 ${perSecond}회`,
     rateChoice: (perSecond) => `초당 ${perSecond}회`,
+    editRequest: '호스트와 경로 바꾸기…',
+    fields: { host: '호스트', path: '경로', port: '포트' },
+    requestHint:
+      '비워 둔 항목은 대상의 첫 번째 포트와 규칙을 따릅니다. 리다이렉트를 따라가며, HTTPS 포트에는 HTTPS로 보냅니다.',
+    hostRule: 'shop.example.com 같은 호스트 이름',
+    pathRule: '/로 시작하고 공백이 없어야 합니다',
     stop: '트래픽 중지',
     stopped: '중지됨',
     succeeded: (count) => `성공 ${count}`,
@@ -101,9 +118,12 @@ export const trafficText: ViewTexts<typeof en> = {
       timeout: '시간 초과',
       overloaded: '과부하',
       'http-error': '오류 응답',
+      tls: 'TLS 실패',
+      'redirect-loop': '리다이렉트 반복',
     },
     why: {
-      'no-address': () => '인그레스나 게이트웨이에 주소가 없습니다. 오브젝트가 없거나 이를 처리할 컨트롤러가 없습니다.',
+      'no-address': () =>
+        '요청을 보낼 주소가 없습니다. 인그레스나 게이트웨이가 없거나, 이를 처리할 컨트롤러가 없거나, 서비스에 TCP 포트가 없습니다.',
       'name-not-found': () => '클러스터 DNS에 이 서비스 이름의 주소가 없습니다.',
       'dns-unavailable': () => '클러스터 DNS가 응답하지 않아 클라이언트가 서비스의 주소를 알아내지 못했습니다.',
       'no-route': () => '요청이 프록시에 도착했지만 호스트와 경로에 맞는 규칙이 없습니다.',
@@ -120,6 +140,8 @@ export const trafficText: ViewTexts<typeof en> = {
       timeout: ({ pod }) => `${pod} 파드가 2초 안에 응답하지 않았습니다.`,
       overloaded: ({ pod }) => `${pod} 파드가 요청을 더 받을 수 없다고 응답했습니다.`,
       'http-error': ({ pod }) => (pod ? `${pod} 파드가 오류로 응답했습니다.` : '프록시가 오류로 응답했습니다.'),
+      tls: () => 'TLS 핸드셰이크에 실패했습니다. 이 포트가 일반 HTTP만 제공하거나 이 호스트의 인증서가 없습니다.',
+      'redirect-loop': () => '응답마다 다시 리다이렉트되어 클라이언트가 열 번 만에 중단했습니다.',
     },
   },
 }

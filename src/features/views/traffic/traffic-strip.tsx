@@ -7,6 +7,7 @@ import { useRunCommand } from '../kit/command.tsx'
 import { Status } from '../kit/status.tsx'
 import { useViewText } from '../kit/use-view-text.ts'
 import { FailureDetails } from './failure-details.tsx'
+import { RequestDialog } from './request-dialog.tsx'
 import { setTraffic } from './requests.ts'
 import { trafficText } from './text.ts'
 import { TrafficChart } from './traffic-chart.tsx'
@@ -26,7 +27,8 @@ export function TrafficStrip({ traffic, atMs, isSlim = false, hidesCauses = fals
   const text = useViewText(trafficText)
   const canChange = useRunCommand() !== undefined
   const [selected, setSelected] = useState<TrafficRequest>()
-  const { target, perSecond, succeeded, failed, seconds, lastFailure } = traffic
+  const [isEditing, setIsEditing] = useState(false)
+  const { target, perSecond, settings, succeeded, failed, seconds, lastFailure } = traffic
   const latencyMs = seconds.findLast((second) => second.succeeded > 0)?.medianLatencyMs
   const title = (
     <>
@@ -39,9 +41,10 @@ export function TrafficStrip({ traffic, atMs, isSlim = false, hidesCauses = fals
       name: String(rate),
       label: text.rateChoice(rate),
       checked: rate === perSecond,
-      onSelect: () => setTraffic(target, rate),
+      onSelect: () => setTraffic(target, rate, settings),
     })),
-    { name: 'stop', label: text.stop, disabled: perSecond === 0, onSelect: () => setTraffic(target, 0) },
+    { name: 'request', label: text.editRequest, onSelect: () => setIsEditing(true) },
+    { name: 'stop', label: text.stop, disabled: perSecond === 0, onSelect: () => setTraffic(target, 0, settings) },
   ]
   const failures = <Status tone={failed > 0 ? 'bad' : 'neutral'}>{text.failed(failed.toLocaleString('en-US'))}</Status>
   return (
@@ -81,6 +84,7 @@ export function TrafficStrip({ traffic, atMs, isSlim = false, hidesCauses = fals
         selected={selected}
         onSelect={(request) => hidesCauses || setSelected(request)}
       />
+      {isEditing && <RequestDialog traffic={traffic} onClose={() => setIsEditing(false)} />}
       {selected && <FailureDetails traffic={traffic} request={selected} onClose={() => setSelected(undefined)} />}
     </div>
   )
