@@ -113,7 +113,7 @@ it('applies or rejects kubelet flags', async () => {
       `echo KUBELET_EXTRA_ARGS=${flag} > /etc/default/kubelet; systemctl restart kubelet; sleep 5; journalctl -u kubelet -n 8`,
     )
   expect(await start('--container-runtime-endpoint=unix:///run/none.sock')).toContain('dial unix /run/none.sock')
-  expect(await start('--cpu-manager-policy=static')).toContain('--cpu-manager-policy is not supported')
+  expect(await start('--cpu-manager-policy=statik')).toContain('must be one of: none, static')
   await start('--max-pods=7')
   expect(await run('sleep 10; kubectl get node worker-1 -o jsonpath={.status.capacity.pods}')).toBe('7')
 })

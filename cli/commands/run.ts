@@ -3,7 +3,7 @@ import { basename, join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Downloader } from '../../workers/contract/download.ts'
-import type { Cluster, TraceEntry } from '../../workers/sdk/api.ts'
+import type { Cluster, ClusterOptions, TraceEntry } from '../../workers/sdk/api.ts'
 import { durationMs } from '../../workers/sdk/arguments.ts'
 import { DownloadFailed } from '../../workers/sdk/downloader.ts'
 import { allowDownloads, allowDownloadUsage } from '../allow-download.ts'
@@ -43,7 +43,9 @@ ${allowDownloadUsage}`,
 
     const onTrace = ({ atMs, source, text }: TraceEntry): void =>
       io.stdout(`${(atMs / 1000).toFixed(3).padStart(9)} ${source}: ${text}\n`)
-    const cluster = await createCluster(format === 'trace' ? { ...options, onTrace } : options)
+    const onNoEffect: ClusterOptions['onNoEffect'] = ({ subject, feature }) =>
+      io.stderr(`Warning: ${subject}: ${feature} has no effect in this simulation\n`)
+    const cluster = await createCluster({ ...options, onNoEffect, ...(format === 'trace' && { onTrace }) })
     let exitCode = 0
     const exec = async (line: string, print: (text: string) => void): Promise<void> => {
       const result = await cluster.exec(line)

@@ -3,6 +3,7 @@ import { DownloadPrompt } from '../features/download/download-prompt.tsx'
 import { ProblemNotices } from '../features/sessions/problem-notices.tsx'
 import { useText } from '../i18n/text.ts'
 import { useLesson } from '../state/lesson.ts'
+import { useNoEffect } from '../state/no-effect.ts'
 import { usePlayback } from '../state/playback.ts'
 import { useIsContrastHigh, usePreferences, useTheme } from '../state/preferences.ts'
 import { useRunNotice } from '../state/session.ts'
@@ -31,6 +32,7 @@ const TimeBar = lazy(async () => ({ default: (await import('../features/timeline
 const TimeDetails = lazy(async () => ({ default: (await import('../features/timeline/time-bar.tsx')).TimeDetails }))
 const PhoneWorkspace = lazy(async () => ({ default: (await import('./phone-workspace.tsx')).PhoneWorkspace }))
 
+const NoEffectNotice = lazy(async () => ({ default: (await import('./no-effect-notice.tsx')).NoEffectNotice }))
 const Spotlight = lazy(async () => ({ default: (await import('../features/presenter/spotlight.tsx')).Spotlight }))
 
 /** The whole page. */
@@ -45,6 +47,7 @@ export function App() {
   const isContrastHigh = useIsContrastHigh()
   const isPhone = useIsPhone()
   const hasNotice = useRunNotice(({ notice }) => notice !== undefined)
+  const hasSkipped = useNoEffect(({ settings }) => settings.length > 0)
   const isSpotlit = useSpotlight((spotlight) => spotlight.key !== '')
   useEffect(() => (isExam ? undefined : listenToShortcuts(actions)), [isExam])
   useStandby()
@@ -72,6 +75,7 @@ export function App() {
         <ConnectionNotice />
         <LazyBoundary failed={desktop}>{isPhone ? <PhoneWorkspace /> : desktop}</LazyBoundary>
       </main>
+      <LazyBoundary>{hasSkipped && <NoEffectNotice />}</LazyBoundary>
       <UpdateNotice />
       <ProblemNotices />
       {hasNotice && (

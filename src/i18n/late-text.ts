@@ -9,6 +9,7 @@ import type { facts } from './en/facts.ts'
 import type { gateway } from './en/gateway.ts'
 import type { glossary } from './en/glossary.ts'
 import type { message } from './en/message.ts'
+import type { noEffect } from './en/no-effect.ts'
 import type { presenter } from './en/presenter.ts'
 import type { sessions } from './en/sessions.ts'
 import type { setup } from './en/setup.ts'
@@ -26,6 +27,7 @@ export type LateMessages = Translated<{
   embed: typeof embed
   facts: typeof facts
   message: typeof message
+  noEffect: typeof noEffect
   presenter: typeof presenter
   sessions: typeof sessions
   setup: typeof setup
@@ -49,6 +51,7 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     embed: async () => (await import('./en/embed.ts')).embed,
     facts: async () => (await import('./en/facts.ts')).facts,
     message: async () => (await import('./en/message.ts')).message,
+    noEffect: async () => (await import('./en/no-effect.ts')).noEffect,
     presenter: async () => (await import('./en/presenter.ts')).presenter,
     sessions: async () => (await import('./en/sessions.ts')).sessions,
     setup: async () => (await import('./en/setup.ts')).setup,
@@ -67,6 +70,7 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     embed: async () => (await import('./ko/embed.ts')).embed,
     facts: async () => (await import('./ko/facts.ts')).facts,
     message: async () => (await import('./ko/message.ts')).message,
+    noEffect: async () => (await import('./ko/no-effect.ts')).noEffect,
     presenter: async () => (await import('./ko/presenter.ts')).presenter,
     sessions: async () => (await import('./ko/sessions.ts')).sessions,
     setup: async () => (await import('./ko/setup.ts')).setup,

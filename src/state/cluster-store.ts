@@ -7,6 +7,7 @@ import type { ComponentView, MachineView, ObjectView, SandboxView } from '../../
 import { isBackgroundTraffic } from './background-traffic.ts'
 import { foldFrame } from './follow-cluster.ts'
 import { createMirror, type Mirror } from './mirror.ts'
+import { useNoEffect } from './no-effect.ts'
 import { followPlayback, resetPlayback } from './playback.ts'
 import { onShownTime } from './shown-time.ts'
 import { useWorkspace } from './workspace.ts'
@@ -51,6 +52,10 @@ export function onFrame(listener: (cluster: ReadonlyMirror) => void): () => void
 
 export function followCluster(frame: Frame, wallMs: number = performance.now()): void {
   if (frame.number === 1) resetCluster()
+  if (frame.number === 1 || frame.noEffect)
+    useNoEffect.setState(({ settings }) => ({
+      settings: (frame.number === 1 ? [] : settings).concat(frame.noEffect ?? []),
+    }))
   followPlayback(frame, wallMs)
   foldFrame(mirror, withoutMutedMessages(frame))
   if (frame.rate === 0 || frame.isJump) showAtOnce()

@@ -144,10 +144,11 @@ describe('podman', () => {
 describe('a pull', () => {
   it.each([
     ['closed', 'localhost:5000/shop:v1', 'dial tcp 127.0.0.1:5000: connect: connection refused'],
-    ['unknown', 'local-registry:5000/shop', 'lookup local-registry on 8.8.8.8:53: no such host'],
+    ['service', 'registry.default.svc:5000/shop', 'lookup registry.default.svc on 8.8.8.8:53: no such host'],
+    ['unpushed', 'local-registry:5000/note:1', 'lookup local-registry on 8.8.8.8:53: no such host'],
     ['elsewhere', 'ann/note:1', 'pull access denied'],
   ])('fails for %s: %s', async (name, image, message) => {
-    await builder('docker tag note:1 ann/note:1')
+    await builder('docker tag note:1 ann/note:1; docker tag note:1 local-registry:5000/note:1')
     expect(await run.sh(`${pod(name, image)}; ${failureOf(name)}`)).toContain(message)
   })
 

@@ -36,12 +36,12 @@ it.each([
   expect((await startWith(program, right)).said).not.toContain('unknown flag')
 })
 
-it('kube-apiserver does not start when it is to do what nothing here does, and says what', async () => {
-  const { said, code } = await startWith(kubeApiserver, ['--authentication-config=/etc/kubernetes/auth.yaml'])
-  expect({ said, code }).toEqual({
-    said: 'Error: --authentication-config: structured authentication is not supported in this simulation\n',
-    code: 1,
-  })
+it.each([
+  ['--authentication-config=/auth.yaml', '--authentication-config: open /auth.yaml: no such file or directory'],
+  ['--event-ttl=soon', 'invalid argument "soon" for "--event-ttl" flag: time: invalid duration "soon"'],
+  ['--feature-gates=No=true', 'invalid argument "No=true" for "--feature-gates" flag: unrecognized feature gate: No'],
+])('kube-apiserver rejects %s, although the flag has no effect', async (flag, error) => {
+  expect(await startWith(kubeApiserver, [flag])).toEqual({ said: `Error: ${error}\n`, code: 1 })
 })
 
 it('kube-apiserver does not start without its service account keys', async () => {

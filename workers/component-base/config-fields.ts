@@ -1,12 +1,19 @@
-// The fields of a component's configuration file: each is implemented, harmless, or rejected unless it has its default, as flags are.
+// The fields of a component's configuration file: each is implemented, or is reported as having no effect unless it has its default.
+
 import { parseDuration } from '../lib/flags/pflag.ts'
+import type { Host } from '../simulation/host.ts'
+import { reportNoEffect } from '../simulation/unsupported.ts'
+import { skippedGates } from './feature-gates.ts'
 
 export type Fields = Readonly<Record<string, unknown>>
-type Support = 'implemented' | 'harmless' | 'unsupported'
+type Support = 'implemented' | 'withoutEffect'
 type Field = { readonly support: Support; readonly type: string; readonly otherwise: unknown }
 
 const jsonTypeOf = (type: string): string =>
   type.startsWith('[]') ? 'array' : /^(int|float)/.test(type) ? 'number' : type === 'duration' ? 'string' : type
+
+const isZero = (value: unknown): boolean =>
+  value && typeof value === 'object' ? Object.values(value).every(isZero) : !value || value === '0' || value === '0s'
 
 export class ConfigFields {
   readonly #kind: string
@@ -44,19 +51,16 @@ export class ConfigFields {
     return undefined
   }
 
-  /** For a file without a type error. The component does not start if there is an `error`. */
-  review(file: Fields): { readonly error: string | undefined; readonly warnings: readonly string[] } {
-    const warnings: string[] = []
-    let error: string | undefined
+  /** Logs unknown fields, and reports the fields and feature gates that have no effect. For a valid file. */
+  report(host: Host, file: Fields, warn: (message: string) => void): void {
     for (const [name, value] of this.#entries(file)) {
       const field = this.#fields.get(name)
       if (name === 'apiVersion' || name === 'kind' || this.#isSection(name)) continue
-      if (!field) warnings.push(`strict decoding error: unknown field "${name}"`)
-      else if (field.support === 'implemented' || this.#isDefault(name, field, value)) continue
-      else if (field.support === 'harmless') warnings.push(`Field ${name} has no effect in this simulation`)
-      else error ??= `${name} is not supported in this simulation`
+      if (!field) warn(`strict decoding error: unknown field "${name}"`)
+      else if (field.support === 'withoutEffect' && !this.#isDefault(name, field, value))
+        reportNoEffect(host, `Field ${name}`, warn)
     }
-    return { error, warnings }
+    for (const gate of skippedGates(Object.entries(file['featureGates'] ?? {}))) reportNoEffect(host, gate, warn)
   }
 
   /** For tables without sections. */
@@ -86,6 +90,7 @@ export class ConfigFields {
     if (type === 'duration') return [0, parseDuration(String(otherwise))].includes(parseDuration(String(value ?? '0s')))
     return (
       [JSON.stringify(otherwise), 'null', '0', '""', '{}', '[]'].includes(json) ||
+      (type === 'object' && isZero(value)) ||
       this.#likeDefault.includes(`${name}=${json}`)
     )
   }

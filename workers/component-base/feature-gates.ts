@@ -1,6 +1,7 @@
-// The feature gates, and whether the simulation behaves as if each were on. None can be switched: a setting is accepted only if
-// it says what already holds. Names and stages are from `kubelet --help` of 1.34.3, which omits stable gates; the gates of later
-// releases are missing, except that some features which they turn on are on here.
+// The feature gates, and whether the simulation behaves as if each were on. None can be switched: a setting that differs from
+// this table has no effect. Names and stages are from `kubelet --help` of 1.34.3, which omits stable gates; some features that
+// later releases turn on are on here.
+import { parseBool } from '../lib/flags/pflag.ts'
 
 type Gate = { readonly stage: string; readonly isEnabled: boolean }
 
@@ -69,15 +70,33 @@ const gates = new Map<string, Gate>(
   ),
 )
 
-/** Why the settings cannot be used, if they cannot. */
-export function featureGateError(settings: Iterable<readonly [name: string, value: unknown]>): string | undefined {
+/** Valid names that the table lacks: the two group switches, stable gates, and gates of other releases. */
+const otherGates =
+  `AllAlpha AllBeta APIServerTracing AnonymousAuthConfigurableEndpoints AuthorizeWithSelectors CPUManager
+  CPUManagerPolicyOptions ConstrainedImpersonation EphemeralContainers GangScheduling GenericWorkload HonorPVReclaimPolicy
+  KubeletCgroupDriverFromCRI KubeletTracing MemoryManager NodeDeclaredFeatures NodeSwap RecursiveReadOnlyMounts
+  RestartAllContainersOnContainerExits ServiceTrafficDistribution StructuredAuthenticationConfiguration
+  StructuredAuthorizationConfiguration TaintTolerationComparisonOperators TopologyAwareHints TopologyManagerPolicyOptions
+  VolumeAttributesClass`.split(/\s+/)
+
+type Settings = readonly (readonly [name: string, value: unknown])[]
+
+/** Why the real component would reject the settings, if it would. */
+export function featureGateError(settings: Settings): string | undefined {
   for (const [name, value] of settings) {
-    const gate = gates.get(name)
-    if (!gate) return `unrecognized feature gate: ${name}`
-    if (String(value) !== String(gate.isEnabled))
-      return `feature gate ${name}=${String(value)} is not supported in this simulation`
+    if (!gates.has(name) && !otherGates.includes(name)) return `unrecognized feature gate: ${name}`
+    if (value === undefined) return `missing bool value for ${name}`
+    if (parseBool(String(value)) === undefined)
+      return `invalid value of ${name}=${String(value)}, err: strconv.ParseBool: parsing "${String(value)}": invalid syntax`
   }
   return undefined
+}
+
+/** Of valid settings, those that do not hold already. */
+export function skippedGates(settings: Settings): string[] {
+  return settings
+    .filter(([name, value]) => gates.get(name)?.isEnabled !== parseBool(String(value)))
+    .map(([name, value]) => `Feature gate ${name}=${String(value)}`)
 }
 
 /** In the Prometheus text format. */

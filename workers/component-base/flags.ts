@@ -1,4 +1,4 @@
-// Parses a component's command line. Each upstream flag is implemented, harmless (logged) or unsupported (rejected).
+// Parses a component's command line. An upstream flag that is not implemented is reported as having no effect.
 import { type Flags, type FlagTable, parseLine, unsupportedFlags } from '../lib/flags/pflag.ts'
 import type { Host } from '../simulation/host.ts'
 import type { ComponentFlags } from './flag-catalog.ts'

@@ -1,4 +1,5 @@
 // What the worker sends to the page: the changes since the previous frame.
+import type { NoEffect } from './no-effect.ts'
 import type { Speed } from './playback.ts'
 import type { TerminalOutput } from './terminal.ts'
 import type { BerthView, ComponentView, MachineView, MessageView, ObjectView, SandboxView, TraceLine } from './views.ts'
@@ -44,5 +45,7 @@ export type Frame = {
   readonly trace: readonly TraceLine[]
   /** Trace records that no longer can be looked at. */
   readonly traceFallenOut: number
+  /** Settings that were skipped for the first time in this run. */
+  readonly noEffect?: readonly NoEffect[]
   readonly terminal: readonly TerminalOutput[]
 }

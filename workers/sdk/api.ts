@@ -32,6 +32,8 @@ export type ClusterOptions = {
   readonly restore?: string
   /** Receives every message, write and decision, from power-on. */
   readonly onTrace?: (entry: TraceEntry) => void
+  /** Called once for each valid setting that a component or container skips because the simulation lacks it. */
+  readonly onNoEffect?: (setting: { subject: string; feature: string }) => void
   /**
    * Supplies a public HTTPS URL that the simulated internet lacks, or an example of kubernetes.io. Undefined declines. Virtual
    * time stands still meanwhile, so it must not wait for the cluster. The result is saved with the run. Default: no downloads.

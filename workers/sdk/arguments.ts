@@ -25,8 +25,20 @@ export function durationMs(name: string, duration: Duration): number {
 }
 
 export function initialRecording(options: ClusterOptions): Recording {
-  checkKeys(options, ['nodes', 'seed', 'topology', 'kubernetesVersion', 'machines', 'restore', 'onTrace', 'download'])
+  checkKeys(options, [
+    'nodes',
+    'seed',
+    'topology',
+    'kubernetesVersion',
+    'machines',
+    'restore',
+    'onTrace',
+    'onNoEffect',
+    'download',
+  ])
   const { nodes = 3, seed = 1, topology = 'single', kubernetesVersion, machines = [], restore, onTrace } = options
+  if (options.onNoEffect !== undefined && typeof options.onNoEffect !== 'function')
+    invalid('onNoEffect', 'a function', options.onNoEffect)
   if (onTrace !== undefined && typeof onTrace !== 'function') invalid('onTrace', 'a function', onTrace)
   if (options.download !== undefined && typeof options.download !== 'function')
     invalid('download', 'a function', options.download)

@@ -5,6 +5,7 @@ import { encodeBase64 } from '../apimachinery/base64.ts'
 import type { DocumentResult } from '../contract/documents.ts'
 import type { TerminalOutput } from '../contract/terminal.ts'
 import type { MachineChange, TopologyMachine } from '../contract/topology.ts'
+import { noEffectFilter } from '../playground/no-effect-filter.ts'
 import { pendingOutcome } from '../playground/outcome.ts'
 import type { Surroundings } from '../playground/playback/timekeeper.ts'
 import { Playground } from '../playground/playground.ts'
@@ -72,21 +73,23 @@ export class Session implements Cluster {
   #stopReason: unknown
   readonly #stopped = pendingOutcome<void>()
 
-  private constructor(platform: Platform, onTrace: ClusterOptions['onTrace']) {
+  readonly #filterNoEffect = noEffectFilter()
+
+  private constructor(platform: Platform, options: ClusterOptions) {
     this.#platform = platform
     this.#playground = new Playground({
       ...platform,
       fail: (error) => this.#stop(error),
       onCluster: ({ simulation, machines }) => {
         this.#machines = machines
-        this.#observe(simulation, onTrace)
+        this.#observe(simulation, options)
       },
     })
   }
 
   static async start(platform: Platform, options: ClusterOptions): Promise<Session> {
     const recording = initialRecording(options)
-    const session = new Session(platform, options.onTrace)
+    const session = new Session(platform, options)
     const downloader =
       options.download &&
       downloaderOf(options.download, session.#stopped.outcome.result, (error) => session.#stop(error))
@@ -245,16 +248,18 @@ export class Session implements Cluster {
     this.#listener = undefined
   }
 
-  #observe(simulation: Simulation, onTrace: ClusterOptions['onTrace']): void {
+  #observe(simulation: Simulation, { onTrace, onNoEffect }: ClusterOptions): void {
     this.#simulation = simulation
     this.#objects.clear()
     const names = new EndNames()
     simulation.trace.subscribe((record) => {
       if (record.type === 'write' && record.verb === 'deleted') this.#objects.delete(record.ref.uid)
       else if (record.type === 'write') this.#objects.set(record.ref.uid, record.object)
-      if (!onTrace || record.type === 'state') return
-      const { atMs, source, text } = traceLine(record, 0, names)
       try {
+        const skipped = onNoEffect && this.#filterNoEffect(record)
+        if (skipped) onNoEffect(skipped)
+        if (!onTrace || record.type === 'state') return
+        const { atMs, source, text } = traceLine(record, 0, names)
         onTrace({ atMs, source, text })
       } catch (error) {
         // Thrown here, it would crash the component that wrote the record.

@@ -304,6 +304,8 @@ export type Isolation = {
 export type ContainerScope = {
   /** Unique on the machine, and the same after a checkpoint. */
   readonly id?: string
+  /** `pod` is `namespace/name`, or '' outside Kubernetes. */
+  readonly names?: { readonly pod: string; readonly name: string }
   /** Undefined: the machine's namespace. */
   readonly pids: PidNamespace | undefined
   hostname: string

@@ -502,7 +502,12 @@ class ProcessTrace implements HostTrace {
     for (let one: Process | undefined = this.#process; one; one = one.parent) lastUnsupported.set(one, key)
     if (container && !isSkipped) container.unsupported ??= { feature, message }
     const isBackground = container !== undefined || !unit.startsWith('ssh')
-    const detail: Unsupported = { feature, message, isBackground, ...(isSkipped && { isSkipped }) }
+    const detail: Unsupported = {
+      feature,
+      message,
+      isBackground,
+      ...(isSkipped && { isSkipped, ...(container?.names && { container: container.names }) }),
+    }
     this.decision('unsupported', undefined, detail)
   }
 

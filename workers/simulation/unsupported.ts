@@ -12,6 +12,8 @@ export type Unsupported = {
   readonly isBackground: boolean
   /** The program skipped the feature and went on, instead of failing. */
   readonly isSkipped?: true
+  /** Where it was skipped, if in a container. `pod` is `namespace/name`, or '' outside Kubernetes. */
+  readonly container?: { readonly pod: string; readonly name: string }
 }
 
 /** Lines that start with `+` come from `set -x`. The optional prefixes are a shell's position and an error label. */

@@ -102,7 +102,7 @@ describe('a Corefile', () => {
 
   it('says which plugins do nothing here', async () => {
     expect((await ask(corefile('template ANY ANY', kubernetes), [web]))[1]).toBe(
-      '[WARNING] plugin/template: is not supported in this simulation and does nothing',
+      '[WARNING] plugin/template has no effect in this simulation',
     )
   })
 })

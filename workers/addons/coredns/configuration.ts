@@ -1,6 +1,8 @@
 // Serves what the Corefile says, and reloads it. Unlike CoreDNS: the log shows no digest of the configuration.
+
 import type { Dns, DnsRequest, DnsResponse } from '../../protocols/dns.ts'
 import type { Host, ServerExchange } from '../../simulation/host.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import type { ClusterCache } from './cluster-names.ts'
 import { CorefileError, isInZone, notSimulated, parseCorefile } from './corefile.ts'
 import { LoopDetector } from './forward.ts'
@@ -133,7 +135,7 @@ export class Configuration {
       this.#servers = blocks.map((block) => new Server(this.#host, block, connect))
       this.#problem = undefined
       for (const name of notSimulated(blocks))
-        this.#host.stdio.stdout(`[WARNING] plugin/${name}: is not supported in this simulation and does nothing\n`)
+        reportNoEffect(this.#host, `plugin/${name}`, (text) => this.#host.stdio.stdout(`[WARNING] ${text}\n`))
     } catch (error) {
       if (!(error instanceof CorefileError)) throw error
       this.#problem = error.message

@@ -1,7 +1,9 @@
 // The plugins forward and loop. Unlike CoreDNS: upstream servers are tried in order and have no health checks.
+
 import { parseIp } from '../../lib/ip.ts'
 import type { Dns, DnsRequest, DnsResponse } from '../../protocols/dns.ts'
 import type { Host } from '../../simulation/host.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import { CorefileError, type Directive, isInZone, zoneOf } from './corefile.ts'
 
 const timeoutMs = 2000
@@ -60,9 +62,20 @@ export class Forwarder {
 }
 
 /** An address, or a file like /etc/resolv.conf. */
-function serversOf({ fs }: Host, target: string): string[] {
-  if (/^(tls|grpc|https):/.test(target))
-    throw new CorefileError(`plugin/forward: ${target} is not supported in this simulation: use plain DNS`)
+function serversOf(host: Host, target: string): string[] {
+  const { fs, stdio } = host
+  const [, address] = /^tls:\/\/([^:]+)/.exec(target) ?? []
+  if (address && parseIp(address)) {
+    reportNoEffect(host, `plugin/forward: TLS to ${address}`, (text) =>
+      stdio.stdout(`[WARNING] ${text}: using plain DNS\n`),
+    )
+    return [`${address}:53`]
+  }
+  const [, protocol] = /^(grpc|https):/.exec(target) ?? []
+  if (protocol)
+    throw new CorefileError(
+      `plugin/forward: '${protocol}' is not supported as a destination protocol in forward: ${target}`,
+    )
   const [ip = '', port = '53'] = target.replace(/^dns:\/\//, '').split(':')
   if (parseIp(ip)) return [`${ip}:${port}`]
   const text = fs.tryRead(target)

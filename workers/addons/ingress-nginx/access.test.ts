@@ -74,9 +74,7 @@ it('what makes no difference here is named', () => {
     'annotation "nginx.ingress.kubernetes.io/server-snippet" is not supported in this simulation and has no effect',
     'annotation "nginx.ingress.kubernetes.io/auth-type: digest" is not supported in this simulation and has no effect',
   ])
-  expect(ignoredOptions({ hsts: 'false', 'use-gzip': 'true' })).toEqual([
-    'option "use-gzip" is not supported in this simulation and has no effect',
-  ])
+  expect(ignoredOptions({ hsts: 'false', 'use-gzip': 'true' })).toEqual(['option "use-gzip"'])
 })
 
 it('who has the cookie of a session comes to the same pod again', () => {

@@ -179,7 +179,7 @@ export function ignoredAnnotations({ metadata }: Ingress): string[] {
 export function ignoredOptions(data: Options): string[] {
   return Object.keys(data)
     .filter((name) => !options.some((one) => name === one))
-    .flatMap((name) => storedOnly('option', name))
+    .map((name) => `option "${name}"`)
 }
 
 function storedOnly(what: string, name: string): string[] {

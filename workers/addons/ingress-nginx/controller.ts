@@ -1,5 +1,6 @@
 // The controller put together: it keeps nginx' configuration in step with Ingresses, Services and their endpoints, and tells
 // people of it by events and addresses. Like internal/ingress/controller.
+
 import { deepEqual } from '../../apimachinery/deep-equal.ts'
 import { klogDate } from '../../apimachinery/log-dates.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
@@ -22,6 +23,7 @@ import { endpointsOf } from '../../client-go/service-endpoints.ts'
 import { addonFlags } from '../../component-base/addon-flags.ts'
 import type { Http } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import { reviewIngress } from './admission.ts'
 import { ignoredAnnotations, ignoredOptions, type Options } from './annotations.ts'
 import { passwordsIn } from './certificates.ts'
@@ -131,7 +133,8 @@ class Controller {
     this.#secrets.addHandler(sync)
     const heed = (map: KubeObject) => {
       if (nameOf(map) !== this.#flags['configmap']) return
-      for (const text of ignoredOptions(this.#options())) log(this.#host, 'W', `configmap.go:104] ${text}`)
+      for (const option of ignoredOptions(this.#options()))
+        reportNoEffect(this.#host, option, (text) => log(this.#host, 'W', `configmap.go:104] ${text}`))
       this.#scheduleSync()
     }
     this.#configMaps.addHandler({ onAdd: heed, onUpdate: (_, map) => heed(map), onDelete: heed })

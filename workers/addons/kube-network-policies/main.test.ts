@@ -48,8 +48,8 @@ it('keeps from pods what no rule lets in, says which policy it was, and leaves m
   )
 })
 
-it('refuses to stop all packets while it does not run', async () => {
+it('reports that it cannot stop packets while it does not run', async () => {
   const { process, log } = await world(['--fail-open=false'])
-  expect(process.alive).toBe(false)
-  expect(log()).toContain('--fail-open=false is not supported in this simulation')
+  expect(process.alive).toBe(true)
+  expect(log()).toContain('--fail-open=false has no effect in this simulation')
 })

@@ -7,6 +7,7 @@ import { type Denial, networkPolicyFilter } from '../../client-go/network-policy
 import { RestClient } from '../../client-go/rest-client.ts'
 import { addonFlags } from '../../component-base/addon-flags.ts'
 import type { Host } from '../../simulation/host.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 
 export async function runPacketFilter(host: Host): Promise<number> {
   const flags = addonFlags(host, {
@@ -14,12 +15,7 @@ export async function runPacketFilter(host: Host): Promise<number> {
     harmless: 'logging-format metrics-bind-address netfilter-bug-1766-fix:bool nfqueue-id:int',
     unsupported: 'admin-network-policy:bool baseline-admin-network-policy:bool kubeconfig',
   })
-  if (flags['fail-open'] === 'false') {
-    host.stdio.stderr(
-      'Error: --fail-open=false is not supported in this simulation: packets pass while the filter does not run\n',
-    )
-    return 1
-  }
+  if (flags['fail-open'] === 'false') reportNoEffect(host, 'Flag --fail-open=false')
   let client: RestClient
   try {
     client = new RestClient(host, { ...inClusterConfig(host), userAgent: 'netpol/v0.0.0 (linux/amd64)' })

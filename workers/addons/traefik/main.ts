@@ -1,4 +1,5 @@
 // Traefik with its Kubernetes Ingress provider. Unlike Traefik: it has no other provider, no middleware and no dashboard.
+
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Secret, Service } from '../../apis/core/types.ts'
 import type { EndpointSlice } from '../../apis/discovery/types.ts'
@@ -15,13 +16,14 @@ import { RestClient } from '../../client-go/rest-client.ts'
 import { endpointsOf } from '../../client-go/service-endpoints.ts'
 import { component } from '../../component-base/run.ts'
 import type { Host, Program } from '../../simulation/host.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import { type Options, parseOptions } from './options.ts'
 import { TraefikProxy } from './proxy.ts'
-import { type Router, routersOf, unsupportedAnnotation } from './routers.ts'
+import { type Router, routersOf, skippedAnnotations } from './routers.ts'
 
 export const traefik: Program = component(async (host) => {
   const options = parseOptions(host.args)
-  for (const name of options.withoutEffect) log(host, 'WRN', `--${name} has no effect in this simulation`)
+  for (const name of options.withoutEffect) skip(host, `Flag --${name}`)
   const proxy = new TraefikProxy(host, options)
   host.onTerminate(() => host.exit(0))
   await (options.watchesIngresses ? followIngresses(host, options, proxy) : host.signal().wait())
@@ -48,6 +50,7 @@ async function followIngresses(host: Host, options: Options, proxy: TraefikProxy
     annotation: options.ingressClass || 'traefik',
     takesThoseWithout: options.ingressClass === '',
   }
+  const reported = new Set<string>()
   let logged: readonly string[] = []
   const onError = (error: Error) => log(host, 'ERR', `Error while updating ingress status: ${error.message}`)
   return reconcileLoop(host, { informers: Object.values(cache), onError }, async () => {
@@ -56,6 +59,10 @@ async function followIngresses(host: Host, options: Options, proxy: TraefikProxy
       .filter((one) => !('error' in classOf(one, classOptions, (name) => cache.classes.get(name))))
     const { certificates, problems: tlsProblems } = certificatesOf(own, (name) => cache.secrets.get(name))
     const problems = [...tlsProblems]
+    for (const annotation of own.flatMap(skippedAnnotations)) {
+      if (!reported.has(annotation)) skip(host, `The annotation ${annotation}`)
+      reported.add(annotation)
+    }
     const endpoints = new Map<Router, readonly string[]>()
     for (const router of routersOf(own)) {
       const {
@@ -64,10 +71,7 @@ async function followIngresses(host: Host, options: Options, proxy: TraefikProxy
         service: { name, port },
       } = router.backend
       const service = cache.services.get(`${namespace}/${name}`)
-      const annotation = unsupportedAnnotation(router.ingress)
-      const problem = annotation
-        ? `the annotation ${annotation} is not supported in this simulation`
-        : serviceProblem(service, router, options)
+      const problem = serviceProblem(service, router, options)
       if (problem)
         problems.push(
           `Cannot create service error="${problem}" ingress=${ingress} namespace=${namespace} serviceName=${name}`,
@@ -100,6 +104,10 @@ function serviceProblem(
   return service.spec.ports?.some((port) => (name ? port.name === name : port.port === number))
     ? undefined
     : 'service port not found'
+}
+
+function skip(host: Host, feature: string): void {
+  reportNoEffect(host, feature, (text) => log(host, 'WRN', text))
 }
 
 function log({ clock, stdio }: Host, level: 'INF' | 'WRN' | 'ERR', text: string): void {

@@ -11,30 +11,60 @@ export type Options = {
   readonly publishedService: string
   readonly hasAccessLog: boolean
   readonly hasPing: boolean
-  /** Accepted because the official chart sets them. */
   readonly withoutEffect: readonly string[]
 }
 
 const provider = 'providers.kubernetesingress'
 const implemented =
   /^(accesslog|ping|entrypoints\.[^.]+\.(address|http\.tls)|providers\.kubernetesingress(\.(allowemptyservices|allowexternalnameservices|ingressclass|ingressendpoint\.publishedservice))?)$/
-const harmless = /^(api|global|log|metrics|providers\.kubernetescrd)(\.|$)/
+/** Traefik's other options. Only their first levels are checked. */
+const sections =
+  `accesslog api certificatesresolvers configfile core experimental global hostresolver log metrics ocsp ping
+  serverstransport spiffe tcpserverstransport tracing`.split(/\s+/)
+const providers =
+  `consul consulcatalog docker ecs etcd file http knative kubernetescrd kubernetesgateway kubernetesingress
+  kubernetesingressnginx nomad plugin providersthrottleduration redis rest swarm zookeeper`.split(/\s+/)
+const entryPointOptions =
+  `address allowacmebypass asdefault forwardedheaders http http2 http3 observability proxyprotocol
+  reuseport transport udp`.split(/\s+/)
+
+/** The first part of an option's name that Traefik does not know. */
+function unknownNode(key: string): string | undefined {
+  const [section = '', name, option] = key.split('.')
+  const unless = (known: readonly string[], node?: string) => (node && !known.includes(node) ? node : undefined)
+  if (section === 'providers') return unless(providers, name)
+  return section === 'entrypoints' ? unless(entryPointOptions, option) : unless(sections, section)
+}
+
+function readArguments(args: readonly string[]): Map<string, string> {
+  const given = new Map<string, string>()
+  let awaitsValue: string | undefined
+  for (const arg of args[0] === 'traefik' ? args.slice(1) : args) {
+    const [, name, value] = /^--?([^=]+)(?:=(.*))?$/s.exec(arg) ?? []
+    const key = name?.toLowerCase() ?? awaitsValue ?? failConfig(`traefik ${arg} is not supported in this simulation`)
+    const node = unknownNode(key.replace(/\[\d+\]/g, ''))
+    if (node) failConfig(`failed to decode configuration from flags: field not found, node: ${node}`)
+    given.set(key, name === undefined ? arg : (value ?? 'true'))
+    awaitsValue = name !== undefined && value === undefined ? key : undefined
+  }
+  return given
+}
 
 export function parseOptions(args: readonly string[]): Options {
-  const given = new Map<string, string>()
-  for (const arg of args) {
-    const [, name = arg, value = 'true'] = /^--([^=]+)(?:=(.*))?$/.exec(arg) ?? []
-    const key = name.toLowerCase()
-    if (!implemented.test(key) && !harmless.test(key)) failConfig(`${arg} is not supported in this simulation`)
-    given.set(key, value)
-  }
+  const given = readArguments(args)
+  // An option that is off asks for nothing, and Traefik's log and update check show nothing here.
+  const withoutEffect = [...given].flatMap(([key, value]) =>
+    implemented.test(key) || value === 'false' || /^(global|log)(\.|$)/.test(key) ? [] : key,
+  )
   const isOn = (key: string) => given.get(key) === 'true'
   const entryPoints = [...given].flatMap(([key, address]) => {
     const name = /^entrypoints\.([^.]+)\.address$/.exec(key)?.[1]
     if (!name) return []
-    const port =
-      /^(?:0\.0\.0\.0)?:(\d+)(?:\/tcp)?$/.exec(address)?.[1] ??
-      failConfig(`the address ${address} is not supported in this simulation`)
+    const [, ip, port, protocol] =
+      /^(.*):(\d+)(?:\/(tcp|udp))?$/.exec(address) ??
+      failConfig(`error while building entryPoint ${name}: address ${address}: missing port in address`)
+    if (protocol === 'udp' || !['', '0.0.0.0', '[::]'].includes(ip ?? '')) withoutEffect.push(`${key}=${address}`)
+    if (protocol === 'udp') return []
     return [{ name, port: Number(port), hasTls: isOn(`entrypoints.${name}.http.tls`) }]
   })
   if (entryPoints.length === 0) entryPoints.push({ name: 'http', port: 80, hasTls: false })
@@ -48,6 +78,6 @@ export function parseOptions(args: readonly string[]): Options {
     publishedService: given.get(`${provider}.ingressendpoint.publishedservice`) ?? '',
     hasAccessLog: isOn('accesslog'),
     hasPing: isOn('ping'),
-    withoutEffect: [...given.keys()].filter((key) => /^(api|metrics|providers\.kubernetescrd)/.test(key)),
+    withoutEffect,
   }
 }

@@ -13,8 +13,8 @@ export type Router = IngressPath & {
 const prefix = 'traefik.ingress.kubernetes.io/'
 const supported = ['router.entrypoints', 'router.priority', 'router.tls']
 
-export function unsupportedAnnotation({ metadata }: Ingress): string | undefined {
-  return Object.keys(metadata.annotations ?? {}).find(
+export function skippedAnnotations({ metadata }: Ingress): string[] {
+  return Object.keys(metadata.annotations ?? {}).filter(
     (key) => key.startsWith(prefix) && !supported.includes(key.slice(prefix.length)),
   )
 }

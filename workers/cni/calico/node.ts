@@ -1,5 +1,6 @@
 // calico-node: claims address blocks for its node, routes the blocks of other nodes, and enforces NetworkPolicies.
 // Unlike Calico: routes come from the API instead of BGP, and policies are not written as iptables rules.
+
 import type { Node, Pod } from '../../apis/core/types.ts'
 import { nodes, pods } from '../../apis/resources.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
@@ -16,6 +17,7 @@ import type { Host } from '../../simulation/host.ts'
 import { inRange, ipRange, ipText } from '../../simulation/net/ip-range.ts'
 import type { Link, NetworkStack, Route } from '../../simulation/net/network-stack.ts'
 import { hashText } from '../../simulation/random.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import {
   calicoResource,
   type IpamBlock,
@@ -131,10 +133,8 @@ async function warnOfOwnPolicies(host: Host, client: RestClient, informers: Info
     if (!exists) continue
     informers.informer(resource).addHandler({
       onAdd: ({ metadata }) =>
-        log(
-          host,
-          'WARNING',
-          `${resource.plural}.${resource.group}/${metadata.name} is not supported in this simulation: only Kubernetes NetworkPolicies are enforced`,
+        reportNoEffect(host, `${resource.plural}.${resource.group}/${metadata.name}`, (text) =>
+          log(host, 'WARNING', `${text}: only Kubernetes NetworkPolicies are enforced`),
         ),
     })
   }

@@ -18,6 +18,7 @@ import { flannelSubnetFile } from '../../os/net/cni-config.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { inRange, ipRange } from '../../simulation/net/ip-range.ts'
 import type { NetworkStack, Route } from '../../simulation/net/network-stack.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 
 const annotation = 'flannel.alpha.coreos.com'
 const device = 'flannel.1'
@@ -25,7 +26,8 @@ const rulesResyncMs = 5000
 
 type NetConf = { readonly network: string; readonly backend: string; readonly port: number }
 
-function readNetConf({ fs }: Host, path: string): NetConf {
+function readNetConf(host: Host, path: string): NetConf {
+  const { fs } = host
   const text =
     fs.tryRead(path) ??
     failConfig(`Failed to create SubnetManager: failed to read net conf: open ${path}: no such file or directory`)
@@ -38,9 +40,11 @@ function readNetConf({ fs }: Host, path: string): NetConf {
   const { Network: network = '', Backend: { Type: backend = 'udp', Port: port = 8472 } = {} } = json ?? {}
   if (!ipv4Range(network))
     failConfig(`Failed to create SubnetManager: error parsing subnet config: invalid CIDR address: ${network}`)
-  if (backend !== 'vxlan' && backend !== 'host-gw')
-    failConfig(`Error fetching backend: ${backend} is not supported in this simulation: use vxlan or host-gw`)
-  return { network, backend, port }
+  if (backend === 'vxlan' || backend === 'host-gw') return { network, backend, port }
+  if (!['ipip', 'ipsec', 'udp', 'wireguard'].includes(backend))
+    failConfig(`Error fetching backend: unknown backend type: ${backend}`)
+  reportNoEffect(host, `The backend ${backend}`, (text) => host.stdio.stderr(`${text}: using vxlan\n`))
+  return { network, backend: 'vxlan', port }
 }
 
 async function acquireLease(

@@ -12,15 +12,15 @@ export const catalog: FlagCatalog = {
   unsupported: `auth-token=simple auth-token-ttl auto-tls:bool bootstrap-defrag-threshold-megabytes
     client-cert-allowed-hostname client-cert-file client-crl-file client-key-file config-file cors discovery
     discovery-cacert discovery-cert discovery-dial-timeout discovery-endpoints discovery-fallback
-    discovery-insecure-skip-tls-verify discovery-insecure-transport discovery-keepalive-time
+    discovery-insecure-skip-tls-verify:bool discovery-insecure-transport:bool discovery-keepalive-time
     discovery-keepalive-timeout discovery-key discovery-password discovery-proxy discovery-request-timeout
     discovery-srv discovery-srv-name discovery-token discovery-user distributed-tracing-address
     distributed-tracing-instance-id distributed-tracing-sampling-rate distributed-tracing-service-name
     enable-distributed-tracing:bool enable-grpc-gateway:bool enable-log-rotation:bool feature-gates
-    host-whitelist initial-election-tick-advance listen-client-http-urls local-address log-format=json
+    host-whitelist initial-election-tick-advance:bool listen-client-http-urls local-address log-format=json
     log-outputs=stderr log-rotation-config-json max-learners peer-auto-tls:bool peer-cert-allowed-cn
     peer-cert-allowed-hostname peer-client-cert-file peer-client-key-file peer-crl-file
-    peer-skip-client-san-verification proxy proxy-dial-timeout proxy-failure-wait proxy-read-timeout
-    proxy-refresh-interval proxy-write-timeout self-signed-cert-validity set-member-localaddr
+    peer-skip-client-san-verification:bool proxy proxy-dial-timeout proxy-failure-wait proxy-read-timeout
+    proxy-refresh-interval proxy-write-timeout self-signed-cert-validity set-member-localaddr:bool
     unsafe-no-fsync:bool v2-deprecation wait-cluster-ready-timeout wal-dir`,
 }

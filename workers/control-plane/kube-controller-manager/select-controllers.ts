@@ -1,6 +1,7 @@
 import { klog } from '../../component-base/klog.ts'
 import { failConfig } from '../../component-base/run.ts'
 import type { Host } from '../../simulation/host.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import type { NamedController } from './controller-context.ts'
 
 /** Upstream names that differ from ours by more than hyphens and the `-controller` suffix. */
@@ -30,7 +31,8 @@ export function selectControllers(
     if (selector === '*' || all.some(({ name }) => keyOf(name) === keyOf(selector))) continue
     const name = selector.replace(/^-/, '')
     if (!notSimulated.includes(keyOf(name))) failConfig(`"${name}" is not in the list of known controllers`)
-    klog(host, 'W', 'controllermanager.go:733', `Controller "${name}" is not supported in this simulation`)
+    if (!selector.startsWith('-'))
+      reportNoEffect(host, `Controller "${name}"`, (text) => klog(host, 'W', 'controllermanager.go:733', text))
   }
   return all.filter(({ name }) => {
     const selector = selectors.find((one) => keyOf(one) === keyOf(name))

@@ -3,6 +3,7 @@
 import { accessLogDate } from '../../apimachinery/log-dates.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import type { Host } from '../../simulation/host.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
 import { asWorker, serveSite } from '../http-server.ts'
 import { stopOnTerminate } from '../serve.ts'
@@ -19,7 +20,7 @@ const httpd: Behaviour = (argv, context) => async (host) => {
     `${stamp()} [mpm_event:notice] [pid 1:tid 1] AH00492: caught SIGWINCH, shutting down gracefully\n`,
   )
   if (host.fs.access(configFile))
-    host.stdio.stderr(`${configFile} is not supported in this simulation: the defaults apply\n`)
+    reportNoEffect(host, configFile, (text) => host.stdio.stderr(`${text}: the defaults apply\n`))
   const address = host.address
   host.stdio.stderr(
     `AH00558: httpd: Could not reliably determine the server's fully qualified domain name, using ${address}. Set the 'ServerName' directive globally to suppress this message\n`,

@@ -9,6 +9,7 @@ import type { Http, HttpResponse } from '../../protocols/http.ts'
 import type { Host, Listener, ServerExchange } from '../../simulation/host.ts'
 import { idleProgram } from '../../simulation/idle-program.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import type { Behaviour, ContainerContext } from '../behaviour.ts'
 import { asWorker } from '../http-server.ts'
 import { clientOf, plainPortResponse } from '../serve.ts'
@@ -95,7 +96,7 @@ async function resolveHosts(host: Host, { hosts }: NginxConfig): Promise<Site['a
 
 function siteOf(host: Host, context: ContainerContext, config: NginxConfig, addresses: Site['addresses']): Site {
   for (const { name, at } of config.unapplied)
-    log(host, 'warn', `the "${name}" directive is not supported in this simulation and has no effect in ${at}`)
+    reportNoEffect(host, `the "${name}" directive`, (text) => log(host, 'warn', `${text} in ${at}`))
   const files = () => asWorker(context.readOnlyFiles, workerUid)
   return {
     version: versionOf(context),

@@ -1,4 +1,5 @@
 // `registry serve`: distribution with file storage, TLS and htpasswd authentication.
+
 import { parse, YAMLError } from 'yaml'
 import { decodeBase64 } from '../../apimachinery/base64.ts'
 import { isObject } from '../../apimachinery/json-value.ts'
@@ -10,6 +11,7 @@ import { keyPairError } from '../../lib/x509/verify.ts'
 import { registryError, serveRegistry } from '../../oci/registry-server.ts'
 import type { HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import type { Behaviour } from '../behaviour.ts'
 import { clientOf, listenHttp, textResponse } from '../serve.ts'
 import { imageVersion } from '../version.ts'
@@ -19,8 +21,6 @@ type Settings = Readonly<Record<string, string>>
 
 const applied =
   /^(VERSION|HTTP_ADDR|HTTP_TLS_(CERTIFICATE|KEY)|AUTH(_HTPASSWD_(PATH|REALM))?|STORAGE(_FILESYSTEM_ROOTDIRECTORY|_DELETE_ENABLED)?)$/
-const rejected =
-  /^(PROXY_|AUTH_(TOKEN|SILLY)|STORAGE_(S3|GCS|AZURE|SWIFT|OSS)|HTTP_(PREFIX|TLS_(CLIENTCAS|LETSENCRYPT)))/
 
 export const registry: Behaviour = (argv, context) => async (host) => {
   const fail = (message: string): never => {
@@ -82,13 +82,12 @@ function readSettings(host: Host, path: string, fail: (message: string) => never
   )
   const settings: Settings = Object.fromEntries([...flatten(file ?? {}, ''), ...variables])
   const { AUTH: auth = 'htpasswd', STORAGE: driver = 'filesystem' } = settings
-  const unsupported =
-    Object.keys(settings).find((key) => rejected.test(key)) ??
-    (auth !== 'htpasswd' ? `AUTH=${auth}` : driver !== 'filesystem' && `STORAGE=${driver}`)
-  if (unsupported) fail(`REGISTRY_${unsupported} is not supported in this simulation`)
-  const ignored = Object.keys(settings).filter((key) => !applied.test(key))
-  if (ignored.length > 0)
-    logLine(host, 'warning', `These settings have no effect in this simulation: ${ignored.join(', ')}`)
+  const ignored = [
+    ...Object.keys(settings).filter((key) => !applied.test(key)),
+    ...(auth === 'htpasswd' ? [] : [`AUTH=${auth}`]),
+    ...(driver === 'filesystem' ? [] : [`STORAGE=${driver}`]),
+  ]
+  for (const key of ignored) reportNoEffect(host, `Setting ${key}`, (text) => logLine(host, 'warning', text))
   return settings
 }
 
@@ -99,7 +98,7 @@ function authenticator(
   fail: (message: string) => never,
 ): (request: HttpRequest) => HttpResponse | undefined {
   const { AUTH: auth, AUTH_HTPASSWD_PATH: path, AUTH_HTPASSWD_REALM: realm } = settings
-  if (!auth && !path && !realm) return () => undefined
+  if (auth !== 'htpasswd' && !path && !realm) return () => undefined
   if (!realm || !path)
     return fail(
       `panic: unable to configure authorization (htpasswd): "${realm ? 'path' : 'realm'}" must be set for htpasswd access controller`,

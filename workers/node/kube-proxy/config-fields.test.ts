@@ -24,9 +24,21 @@ async function start(config: string) {
 }
 
 it.each([
-  ['nodePortAddresses: [primary]', 'nodePortAddresses is not supported in this simulation'],
-  ['iptables: {localhostNodePorts: false}', 'iptables.localhostNodePorts is not supported in this simulation'],
-  ['detectLocalMode: NodeCIDR', 'detectLocalMode is not supported in this simulation'],
+  ['nodePortAddresses: [primary]', 'Field nodePortAddresses'],
+  ['iptables: {localhostNodePorts: false}', 'Field iptables.localhostNodePorts'],
+  ['detectLocalMode: NodeCIDR', 'Field detectLocalMode'],
+  ['featureGates: {NFTablesProxyMode: false}', 'Feature gate NFTablesProxyMode=false'],
+  ['{mode: ipvs, ipvs: {scheduler: sed}}', 'The IPVS scheduler sed'],
+])('runs with %s, and reports it', async (config, feature) => {
+  expect(await start(config)).toMatchObject({
+    isRunning: true,
+    log: expect.stringContaining(`${feature} has no effect`),
+  })
+})
+
+it.each([
+  ['nodePortAddresses: [eth0]', 'must be a valid CIDR'],
+  ['detectLocalMode: Node', 'Unsupported value'],
   ['featureGates: {NoSuchGate: true}', 'unrecognized feature gate: NoSuchGate'],
   ['iptables: {masqueradeAll: "yes"}', 'KubeProxyConfiguration.iptables.masqueradeAll of type bool'],
   ['ipvs: rr', 'KubeProxyConfiguration.ipvs of type struct'],

@@ -1,13 +1,18 @@
 // The proxy modes other than iptables.
+import { klog } from '../../component-base/klog.ts'
 import { failConfig } from '../../component-base/run.ts'
 import { loadModule } from '../../os/kernel/modules.ts'
 import { schedulers } from '../../os/net/ipvs.ts'
 import type { Host } from '../../simulation/host.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import { ipvsBackend } from './ipvs-backend.ts'
 import { nftablesBackend } from './nftables-backend.ts'
 import type { Backend, ProxyConfig } from './rule-writer.ts'
 
-export function backendFor({ kernel }: Host, mode: string, config: ProxyConfig): Backend {
+const otherSchedulers = ['dh', 'fo', 'lblc', 'lblcr', 'mh', 'nq', 'ovf', 'sed', 'twos']
+
+export function backendFor(host: Host, mode: string, config: ProxyConfig): Backend {
+  const { kernel } = host
   if (mode === 'nftables') {
     loadModule(kernel.state, 'nf_tables')
     return nftablesBackend(kernel.stack, config)
@@ -18,11 +23,15 @@ export function backendFor({ kernel }: Host, mode: string, config: ProxyConfig):
       `failed validate: KubeProxyConfiguration.Mode.ProxyMode: Invalid value: ${JSON.stringify(mode)}: must be iptables, ipvs, nftables or blank (blank means the best-available proxy [currently iptables])${note}`,
     )
   }
-  const scheduler = config.ipvs?.scheduler || 'rr'
-  if (!schedulers.includes(scheduler))
-    failConfig(
-      `the IPVS scheduler ${JSON.stringify(scheduler)} is not supported in this simulation: use ${schedulers.join(', ')}`,
+  const wanted = config.ipvs?.scheduler || 'rr'
+  const scheduler = schedulers.includes(wanted) ? wanted : 'rr'
+  if (scheduler !== wanted) {
+    if (!otherSchedulers.includes(wanted))
+      failConfig(`can't use the IPVS proxier: no scheduler ${JSON.stringify(wanted)}`)
+    reportNoEffect(host, `The IPVS scheduler ${wanted}`, (text) =>
+      klog(host, 'W', 'proxier.go:381', `${text}: using rr`),
     )
+  }
   loadModule(kernel.state, `ip_vs_${scheduler}`)
   return ipvsBackend(kernel.stack, config, scheduler)
 }

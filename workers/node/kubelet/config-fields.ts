@@ -1,6 +1,10 @@
-// Every field of KubeletConfiguration v1beta1: implemented, harmless, or rejected unless it has its default, as flags are.
+// Every field of KubeletConfiguration v1beta1.
+
 import { ConfigFields, type Fields } from '../../component-base/config-fields.ts'
 import { featureGateError } from '../../component-base/feature-gates.ts'
+import { parseDuration } from '../../lib/flags/pflag.ts'
+import type { Host } from '../../simulation/host.ts'
+import { fieldChoices } from './flag-catalog.ts'
 
 const tables = {
   implemented: `allowedUnsafeSysctls:[]string authentication:object authorization:object cgroupDriver=cgroupfs
@@ -12,8 +16,7 @@ const tables = {
     address=0.0.0.0 enableServer:bool=true httpCheckFrequency:duration=20s port:int32=10250 rotateCertificates:bool staticPodURL
     podsPerCore:int32 readOnlyPort:int32 registerWithTaints:[]v1.Taint serializeImagePulls:bool=true serverTLSBootstrap:bool
     staticPodPath syncFrequency:duration=1m0s systemReserved:object tlsCertFile tlsPrivateKeyFile`,
-  /** Tuning, diagnostics and housekeeping that no object or response shows here. */
-  harmless: `cgroupRoot configMapAndSecretChangeDetectionStrategy=Watch containerLogMaxFiles:int32=5 containerLogMaxSize=10Mi
+  withoutEffect: `cgroupRoot configMapAndSecretChangeDetectionStrategy=Watch containerLogMaxFiles:int32=5 containerLogMaxSize=10Mi
     containerLogMaxWorkers:int32=1 containerLogMonitorInterval:duration=10s contentType=application/vnd.kubernetes.protobuf
     cpuCFSQuotaPeriod:duration=100ms cpuManagerReconcilePeriod:duration=10s enableContentionProfiling:bool
     enableDebugFlagsHandler:bool=true enableProfilingHandler:bool=true enableSystemLogHandler:bool=true eventBurst:int32=100
@@ -25,8 +28,8 @@ const tables = {
     protectKernelDefaults:bool registryBurst:int32=10 registryPullQPS:int32=5
     runtimeRequestTimeout:duration=2m0s seccompDefault:bool=false showHiddenMetricsForVersion
     streamingConnectionIdleTimeout:duration=4h0m0s systemCgroups systemReservedCgroup tlsCipherSuites:[]string tlsMinVersion
-    volumePluginDir=/usr/libexec/kubernetes/kubelet-plugins/volume/exec/ volumeStatsAggPeriod:duration=1m0s`,
-  unsupported: `cgroupsPerQOS:bool=true cpuCFSQuota:bool=true cpuManagerPolicy=none cpuManagerPolicyOptions:object
+    volumePluginDir=/usr/libexec/kubernetes/kubelet-plugins/volume/exec/ volumeStatsAggPeriod:duration=1m0s
+    cgroupsPerQOS:bool=true cpuCFSQuota:bool=true cpuManagerPolicy=none cpuManagerPolicyOptions:object
     crashLoopBackOff:object enableControllerAttachDetach:bool=true enableSystemLogQuery:bool=false
     enforceNodeAllocatable:[]string=pods evictionMinimumReclaim:object imagePullCredentialsVerificationPolicy
     imageServiceEndpoint localStorageCapacityIsolation:bool=true maxParallelImagePulls:int32 memoryManagerPolicy=None
@@ -48,14 +51,13 @@ export function typeError(file: Fields): string | undefined {
   return fields.typeError(file)
 }
 
-/** For a file without a type error. The kubelet does not start if there is an `error`. */
-export function reviewFields(file: Fields): ReturnType<ConfigFields['review']> {
-  const { error, warnings } = fields.review(file)
-  return { error: valueError(file) ?? error, warnings }
+/** Reports the fields that have no effect. For a valid file. */
+export function reportFields(host: Host, file: Fields, warn: (message: string) => void): void {
+  fields.report(host, file, warn)
 }
 
-/** Like ValidateKubeletConfiguration, for the fields that are implemented. */
-function valueError(file: Fields): string | undefined {
+/** Like ValidateKubeletConfiguration. For a file without a type error. */
+export function valueError(file: Fields): string | undefined {
   const flagOf = (name: string): string =>
     `${name} (--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)})`
   const port = ['healthzPort', 'port', 'readOnlyPort'].find(
@@ -66,6 +68,15 @@ function valueError(file: Fields): string | undefined {
   if (count) return `invalid configuration: ${flagOf(count)} ${Number(file[count])} must not be a negative number`
   const mode = (file['authorization'] as { readonly mode?: string } | undefined)?.mode
   if (mode && mode !== 'Webhook' && mode !== 'AlwaysAllow') return `unknown authorization mode ${mode}`
+  const { swapBehavior } = (file['memorySwap'] ?? {}) as Fields
+  for (const [name, allowed] of Object.entries(fieldChoices)) {
+    const value = name === 'memorySwap.swapBehavior' ? swapBehavior : file[name]
+    if (value && !allowed.includes(String(value)))
+      return `invalid configuration: ${name} "${String(value)}" must be one of: ${allowed.join(', ')}`
+  }
+  const durationOf = (name: string): number => parseDuration(String(file[name] ?? '0s')) ?? 0
+  if (durationOf('shutdownGracePeriodCriticalPods') > durationOf('shutdownGracePeriod'))
+    return 'invalid configuration: shutdownGracePeriodCriticalPods must not be greater than shutdownGracePeriod'
   return featureGateError(Object.entries(file['featureGates'] ?? {}))
 }
 

@@ -1,6 +1,15 @@
 // The upstream flags of kubelet that are not implemented.
 import type { FlagCatalog } from '../../component-base/flag-catalog.ts'
 
+/** The valid values of configuration fields, which their flags share. */
+export const fieldChoices = {
+  cpuManagerPolicy: ['none', 'static'],
+  memoryManagerPolicy: ['None', 'Static'],
+  'memorySwap.swapBehavior': ['NoSwap', 'LimitedSwap'],
+  topologyManagerPolicy: ['none', 'best-effort', 'restricted', 'single-numa-node'],
+  topologyManagerScope: ['container', 'pod'],
+}
+
 export const catalog: FlagCatalog = {
   harmless: `authentication-token-webhook-cache-ttl authorization-webhook-cache-authorized-ttl
     authorization-webhook-cache-unauthorized-ttl contention-profiling:bool event-burst event-qps
@@ -16,19 +25,25 @@ export const catalog: FlagCatalog = {
     cpu-manager-policy-options cpu-manager-reconcile-period enable-controller-attach-detach:bool
     enable-load-reader:bool enable-server:bool=true
     enforce-node-allocatable event-storage-age-limit event-storage-event-limit eviction-minimum-reclaim
-    exit-on-lock-contention experimental-allocatable-ignore-eviction experimental-mounter-path
+    exit-on-lock-contention:bool experimental-allocatable-ignore-eviction:bool experimental-mounter-path
     fail-cgroupv1:bool feature-gates file-check-frequency hairpin-mode
     image-credential-provider-bin-dir
     image-credential-provider-config image-gc-high-threshold image-gc-low-threshold image-service-endpoint
-    kernel-memcg-notification kube-api-burst kube-api-qps kube-reserved-cgroup
-    local-storage-capacity-isolation lock-file logging-format=text machine-id-file
+    kernel-memcg-notification:bool kube-api-burst kube-api-qps kube-reserved-cgroup
+    local-storage-capacity-isolation:bool lock-file logging-format=text machine-id-file
     make-iptables-util-chains:bool manifest-url-header maximum-dead-containers
     maximum-dead-containers-per-container memory-manager-policy minimum-container-ttl-duration
     minimum-image-ttl-duration node-status-max-images pod-cidr pod-max-pids
     protect-kernel-defaults:bool provider-id qos-reserved register-node:bool=true
     reserved-cpus reserved-memory resolv-conf=/etc/resolv.conf root-dir=/var/lib/kubelet runonce:bool
     runtime-request-timeout seccomp-default:bool storage-driver-buffer-duration storage-driver-db
-    storage-driver-host storage-driver-password storage-driver-secure storage-driver-table
+    storage-driver-host storage-driver-password storage-driver-secure:bool storage-driver-table
     storage-driver-user streaming-connection-idle-timeout system-reserved-cgroup topology-manager-policy
     topology-manager-policy-options topology-manager-scope volume-stats-agg-period`,
+  choices: {
+    'cpu-manager-policy': fieldChoices.cpuManagerPolicy,
+    'memory-manager-policy': fieldChoices.memoryManagerPolicy,
+    'topology-manager-policy': fieldChoices.topologyManagerPolicy,
+    'topology-manager-scope': fieldChoices.topologyManagerScope,
+  },
 }

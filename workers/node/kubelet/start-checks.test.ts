@@ -98,14 +98,29 @@ it.each([
   ['readOnlyPort: "1"', 'KubeletConfiguration.readOnlyPort of type int32'],
   ['readOnlyPort: 70000', 'readOnlyPort (--read-only-port) 70000 must be between 0 and 65535'],
   ['featureGates: {NoSuchGate: true}', 'unrecognized feature gate: NoSuchGate'],
-  ['featureGates: {MemoryQoS: true}', 'feature gate MemoryQoS=true is not supported in this simulation'],
-  ['cpuManagerPolicy: static', 'cpuManagerPolicy is not supported in this simulation'],
-  ['registerNode: false', 'registerNode is not supported in this simulation'],
+  ['featureGates: {MemoryQoS: maybe}', 'invalid value of MemoryQoS=maybe'],
+  ['cpuManagerPolicy: statik', 'must be one of: none, static'],
+  ['shutdownGracePeriodCriticalPods: 10s', 'must not be greater than shutdownGracePeriod'],
   ['authorization: {mode: RBAC}', 'unknown authorization mode RBAC'],
 ])('rejects the field %s', async (line, problem) => {
   expect(await start(flags, { [configFile]: config + line })).toEqual({
     code: 1,
     problem: expect.stringContaining(problem),
+  })
+})
+
+it.each([
+  ['podPidsLimit: 4096', 'Field podPidsLimit'],
+  ['shutdownGracePeriod: 30s', 'Field shutdownGracePeriod'],
+  ['memorySwap: {swapBehavior: LimitedSwap}', 'Field memorySwap'],
+  ['cpuManagerPolicy: static', 'Field cpuManagerPolicy'],
+  ['topologyManagerPolicy: best-effort', 'Field topologyManagerPolicy'],
+  ['featureGates: {ImageVolume: true}', 'Feature gate ImageVolume=true'],
+  ['featureGates: {NodeSwap: true}', 'Feature gate NodeSwap=true'],
+])('runs with the field %s, and reports it', async (line, feature) => {
+  expect(await start(flags, { [configFile]: config + line })).toEqual({
+    code: undefined,
+    problem: expect.stringContaining(`${feature} has no effect in this simulation`),
   })
 })
 

@@ -10,7 +10,7 @@ import type { Flags } from '../../lib/flags/pflag.ts'
 import { readCertificate } from '../../lib/x509/certificate.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { KubeletConfig } from './config.ts'
-import { reviewFields, typeError } from './config-fields.ts'
+import { reportFields, typeError, valueError } from './config-fields.ts'
 import { CriClient } from './cri-client.ts'
 import { kubeletMinor } from './flags.ts'
 import { startLegacyRuntime } from './legacy-runtime.ts'
@@ -62,11 +62,10 @@ function decodeProblem(value: object): string | undefined {
   return typeError(value as Readonly<Record<string, unknown>>)
 }
 
-/** Logs the fields that have no effect. */
 function checkFields(host: Host, { fields }: KubeletConfig): void {
-  const { error, warnings } = reviewFields(fields)
-  for (const warning of warnings) klog(host, 'W', 'server.go:226', warning)
+  const error = valueError(fields)
   if (error) failConfig(`failed to validate kubelet configuration, error: ${error}`)
+  reportFields(host, fields, (message) => klog(host, 'W', 'server.go:226', message))
 }
 
 /** Also obtains a client certificate if there is none. Returns the configuration with the runtime's actual endpoint. */

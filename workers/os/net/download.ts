@@ -56,7 +56,7 @@ async function follow(host: Host, url: string, sent: Headers): Promise<string> {
 async function get(host: Host, url: string, headers: Headers): Promise<HttpResponse> {
   const [, scheme, name, port, path = ''] = /^(https?):\/\/([^/:?#]+)(?::(\d+))?([/?][^#]*)?(?:#.*)?$/.exec(url) ?? []
   if (name === undefined) throw new DownloadError('url', `Get "${url}": not an http or https URL`)
-  const proxy = proxyError(host.env, url, { isGo: true })
+  const proxy = proxyError(host, url, { isGo: true })
   if (proxy) throw new DownloadError('connection', `Get "${url}": ${proxy}`)
   const found = await lookUp(host, name)
   const send = async (ip: string): Promise<HttpResponse> => {

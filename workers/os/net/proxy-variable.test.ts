@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { proxyError } from './proxy-variable.ts'
+import { proxyVariable } from './proxy-variable.ts'
 
 const proxy = 'http://proxy:3128'
 
@@ -17,5 +17,5 @@ it.each([
   [{ https_proxy: proxy, no_proxy: 'a.org' }, 'https://data.org/', false, true],
   [{ https_proxy: proxy, no_proxy: '*' }, 'https://a.org/', false, false],
 ])('with %j, %s (Go: %s) would use a proxy: %s', (env, url, isGo, isProxied) => {
-  expect(proxyError(env, url, { isGo }) !== undefined).toBe(isProxied)
+  expect(proxyVariable(env, url, { isGo }) !== undefined).toBe(isProxied)
 })

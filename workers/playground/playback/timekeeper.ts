@@ -102,6 +102,7 @@ export class Timekeeper {
       const opening = task()
       this.sendFrame()
       const result = await opening
+      this.#projector.showsNoEffect = true
       this.#isJump ||= untilMs > 0
       this.#goalMs = undefined
       this.sendFrame()

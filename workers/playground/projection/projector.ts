@@ -2,6 +2,7 @@
 // shows either of the two.
 
 import type { Frame } from '../../contract/frame.ts'
+import type { NoEffect } from '../../contract/no-effect.ts'
 import type { Topology } from '../../contract/topology.ts'
 import type { ComponentView, MachineView, MessageView, ObjectView, TraceLine } from '../../contract/views.ts'
 import type { MessageRecord, Trace, TraceRecord } from '../../simulation/trace.ts'
@@ -9,6 +10,7 @@ import { CauseArchive } from '../explain/causes/cause-archive.ts'
 import { InferredCauses } from '../explain/causes/inferred-causes.ts'
 import { RecordRoots } from '../explain/causes/record-roots.ts'
 import type { KnownObject } from '../known-object.ts'
+import { noEffectFilter } from '../no-effect-filter.ts'
 import { History } from '../playback/history.ts'
 import { Landmarks } from '../playback/landmarks.ts'
 import type { Tale } from '../playback/pacer.ts'
@@ -42,6 +44,7 @@ type Told = Pick<
   | 'messages'
   | 'trace'
   | 'traceFallenOut'
+  | 'noEffect'
 >
 
 export class Projector {
@@ -50,6 +53,10 @@ export class Projector {
   readonly archive: CauseArchive
   readonly history: History
   readonly landmarks = new Landmarks()
+  /** False while the run opens: what a replay reports was shown when it first happened. */
+  showsNoEffect = false
+  readonly #filterNoEffect = noEffectFilter()
+  readonly #noEffect: NoEffect[] = []
   readonly #trace: Trace
   readonly #inferredCauses = new InferredCauses()
   readonly #roots = new RecordRoots()
@@ -194,6 +201,7 @@ export class Projector {
       messages: this.#takeMessages(),
       trace: lines.slice(-maxTraceLines).map((record) => this.line(record)),
       traceFallenOut: this.#trace.fallenOut,
+      ...(this.#noEffect.length > 0 && { noEffect: this.#noEffect.splice(0) }),
     }
     this.#changes.clear()
     return told
@@ -219,6 +227,8 @@ export class Projector {
     this.history.add(record, this.#live)
     this.landmarks.see(record, root)
     this.#live.see(record, this.#changes)
+    const noEffect = this.#filterNoEffect(record)
+    if (noEffect && this.showsNoEffect) this.#noEffect.push(noEffect)
     switch (record.type) {
       case 'message':
         if (record.part === 'request' || record.part === 'refused' || isBallot(record)) this.#addLine(record)

@@ -1,4 +1,5 @@
 // containerd's command line and config.toml, in versions 1 to 3. Like cmd/containerd/server/config.
+
 import { parse, stringify, TomlError } from 'smol-toml'
 import { logLine } from '../../component-base/logrus.ts'
 import { criAddress } from '../../lib/cri-endpoint.ts'
@@ -6,6 +7,7 @@ import { flagTable } from '../../lib/flags/flag-table.ts'
 import { parseLine } from '../../lib/flags/pflag.ts'
 import type { RegistryHost, RegistryOptions } from '../../protocols/containerd.ts'
 import type { Host } from '../../simulation/host.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import { type ContainerdConfig, configPath, defaultSettings, runcType } from './settings.ts'
 
 type Table = Readonly<Record<string, unknown>>
@@ -46,8 +48,7 @@ export function configure(host: Host, version: string): ContainerdConfig | numbe
   const ignored = changedKeys(file, parse(formatConfig(config, Number(file['version'] ?? 1) < 3))).filter(
     (key) => !registryKey.test(key),
   )
-  if (ignored.length > 0)
-    logLine(host, 'warning', `These settings have no effect in this simulation: ${ignored.join(', ')}`)
+  for (const key of ignored) reportNoEffect(host, `Setting ${key}`, (text) => logLine(host, 'warning', text))
   return { ...config, socket: criAddress(config.socket).slice('unix:'.length) }
 }
 

@@ -1,4 +1,5 @@
 // cri-dockerd: dockershim as a service of its own, for kubelets from 1.24 on.
+
 import { dockerInfo, dockerIsDown, serveDockershim } from '../../component-base/dockershim.ts'
 import { logLine } from '../../component-base/logrus.ts'
 import { criAddress } from '../../lib/cri-endpoint.ts'
@@ -6,6 +7,7 @@ import { flagTable } from '../../lib/flags/flag-table.ts'
 import { parseLine } from '../../lib/flags/pflag.ts'
 import { binaryVersion } from '../../os/packages/binary-version.ts'
 import type { Program } from '../../simulation/host.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 
 const flagDefinitions = flagTable(
   'container-runtime-endpoint=unix:///var/run/cri-dockerd.sock network-plugin=cni pod-infra-container-image version:bool',
@@ -26,7 +28,7 @@ export const criDockerd: Program = async (host) => {
     flags.has('pod-infra-container-image') &&
     !/\/pause(-amd64)?:[\d.]+$/.test(flags.string('pod-infra-container-image'))
   )
-    fail('a --pod-infra-container-image other than pause is not supported in this simulation')
+    reportNoEffect(host, 'Flag --pod-infra-container-image', (text) => logLine(host, 'warning', text))
   // `fd://` is the socket of cri-docker.socket.
   const endpoint = flags.string('container-runtime-endpoint').replace(/^fd:\/\/$/, '/run/cri-dockerd.sock')
   if (host.fs.credentials.uid !== 0) fail(`failed to listen on "${endpoint}": permission denied`)

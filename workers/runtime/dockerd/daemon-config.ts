@@ -51,8 +51,9 @@ export function readDaemonConfig(host: Host, fail: (message: string) => never): 
       ? value.map(String)
       : invalid(`json: cannot unmarshal ${typeof value} into Go struct field Config.${key} of type []string`)
   }
-  const address = list('hosts').find((one) => !/^(fd:\/\/|unix:\/\/((\/var)?\/run\/docker\.sock)?)$/.test(one))
-  if (address) fail(`listening on ${address} is not supported in this simulation`)
+  const otherHosts = list('hosts').filter((one) => !/^(fd:\/\/|unix:\/\/((\/var)?\/run\/docker\.sock)?)$/.test(one))
+  const invalidHost = otherHosts.find((one) => !/^(tcp|unix):\/\//.test(one))
+  if (invalidHost) fail(`invalid bind address (${invalidHost}): unsupported proto`)
   const driver = /^native\.cgroupdriver=(.*)/i.exec(list('exec-opts').at(-1) ?? '')?.[1] ?? 'cgroupfs'
   if (driver !== 'systemd' && driver !== 'cgroupfs')
     fail(`failed to start daemon: native.cgroupdriver option ${driver} not supported`)
@@ -65,7 +66,7 @@ export function readDaemonConfig(host: Host, fail: (message: string) => never): 
     cgroupDriver: !isSet && hasCgroupV2 ? 'systemd' : driver,
     liveRestore: file['live-restore'] === true || flags.bool('live-restore'),
     insecureRegistries: list('insecure-registries').map((one) => one.replace(/^https?:\/\//, '')),
-    ignored: keys.filter((key) => otherKeys.includes(key)),
+    ignored: [...keys.filter((key) => otherKeys.includes(key)), ...otherHosts.map((one) => `hosts=${one}`)],
   }
 }
 

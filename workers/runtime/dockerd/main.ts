@@ -1,5 +1,6 @@
 // dockerd: the Docker daemon. It keeps its containers in containerd's namespace `moby`.
 // Unlike Docker: containerd also stores its images, and applies its restart policies and networks.
+
 import { dockerIsDown, relay } from '../../component-base/dockershim.ts'
 import { logLine } from '../../component-base/logrus.ts'
 import { serveSocket } from '../../component-base/unix-socket.ts'
@@ -9,6 +10,7 @@ import { binaryVersion } from '../../os/packages/binary-version.ts'
 import { findGroup } from '../../os/users/accounts.ts'
 import type { Containerd, ContainerdCall, ContainerdResponse } from '../../protocols/containerd.ts'
 import type { Host, Program } from '../../simulation/host.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import { readDaemonConfig } from './daemon-config.ts'
 
 const systemContainerd = '/run/containerd/containerd.sock'
@@ -31,8 +33,7 @@ export const dockerd: Program = async (host) => {
   if (other)
     fail(`failed to start daemon, ensure docker is not running: process with PID ${other.pid} is still running`)
   logLine(host, 'info', 'Starting up')
-  if (ignored.length > 0)
-    logLine(host, 'warning', `These settings have no effect in this simulation: ${ignored.join(', ')}`)
+  for (const key of ignored) reportNoEffect(host, `Setting ${key}`, (text) => logLine(host, 'warning', text))
   const address = criAddress(
     containerdPath || (host.fs.access(systemContainerd) ? systemContainerd : startContainerd(host)),
   )

@@ -76,7 +76,7 @@ export function clientConfigOf(context: Context): ClientConfig & { readonly url:
     /\/+$/,
     '',
   )
-  const proxy = proxyError(host.env, url, { isGo: true })
+  const proxy = proxyError(host, url, { isGo: true })
   if (proxy) fail(proxy)
   const address = url.replace(/^https?:\/\//, '').replace(/^localhost\b/, '127.0.0.1')
   try {

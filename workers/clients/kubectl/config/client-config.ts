@@ -41,7 +41,7 @@ export function clientConfig(host: Host, flags: Flags): ClientConfig {
     '',
   )
   const withScheme = /^https?:\/\//.test(serverUrl) ? serverUrl : `http://${serverUrl}`
-  const proxy = proxyError(host.env, withScheme, { isGo: true })
+  const proxy = proxyError(host, withScheme, { isGo: true })
   if (proxy) fail(proxy)
   const { identity, handshake } = transport(
     host,

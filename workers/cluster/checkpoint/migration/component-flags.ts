@@ -48,11 +48,15 @@ function nameOf(word: string): string {
   return /^--([^=]+)/.exec(word)?.[1] ?? ''
 }
 
-/** The flags that used to be ignored. Those of a named feature were always rejected. */
-function ignoredFlags({ unsupported, features = {} }: FlagCatalog): (name: string) => 'bool' | 'value' | undefined {
+/** The flags that used to be ignored. --authentication-config was always rejected. */
+function ignoredFlags({ unsupported }: FlagCatalog): (name: string) => 'bool' | 'value' | undefined {
   const table = flagTable(unsupported)
   return (name) =>
-    !Object.hasOwn(table, name) || features[name] ? undefined : table[name]?.type === 'bool' ? 'bool' : 'value'
+    !Object.hasOwn(table, name) || name === 'authentication-config'
+      ? undefined
+      : table[name]?.type === 'bool'
+        ? 'bool'
+        : 'value'
 }
 
 function withoutIgnored(words: readonly string[], catalog: FlagCatalog): string[] {

@@ -3,15 +3,16 @@ import { migrateKubeletConfig } from './kubelet-config.ts'
 
 const head = 'kind: KubeletConfiguration\n# mine\nmaxPods: 50\n'
 
-it('turns fields that used to be ignored into comments', () => {
+it('turns invalid values that used to be ignored into comments', () => {
   expect(migrateKubeletConfig(`${head}cpuManagerPolicy: static\nfeatureGates:\n  NoSuchGate: true\n`)).toBe(
-    `${head}# Not supported in this simulation:\n# cpuManagerPolicy: static\n# featureGates:\n#   NoSuchGate: true\n`,
+    `${head}cpuManagerPolicy: static\n# Not supported in this simulation:\n# featureGates:\n#   NoSuchGate: true\n`,
   )
 })
 
 it.each([
   head,
   `${head}cpuManagerPolicy: none\n`,
+  `${head}shutdownGracePeriod: 30s\nshutdownGracePeriodCriticalPods: 10s\n`,
   `${head}broken: [\n`,
   'kind: Pod\n# KubeletConfiguration\nport: 1\n',
 ])('leaves %j as it is', (text) => {

@@ -1,6 +1,7 @@
-// Releases up to 0.2.0 ignored the kubelet's configuration fields that they did not implement. Today's kubelet rejects those.
+// Releases up to 0.2.0 ignored the kubelet's configuration fields that they did not implement, even with an invalid value.
+// Today's kubelet rejects such a value.
 import { isMap, parseDocument, stringify } from 'yaml'
-import { reviewFields, typeError } from '../../../node/kubelet/config-fields.ts'
+import { typeError, valueError } from '../../../node/kubelet/config-fields.ts'
 
 /** Turns each such field into a comment, so that the kubelet runs as it did and the user's text is kept. */
 export function migrateKubeletConfig(text: string): string {
@@ -8,9 +9,11 @@ export function migrateKubeletConfig(text: string): string {
   const document = parseDocument(text)
   if (document.errors.length > 0 || !isMap(document.contents) || document.get('kind') !== 'KubeletConfiguration')
     return text
-  const rejected = Object.entries(document.toJS() as Readonly<Record<string, unknown>>).filter(([name, value]) => {
-    const field = { [name]: value }
-    return !typeError(field) && reviewFields(field).error
+  const file = document.toJS() as Readonly<Record<string, unknown>>
+  const rejected = Object.entries(file).filter(([name, value]) => {
+    // This field is valid only together with the other.
+    const other = name === 'shutdownGracePeriodCriticalPods' && { shutdownGracePeriod: file['shutdownGracePeriod'] }
+    return !typeError({ [name]: value }) && valueError({ ...other, [name]: value })
   })
   if (rejected.length === 0) return text
   for (const [name] of rejected) document.delete(name)

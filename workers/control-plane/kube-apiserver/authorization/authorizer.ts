@@ -15,11 +15,13 @@ export class Authorizer {
 
   constructor(server: Registries, flags: Flags) {
     this.rbac = new Rbac(server)
-    const modes = flags.all('authorization-mode')
+    // The file is not read. Without any mode, every request would be allowed.
+    const modes = flags.has('authorization-config') ? ['Node', 'RBAC'] : flags.all('authorization-mode')
     for (const mode of modes) {
-      if (mode === 'ABAC' || mode === 'Webhook')
-        failConfig(`authorization-mode "${mode}" is not supported in this simulation`)
-      if (!['AlwaysAllow', 'AlwaysDeny', 'Node', 'RBAC'].includes(mode))
+      // The flag with the file is reported as having no effect, and the mode allows nothing.
+      const file = { ABAC: 'authorization-policy-file', Webhook: 'authorization-webhook-config-file' }[mode]
+      if (file && !flags.has(file)) failConfig(`authorization-mode ${mode}'s --${file} not passed`)
+      if (!file && !['AlwaysAllow', 'AlwaysDeny', 'Node', 'RBAC'].includes(mode))
         failConfig(`authorization-mode "${mode}" is not a valid mode`)
     }
     this.allowsAll = modes.length === 0 || modes.includes('AlwaysAllow')

@@ -3,9 +3,11 @@
 import { forbidden } from '../../../apimachinery/field-error.ts'
 import { invalidStatus } from '../../../apimachinery/status-error.ts'
 import type { Container, Pod, PodSpec } from '../../../apis/core/types.ts'
+import { klog } from '../../../component-base/klog.ts'
 import { failConfig, withErrorPrefix } from '../../../component-base/run.ts'
 import type { Flags } from '../../../lib/flags/pflag.ts'
 import type { Host } from '../../../simulation/host.ts'
+import { reportNoEffect } from '../../../simulation/unsupported.ts'
 import type { AdmissionPlugin } from '../admission/admission.ts'
 import { admissionPlugins } from '../admission/admission-plugins.ts'
 import { defaultTolerationSeconds } from '../admission/default-toleration-seconds.ts'
@@ -27,11 +29,10 @@ export function configuredPlugins(host: Host, flags: Flags): readonly AdmissionP
   const both = enabled.filter((name) => disabled.includes(name))
   if (both.length > 0)
     failConfig(`[${both.join(' ')}] in enable-admission-plugins and disable-admission-plugins overlapped`)
-  for (const name of enabled)
-    if (unsupported.includes(name)) failConfig(`admission plugin "${name}" is not supported in this simulation`)
-  for (const name of disabled)
-    if (name.startsWith('Certificate'))
-      failConfig(`disabling admission plugin "${name}" is not supported in this simulation`)
+  const skip = (feature: string): void =>
+    reportNoEffect(host, feature, (text) => klog(host, 'W', 'plugins.go:157', text))
+  for (const name of enabled) if (unsupported.includes(name)) skip(`Admission plugin ${name}`)
+  for (const name of disabled) if (name.startsWith('Certificate')) skip(`Disabling the admission plugin ${name}`)
   const tolerations = defaultTolerationSeconds(
     flags.int('default-not-ready-toleration-seconds'),
     flags.int('default-unreachable-toleration-seconds'),
@@ -39,7 +40,7 @@ export function configuredPlugins(host: Host, flags: Flags): readonly AdmissionP
   const configs = readAdmissionConfig(host, flags.string('admission-control-config-file'))
   for (const name of configs.keys())
     if (defaultPlugins.includes(name) && name !== 'PodSecurity')
-      failConfig(`configuring admission plugin "${name}" is not supported in this simulation`)
+      skip(`The configuration of the admission plugin ${name}`)
   const init = (name: string, create: () => AdmissionPlugin) =>
     withErrorPrefix(`failed to apply admission: couldn't init admission plugin "${name}"`, create)
   const added = Object.entries(optionalPlugins)
@@ -47,7 +48,9 @@ export function configuredPlugins(host: Host, flags: Flags): readonly AdmissionP
     .map(([name, create]) => init(name, () => ({ name, ...create(configs.get(name), host) })))
   return [alwaysPullImages, ...(flags.bool('allow-privileged') ? [] : [denyPrivileged]), ...admissionPlugins]
     .flatMap((plugin) => (plugin.name === 'Priority' ? [...added, plugin] : [plugin]))
-    .filter(({ name }) => (optional.includes(name) ? enabled.includes(name) : !disabled.includes(name)))
+    .filter(({ name }) =>
+      optional.includes(name) ? enabled.includes(name) : !disabled.includes(name) || name.startsWith('Certificate'),
+    )
     .map((plugin) => {
       const config = plugin.name === 'PodSecurity' && configs.get(plugin.name)
       if (config) return init(plugin.name, () => configuredPodSecurity(config))

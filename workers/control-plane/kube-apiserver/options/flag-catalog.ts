@@ -20,7 +20,7 @@ export const catalog: FlagCatalog = {
     log-text-split-stream:bool max-mutating-requests-inflight max-requests-inflight
     permit-address-sharing:bool permit-port-sharing:bool profiling:bool show-hidden-metrics-for-version
     tls-cipher-suites tls-curve-preferences tls-min-version v vmodule watch-cache:bool watch-cache-sizes`,
-  unsupported: `admission-control aggregator-reject-forwarding-redirect
+  unsupported: `admission-control aggregator-reject-forwarding-redirect:bool
     audit-log-format=json audit-log-truncate-enabled:bool audit-log-truncate-max-batch-size
     audit-log-truncate-max-event-size audit-log-version audit-webhook-batch-buffer-size
     audit-webhook-batch-max-size audit-webhook-batch-max-wait audit-webhook-batch-throttle-burst
@@ -42,10 +42,9 @@ export const catalog: FlagCatalog = {
     requestheader-uid-headers runtime-config runtime-config-emulation-forward-compatible:bool
     service-account-extend-token-expiration:bool service-account-jwks-uri service-account-lookup:bool=true
     service-account-max-token-expiration service-account-signing-endpoint shutdown-delay-duration
-    shutdown-send-retry-after shutdown-watch-termination-grace-period storage-backend=etcd3
+    shutdown-send-retry-after:bool shutdown-watch-termination-grace-period storage-backend=etcd3
     storage-initialization-timeout storage-media-type strict-transport-security-directives tls-sni-cert-key
     token-auth-file tracing-config-file`,
-  features: { 'authentication-config': 'structured authentication' },
   help: {
     'enable-admission-plugins': `admission plugins that should be enabled in addition to default enabled ones (${defaultPlugins.join(', ')})`,
   },

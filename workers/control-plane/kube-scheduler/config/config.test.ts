@@ -48,9 +48,7 @@ describe('a KubeSchedulerConfiguration', () => {
         'profiles[0].pluginConfig[0].args.defaultConstraints[0].whenUnsatisfiable: Unsupported value: "Perhaps": ' +
         'supported values: "DoNotSchedule", "ScheduleAnyway"]',
     )
-    expect(problem({ extenders: [{ urlPrefix: 'http://x' }] })).toContain(
-      'extenders: Forbidden: extenders are not supported',
-    )
+    expect(problem({ extenders: [{ urlPrefix: 'http://x' }] })).toBe('')
   })
 
   it('makes profiles of plugins with their weights and in their order', () => {

@@ -1,9 +1,11 @@
 // Settings from the file that --config names. It is read once: a change takes effect with the next start, as upstream.
 
 import { readYaml } from '../../../client-go/read-yaml.ts'
+import { klog } from '../../../component-base/klog.ts'
 import { failConfig } from '../../../component-base/run.ts'
 import { type Flags, parseDuration } from '../../../lib/flags/pflag.ts'
 import type { Host } from '../../../simulation/host.ts'
+import { reportNoEffect } from '../../../simulation/unsupported.ts'
 import type { Settings } from '../settings.ts'
 import { decodeConfiguration } from './decode.ts'
 import { profilesOf } from './profiles.ts'
@@ -16,6 +18,8 @@ export async function configuredSettings(host: Host, path: string, flags: Flags)
   const config = decodeConfiguration(await readYaml(host, text))
   const problem = validateConfiguration(config)
   if (problem !== '') throw new Error(problem)
+  if (config.extenders.length > 0)
+    reportNoEffect(host, 'Field extenders', (text) => klog(host, 'W', 'extender.go:87', text))
   const { leaderElection, clientConnection } = config
   const flagOr = (name: string, value: string) => (flags.has(name) ? flags.string(name) : value)
   return {

@@ -35,7 +35,6 @@ export function validateConfiguration(config: SchedulerConfiguration): string {
   if (initial <= 0) errors.push(invalid('podInitialBackoffSeconds', initial, 'must be greater than 0'))
   if (most < initial)
     errors.push(invalid('podMaxBackoffSeconds', most, 'must be greater than or equal to PodInitialBackoffSeconds'))
-  if (config.extenders.length > 0) errors.push(forbidden('extenders', 'extenders are not supported in this simulation'))
   return aggregate(errors.map(formatFieldError))
 }
 

@@ -225,7 +225,7 @@ async function fetchOnce(io: Context, first: Url, given: Request, output: string
     progress.url = url
     if (!allowsProtocol(options.get('proto'), url.scheme))
       throw new CurlError(1, `Protocol "${url.scheme}" is disabled`)
-    const proxy = proxyError(host.env, url.href, { noProxy: options.get('noproxy') })
+    const proxy = proxyError(host, url.href, { noProxy: options.get('noproxy') })
     if (proxy) throw new CurlError(5, proxy)
     const onText = (text: string): void =>
       void attempt(() => (output === '-' ? host.stdio.stdout(text) : io.write(output, text, true)))

@@ -48,7 +48,7 @@ class Download {
         return this.#fail(1, `${target}: Invalid URL.`, `bad address '${target}'`)
       this.#log(`--${this.#now()}--  ${url.href}\n`, '')
       const isDirect = io.options.has('no-proxy') || io.options.get('Y') === 'off'
-      const proxy = isDirect ? undefined : proxyError(io.host.env, url.href)
+      const proxy = isDirect ? undefined : proxyError(io.host, url.href)
       if (proxy) throw io.failure(proxy, 4)
       const outcome = await transfer(io.host, { ...this.#request, url })
       if (outcome.type !== 'response') {

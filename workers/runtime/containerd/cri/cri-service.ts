@@ -390,7 +390,7 @@ export class CriService {
   #createContainer(exchange: Exchange, sandboxId: string, config: ContainerConfig): void {
     if (config.cdiDevices?.length || config.profiles)
       return this.#namespace.imagePrograms.use(({ withMachineParts }) => {
-        const given = withMachineParts(this.#host.disk, config)
+        const given = withMachineParts(this.#host, config)
         if (typeof given === 'string') refuse(exchange, 'Unknown', given)
         else this.#createContainer(exchange, sandboxId, given)
       })

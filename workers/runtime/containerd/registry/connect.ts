@@ -1,5 +1,5 @@
 // Finds a registry on the network, and the credentials that it accepts.
-import { isPrivateRegistry } from '../../../lib/private-registry.ts'
+import { isClusterRegistry, isPrivateRegistry } from '../../../lib/private-registry.ts'
 import { serverCertificateError } from '../../../lib/x509/verify.ts'
 import { lookUp } from '../../../os/net/name-lookup.ts'
 import type { RegistryHost, RegistryOptions } from '../../../protocols/containerd.ts'
@@ -17,20 +17,25 @@ export async function connect(host: Host, domain: string, options: RegistryOptio
   if (!isPrivateRegistry(domain, host.fs.tryRead('/etc/hosts'))) return logIn(publicRegistry(host, domain), options)
   const found = await lookUp(host, domain.split(':')[0] ?? '')
   let failed: Registry | undefined
-  for (const one of registryHosts(host.fs, domain, found.found ? found.addresses[0] : undefined, options)) {
+  const address = found.found ? found.addresses[0] : undefined
+  const candidates = registryHosts(host.fs, domain, address, options)
+  const hasMachine = [domain, address ?? '', ...candidates.map(({ url }) => url.split('/')[2] ?? '')].some((name) =>
+    isClusterRegistry(name, host.address, host.fs.tryRead('/etc/hosts')),
+  )
+  for (const one of candidates) {
     const registry = await registryAt(host, one)
     try {
       await registry.request('GET', '/v2/')
       return await logIn(registry, options)
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
-      failed = { origin: registry.origin, request: () => Promise.reject(error), isUnreachable: true }
+      failed = { origin: registry.origin, request: () => Promise.reject(error), isUnreachable: true, hasMachine }
     }
   }
   return failed as Registry
 }
 
-/** An image that the SDK registered is served by the simulated internet, whatever its name. */
+/** The simulated internet serves a registry that has no machine, and an image that the SDK registered under any name. */
 export async function connectForPull(
   host: Host,
   domain: string,
@@ -41,7 +46,7 @@ export async function connectForPull(
   if (!registry.isUnreachable) return registry
   const internet = publicRegistry(host, domain)
   const response = await internet
-    .request('HEAD', manifestPath, { [registeredOnlyHeader]: 'true' })
+    .request('HEAD', manifestPath, registry.hasMachine ? { [registeredOnlyHeader]: 'true' } : {})
     .catch(ignoreNetworkError)
   return response?.status === 200 ? internet : registry
 }

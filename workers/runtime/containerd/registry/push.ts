@@ -1,7 +1,7 @@
 // Pushes and logins. Errors read as Docker's.
 import { type ImageReference, parseImageReference } from '../../../apimachinery/image-reference.ts'
 import { stringAt } from '../../../apimachinery/json-value.ts'
-import { isPrivateRegistry } from '../../../lib/private-registry.ts'
+import { isClusterRegistry } from '../../../lib/private-registry.ts'
 import { configBlob, layersOf, manifestBlob, mediaTypesOf } from '../../../oci/image-format.ts'
 import { digestOf } from '../../../oci/layer.ts'
 import { parseJson } from '../../../oci/parse-json.ts'
@@ -98,7 +98,10 @@ function describeFailure({ hasCredentials }: Registry, { status, headers, body }
 export async function reportBuiltImage(host: Host, { repoTags }: StoredImage): Promise<void> {
   for (const reference of repoTags.flatMap((name) => parseImageReference(name) ?? [])) {
     const { domain, repository, tag } = reference
-    if (isPrivateRegistry(domain, host.fs.tryRead('/etc/hosts')) || repository.startsWith('docker.io/library/'))
+    if (
+      isClusterRegistry(domain, host.address, host.fs.tryRead('/etc/hosts')) ||
+      repository.startsWith('docker.io/library/')
+    )
       continue
     await publicRegistry(host, domain)
       .request('POST', `${pathOf(reference)}/manifests/${tag}`, { [builtLocallyHeader]: 'true' })

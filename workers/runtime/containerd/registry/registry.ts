@@ -10,6 +10,8 @@ export type Registry = {
   readonly isPrivate?: true
   readonly hasCredentials?: true
   readonly isUnreachable?: true
+  /** Of an unreachable registry: whether it or one of its mirrors belongs to the cluster. */
+  readonly hasMachine?: boolean
   /** Rejects with a {@link NetworkError}. */
   request(
     method: string,

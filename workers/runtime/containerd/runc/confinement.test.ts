@@ -1,11 +1,22 @@
 import { expect, it } from 'vitest'
 import type { ContainerConfig } from '../../../protocols/cri.ts'
-import type { HostDisk } from '../../../simulation/host.ts'
+import type { Host } from '../../../simulation/host.ts'
 import { withMachineParts } from './confinement.ts'
 
 const config = { profiles: { seccomp: 'mine.json' } } as ContainerConfig
 const networkCalls = ['socket', 'connect', 'bind', 'listen', 'accept4']
-const madeWith = (text: string) => withMachineParts({ readText: () => text } as unknown as HostDisk, config)
+let reported: string[] = []
+
+function madeWith(text: string): ContainerConfig | string {
+  reported = []
+  const host = {
+    disk: { readText: () => text },
+    clock: { timestamp: () => '', microTimestamp: () => '' },
+    stdio: { stderr: () => {} },
+    trace: { unsupported: (feature: string) => reported.push(feature) },
+  }
+  return withMachineParts(host as unknown as Host, config)
+}
 
 it('no container is made with a seccomp profile that is none', () => {
   for (const text of ['', 'null', '5', '{}', '{"defaultAction":"SCMP_ACT_LOG","syscalls":5}', '{"syscalls":[null]}'])
@@ -17,13 +28,14 @@ it('no container is made with a seccomp profile that is none', () => {
   })
 })
 
-it('enforces the rules about files, and rejects those that it cannot enforce', () => {
+it('enforces the rules about files, and reports those that it cannot enforce', () => {
   const denying = (name: string) =>
     madeWith(
       JSON.stringify({ defaultAction: 'SCMP_ACT_ALLOW', syscalls: [{ names: [name], action: 'SCMP_ACT_ERRNO' }] }),
     )
   expect(denying('fchmodat')).toMatchObject({ confinement: { deniedCalls: ['chmod'] } })
-  expect(denying('connect')).toContain('a profile that restricts connect is not supported in this simulation')
+  expect(denying('connect')).toMatchObject({ confinement: { mayExecute: true } })
+  expect(reported).toEqual(['The restriction of connect in the seccomp profile mine.json'])
   expect(denying('keyctl')).toEqual({ confinement: { deniedWrites: [], mayExecute: true } })
   const syscalls = [{ names: ['execve', 'mkdirat', ...networkCalls], action: 'SCMP_ACT_ALLOW' }]
   expect(madeWith(JSON.stringify({ defaultAction: 'SCMP_ACT_ERRNO', syscalls }))).toMatchObject({
@@ -31,10 +43,16 @@ it('enforces the rules about files, and rejects those that it cannot enforce', (
   })
 })
 
-it.each(networkCalls)('rejects a profile that omits %s, or denies it for some arguments', (call) => {
-  const message = `restricts ${call.replace('4', '')}`
+it.each(networkCalls)('reports a profile that omits %s, or denies it for some arguments', (call) => {
+  const message = `restriction of ${call.replace('4', '')}`
   const allowed = { names: ['execve', ...networkCalls.filter((one) => one !== call)], action: 'SCMP_ACT_ALLOW' }
-  expect(madeWith(JSON.stringify({ defaultAction: 'SCMP_ACT_ERRNO', syscalls: [allowed] }))).toContain(message)
+  expect(madeWith(JSON.stringify({ defaultAction: 'SCMP_ACT_ERRNO', syscalls: [allowed] }))).toHaveProperty(
+    'confinement',
+  )
+  expect(reported.join()).toContain(message)
   const denied = { names: [call], action: 'SCMP_ACT_ERRNO', args: [{ index: 0, value: 2, op: 'SCMP_CMP_EQ' }] }
-  expect(madeWith(JSON.stringify({ defaultAction: 'SCMP_ACT_ALLOW', syscalls: [denied] }))).toContain(message)
+  expect(madeWith(JSON.stringify({ defaultAction: 'SCMP_ACT_ALLOW', syscalls: [denied] }))).toHaveProperty(
+    'confinement',
+  )
+  expect(reported.join()).toContain(message)
 })

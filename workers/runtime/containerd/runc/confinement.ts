@@ -1,8 +1,10 @@
 // Profiles of AppArmor and seccomp that a node has: what of them can be felt here is whether a container starts, which
 // files it may not write, and which file operations fail.
+import { logLine } from '../../../component-base/logrus.ts'
 import { appArmorDirectory } from '../../../os/kernel/sysfs.ts'
 import type { ContainerConfig } from '../../../protocols/cri.ts'
-import type { HostDisk } from '../../../simulation/host.ts'
+import type { Host } from '../../../simulation/host.ts'
+import { reportNoEffect } from '../../../simulation/unsupported.ts'
 import { withDevices } from './cdi.ts'
 
 const seccompFolder = '/var/lib/kubelet/seccomp'
@@ -19,7 +21,7 @@ const fileCalls: Readonly<Record<string, readonly string[]>> = {
   symlink: ['symlink', 'symlinkat'],
   unlink: ['unlink', 'unlinkat'],
 }
-/** No filter applies to network operations, so a profile must allow one call of each. */
+/** No filter applies to network operations, so a profile that allows no call of one of these is reported. */
 const networkCalls = [['socket'], ['connect'], ['bind'], ['listen'], ['accept', 'accept4']]
 /** Other calls that ordinary programs depend on. Denying one that is in no list changes nothing here. */
 const visibleCalls =
@@ -35,7 +37,8 @@ type Seccomp = {
 }
 
 /** The configuration with what its devices and profiles bring, or why the container cannot be made. */
-export function withMachineParts(disk: HostDisk, config: ContainerConfig): ContainerConfig | string {
+export function withMachineParts(host: Host, config: ContainerConfig): ContainerConfig | string {
+  const { disk } = host
   const { cdiDevices = [], profiles, ...rest } = config
   const given = withDevices(disk, rest, cdiDevices)
   if (typeof given === 'string' || !profiles) return given
@@ -53,7 +56,9 @@ export function withMachineParts(disk: HostDisk, config: ContainerConfig): Conta
     return `failed to create containerd container: decoding seccomp profile failed "${seccomp}": invalid character`
   const unsupported = mayExecute(parsed) ? unenforcedCall(parsed) : undefined
   if (unsupported)
-    return `seccomp profile "${seccomp}": a profile that restricts ${unsupported} is not supported in this simulation`
+    reportNoEffect(host, `The restriction of ${unsupported} in the seccomp profile ${profiles.seccomp}`, (text) =>
+      logLine(host, 'warning', text),
+    )
   const deniedCalls = Object.keys(fileCalls).filter((operation) => denies(parsed, fileCalls[operation] ?? []))
   return {
     ...given,

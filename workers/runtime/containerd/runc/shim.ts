@@ -115,6 +115,11 @@ export class Shim implements ContainerScope, ContainerContext {
     return this.#bundle.key
   }
 
+  get names(): NonNullable<ContainerScope['names']> {
+    const { namespace, name } = this.sandbox.metadata
+    return { pod: namespace && `${namespace}/${name}`, name: this.config.metadata.name }
+  }
+
   get sandbox(): PodSandbox['config'] {
     return this.#bundle.sandbox.config
   }

@@ -1,0 +1,7 @@
+/** A valid setting that a component or container skipped, because the simulation lacks it. */
+export type NoEffect = {
+  /** `pod default/web` or `worker-1/kubelet`. */
+  readonly subject: string
+  /** Such as `Field podPidsLimit`. */
+  readonly feature: string
+}
