@@ -13,7 +13,7 @@ import { currentCluster } from '../state/cluster-store.ts'
 import { usePlayback } from '../state/playback.ts'
 import { currentTheme, setPreference, usePreferences } from '../state/preferences.ts'
 import { select, selectRecord } from '../state/selection.ts'
-import { closeView } from '../state/shown-view.ts'
+import { closeView, openView } from '../state/shown-view.ts'
 import { speeds } from '../state/speeds.ts'
 import { startTour } from '../state/tour.ts'
 import { requestView } from '../state/view-request.ts'
@@ -86,6 +86,15 @@ const frameActions: readonly Action[] = [
     keys: '0',
     group: 'view',
     perform: () => requestView({ type: 'fit' }),
+  },
+  {
+    name: 'map',
+    label: (text) => text.views.showMap,
+    group: 'view',
+    perform: () => {
+      openView('app')
+      changeWorkspace({ phone: 'diagram' })
+    },
   },
   {
     name: 'stage',

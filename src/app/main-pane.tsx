@@ -15,12 +15,16 @@ const DiagramTraffic = lazy(async () => ({
 const StepViewSwitch = lazy(async () => ({
   default: (await import('../features/views/step-view-switch.tsx')).StepViewSwitch,
 }))
+const ApplicationViewSwitch = lazy(async () => ({
+  default: (await import('../features/views/application-view-switch.tsx')).ApplicationViewSwitch,
+}))
 
 /** The ships or a focused view, above one bar with the caption. */
 export function MainPane(props: { readonly caption?: ReactNode; readonly controls?: ReactNode }): ReactNode {
   const name = useShownView((shown) => shown.name)
   const hasTraffic = usePlayback((playback) => playback.hasTraffic)
   const hasWalkthrough = useWalkthrough(({ view }) => view.current !== undefined)
+  const application = useWalkthrough(({ view }) => view.application)
   return (
     <Diagram
       surface={FlowSurface}
@@ -42,6 +46,7 @@ export function MainPane(props: { readonly caption?: ReactNode; readonly control
         <>
           <LazyBoundary>{name === homeView && hasTraffic && <DiagramTraffic />}</LazyBoundary>
           <LazyBoundary>{hasWalkthrough && <StepViewSwitch />}</LazyBoundary>
+          <LazyBoundary>{application && <ApplicationViewSwitch application={application} />}</LazyBoundary>
         </>
       }
     />

@@ -62,7 +62,9 @@ export function startNarrator(): () => void {
 
 /** A step list follows one pod. Narrating the rest of its action would interleave the others, so only failures are. */
 function isCoveredByList({ root, fact: { key, values } }: CauseStep): boolean {
-  const { lists, isStarting } = useWalkthrough.getState().view
+  const { lists, isStarting, application } = useWalkthrough.getState().view
+  // The map shows what becomes of an application.
+  if (root === application?.id && usePlayback.getState().playing) return true
   // The write that starts a list can arrive before the list does.
   if (isStarting && key === 'created' && /^(Pod|Deployment)$|Set$|Job$/.test(String(values['kind']))) return true
   const list = lists.find(({ id }) => id === root)

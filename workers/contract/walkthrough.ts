@@ -80,6 +80,9 @@ export type WalkthroughStep = {
 /** `id` is the trace record of the input that started the list. */
 type WalkthroughTitle = { readonly id: number; readonly kind: WalkthroughKind; readonly subject: string }
 
+/** An input that applied several workloads, and has no list. `namespaces` are those of the workloads. */
+export type AppliedApplication = { readonly id: number; readonly namespaces: readonly string[] }
+
 export type WalkthroughView = {
   /** Oldest first. */
   readonly lists: readonly WalkthroughTitle[]
@@ -99,6 +102,8 @@ export type WalkthroughView = {
   /** The last input is expected to start a list. */
   readonly isStarting: boolean
   readonly outages: readonly NodeOutage[]
+  /** The latest one, until a later input starts a list. */
+  readonly application?: AppliedApplication
 }
 
 export type WalkthroughMove =

@@ -256,7 +256,13 @@ export class Playground implements ClusterApi {
     if (this.#player) return this.#player
     const { WalkthroughPlayer } = await import('./walkthrough/walkthrough-player.ts')
     const { cluster, projector, time } = this.#running()
-    this.#player ??= new WalkthroughPlayer(cluster.simulation.trace, projector, time, () => this.#command !== undefined)
+    this.#player ??= new WalkthroughPlayer(
+      cluster.simulation.trace,
+      projector,
+      time,
+      () => this.#command !== undefined,
+      () => this.inputs,
+    )
     return this.#player
   }
 

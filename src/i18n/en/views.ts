@@ -2,6 +2,7 @@ export const views = {
   menu: 'Views',
   followSteps: 'Let walkthroughs switch views',
   open: 'Open a view',
+  showMap: 'Show the application map',
   openType: (type: string) => `${type} view`,
   types: {
     diagram: 'Cluster',

@@ -2,6 +2,7 @@ export const views = {
   menu: '뷰',
   followSteps: '단계에 맞춰 뷰 전환',
   open: '뷰 열기',
+  showMap: '애플리케이션 맵 보기',
   openType: (type: string) => `${type} 뷰`,
   types: {
     diagram: '클러스터',

@@ -26,6 +26,7 @@ import { traceLine } from './trace-line.ts'
 /** What a frame can carry at most; of more, the newest are shown. */
 const maxMessages = 400
 const maxTraceLines = 300
+const hurriedRenewalMs = 30_000
 const noTale: Tale = { arrivesAtMs: Number.NEGATIVE_INFINITY, tookMs: 0, screenMs: 1 }
 
 type Told = Pick<
@@ -70,6 +71,8 @@ export class Projector {
   #mostArrivals = maxMessages
   /** The newest message that a person set off. */
   #tale: Tale = noTale
+  /** The inputs whose messages Auto speed does not slow down for. */
+  readonly #hurried = new Set<number>()
 
   constructor(trace: Trace, topology: Topology, startMs = 0) {
     this.#trace = trace
@@ -85,6 +88,11 @@ export class Projector {
   /** When the next message that goes back to a person's action arrives, and how long it is under way. */
   get tale(): Tale {
     return this.#tale
+  }
+
+  /** Auto speed no longer slows down for the messages that the input `root` causes. */
+  hurry(root: number): void {
+    this.#hurried.add(root)
   }
 
   /** When the messages now under way arrive. */
@@ -262,8 +270,11 @@ export class Projector {
     if (!Number.isFinite(record.arrivesAtMs)) return
     this.#addArrival(record)
     const screenMs = root === 0 ? 0 : screenMsOf(record)
-    if (screenMs > 0)
-      this.#tale = { arrivesAtMs: record.arrivesAtMs, tookMs: record.arrivesAtMs - record.sentAtMs, screenMs }
+    if (screenMs === 0) return
+    const { sentAtMs, arrivesAtMs } = record
+    if (!this.#hurried.has(root)) this.#tale = { arrivesAtMs, tookMs: arrivesAtMs - sentAtMs, screenMs }
+    // One that has already arrived keeps time fast. Each new one ends a frame, so it is renewed only now and then.
+    else if (sentAtMs - this.#tale.arrivesAtMs > hurriedRenewalMs) this.#tale = { ...noTale, arrivesAtMs: sentAtMs }
   }
 
   #addArrival({ sentAtMs, arrivesAtMs }: MessageRecord): void {

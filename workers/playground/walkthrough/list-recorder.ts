@@ -1,8 +1,12 @@
 // Reads the trace and keeps a step list for each recent user action that has one. It only observes the simulation.
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Fault } from '../../contract/fault.ts'
+import type { Recording } from '../../contract/recording.ts'
+import type { AppliedApplication } from '../../contract/walkthrough.ts'
+import type { KubeApiRequest } from '../../protocols/kube-api.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import type { Projector } from '../projection/projector.ts'
+import { ApplicationDetector } from './application-detector.ts'
 import { startFromFault } from './node-steps.ts'
 import { startFromLookup, startFromMessage } from './request-steps.ts'
 import type { StepList } from './step-list.ts'
@@ -21,12 +25,17 @@ export class ListRecorder {
   /** Oldest first. */
   readonly lists: StepList[] = []
   lastInput: Input | undefined
+  application: AppliedApplication | undefined
   readonly #context: TraceContext
+  readonly #inputs: () => Recording['inputs']
+  /** By the record ID of each recent input that applies manifests. */
+  readonly #detectors = new Map<number, ApplicationDetector>()
   /** Recent inputs that have no list yet, by record ID. */
   readonly #candidates = new Map<number, { lookupsLeft: number }>()
   #trafficInput = 0
 
-  constructor(projector: Projector) {
+  constructor(projector: Projector, inputs: () => Recording['inputs']) {
+    this.#inputs = inputs
     this.#context = new TraceContext(projector)
     const { history } = projector
     for (const record of history.between(history.fromMs, Number.POSITIVE_INFINITY)) this.see(record)
@@ -34,8 +43,10 @@ export class ListRecorder {
 
   see(record: TraceRecord): void {
     if (record.type === 'state' || (record.type === 'write' && record.ref.kind === 'Lease')) return
-    if (record.type === 'message' && record.protocol === 'kube-api' && record.part === 'request')
+    if (record.type === 'message' && record.protocol === 'kube-api' && record.part === 'request') {
       this.#context.addRequest(record)
+      if (/^(kubectl|helm)$/.test(record.from.program)) this.#detect(record.id, record.payload as KubeApiRequest)
+    }
     if (record.type === 'message' && !requestProtocols.has(record.protocol)) return
     if (record.type === 'message' && record.protocol === 'dns' && record.part === 'request')
       this.#context.addDnsQuery(record)
@@ -50,12 +61,35 @@ export class ListRecorder {
 
   #addCandidate(input: Input): void {
     this.lastInput = input
+    const detector = ApplicationDetector.of(input, () => {
+      const applied = this.#inputs().findLast(({ type, atMs }) => type === 'apply' && atMs <= input.atMs)
+      return applied?.type === 'apply' ? applied.text : ''
+    })
+    if (detector) this.#detectors.set(input.id, detector)
+    const [first = 0] = this.#detectors.keys()
+    if (this.#detectors.size > maxCandidates) this.#detectors.delete(first)
     const isTraffic = input.input === 'chaos' && (input.detail as Fault).type === 'visits'
     if (isTraffic) this.#trafficInput = input.id
     const sendsRequests = isTraffic || input.input === 'exec' || input.input === 'stdin'
     this.#candidates.set(input.id, { lookupsLeft: sendsRequests ? maxLookups : 0 })
     const [oldest = 0] = this.#candidates.keys()
     if (this.#candidates.size > maxCandidates) this.#candidates.delete(oldest)
+  }
+
+  #detect(record: number, request: KubeApiRequest): void {
+    const { projector } = this.#context
+    const id = projector.rootOf(record)
+    const detector = this.#detectors.get(id)
+    if (!detector) return
+    detector.see(request)
+    const { isLarge, application } = detector
+    if (isLarge) projector.hurry(id)
+    if (!application) return
+    this.application = application
+    this.#candidates.delete(id)
+    // A command's first workload has started a list.
+    const index = this.lists.findIndex((list) => list.id === id)
+    if (index >= 0) this.lists.splice(index, 1)
   }
 
   #start(record: TraceRecord, previous: KubeObject | undefined): StepList | undefined {

@@ -247,3 +247,42 @@ it('Play is not undone by moves that were requested before it', async () => {
   await expect.poll(() => clock.nowMs, { timeout: 20_000 }).toBeGreaterThan(lastStepMs + 1000)
   await playground.pause()
 })
+
+describe('applying several workloads', () => {
+  const guestbook = readFileSync('public/manifests/guestbook.yaml', 'utf8')
+  let cluster: Awaited<ReturnType<typeof boot>>
+  beforeAll(async () => {
+    cluster = await boot()
+  }, 60_000)
+
+  it('starts no list, and Auto speed gets through it in seconds', async () => {
+    const { playground, clock } = cluster
+    await playground.exec('true')
+    await playground.walkthrough()
+    const [fromMs, fromWallMs] = [clock.nowMs, clock.wallMs]
+    clock.frameMs = 50
+    await playground.setSpeed('story')
+    await playground.play()
+    await playground.apply(guestbook, 'guestbook.yaml', false)
+    await expect.poll(() => clock.nowMs, { timeout: 60_000, interval: 1 }).toBeGreaterThan(fromMs + 30_000)
+    await playground.pause()
+    clock.frameMs = 0
+    expect((clock.nowMs - fromMs) / (clock.wallMs - fromWallMs)).toBeGreaterThan(3)
+    expect(await playground.walkthrough()).toMatchObject({ lists: [], application: { namespaces: ['default'] } })
+  })
+
+  it.each([
+    ['a command', 'kubectl create namespace team; kubectl apply -n team', ['team']],
+    ['a command whose namespace is missing', 'kubectl apply -n absent', ['absent']],
+    ['not a dry run', 'kubectl apply --dry-run=server -n absent', undefined],
+    ['not an add-on', 'kubectl apply -n kube-system', undefined],
+  ])('recognizes %s', async (_, command, namespaces) => {
+    const { playground, clock } = cluster
+    const before = (await playground.walkthrough()).application?.id
+    void playground.exec(`${command} -f - <<'END'\n${guestbook}END`)
+    await playground.seek(clock.nowMs + 3000)
+    const { application, lists } = await playground.walkthrough()
+    expect(application?.id === before ? undefined : application?.namespaces).toEqual(namespaces)
+    expect(lists.map(({ id }) => id)).not.toContain(application?.id)
+  })
+})

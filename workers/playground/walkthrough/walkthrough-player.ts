@@ -1,4 +1,5 @@
 // The current step of the current list. Moves time from step to step, and at Auto speed holds each step long enough to read.
+import type { Recording } from '../../contract/recording.ts'
 import type { WalkthroughMove, WalkthroughView } from '../../contract/walkthrough.ts'
 import type { Trace, TraceRecord } from '../../simulation/trace.ts'
 import type { Timekeeper } from '../playback/timekeeper.ts'
@@ -47,12 +48,18 @@ export class WalkthroughPlayer {
   #pacedInput = 0
   #moves: Promise<unknown> = Promise.resolve()
 
-  constructor(trace: Trace, projector: Projector, time: Timekeeper, isCommandRunning: () => boolean) {
+  constructor(
+    trace: Trace,
+    projector: Projector,
+    time: Timekeeper,
+    isCommandRunning: () => boolean,
+    inputs: () => Recording['inputs'],
+  ) {
     this.#isCommandRunning = isCommandRunning
     this.#trace = trace
     this.#projector = projector
     this.#time = time
-    this.#recorder = new ListRecorder(projector)
+    this.#recorder = new ListRecorder(projector, inputs)
     trace.subscribe((record) => {
       this.#recorder.see(record)
       if (record.type !== 'input') return
@@ -70,22 +77,27 @@ export class WalkthroughPlayer {
     const step = list?.steps[this.#index]
     const isPinned = this.#pinnedMs === shownMs
     const isRecent = step !== undefined && shownMs - step.atMs < spotlightMs
+    const { application, lists } = this.#recorder
+    const isLatest = application !== undefined && application.id > (lists.at(-1)?.id ?? 0)
+    const isSuperseded = isLatest && !isPinned && !this.#time.isInPast
     return {
-      lists: this.#recorder.lists.map(({ id, kind, subject }) => ({ id, kind, subject })),
-      ...(list && {
-        current: {
-          id: list.id,
-          kind: list.kind,
-          subject: list.subject,
-          steps: [...list.steps],
-          index: this.#isCommandStarting() ? Math.min(0, this.#index) : this.#index,
-          isDone: list.isDone,
-          isActive: isPinned || this.#isUnderWay(),
-          isSpotlit: isPinned || (isRecent && this.#isUnderWay() && this.#isPaced()),
-          isHeld: isPinned && this.#hold !== undefined && this.#time.isPlaying && this.#isPaced(),
-          isTyped: this.#isTyped(),
-        },
-      }),
+      ...(isLatest && { application }),
+      lists: lists.map(({ id, kind, subject }) => ({ id, kind, subject })),
+      ...(list &&
+        !isSuperseded && {
+          current: {
+            id: list.id,
+            kind: list.kind,
+            subject: list.subject,
+            steps: [...list.steps],
+            index: this.#isCommandStarting() ? Math.min(0, this.#index) : this.#index,
+            isDone: list.isDone,
+            isActive: isPinned || this.#isUnderWay(),
+            isSpotlit: isPinned || (isRecent && this.#isUnderWay() && this.#isPaced()),
+            isHeld: isPinned && this.#hold !== undefined && this.#time.isPlaying && this.#isPaced(),
+            isTyped: this.#isTyped(),
+          },
+        }),
       isStarting: this.#isStarting(),
       outages: nodeOutages(this.#projector, shownMs),
     }
@@ -258,7 +270,8 @@ export class WalkthroughPlayer {
   /** The last input is about to start a list, as after Apply while paused. */
   #isStarting(): boolean {
     const { lastInput: input, lists } = this.#recorder
-    if (!input || this.#time.isInPast || lists.at(-1)?.id === input.id) return false
+    if (!input || this.#time.isInPast || lists.at(-1)?.id === input.id || this.#recorder.application?.id === input.id)
+      return false
     const writes = input.input === 'apply' || (input.input === 'exec' && writingCommand.test(String(input.detail)))
     return writes && this.#time.headMs < input.atMs + startupMs
   }

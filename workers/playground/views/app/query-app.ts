@@ -5,6 +5,7 @@ import { controllerOf, type KubeObject, keyOf } from '../../../apimachinery/obje
 import type { Pod, Service } from '../../../apis/core/types.ts'
 import type { AppArrow, AppCard, AppModel, AppService } from '../../../contract/view-models/app.ts'
 import type { ViewContent } from '../../../contract/view-models/view-result.ts'
+import { isInfrastructureNamespace } from '../../infrastructure-namespaces.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
 import { type Workload, workloadKinds } from '../workload/workload.ts'
 import { idOf, plainCard } from './card.ts'
@@ -12,10 +13,6 @@ import { type Entry, entriesIn } from './entry-cards.ts'
 import { type ConfigMap, namedHosts, serviceKeysOf } from './named-hosts.ts'
 import { recentCalls } from './recent-calls.ts'
 import { podTemplateOf, podTiles, workloadCard } from './workload-card.ts'
-
-/** Namespaces of the cluster and its add-ons, which only `app:NAMESPACE` shows. */
-const infrastructure =
-  /^(kube-.*|local-path-storage|(calico|metallb|envoy-gateway)-system|tigera-operator|ingress-nginx|traefik|nginx-gateway)$/
 
 /** The map while it is built. */
 class Graph {
@@ -41,7 +38,7 @@ export function queryApp(context: ViewContext, subject: string): ViewContent<App
   const namespaces = context
     .list('Namespace')
     .map(({ metadata }) => metadata.name)
-    .filter((name) => (subject === '' ? !infrastructure.test(name) : name === subject))
+    .filter((name) => (subject === '' ? !isInfrastructureNamespace(name) : name === subject))
   if (subject !== '' && namespaces.length === 0) return undefined
   const list = <T extends KubeObject>(kind: string): readonly T[] =>
     context.list<T>(kind).filter(({ metadata }) => namespaces.includes(metadata.namespace ?? ''))
