@@ -9,6 +9,7 @@ import type { ImportPlan } from './import-plan.ts'
 import type { Inspection } from './inspection.ts'
 import type { MachineDetails, MachineQuery } from './machine-details.ts'
 import type { Speed, StepGoal } from './playback.ts'
+import type { Problem } from './problems.ts'
 import type { Recording, Replayed } from './recording.ts'
 import type { Target } from './target.ts'
 import type { Completion, TerminalId } from './terminal.ts'
@@ -65,6 +66,8 @@ export type ClusterApi = {
   inspect(target: Target): Promise<Inspection | undefined>
   /** What a focused view draws, at the time shown. Traffic totals leave out requests sent before `totalsSinceMs`. */
   view(name: ViewName, totalsSinceMs?: number): Promise<ViewResult>
+  /** The root causes of what does not work, at the time shown. */
+  problems(): Promise<readonly Problem[]>
   /** A machine's files, units or processes as they are now, also while the past is shown. */
   machineDetails(machine: string, query: MachineQuery): Promise<MachineDetails>
   /** What led to a trace record, back to what a person did or what broke. */

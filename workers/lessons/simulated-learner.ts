@@ -5,6 +5,7 @@ import { lessonRecording } from '../../lesson/lesson-topology.ts'
 import { showMeRewinds } from '../../lesson/show-me.ts'
 import type { Downloader } from '../contract/download.ts'
 import type { CheckResult, Lesson, LessonPage, LessonScript } from '../contract/lesson.ts'
+import type { Problem } from '../contract/problems.ts'
 import type { Recording } from '../contract/recording.ts'
 import type { Surroundings } from '../playground/playback/timekeeper.ts'
 import { Playground } from '../playground/playground.ts'
@@ -115,6 +116,10 @@ export class SimulatedLearner {
 
   check(patienceMs: number): Promise<CheckResult> {
     return checkPage(this.#playground, this.#lesson, this.start.index, patienceMs, this.start.atMs)
+  }
+
+  problems(): Promise<readonly Problem[]> {
+    return this.#playground.problems()
   }
 
   prove(proof: LessonScript): Promise<CheckResult> {

@@ -12,6 +12,7 @@ import type { ImportPlan } from '../contract/import-plan.ts'
 import type { Inspection } from '../contract/inspection.ts'
 import type { MachineDetails, MachineQuery } from '../contract/machine-details.ts'
 import type { Speed, StepGoal } from '../contract/playback.ts'
+import type { Problem } from '../contract/problems.ts'
 import type { Recording, Replayed } from '../contract/recording.ts'
 import type { Target } from '../contract/target.ts'
 import type { Completion, TerminalId } from '../contract/terminal.ts'
@@ -229,6 +230,13 @@ export class Playground implements ClusterApi {
       const { projector, time } = this.#running()
       return { projector, atMs: time.shownMs, flows: this.trafficFlows }
     })
+  }
+
+  async problems(): Promise<readonly Problem[]> {
+    await this.#begun.outcome.result
+    const { problemsAt } = await import('./problems/problems-at.ts')
+    const { projector, time } = this.#running()
+    return problemsAt(projector, time.shownMs)
   }
 
   async why(record: number): Promise<Why> {

@@ -10,6 +10,7 @@ import { isImageDescription } from '../../lib/is-image-description.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { applyObject } from './apply/apply-object.ts'
 import type { ApplyOptions } from './apply/apply-options.ts'
+import { reportManifest } from './apply/report-manifest.ts'
 import { Client } from './client.ts'
 import { clientConfig } from './config/client-config.ts'
 import { describeError, plainMessage } from './errors.ts'
@@ -44,6 +45,10 @@ export function applyManifest({ text, file, dryRun, done }: ApplyRequest): Progr
       results.push(await applier.apply(document))
     results.sort((a, b) => a.document - b.document)
     for (const result of results) (hasFailed(result) ? host.stdio.stderr : host.stdio.stdout)(`${result.message}\n`)
+    const rejections = results
+      .filter(hasFailed)
+      .map(({ message, line, problems }) => ({ message, line, faultLine: problems[0]?.line ?? line }))
+    if (!dryRun) reportManifest(host, { file, text, namespace: applier.namespace, rejections })
     done(results.some(hasFailed) ? withMistakes(results, text) : results)
     return results.some(hasFailed) ? 1 : 0
   }
@@ -91,6 +96,10 @@ class Applier {
       force: false,
       warn: host.stdio.stderr,
     }
+  }
+
+  get namespace(): string {
+    return this.#client?.namespace ?? 'default'
   }
 
   /** All objects of one document: more than one when it is a List. */

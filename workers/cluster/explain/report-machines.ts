@@ -8,25 +8,47 @@ import type { Shim } from '../../runtime/containerd/runc/shim.ts'
 import type { Machine } from '../../simulation/machine.ts'
 import type { Process } from '../../simulation/process.ts'
 import type { Cluster } from '../cluster.ts'
+import {
+  type ContainerExit,
+  type ListeningSocket,
+  lastLine,
+  listeningSockets,
+  nextExits,
+  unitErrors,
+} from './machine-evidence.ts'
 import { runtimeChain } from './runtime-chain.ts'
 
 export type MachineReport = Pick<NodeModel, 'chain' | 'staticPods'> & {
   readonly containers: readonly ContainerProcess[]
+  readonly sockets: readonly ListeningSocket[]
+  /** The latest exit of each container whose pod is still on the machine. */
+  readonly exits: readonly ContainerExit[]
+  /** By unit, why a daemon of the runtime chain has just exited. */
+  readonly unitErrors: Readonly<Record<string, string>>
   readonly proxy?: { readonly mode: string; readonly total: number; readonly rules: readonly ServicePortRule[] }
 }
 
 /** What to look at again. Resource use is cheap to read, and files are not. */
 type Part = 'containers' | 'daemons' | 'rules'
-type Sample = { view: ContainerProcess; config: unknown; atMs: number; cpuMs: number }
+type Sample = {
+  view: ContainerProcess
+  config: unknown
+  standIn: unknown
+  lastError: unknown
+  atMs: number
+  cpuMs: number
+}
 
 const usagePeriodMs = 2000
 const maxRules = 4
+const noExits: readonly ContainerExit[] = []
 
 export function reportMachines({ simulation, machines }: Cluster): void {
   const { agenda, trace } = simulation
   const reports = new WeakMap<Machine, MachineReport>()
   const samples = new WeakMap<Process, Sample>()
   const due = new Map<string, Set<Part>>()
+  const exitsByMachine = new Map<string, readonly ContainerExit[]>()
   let sampledAtMs = agenda.nowMs
 
   const report = (machine: Machine, parts: ReadonlySet<Part>): void => {
@@ -37,9 +59,25 @@ export function reportMachines({ simulation, machines }: Cluster): void {
     const { chain, staticPods } = old && !parts.has('daemons') ? old : runtimeChain(machine)
     const hasSameDaemons =
       chain === old?.chain || JSON.stringify([chain, staticPods]) === JSON.stringify([old?.chain, old?.staticPods])
-    if (isSame && hasSameDaemons && !parts.has('rules')) return
+    const sockets = listeningSockets(machine)
+    const exits = exitsByMachine.get(machine.name) ?? noExits
+    const isSettled = old && !parts.has('daemons') && Object.keys(old.unitErrors).length === 0
+    const errors = isSettled ? old.unitErrors : unitErrors(machine, chain)
+    const hasSameEvidence =
+      sockets === old?.sockets &&
+      exits === old.exits &&
+      (isSettled || JSON.stringify(errors) === JSON.stringify(old.unitErrors))
+    if (isSame && hasSameDaemons && hasSameEvidence && !parts.has('rules')) return
     const proxy = old && !parts.has('rules') ? old.proxy : proxyOf(machine)
-    const next: MachineReport = { chain, containers, ...(staticPods && { staticPods }), ...(proxy && { proxy }) }
+    const next: MachineReport = {
+      chain,
+      containers,
+      sockets,
+      exits,
+      unitErrors: errors,
+      ...(staticPods && { staticPods }),
+      ...(proxy && { proxy }),
+    }
     reports.set(machine, next)
     trace.state(`report:${machine.name}`, next)
   }
@@ -61,8 +99,10 @@ export function reportMachines({ simulation, machines }: Cluster): void {
     if (record.type === 'process' || record.type === 'machine' || record.type === 'topology')
       mark(record.machine, 'daemons')
     if (record.type === 'machine') mark(record.machine, 'rules')
-    else if (record.type === 'runtime') mark(record.machine, 'containers')
-    else if (record.type === 'state') {
+    else if (record.type === 'runtime') {
+      exitsByMachine.set(record.machine, nextExits(exitsByMachine.get(record.machine) ?? noExits, record))
+      mark(record.machine, 'containers')
+    } else if (record.type === 'state') {
       if (record.source.endsWith('/kube-proxy')) mark(record.source.slice(0, record.source.indexOf('/')), 'rules')
     } else if (record.atMs >= sampledAtMs + usagePeriodMs) {
       sampledAtMs = record.atMs
@@ -76,13 +116,13 @@ function sample(process: Process, samples: WeakMap<Process, Sample>, nowMs: numb
   const { parent, container, pid } = process
   if (parent?.name !== 'containerd-shim' || !container) return undefined
   // The pause container has no Shim of its own.
-  const { config, cpu, memoryBytes = 0 } = container as Partial<Shim>
+  const { config, cpu, memoryBytes = 0, standIn, lastError } = container as Partial<Shim>
   const old = samples.get(process)
   const isFresh = old !== undefined && nowMs - old.atMs < usagePeriodMs / 2
   const [atMs, cpuMs] = isFresh ? [old.atMs, old.cpuMs] : [nowMs, cpu?.peekMs(nowMs) ?? 0]
   const rate = !old || isFresh ? (old?.view.cpuMillis ?? 0) : ((cpuMs - old.cpuMs) * 1000) / (nowMs - old.atMs)
   const cpuMillis = Math.round(Math.min(rate, config?.cpuLimitMillis || rate))
-  if (old && old.config === config) {
+  if (old && old.config === config && old.standIn === standIn && old.lastError === lastError) {
     const isSame = old.view.cpuMillis === cpuMillis && old.view.memoryBytes === memoryBytes
     old.view = isSame ? old.view : { ...old.view, cpuMillis, memoryBytes }
     old.atMs = atMs
@@ -96,6 +136,9 @@ function sample(process: Process, samples: WeakMap<Process, Sample>, nowMs: numb
     pid,
     shimPid: parent.pid,
     isStandIn: about.isStandIn === true,
+    ...(standIn?.isReady === false && { isStarting: true }),
+    ...(standIn?.listen && { guessesPorts: true }),
+    ...(lastError && { log: lastLine(lastError) }),
     namespaces: { net, uts, ipc, pid: pids, mnt },
     cgroup,
     memoryBytes,
@@ -103,7 +146,7 @@ function sample(process: Process, samples: WeakMap<Process, Sample>, nowMs: numb
     memoryLimitBytes: limits?.memoryBytes ?? 0,
     cpuLimitMillis: limits?.cpuMillis ?? 0,
   }
-  samples.set(process, { view, config, atMs, cpuMs })
+  samples.set(process, { view, config, standIn, lastError, atMs, cpuMs })
   return view
 }
 

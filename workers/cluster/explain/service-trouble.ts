@@ -54,6 +54,11 @@ function meantSelector(wanted: Labels, pods: readonly Pod[]): Labels {
   return best
 }
 
+/** The number of the pod's port that a Service's port leads to, as the EndpointSlice controller resolves it. */
+export function resolveTargetPort(pod: Pod, port: ServicePort): number | undefined {
+  return targetPortOf(pod, port)
+}
+
 export function isSimilar(a: string, b: string): boolean {
   return a.includes(b) || b.includes(a) || distance(a, b) <= mostSlips
 }

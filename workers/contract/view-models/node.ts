@@ -19,6 +19,12 @@ export type ContainerProcess = {
   readonly pid: number
   readonly shimPid: number
   readonly isStandIn: boolean
+  /** A stand-in that is waiting out its start delay. */
+  readonly isStarting?: true
+  /** A stand-in that listens on whatever port it is expected to. */
+  readonly guessesPorts?: true
+  /** Its latest error, if it has written one. */
+  readonly log?: string
   /** For each type, the PID of the process that created its namespace. Undefined: the machine's own. */
   readonly namespaces: Readonly<Record<NamespaceType, number | undefined>>
   readonly cgroup: string

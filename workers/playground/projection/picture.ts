@@ -7,6 +7,7 @@ import type { Fault } from '../../contract/fault.ts'
 import type { SchedulingView } from '../../contract/scheduling.ts'
 import type { MachineRole, Topology, TopologyMachine } from '../../contract/topology.ts'
 import type { ComponentView, MachineSetup, MachineView, SandboxView } from '../../contract/views.ts'
+import type { ManifestReport } from '../../protocols/manifest-report.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import type { KnownObject } from '../known-object.ts'
 import { Berths } from './berths.ts'
@@ -19,6 +20,7 @@ import { ServiceEndpoints } from './service-endpoints.ts'
 /** Owners are told apart by colour; after so many the colours begin anew. */
 const colourCount = 11
 const maxVerdicts = 2_000
+const maxManifests = 500
 
 type Write = Extract<TraceRecord, { type: 'write' }>
 
@@ -30,6 +32,8 @@ export class Picture {
   readonly sandboxes: Map<string, SandboxView>
   /** The latest `MachineReport` of each machine. */
   readonly reports: Map<string, unknown>
+  /** The files that kubectl applied, by name, oldest first. */
+  readonly manifests: Map<string, ManifestReport>
   readonly verdicts: Map<string, SchedulingView>
   readonly endpoints: ServiceEndpoints
   /** uids of Services by `namespace/name`, and of Nodes by machine. */
@@ -49,6 +53,7 @@ export class Picture {
     this.objects = new Map(from?.objects)
     this.sandboxes = new Map(from?.sandboxes)
     this.reports = new Map(from?.reports)
+    this.manifests = new Map(from?.manifests)
     this.verdicts = new Map(from?.verdicts)
     this.endpoints = new ServiceEndpoints(from?.endpoints)
     this.services = new Map(from?.services)
@@ -228,12 +233,20 @@ export class Picture {
 
   #seeState(record: Extract<TraceRecord, { type: 'state' }>, changes: Changes): void {
     if (record.source.startsWith('report:')) return void this.reports.set(record.source.slice(7), record.state)
+    if (record.source.endsWith('/manifest')) return this.#seeManifest(record.state as ManifestReport)
     if (record.source.endsWith('/setup'))
       return this.#seeSetup(record.source.slice(0, -6), record.state as MachineSetup, changes)
     const known = this.components.get(record.source)
     if (!known) return
     this.components.set(record.source, { ...known, state: record.state })
     changes.components.add(record.source)
+  }
+
+  #seeManifest(report: ManifestReport): void {
+    this.manifests.delete(report.file)
+    this.manifests.set(report.file, report)
+    const [oldest = ''] = this.manifests.keys()
+    if (this.manifests.size > maxManifests) this.manifests.delete(oldest)
   }
 
   #seeSetup(name: string, setup: MachineSetup, changes: Changes): void {

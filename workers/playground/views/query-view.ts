@@ -23,6 +23,9 @@ const catalog: { readonly [Type in ViewType]: () => Promise<ViewQuery<ViewModels
   apply: async () => (await import('./apply/query-apply.ts')).queryApply,
 }
 
+/** The scheduler's view is itself the evidence for a pod that fits nowhere. */
+const hasProblems: readonly ViewType[] = ['app', 'workload', 'service', 'storage', 'pod', 'node']
+
 const stripMs = 60_000
 
 /** `now` is called after loading, because virtual time goes on meanwhile. */
@@ -32,8 +35,12 @@ export async function queryView(
   now: () => { readonly projector: Projector; readonly atMs: number; readonly flows: readonly FlowLog[] },
 ): Promise<ViewResult> {
   const query: ViewQuery<ViewModels[ViewType]> = await catalog[type]()
+  const diagnosis = hasProblems.includes(type) ? await import('../problems/problems-at.ts') : undefined
   const { projector, atMs, flows } = now()
-  const content = query(new ViewContext(projector, atMs), subject)
+  const context = new ViewContext(projector, atMs)
+  const content = query(context, subject)
+  const problems =
+    type === 'app' ? diagnosis?.problemsIn(context, subject) : diagnosis?.problemsOf(context, content?.subject)
   const actions = userActions(projector, atMs)
   const started = flows.filter(
     ({ startedAtMs, fault }) =>
@@ -47,7 +54,13 @@ export async function queryView(
     totalsSinceMs,
   )
   const lastAction = actions.at(-1)
-  return { atMs, ...(content && { content }), ...(traffic && { traffic }), ...(lastAction && { lastAction }) }
+  return {
+    atMs,
+    ...(content && { content }),
+    ...(traffic && { traffic }),
+    ...(problems && { problems }),
+    ...(lastAction && { lastAction }),
+  }
 }
 
 /** What the user changed, as commands or as a fault's type and machine. */

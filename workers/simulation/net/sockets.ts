@@ -21,6 +21,9 @@ export class Sockets<S extends Socket<unknown>> {
   /** By `namespace:port`, or by `unix:` path. */
   readonly #places = new Map<string, readonly S[]>()
 
+  /** Counts the sockets that were opened or closed. */
+  changes = 0
+
   list(): S[] {
     return [...this.#places.values()].flat()
   }
@@ -40,8 +43,10 @@ export class Sockets<S extends Socket<unknown>> {
     const shown = bind === anyAddress ? place : `${bind}:${port}`
     if (isTaken) throw new NetworkError('in-use', `listen ${transport} ${shown}: bind: address already in use`)
     this.#places.set(place, others.concat(socket))
+    this.changes++
     return {
       close: () => {
+        this.changes++
         const rest = this.#places.get(place)?.filter((other) => other !== socket) ?? []
         if (rest.length > 0) this.#places.set(place, rest)
         else this.#places.delete(place)

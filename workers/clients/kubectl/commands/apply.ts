@@ -5,11 +5,12 @@ import { applyObject } from '../apply/apply-object.ts'
 import { serverSideManager } from '../apply/apply-on-server.ts'
 import type { Applied, ApplyOptions } from '../apply/apply-options.ts'
 import { type PruneResource, prune, prunedByDefault, pruneResourcesOf } from '../apply/prune.ts'
+import { reportManifest } from '../apply/report-manifest.ts'
 import { recorded, recordFlags } from '../change-cause.ts'
 import type { Command, Context } from '../command.ts'
 import { sendDelete } from '../deletion.ts'
 import { deletionBodyOf } from '../deletion-flags.ts'
-import { CommandError, ConnectionError, fail, throwAll } from '../errors.ts'
+import { CommandError, ConnectionError, describeError, fail, throwAll } from '../errors.ts'
 import { dryRunFlags, fileFlags, managerFlags, outputFlags, selectorFlags, validateFlags } from '../flag-sets.ts'
 import { logWarning } from '../klog.ts'
 import { DonePrinter, dryRunOf, objectPrinter } from '../printers/printer.ts'
@@ -104,11 +105,23 @@ export const apply: Command = {
         uids.add(stringAt(applied.object, 'metadata', 'uid'))
         printer.applied(info, applied)
       })
+    if (options.dryRun === 'none') reportManifests(context, errors)
     throwAll(errors)
     printer.finish()
     if (applySet) await applySet.prune(uids, pruner(context, options))
     else if (prunes) await pruneRest(context, options, chosen, allowlist, uids)
   },
+}
+
+/** An error that names no file is reported with the last one. */
+function reportManifests(context: Context, errors: readonly unknown[]): void {
+  const files = [...context.manifests.keys()]
+  const messages = errors.map((error) => describeError(error).text.trimEnd())
+  const fileOf = (message: string): string | undefined => files.find((file) => message.includes(file)) ?? files.at(-1)
+  for (const [file, text] of context.manifests) {
+    const rejections = messages.filter((message) => fileOf(message) === file).map((message) => ({ message }))
+    reportManifest(context.host, { file, text, namespace: context.client().namespace, rejections })
+  }
 }
 
 /** With an output format what was applied is written in the end, all of it as one. */

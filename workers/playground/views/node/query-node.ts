@@ -27,6 +27,9 @@ export function queryNode(context: ViewContext, subject: string): ViewContent<No
       state: isAlive(one) ? 'running' : 'stopped',
     })),
     containers: [],
+    sockets: [],
+    exits: [],
+    unitErrors: {},
   }
   const { chain, staticPods, proxy } = report
   const bound = context.list<Pod>('Pod').filter(({ spec }) => spec.nodeName && machineOf(spec.nodeName) === name)

@@ -51,6 +51,8 @@ const folder = '/var/lib/containerd/containers/'
 export const sandboxFolder = '/var/lib/containerd/sandboxes/'
 const exitFolder = '/var/lib/containerd/exits/'
 
+const errorWords = /\b(error|fatal|panic|emerg|failed|denied|cannot|can't|no such|not (found|set))\b/i
+
 export class RunningContainer {
   readonly #host: Host
   readonly sandbox: PodSandbox
@@ -135,6 +137,8 @@ export class RunningContainer {
       )
       const output: Output = (stream, text) => {
         log.append(stream, text)
+        shim.lastOutput = text
+        if (errorWords.test(text)) shim.lastError = text
         for (const listener of shim.listeners) listener(stream, text)
       }
       const options = {

@@ -519,11 +519,12 @@ export class CriService {
     return running
   }
 
-  #ended({ value }: RunningContainer): void {
+  #ended({ value, shim }: RunningContainer): void {
     const sandbox = this.#sandboxes.get(value.sandboxId)
     if (!sandbox) return
     const { exitCode, reason } = value
-    this.#host.trace.runtime(sandbox.value.config.metadata, value.config.metadata.name, 'exited', { exitCode, reason })
+    const detail = { exitCode, reason, output: shim?.lastError ?? shim?.lastOutput }
+    this.#host.trace.runtime(sandbox.value.config.metadata, value.config.metadata.name, 'exited', detail)
     this.#saveSoon()
     this.#publish(sandbox, value.id, 'stopped')
   }

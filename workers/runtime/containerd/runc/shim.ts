@@ -66,6 +66,9 @@ export class Shim implements ContainerScope, ContainerContext {
   oomKilled = false
   standIn: ContainerContext['standIn']
   declare unsupported: ContainerScope['unsupported']
+  /** The latest output of the first process, and the latest that reads like an error. */
+  declare lastOutput: string | undefined
+  declare lastError: string | undefined
   /** Receive the output of the first process. */
   listeners: readonly Output[] = []
   readonly #host: Host

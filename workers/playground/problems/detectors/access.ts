@@ -1,0 +1,143 @@
+// Service accounts that lack a permission: those whose requests are denied, and bindings that cannot grant what they seem to.
+import { stringAt } from '../../../apimachinery/json-value.ts'
+import type { KubeObject } from '../../../apimachinery/object.ts'
+import { kinds } from '../../../apis/kinds.ts'
+import type { Role, RoleBinding } from '../../../apis/rbac/types.ts'
+import { allowedBy } from '../../../cluster/allowed-by.ts'
+import { isPodReady } from '../../views/view-context.ts'
+import { code, describeCommand, type Finding, keyFor, keyText, sentence } from '../finding.ts'
+import { missingObject } from '../missing-object.ts'
+import { statusOf } from '../recent-routes.ts'
+import type { Survey } from '../survey.ts'
+
+const graceMs = 5000
+const denial =
+  /User "system:serviceaccount:([^:"]+):([^"]+)" cannot (\w+) resource "([\w.-]+)\/?(\w*)" in API group "([^"]*)"(?: in the namespace "([^"]+)")?/
+
+export function* accessProblems(survey: Survey): Iterable<Finding> {
+  const { context } = survey
+  const isOwn = (object: KubeObject): boolean =>
+    !object.metadata.name.includes(':') &&
+    !object.metadata.labels?.['kubernetes.io/bootstrapping'] &&
+    survey.ageMs(object) >= graceMs
+  for (const binding of [
+    ...context.list<RoleBinding>('RoleBinding'),
+    ...context.list<RoleBinding>('ClusterRoleBinding'),
+  ])
+    if (isOwn(binding)) yield* bindingProblems(survey, binding)
+  for (const role of [...context.list<Role>('Role'), ...context.list<Role>('ClusterRole')])
+    if (isOwn(role)) yield* ruleProblems(role)
+  yield* deniedRequests(survey)
+}
+
+function* bindingProblems(survey: Survey, binding: RoleBinding): Iterable<Finding> {
+  const { roleRef, subjects = [], metadata } = binding
+  const object = keyFor(binding)
+  const effects = [
+    {
+      object,
+      text: sentence(
+        `The binding ${code(metadata.name)} grants nothing.`,
+        `${code(metadata.name)} 바인딩이 아무 권한도 주지 않습니다.`,
+      ),
+    },
+  ]
+  const role = { kind: roleRef.kind, namespace: roleRef.kind === 'Role' ? object.namespace : '', name: roleRef.name }
+  if (!survey.get(role.kind, role.namespace, role.name) && !survey.rejected.has(keyText(role)))
+    yield {
+      ...missingObject(survey, role),
+      object,
+      effects,
+      field: 'roleRef.name',
+      evidence: `roleRef.name: ${role.name}`,
+    }
+  const accounts = subjects.map(({ kind, name, namespace = object.namespace }) => ({ kind, namespace, name }))
+  const [first] = accounts
+  if (
+    !first ||
+    accounts.some(({ kind, namespace, name }) => kind !== 'ServiceAccount' || survey.get(kind, namespace, name))
+  )
+    return
+  // Charts bind accounts that other software creates later. Only a near match shows a mistake.
+  const absent = missingObject(survey, first)
+  if (absent.advice)
+    yield {
+      ...absent,
+      object,
+      effects,
+      field: 'subjects[0]',
+      evidence: `subjects[0]: ${first.namespace}/${first.name}`,
+    }
+}
+
+/** A resource of another API group, listed under the core group and nowhere else. */
+function* ruleProblems(role: Role): Iterable<Finding> {
+  const rules = role.rules ?? []
+  for (const [index, { apiGroups = [], resources = [] }] of rules.entries()) {
+    if (apiGroups.length !== 1 || apiGroups[0] !== '') continue
+    const owners = resources.map((resource) =>
+      kinds.filter(({ plural }) => plural === resource).map(({ group }) => group),
+    )
+    const [resource = '', group = ''] = [resources[0], owners[0]?.[0]]
+    if (!owners.every((groups) => groups.length > 0 && !groups.includes('')) || group === '') continue
+    if (rules.some((rule) => rule.apiGroups?.includes(group))) continue
+    yield {
+      cause: 'api-group',
+      object: keyFor(role),
+      field: `rules[${index}].apiGroups`,
+      title: sentence(
+        `The ${role.kind} ${code(role.metadata.name)} lists ${code(resource)} under the core API group, so it grants nothing for them.`,
+        `${role.kind} ${code(role.metadata.name)}이(가) ${code(resource)}을(를) 코어 API 그룹에 적어 권한을 주지 못합니다.`,
+      ),
+      advice: sentence(`They are in ${code(group)}.`, `올바른 그룹은 ${code(group)}입니다.`),
+      evidence: `rules[${index}].apiGroups: [""]`,
+      command: describeCommand(role),
+    }
+  }
+}
+
+function* deniedRequests(survey: Survey): Iterable<Finding> {
+  for (const route of survey.routes) {
+    const denied = route.protocol === 'kube-api' ? route.attempts.filter((attempt) => statusOf(attempt) === 403) : []
+    const pod = denied.length > 1 ? survey.podAt(route.client.address) : undefined
+    const app = pod && survey.appOf(pod)
+    const evidence = stringAt(denied[0]?.response, 'body', 'message')
+    const [, home = '', account = '', verb, resource = '', subresource = '', group = '', namespace = ''] =
+      denial.exec(evidence) ?? []
+    if (!app || !verb) continue
+    const name = `system:serviceaccount:${home}:${account}`
+    const user = {
+      name,
+      extra: {},
+      groups: ['system:serviceaccounts', `system:serviceaccounts:${home}`, 'system:authenticated'],
+    }
+    const objectName = /^[\w.-]+ "([^"]+)" is forbidden/.exec(evidence)?.[1] ?? ''
+    const attributes = {
+      user,
+      isResource: true,
+      verb,
+      group,
+      resource,
+      subresource,
+      namespace,
+      name: objectName,
+      path: '',
+      fieldSelector: '',
+    }
+    const roles = ['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding'].flatMap((kind) =>
+      survey.context.list(kind),
+    )
+    if (allowedBy(attributes, roles).type !== 'nothing') continue
+    yield {
+      cause: 'forbidden',
+      object: { kind: 'ServiceAccount', namespace: home, name: account },
+      title: sentence(
+        `The service account ${code(account)} may not ${code(`${verb} ${resource}`)}.`,
+        `서비스 어카운트 ${code(account)}에 ${code(`${verb} ${resource}`)} 권한이 없습니다.`,
+      ),
+      evidence,
+      command: `kubectl auth can-i ${verb} ${resource} ${namespace ? `-n ${namespace}` : '-A'} --as=${name}`,
+      pods: app.pods.filter((one) => !isPodReady(one)),
+    }
+  }
+}

@@ -1,0 +1,159 @@
+// Cluster DNS that cannot answer, and names that an application keeps asking for in vain.
+import { stringAt } from '../../../apimachinery/json-value.ts'
+import type { Service } from '../../../apis/core/types.ts'
+import type { DnsRequest, DnsResponse } from '../../../protocols/dns.ts'
+import { isPodReady } from '../../views/view-context.ts'
+import type { App } from '../apps.ts'
+import { code, codeList, type Finding, keyFor, kubectl, sentence } from '../finding.ts'
+import { missingObject } from '../missing-object.ts'
+import { splitAddress } from '../recent-routes.ts'
+import type { Survey } from '../survey.ts'
+
+type Lookup = { readonly question: string; readonly isFound: boolean; readonly atMs: number; readonly server: string }
+
+const minFailures = 3
+const freshMs = 20_000
+
+export function* dnsProblems(survey: Survey): Iterable<Finding> {
+  const service = survey.get<Service>('Service', 'kube-system', 'kube-dns')
+  if (!service) return
+  const kubelet = stringAt(survey.get('ConfigMap', 'kube-system', 'kubelet-config'), 'data', 'kubelet')
+  const domain = /clusterDomain"?: *"?([\w.-]+)/.exec(kubelet)?.[1] ?? 'cluster.local'
+  const broken = brokenDns(survey, service, domain)
+  if (broken) return yield broken
+  for (const [app, lookups] of lookupsByApp(survey))
+    for (const failure of survey.troubled.has(app) ? [] : failedLookups(survey, app, lookups, service, domain)) {
+      const finding = causeOf(survey, app, failure, service)
+      if (finding) yield { ...finding, pods: app.pods.filter((pod) => !isPodReady(pod)) }
+    }
+}
+
+function brokenDns(survey: Survey, service: Service, domain: string): Finding | undefined {
+  const effects = [
+    {
+      object: keyFor(service),
+      text: sentence('No pod can find a Service by name.', '어떤 파드도 이름으로 서비스를 찾을 수 없습니다.'),
+    },
+  ]
+  const servers = survey.selectedBy(service)
+  const [server] = servers
+  if (server && servers.every(({ desired }) => desired === 0) && server.object.kind === 'Deployment')
+    return {
+      cause: 'dns-scaled-down',
+      object: keyFor(server.object),
+      title: sentence('Cluster DNS is scaled to zero.', '클러스터 DNS가 0개로 스케일되어 있습니다.'),
+      evidence: 'spec.replicas: 0',
+      command: kubectl(`get deployment ${server.name}`, 'kube-system'),
+      effects,
+    }
+  const config = survey.get('ConfigMap', 'kube-system', 'coredns')
+  const [line, zones = ''] = /^\s*kubernetes +([^{\n]*[^{\s])/m.exec(stringAt(config, 'data', 'Corefile')) ?? []
+  const served = zones.split(/\s+/).map((zone) => zone.replace(/\.$/, ''))
+  if (!config || !line || served.includes(domain)) return undefined
+  const names = codeList(served.filter((zone) => !zone.endsWith('.arpa')))
+  return {
+    cause: 'dns-zone',
+    object: keyFor(config),
+    field: 'data.Corefile',
+    title: sentence(
+      `CoreDNS serves Services under ${names}, but pods ask for ${code(domain)}.`,
+      `CoreDNS는 서비스를 ${names} 아래에서 제공하지만 파드는 ${code(domain)}을(를) 찾습니다.`,
+    ),
+    evidence: line,
+    command: kubectl('get configmap coredns -o yaml', 'kube-system'),
+    effects,
+  }
+}
+
+function lookupsByApp(survey: Survey): Map<App, Lookup[]> {
+  const lookups = new Map<App, Lookup[]>()
+  for (const { protocol, client, target, attempts } of survey.routes) {
+    const pod = protocol === 'dns' ? survey.podAt(client.address) : undefined
+    const app = pod && survey.appOf(pod)
+    // CoreDNS forwards what it does not know.
+    if (!app || app.namespace === 'kube-system' || pod.metadata.deletionTimestamp) continue
+    const list = lookups.get(app) ?? []
+    lookups.set(app, list)
+    for (const { request, response, atMs } of attempts) {
+      const { rcode } = (response ?? {}) as Partial<DnsResponse>
+      const question = ((request as Partial<DnsRequest>).question ?? '').replace(/\.$/, '')
+      if (rcode) list.push({ question, isFound: rcode === 'NOERROR', atMs, server: splitAddress(target).ip })
+    }
+  }
+  return lookups
+}
+
+/**
+ * A resolver tries a name with each search domain and then alone, and most of those questions fail even when the lookup
+ * succeeds. A lookup has failed if the name itself was asked for, and nothing that starts with it has been found since.
+ */
+function failedLookups(survey: Survey, app: App, lookups: readonly Lookup[], dns: Service, domain: string): Lookup[] {
+  const asked = new Set(lookups.map(({ question }) => question))
+  return [...asked].flatMap((name) => {
+    const failures = lookups
+      .filter(({ question, isFound }) => question === name && !isFound)
+      .sort((a, b) => b.atMs - a.atMs)
+    const [last] = failures
+    if (!last || failures.length < minFailures || survey.context.atMs - last.atMs > freshMs) return []
+    const isExpanded = last.server === dns.spec.clusterIP && !asked.has(`${name}.${app.namespace}.svc.${domain}`)
+    const isFound = lookups.some(
+      (one) => one.isFound && one.atMs >= last.atMs - 1000 && `${one.question}.`.startsWith(`${name}.`),
+    )
+    return isExpanded || isFound ? [] : last
+  })
+}
+
+function causeOf(survey: Survey, app: App, { question, server }: Lookup, dns: Service): Finding | undefined {
+  const labels = question.split('.')
+  const [name = '', namespace = app.namespace] = labels.includes('svc')
+    ? labels.slice(0, labels.indexOf('svc')).slice(-2)
+    : labels
+  const object = keyFor(app.object)
+  const caller = code(app.name)
+  const base = {
+    object,
+    field: `${app.specField}.containers[0].env`,
+    evidence: `lookup ${question} on ${server}:53: no such host`,
+    command: kubectl(`logs ${app.pods[0]?.metadata.name ?? app.name}`, app.namespace),
+    effects: [
+      {
+        object,
+        text: sentence(
+          `${caller} cannot resolve ${code(question)}.`,
+          `${caller}이(가) ${code(question)} 이름을 찾지 못합니다.`,
+        ),
+      },
+    ],
+  }
+  if (survey.get('Service', namespace, name))
+    return server === dns.spec.clusterIP
+      ? undefined
+      : {
+          ...base,
+          cause: 'dns-policy',
+          field: `${app.specField}.dnsPolicy`,
+          title: sentence(
+            `${caller} asks the name server ${code(server)}, which knows no Services.`,
+            `${caller}이(가) 서비스를 모르는 네임 서버 ${code(server)}에 질의합니다.`,
+          ),
+          advice: sentence(
+            `Cluster DNS needs \`dnsPolicy: ClusterFirst${app.spec.hostNetwork ? 'WithHostNet' : ''}\`.`,
+            `클러스터 DNS를 쓰려면 \`dnsPolicy: ClusterFirst${app.spec.hostNetwork ? 'WithHostNet' : ''}\` 설정이 필요합니다.`,
+          ),
+        }
+  const isKnownName = survey.context.list('Service').some(({ metadata }) => metadata.name === name)
+  const isInCluster =
+    labels.length === 1 ||
+    labels.includes('svc') ||
+    (labels.length === 2 && (isKnownName || survey.get('Namespace', '', namespace)))
+  if (isInCluster) return { ...base, ...missingObject(survey, { kind: 'Service', namespace, name }) }
+  return {
+    ...base,
+    cause: 'unknown-host',
+    subject: question,
+    title: sentence(
+      `The name ${code(question)} does not resolve here.`,
+      `여기서는 ${code(question)} 이름을 찾을 수 없습니다.`,
+    ),
+  }
+}

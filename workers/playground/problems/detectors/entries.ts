@@ -1,0 +1,173 @@
+// Ingresses, Gateways and routes that nothing serves, or that name a backend that does not exist.
+import { listAt, stringAt } from '../../../apimachinery/json-value.ts'
+import type { KubeObject } from '../../../apimachinery/object.ts'
+import type { Service } from '../../../apis/core/types.ts'
+import type { Ingress } from '../../../apis/networking/types.ts'
+import { viewGatewayObject } from '../../projection/gateway-view.ts'
+import { code, codeList, describeCommand, type Finding, keyFor, keyText, kubectl, sentence } from '../finding.ts'
+import { backendsOf } from '../ingress-backends.ts'
+import { missingObject } from '../missing-object.ts'
+import { ingressStandIn } from '../stand-ins.ts'
+import { conditionOf, type Survey } from '../survey.ts'
+
+const graceMs = 5000
+const controllerMs = 60_000
+
+/** The ingress controllers that the simulation has, and how to recognize their images. */
+export const ingressControllers: Readonly<Record<string, RegExp>> = {
+  'k8s.io/ingress-nginx': /ingress-nginx\/controller/,
+  'traefik.io/ingress-controller': /(^|\/)traefik(:|@|$)/,
+}
+
+export function* entryProblems(survey: Survey): Iterable<Finding> {
+  const isSettled = (object: KubeObject): boolean => survey.ageMs(object) >= graceMs
+  const ingresses = survey.context.list<Ingress>('Ingress').filter(isSettled)
+  for (const ingress of ingresses) {
+    const base = { object: keyFor(ingress), command: describeCommand(ingress) }
+    if (!isServed(survey, ingress)) yield { ...base, ...unserved(survey, ingress, ingresses) }
+    for (const { name, port, field } of backendsOf(ingress)) {
+      const missing = { kind: 'Service', namespace: base.object.namespace, name }
+      const service = survey.get<Service>('Service', missing.namespace, name)
+      const ports = service?.spec.ports ?? []
+      // The AWS controller keeps actions in annotations, under a made-up Service.
+      if (port === 'use-annotation' || survey.rejected.has(keyText(missing))) continue
+      if (!service)
+        yield {
+          ...missingObject(survey, missing),
+          ...base,
+          field: `${field}.name`,
+          evidence: `services "${name}" not found`,
+        }
+      else if (service.spec.type !== 'ExternalName' && !ports.some((one) => one.port === port || one.name === port)) {
+        const has = codeList(ports.map((one) => (typeof port === 'string' && one.name) || one.port))
+        yield {
+          ...base,
+          cause: 'backend-port',
+          field: `${field}.port`,
+          evidence: `${name}:${port}`,
+          title: sentence(
+            `The Ingress ${code(base.object.name)} routes to port ${code(port)}, which the Service ${code(name)} does not have.`,
+            `${code(base.object.name)} 인그레스가 ${code(name)} 서비스에 없는 ${code(port)} 포트로 라우팅합니다.`,
+          ),
+          advice: sentence(`It has ${has}.`, `있는 포트: ${has}.`),
+        }
+      }
+    }
+  }
+  for (const gateway of survey.context.list('Gateway').filter(isSettled)) yield* gatewayProblems(survey, gateway)
+  for (const route of survey.context.list('HTTPRoute').filter(isSettled)) yield* routeProblems(survey, route)
+}
+
+function classNameOf({ spec, metadata }: Ingress): string {
+  return spec?.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'] ?? ''
+}
+
+function isInstalled(survey: Survey, controller: string): boolean {
+  const image = ingressControllers[controller]
+  return survey.apps.some(({ spec }) => spec.containers.some((container) => image?.test(container.image ?? '')))
+}
+
+function isServed(survey: Survey, ingress: Ingress): boolean {
+  const className = classNameOf(ingress)
+  if (ingress.status?.loadBalancer?.ingress?.length) return true
+  if (className === '') {
+    const takesAll = survey.apps.some(({ spec }) =>
+      spec.containers.some(({ args }) => args?.some((arg) => /^--watch-ingress-without-class(=true)?$/.test(arg))),
+    )
+    return takesAll || isInstalled(survey, 'traefik.io/ingress-controller')
+  }
+  return isInstalled(survey, stringAt(survey.get('IngressClass', '', className), 'spec', 'controller'))
+}
+
+function unserved(survey: Survey, ingress: Ingress, all: readonly Ingress[]): Omit<Finding, 'object' | 'command'> {
+  const className = classNameOf(ingress)
+  const name = code(ingress.metadata.name)
+  const classes = survey.context.list('IngressClass').map(({ metadata }) => metadata.name)
+  const unnamed = all.filter((one) => !one.spec?.ingressClassName && classNameOf(one) === className).map(keyFor)
+  return {
+    cause: 'no-ingress-controller',
+    subject: className,
+    field: 'spec.ingressClassName',
+    missing:
+      className && !classes.includes(className) ? { kind: 'IngressClass', namespace: '', name: className } : undefined,
+    title: className
+      ? sentence(
+          `No controller serves the IngressClass ${code(className)}.`,
+          `${code(className)} 인그레스클래스를 처리하는 컨트롤러가 없습니다.`,
+        )
+      : sentence(
+          'No controller serves Ingresses without a class.',
+          '클래스가 없는 인그레스를 처리하는 컨트롤러가 없습니다.',
+        ),
+    advice:
+      classes.length > 0 && !classes.includes(className)
+        ? sentence(`This cluster has ${codeList(classes)}.`, `이 클러스터의 클래스: ${codeList(classes)}.`)
+        : undefined,
+    evidence: 'Address: <none>',
+    effects: [
+      {
+        object: keyFor(ingress),
+        text: sentence(`The Ingress ${name} routes nothing.`, `${name} 인그레스가 아무것도 라우팅하지 않습니다.`),
+      },
+    ],
+    standIn: ingressStandIn(className, isInstalled(survey, 'k8s.io/ingress-nginx'), unnamed),
+  }
+}
+
+function* gatewayProblems(survey: Survey, object: KubeObject): Iterable<Finding> {
+  const { gateway } = viewGatewayObject(object)
+  if (!gateway || gateway.isProgrammed) return
+  const base = {
+    object: keyFor(object),
+    field: 'spec.gatewayClassName',
+    evidence: conditionOf(object, 'Programmed')?.message ?? '',
+  }
+  const name = code(object.metadata.name)
+  if (!survey.get('GatewayClass', '', gateway.className))
+    yield { ...base, ...missingObject(survey, { kind: 'GatewayClass', namespace: '', name: gateway.className }) }
+  else if (survey.ageMs(object) > controllerMs)
+    yield {
+      ...base,
+      cause: 'gateway-not-programmed',
+      title: sentence(
+        `No controller has programmed the Gateway ${name}.`,
+        `${name} 게이트웨이를 구성한 컨트롤러가 없습니다.`,
+      ),
+      command: describeCommand(object),
+    }
+}
+
+function* routeProblems(survey: Survey, object: KubeObject): Iterable<Finding> {
+  const { route } = viewGatewayObject(object)
+  if (!route) return
+  const { name, namespace } = object.metadata
+  const base = { object: keyFor(object), evidence: route.problems.join(' ') }
+  // A route of a service mesh has a Service as its parent.
+  const isForGateways = listAt(object, 'spec', 'parentRefs').every((parent) =>
+    ['', 'Gateway'].includes(stringAt(parent, 'kind')),
+  )
+  const references = [
+    ...(isForGateways ? route.gateways : []).map((key) => ['Gateway', key, 'spec.parentRefs'] as const),
+    ...route.rules.flatMap(({ backends }, index) =>
+      backends.map(({ service }) => ['Service', service, `spec.rules[${index}].backendRefs`] as const),
+    ),
+  ]
+  const absent = references.flatMap(([kind, key, field]) => {
+    const [inNamespace = '', target = ''] = key.split('/')
+    return survey.get(kind, inNamespace, target)
+      ? []
+      : { ...base, field, ...missingObject(survey, { kind, namespace: inNamespace, name: target }) }
+  })
+  yield* absent.filter(({ missing }) => missing && !survey.rejected.has(keyText(missing)))
+  if (absent.length === 0 && route.problems.length > 0)
+    yield {
+      ...base,
+      cause: 'route-rejected',
+      field: 'spec.parentRefs',
+      title: sentence(
+        `The Gateway does not accept all of the HTTPRoute ${code(name)}.`,
+        `게이트웨이가 HTTPRoute ${code(name)}을(를) 온전히 받아들이지 않습니다.`,
+      ),
+      command: kubectl(`describe httproute ${name}`, namespace),
+    }
+}

@@ -1,0 +1,33 @@
+// Finds the document and line that an object came from, in the files that were applied.
+import { stringAt } from '../../apimachinery/json-value.ts'
+import { type ManifestDocument, readManifests } from '../../clients/kubectl/resource/manifest-reader.ts'
+import type { ObjectKey, Problem } from '../../contract/problems.ts'
+import type { ManifestReport } from '../../protocols/manifest-report.ts'
+import type { ViewContext } from '../views/view-context.ts'
+
+/** A file is parsed when a problem first needs it. */
+const parsed = new WeakMap<ManifestReport, readonly ManifestDocument[]>()
+
+export function documentsOf(report: ManifestReport): readonly ManifestDocument[] {
+  const documents = parsed.get(report) ?? readManifests(report.text).documents
+  parsed.set(report, documents)
+  return documents
+}
+
+export function documentKey({ value }: ManifestDocument, defaultNamespace: string): ObjectKey {
+  const namespace = stringAt(value, 'metadata', 'namespace') || defaultNamespace
+  return { kind: stringAt(value, 'kind'), namespace, name: stringAt(value, 'metadata', 'name') }
+}
+
+/** The latest file that has the object wins. A field that the file lacks gives the line of its nearest parent. */
+export function sourceOf(context: ViewContext, object: ObjectKey, field: string): Problem['source'] {
+  for (const report of [...context.picture.manifests.values()].reverse()) {
+    if (report.file === 'STDIN' || !report.text.includes(object.name)) continue
+    const document = documentsOf(report).findLast((one) => {
+      const { kind, namespace, name } = documentKey(one, report.namespace)
+      return kind === object.kind && name === object.name && (object.namespace === '' || namespace === object.namespace)
+    })
+    if (document) return { file: report.file, line: document.lineOf(field) }
+  }
+  return undefined
+}

@@ -1,0 +1,40 @@
+// The problems of the whole cluster, of a namespace and of one object.
+import { controllerOf } from '../../apimachinery/object.ts'
+import type { ObjectKey, Problem } from '../../contract/problems.ts'
+import type { ObjectName } from '../../contract/view-models/object-name.ts'
+import type { Projector } from '../projection/projector.ts'
+import { ViewContext } from '../views/view-context.ts'
+import { findProblems } from './find-problems.ts'
+import { keyFor, keyText } from './finding.ts'
+import { conditionOf } from './survey.ts'
+
+export function problemsAt(projector: Projector, atMs: number): readonly Problem[] {
+  return findProblems(new ViewContext(projector, atMs))
+}
+
+/** Those of the cluster itself concern every namespace. '' stands for all namespaces. */
+export function problemsIn(context: ViewContext, namespace: string): readonly Problem[] {
+  const shown = ['', 'kube-system', namespace]
+  return findProblems(context).filter(
+    (problem) => namespace === '' || objectsOf(problem).some((key) => shown.includes(key.namespace)),
+  )
+}
+
+/** A pod that is ready has none, even if others of its workload fail. */
+export function problemsOf(context: ViewContext, subject: ObjectName | undefined): readonly Problem[] {
+  if (!subject) return []
+  const { objects } = context.picture
+  const keys = new Set([keyText(subject)])
+  let object = objects.get(subject.uid)?.object
+
+  const isWell = subject.kind === 'Pod' && object !== undefined && conditionOf(object, 'Ready')?.status === 'True'
+  for (let depth = 0; object && !isWell && depth < 3; depth++) {
+    object = objects.get(controllerOf(object)?.uid ?? '')?.object
+    if (object) keys.add(keyText(keyFor(object)))
+  }
+  return findProblems(context).filter((problem) => objectsOf(problem).some((key) => keys.has(keyText(key))))
+}
+
+function objectsOf({ object, effects }: Problem): ObjectKey[] {
+  return [object, ...effects.map((effect) => effect.object)]
+}

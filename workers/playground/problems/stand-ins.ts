@@ -1,0 +1,124 @@
+// Commands that add what the user's own cluster probably has. Each is safe to repeat, and labels what it makes up.
+import type { ObjectKey } from '../../contract/problems.ts'
+import { kubectl } from './finding.ts'
+
+const label = 'wheelhouse/stand-in'
+const ingressNginx =
+  'https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.13.0/deploy/static/provider/baremetal/deploy.yaml'
+const metalLb = 'https://raw.githubusercontent.com/metallb/metallb/v0.15.2/config/manifests/metallb-native.yaml'
+const metricsServer = 'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml'
+
+/** Names come from the user's files, so they never reach the shell unquoted. */
+export function quote(word: string): string {
+  return /^[\w./:@=-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`
+}
+
+function applyCommand(
+  apiVersion: string,
+  { kind, namespace, name }: ObjectKey,
+  body: object = {},
+  annotations?: object,
+): string {
+  const metadata = { name, ...(namespace && { namespace }), labels: { [label]: 'true' }, annotations }
+  return `echo ${quote(JSON.stringify({ apiVersion, kind, metadata, ...body }))} | kubectl apply -f -`
+}
+
+function clusterKey(kind: string, name: string): ObjectKey {
+  return { kind, namespace: '', name }
+}
+
+/** A Namespace, ServiceAccount, PriorityClass, claim, Secret or ConfigMap. The last two get a value for each of `keys`. */
+export function objectStandIn(key: ObjectKey, keys: readonly string[] = []): string | undefined {
+  const values = Object.fromEntries(keys.map((name) => [name, 'stand-in']))
+  switch (key.kind) {
+    case 'Namespace':
+    case 'ServiceAccount':
+      return applyCommand('v1', key)
+    case 'Secret':
+      return applyCommand('v1', key, { stringData: values })
+    case 'ConfigMap':
+      return applyCommand('v1', key, { data: values })
+    case 'PriorityClass':
+      return applyCommand('scheduling.k8s.io/v1', key, { value: 1000 })
+    case 'PersistentVolumeClaim':
+      return applyCommand('v1', key, {
+        spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+      })
+    default:
+      return undefined
+  }
+}
+
+/** The provisioner of a class cannot be changed, so one that exists is replaced. */
+export function storageClassStandIn(name: string, isReplaced: boolean): string {
+  const body = { provisioner: 'rancher.io/local-path', volumeBindingMode: 'WaitForFirstConsumer' }
+  const create = applyCommand('storage.k8s.io/v1', clusterKey('StorageClass', name), body)
+  return isReplaced ? `kubectl delete storageclass ${quote(name)} && ${create}` : create
+}
+
+/** ingress-nginx serves the class. `unnamed` are the Ingresses that have no `ingressClassName` yet. */
+export function ingressStandIn(className: string, hasController: boolean, unnamed: readonly ObjectKey[]): string {
+  const name = className || 'nginx'
+  const patch = quote(JSON.stringify({ spec: { ingressClassName: name } }))
+  const install = [
+    `kubectl apply -f ${ingressNginx}`,
+    'kubectl rollout status deployment/ingress-nginx-controller -n ingress-nginx',
+  ]
+  const createClass = [
+    `kubectl delete ingressclass ${quote(name)} --ignore-not-found`,
+    applyCommand('networking.k8s.io/v1', clusterKey('IngressClass', name), {
+      spec: { controller: 'k8s.io/ingress-nginx' },
+    }),
+  ]
+  return [
+    ...unnamed.map((ingress) => kubectl(`patch ingress ${ingress.name} -p ${patch}`, ingress.namespace)),
+    ...(name === 'nginx' && !hasController ? [] : createClass),
+    ...(hasController ? [] : install),
+  ].join(' && ')
+}
+
+export function loadBalancerStandIn(): string {
+  const key = (kind: string): ObjectKey => ({ kind, namespace: 'metallb-system', name: 'stand-in' })
+  return [
+    `kubectl apply -f ${metalLb}`,
+    'kubectl rollout status deployment/controller -n metallb-system',
+    applyCommand('metallb.io/v1beta1', key('IPAddressPool'), { spec: { addresses: ['192.168.1.240-192.168.1.250'] } }),
+    applyCommand('metallb.io/v1beta1', key('L2Advertisement')),
+  ].join(' && ')
+}
+
+/** The kubelets' certificates are self-signed, as on any kubeadm cluster. */
+export function metricsStandIn(): string {
+  const patch = [{ op: 'add', path: '/spec/template/spec/containers/0/args/-', value: '--kubelet-insecure-tls' }]
+  return `kubectl apply -f ${metricsServer} && kubectl patch deployment metrics-server -n kube-system --type=json -p ${quote(JSON.stringify(patch))}`
+}
+
+export function definitionName(group: string, kind: string): string {
+  const singular = kind.toLowerCase()
+  const plural = /[^aeiou]y$/.test(singular)
+    ? `${singular.slice(0, -1)}ies`
+    : /(s|x|ch|sh)$/.test(singular)
+      ? `${singular}es`
+      : `${singular}s`
+  return `${plural}.${group}`
+}
+
+/** A definition that accepts any fields. No controller acts on its objects. */
+export function definitionStandIn(group: string, version: string, kind: string): string {
+  const name = definitionName(group, kind)
+  const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
+  const spec = {
+    group,
+    scope: /^Cluster[A-Z]|Class$/.test(kind) ? 'Cluster' : 'Namespaced',
+    names: { kind, plural: name.slice(0, name.indexOf('.')) },
+    versions: [{ name: version, served: true, storage: true, schema }],
+  }
+  const approval = /\.(k8s|kubernetes)\.io$/.test(group) ? { 'api-approved.kubernetes.io': 'unapproved' } : undefined
+  const create = applyCommand(
+    'apiextensions.k8s.io/v1',
+    clusterKey('CustomResourceDefinition', name),
+    { spec },
+    approval,
+  )
+  return `${create} && kubectl wait --for=condition=Established crd/${quote(name)}`
+}

@@ -1,0 +1,169 @@
+// The indexes of one moment that detectors share, and which pods a finding has explained so far.
+import { type KubeObject, keyOf } from '../../apimachinery/object.ts'
+import type { Pod, Service } from '../../apis/core/types.ts'
+import type { MachineReport } from '../../cluster/explain/report-machines.ts'
+import type { ContainerProcess } from '../../contract/view-models/node.ts'
+import { epochMs } from '../../simulation/process-host.ts'
+import type { ViewContext } from '../views/view-context.ts'
+import { type App, appsByUid } from './apps.ts'
+import { type Route, recentRoutes } from './recent-routes.ts'
+
+export type SeenEvent = {
+  readonly reason: string
+  readonly message: string
+  /** The virtual time of its latest occurrence. */
+  readonly atMs: number
+}
+
+type StoredEvent = KubeObject & {
+  readonly reason?: string
+  readonly message?: string
+  readonly involvedObject?: { readonly uid?: string }
+}
+
+export type Condition = Readonly<
+  Partial<Record<'type' | 'status' | 'reason' | 'message' | 'lastTransitionTime', string>>
+>
+
+export class Survey {
+  readonly context: ViewContext
+  readonly apps: readonly App[]
+  /** The pods that a finding accounts for. */
+  readonly explained = new Set<Pod>()
+  /** The workloads that some finding affects. */
+  readonly troubled = new Set<App>()
+  /** The documents that were rejected, as `Kind/namespace/name`. What depends on them is an effect. */
+  readonly rejected = new Set<string>()
+  readonly #appsByUid: ReadonlyMap<string, App>
+  readonly #byKey = new Map<string, ReadonlyMap<string, KubeObject>>()
+  readonly #selected = new Map<Service, readonly App[]>()
+  #events: ReadonlyMap<string, StoredEvent[]> | undefined
+  #podsByAddress: ReadonlyMap<string, Pod> | undefined
+  #routes: readonly Route[] | undefined
+
+  constructor(context: ViewContext) {
+    this.context = context
+    this.#appsByUid = appsByUid(context)
+    this.apps = [...new Set(this.#appsByUid.values())]
+  }
+
+  get<T extends KubeObject = KubeObject>(kind: string, namespace: string, name: string): T | undefined {
+    const index = this.#byKey.get(kind) ?? new Map(this.context.list(kind).map((one) => [keyOf(one), one]))
+    this.#byKey.set(kind, index)
+    return index.get(namespace === '' ? name : `${namespace}/${name}`) as T | undefined
+  }
+
+  appOf({ metadata }: KubeObject): App | undefined {
+    return this.#appsByUid.get(metadata.uid ?? '')
+  }
+
+  /** The workloads whose template or pods a Service selects. */
+  selectedBy(service: Service): readonly App[] {
+    const known = this.#selected.get(service)
+    if (known) return known
+    const apps = this.apps.filter(
+      ({ namespace, labels, pods }) =>
+        namespace === service.metadata.namespace &&
+        (selects(service, labels) || pods.some(({ metadata }) => selects(service, metadata.labels))),
+    )
+    this.#selected.set(service, apps)
+    return apps
+  }
+
+  /** The running pod that has an address for itself. */
+  podAt(address: string): Pod | undefined {
+    this.#podsByAddress ??= new Map(
+      this.context
+        .list<Pod>('Pod')
+        .filter(({ spec, status }) => !spec.hostNetwork && (status?.phase === 'Running' || status?.phase === 'Pending'))
+        .map((pod) => [pod.status?.podIP ?? '', pod]),
+    )
+    return address === '' ? undefined : this.#podsByAddress.get(address.replace(/:\d+$/, ''))
+  }
+
+  get routes(): readonly Route[] {
+    this.#routes ??= recentRoutes(this.context)
+    return this.#routes
+  }
+
+  reportOf(node: string): MachineReport | undefined {
+    const { reports, renamed } = this.context.picture
+    return reports.get(renamed.get(node) ?? node) as MachineReport | undefined
+  }
+
+  processesOf({ metadata, spec }: Pod): readonly ContainerProcess[] {
+    const key = keyOf({ metadata })
+    return (
+      this.reportOf(spec.nodeName ?? '')?.containers.filter(
+        ({ pod, image }) => pod === key && !/\/pause:/.test(image),
+      ) ?? []
+    )
+  }
+
+  processOf(pod: Pod, container: string): ContainerProcess | undefined {
+    return this.processesOf(pod).find(({ name }) => name === container)
+  }
+
+  /** The TCP sockets in a pod's network namespace. */
+  socketsOf({ spec, status }: Pod): MachineReport['sockets'] {
+    return this.reportOf(spec.nodeName ?? '')?.sockets.filter(({ namespace }) => namespace === status?.podIP) ?? []
+  }
+
+  /** What a container last wrote before it exited, or ''. */
+  exitLog(pod: Pod, container: string): string {
+    const key = keyOf(pod)
+    return (
+      this.reportOf(pod.spec.nodeName ?? '')?.exits.find((exit) => exit.pod === key && exit.container === container)
+        ?.log ?? ''
+    )
+  }
+
+  hasComponent(name: string): boolean {
+    return [...this.context.picture.components.values()].some((component) => component.name === name)
+  }
+
+  /** The latest Event about an object whose reason and message match. */
+  lastEvent({ metadata }: KubeObject, reason: RegExp, message = /(?:)/): SeenEvent | undefined {
+    this.#events ??= this.#indexEvents()
+    let last: SeenEvent | undefined
+    for (const event of this.#events.get(metadata.uid ?? '') ?? []) {
+      const seen = { reason: event.reason ?? '', message: event.message ?? '', atMs: this.writtenAtMs(event) }
+      if (reason.test(seen.reason) && message.test(seen.message) && seen.atMs >= (last?.atMs ?? 0)) last = seen
+    }
+    return last
+  }
+
+  #indexEvents(): ReadonlyMap<string, StoredEvent[]> {
+    const events = new Map<string, StoredEvent[]>()
+    for (const event of this.context.list<StoredEvent>('Event')) {
+      const uid = event.involvedObject?.uid ?? ''
+      const list = events.get(uid) ?? []
+      if (list.push(event) === 1) events.set(uid, list)
+    }
+    return events
+  }
+
+  /** The virtual time of an object's latest write. */
+  writtenAtMs({ metadata }: KubeObject): number {
+    return this.context.picture.objects.get(metadata.uid ?? '')?.atMs ?? 0
+  }
+
+  /** The time since a timestamp of the API, which has whole seconds and so may be one second too long. 0 without one. */
+  since(timestamp: string | null | undefined): number {
+    return timestamp ? epochMs + this.context.atMs - Date.parse(timestamp) : 0
+  }
+
+  ageMs({ metadata }: KubeObject): number {
+    return this.since(metadata.creationTimestamp)
+  }
+}
+
+export function selects({ spec }: Service, labels: Readonly<Record<string, string>> | undefined): boolean {
+  const selector = Object.entries(spec.selector ?? {})
+  return selector.length > 0 && selector.every(([key, value]) => labels?.[key] === value)
+}
+
+export function conditionOf(object: KubeObject, type: string): Condition | undefined {
+  const { status } = object as { readonly status?: { readonly conditions?: readonly Condition[] } }
+  return status?.conditions?.find((condition) => condition.type === type)
+}

@@ -1,0 +1,20 @@
+// What kubectl applied from one file. It is reported as trace state under the topic `manifest`, so that a problem can name its
+// line, and so that a rejected document stays known.
+
+export type Rejection = {
+  /** kubectl's error. */
+  readonly message: string
+  /** The first line of the document, and the line at fault, where kubectl knows them. */
+  readonly line?: number
+  readonly faultLine?: number
+}
+
+export type ManifestReport = {
+  /** As given to `-f`. */
+  readonly file: string
+  readonly text: string
+  /** The namespace of documents that name none. */
+  readonly namespace: string
+  readonly atMs: number
+  readonly rejections: readonly Rejection[]
+}
