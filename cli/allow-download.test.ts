@@ -68,7 +68,7 @@ describe('fetchFile', () => {
     const { fetch } = mockNetwork(() => new Response(Uint8Array.of(0, 255)))
     expect(await fetchFile(url, { fetch })).toEqual({ bytes: Uint8Array.of(0, 255) })
     const init = { method: 'GET', credentials: 'omit', referrerPolicy: 'no-referrer', redirect: 'manual' }
-    expect(fetch.mock.calls).toEqual([[url, { ...init, signal: expect.any(AbortSignal) }]])
+    expect(fetch.mock.calls).toEqual([[url, { ...init, cache: 'no-cache', signal: expect.any(AbortSignal) }]])
   })
 
   it.each([
@@ -93,8 +93,10 @@ describe('fetchFile', () => {
 })
 
 describe('--allow-download', () => {
-  it('is off by default, and takes only public host names', () => {
-    expect(allowDownloads([])).toBeUndefined()
+  it('is off by default, and takes only public host names', async () => {
+    const network = mockNetwork(() => new Response('a'))
+    expect(await allowDownloads([], network).fetch('https://example.org/a')).toEqual({ failure: 'not-allowed' })
+    expect(network.fetch).not.toHaveBeenCalled()
     for (const host of ['localhost', '10.0.0.1', 'https://example.org', 'example.org/a', '*'])
       expect(() => allowDownloads([host])).toThrow('must be a public host name')
   })
@@ -104,25 +106,25 @@ describe('--allow-download', () => {
     const downloader = allowDownloads(['Example.org', 'k8s.io'], network)
     const allowed = ['https://example.org/a', `${examples}/en/examples/a.yaml`]
     for (const url of [...allowed, 'https://www.example.org/a', `${examples}/../../../../other/a`])
-      await downloader?.fetch(url)
+      await downloader.fetch(url)
     expect(network.fetch.mock.calls.map(([url]) => url)).toEqual(allowed)
   })
 
   it.each([
     ['/b', { bytes: Uint8Array.of(98) }, 2],
-    ['https://example.net/b', { failure: 'redirect' }, 1],
+    ['https://example.net/b', { failure: 'redirect:example.net' }, 1],
     ['http://example.org/b', { failure: 'private' }, 1],
     ['https://localhost/b', { failure: 'private' }, 1],
     ['/a', { failure: 'redirect' }, 6],
   ])('checks a redirect to %s', async (location, result, calls) => {
     const network = mockNetwork((url) => (url.endsWith('/a') ? redirectTo(location) : new Response('b')))
-    expect(await allowDownloads(['example.org'], network)?.fetch('https://example.org/a')).toEqual(result)
+    expect(await allowDownloads(['example.org'], network).fetch('https://example.org/a')).toEqual(result)
     expect(network.fetch).toHaveBeenCalledTimes(calls)
   })
 
   it('does not connect to a name that resolves to a private address', async () => {
     const network = mockNetwork(() => new Response(''), '192.168.0.1')
-    expect(await allowDownloads(['example.org'], network)?.fetch('https://example.org/a')).toEqual({
+    expect(await allowDownloads(['example.org'], network).fetch('https://example.org/a')).toEqual({
       failure: 'private',
     })
     expect(network.fetch).not.toHaveBeenCalled()

@@ -27,22 +27,22 @@ export function isPrivateAddress(address: string): boolean {
   return reserved.check(address, familyOf(address))
 }
 
-/** Undefined if no host is allowed. `k8s.io` stands for the documentation's examples, wherever they are fetched from. */
-export function allowDownloads(names: readonly string[], network = realNetwork): Downloader | undefined {
+/** `k8s.io` stands for the documentation's examples, wherever they are fetched from. */
+export function allowDownloads(names: readonly string[], network = realNetwork): Downloader {
   const hosts = names.map((name) => name.toLowerCase())
   for (const host of hosts)
     if (publicHostOf(`https://${host}/`) !== host)
       throw new UsageError(
         `--allow-download must be a public host name such as raw.githubusercontent.com, not "${host}"`,
       )
-  if (hosts.length === 0) return undefined
   const allowsExamples = hosts.includes('k8s.io') || hosts.includes('kubernetes.io')
   return {
     fetch: async (url) => {
       const first = publicHostOf(url) ?? ''
-      if (!hosts.includes(first) && !(allowsExamples && new URL(url).href.startsWith(examplesPrefix))) return undefined
+      if (!hosts.includes(first) && !(allowsExamples && new URL(url).href.startsWith(examplesPrefix)))
+        return { failure: 'not-allowed' }
       const checkHost = async (host: string): Promise<DownloadResult> => {
-        if (host !== first && !hosts.includes(host)) return { failure: 'redirect' }
+        if (host !== first && !hosts.includes(host)) return { failure: `redirect:${host}` }
         return (await network.resolve(host)).some(isPrivateAddress) ? { failure: 'private' } : undefined
       }
       return fetchFile(url, { fetch: network.fetch, checkHost })

@@ -1,8 +1,11 @@
 // Real downloads through the SDK. `download` is a mock, so nothing is fetched.
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
+import type { DownloadFailure } from '../workers/contract/download.ts'
 import type { Cluster } from '../workers/sdk/api.ts'
+import { DownloadFailed } from '../workers/sdk/downloader.ts'
 import { ServedCluster } from './bridge/served-cluster.ts'
 import { createCluster } from './node-sdk.ts'
+import { invoke } from './testing/invoke.ts'
 
 const examples = 'https://raw.githubusercontent.com/kubernetes/website/main/content/en/examples'
 const configMap = (name: string) => `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}}`
@@ -10,6 +13,7 @@ const files: Record<string, string | Uint8Array> = {
   'https://files.example.dev/a.yaml': configMap('unknown-host'),
   'https://files.example.dev/bytes?v=1': Uint8Array.of(0, 200, 255),
   'https://files.example.dev/large': new Uint8Array(3_000_001),
+  'https://files.example.dev/head': 'ok',
   'https://files.example.dev/pod.txt': '한글',
   [`${examples}/new.yaml`]: configMap('new-example'),
   [`${examples}/pods/simple-pod.yaml`]: configMap('real-example'),
@@ -19,6 +23,8 @@ const download = vi.fn(async (url: string) => {
   const before = cluster.nowMs
   await new Promise((resolve) => setTimeout(resolve, 5))
   if (url.endsWith('/broken') || cluster.nowMs !== before) throw new Error('failed')
+  const [, failure] = url.split('/fails/')
+  if (failure) throw new DownloadFailed(failure as DownloadFailure)
   return files[url]
 })
 const sh = async (line: string, on = cluster) => {
@@ -40,6 +46,7 @@ it.each([
   ['curl -s "https://files.example.dev/bytes?v=1" | xxd -p', '00c8ff'],
   ['curl -sS https://files.example.dev/declined', /outside this simulation. To bring a file in.*Could not resolve/s],
   ['curl -s https://files.example.dev/large', /exceeds the limit of 3 MB.*To bring a file in/],
+  ['curl -sI https://files.example.dev/head', /200.*content-length: 2/is],
   ['wget -q https://files.example.dev/broken', /the real download failed. To bring a file in/],
   ['kubectl run p --image=alpine --restart=Never -i -q -- wget -qO- https://files.example.dev/pod.txt', '한글'],
 ])('asks once for `%s`', async (line, output) => {
@@ -49,6 +56,7 @@ it.each([
 
 it.each([
   ['curl -s https://files.example.dev/a.yaml', 'unknown-host'],
+  ['kubectl apply -f https://files.example.dev/a.yaml', 'comes from the copy saved in this run. To fetch it again'],
   ['curl -s -d secret https://files.example.dev/b', 'only GET requests'],
   ['curl -s -u me:secret https://files.example.dev/b', 'requests with credentials'],
   ['curl -s https://me:secret@files.example.dev/b', 'requests with credentials'],
@@ -56,7 +64,7 @@ it.each([
   ['curl -sk -H "Host: localhost" https://github.com/a', 'only public HTTPS URLs'],
   ['curl -s https://dl.k8s.io/release/v1.99.0/bin/linux/amd64/kubectl', 'outside this simulation'],
   ['curl -s https://files.example.dev/tool.deb', 'outside this simulation'],
-  ['git clone https://github.com/a/b', 'outside this simulation'],
+  ['git clone https://gitlab.com/a/b', 'drop its folder on the page'],
   [
     'curl -s https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml',
     'not the original',
@@ -64,6 +72,37 @@ it.each([
 ])('does not ask for `%s`', async (line, output) => {
   expect(await sh(line)).toContain(output)
   expect(download).not.toHaveBeenCalled()
+})
+
+it.each([
+  ['403', /responded with 403.*returned error: 403/s],
+  ['timeout', /the real download timed out.*curl: \(28\)/s],
+  ['too-large', /exceeds the limit of 3 MB.*curl: \(\d+\).*reset/s],
+  ['redirect:cdn.example.dev', /redirects to cdn.example.dev. Add --allow-download cdn.example.dev\./],
+])('names the cause %s, and no failed lookup', async (failure, output) => {
+  for (const command of ['curl -fsS', 'kubectl apply -f']) {
+    const text = await sh(`${command} https://files.example.dev/fails/${failure}`)
+    expect(text).toMatch(command === 'curl -fsS' ? output : 'outside this simulation, and')
+    expect(text).not.toMatch(/Could not resolve|no such host/)
+  }
+})
+
+it('fetches a changed file again on request', async () => {
+  const url = 'https://files.example.dev/changing'
+  files[url] = 'old'
+  expect(await sh(`curl -s ${url}`)).toBe('old')
+  files[url] = 'new'
+  const [, command = ''] =
+    /^old.*saved in this run. To fetch it again, run: (.*)/.exec(await sh(`curl -s ${url}`)) ?? []
+  expect(await sh(`${command} -s`)).toBe('new')
+  expect(await sh(`curl -s ${url}`)).toMatch(/^new/)
+  delete files[url]
+  expect(await sh(`${command} -s`)).toMatch(/^new.*saved in this run/)
+})
+
+it('`wheelhouse run` names the flag that a URL needs', async () => {
+  const { code, stderr } = await invoke('run https://files.example.dev/a.yaml --nodes 0 --until 1s')
+  expect([code, stderr]).toEqual([1, expect.stringContaining('Add --allow-download files.example.dev.')])
 })
 
 it('does not ask while the internet is cut off', async () => {

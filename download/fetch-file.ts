@@ -37,7 +37,7 @@ async function follow(first: string, { fetch, signal, checkHost }: FetchOptions)
     const rejection = host === undefined ? ({ failure: 'private' } as const) : await checkHost?.(host)
     if (rejection) return rejection
     const init = { method: 'GET', credentials: 'omit', referrerPolicy: 'no-referrer', redirect: 'manual' } as const
-    const response = await fetch(url, { ...init, signal: signal ?? null })
+    const response = await fetch(url, { ...init, cache: 'no-cache', signal: signal ?? null })
     if (response.ok) return readBody(response)
     if (response.status >= 400) return { failure: `${response.status}` }
     // A browser hides the target of a redirect, so it cannot be checked.

@@ -31,3 +31,18 @@ export function sourceUrlOf(url: string): string {
     )
     .replace(/^https:\/\/github\.com\/([^/]+\/[^/]+)\/raw\//, 'https://raw.githubusercontent.com/$1/')
 }
+
+/** `ref` is '' for the default branch. */
+export type Clone = { readonly repository: string; readonly ref: string }
+
+/** The hosts that a clone's files come from. */
+export const cloneHosts: readonly string[] = ['api.github.com', 'raw.githubusercontent.com']
+
+/** What the simulation's git asks for with this URL, if that is a repository on GitHub. */
+export function cloneOf(url: string): Clone | undefined {
+  const [, repository, ref = ''] =
+    /^https:\/\/github\.com\/([\w-]+\/(?!\.+(?:git)?\/)[\w.-]+?)(?:\.git)?\/git-upload-pack\?ref=((?:[\w.-]|%2[BF]|%40)*)$/.exec(
+      url,
+    ) ?? []
+  return repository === undefined ? undefined : { repository, ref: decodeURIComponent(ref) }
+}

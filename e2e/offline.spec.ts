@@ -1,6 +1,6 @@
 // Each test has a server of its own, which can stop responding and deploy another build. Playwright's offline mode does not
 // reach every request of a service worker.
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Page } from '@playwright/test'
@@ -36,6 +36,8 @@ type Site = {
   /** Requests for these paths get no response. */
   stalled?: RegExp | undefined
   replaced: Record<string, string>
+  /** Redirects `a.html` to `a`, as `npx serve` and Cloudflare Pages do. */
+  dropsHtml?: boolean
 }
 
 const test = base.extend<{ site: Site }>({
@@ -45,6 +47,10 @@ const test = base.extend<{ site: Site }>({
     const server = createServer((request, response) => {
       const path = request.url?.slice('/site/'.length) ?? ''
       if (site.isDown) request.socket.destroy()
+      else if (site.dropsHtml && path.endsWith('.html'))
+        response.writeHead(301, { location: `/site/${path.replace(/(index)?\.html$/, '')}` }).end()
+      else if (site.dropsHtml && existsSync(`${directory}/${path}.html`))
+        files.emit('request', Object.assign(request, { url: `${request.url}.html` }), response)
       else if (path in site.replaced)
         response.writeHead(200, { 'content-type': 'text/javascript' }).end(site.replaced[path])
       else if (!site.stalled?.test(path)) files.emit('request', request, response)
@@ -87,6 +93,19 @@ async function expectEverythingOffline(page: Page) {
   await page.goto('?lesson=first-pod')
   await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', { timeout: 90_000 })
 }
+
+test('pages open on a host that redirects .html away, also from the cache', async ({ page, site }) => {
+  site.dropsHtml = true
+  await page.goto('')
+  await clusterIsUp(page)
+  await coreIsCached(page)
+  for (const isDown of [false, true]) {
+    site.isDown = isDown
+    const response = await page.goto('how-kubernetes-works/ko.html')
+    expect(response?.fromServiceWorker()).toBe(true)
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('쿠버네티스')
+  }
+})
 
 test('after the first visit the usual things work offline, and the rest says what to do', async ({ page, site }) => {
   await page.goto('')

@@ -69,6 +69,8 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     contract,
     'recording',
     'download/url-policy.ts',
+    'download/skipped-files.ts',
+    ...['command-effect', 'file-list', 'github-files', 'json-field', 'lesson-files'].map((name) => `lesson/${name}.ts`),
     'lesson/learner-inputs.ts',
   ],
   'workers/lessons': [
@@ -94,7 +96,8 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     ]),
   ),
   'workers/node/kubelet': [...shared, 'workers/oci'],
-  'workers/addons/internet': [...shared, 'download/url-policy.ts'],
+  'workers/addons/internet': [...shared, 'download/url-policy.ts', 'download/skipped-files.ts'],
+  'workers/clients/git': [...shared, 'download/skipped-files.ts'],
   'workers/addons/registry': [
     ...shared,
     'workers/oci',

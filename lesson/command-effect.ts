@@ -12,9 +12,8 @@ const readOnly = [
   '(crictl|docker|nerdctl) (ps|logs|images|pods|inspect\\w*)',
   'systemctl (status|cat|is-active|is-enabled)',
   '(sed|yq)(?!.* (-\\w*i|--in-?place))',
-  // The sample application changes its state on a GET of these two paths.
-  'curl(?!.*( -[a-zA-Z]*[dFTXoO]| --(data|form|json|upload|request|output|remote-name)|/(break|repair)\\b))',
-  'wget(?=.* (-\\w*O ?-|--spider))(?!.*( --(post|method)|/(break|repair)\\b))',
+  'curl(?!.*( -[a-zA-Z]*[dFTXoO]| --(data|form|json|upload|request|output|remote-name)))',
+  'wget(?=.* (-\\w*O ?-|--spider))(?!.*( --(post|method)))',
   'ssh \\S+$',
   'for \\w+ in|done$|fi$|env$',
 ].map((pattern) => new RegExp(`^(${pattern})( |$)`))

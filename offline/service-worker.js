@@ -61,7 +61,7 @@ async function answer(event) {
   const file = fileOf(event.request.url)
   const cache = await caches.open(current)
   const cached = await cache.match(urlOf(file))
-  if (cached) return cached
+  if (cached) return withoutRedirect(cached)
   if (!isCachedOnUse(file)) return fetch(event.request)
   const response = await obtain(file).catch((error) => {
     // A page that is not the application brings its own scripts, so a newer one mixes nothing.
@@ -73,7 +73,12 @@ async function answer(event) {
     const stored = cache.put(urlOf(file), response.clone())
     event.waitUntil(stored.then(() => storeAll(companions[file] ?? [])))
   }
-  return response
+  return withoutRedirect(response)
+}
+
+/** Some hosts redirect `a.html` to `a`, and a browser rejects a redirected response to a navigation. */
+function withoutRedirect(response) {
+  return response.redirected ? new Response(response.body, response) : response
 }
 
 function fileOf(url) {

@@ -10,7 +10,8 @@ import { readMachine } from './read-machine.ts'
 
 export type MachineNames = Pick<ReadonlySet<string>, 'has'>
 
-const downloadFailure = /^(blocked|offline|timeout|too-large|redirect|private|failed|limit|\d{3})$/
+const downloadFailure =
+  /^(blocked|offline|timeout|too-large|redirect|private|failed|limit|not-allowed|redirect:[a-z0-9.-]+|\d{3})$/
 
 export function readInput(value: unknown, at: string, machines: MachineNames): RecordedInput {
   const input = readAction(value, at, machines)
@@ -37,7 +38,8 @@ function readAction(value: unknown, at: string, machines: MachineNames): Recorde
     case 'file':
       return { atMs, type, name: textAt(input, 'name', at, 300), base64: base64At(input, 'base64', at) }
     case 'download': {
-      const failure = own(input, 'failure') !== undefined && textAt(input, 'failure', at, 20, downloadFailure)
+      const failure =
+        own(input, 'failure') !== undefined && textAt(input, 'failure', at, limits.urlLength, downloadFailure)
       return {
         atMs,
         type,

@@ -38,7 +38,7 @@ ${allowDownloadUsage}`,
     if (!(speed > 0)) flags.reject('speed', 'a positive number or max')
     const format = flags.choice('o', ['wide', 'json', 'trace'])
     const downloader = allowDownloads(flags.list('allow-download'))
-    const options = { ...clusterOptions(flags), ...(downloader && { download: downloadWith(downloader) }) }
+    const options = { ...clusterOptions(flags), download: downloadWith(downloader) }
     const manifests = (await Promise.all(flags.operands.map(readManifests))).flat()
 
     const onTrace = ({ atMs, source, text }: TraceEntry): void =>

@@ -39,6 +39,6 @@ it.each([
   'curl -sd a=1 shop',
   'curl -LO https://example.org/a.yaml',
   'curl -s https://example.org/a.sh | bash',
-  'kubectl exec shop -- curl -s localhost:8080/break',
+  'kubectl exec shop -- curl -s -XPOST localhost:8080/break',
   'wget https://example.org/a.yaml',
 ])('`%s` may change something', (line) => expect(mayChange(line)).toBe(true))

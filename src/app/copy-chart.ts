@@ -1,11 +1,12 @@
 // Copies a chart directory or archive to the laptop's home directory.
 import { zipSync } from 'fflate'
+import { folderLimits, isSkippable } from '../../download/skipped-files.ts'
 import { limits } from '../../recording/limits.ts'
 import { putFile } from '../bridge/commands.ts'
 import { setRunNotice } from '../state/session.ts'
 
-const maxFiles = 2000
-const maxUnpackedBytes = 32 * 2 ** 20
+/** Pictures count too, until they are left out. */
+const maxListedFiles = 10 * folderLimits.files
 /** What fits into one input of a saved run as base64. */
 const maxPackedBytes = (limits.inputLength / 4) * 3
 
@@ -22,20 +23,30 @@ export async function copyChart(source: File | FileSystemDirectoryEntry): Promis
   const isChart = files.has('Chart.yaml')
   // The lesson player opens these.
   if (!isChart && [...files.keys()].some((path) => /(^|\/)(index|structure)\.json$/.test(path))) return
-  if (files.size > maxFiles || [...files.values()].reduce((sum, { size }) => sum + size, 0) > maxUnpackedBytes)
-    return tooLarge()
+  if (files.size > maxListedFiles) return tooLarge()
+  const whole = await pack([...files])
+  const skipped = whole ? [] : [...files].filter(([path, { size }]) => isSkippable(path, size)).map(([path]) => path)
+  for (const path of skipped) files.delete(path)
+  const zip = whole ?? (await pack([...files]))
+  if (!zip) return tooLarge()
+  await putFile(`${name}/`, base64Of(zip))
+  setRunNotice({ type: 'chart', name, outcome: isChart ? 'chart' : 'directory', skipped })
+}
+
+/** Undefined if the files exceed a limit. */
+async function pack(files: readonly (readonly [string, File])[]): Promise<Uint8Array | undefined> {
+  const totalBytes = files.reduce((sum, [, { size }]) => sum + size, 0)
+  if (files.length > folderLimits.files || totalBytes > folderLimits.unpackedBytes) return undefined
   const contents = await Promise.all(
-    [...files].map(async ([path, file]) => [path, new Uint8Array(await file.arrayBuffer())] as const),
+    files.map(async ([path, file]) => [path, new Uint8Array(await file.arrayBuffer())] as const),
   )
   const zip = zipSync(Object.fromEntries(contents))
-  if (zip.length > maxPackedBytes) return tooLarge()
-  await putFile(`${name}/`, base64Of(zip))
-  setRunNotice({ type: 'chart', name, outcome: isChart ? 'chart' : 'directory' })
+  return zip.length > maxPackedBytes ? undefined : zip
 }
 
 async function collect(directory: FileSystemDirectoryEntry, prefix: string, files: Map<string, File>): Promise<void> {
   const reader = directory.createReader()
-  while (files.size <= maxFiles) {
+  while (files.size <= maxListedFiles) {
     const entries = await new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject))
     if (entries.length === 0) return
     for (const entry of entries) {

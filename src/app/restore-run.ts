@@ -1,4 +1,5 @@
 // Runs that were there before this page was: in the browser's storage, or in the link that brought the reader here.
+import { historyGapOf } from '../../recording/history-gap.ts'
 import type { Recording, Replayed } from '../../workers/contract/recording.ts'
 import { NotARecording, readRecording } from '../bridge/read-recording.ts'
 import { newCopyOf, takeSession } from '../features/sessions/keep-session.ts'
@@ -37,7 +38,15 @@ export async function runOfSession(id: string, left: LeftRun): Promise<FirstRun 
       // It is just as it was: nothing to say, but when it is not.
       const actions = recording.inputs.length
       if (replayed === 'different' || replayed === 'restored' || recording.version === 1 || recording.base)
-        setRunNotice({ type: 'opened', from: 'session', name, actions, replayed, previous: undefined })
+        setRunNotice({
+          type: 'opened',
+          from: 'session',
+          name,
+          actions,
+          replayed,
+          gap: historyGapOf(recording, replayed),
+          previous: undefined,
+        })
     },
   }
 }
@@ -60,7 +69,15 @@ export async function runOfLink(hash: string, fresh: Recording): Promise<FirstRu
       settle: async (replayed) => {
         await settleOn(view)
         const actions = recording.inputs.length
-        setRunNotice({ type: 'opened', from: 'link', name, actions, replayed, previous: undefined })
+        setRunNotice({
+          type: 'opened',
+          from: 'link',
+          name,
+          actions,
+          replayed,
+          gap: historyGapOf(recording, replayed),
+          previous: undefined,
+        })
       },
     }
   } catch (error) {

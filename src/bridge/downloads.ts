@@ -9,5 +9,6 @@ export function setDownloader(load: typeof registered): void {
 
 export const pageDownloader: Downloader = {
   ask: async (request) => (await registered?.().catch(() => undefined))?.ask(request) ?? 'denied',
+  isStillAllowed: async (site) => (await registered?.())?.isStillAllowed(site) ?? false,
   fetch: async (url) => (await registered?.())?.fetch(url),
 }

@@ -9,6 +9,8 @@ export type LessonFrame = {
   readonly login: string | undefined
   /** The current page's notes for the presenter window. */
   readonly notes: string
+  /** The lesson's title while its set-up or check runs, and else ''. */
+  readonly scriptOwner: string
   /** The manifest that the step shows in the editor, or ''. */
   readonly fileName: string
   /** The virtual time at which the step opened. */
@@ -20,6 +22,7 @@ export const noLesson: LessonFrame = {
   isConcealed: false,
   login: undefined,
   notes: '',
+  scriptOwner: '',
   fileName: '',
   stepStartMs: 0,
 }

@@ -1,5 +1,6 @@
 // The session that this tab works on: a run with a name, kept in the browser's storage when there is any.
 import { create } from 'zustand'
+import type { HistoryGap } from '../../recording/history-gap.ts'
 import type { Replayed } from '../../workers/contract/recording.ts'
 import { readLocal, writeLocal } from './local-json.ts'
 
@@ -31,6 +32,7 @@ export type RunNotice =
       readonly name: string
       readonly actions: number
       readonly replayed: Replayed
+      readonly gap: HistoryGap | undefined
       /** The reader's own run, which is kept. */
       readonly previous: SessionHead | undefined
     }
@@ -41,6 +43,8 @@ export type RunNotice =
       readonly type: 'chart'
       readonly name: string
       readonly outcome: 'chart' | 'directory' | 'too-large' | 'unreadable'
+      /** The pictures and other large files that were left out. */
+      readonly skipped?: readonly string[]
     }
   /** The run in hand cannot be kept, and would be lost. */
   | { readonly type: 'would-lose'; readonly go: () => void }

@@ -15,7 +15,9 @@ describe('the simulated internet', { timeout: 120_000 }, () => {
   it('says that an unknown URL is outside the simulation', async () => {
     for (const command of ['curl -fsSL', 'wget -q', 'kubectl apply -f', 'git clone'])
       for (const url of ['https://github.com/nobody/nothing', 'https://unknown.example.org/a'])
-        expect(await run.sh(`${command} ${url}`)).toContain(`${url} is outside this simulation. To bring a file in`)
+        expect(await run.sh(`${command} ${url}`)).toContain(
+          `${url} is outside this simulation. ${command === 'git clone' ? 'Public repositories' : 'To bring a file in'}`,
+        )
     expect(await run.sh('curl -sS http://web.default')).toBe('curl: (6) Could not resolve host: web.default')
   })
 

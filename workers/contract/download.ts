@@ -22,6 +22,9 @@ export type DownloadFailure =
   | 'private'
   | 'failed'
   | 'limit'
+  /** The CLI has no `--allow-download` for the host, or for the named one that it redirects to. */
+  | 'not-allowed'
+  | `redirect:${string}`
   | `${number}`
 
 /** Undefined: not allowed, or canceled. */
@@ -29,9 +32,11 @@ export type DownloadResult = { readonly bytes: Uint8Array } | { readonly failure
 
 export type Consent = 'once' | 'site' | 'denied'
 
-/** Virtual time stands still during both calls. */
+/** Virtual time stands still during these calls. */
 export type Downloader = {
   /** Without it, `fetch` is called for every URL and decides itself. */
   ask?(request: DownloadRequest): Promise<Consent>
+  /** False once the user has withdrawn the consent for a site. */
+  isStillAllowed?(site: string): Promise<boolean>
   fetch(url: string): Promise<DownloadResult>
 }

@@ -1,7 +1,9 @@
 import type { ReactNode } from 'react'
+import { cloneHosts, cloneOf } from '../../../download/url-policy.ts'
 import { download as en } from '../../i18n/en/download.ts'
 import { download as ko } from '../../i18n/ko/download.ts'
 import { useLanguage } from '../../i18n/text.ts'
+import { useLesson } from '../../state/lesson.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { useDownload } from './downloader.ts'
@@ -17,6 +19,7 @@ export function DownloadDialog(): ReactNode {
       <Dialog key="fetching" title={text.fetching} closeLabel={text.close} onClose={current.cancel} width={560}>
         <div className="download-dialog">
           <Url url={current.url} />
+          {current.files > 0 && <p className="download-note">{text.files(current.files)}</p>}
           <progress aria-label={text.fetching} />
           <footer>
             <Button onClick={current.cancel}>{text.cancel}</Button>
@@ -25,11 +28,19 @@ export function DownloadDialog(): ReactNode {
       </Dialog>
     )
   const { url, requestedUrl, program, machine, isFromContainer } = current.request
+  const clone = cloneOf(url)
+  // A lesson's set-up and checks run in no terminal, so the learner has not seen the command.
+  const title = useLesson.getState().scriptOwner
+  const asker = isFromContainer ? text.fromContainer : text.fromCommand
   return (
     <Dialog key={url} title={text.title} closeLabel={text.close} onClose={current.cancel} width={560}>
       <div className="download-dialog">
-        <p>{isFromContainer ? text.fromContainer(program, machine) : text.fromCommand(program, machine)}</p>
-        <Url url={requestedUrl} />
+        <p>
+          {title && `${text.fromLesson(title)} `}
+          {clone ? text.fromGit(machine) : asker(program, machine)}
+        </p>
+        <Url url={clone ? `https://github.com/${clone.repository}` : requestedUrl} />
+        {clone && <p>{text.cloneSource(cloneHosts.join(', '))}</p>}
         {url !== requestedUrl && (
           <>
             <p>{text.source}</p>

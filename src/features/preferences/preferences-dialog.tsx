@@ -1,7 +1,9 @@
 import { Minus, Plus } from 'lucide-react'
 import { useText } from '../../i18n/text.ts'
+import { setSiteAllowed, useAllowedSites } from '../../state/allowed-sites.ts'
 import { scales, setPreference, textSizes, usePreferences } from '../../state/preferences.ts'
 import { speak } from '../../state/wording.ts'
+import { Button } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -27,6 +29,7 @@ export function PreferencesDialog({ onClose }: { readonly onClose: () => void })
   const app = useText('app')
   const text = useText('preferences')
   const preferences = usePreferences()
+  const { sites } = useAllowedSites()
   return (
     <Dialog title={text.title} closeLabel={app.close} onClose={onClose} width={520}>
       <div className="preferences">
@@ -100,6 +103,13 @@ export function PreferencesDialog({ onClose }: { readonly onClose: () => void })
           </Toggle>
         </Row>
         <p className="preferences-note">{text.kept}</p>
+        {sites.map((site) => (
+          <Row key={site} label={text.downloads} hint={site}>
+            <Button size="small" aria-label={`${text.withdraw}: ${site}`} onClick={() => setSiteAllowed(site, false)}>
+              {text.withdraw}
+            </Button>
+          </Row>
+        ))}
       </div>
     </Dialog>
   )

@@ -1,4 +1,5 @@
 // Replaces the current run with another. The current run is stored first, and the other is a session of its own.
+import { historyGapOf } from '../../../recording/history-gap.ts'
 import type { Recording, Replayed } from '../../../workers/contract/recording.ts'
 import { recording, seek, snapshot, startOver } from '../../bridge/commands.ts'
 import { useConnection } from '../../state/connection.ts'
@@ -58,7 +59,15 @@ export async function retryOpening(): Promise<void> {
   if (!replayed) return
   preserveOriginal(replayed)
   const { name } = useSession.getState()
-  setRunNotice({ type: 'opened', from: 'session', name, actions: run.inputs.length, replayed, previous: undefined })
+  setRunNotice({
+    type: 'opened',
+    from: 'session',
+    name,
+    actions: run.inputs.length,
+    replayed,
+    gap: historyGapOf(run, replayed),
+    previous: undefined,
+  })
 }
 
 /** A run that did not open whole continues as a copy, so that autosave does not replace the stored one. */
@@ -95,7 +104,15 @@ async function open(
   if (replayed) {
     preserveOriginal(replayed)
     await settleOn(run.view)
-    setRunNotice({ type: 'opened', from, name, actions: run.recording.inputs.length, replayed, previous })
+    setRunNotice({
+      type: 'opened',
+      from,
+      name,
+      actions: run.recording.inputs.length,
+      replayed,
+      gap: historyGapOf(run.recording, replayed),
+      previous,
+    })
   } else await returnIfCanceled(previous)
 }
 

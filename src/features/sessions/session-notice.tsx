@@ -1,5 +1,6 @@
 import { FolderClock, TriangleAlert, X } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { someOf } from '../../../download/skipped-files.ts'
 import { useLateText } from '../../i18n/late-text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { type RunNotice, setRunNotice, useRunNotice } from '../../state/session.ts'
@@ -25,12 +26,13 @@ function Notice({ notice }: { readonly notice: RunNotice }) {
   if (!text) return null
   switch (notice.type) {
     case 'opened': {
-      const { previous, replayed } = notice
+      const { previous, replayed, gap } = notice
       return (
         <Strip closeLabel={text.close} isBad={replayed === 'different'}>
           <span>
             {text.opened[notice.from](notice.name)} {text.replayed[replayed](text.actions(notice.actions))}{' '}
             {historyFromMs > 0 ? text.historyFrom(timeText(historyFromMs, 0)) : text.fullHistory}
+            {gap && ` ${text.historyGap[gap]}`}
             {previous && ` ${text.ownKept}`}
           </span>
           {previous && (
@@ -50,7 +52,10 @@ function Notice({ notice }: { readonly notice: RunNotice }) {
     case 'chart':
       return (
         <Strip closeLabel={text.close} isBad={notice.outcome === 'too-large' || notice.outcome === 'unreadable'}>
-          <span>{text.dropped[notice.outcome](notice.name)}</span>
+          <span>
+            {text.dropped[notice.outcome](notice.name)}
+            {notice.skipped?.length ? ` ${text.skipped(notice.skipped.length, someOf(notice.skipped))}` : ''}
+          </span>
         </Strip>
       )
     case 'would-lose':

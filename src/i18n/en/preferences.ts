@@ -1,6 +1,8 @@
 export const preferences = {
   title: 'Preferences',
   looks: 'Appearance',
+  downloads: 'Downloads allowed from',
+  withdraw: 'Withdraw',
   theme: 'Theme',
   themes: { system: 'System', light: 'Light', dark: 'Dark' },
   motion: 'Motion',

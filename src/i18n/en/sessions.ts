@@ -53,12 +53,19 @@ export const sessions = {
   },
   fullHistory: 'The full history is available.',
   historyFrom: (time: string) => `The history begins at ${time}.`,
+  historyGap: {
+    long: 'The run is too long to replay from its start.',
+    changed: 'A replay in this version of Wheelhouse gave other results than those that were saved.',
+    earlier: 'The run was restored from a checkpoint when it was opened before.',
+  },
+  skipped: (count: number, names: string) => `Pictures and other large files were left out (${count}): ${names}`,
   ownKept: 'Your previous run is saved.',
   backToOwn: 'Return to it',
   dropped: {
     chart: (name: string) => `${name} is in your home directory in the terminal. Try: helm install demo ~/${name}`,
     directory: (name: string) => `${name} is in your home directory in the terminal.`,
-    'too-large': (name: string) => `${name} was not copied. The limit is 2,000 files and 3 MB compressed.`,
+    'too-large': (name: string) =>
+      `${name} was not copied. The limit is 2,000 files and 3 MB compressed, without pictures. Drop a smaller folder.`,
     unreadable: (name: string) => `${name} could not be read.`,
   },
   unreadable: {

@@ -3,6 +3,8 @@ import type { Messages } from '../messages.ts'
 export const preferences: Messages['preferences'] = {
   title: '환경 설정',
   looks: '화면',
+  downloads: '다운로드를 허용한 사이트',
+  withdraw: '철회',
   theme: '테마',
   themes: { system: '시스템 설정', light: '밝게', dark: '어둡게' },
   motion: '애니메이션',

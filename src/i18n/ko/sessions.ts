@@ -56,12 +56,19 @@ export const sessions: Translated<typeof english> = {
   },
   fullHistory: '타임라인 전체를 볼 수 있습니다.',
   historyFrom: (time) => `타임라인은 ${time}부터 볼 수 있습니다.`,
+  historyGap: {
+    long: '실행 기록이 너무 길어 처음부터 재생하지 않았습니다.',
+    changed: '이 버전의 Wheelhouse에서 재생한 결과가 저장된 결과와 달랐습니다.',
+    earlier: '이전에 열 때 체크포인트에서 복원된 실행 기록입니다.',
+  },
+  skipped: (count, names) => `그림 등 큰 파일 ${count}개는 제외했습니다: ${names}`,
   ownKept: '이전 실행 기록은 저장되어 있습니다.',
   backToOwn: '돌아가기',
   dropped: {
     chart: (name) => `${name}: 터미널의 홈 디렉터리에 복사했습니다. 실행해 보세요: helm install demo ~/${name}`,
     directory: (name) => `${name}: 터미널의 홈 디렉터리에 복사했습니다.`,
-    'too-large': (name) => `${name}: 복사하지 못했습니다. 파일 2,000개, 압축 후 3MB까지 가능합니다.`,
+    'too-large': (name) =>
+      `${name}: 복사하지 못했습니다. 그림을 제외하고 파일 2,000개, 압축 후 3MB까지 가능합니다. 더 작은 폴더를 놓아 주세요.`,
     unreadable: (name) => `${name}: 읽을 수 없습니다.`,
   },
   unreadable: {

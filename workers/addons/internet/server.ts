@@ -6,12 +6,21 @@ import { utf8Bytes } from '../../apimachinery/utf8.ts'
 import { sha256 } from '../../lib/hash.ts'
 import type { Dns } from '../../protocols/dns.ts'
 import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
-import { indexHost, noticeHeader, outsideNotice, registryAddress, webAddress } from '../../protocols/internet.ts'
+import { statusText } from '../../protocols/http-status.ts'
+import {
+  failureHeader,
+  indexHost,
+  noticeHeader,
+  outsideNotice,
+  registryAddress,
+  savedCopyHeader,
+  webAddress,
+} from '../../protocols/internet.ts'
 import type { Host, ServerExchange } from '../../simulation/host.ts'
 import { catalog } from './catalog.ts'
 import { hostPattern, matchDownload } from './download.ts'
 import { marked } from './marker.ts'
-import { findRealFile } from './real-downloads.ts'
+import { findRealFile, type RealFile } from './real-downloads.ts'
 
 /** The only catalog entries that a real file replaces. */
 const documentationExample =
@@ -46,19 +55,34 @@ export async function serveRequest(host: Host, exchange: ServerExchange<Http>): 
     simulated === undefined || documentationExample.test(url)
       ? await findRealFile(host, exchange, simulated !== undefined)
       : {}
-  const response = respond(exchange.request, name + file, real.body ?? simulated, real.reason)
+  const response = respond(exchange.request, name + file, { ...real, body: real.body ?? simulated })
   host.clock.after(responseMs, () => exchange.respond(response))
 }
 
-function respond({ method, handshake }: HttpRequest, url: string, body?: string, reason?: string): HttpResponse {
+function respond(
+  { method, handshake }: HttpRequest,
+  url: string,
+  { body, reason, advice, failure, savedCopy }: RealFile,
+): HttpResponse {
   if (body === undefined) {
-    const notice = outsideNotice(`${handshake ? 'https' : 'http'}://${url.replace(/\/git-upload-pack$/, '')}`, reason)
-    return { status: 404, headers: { 'content-type': 'text/plain', [noticeHeader]: notice }, body: '404: Not Found\n' }
+    const notice = outsideNotice(`${handshake ? 'https' : 'http'}://${url}`, reason, advice)
+    const status = typeof failure === 'number' ? failure : 404
+    const cause = failure && { [failureHeader]: typeof failure === 'number' ? 'status' : failure }
+    return {
+      status,
+      headers: { 'content-type': 'text/plain', [noticeHeader]: notice, ...cause },
+      body: `${status}: ${statusText(status)}\n`,
+    }
   }
   if (method !== 'GET' && method !== 'HEAD') return { status: 405, headers: { allow: 'GET, HEAD' }, body: '' }
   return {
     status: 200,
-    headers: { 'content-type': contentType(body), 'content-length': `${byteLength(body)}`, server: 'wheelhouse' },
+    headers: {
+      'content-type': contentType(body),
+      'content-length': `${byteLength(body)}`,
+      server: 'wheelhouse',
+      ...(savedCopy && { [savedCopyHeader]: savedCopy }),
+    },
     body: method === 'HEAD' ? '' : body,
   }
 }

@@ -1,4 +1,7 @@
-// git, as far as guides use it: clone, checkout and pull of the simulated internet's repositories. There is no history.
+// git, as far as guides use it: clone, checkout and pull of the simulated internet's repositories and of GitHub's.
+// There is no history.
+import { someOf } from '../../../download/skipped-files.ts'
+import { sha1 } from '../../lib/hash.ts'
 import { choose, command, Failure, type Invocation } from '../../os/admin/command.ts'
 import type { FileSystem } from '../../os/fs/file-system.ts'
 import { dirname } from '../../os/fs/path.ts'
@@ -9,21 +12,29 @@ import type { Host, Program } from '../../simulation/host.ts'
 /** What .git/config and .git/HEAD say. */
 type Checkout = { readonly root: string; readonly url: string; readonly ref: string }
 
+/** Of each file's content, by its path. */
+type Hashes = ReadonlyMap<string, string>
+
 const fatal = (message: string): Failure => new Failure(`fatal: ${message}`, 128)
 
-async function fetchSnapshot(host: Host, url: string, ref: string): Promise<GitSnapshot> {
+async function fetchSnapshot(host: Host, url: string, ref: string, headers = {}): Promise<GitSnapshot> {
   if (!/^https?:\/\//.test(url))
     throw fatal(`'${url}': a protocol other than HTTP or HTTPS is not supported in this simulation`)
   const repository = url.replace(/\/+$/, '')
   try {
-    const snapshot = JSON.parse(await download(host, `${repository}/git-upload-pack?ref=${encodeURIComponent(ref)}`))
+    const snapshot = JSON.parse(
+      await download(host, `${repository}/git-upload-pack?ref=${encodeURIComponent(ref)}`, headers),
+    )
     if (Object.values(snapshot?.files ?? [0]).every((text) => typeof text === 'string')) return snapshot
   } catch (error) {
     if (error instanceof DownloadError) {
-      const cause = error.reason === 'lookup' ? `Could not resolve host: ${url.split('/')[2]}` : error.message
+      const cause =
+        error.reason === 'lookup'
+          ? `Could not resolve host: ${url.split('/')[2]}`
+          : error.message.replace(/^Get ".*?": /, '')
       const message =
         error.status === 404 ? `repository '${repository}/' not found` : `unable to access '${repository}/': ${cause}`
-      throw fatal(error.notice ? `${message}\n${error.notice.replace(/\/git-upload-pack\S*/, '')}` : message)
+      throw fatal(error.notice ? `${message}\n${error.notice}` : message)
     }
     if (!(error instanceof SyntaxError)) throw error
   }
@@ -55,31 +66,70 @@ async function clone({ host, fs, options, operands: [url, directory, extra], war
   if (fs.tryStat(root)?.type === 'file' || fs.tryReaddir(root).length > 0)
     throw fatal(`destination path '${root}' already exists and is not an empty directory.`)
   if (!options.has('q')) warn(`Cloning into '${root}'...`, 0)
-  const { defaultBranch, files } = await fetchSnapshot(host, url, options.get('b') ?? '')
+  const snapshot = await fetchSnapshot(host, url, options.get('b') ?? '')
+  const { defaultBranch, files, skipped = [] } = snapshot
   writeCheckout(fs, { root, url, ref: options.get('b') ?? defaultBranch }, files)
+  writeIndex(fs, root, snapshot, options.get('b') ?? '')
+  if (skipped.length === 0) return
+  warn(`warning: this simulation left out pictures and other large files (${skipped.length}): ${someOf(skipped)}`, 0)
+}
+
+function hashesOf({ files }: GitSnapshot): Hashes {
+  return new Map(Object.entries(files).map(([name, text]) => [name, sha1(text)]))
+}
+
+/** A real repository changes, so its checkout remembers what it was made from. */
+function writeIndex(fs: FileSystem, root: string, snapshot: GitSnapshot, ref: string): void {
+  if (snapshot.commit === undefined) return
+  const lines = [...hashesOf(snapshot)].map(([name, hash]) => `${hash} ${name}`)
+  fs.writeFile(`${root}/.git/index`, [`${snapshot.commit} ${ref}`, ...lines].join('\n'))
+}
+
+/** Undefined for a simulated repository. `ref` is as it was requested: '' for the default branch. */
+function readIndex(fs: FileSystem, root: string): { commit: string; ref: string; hashes: Hashes } | undefined {
+  const [first, ...lines] = fs.tryRead(`${root}/.git/index`)?.split('\n') ?? []
+  const hashes = new Map(lines.map((line) => [line.slice(41), line.slice(0, 40)]))
+  return first === undefined ? undefined : { commit: first.slice(0, 40), ref: first.slice(41), hashes }
+}
+
+/** Changes nothing if a file that differs between the two revisions has been edited. */
+function switchFiles(fs: FileSystem, target: Checkout, before: Hashes, after: GitSnapshot, action: string): void {
+  const hashes = hashesOf(after)
+  const changed = [...new Set([...hashes.keys(), ...before.keys()])].filter(
+    (name) => before.get(name) !== hashes.get(name) && !after.skipped?.includes(name),
+  )
+  const edited = changed.find((name) => {
+    const text = fs.tryRead(`${target.root}/${name}`)
+    return (text === undefined ? undefined : sha1(text)) !== before.get(name)
+  })
+  if (edited)
+    throw new Failure(
+      `error: Your local changes to the following files would be overwritten by ${action}:\n\t${edited}\nAborting`,
+    )
+  for (const name of changed) if (!hashes.has(name)) fs.unlink(`${target.root}/${name}`)
+  writeCheckout(fs, target, Object.fromEntries(Object.entries(after.files).filter(([name]) => changed.includes(name))))
 }
 
 async function checkout({ host, fs, options, operands: [ref, extra], warn }: Invocation): Promise<void> {
   if (ref === undefined || extra !== undefined || options.has('b'))
     throw fatal("this form of checkout is not supported in this simulation: use 'git checkout BRANCH_OR_TAG'")
   const current = findCheckout(fs)
-  const before = await fetchSnapshot(host, current.url, current.ref)
+  const before = readIndex(fs, current.root)?.hashes ?? hashesOf(await fetchSnapshot(host, current.url, current.ref))
   const after = await fetchSnapshot(host, current.url, ref)
-  const changed = Object.entries(after.files).filter(([name, text]) => before.files[name] !== text)
-  const edited = changed.find(([name]) => fs.tryRead(`${current.root}/${name}`) !== before.files[name])
-  if (edited)
-    throw new Failure(
-      `error: Your local changes to the following files would be overwritten by checkout:\n\t${edited[0]}\nAborting`,
-    )
-  writeCheckout(fs, { ...current, ref }, Object.fromEntries(changed))
+  switchFiles(fs, { ...current, ref }, before, after, 'checkout')
+  writeIndex(fs, current.root, after, ref)
   if (!options.has('q')) warn(`Switched to '${ref}'`, 0)
 }
 
-/** The repositories never change. */
 async function pull({ host, fs, options, print }: Invocation): Promise<void> {
-  const { url, ref } = findCheckout(fs)
-  await fetchSnapshot(host, url, ref)
-  if (!options.has('q')) print('Already up to date.')
+  const current = findCheckout(fs)
+  const index = readIndex(fs, current.root)
+  const after = await fetchSnapshot(host, current.url, index?.ref ?? current.ref, { 'cache-control': 'no-cache' })
+  // The simulated repositories never change.
+  if (!index || index.commit === after.commit) return options.has('q') ? undefined : print('Already up to date.')
+  switchFiles(fs, current, index.hashes, after, 'merge')
+  writeIndex(fs, current.root, after, index.ref)
+  if (!options.has('q')) print(`Updating ${index.commit.slice(0, 7)}..${after.commit?.slice(0, 7)}\nFast-forward`)
 }
 
 const verbs: Readonly<Record<string, (invocation: Invocation) => unknown>> = {

@@ -1,10 +1,16 @@
 // Fetches a URL for programs that only need its content: kubectl, helm, git and the package managers.
 import type { Http, HttpResponse } from '../../protocols/http.ts'
 import { statusText } from '../../protocols/http-status.ts'
-import { noticeHeader, unknownHostNotice, webAddress } from '../../protocols/internet.ts'
+import {
+  failureHeader,
+  noticeHeader,
+  savedCopyHeader,
+  unknownHostNotice,
+  webAddress,
+} from '../../protocols/internet.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
-import { clientHeaders, mayBeRealSite } from './internet-client.ts'
+import { clientHeaders, mayBeRealSite, realNetworkError } from './internet-client.ts'
 import { lookUp } from './name-lookup.ts'
 import { proxyError } from './proxy-variable.ts'
 
@@ -43,6 +49,9 @@ async function follow(host: Host, url: string, sent: Headers): Promise<string> {
   for (let redirects = 0; redirects <= maxRedirects; redirects++) {
     const { status, headers, body } = await get(host, current, sent)
     const location = headers['location']
+    const error = realNetworkError(headers)
+    if (error) throw new DownloadError('connection', `Get "${url}": ${error.message}`, headers[noticeHeader])
+    if (headers[savedCopyHeader]) host.stdio.stderr(`${headers[savedCopyHeader]}\n`)
     if (status >= 200 && status < 300) return body
     if (status < 300 || status >= 400 || location === undefined)
       throw new DownloadError('status', `${status} ${statusText(status)}`.trim(), headers[noticeHeader], status)
@@ -77,7 +86,7 @@ async function get(host: Host, url: string, headers: Headers): Promise<HttpRespo
   if (found.found) return send(found.addresses[0] ?? '')
   const isUnknown = found.reason === 'no-such-name'
   const response = isUnknown && (await mayBeRealSite(host, url)) ? await send(webAddress) : undefined
-  if (response && !response.headers[noticeHeader]) return response
+  if (response && (!response.headers[noticeHeader] || response.headers[failureHeader])) return response
   const cause = isUnknown ? 'no such host' : found.reason === 'timeout' ? 'i/o timeout' : 'connection refused'
   throw new DownloadError(
     'lookup',

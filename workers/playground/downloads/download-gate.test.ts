@@ -4,11 +4,15 @@ import { DownloadGate } from './download-gate.ts'
 
 function setUp(consent: Consent, result: DownloadResult = { bytes: Uint8Array.of(97) }) {
   const inputs: object[] = []
-  const downloader = { ask: vi.fn(async () => consent), fetch: vi.fn(async () => result) }
+  const downloader = {
+    ask: vi.fn(async () => consent),
+    fetch: vi.fn(async () => result),
+    isStillAllowed: vi.fn(async () => true),
+  }
   const gate = new DownloadGate(downloader, { count: () => inputs.length, submit: (input) => inputs.push(input) })
   const request = (url: string, more = {}) => gate.handle({ url: `https://${url}`, ...more } as DownloadRequest)
   const calls = () => ({ asked: downloader.ask.mock.calls.length, fetched: downloader.fetch.mock.calls.length })
-  return { inputs, request, calls, typeCommand: () => inputs.push({ type: 'exec' }) }
+  return { downloader, inputs, request, calls, typeCommand: () => inputs.push({ type: 'exec' }) }
 }
 
 it.each([
@@ -19,6 +23,15 @@ it.each([
   const { request, calls } = setUp(consent)
   for (const url of ['a.org/1', 'a.org/2', 'b.org/1']) await request(url)
   expect(calls()).toEqual(expected)
+})
+
+it('asks again after the consent has been withdrawn', async () => {
+  const { request, calls, downloader } = setUp('site')
+  await request('a.org/1')
+  downloader.isStillAllowed.mockResolvedValue(false)
+  downloader.ask.mockResolvedValue('denied')
+  await request('a.org/2')
+  expect(calls()).toEqual({ asked: 2, fetched: 1 })
 })
 
 it('replaces an equivalent only where the site is already allowed', async () => {

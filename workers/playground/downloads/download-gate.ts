@@ -1,8 +1,8 @@
 // Decides which requests for real files reach the user and the network, and records the results as inputs.
 // Consent lives only in this object. It is never saved, so nothing that is opened can grant it.
-import { maxDownloadBytes, publicHostOf } from '../../../download/url-policy.ts'
+import { cloneOf, maxDownloadBytes, publicHostOf } from '../../../download/url-policy.ts'
 import { bytesToBase64 } from '../../apimachinery/base64.ts'
-import type { Downloader, DownloadFailure, DownloadRequest } from '../../contract/download.ts'
+import type { Downloader, DownloadFailure, DownloadRequest, DownloadResult } from '../../contract/download.ts'
 import type { DownloadInput } from './store-download.ts'
 
 export type InputLog = {
@@ -13,6 +13,8 @@ export type InputLog = {
 }
 
 const maxFetches = 500
+/** A clone makes a request for each file, so a run may have only 20. */
+const fetchesPerClone = 25
 const maxContainerQuestions = 5
 /** After this many denials, a site is not asked about again. */
 const maxDenials = { container: 1, command: 3 }
@@ -43,8 +45,7 @@ export class DownloadGate {
     if (this.#fetches >= maxFetches) return this.#reportLimit(request)
     if (!(await this.#hasConsent(request, site))) return
     this.#turn.urls.add(url)
-    this.#fetches++
-    const result = await this.#downloader.fetch(url).catch(() => ({ failure: 'failed' as const }))
+    const result = await this.#fetch(url).catch(() => ({ failure: 'failed' as const }))
     if (!result) return
     const isStored =
       'bytes' in result &&
@@ -53,7 +54,17 @@ export class DownloadGate {
     if (!isStored && !hasEquivalent) this.#recordFailure(url, 'failure' in result ? result.failure : 'too-large')
   }
 
+  async #fetch(url: string): Promise<DownloadResult> {
+    const clone = cloneOf(url)
+    this.#fetches += clone ? fetchesPerClone : 1
+    if (!clone) return this.#downloader.fetch(url)
+    const { fetchRepository } = await import('./fetch-repository.ts')
+    return fetchRepository(clone, (one) => this.#downloader.fetch(one))
+  }
+
   async #hasConsent(request: DownloadRequest, site: string): Promise<boolean> {
+    if (this.#allowedSites.has(site) && (await this.#downloader.isStillAllowed?.(site)) === false)
+      this.#allowedSites.delete(site)
     if (!this.#downloader.ask || this.#allowedSites.has(site)) return true
     if (request.hasEquivalent || this.#turn.isMuted) return false
     const denials = this.#denials.get(site) ?? 0

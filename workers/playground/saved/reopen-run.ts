@@ -1,4 +1,5 @@
 // Opens a saved run: by replay, which keeps its history, or from its checkpoint when replay diverges or would be slow.
+import { maxReplayCost } from '../../../recording/history-gap.ts'
 import type { Checkpoint, Recording, Replayed } from '../../contract/recording.ts'
 import { bootRun } from './boot-run.ts'
 import { captureRun } from './capture.ts'
@@ -10,9 +11,6 @@ import type { RunDriver } from './run-driver.ts'
 import { decodeState } from './state-codec.ts'
 
 export type OpenedRun = { readonly run: Run; readonly replayed: Replayed }
-
-/** In trace records: about an hour of the default cluster. */
-const maxReplayCost = 100_000
 
 /** `prepared` is a replay in progress, which is continued if it leads to `saved`. */
 export async function reopenRun(saved: Recording, driver: RunDriver, prepared?: Replay): Promise<OpenedRun> {

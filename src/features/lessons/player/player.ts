@@ -190,13 +190,14 @@ function setAddress(query: Readonly<Record<string, string>>): void {
 }
 
 function publish(): void {
-  const { lesson, attempt } = usePlayer.getState()
+  const { lesson, attempt, activity } = usePlayer.getState()
   if (!attempt) return useLesson.setState(noLesson)
   const notes = attempt.exam === 'running' ? undefined : lesson?.pages[attempt.page]?.notes
   useLesson.setState({
     mode: attempt.exam === 'running' ? 'exam' : 'lesson',
     isConcealed: attempt.isConcealed,
     stepStartMs: attempt.entries[attempt.page]?.result?.readyAtMs ?? 0,
+    scriptOwner: lesson && activity !== 'idle' ? localize(lesson.title) : '',
     notes: notes ? localize(notes) : '',
   })
 }

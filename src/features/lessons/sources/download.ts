@@ -1,6 +1,5 @@
 import { LessonError } from '../../../../lesson/lesson-files.ts'
 
-const concurrency = 8
 const maxRetries = 4
 const maxRetryDelayMs = 60_000
 
@@ -67,17 +66,4 @@ export async function download(url: string, maxBytes: number, signal?: AbortSign
   const bytes = await downloadIfPresent(url, maxBytes, signal)
   if (!bytes) throw new LessonError(url, 'not found (HTTP 404)')
   return bytes
-}
-
-export function urlOf(base: string, path: string): string {
-  return base + path.split('/').map(encodeURIComponent).join('/')
-}
-
-/** Calls `task` for each item, a few at a time. The first failure stops the rest. */
-export async function forEachLimited<T>(items: readonly T[], task: (item: T) => Promise<void>): Promise<void> {
-  const queue = [...items]
-  const work = async (): Promise<void> => {
-    for (let item = queue.shift(); item !== undefined; item = queue.shift()) await task(item)
-  }
-  await Promise.all(Array.from({ length: concurrency }, work)).finally(() => queue.splice(0))
 }

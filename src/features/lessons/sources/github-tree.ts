@@ -1,16 +1,14 @@
 // Lists one commit of a GitHub repository. A lesson's files are downloaded from that commit when the lesson is opened.
+
 import { checkCourseSize } from '../../../../lesson/archive.ts'
-import { JsonField } from '../../../../lesson/json-field.ts'
-import { isLfsPointer, joinPath, LessonError, lessonLimits, parseJson } from '../../../../lesson/lesson-files.ts'
-import { resolveLinks } from '../../../../lesson/symbolic-links.ts'
-import { download, downloadIfPresent, forEachLimited, urlOf } from './download.ts'
+import { forEachLimited } from '../../../../lesson/file-list.ts'
+import { lfsUrlOf, listCommit } from '../../../../lesson/github-files.ts'
+import { isLfsPointer, LessonError, lessonLimits } from '../../../../lesson/lesson-files.ts'
+import { download, downloadIfPresent } from './download.ts'
 import type { ImportControl, Tree } from './tree.ts'
 
 const address = /^https:\/\/github\.com\/([\w.-]+\/[\w.-]+?)(?:\.git)?(?:\/(?:tree|blob)\/(.+?))?\/?$/
 const commitId = /^[0-9a-f]{40}$/
-const rawOrigin = 'https://raw.githubusercontent.com/'
-const lfsOrigin = 'https://media.githubusercontent.com/media/'
-const linkMode = '120000'
 /** Each part of a branch name costs one of the 60 API requests that an address gets per hour. */
 const maxBranchParts = 4
 
@@ -24,20 +22,8 @@ export async function githubTree(url: URL, { signal, onProgress }: ImportControl
     throw new LessonError(url.href, 'expected https://github.com/OWNER/REPOSITORY[/tree/BRANCH/DIRECTORY]')
   const { commit, path } = await findCommit(url, repository, decodeURIComponent(location).split('/'), signal)
   const directory = path.replace(/(^|\/)(index|structure)\.json$/, '')
-  const prefix = directory === '' ? '' : `${directory}/`
-  const root = `${rawOrigin}${repository}/${commit}/`
-  const api = `https://api.github.com/repos/${repository}/git/trees/${commit}?recursive=1`
-  const listing = new JsonField(api, parseJson(api, new TextDecoder().decode(await download(api, 20e6, signal))))
-  if (listing.get('truncated').value === true)
-    throw new LessonError(url.href, 'the repository has too many files to list. Download the directory as a zip')
-  const blobs = listing
-    .get('tree')
-    .items()
-    .filter((entry) => entry.get('type').value === 'blob')
-    .map((entry) => ({ path: entry.get('path').string(), isLink: entry.get('mode').value === linkMode }))
-  const { files: regular, links } = await reachable(blobs, directory, root, signal)
-  const targets = [...resolveLinks(url.href, regular, links)].filter(([one]) => one.startsWith(prefix))
-  const urls = new Map(targets.map(([one, target]) => [one.slice(prefix.length), urlOf(root, target)]))
+  const listed = await listCommit({ repository, commit, directory }, (one, maxBytes) => download(one, maxBytes, signal))
+  const urls = new Map(listed.map((file) => [file.path, file.url]))
   checkCourseSize(url.href, urls.size, 0)
   const files = new Map<string, Uint8Array>()
   await forEachLimited(
@@ -54,7 +40,7 @@ export async function githubTree(url: URL, { signal, onProgress }: ImportControl
 export async function downloadFile(url: string, signal?: AbortSignal): Promise<Uint8Array> {
   const bytes = await download(url, lessonLimits.totalBytes, signal)
   if (!isLfsPointer(bytes)) return bytes
-  return download(url.replace(rawOrigin, lfsOrigin), lessonLimits.totalBytes, signal).catch((error: Error) => {
+  return download(lfsUrlOf(url), lessonLimits.totalBytes, signal).catch((error: Error) => {
     signal?.throwIfAborted()
     throw new LessonError(url, `the file is stored in Git LFS and could not be downloaded (${error.message})`)
   })
@@ -80,33 +66,4 @@ async function findCommit(
     return { commit, path }
   }
   throw new LessonError(url.href, 'there is no public repository with this name and branch')
-}
-
-/** The files in `directory` and behind its links, and the targets of those links. Other links are not downloaded. */
-async function reachable(
-  blobs: readonly { readonly path: string; readonly isLink: boolean }[],
-  directory: string,
-  root: string,
-  signal: AbortSignal,
-): Promise<{ files: string[]; links: Map<string, string> }> {
-  const files = new Set<string>()
-  const links = new Map<string, string>()
-  for (let wanted = [directory]; wanted.length > 0; ) {
-    const found = blobs.filter(({ path }) =>
-      wanted.some((one) => one === '' || `${path}/`.startsWith(`${one}/`) || one.startsWith(`${path}/`)),
-    )
-    for (const { path } of found.filter(({ isLink }) => !isLink)) files.add(path)
-    const next: string[] = []
-    await forEachLimited(
-      found.filter(({ path, isLink }) => isLink && !links.has(path)),
-      async ({ path }) => {
-        const target = new TextDecoder().decode(await download(urlOf(root, path), lessonLimits.textBytes, signal))
-        links.set(path, target)
-        const resolved = joinPath(path, `../${target}`)
-        if (resolved) next.push(resolved)
-      },
-    )
-    wanted = next
-  }
-  return { files: [...files], links }
 }

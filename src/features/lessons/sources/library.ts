@@ -11,6 +11,7 @@ import {
   readCard,
 } from '../../../../lesson/catalog.ts'
 import { findSections } from '../../../../lesson/course.ts'
+import { forEachLimited, urlOf } from '../../../../lesson/file-list.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
 import { baseName, checkSize, LessonError, type LessonFiles, parseJson } from '../../../../lesson/lesson-files.ts'
 import { unzipFiles } from '../../../../lesson/unzip.ts'
@@ -18,7 +19,7 @@ import { currentText } from '../../../i18n/text.ts'
 import { readLocal, updateLocal, watchLocal } from '../../../state/local-json.ts'
 import { usePageProblems } from '../../../state/page-problems.ts'
 import { lessonText } from '../text/use-lesson-text.ts'
-import { download, forEachLimited, UnreachableError, urlOf } from './download.ts'
+import { download, UnreachableError } from './download.ts'
 import { downloadFile } from './github-tree.ts'
 import type { Tree } from './tree.ts'
 

@@ -4,10 +4,16 @@ import { askOverHttps } from '../../../client-go/https-text.ts'
 import { certificateProblem } from '../../../lib/x509/server-certificate.ts'
 import type { Http, HttpRequest, HttpResponse } from '../../../protocols/http.ts'
 import { nginxStatusText } from '../../../protocols/http-status.ts'
-import { noticeHeader, unknownHostNotice, webAddress } from '../../../protocols/internet.ts'
+import {
+  failureHeader,
+  noticeHeader,
+  savedCopyHeader,
+  unknownHostNotice,
+  webAddress,
+} from '../../../protocols/internet.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
-import { clientHeaders, mayBeRealSite } from '../../net/internet-client.ts'
+import { clientHeaders, mayBeRealSite, realNetworkError } from '../../net/internet-client.ts'
 import { lookUp } from '../../net/name-lookup.ts'
 
 export type Url = {
@@ -119,7 +125,7 @@ export async function transfer(
           ...(timeoutMs > 0 && { timeoutMs }),
           source: rest.source,
         })
-    const { [noticeHeader]: notice, ...shown } = received
+    const { [noticeHeader]: notice, [failureHeader]: failure, [savedCopyHeader]: savedCopy, ...shown } = received
     if (answer.status === 0 && answer.certificate === undefined)
       throw new NetworkError('tls', 'error:0A00010B:SSL routines::wrong version number')
     // The public sites of the simulated internet show no certificate and are trusted.
@@ -136,7 +142,10 @@ export async function transfer(
         problem: problem || 'SSL certificate problem: unable to get local issuer certificate',
       }
     notify(notice)
-    if (isUnknown && notice) return { type: 'unresolved' }
+    if (savedCopy) host.stdio.stderr(`${savedCopy}\n`)
+    const error = realNetworkError(received)
+    if (error) return { type: 'failed', ip, error }
+    if (isUnknown && notice && !failure) return { type: 'unresolved' }
     return { type: 'response', ip, request, response: { ...answer, headers: shown } }
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error
