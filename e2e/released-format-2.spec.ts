@@ -1,19 +1,9 @@
-// What users saved with release 0.2.0 (12b69d0) opens whole in the page. The links' addresses before `#` are stand-ins.
-import { readFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
+// What users saved with release 0.2.0 (12b69d0) opens whole in the page.
 import type { Page } from '@playwright/test'
-import { clusterIsUp, exec, expect, pods, test, visit } from './visit.ts'
+import { expectCommands, isReady, lesson, savedFiles } from './released/saved-files.ts'
+import { clusterIsUp, expect, pods, test, visit } from './visit.ts'
 
-const pathOf = (name: string) => fileURLToPath(new URL(`released/12b69d0/saved/${name}`, import.meta.url))
-const read = (name: string) => readFileSync(pathOf(name), 'utf8').trim()
-const linkIn = (name: string) => read(name).replace('https://example.org/wheelhouse/', './')
-const lesson = (page: Page) => page.locator('.lesson')
-const isReady = (page: Page) => expect(lesson(page)).toHaveAttribute('data-ready', 'true', { timeout: 90_000 })
-
-async function expectCommands(page: Page, lines: readonly string[]) {
-  await page.evaluate(() => window.wheelhouse.setSpeed(10))
-  for (const line of lines) expect(await exec(page, line), line).toBe(0)
-}
+const { pathOf, read, linkIn, restoreStorage } = savedFiles('12b69d0')
 
 async function expectShop(page: Page) {
   const pod = 'web-nginx-fd546c556-m7pzz'
@@ -31,38 +21,6 @@ async function expectFrozenLesson(page: Page) {
   await isReady(page)
   await expect(lesson(page)).toContainText(/The app is (web|shop)\./)
   await expectCommands(page, ['kubectl get deployments -o name | grep -E "web|shop"', 'grep "an asset" ~/note.txt'])
-}
-
-/** Writes the saved storage before the page loads, with as much time left in the exam as when it was saved. */
-async function restoreStorage(page: Page, overrides: Readonly<Record<string, string>> = {}) {
-  await page.route('**/blank', (route) =>
-    route.fulfill({ contentType: 'text/html', body: '<link rel="icon" href="data:,">' }),
-  )
-  await page.goto('blank')
-  await page.evaluate(
-    async ({ text, overrides }) => {
-      const saved = JSON.parse(text, (_, value) => {
-        if (value?.$bytes !== undefined) return Uint8Array.from(atob(value.$bytes), (char) => char.charCodeAt(0))
-        return value?.$map ? new Map(value.$map) : value
-      })
-      const exam = JSON.parse(saved.localStorage['wheelhouse.exam'])
-      exam.endsAt += Date.now() - saved.savedAt
-      Object.assign(localStorage, saved.localStorage, { 'wheelhouse.exam': JSON.stringify(exam) })
-      Object.assign(sessionStorage, saved.sessionStorage, overrides)
-      for (const { name, version, stores } of saved.indexedDB) {
-        const open = indexedDB.open(name, version)
-        open.onupgradeneeded = () => {
-          for (const storeName of Object.keys(stores)) {
-            const { keyPath, entries } = stores[storeName]
-            const store = open.result.createObjectStore(storeName, { keyPath })
-            for (const { key, value } of entries) store.put(value, keyPath ? undefined : key)
-          }
-        }
-        await new Promise((resolve) => open.addEventListener('success', resolve))
-      }
-    },
-    { text: read('browser-storage.json'), overrides },
-  )
 }
 
 test('link.txt opens whole @core', async ({ page, troubles: _ }) => {

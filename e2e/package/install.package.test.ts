@@ -151,10 +151,13 @@ it('passes the example tests', async () => {
   expect(await tool('vitest/vitest.mjs', 'run')).toMatch(/Tests +2 passed/)
 })
 
-it('passes the SDK program of release 0.2.0, whose arguments are not the CLI’s', async () => {
-  cpSync('e2e/released/12b69d0/sdk-program.mjs', join(cwd, 'sdk-program.mjs'))
-  expect(await node(['sdk-program.mjs', '--version'], { cwd })).toBe('the SDK is as it was\n')
-})
+it.each(['12b69d0', 'e4981b1'])(
+  'passes the SDK program of release %s, whose arguments are not the CLI’s',
+  async (release) => {
+    cpSync(`e2e/released/${release}/sdk-program.mjs`, join(cwd, 'sdk-program.mjs'))
+    expect(await node(['sdk-program.mjs', '--version'], { cwd })).toBe('the SDK is as it was\n')
+  },
+)
 
 it('simulates in several processes', async () => {
   const args = 'simulate --seeds 2 --jobs 2 --events 100 --topology 1x1,1'.split(' ')

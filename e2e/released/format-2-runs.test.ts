@@ -1,4 +1,4 @@
-// Runs saved by release 0.2.0 (12b69d0) have to open whole. Never regenerate these files.
+// Runs saved by releases 0.2.0 (12b69d0) and 0.3.0 (e4981b1) have to open whole. Never regenerate these files.
 import { describe, expect, it } from 'vitest'
 import { createCluster } from '../../cli/node-sdk.ts'
 import type { Recording } from '../../workers/contract/recording.ts'
@@ -14,29 +14,36 @@ type Probe = { readonly line: string; readonly stdout: string }
  */
 const withChangedFiles = ['helm-releases', 'runtimes-added-machines']
 
-describe.each([
-  'bare-kubeadm-flannel',
-  'files-and-volumes',
-  'helm-releases',
-  'long-from-checkpoint',
-  'runtimes-added-machines',
-  'vagrant-docker',
-])('the format 2 run %s', (name) => {
+const runs = {
+  '12b69d0': [
+    'bare-kubeadm-flannel',
+    'files-and-volumes',
+    'helm-releases',
+    'long-from-checkpoint',
+    'runtimes-added-machines',
+    'vagrant-docker',
+  ],
+  e4981b1: ['build-registry-secret', 'data-from-checkpoint', 'real-downloads', 'traffic-shop'],
+}
+
+describe.each(
+  Object.entries(runs).flatMap(([release, names]) => names.map((name) => [name, release] as const)),
+)('the format 2 run %s of %s', (name, release) => {
   describe.each(['by replay', 'from its checkpoint'])('opened %s', (method) => {
-    const saved = JSON.parse(fixture(`12b69d0/runs/${name}.recording.json`)) as Recording
+    const saved = JSON.parse(fixture(`${release}/runs/${name}.recording.json`)) as Recording
     const recording = method === 'by replay' ? saved : { ...saved, checkpoint: { ...saved.checkpoint, replayCost: 1e9 } }
 
     it('has its objects', async () => {
       const run = await TestRun.open(recording)
       const isReplayed = method === 'by replay' && !withChangedFiles.includes(name)
       expect(run.replayed).toMatch(isReplayed ? /^(same|equivalent)$/ : 'restored')
-      expect(actualOutcome(await run.api.outcome())).toEqual(expectedOutcome(name, '12b69d0'))
+      expect(actualOutcome(await run.api.outcome())).toEqual(expectedOutcome(name, release))
     })
 
     it('gives the same output for its probes', async () => {
       const isForced = method === 'by replay' && withChangedFiles.includes(name)
       const cluster = await createCluster({ restore: JSON.stringify(isForced ? { ...saved, checkpoint: undefined } : recording) })
-      for (const { line, stdout } of JSON.parse(fixture(`12b69d0/runs/${name}.probes.json`)) as Probe[]) {
+      for (const { line, stdout } of JSON.parse(fixture(`${release}/runs/${name}.probes.json`)) as Probe[]) {
         const result = await cluster.exec(line, { timeout: '15m' })
         expect.soft(result.stdout, `${line}\n${result.stderr}`).toBe(stdout)
       }
