@@ -10,5 +10,7 @@ export const setupPrograms: Readonly<Record<string, Program>> = {
       ],
     ),
   ),
+  'update-ca-certificates': async (host) =>
+    (await host.load(() => import('../os/packages/update-ca-certificates.ts'))).updateCaCertificates(host),
   git: async (host) => (await host.load(() => import('../clients/git/main.ts'))).git(host),
 }

@@ -29,6 +29,15 @@ const registryHosts = /^(registry\.k8s\.io|(k8s\.)?gcr\.io|(registry-1\.|index\.
 const siteHosts = catalog.map(hostPattern)
 const responseMs = 40
 
+/** nip.io and sslip.io answer with the address in the name: `app.10.0.0.1.nip.io`, `app-10-0-0-1.nip.io` or `app-0a000001.nip.io`. */
+function embeddedAddress(name: string): string | undefined {
+  const [, labels = ''] = /^(.+)\.(?:nip|sslip)\.io$/.exec(name) ?? []
+  const [, decimal] = /^(?:.*[.-])?(\d{1,3}([.-])\d{1,3}\2\d{1,3}\2\d{1,3})(?:[.-]|$)/.exec(labels) ?? []
+  const [, hex] = /(?:^|[.-])([\da-f]{8})$/.exec(labels) ?? []
+  const octets = decimal?.split(/[.-]/).map(Number) ?? hex?.match(/../g)?.map((pair) => Number.parseInt(pair, 16))
+  return octets?.every((octet) => octet < 256) ? octets.join('.') : undefined
+}
+
 function addressOf(name: string): string | undefined {
   if (registryHosts.test(name)) return registryAddress
   return name === indexHost || siteHosts.some((pattern) => pattern.test(name)) ? webAddress : undefined
@@ -37,7 +46,7 @@ function addressOf(name: string): string | undefined {
 export function serveQuery(exchange: ServerExchange<Dns>): void {
   const { question, type } = exchange.request
   const name = question.toLowerCase().replace(/\.$/, '')
-  const address = addressOf(name)
+  const address = embeddedAddress(name) ?? addressOf(name)
   if (address === undefined) return exchange.respond({ rcode: 'NXDOMAIN', answers: [] })
   exchange.respond({ rcode: 'NOERROR', answers: type === 'A' ? [{ type, name, address, ttlSeconds: 300 }] : [] })
 }

@@ -20,6 +20,8 @@ type IssueOptions = {
   readonly notAfterMs: number
   readonly usages: readonly string[]
   readonly isCa?: boolean
+  /** The extensions to mark as critical, by OpenSSL's names. Default: those that Go marks. */
+  readonly critical?: readonly string[]
   /** The caller checks that it holds the signer's private key. Without a signer the certificate is self-signed. */
   readonly signer?: Pick<Certificate, 'subject' | 'rawSubject' | 'keyId'> | undefined
 }
@@ -86,18 +88,24 @@ export function makeCertificate(
 
 const derTrue = [1, 1, 0xff]
 
-function extensionsOf({ publicKey, alternativeNames }: Request, { usages, isCa, signer }: IssueOptions): Uint8Array[] {
+function extensionsOf(
+  { publicKey, alternativeNames }: Request,
+  { usages, isCa, signer, critical = ['keyUsage', 'basicConstraints'] }: IssueOptions,
+): Uint8Array[] {
   const extensions: Uint8Array[] = []
   const add = (id: string, isCritical: boolean, value: Uint8Array) =>
     extensions.push(write(tags.sequence, oid(id), isCritical ? derTrue : [], write(tags.octetString, value)))
   const bits = keyUsages.reduce((sum, usage, index) => (usages.includes(usage) ? sum | (0x80 >> index) : sum), 0)
   const purposes = extendedUsages.filter(([usage]) => usages.includes(usage)).map(([, id]) => oid(id))
-  if (bits !== 0) add(oids.keyUsage, true, write(tags.bitString, [31 - Math.clz32(bits & -bits), bits]))
-  if (purposes.length > 0) add(oids.extendedKeyUsage, false, write(tags.sequence, ...purposes))
-  add(oids.basicConstraints, true, write(tags.sequence, isCa ? derTrue : []))
+  if (bits !== 0)
+    add(oids.keyUsage, critical.includes('keyUsage'), write(tags.bitString, [31 - Math.clz32(bits & -bits), bits]))
+  if (purposes.length > 0)
+    add(oids.extendedKeyUsage, critical.includes('extendedKeyUsage'), write(tags.sequence, ...purposes))
+  add(oids.basicConstraints, critical.includes('basicConstraints'), write(tags.sequence, isCa ? derTrue : []))
   if (isCa) add(oids.subjectKeyId, false, write(tags.octetString, keyIdOf(publicKey)))
   if (signer?.keyId) add(oids.authorityKeyId, false, write(tags.sequence, write(0x80, ascii(signer.keyId))))
-  if (alternativeNames.length > 0) add(oids.alternativeNames, false, write(tags.sequence, ...alternativeNames))
+  if (alternativeNames.length > 0)
+    add(oids.alternativeNames, critical.includes('subjectAltName'), write(tags.sequence, ...alternativeNames))
   return extensions
 }
 

@@ -3,7 +3,7 @@
 
 import { releaseOf } from '../../apimachinery/release.ts'
 import { defaultPod } from '../../apis/core/pod/defaults.ts'
-import type { Node, Pod, Service } from '../../apis/core/types.ts'
+import type { FileKeySelector, Node, Pod, Service } from '../../apis/core/types.ts'
 import { nodes, pods, services } from '../../apis/resources.ts'
 import { EventRecorder } from '../../client-go/event-recorder.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
@@ -150,6 +150,8 @@ function assemble(host: Host, config: KubeletConfig, kubeconfig: ClientConfig) {
     services: new ServiceEnvironment(informers.services),
     nodeAddress: config.nodeIp,
     allocatable: () => allocatable,
+    fileValue: async (pod: Pod, selector: FileKeySelector) =>
+      (await host.load(() => import('./pod/env-file.ts'))).fileValue(host, pod, selector),
   }
   const volumes = new VolumeManager(host, sources, events, client, config.nodeName)
   const killer = new Late(host, async () => {

@@ -7,7 +7,9 @@ const wellKnown = new Set(
   `python python2 python3 pip pip3 perl ruby gem php node npm npx go java mvn gcc g++ cargo
   istioctl linkerd cilium hubble calicoctl trivy falco sysdig kube-bench kubesec kube-linter grype syft cosign bom
   aws az gcloud eksctl terraform ansible ansible-playbook argocd flux velero k3s k3d k9s kubectx kubens stern kompose skaffold
-  cfssl cfssljson buildah skopeo strace ltrace gdb perf bpftool nmap iperf3 hey ab wrk snap brew man`.split(/\s+/),
+  docker-compose podman-compose cfssl cfssljson buildah skopeo strace ltrace gdb perf bpftool nmap iperf3 hey ab wrk snap brew man`.split(
+    /\s+/,
+  ),
 )
 
 export function isWellKnownCommand(name: string): boolean {

@@ -14,7 +14,6 @@ const rows: readonly (readonly [string, string, string, string?])[] = [
   ['bc', '1.07.1-4', 'calculator'],
   ['bind9-dnsutils', '9.20.11-4', 'DNS clients', 'dig host nslookup'],
   ['bsdextrautils', '2.41-5', 'text tools', 'column hexdump'],
-  ['ca-certificates', '20250419-1', 'public CA certificates (built in)', ''],
   ['coreutils', '9.7-3', 'GNU core utilities', 'cat cp join ls'],
   ['curl', '8.14.1-2', 'URL transfer tool'],
   ['dpkg', '1.22.21', 'Debian package tool'],
@@ -62,6 +61,18 @@ export const toolPackages: readonly Package[] = rows.map(([name, version, descri
   description,
   files: binaries('/usr/bin', programs.match(/\S+/g) ?? []),
 }))
+
+/** The public authorities are built into the clients, so the bundle holds only those that a user adds. */
+export const caCertificatesPackage: Package = {
+  name: 'ca-certificates',
+  version: '20250419-1',
+  description: 'public CA certificates (built in)',
+  files: {
+    ...binaries('/usr/sbin', ['update-ca-certificates']),
+    '/etc/ssl/certs': {},
+    '/usr/local/share/ca-certificates': {},
+  },
+}
 
 export const sudoPackage: Package = {
   name: 'sudo',

@@ -2,6 +2,7 @@
 
 import {
   appArmorPackage,
+  caCertificatesPackage,
   containerdPackage,
   sshServerPackage,
   sudoPackage,
@@ -15,7 +16,14 @@ import { runtimeRepositories } from './runtime-packages.ts'
 /** `repository` is the URL for apt and the ID for yum. */
 export type Candidate = Package & { readonly repository: string; readonly url?: string }
 
-const distribution = [...toolPackages, appArmorPackage, containerdPackage, sshServerPackage, sudoPackage]
+const distribution = [
+  ...toolPackages,
+  appArmorPackage,
+  caCertificatesPackage,
+  containerdPackage,
+  sshServerPackage,
+  sudoPackage,
+]
 
 const withoutDebianTools = distribution.filter(({ name }) => !/^(apt|dpkg)/.test(name))
 

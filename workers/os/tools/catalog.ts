@@ -9,7 +9,7 @@ const debian = 'curl envsubst join tput'
 const packaged = 'column dig ex file gawk host htpasswd jq nano openssl pager uuidgen vim yq zip'
 
 export const toolNames = {
-  busybox: `${base} ${applets} busybox`.split(' '),
+  busybox: `${base} ${applets} busybox time`.split(' '),
   debian: `${base} ${debian}`.split(' '),
   /** The laptop and the nodes have every tool but busybox, whose presence selects its wording. */
   machine: `${base} ${applets} ${debian} ${packaged}`.split(' '),
@@ -26,5 +26,5 @@ function lazyTool(name: string): Program {
 }
 
 export const toolPrograms: ReadonlyMap<string, Program> = new Map(
-  [...toolNames.machine, 'busybox'].map((name) => [name, lazyTool(name)]),
+  [...toolNames.machine, 'busybox', 'time'].map((name) => [name, lazyTool(name)]),
 )

@@ -4,7 +4,7 @@ import { duplicate, forbidden, invalid, notFound, notSupported, required } from 
 import { dns1123LabelErrors, portNameErrors, portNumberErrors } from '../../../apimachinery/name-validation.ts'
 import { validateOnce } from '../../valid-once.ts'
 import type { Container, ContainerPort, EphemeralContainer, PodSpec } from '../types.ts'
-import { validateEnv, validateEnvFrom } from './env-validation.ts'
+import { validateEnv, validateEnvFileVolumes, validateEnvFrom } from './env-validation.ts'
 import { validateLifecycle, validateLivenessProbe, validateReadinessProbe } from './handler-validation.ts'
 import { validateResources } from './resource-validation.ts'
 import { validateSecurityContext } from './security-validation.ts'
@@ -109,6 +109,7 @@ function validateContainer(
   }
   errors.push(...portsOnce(container.ports, `${path}.ports`))
   errors.push(...envOnce(container.env, `${path}.env`))
+  errors.push(...validateEnvFileVolumes(container.env ?? [], spec.volumes ?? [], `${path}.env`))
   errors.push(...envFromOnce(container.envFrom, `${path}.envFrom`))
   const mounts = container.volumeMounts
   if (mounts) errors.push(...validateVolumeMounts(mounts, volumes, container, `${path}.volumeMounts`))

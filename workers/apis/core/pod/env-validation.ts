@@ -1,13 +1,21 @@
 // Environment variables and where they come from. Like ValidateEnv and ValidateEnvFrom in pkg/apis/core/validation.
 import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
+import { invalid, notFound, notSupported, required } from '../../../apimachinery/field-error.ts'
 import {
   configMapKeyErrors,
   envVarNameErrors,
   nameIsDnsSubdomain,
   qualifiedNameErrors,
 } from '../../../apimachinery/name-validation.ts'
-import type { EnvFromSource, EnvVar, EnvVarSource, ObjectFieldSelector, ResourceFieldSelector } from '../types.ts'
+import type {
+  EnvFromSource,
+  EnvVar,
+  EnvVarSource,
+  FileKeySelector,
+  ObjectFieldSelector,
+  ResourceFieldSelector,
+  Volume,
+} from '../types.ts'
 
 export function validateEnv(variables: readonly EnvVar[], path: string): FieldError[] {
   return variables.flatMap((variable, i) => {
@@ -27,6 +35,7 @@ function validateSource(source: EnvVarSource, value: string, path: string): Fiel
   if (resourceFieldRef) errors.push(...validateResourceFieldRef(resourceFieldRef, `${path}.resourceFieldRef`, false))
   if (configMapKeyRef) errors.push(...validateKeySelector(configMapKeyRef, `${path}.configMapKeyRef`))
   if (secretKeyRef) errors.push(...validateKeySelector(secretKeyRef, `${path}.secretKeyRef`))
+  if (fileKeyRef) errors.push(...validateFileKeySelector(fileKeyRef, `${path}.fileKeyRef`))
   const sources = [fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef, fileKeyRef].filter(Boolean).length
   if (sources === 0) {
     const detail =
@@ -35,6 +44,32 @@ function validateSource(source: EnvVarSource, value: string, path: string): Fiel
   } else if (value !== '') errors.push(invalid(path, '', 'may not be specified when `value` is not empty'))
   else if (sources > 1) errors.push(invalid(path, '', 'may not have more than one field specified at a time'))
   return errors
+}
+
+function validateFileKeySelector({ key, volumeName, path: file }: FileKeySelector, path: string): FieldError[] {
+  const errors = key
+    ? envVarNameErrors(key).map((text) => invalid(`${path}.key`, key, text))
+    : [required(`${path}.key`)]
+  if (!volumeName) errors.push(required(`${path}.volumeName`))
+  if (!file) errors.push(required(`${path}.path`))
+  else if (file.split('/').includes('..')) errors.push(invalid(`${path}.path`, file, "must not contain '..'"))
+  return errors
+}
+
+/** Like validateFileKeyRefVolumes. */
+export function validateEnvFileVolumes(
+  variables: readonly EnvVar[],
+  volumes: readonly Volume[],
+  path: string,
+): FieldError[] {
+  return variables.flatMap(({ valueFrom }, i) => {
+    const name = valueFrom?.fileKeyRef?.volumeName
+    if (!name) return []
+    const at = `${path}[${i}].valueFrom.fileKeyRef.volumeName`
+    const volume = volumes.find((one) => one.name === name)
+    if (!volume) return [notFound(at, name)]
+    return volume.emptyDir ? [] : [invalid(at, name, 'referenced volume must be of type emptyDir')]
+  })
 }
 
 function validateKeySelector(

@@ -50,13 +50,7 @@ export function unsupportedVolume(volume: Volume, path: string): FieldError[] {
 }
 
 export function unsupportedInContainer(container: Container, path: string): FieldError[] {
-  const errors = refusals(containerRules, container, path)
-  container.env?.forEach((variable, i) => {
-    if (variable.valueFrom?.fileKeyRef) {
-      errors.push(refusal(`${path}.env[${i}].valueFrom.fileKeyRef`, 'an environment variable from a file'))
-    }
-  })
-  return errors
+  return refusals(containerRules, container, path)
 }
 
 /** For fields that are accepted, although a learner would look for their effect. */

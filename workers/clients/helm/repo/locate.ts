@@ -49,22 +49,36 @@ async function urlOf(context: Context, { reference, version, repositoryUrl }: Ch
   if (registry !== undefined) {
     const url = `https://${ociMirror}/${registry}`
     const index = await wrap(`${registry}/${ociName}`, () => fetchIndex(context, { name: '', url }))
+    checkSimulated(index, registry, ociName)
     return find(index, url, ociName, tag) ?? fail(`${registry}/${ociName}${tag && `:${tag}`}: not found`)
   }
-  if (repositoryUrl !== '')
+  if (repositoryUrl !== '') {
+    const index = await fetchIndex(context, { name: '', url: repositoryUrl })
+    checkSimulated(index, repositoryUrl, reference)
     return (
-      find(await fetchIndex(context, { name: '', url: repositoryUrl }), repositoryUrl, reference, version) ??
+      find(index, repositoryUrl, reference, version) ??
       fail(`chart "${reference}"${version && ` version "${version}"`} not found in ${repositoryUrl} repository`)
     )
+  }
   const [, name, chart = ''] = /^([^/]*)\/(.*)$/.exec(reference) ?? []
   if (name === undefined) fail(`non-absolute URLs should be in form of repo_name/path_to_chart, got: ${reference}`)
   const repository = readRepositories(context).find((one) => one.name === name) ?? fail(`repo ${name} not found`)
   const index = await cachedIndex(context, repository)
+  checkSimulated(index, name, chart)
   return (
     find(index, repository.url, chart, version) ??
     fail(
       `chart "${chart}" matching ${version} not found in ${name} index. (try 'helm repo update'): ${index.has(chart) ? `no chart version found for ${chart}-${version}` : 'no chart name found'}`,
     )
+  )
+}
+
+/** The simulated copy of a public repository has few of its charts, so Helm's advice to update it would mislead. */
+function checkSimulated(index: Index, repository: string, chart: string): void {
+  const isCopy = [...index.values()].some(([newest]) => newest?.annotations?.[equivalentAnnotation])
+  if (!isCopy || index.has(chart)) return
+  fail(
+    `chart "${chart}" of ${repository} is not supported in this simulation. This copy of the repository has only: ${[...index.keys()].join(', ')}. To install another chart, download its archive and drop it on the page.`,
   )
 }
 

@@ -1,7 +1,7 @@
 // The environment of a container: ConfigMaps and Secrets, the pod's own fields, plain values, and the Services there are.
 // Like pkg/kubelet/kubelet_pods.go makeEnvironmentVariables.
 import { decodeBase64 } from '../../../apimachinery/base64.ts'
-import type { ConfigMap, Container, EnvVar, Pod, Secret } from '../../../apis/core/types.ts'
+import type { ConfigMap, Container, EnvVar, FileKeySelector, Pod, Secret } from '../../../apis/core/types.ts'
 import { configMaps, secrets } from '../../../apis/resources.ts'
 import { fieldValue, resourceValue } from '../volumes/downward-api.ts'
 import type { WatchedObjects } from '../watched-objects.ts'
@@ -17,6 +17,8 @@ export type EnvironmentSources = {
   readonly services: ServiceEnvironment
   readonly nodeAddress: string
   allocatable(): Readonly<Record<string, string>>
+  /** The value of a `fileKeyRef`, or why there is none. */
+  fileValue(pod: Pod, selector: FileKeySelector): Promise<{ readonly value: string } | { readonly problem: string }>
 }
 
 /** Rejects with a {@link ConfigError}. */
@@ -62,7 +64,7 @@ async function variableValue(
   known: Readonly<Record<string, string>>,
 ): Promise<string | undefined> {
   if (!valueFrom) return expand(value ?? '', known)
-  const { fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef } = valueFrom
+  const { fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef, fileKeyRef } = valueFrom
   if (fieldRef) return fieldValue(pod, fieldRef.fieldPath, { podIp, hostIp: sources.nodeAddress })
   if (resourceFieldRef) {
     const { containerName = '' } = resourceFieldRef
@@ -82,6 +84,11 @@ async function variableValue(
     if (data && Object.hasOwn(data, key)) return data[key]
     if (optional) return undefined
     throw new ConfigError(`couldn't find key ${key} in Secret ${pod.metadata.namespace}/${secret}`)
+  }
+  if (fileKeyRef) {
+    const found = await sources.fileValue(pod, fileKeyRef)
+    if ('problem' in found) throw new ConfigError(found.problem)
+    return found.value || undefined
   }
   throw new ConfigError(`the source of environment variable ${name} is not supported in this simulation`)
 }

@@ -58,11 +58,16 @@ function subjectOf(io: Context, text: string): NamePart[] {
   })
 }
 
-type Extensions = { readonly names: AlternativeName[]; readonly usages: string[]; isCa?: boolean }
+type Extensions = {
+  readonly names: AlternativeName[]
+  readonly usages: string[]
+  readonly critical: string[]
+  isCa?: boolean
+}
 
 /** From lines such as `subjectAltName = DNS:a.example.com, IP:10.0.0.1`. */
 function parseExtensions(lines: readonly string[]): Extensions {
-  const extensions: Extensions = { names: [], usages: [] }
+  const extensions: Extensions = { names: [], usages: [], critical: [] }
   for (const line of lines.filter((text) => !/^\s*(#|$|(subject|authority)KeyIdentifier)/.test(text))) {
     const [, key, list = ''] = /^\s*(\w+)\s*=(.*)$/.exec(line) ?? []
     for (const item of list.split(',').map((text) => text.trim())) {
@@ -71,8 +76,8 @@ function parseExtensions(lines: readonly string[]): Extensions {
       if (key === 'subjectAltName' && (type === 'DNS' || type === 'IP')) extensions.names.push({ type, value })
       else if (key === 'basicConstraints' && /^CA:(true|false)$/i.test(item)) extensions.isCa = /true/i.test(item)
       else if (/^(extendedKey|key)Usage$/.test(key ?? '') && usage) extensions.usages.push(usage)
-      else if (item !== 'critical')
-        throw new Failure(`Error adding extensions: '${line.trim()}' is not supported in this simulation`)
+      else if (key && item === 'critical') extensions.critical.push(key)
+      else throw new Failure(`Error adding extensions: '${line.trim()}' is not supported in this simulation`)
     }
   }
   return extensions
@@ -118,11 +123,10 @@ async function newRequest(io: Context, options: Options): Promise<void> {
   }
   const section =
     options.get('extensions') ?? requestSetting(config, options.has('x509') ? 'x509_extensions' : 'req_extensions')
-  const {
-    names,
-    usages,
-    isCa = !options.has('config'),
-  } = parseExtensions([...extensionLines(config, section), ...options.all('addext')])
+  const extensions = parseExtensions([...extensionLines(config, section), ...options.all('addext')])
+  const { names, usages, isCa = !options.has('config') } = extensions
+  // The default configuration has `basicConstraints = critical,CA:true`.
+  const critical = [...extensions.critical, ...(isCa && extensions.isCa === undefined ? ['basicConstraints'] : [])]
   const pem = toPem(makeRequest(modulus, subjectOf(io, subject), names), requestLabel)
   const request = readCertificateRequest(pem)
   if (!options.has('x509') || !request) {
@@ -132,7 +136,7 @@ async function newRequest(io: Context, options: Options): Promise<void> {
   }
   if (!(Number(options.get('days') ?? 30) > 0))
     throw new Failure(`req: Non-positive number "${options.get('days')}" for -days`)
-  show(io, options, makeCertificate(request, { ...validityOf(io, options), usages, isCa }), 'CERTIFICATE')
+  show(io, options, makeCertificate(request, { ...validityOf(io, options), usages, isCa, critical }), 'CERTIFICATE')
 }
 
 function failWith(message: string): never {
@@ -217,14 +221,14 @@ async function sign(io: Context, options: Options): Promise<string> {
         options.get('extensions') ?? 'default',
       )
     : []
-  const { names, usages, isCa = false } = parseExtensions(lines)
+  const { names, usages, critical, isCa = false } = parseExtensions(lines)
   io.err(`Certificate request self-signature ok\nsubject=${parse(pem, requestLabel)?.subject}\n`)
   // By default, OpenSSL does not copy a request's extensions.
   const copied = options.get('copy_extensions')?.startsWith('copy') ? request.alternativeNames : []
   const alternativeNames = names.length > 0 ? names.map(encodeAlternativeName) : copied
   return makeCertificate(
     { ...request, alternativeNames },
-    { ...validityOf(io, options), usages, isCa, signer: ca === undefined ? undefined : readCertificate(ca) },
+    { ...validityOf(io, options), usages, isCa, critical, signer: ca === undefined ? undefined : readCertificate(ca) },
   )
 }
 

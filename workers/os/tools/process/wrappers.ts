@@ -1,4 +1,4 @@
-// Programs that run another one: env, nohup, timeout and watch.
+// Programs that run another one: env, nohup, time, timeout and watch.
 import { parseSignal } from '../../../simulation/signals.ts'
 import { type Commands, execute } from '../../admin/command.ts'
 import { ErrnoError } from '../../fs/errno.ts'
@@ -75,6 +75,27 @@ const nohup = tool({ usage: 'COMMAND [ARG]...', stopAtOperand: true, failureCode
   return start(io, io.operands, { sharesInput: !isTerminal, ...output }).wait()
 })
 
+/** BusyBox's applet. Programs take no CPU time here, so only the elapsed time varies. */
+const time = tool({ usage: '[-p] PROG ARGS', flags: 'p', stopAtOperand: true }, async (io) => {
+  const { clock } = io.host
+  io.expectOperands(1)
+  const startMs = clock.nowMs()
+  const code = await start(io, io.operands, { sharesInput: true }).wait()
+  const seconds = Math.floor((clock.nowMs() - startMs) / 10 + 1e-6) / 100
+  const minutes = Math.floor(seconds / 60)
+  const elapsed =
+    minutes < 60
+      ? `${minutes}m ${(seconds % 60).toFixed(2)}s`
+      : `${Math.floor(minutes / 60)}h ${minutes % 60}m ${String(Math.floor(seconds % 60)).padStart(2, '0')}s`
+  if (code !== 0) io.err(`Command exited with non-zero status ${code}\n`)
+  io.err(
+    io.options.has('p')
+      ? `real ${seconds.toFixed(2)}\nuser 0.00\nsys 0.00\n`
+      : `real\t${elapsed}\nuser\t0m 0.00s\nsys\t0m 0.00s\n`,
+  )
+  return code
+})
+
 const timeout = tool(
   {
     usage: 'DURATION COMMAND [ARG]...',
@@ -149,4 +170,4 @@ function highlight(screen: string, previous = screen): string {
   return screen.split('\n').map(mark).join('\n').replaceAll('\x1b[0m\x1b[7m', '')
 }
 
-export const commands: Commands = { env, nohup, printenv, timeout, watch }
+export const commands: Commands = { env, nohup, printenv, time, timeout, watch }
