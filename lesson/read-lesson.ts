@@ -4,6 +4,7 @@ import type { Lesson, LessonCluster, LessonPage } from '../workers/contract/less
 import { readAssets } from './assets.ts'
 import { commandsIn } from './code-blocks.ts'
 import { applyCommand } from './editor-file.ts'
+import { descriptionScripts } from './image-descriptions.ts'
 import { JsonField } from './json-field.ts'
 import { decodeText, LessonError, type LessonFiles, lessonLimits, parseJson } from './lesson-files.ts'
 import { LessonReader } from './lesson-reader.ts'
@@ -78,7 +79,7 @@ export function readLesson(id: string, files: LessonFiles, seed: number): Lesson
     replacedBackend:
       cluster.isKillercoda && !/^kubernetes(-kubeadm|-cluster|$|:)/.test(backend ?? '') ? backend : undefined,
     variables: variables.values,
-    assets: readAssets(details.get('assets'), files, cluster),
+    assets: [...descriptionScripts(files), ...readAssets(details.get('assets'), files, cluster)],
     pages,
   }
 }

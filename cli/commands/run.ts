@@ -39,7 +39,7 @@ ${allowDownloadUsage}`,
     const format = flags.choice('o', ['wide', 'json', 'trace'])
     const downloader = allowDownloads(flags.list('allow-download'))
     const options = { ...clusterOptions(flags), download: downloadWith(downloader) }
-    const manifests = (await Promise.all(flags.operands.map(readManifests))).flat()
+    const manifests = (await Promise.all(flags.operands.map(readManifests))).flat().sort(descriptionsFirst)
 
     const onTrace = ({ atMs, source, text }: TraceEntry): void =>
       io.stdout(`${(atMs / 1000).toFixed(3).padStart(9)} ${source}: ${text}\n`)
@@ -88,6 +88,16 @@ async function readManifests(path: string): Promise<Manifest[]> {
     const { code, message } = error as NodeJS.ErrnoException
     throw new UsageError(`cannot read ${path}: ${code === 'ENOENT' ? 'no such file or directory' : message}`)
   }
+}
+
+/** A file of image descriptions takes effect before the pods of the others start. */
+function descriptionsFirst(a: Manifest, b: Manifest): number {
+  const hasOnlyDescriptions = ({ content }: Manifest): boolean =>
+    new TextDecoder()
+      .decode(content)
+      .match(/^kind:.*/gm)
+      ?.every((line) => line.includes('ImageDescription')) === true
+  return Number(hasOnlyDescriptions(b)) - Number(hasOnlyDescriptions(a))
 }
 
 function manifestsIn(directory: string): string[] {

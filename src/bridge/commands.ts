@@ -103,9 +103,12 @@ export const setSpeed = (speed: Speed): Promise<void> => api().setSpeed(speed)
 
 export const apply = (text: string, file: string, dryRun: boolean): Promise<readonly DocumentResult[]> =>
   act({ type: 'apply', text, file, dryRun }, (cluster) => cluster.apply(text, file, dryRun))
+export const draftImageDescription = (images: readonly string[]): Promise<string> => api().draftImageDescription(images)
 export const planImport = (text: string): ReturnType<ClusterApi['planImport']> => api().planImport(text)
 export const putFile = (name: string, base64: string): Promise<void> =>
-  act({ type: 'file', name, base64 }, (cluster) => cluster.putFile(name, base64)).catch(reportRejection)
+  act({ type: 'file', name, base64 }, (cluster) => cluster.putFile(name, base64)).then((warning) => {
+    if (warning) usePageProblems.setState({ warning })
+  }, reportRejection)
 export const exec = (line: string, terminal?: TerminalId): Promise<number> =>
   act({ type: 'exec', line, ...inTab(terminal) }, (cluster) => cluster.exec(line, terminal))
 export const interrupt = (terminal?: TerminalId): Promise<void> => api().interrupt(terminal)

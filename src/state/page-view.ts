@@ -38,6 +38,11 @@ export function offerPart<K extends keyof Parts>(name: K, part: NonNullable<Part
   if (name === 'file' && view.file) parts.file?.show(view.file)
 }
 
+/** Opens a text in a tab of the editor, or selects the tab that has it. */
+export function showFile(name: string, text: string): void {
+  parts.file?.show({ name, text })
+}
+
 export function currentPageView(): PageView {
   const { right, bottom, grouping } = useWorkspace.getState()
   const marker = targetKey(useSelection.getState().target)

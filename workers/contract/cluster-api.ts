@@ -43,8 +43,10 @@ export type ClusterApi = {
   apply(text: string, file: string, dryRun: boolean): Promise<readonly DocumentResult[]>
   /** Prepares a `kubectl get -o yaml` dump for a new cluster. The running cluster is not affected. */
   planImport(text: string): Promise<ImportPlan>
-  /** Puts a file of any bytes into the home folder of the laptop. */
-  putFile(name: string, base64: string): Promise<void>
+  /** The YAML of an ImageDescription to edit: the images' current settings, or else what their pods declare. */
+  draftImageDescription(images: readonly string[]): Promise<string>
+  /** Puts a file of any bytes into the home folder of the laptop. Returns the error of an invalid image description in it. */
+  putFile(name: string, base64: string): Promise<string | undefined>
   /** Runs a line in a terminal's shell; output comes through frames' `terminal`. Resolves with the exit code. */
   exec(line: string, terminal?: TerminalId): Promise<number>
   /** Ctrl-C: interrupts what `exec` runs. */

@@ -24,6 +24,8 @@ export type Inspection =
       /** From the object itself up to its topmost owner. */
       readonly owners: readonly { readonly uid: string; readonly kind: string; readonly name: string }[]
       readonly history: readonly TraceLine[]
+      /** The images of a pod that run as stand-ins. */
+      readonly standInImages?: readonly string[]
       readonly workings?: Workings
     }
   | { readonly type: 'component'; readonly view: ComponentView; readonly recent: readonly TraceLine[] }

@@ -111,7 +111,7 @@ export type Lesson = {
   /** The backend that index.json asks for, if another one stands in for it. */
   readonly replacedBackend: string | undefined
   readonly variables: Readonly<Record<string, string>>
-  /** Scripts that install the assets, each on its machine. */
+  /** Scripts that install the image descriptions and the assets, each on its machine. */
   readonly assets: readonly (LessonScript & { readonly machine: string })[]
   readonly pages: readonly LessonPage[]
 }

@@ -39,6 +39,25 @@ const encoders: Readonly<Record<string, (value: unknown) => string>> = {
 
 export const imageSettings: readonly string[] = Object.keys(encoders)
 
+function labelKey(setting: string): string {
+  return behaviorPrefix + setting.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`)
+}
+
+/** The settings from which valid labels were made. */
+export function settingsOf(labels: DescribedImage['labels']): JsonObject {
+  const behavior = readBehavior(labels)
+  if (typeof behavior === 'string') return {}
+  const { ports, requiredEnv, exitCode } = behavior
+  const parsed: JsonObject = { ports, requiredEnv, exitCode }
+  return Object.fromEntries(
+    imageSettings.flatMap((setting) => {
+      const text = labels[labelKey(setting)]
+      if (text === undefined) return []
+      return [[setting, parsed[setting] ?? (encoders[setting] === json ? JSON.parse(text) : text)]]
+    }),
+  )
+}
+
 /** The label of one of {@link imageSettings}, or what its value must be. */
 export function settingLabel(
   image: string,
@@ -47,7 +66,7 @@ export function settingLabel(
 ): { readonly key: string; readonly text: string } | { readonly expected: string } {
   if (setting === 'tags' && parseImageReference(image) && /:[^/]+$/.test(image))
     return { expected: 'left out if the name has a tag' }
-  const key = behaviorPrefix + setting.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`)
+  const key = labelKey(setting)
   const text = encoders[setting]?.(value) ?? ''
   const problem = readBehavior({ [key]: text })
   return typeof problem === 'string' ? { expected: /must be (.*?), not /.exec(problem)?.[1] ?? problem } : { key, text }

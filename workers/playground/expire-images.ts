@@ -5,6 +5,7 @@ import type { Cluster } from '../cluster/cluster.ts'
 import { canonicalRepository } from '../lib/image-aliases.ts'
 import type { StoredImage } from '../protocols/containerd.ts'
 import { describedPath, outdatedImagePath } from '../protocols/registry.ts'
+import { storedImages } from './stored-images.ts'
 
 /** Returns a function that stops watching. */
 export function expireDescribedImages({ simulation }: Cluster): (() => void) | undefined {
@@ -17,12 +18,7 @@ export function expireDescribedImages({ simulation }: Cluster): (() => void) | u
     const isDescribed = ({ repository, repoTags }: StoredImage): boolean =>
       canonicalRepository(repository) === canonicalRepository(described.repository) &&
       (suffix === '' || repoTags.some((tag) => tag.endsWith(suffix)))
-    for (const { disk } of simulation.machines)
-      for (const path of ['images/', 'namespaces/moby/images/'].flatMap((one) =>
-        disk.list(`/var/lib/containerd/${one}`),
-      )) {
-        const image = disk.read(path) as StoredImage | undefined
-        if (image?.repoTags && isDescribed(image)) disk.install(outdatedImagePath(image.id), '')
-      }
+    for (const machine of simulation.machines)
+      for (const { id } of storedImages(machine).filter(isDescribed)) machine.disk.install(outdatedImagePath(id), '')
   })
 }

@@ -168,8 +168,15 @@ export class Playground implements ClusterApi {
     return (await import('./plan-import.ts')).planImport(text)
   }
 
-  async putFile(name: string, base64: string): Promise<void> {
+  async putFile(name: string, base64: string): Promise<string | undefined> {
     await this.#act({ type: 'file', name, base64 })
+    return name.endsWith('/') ? (await import('./check-directory.ts')).checkDirectory(name, base64) : undefined
+  }
+
+  async draftImageDescription(images: readonly string[]): Promise<string> {
+    const { cluster, projector } = this.#running()
+    const objects = [...projector.objects.values()].map(({ object }) => object)
+    return (await import('./draft-description.ts')).draftDescription(images, objects, cluster.simulation)
   }
 
   exec(line: string, terminal?: TerminalId): Promise<number> {

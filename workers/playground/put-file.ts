@@ -23,7 +23,10 @@ export function putFile(
     if (!name.endsWith('/')) return laptop.disk.install(path, text)
     laptop.start('unzip', async (host) => {
       const { unpackDirectory } = await host.load(() => import('./unpack-directory.ts'))
-      for (const [file, content] of unpackDirectory(path, base64)) laptop.disk.install(file, content)
+      const files = unpackDirectory(path, base64)
+      for (const [file, content] of files) laptop.disk.install(file, content)
+      const { sendDescriptionsIn } = await host.load(() => import('../os/net/image-descriptions.ts'))
+      await sendDescriptionsIn(host, files)
     })
   })
   return { result: Promise.resolve() }

@@ -9,6 +9,7 @@ import { timeText } from '../../state/time-text.ts'
 import { Badge, type Tone } from '../../ui/badge.tsx'
 import { FromOutside } from './from-outside.tsx'
 import { Code, Facts, Head, type Page, Pages, Records, Section } from './sections.tsx'
+import { StandInSection } from './stand-in-section.tsx'
 import { useWorkingsPage } from './workings/use-workings-page.tsx'
 
 type OfObject = Extract<Inspection, { type: 'object' }>
@@ -73,6 +74,7 @@ function Summary({ object, inspection }: { readonly object: ObjectView | undefin
       {object?.pod && object.pod.reason !== '' && <p className="inspector-reason">{object.pod.reason}</p>}
       {object && <Explanation target={{ type: 'object', uid: object.uid }} />}
       {object && <ObjectFacts object={object} />}
+      <StandInSection images={inspection.standInImages ?? []} />
       {inspection.owners.length > 1 && (
         <Section title={text.owners}>
           <ul className="chips">

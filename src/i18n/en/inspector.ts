@@ -3,6 +3,11 @@ export const inspector = {
   nothingHint: 'Select a node, component, pod, Service or message on the diagram to learn about it.',
   gone: 'This item does not exist at the time shown.',
   loading: 'Loading…',
+  standIn: 'Stand-in',
+  standInHint: (images: string) =>
+    `A stand-in runs in place of ${images}. With a description, a wrong port, probe path or tag fails as it would on a real cluster.`,
+  describeImages: (count: number): string => (count === 1 ? 'Describe this image' : 'Describe these images'),
+  descriptionComment: 'Correct this to match the real images.\nThen press Apply and restart their pods.',
   overview: 'Cluster',
   nodes: 'Nodes',
   pods: 'Pods',

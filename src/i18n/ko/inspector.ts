@@ -5,6 +5,11 @@ export const inspector: Messages['inspector'] = {
   nothingHint: '다이어그램에서 노드, 컴포넌트, 파드, 서비스, 메시지를 선택하면 설명이 표시됩니다.',
   gone: '표시된 시점에는 이 항목이 없습니다.',
   loading: '불러오는 중…',
+  standIn: '대체 컨테이너',
+  standInHint: (images) =>
+    `${images} 대신 대체 컨테이너가 실행됩니다. 이미지 동작을 정의하면 잘못된 포트, 프로브 경로, 태그가 실제 클러스터에서처럼 실패합니다.`,
+  describeImages: () => '이미지 동작 정의',
+  descriptionComment: '실제 이미지에 맞게 수정하세요.\n적용을 누른 뒤 파드를 재시작하세요.',
   overview: '클러스터',
   nodes: '노드',
   pods: '파드',

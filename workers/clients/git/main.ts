@@ -6,6 +6,7 @@ import { choose, command, Failure, type Invocation } from '../../os/admin/comman
 import type { FileSystem } from '../../os/fs/file-system.ts'
 import { dirname } from '../../os/fs/path.ts'
 import { DownloadError, download } from '../../os/net/download.ts'
+import { sendDescriptionsIn } from '../../os/net/image-descriptions.ts'
 import type { GitSnapshot } from '../../protocols/internet.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 
@@ -70,6 +71,11 @@ async function clone({ host, fs, options, operands: [url, directory, extra], war
   const { defaultBranch, files, skipped = [] } = snapshot
   writeCheckout(fs, { root, url, ref: options.get('b') ?? defaultBranch }, files)
   writeIndex(fs, root, snapshot, options.get('b') ?? '')
+  // Unlike git: the image descriptions of a course take effect.
+  await sendDescriptionsIn(
+    host,
+    Object.entries(files).map(([name, text]) => [`${root}/${name}`, text]),
+  )
   if (skipped.length === 0) return
   warn(`warning: this simulation left out pictures and other large files (${skipped.length}): ${someOf(skipped)}`, 0)
 }

@@ -38,7 +38,7 @@ export function applyManifest({ text, file, dryRun, done }: ApplyRequest): Progr
     const applier = new Applier(host, file, dryRun)
     // Descriptions come first, so that no pod of the same file starts without them.
     for (const document of documents.filter(({ value }) => isImageDescription(value))) {
-      const { sendDescription } = await host.load(() => import('./resource/image-descriptions.ts'))
+      const { sendDescription } = await host.load(() => import('../../os/net/image-descriptions.ts'))
       results.push(await sendDescription(host, document, { source: file, method: 'PUT', dryRun }))
     }
     for (const document of documents.filter(({ value }) => !isImageDescription(value)))

@@ -1,8 +1,9 @@
-// What each kubectl command does with an ImageDescription in the files of `-f`.
+// What each command does with an ImageDescription in the files of `-f`. The real kubectl knows no such kind.
+
+import { sendDescription } from '../../../os/net/image-descriptions.ts'
 import type { Context } from '../command.ts'
 import { CommandError } from '../errors.ts'
 import { dryRunOf } from '../printers/printer.ts'
-import { sendDescription } from './image-descriptions.ts'
 import type { LoadedDocument } from './manifest-files.ts'
 
 const methods: Readonly<Record<string, 'PUT' | 'DELETE'>> = {

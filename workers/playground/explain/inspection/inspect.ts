@@ -13,6 +13,7 @@ import type { KnownObject } from '../../known-object.ts'
 import type { Projector } from '../../projection/projector.ts'
 import { lastLease } from '../last-lease.ts'
 import { inspectMessage } from './message-inspection.ts'
+import { standInImages } from './stand-in-images.ts'
 
 const maxLines = 60
 /** So far back is looked for them. */
@@ -28,7 +29,7 @@ export async function inspect(
 ): Promise<Inspection | undefined> {
   switch (target.type) {
     case 'object':
-      return inspectObject(target.uid, projector, atMs)
+      return inspectObject(target.uid, simulation, projector, atMs)
     case 'component': {
       // kubectl has a card before its first run.
       const unstarted = {
@@ -71,7 +72,12 @@ async function inspectMachine(
   }
 }
 
-async function inspectObject(uid: string, projector: Projector, atMs: number): Promise<Inspection | undefined> {
+async function inspectObject(
+  uid: string,
+  simulation: Simulation,
+  projector: Projector,
+  atMs: number,
+): Promise<Inspection | undefined> {
   const known = projector.objects.get(uid)
   if (!known) return undefined
   const { object } = known
@@ -83,6 +89,7 @@ async function inspectObject(uid: string, projector: Projector, atMs: number): P
     events: eventsOf(uid, projector.objects),
     owners: ownersOf(object, projector.objects),
     history: recent(projector, atMs, ({ about }) => about === uid),
+    ...(object.kind === 'Pod' && { standInImages: standInImages(object as Pod, simulation) }),
     ...(workings ? { workings } : {}),
   }
 }

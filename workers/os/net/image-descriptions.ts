@@ -1,0 +1,102 @@
+// Sends ImageDescription documents to the simulated registry. They never reach an API server, so one file can hold an
+// application and its descriptions, wherever a manifest is accepted.
+import { isObject, type JsonObject } from '../../apimachinery/json-value.ts'
+import { readYamlDocuments, type YamlDocument } from '../../apimachinery/yaml-reader.ts'
+import type { DocumentResult } from '../../contract/documents.ts'
+import { type FieldProblem, readImageDescription } from '../../lib/image-description.ts'
+import { isImageDescription } from '../../lib/is-image-description.ts'
+import type { Http } from '../../protocols/http.ts'
+import { registryAddress } from '../../protocols/internet.ts'
+import { descriptionsPath } from '../../protocols/registry.ts'
+import type { Host } from '../../simulation/host.ts'
+import { NetworkError } from '../../simulation/network-error.ts'
+
+type Document = Omit<YamlDocument, 'value'> & { readonly value: JsonObject }
+type Files = readonly (readonly [path: string, text: string])[]
+
+type DescriptionRequest = {
+  readonly source: string
+  readonly method: 'PUT' | 'DELETE'
+  readonly dryRun: boolean
+}
+
+const timeoutMs = 10_000
+
+/** Validates the document, and stores or removes all of its images. */
+export async function sendDescription(
+  host: Host,
+  document: Document,
+  { source, method, dryRun }: DescriptionRequest,
+): Promise<DocumentResult> {
+  const { name, images, problems: found } = readImageDescription(document.value)
+  const base = {
+    document: document.index,
+    line: document.line,
+    kind: 'ImageDescription',
+    name,
+    namespace: '',
+    record: 0,
+  }
+  const problems = locate(document, found)
+  if (problems.length > 0) {
+    const lines = problems.map(({ line, message }) => `error: ${source}: line ${line}: ${message}`)
+    return { ...base, outcome: 'invalid', message: lines.join('\n'), problems }
+  }
+  const request = {
+    method,
+    path: descriptionsPath + (dryRun ? '?dryRun' : ''),
+    headers: {},
+    body: JSON.stringify(images),
+  }
+  try {
+    const { body } = await host.network.call<Http>('http', `${registryAddress}:443`, request, { timeoutMs })
+    const outcome = body === 'created' || body === 'configured' ? body : 'unchanged'
+    const effect =
+      body === 'unchanged' ? '' : dryRun ? ' (dry run)' : ' (in the simulated registry; affects new containers)'
+    return { ...base, outcome, message: `imagedescription/${name} ${body}${effect}`, problems }
+  } catch (error) {
+    if (!(error instanceof NetworkError)) throw error
+    const message = `error: ${source}: cannot send imagedescription/${name} to the simulated registry: ${error.message}`
+    return { ...base, outcome: 'failed', message, problems }
+  }
+}
+
+function locate(document: Document, problems: readonly FieldProblem[]): DocumentResult['problems'] {
+  return [
+    ...problems.map((problem) => ({ ...problem, line: document.lineOf(problem.field) })),
+    ...document.duplicates.map(({ field, line }) => ({ field, line, message: `${field} is set twice` })),
+  ].sort((a, b) => a.line - b.line)
+}
+
+/** The descriptions among the files of a course, and the syntax errors of the files that have one. */
+function findDescriptions(files: Files): { documents: [string, Document][]; errors: string[] } {
+  const documents: [string, Document][] = []
+  const errors: string[] = []
+  for (const [path, text] of files) {
+    if (!/\.ya?ml$/.test(path) || !/^kind: *["']?ImageDescription\b/m.test(text)) continue
+    const file = readYamlDocuments(text)
+    errors.push(...file.errors.map(({ message }) => `${path}: ${message}`))
+    for (const { value, ...rest } of file.documents)
+      if (isObject(value) && isImageDescription(value)) documents.push([path, { ...rest, value }])
+  }
+  return { documents, errors }
+}
+
+/** Makes the descriptions in a copied or cloned directory take effect, and reports each on standard error. */
+export async function sendDescriptionsIn(host: Host, files: Files): Promise<void> {
+  const { documents, errors } = findDescriptions(files)
+  for (const error of errors) host.stdio.stderr(`error: ${error}\n`)
+  for (const [source, document] of documents)
+    host.stdio.stderr(`${(await sendDescription(host, document, { source, method: 'PUT', dryRun: false })).message}\n`)
+}
+
+/** Why {@link sendDescriptionsIn} would skip some of them. */
+export function descriptionErrors(files: Files): string[] {
+  const { documents, errors } = findDescriptions(files)
+  const invalid = documents.flatMap(([path, document]) =>
+    locate(document, readImageDescription(document.value).problems).map(
+      ({ line, message }) => `${path}: line ${line}: ${message}`,
+    ),
+  )
+  return [...errors, ...invalid]
+}
