@@ -1,8 +1,10 @@
 // The size of a card, which the layout needs before anything is rendered. It ignores pods and states, so that it stays the
 // same while they change. The numbers match app.css.
 import type { AppService } from '../../../../workers/contract/view-models/app.ts'
+import type { Translated } from '../../../i18n/text.ts'
 import type { Size } from '../kit/use-size.ts'
 import type { DrawnCard, DrawnRow } from './drawn-cards.ts'
+import type { appText } from './text.ts'
 
 export type MeasureText = (text: string, font: 'name' | 'small') => number
 
@@ -12,9 +14,11 @@ export const podPitch = 23
 /** Fits `12/12`. */
 export const countWidth = 40
 const maxDetails = 3
+const maxPortsLength = 12
 
 export function portsText({ ports }: Pick<AppService, 'ports'>): string {
-  return ports.length > 2 ? `${ports[0]} +${ports.length - 1}` : ports.join(', ')
+  const all = ports.join(', ')
+  return ports.length > 1 && all.length > maxPortsLength ? `${ports[0]} +${ports.length - 1}` : all
 }
 
 /** A Service that is named like its workload does not repeat the name. */
@@ -37,6 +41,13 @@ export function rowKind({ kind }: DrawnRow): string {
   return kind === 'PersistentVolumeClaim' ? 'PVC' : kind === 'CustomResourceDefinition' ? 'CRD' : kind
 }
 
+/** Such as `ConfigMap ×3 · Secret`. */
+export function foldedText({ folded }: DrawnCard): string {
+  const kinds = folded.map(({ kind }) => kind)
+  const counted = (kind: string): string => `${kind} ×${kinds.filter((one) => one === kind).length}`.replace(/ ×1$/, '')
+  return [...new Set(kinds)].map(counted).join(' · ')
+}
+
 /** Several policies share one badge. */
 export function badgesOf({ badges }: DrawnCard): DrawnCard['badges'] {
   return badges.flatMap((badge) => {
@@ -51,10 +62,12 @@ export function hasPodLine({ type, podCount }: DrawnCard): boolean {
   return type === 'workload' || podCount > 0
 }
 
-/** `callersText` is the badge of a shared Service, or ''. */
-export function cardSize(card: DrawnCard, callersText: string, measure: MeasureText): Size {
-  const small = (text: string): number => measure(text, 'small')
-  const badges = [...badgesOf(card).map(({ label }) => label), callersText].filter(Boolean)
+export function cardSize(card: DrawnCard, text: Translated<typeof appText.en>, measure: MeasureText): Size {
+  const small = (words: string): number => measure(words, 'small')
+  const badges = [
+    ...badgesOf(card).map(({ label }) => label),
+    card.callers > 0 ? text.callers(card.callers) : '',
+  ].filter(Boolean)
   const lines: readonly (readonly [height: number, width: number])[] = [
     ...card.services.map(
       (one) => [lineHeight.service, small(`Service ${serviceName(one, card)}`) + 10 + small(portsText(one))] as const,
@@ -68,7 +81,7 @@ export function cardSize(card: DrawnCard, callersText: string, measure: MeasureT
       const signs = row.problems.length * 20 + (row.kind === 'PersistentVolumeClaim' ? 20 : 0)
       return [lineHeight.row, small(`${rowKind(row)} ${row.name} ${row.detail}`) + signs] as const
     }),
-    [card.moreRows > 0 ? lineHeight.row : 0, 0],
+    card.folded.length > 0 ? [lineHeight.row, small(foldedText(card))] : [0, 0],
   ]
   return {
     width: Math.ceil(Math.max(...lines.map(([, width]) => width))) + padding + 3,

@@ -1,13 +1,14 @@
 // Joins the model with the problems: which card and which row carries each number. Nothing is diagnosed here.
 import type { ObjectKey, Problem } from '../../../../workers/contract/problems.ts'
 import type { AppArrow, AppCard, AppModel, AppRow } from '../../../../workers/contract/view-models/app.ts'
+import type { ObjectName } from '../../../../workers/contract/view-models/object-name.ts'
 
 export type DrawnRow = AppRow & { readonly problems: readonly number[] }
 
 export type DrawnCard = Omit<AppCard, 'rows' | 'members'> & {
   readonly rows: readonly DrawnRow[]
-  /** How many rows were left out. */
-  readonly moreRows: number
+  /** The rows and Services that one line stands for. */
+  readonly folded: readonly ObjectName[]
   /** The numbers of the problems that no row carries. */
   readonly problems: readonly number[]
   /** Those of problems whose cause is on another card. */
@@ -18,7 +19,6 @@ export type DrawnCard = Omit<AppCard, 'rows' | 'members'> & {
   readonly callers: number
 }
 
-const maxRows = 4
 /** A Service that more cards name, such as a telemetry collector, would hide the structure behind its arrows. */
 const maxCallers = 6
 
@@ -48,12 +48,11 @@ export function drawnCards(model: AppModel, problems: readonly Problem[]): reado
         rows.push({ ...missing, uid: '', detail: '', isPending: false, problems: [index + 1] })
       else if (isAffected || isCause) effects.push(index + 1)
     }
-    const shown = rows.filter((row, index) => rows.length <= maxRows || index < maxRows - 1 || row.problems.length > 0)
     const callers = model.arrows.filter(({ to, type }) => to === card.id && type === 'reference').length
     return {
       ...card,
-      rows: shown,
-      moreRows: rows.length - shown.length,
+      rows,
+      folded: [],
       problems: own,
       effects,
       namespace: namespaces.size > 1 ? card.object.namespace : '',
@@ -62,10 +61,21 @@ export function drawnCards(model: AppModel, problems: readonly Problem[]): reado
   })
 }
 
-/** The arrows that are always drawn, and that shape the layout. */
+/** For a crowded map: one line stands for the ConfigMaps and Secrets without a problem, and for further Services. */
+export function foldCard(card: DrawnCard): DrawnCard {
+  const rows = card.rows.filter(({ kind, problems }) => problems.length === 0 && /^(ConfigMap|Secret)$/.test(kind))
+  const services = card.services.filter(({ name }) => name === card.object.name || card.services.length === 1)
+  const folded = [...card.services.filter((one) => !services.includes(one)), ...rows]
+  return { ...card, services, rows: card.rows.filter((row) => !rows.includes(row)), folded }
+}
+
+/** The arrows that are always drawn, and that shape the layout. A shared Service keeps those to cards that have no other. */
 export function standingArrows(arrows: readonly AppArrow[], cards: readonly DrawnCard[]): readonly AppArrow[] {
   const shared = new Set(cards.filter(({ callers }) => callers > 0).map(({ id }) => id))
-  return arrows.filter(({ to, type }) => type !== 'reference' || !shared.has(to))
+  const isOnlyWayTo = (id: string): boolean => arrows.every(({ from, to }) => to !== id || shared.has(from))
+  return arrows.filter(
+    ({ from, to, type }) => type !== 'reference' || (!shared.has(to) && (!shared.has(from) || isOnlyWayTo(to))),
+  )
 }
 
 function idOf({ kind, namespace, name }: ObjectKey): string {

@@ -12,19 +12,23 @@ export type Placement = Size & {
   readonly paths: ReadonlyMap<string, readonly Curve[]>
 }
 
-/** A card, or the place at which an arrow passes through a column. `y` is its middle. */
-type Slot = { readonly node?: GraphNode; readonly order: number; readonly neighbors: Slot[]; y: number }
+/** A card, or the lane in which the arrows from one card pass through a column. `y` is its middle. */
+type Slot = { readonly node?: GraphNode; readonly rank: number; readonly neighbors: Slot[]; order: number; y: number }
 
-const columnGap = { min: 38, max: 84 }
+const columnGap = { min: 38, max: 76 }
 const rowGap = { min: 9, max: 26 }
 const laneGap = 6
 const sweeps = 24
+/** Dagre's order depends on that of its input. A graph is ordered this often, divided by its number of slots. */
+const orderingBudget = 160
+/** A crossing is as bad as an arrow that climbs this many px. */
+const crossingCost = 70
 
 export function edgeKey({ from, to }: GraphEdge): string {
   return `${from} ${to}`
 }
 
-/** Spreads out to fill `room`, and exceeds it only as far as it must. */
+/** Spreads out to fill `room`, and exceeds it only as far as it must. Cards without arrows go where there is space. */
 export function layOutLayers(nodes: readonly GraphNode[], edges: readonly GraphEdge[], room: Size): Placement {
   const ranks = assignColumns(nodes, edges, room)
   const rankOf = (id: string): number => ranks.get(id) ?? 0
@@ -32,28 +36,22 @@ export function layOutLayers(nodes: readonly GraphNode[], edges: readonly GraphE
   const forward = (edge: GraphEdge): GraphEdge =>
     rankOf(edge.from) < rankOf(edge.to) ? edge : { from: edge.to, to: edge.from }
   const links = [...new Map(edges.map(forward).map((edge) => [edgeKey(edge), edge])).values()]
-  const graph = runDagre(nodes, links, ({ from, to }) => rankOf(to) - rankOf(from))
 
-  const columns: Slot[][] = Array.from({ length: Math.max(...ranks.values()) + 1 }, () => [])
-  const addSlot = (rank: number, order: number, node?: GraphNode): Slot => {
-    const slot = { ...(node && { node }), order, neighbors: [], y: 0 }
-    columns[rank]?.push(slot)
-    return slot
-  }
-  const slots = new Map(nodes.map((node) => [node.id, addSlot(rankOf(node.id), graph.node(node.id).y ?? 0, node)]))
+  const newSlot = (rank: number): Slot => ({ rank, neighbors: [], order: 0, y: 0 })
+  const slots = new Map<string, Slot>(nodes.map((node) => [node.id, { ...newSlot(rankOf(node.id)), node }]))
   const chains = links.map((link) => {
-    // Dagre has a point at each end, in each gap between columns, and in each column that the edge passes.
-    const points: readonly Point[] = graph.edge(link.from, link.to).points ?? []
-    const lanes = Array.from({ length: rankOf(link.to) - rankOf(link.from) - 1 }, (_, index) =>
-      addSlot(rankOf(link.from) + index + 1, points[2 * index + 2]?.y ?? 0),
-    )
+    const lanes = Array.from({ length: rankOf(link.to) - rankOf(link.from) - 1 }, (_, index) => {
+      const key = `${link.from} ${index}`
+      slots.set(key, slots.get(key) ?? newSlot(rankOf(link.from) + index + 1))
+      return slots.get(key)
+    })
     const chain = [slots.get(link.from), ...lanes, slots.get(link.to)] as Slot[]
     for (const [index, slot] of chain.entries())
-      slot.neighbors.push(...[chain[index - 1], chain[index + 1]].filter((one) => one !== undefined))
+      for (const neighbor of [chain[index - 1], chain[index + 1]])
+        if (neighbor && !slot.neighbors.includes(neighbor)) slot.neighbors.push(neighbor)
     return { link, chain }
   })
-  for (const column of columns) column.sort((a, b) => a.order - b.order)
-  const height = placeRows(columns, room.height)
+  const { columns, height } = arrangeRows([...slots.values()], room.height)
 
   const widths = columns.map((column) => Math.max(0, ...column.map(({ node }) => node?.width ?? 0)))
   const gap = clamp((room.width - sum(widths)) / Math.max(1, widths.length - 1), columnGap)
@@ -99,32 +97,71 @@ export function curvesThrough(points: readonly Point[]): readonly Curve[] {
   })
 }
 
-function runDagre(nodes: readonly GraphNode[], edges: readonly GraphEdge[], minlen: (edge: GraphEdge) => number) {
-  const graph = new Graph().setGraph({ rankdir: 'LR', acyclicer: 'greedy' })
-  for (const { id, width, height } of nodes) graph.setNode(id, { width, height })
-  for (const edge of edges) graph.setEdge(edge.from, edge.to, { minlen: minlen(edge) })
-  layout(graph)
-  return graph
-}
-
-/** Entries come first. A column that is too tall passes on to the next one the cards that lead nowhere. */
+/** Entries come first. A column that is too tall passes on to the next one some cards that lead nowhere. */
 function assignColumns(nodes: readonly GraphNode[], edges: readonly GraphEdge[], room: Size): Map<string, number> {
-  const graph = runDagre(nodes, edges, () => 1)
-  const xs = [...new Set(nodes.map(({ id }) => graph.node(id).x ?? 0))].sort((a, b) => a - b)
-  const isFirst = ({ id, isEntry }: GraphNode): boolean => isEntry && !edges.some(({ to }) => to === id)
-  const ranks = new Map(nodes.map((node) => [node.id, isFirst(node) ? 0 : xs.indexOf(graph.node(node.id).x ?? 0)]))
+  const arriving = (id: string): number => edges.filter(({ to }) => to === id).length
+  const leaving = (id: string): number => edges.filter(({ from }) => from === id).length
+  const connected = nodes.filter(({ id }) => arriving(id) + leaving(id) > 0)
+  const graph = new Graph().setGraph({ rankdir: 'LR', acyclicer: 'greedy' })
+  for (const { id } of connected) graph.setNode(id, { width: 1, height: 1 })
+  for (const { from, to } of edges) graph.setEdge(from, to, {})
+  layout(graph, { disableOptimalOrderHeuristic: true })
+  const xOf = (id: string): number => graph.node(id).x ?? 0
+  const xs = [...new Set(connected.map(({ id }) => xOf(id)))].sort((a, b) => a - b)
+  const ranks = new Map(
+    connected.map(({ id, isEntry }) => [id, isEntry && arriving(id) === 0 ? 0 : xs.indexOf(xOf(id))]),
+  )
+
+  const columnAt = (rank: number): GraphNode[] => nodes.filter(({ id }) => ranks.get(id) === rank)
+  const heightAt = (rank: number): number => sum(columnAt(rank).map(({ height }) => height + rowGap.min)) - rowGap.min
   const area = sum(nodes.map(({ width, height }) => (width + columnGap.min) * (height + rowGap.min)))
   const maxHeight = Math.max(room.height, Math.sqrt((1.7 * area * room.height) / room.width))
   for (let rank = 1; rank <= Math.max(...ranks.values()); rank++) {
-    const column = nodes.filter(({ id }) => ranks.get(id) === rank)
-    let height = sum(column.map((node) => node.height + rowGap.min))
-    for (const node of column.slice(1).reverse())
-      if (height > maxHeight && !edges.some(({ from }) => from === node.id)) {
-        ranks.set(node.id, rank + 1)
-        height -= node.height + rowGap.min
-      }
+    const movable = columnAt(rank)
+      .filter(({ id }) => leaving(id) === 0)
+      .sort((a, b) => arriving(b.id) - arriving(a.id))
+    for (const { id } of movable.reverse())
+      if (heightAt(rank) > maxHeight && columnAt(rank).length > 1) ranks.set(id, rank + 1)
   }
+  const used = [...new Set(ranks.values())]
+  for (const { id } of nodes.filter((node) => !ranks.has(node.id)))
+    ranks.set(
+      id,
+      used.reduce((best, rank) => (heightAt(rank) < heightAt(best) ? rank : best)),
+    )
   return ranks
+}
+
+/** Orders each column and places its slots, several times, and keeps the result with the calmest arrows. */
+function arrangeRows(slots: readonly Slot[], roomHeight: number): { columns: Slot[][]; height: number } {
+  const segments = slots.flatMap((from) =>
+    from.neighbors.filter(({ rank }) => rank > from.rank).map((to) => ({ from, to })),
+  )
+  const ranks = Array.from({ length: Math.max(...slots.map(({ rank }) => rank)) + 1 }, (_, rank) => rank)
+  const count = Math.min(slots.length, Math.max(1, Math.floor(orderingBudget / slots.length)), 8)
+  const attempts = Array.from({ length: count }, (_, attempt) => {
+    const start = Math.floor((attempt * segments.length) / count)
+    const rotated = [...segments.slice(start), ...segments.slice(0, start)]
+    const graph = new Graph().setGraph({ rankdir: 'LR' })
+    const idOf = (slot: Slot): string => `slot ${slots.indexOf(slot)}`
+    for (const { from, to } of attempt % 2 === 0 ? rotated : rotated.reverse())
+      graph
+        .setNode(idOf(from), { width: 1, height: 1 })
+        .setNode(idOf(to), { width: 1, height: 1 })
+        .setEdge(idOf(from), idOf(to), {})
+    layout(graph)
+    for (const slot of slots) slot.order = graph.node(idOf(slot))?.y ?? Number.MAX_SAFE_INTEGER
+    const columns = ranks.map((rank) => slots.filter((slot) => slot.rank === rank).sort((a, b) => a.order - b.order))
+    const height = placeRows(columns, roomHeight)
+    const crossings = segments.map(
+      (a) => segments.filter((b) => a.from.rank === b.from.rank && a.from.y < b.from.y && a.to.y > b.to.y).length,
+    )
+    const cost = crossingCost * sum(crossings) + sum(segments.map(({ from, to }) => Math.abs(from.y - to.y)))
+    return { columns, height, cost, ys: slots.map(({ y }) => y) }
+  })
+  const best = attempts.reduce((a, b) => (b.cost < a.cost ? b : a))
+  for (const [index, slot] of slots.entries()) slot.y = best.ys[index] ?? 0
+  return best
 }
 
 /** Moves each slot toward the mean of its neighbors, keeping the order and the gaps. Returns the height. */
@@ -154,10 +191,10 @@ function placeRows(columns: readonly (readonly Slot[])[], roomHeight: number): n
   for (let sweep = 0; sweep < sweeps; sweep++)
     for (const { column, offsets, slack } of sweep % 2 === 0 ? stacks : [...stacks].reverse()) {
       const wanted = column.map(
-        ({ neighbors, y }, index) =>
+        ({ neighbors }, index) =>
           mean(
             neighbors.map((one) => one.y),
-            y,
+            limit,
           ) - (offsets[index] ?? 0),
       )
       for (const [index, shift] of nondecreasing(wanted).entries())

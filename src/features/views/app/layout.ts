@@ -3,7 +3,7 @@ import type { Box, Curve, Point } from '../kit/route.ts'
 import type { Size } from '../kit/use-size.ts'
 import { edgeKey, type GraphEdge, type GraphNode, layOutLayers, type Placement } from './layered-layout.ts'
 
-const groupGap = { x: 28, y: 18 }
+const groupGap = { x: 38, y: 18 }
 /** Dagre takes seconds for a larger connected graph, whose arrows nobody could follow either. */
 const maxEdges = 200
 
@@ -17,13 +17,20 @@ export function layOutMap(nodes: readonly GraphNode[], edges: readonly GraphEdge
   const groups = connectedGroups(nodes, edges.length > maxEdges ? [] : edges)
   const connected = groups.filter((group) => group.length > 1)
   const singles = groups.filter((group) => group.length === 1).flat()
-  const width = Math.max(...singles.map((node) => node.width))
-  // With several groups, each takes only the room that it needs.
-  const share = { ...room, height: (room.height * (connected[0]?.length ?? 0)) / Math.max(1, nodes.length) }
+  if (connected.length === 1 && singles.length * 3 <= nodes.length) return layOutLayers(nodes, edges, room)
+  // Unless one group dominates, all cards are equally wide and form a grid.
+  const isGrid = connected.every((group) => group.length * 2 <= nodes.length)
+  const width = Math.max(...(isGrid ? nodes : singles).map((node) => node.width))
   const parts = [
     ...connected.map((group) => {
       const own = edges.filter(({ from }) => group.some(({ id }) => id === from))
-      return layOutLayers(group, own, group.length * 2 > nodes.length ? share : { width: 1, height: room.height })
+      const height = (room.height * group.length) / nodes.length
+      if (group.length * 2 > nodes.length) return layOutLayers(group, own, { ...room, height })
+      return layOutLayers(
+        group.map((node) => (isGrid ? { ...node, width } : node)),
+        own,
+        { width: 1, height: room.height },
+      )
     }),
     ...singles.map(({ id, height }) => {
       return { width, height, boxes: new Map([[id, { x: 0, y: 0, width, height }]]), paths: new Map() }

@@ -1,5 +1,5 @@
 // The map's surface. It follows the content until the user pans or zooms.
-import { Maximize, Minus, Plus } from 'lucide-react'
+import { Maximize, Minus, Plus, Rows3 } from 'lucide-react'
 import { type FocusEvent, type ReactNode, type SyntheticEvent, useEffect, useMemo, useState } from 'react'
 import { type Node, ReactFlow, useReactFlow, type Viewport, ViewportPortal } from 'reactflow'
 import type { AppArrow } from '../../../../workers/contract/view-models/app.ts'
@@ -15,6 +15,7 @@ import type { Placement } from './layered-layout.ts'
 import { zoomToFit } from './layout.ts'
 import { MapArrows } from './map-arrows.tsx'
 import { MapCard, type MapCardProps } from './map-card.tsx'
+import { useMapState } from './map-store.ts'
 import { appText } from './text.ts'
 import 'reactflow/dist/base.css'
 
@@ -29,6 +30,8 @@ type MapCanvasProps = {
   readonly maxFitZoom: number
   /** A list scrolls with the page instead of panning. */
   readonly isList: boolean
+  /** Undefined if there is nothing to fold. */
+  readonly isFolded: boolean | undefined
   readonly selected: string
   /** The IDs of the cards that match the search, if there is one. */
   readonly matches: readonly string[] | undefined
@@ -85,43 +88,44 @@ export function MapCanvas(props: MapCanvasProps): ReactNode {
   }
   return (
     <>
-      <ReactFlow
-        className={classNames('map-flow', isList && 'is-list')}
-        aria-label={text.map}
-        style={size}
-        nodes={nodes}
-        nodeTypes={nodeTypes}
-        defaultViewport={whole}
-        minZoom={Math.min(0.5, whole.zoom)}
-        maxZoom={Math.max(2, maxFitZoom)}
-        nodesDraggable={false}
-        nodesConnectable={false}
-        nodesFocusable={false}
-        elementsSelectable={false}
-        disableKeyboardA11y
-        panOnDrag={!isList}
-        zoomOnScroll={!isList && window.self === window.top}
-        zoomOnPinch={!isList}
-        preventScrolling={!isList && window.self === window.top}
-        zoomOnDoubleClick={false}
-        paneClickDistance={4}
-        // These keys belong to the page: Space, for example, pauses.
-        panActivationKeyCode={null}
-        deleteKeyCode={null}
-        selectionKeyCode={null}
-        multiSelectionKeyCode={null}
-        zoomActivationKeyCode={null}
-        onMove={(event) => event && setMoved(true)}
-        onNodeMouseEnter={(_, { id }) => setPointed(id)}
-        onNodeMouseLeave={() => setPointed('')}
-        onFocus={reveal}
-        onBlur={() => setPointed('')}
-      >
-        <ViewportPortal>
-          <MapArrows arrows={arrows} placement={placement} active={pointed || selected} />
-          <MovingMessages messages={messages} />
-        </ViewportPortal>
-      </ReactFlow>
+      <div style={size}>
+        <ReactFlow
+          className={classNames('map-flow', isList && 'is-list')}
+          aria-label={text.map}
+          nodes={nodes}
+          nodeTypes={nodeTypes}
+          defaultViewport={whole}
+          minZoom={Math.min(0.5, whole.zoom)}
+          maxZoom={Math.max(2, maxFitZoom)}
+          nodesDraggable={false}
+          nodesConnectable={false}
+          nodesFocusable={false}
+          elementsSelectable={false}
+          disableKeyboardA11y
+          panOnDrag={!isList}
+          zoomOnScroll={!isList && window.self === window.top}
+          zoomOnPinch={!isList}
+          preventScrolling={!isList && window.self === window.top}
+          zoomOnDoubleClick={false}
+          paneClickDistance={4}
+          // These keys belong to the page: Space, for example, pauses.
+          panActivationKeyCode={null}
+          deleteKeyCode={null}
+          selectionKeyCode={null}
+          multiSelectionKeyCode={null}
+          zoomActivationKeyCode={null}
+          onMove={(event) => event && setMoved(true)}
+          onNodeMouseEnter={(_, { id }) => setPointed(id)}
+          onNodeMouseLeave={() => setPointed('')}
+          onFocus={reveal}
+          onBlur={() => setPointed('')}
+        >
+          <ViewportPortal>
+            <MapArrows arrows={arrows} placement={placement} active={pointed || selected} />
+            <MovingMessages messages={messages} />
+          </ViewportPortal>
+        </ReactFlow>
+      </div>
       <div className="map-footer">
         <p className="map-legend" aria-hidden="true">
           {(['route', 'reference', 'owner'] as const)
@@ -131,7 +135,17 @@ export function MapCanvas(props: MapCanvasProps): ReactNode {
                 {text.legend[type]}
               </span>
             ))}
+          {cards.length > 4 && arrows.length * 2 < cards.length && text.unconnected}
         </p>
+        {props.isFolded !== undefined && (
+          <IconButton
+            size="small"
+            label={text.unfold}
+            icon={<Rows3 />}
+            aria-pressed={!props.isFolded}
+            onClick={() => useMapState.setState({ isFoldChosen: !props.isFolded })}
+          />
+        )}
         {!isList && (
           <>
             <IconButton size="small" label={text.zoomOut} icon={<Minus />} onClick={() => zoomBy(1 / zoomStep)} />

@@ -3,7 +3,6 @@ import type { ObjectName } from '../../../../workers/contract/view-models/object
 import { classNames } from '../../../ui/class-names.ts'
 import { PodTile } from '../kit/pod-tile.tsx'
 import { Status } from '../kit/status.tsx'
-import { kitText } from '../kit/text.ts'
 import { useTarget } from '../kit/use-target.ts'
 import { useViewText } from '../kit/use-view-text.ts'
 import {
@@ -11,6 +10,7 @@ import {
   captionOf,
   countWidth,
   detailsOf,
+  foldedText,
   hasPodLine,
   podPitch,
   portsText,
@@ -31,8 +31,8 @@ export type MapCardProps = {
 
 export const MapCard = memo(function MapCard({ card, width, arrows, failures }: MapCardProps): ReactNode {
   const text = useViewText(appText)
-  const { more } = useViewText(kitText)
-  const { object, services, rows, problems, effects, callers, moreRows } = card
+  const { object, services, rows, problems, effects, callers, folded } = card
+  const foldedNames = folded.map(({ kind, name }) => `${kind} ${name}`).join(', ')
   const badges = badgesOf(card)
   const hasProblem = problems.length > 0 || rows.some((row) => row.problems.length > 0)
   return (
@@ -94,7 +94,11 @@ export const MapCard = memo(function MapCard({ card, width, arrows, failures }: 
           )}
         </Part>
       ))}
-      {moreRows > 0 && <span className="map-row map-row-kind">{more(moreRows)}</span>}
+      {folded.length > 0 && (
+        <span className="map-row map-row-kind" role="img" aria-label={foldedNames} data-tooltip={foldedNames}>
+          {foldedText(card)}
+        </span>
+      )}
       <span className="map-marks">
         <Numbers numbers={problems} label={text.problem} />
         <Numbers numbers={effects} label={text.affected} className="is-effect" />

@@ -6,6 +6,13 @@ type MapState = {
   /** The user's choice. Without one, the side column is open if it leaves the map enough room. */
   readonly isSideChosen: boolean | undefined
   readonly isSideOpen: boolean
+  /** The user's choice. Without one, rows are folded if the map would be too small to read. */
+  readonly isFoldChosen: boolean | undefined
 }
 
-export const useMapState = create<MapState>(() => ({ search: '', isSideChosen: undefined, isSideOpen: false }))
+export const useMapState = create<MapState>(() => ({
+  search: '',
+  isSideChosen: undefined,
+  isSideOpen: false,
+  isFoldChosen: undefined,
+}))

@@ -1,6 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { AppArrow } from '../../../../workers/contract/view-models/app.ts'
-import type { Size } from '../kit/use-size.ts'
 import { useViewText } from '../kit/use-view-text.ts'
 import { cardSize, type MeasureText } from './card-size.ts'
 import type { DrawnCard } from './drawn-cards.ts'
@@ -13,9 +12,8 @@ export type MapGraph = { readonly nodes: readonly GraphNode[]; readonly edges: r
 export function useMapGraph(cards: readonly DrawnCard[], arrows: readonly AppArrow[]): MapGraph {
   const text = useViewText(appText)
   const measure = useMeasureText()
-  const sizeOf = (card: DrawnCard): Size => cardSize(card, card.callers ? text.callers(card.callers) : '', measure)
   const key = JSON.stringify({
-    nodes: cards.map((card) => ({ id: card.id, isEntry: card.type === 'entry', ...sizeOf(card) })),
+    nodes: cards.map((card) => ({ id: card.id, isEntry: card.type === 'entry', ...cardSize(card, text, measure) })),
     edges: arrows.map(({ from, to }) => ({ from, to })),
   })
   return useMemo(() => JSON.parse(key) as MapGraph, [key])

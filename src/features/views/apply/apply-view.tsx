@@ -18,6 +18,9 @@ export const applyView: ViewDefinition<'apply'> = { Body: ApplyBody }
 /** What deserves a look comes first. */
 const fateOrder: readonly MergeFate[] = ['conflict', 'rejected', ...changes, 'kept', 'same', 'default']
 const maxRows = 7
+const allColumns: readonly Column[] = ['applied', 'wanted', 'result', 'live']
+/** What two lines of a column hold. */
+const shortValueLength = 24
 
 function ApplyBody({ model: { latest, next, isLatestOutdated } }: ViewProps<'apply'>): ReactNode {
   const text = useViewText(applyText)
@@ -68,14 +71,19 @@ function Merge({ situation, merge: { way, outcome, fields }, error, children }: 
   const [paging, setPaging] = useState({ situation, first: 0 })
   const isNarrow = width < 660
   const isLow = height < 300
-  const rowHeight = isNarrow ? (isLow ? 48 : 62) : isLow ? 28 : 42
+  const longest = (column: Column): number => Math.max(0, ...fields.map((field) => field[column]?.length ?? 0))
+  const isLong = !isNarrow && !isLow && allColumns.some((column) => longest(column) > shortValueLength)
+  // A column of long values takes width from the others, down to that of their titles.
+  const shareOf = (column: Column): number => (isLong ? (longest(column) > shortValueLength ? 1.7 : 1.15) : 1)
+  const shares = Object.fromEntries(allColumns.map((column) => [`--${column}-share`, `${shareOf(column)}fr`]))
+  const rowHeight = isNarrow ? (isLow ? 48 : 62) : isLow ? 28 : isLong ? 52 : 42
   const frameHeight = isLow ? (isNarrow ? 92 : 78) : isNarrow ? 134 : 126
   const rows = Math.max(1, Math.min(maxRows, Math.floor((height - frameHeight) / rowHeight)))
   const sorted = fateOrder.flatMap((fate) => fields.filter((field) => field.fate === fate))
   const first = paging.situation === situation && paging.first < sorted.length ? paging.first : 0
   const shown = sorted.slice(first, first + rows)
   const changed = fields.filter(({ fate }) => changes.includes(fate)).length
-  const columns: readonly Column[] = [...(way === 'client' ? (['applied'] as const) : []), 'wanted', 'result', 'live']
+  const columns = allColumns.slice(way === 'client' ? 0 : 1)
   const sentences = {
     applied: text.applied(changed),
     'dry-run': text.dryRun(changed),
@@ -84,8 +92,8 @@ function Merge({ situation, merge: { way, outcome, fields }, error, children }: 
   }
   return (
     <div
-      className={classNames('apply', `is-${way}`, isNarrow && 'is-narrow', isLow && 'is-low')}
-      style={{ '--row': `${rowHeight}px`, '--rows': Math.min(rows, sorted.length) } as CSSProperties}
+      className={classNames('apply', `is-${way}`, isNarrow && 'is-narrow', isLow && 'is-low', isLong && 'is-long')}
+      style={{ ...shares, '--row': `${rowHeight}px`, '--rows': Math.min(rows, sorted.length) } as CSSProperties}
     >
       <p className={classNames('apply-sentence', error && 'is-refused')} title={error || undefined}>
         <strong>{sentences[outcome]}</strong> <span>{error || (!isLow && text.way[way])}</span>

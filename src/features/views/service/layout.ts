@@ -20,6 +20,8 @@ export type ServiceLayout = {
   readonly isTall: boolean
   /** A pod's row has room for the port after its address. */
   readonly showsPodPorts: boolean
+  /** The least width of the Service's card, which grows with its name, ports and selector. */
+  readonly serviceWidth: number
   readonly maxRoutes: number
   /** Other Services that the rules lead to. One is above the subject if its rule comes first, so that wires do not cross. */
   readonly siblings: readonly (ServiceModel['siblings'][number] & { readonly isAbove: boolean })[]
@@ -94,7 +96,10 @@ export function layOutService({ width, height }: Size, model: ServiceModel, targ
     Math.max(0, rowsFit ? rows - selectedRows : Math.min(1, rows - 2)),
   )
   const cellRows = Math.max(1, Math.floor(((rows - maxNearMisses) * heights.row - 36) / heights.cell))
-  const cellColumns = Math.floor((isList ? width - 70 : Math.min(width, 1000) * 0.42 - 24) / heights.cell)
+  const pictureWidth = Math.min(width, 1000)
+  const serviceWidth = arrangement === 'columns' ? Math.min(wantedWidth(model), pictureWidth * 0.34) : 0
+  const podsWidth = Math.min(pictureWidth * 0.42, (pictureWidth - serviceWidth) * 0.53)
+  const cellColumns = Math.floor((isList ? width - 70 : podsWidth - 24) / heights.cell)
   const shown = active.type === 'entry' ? shownRoutes(active.entry, model, maxRoutes) : []
   const siblings = model.siblings.flatMap((sibling) => {
     const position = shown.findIndex(({ route }) => route.service?.uid === sibling.uid)
@@ -113,11 +118,23 @@ export function layOutService({ width, height }: Size, model: ServiceModel, targ
       arrangement === 'columns' &&
       available >= Math.max(heights.tallService + Math.min(2, siblings.length) * heights.sibling, 266),
     showsPodPorts: width >= (active.type === 'entry' ? 840 : 700) + 14 * labelLength,
+    serviceWidth,
     maxRoutes,
     siblings: siblings.slice(0, isList ? 0 : Math.max(0, Math.min(2, Math.floor(siblingRoom / heights.sibling)))),
     maxNearMisses,
     maxCells: rowsFit ? undefined : cellRows * cellColumns,
   }
+}
+
+/** An estimate from the number of characters in each line of the card, and the words beside them. */
+function wantedWidth({ service, ports, selector }: ServiceModel): number {
+  const labels = selector.slice(0, 2).map(({ key, value }) => `${key.replace(/.*\//, '…/')}=${value}`)
+  const targetPorts = ports.map(({ targetPort }) => targetPort).join(', ')
+  return Math.max(
+    126 + 8 * service.name.length,
+    92 + 8.5 * targetPorts.length,
+    ...labels.map(({ length }) => 40 + 6.6 * length),
+  )
 }
 
 /** From the outermost to the innermost. */

@@ -1,7 +1,7 @@
 // service:NAME. A request runs from a client, through DNS or a proxy, to the Service's ports and on to a pod whose labels match
 // the selector. One that fails stops at the hop that dropped it.
 import { Wrench } from 'lucide-react'
-import type { ReactNode } from 'react'
+import type { CSSProperties, ReactNode } from 'react'
 import type { TrafficRequest } from '../../../../workers/contract/traffic.ts'
 import type { ServiceModel } from '../../../../workers/contract/view-models/service.ts'
 import { classNames } from '../../../ui/class-names.ts'
@@ -51,7 +51,7 @@ function ServiceBody({ model, atMs, traffic }: ViewProps<'service'>): ReactNode 
       )}
     >
       <ServiceHeadline model={model} layout={layout} failed={failed} />
-      <div className="service-picture">
+      <div className="service-picture" style={{ '--service-width': `${layout.serviceWidth}px` } as CSSProperties}>
         <div className="service-sources">
           {sources.map((source) => (
             <SourceCards

@@ -9,7 +9,7 @@ import type { Rect } from '../../layout/geometry.ts'
 import { colorOf, isOutdated } from '../../layout/pods/groups.ts'
 import { isDimmed } from '../../layout/pods/pod-filter.ts'
 import type { PodGrid } from '../../layout/pods/pod-grid.ts'
-import { tileName } from '../../layout/pods/tile-name.ts'
+import { distinctStem, tileName } from '../../layout/pods/tile-name.ts'
 import { textWidth } from '../../layout/text-width.ts'
 import { useSelectable } from '../use-selectable.ts'
 import { useShown } from '../use-shown.ts'
@@ -19,6 +19,7 @@ import './pod-tile.css'
 /** Narrower tiles have smaller words. */
 const tightWidth = 100
 const glyphWidth = 14
+const workloadPlurals = ['deployments', 'statefulsets', 'daemonsets', 'cronjobs']
 
 type Look = PodLook | 'orphan'
 
@@ -68,8 +69,14 @@ export const PodTile = memo(function PodTile(props: {
   const isShort = detail === 'word' && !selectable['data-spotlit']
   const [stem, ending] = tileName(name, pod?.namespace ?? '', rootName, false)
   const nameRoom = props.box.width - (detail === 'word' ? 20 : 12)
-  // Siblings would all read "hello-…". The color shows the owner, so the suffix says more.
-  const isSuffixOnly = ending !== '' && pod?.namespace !== 'kube-system' && textWidth(stem, 11.5) > nameRoom
+  const shownStem = useCluster(({ byPlural, objects }) => {
+    if (textWidth(stem, 11.5) <= nameRoom) return stem
+    const uids = workloadPlurals.flatMap((plural) => byPlural.get(plural) ?? [])
+    return distinctStem(
+      stem,
+      uids.map((one) => objects.get(one)?.name ?? ''),
+    )
+  })
   const standIn = sandbox?.hasStandIn ? ` · ${text.standIn}` : ''
   return (
     <button
@@ -100,14 +107,7 @@ export const PodTile = memo(function PodTile(props: {
       {(detail === 'word' || (detail === 'glyph' && look !== 'ready')) && <PodGlyph look={look} />}
       {(detail === 'words' || detail === 'word') && (
         <span className="pod-words">
-          <PodName
-            width={nameRoom}
-            parts={
-              isSuffixOnly
-                ? [`…${ending.slice(1)}`, '']
-                : [stem, isShort ? (isOld ? `\u00a0· ${text.old}` : '') : ending]
-            }
-          />
+          <PodName width={nameRoom} parts={[shownStem, isShort ? (isOld ? `\u00a0· ${text.old}` : '') : ending]} />
           {detail === 'words' && (
             <span className="pod-state">
               {keepsGlyph(status, textRoom) && <PodGlyph look={props.isGhost && look === 'ready' ? 'failed' : look} />}

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { tileName } from './tile-name.ts'
+import { distinctStem, tileName } from './tile-name.ts'
 
 it('a pod of a Deployment keeps the name of its owner and what tells it from its brothers', () => {
   expect(tileName('web-7c9d8f6b5-k2x4p', 'default', 'web', false)).toEqual(['web', '-k2x4p'])
@@ -14,4 +14,13 @@ it('a static pod leaves out its machine, and what every name in kube-system begi
 it('a pod of its own keeps its whole name', () => {
   expect(tileName('kube-ui', 'default', 'kube-ui', true)).toEqual(['kube-ui', ''])
   expect(tileName('web', 'default', '', false)).toEqual(['web', ''])
+})
+
+it.each([
+  ['productcatalogservice', ['paymentservice'], 'productcatalogservice'],
+  ['shop-recommendations', ['shop-cart', 'shop-recommendations'], '…recommendations'],
+  ['prod-shop-order-worker', ['prod-shop-cart', 'prod-db'], '…order-worker'],
+  ['invoice-api-production', ['invoice-api-production', 'db'], 'invoice-api-production'],
+])('a long name keeps what tells %s from other workloads', (stem, others, expected) => {
+  expect(distinctStem(stem, others)).toBe(expected)
 })

@@ -14,3 +14,15 @@ export function tileName(
   if (root === '' || name === root || !name.startsWith(`${root}-`)) return [plain(name), '']
   return [plain(root), isShort ? '' : name.slice(name.lastIndexOf('-'))]
 }
+
+/**
+ * For a stem that is too long for its tile: without the leading words that it shares with another workload's name, such as
+ * that of a Helm release. Beside `shop-cart`, `shop-recommendations` is `…recommendations`.
+ */
+export function distinctStem(stem: string, others: readonly string[]): string {
+  for (let end = stem.lastIndexOf('-'); end > 0; end = stem.lastIndexOf('-', end - 1)) {
+    const prefix = stem.slice(0, end + 1)
+    if (others.some((other) => other !== stem && other.startsWith(prefix))) return `…${stem.slice(end + 1)}`
+  }
+  return stem
+}

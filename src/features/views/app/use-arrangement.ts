@@ -1,0 +1,71 @@
+// Divides the pane between the map and the side column. To keep text readable, rows are folded first, and the side column
+// is closed next.
+import { useEffect, useMemo } from 'react'
+import { useStage } from '../kit/stage.tsx'
+import type { Size } from '../kit/use-size.ts'
+import { useViewScale } from '../kit/view-scale.ts'
+import type { Placement } from './layered-layout.ts'
+import { layOutList, layOutMap, zoomToFit } from './layout.ts'
+import { margin, roomIn } from './map-canvas.tsx'
+import { useMapState } from './map-store.ts'
+import type { MapGraph } from './use-map-graph.ts'
+
+type Arrangement = {
+  /** The whole pane and the map's part of it, in screen px. */
+  readonly pane: Size
+  readonly size: Size
+  readonly scale: number
+  readonly placement: Placement
+  readonly isList: boolean
+  readonly isSideOpen: boolean
+  readonly isFolded: boolean
+}
+
+/** The same as the container query in app.css. */
+const maxListWidth = 560
+export const sideWidth = 310
+const footerHeight = 26
+const readableZoom = 0.92
+
+/** How much larger than usual the content is planned. A laptop's pane needs the room more than larger text. */
+export function enlargement(scale: number): number {
+  return Math.max(1, scale / 1.25)
+}
+
+export function useArrangement(whole: MapGraph, folded: MapGraph): Arrangement {
+  const { width, height } = useStage()
+  const scale = useViewScale()
+  const isSideChosen = useMapState((state) => state.isSideChosen)
+  const isFoldChosen = useMapState((state) => state.isFoldChosen)
+  const arrangement = useMemo((): Arrangement => {
+    const pane = { width: width * scale, height: height * scale }
+    if (width <= maxListWidth) {
+      const isFolded = isFoldChosen ?? whole.nodes.length > 6
+      const { nodes, edges } = isFolded ? folded : whole
+      const placement = layOutList(nodes, edges, width - 2 * margin.x)
+      const size = { width, height: placement.height + 2 * margin.y }
+      return { pane, size, scale, placement, isList: true, isSideOpen: true, isFolded }
+    }
+    const factor = enlargement(scale)
+    const arrange = (isSideOpen: boolean, isFolded: boolean): Arrangement => {
+      const size = { width: pane.width - (isSideOpen ? sideWidth * factor : 0), height: pane.height - footerHeight }
+      const room = roomIn(size)
+      const { nodes, edges } = isFolded ? folded : whole
+      const placement = layOutMap(nodes, edges, { width: room.width / factor, height: room.height / factor })
+      return { pane, size, scale, placement, isList: false, isSideOpen, isFolded }
+    }
+    const options = (isSideChosen === undefined ? [true, false] : [isSideChosen]).flatMap((isSideOpen) =>
+      (isFoldChosen === undefined ? [false, true] : [isFoldChosen]).map((isFolded) => ({ isSideOpen, isFolded })),
+    )
+    // A layout takes tens of milliseconds, so none is tried whose cards alone would cover half of the pane.
+    for (const { isSideOpen, isFolded } of options.slice(0, -1)) {
+      const area = (isFolded ? folded : whole).nodes.reduce((sum, node) => sum + node.width * node.height, 0)
+      const tried = area * 2 < pane.width * pane.height ? arrange(isSideOpen, isFolded) : undefined
+      if (tried && zoomToFit(tried.placement, roomIn(tried.size)) >= readableZoom) return tried
+    }
+    return arrange(isSideChosen ?? false, isFoldChosen ?? true)
+  }, [whole, folded, width, height, scale, isSideChosen, isFoldChosen])
+  const { isSideOpen } = arrangement
+  useEffect(() => useMapState.setState({ isSideOpen }), [isSideOpen])
+  return arrangement
+}
