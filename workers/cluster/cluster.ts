@@ -3,6 +3,7 @@
 import { powerFile } from '../addons/cloud/power-file.ts'
 import { deferPodSpecChecks } from '../apis/core/pod/spec-checks.ts'
 import type { Topology, TopologyMachine } from '../contract/topology.ts'
+import { policyPendingFile } from '../os/net/cni-config.ts'
 import { Systemd } from '../os/systemd/systemd.ts'
 import type { Program } from '../simulation/host.ts'
 import type { Machine } from '../simulation/machine.ts'
@@ -51,16 +52,16 @@ export class Cluster {
     for (const { name, role } of options.topology.machines) if (role === 'cloud') this.#tellPower(name)
     this.simulation.trace.subscribe((record) => {
       if (record.type === 'write' && record.verb === 'created' && record.ref.kind === 'NetworkPolicy')
-        this.#installPolicyAgent()
+        this.#startPolicyInstaller('installPolicyAgent')
     })
   }
 
-  #installPolicyAgent(): void {
+  #startPolicyInstaller(entry: 'installPolicyAgent' | 'resumePolicyAgent'): void {
     const machine = this.simulation.machines.find(
       ({ on, name }) => on && this.machines.get(name)?.role === 'control-plane',
     )
     const install: Program = async (host) =>
-      (await host.load(() => import('./policy-agent.ts'))).installPolicyAgent(host)
+      (await host.load(() => import('./policy-agent.ts')))[entry](host, [...this.simulation.machines])
     if (machine)
       this.simulation.agenda.soon(() => machine.on && machine.start('kube-addon-manager', install, { quiet: true }))
   }
@@ -90,6 +91,8 @@ export class Cluster {
   /** For a cluster that is restored from a checkpoint, where nodes may be down for good. */
   markBooted(): void {
     this.#boot.finish()
+    if ([...this.simulation.machines].some(({ disk }) => disk.has(policyPendingFile)))
+      this.#startPolicyInstaller('resumePolicyAgent')
   }
 
   /** Switches every machine on, and has kubeadm apply the addons. */

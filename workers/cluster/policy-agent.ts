@@ -1,14 +1,22 @@
 // Presets enforce NetworkPolicy. Their agent, kube-network-policies, is installed when the first policy is created, so
-// that a cluster without policies has no pods, watches or boot time for it.
+// that a cluster without policies has no pods, watches or boot time for it. On a real cluster it would have run all along,
+// so the installer enforces the policies itself for a node that cannot start the agent now, as when containerd is stopped.
+
 import type { KubeObject } from '../apimachinery/object.ts'
 import { clusterRoleBindings, clusterRoles, daemonSets, serviceAccounts } from '../apis/resources.ts'
+import { InformerFactory } from '../client-go/informer-factory.ts'
 import { loadKubeconfig } from '../client-go/kubeconfig.ts'
+import { networkPolicyFilter } from '../client-go/network-policy-filter.ts'
 import { isApiError, RestClient } from '../client-go/rest-client.ts'
-import { presetNetworkName, readCniConfig } from '../os/net/cni-config.ts'
+import { policyPendingFile, presetNetworkName, readCniConfig } from '../os/net/cni-config.ts'
 import type { Host } from '../simulation/host.ts'
+import type { Machine } from '../simulation/machine.ts'
 
 /** It is installed only once, so that deleting it turns enforcement off. */
 const marker = '/var/lib/cni/policy-agent-installed'
+/** A healthy node starts the agent well within this time. */
+const startMs = 10_000
+const kubeconfig = '/etc/kubernetes/admin.conf'
 const name = 'network-policy-agent'
 const namespace = 'kube-system'
 const apiGroup = 'rbac.authorization.k8s.io'
@@ -71,22 +79,53 @@ const objects = [
 ] as const
 
 /** Runs on a control-plane machine. It does nothing where the user has chosen another network plugin. */
-export async function installPolicyAgent(host: Host): Promise<void> {
-  const kubeconfig = '/etc/kubernetes/admin.conf'
+export async function installPolicyAgent(host: Host, machines: readonly Machine[]): Promise<void> {
   if (host.disk.has(marker) || !host.disk.has(kubeconfig) || readCniConfig(host.fs)?.name !== presetNetworkName) return
   host.disk.write(marker, '')
   try {
-    const admin = new RestClient(host, {
-      ...(await loadKubeconfig(host, kubeconfig)),
-      userAgent: 'kube-addon-manager',
-      qps: 0,
-    })
+    const admin = await adminClient(host)
     for (const [resource, object] of objects)
       await admin.create<KubeObject>(resource, resource.namespaced ? namespace : '', object).catch((error: unknown) => {
         if (!isApiError(error, 'AlreadyExists')) throw error
       })
   } catch {
     // The next policy tries again.
-    host.disk.remove(marker)
+    return host.disk.remove(marker)
   }
+  const nodes = machines.filter((machine) => machine.on && machine.disk.has('/etc/kubernetes/kubelet.conf'))
+  await host.clock.sleep(startMs)
+  const pending = nodes.filter(lacksAgent)
+  if (pending.length > 0) await enforceFor(host, pending)
+}
+
+/** Continues after a checkpoint. */
+export async function resumePolicyAgent(host: Host, machines: readonly Machine[]): Promise<void> {
+  const names = host.disk.readText(policyPendingFile)?.split('\n') ?? []
+  await enforceFor(
+    host,
+    machines.filter(({ name }) => names.includes(name)),
+  )
+}
+
+async function adminClient(host: Host): Promise<RestClient> {
+  return new RestClient(host, { ...(await loadKubeconfig(host, kubeconfig)), userAgent: 'kube-addon-manager', qps: 0 })
+}
+
+function lacksAgent({ stack }: Machine): boolean {
+  return !stack.policies.has('kube-network-policies')
+}
+
+/** Ends when the agent has started on all of the nodes, or when someone changes or deletes its DaemonSet. */
+async function enforceFor(host: Host, nodes: readonly Machine[]): Promise<void> {
+  const informers = new InformerFactory(host, await adminClient(host))
+  const sets = informers.informer<KubeObject>(daemonSets)
+  const filters = nodes.map((node) => ({ node, filter: networkPolicyFilter(informers, node.name) }))
+  host.disk.write(policyPendingFile, nodes.map((node) => node.name).join('\n'))
+  informers.start()
+  await informers.waitForSync()
+  for (const { node, filter } of filters)
+    node.stack.policies.set('kube-addon-manager', (packet) => (host.alive && lacksAgent(node) ? filter(packet) : []))
+  while (nodes.some(lacksAgent) && sets.get(`${namespace}/${name}`)?.metadata.generation === 1)
+    await host.clock.sleep(1000)
+  host.disk.remove(policyPendingFile)
 }

@@ -106,3 +106,6 @@ export function planPodLink(fs: FileSystem, { plugins }: CniConfig): PodLinkPlan
   if (!subnet) return failed('no IP ranges specified')
   return { subnets: [`${subnet}`], bridge: main.type === 'bridge' ? bridge : undefined, masquerades: ipMasq }
 }
+
+/** On a control-plane machine: the nodes on which a preset's NetworkPolicy agent has not yet run, one on each line. */
+export const policyPendingFile = '/var/lib/cni/policy-agent-pending'
