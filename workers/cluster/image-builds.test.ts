@@ -56,6 +56,24 @@ describe('docker build', () => {
     expect(await builder('docker run --rm stages')).toBe('hello there 1234 /app a.txt version v7 app 5242880')
   })
 
+  it('validates and stores the flags of HEALTHCHECK', async () => {
+    const check = (flags: string) =>
+      `${write('Dockerfile', 'FROM busybox', `HEALTHCHECK ${flags} CMD true`)}; docker build -t health .`
+    const inDirectory = (line: string) => builder(`mkdir -p health; cd health; ${line}`)
+    expect(await inDirectory(check('--interval=banana'))).toContain('time: invalid duration "banana"')
+    expect(await inDirectory(check('--retries=-1'))).toContain('--retries cannot be negative (-1)')
+    await inDirectory(check('--interval=5s --retries=9'))
+    expect(
+      await builder("docker inspect --format '{{json .Config.Healthcheck}}' health; docker rmi health >/dev/null").then(
+        JSON.parse,
+      ),
+    ).toEqual({
+      Test: ['CMD-SHELL', 'true'],
+      Interval: 5e9,
+      Retries: 9,
+    })
+  })
+
   it('reuses layers up to the first change', async () => {
     const cachedSteps = async (flags: string) => (await builder(`docker build ${flags} app`)).match(/CACHED/g)?.length
     expect(await cachedSteps('--build-arg V=7')).toBe(5)
@@ -70,6 +88,7 @@ describe('docker build', () => {
     [['ENTRYPOINT echo a', 'CMD ["b"]'], 'c', 'a'],
     [['ENTRYPOINT ["echo", "no inherited CMD"]'], '', 'no inherited CMD'],
     [['COPY note src/*.txt /bin/'], 'cat /usr/bin/note /bin/a.txt', 'baked\none'],
+    [['COPY --chmod=+x note /a', 'COPY --chmod=go-r,u+X note /b'], 'stat -c %a /a /b', '755\n600'],
     [['COPY <<EOF /a', 'x', 'EOF', 'RUN <<EOF', 'echo y >> /a', 'EOF'], 'cat /a', 'x\ny'],
   ])('runs %j with %j', async (lines, args, output) => {
     await build('docker build -t form', 'FROM busybox', ...lines)
@@ -182,6 +201,16 @@ describe('a registry container', () => {
     expect(await builder('docker login -u ann -p wrong worker-1:5000')).toContain('401 Unauthorized')
     expect(await builder(`docker login -u ann -p right worker-1:5000; docker push ${image}`)).toContain(': Pushed')
     expect(await other('curl -su ann:right worker-1:5000/v2/note/tags/list')).toBe('{"name":"note","tags":["2"]}')
+  })
+
+  it('pages its tags', async () => {
+    await builder(
+      'for tag in 3 4; do docker tag note:2 worker-1:5000/note:$tag; docker push worker-1:5000/note:$tag; done',
+    )
+    const list = (query: string) => other(`curl -isu ann:right 'worker-1:5000/v2/note/tags/list?${query}'`)
+    expect(await list('n=1&last=2')).toMatch(/link: <\/v2\/note\/tags\/list\?last=3&n=1>; rel="next".*"tags":\["3"\]/is)
+    expect(await list('n=1&last=3')).toMatch(/^(?!.*link:).*"tags":\["4"\]/is)
+    expect(await list('n=x')).toContain('PAGINATION_NUMBER_INVALID')
   })
 
   it('serves only pods that have the Secret, even once the image is on the node', async () => {

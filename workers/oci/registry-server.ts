@@ -29,6 +29,19 @@ function json(status: number, value: unknown, headers: HttpResponse['headers'] =
   }
 }
 
+/** Applies the query's `n` and `last` to a list, and links to the next page. */
+function paged(url: string, names: readonly string[], body: (page: readonly string[]) => unknown): HttpResponse {
+  const parameter = (name: string) => new RegExp(`[?&]${name}=([^&]+)`).exec(url)?.[1]?.replace(/%2f/gi, '/')
+  const [count, last = ''] = [parameter('n'), parameter('last')]
+  if (count !== undefined && !/^\d+$/.test(count))
+    return registryError(400, 'PAGINATION_NUMBER_INVALID', 'invalid number of results requested')
+  const rest = names.filter((name) => name > last).sort()
+  const page = count === undefined ? rest : rest.slice(0, Number(count))
+  const end = page.length < rest.length && page.at(-1)
+  const next = end && `<${url.split('?')[0]}?last=${encodeURIComponent(end)}&n=${count}>; rel="next"`
+  return json(200, body(page), next ? { link: next } : {})
+}
+
 export function registryError(
   status: number,
   code: string,
@@ -58,7 +71,8 @@ function respond(storage: RegistryStorage, request: HttpRequest): HttpResponse {
   if (path === '/v2')
     return { status: 301, headers: { location: '/v2/' }, body: '<a href="/v2/">Moved Permanently</a>.\n' }
   if (path === '/v2/') return json(200, {})
-  if (path === '/v2/_catalog') return json(200, { repositories: repositoriesIn(fs, `${root}/repositories`, '') })
+  if (path === '/v2/_catalog')
+    return paged(request.path, repositoriesIn(fs, `${root}/repositories`, ''), (repositories) => ({ repositories }))
   const route = parseRoute(request.path)
   if (!route)
     return { status: 404, headers: { 'content-type': 'text/plain; charset=utf-8' }, body: '404 page not found\n' }
@@ -66,7 +80,7 @@ function respond(storage: RegistryStorage, request: HttpRequest): HttpResponse {
   const { reference } = route
   switch (`${request.method.replace('HEAD', 'GET')} ${route.part}`) {
     case 'GET tags':
-      return repository.listTags()
+      return repository.listTags(request.path)
     case 'GET manifests':
       return repository.readManifest(reference)
     case 'PUT manifests':
@@ -109,11 +123,11 @@ class Repository {
     this.#directory = `${root}/repositories/${name}`
   }
 
-  listTags(): HttpResponse {
+  listTags(url: string): HttpResponse {
     if (!this.#fs.access(`${this.#directory}/_manifests`))
       return registryError(404, 'NAME_UNKNOWN', 'repository name not known to registry')
     const tags = this.#fs.tryReaddir(`${this.#directory}/_tags`)
-    return json(200, { name: this.#name, tags: tags.length > 0 ? tags : null })
+    return paged(url, tags, (page) => ({ name: this.#name, tags: tags.length > 0 ? page : null }))
   }
 
   readManifest(reference: string): HttpResponse {

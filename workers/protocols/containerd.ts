@@ -14,7 +14,15 @@ export type ImageConfig = {
   readonly Volumes?: Readonly<Record<string, unknown>>
   readonly StopSignal?: string
   readonly Shell?: readonly string[]
-  readonly Healthcheck?: { readonly Test: readonly string[] }
+  readonly Healthcheck?: {
+    readonly Test: readonly string[]
+    /** Durations are in nanoseconds. */
+    readonly Interval?: number
+    readonly Timeout?: number
+    readonly StartPeriod?: number
+    readonly StartInterval?: number
+    readonly Retries?: number
+  }
 }
 
 /** Only a layer that was made in the simulation has an `archive`; see oci/layer.ts. */
@@ -64,7 +72,8 @@ export type CopyOperation = {
   readonly destination: string
   /** `USER[:GROUP]`. Default: that of each file. */
   readonly owner?: string | undefined
-  readonly mode?: number | undefined
+  /** A number, or a symbolic mode such as `+x`. */
+  readonly mode?: number | string | undefined
 }
 
 export type CachedStep = { readonly created: string; readonly layer?: ImageLayer | undefined }

@@ -1,8 +1,8 @@
 import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { ContainerProcess, NamespaceType, NodePod } from '../../../../workers/contract/view-models/node.ts'
+import { cpuText, memoryText } from '../../../state/quantity-text.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
-import { cpuText, memoryText } from '../kit/quantity-text.ts'
 import { useViewText } from '../kit/use-view-text.ts'
 import { type NodeText, nodeText } from './text.ts'
 

@@ -1,7 +1,9 @@
 // Runs the stages of a Dockerfile that the target needs, one after the other. Like BuildKit's dockerfile2llb.
+
 import { deriveImage, scratchImage } from '../../../oci/image-format.ts'
 import { digestOf } from '../../../oci/layer.ts'
 import { absolutePath } from '../../../os/fs/path.ts'
+import { applyMode } from '../../../os/tools/files/mode.ts'
 import type {
   ContainerSpec,
   CopyOperation,
@@ -192,8 +194,12 @@ export class Builder {
         `${name} requires at least two arguments, but only one was provided. Destination could not be determined`,
       )
     const [owner, mode] = [flags['chown'], flags['chmod']].map((text) => text && expand(text, variables))
-    if (mode && !/^[0-7]{1,4}$/.test(mode))
-      throw new ClientError(`invalid chmod parameter: '${mode}'. it should be octal string and between 0 and 07777`)
+    if (mode && applyMode(mode, 0, false, 0) === undefined)
+      throw new ClientError(
+        /^\d/.test(mode)
+          ? `invalid chmod parameter: '${mode}'. it should be octal string and between 0 and 07777`
+          : `invalid chmod parameter: '${mode}': invalid syntax`,
+      )
     const { from } = flags
     const source = this.#findStage(from, stage)
     const image = source ? (await this.build(source)).image : from ? await this.#options.resolveImage(from) : undefined
@@ -211,6 +217,11 @@ export class Builder {
     }
     const path = absolutePath(config.WorkingDir || '/', target)
     const destination = /(^|\/)\.{0,2}$/.test(target) && path !== '/' ? `${path}/` : path
-    return { sources, destination, owner, mode: mode ? Number.parseInt(mode, 8) : undefined }
+    return {
+      sources,
+      destination,
+      owner,
+      mode: mode && /^\d/.test(mode) ? Number.parseInt(mode, 8) : mode || undefined,
+    }
   }
 }

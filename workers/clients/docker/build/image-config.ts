@@ -1,4 +1,5 @@
 // The instructions that change an image's configuration and none of its files.
+import { parseDuration } from '../../../lib/flags/pflag.ts'
 import { absolutePath } from '../../../os/fs/path.ts'
 import type { ImageConfig } from '../../../protocols/containerd.ts'
 import { ClientError } from '../../../runtime-client/connection.ts'
@@ -88,10 +89,35 @@ export function applyToConfig(
       const list = parseList(command)
       return {
         ...config,
-        Healthcheck: { Test: command === '' ? ['NONE'] : list ? ['CMD', ...list] : ['CMD-SHELL', command] },
+        Healthcheck: {
+          Test: command === '' ? ['NONE'] : list ? ['CMD', ...list] : ['CMD-SHELL', command],
+          ...healthOptions(instruction.flags),
+        },
       }
     }
     default:
       return undefined
   }
+}
+
+const healthDurations = {
+  interval: 'Interval',
+  timeout: 'Timeout',
+  'start-period': 'StartPeriod',
+  'start-interval': 'StartInterval',
+}
+
+/** Zero stands for the default, and is left out. */
+function healthOptions(flags: Instruction['flags']): Record<string, number> {
+  const options: Record<string, number> = {}
+  for (const [flag, field] of Object.entries(healthDurations)) {
+    const ms = parseDuration(flags[flag] || '0s')
+    if (ms === undefined) throw new ClientError(`time: invalid duration "${flags[flag]}"`)
+    if (ms !== 0 && ms < 1) throw new ClientError(`Interval "${flag}" cannot be less than 1ms`)
+    if (ms > 0) options[field] = Math.round(ms * 1e6)
+  }
+  const retries = flags['retries'] || '0'
+  if (!/^[-+]?\d+$/.test(retries)) throw new ClientError(`strconv.ParseInt: parsing "${retries}": invalid syntax`)
+  if (Number(retries) < 0) throw new ClientError(`--retries cannot be negative (${retries})`)
+  return Number(retries) > 0 ? { ...options, Retries: Number(retries) } : options
 }

@@ -1,7 +1,9 @@
 // Writes the files of a COPY, ADD or WORKDIR instruction. Like BuildKit's file operation.
+
 import { ErrnoError } from '../../../os/fs/errno.ts'
 import type { FileSystem } from '../../../os/fs/file-system.ts'
 import { dirname } from '../../../os/fs/path.ts'
+import { applyMode } from '../../../os/tools/files/mode.ts'
 import { findGroup, findUser } from '../../../os/users/accounts.ts'
 import type { CopyOperation, ImageFile } from '../../../protocols/containerd.ts'
 import { ContainerError } from '../core/container.ts'
@@ -32,7 +34,7 @@ export function copyFiles(
     for (const file of files) {
       const keepsAttributes = file.path === '' && file.type === 'directory'
       if (keepsAttributes) makeDirectory(top)
-      else write(root, top + file.path, { ...file, ...ids, mode: mode ?? file.mode })
+      else write(root, top + file.path, { ...file, ...ids, mode: modeOf(file, mode) })
     }
   }
 }
@@ -62,4 +64,8 @@ function resolveOwner(fs: FileSystem, owner: string, unknownId: number | undefin
   const account = /^\d+$/.test(user) ? undefined : findUser(fs, user)
   const uid = id(user, 'user', account?.uid)
   return { uid, gid: group ? id(group, 'group', findGroup(fs, group)?.gid) : (account?.gid ?? uid) }
+}
+
+function modeOf(file: ImageFile, mode: CopyOperation['mode']): number {
+  return (typeof mode === 'string' ? applyMode(mode, file.mode, file.type === 'directory', 0) : mode) ?? file.mode
 }

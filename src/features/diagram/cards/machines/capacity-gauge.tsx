@@ -1,8 +1,8 @@
 import { useText } from '../../../../i18n/text.ts'
 import { currentCluster, type ReadonlyMirror, useCluster } from '../../../../state/cluster-store.ts'
+import { cpuText, memoryText } from '../../../../state/quantity-text.ts'
 import { type Grouping, useWorkspace } from '../../../../state/workspace.ts'
 import { colorOf } from '../../layout/pods/groups.ts'
-import { cpuText, memoryText } from '../quantity-text.ts'
 import './capacity-gauge.css'
 
 type Amounts = readonly (readonly [name: string, amount: number])[]
