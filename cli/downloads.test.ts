@@ -12,7 +12,7 @@ const configMap = (name: string) => `{apiVersion: v1, kind: ConfigMap, metadata:
 const files: Record<string, string | Uint8Array> = {
   'https://files.example.dev/a.yaml': configMap('unknown-host'),
   'https://files.example.dev/bytes?v=1': Uint8Array.of(0, 200, 255),
-  'https://files.example.dev/large': new Uint8Array(3_000_001),
+  'https://files.example.dev/large': new Uint8Array(9_000_001),
   'https://files.example.dev/head': 'ok',
   'https://files.example.dev/pod.txt': '한글',
   [`${examples}/new.yaml`]: configMap('new-example'),
@@ -45,7 +45,7 @@ it.each([
   ['curl -s k8s.io/examples/application/deployment.yaml', 'not the original'],
   ['curl -s "https://files.example.dev/bytes?v=1" | xxd -p', '00c8ff'],
   ['curl -sS https://files.example.dev/declined', /outside this simulation. To bring a file in.*Could not resolve/s],
-  ['curl -s https://files.example.dev/large', /exceeds the limit of 3 MB.*To bring a file in/],
+  ['curl -s https://files.example.dev/large', /exceeds the limit of 9 MB.*To bring a file in/],
   ['curl -sI https://files.example.dev/head', /200.*content-length: 2/is],
   ['wget -q https://files.example.dev/broken', /the real download failed. To bring a file in/],
   ['kubectl run p --image=alpine --restart=Never -i -q -- wget -qO- https://files.example.dev/pod.txt', '한글'],
@@ -77,7 +77,7 @@ it.each([
 it.each([
   ['403', /responded with 403.*returned error: 403/s],
   ['timeout', /the real download timed out.*curl: \(28\)/s],
-  ['too-large', /exceeds the limit of 3 MB.*curl: \(\d+\).*reset/s],
+  ['too-large', /exceeds the limit of 9 MB.*curl: \(\d+\).*reset/s],
   ['redirect:cdn.example.dev', /redirects to cdn.example.dev. Add --allow-download cdn.example.dev\./],
 ])('names the cause %s, and no failed lookup', async (failure, output) => {
   for (const command of ['curl -fsS', 'kubectl apply -f']) {

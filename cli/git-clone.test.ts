@@ -63,7 +63,7 @@ it('pulls new commits, but not over local changes', async () => {
 it.each([
   ['https://github.com/school/missing', /repository '.*missing\/' not found.*responded with 404.*drop its folder/s],
   ['https://github.com/school/limited', /403.*rate limit/s],
-  [`-b huge ${url} huge`, /exceeds 2000 files or 3 MB compressed/],
+  [`-b huge ${url} huge`, /exceeds 2000 files or 9 MB compressed/],
   [`-b escaping ${url} escaping`, /invalid path '\.\.\/outside'/],
 ])('explains why `git clone %s` fails', async (operands, output) => {
   expect(await sh(`git clone ${operands}`)).toMatch(output)

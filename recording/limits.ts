@@ -5,7 +5,7 @@ export const limits = {
   machineLabels: 50,
   inputs: 500_000,
   /** Characters in one input: a command line, a manifest, or a file as base64. */
-  inputLength: 4_000_000,
+  inputLength: 12_000_000,
   /** Characters in the URL of a download. */
   urlLength: 2000,
   /** Characters in all inputs together, as JSON. */

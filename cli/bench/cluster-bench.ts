@@ -1,4 +1,5 @@
 // The cluster without a page: how much processor time and heap a number of pods costs, and what an idle hour costs.
+
 import { clients } from '../../workers/cluster/clients.ts'
 import { Cluster } from '../../workers/cluster/cluster.ts'
 import { topologyOf } from '../../workers/cluster/topology.ts'
@@ -6,6 +7,7 @@ import { settle } from '../settle.ts'
 import { measureConnections } from './connection-bench.ts'
 import { measureDemo } from './demo-bench.ts'
 import { cpuMsOf, heapBytes, type Measure } from './measure.ts'
+import { measureYaml } from './yaml-bench.ts'
 
 const hourMs = 3_600_000
 /** The API server has etcd compacted every 5 minutes, down to where it was 5 minutes before. */
@@ -19,6 +21,7 @@ export async function* measureCluster(only: string | undefined): AsyncGenerator<
   if (wants('pods: 1000 on 100 nodes')) yield* measurePods(100, 1000)
   yield* measureDemo(only)
   yield* measureConnections(only)
+  yield* measureYaml(only)
   if (wants('idle')) yield* measureIdle()
   if (wants('rollout')) yield* measureRollout()
   if (wants('deletion')) yield* measureDeletion()

@@ -56,7 +56,7 @@ ${allowDownloadUsage}`,
     for (const { name, content } of manifests) {
       if (content)
         await cluster.writeFile(name, content).catch((error: Error) => {
-          throw new Error(`${name}: ${error.message}`)
+          throw error.message.startsWith(name) ? error : new Error(`${name}: ${error.message}`)
         })
       await exec(`kubectl apply -f '${name}'`, io.stderr)
     }

@@ -1,6 +1,8 @@
 // Reads YAML and JSON as Go programs do, with the line of every field. Scalars mean what they mean to sigs.k8s.io/yaml,
 // which reads YAML 1.1 (`yes` is a boolean, `1:20` is not a number). Pure, and bounded in depth and size.
+
 import { isAlias, isMap, isScalar, isSeq, LineCounter, type Node, parseAllDocuments, type Scalar, visit } from 'yaml'
+import { type Excess, findExcess, overLimit, yamlLimits } from './yaml-limits.ts'
 import { normalizeLines, toStrictYaml } from './yaml-lines.ts'
 import { momentOf } from './yaml-time.ts'
 
@@ -30,13 +32,7 @@ function isMapping(value: unknown): value is Mapping {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-const maxBytes = 3 * 1024 * 1024
-export const maxDocuments = 2000
-const maxDepth = 100
-const maxNodes = 200_000
-const maxQuotes = 50_000
-/** Of what separates elements: more of it is more nodes than are read anyway, but takes seconds to parse. */
-const maxSeparators = 400_000
+const { documents: maxDocuments, depth: maxDepth } = yamlLimits
 
 /**
  * Which library of Go's reads: that of kubectl and the API server, or the newer one of kustomize, to which `yes` and `n`
@@ -52,15 +48,15 @@ export function readYamlDocuments(
 ): YamlFile {
   const text = normalizeLines(source)
   const file = read(text, library, isText)
-  const strict = file.errors.length > 0 && text.length <= maxBytes ? toStrictYaml(text) : text
+  const strict = file.errors.length > 0 && text.length <= yamlLimits.characters ? toStrictYaml(text) : text
   if (strict === text) return file
   const lenient = read(strict, library, isText)
   return lenient.documents.length > file.documents.length ? lenient : file
 }
 
 function read(text: string, library: YamlLibrary, isText: (field: string, text: string) => boolean): YamlFile {
-  const refusal = refuse(text)
-  if (refusal) return { documents: [], errors: [{ index: 0, line: refusal.line, message: refusal.message }] }
+  const excess = findExcess(text) ?? controlCharacter(text)
+  if (excess) return { documents: [], errors: [{ index: 0, ...excess }] }
   const documents: YamlDocument[] = []
   const errors: YamlError[] = []
   const lines = new LineCounter()
@@ -75,17 +71,19 @@ function read(text: string, library: YamlLibrary, isText: (field: string, text: 
     stringKeys: false,
   })
   const list = Array.isArray(parsed) ? parsed : []
+  const aliased = { count: 0 }
+  const mayHaveQuestions = !text.startsWith('{') && text.includes('?')
   for (const [index, document] of list.slice(0, maxDocuments).entries()) {
     // Go accepts a comment directly after a quote or bracket.
     const found = document.errors.filter(({ message }) => !message.startsWith('Comments must be separated'))
-    const problems = found.length > 0 ? found : questionsInFlow(document.contents as Node | null, text)
+    const problems = found.length > 0 || !mayHaveQuestions ? found : questionsInFlow(document.contents as Node | null)
     if (problems.length > 0) {
       errors.push({ index, ...syntaxError(problems, lines, text) })
       continue
     }
     if (document.contents === null) continue
     try {
-      const builder = new Builder(lines, library, isText)
+      const builder = new Builder(lines, library, isText, aliased)
       const value = builder.build(document.contents as Node, '', 0)
       if (value === null) continue
       const line = builder.lines.get('') ?? 1
@@ -102,13 +100,13 @@ function read(text: string, library: YamlLibrary, isText: (field: string, text: 
     }
   }
   if (list.length > maxDocuments)
-    errors.push({ index: maxDocuments, line: 1, message: `more than ${maxDocuments} documents in one file` })
+    errors.push({ index: maxDocuments, line: 1, message: overLimit(maxDocuments, 'documents') })
   return { documents, errors }
 }
 
 /** To Go's scanner a question mark ends a plain text in brackets: `[a?b]` is no YAML to it, and `["a?b"]` is. */
-function questionsInFlow(contents: Node | null, text: string): readonly Problem[] {
-  if (contents === null || text.startsWith('{') || !text.includes('?')) return []
+function questionsInFlow(contents: Node | null): readonly Problem[] {
+  if (contents === null) return []
   const found: Problem[] = []
   const look = (scalar: Scalar, around: unknown): void => {
     if (scalar.type !== 'PLAIN' || !scalar.source?.includes('?') || !scalar.range) return
@@ -133,26 +131,10 @@ class Unreadable extends Error {
   }
 }
 
-/** Input that would keep the parser busy for too long. */
-function refuse(text: string): { line: number; message: string } | undefined {
-  if (text.length > maxBytes) return { line: 1, message: `the file is larger than ${maxBytes} characters` }
-  let quotes = 0
-  let separators = 0
-  let depth = 0
-  for (let i = 0, line = 1; i < text.length; i++) {
-    const char = text[i]
-    if (char === '\n') line++
-    else if (char === '\x7f' || (char !== undefined && char < ' ' && char !== '\t' && char !== '\r'))
-      return { line, message: 'error converting YAML to JSON: yaml: control characters are not allowed' }
-    if (char === '\n' || char === ',' || char === '-') separators++
-    if (char === '"' || char === "'") quotes++
-    if (char === '[' || char === '{') depth++
-    else if (char === ']' || char === '}') depth = Math.max(0, depth - 1)
-    if (depth > maxDepth * 10) return { line, message: `exceeded max depth of ${maxDepth}` }
-    if (separators > maxSeparators) return { line, message: 'too many elements' }
-    if (quotes > maxQuotes && !text.startsWith('{')) return { line, message: 'too many quotes' }
-  }
-  return undefined
+function controlCharacter(text: string): Excess | undefined {
+  const at = text.search(/[^\t\n\r -~\x80-\uffff]/)
+  const message = 'error converting YAML to JSON: yaml: control characters are not allowed'
+  return at < 0 ? undefined : { line: text.slice(0, at).split('\n').length, message }
 }
 
 /** Turns nodes into values, noting where each field stands. */
@@ -163,9 +145,17 @@ class Builder {
   readonly #library: YamlLibrary
   readonly #isText: (field: string, text: string) => boolean
   readonly #anchors = new Map<string, Node>()
-  #nodes = 0
+  /** Shared by the documents of a file. */
+  readonly #aliased: { count: number }
+  #aliasDepth = 0
 
-  constructor(counter: LineCounter, library: YamlLibrary, isText: (field: string, text: string) => boolean) {
+  constructor(
+    counter: LineCounter,
+    library: YamlLibrary,
+    isText: (field: string, text: string) => boolean,
+    aliased: { count: number },
+  ) {
+    this.#aliased = aliased
     this.#counter = counter
     this.#library = library
     this.#isText = isText
@@ -173,7 +163,11 @@ class Builder {
 
   build(node: Node | null, path: string, depth: number): unknown {
     const line = this.#lineOf(node)
-    if (++this.#nodes > maxNodes) throw new Unreadable(line, 'document contains excessive aliasing')
+    if (this.#aliasDepth > 0 && ++this.#aliased.count > yamlLimits.aliasedValues)
+      throw new Unreadable(
+        line,
+        `document contains excessive aliasing: ${overLimit(yamlLimits.aliasedValues, 'repeated values')}`,
+      )
     if (depth > maxDepth) throw new Unreadable(line, `exceeded max depth of ${maxDepth}`)
     if (!this.lines.has(path)) this.lines.set(path, line)
     if (node === null) return null
@@ -181,7 +175,10 @@ class Builder {
       const target = this.#anchors.get(node.source)
       if (!target)
         throw new Unreadable(line, `error converting YAML to JSON: yaml: unknown anchor '${node.source}' referenced`)
-      return this.build(target, path, depth + 1)
+      this.#aliasDepth++
+      const value = this.build(target, path, depth + 1)
+      this.#aliasDepth--
+      return value
     }
     if ('anchor' in node && typeof node.anchor === 'string') this.#anchors.set(node.anchor, node)
     if (isSeq(node))
@@ -343,8 +340,8 @@ function syntaxError(
   const list = problems.some(({ message }) => message.includes('block-seq-ind'))
   const words = list ? { text: 'did not find expected key', byParser: true } : wordsFor(first.code, first.message)
   const line = lines.linePos(multiline && !list ? multiline.pos[1] : first.pos[0]).line
-  const before = text.split('\n').slice(0, line - 1)
-  const start = before.findLastIndex((one) => one.startsWith('---')) + 1
+  let start = line - 1
+  while (start > 0 && !text.startsWith('---', lines.lineStarts[start - 1])) start--
   const told = line - start + (words.lineAfter ? 1 : 0) - (words.byParser ? 1 : 0)
   const place = told > (words.byParser ? 0 : 1) ? `line ${told}: ` : ''
   return { line, message: `error converting YAML to JSON: yaml: ${place}${words.text}` }

@@ -93,7 +93,7 @@ export function readTar(text: string): readonly TarEntry[] | string {
     else if (type === '2') entries.push({ path, isFolder: false, text: '', linkTarget, ...attributes })
     else if (type === '0' || type === '\0') entries.push({ path, isFolder: false, text: content.text, ...attributes })
   }
-  return 'too many files'
+  return `too many files: the limit is ${maxEntries}`
 }
 
 type Header = { name: string; type: string; size: number; linkTarget: string; attributes: Attributes }

@@ -6,8 +6,6 @@ import type { DocumentResult } from '../contract/documents.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
 
 const home = '/home/user'
-/** What kubectl's own manifest reader accepts at most is less; this only keeps the disk from filling. */
-const maxTextLength = 4_000_000
 
 export function applyText(
   { simulation }: Cluster,
@@ -15,7 +13,6 @@ export function applyText(
 ): Outcome<readonly DocumentResult[]> {
   const laptop = simulation.machine('laptop')
   if (!laptop) throw new Error('the topology has no laptop')
-  if (text.length > maxTextLength) throw new Error(`the file is too long: ${text.length} characters`)
   const { outcome, settle } = pendingOutcome<readonly DocumentResult[]>()
   simulation.input('apply', { file, dryRun }, () => {
     laptop.disk.write(`${home}/${baseName(file)}`, text)

@@ -30,9 +30,11 @@ export class Recorder {
   /** Throws an error for the user if a run with this input could not be opened again. */
   check(input: RecordedInput): void {
     const longest = Math.max(...Object.values(input).map((value) => (typeof value === 'string' ? value.length : 0)))
+    if (input.type === 'file' && longest > limits.inputLength)
+      throw new Error(`${input.name} exceeds the limit of ${(limits.inputLength / 4e6) * 3} MB for a file`)
     if (longest > limits.inputLength)
       throw new Error(
-        `the input is too long: ${count(longest)} characters, and the limit is ${count(limits.inputLength)}`,
+        `${input.type === 'apply' ? input.file : 'the input'} is too long: ${count(longest)} characters, and the limit is ${count(limits.inputLength)}`,
       )
     try {
       readInput(input, input.type, this.#machines)

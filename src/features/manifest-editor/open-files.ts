@@ -1,26 +1,31 @@
-// Files from the reader's disk: texts are opened, each in a tab of its own, and all else is put on the laptop. What is too
-// large is left alone.
+// Files from the reader's disk: texts are opened, each in a tab of its own, and all else is put on the laptop. So is a text
+// that is too large for the editor.
+import { limits } from '../../../recording/limits.ts'
 import { putFile } from '../../bridge/commands.ts'
 import type { Messages } from '../../i18n/text.ts'
 import { manifestFiles } from './manifest-files.ts'
 import { longestText } from './saved-files.ts'
 
+const maxFiles = 20
+/** What fits into one input of a saved run as base64. */
+const maxMegabytes = (limits.inputLength / 4e6) * 3
+
 /** Returns a sentence about the first file that was not opened. */
 export async function openFiles(files: readonly File[], text: Messages['editor']): Promise<string | undefined> {
-  let notice: string | undefined
-  for (const file of files.slice(0, 20)) {
-    if (file.size > longestText) {
-      notice ??= text.tooLarge(file.name)
+  let notice = files.length > maxFiles ? text.tooMany(maxFiles) : undefined
+  for (const file of files.slice(0, maxFiles)) {
+    if (file.size > maxMegabytes * 1e6) {
+      notice ??= text.tooLarge(file.name, maxMegabytes)
       continue
     }
     const bytes = new Uint8Array(await file.arrayBuffer())
     const content = textOf(bytes)
-    if (content !== undefined) {
+    if (content !== undefined && content.length <= longestText) {
       manifestFiles.add(file.name, content.replace(/\r*\n|\r/g, '\n'))
       continue
     }
     await putFile(file.name, base64Of(bytes))
-    notice ??= text.onLaptop(file.name)
+    notice ??= content === undefined ? text.onLaptop(file.name) : text.tooLargeToEdit(file.name)
   }
   return notice
 }

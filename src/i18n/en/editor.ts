@@ -25,7 +25,10 @@ export const editor = {
   empty: 'No file is open.',
   emptyHint: 'Start with an example, or with an empty file. You can also drop a file here.',
   drop: 'Drop the files to open them',
-  tooLarge: (file: string) => `${file} is larger than 1 MB and was not opened.`,
+  tooLarge: (file: string, megabytes: number) => `${file} exceeds the limit of ${megabytes} MB and was not opened.`,
+  tooLargeToEdit: (file: string) =>
+    `${file} exceeds the editor's limit of 1 MB. It is in the terminal's home directory.`,
+  tooMany: (count: number) => `Only the first ${count} files were opened.`,
   onLaptop: (file: string) => `${file} is a binary file. It was copied to your home directory in the terminal.`,
   loading: 'Loading the editor…',
   paused: 'The simulation is paused. Play or step to continue.',

@@ -65,7 +65,7 @@ export const sessions = {
     chart: (name: string) => `${name} is in your home directory in the terminal. Try: helm install demo ~/${name}`,
     directory: (name: string) => `${name} is in your home directory in the terminal.`,
     'too-large': (name: string) =>
-      `${name} was not copied. The limit is 2,000 files and 3 MB compressed, without pictures. Drop a smaller folder.`,
+      `${name} was not copied. The limit is 2,000 files and 9 MB compressed, without pictures. Drop a smaller folder.`,
     unreadable: (name: string) => `${name} could not be read.`,
   },
   unreadable: {

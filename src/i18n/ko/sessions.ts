@@ -68,7 +68,7 @@ export const sessions: Translated<typeof english> = {
     chart: (name) => `${name}: 터미널의 홈 디렉터리에 복사했습니다. 실행해 보세요: helm install demo ~/${name}`,
     directory: (name) => `${name}: 터미널의 홈 디렉터리에 복사했습니다.`,
     'too-large': (name) =>
-      `${name}: 복사하지 못했습니다. 그림을 제외하고 파일 2,000개, 압축 후 3MB까지 가능합니다. 더 작은 폴더를 놓아 주세요.`,
+      `${name}: 복사하지 못했습니다. 그림을 제외하고 파일 2,000개, 압축 후 9MB까지 가능합니다. 더 작은 폴더를 놓아 주세요.`,
     unreadable: (name) => `${name}: 읽을 수 없습니다.`,
   },
   unreadable: {

@@ -60,10 +60,11 @@ function hasFailed({ outcome }: DocumentResult): boolean {
 
 /** Attaches each mistake to the failed document that contains it. */
 function withMistakes(results: readonly DocumentResult[], text: string): DocumentResult[] {
-  const separators = normalizeLines(text)
+  let count = 0
+  const sections = normalizeLines(text)
     .split('\n')
-    .flatMap((line, index) => (line.startsWith('---') ? [index + 1] : []))
-  const sectionOf = (line: number): number => separators.findLastIndex((separator) => separator <= line)
+    .map((line) => (line.startsWith('---') ? ++count : count))
+  const sectionOf = (line: number): number => sections[line - 1] ?? count
   const all = findMistakes(text).slice(0, 2000)
   return results.map((result) => {
     const section = sectionOf(result.line)

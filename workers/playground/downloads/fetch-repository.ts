@@ -1,7 +1,7 @@
 // Answers `git clone` of a public GitHub repository with the files of one commit.
 import { strFromU8 } from 'fflate'
 import { folderLimits, isSkippable } from '../../../download/skipped-files.ts'
-import { type Clone, maxDownloadBytes } from '../../../download/url-policy.ts'
+import type { Clone } from '../../../download/url-policy.ts'
 import { forEachLimited } from '../../../lesson/file-list.ts'
 import { listCommit } from '../../../lesson/github-files.ts'
 import { JsonField } from '../../../lesson/json-field.ts'
@@ -9,6 +9,9 @@ import { isLfsPointer, parseJson } from '../../../lesson/lesson-files.ts'
 import { fromUtf8 } from '../../apimachinery/utf8.ts'
 import type { Downloader, DownloadResult } from '../../contract/download.ts'
 import { packSnapshot } from '../../protocols/git-snapshot.ts'
+
+/** A larger repository is cloned without its pictures, because the run has to store it. */
+const maxCompleteBytes = 1_500_000
 
 /** Ends the clone with the result of the request that failed. */
 class Stopped extends Error {
@@ -48,9 +51,7 @@ async function fetchCommit(
   const listed = await listCommit({ repository, commit, directory: '' }, get)
   const fits = (files: typeof listed, maxBytes: number): boolean =>
     files.length <= folderLimits.files && files.reduce((sum, { size }) => sum + size, 0) <= maxBytes
-  const wanted = fits(listed, maxDownloadBytes / 2)
-    ? listed
-    : listed.filter(({ path, size }) => !isSkippable(path, size))
+  const wanted = fits(listed, maxCompleteBytes) ? listed : listed.filter(({ path, size }) => !isSkippable(path, size))
   if (!fits(wanted, folderLimits.unpackedBytes)) return { failure: 'too-large' }
   const contents = new Map<string, string>()
   await forEachLimited(wanted, async ({ path, url }) => {

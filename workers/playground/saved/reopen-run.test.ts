@@ -162,8 +162,8 @@ describe('a saved run', () => {
 it('reopens whatever it accepts, and records nothing that it rejects', async () => {
   const first = await TestRun.start(1)
   await first.sh(`cat > big <<'EOF'\n${'x'.repeat(212_000)}\nEOF`)
-  await expect(first.api.exec('x'.repeat(4_000_001))).rejects.toThrow(
-    '4,000,001 characters, and the limit is 4,000,000',
+  await expect(first.api.exec('x'.repeat(12_000_001))).rejects.toThrow(
+    '12,000,001 characters, and the limit is 12,000,000',
   )
   await expect(first.api.chaos({ type: 'power', machine: 'nope', on: false })).rejects.toThrow(
     'there is no machine nope',

@@ -135,7 +135,7 @@ function chooseTypes({ host, isOpen, schema }: Place, path: string, value: JsonO
 /** A component goes on with the layers of who uses it, everybody else begins anew. */
 function buildFolder(place: Place, path: string, value: JsonObject, before: Layers): Layers {
   const { host, above } = place
-  if (above.length > maxDepth) fail('kustomizations are nested too deeply')
+  if (above.length > maxDepth) fail(`kustomizations are nested too deeply: the limit is ${maxDepth} levels`)
   checkPatches(value)
   const inside = { ...place, above: [...above, path] }
   const folder = folderAt(host, path, place.isOpen)
@@ -159,7 +159,7 @@ function buildFolder(place: Place, path: string, value: JsonObject, before: Laye
   layers = { ...layers, built: withGenerators(generated, configuredIn) }
   for (const component of texts(value, 'components'))
     layers = within('accumulating components: ', () => withComponent(inside, path, component, layers))
-  if (layers.built.length > maxObjects) fail('too many resources')
+  if (layers.built.length > maxObjects) fail(`too many resources: the limit is ${maxObjects}`)
   const types = place.schema.types ?? builtInTypes
   let changed = transformed(folder, value, layers, types)
   for (const field of ['transformers', 'validators'])

@@ -104,6 +104,22 @@ describe('a broken manifest', () => {
   })
 })
 
+it.each([
+  ['quotes in a block scalar', `a: |\n${'  {"k": "v"}\n'.repeat(20_000)}`],
+  ['commas and dashes in a string', `a: "${'-,'.repeat(300_000)}"`],
+  ['unclosed brackets in a block scalar', `a: |\n${'  \\e[0m\n'.repeat(2000)}`],
+  ['documents', 'a: 1\n---\n'.repeat(3000)],
+])('reads a file with many %s', (_, text) => {
+  expect(errorOf(text)).toBeUndefined()
+})
+
+it.each([
+  ['1,500,000 tokens', `a: [${'1,'.repeat(800_000)}]`],
+  ['10,000 documents', '---\n'.repeat(10_001)],
+])('names the limit of %s', (limit, text) => {
+  expect(errorOf(text)?.message).toContain(`the file exceeds the limit of ${limit}`)
+})
+
 describe('a hostile manifest is refused within a moment', () => {
   const nested = 'a: &a [x, x, x, x, x, x, x, x, x]\n'
   const bomb = `${nested}${[...'bcdefghi'].map((name, i) => `${name}: &${name} [${Array(9).fill(`*${'abcdefghi'[i]}`).join(', ')}]\n`).join('')}`
@@ -111,8 +127,7 @@ describe('a hostile manifest is refused within a moment', () => {
     ['an alias bomb', bomb, /excessive aliasing/],
     ['deep nesting', `${'['.repeat(5000)}${']'.repeat(5000)}`, /max depth/],
     ['deep mappings', Array.from({ length: 300 }, (_, i) => `${' '.repeat(i)}a:\n`).join(''), /max depth/],
-    ['a huge file', 'a'.repeat(4_000_000), /larger than/],
-    ['very many quotes', `a: ${'"" '.repeat(60_000)}`, /quotes/],
+    ['a huge file', 'a'.repeat(9_000_001), /limit of 9,000,000 characters/],
     ['an anchor within itself', 'a: &a [*a]\n', /unknown anchor|excessive|depth/],
   ])('%s', (_, text, message) => {
     const before = process.cpuUsage()

@@ -1,10 +1,11 @@
 // Reads manifests: the YAML or JSON documents of a file. Pure: the editor's diagnostics and Apply read with it too.
+
 import { jsonFindings } from '../../../apimachinery/json-findings.ts'
 import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
 import { isObject, type JsonObject } from '../../../apimachinery/json-value.ts'
+import { overLimit, yamlLimits } from '../../../apimachinery/yaml-limits.ts'
 import { normalizeLines } from '../../../apimachinery/yaml-lines.ts'
 import {
-  maxDocuments,
   readYamlDocuments,
   type YamlDocument,
   type YamlError,
@@ -34,10 +35,12 @@ export function readManifests(
   library?: YamlLibrary,
   isText?: (field: string, text: string) => boolean,
 ): ManifestFile {
+  if (text.length > yamlLimits.characters)
+    return { documents: [], errors: [{ index: 0, line: 1, message: overLimit(yamlLimits.characters, 'characters') }] }
   const documents: ManifestDocument[] = []
   const errors: ManifestError[] = []
   let linesBefore = 0
-  for (const [index, part] of splitJsonStream(normalizeLines(text), maxDocuments).entries()) {
+  for (const [index, part] of splitJsonStream(normalizeLines(text), yamlLimits.documents).entries()) {
     const offset = linesBefore
     const moved = <T extends { index: number; line: number }>(one: T): T => ({
       ...one,

@@ -10,7 +10,7 @@ export const hashAnnotation = 'kubernetes.io/config.hash'
 export const mirrorAnnotation = 'kubernetes.io/config.mirror'
 const seenAnnotation = 'kubernetes.io/config.seen'
 
-const maxManifestLength = 100_000
+const maxManifestLength = 10 * 2 ** 20
 
 export function isStaticPod({ metadata }: Pick<Pod, 'metadata'>): boolean {
   return ['file', 'http'].includes(metadata.annotations?.[sourceAnnotation] ?? '')

@@ -1,0 +1,38 @@
+import type { Page } from '@playwright/test'
+import { monitoringStack } from '../cli/testing/monitoring-stack.ts'
+import { apply, exec, expect, pods, results, setSpeed, test, visit } from './visit.ts'
+
+async function openFile(page: Page, name: string, text: string): Promise<void> {
+  const dataTransfer = await page.evaluateHandle(
+    (file) => {
+      const data = new DataTransfer()
+      data.items.add(new File([file.text], file.name))
+      return data
+    },
+    { name, text },
+  )
+  await page.locator('.editor-code').dispatchEvent('drop', { dataTransfer })
+}
+
+test('a file of the size and kind of a rendered monitoring chart is applied', async ({ page, troubles: _ }) => {
+  const text = monitoringStack(660_000)
+  expect(text.length).toBeGreaterThan(640_000)
+  expect(text.split(/["']/).length).toBeGreaterThan(56_000)
+  await visit(page)
+  await openFile(page, 'stack.yaml', text)
+  await expect(page.getByRole('tab', { name: /stack\.yaml/ })).toBeVisible()
+  await apply(page)
+  await setSpeed(page, 10)
+  await expect(results(page)).toContainText('last')
+  const count = text.split('kind: AlertRule\nmetadata').length - 1
+  expect(await exec(page, `test $(kubectl get alertrules -o name | wc -l) = ${count}`)).toBe(0)
+  expect(await exec(page, `test $(kubectl get configmaps -l dashboard -o name | wc -l) = ${count}`)).toBe(0)
+  await expect(pods(page, 'dashboards')).toHaveCount(1)
+})
+
+test('a file that is too large for the editor goes to the terminal', async ({ page, troubles: _ }) => {
+  await visit(page)
+  await openFile(page, 'crds.yaml', `# ${'x'.repeat(5_000_000)}\n${monitoringStack(20_000)}`)
+  await expect(page.getByText("crds.yaml exceeds the editor's limit of 1 MB")).toBeVisible()
+  expect(await exec(page, 'kubectl create -f crds.yaml --dry-run=client 2>&1 | grep configmap/last')).toBe(0)
+})
