@@ -4,3 +4,8 @@ import type { Lesson } from '../workers/contract/lesson.ts'
 export function isTeaching({ repeatsChecks, domain, isTroubleshooting }: Lesson): boolean {
   return repeatsChecks && domain === undefined && !isTroubleshooting
 }
+
+/** Whether finding what is wrong is the learner's task on a page. */
+export function isDiagnosis({ isTroubleshooting, domain, pages }: Lesson, page: number): boolean {
+  return isTroubleshooting || domain !== undefined || pages[page]?.fault !== undefined
+}

@@ -3,15 +3,22 @@ import { applyActiveFile } from '../features/manifest-editor/apply-results.ts'
 import { openExample } from '../features/manifest-editor/examples.ts'
 import { manifestFiles } from '../features/manifest-editor/manifest-files.ts'
 import { useText } from '../i18n/text.ts'
+import { useApplyOutcome } from '../state/apply-outcome.ts'
 import { currentCluster, useCluster } from '../state/cluster-store.ts'
 import { useLesson } from '../state/lesson.ts'
 import { usePlayback } from '../state/playback.ts'
+import { useShownView } from '../state/shown-view.ts'
+import { useStepKind } from '../state/step-goal.ts'
 import { useTour } from '../state/tour.ts'
+import { useWalkthrough } from '../state/walkthrough.ts'
 import { shopFile, useWelcome } from '../state/welcome.ts'
 import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { openEmptyCluster } from './new-cluster.ts'
 
 const Caption = lazy(async () => ({ default: (await import('../explain/caption.tsx')).Caption }))
+const OutcomeCaption = lazy(async () => ({
+  default: (await import('../explain/problems/outcome-caption.tsx')).OutcomeCaption,
+}))
 const Invitation = lazy(async () => ({ default: (await import('../features/tour/invitation.tsx')).Invitation }))
 const SetupCaption = lazy(async () => ({ default: (await import('../explain/setup/setup-caption.tsx')).SetupCaption }))
 const Welcome = lazy(async () => ({ default: (await import('../features/tour/welcome.tsx')).Welcome }))
@@ -29,13 +36,35 @@ export function DiagramCaption(): ReactNode {
   const hint = isLesson ? <LessonHint /> : <Invitation />
   // A lesson has its own instructions, and the next set-up command would give its answers away.
   const idle = hasBareMachines && !isLesson ? <SetupCaption>{hint}</SetupCaption> : hint
-  const caption = <Caption idle={booted && idle} sinceMs={stepStartMs} />
+  const steps = <Caption idle={booted && idle} sinceMs={stepStartMs} />
+  const outcome = useOutcome()
+  const caption =
+    outcome === 'none' || isLesson ? (
+      steps
+    ) : (
+      <LazyBoundary fallback={steps}>
+        <OutcomeCaption isAlways={outcome === 'always'}>{steps}</OutcomeCaption>
+      </LazyBoundary>
+    )
   const welcome = (
     <Welcome onEmptyCluster={() => void openEmptyCluster()} onFirstLesson={openFirstLesson}>
       {caption}
     </Welcome>
   )
   return <LazyBoundary>{isTouring ? <Tour onDeploy={deployExample} /> : isWelcome ? welcome : caption}</LazyBoundary>
+}
+
+/** An application has no steps, so the caption sums it up. After the steps of one workload, it does so if there is a problem. */
+function useOutcome(): 'none' | 'problems' | 'always' {
+  const hasApplied = useApplyOutcome(({ counts }) => counts !== undefined)
+  const isOnMap = useShownView(({ name }) => /^app(:|$)/.test(name))
+  const isPlaying = usePlayback(({ playing }) => playing)
+  const isByMessage = useStepKind(({ kind }) => kind !== 'walkthrough') && !isPlaying
+  return useWalkthrough(({ view: { current, isStarting, outages, application } }) => {
+    if (current?.isActive || isStarting || outages.length > 0 || isByMessage) return 'none'
+    if (isOnMap || (application && hasApplied)) return 'always'
+    return hasApplied ? 'problems' : 'none'
+  })
 }
 
 function openFirstLesson(): void {

@@ -36,10 +36,10 @@ export function onActing(prepare: () => Promise<void>): void {
   beforeActing = prepare
 }
 
-const inputListeners = new Set<() => void>()
+const inputListeners = new Set<(input: Input) => void>()
 
 /** Calls `listener` after each input that a person sends. */
-export function onInput(listener: () => void): () => void {
+export function onInput(listener: (input: Input) => void): () => void {
   inputListeners.add(listener)
   return () => inputListeners.delete(listener)
 }
@@ -64,7 +64,7 @@ async function act<T>(sent: Input, send: (cluster: ClusterApi) => Promise<T>): P
   if (isOpening()) await opened()
   const answer = send(api())
   void connected?.keep(sent).catch(() => undefined)
-  for (const listener of inputListeners) listener()
+  for (const listener of inputListeners) listener(sent)
   return answer
 }
 

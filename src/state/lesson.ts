@@ -5,6 +5,8 @@ export type LessonFrame = {
   readonly mode: 'none' | 'lesson' | 'exam'
   /** Only the terminal and the instructions are shown, so that nothing gives a fault away. */
   readonly isConcealed: boolean
+  /** Finding the fault is the task, so the problems query is not shown. */
+  readonly hidesProblems: boolean
   /** The machine that terminal tabs log in to. Undefined until the lesson is set up. */
   readonly login: string | undefined
   /** The current page's notes for the presenter window. */
@@ -20,6 +22,7 @@ export type LessonFrame = {
 export const noLesson: LessonFrame = {
   mode: 'none',
   isConcealed: false,
+  hidesProblems: false,
   login: undefined,
   notes: '',
   scriptOwner: '',

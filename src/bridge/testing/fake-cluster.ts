@@ -96,6 +96,7 @@ function fakeApi(kind: string): ClusterApi {
     complete: async () => ({ from: 0, candidates: [] }),
     chaos: async () => undefined,
     columnsOf: async () => ['NAME', 'STATUS', 'AGE'].map((name) => ({ name, wideOnly: false, numeric: false })),
+    problems: async () => [],
     machineDetails: async () => ({ type: 'error', message: 'The fake cluster has no machines.' }),
     inspect: async () => undefined,
     why: async () => ({ origin: 'forgotten', steps: [], spans: [] }),

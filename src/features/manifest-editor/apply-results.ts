@@ -1,8 +1,9 @@
 // What came of applying each file: for the marks in the text, the strip below it and the announcement.
 import { create } from 'zustand'
 import type { DocumentResult } from '../../../workers/contract/documents.ts'
-import { apply } from '../../bridge/commands.ts'
+import { apply, onInput } from '../../bridge/commands.ts'
 import { revealSteps } from '../../bridge/walkthrough.ts'
+import { useApplyOutcome } from '../../state/apply-outcome.ts'
 import { changeWorkspace, showPanel } from '../../state/workspace.ts'
 import { manifestFiles } from './manifest-files.ts'
 
@@ -24,6 +25,17 @@ export type ApplyState = {
 
 export const useApplied = create<ApplyState>(() => ({ applying: '', applied: new Map() }))
 
+onInput((input) => {
+  if (input.type !== 'apply' || !input.dryRun) useApplyOutcome.setState({ counts: undefined })
+  // A stand-in applies the file again, which outdates its results.
+  for (const { id, name } of input.type === 'exec' ? manifestFiles.store.getState().files : [])
+    if (input.type === 'exec' && input.line.endsWith(`&& kubectl apply -f ${name}`)) clearApplied(id)
+})
+
+export function isRejected({ outcome }: DocumentResult): boolean {
+  return outcome === 'invalid' || outcome === 'failed'
+}
+
 /** Applies the file in sight as `kubectl apply -f` would. One at a time. */
 export async function applyActiveFile(dryRun: boolean): Promise<void> {
   const { files, active } = manifestFiles.store.getState()
@@ -38,7 +50,16 @@ export async function applyActiveFile(dryRun: boolean): Promise<void> {
   try {
     results = await revealSteps(apply(file.text, file.name, dryRun))
     // The step list of one document must not hide the errors of another.
-    if (results.some(({ outcome }) => outcome === 'invalid' || outcome === 'failed')) showPanel('right', 'editor')
+    if (results.some(isRejected)) showPanel('right', 'editor')
+    const count = (outcome: DocumentResult['outcome']): number =>
+      results.filter((one) => one.outcome === outcome).length
+    const counts = {
+      created: count('created'),
+      configured: count('configured'),
+      unchanged: count('unchanged'),
+      rejected: results.filter(isRejected).length,
+    }
+    if (!dryRun) useApplyOutcome.setState({ counts })
   } catch (error) {
     failure = error instanceof Error ? error.message : String(error)
     showPanel('right', 'editor')

@@ -12,7 +12,7 @@ import { changeWorkspace } from '../../state/workspace.ts'
 import { classNames } from '../../ui/class-names.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
-import { type Applied, clearApplied, useApplied } from './apply-results.ts'
+import { type Applied, clearApplied, isRejected, useApplied } from './apply-results.ts'
 import { manifestFiles } from './manifest-files.ts'
 
 const MistakeList = lazy(async () => ({ default: (await import('./mistake-list.tsx')).MistakeList }))
@@ -43,9 +43,11 @@ export function ResultsStrip({ goTo }: { readonly goTo: (line: number, column: n
           </LazyBoundary>
           {applied.results.length > 0 && (
             <ul>
-              {applied.results.map((result) => (
-                <ResultRow key={result.document} result={result} goTo={goTo} />
-              ))}
+              {applied.results
+                .toSorted((a, b) => Number(isRejected(b)) - Number(isRejected(a)))
+                .map((result) => (
+                  <ResultRow key={result.document} result={result} goTo={goTo} />
+                ))}
             </ul>
           )}
         </section>
@@ -57,7 +59,7 @@ export function ResultsStrip({ goTo }: { readonly goTo: (line: number, column: n
 function ResultRow(props: { readonly result: DocumentResult; readonly goTo: (line: number, column: number) => void }) {
   const text = useText('editor')
   const { result } = props
-  const isBad = result.outcome === 'invalid' || result.outcome === 'failed'
+  const isBad = isRejected(result)
   const line = result.problems[0]?.line ?? result.line
   const name = result.kind === '' ? text.lineOf(String(result.line)) : `${result.kind}/${result.name}`
   return (

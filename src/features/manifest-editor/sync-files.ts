@@ -1,3 +1,4 @@
+import { useOpenFiles } from '../../state/open-files.ts'
 import { usePageProblems } from '../../state/page-problems.ts'
 import { requestPersistentStorage } from '../../state/persistent-storage.ts'
 import { manifestFiles } from './manifest-files.ts'
@@ -10,9 +11,15 @@ export function syncFiles(): void {
   manifestFiles.onStorage(null)
   addEventListener('pagehide', manifestFiles.save)
   document.addEventListener('visibilitychange', manifestFiles.save)
+  publishNames(manifestFiles.store.getState().files)
   manifestFiles.store.subscribe(({ files, saved }) => {
+    publishNames(files)
     const hasWork = files.some(isWorthKeeping)
     if (hasWork) requestPersistentStorage()
     usePageProblems.setState({ areFilesUnsaved: hasWork && !saved })
   })
+}
+
+function publishNames(files: readonly { readonly name: string }[]): void {
+  useOpenFiles.setState({ hasWorkspace: true, names: files.map(({ name }) => name) })
 }

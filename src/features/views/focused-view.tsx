@@ -17,9 +17,11 @@ import { useSize } from './kit/use-size.ts'
 import { useViewText } from './kit/use-view-text.ts'
 import type { ViewDefinition } from './kit/view-definition.ts'
 import { ViewScaleContext } from './kit/view-scale.ts'
+import { ProblemsButton } from './problems-button.tsx'
 import { SendTrafficButton } from './traffic/send-traffic-button.tsx'
 import { useDirectAction } from './use-direct-action.ts'
 import { useViewResult } from './use-view-result.ts'
+import { useVisibleProblems } from './use-visible-problems.ts'
 import { ViewPicture } from './view-picture.tsx'
 import './kit/kit.css'
 import './focused-view.css'
@@ -80,6 +82,7 @@ function KnownView(props: Required<FocusedViewProps> & { readonly view: ViewName
   const { isPinned, comparedBranch } = useShownView()
   const partedAtMs = useFutures(({ others }) => others.find((other) => other.name === comparedBranch)?.partedAtMs)
   const result = useViewResult(view, partedAtMs)
+  const problems = useVisibleProblems(result)
   const [run, ran] = useDirectAction()
   const { Actions } = definition
   const { content, traffic, atMs = 0 } = result ?? {}
@@ -92,8 +95,9 @@ function KnownView(props: Required<FocusedViewProps> & { readonly view: ViewName
         <h2 title={label}>{label}</h2>
         <div className="view-actions">
           {content && Actions && (
-            <Actions model={content.model as never} atMs={atMs} traffic={traffic} problems={result?.problems} />
+            <Actions model={content.model as never} atMs={atMs} traffic={traffic} problems={problems} />
           )}
+          {hasNavigation && view.type !== 'app' && <ProblemsButton count={problems?.length ?? 0} />}
           {!traffic?.perSecond && <SendTrafficButton targets={content?.trafficTargets ?? []} />}
           {hasNavigation && <CompareMenu hasAction={Boolean(result?.lastAction)} />}
           {hasNavigation && comparedBranch === '' && (

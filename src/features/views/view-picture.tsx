@@ -6,6 +6,7 @@ import { kitText } from './kit/text.ts'
 import { useViewText } from './kit/use-view-text.ts'
 import type { ViewDefinition } from './kit/view-definition.ts'
 import { TrafficStrip } from './traffic/traffic-strip.tsx'
+import { useVisibleProblems } from './use-visible-problems.ts'
 
 export type ViewPictureProps = {
   readonly definition: ViewDefinition<FocusedType>
@@ -17,12 +18,13 @@ export type ViewPictureProps = {
 /** One branch's picture, with its traffic below. */
 export function ViewPicture({ definition: { Body }, result, label }: ViewPictureProps): ReactNode {
   const text = useViewText(kitText)
+  const problems = useVisibleProblems(result)
   const { content, traffic, atMs } = result
   return (
     <>
       {content ? (
         <Stage>
-          <Body model={content.model as never} atMs={atMs} traffic={traffic} problems={result.problems} />
+          <Body model={content.model as never} atMs={atMs} traffic={traffic} problems={problems} />
         </Stage>
       ) : (
         <div className="view-empty" role="status">

@@ -53,8 +53,6 @@ export type WorkloadState =
 export type WorkloadModel = {
   readonly owner: ObjectName
   readonly state: WorkloadState
-  /** Why it cannot create pods, or why it failed, in the API's words. */
-  readonly problem: string
   readonly desired: number
   /** Ready pods, or a Job's successful ones. */
   readonly ready: number

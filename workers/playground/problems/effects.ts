@@ -2,6 +2,7 @@
 import type { Service } from '../../apis/core/types.ts'
 import type { Ingress } from '../../apis/networking/types.ts'
 import type { ProblemEffect, Sentence } from '../../contract/problems.ts'
+import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
 import { isPodReady } from '../views/view-context.ts'
 import type { App } from './apps.ts'
 import { code, codeList, type Finding, keyFor, sentence } from './finding.ts'
@@ -24,7 +25,7 @@ export function effectsOf(survey: Survey, findings: readonly Finding[]): Problem
   const isEmpty = (service: Service): boolean => context.picture.endpoints.of(service).addresses.length === 0
 
   // The cluster's own pods would bury the user's, for example on a lost node.
-  const isSystem = ({ namespace }: App): boolean => namespace === 'kube-system' || namespace === 'local-path-storage'
+  const isSystem = ({ namespace }: App): boolean => isInfrastructureNamespace(namespace)
   const hasOwn = [...apps].some((app) => !isSystem(app))
   for (const app of apps) {
     const text = !(hasOwn && isSystem(app)) && stateOf(survey, app, findings[0]?.missing !== undefined)

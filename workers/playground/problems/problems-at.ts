@@ -1,5 +1,7 @@
 // The problems of the whole cluster, of a namespace and of one object.
 import { controllerOf } from '../../apimachinery/object.ts'
+import { claimsOf } from '../../apis/core/pod/volume-claims.ts'
+import type { Pod } from '../../apis/core/types.ts'
 import type { ObjectKey, Problem } from '../../contract/problems.ts'
 import type { ObjectName } from '../../contract/view-models/object-name.ts'
 import type { Projector } from '../projection/projector.ts'
@@ -31,6 +33,11 @@ export function problemsOf(context: ViewContext, subject: ObjectName | undefined
   for (let depth = 0; object && !isWell && depth < 3; depth++) {
     object = objects.get(controllerOf(object)?.uid ?? '')?.object
     if (object) keys.add(keyText(keyFor(object)))
+  }
+  // A claim that waits for its pod has the pod's problems.
+  for (const pod of subject.kind === 'PersistentVolumeClaim' ? context.list<Pod>('Pod', subject.namespace) : []) {
+    const owner = claimsOf(pod).includes(subject.name) && objects.get(objects.get(pod.metadata.uid ?? '')?.root ?? '')
+    if (owner) keys.add(keyText(keyFor(owner.object)))
   }
   return findProblems(context).filter((problem) => objectsOf(problem).some((key) => keys.has(keyText(key))))
 }

@@ -1,5 +1,6 @@
 // Starts and leaves lessons. The player follows the page's session: it shows a lesson whenever the session has an attempt.
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
+import { isDiagnosis } from '../../../../lesson/lesson-kind.ts'
 import { lessonRecording } from '../../../../lesson/lesson-topology.ts'
 import { readLesson } from '../../../../lesson/read-lesson.ts'
 import type { Recording } from '../../../../workers/contract/recording.ts'
@@ -196,6 +197,10 @@ function publish(): void {
   useLesson.setState({
     mode: attempt.exam === 'running' ? 'exam' : 'lesson',
     isConcealed: attempt.isConcealed,
+    hidesProblems:
+      attempt.exam === 'running' ||
+      !lesson ||
+      (isDiagnosis(lesson, attempt.page) && !attempt.passed.includes(attempt.page)),
     stepStartMs: attempt.entries[attempt.page]?.result?.readyAtMs ?? 0,
     scriptOwner: lesson && activity !== 'idle' ? localize(lesson.title) : '',
     notes: notes ? localize(notes) : '',

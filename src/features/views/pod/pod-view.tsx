@@ -2,6 +2,7 @@
 import { HardDrive, Network } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import type { ContainerModel, PodModel, VolumeModel } from '../../../../workers/contract/view-models/pod.ts'
+import { usePlainSentence } from '../../../explain/problems/sentence-text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import { useStage } from '../kit/stage.tsx'
@@ -22,7 +23,8 @@ export const podView: ViewDefinition<'pod'> = { Body: PodBody, Actions: PodActio
 
 const volumeAnchor = (name: string): string => `volume ${name}`
 
-function PodBody({ model, atMs }: ViewProps<'pod'>): ReactNode {
+function PodBody({ model, atMs, problems }: ViewProps<'pod'>): ReactNode {
+  const plain = usePlainSentence()
   const text = useViewText(podText)
   const stage = useStage()
   const [chosen, choose] = useState('')
@@ -30,7 +32,7 @@ function PodBody({ model, atMs }: ViewProps<'pod'>): ReactNode {
   const focus = containers.find(({ name }) => name === chosen) ?? focusOf(model)
   const layout = layOutPod(stage, model, focus)
   const { cards, listed, lanes, hasInitColumn, hasVolumes } = layout
-  const { tone, words } = podSummary(model, focus, atMs, text)
+  const { tone, words } = podSummary(model, focus, atMs, text, plain(problems?.[0]?.title))
   const initial = containers.filter(isInitial)
   const isDeleted = deletedAtMs !== undefined
   const mounted = containers.flatMap(({ mounts }) => mounts.map(({ volume }) => volume))

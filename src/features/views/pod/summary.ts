@@ -54,8 +54,8 @@ export function containerState(container: ContainerModel, text: PodText): Statem
   }
 }
 
-/** One sentence on what is happening, told about `focus` unless it concerns the whole pod. */
-export function podSummary(model: PodModel, focus: ContainerModel, atMs: number, text: PodText): Statement {
+/** One sentence on what is happening, told about `focus` unless it concerns the whole pod. `cause` is the root cause, if known. */
+export function podSummary(model: PodModel, focus: ContainerModel, atMs: number, text: PodText, cause = ''): Statement {
   const { pod, machine, machineState, problem, deletedAtMs, containers } = model
   const { name, phase, stop, probes, restarts, exits } = focus
   const secondsTo = (ms = 0): number => Math.max(0, Math.ceil((ms - atMs) / 1000))
@@ -67,8 +67,9 @@ export function podSummary(model: PodModel, focus: ContainerModel, atMs: number,
     const why = stop.cause === 'other' ? '' : text.stoppedFor[stop.cause](name)
     return say('waiting', why, text[phase](name, secondsTo(stop.sigkillAtMs)))
   }
-  if (machine === '') return say(problem ? 'bad' : 'waiting', text.unscheduled, problem)
-  if (problem) return say('bad', problem)
+  if (machine === '') return say(cause || problem ? 'bad' : 'waiting', text.unscheduled, cause || problem)
+  const isWaiting = phase === 'waiting' || focus.role === 'init'
+  if (problem || (cause && isWaiting && phase !== 'backOff')) return say('bad', cause || problem)
   if (phase === 'backOff') return say('bad', lastExit, text.backOff(secondsTo(focus.restartAtMs)))
   if (phase === 'pulling') return say('waiting', text.pulling(focus.image))
   if (phase === 'waiting' && hasFailed(focus)) return say('bad', `${name}: ${focus.message || focus.reason}`)
@@ -77,6 +78,7 @@ export function podSummary(model: PodModel, focus: ContainerModel, atMs: number,
   if (phase === 'waiting') return say('waiting', pod.goneAtMs === undefined ? text.preparing : text.cleaningUp)
   if (focus.role === 'init') return say('waiting', text.initializing(name))
   const failing = probes.find(({ result }) => result === 'failed')
+  if (failing && cause) return say('bad', probeSentence(focus, failing, text), cause)
   if (failing) return say(failing.kind === 'Liveness' ? 'bad' : 'waiting', probeSentence(focus, failing, text))
   if (isThrottled(focus)) return say('waiting', text.throttled(name))
   if (restarts > 0 && exits.length > 0) return say('waiting', lastExit, text.restarted)

@@ -2,8 +2,10 @@
 // the selector. One that fails stops at the hop that dropped it.
 import { Wrench } from 'lucide-react'
 import type { CSSProperties, ReactNode } from 'react'
+import type { Problem } from '../../../../workers/contract/problems.ts'
 import type { TrafficRequest } from '../../../../workers/contract/traffic.ts'
 import type { ServiceModel } from '../../../../workers/contract/view-models/service.ts'
+import { usePlainSentence } from '../../../explain/problems/sentence-text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import { CommandButton } from '../kit/command.tsx'
@@ -28,7 +30,7 @@ export const serviceView: ViewDefinition<'service'> = { Body: ServiceBody, Actio
 /** Longer than a request's timeout, so that the sentence holds while requests keep failing. */
 const failureLastsMs = 2500
 
-function ServiceBody({ model, atMs, traffic }: ViewProps<'service'>): ReactNode {
+function ServiceBody({ model, atMs, traffic, problems }: ViewProps<'service'>): ReactNode {
   const text = useViewText(serviceText)
   const { causes } = useViewText(trafficText)
   const stage = useStage()
@@ -50,7 +52,7 @@ function ServiceBody({ model, atMs, traffic }: ViewProps<'service'>): ReactNode 
         active.type === 'entry' && 'has-entry',
       )}
     >
-      <ServiceHeadline model={model} layout={layout} failed={failed} />
+      <ServiceHeadline model={model} layout={layout} failed={failed} cause={problems?.[0]} />
       <div className="service-picture" style={{ '--service-width': `${layout.serviceWidth}px` } as CSSProperties}>
         <div className="service-sources">
           {sources.map((source) => (
@@ -89,10 +91,12 @@ type ServiceHeadlineProps = {
   readonly layout: ServiceLayout
   /** A request that has just failed. */
   readonly failed: TrafficRequest | undefined
+  readonly cause: Problem | undefined
 }
 
 /** A fault in the objects comes first, because it explains the failures that follow from it. */
-function ServiceHeadline({ model, layout: { active, headlineLines: lines }, failed }: ServiceHeadlineProps) {
+function ServiceHeadline({ model, layout: { active, headlineLines: lines }, failed, cause }: ServiceHeadlineProps) {
+  const plain = usePlainSentence()
   const text = useViewText(serviceText)
   const { why } = useViewText(trafficText)
   const { service, trouble, externalName, clusterIP, selector, addresses, pods, nearMisses } = model
@@ -112,12 +116,14 @@ function ServiceHeadline({ model, layout: { active, headlineLines: lines }, fail
     const elsewhere = nearMisses.find(({ pod }) => pod.namespace !== service.namespace)
     return elsewhere ? bad(text.otherNamespace(elsewhere.pod.namespace)) : bad(text.noMatch, trouble.fix)
   }
-  if (trouble?.type === 'none-ready') return bad(text.noneReady)
+  if (trouble?.type === 'none-ready')
+    return bad(cause ? `${text.noneReadyBecause} ${plain(cause.title)}` : text.noneReady)
   if (trouble) return bad(text.ports[trouble.type](trouble.port, trouble.has), trouble.fix)
   if (failed?.failure) {
-    const { cause, machine, policy = '' } = failed.failure
-    return bad(why[cause]({ pod: failed.pod?.name ?? '', machine, policy }))
+    const { machine, policy = '' } = failed.failure
+    return bad(why[failed.failure.cause]({ pod: failed.pod?.name ?? '', machine, policy }))
   }
+  if (cause) return bad(plain(cause.title, cause.advice))
   const waiting = pods.filter(({ isEndpoint }) => !isEndpoint).length
   const sentence = externalName
     ? text.externalName(externalName)

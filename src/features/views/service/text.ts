@@ -46,6 +46,7 @@ const en = {
   noMatch: 'No pod has the selector’s labels, so the Service has no endpoints.',
   otherNamespace: (namespace: string) =>
     `The matching pods are in namespace ${namespace}. A Service selects only pods in its own namespace.`,
+  noneReadyBecause: 'No pod is ready.',
   noneReady: 'Pods match the selector, but none is ready, so the Service has no endpoints.',
   ports: {
     'no-port': (port: string, declared: string) =>
@@ -118,6 +119,7 @@ export const serviceText: ViewTexts<typeof en> = {
     noMatch: '셀렉터의 레이블을 가진 파드가 없어 서비스에 엔드포인트가 없습니다.',
     otherNamespace: (namespace) =>
       `일치하는 파드는 ${namespace} 네임스페이스에 있습니다. 서비스는 같은 네임스페이스의 파드만 선택합니다.`,
+    noneReadyBecause: '준비된 파드가 없습니다.',
     noneReady: '셀렉터와 일치하는 파드 중 준비된 것이 없어 서비스에 엔드포인트가 없습니다.',
     ports: {
       'no-port': (port, declared) =>

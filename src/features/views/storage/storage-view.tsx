@@ -2,6 +2,7 @@
 import { Trash2 } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { StorageModel, StorageState } from '../../../../workers/contract/view-models/storage.ts'
+import { usePlainSentence } from '../../../explain/problems/sentence-text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { CommandButton, kubectl } from '../kit/command.tsx'
 import { Headline } from '../kit/headline.tsx'
@@ -39,7 +40,8 @@ const tones: Readonly<Record<StorageState, Tone>> = {
   'no-claim': 'bad',
 }
 
-function StorageBody({ model, atMs }: ViewProps<'storage'>): ReactNode {
+function StorageBody({ model, atMs, problems }: ViewProps<'storage'>): ReactNode {
+  const plain = usePlainSentence()
   const text = useViewText(storageText)
   const { width, height } = useStage()
   const { state, message, claim, storageClass, volume, onDelete } = model
@@ -48,6 +50,8 @@ function StorageBody({ model, atMs }: ViewProps<'storage'>): ReactNode {
   const hasClass = storageClass !== undefined && (arrangement !== 'chain' || height >= 260)
   const hasEffects = height >= { chain: 200, steps: 290, list: 400 }[arrangement]
   const disk = volume?.disk
+  // The other states name their cause themselves.
+  const cause = tones[state] === 'waiting' ? plain(problems?.[0]?.title) : ''
   const sentence = text.states[state]({
     place: disk ? text.places[disk.type](disk.place) : '',
     className: storageClass?.name ?? '',
@@ -57,9 +61,9 @@ function StorageBody({ model, atMs }: ViewProps<'storage'>): ReactNode {
   return (
     <div className={classNames('storage', `is-${arrangement}`, isLow && 'is-low')}>
       <Headline
-        tone={tones[state]}
+        tone={cause ? 'bad' : tones[state]}
         lines={arrangement === 'list' && height >= 330 ? 3 : height < 190 ? 1 : 2}
-        sentence={`${sentence} ${message}`.trim()}
+        sentence={`${sentence} ${cause || message}`.trim()}
       />
       <div className="storage-picture">
         <Consumers model={model} atMs={atMs} maxPods={arrangement === 'chain' && height >= 330 ? 2 : 1} />

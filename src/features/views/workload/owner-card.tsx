@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react'
+import type { Problem } from '../../../../workers/contract/problems.ts'
 import type { ControllerAction, WorkloadModel } from '../../../../workers/contract/view-models/workload.ts'
+import { usePlainSentence } from '../../../explain/problems/sentence-text.ts'
 import { Card } from '../kit/card.tsx'
 import { Gauge } from '../kit/gauge.tsx'
 import { Status } from '../kit/status.tsx'
@@ -7,9 +9,12 @@ import { useViewText } from '../kit/use-view-text.ts'
 import { workloadText } from './text.ts'
 
 /** What was asked for, the limits that apply, and what the controllers are doing about it. */
-export function OwnerCard({ model }: { readonly model: WorkloadModel }): ReactNode {
+export function OwnerCard(props: { readonly model: WorkloadModel; readonly cause: Problem | undefined }): ReactNode {
+  const { model, cause } = props
+  const plain = usePlainSentence()
   const text = useViewText(workloadText)
-  const { owner, state, problem, desired, ready, active, limits, job, schedule, actions } = model
+  const { owner, state, desired, ready, active, limits, job, schedule, actions } = model
+  const problem = plain(cause?.title, cause?.advice)
   const isBad = problem !== '' || state === 'stalled' || state === 'failed'
   const count = job ? text.succeeded : ready > desired ? text.readyOver : text.ready
   const max = Math.max(job ? ready + active : active, desired + (limits?.maxSurge ?? 0))

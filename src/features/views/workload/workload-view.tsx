@@ -25,7 +25,7 @@ const clients = 'clients'
 /** The area of one cell, with its gap. */
 const cellArea = 27 * 27
 
-function WorkloadBody({ model, atMs, traffic }: ViewProps<'workload'>): ReactNode {
+function WorkloadBody({ model, atMs, traffic, problems }: ViewProps<'workload'>): ReactNode {
   const text = useViewText(workloadText)
   const words = useViewText(trafficText)
   const stage = useStage()
@@ -92,7 +92,7 @@ function WorkloadBody({ model, atMs, traffic }: ViewProps<'workload'>): ReactNod
     >
       <div className="workload-owners">
         {autoscaler && <AutoscalerCard autoscaler={autoscaler} />}
-        <OwnerCard model={model} />
+        <OwnerCard model={model} cause={problems?.[0]} />
       </div>
       <div className="workload-groups">
         {groups.map((group) => (

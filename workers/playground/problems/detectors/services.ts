@@ -92,7 +92,7 @@ function noMatch(survey: Survey, service: Service): Cause | undefined {
         : undefined
   const operator = sentence(
     'If an operator should create them: a stand-in for its image does not.',
-    '오퍼레이터가 만들 파드라면, 그 이미지의 대역은 파드를 만들지 않습니다.',
+    '오퍼레이터가 만들 파드라면, 그 이미지의 대체 컨테이너는 파드를 만들지 않습니다.',
   )
   return {
     cause: 'selector',
@@ -154,7 +154,7 @@ function wrongPort(
       ),
       advice: sentence(
         'The stand-in responds on both. The real image probably does not.',
-        '대역은 두 포트 모두에 응답하지만 실제 이미지는 그렇지 않을 수 있습니다.',
+        '대체 컨테이너는 두 포트 모두에 응답하지만 실제 이미지는 그렇지 않을 수 있습니다.',
       ),
     }
   }

@@ -30,14 +30,10 @@ export function queryWorkload(context: ViewContext, subject: string): ViewConten
       .list<Pod>('Pod', metadata.namespace)
       .filter((pod) => isActive(pod) && pod.metadata.ownerReferences?.some(({ uid }) => uids.has(uid))).length,
   }
-  const problem = status?.conditions?.find(
-    ({ type = '', status: value }) => value === 'True' && ['ReplicaFailure', 'Failed'].includes(type),
-  )
   const [service] = services
   const model: WorkloadModel = {
     owner,
     state: stateOf(workload, groups, counts),
-    problem: problem?.message ?? '',
     ...counts,
     containers: (podSpecOf(workload)?.containers ?? []).map(({ name, image = '' }) => ({ name, image })),
     ...(kind === 'Deployment' && spec.strategy?.type !== 'Recreate' && { limits: limitsOf(workload) }),

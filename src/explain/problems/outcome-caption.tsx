@@ -1,0 +1,84 @@
+// The caption after an apply: what was stored, and then whether it works.
+import { type ReactNode, useEffect, useState } from 'react'
+import type { ViewResult } from '../../../workers/contract/view-models/view-result.ts'
+import { queryView } from '../../bridge/commands.ts'
+import { useApplyOutcome } from '../../state/apply-outcome.ts'
+import { onFrame } from '../../state/cluster-store.ts'
+import { useShownView } from '../../state/shown-view.ts'
+import { Button } from '../../ui/button.tsx'
+import { MarkedSentence } from './marked-sentence.tsx'
+import { showProblems } from './show-problems.ts'
+import { useProblemText } from './text.ts'
+import './problem-list.css'
+
+type Props = {
+  /** Whether to report success too. Otherwise `children` are shown until there is a problem. */
+  readonly isAlways: boolean
+  readonly children: ReactNode
+}
+
+const periodMs = 700
+
+export function OutcomeCaption({ isAlways, children }: Props): ReactNode {
+  const text = useProblemText()
+  const counts = useApplyOutcome((outcome) => outcome.counts)
+  const view = useShownView(({ name }) => name)
+  const isOnMap = /^app(:|$)/.test(view)
+  const result = useApplication(isOnMap ? view.slice('app:'.length) : '')
+  const problems = result?.problems ?? []
+  const [first] = problems
+  const replicas =
+    result?.content?.model.cards.flatMap((card) => (card.type === 'workload' ? [card.replicas] : [])) ?? []
+  const stored = (['created', 'configured', 'unchanged', 'rejected'] as const)
+    .flatMap((outcome) => (counts?.[outcome] ? text[outcome](counts[outcome]) : []))
+    .join(', ')
+  if (!first && !(isAlways && replicas.length > 0)) return children
+  return (
+    <section className="caption is-outcome" aria-label={text.outcome}>
+      <p className="caption-text" role="status">
+        {stored && `${stored}. `}
+        {first ? (
+          <>
+            {text.problems(problems.length)} <MarkedSentence sentence={first.title} />
+          </>
+        ) : (
+          text.ready(replicas.filter((one) => !one || one.ready >= one.desired).length, replicas.length)
+        )}
+      </p>
+      {first && (
+        <Button size="small" onClick={showProblems}>
+          {text.show}
+        </Button>
+      )}
+    </section>
+  )
+}
+
+/** The map's query, asked again after frames. */
+function useApplication(namespace: string): ViewResult<'app'> | undefined {
+  const [result, setResult] = useState<ViewResult<'app'>>()
+  useEffect(() => {
+    let isStale = true
+    let isMounted = true
+    const ask = (): void => {
+      if (!isStale) return
+      isStale = false
+      // While another run opens there is no answer, and its first frame asks again.
+      queryView({ type: 'app', subject: namespace }).then(
+        (next) => isMounted && setResult(next as ViewResult<'app'>),
+        () => undefined,
+      )
+    }
+    ask()
+    const timer = setInterval(ask, periodMs)
+    const unsubscribe = onFrame(() => {
+      isStale = true
+    })
+    return () => {
+      isMounted = false
+      clearInterval(timer)
+      unsubscribe()
+    }
+  }, [namespace])
+  return result
+}

@@ -1,0 +1,143 @@
+// Root causes, each with its effects, its line in the manifest and the command that shows it.
+import { ChevronRight, Play } from 'lucide-react'
+import { type ReactNode, useId, useState } from 'react'
+import type { Problem } from '../../../workers/contract/problems.ts'
+import { runInTerminal } from '../../state/command-request.ts'
+import { useOpenFiles } from '../../state/open-files.ts'
+import { requestView } from '../../state/view-request.ts'
+import { showPanel } from '../../state/workspace.ts'
+import { Button } from '../../ui/button.tsx'
+import { IconButton } from '../../ui/icon-button.tsx'
+import { CommandText } from '../command-text.tsx'
+import { MarkedSentence } from './marked-sentence.tsx'
+import { useProblemText } from './text.ts'
+import { useStandIns } from './use-stand-ins.ts'
+import './problem-list.css'
+
+type Props = {
+  readonly problems: readonly Problem[]
+  /** False where nothing can be changed, as in the other branch of a comparison. */
+  readonly canAct: boolean
+}
+
+const pageSize = 30
+const maxEffects = 4
+
+export function ProblemList({ problems, canAct }: Props): ReactNode {
+  const text = useProblemText()
+  const heading = useId()
+  const [chosen, choose] = useState<ReadonlyMap<string, boolean>>(new Map())
+  const [limit, setLimit] = useState(pageSize)
+  const { pending, failure, add } = useStandIns()
+  const addable = canAct ? problems.filter(({ standIn }) => standIn) : []
+  return (
+    <section className="problems" aria-labelledby={heading}>
+      <header>
+        <h3 id={heading}>{text.title(problems.length)}</h3>
+        {addable.length > 1 && (
+          <Button size="small" disabled={pending.length > 0} onClick={() => add(addable)}>
+            {pending.length > 1 ? text.adding : text.allStandIns(addable.length)}
+          </Button>
+        )}
+      </header>
+      {failure && (
+        <p className="problems-failure" role="alert">
+          {text.standInFailed}
+        </p>
+      )}
+      {problems.length === 0 && <p className="problems-none">{text.none}</p>}
+      <ol>
+        {problems.slice(0, limit).map((problem, index) => {
+          const isOpen = chosen.get(problem.id) ?? index === 0
+          return (
+            <li key={problem.id}>
+              <button
+                type="button"
+                className="problem-title"
+                aria-expanded={isOpen}
+                onClick={() => choose(new Map(chosen).set(problem.id, !isOpen))}
+              >
+                <span className="problem-number" aria-hidden="true">
+                  {index + 1}
+                </span>
+                <span>
+                  <span className="sr-only">{text.number(index + 1)} </span>
+                  <MarkedSentence sentence={problem.title} />
+                </span>
+                <ChevronRight aria-hidden="true" />
+              </button>
+              {isOpen && (
+                <Details problem={problem} canAct={canAct}>
+                  {canAct && problem.standIn && (
+                    <Button size="small" disabled={pending.length > 0} onClick={() => add([problem])}>
+                      {pending.includes(problem.id) ? text.adding : text.standIn}
+                    </Button>
+                  )}
+                </Details>
+              )}
+            </li>
+          )
+        })}
+      </ol>
+      {problems.length > limit && (
+        <Button size="small" variant="quiet" onClick={() => setLimit(limit + pageSize)}>
+          {text.more(Math.min(pageSize, problems.length - limit))}
+        </Button>
+      )}
+    </section>
+  )
+}
+
+function Details(props: Pick<Props, 'canAct'> & { readonly problem: Problem; readonly children: ReactNode }) {
+  const { problem, canAct, children } = props
+  const { advice, effects, evidence, source, command } = problem
+  const text = useProblemText()
+  const hasTerminal = useOpenFiles(({ hasWorkspace }) => hasWorkspace)
+  const sentences = [...(advice ? [advice] : []), ...effects.slice(0, maxEffects).map((effect) => effect.text)]
+  return (
+    <div className="problem-details">
+      {(sentences.length > 0 || source) && (
+        <p>
+          {sentences.map((sentence) => (
+            <span key={sentence.en}>
+              <MarkedSentence sentence={sentence} />{' '}
+            </span>
+          ))}
+          {effects.length > maxEffects && `(${text.moreEffects(effects.length - maxEffects)}) `}
+          {source && <SourceLink source={source} />}
+        </p>
+      )}
+      {children}
+      {evidence !== '' && (
+        <p className="problem-evidence">
+          <span className="sr-only">{text.evidence}: </span>
+          <samp>{evidence}</samp>
+        </p>
+      )}
+      <p className="problem-command">
+        <code>
+          <CommandText>{command}</CommandText>
+        </code>
+        {canAct && hasTerminal && (
+          <IconButton size="small" label={text.run} icon={<Play />} onClick={() => runInTerminal(command)} />
+        )}
+      </p>
+    </div>
+  )
+}
+
+/** A file that was applied in the terminal may not be open in the editor. */
+function SourceLink({ source: { file, line } }: { readonly source: NonNullable<Problem['source']> }) {
+  const text = useProblemText()
+  const isOpen = useOpenFiles(({ names }) => names.includes(file))
+  if (!isOpen) return <span className="problem-source">{text.lineOf(file, line)}</span>
+  const show = (): void => {
+    showPanel('right', 'editor')
+    requestView({ type: 'source', file, line })
+  }
+  return (
+    <button type="button" className="problem-source" aria-label={text.lineOf(file, line)} onClick={show}>
+      {text.line(line)}
+    </button>
+  )
+}

@@ -1,0 +1,8 @@
+import { useProblemColumn } from '../../state/problem-column.ts'
+import { openView, useShownView } from '../../state/shown-view.ts'
+
+/** Opens the map, with its list of problems in sight. */
+export function showProblems(): void {
+  if (!/^app(:|$)/.test(useShownView.getState().name)) openView('app')
+  useProblemColumn.setState(({ requests }) => ({ requests: requests + 1 }))
+}

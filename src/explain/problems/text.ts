@@ -1,0 +1,61 @@
+import { type Translated, useLanguage } from '../../i18n/text.ts'
+
+const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`
+
+const en = {
+  title: (number: number) => (number > 0 ? `Problems (${number})` : 'Problems'),
+  none: 'No problem was found.',
+  number: (number: number) => `Problem ${number}:`,
+  line: (line: number) => `Line ${line}`,
+  lineOf: (file: string, line: number) => `Line ${line} of ${file}`,
+  moreEffects: (number: number) => `and ${number} more`,
+  more: (number: number) => `Show ${number} more`,
+  evidence: 'Evidence',
+  run: 'Run in the terminal',
+  standIn: 'My cluster has it: add a stand-in',
+  allStandIns: (number: number) => `Add all ${number} stand-ins`,
+  adding: 'Adding…',
+  standInFailed: 'A stand-in could not be added. The terminal shows why.',
+  outcome: 'Outcome',
+  created: (number: number) => `${count(number, 'object')} created`,
+  configured: (number: number) => `${number} changed`,
+  unchanged: (number: number) => `${number} unchanged`,
+  rejected: (number: number) => `${number} rejected`,
+  problems: (number: number) => `${count(number, 'problem')}${number > 1 ? '. The first' : ''}:`,
+  ready: (ready: number, all: number) =>
+    ready < all
+      ? `${ready} of ${all} workloads are ready.`
+      : all === 1
+        ? 'The workload is ready.'
+        : `All ${all} workloads are ready.`,
+  show: 'Show problems',
+}
+
+const ko: Translated<typeof en> = {
+  title: (number) => (number > 0 ? `문제 (${number})` : '문제'),
+  none: '발견된 문제가 없습니다.',
+  number: (number) => `문제 ${number}:`,
+  line: (line) => `${line}번째 줄`,
+  lineOf: (file, line) => `${file}의 ${line}번째 줄`,
+  moreEffects: (number) => `외 ${number}건`,
+  more: (number) => `${number}개 더 보기`,
+  evidence: '근거',
+  run: '터미널에서 실행',
+  standIn: '내 클러스터에는 있음: 대체 리소스 추가',
+  allStandIns: (number) => `대체 리소스 ${number}개 모두 추가`,
+  adding: '추가하는 중…',
+  standInFailed: '대체 리소스를 추가하지 못했습니다. 이유는 터미널에 있습니다.',
+  outcome: '결과',
+  created: (number) => `오브젝트 ${number}개 생성`,
+  configured: (number) => `${number}개 변경`,
+  unchanged: (number) => `${number}개 변경 없음`,
+  rejected: (number) => `${number}개 거부`,
+  problems: (number) => (number > 1 ? `문제 ${number}개. 첫 번째:` : '문제 1개:'),
+  ready: (ready, all) =>
+    ready < all ? `워크로드 ${all}개 중 ${ready}개가 준비되었습니다.` : `워크로드 ${all}개가 모두 준비되었습니다.`,
+  show: '문제 보기',
+}
+
+export function useProblemText(): Translated<typeof en> {
+  return useLanguage() === 'ko' ? ko : en
+}

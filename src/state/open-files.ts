@@ -1,0 +1,7 @@
+// The files in the manifest editor, for those who link to a line. The widget has no workspace to show one in.
+import { create } from 'zustand'
+
+export const useOpenFiles = create<{ readonly hasWorkspace: boolean; readonly names: readonly string[] }>(() => ({
+  hasWorkspace: false,
+  names: [],
+}))
