@@ -263,9 +263,15 @@ describe('/docker-entrypoint-initdb.d', () => {
       'MYSQL_ROOT_PASSWORD',
       'a.sql',
       ['CREATE TABLE t (a int);'],
-      /this SQL is not supported in this simulation[\s\S]*exited$/,
+      /CREATE TABLE t has no effect in this simulation[\s\S]*running$/,
     ],
-    ['mongo', 'UNUSED', 'a.js', ['db.a.insertOne({})'], /command is not supported in this simulation[\s\S]*exited$/],
+    [
+      'mongo',
+      'UNUSED',
+      'a.js',
+      ['db.a.insertOne({})'],
+      /db.a.insertOne has no effect in this simulation[\s\S]*running$/,
+    ],
   ])('%s with %s runs %s: %j', async (base, variable, file, lines, output) => {
     expect(await start(base, variable, file, ...lines)).toMatch(output)
   })

@@ -237,7 +237,7 @@ it('tests a port with nc and telnet', async () => {
 it.each([
   ['curlimages/curl', 'curl -s netexec:8080/hostname', /^netexec\n?$/],
   ['fedora', "/bin/sh -c 'echo $((1 + 2))'", /^3\n$/],
-  ['redis', 'redis-cli --scan', /--scan is not supported/],
+  ['redis', 'redis-cli --scan', /'--scan' is not supported/],
   ['curlimages/curl', '-s netexec:8080/hostname', /^netexec\n?$/],
   ['nicolaka/netshoot', "zsh -c 'dig +short +search kubernetes; tcpdump'", /^10\.96\.0\.1\ntcpdump is not supported/],
 ])('runs %s with the arguments %s', async (image, args, output) => {

@@ -5,6 +5,7 @@ import type { ImageFiles } from '../os/fs/image.ts'
 import { systemGroups, systemUsers } from '../os/fs/skeleton.ts'
 import type { Host, StartOptions } from '../simulation/host.ts'
 import type { Behaviour } from './behaviour.ts'
+import { exitWith } from './server-flags.ts'
 
 /** The user and group of the server in the official database images. */
 export const serverId = 999
@@ -25,7 +26,10 @@ async function exec(host: Host, argv: readonly string[], options?: StartOptions)
  * Like the scripts of the database images: a command line that starts with an option is the server's. With a data
  * directory, root hands that to the server's account and runs the server as that account.
  */
-export function serverEntrypoint(server: string, dataDirectory?: (host: Host) => string): Behaviour {
+export function serverEntrypoint(
+  server: string,
+  dataDirectory?: (host: Host, argv: readonly string[]) => string,
+): Behaviour {
   return ([script = '', ...words]) =>
     (host) => {
       const argv = [script, ...(/^-|\.conf$/.test(words[0] ?? '') ? [server] : []), ...words]
@@ -34,8 +38,8 @@ export function serverEntrypoint(server: string, dataDirectory?: (host: Host) =>
       // Without CAP_CHOWN, the server stays root.
       if (!fs.can('CHOWN')) return exec(host, argv)
       attempt(() => {
-        fs.mkdir(dataDirectory(host), { recursive: true })
-        chownTree(fs, dataDirectory(host))
+        fs.mkdir(dataDirectory(host, argv), { recursive: true })
+        chownTree(fs, dataDirectory(host, argv))
       })
       return exec(host, argv, {
         fs: fs.with({ credentials: { ...fs.credentials, uid: serverId, gid: serverId, groups: [] } }),
@@ -55,3 +59,17 @@ export function serverAccount(name: string, home: string): ImageFiles {
     '/etc/group': `${systemGroups}${name}:x:${serverId}:\n`,
   }
 }
+
+/** A program whose code is loaded when it first runs. */
+export function lazyProgram(load: () => Promise<Behaviour>): Behaviour {
+  return (argv, context) => async (host) => (await host.load(load))(argv, context)(host)
+}
+
+/** Programs of the real image that have no model. They fail and say so. */
+export function unsupportedPrograms(names: string): Record<string, Behaviour> {
+  const program: (name: string) => Behaviour = (name) => () => async (host) =>
+    exitWith(host, `${name} is not supported in this simulation`)
+  return Object.fromEntries(names.split(' ').map((name) => [name, program(name)]))
+}
+
+export const serverDataDirectory = { uid: serverId, gid: serverId, mode: 0o1777 }

@@ -23,7 +23,7 @@ import { toolboxImages } from './toolboxes/image.ts'
 import { echoImages } from './web-apps/image.ts'
 import { zookeeperImage } from './zookeeper/image.ts'
 
-const images: readonly ImageBehaviour[] = [
+export const imageModels: readonly ImageBehaviour[] = [
   agnhostImage,
   argocdImage,
   hostnameImage,
@@ -51,7 +51,7 @@ const images: readonly ImageBehaviour[] = [
   zookeeperImage,
 ]
 
-const byRepository = new Map(images.flatMap((image) => image.repositories.map((name) => [name, image] as const)))
+const byRepository = new Map(imageModels.flatMap((image) => image.repositories.map((name) => [name, image] as const)))
 
 export function behaviourOf(repository: string): ImageBehaviour | undefined {
   return byRepository.get(repository) ?? byRepository.get(canonicalRepository(repository))

@@ -9,8 +9,8 @@ const registerTimeoutMs = 15_000
 export const guestbook: Subcommand = {
   flags: 'http-port:int=80 backend-port:int=6379 replicaof',
   async run({ host, flags }) {
-    const store = new Map<string, string>()
-    const replicas: string[] = []
+    const store: Map<string, string> = new Map(host.resume('store', () => [...store]))
+    const replicas: string[] = [...(host.resume('replicas', () => [...replicas]) ?? [])]
     const backend = (name: string, path: string) => httpGet(host, name, flags.int('backend-port'), path)
     const json = (value: object) => textResponse(JSON.stringify(value))
     const route = async ({ path, query }: Call) => {
@@ -18,7 +18,7 @@ export const guestbook: Subcommand = {
       const pair = `key=${encodeURIComponent(key)}&value=${encodeURIComponent(value)}`
       switch (path) {
         case '/register':
-          replicas.push(query('host'))
+          if (!replicas.includes(query('host'))) replicas.push(query('host'))
           return json({ data: Object.fromEntries(store) })
         case '/get':
           return json({ data: key === '' ? Object.fromEntries(store) : (store.get(key) ?? '') })

@@ -10,6 +10,7 @@ import { dnsOf, lookUp } from '../../os/net/name-lookup.ts'
 import type { Tcp } from '../../protocols/http.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import { sleepUntil } from '../resume.ts'
 import { stopOnTerminate } from '../serve.ts'
 import { guestbook } from './guestbook.ts'
 import { issuerDiscovery } from './issuer-discovery.ts'
@@ -52,7 +53,7 @@ const connect: Subcommand = {
 }
 
 const logsGenerator: Subcommand = {
-  flags: 'log-lines-total|t:int run-duration|d:duration=0s',
+  flags: 't|log-lines-total:int d|run-duration:duration=0s',
   async run({ host, flags }) {
     const [total, durationMs] = [flags.int('log-lines-total'), flags.duration('run-duration')]
     if (total <= 0 || durationMs <= 0) {
@@ -65,9 +66,16 @@ const logsGenerator: Subcommand = {
       return 255
     }
     const pick = (words: string) => words.split(' ')[host.random.below(3)]
-    for (let line = 0; line < total; line++) {
+    let line: number = host.resume('line', () => line) ?? 0
+    if (line > 0) await sleepUntil(host, host.clock.nowMs())
+    while (line < total) {
       const path = `/api/v1/namespaces/${pick('kube-system default ns')}/pods/${host.random.below(36 ** 4).toString(36)}`
-      klog(host, 'I', 'logs_generator.go:76', `${line} ${pick('GET POST PUT')} ${path} ${200 + host.random.below(400)}`)
+      klog(
+        host,
+        'I',
+        'logs_generator.go:76',
+        `${line++} ${pick('GET POST PUT')} ${path} ${200 + host.random.below(400)}`,
+      )
       await host.clock.sleep(durationMs / total)
     }
     return 0
@@ -146,11 +154,17 @@ export const agnhostImage: ImageBehaviour = {
   memoryBytes: 8 << 20,
 }
 
+/** Go's flag package also accepts `-port`. */
+const withTwoDashes = (arg: string): string => arg.replace(/^-(?=\w\w)/, '--')
+
 /** An image of its own once, as the page about debugging Services has it. */
 export const hostnameImage: ImageBehaviour = {
   repositories: ['registry.k8s.io/serve_hostname'],
   userland: 'none',
-  commands: { serve_hostname: (_, context) => agnhost(['agnhost', 'serve-hostname'], context) },
+  commands: {
+    serve_hostname: (argv, context) =>
+      agnhost(['agnhost', 'serve-hostname', ...argv.slice(1).map(withTwoDashes)], context),
+  },
   memoryBytes: 4 << 20,
 }
 

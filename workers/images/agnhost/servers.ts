@@ -3,6 +3,7 @@ import { absolutePath } from '../../os/fs/path.ts'
 import type { HttpResponse, Udp } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
+import { startTimeMs } from '../resume.ts'
 import { healthResponse, listenHttp, listenTcp, listenUdp, textResponse } from '../serve.ts'
 import { type Call, httpGet, listenAndServe, log, notFound, readKeyPair, resolve, sniffedResponse } from './go-http.ts'
 import type { Subcommand } from './subcommand.ts'
@@ -121,7 +122,7 @@ const porter: Subcommand = {
 const nettest: Subcommand = {
   flags: 'port:int=8080',
   run({ host, flags }) {
-    const received = new Map<string, number>()
+    const received: Map<string, number> = new Map(host.resume('received', () => [...received]))
     listenAndServe(host, flags.int('port'), ({ path, request }) => {
       if (path === '/read')
         return textResponse(JSON.stringify({ Hostname: host.hostname, Received: Object.fromEntries(received) }))
@@ -156,7 +157,7 @@ const testWebserver: Subcommand = {
 /** Healthy for ten seconds, and unhealthy from then on. */
 const liveness: Subcommand = {
   run({ host }) {
-    const startedAtMs = host.clock.nowMs()
+    const startedAtMs = startTimeMs(host)
     listenAndServe(host, 8080, ({ path, query }) => {
       const seconds = (host.clock.nowMs() - startedAtMs) / 1000
       if (path === '/started') return textResponse(`${seconds}s`)
@@ -172,14 +173,15 @@ const liveness: Subcommand = {
 const grpcHealth: Subcommand = {
   flags: 'port:int=5000 http-port:int=8080 delay-unhealthy-sec:int=-1',
   run({ host, flags }) {
-    let isServing = true
+    let isServing: boolean = host.resume('serving', () => isServing) ?? true
     const [port, httpPort, unhealthyAfter] = [
       flags.int('port'),
       flags.int('http-port'),
       flags.int('delay-unhealthy-sec'),
     ]
-    if (unhealthyAfter >= 0)
-      host.clock.after(unhealthyAfter * 1000, () => {
+    const leftMs = startTimeMs(host) + unhealthyAfter * 1000 - host.clock.nowMs()
+    if (unhealthyAfter >= 0 && leftMs >= 0)
+      host.clock.after(leftMs, () => {
         isServing = false
       })
     listenHttp(host, port, () => healthResponse(isServing))

@@ -6,6 +6,7 @@ import type { Tcp } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import { readOnce, startUp } from '../resume.ts'
 import { listenTcp, stopOnTerminate } from '../serve.ts'
 import { type Ring, readRing, withNews } from './ring.ts'
 
@@ -23,15 +24,15 @@ const cassandra: Behaviour = () => async (host) => {
   const file = '/cassandra_data/host-id'
   const id = host.disk.readText(file) ?? uuid(host)
   host.disk.write(file, id)
-  let ring: Ring = {}
+  let ring: Ring = host.resume('ring', () => ring) ?? {}
   const own = host.address
-  const kib = host.random.between(70, 110)
+  const kib = readOnce(host, 'load', () => host.random.between(70, 110))
   const merge = (text: string): string => {
     ring = withNews({ ...ring, [own]: { id, kib, seenMs: host.clock.nowMs() } }, text)
     return JSON.stringify(ring)
   }
   log(`Cluster name ${host.env['CASSANDRA_CLUSTER_NAME'] ?? 'Test Cluster'}; seeds ${seeds.join(',')}`)
-  await host.clock.sleep(startMs)
+  await startUp(host, startMs)
   listenTcp(host, gossipPort, merge)
   listenTcp(host, cqlPort, () => 'CQL is not supported in this simulation. The server only accepts connections.')
   log(`Node /${own} state jump to NORMAL`)

@@ -4,68 +4,80 @@ import { lookUp } from '../../os/net/name-lookup.ts'
 import type { StandardInput } from '../../os/tools/standard-input.ts'
 import type { Tcp } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
-import { NetworkError } from '../../simulation/network-error.ts'
-import type { Reply, Request } from './server.ts'
+import { NetworkError, type NetworkErrorCode } from '../../simulation/network-error.ts'
+import { type Reply, type Request, socketAddress } from './server.ts'
 
-export async function ask(
-  host: Host,
-  name: string,
-  port: string,
-  request: Request,
-): Promise<Reply | 'unresolved' | 'unreachable'> {
-  const found = await lookUp(host, name)
-  if (!found.found) return 'unresolved'
+/** With `socket`, the client uses that Unix socket. A timeout of 0 leaves it to the network. */
+export type Target = {
+  readonly name: string
+  readonly port: string
+  readonly socket?: string | undefined
+  readonly timeoutMs?: number
+}
+
+/** `timeout` is the client's own limit, and `dial-timeout` that of the kernel. */
+export type NoConnection = { readonly failure: NetworkErrorCode | 'unresolved'; readonly address: string }
+
+export async function ask(host: Host, target: Target, request: Request): Promise<Reply | NoConnection> {
+  const { name, port, socket, timeoutMs } = target
+  const found = socket ? undefined : await lookUp(host, name)
+  if (found && !found.found) return { failure: 'unresolved', address: name }
+  const address = found?.addresses[0] ?? ''
   try {
-    const { line } = await host.network.call<Tcp>('tcp', `${found.addresses[0]}:${port}`, {
-      line: JSON.stringify(request),
-    })
+    const { line } = await host.network.call<Tcp>(
+      'tcp',
+      socket ? socketAddress(host, socket) : `${address}:${port}`,
+      { line: JSON.stringify(request) },
+      timeoutMs ? { timeoutMs } : {},
+    )
     const reply = parseJson(line)
-    return typeof reply === 'object' && reply && ('error' in reply || 'rows' in reply)
-      ? (reply as Reply)
-      : 'unreachable'
+    const isReply = typeof reply === 'object' && reply && ('error' in reply || 'rows' in reply)
+    return isReply ? (reply as Reply) : { failure: 'reset', address }
   } catch (error) {
-    if (error instanceof NetworkError) return 'unreachable'
+    if (error instanceof NetworkError) return { failure: error.code, address }
     throw error
   }
 }
 
-export const mongoPrompt = 'test> '
-
-/** Without comments. A semicolon in quotes ends nothing. */
-function splitStatements(text: string): string[] {
-  const code = text.replace(/('[^']*')|(?:--|^\s*#|^\s*\/\/).*$|\/\*(?!!)[\s\S]*?\*\//gm, '$1')
-  return (code.match(/(?:'[^']*'|[^;])+/g) ?? []).map((one) => one.trim()).filter(Boolean)
+const connectErrors: Readonly<Record<string, readonly [errno: number, name: string, text: string]>> = {
+  refused: [111, 'ECONNREFUSED', 'Connection refused'],
+  reset: [104, 'ECONNRESET', 'Connection reset by peer'],
+  unreachable: [113, 'EHOSTUNREACH', 'No route to host'],
+  'no-network': [101, 'ENETUNREACH', 'Network is unreachable'],
 }
 
-/**
- * Runs each statement of `script`, or else of standard input. `run` resolves with an exit code, and a failure ends all but a
- * session at a terminal.
- */
-export async function runStatements(
-  host: Host,
-  input: StandardInput,
-  script: string | undefined,
-  prompt: string,
-  run: (query: string) => Promise<number>,
-): Promise<number> {
-  const runLine = async (text: string): Promise<number> => {
-    for (const query of splitStatements(text)) {
-      const code = await run(query)
-      if (code !== 0) return code
-    }
-    return 0
+/** The error of connect(2). */
+export function connectError(failure: string): { errno: number; code: string; text: string } {
+  const [errno, code, text] = connectErrors[failure] ?? [110, 'ETIMEDOUT', 'Connection timed out']
+  return { errno, code, text }
+}
+
+export type StatementReader = {
+  split(text: string): Iterable<string>
+  prompt(): string
+  /** Resolves with an exit code. A failure ends all but a session at a terminal. */
+  run(statement: string): Promise<number>
+}
+
+const quit = /^\s*(exit|quit|\\q|\\quit)(\(\))?\s*;?\s*$/i
+
+export async function runScript({ split, run }: StatementReader, text: string): Promise<number> {
+  for (const statement of split(text)) {
+    if (quit.test(statement)) break
+    const code = await run(statement)
+    if (code !== 0) return code
   }
-  if (script !== undefined) return runLine(script)
-  const { isTerminal, stdout } = host.stdio
-  // In a file, an SQL statement may span lines.
-  if (!isTerminal && prompt !== mongoPrompt)
-    return runLine((await input.readAll()).replace(/^\s*(exit|quit|\\q)\s*;?\s*$.*/ims, ''))
+  return 0
+}
+
+/** Runs the statements on standard input. At a terminal, each line is complete in itself. */
+export async function runInput(host: Host, input: StandardInput, reader: StatementReader): Promise<number> {
+  if (!host.stdio.isTerminal) return runScript(reader, await input.readAll())
   for (;;) {
-    if (isTerminal) stdout(prompt)
+    host.stdio.stdout(reader.prompt())
     const line = await input.readLine()
-    if (line === undefined || /^\s*(exit|quit|\\q)\s*;?\s*$/i.test(line)) return 0
-    const code = await runLine(line)
-    if (code !== 0 && !isTerminal) return code
+    if (line === undefined || quit.test(line)) return 0
+    await runScript(reader, line)
   }
 }
 

@@ -1,73 +1,115 @@
 // /docker-entrypoint-initdb.d: the scripts that a database image runs once, after it initializes its data directory.
-import { attempt } from '../../os/fs/errno.ts'
+// What the simulation lacks is skipped and reported. Only a script that would really fail stops the container.
 import type { Host } from '../../simulation/host.ts'
-import { type Answer, catalogFile, listen } from './server.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
+import { type Answer, type CatalogStore, type DatabaseEndpoint, listen, noRows } from './server.ts'
 
 const scriptDirectory = '/docker-entrypoint-initdb.d'
+/** A dump has thousands of statements. */
+const maxReported = 20
+const maxRemembered = 200
+const changesAccounts =
+  /\b(create|drop)\s+(database|user|role)\b|\bidentified\s+(by|with)\b|\b(alter|set|rename)\s.*\b(password|login)\b|\brename\s+user\b|\balter\s+(database|user|role)\s.*\brename\b|createUser|changeUserPassword/i
 
 export type InitOptions = {
-  readonly port: number
+  /** Whether this start initialized the data directory. */
+  readonly isNew: boolean
+  readonly endpoint: DatabaseEndpoint
+  readonly store: CatalogStore
   readonly answer: Answer
   /** `sql` or `js`. */
   readonly extension: string
   /** A shell command that runs the statements on its standard input. */
   readonly client: string
   readonly env: Readonly<Record<string, string>>
-  readonly dataDirectory: string
-  /** The file that marks the data directory as initialized. */
-  readonly marker: string
   log(text: string): void
 }
 
 /** The server meanwhile accepts only local connections. Resolves with the exit code of the first script that fails, or 0. */
 export async function runInitScripts(host: Host, options: InitOptions): Promise<number> {
-  const { port, answer, extension, client, dataDirectory, marker, log } = options
-  const { fs, stdio } = host
-  const paths = fs
+  const { isNew, endpoint, store, log } = options
+  let current: string | undefined
+  const interrupted = host.resume('init-script', () => current)
+  if (!isNew && interrupted === undefined) return 0
+  const all = host.fs
     .tryReaddir(scriptDirectory)
     .flatMap((name) => (name.startsWith('.') ? [] : `${scriptDirectory}/${name}`))
+  const paths = all.slice(Math.max(0, all.indexOf(interrupted ?? '')))
   if (paths.length === 0) return 0
-  const listener = listen(host, port, answer, '127.0.0.1')
-  if (!listener) return 1
-  let isUnsupported = false
-  const stderr = (text: string): void => {
-    isUnsupported ||= text.includes('is not supported in this simulation')
-    stdio.stderr(text)
+  const skipped = new Set<string>()
+  const answer: Answer = (request, client) => {
+    const reply = options.answer(request, client)
+    if (!('error' in reply) || reply.unsupported === undefined) return reply
+    const { unsupported: statement } = reply
+    if (!skipped.has(statement) && skipped.add(statement).size <= maxReported)
+      reportNoEffect(host, `The statement ${statement}`, log)
+    remember(store, statement, request.query)
+    return noRows
   }
-  let code = 0
+  const listeners = await listen(host, { ...endpoint, addresses: ['127.0.0.1'] }, answer)
+  store.isInitializing = true
   for (const path of paths) {
-    const isSourced = path.endsWith('.sh') && !fs.access(path, 'x')
-    const command = Object.entries({
-      '.sh': isSourced ? '. "$0"' : '"$0"',
-      [`.${extension}`]: `${client} < "$0"`,
-      '.sql.gz': `gunzip -c "$0" | ${client}`,
-      ...Object.fromEntries(
-        ['.sql.xz', '.sql.zst', '.sql.bz2'].map((suffix) => [
-          suffix,
-          'echo "$0: this compression is not supported in this simulation" >&2; exit 1',
-        ]),
-      ),
-    }).find(([suffix]) => path.endsWith(suffix))?.[1]
-    log(`/usr/local/bin/docker-entrypoint.sh: ${command ? (isSourced ? 'sourcing' : 'running') : 'ignoring'} ${path}`)
-    if (!command) continue
-    const env = { ...host.env, ...options.env }
-    const child = host.processes.start('bash', {
-      args: ['-c', `set -eo pipefail; ${command}`, path],
-      env,
-      stdout: (text) => stdio.stdout(text),
-      stderr,
-    })
-    const ended = host.signal()
-    child.stdin(undefined)
-    child.onExit((status) => {
-      code = status.code || Number(isUnsupported)
-      ended.notify()
-    })
-    await ended.wait()
-    if (code !== 0) break
+    current = path
+    const code = await runScript(host, path, options)
+    if (code !== 0) return code
   }
-  listener.close()
-  // After a failed script, the real images skip all scripts on the next start. Here that would hide what is not supported.
-  if (isUnsupported) for (const name of [marker, catalogFile]) attempt(() => fs.unlink(`${dataDirectory}/${name}`))
-  return code
+  current = undefined
+  store.isInitializing = false
+  if (skipped.size > maxReported)
+    reportNoEffect(host, `Each of ${skipped.size - maxReported} more statements in the init scripts`, log)
+  for (const listener of listeners) listener.close()
+  return 0
+}
+
+/** Later errors name what was skipped. */
+function remember(store: CatalogStore, statement: string, query: string): void {
+  const { skipped = [], hasSkippedAccounts } = store.catalog
+  if (!hasSkippedAccounts && !/^(insert|copy)/i.test(query) && changesAccounts.test(query))
+    store.update({ hasSkippedAccounts: true })
+  if (statement.startsWith('CREATE ') && skipped.length < maxRemembered && !skipped.includes(statement))
+    store.update({ skipped: [...skipped, statement] })
+}
+
+async function runScript(
+  host: Host,
+  path: string,
+  { extension, client, env, store, log }: InitOptions,
+): Promise<number> {
+  const { fs, stdio } = host
+  const skip = (what: string): number => {
+    reportNoEffect(host, what, log)
+    store.update({ hasSkippedAccounts: true })
+    return 0
+  }
+  if (extension === 'sql' && /\.sql\.(xz|zst|bz2)$/.test(path)) return skip(`The compressed script ${path}`)
+  const isSourced = path.endsWith('.sh') && !fs.access(path, 'x')
+  const command = Object.entries({
+    '.sh': isSourced ? '. "$0"' : '"$0"',
+    [`.${extension}`]: 'docker_process_sql < "$0"',
+    ...(extension === 'sql' && { '.sql.gz': 'gunzip -c "$0" | docker_process_sql' }),
+  }).find(([suffix]) => path.endsWith(suffix))?.[1]
+  log(`/usr/local/bin/docker-entrypoint.sh: ${command ? (isSourced ? 'sourcing' : 'running') : 'ignoring'} ${path}`)
+  if (!command) return 0
+  // A sourced script can use the entrypoint's functions and arrays.
+  const prelude = `set -eo pipefail; docker_process_sql() { ${client} "$@"; }; psql=(docker_process_sql); mysql=(docker_process_sql); mongo=(docker_process_sql); mysql_note() { echo "$@"; }`
+  let isUnsupported = false
+  let code = 0
+  const watched = (write: (text: string) => void) => (text: string) => {
+    isUnsupported ||= text.includes('not supported in this simulation')
+    write(text)
+  }
+  const child = host.processes.start('bash', {
+    args: ['-c', `${prelude}; ${command}`, path],
+    env: { ...host.env, ...env },
+    stdout: watched((text) => stdio.stdout(text)),
+    stderr: watched((text) => stdio.stderr(text)),
+  })
+  const ended = host.signal()
+  child.stdin(undefined)
+  child.onExit((status) => {
+    code = status.code
+    ended.notify()
+  })
+  await ended.wait()
+  return code !== 0 && isUnsupported ? skip(`The rest of ${path}`) : code
 }

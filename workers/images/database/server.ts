@@ -3,16 +3,21 @@
 import { parseJson } from '../../oci/parse-json.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import type { Tcp } from '../../protocols/http.ts'
-import type { Host, Listener } from '../../simulation/host.ts'
+import type { Host, Listener, Server } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
-import { serverId } from '../entrypoint.ts'
+import { bind, type Endpoint, isLocalConnection } from '../bind.ts'
 import { stopOnTerminate } from '../serve.ts'
+import { exitWith } from '../server-flags.ts'
 
 export type Catalog = {
   readonly passwords: readonly (readonly [user: string, password: string])[]
   readonly databases: readonly string[]
   /** Whether any password is accepted. */
   readonly isOpen?: boolean
+  /** The CREATE statements that init scripts skipped, such as `CREATE TABLE items`. */
+  readonly skipped?: readonly string[]
+  /** Whether a skipped statement may have created a database or an account. */
+  readonly hasSkippedAccounts?: boolean
 }
 
 /** An empty query only logs in. */
@@ -22,13 +27,18 @@ export type Request = {
   readonly database: string
   readonly query: string
 }
-export type Table = { readonly columns: readonly string[]; readonly rows: readonly (readonly string[])[] }
-export type Reply = Table | { readonly error: string }
+export type Table = {
+  readonly columns: readonly string[]
+  readonly rows: readonly (readonly string[])[]
+  /** What psql prints for a statement without a result, such as `CREATE ROLE`. */
+  readonly tag?: string
+}
+/** `unsupported` names a statement that a real server may well accept. */
+export type Reply = Table | { readonly error: string; readonly unsupported?: string }
 
-export const dataDirectory = { uid: serverId, gid: serverId, mode: 0o1777 }
 export const noRows: Table = { columns: [], rows: [] }
 
-export const catalogFile = 'accounts.json'
+const catalogFile = 'accounts.json'
 
 /** The value of `NAME`, or the content of the file that `NAME_FILE` names. */
 export function setting({ env, fs }: Host, name: string): string {
@@ -62,35 +72,78 @@ export function isPasswordRight({ passwords, isOpen }: Catalog, { user, password
   return passwords.some((one) => one[0] === user && (isOpen || one[1] === password))
 }
 
-/** `client` is the peer's address. */
-export type Answer = (request: Request, client: string) => Reply
+/** The catalog of a running server. Changes are written to the data directory. */
+export class CatalogStore {
+  catalog: Catalog
+  /** Set while the init scripts run. */
+  isInitializing = false
+  readonly #host: Host
+  readonly #path: string
 
-/** Undefined, after an error message, if the port is taken. */
-export function listen(host: Host, port: number, answer: Answer, address?: string): Listener | undefined {
-  try {
-    return host.network.listen<Tcp>(
-      'tcp',
-      port,
-      (exchange) => {
-        const { line } = exchange.request
-        const request = parseJson(line) as Request | undefined
-        if (typeof request?.query !== 'string')
-          return exchange.respond({ line: line && 'this protocol is not supported in this simulation' })
-        exchange.respond({ line: JSON.stringify(answer(request, exchange.peer.address.replace(/:\d+$/, ''))) })
-      },
-      address,
-    )
-  } catch (error) {
-    if (!(error instanceof NetworkError)) throw error
-    host.stdio.stderr(`could not bind to port ${port}: Address already in use\n`)
-    return undefined
+  constructor(host: Host, directory: string, catalog: Catalog) {
+    this.#host = host
+    this.#path = `${directory}/${catalogFile}`
+    this.catalog = catalog
+  }
+
+  /** An init script may use a database or an account that a skipped statement would have created. */
+  get acceptsAnyLogin(): boolean {
+    return this.isInitializing && this.catalog.hasSkippedAccounts === true
+  }
+
+  /** There are no privileges: the first account is the superuser. */
+  mayAdminister(user: string): boolean {
+    return this.isInitializing || (this.catalog.passwords[0]?.[0] ?? user) === user
+  }
+
+  update(change: Partial<Catalog>): void {
+    this.catalog = { ...this.catalog, ...change }
+    attempt(() => this.#host.fs.writeFile(this.#path, JSON.stringify(this.catalog)))
+  }
+
+  /** A failed login, which says so if a skipped statement may be the cause. */
+  reject(error: string): Reply {
+    const note = '\nAn init script has statements about databases or accounts that were skipped in this simulation.'
+    return { error: this.catalog.hasSkippedAccounts ? error + note : error }
   }
 }
 
+export type Client = { readonly address: string; readonly isLocal: boolean }
+export type Answer = (request: Request, client: Client) => Reply
+
+/** `socket` is the name of a Unix socket. */
+export type DatabaseEndpoint = Endpoint & { readonly socket?: string }
+
+/** The simulation's Unix sockets belong to a machine, so the name includes the pod's address. */
+export function socketAddress(host: Host, name: string): string {
+  return `unix:@${host.address}/${name}`
+}
+
+/** Ends the program if the port cannot be opened. */
+export async function listen(host: Host, endpoint: DatabaseEndpoint, answer: Answer): Promise<Listener[]> {
+  const server: Server<Tcp> = (exchange) => {
+    const { line } = exchange.request
+    const request = parseJson(line) as Request | undefined
+    if (typeof request?.query !== 'string')
+      return exchange.respond({ line: line && 'this protocol is not supported in this simulation' })
+    const client = { address: exchange.peer.address.replace(/:\d+$/, ''), isLocal: isLocalConnection(exchange) }
+    exchange.respond({ line: JSON.stringify(answer(request, client)) })
+  }
+  const listeners = await bind(host, endpoint, server)
+  if (typeof listeners === 'string') return exitWith(host, `could not bind to port ${endpoint.port}: ${listeners}`)
+  try {
+    if (endpoint.socket) listeners.push(host.network.listen<Tcp>('tcp', socketAddress(host, endpoint.socket), server))
+  } catch (error) {
+    // A second server in the pod has a file system of its own, so it starts all the same.
+    if (!(error instanceof NetworkError)) throw error
+  }
+  return listeners
+}
+
 /** Serves until the container stops. */
-export async function serve(host: Host, port: number, readyLog: string, answer: Answer): Promise<number> {
+export async function serve(host: Host, endpoint: DatabaseEndpoint, readyLog: string, answer: Answer): Promise<number> {
   stopOnTerminate(host)
-  if (!listen(host, port, answer)) return 1
+  await listen(host, endpoint, answer)
   host.stdio.stderr(readyLog)
   await host.signal().wait()
   return 0

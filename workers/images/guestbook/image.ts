@@ -6,7 +6,6 @@ import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
 import { decodeReply, showReply } from '../redis/commands.ts'
-import { runRedis } from '../redis/image.ts'
 import { stopOnTerminate } from '../serve.ts'
 
 /** gb-frontend: a page, and /guestbook.php, which writes to the leader and reads from a follower. */
@@ -65,7 +64,8 @@ function page(body: string, status = 200): HttpResponse {
 const follower: Behaviour = (_argv, context) => async (host) => {
   const fromEnv = host.env['GET_HOSTS_FROM'] === 'env'
   const name = (fromEnv ? host.env['REDIS_LEADER_SERVICE_HOST'] : undefined) ?? 'redis-leader'
-  return runRedis(host, context, { name, port: 6379 })
+  const { runRedis } = await host.load(() => import('../redis/server.ts'))
+  return runRedis(host, context, () => new Map(), new Map([['replicaof', `${name} 6379`]]))
 }
 
 /** The older guestbook in Go: one program with a page on port 3000. */

@@ -1,19 +1,22 @@
 // Apache httpd: serves /usr/local/apache2/htdocs on port 80.
 
 import { accessLogDate } from '../../apimachinery/log-dates.ts'
+import { getopt, OptionError, type Options } from '../../lib/flags/getopt.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import type { Host } from '../../simulation/host.ts'
 import { reportNoEffect } from '../../simulation/unsupported.ts'
 import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
 import { asWorker, serveSite } from '../http-server.ts'
 import { stopOnTerminate } from '../serve.ts'
+import { exitWith, reportUnapplied } from '../server-flags.ts'
 import { imageVersion } from '../version.ts'
 
 const configFile = '/usr/local/apache2/conf/httpd.conf'
 
 const httpd: Behaviour = (argv, context) => async (host) => {
   const version = imageVersion(context, '2.4.65')
-  if (argv[1] === '-v') return host.stdio.stdout(`Server version: Apache/${version} (Unix)\n`)
+  const options = parse(host, argv)
+  if (options.has('v', 'V')) return host.stdio.stdout(`Server version: Apache/${version} (Unix)\n`)
   const stamp = () => `[${errorLogDate(host)}]`
   stopOnTerminate(
     host,
@@ -21,6 +24,11 @@ const httpd: Behaviour = (argv, context) => async (host) => {
   )
   if (host.fs.access(configFile))
     reportNoEffect(host, configFile, (text) => host.stdio.stderr(`${text}: the defaults apply\n`))
+  const flags = options.given.filter(([name, value]) => name !== 'D' || value !== 'FOREGROUND')
+  reportUnapplied(
+    host,
+    flags.map(([name]) => `-${name}`),
+  )
   const address = host.address
   host.stdio.stderr(
     `AH00558: httpd: Could not reliably determine the server's fully qualified domain name, using ${address}. Set the 'ServerName' directive globally to suppress this message\n`,
@@ -55,6 +63,15 @@ const httpd: Behaviour = (argv, context) => async (host) => {
   context.chargeMemory(6 << 20)
   await host.signal().wait()
   return 0
+}
+
+function parse(host: Host, argv: readonly string[]): Options {
+  try {
+    return getopt(argv.slice(1), { flags: 'v V D= d= f= C= c= k= e= E= T X', unsupported: 'h l L t S M' })
+  } catch (error) {
+    if (!(error instanceof OptionError)) throw error
+    return exitWith(host, `httpd: ${error.message}\nUsage: httpd [-D name] [-d directory] [-f file]`)
+  }
 }
 
 function errorLogDate(host: Host): string {

@@ -1,77 +1,41 @@
-// MongoDB: it checks the root account and answers the commands that probes use.
-
 import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
-import { runInitScripts } from '../database/init-scripts.ts'
 import {
-  type Answer,
-  type Catalog,
-  dataDirectory,
-  initialize,
-  isPasswordRight,
-  noRows,
-  readCatalog,
-  serve,
-  setting,
-} from '../database/server.ts'
-import { serverAccount, serverEntrypoint } from '../entrypoint.ts'
-import { imageVersion } from '../version.ts'
-import { mongosh } from './mongosh.ts'
+  lazyProgram,
+  serverAccount,
+  serverDataDirectory,
+  serverEntrypoint,
+  unsupportedPrograms,
+} from '../entrypoint.ts'
+import { flagValue } from '../server-flags.ts'
+import { directoryOf } from './directory.ts'
 
-const directory = '/data/db'
-const ping = /^db\.(admin|run)Command\(\s*(['"]ping['"]|\{\s*['"]?ping['"]?\s*:\s*1\s*\})\s*\)(\.ok)?$/
+const shell = lazyProgram(async () => {
+  const { mongosh } = await import('./mongosh.ts')
+  return () => mongosh
+})
 
-const mongod: Behaviour = (argv, context) => async (host) => {
-  const version = imageVersion(context, '8.2.2')
-  if (argv.includes('--version')) return host.stdio.stdout(`db version v${version}\n`)
-  const [user, password] = [setting(host, 'MONGO_INITDB_ROOT_USERNAME'), setting(host, 'MONGO_INITDB_ROOT_PASSWORD')]
-  if (!user !== !password) {
-    host.stdio.stderr(
-      "error: missing 'MONGO_INITDB_ROOT_USERNAME' or 'MONGO_INITDB_ROOT_PASSWORD'\n       both must be specified for a user to be created\n",
-    )
-    return 1
-  }
-  const stored = readCatalog(host, directory)
-  const catalog: Catalog = stored ?? { passwords: user ? [[user, password]] : [], databases: [] }
-  const error = !stored && initialize(host, directory, catalog, 'WiredTiger', 'WiredTiger\n')
-  if (error) {
-    host.stdio.stderr(`IllegalOperation: Attempted to create a lock file in ${directory}: ${error.message}\n`)
-    return 100
-  }
-  context.chargeMemory(160 << 20)
-  await host.clock.sleep(1_200)
-  const ready = `{"t":{"$date":"${host.clock.timestamp()}"},"s":"I",  "c":"NETWORK",  "id":23016,   "ctx":"listener","msg":"Waiting for connections","attr":{"port":27017,"ssl":"off"}}\n`
-  const answer: Answer = (request) => {
-    const { query } = request
-    if (request.user && !isPasswordRight(catalog, request)) return { error: 'MongoServerError: Authentication failed.' }
-    if (query === '') return noRows
-    const value = ping.test(query) ? (query.endsWith('.ok') ? '1' : '{ ok: 1 }') : query === 'db.version()' && version
-    return value
-      ? { columns: [], rows: [[value]] }
-      : { error: "This command is not supported in this simulation. Supported: db.adminCommand('ping'), db.version()" }
-  }
-  const log = (text: string) => host.stdio.stdout(`${text}\n`)
-  const init = {
-    port: 27_017,
-    answer,
-    log,
-    client: 'mongosh',
-    env: {},
-    extension: 'js',
-    dataDirectory: directory,
-    marker: 'WiredTiger',
-  }
-  return (!stored && (await runInitScripts(host, init))) || serve(host, 27_017, ready, answer)
+/** mongod by itself listens only on localhost. The script opens it to the network unless an address is configured. */
+const entrypoint: Behaviour = (argv, context) => (host) => {
+  const config = host.fs.tryRead(flagValue(argv, '--config') ?? flagValue(argv, '-f') ?? '') ?? ''
+  const hasAddress = argv.some((arg) => arg.startsWith('--bind_ip')) || /^[^#\n]*bind_?ip/im.test(config)
+  const words = /^(-|mongod$)/.test(argv[1] ?? '') && !hasAddress ? [...argv, '--bind_ip_all'] : argv
+  return serverEntrypoint('mongod', () => directoryOf(argv))(words, context)(host)
 }
 
 export const mongoImage: ImageBehaviour = {
   repositories: ['docker.io/library/mongo'],
   userland: 'debian',
   commands: {
-    mongod,
-    mongosh: () => mongosh,
-    mongo: () => mongosh,
-    'docker-entrypoint.sh': serverEntrypoint('mongod', () => directory),
+    mongod: lazyProgram(async () => (await import('./server.ts')).mongod),
+    mongosh: shell,
+    mongo: shell,
+    ...unsupportedPrograms('mongodump mongoexport mongoimport mongorestore'),
+    'docker-entrypoint.sh': entrypoint,
   },
-  files: { ...serverAccount('mongodb', directory), [directory]: dataDirectory, '/docker-entrypoint-initdb.d': {} },
+  files: {
+    ...serverAccount('mongodb', directoryOf([])),
+    [directoryOf([])]: serverDataDirectory,
+    '/docker-entrypoint-initdb.d': {},
+  },
   memoryBytes: 40 << 20,
 }

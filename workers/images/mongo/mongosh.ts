@@ -2,36 +2,52 @@
 import { command, Failure } from '../../os/admin/command.ts'
 import { StandardInput } from '../../os/tools/standard-input.ts'
 import type { Program } from '../../simulation/host.ts'
-import { ask, mongoPrompt, runStatements } from '../database/client.ts'
+import { ask, connectError, type NoConnection, runInput, runScript, type StatementReader } from '../database/client.ts'
+import { Splitter } from '../database/statements.ts'
+
+function describeFailure({ failure, address }: NoConnection, port: string, timeoutMs: number): string {
+  if (failure === 'unresolved') return `MongoNetworkError: getaddrinfo ENOTFOUND ${address}`
+  const { code } = connectError(failure)
+  if (code === 'ETIMEDOUT') return `MongoServerSelectionError: Server selection timed out after ${timeoutMs} ms`
+  return `MongoNetworkError: ${failure === 'reset' ? 'read ECONNRESET' : `connect ${code} ${address}:${port}`}`
+}
 
 export const mongosh: Program = command(
   {
-    usage: '[ADDRESS]',
-    flags: 'host= port= u|username= p|password= eval=',
+    usage: '[ADDRESS] [FILE]...',
+    flags: 'host= port= u|username= p|password= eval= f|file=',
     harmless: 'quiet authenticationDatabase= norc',
+    unsupported: 'tls ssl tlsCAFile= tlsCertificateKeyFile= authenticationMechanism= nodb shell json=? verbose',
   },
-  async ({ host, options, operands: [address = ''], print }) => {
+  async ({ host, options, operands, print }) => {
+    const isFile = (word: string) => /\.(js|mongodb)$/.test(word)
+    const address = operands.find((word) => !isFile(word)) ?? ''
     const url =
-      /^mongodb:\/\/(?:([^:@]*):([^@]*)@)?([^:/]+)(?::(\d+))?/.exec(address) ??
+      /^mongodb:\/\/(?:([^:@]*):([^@]*)@)?([^:/?]+)(?::(\d+))?/.exec(address) ??
       /^()()([^:/]+)(?::(\d+)|\/)/.exec(address)
-    const [name, port] = [url?.[3] ?? options.get('host') ?? '127.0.0.1', url?.[4] ?? options.get('port') ?? '27017']
+    const [givenName = '127.0.0.1', givenPort] = options.get('host')?.split(':') ?? []
+    const [name, port] = [url?.[3] ?? givenName, url?.[4] ?? givenPort ?? options.get('port') ?? '27017']
+    const timeoutMs = Number(/[?&]serverSelectionTimeoutMS=(\d+)/i.exec(address)?.[1] ?? 30_000)
     const login = {
       user: url?.[1] || (options.get('u') ?? ''),
       password: url?.[2] || (options.get('p') ?? ''),
       database: '',
     }
     const run = async (query: string): Promise<number> => {
-      const reply = await ask(host, name, port, { ...login, query })
-      if (typeof reply === 'string')
-        throw new Failure(
-          `MongoNetworkError: ${reply === 'unresolved' ? `getaddrinfo ENOTFOUND ${name}` : `connect ECONNREFUSED ${name}:${port}`}`,
-        )
+      const reply = await ask(host, { name, port, timeoutMs }, { ...login, query })
+      if ('failure' in reply) throw new Failure(describeFailure(reply, port, timeoutMs))
       if ('error' in reply) host.stdio.stderr(`${reply.error}\n`)
       else print(...reply.rows.flat())
       return 'error' in reply ? 1 : 0
     }
+    const reader: StatementReader = { split: (text) => new Splitter('mongo').split(text), prompt: () => 'test> ', run }
+    const files = [...options.all('f'), ...operands.filter(isFile)]
+    const scripts = [...options.all('eval'), ...files.map((path) => host.fs.readFile(path))]
     return (
-      (await run('')) || runStatements(host, new StandardInput(host, () => {}), options.get('eval'), mongoPrompt, run)
+      (await run('')) ||
+      (scripts.length > 0
+        ? runScript(reader, scripts.join('\n'))
+        : runInput(host, new StandardInput(host, () => {}), reader))
     )
   },
 )

@@ -5,34 +5,51 @@ import { command, Failure } from '../../os/admin/command.ts'
 import { StandardInput } from '../../os/tools/standard-input.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Behaviour } from '../behaviour.ts'
-import { ask, askPassword, runStatements } from '../database/client.ts'
+import { ask, askPassword, connectError, runInput, runScript, type StatementReader } from '../database/client.ts'
 import type { Reply, Table } from '../database/server.ts'
+import { Splitter } from '../database/statements.ts'
 import { imageVersion } from '../version.ts'
-import { defaultVersion } from './server.ts'
+import { defaultVersion, socketName } from './server.ts'
 
-const connectionFlags = 'h|host= P|port= u|user= p|password=? s|silent V|version'
-const harmless = 'protocol= connect-timeout='
+const connectionFlags =
+  'h|host= P|port= u|user= p|password=? s|silent V|version protocol= connect-timeout|connect_timeout='
+const harmless = 'default-character-set= no-defaults'
+const unsupported =
+  'S|socket= defaults-file= defaults-extra-file= login-path= ssl-mode= ssl-ca= ssl-cert= ssl-key= get-server-public-key C|compress v|verbose w|wait'
+const maxSourceDepth = 20
 
 /** Returns the function that sends a query. It throws a Failure if there is no connection. */
 async function connect(
   host: Host,
   input: StandardInput,
   options: Options,
-  database: string,
-): Promise<(query: string) => Promise<Reply>> {
+): Promise<(query: string, database?: string) => Promise<Reply>> {
   const given = options.get('p')
   const password = given === '' ? await askPassword(host, input, 'Enter password: ') : given
   if (given) host.stdio.stderr('mysql: [Warning] Using a password on the command line interface can be insecure.\n')
-  const [name, port] = [options.get('h') ?? 'localhost', options.get('P') ?? '3306']
-  const login = { user: options.get('u') ?? 'root', password: password ?? host.env['MYSQL_PWD'] ?? '', database }
-  return async (query) => {
-    const reply = await ask(host, name === 'localhost' ? '127.0.0.1' : name, port, { ...login, query })
-    if (reply === 'unresolved') throw new Failure(`ERROR 2005 (HY000): Unknown MySQL server host '${name}' (-2)`)
-    if (reply !== 'unreachable') return reply
+  const name = options.get('h') ?? 'localhost'
+  const port = options.get('P') ?? host.env['MYSQL_TCP_PORT'] ?? '3306'
+  const socket = name === 'localhost' && !/^tcp$/i.test(options.get('protocol') ?? '') ? socketName : undefined
+  const timeoutMs = Number(options.get('connect-timeout') ?? 0) * 1000
+  if (Number.isNaN(timeoutMs))
     throw new Failure(
-      name === 'localhost'
+      `mysql: [ERROR] Error while setting value '${options.get('connect-timeout')}' to 'connect-timeout'.`,
+      9,
+    )
+  const login = { user: options.get('u') ?? 'root', password: password ?? host.env['MYSQL_PWD'] ?? '' }
+  return async (query, database = '') => {
+    const reply = await ask(host, { name, port, socket, timeoutMs }, { ...login, database, query })
+    if (!('failure' in reply)) return reply
+    if (reply.failure === 'unresolved')
+      throw new Failure(`ERROR 2005 (HY000): Unknown MySQL server host '${name}' (-2)`)
+    if (reply.failure === 'reset')
+      throw new Failure(
+        "ERROR 2013 (HY000): Lost connection to MySQL server at 'reading initial communication packet', system error: 104",
+      )
+    throw new Failure(
+      socket
         ? "ERROR 2002 (HY000): Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)"
-        : `ERROR 2003 (HY000): Can't connect to MySQL server on '${name}:${port}' (111)`,
+        : `ERROR 2003 (HY000): Can't connect to MySQL server on '${name}:${port}' (${connectError(reply.failure).errno})`,
     )
   }
 }
@@ -41,8 +58,9 @@ export const mysql: Behaviour = (_argv, context) =>
   command(
     {
       usage: '[DATABASE]',
-      flags: `${connectionFlags} e|execute= D|database= N|skip-column-names B|batch t|table`,
+      flags: `${connectionFlags} e|execute= D|database= N|skip-column-names B|batch t|table f|force`,
       harmless,
+      unsupported: `${unsupported} local-infile=? init-command= E|vertical r|raw H|html X|xml A|no-auto-rehash c|comments binary-mode show-warnings max-allowed-packet|max_allowed_packet=`,
     },
     async ({ host, options, operands, print }) => {
       if (options.has('V'))
@@ -50,19 +68,48 @@ export const mysql: Behaviour = (_argv, context) =>
           `mysql  Ver ${imageVersion(context, defaultVersion)} for Linux on x86_64 (MySQL Community Server - GPL)`,
         )
       const input = new StandardInput(host, () => {})
-      const send = await connect(host, input, options, options.get('D') ?? operands[0] ?? '')
-      const login = await send('')
+      const send = await connect(host, input, options)
+      let database = operands[0] ?? options.get('D') ?? ''
+      const login = await send('', database)
       if ('error' in login) throw new Failure(login.error)
       const isSession = host.stdio.isTerminal && !options.has('e')
       const isBoxed =
         options.has('t') || (host.stdio.isTerminal && host.stdio.isOutputTerminal && !options.has('B', 's'))
       if (isSession) print('Welcome to the MySQL monitor.  Commands end with ; or \\g.', '')
-      const code = await runStatements(host, input, options.get('e'), 'mysql> ', async (query) => {
-        const reply = await send(query)
-        if ('error' in reply) host.stdio.stderr(`${reply.error}\n`)
-        else print(...format(reply, isBoxed, !options.has('N')))
-        return 'error' in reply ? 1 : 0
-      })
+      const splitter = new Splitter('mysql')
+      let depth = 0
+      const fail = (message: string, isFatal = !options.has('f')): number => {
+        host.stdio.stderr(`${message}\n`)
+        return Number(isFatal)
+      }
+      const source = async (path: string): Promise<number> => {
+        const text = depth < maxSourceDepth ? host.fs.tryRead(path) : undefined
+        if (text === undefined)
+          return fail(`ERROR: Failed to open file '${path}', error: ${depth < maxSourceDepth ? 2 : 24}`)
+        depth++
+        const code = await runScript(reader, text)
+        depth--
+        return code
+      }
+      const reader: StatementReader = {
+        split: (text) => splitter.split(text),
+        prompt: () => 'mysql> ',
+        async run(query) {
+          const path = /^(?:source|\\\.)\s+(.+)/i.exec(query)?.[1]
+          if (path) return source(path)
+          const used = /^(?:use|\\u)\s+[`'"]?([^\s`'"]+)/i.exec(query)?.[1]
+          const reply = await (used ? send('', used) : send(query, database))
+          if ('error' in reply) return fail(reply.error, reply.unsupported ? true : undefined)
+          if (reply.columns.length > 0) print(...format(reply, isBoxed, !options.has('N')))
+          else if (isSession) print(used ? 'Database changed' : 'Query OK')
+          // Dropping the current database deselects it.
+          const isDropped = reply.tag === 'DROP DATABASE' && 'error' in (await send('', database))
+          database = isDropped ? '' : (used ?? database)
+          return 0
+        },
+      }
+      const script = options.get('e')
+      const code = await (script === undefined ? runInput(host, input, reader) : runScript(reader, script))
       if (isSession) print('Bye')
       return code
     },
@@ -79,12 +126,12 @@ function format({ columns, rows }: Table, isBoxed: boolean, hasHeader: boolean):
 /** As in MySQL, `ping` succeeds even if access is denied, because the server is running. */
 export const mysqladmin: Behaviour = (_argv, context) =>
   command(
-    { usage: 'ping', flags: connectionFlags, harmless },
+    { usage: 'ping', flags: connectionFlags, harmless, unsupported },
     async ({ host, options, operands: [action = ''], print, warn }) => {
       if (options.has('V')) return print(`mysqladmin  Ver ${imageVersion(context, defaultVersion)} for Linux on x86_64`)
       if (action !== 'ping')
         throw new Failure(`mysqladmin ${action} is not supported in this simulation. Supported: ping.`)
-      const send = await connect(host, new StandardInput(host, () => {}), options, '')
+      const send = await connect(host, new StandardInput(host, () => {}), options)
       const reply = await send('')
       if (!('error' in reply)) return print('mysqld is alive')
       const reason = reply.error.replace(/^.*?: /, '')

@@ -1,13 +1,28 @@
 import type { ImageBehaviour } from '../behaviour.ts'
-import { dataDirectory } from '../database/server.ts'
-import { serverAccount, serverEntrypoint } from '../entrypoint.ts'
-import { mysql, mysqladmin } from './clients.ts'
-import { directory, mysqld } from './server.ts'
+import {
+  lazyProgram,
+  serverAccount,
+  serverDataDirectory,
+  serverEntrypoint,
+  unsupportedPrograms,
+} from '../entrypoint.ts'
+import { directoryOf } from './directory.ts'
 
 export const mysqlImage: ImageBehaviour = {
   repositories: ['docker.io/library/mysql'],
   userland: 'debian',
-  commands: { mysql, mysqld, mysqladmin, 'docker-entrypoint.sh': serverEntrypoint('mysqld', () => directory) },
-  files: { ...serverAccount('mysql', directory), [directory]: dataDirectory, '/docker-entrypoint-initdb.d': {} },
+  commands: {
+    mysql: lazyProgram(async () => (await import('./clients.ts')).mysql),
+    mysqladmin: lazyProgram(async () => (await import('./clients.ts')).mysqladmin),
+    mysqld: lazyProgram(async () => (await import('./server.ts')).mysqld),
+    ...unsupportedPrograms('mysql_tzinfo_to_sql mysqldump mysqlimport mysqlsh'),
+    'docker-entrypoint.sh': serverEntrypoint('mysqld', (_host, argv) => directoryOf(argv)),
+  },
+  files: {
+    ...serverAccount('mysql', directoryOf([])),
+    [directoryOf([])]: serverDataDirectory,
+    '/etc/mysql/conf.d': {},
+    '/docker-entrypoint-initdb.d': {},
+  },
   memoryBytes: 20 << 20,
 }

@@ -2,10 +2,11 @@
 import type { Host } from '../../simulation/host.ts'
 import type { Behaviour } from '../behaviour.ts'
 import { runInitScripts } from '../database/init-scripts.ts'
-import { select } from '../database/select.ts'
 import {
   type Answer,
   type Catalog,
+  CatalogStore,
+  type DatabaseEndpoint,
   initialize,
   isPasswordRight,
   noRows,
@@ -13,15 +14,32 @@ import {
   serve,
   setting,
 } from '../database/server.ts'
+import { runSql, type SqlDialect } from '../database/sql.ts'
+import { readOnce, sleepUntil, startTimeMs, startUp } from '../resume.ts'
+import { exitWith, rejectHelp, reportUnapplied } from '../server-flags.ts'
 import { imageVersion } from '../version.ts'
+import { directoryOf } from './directory.ts'
+import { readOptions } from './settings.ts'
 
-export const directory = '/var/lib/mysql'
+export const socketName = 'mysqld.sock'
 export const defaultVersion = '9.5.0'
+
+const dialect: SqlDialect = {
+  name: 'mysql',
+  verbs:
+    'alter|analyze|begin|binlog|cache|call|change|charset|check|checksum|clone|commit|connect|create|deallocate|delete|desc|describe|do|drop|execute|explain|flush|get|grant|handler|help|import|insert|install|kill|load|lock|nowarning|optimize|prepare|purge|release|rename|repair|replace|reset|resignal|restart|revoke|rollback|savepoint|select|set|show|shutdown|signal|start|status|stop|system|table|tee|truncate|uninstall|unlock|update|values|warnings|with|xa',
+  columnOf: (expression) => expression.replaceAll("'", ''),
+  syntaxError: (near) =>
+    `ERROR 1064 (42000): You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '${near}'`,
+  existsError: (_kind, name) => `ERROR 1007 (HY000): Can't create database '${name}'; database exists`,
+  missingError: (_kind, name) => `ERROR 1008 (HY000): Can't drop database '${name}'; database doesn't exist`,
+}
 
 const passwordVariables = ['MYSQL_ROOT_PASSWORD', 'MYSQL_ALLOW_EMPTY_PASSWORD', 'MYSQL_RANDOM_ROOT_PASSWORD']
 
 export const mysqld: Behaviour = (argv, context) => async (host) => {
   const { stdout, stderr } = host.stdio
+  rejectHelp(host, argv)
   const version = imageVersion(context, defaultVersion)
   if (argv.includes('--version') || argv.includes('-V'))
     return stdout(`/usr/sbin/mysqld  Ver ${version} for Linux on x86_64 (MySQL Community Server - GPL)\n`)
@@ -32,12 +50,21 @@ export const mysqld: Behaviour = (argv, context) => async (host) => {
     return 1
   }
   note(`Entrypoint script for MySQL Server ${version}-1.el9 started.`)
+  const directory = directoryOf(argv)
+  const endpoint = readOnce(host, 'endpoint', () =>
+    configure(
+      host,
+      argv,
+      (message) => exitWith(host, `${stamp()} [ERROR] [Server] ${message}`),
+      (message) => stderr(`${stamp()} [Warning] [Server] ${message}\n`),
+    ),
+  )
   const isNew = !host.fs.access(`${directory}/ibdata1`)
   if (isNew) {
     const problem = initializationProblem(host, argv, version)
     if (problem) return fail(problem)
     note('Initializing database files')
-    await host.clock.sleep(6_000)
+    await sleepUntil(host, startTimeMs(host) + 6_000)
     const random = setting(host, 'MYSQL_RANDOM_ROOT_PASSWORD') && host.random.hex(32)
     const error = initialize(host, directory, catalogOf(host, random), 'ibdata1', 'initialized')
     if (error)
@@ -48,19 +75,18 @@ export const mysqld: Behaviour = (argv, context) => async (host) => {
     if (random) note(`GENERATED ROOT PASSWORD: ${random}`)
   }
   context.chargeMemory(410 << 20)
-  await host.clock.sleep(1_500)
-  const catalog = readCatalog(host, directory) ?? catalogOf(host, '')
-  const port = Number(argv.findLast((arg) => arg.startsWith('--port='))?.slice('--port='.length) ?? 3306)
-  const ready = `${stamp()} 0 [System] [MY-010931] [Server] /usr/sbin/mysqld: ready for connections. Version: '${version}'  socket: '/var/run/mysqld/mysqld.sock'  port: ${port}  MySQL Community Server - GPL.\n`
+  await (isNew ? host.clock.sleep(1_500) : startUp(host, 1_500))
+  const store = new CatalogStore(host, directory, readCatalog(host, directory) ?? catalogOf(host, ''))
   const answer: Answer = (request, client) => {
     const { user, password, database, query } = request
-    const account = `'${user}'@'${client === host.address || client === '127.0.0.1' ? 'localhost' : client}'`
-    if (!isPasswordRight(catalog, request))
-      return {
-        error: `ERROR 1045 (28000): Access denied for user ${account} (using password: ${password ? 'YES' : 'NO'})`,
-      }
-    if (database && !catalog.databases.includes(database))
-      return { error: `ERROR 1049 (42000): Unknown database '${database}'` }
+    const { catalog } = store
+    const account = `'${user}'@'${client.isLocal ? 'localhost' : client.address}'`
+    if (!store.acceptsAnyLogin && !isPasswordRight(catalog, request))
+      return store.reject(
+        `ERROR 1045 (28000): Access denied for user ${account} (using password: ${password ? 'YES' : 'NO'})`,
+      )
+    if (!store.acceptsAnyLogin && database && !catalog.databases.includes(database))
+      return store.reject(`ERROR 1049 (42000): Unknown database '${database}'`)
     if (query === '') return noRows
     if (/^show\s+databases$/i.test(query))
       return { columns: ['Database'], rows: [...catalog.databases].sort().map((name) => [name]) }
@@ -71,12 +97,39 @@ export const mysqld: Behaviour = (argv, context) => async (host) => {
       '@@hostname': host.hostname,
       '@@version': version,
     }
-    return select(query, new Map(Object.entries(functions)), (expression) => expression.replaceAll("'", ''))
+    return runSql(query, dialect, { store, user, functions })
   }
-  const client = `MYSQL_PWD=$MYSQL_ROOT_PASSWORD mysql -uroot -P${port} $MYSQL_DATABASE`
-  const env = { MYSQL_ROOT_PASSWORD: catalog.passwords[0]?.[1] ?? '', MYSQL_DATABASE: setting(host, 'MYSQL_DATABASE') }
-  const init = { port, answer, client, env, extension: 'sql', dataDirectory: directory, marker: 'ibdata1', log: note }
-  return (isNew && (await runInitScripts(host, init))) || serve(host, port, ready, answer)
+  const client = 'MYSQL_PWD=$MYSQL_ROOT_PASSWORD mysql -uroot --database="$MYSQL_DATABASE"'
+  const env = {
+    MYSQL_ROOT_PASSWORD: store.catalog.passwords[0]?.[1] ?? '',
+    MYSQL_DATABASE: setting(host, 'MYSQL_DATABASE'),
+  }
+  const code = await runInitScripts(host, { isNew, endpoint, store, answer, client, env, extension: 'sql', log: note })
+  const ready = `${stamp()} 0 [System] [MY-010931] [Server] /usr/sbin/mysqld: ready for connections. Version: '${version}'  socket: '/var/run/mysqld/mysqld.sock'  port: ${endpoint.port}  MySQL Community Server - GPL.\n`
+  return code || serve(host, endpoint, ready, answer)
+}
+
+function configure(
+  host: Host,
+  argv: readonly string[],
+  fail: (message: string) => never,
+  warn: (message: string) => void,
+): DatabaseEndpoint {
+  const options = readOptions(host.fs, argv.slice(1), fail)
+  const isApplied = (name: string) =>
+    /^(port|bind-address|skip-networking|ignore-db-dir|user)$/.test(name) ||
+    (name === 'datadir' && options.get(name) === directoryOf(argv))
+  reportUnapplied(
+    host,
+    [...options.keys()].filter((name) => !isApplied(name)),
+    warn,
+  )
+  const isOffline = options.has('skip-networking') && !/^(0|off|false)$/i.test(options.get('skip-networking') ?? '')
+  return {
+    port: Number(options.get('port') ?? host.env['MYSQL_TCP_PORT']) || 3306,
+    addresses: isOffline ? [] : (options.get('bind-address') ?? '*').split(','),
+    socket: socketName,
+  }
 }
 
 function initializationProblem(host: Host, argv: readonly string[], version: string): string | undefined {
@@ -88,7 +141,7 @@ function initializationProblem(host: Host, argv: readonly string[], version: str
   const isIgnored = (name: string) =>
     name.startsWith('.') ||
     (name === 'lost+found' && (!version.startsWith('5.') || argv.some((arg) => arg.startsWith('--ignore-db-dir'))))
-  if (!/^5\.[56]/.test(version) && !host.fs.tryReaddir(directory).every(isIgnored))
+  if (!/^5\.[56]/.test(version) && !host.fs.tryReaddir(directoryOf(argv)).every(isIgnored))
     return '--initialize specified but the data directory has files in it. Aborting.'
   return undefined
 }

@@ -62,7 +62,7 @@ const rules: Readonly<Record<string, readonly [contexts: string, min: number, ma
 }
 const blocks = /^(events|http|upstream|location)$/
 const unappliedNames =
-  /^(if|rewrite|deny|auth_basic|auth_request|error_page|autoindex|sub_filter|stream|limit_(req|conn|except)|(fastcgi|uwsgi|scgi|grpc|memcached)_pass)$/
+  /^(if|rewrite|deny|auth_basic|auth_request|error_page|autoindex|empty_gif|random_index|sub_filter|stream|limit_(req|conn|except)|(fastcgi|uwsgi|scgi|grpc|memcached)_pass)$/
 /** The other directives of the official image, by name or by their module's prefix. */
 const otherNames = new RegExp(
   `^(${`absolute_redirect accept_mutex access_log add_\\w+ aio allow auth_\\w+ autoindex_\\w+ break charset\\w* chunked_transfer_encoding
@@ -71,7 +71,11 @@ const otherNames = new RegExp(
   limit_\\w+ lingering_\\w+ load_module log_\\w+ mail map\\w* master_process max_ranges merge_slashes mirror mp4 multi_accept open_\\w+ output_buffers
   pcre_jit port_in_redirect random real_ip_\\w+ recursive_error_pages reset_timedout_connection resolver\\w* rewrite_log satisfy
   send_timeout sendfile\\w* server_\\w+ set set_real_ip_from split_clients ssi sub_filter_\\w+ tcp_\\w+ thread_pool types\\w*
-  underscores_in_headers use valid_referers variables_\\w+ worker_\\w+ zone`
+  underscores_in_headers use valid_referers variables_\\w+ worker_\\w+ zone accept_mutex_delay addition_types aio_write
+  (ancient|modern)_browser\\w* connection_pool_size create_full_put_path debug_(connection|points) directio_alignment early_hints epoll_events flv
+  gunzip_buffers (acme|image_filter|memcached|mp4|msie|perl|secure_link|spdy|ssi|userid|xslt)(_\\w+)? lock_file min_delete_depth
+  mirror_request_body (override|source)_charset post_action postpone_\\w+ read_ahead referer_hash_\\w+ request_pool_size send_lowat slice
+  subrequest_output_buffer_size timer_resolution uninitialized_variable_warn working_directory xml_entities`
     .split(/\s+/)
     .join('|')})$`,
 )

@@ -52,7 +52,10 @@ export const nginx: Behaviour = (argv, context) => async (host) => {
     const addresses =
       config.hosts.size === 0 ? noAddresses : saved ? new Map(saved.addresses) : await resolveHosts(host, config)
     if (signal !== undefined) return sendSignal(host, config, signals[signal] ?? '')
-    if (!isTest) return await serve(host, context, argv, path, siteOf(host, context, config, addresses), running)
+    if (!isTest) {
+      const site = Object.assign(siteOf(host, context, config, addresses), saved?.counts)
+      return await serve(host, context, argv, path, site, running)
+    }
     if (!options.has('q'))
       stderr(
         `nginx: the configuration file ${path} syntax is ok\nnginx: configuration file ${path} test is successful\n`,
@@ -75,13 +78,18 @@ const noAddresses: Site['addresses'] = new Map()
 type SavedSite = {
   readonly files: readonly (readonly [string, string])[]
   readonly addresses: readonly (readonly [string, readonly string[]])[]
+  /** Absent in checkpoints of release 0.3.0. */
+  readonly counts?: Pick<Site, 'proxiedCount' | 'requestCount'>
 }
 
 /** nginx keeps its configuration and the addresses of its upstreams until a reload, also across a checkpoint. */
-function saveSite({ readOnlyFiles: fs }: ContainerContext, { config, addresses }: Site): SavedSite | undefined {
+function saveSite({ readOnlyFiles: fs }: ContainerContext, site: Site): SavedSite | undefined {
+  const { config, addresses, proxiedCount, requestCount } = site
   const files = [...config.files]
   const isPristine = fs.root.mount.readOnly && !fs.root.mount.submounts
-  return isPristine && addresses.size === 0 ? undefined : { files, addresses: [...addresses] }
+  return isPristine && addresses.size === 0
+    ? undefined
+    : { files, addresses: [...addresses], counts: { proxiedCount, requestCount } }
 }
 
 async function resolveHosts(host: Host, { hosts }: NginxConfig): Promise<Site['addresses']> {

@@ -1,6 +1,7 @@
 // perl, as far as the Job of Kubernetes' documentation goes, which works out the digits of pi. Other programs are not run here.
 
 import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import { sleepUntil, startTimeMs } from '../resume.ts'
 import { imageVersion } from '../version.ts'
 
 const maxDigits = 20_000
@@ -21,7 +22,7 @@ const perl: Behaviour = (argv, context) => async (host) => {
     return 2
   }
   context.chargeCpu(1000)
-  await host.clock.sleep(msForTwoThousand * (digits / 2000) ** 2)
+  await sleepUntil(host, startTimeMs(host) + msForTwoThousand * (digits / 2000) ** 2)
   stdout(`${pi(digits)}\n`)
   return 0
 }

@@ -1,94 +1,257 @@
-// psql and pg_isready.
+// psql, pg_isready, createdb and createuser.
 
 import type { Options } from '../../lib/flags/getopt.ts'
 import { command, Failure } from '../../os/admin/command.ts'
+import { absolutePath, dirname } from '../../os/fs/path.ts'
 import { StandardInput } from '../../os/tools/standard-input.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Behaviour } from '../behaviour.ts'
-import { ask, askPassword, runStatements } from '../database/client.ts'
-import type { Table } from '../database/server.ts'
+import {
+  ask,
+  askPassword,
+  connectError,
+  type NoConnection,
+  runInput,
+  runScript,
+  type StatementReader,
+  type Target,
+} from '../database/client.ts'
+import type { Reply, Request, Table } from '../database/server.ts'
+import { Splitter } from '../database/statements.ts'
 import { imageVersion } from '../version.ts'
-import { defaultVersion } from './server.ts'
+import { defaultVersion, socketName } from './server.ts'
 
-const connectionFlags = 'h|host= p|port= U|username= d|dbname= q|quiet'
+const connectionFlags = 'h|host= p|port= U|username= w|no-password'
 const socketDirectory = '/var/run/postgresql'
+const maxIncludeDepth = 20
 
-/** From a `postgresql://` URL, the options and the PG variables, in that order. */
-function connectionOf({ env, fs }: Host, options: Options, [first, second]: readonly string[]) {
-  const given = options.get('d') ?? first
-  const url = /^postgres(?:ql)?:\/\/(?:([^:@]*)(?::([^@]*))?@)?([^:/]*)(?::(\d+))?\/?([^?]*)/.exec(given ?? '')
+type Connection = { readonly target: Target; readonly login: Omit<Request, 'query'> }
+
+/** The keywords of a `postgresql://` URL or of `host=db user=app`. Any other text is the name of a database. */
+function parseConnectionString(text: string): Readonly<Record<string, string | undefined>> {
+  const url = /^postgres(?:ql)?:\/\/(?:([^:@]*)(?::([^@]*))?@)?([^:/?]*)(?::(\d+))?\/?([^?]*)\??(.*)/.exec(text)
+  if (!url && !text.includes('=')) return { dbname: text }
+  const [, user, password, host, port, dbname, query] = url ?? []
+  const pairs = [...(query?.replaceAll('&', ' ') ?? text).matchAll(/(\w+)\s*=\s*(?:'([^']*)'|(\S*))/g)]
+  const keywords = Object.fromEntries(pairs.map(([, key = '', quoted, plain]) => [key, quoted ?? plain]))
+  return { user, password, host, port, dbname, ...keywords }
+}
+
+/** From the connection string, the options and the PG variables, in that order. */
+function connectionOf({ env, fs }: Host, options: Options, database = '', givenUser?: string): Connection {
+  const given = parseConnectionString(database)
   const user =
-    url?.[1] || (options.get('U') ?? second ?? env['PGUSER'] ?? (fs.credentials.uid === 0 ? 'root' : 'postgres'))
-  const name = url?.[3] || (options.get('h') ?? env['PGHOST'] ?? socketDirectory)
-  const login = {
-    user,
-    password: url?.[2] ?? env['PGPASSWORD'] ?? '',
-    database: (url ? url[5] : given) || (env['PGDATABASE'] ?? user),
-  }
+    given['user'] || options.get('U') || givenUser || env['PGUSER'] || (fs.credentials.uid === 0 ? 'root' : 'postgres')
+  const name = given['host'] || options.get('h') || env['PGHOST'] || socketDirectory
+  const port = given['port'] || options.get('p') || env['PGPORT'] || '5432'
+  const seconds = Number(given['connect_timeout'] ?? env['PGCONNECT_TIMEOUT']) || 0
   return {
-    name,
-    address: name.startsWith('/') ? '127.0.0.1' : name,
-    port: url?.[4] ?? options.get('p') ?? env['PGPORT'] ?? '5432',
-    login,
+    target: {
+      name,
+      port,
+      socket: name.startsWith('/') ? socketName(port) : undefined,
+      timeoutMs: Math.max(0, seconds) * 1000,
+    },
+    login: {
+      user,
+      password: given['password'] ?? env['PGPASSWORD'] ?? '',
+      database: given['dbname'] || env['PGDATABASE'] || user,
+    },
   }
 }
 
-export const pgIsReady: Behaviour = () =>
-  command({ flags: connectionFlags, harmless: 't|timeout=', failureCode: 3 }, async ({ host, options, print }) => {
-    const { name, address, port, login } = connectionOf(host, options, [])
-    const isUp = typeof (await ask(host, address, port, { ...login, query: '' })) !== 'string'
-    if (!options.has('q')) print(`${name}:${port} - ${isUp ? 'accepting connections' : 'no response'}`)
-    return isUp ? 0 : 2
-  })
+/** libpq's message. */
+function describeFailure({ name, port, socket }: Target, reply: NoConnection | { readonly error: string }): string {
+  const address = 'address' in reply && reply.address !== name ? ` (${reply.address})` : ''
+  const place = socket ? `on socket "${name}/${socket}"` : `at "${name}"${address}, port ${port}`
+  const failed = `connection to server ${place} failed:`
+  if ('error' in reply) return `${failed} ${reply.error}`
+  if (reply.failure === 'unresolved')
+    return `could not translate host name "${name}" to address: Name or service not known`
+  if (reply.failure === 'timeout') return `${failed} timeout expired`
+  if (reply.failure === 'reset') return `${failed} server closed the connection unexpectedly`
+  return socket
+    ? `${failed} No such file or directory\n\tIs the server running locally and accepting connections on that socket?`
+    : `${failed} ${connectError(reply.failure).text}\n\tIs the server running on that host and accepting TCP/IP connections?`
+}
 
-export const psql: Behaviour = (_argv, context) =>
+async function send(host: Host, { target, login }: Connection, query: string, program = 'psql'): Promise<Reply> {
+  const reply = await ask(host, target, { ...login, query })
+  if ('failure' in reply) throw new Failure(`${program}: error: ${describeFailure(target, reply)}`, 2)
+  return reply
+}
+
+export const pgIsReady: Behaviour = () =>
   command(
-    {
-      usage: '[DBNAME [USERNAME]]',
-      flags: `${connectionFlags} c|command= f|file= v|set= t|tuples-only A|no-align V|version w|no-password`,
-      harmless: 'X|no-psqlrc',
-    },
-    async ({ host, options, operands, print }) => {
-      if (options.has('V')) return print(`psql (PostgreSQL) ${imageVersion(context, defaultVersion)}`)
-      // A script always stops at its first error.
-      const variable = options.all('v').find((one) => !/^ON_ERROR_STOP=(1|on)$/i.test(one))
-      if (variable) throw new Failure(`psql: the variable ${variable} is not supported in this simulation`)
-      const scripts = [...options.all('c'), ...options.all('f').map((path) => host.fs.readFile(path))]
-      const { name, address, port, login } = connectionOf(host, options, operands)
-      const place = name.startsWith('/') ? `on socket "${name}/.s.PGSQL.${port}"` : `at "${name}", port ${port}`
-      const failed = (why: string) => new Failure(`psql: error: connection to server ${place} failed: ${why}`, 2)
-      const send = async (query: string) => {
-        const reply = await ask(host, address, port, { ...login, query })
-        if (reply === 'unresolved')
-          throw new Failure(
-            `psql: error: could not translate host name "${name}" to address: Name or service not known`,
-            2,
-          )
-        if (reply === 'unreachable')
-          throw failed(name.startsWith('/') ? 'No such file or directory' : 'Connection refused')
-        return reply
-      }
-      const input = new StandardInput(host, () => {})
-      let first = await send('')
-      if ('error' in first && first.error.startsWith('fe_sendauth') && host.stdio.isTerminal && !options.has('w')) {
-        login.password = await askPassword(host, input, `Password for user ${login.user}: `)
-        first = await send('')
-      }
-      if ('error' in first) throw failed(first.error)
-      return runStatements(
-        host,
-        input,
-        scripts.length > 0 ? scripts.join('\n;') : undefined,
-        `${login.database}=# `,
-        async (query) => {
-          const reply = await send(query)
-          if ('error' in reply) host.stdio.stderr(`${reply.error}\n`)
-          else print(...format(reply, !options.has('A'), !options.has('t')))
-          return 'error' in reply ? 1 : 0
-        },
-      )
+    { flags: `${connectionFlags} d|dbname= q|quiet t|timeout=`, failureCode: 3 },
+    async ({ host, options, print }) => {
+      const { target, login } = connectionOf(host, options, options.get('d'))
+      const timeoutMs = Number(options.get('t') ?? 3) * 1000
+      if (Number.isNaN(timeoutMs)) throw new Failure(`${target.name}:${target.port} - no attempt`, 3)
+      const isUp = !('failure' in (await ask(host, { ...target, timeoutMs }, { ...login, query: '' })))
+      if (!options.has('q')) print(`${target.name}:${target.port} - ${isUp ? 'accepting connections' : 'no response'}`)
+      return isUp ? 0 : 2
     },
   )
+
+/** Ownership, encodings and privileges do not exist here, so the options for them change nothing. */
+const wrapper =
+  (statement: string, harmless: string): Behaviour =>
+  () =>
+    command({ usage: 'NAME', flags: connectionFlags, harmless }, async ({ host, name, options, operands }) => {
+      const connection = connectionOf(host, options, 'postgres')
+      const reply = await send(host, connection, `${statement} "${operands[0] ?? connection.login.user}"`, name)
+      if ('error' in reply) throw new Failure(`${name}: error: ${reply.error}`)
+    })
+
+export const createdb = wrapper('CREATE DATABASE', 'O|owner= E|encoding= T|template= l|locale= lc-collate= lc-ctype=')
+export const createuser = wrapper(
+  'CREATE USER',
+  's|superuser S|no-superuser d|createdb D|no-createdb r|createrole R|no-createrole l|login replication',
+)
+
+const psqlSpec = {
+  usage: '[DBNAME [USERNAME]]',
+  flags: `${connectionFlags} d|dbname= q|quiet c|command= f|file= v|set|variable= t|tuples-only A|no-align V|version a|echo-all e|echo-queries`,
+  harmless: 'X|no-psqlrc n|no-readline',
+  unsupported:
+    '1|single-transaction b|echo-errors E|echo-hidden l|list L|log-file= o|output= s|single-step S|single-line csv F|field-separator= H|html P|pset= R|record-separator= T|table-attr= x|expanded z|field-separator-zero 0|record-separator-zero W|password',
+}
+
+export const psql: Behaviour = (_argv, context) =>
+  command(psqlSpec, async ({ host, options, operands, print }) => {
+    if (options.has('V')) return print(`psql (PostgreSQL) ${imageVersion(context, defaultVersion)}`)
+    const [database, user] = options.has('d') ? [options.get('d'), operands[0]] : operands
+    let connection = connectionOf(host, options, database, user)
+    const input = new StandardInput(host, () => {})
+    let first = await send(host, connection, '')
+    if ('error' in first && first.error.startsWith('fe_sendauth') && host.stdio.isTerminal && !options.has('w')) {
+      const password = await askPassword(host, input, `Password for user ${connection.login.user}: `)
+      connection = { ...connection, login: { ...connection.login, password } }
+      first = await send(host, connection, '')
+    }
+    if ('error' in first) throw new Failure(`psql: error: ${describeFailure(connection.target, first)}`, 2)
+    const session = new Session(host, options, connection, print)
+    const actions = options.given.filter(([name]) => name === 'c' || name === 'f')
+    if (actions.length === 0) return runInput(host, input, session)
+    let code = 0
+    for (const [name, value] of actions) {
+      session.isCommand = name === 'c'
+      if (name === 'c') code = await runScript(session, value)
+      else code = await (value === '-' ? runInput(host, input, session) : session.include(value))
+      if (code !== 0 && session.stopsOnError) break
+    }
+    return code
+  })
+
+class Session implements StatementReader {
+  /** Whether the statements come from `-c`. */
+  isCommand = false
+  readonly #host: Host
+  readonly #options: Options
+  readonly #print: (...lines: readonly string[]) => void
+  readonly #variables = new Map<string, string>()
+  /** The scripts in progress, the innermost last. */
+  readonly #files: string[] = []
+  #connection: Connection
+
+  constructor(host: Host, options: Options, connection: Connection, print: (...lines: readonly string[]) => void) {
+    this.#host = host
+    this.#options = options
+    this.#connection = connection
+    this.#print = print
+    for (const [name = '', ...value] of options.all('v').map((one) => one.split('=')))
+      this.#variables.set(name, value.join('='))
+  }
+
+  get stopsOnError(): boolean {
+    return /^(|1|on|true|yes)$/i.test(this.#variables.get('ON_ERROR_STOP') ?? 'off')
+  }
+
+  readonly split = (text: string): Iterable<string> => new Splitter('postgres').split(text, this.#variables)
+
+  readonly prompt = (): string => `${this.#connection.login.database}=# `
+
+  readonly run = async (statement: string): Promise<number> => {
+    const options = this.#options
+    if (options.has('a', 'e')) this.#print(statement)
+    const code = statement.startsWith('\\') ? await this.#metaCommand(statement) : undefined
+    if (code !== undefined) return code
+    const reply = await send(this.#host, this.#connection, statement)
+    // Unlike a failed statement, one that is not supported always fails the command.
+    if ('error' in reply) return this.#fail(reply.error) || Number(reply.unsupported !== undefined)
+    if (reply.columns.length > 0) this.#print(...format(reply, !options.has('A'), !options.has('t')))
+    else if (reply.tag && !options.has('q')) this.#print(reply.tag)
+    return 0
+  }
+
+  async include(path: string): Promise<number> {
+    if (this.#files.length >= maxIncludeDepth) throw new Failure(`psql: error: ${path}: Too many open files`)
+    const text = this.#host.fs.tryRead(path)
+    if (text === undefined)
+      return this.#fail(`psql: error: ${path}: No such file or directory`) || Number(!this.#files[0])
+    this.#files.push(absolutePath(this.#host.fs.cwd, path))
+    const code = await runScript(this, text)
+    this.#files.pop()
+    return code
+  }
+
+  /** A script continues after an error unless ON_ERROR_STOP is set. */
+  #fail(message: string): number {
+    this.#host.stdio.stderr(`${message}\n`)
+    return this.isCommand ? 1 : this.stopsOnError ? 3 : 0
+  }
+
+  /** Undefined for a command that is not implemented. The server rejects it, or skips it in an init script. */
+  async #metaCommand(line: string): Promise<number | undefined> {
+    const words = (line.replace(/[;\s]+$/, '').match(/(?:'[^']*'|"[^"]*"|`[^`]*`|\S)+/g) ?? []).map(
+      (word) => this.#variables.get(/^:['"]?(\w+)/.exec(word)?.[1] ?? '') ?? word.replace(/^(['"])(.*)\1$/, '$2'),
+    )
+    const [name, first = '', ...rest] = words
+    switch (name) {
+      case '\\c':
+      case '\\connect':
+        return this.#connect(words.slice(1).filter((word) => !word.startsWith('-reuse-previous')))
+      case '\\i':
+      case '\\include':
+        return this.include(first)
+      case '\\ir':
+      case '\\include_relative':
+        return this.include(this.#files[0] ? absolutePath(dirname(this.#files.at(-1) ?? ''), first) : first)
+      case '\\echo':
+        this.#print(words.slice(1).join(' '))
+        return 0
+      case '\\set':
+        // The usual way to read the environment: \set password `echo "$PASSWORD"`.
+        return this.#set(
+          first,
+          rest.join('').replace(/^`echo\s+["']?\$\{?(\w+)\}?["']?`$/, (_, key: string) => this.#host.env[key] ?? ''),
+        )
+      case '\\getenv':
+        return this.#set(first, this.#host.env[rest[0] ?? ''] ?? '')
+      default:
+        return undefined
+    }
+  }
+
+  #set(name: string, value: string): number | undefined {
+    if (name === '') return undefined
+    this.#variables.set(name, value)
+    return value.includes('`') ? undefined : 0
+  }
+
+  async #connect([given = '-', givenUser = '-']: readonly string[]): Promise<number> {
+    const { target, login } = this.#connection
+    const database = given === '-' ? login.database : (parseConnectionString(given)['dbname'] ?? login.database)
+    const user = givenUser === '-' ? login.user : givenUser
+    const next = { target, login: { ...login, database, user } }
+    const reply = await send(this.#host, next, '')
+    if ('error' in reply) return this.#fail(`\\connect: ${describeFailure(target, reply)}`) || 2
+    this.#connection = next
+    if (!this.#options.has('q')) this.#print(`You are now connected to database "${database}" as user "${user}".`)
+    return 0
+  }
+}
 
 /** Every result has one row. */
 function format({ columns, rows: [row = []] }: Table, isAligned: boolean, hasHeader: boolean): string[] {

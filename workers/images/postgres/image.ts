@@ -1,21 +1,33 @@
 import type { ImageBehaviour } from '../behaviour.ts'
-import { dataDirectory } from '../database/server.ts'
-import { serverAccount, serverEntrypoint } from '../entrypoint.ts'
-import { pgIsReady, psql } from './clients.ts'
-import { directoryOf, postgres } from './server.ts'
+import {
+  lazyProgram,
+  serverAccount,
+  serverDataDirectory,
+  serverEntrypoint,
+  unsupportedPrograms,
+} from '../entrypoint.ts'
+import { directoryOf } from './directory.ts'
+
+const client = (name: 'psql' | 'pgIsReady' | 'createdb' | 'createuser') =>
+  lazyProgram(async () => (await import('./clients.ts'))[name])
 
 export const postgresImage: ImageBehaviour = {
   repositories: ['docker.io/library/postgres'],
   userland: 'debian',
   commands: {
-    postgres,
-    psql,
-    pg_isready: pgIsReady,
+    postgres: lazyProgram(async () => (await import('./server.ts')).postgres),
+    psql: client('psql'),
+    pg_isready: client('pgIsReady'),
+    createdb: client('createdb'),
+    createuser: client('createuser'),
+    ...unsupportedPrograms(
+      'dropdb dropuser initdb pg_basebackup pg_ctl pg_dump pg_dumpall pg_restore pgbench vacuumdb',
+    ),
     'docker-entrypoint.sh': serverEntrypoint('postgres', directoryOf),
   },
   files: {
     ...serverAccount('postgres', '/var/lib/postgresql'),
-    '/var/lib/postgresql/data': dataDirectory,
+    '/var/lib/postgresql/data': serverDataDirectory,
     '/docker-entrypoint-initdb.d': {},
   },
   memoryBytes: 12 << 20,

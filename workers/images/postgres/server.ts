@@ -1,11 +1,13 @@
 // postgres, with what the image's entrypoint does on an empty data directory.
+import { attempt } from '../../os/fs/errno.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Behaviour } from '../behaviour.ts'
 import { runInitScripts } from '../database/init-scripts.ts'
-import { select } from '../database/select.ts'
 import {
   type Answer,
   type Catalog,
+  CatalogStore,
+  type DatabaseEndpoint,
   initialize,
   isPasswordRight,
   noRows,
@@ -13,16 +15,32 @@ import {
   serve,
   setting,
 } from '../database/server.ts'
+import { runSql, type SqlDialect } from '../database/sql.ts'
+import { readOnce, startUp } from '../resume.ts'
+import { exitWith, rejectHelp, reportUnapplied } from '../server-flags.ts'
 import { imageVersion } from '../version.ts'
+import { directoryOf } from './directory.ts'
+import { defaultConfig, defaultHba, type Parameter, parseArguments, readConfig } from './settings.ts'
 
 export const defaultVersion = '18.1'
 
-export function directoryOf({ env }: Host): string {
-  return env['PGDATA'] ?? '/var/lib/postgresql/data'
+const dialect: SqlDialect = {
+  name: 'postgres',
+  verbs:
+    'abort|alter|analyse|analyze|begin|call|checkpoint|close|cluster|comment|commit|copy|create|deallocate|declare|delete|discard|do|drop|end|execute|explain|fetch|grant|import|insert|listen|load|lock|merge|move|notify|prepare|reassign|refresh|reindex|release|reset|revoke|rollback|savepoint|security|select|set|show|start|table|truncate|unlisten|update|vacuum|values|with',
+  columnOf: (expression) => /^[a-z_]+/.exec(expression.toLowerCase())?.[0] ?? '?column?',
+  syntaxError: (near) => `ERROR:  syntax error at ${near ? `or near "${near}"` : 'end of input'}`,
+  existsError: (kind, name) => `ERROR:  ${kind} "${name}" already exists`,
+  missingError: (kind, name) => `ERROR:  ${kind} "${name}" does not exist`,
+}
+
+export function socketName(port: number | string): string {
+  return `.s.PGSQL.${port}`
 }
 
 export const postgres: Behaviour = (argv, context) => async (host) => {
   const { stdout, stderr } = host.stdio
+  rejectHelp(host, argv)
   const version = imageVersion(context, defaultVersion)
   if (argv[1] === '--version' || argv[1] === '-V') return stdout(`postgres (PostgreSQL) ${version}\n`)
   const major = /^9\.\d+|^\d+/.exec(version)?.[0] ?? ''
@@ -32,6 +50,8 @@ export const postgres: Behaviour = (argv, context) => async (host) => {
     stderr(text)
     return 1
   }
+  const fatal = (message: string): never => exitWith(host, `${stamp()} FATAL:  ${message}`)
+  const flags = parseArguments(argv.slice(1), fatal)
   const isNew = !host.fs.access(`${data}/PG_VERSION`)
   if (isNew) {
     if (!setting(host, 'POSTGRES_PASSWORD') && !catalogOf(host).isOpen) return fail(passwordMissing)
@@ -44,6 +64,10 @@ export const postgres: Behaviour = (argv, context) => async (host) => {
     await host.clock.sleep(2_500)
     const error = initialize(host, data, catalogOf(host), 'PG_VERSION', `${major}\n`)
     if (error) return fail(`initdb: error: could not create directory "${data}/pg_wal": ${error.message}\n`)
+    attempt(() => {
+      host.fs.writeFile(`${data}/postgresql.conf`, defaultConfig)
+      host.fs.writeFile(`${data}/pg_hba.conf`, defaultHba)
+    })
   } else stdout('\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n')
   const stored = readCatalog(host, data)
   const written = host.fs.tryRead(`${data}/PG_VERSION`)?.trim()
@@ -52,22 +76,20 @@ export const postgres: Behaviour = (argv, context) => async (host) => {
       `${stamp()} FATAL:  database files are incompatible with server\n${stamp()} DETAIL:  The data directory was initialized by PostgreSQL version ${written}, which is not compatible with this version ${version}.\n`,
     )
   context.chargeMemory(38 << 20)
-  await host.clock.sleep(400)
-  const catalog = stored ?? catalogOf(host)
-  const port = Number(host.env['PGPORT'] ?? 5432)
-  const ready = `${stamp()} LOG:  listening on IPv4 address "0.0.0.0", port ${port}\n${stamp()} LOG:  database system is ready to accept connections\n`
+  await (isNew ? host.clock.sleep(400) : startUp(host, 400))
+  const store = new CatalogStore(host, data, stored ?? catalogOf(host))
   const answer: Answer = (request, client) => {
     const { user, password, database, query } = request
-    // The image's pg_hba.conf trusts local connections.
-    const isOpen = catalog.isOpen || client === host.address || client === '127.0.0.1'
+    const { catalog } = store
+    // The image's pg_hba.conf trusts the socket and the loopback address.
+    const isOpen = catalog.isOpen || client.isLocal
     if (!isOpen && password === '') return { error: 'fe_sendauth: no password supplied' }
-    if (!isPasswordRight({ ...catalog, isOpen }, request))
-      return {
-        error: isOpen
-          ? `FATAL:  role "${user}" does not exist`
-          : `FATAL:  password authentication failed for user "${user}"`,
-      }
-    if (!catalog.databases.includes(database)) return { error: `FATAL:  database "${database}" does not exist` }
+    if (!store.acceptsAnyLogin && !isPasswordRight({ ...catalog, isOpen }, request))
+      return store.reject(
+        isOpen ? `FATAL:  role "${user}" does not exist` : `FATAL:  password authentication failed for user "${user}"`,
+      )
+    if (!store.acceptsAnyLogin && !catalog.databases.includes(database))
+      return store.reject(`FATAL:  database "${database}" does not exist`)
     if (query === '') return noRows
     const functions = {
       'version()': `PostgreSQL ${version} on x86_64-pc-linux-gnu`,
@@ -75,37 +97,66 @@ export const postgres: Behaviour = (argv, context) => async (host) => {
       'current_database()': database,
       current_user: user,
     }
-    return select(
-      query,
-      new Map(Object.entries(functions)),
-      (expression) => /^[a-z_]+/.exec(expression.toLowerCase())?.[0] ?? '?column?',
-    )
+    return runSql(query, dialect, { store, user, functions })
   }
-  if (isNew) {
-    const env = { POSTGRES_USER: catalog.passwords[0]?.[0] ?? '', POSTGRES_DB: catalog.databases.at(-1) ?? '' }
-    const client = 'psql --host 127.0.0.1 --username "$POSTGRES_USER" --dbname "$POSTGRES_DB"'
-    const log = (text: string) => stdout(`${text}\n`)
-    const code = await runInitScripts(host, {
-      port,
-      answer,
-      client,
-      env,
-      log,
-      extension: 'sql',
-      dataDirectory: data,
-      marker: 'PG_VERSION',
-    })
-    if (code !== 0) return code
-    stdout('\nPostgreSQL init process complete; ready for start up.\n\n')
-  }
-  return serve(host, port, ready, answer)
+  const defaultPort = Number(host.env['PGPORT'] ?? 5432)
+  const user = setting(host, 'POSTGRES_USER') || 'postgres'
+  const code = await runInitScripts(host, {
+    isNew,
+    endpoint: { port: defaultPort, addresses: [], socket: socketName(defaultPort) },
+    store,
+    answer,
+    client: 'PGHOST= psql -v ON_ERROR_STOP=1 --username "$POSTGRES_USER" --dbname "$POSTGRES_DB"',
+    env: { POSTGRES_USER: user, POSTGRES_DB: setting(host, 'POSTGRES_DB') || user },
+    log: (text) => stdout(`${text}\n`),
+    extension: 'sql',
+  })
+  if (code !== 0) return code
+  if (isNew) stdout('\nPostgreSQL init process complete; ready for start up.\n\n')
+  const warn = (message: string) => stderr(`${stamp()} WARNING:  ${message}\n`)
+  const endpoint = readOnce(host, 'endpoint', () => configure(host, flags, defaultPort, fatal, warn))
+  const listening = endpoint.addresses.map(
+    (address) =>
+      `${stamp()} LOG:  listening on IPv4 address "${address.replace('*', '0.0.0.0').replace('localhost', '127.0.0.1')}", port ${endpoint.port}\n`,
+  )
+  return serve(
+    host,
+    endpoint,
+    `${listening.join('')}${stamp()} LOG:  database system is ready to accept connections\n`,
+    answer,
+  )
+}
+
+/** Reads the configuration, which the init scripts may have changed. The command line overrides it. */
+function configure(
+  host: Host,
+  flags: readonly Parameter[],
+  defaultPort: number,
+  fatal: (message: string) => never,
+  warn: (message: string) => void,
+): DatabaseEndpoint {
+  const { fs } = host
+  const data = directoryOf(host)
+  const file = new Map(flags).get('config_file')
+  // Release 0.3.0 wrote no configuration files.
+  const configured: Parameter[] =
+    file || fs.access(`${data}/postgresql.conf`)
+      ? readConfig(fs, file ?? `${data}/postgresql.conf`, fatal)
+      : [['listen_addresses', '*']]
+  const parameters = new Map([...configured, ...flags])
+  const names = [...parameters.keys()].filter((name) => !/^(port|listen_addresses|config_file)$/.test(name))
+  const isHbaEdited = (fs.tryRead(`${data}/pg_hba.conf`) ?? defaultHba) !== defaultHba
+  reportUnapplied(host, isHbaEdited ? [...names, 'pg_hba.conf'] : names, warn)
+  const port = Number(parameters.get('port') ?? defaultPort)
+  const addresses = (parameters.get('listen_addresses') ?? 'localhost').match(/[^\s,'"]+/g) ?? []
+  return { port, addresses, socket: socketName(port) }
 }
 
 function catalogOf(host: Host): Catalog {
   const user = setting(host, 'POSTGRES_USER') || 'postgres'
   return {
     passwords: [[user, setting(host, 'POSTGRES_PASSWORD')]],
-    databases: ['postgres', 'template1', setting(host, 'POSTGRES_DB') || user],
+    databases: [...new Set(['postgres', 'template1', setting(host, 'POSTGRES_DB') || user])],
     isOpen: host.env['POSTGRES_HOST_AUTH_METHOD'] === 'trust',
   }
 }

@@ -21,10 +21,18 @@ const setOption = /^(EX|PX|EXAT|PXAT|NX|XX|GET|KEEPTTL)$/i
 
 const unsupported = (what: string): Reply => ({ error: `ERR ${what} is not supported in this simulation` })
 
+const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' }
+
+/** The inverse of {@link commandWords}. */
+export function commandLine(words: readonly string[]): string {
+  return words.map((word) => (/^[^\s"']+$/.test(word) ? word : JSON.stringify(word))).join(' ')
+}
+
 /** Quotes hold words together, as at the prompt of redis-cli. */
 export function commandWords(line: string): string[] {
   return [...line.matchAll(/"((?:[^"\\]|\\.)*)"|'([^']*)'|(\S+)/g)].map(
-    ([, double, single, plain]) => double?.replaceAll(/\\(.)/g, '$1') ?? single ?? plain ?? '',
+    ([, double, single, plain]) =>
+      double?.replaceAll(/\\(.)/g, (_, one: string) => escapes[one] ?? one) ?? single ?? plain ?? '',
   )
 }
 

@@ -1,9 +1,9 @@
 import { binaries } from '../../os/fs/executable.ts'
-import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import type { ImageBehaviour } from '../behaviour.ts'
+import { lazyProgram } from '../entrypoint.ts'
 import { alpine } from '../operating-systems/image.ts'
 
-const registry: Behaviour = (argv, context) => async (host) =>
-  (await host.load(() => import('./server.ts'))).registry(argv, context)(host)
+const registry = lazyProgram(async () => (await import('./server.ts')).registry)
 
 const config = `version: 0.1
 storage:

@@ -13,6 +13,7 @@ import type { HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import { reportNoEffect } from '../../simulation/unsupported.ts'
 import type { Behaviour } from '../behaviour.ts'
+import { readOnce } from '../resume.ts'
 import { clientOf, listenHttp, textResponse } from '../serve.ts'
 import { imageVersion } from '../version.ts'
 
@@ -29,8 +30,12 @@ export const registry: Behaviour = (argv, context) => async (host) => {
   }
   if (argv[1] === '--version' || argv[1] === '-v')
     return host.stdio.stdout(`registry github.com/docker/distribution ${imageVersion(context, '2.8.3')}\n`)
+  if (/^--(?!help)/.test(argv[1] ?? '')) fail(`Error: unknown flag: ${argv[1]}`)
   if (argv[1] !== 'serve') fail(`registry ${argv[1] ?? 'help'} is not supported in this simulation. Supported: serve.`)
-  const settings = readSettings(host, argv[2] ?? host.env['REGISTRY_CONFIGURATION_PATH'] ?? '', fail)
+  const flag = argv.slice(2).find((arg) => arg.startsWith('-'))
+  if (flag) fail(`Error: unknown flag: ${flag}`)
+  const path = argv[2] ?? host.env['REGISTRY_CONFIGURATION_PATH'] ?? ''
+  const settings = readOnce(host, 'settings', () => readSettings(host, path, fail))
   const read = (path: string): string => host.fs.tryRead(path) ?? fail(`open ${path}: no such file or directory`)
   const { HTTP_ADDR: address = ':5000', HTTP_TLS_CERTIFICATE: certificateFile, HTTP_TLS_KEY: keyFile = '' } = settings
   const certificate = certificateFile ? read(certificateFile) : undefined

@@ -2,6 +2,7 @@
 import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import type { Host, ServerExchange } from '../../simulation/host.ts'
 import type { Behaviour, ContainerContext, ImageBehaviour } from '../behaviour.ts'
+import { startUp } from '../resume.ts'
 import { plainPortResponse, textResponse } from '../serve.ts'
 import { standIn } from '../stand-in/server.ts'
 import { completePage, parseUpstream } from './dependencies.ts'
@@ -44,9 +45,10 @@ async function run(host: Host, context: ContainerContext, version: string, relea
   log(`shop ${version} is starting`)
   host.onTerminate(() => host.exit(0))
   context.chargeMemory(setting('MEMORY_MB') * 2 ** 20)
-  await host.clock.sleep(setting('START_DELAY_SECONDS') * 1000)
-
   let isHealthy = !release.isBroken
+  if (host.resume('broken', () => !isHealthy || undefined)) isHealthy = false
+  await startUp(host, setting('START_DELAY_SECONDS') * 1000)
+
   let inFlight = 0
   let isStopping = false
   const exitIfDrained = (): void => {

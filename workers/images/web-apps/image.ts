@@ -4,11 +4,14 @@ import { lookUp } from '../../os/net/name-lookup.ts'
 import type { Http } from '../../protocols/http.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import { startTimeMs } from '../resume.ts'
 import { clientOf, listenHttp, stopOnTerminate, textResponse } from '../serve.ts'
+import { parseGoFlags } from '../server-flags.ts'
 
 const whoami: Behaviour = (argv, context) => async (host) => {
   stopOnTerminate(host)
-  const port = Number(flagValue(argv, 'port') ?? host.env['WHOAMI_PORT_NUMBER'] ?? 80)
+  const flags = parseGoFlags(host, argv, 'port', 'name cert key cacert verbose:bool')
+  const port = Number(flags.string('port') || (host.env['WHOAMI_PORT_NUMBER'] ?? 80))
   host.stdio.stdout(`Starting up on port ${port}\n`)
   listenHttp(host, port, ({ method, path, headers }, exchange) =>
     textResponse(
@@ -19,8 +22,10 @@ const whoami: Behaviour = (argv, context) => async (host) => {
 }
 
 const httpEcho: Behaviour = (argv) => async (host) => {
-  const text = flagValue(argv, 'text') ?? host.env['ECHO_TEXT']
-  const [address, given] = (flagValue(argv, 'listen') ?? ':5678').split(':')
+  const flags = parseGoFlags(host, argv, 'text listen=:5678 status-code:int=200', 'version:bool')
+  const text = flags.has('text') ? flags.string('text') : host.env['ECHO_TEXT']
+  const status = flags.int('status-code')
+  const [address, given] = flags.string('listen').split(':')
   const port = Number(given)
   if (text === undefined) {
     host.stdio.stderr('Missing -text option or ECHO_TEXT env variable!\n')
@@ -33,9 +38,9 @@ const httpEcho: Behaviour = (argv) => async (host) => {
     port,
     ({ method, path }, exchange) => {
       host.stdio.stdout(
-        `${host.clock.timestamp()} ${exchange.peer.address} "${method} ${path} HTTP/1.1" 200 ${text.length + 1}\n`,
+        `${host.clock.timestamp()} ${exchange.peer.address} "${method} ${path} HTTP/1.1" ${status} ${text.length + 1}\n`,
       )
-      return textResponse(`${text}\n`)
+      return textResponse(`${text}\n`, status)
     },
     { address },
   )
@@ -60,9 +65,9 @@ const helloApp: Behaviour = (_argv, context) => async (host) => {
 const bootcamp: Behaviour = (_argv, context) => async (host) => {
   stopOnTerminate(host)
   const { hostname } = context.sandbox
-  const startedAtMs = host.clock.nowMs()
+  const startedAtMs = startTimeMs(host)
   const version = /:v?(\d+)$/.exec(context.image)?.[1] ?? '1'
-  let requests = 0
+  let requests: number = host.resume('requests', () => requests) ?? 0
   host.stdio.stdout(`Kubernetes Bootcamp App Started At: ${host.clock.timestamp()} | Running On:  ${hostname} \n\n`)
   listenHttp(host, 8080, () => {
     const seconds = (host.clock.nowMs() - startedAtMs) / 1000
@@ -127,15 +132,6 @@ const phpApache: Behaviour = () => async (host) => {
   stopOnTerminate(host)
   listenHttp(host, 80, () => textResponse('OK!'))
   await host.signal().wait()
-}
-
-/** `-name=value`, `--name value`. */
-function flagValue(argv: readonly string[], name: string): string | undefined {
-  for (const [i, arg] of argv.entries()) {
-    const match = /^--?([\w-]+)(?:=(.*))?$/s.exec(arg)
-    if (match?.[1] === name) return match[2] ?? argv[i + 1]
-  }
-  return undefined
 }
 
 const image = (repositories: readonly string[], commands: ImageBehaviour['commands']): ImageBehaviour => ({

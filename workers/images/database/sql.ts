@@ -1,0 +1,134 @@
+// What the SQL servers do with a statement. They run constant SELECTs and manage databases and accounts. Any other statement is
+// either certainly invalid, or unsupported.
+import type { Catalog, CatalogStore, Reply } from './server.ts'
+import { unbalancedToken } from './statements.ts'
+
+export type SqlDialect = {
+  readonly name: 'postgres' | 'mysql'
+  /** The words that can start a statement, joined by `|`. */
+  readonly verbs: string
+  /** Names a column that has no alias. */
+  columnOf(expression: string): string
+  /** `near` is '' at the end of the statement. */
+  syntaxError(near: string): string
+  existsError(kind: 'database' | 'role', name: string): string
+  missingError(kind: 'database' | 'role', name: string): string
+}
+
+export type Session = {
+  readonly store: CatalogStore
+  readonly user: string
+  /** By their lowercase text, such as `version()`. */
+  readonly functions: Readonly<Record<string, string>>
+}
+
+/** The words that can follow CREATE, in either dialect. */
+const objectKinds =
+  /^(access|aggregate|algorithm|cast|collation|constraint|conversion|database|default|definer|domain|event|extension|external|foreign|fulltext|function|global|group|index|json|language|library|local|logfile|masking|materialized|operator|or|policy|procedural|procedure|publication|recursive|resource|role|rule|schema|sequence|server|spatial|sql|statistics|subscription|table|tablespace|temp|temporary|text|transform|trigger|trusted|type|undo|unique|unlogged|user|view)$/i
+
+export function runSql(query: string, dialect: SqlDialect, session: Session): Reply {
+  const near = invalidToken(query, dialect)
+  if (near !== undefined) return { error: dialect.syntaxError(near) }
+  const { store, user, functions } = session
+  const reply =
+    select(query, functions, dialect) ?? (store.mayAdminister(user) ? administer(query, dialect, store) : undefined)
+  if (reply) return reply
+  const words = new Set(query.toLowerCase().match(/\w+/g))
+  const skipped = store.catalog.skipped?.find((one) => words.has(/\w+$/.exec(one.toLowerCase())?.[0] ?? ''))
+  const note = skipped ? `\nAn init script's ${skipped} was skipped for the same reason.` : ''
+  return {
+    error: `ERROR: this SQL is not supported in this simulation. Supported: SELECT of constants and ${Object.keys(functions).join(', ')}; as the superuser, CREATE and DROP of databases and users${note}`,
+    unsupported: summarize(query),
+  }
+}
+
+function invalidToken(query: string, { name, verbs }: SqlDialect): string | undefined {
+  // The client's own commands, and MySQL's conditional comments.
+  if (/^(\\|\/\*!)/.test(query)) return undefined
+  const [, verb = '', kind = ''] = /^[\s(]*(\w+|\S)\s*(\w*)/.exec(query) ?? []
+  if (!verbs.split('|').includes(verb.toLowerCase())) return verb
+  if (/^create$/i.test(verb) && kind !== '' && !objectKinds.test(kind)) return kind
+  return unbalancedToken(query, name)
+}
+
+/** The verb and the object, such as `CREATE TABLE items`. It never holds a value, which could be a password. */
+export function summarize(query: string): string {
+  const text = query.slice(0, 300).replace(/^\/\*!\d*\s*|[`"]/g, '')
+  const [, head, name] =
+    /^((?:create|alter|drop)\s+(?:or\s+replace\s+)?(?:(?:unique|temp\w*|unlogged|materialized)\s+)?\w+|insert\s+into|delete\s+from|update|copy)\s+(?:if\s+(?:not\s+)?exists\s+|only\s+)?'?([\w.]+)/i.exec(
+      text,
+    ) ?? []
+  if (head) return `${head.replace(/\s+/g, ' ').toUpperCase()} ${name}`
+  return /^\\\S+/.exec(text)?.[0] ?? /\w+/.exec(text)?.[0].toUpperCase() ?? 'SQL'
+}
+
+function select(query: string, functions: Session['functions'], { columnOf }: SqlDialect): Reply | undefined {
+  const items = /^select\s+(.+)$/is.exec(query)?.[1]?.match(/(?:'[^']*'|[^,'])+/g) ?? []
+  const columns: string[] = []
+  const row: string[] = []
+  for (const item of items) {
+    const [, expression = '', alias] = /^(.*?)(?:\sas\s+(\w+))?$/is.exec(item.trim()) ?? []
+    const text = expression.trim()
+    const value = /^-?\d+$/.test(text)
+      ? text
+      : Object.hasOwn(functions, text.toLowerCase())
+        ? functions[text.toLowerCase()]
+        : /^'((?:[^']|'')*)'$/.exec(text)?.[1]?.replaceAll("''", "'")
+    if (value === undefined) return undefined
+    columns.push(alias ?? columnOf(text))
+    row.push(value)
+  }
+  return items.length > 0 ? { columns, rows: [row] } : undefined
+}
+
+const administration =
+  /^(create|alter|drop)\s+(database|schema|user|role)\s+(if\s+(?:not\s+)?exists\s+)?(?:(["'`])(.*?)\4|([\w$]+))(.*)$/is
+const passwordClause = /\b(?:password|identified\s+(?:with\s+\S+\s+)?by)\s+(['"])((?:(?!\1).|\1\1)*)\1/is
+
+/** Undefined for other statements, and for forms whose effect on a login the catalog cannot hold. */
+function administer(query: string, dialect: SqlDialect, store: CatalogStore): Reply | undefined {
+  const [, action = '', object = '', condition, , quoted, plain = '', rest = ''] = administration.exec(query) ?? []
+  const isPostgres = dialect.name === 'postgres'
+  const [verb, noun] = [action.toUpperCase(), object.toUpperCase()]
+  if (verb === '' || noun === (isPostgres ? 'SCHEMA' : 'ROLE') || /^\s*(for\b|,)/i.test(rest)) return undefined
+  const name = quoted ?? (isPostgres ? plain.toLowerCase() : plain)
+  const { catalog } = store
+  const kind = noun === 'USER' || noun === 'ROLE' ? 'role' : 'database'
+  const exists = kind === 'role' ? catalog.passwords.some(([one]) => one === name) : catalog.databases.includes(name)
+  const done = { columns: [], rows: [], tag: `${verb} ${kind.toUpperCase()}` }
+  const isRedundant = verb === 'CREATE' ? exists : !exists
+  // MySQL has an account for each user and host. The catalog has one for each user, and any host may use it.
+  const isOtherAccount = !isPostgres && kind === 'role' && (isRedundant || verb === 'DROP')
+  if (isRedundant && condition) return done
+  if (isOtherAccount || (isRedundant && catalog.hasSkippedAccounts)) return undefined
+  if (isRedundant) return { error: (exists ? dialect.existsError : dialect.missingError)(kind, name) }
+  const change = kind === 'role' ? changeAccount(catalog, verb, noun, name, rest) : changeDatabase(catalog, verb, name)
+  if (change) store.update(change)
+  return change && done
+}
+
+function changeDatabase({ databases }: Catalog, verb: string, name: string): Partial<Catalog> | undefined {
+  if (verb === 'ALTER') return undefined
+  return { databases: verb === 'CREATE' ? [...databases, name] : databases.filter((one) => one !== name) }
+}
+
+function changeAccount(
+  { passwords }: Catalog,
+  verb: string,
+  noun: string,
+  name: string,
+  rest: string,
+): Partial<Catalog> | undefined {
+  if (verb === 'DROP') return { passwords: passwords.filter(([one]) => one !== name) }
+  const [, quote = "'", given] = passwordClause.exec(rest) ?? []
+  const password = given?.replaceAll(quote + quote, quote)
+  const attributes = rest.replace(passwordClause, '')
+  const isHashed = /^(md5[\da-f]{32}|SCRAM-SHA-256\$.*)$/.test(password ?? '')
+  if (isHashed || /\b(nologin|identified|password)\b/i.test(attributes)) return undefined
+  if (verb === 'CREATE')
+    return noun === 'USER' || /\blogin\b/i.test(attributes)
+      ? { passwords: [...passwords, [name, password ?? '']] }
+      : undefined
+  if (password === undefined) return undefined
+  return { passwords: passwords.map((one) => (one[0] === name ? [name, password] : one)) }
+}

@@ -1,0 +1,107 @@
+// mongod: it checks accounts and answers the commands that probes use.
+import type { Host } from '../../simulation/host.ts'
+import type { Behaviour } from '../behaviour.ts'
+import type { Endpoint } from '../bind.ts'
+import { runInitScripts } from '../database/init-scripts.ts'
+import {
+  type Answer,
+  type Catalog,
+  CatalogStore,
+  initialize,
+  isPasswordRight,
+  noRows,
+  type Reply,
+  readCatalog,
+  serve,
+  setting,
+} from '../database/server.ts'
+import { readOnce, startUp } from '../resume.ts'
+import { exitWith, rejectHelp, reportUnapplied } from '../server-flags.ts'
+import { imageVersion } from '../version.ts'
+import { directoryOf } from './directory.ts'
+import { readOptions } from './settings.ts'
+
+const defaultPort = 27_017
+const ping = /^db\.(admin|run)Command\(\s*(['"]ping['"]|\{\s*['"]?ping['"]?\s*:\s*1\s*\})\s*\)(\.ok)?$/
+
+export const mongod: Behaviour = (argv, context) => async (host) => {
+  rejectHelp(host, argv)
+  const version = imageVersion(context, '8.2.2')
+  if (argv.includes('--version')) return host.stdio.stdout(`db version v${version}\n`)
+  const endpoint = readOnce(host, 'endpoint', () => configure(host, argv))
+  const [user, password] = [setting(host, 'MONGO_INITDB_ROOT_USERNAME'), setting(host, 'MONGO_INITDB_ROOT_PASSWORD')]
+  if (!user !== !password)
+    exitWith(
+      host,
+      "error: missing 'MONGO_INITDB_ROOT_USERNAME' or 'MONGO_INITDB_ROOT_PASSWORD'\n       both must be specified for a user to be created",
+    )
+  const directory = directoryOf(argv)
+  const stored = readCatalog(host, directory)
+  const catalog: Catalog = stored ?? { passwords: user ? [[user, password]] : [], databases: [] }
+  const error = !stored && initialize(host, directory, catalog, 'WiredTiger', 'WiredTiger\n')
+  if (error) exitWith(host, `IllegalOperation: Attempted to create a lock file in ${directory}: ${error.message}`, 100)
+  context.chargeMemory(160 << 20)
+  await startUp(host, 1_200)
+  const store = new CatalogStore(host, directory, catalog)
+  const answer: Answer = (request) => {
+    const { query } = request
+    if (request.user && !store.acceptsAnyLogin && !isPasswordRight(store.catalog, request))
+      return store.reject('MongoServerError: Authentication failed.')
+    if (query === '') return noRows
+    if (ping.test(query)) return result(query.endsWith('.ok') ? '1' : '{ ok: 1 }')
+    if (query === 'db.version()') return result(version)
+    return (
+      (store.mayAdminister(request.user) && createUser(store, query)) || {
+        error:
+          "This command is not supported in this simulation. Supported: db.adminCommand('ping'), db.version(), db.createUser()",
+        unsupported: /[\w$.]+/.exec(query)?.[0] ?? 'of JavaScript',
+      }
+    )
+  }
+  const code = await runInitScripts(host, {
+    isNew: !stored,
+    endpoint: { port: defaultPort, addresses: [] },
+    store,
+    answer,
+    log: (text) => host.stdio.stdout(`${text}\n`),
+    client: 'mongosh',
+    env: {},
+    extension: 'js',
+  })
+  const ready = `{"t":{"$date":"${host.clock.timestamp()}"},"s":"I",  "c":"NETWORK",  "id":23016,   "ctx":"listener","msg":"Waiting for connections","attr":{"port":${endpoint.port},"ssl":"off"}}\n`
+  return code || serve(host, endpoint, ready, answer)
+}
+
+function result(text: string): Reply {
+  return { columns: [], rows: [[text]] }
+}
+
+/** Only with a literal name and password. Unlike MongoDB, an account belongs to no database. */
+function createUser(store: CatalogStore, query: string): Reply | undefined {
+  if (!/^db(\.getSiblingDB\([^)]*\))?\.createUser\(/.test(query)) return undefined
+  const [user, password] = ['user', 'pwd'].map(
+    (key) => new RegExp(`\\b${key}['"]?\\s*:\\s*(['"])((?:(?!\\1).)*)\\1\\s*[,}]`).exec(query)?.[2],
+  )
+  const { passwords } = store.catalog
+  if (!user || !password || passwords.some(([name]) => name === user)) return undefined
+  store.update({ passwords: [...passwords, [user, password]] })
+  return result('{ ok: 1 }')
+}
+
+function configure(host: Host, argv: readonly string[]): Endpoint {
+  const options = readOptions(host.fs, argv.slice(1), (message) =>
+    exitWith(host, `${message}\ntry 'mongod --help' for more information`, 2),
+  )
+  const isApplied = (name: string) =>
+    /^(port|bind_ip|bind_ip_all)$/.test(name) || (name === 'dbpath' && options.get(name) === directoryOf(argv))
+  reportUnapplied(
+    host,
+    [...options.keys()].filter((name) => !isApplied(name)),
+  )
+  const rolePort = options.has('shardsvr') ? 27_018 : options.has('configsvr') ? 27_019 : defaultPort
+  const isOpen = (options.get('bind_ip_all') ?? 'false') !== 'false'
+  return {
+    port: Number(options.get('port') ?? rolePort),
+    addresses: isOpen ? ['*'] : (options.get('bind_ip')?.match(/[^\s,]+/g) ?? ['127.0.0.1']),
+  }
+}

@@ -1,0 +1,59 @@
+// The options of mongod, from its configuration file and its command line.
+import { parse, YAMLError } from 'yaml'
+import { isObject } from '../../apimachinery/json-value.ts'
+import { getopt, OptionError } from '../../lib/flags/getopt.ts'
+import type { FileSystem } from '../../os/fs/file-system.ts'
+import { isPort } from '../server-flags.ts'
+import { mongodFlags } from './flags.ts'
+
+type Option = readonly [name: string, value: string]
+type Fail = (message: string) => never
+
+const optionSpec = { flags: mongodFlags, singleDash: true }
+const sections =
+  /^(auditLog|cloud|net|operationProfiling|processManagement|replication|security|setParameter|sharding|storage|systemLog)(\.|$)/
+const flagOfKey: Readonly<Record<string, string>> = {
+  'net.port': 'port',
+  'net.bindIp': 'bind_ip',
+  'net.bindIpAll': 'bind_ip_all',
+  'storage.dbPath': 'dbpath',
+}
+
+/** By the name of the flag, or by the key in the file for a setting that is not applied. */
+export function readOptions(fs: FileSystem, args: readonly string[], fail: Fail): Map<string, string> {
+  const flags = parseArguments(args, fail)
+  const path = new Map(flags).get('f')
+  const options = new Map([...(path === undefined ? [] : readFile(fs, path, fail)), ...flags])
+  options.delete('f')
+  const port = options.get('port') ?? '0'
+  if (!isPort(port)) fail(`Error parsing option "port" as int: "${port}"`)
+  return options
+}
+
+function parseArguments(args: readonly string[], fail: Fail): Option[] {
+  try {
+    const { given, operands } = getopt(args, optionSpec)
+    const extra = operands.find((word) => !/^(run|true|false)$/.test(word))
+    return extra === undefined ? given : fail(`Invalid command: ${extra}`)
+  } catch (error) {
+    if (!(error instanceof OptionError)) throw error
+    return fail(`Error parsing command line: ${error.message.replace('unrecognized', 'unrecognised')}`)
+  }
+}
+
+/** YAML, or the older `name = value` lines. */
+function readFile(fs: FileSystem, path: string, fail: Fail): Option[] {
+  const text = fs.tryRead(path) ?? fail(`Error opening config file '${path}': No such file or directory`)
+  const lines = [...text.matchAll(/^(\w+)[ \t]*=[ \t]*([^\s#]*)/gm)]
+  if (lines.length > 0) return lines.map(([, name = '', value = '']) => [name, value])
+  const flatten = (value: unknown, key: string): Option[] =>
+    isObject(value)
+      ? Object.entries(value).flatMap(([name, inner]) => flatten(inner, key ? `${key}.${name}` : name))
+      : [[sections.test(key) ? (flagOfKey[key] ?? key) : fail(`Unrecognized option: ${key}`), `${value}`]]
+  try {
+    return flatten(parse(text, { uniqueKeys: false }) ?? {}, '')
+  } catch (error) {
+    if (!(error instanceof YAMLError)) throw error
+    return fail(`Error parsing YAML config file: ${error.message.split('\n')[0]}`)
+  }
+}

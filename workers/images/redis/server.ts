@@ -1,0 +1,209 @@
+// redis-server: keys and values over lines, alone or following a leader.
+import { lookUp } from '../../os/net/name-lookup.ts'
+import type { Tcp } from '../../protocols/http.ts'
+import type { Host, Server } from '../../simulation/host.ts'
+import { NetworkError } from '../../simulation/network-error.ts'
+import type { Behaviour, ContainerContext } from '../behaviour.ts'
+import { bind, isLocalConnection } from '../bind.ts'
+import { exitWith, isPort, rejectHelp, reportUnapplied } from '../server-flags.ts'
+import { imageVersion } from '../version.ts'
+import {
+  commandLine,
+  commandWords,
+  encodeReply,
+  executeWords,
+  type Reply,
+  type Values,
+  valuesIn,
+  writes,
+} from './commands.ts'
+import { Persistence } from './persistence.ts'
+import { appliedDirective, defaultSettings, normalize, readSettings, type Settings } from './settings.ts'
+
+export const defaultVersion = '8.4.0'
+
+const syncMs = 5_000
+const ok = { status: 'OK' }
+
+type SavedServer = Pick<Persistence, 'changes' | 'lastSaveMs'> & {
+  readonly values: readonly (readonly [string, string | readonly string[]])[]
+  readonly settings: readonly (readonly [string, string])[]
+}
+
+export const redisServer: Behaviour = (argv, context) => async (host) => {
+  rejectHelp(host, argv)
+  const version = imageVersion(context, defaultVersion)
+  if (argv[1] === '--version' || argv[1] === '-v')
+    return host.stdio.stdout(`Redis server v=${version} sha=00000000:0 malloc=jemalloc-5.3.0 bits=64\n`)
+  const fail = (message: string) => exitWith(host, `\n*** FATAL CONFIG FILE ERROR (Redis ${version}) ***\n${message}`)
+  return runRedis(host, context, () => readSettings(host.fs, argv.slice(1), fail))
+}
+
+/** `CONFIG GET NAME` and `CONFIG SET NAME VALUE`; undefined for other commands. */
+function configure(
+  settings: Settings,
+  [command, action = '', name = '', ...rest]: readonly string[],
+): Reply | undefined {
+  if (command?.toUpperCase() !== 'CONFIG' || !/^[gs]et$/i.test(action)) return undefined
+  const key = name.toLowerCase()
+  if (action.toLowerCase() === 'get') return settings.has(key) ? [key, settings.get(key) ?? ''] : []
+  if (!settings.has(key)) return { error: `ERR Unknown option or number of arguments for CONFIG SET - '${name}'` }
+  if (/^(port|bind|replicaof)$/.test(key)) return { error: `ERR CONFIG SET ${key} is not supported in this simulation` }
+  settings.set(key, normalize(key, rest.join(' ')))
+  return ok
+}
+
+/** `AUTH [USER] PASSWORD`. */
+function authenticate(settings: Settings, args: readonly string[]): Reply {
+  const password = settings.get('requirepass')
+  const user = args.length > 1 ? args[0] : 'default'
+  if (args.length === 0) return { error: "ERR wrong number of arguments for 'auth' command" }
+  if ((settings.has('user') || settings.has('aclfile')) && (user !== 'default' || !password))
+    return { error: 'ERR AUTH as an ACL user is not supported in this simulation' }
+  if (!password && args.length === 1)
+    return {
+      error:
+        'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?',
+    }
+  const isRight = user === 'default' && (!password || args.at(-1) === password)
+  return isRight ? ok : { error: 'WRONGPASS invalid username-password pair or user is disabled.' }
+}
+
+/** `readGiven` returns the settings that differ from the defaults. A server that resumes keeps those that it had, and gets `fixed` in any case. */
+export async function runRedis(
+  host: Host,
+  context: ContainerContext,
+  readGiven: () => Settings,
+  fixed: Settings = new Map(),
+): Promise<number> {
+  const saved = host.resume('redis', (): SavedServer => {
+    const { changes, lastSaveMs } = disk
+    return { values: [...values], settings: [...settings], changes, lastSaveMs }
+  })
+  const values: Values = new Map(saved?.values)
+  const given = new Map([...(saved?.settings ?? readGiven()), ...fixed])
+  const settings = new Map([...defaultSettings(host.fs), ...given])
+  const log = (text: string) => host.stdio.stdout(`1:M ${logDate(host)} ${text}\n`)
+  const disk = new Persistence(host, values, settings, log)
+  const [leader = '', leaderPort] = (settings.get('replicaof') ?? settings.get('slaveof') ?? 'no one').split(' ')
+  const isReplica = isPort(leaderPort ?? '')
+  const execute = (words: readonly string[]): Reply => {
+    const name = words[0]?.toUpperCase() ?? ''
+    const wasAppending = disk.isAppending
+    const reply = configure(settings, words) ?? disk.execute(name) ?? executeWords(values, words, isReplica)
+    const hasChanged = writes.has(name) && !isError(reply)
+    if (name === 'CONFIG') disk.scheduleSnapshot()
+    const error = hasChanged ? disk.record(words) : disk.isAppending && !wasAppending && disk.rewriteLog()
+    return error ? { error } : reply
+  }
+  host.onTerminate(() => {
+    log('# User requested shutdown...')
+    if (settings.get('save') !== '') {
+      log('* Saving the final RDB snapshot before exiting.')
+      disk.save()
+    }
+    log('# Redis is now ready to exit, bye bye...')
+    host.exit(0)
+  })
+  // Without TLS in the model, a server that has only a TLS port speaks plain text on it.
+  const defaultPort = given.has('sentinel') && !saved ? 26_379 : settings.get('port')
+  const port = Number(given.get('port') ?? defaultPort) || Number(settings.get('tls-port') ?? 0)
+  if (settings.get('port') !== '0') settings.set('port', `${port}`)
+  const addresses = port === 0 ? [] : (settings.get('bind')?.match(/[^\s-]\S*/g) ?? [])
+  const listeners = await bind(host, { port, addresses }, serverOf(settings, execute))
+  if (typeof listeners === 'string') {
+    log(`# Warning: Could not create server TCP listening socket ${addresses[0]}:${port}: bind: ${listeners}`)
+    log(`# Failed listening on port ${port} (tcp), aborting.`)
+    return 1
+  }
+  log('* oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo')
+  const unapplied = [...given.keys()].filter((name) => !appliedDirective.test(name))
+  reportUnapplied(host, unapplied, (message) => log(`# ${message}`))
+  if (saved) Object.assign(disk, { changes: saved.changes, lastSaveMs: saved.lastSaveMs }).scheduleSnapshot()
+  const problem = saved ? undefined : disk.load()
+  if (problem) {
+    log(`# ${problem}`)
+    return 1
+  }
+  log('* Ready to accept connections tcp')
+  context.chargeMemory(9 << 20)
+  if (isReplica)
+    await follow(() => askLeader(host, leader, leaderPort ?? '', settings.get('masterauth')), host, values, log)
+  await host.signal().wait()
+  return 0
+}
+
+function isError(reply: Reply): boolean {
+  return typeof reply === 'object' && reply !== null && 'error' in reply
+}
+
+/** A request stands for a connection: it holds one command on each line, and AUTH lasts until its end. */
+function serverOf(settings: Settings, execute: (words: readonly string[]) => Reply): Server<Tcp> {
+  return (exchange) => {
+    let isLoggedIn = !settings.get('requirepass')
+    const replies: Reply[] = []
+    for (const words of exchange.request.line.split('\n').map(commandWords)) {
+      const name = words[0]?.toUpperCase()
+      const hasPassword = Boolean(settings.get('requirepass'))
+      if (name === undefined) continue
+      if (!hasPassword && settings.get('protected-mode') === 'yes' && !isLocalConnection(exchange))
+        replies.push({
+          error:
+            'DENIED Redis is running in protected mode because protected mode is enabled and no password is set for the default user.',
+        })
+      else if (name === 'QUIT') {
+        replies.push(ok)
+        break
+      } else if (name === 'AUTH') {
+        const reply = authenticate(settings, words.slice(1))
+        isLoggedIn ||= reply === ok
+        replies.push(reply)
+      } else replies.push(isLoggedIn ? execute(words) : { error: 'NOAUTH Authentication required.' })
+    }
+    exchange.respond({ line: replies.map(encodeReply).join('') })
+  }
+}
+
+/** Copies the leader's values, now and then. */
+async function follow(
+  sync: () => Promise<string | undefined>,
+  host: Host,
+  values: Values,
+  log: (text: string) => void,
+): Promise<never> {
+  let connected = false
+  let rejection: string | undefined
+  for (;;) {
+    const answer = (await sync()) ?? ''
+    const copied = valuesIn(answer.replace(/^\+OK\r\n/, ''))
+    const error = /^-.*/.exec(answer)?.[0]
+    if (error && error !== rejection) log(`# Unable to AUTH to MASTER: ${error}`)
+    rejection = error
+    if (copied) {
+      if (!connected) log('* MASTER <-> REPLICA sync: Finished with success')
+      values.clear()
+      for (const [key, value] of copied) values.set(key, value)
+    } else if (connected) log('* Connection with master lost.')
+    connected = copied !== undefined
+    await host.clock.sleep(syncMs)
+  }
+}
+
+async function askLeader(host: Host, name: string, port: string, password = ''): Promise<string | undefined> {
+  const found = await lookUp(host, name)
+  if (!found.found) return undefined
+  const line = password ? `${commandLine(['AUTH', password])}\nSYNC` : 'SYNC'
+  try {
+    return (await host.network.call<Tcp>('tcp', `${found.addresses[0]}:${port}`, { line }, { timeoutMs: 5_000 })).line
+  } catch (error) {
+    if (error instanceof NetworkError) return undefined
+    throw error
+  }
+}
+
+function logDate(host: Host): string {
+  const [date = '', time = ''] = host.clock.microTimestamp().split('T')
+  const [year, month, day] = date.split('-')
+  const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
+  return `${day} ${months[Number(month) - 1]} ${year} ${time.slice(0, 12)}`
+}

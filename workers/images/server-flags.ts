@@ -1,0 +1,51 @@
+// The rule for a server's flags and settings: an unknown one fails as it really does, and a real one that the model does not
+// apply is reported while the server keeps running.
+import { flagTable } from '../lib/flags/flag-table.ts'
+import { type Flags, parseLine } from '../lib/flags/pflag.ts'
+import type { Host } from '../simulation/host.ts'
+import { reportNoEffect } from '../simulation/unsupported.ts'
+import { isResumed } from './resume.ts'
+
+/** One line for all, because a configuration file can have dozens. */
+export function reportUnapplied(host: Host, names: readonly string[], log?: (message: string) => void): void {
+  if (names.length > 0 && !isResumed(host))
+    reportNoEffect(host, `The configuration of ${[...new Set(names)].join(', ')}`, log)
+}
+
+export function exitWith(host: Host, message: string, code = 1): never {
+  host.stdio.stderr(`${message}\n`)
+  return host.exit(code)
+}
+
+/** Like Go's flag package. Both lists are in the notation of `flagTable`. */
+export function parseGoFlags(host: Host, argv: readonly string[], applied: string, unapplied: string): Flags {
+  const fail = (message: string): never =>
+    exitWith(host, message.replace(/^unknown flag: -+/, 'flag provided but not defined: -'), 2)
+  const table = flagTable(`${applied} ${unapplied}`)
+  const { flags } = parseLine(argv.slice(1), table, fail, { singleDash: true, interspersed: false })
+  const given = Object.keys(flagTable(unapplied)).filter((name) => flags.has(name))
+  reportUnapplied(
+    host,
+    given.map((name) => `-${name}`),
+  )
+  return flags
+}
+
+export function isPort(text: string): boolean {
+  return /^\d{1,5}$/.test(text) && Number(text) <= 65_535
+}
+
+export function nameSet(names: string): ReadonlySet<string> {
+  return new Set(names.trim().split(/\s+/))
+}
+
+/** The last value of `--name=VALUE` or `--name VALUE`. */
+export function flagValue(argv: readonly string[], name: string): string | undefined {
+  const at = argv.findLastIndex((arg) => arg === name || arg.startsWith(`${name}=`))
+  return argv[at] === name ? argv[at + 1] : argv[at]?.slice(name.length + 1)
+}
+
+/** `--help` is a real flag, but must not start the server. */
+export function rejectHelp(host: Host, argv: readonly string[]): void {
+  if (argv.includes('--help')) exitWith(host, `${argv[0]} --help is not supported in this simulation`)
+}
