@@ -1,5 +1,5 @@
 // Records the pictures of the manual and the README's animation from the production build.
-//   npm run build && node scripts/record-pictures.mjs [views] [page] [demo]
+//   npm run build && node scripts/record-pictures.mjs [app] [views] [page] [demo]
 import { spawn } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { chromium, expect } from '@playwright/test'
@@ -52,7 +52,7 @@ const scenes = [
   ['apply:deployment/shop', `kubectl scale deployment shop --replicas=5\n${applying(shop.replace('200m', '250m'))}`],
 ]
 
-const recorders = { views: recordViews, page: recordPage, demo: recordDemo }
+const recorders = { app: recordApp, views: recordViews, page: recordPage, demo: recordDemo }
 const requested = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(recorders)
 const browser = await chromium.launch({
   executablePath: findChromium(),
@@ -65,6 +65,18 @@ try {
 } finally {
   server.kill()
   await browser.close()
+}
+
+async function recordApp() {
+  const { page, call, run } = await open('?seed=1&view=app')
+  const bookstore = readFileSync('public/manifests/bookstore.yaml', 'utf8')
+  await run(`${applying(bookstore)}\nkubectl wait deployment --all --for=condition=Available --timeout=5m; sleep 3`)
+  await call('chaos', { type: 'traffic', target: 'service/default/storefront', perSecond: 3 })
+  await run('sleep 45')
+  await call('setSpeed', 1)
+  await page.locator('.view-messages .is-success').first().waitFor()
+  await page.waitForTimeout(1200)
+  await page.locator('.view-pane').screenshot({ path: `${directory}/app.png` })
 }
 
 async function recordViews() {

@@ -64,6 +64,7 @@ export async function showViews({ all, check, sh, until }: Driver): Promise<void
   await window.wheelhouse.chaos({ type: 'traffic', target: 'service/default/shop', perSecond: 10 })
   await window.wheelhouse.setSpeed(1)
   for (const [name, text] of [
+    ['app', '3/3'],
     ['workload:shop', '3 of 3 ready'],
     ['service:shop', 'targetPort'],
     ['pod:site', 'nginx'],

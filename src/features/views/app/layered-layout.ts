@@ -15,9 +15,11 @@ export type Placement = Size & {
 /** A card, or the lane in which the arrows from one card pass through a column. `y` is its middle. */
 type Slot = { readonly node?: GraphNode; readonly rank: number; readonly neighbors: Slot[]; order: number; y: number }
 
-const columnGap = { min: 38, max: 76 }
+const columnGap = { min: 38, max: 52 }
 const rowGap = { min: 9, max: 26 }
-const laneGap = 6
+const laneGap = 8
+/** Added to what the arrows of each gap climb, so that a gap with level arrows also grows. */
+const evenClimb = 60
 const sweeps = 24
 /** Dagre's order depends on that of its input. A graph is ordered this often, divided by its number of slots. */
 const orderingBudget = 160
@@ -54,8 +56,13 @@ export function layOutLayers(nodes: readonly GraphNode[], edges: readonly GraphE
   const { columns, height } = arrangeRows([...slots.values()], room.height)
 
   const widths = columns.map((column) => Math.max(0, ...column.map(({ node }) => node?.width ?? 0)))
-  const gap = clamp((room.width - sum(widths)) / Math.max(1, widths.length - 1), columnGap)
-  const lefts = widths.map((_, rank) => Math.round(sum(widths.slice(0, rank)) + rank * gap))
+  // Spare width goes to the gaps in which arrows climb the most.
+  const climbs = columns.slice(0, -1).map((column) =>
+    sum(column.flatMap(({ rank, y, neighbors }) => neighbors.map((next) => (next.rank > rank ? Math.abs(next.y - y) : 0)))) + evenClimb,
+  )
+  const spare = Math.max(0, room.width - sum(widths) - climbs.length * columnGap.min)
+  const gaps = climbs.map((climb) => Math.min(columnGap.min + (spare * climb) / sum(climbs), columnGap.max + climb / 16))
+  const lefts = widths.map((_, rank) => Math.round(sum(widths.slice(0, rank)) + sum(gaps.slice(0, rank))))
   const leftOf = (rank: number): number => lefts[rank] ?? 0
   const rightOf = (rank: number): number => leftOf(rank) + (widths[rank] ?? 0)
   const boxes = new Map(

@@ -1,6 +1,7 @@
 import { memo, type ReactNode } from 'react'
 import type { AppArrow } from '../../../../workers/contract/view-models/app.ts'
 import { classNames } from '../../../ui/class-names.ts'
+import { hueClass } from '../kit/card.tsx'
 import { type Box, type Curve, pathOf } from '../kit/route.ts'
 import { curvesThrough, edgeKey, type GraphEdge, type Placement } from './layered-layout.ts'
 
@@ -19,6 +20,10 @@ function directPath(from: Box, to: Box): readonly Curve[] {
   return [[start, { ...start, x: start.x - 32 }, { ...end, x: end.x - 32 }, end]]
 }
 
+const minFanArrows = 3
+/** The most different hues first. */
+const hueOrder = [0, 3, 2, 1]
+
 type MapArrowsProps = {
   readonly arrows: readonly AppArrow[]
   readonly placement: Placement
@@ -27,6 +32,11 @@ type MapArrowsProps = {
 }
 
 export const MapArrows = memo(function MapArrows({ arrows, placement, active }: MapArrowsProps): ReactNode {
+  // Where the arrows of several cards fan out, a hue for each tells whose they are.
+  const fanning = [...new Set(arrows.map(({ from }) => from))].filter(
+    (id) => arrows.filter((arrow) => arrow.from === id && placement.paths.has(edgeKey(arrow))).length >= minFanArrows,
+  )
+  const hueOf = (id: string): string | false => fanning.length > 1 && fanning.includes(id) && hueClass(hueOrder[fanning.indexOf(id) % 4] ?? 0)
   return (
     <svg className={classNames('map-arrows', active && 'has-active')} aria-hidden="true">
       {arrows.map((arrow) => {
@@ -37,7 +47,7 @@ export const MapArrows = memo(function MapArrows({ arrows, placement, active }: 
         const line = curves.map((curve, index) => pathOf(curve).replace(index === 0 ? /^$/ : /^M[^C]+/, '')).join('')
         const back = before.x > tip.x ? 7 : -7
         return (
-          <g key={edgeKey(arrow)} className={classNames(`is-${arrow.type}`, isActive && 'is-active')}>
+          <g key={edgeKey(arrow)} className={classNames(`is-${arrow.type}`, hueOf(arrow.from), isActive && 'is-active')}>
             <path d={line} />
             <polygon points={`${tip.x},${tip.y} ${tip.x + back},${tip.y - 4} ${tip.x + back},${tip.y + 4}`} />
             <path className="map-arrow-target" d={line} data-tooltip={arrow.reasons.join(', ') || undefined} />

@@ -29,7 +29,7 @@ export function FieldRow(props: { readonly field: MergedField; readonly columns:
         <span className="view-note">
           <bdi>{path.slice(0, path.length - name.length).replace(/\[name="([^"]*)"\]/g, '[$1]')}</bdi>
         </span>
-        <strong>{name}</strong>
+        <strong>{withoutKeyPrefixes(name)}</strong>
       </p>
       {columns.map((column) => {
         const value = field[column]
@@ -45,7 +45,7 @@ export function FieldRow(props: { readonly field: MergedField; readonly columns:
             title={value}
           >
             <span className="sr-only">{text.columns[column]}: </span>
-            <span>{value ?? text.absent}</span>
+            <span>{value === undefined ? text.absent : compact(value)}</span>
           </p>
         )
       })}
@@ -56,5 +56,18 @@ export function FieldRow(props: { readonly field: MergedField; readonly columns:
         <strong>{text.fates[fate]}:</strong> {reason}
       </p>
     </li>
+  )
+}
+
+/** `app.kubernetes.io/name` as `…/name`. */
+function withoutKeyPrefixes(text: string): string {
+  return text.replace(/^[a-z0-9.-]+\.[a-z]+\//, '…/')
+}
+
+/** JSON as YAML's flow style, which is shorter and can wrap. The tooltip has the exact value. */
+function compact(value: string): string {
+  if (!/^[[{]./.test(value)) return value
+  return value.replace(/"((?:[^"\\]|\\.)*)"(:?)|,/g, (_, text: string | undefined, colon: string) =>
+    text === undefined ? ', ' : colon ? `${withoutKeyPrefixes(text)}: ` : text || '""',
   )
 }

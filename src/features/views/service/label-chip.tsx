@@ -9,12 +9,12 @@ type LabelChipProps = {
   readonly isMiss?: boolean
 }
 
-/** A label that matches looks the same on the Service and on a pod. A long key loses its prefix, then its end. */
+/** A label that matches looks the same on the Service and on a pod. A long key loses its prefix, then its end, before the value is cut. */
 export function LabelChip({ label: { key, value }, more = 0, isMiss = false }: LabelChipProps): ReactNode {
   return (
     <span className={classNames('service-label view-hue-0', isMiss && 'is-miss')}>
       {isMiss && <b>≠ </b>}
-      <span>{`${key.replace(/.*\//, '…/')}=${value}`}</span>
+      <span className="service-label-text"><span>{key.replace(/.*\//, '…/')}</span><span>={value}</span></span>
       {more > 0 && <b> +{more}</b>}
     </span>
   )

@@ -48,6 +48,7 @@ function ServiceBody({ model, atMs, traffic, problems }: ViewProps<'service'>): 
         `is-${arrangement}`,
         isLow && 'is-low',
         isTall && 'is-tall',
+        layout.serviceWidth > 210 && 'has-long-names',
         isDirect && 'is-direct',
         active.type === 'entry' && 'has-entry',
       )}
