@@ -39,7 +39,8 @@ test('the map shows calls, keeps its places, marks a problem and opens a card', 
   await expect(cardOf(view, 'cart')).toContainText('cart names Deployment cart-store in its configuration')
   expect(await violationsOf(page)).toEqual([])
 
-  const places = () => view.locator('.react-flow__node').evaluateAll((nodes) => nodes.map((node) => node.style.transform))
+  const places = () =>
+    view.locator('.react-flow__node').evaluateAll((nodes) => nodes.map((node) => node.style.transform))
   const before = await places()
   await exec(page, 'kubectl scale deployment catalog --replicas=9')
   await expect(cardOf(view, 'catalog').getByRole('img', { name: '9 of 9 ready' })).toBeVisible()

@@ -51,9 +51,17 @@ function services(count: number): string {
     const env = [2 * index + 1, 2 * index + 2, 2 * index + 4]
       .filter((other) => other < count)
       .map((other) => ({ name: `URL_${other}`, value: `http://service-${other}` }))
-    const template = { metadata: { labels: metadata.labels }, spec: { containers: [{ name: 'web', image: 'nginx', env }] } }
+    const template = {
+      metadata: { labels: metadata.labels },
+      spec: { containers: [{ name: 'web', image: 'nginx', env }] },
+    }
     return [
-      { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { replicas: 2, selector: { matchLabels: metadata.labels }, template } },
+      {
+        apiVersion: 'apps/v1',
+        kind: 'Deployment',
+        metadata,
+        spec: { replicas: 2, selector: { matchLabels: metadata.labels }, template },
+      },
       { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: metadata.labels, ports: [{ port: 80 }] } },
     ]
   }).flat()

@@ -13,9 +13,18 @@ it.each([
   expect(parseViewName(text)).toEqual({ type, subject })
 })
 
-it.each(['', 'pods:web', 'workload', 'workload:', 'workload:a/b/c', 'pod:a b', 'etcd:one', 'app:', 'app:a/b', 'apply:web', 'constructor'])(
-  'rejects %j',
-  (text) => {
-    expect(parseViewName(text)).toBeUndefined()
-  },
-)
+it.each([
+  '',
+  'pods:web',
+  'workload',
+  'workload:',
+  'workload:a/b/c',
+  'pod:a b',
+  'etcd:one',
+  'app:',
+  'app:a/b',
+  'apply:web',
+  'constructor',
+])('rejects %j', (text) => {
+  expect(parseViewName(text)).toBeUndefined()
+})

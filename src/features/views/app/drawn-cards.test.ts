@@ -3,7 +3,11 @@ import type { ObjectKey, Problem } from '../../../../workers/contract/problems.t
 import type { AppArrow, AppCard } from '../../../../workers/contract/view-models/app.ts'
 import { drawnCards, foldCard, standingArrows } from './drawn-cards.ts'
 
-const key = (text: string): ObjectKey => ({ kind: text.split(' ')[0] ?? '', namespace: 'shop', name: text.split(' ')[1] ?? '' })
+const key = (text: string): ObjectKey => ({
+  kind: text.split(' ')[0] ?? '',
+  namespace: 'shop',
+  name: text.split(' ')[1] ?? '',
+})
 const id = (text: string): string => text.replace(' ', '/shop/')
 
 function card(title: string, rows: readonly string[] = [], others: readonly string[] = []): AppCard {
@@ -46,12 +50,24 @@ const model = { namespaces: ['shop'], cards, arrows: [], calls: [] }
 
 it.each([
   ['on the row of what is missing', problem('Deployment web', 'Secret key'), ['web: Secret key']],
-  ['on a new row if there is none', problem('PersistentVolumeClaim data-db-0', 'StorageClass gp3'), ['db: StorageClass gp3']],
+  [
+    'on a new row if there is none',
+    problem('PersistentVolumeClaim data-db-0', 'StorageClass gp3'),
+    ['db: StorageClass gp3'],
+  ],
   ['on the row of the object at fault', problem('ConfigMap settings'), ['web: ConfigMap settings']],
   ['on the card of what is missing', problem('Ingress in', 'Service gone'), ['in: effect', 'gone: card']],
-  ['on the card at fault, and as an effect elsewhere', problem('Service web', '', ['Ingress in']), ['in: effect', 'web: card']],
+  [
+    'on the card at fault, and as an effect elsewhere',
+    problem('Service web', '', ['Ingress in']),
+    ['in: effect', 'web: card'],
+  ],
   ['on the affected card if the cause has none', problem('ResourceQuota cpu', '', ['StatefulSet db']), ['db: card']],
-  ['on a new card for a rejected document', problem('Monitor api', 'CustomResourceDefinition monitors'), ['api: CustomResourceDefinition monitors']],
+  [
+    'on a new card for a rejected document',
+    problem('Monitor api', 'CustomResourceDefinition monitors'),
+    ['api: CustomResourceDefinition monitors'],
+  ],
 ])('a problem is marked %s', (_, one, expected) => {
   const marks = drawnCards(model, [one]).flatMap(({ object, rows, problems, effects }) =>
     [
@@ -70,7 +86,9 @@ it('folding keeps the rows that have a problem', () => {
 
 it('leaves out the arrows to a Service that more than six cards name', () => {
   const callers = [...'abcdefg'].map((name) => card(`Deployment ${name}`))
-  const arrows = callers.map(({ id: from }): AppArrow => ({ from, to: id('Deployment web'), type: 'reference', reasons: [] }))
+  const arrows = callers.map(
+    ({ id: from }): AppArrow => ({ from, to: id('Deployment web'), type: 'reference', reasons: [] }),
+  )
   const standing = (some: readonly AppArrow[]) =>
     standingArrows(some, drawnCards({ ...model, cards: [...cards, ...callers], arrows: some }, []))
   expect(standing(arrows.slice(1))).toHaveLength(6)

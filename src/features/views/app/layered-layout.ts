@@ -57,11 +57,20 @@ export function layOutLayers(nodes: readonly GraphNode[], edges: readonly GraphE
 
   const widths = columns.map((column) => Math.max(0, ...column.map(({ node }) => node?.width ?? 0)))
   // Spare width goes to the gaps in which arrows climb the most.
-  const climbs = columns.slice(0, -1).map((column) =>
-    sum(column.flatMap(({ rank, y, neighbors }) => neighbors.map((next) => (next.rank > rank ? Math.abs(next.y - y) : 0)))) + evenClimb,
-  )
+  const climbs = columns
+    .slice(0, -1)
+    .map(
+      (column) =>
+        sum(
+          column.flatMap(({ rank, y, neighbors }) =>
+            neighbors.map((next) => (next.rank > rank ? Math.abs(next.y - y) : 0)),
+          ),
+        ) + evenClimb,
+    )
   const spare = Math.max(0, room.width - sum(widths) - climbs.length * columnGap.min)
-  const gaps = climbs.map((climb) => Math.min(columnGap.min + (spare * climb) / sum(climbs), columnGap.max + climb / 16))
+  const gaps = climbs.map((climb) =>
+    Math.min(columnGap.min + (spare * climb) / sum(climbs), columnGap.max + climb / 16),
+  )
   const lefts = widths.map((_, rank) => Math.round(sum(widths.slice(0, rank)) + sum(gaps.slice(0, rank))))
   const leftOf = (rank: number): number => lefts[rank] ?? 0
   const rightOf = (rank: number): number => leftOf(rank) + (widths[rank] ?? 0)

@@ -23,19 +23,26 @@ function faultsOf({ boxes, paths, width, height }: Placement, edges: readonly Gr
   return [
     ...all.flatMap(([id, box]) => [
       ...all.filter(([other, second]) => other < id && overlaps(box, second)).map(([other]) => `${id} covers ${other}`),
-      ...(box.x < 0 || box.y < 0 || box.x + box.width > width || box.y + box.height > height + 1 ? [`${id} is outside`] : []),
+      ...(box.x < 0 || box.y < 0 || box.x + box.width > width || box.y + box.height > height + 1
+        ? [`${id} is outside`]
+        : []),
     ]),
     ...edges.flatMap((edge) => {
       const curves = paths.get(edgeKey(edge)) ?? []
       const points = Array.from({ length: 59 }, (_, index) => pointAlong(curves, (index + 1) / 60) ?? { x: 0, y: 0 })
       const crossed = all.filter(([, box]) => points.some((point) => overlaps({ ...point, width: 0, height: 0 }, box)))
-      return curves.length === 0 ? `${edgeKey(edge)} has no path` : crossed.map(([id]) => `${edgeKey(edge)} crosses ${id}`)
+      return curves.length === 0
+        ? `${edgeKey(edge)} has no path`
+        : crossed.map(([id]) => `${edgeKey(edge)} crosses ${id}`)
     }),
   ]
 }
 
 it.each([
-  ['a shop with a checkout', 'entry>web load>web web>ads,tips,order,cart,rates,items,ship tips>items order>cart,rates,items,ship,pay,mail cart>redis'],
+  [
+    'a shop with a checkout',
+    'entry>web load>web web>ads,tips,order,cart,rates,items,ship tips>items order>cart,rates,items,ship,pay,mail cart>redis',
+  ],
   ['one service that names eleven', 'web>a,b,c,d,e,f,g,h,i,j,k'],
   ['six pairs', 'a>b c>d e>f g>h i>j k>l'],
 ])('twelve services fit a laptop with readable text: %s', (_, text) => {
@@ -59,12 +66,18 @@ it('lets no card cover another and no arrow cross a card, with cycles too', () =
   const index = fc.nat(11)
   const heights = fc.array(fc.integer({ min: 47, max: 160 }), { minLength: 12, maxLength: 12 })
   fc.assert(
-    fc.property(heights, fc.uniqueArray(fc.tuple(index, index), { maxLength: 20, selector: String }), (sizes, pairs) => {
-      const nodes = sizes.map((height, at) => card(at === 0 ? 'entry' : `n${at}`, height))
-      const edges = pairs.filter(([a, b]) => a !== b).map(([a, b]) => ({ from: nodes[a]?.id ?? '', to: nodes[b]?.id ?? '' }))
-      expect(faultsOf(layOutMap(nodes, edges, laptop), edges)).toEqual([])
-      expect(faultsOf(layOutList(nodes, edges, 366), edges)).toEqual([])
-    }),
+    fc.property(
+      heights,
+      fc.uniqueArray(fc.tuple(index, index), { maxLength: 20, selector: String }),
+      (sizes, pairs) => {
+        const nodes = sizes.map((height, at) => card(at === 0 ? 'entry' : `n${at}`, height))
+        const edges = pairs
+          .filter(([a, b]) => a !== b)
+          .map(([a, b]) => ({ from: nodes[a]?.id ?? '', to: nodes[b]?.id ?? '' }))
+        expect(faultsOf(layOutMap(nodes, edges, laptop), edges)).toEqual([])
+        expect(faultsOf(layOutList(nodes, edges, 366), edges)).toEqual([])
+      },
+    ),
     { seed: 1, numRuns: 25 },
   )
 })

@@ -36,7 +36,8 @@ export const MapArrows = memo(function MapArrows({ arrows, placement, active }: 
   const fanning = [...new Set(arrows.map(({ from }) => from))].filter(
     (id) => arrows.filter((arrow) => arrow.from === id && placement.paths.has(edgeKey(arrow))).length >= minFanArrows,
   )
-  const hueOf = (id: string): string | false => fanning.length > 1 && fanning.includes(id) && hueClass(hueOrder[fanning.indexOf(id) % 4] ?? 0)
+  const hueOf = (id: string): string | false =>
+    fanning.length > 1 && fanning.includes(id) && hueClass(hueOrder[fanning.indexOf(id) % 4] ?? 0)
   return (
     <svg className={classNames('map-arrows', active && 'has-active')} aria-hidden="true">
       {arrows.map((arrow) => {
@@ -47,7 +48,10 @@ export const MapArrows = memo(function MapArrows({ arrows, placement, active }: 
         const line = curves.map((curve, index) => pathOf(curve).replace(index === 0 ? /^$/ : /^M[^C]+/, '')).join('')
         const back = before.x > tip.x ? 7 : -7
         return (
-          <g key={edgeKey(arrow)} className={classNames(`is-${arrow.type}`, hueOf(arrow.from), isActive && 'is-active')}>
+          <g
+            key={edgeKey(arrow)}
+            className={classNames(`is-${arrow.type}`, hueOf(arrow.from), isActive && 'is-active')}
+          >
             <path d={line} />
             <polygon points={`${tip.x},${tip.y} ${tip.x + back},${tip.y - 4} ${tip.x + back},${tip.y + 4}`} />
             <path className="map-arrow-target" d={line} data-tooltip={arrow.reasons.join(', ') || undefined} />

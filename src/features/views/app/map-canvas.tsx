@@ -69,7 +69,6 @@ export function MapCanvas(props: MapCanvasProps): ReactNode {
   useEffect(() =>
     useViewRequest.subscribe(({ request }) => {
       if (request?.type === 'fit') setMoved(false)
-      if (request?.type === 'zoom' && !isList) zoomBy(request.factor)
     }),
   )
   const cardOf = ({ target }: SyntheticEvent): string =>
@@ -118,6 +117,9 @@ export function MapCanvas(props: MapCanvasProps): ReactNode {
           onNodeMouseEnter={(_, { id }) => setPointed(id)}
           onNodeMouseLeave={() => setPointed('')}
           onFocus={reveal}
+          onKeyDown={({ key, ctrlKey, metaKey }) => {
+            if (!isList && !ctrlKey && !metaKey && /^[-+=]$/.test(key)) zoomBy(key === '-' ? 1 / zoomStep : zoomStep)
+          }}
           onBlur={() => setPointed('')}
         >
           <ViewportPortal>

@@ -14,7 +14,10 @@ export function LabelChip({ label: { key, value }, more = 0, isMiss = false }: L
   return (
     <span className={classNames('service-label view-hue-0', isMiss && 'is-miss')}>
       {isMiss && <b>≠ </b>}
-      <span className="service-label-text"><span>{key.replace(/.*\//, '…/')}</span><span>={value}</span></span>
+      <span className="service-label-text">
+        <span>{key.replace(/.*\//, '…/')}</span>
+        <span>={value}</span>
+      </span>
       {more > 0 && <b> +{more}</b>}
     </span>
   )

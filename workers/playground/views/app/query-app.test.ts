@@ -10,7 +10,8 @@ import { ViewContext } from '../view-context.ts'
 import { queryApp } from './query-app.ts'
 
 const short = (id: string): string => id.replace('/default/', ' ')
-const arrowsOf = ({ arrows }: AppModel): string[] => arrows.map(({ from, type, to }) => `${short(from)} ${type} ${short(to)}`)
+const arrowsOf = ({ arrows }: AppModel): string[] =>
+  arrows.map(({ from, type, to }) => `${short(from)} ${type} ${short(to)}`)
 
 describe('the map of stored objects', () => {
   /** An object's UID is its name. */
@@ -20,7 +21,7 @@ describe('the map of stored objects', () => {
     for (const document of parseAllDocuments([...namespaces, ...documents].join('\n---\n'))) {
       const { metadata, ...rest } = document.toJS() as KubeObject
       const object = { ...rest, metadata: { namespace: 'default', uid: `${rest.kind}-${metadata.name}`, ...metadata } }
-      const { uid, namespace, name } = object.metadata
+      const { uid = '', namespace, name } = object.metadata
       shown.objects.set(uid, { object, record: 1, atMs: 0, group: '', resourceVersion: 1, root: uid })
       if (object.kind === 'Service') shown.services.set(`${namespace}/${name}`, uid)
     }
@@ -32,7 +33,8 @@ describe('the map of stored objects', () => {
   const service = (name: string, type = 'ClusterIP', namespace = 'default'): string =>
     `{kind: Service, metadata: {name: ${name}, namespace: ${namespace}}, spec: {type: ${type}, selector: {app: ${name}}, ports: [{port: 80}]}}`
   const ingress = '{kind: Ingress, metadata: {name: in}, spec: {defaultBackend: {service: {name: web}}}}'
-  const route = '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: r}, spec: {parentRefs: [{name: edge}], rules: [{backendRefs: [{name: web}]}]}}'
+  const route =
+    '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: r}, spec: {parentRefs: [{name: edge}], rules: [{backendRefs: [{name: web}]}]}}'
   const calls = (host: string): string => `env: [{name: URL, value: "http://${host}"}]`
 
   it.each<[string, string[], string[], string[]]>([
@@ -63,7 +65,12 @@ describe('the map of stored objects', () => {
       ['Gateway edge?', 'Deployment web + web'],
       ['Gateway edge route Deployment web'],
     ],
-    ['a workload has no arrow to itself', [workload('web', 'web', calls('web')), service('web')], ['Deployment web + web'], []],
+    [
+      'a workload has no arrow to itself',
+      [workload('web', 'web', calls('web')), service('web')],
+      ['Deployment web + web'],
+      [],
+    ],
     [
       'a short name stays in its namespace',
       [workload('a', 'a', calls('db')), workload('b', 'b', calls('db.team')), service('db', 'ClusterIP', 'team')],
@@ -80,7 +87,12 @@ describe('the map of stored objects', () => {
       ['Cache main', 'Deployment redis'],
       ['Cache main owner Deployment redis'],
     ],
-    ['the cluster itself is left out', [workload('coredns', 'dns', '', 'namespace: kube-system'), service('kubernetes')], [], []],
+    [
+      'the cluster itself is left out',
+      [workload('coredns', 'dns', '', 'namespace: kube-system'), service('kubernetes')],
+      [],
+      [],
+    ],
   ])('%s', (_, documents, cards, arrows) => {
     const model = mapOf(documents) as AppModel
     expect(
@@ -94,14 +106,21 @@ describe('the map of stored objects', () => {
   it('has a row for each required reference, and a badge for what governs the pods', () => {
     const [card] =
       mapOf([
-        workload('web', 'web', 'envFrom: [{configMapRef: {name: settings}}, {secretRef: {name: key}}, {secretRef: {name: extra, optional: true}}]'),
+        workload(
+          'web',
+          'web',
+          'envFrom: [{configMapRef: {name: settings}}, {secretRef: {name: key}}, {secretRef: {name: extra, optional: true}}]',
+        ),
         '{kind: ConfigMap, metadata: {name: settings}}',
         '{kind: HorizontalPodAutoscaler, metadata: {name: web}, spec: {scaleTargetRef: {kind: Deployment, name: web}, maxReplicas: 9}}',
         '{kind: PodDisruptionBudget, metadata: {name: web}, spec: {minAvailable: 2, selector: {matchLabels: {app: web}}}}',
         '{kind: PodDisruptionBudget, metadata: {name: db}, spec: {minAvailable: 1, selector: {matchLabels: {app: db}}}}',
         '{kind: NetworkPolicy, metadata: {name: all}, spec: {podSelector: {}}}',
       ])?.cards ?? []
-    expect(card?.rows.map(({ kind, name, uid }) => `${kind} ${name}${uid ? '' : '?'}`)).toEqual(['ConfigMap settings', 'Secret key?'])
+    expect(card?.rows.map(({ kind, name, uid }) => `${kind} ${name}${uid ? '' : '?'}`)).toEqual([
+      'ConfigMap settings',
+      'Secret key?',
+    ])
     expect(card?.badges.map(({ label }) => label)).toEqual(['HPA 1–9', 'PDB min 2', 'NetworkPolicy'])
   })
 
@@ -116,7 +135,11 @@ describe('the map of a running application', () => {
   let run: TestRun
   const model = async () => (await run.api.view({ type: 'app', subject: '' })).content?.model as AppModel
   const callsOf = ({ calls }: AppModel): string[] =>
-    calls.map(({ from, to, hasFailed }) => `${from} ${hasFailed ? 'fails at' : 'calls'} ${to}`.replaceAll('Deployment/default/', '')).sort()
+    calls
+      .map(({ from, to, hasFailed }) =>
+        `${from} ${hasFailed ? 'fails at' : 'calls'} ${to}`.replaceAll('Deployment/default/', ''),
+      )
+      .sort()
   const request = 'kubectl exec deploy/client -- wget -qO- -T 2 storefront'
   beforeAll(async () => {
     run = await TestRun.start(1)
