@@ -18,7 +18,7 @@ type Case = {
   readonly args?: readonly string[]
   /** By path. */
   readonly files?: Readonly<Record<string, string>>
-  /** Commands for the container, with what they print. `$IP` is the pod's address. Without any, the container must fail. */
+  /** Commands for the container, with what they print. `$IP` is the pod's address. If absent, the container must fail. */
   readonly checks?: Readonly<Record<string, RegExp>>
   readonly log?: RegExp
 }
@@ -167,6 +167,18 @@ DELIMITER ;`,
     log: /--io has no effect/,
   },
   'stress-unit': { image: 'polinux/stress', args: ['stress', '--vm', '1', '--vm-bytes', '1Mi'], log: /suffix: i/ },
+  'echo-status': {
+    image: 'hashicorp/http-echo',
+    args: ['-text=a b', '--listen', ':81', '-status-code=201'],
+    checks: {},
+    log: /listening on :81/,
+  },
+  'stress-go': {
+    image: 'vish/stress',
+    args: ['-cpus', '1', '-mem-alloc-sleep', '1s'],
+    checks: {},
+    log: /sleep has no.*1 cpu/s,
+  },
   'nginx-directives': {
     image: 'nginx',
     files: { '/etc/nginx/conf.d/default.conf': 'server { listen 80; msie_padding off; rewrite a b; return 200 up; }' },
