@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
-import { monitoringStack } from '../cli/testing/monitoring-stack.ts'
-import { apply, exec, expect, pods, results, setSpeed, test, visit } from './visit.ts'
+import { alertRuleCrd, monitoringStack } from '../cli/testing/monitoring-stack.ts'
+import { apply, exec, expect, pods, results, test, visit } from './visit.ts'
 
 async function openFile(page: Page, name: string, text: string): Promise<void> {
   const dataTransfer = await page.evaluateHandle(
@@ -19,10 +19,10 @@ test('a file of the size and kind of a rendered monitoring chart is applied', as
   expect(text.length).toBeGreaterThan(640_000)
   expect(text.split(/["']/).length).toBeGreaterThan(56_000)
   await visit(page)
+  expect(await exec(page, `echo '${alertRuleCrd}' | kubectl apply -f - && sleep 2`)).toBe(0)
   await openFile(page, 'stack.yaml', text)
-  await expect(page.getByRole('tab', { name: /stack\.yaml/ })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'stack.yaml', exact: true })).toBeVisible()
   await apply(page)
-  await setSpeed(page, 10)
   await expect(results(page)).toContainText('last')
   const count = text.split('kind: AlertRule\nmetadata').length - 1
   expect(await exec(page, `test $(kubectl get alertrules -o name | wc -l) = ${count}`)).toBe(0)
@@ -32,7 +32,7 @@ test('a file of the size and kind of a rendered monitoring chart is applied', as
 
 test('a file that is too large for the editor goes to the terminal', async ({ page, troubles: _ }) => {
   await visit(page)
-  await openFile(page, 'crds.yaml', `# ${'x'.repeat(5_000_000)}\n${monitoringStack(20_000)}`)
+  await openFile(page, 'crds.yaml', `# ${'x'.repeat(5_000_000)}\n${alertRuleCrd}`)
   await expect(page.getByText("crds.yaml exceeds the editor's limit of 1 MB")).toBeVisible()
-  expect(await exec(page, 'kubectl create -f crds.yaml --dry-run=client 2>&1 | grep configmap/last')).toBe(0)
+  expect(await exec(page, 'kubectl apply -f crds.yaml && kubectl get crd | grep alertrules')).toBe(0)
 })

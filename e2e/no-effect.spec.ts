@@ -4,7 +4,6 @@ test('a skipped setting is shown once, and not again after a restart or a reload
   const notice = page.getByRole('status').filter({ hasText: 'no effect in this simulation' })
   const restart = 'ssh worker-1 systemctl restart kubelet; sleep 5'
   await visit(page)
-  await setSpeed(page, 10)
   await exec(page, `ssh worker-1 'echo "podPidsLimit: 4096" >> /var/lib/kubelet/config.yaml'; ${restart}`)
   await expect(notice).toContainText('worker-1/kubelet: Field podPidsLimit')
   await notice.getByRole('button', { name: 'Close' }).click()

@@ -1,9 +1,10 @@
-// Generates a manifest like a rendered monitoring chart: a CRD, a Deployment, dashboards as JSON in ConfigMaps, and rules.
+// Generates a manifest like a rendered monitoring chart: a Deployment, dashboards as JSON in ConfigMaps, and custom resources.
 
 const times = (count: number, text: (index: number) => string): string =>
   Array.from({ length: count }, (_, index) => text(index)).join('')
 
-const head = `apiVersion: apiextensions.k8s.io/v1
+/** Like a chart's CRDs, it is installed before the rest. */
+export const alertRuleCrd = `apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: alertrules.monitoring.example.com}
 spec:
@@ -16,8 +17,9 @@ spec:
       storage: true
       schema:
         openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}
----
-apiVersion: apps/v1
+`
+
+const head = `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: dashboards}
 spec:
