@@ -11,6 +11,7 @@ import { pageGroups, workerGroups } from './scripts/chunk-groups.ts'
 import { earlyWorker } from './scripts/early-worker.ts'
 import { hoistImports } from './scripts/hoist-imports.ts'
 import { isolatedEntries } from './scripts/isolated-entries.ts'
+import { koreanFont } from './scripts/korean-font.ts'
 import { licenses } from './scripts/licenses.ts'
 import { workerChunkNames } from './scripts/worker-chunk-names.ts'
 
@@ -45,6 +46,7 @@ export default defineConfig({
   base: './',
   plugins: [
     react(),
+    koreanFont(),
     lessonBundle(),
     earlyWorker(),
     browserCheck(),

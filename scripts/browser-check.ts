@@ -1,5 +1,5 @@
-// Adds a notice for unsupported browsers to each page. It is plain HTML with an ES5 script, because such a browser may
-// not even parse the page's modules. The page still starts, as most of it may work.
+// Adds notices to each page, for an unsupported browser and for a page that was opened from disk. They are plain HTML with an
+// ES5 script, because the page's modules may not run in either case. The page still starts, as most of it may work.
 import { createHash } from 'node:crypto'
 import type { Plugin } from 'vite'
 
@@ -14,7 +14,7 @@ const isSupported = [
   'CSS.supports("selector(:has(a))")',
 ].join('&&')
 
-const source = `if(!(${isSupported}))(function(n){n.hidden=false;n.lastChild.onclick=function(){n.hidden=true}})(document.getElementById("unsupported-browser"))\n`
+const source = `if(location.protocol=="file:")document.getElementById("opened-from-disk").hidden=false;else if(!(${isSupported}))(function(n){n.hidden=false;n.lastChild.onclick=function(){n.hidden=true}})(document.getElementById("unsupported-browser"))\n`
 const fileName = `assets/browser-check-${createHash('sha256').update(source).digest('hex').slice(0, 8)}.js`
 
 const style =
@@ -25,6 +25,11 @@ const notice = [
   '<p lang="en" style="margin:0 0 8px">This browser is not supported. Use Chrome or Edge 120, Firefox 125, Safari 17, or a later version.</p>',
   '<p lang="ko" style="margin:0 0 8px">지원하지 않는 브라우저입니다. Chrome 또는 Edge 120, Firefox 125, Safari 17 이상을 사용하세요.</p>',
   `<button type="button" style="${buttonStyle}"><span lang="en">Dismiss</span> / <span lang="ko">닫기</span></button>`,
+  '</div>',
+  `<div id="opened-from-disk" role="alert" style="${style}" hidden>`,
+  '<p lang="en" style="margin:0 0 8px">Browsers cannot run Wheelhouse from a file. Upload this directory to a web host, or run this command in it and open http://localhost:8000/.</p>',
+  '<p lang="ko" style="margin:0 0 8px">브라우저는 파일로 연 Wheelhouse를 실행할 수 없습니다. 이 디렉터리를 웹 호스트에 올리거나, 디렉터리에서 다음 명령을 실행한 뒤 http://localhost:8000/ 주소를 여세요.</p>',
+  '<code>python3 -m http.server 8000</code>',
   '</div>',
 ].join('')
 

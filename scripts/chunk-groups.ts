@@ -1,9 +1,12 @@
 // Groups modules into files by when they are needed. Left to itself, the bundler writes one file for each lazy module and
 // each set of modules that they share, and a first visit waits for over a hundred round trips.
 
-type ModuleGraph = {
-  getModuleInfo(id: string): { readonly importers: readonly string[]; readonly isEntry: boolean } | null
+type ModuleInfo = {
+  readonly importers: readonly string[]
+  readonly dynamicImporters: readonly string[]
+  readonly isEntry: boolean
 }
+type ModuleGraph = { getModuleInfo(id: string): ModuleInfo | null }
 
 type Group = { readonly debugName: string; readonly name: (id: string, graph: ModuleGraph) => string | null }
 
@@ -54,12 +57,33 @@ const workload = anyOf('workers', [
   'runtime/containerd/core/image-programs',
 ])
 
+/** Directories with many small lazy modules. Each gets one file, because upload forms take no more than 1,000. */
+const family =
+  /\/workers\/(apis|os\/(?:tools\/\w+|admin|net|packages|users)|node\/[\w-]+|control-plane\/(?:kube-apiserver\/\w+|[\w-]+))\/.*\.ts$/
+/** Too large to share a file, or looked for by a browser test. */
+const loadedAlone = /\/(job|openapi[\w-]*)\.ts$/
+
+/** The family of all lazy modules that load this one. Since its importers are in that family too, no chunks import each other. */
+function familyOf(id: string, graph: ModuleGraph): string | null {
+  const families = new Set<string | undefined>()
+  const reached = new Set([id])
+  for (const module of reached) {
+    const { importers = [], dynamicImporters = [], isEntry } = graph.getModuleInfo(module) ?? {}
+    if (isEntry || dynamicImporters.length > 0)
+      families.add(loadedAlone.test(module) ? undefined : family.exec(module)?.[1])
+    for (const importer of importers) reached.add(importer)
+  }
+  const [name] = families
+  return name !== undefined && families.size === 1 ? name.replaceAll('/', '-') : null
+}
+
 export const workerGroups = [
   oneFile('first', /\/cluster\.worker\.ts$/),
   oneFile('laptop', laptop),
   oneFile('workload', workload),
   // kubectl loads the types of all lazy kinds together.
   { name: 'late-types', test: /types-table\.ts$/ },
+  { name: familyOf, debugName: 'families', includeDependenciesRecursively: false },
 ]
 
 const page = /\/src\/main\.tsx$/
@@ -71,7 +95,7 @@ export const pageGroups = [
   oneFile(
     'captions',
     page,
-    /\/(embed\/(captions|focused-view|open-clip|perform|try-it)|app\/offer-file|explain\/glossary-text|features\/views\/\w+\/\w+-view)\.tsx?$/,
+    /\/(embed\/(captions|focused-view|open-clip|perform|sleep|try-it)|app\/offer-file|explain\/glossary-text|features\/views\/\w+\/\w+-view)\.tsx?$/,
   ),
   oneFile('app', /\/src\/(app\/app\.tsx|bridge\/typed-ahead\.ts)$/),
   oneFile('caption', /\/src\/explain\/caption\.tsx$/),

@@ -1,8 +1,9 @@
-import { cpSync, existsSync, readdirSync, statSync } from 'node:fs'
-import { basename, resolve } from 'node:path'
+import { cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 import type { Command } from '../command.ts'
 import { UsageError } from '../flags.ts'
 import { builtSite } from '../site.ts'
+import { lessonSources, siteFiles, widgetFiles, widgetOnlyPage } from '../site-files.ts'
 
 export const exportCommand: Command = {
   usage: `Write the page and the widget as a static site that works under any path.
@@ -10,13 +11,18 @@ export const exportCommand: Command = {
 Usage: wheelhouse export DIR [flags]
 
 Flags:
-  --course DIR    Add the lessons in or below DIR to the catalog
-  --force         Write into a directory that is not empty. Files of the same name are replaced; none is deleted.`,
-  flags: { course: '', force: false },
+  --widget          Write only what embedded figures need
+  --course DIR      Add the lessons in or below DIR to the catalog
+  --lesson-sources  Also write the built-in lessons as directories, about 2,000 more files
+  --force           Write into a directory that is not empty. Files of the same name are replaced; none is deleted.`,
+  flags: { course: '', force: false, widget: false, 'lesson-sources': false },
   takesOperands: true,
   async run(flags, io) {
     const [directory, ...others] = flags.operands
     if (!directory || others.length > 0) throw new UsageError('export needs exactly one directory')
+    for (const flag of ['course', 'lesson-sources'])
+      if (flags.has('widget') && flags.has(flag))
+        throw new UsageError(`--widget writes no lessons: remove it or --${flag}`)
     if (existsSync(directory)) {
       if (!statSync(directory).isDirectory()) throw new Error(`${directory} is not a directory`)
       if (readdirSync(directory).length > 0 && !flags.has('force'))
@@ -25,9 +31,15 @@ Flags:
     const { courseFiles, writeFiles } = await import('../lessons/add-course.ts')
     // First, so that a malformed lesson leaves the directory untouched.
     const course = flags.has('course') && courseFiles(builtSite(), flags.text('course'))
-    cpSync(builtSite(), directory, { recursive: true, filter: (path) => !basename(path).startsWith('.') })
+    const site = builtSite()
+    const paths = flags.has('widget')
+      ? widgetFiles(site)
+      : siteFiles(site).filter((path) => flags.has('lesson-sources') || !lessonSources.test(path))
+    for (const path of paths) cpSync(join(site, path), join(directory, path))
+    const page = join(directory, 'embed/index.html')
+    if (flags.has('widget')) writeFileSync(page, widgetOnlyPage(readFileSync(page, 'utf8')))
     if (course) writeFiles(directory, course)
-    io.stdout(`Exported the site to ${resolve(directory)}\n`)
+    io.stdout(`Exported the ${flags.has('widget') ? 'widget' : 'site'} to ${resolve(directory)}\n`)
     return 0
   },
 }

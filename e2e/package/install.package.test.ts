@@ -90,7 +90,8 @@ describe('the README', () => {
     async 'wheelhouse export'(args) {
       await node([bin, ...args], { cwd })
       const files = (path: string) => readdirSync(path, { recursive: true, encoding: 'utf8' }).sort()
-      expect(files(join(cwd, 'site'))).toEqual(files('dist').filter((name) => !name.startsWith('.')))
+      const isExported = (name: string) => !/^(\.|lessons\/(?!catalog\.json$|[^/]+\.zip$))/.test(name)
+      expect(files(join(cwd, 'site'))).toEqual(files('dist').filter(isExported))
       write('site/CNAME', 'mine')
       await expect(node([bin, ...args], { cwd })).rejects.toThrow('site is not empty')
       await node([bin, ...args, '--force'], { cwd })

@@ -38,6 +38,9 @@ export async function lessonOfLink(): Promise<Link | undefined> {
   if (!/[/.]/.test(wanted)) throw new LessonError(wanted, 'this site has no such lesson')
   const url = parseUrl(wanted)
   if (url.origin !== location.origin) return showCatalog({ tab: 'imports', unconfirmedUrl: url.href })
+  // The built-in course and its sections are in the catalog. An exported site does not have their directories.
+  const builtIn = /^lessons(\/(architecture|exams|outages|tasks|troubleshooting))?\/?(structure\.json)?$/
+  if (builtIn.test(url.href.replace(new URL('./', location.href).href, ''))) return showCatalog({})
   return link(await importTree((control) => webTree(url, control)))
 }
 

@@ -58,6 +58,11 @@ export async function webTree(url: URL, { signal, onProgress }: ImportControl): 
     for (const item of items) await visit(joinPath(directory, item.get('path').string()), depth + 1)
   }
   await visit('', 0)
+  // An exported site has its built-in lessons only as zips, but links to their directories must keep working.
+  const [, lessons, id] = /^(.*\/lessons\/)[\w-]+\/([\w-]+)\/$/.exec(base) ?? []
+  const zip =
+    files.size === 0 && lessons && (await downloadIfPresent(`${lessons}${id}.zip`, courseLimits.totalBytes, signal))
+  if (zip) return { ...treeOf(name, await unzipFiles(name, zip)), url: url.href }
   if (files.size === 0) throw new LessonError(base, 'there is no index.json or structure.json at this address')
   return { ...treeOf(name, files), url: url.href }
 }
