@@ -68,6 +68,7 @@ test('an article’s cluster costs nothing until it is seen, and then is the art
   await page.waitForTimeout(1500)
   expect([...loaded.keys()].filter((name) => /^(cluster\.worker|run-)/.test(name))).toEqual([])
   expect(gzipSync(loaded.get('wheelhouse-cluster.js') ?? '', { level: 9 }).length).toBeLessThan(2 * kibibyte)
+  expect(gzipSync(loaded.get('wheelhouse-cluster.host.js') ?? '', { level: 9 }).length).toBeLessThan(5 * kibibyte)
 
   await page.mouse.wheel(0, 1500)
   await expect.poll(() => heard(page), { timeout: 60_000 }).toContain('ready')
@@ -81,6 +82,8 @@ test('an article’s cluster costs nothing until it is seen, and then is the art
   await expect.poll(() => call(page, 'state')).toMatchObject({ seed: 1, pods: { Running: 12 } })
   await expect(page.frameLocator('iframe').locator('[aria-label^="Pod hello"][aria-label*="Running"]')).toBeVisible()
   expect(await heard(page)).toContain('event')
+  await call(page, 'speed', 'auto')
+  await expect.poll(() => call(page, 'state')).toMatchObject({ speed: 'story' })
   await call(page, 'pause')
   await expect.poll(() => call(page, 'state')).toMatchObject({ playing: false })
   await expect(call(page, 'speed', 1e9)).rejects.toThrow('a number from 0.01 to 1000 is needed')
@@ -124,6 +127,7 @@ test('out of sight for long it sleeps, and wakes as it was when it is seen or wa
   await page.mouse.wheel(0, 1500)
   await expect(frame.locator('.poster')).toBeAttached({ timeout: 20_000 })
   await expect(frame.locator('#diagram')).toHaveCount(0)
+  await expect(frame.locator('.poster-picture')).toHaveAttribute('src', /worker-3/)
 
   expect(await call(page, 'state')).toMatchObject({ seed: 1, speed: 20, pods: { Running: 12 } })
   await expect(frame.locator('.poster')).toBeAttached({ timeout: 20_000 })

@@ -5,6 +5,7 @@ import {
   completeLesson,
   driveWidget,
   openPanels,
+  runFence,
   showViews,
   takeExam,
 } from './other-browsers/journeys.ts'
@@ -40,6 +41,10 @@ for (const browser of [firefox, webKit])
 
     test('runs a widget and replays its run', async () => {
       expect(await runJourney(browser, 'article.html', driveWidget)).toEqual(report(['apply', 'exec', 'replay']))
+    })
+
+    test('runs a fence from a CDN that serves no HTML', async () => {
+      expect(await runJourney(browser, 'post.html', runFence)).toEqual(report(['page', 'figure', 'dark', 'picture']))
     })
 
     test('draws every focused view', async () => {

@@ -129,6 +129,7 @@ describe('the architecture', () => {
           .filter(({ to, typeOnly }) => to.startsWith('workers/') && !(typeOnly && to.startsWith(`${contract}/`)))
           // The worker's URL, not its code.
           .filter(({ to }) => !(path === 'src/bridge/connect.ts' && to === 'workers/cluster.worker.ts?worker&url'))
+          .filter(({ to }) => !(path.endsWith('/monaco.ts') && to.endsWith('.worker.ts?worker&url')))
           .map(({ to }) => `${path} -> ${to}`),
       )
     expect(breaches).toEqual([])

@@ -19,7 +19,9 @@ export function Architecture(): ReactNode {
   const name = useName(target)
   const onKeyDown = (event: KeyboardEvent): void => {
     // A glossary definition takes the first Escape.
-    if (event.key === 'Escape' && !event.defaultPrevented) close()
+    if (event.key !== 'Escape' || event.defaultPrevented || !target) return
+    event.preventDefault()
+    close()
   }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: Escape is a shortcut for the Close button.

@@ -1,10 +1,16 @@
-// Builds the custom element beside the widget's page, as an ES module and as a classic script: what other sites load is
-// not named after its content, so that their tags go on working.
+// Builds the custom element beside the widget's page, as an ES module and as a classic script, and the script that it loads.
+// Their names have no hash, so that other sites' tags keep working.
+import { copyFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build, type Plugin, type ResolvedConfig } from 'vite'
 import { examplesPage } from './examples-page.ts'
 
-const entry = fileURLToPath(new URL('element.ts', import.meta.url))
+const scripts = [
+  { source: 'element.ts', format: 'es', file: 'wheelhouse-cluster.js' },
+  { source: 'element.ts', format: 'iife', file: 'wheelhouse-cluster.classic.js' },
+  { source: 'host/main.ts', format: 'iife', file: 'wheelhouse-cluster.host.js' },
+] as const
 
 /** What https://oembed.com calls a rich answer. */
 function oembedOf(address: string) {
@@ -52,7 +58,9 @@ export function embedElement(site: string | undefined): Plugin {
         this.emitFile({ type: 'asset', fileName: 'embed/oembed.json', source: JSON.stringify(oembedOf(site)) })
     },
     async closeBundle() {
-      for (const format of ['es', 'iife'] as const)
+      // For hosts that serve no HTML: see host/load-frame.ts.
+      copyFileSync(join(config.build.outDir, 'embed/index.html'), join(config.build.outDir, 'embed/frame.txt'))
+      for (const { source, format, file } of scripts)
         await build({
           configFile: false,
           logLevel: 'warn',
@@ -63,11 +71,13 @@ export function embedElement(site: string | undefined): Plugin {
             outDir: config.build.outDir,
             emptyOutDir: false,
             target: 'es2022',
+            // Vite keeps the whitespace of an ES library.
+            rolldownOptions: { output: { minify: true } },
             lib: {
-              entry,
+              entry: fileURLToPath(new URL(source, import.meta.url)),
               formats: [format],
               name: 'WheelhouseElement',
-              fileName: () => `embed/wheelhouse-cluster${format === 'es' ? '' : '.classic'}.js`,
+              fileName: () => `embed/${file}`,
             },
           },
         })

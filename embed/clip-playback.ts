@@ -3,12 +3,13 @@ import * as commands from '../src/bridge/commands.ts'
 import { currentCluster, onFrame } from '../src/state/cluster-store.ts'
 import { usePlayback } from '../src/state/playback.ts'
 import { useClip } from './clip.ts'
+import { onReceivedFrame } from './frames.ts'
 import { until } from './until.ts'
 
 /** Seeks, and resolves once the frame of that time has arrived. Frames come on another port than replies. */
 export async function seekAndWait(atMs: number): Promise<void> {
   const seen = new Set<number>()
-  const stop = onFrame(({ nowMs }) => seen.add(nowMs))
+  const stop = onReceivedFrame(({ nowMs }) => seen.add(nowMs))
   try {
     const reachedMs = await commands.seek(atMs)
     await until(() => seen.has(reachedMs))

@@ -14,6 +14,8 @@ type Clip = {
   readonly hasCaptions: boolean
   /** The cluster is shown at the end point as its own poster, until the reader starts it. */
   readonly isPoster: boolean
+  /** The start point is shown while the worker runs the rest of the script. */
+  readonly isPreparing: boolean
   /** Errors in the author's manifests, commands and attributes. */
   readonly problems: readonly string[]
   /** What the author invites the reader to try, in order. */
@@ -28,6 +30,7 @@ export const useClip = create<Clip>(() => ({
   isLooping: false,
   hasCaptions: false,
   isPoster: false,
+  isPreparing: false,
   problems: [],
   actions: [],
 }))

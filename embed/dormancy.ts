@@ -6,6 +6,8 @@ import type { Recording } from '../workers/contract/recording.ts'
 const sleepAfterMs = 4000
 
 type Life = {
+  /** The widget has just left the view. */
+  leave(): void
   /** Gives everything up but the recording, or the whole page: then it never resolves. */
   sleep(wasPlaying: boolean): Promise<Recording | undefined>
   wake(recording: Recording, wasPlaying: boolean): Promise<void>
@@ -15,8 +17,9 @@ type Life = {
  * Out of sight, time stands; for longer, everything goes but what is needed to have the same run again. Comes back when it is
  * seen, or while the page around it wants something of it.
  */
-export function rest(root: Element, { sleep, wake }: Life): { during<T>(task: () => Promise<T>): Promise<T> } {
+export function rest(root: Element, { leave, sleep, wake }: Life): { during<T>(task: () => Promise<T>): Promise<T> } {
   let isShown = true
+  let wasSeen = false
   let wasPlaying = false
   let timer = 0
   let tasks = 0
@@ -47,6 +50,8 @@ export function rest(root: Element, { sleep, wake }: Life): { during<T>(task: ()
   }
   new IntersectionObserver((entries) => {
     const now = entries.at(-1)?.isIntersecting ?? true
+    if (wasSeen && !now) leave()
+    wasSeen = now
     if (now === isShown) return
     isShown = now
     if (now) void show()

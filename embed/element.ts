@@ -1,6 +1,6 @@
-// <wheelhouse-cluster>: an iframe with the widget, and the widget's verbs as methods. It is all that another page has to
-// load, so it stays under 2 KiB. docs/embedding.md lists its attributes and content.
-import type { Happening, Hello, Reply, Verb, Welcome } from './protocol.ts'
+// <wheelhouse-cluster>: an iframe with the widget, and the widget's verbs as methods. A site may load it on every page,
+// so it stays under 2 KiB, and host/main.ts follows on pages with a figure. docs/embedding.md lists its attributes and content.
+import type { Happening, Hello, HostScript, Reply, Verb, Welcome } from './protocol.ts'
 
 const version = 1
 const passed = 'view lang theme start seed workers topology speed paused from to loop captions traffic'.split(' ')
@@ -8,6 +8,18 @@ const passed = 'view lang theme start seed workers topology speed paused from to
 const maxInlineLength = 200_000
 /** Where this script lies, in both its shapes: the widget's page lies beside it. */
 const home = (document.currentScript as HTMLScriptElement | null)?.src || import.meta.url
+
+let openFrame: HostScript['openFrame']
+let hostLoaded: Promise<unknown> | undefined
+
+/** Resolves also if the script is missing or blocked. */
+const loadHost = (): Promise<unknown> =>
+  (hostLoaded ??= new Promise((resolve) => {
+    const script: HostScript = document.createElement('script')
+    script.onload = script.onerror = () => resolve((openFrame = script.openFrame))
+    script.src = new URL('wheelhouse-cluster.host.js', home).href
+    document.head.append(script)
+  }))
 
 type Waiting = {
   readonly send: () => void
@@ -40,7 +52,7 @@ class WheelhouseCluster extends HTMLElement {
     if (!frame || !this.isConnected) return
     if (name === 'height') frame.style.height = this.#height()
     else if (name === 'label') frame.title = this.#label()
-    else void this.#draw()
+    else if (name !== 'theme' || !openFrame) void this.#draw()
   }
 
   /** Asks the widget to do something: see the list of verbs in protocol.ts. */
@@ -70,6 +82,7 @@ class WheelhouseCluster extends HTMLElement {
     // The parser connects an element before it has read its children.
     if (document.readyState === 'loading')
       await new Promise((resolve) => document.addEventListener('DOMContentLoaded', resolve))
+    await loadHost()
     const url = this.#address()
     const script = this.#script()
     const manifest = url.searchParams.get('manifest')
@@ -90,8 +103,9 @@ class WheelhouseCluster extends HTMLElement {
       if (!this.shadowRoot) this.attachShadow({ mode: 'open' }).innerHTML = '<slot name="frame"></slot>'
     }
     frame.slot = 'frame'
-    frame.src = url.href
-    this.append(frame)
+    if (openFrame) await openFrame(this, frame, url)
+    else frame.src = url.href
+    if (generation === this.#generation) this.append(frame)
   }
 
   /** The manifests and commands among the children, in order. Other content is ignored. */
@@ -99,8 +113,8 @@ class WheelhouseCluster extends HTMLElement {
     return [...this.childNodes].flatMap((node) => {
       const text = node.textContent ?? ''
       const is = (selector: string): boolean => node instanceof Element && node.matches(selector)
-      // A block's role goes before it.
-      const role = ['setup', 'try']
+      // A block's line and role go before it.
+      const role = ['line', 'mistake', 'setup', 'try']
         .filter((name) => is(`[data-${name}]`))
         .map((name) => [name, (node as HTMLElement).dataset[name] ?? ''])
       if (is('script[type*=sh],[data-commands]')) return [...role, ['commands', text]]
@@ -135,7 +149,9 @@ class WheelhouseCluster extends HTMLElement {
     const frame = this.#frame
     if (!frame || source !== frame.contentWindow || data?.type !== 'wheelhouse:hello') return
     const { origin: expected } = this.#address()
-    const isOpaque = origin === 'null' && frame.sandbox.length > 0 && !frame.sandbox.contains('allow-same-origin')
+    // A frame that was written from text has this page's origin, which a page from disk does not have either.
+    const isOpaque =
+      frame.srcdoc || (origin === 'null' && frame.sandbox.length > 0 && !frame.sandbox.contains('allow-same-origin'))
     if (!isOpaque && origin !== expected) return
     if (data.version !== version) return this.#say('error', { message: `the widget speaks version ${data.version}` })
     const { port1, port2 } = new MessageChannel()
@@ -173,4 +189,10 @@ class WheelhouseCluster extends HTMLElement {
   }
 }
 
-if (!customElements.get('wheelhouse-cluster')) customElements.define('wheelhouse-cluster', WheelhouseCluster)
+if (!customElements.get('wheelhouse-cluster')) {
+  customElements.define('wheelhouse-cluster', WheelhouseCluster)
+  const findFence = (): unknown =>
+    hostLoaded || (document.querySelector('[class*=wheelhouse],[data-language=wheelhouse]') && loadHost())
+  new MutationObserver(findFence).observe(document, { childList: true, subtree: true, attributeFilter: ['class'] })
+  findFence()
+}

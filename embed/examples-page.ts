@@ -110,7 +110,7 @@ export function examplesPage(language: Language): string {
 <h1>${title}</h1>
 <p>${other}</p>
 <p>${intro}</p>
-${listing('<script type="module" src="https://example.org/wheelhouse/embed/wheelhouse-cluster.js"></script>')}
+${listing('<script src="https://example.org/wheelhouse/embed/wheelhouse-cluster.classic.js"></script>')}
 ${sections.join('\n')}
 </main>
 </html>

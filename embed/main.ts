@@ -1,5 +1,6 @@
 // The widget's page: a still picture that costs next to nothing, and the cluster once it is seen, clicked or asked for.
 import { embedText } from '../src/i18n/embed-text.ts'
+import { address, isInline, siteFile } from './address.ts'
 import { startEarly } from './early-start.ts'
 import { isolateStorage } from './memory-storage.ts'
 import { optionsOf } from './options.ts'
@@ -10,21 +11,27 @@ import './poster.css'
 const root = document.getElementById('root')
 if (!root) throw new Error('no #root')
 
-const options = optionsOf(location.search, navigator.languages, location.hash)
-if (options.isPlayer) isolateStorage()
-const isDark =
-  options.theme === 'dark' || (options.theme === 'system' && matchMedia('(prefers-color-scheme: dark)').matches)
+let options = optionsOf(address.search, navigator.languages, address.hash)
+if (options.isPlayer || isInline) isolateStorage()
+const showTheme = (): void => {
+  const { theme } = options
+  const isDark = theme === 'dark' || (theme === 'system' && matchMedia('(prefers-color-scheme: dark)').matches)
+  document.documentElement.dataset['theme'] = isDark ? 'dark' : 'light'
+}
+showTheme()
 document.documentElement.lang = options.language
-document.documentElement.dataset['theme'] = isDark ? 'dark' : 'light'
 const text = embedText(options.language)
 document.title = text.title
 
-const stockPoster = new URL(isDark ? '../poster-dark.svg' : '../poster-light.svg', document.baseURI).href
 /** The stock picture is of another cluster. Only a plain widget that waits for a click shows it; the others get a sketch. */
 const hasStockPoster = options.start === 'click' && !options.isPlayer && !options.view.includes('architecture')
-const source = options.poster || (hasStockPoster ? stockPoster : '')
+const posterSource = (): string =>
+  options.poster || (hasStockPoster ? siteFile(`poster-${document.documentElement.dataset['theme']}.svg`) : '')
+/** Left by sleep.ts before it reloaded the page. */
+const lastPicture = window.name.startsWith('data:image/svg+xml') ? window.name : ''
+if (lastPicture) window.name = ''
 /** Without an image from the author, a player's poster is the cluster itself, paused at the end point. */
-const hasLivePoster = options.start === 'click' && options.isPlayer && source === ''
+const hasLivePoster = options.start === 'click' && options.isPlayer && options.poster === ''
 let isRequested = false
 
 let running: Promise<typeof import('./run.tsx')> | undefined
@@ -32,7 +39,13 @@ let running: Promise<typeof import('./run.tsx')> | undefined
 const run = () =>
   (running ??= Promise.all([import('./run.tsx'), startEarly(options)])
     .then(async ([module, scene]) => {
-      await module.run(root, options, scene, drawStill, () => isRequested)
+      await module.run(
+        root,
+        options,
+        scene,
+        (picture) => drawStill(text.starting, picture),
+        () => isRequested,
+      )
       return module
     })
     .catch((error: unknown) => {
@@ -43,13 +56,14 @@ const run = () =>
     }))
 
 offerPlayer(async (verb, args) => {
+  if (verb === 'theme') return setTheme(args[0])
   isRequested = true
   return (await run()).perform(verb, args)
 })
-const drawStill = (label = text.run) =>
+const drawStill = (label: string, picture = lastPicture) =>
   drawPoster(root, {
-    source,
-    alt: options.poster ? text.title : text.posterAlt,
+    source: picture || posterSource(),
+    alt: picture || options.poster ? text.title : text.posterAlt,
     label,
     busyLabel: text.starting,
     onClick: start,
@@ -62,6 +76,24 @@ const start = () => {
 drawStill(options.start === 'seen' ? text.starting : text.run)
 if (options.start === 'seen') onceSeen(root, start)
 else if (hasLivePoster) onceSeen(root, load)
+
+// Keys arrive only after the focus has.
+const reportKeys = () => void import('./unused-keys.ts').then(({ reportUnusedKeys }) => reportUnusedKeys(), reportError)
+if (parent !== window) addEventListener('focus', reportKeys, { once: true, capture: true })
+// The printed frame is narrower, and nothing is laid out again for it: see poster.css.
+const keepWidth = () => matchMedia('print').matches || root.style.setProperty('--screen-width', `${innerWidth}px`)
+addEventListener('resize', keepWidth)
+keepWidth()
+
+/** Neither starts nor wakes the cluster. */
+async function setTheme(theme: unknown): Promise<void> {
+  if (theme !== 'light' && theme !== 'dark' && theme !== 'system')
+    throw new Error('theme: expected light, dark or system')
+  options = { ...options, theme }
+  showTheme()
+  if (running) (await import('./run.tsx')).setTheme(theme)
+  else if (hasStockPoster && !isRequested) drawStill(text.run)
+}
 
 /** A quarter of it has to be in sight for as long as it takes to scroll past. */
 function onceSeen(element: Element, then: () => void): void {

@@ -1,14 +1,20 @@
-// Prepares a player: runs the author's script to its end, and finds the start and end points.
+// Prepares a player: shows the start point as soon as it is known, runs the author's script to its end, and finds the end point.
 import * as commands from '../src/bridge/commands.ts'
+import type { Connected } from '../src/bridge/connect.ts'
 import { type PlayerText, playerText } from '../src/i18n/player-text.ts'
-import { currentCluster } from '../src/state/cluster-store.ts'
 import { timeText } from '../src/state/time-text.ts'
+import { ownInputs } from '../src/state/welcome.ts'
+import { address } from './address.ts'
 import { type Range, useClip } from './clip.ts'
 import { followClip, rewind, seekAndWait } from './clip-playback.ts'
+import type { Mistake } from './fence.ts'
+import { releaseFrames } from './frames.ts'
+import { holdPicture } from './hold-picture.ts'
 import type { Options } from './options.ts'
 import { tell } from './player.ts'
 import { fileNameOf, messageOf, runScript, startTraffic } from './run-script.ts'
 import { parseTime, type ScriptStep, scriptOf } from './script.ts'
+import { workerTimes } from './worker-progress.ts'
 
 const maxTimeMs = 3_600_000
 const maxManifestLength = 1_000_000
@@ -16,22 +22,34 @@ const fetchTimeoutMs = 20_000
 /** The length of a clip in which nobody does anything. */
 const idleClipMs = 30_000
 
+type Stage = {
+  readonly connected: Connected
+  /** False while the widget waits for a click. */
+  readonly isRequested: () => boolean
+  /** Replaces the poster with the widget. */
+  readonly show: () => void
+}
+
 /** Starts the player's downloads while the cluster boots, and returns the function that opens it afterward. */
-export function prepareClip(options: Options): (isRequested: () => boolean) => Promise<void> {
+export function prepareClip(options: Options): (stage: Stage) => Promise<void> {
   // Loaded before playback begins, so that the first steps have their controls and captions.
   const parts = Promise.allSettled([
     import('./player-parts.tsx'),
     options.hasCaptions && import('./captions.tsx'),
-    scriptOf(location.hash).actions.length > 0 && import('./try-it.tsx'),
+    scriptOf(address.hash).actions.length > 0 && import('./try-it.tsx'),
   ])
-  return (isRequested) => openClip(options, parts, isRequested)
+  return (stage) => openClip(options, parts, stage)
 }
 
 /** Needs a paused cluster, and leaves it paused: at the start point, or as a poster at the end point. */
-async function openClip(options: Options, parts: Promise<unknown>, isRequested: () => boolean): Promise<void> {
+async function openClip(
+  options: Options,
+  parts: Promise<unknown>,
+  { connected, isRequested, show }: Stage,
+): Promise<void> {
   const text = playerText(options.language)
-  const { setup, played, actions } = scriptOf(location.hash)
-  const problems: string[] = []
+  const { setup, played, actions } = scriptOf(address.hash)
+  const problems = mistakesOf(address.hash, text)
   // The manifest is applied first, so it belongs to the setup if there is one.
   const first = setup.length > 0 || options.traffic !== '' ? setup : played
   try {
@@ -41,16 +59,24 @@ async function openClip(options: Options, parts: Promise<unknown>, isRequested: 
   }
   problems.push(...(await runScript(setup, text)))
   if (options.traffic !== '') problems.push(...(await startTraffic(options.traffic, text)))
-  const setupEndMs = currentCluster().headMs
-  problems.push(...(await runScript(played, text, setup.filter(({ type }) => type === 'yaml').length)))
+  const setupEndMs = workerTimes().headMs
   if (options.view.includes('editor')) await openInEditor([...setup, ...played])
+  const isAtStart = options.from === '' && (first === setup || !address.hash.startsWith('#w'))
+  const resumeViews = isAtStart && played.length > 0 && isRequested() && (await holdPicture(connected, options.view))
+  if (resumeViews) {
+    useClip.setState({ isPreparing: true, actions })
+    show()
+  }
+  problems.push(...(await runScript(played, text, setup.filter(({ type }) => type === 'yaml').length)))
 
   const { inputs } = await commands.recording()
-  const hasSetup = first === setup || (actions.length > 0 && inputs.length === 0)
-  const range = rangeOf(options, hasSetup ? setupEndMs : inputs[0]?.atMs, text, problems)
+  // The first screen's shop is not the author's work, so it counts as a setup.
+  const [own] = ownInputs({ inputs })
+  const hasSetup = first === setup || (!own && actions.length + inputs.length > 0)
+  const range = rangeOf(options, hasSetup ? setupEndMs : own?.atMs, text, problems)
   if (range) {
     // Everything up to the end point is history, so that the reader can scrub through it.
-    if (range.toMs >= currentCluster().headMs) await seekAndWait(range.toMs + 1)
+    if (range.toMs >= workerTimes().headMs) await seekAndWait(range.toMs + 1)
     // Loads the step lists, which set the pace at Auto speed.
     await commands.walkthrough()
     useClip.setState({ range, isBounded: options.isLooping || options.to !== '', isLooping: options.isLooping })
@@ -58,10 +84,21 @@ async function openClip(options: Options, parts: Promise<unknown>, isRequested: 
   }
   if (actions.length > 0) useClip.setState({ actions, beforeActions: await commands.recording() })
   await parts
-  followClip()
-  useClip.setState({ problems, isPoster: !isRequested() })
   if (isRequested()) await rewind()
+  if (resumeViews) resumeViews()
+  releaseFrames()
+  followClip()
+  useClip.setState({ problems, isPoster: !isRequested(), isPreparing: false })
   for (const message of problems) tell({ event: 'error', detail: { message } })
+}
+
+/** The mistakes that the page found in a fence. Each is `line=N&mistake=KIND`, with its text and what was expected on further lines. */
+function mistakesOf(hash: string, text: PlayerText): string[] {
+  return [...new URLSearchParams(hash.slice(1))].flatMap(([key, value], index, entries) => {
+    const [kind = '', written = '', expected = ''] = value.split('\n')
+    if (key !== 'mistake' || !Object.hasOwn(text.mistakes, kind)) return []
+    return `${text.line(Number(entries[index - 1]?.[1]))}: ${text.mistakes[kind as Mistake['kind']](written, expected)}`
+  })
 }
 
 /** Undefined if there is nothing to play back. Invalid times are added to `problems` and replaced by the defaults. */
@@ -78,7 +115,7 @@ function rangeOf(
     return undefined
   })
   if ((firstInputMs ?? from ?? to) === undefined && !options.isLooping) return undefined
-  const { headMs, recordedFromMs } = currentCluster()
+  const { headMs, recordedFromMs } = workerTimes()
   // The picture of an instant includes the inputs of that instant.
   const fromMs = Math.max(recordedFromMs, from ?? (firstInputMs ?? headMs) - 1)
   if (to !== undefined && to > fromMs) return { fromMs, toMs: to }

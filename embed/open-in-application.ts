@@ -1,8 +1,9 @@
 import { recording } from '../src/bridge/commands.ts'
 import { packRun } from '../src/features/share/run-link.ts'
 import { currentPageView } from '../src/state/page-view.ts'
+import { siteFile } from './address.ts'
 
-const applicationUrl = new URL('../', document.baseURI).href
+const applicationUrl = siteFile('')
 
 /** Opens the run as it is now in the full page, in a new tab. */
 export function openInApplication(): void {

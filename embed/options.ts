@@ -52,7 +52,7 @@ export function optionsOf(search: string, languages: readonly string[], hash = '
   ].map((name) => query.get(name) ?? '')
   const isLooping = isOn(query.get('loop'))
   // A plain widget that was unloaded while out of sight has its own run in the hash, and resumes at the end of it.
-  const hasContent = /^#(w\d+:|(yaml|commands|setup|try)=)/.test(hash) && !query.has('slept')
+  const hasContent = /^#(w\d+:|(yaml|commands|setup|try|line)=)/.test(hash) && !query.has('slept')
   const isPlayer = hasContent || isLooping || `${from}${to}${manifest}${traffic}` !== ''
   // Captions describe the diagram.
   const hasOnlyPanels =

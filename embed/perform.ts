@@ -6,10 +6,12 @@ import { useClip } from './clip.ts'
 import { playerState } from './happenings.ts'
 import type { Verb } from './protocol.ts'
 
+/** main.ts handles `theme`, which needs no cluster. */
+export type ClusterVerb = Exclude<Verb, 'theme'>
 type Action = (...args: readonly unknown[]) => Promise<unknown>
 
 /** What the parent page may ask for: what it sends is a stranger's, and is looked at before it is used. */
-const actions: Readonly<Record<Verb, Action>> = {
+const actions: Readonly<Record<ClusterVerb, Action>> = {
   load: async (run) => {
     const shared = typeof run === 'string' ? await unpackRun(hashOf(run)) : { recording: readRecording(run), view: {} }
     useClip.setState({ range: undefined, isBounded: false, problems: [], actions: [] })
@@ -27,7 +29,8 @@ const actions: Readonly<Record<Verb, Action>> = {
     return playerState()
   },
   seek: (ms) => commands.seek(numberOf(ms, 'seek', 0, Number.MAX_SAFE_INTEGER)),
-  speed: (speed) => commands.setSpeed(speed === 'story' ? 'story' : numberOf(speed, 'speed', 0.01, 1000)),
+  speed: (speed) =>
+    commands.setSpeed(speed === 'story' || speed === 'auto' ? 'story' : numberOf(speed, 'speed', 0.01, 1000)),
   state: async () => playerState(),
   export: async () => {
     const recording = await commands.recording()
@@ -35,7 +38,7 @@ const actions: Readonly<Record<Verb, Action>> = {
   },
 }
 
-export async function perform(verb: Verb, args: readonly unknown[]): Promise<unknown> {
+export async function perform(verb: ClusterVerb, args: readonly unknown[]): Promise<unknown> {
   return actions[verb](...args)
 }
 

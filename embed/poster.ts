@@ -29,8 +29,6 @@ export function drawPoster(root: HTMLElement, { source, alt, label, busyLabel, o
   else {
     const picture = document.createElement('img')
     picture.className = 'poster-picture'
-    // An article may have many clusters that nobody looks at.
-    picture.loading = 'lazy'
     picture.src = source
     picture.alt = alt
     picture.addEventListener('error', () => {

@@ -21,6 +21,7 @@ export const verbs = [
   'speed',
   'state',
   'export',
+  'theme',
 ] as const
 export type Verb = (typeof verbs)[number]
 
@@ -45,6 +46,21 @@ export type Happening =
   | { readonly event: 'error'; readonly detail: { readonly message: string } }
   /** The height in px that suits the frame's width. */
   | { readonly event: 'height'; readonly detail: { readonly height: number } }
+  /** A key was pressed that the widget has no use for. */
+  | { readonly event: 'key'; readonly detail: UnusedKey }
+
+export type UnusedKey = Pick<
+  KeyboardEvent,
+  'key' | 'code' | 'keyCode' | 'shiftKey' | 'ctrlKey' | 'altKey' | 'metaKey' | 'repeat'
+>
+
+export type ClusterElement = HTMLElement & { call(verb: Verb, ...args: readonly unknown[]): Promise<unknown> }
+
+/** The tag of host/main.ts, on which that script leaves its function for the element. */
+export type HostScript = HTMLScriptElement & {
+  /** Gives a frame its content, before the element appends it. */
+  openFrame?: (element: ClusterElement, frame: HTMLIFrameElement, url: URL) => Promise<void>
+}
 
 export type PlayerState = {
   readonly version: number

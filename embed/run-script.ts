@@ -4,10 +4,9 @@ import * as commands from '../src/bridge/commands.ts'
 import { defaultRequestsPerSecond } from '../src/bridge/faults.ts'
 import { onTerminalOutput } from '../src/bridge/terminal-output.ts'
 import type { PlayerText } from '../src/i18n/player-text.ts'
-import { currentCluster } from '../src/state/cluster-store.ts'
 import { seekAndWait } from './clip-playback.ts'
-import { playerState } from './happenings.ts'
 import { parseTrafficTarget, type ScriptStep } from './script.ts'
+import { podStatuses, workerTimes } from './worker-progress.ts'
 
 // All durations are in simulated time.
 const strideMs = 1000
@@ -29,8 +28,10 @@ export async function runScript(steps: readonly ScriptStep[], text: PlayerText, 
   let files = firstFile
   for (const step of steps) {
     await advance()
-    const running = step.type === 'yaml' ? apply(step.text, fileNameOf(files++), text) : exec(step.text, text)
-    problems.push(...(await running.catch((error: unknown) => [messageOf(error)])))
+    const running = step.type === 'yaml' ? apply(step, fileNameOf(files++), text) : exec(step.text, text)
+    const errors = await running.catch((error: unknown) => [messageOf(error)])
+    const { type, line } = step
+    problems.push(...errors.map((error) => (type === 'command' && line ? `${text.line(line)}: ${error}` : error)))
     await settle()
   }
   return problems
@@ -45,7 +46,7 @@ export async function startTraffic(written: string, text: PlayerText): Promise<s
   } catch (error) {
     return [messageOf(error)]
   }
-  await seekAndWait(currentCluster().headMs + trafficLeadMs)
+  await seekAndWait(workerTimes().headMs + trafficLeadMs)
   return []
 }
 
@@ -53,12 +54,16 @@ export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error)
 }
 
-async function apply(yaml: string, file: string, text: PlayerText): Promise<string[]> {
+async function apply({ text: yaml, line: first }: ScriptStep, file: string, text: PlayerText): Promise<string[]> {
   const results = await finish(commands.apply(yaml, file, false))
   if (!results) return [text.timedOut(file)]
+  // An unclosed bracket is reported after the last line.
+  const lineCount = yaml.trimEnd().split('\n').length
+  const place = (line: number): string =>
+    first ? text.line(first + Math.min(line, lineCount) - 1) : text.location(file, line)
   return results
     .filter(({ outcome }) => outcome === 'invalid' || outcome === 'failed')
-    .map(({ line, problems, message }) => `${text.location(file, problems[0]?.line ?? line)}: ${message}`)
+    .map(({ line, problems, message }) => `${place(problems[0]?.line ?? line)}: ${message}`)
 }
 
 async function exec(line: string, text: PlayerText): Promise<string[]> {
@@ -90,12 +95,12 @@ async function settle(): Promise<void> {
   let before = ''
   for (let ms = 0, quiet = 0; quiet < quietStrides && ms < settleLimitMs; ms += strideMs) {
     await advance()
-    const pods = JSON.stringify(playerState().pods)
+    const pods = podStatuses().join()
     quiet = pods === before && !/Pending|Creating|Init|Terminating/.test(pods) ? quiet + 1 : 0
     before = pods
   }
 }
 
 function advance(): Promise<void> {
-  return seekAndWait(currentCluster().headMs + strideMs)
+  return seekAndWait(workerTimes().headMs + strideMs)
 }

@@ -3,23 +3,24 @@ import { createRoot, type Root } from 'react-dom/client'
 import { defaultRecording } from '../src/app/default-recording.ts'
 import * as commands from '../src/bridge/commands.ts'
 import { type Connected, connect, openWorker } from '../src/bridge/connect.ts'
-import { followTerminal } from '../src/bridge/terminal-output.ts'
 import type { SharedRun } from '../src/features/share/run-link.ts'
 import { embedText } from '../src/i18n/embed-text.ts'
 import { currentText, loadLanguage } from '../src/i18n/text.ts'
 import { currentCluster, followCluster, resetCluster } from '../src/state/cluster-store.ts'
-import { currentPageView, showPageView } from '../src/state/page-view.ts'
+import { showPageView } from '../src/state/page-view.ts'
 import { usePlayback } from '../src/state/playback.ts'
 import { usePreferences } from '../src/state/preferences.ts'
 import { homeView, openView } from '../src/state/shown-view.ts'
-import type { Frame } from '../workers/contract/frame.ts'
 import type { Speed } from '../workers/contract/playback.ts'
 import type { Recording } from '../workers/contract/recording.ts'
+import { address, isInline } from './address.ts'
 import { useClip } from './clip.ts'
 import { rest } from './dormancy.ts'
+import { heldFrames, holdFrames, receiveFrame, releaseFrames } from './frames.ts'
 import { playerState, tellHappenings } from './happenings.ts'
 import { isFocusedView, type Options } from './options.ts'
-import { type Perform, tell } from './player.ts'
+import type { ClusterVerb } from './perform.ts'
+import { tell } from './player.ts'
 import type { Scene } from './scene.ts'
 import { until } from './until.ts'
 import { Widget } from './widget.tsx'
@@ -38,7 +39,7 @@ export async function run(
   root: HTMLElement,
   options: Options,
   scene: Scene | undefined,
-  drawStill: () => void,
+  drawStill: (picture?: string) => void,
   isRequested: () => boolean,
 ): Promise<void> {
   const { isPlayer } = options
@@ -48,28 +49,41 @@ export async function run(
   const { recording, view } = await askedFor(scene).catch(() => {
     throw new Error(embedText(options.language).notARun)
   })
-  if (scene && JSON.stringify(scene.recording) === JSON.stringify(recording)) await openWithScene(root, options, scene)
-  else {
-    if (options.view.some(isFocusedView))
-      import('./preload-views.ts').then(({ preloadViews }) => preloadViews(options.view)).catch(() => undefined)
+  if (options.view.some(isFocusedView))
+    import('./preload-views.ts').then(({ preloadViews }) => preloadViews(options.view)).catch(() => undefined)
+  try {
     const [openClip] = await Promise.all([
       isPlayer && import('./open-clip.ts').then((module) => module.prepareClip(options)),
-      bringUp(recording, options.speed, !isPlayer && !options.isPaused),
+      scene && JSON.stringify(scene.recording) === JSON.stringify(recording)
+        ? openWithScene(root, options, scene)
+        : bringUp(recording, options.speed, !isPlayer && !options.isPaused),
       loadLanguage(options.language),
     ])
-    if (openClip) await openClip(isRequested)
+    if (openClip && connected) await openClip({ connected, isRequested, show: () => show(root, options) })
     if (isPlayer && !options.isPaused && !useClip.getState().isPoster) await commands.play()
     show(root, options)
+  } catch (error) {
+    // A picture that will never move must not stay.
+    releaseFrames()
+    close()
+    throw error
   }
   showPageView(view)
   if (options.isViewChosen) openView(homeView)
   tellHappenings()
   tell({ event: 'ready', detail: playerState() })
   let positionMs = 0
+  let picture: Promise<string | undefined> | undefined
   life = rest(root, {
-    sleep: (wasPlaying) => {
+    leave: () => {
+      const previous = picture
+      picture = import('./sleep.ts')
+        .then(async ({ takePicture }) => (await takePicture(root)) ?? previous)
+        .catch(() => previous)
+    },
+    sleep: async (wasPlaying) => {
       positionMs = currentCluster().nowMs
-      return sleep(drawStill, wasPlaying, isPlayer)
+      return sleep(drawStill, await picture, wasPlaying, isPlayer)
     },
     wake: async (recording, wasPlaying) => {
       const { speed } = usePlayback.getState()
@@ -87,7 +101,7 @@ export async function run(
 }
 
 /** Does what the page around asks for, in its sleep too. */
-export const perform: Perform = (verb, args) => {
+export function perform(verb: ClusterVerb, args: readonly unknown[]): Promise<unknown> {
   const task = async () => {
     if (useClip.getState().isPoster) await (await import('./clip-playback.ts')).leavePoster(isPausedAtStart)
     return (await import('./perform.ts')).perform(verb, args)
@@ -95,90 +109,69 @@ export const perform: Perform = (verb, args) => {
   return life ? life.during(task) : task()
 }
 
-/** The run of the link in the address, or a fresh cluster. */
-async function askedFor(scene: Scene | undefined): Promise<Pick<SharedRun, 'recording' | 'view'>> {
-  const [link = ''] = location.hash.split('&')
-  if (/^#w\d+:/.test(link)) return (await import('../src/features/share/run-link.ts')).unpackRun(link)
-  const fresh = defaultRecording(location.search)
-  return { recording: scene ? { ...fresh, seed: scene.recording.seed } : fresh, view: {} }
+export function setTheme(theme: Options['theme']): void {
+  usePreferences.setState({ theme })
 }
 
-function follow(frame: Frame): void {
-  followTerminal(frame.terminal, frame.number === 1)
-  followCluster(frame)
+/** The run of the link in the address, or a fresh cluster. */
+async function askedFor(scene: Scene | undefined): Promise<Pick<SharedRun, 'recording' | 'view'>> {
+  const [link = ''] = address.hash.split('&')
+  if (/^#w\d+:/.test(link)) return (await import('../src/features/share/run-link.ts')).unpackRun(link)
+  const fresh = defaultRecording(address.search)
+  return { recording: scene ? { ...fresh, seed: scene.recording.seed } : fresh, view: {} }
 }
 
 /** Resolves when the run is where it was recorded to, and has that speed. */
 async function bringUp(recording: Recording, speed: Speed, playing: boolean): Promise<void> {
-  connected = connect(recording, openWorker, follow, undefined, { playing, speed })
+  connected = connect(recording, openWorker, receiveFrame, undefined, { playing, speed })
   commands.setConnected(connected)
   await connected.begun
   await until(() => usePlayback.getState().booted)
 }
 
-/** Shows the scene at once, and resolves when the live run has taken its place. */
+/** Shows the scene at once, and resolves when the worker has booted. A player keeps the scene until its script has run. */
 async function openWithScene(root: HTMLElement, options: Options, scene: Scene): Promise<void> {
-  const pace = { playing: !options.isPaused, speed: options.speed }
-  let withheld: Frame[] | undefined = []
-  const onFrame = (frame: Frame): void => {
-    if (!withheld) return follow(frame)
-    withheld.push(frame)
-    if (!frame.booted) return
-    // In one task and as jumps, so that neither the diagram nor the clock plays the boot.
-    const boot = withheld
-    withheld = undefined
-    for (const each of boot) follow({ ...each, isJump: true })
-  }
+  const { isPlayer } = options
+  const pace = { playing: !isPlayer && !options.isPaused, speed: options.speed }
+  holdFrames()
   // The worker queues what the reader does meanwhile.
-  connected = connect(scene.recording, openWorker, onFrame, undefined, pace)
+  connected = connect(scene.recording, openWorker, receiveFrame, undefined, pace)
   commands.setConnected(connected)
+  const booted = until(() => heldFrames().at(-1)?.booted === true).then(() => isPlayer || releaseFrames())
   for (const frame of scene.frames) followCluster({ ...frame, ...pace, isJump: true })
-  try {
-    await loadLanguage(options.language)
-    show(root, options)
-    if (!(await connected.begun)) throw new Error(currentText().recovery.workerStopped)
-  } catch (error) {
-    // A picture that will never move must not stay.
-    connected.close()
-    shown?.unmount()
-    throw error
-  }
-  await until(() => !withheld && usePlayback.getState().booted)
+  useClip.setState({ isPreparing: isPlayer })
+  await loadLanguage(options.language)
+  show(root, options)
+  if (!(await connected.begun)) throw new Error(currentText().recovery.workerStopped)
+  await booted
 }
 
 function show(root: HTMLElement, options: Options): void {
-  shown = createRoot(root)
+  shown ??= createRoot(root)
   shown.render(<Widget options={options} />)
 }
 
-/** Gives up the worker and the picture, and their memory; the recording has the same run again. */
-async function sleep(drawStill: () => void, wasPlaying: boolean, isPlayer: boolean): Promise<Recording | undefined> {
-  const recording = await connected?.api().recording()
-  // A player keeps its page, which holds its position and the editor's files.
-  if (recording && !isPlayer && navigator.onLine) await beginAnew(recording, wasPlaying).catch(() => undefined)
+function close(): void {
   connected?.close()
   shown?.unmount()
+  shown = undefined
   resetCluster()
-  drawStill()
-  return recording
 }
 
-/**
- * Loads the widget's page again, as the still picture that it was at first, with the run in its address: so even the scripts
- * leave the memory. Resolves only where that can't be: for a run that fits in no address.
- */
-async function beginAnew(recording: Recording, wasPlaying: boolean): Promise<void> {
-  const { longestLink, packRun } = await import('../src/features/share/run-link.ts')
-  const run = await packRun({ recording, view: currentPageView(), name: '' })
-  if (run.length > longestLink) return
-  const address = new URL(location.href)
-  const { searchParams: query } = address
-  query.set('start', 'seen')
-  query.set('speed', String(usePlayback.getState().speed))
-  query.set('paused', wasPlaying ? 'no' : 'yes')
-  // A new address: only behind another `?` does the browser load what differs behind the `#`.
-  query.set('slept', String(Number(query.get('slept')) + 1))
-  address.hash = run
-  location.replace(address)
-  return new Promise(() => undefined)
+/** Frees the worker and the live picture. The returned recording restores the run. */
+async function sleep(
+  drawStill: (picture?: string) => void,
+  picture: string | undefined,
+  wasPlaying: boolean,
+  isPlayer: boolean,
+): Promise<Recording | undefined> {
+  const recording = await connected?.api().recording()
+  // A player keeps its page, which holds its position and the editor's files.
+  if (recording && !isPlayer && !isInline && navigator.onLine)
+    await import('./sleep.ts')
+      .then(({ reloadAsleep }) => reloadAsleep(recording, wasPlaying, picture ?? ''))
+      .catch(() => undefined)
+  close()
+  drawStill(picture)
+  return recording
 }

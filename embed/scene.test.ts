@@ -12,9 +12,13 @@ test.each([
   ['view=diagram,trace', '', undefined],
   ['view=etcd', '', undefined],
   ['captions=yes', '', undefined],
-  ['manifest=app.yaml', '', undefined],
+  ['manifest=app.yaml', '', '1'],
   ['from=0:05', '', undefined],
-  ['', '#commands=ls', undefined],
+  ['', '#commands=ls', '1'],
+  ['', '#setup=&commands=ls', undefined],
+  ['', '#w2:abc&commands=ls', undefined],
+  ['traffic=service/shop', '#commands=ls', undefined],
+  ['start=click', '#commands=ls', undefined],
   ['slept=1', '#w2:abc', undefined],
 ])('the scene for ?%s%s has the seed %s', (search, hash, seed) => {
   expect(sceneSeed(optionsOf(search, [], hash), search, hash, ['1'])).toBe(seed)

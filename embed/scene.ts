@@ -16,8 +16,8 @@ export type EarlyFiles = {
 }
 
 /**
- * The seed of the scene that a widget may open with: the author's, or else one of `seeds`. Undefined if the widget shows anything
- * but the default cluster's diagram.
+ * The seed of the scene that a widget may open with: the author's, or else one of `seeds`. Undefined if the widget opens on anything
+ * but the diagram of the default cluster, just booted.
  */
 export function sceneSeed(
   options: Options,
@@ -29,7 +29,11 @@ export function sceneSeed(
   const isDefault = (name: string, value: string): boolean => (query.get(name) ?? value) === value
   const isDefaultCluster = isDefault('workers', '3') && isDefault('topology', 'single') && !query.has('kubernetes')
   const isDiagram = options.view.every((name) => name === 'diagram' || name === 'architecture')
-  if (!isDefaultCluster || !isDiagram || options.isPlayer || options.hasCaptions || hash !== '') return undefined
+  const isPlain = !options.isPlayer && !options.hasCaptions && hash === ''
+  // A script is played from the booted cluster, unless something runs before its start point.
+  const hasPrelude = /^#w\d|[#&](setup|try)=/.test(hash) || `${options.from}${options.traffic}` !== ''
+  const isScript = options.isPlayer && options.start === 'seen' && !hasPrelude
+  if (!isDefaultCluster || !isDiagram || !(isPlain || isScript)) return undefined
   const seed = query.get('seed') ?? seeds[Math.floor(Math.random() * seeds.length)]
   return seeds.find((each) => each === seed)
 }

@@ -1,6 +1,11 @@
 // Parses what an author writes: manifests, commands and times.
 
-export type ScriptStep = { readonly type: 'yaml' | 'command'; readonly text: string }
+export type ScriptStep = {
+  readonly type: 'yaml' | 'command'
+  readonly text: string
+  /** Where it starts in a Markdown fence. */
+  readonly line?: number
+}
 
 /** A block that runs when the reader presses its button. */
 export type ReaderAction = { readonly label: string; readonly steps: readonly ScriptStep[] }
@@ -14,25 +19,41 @@ export type Script = {
 }
 
 /**
- * The blocks in a hash of the form `#yaml=…&commands=…`, in order. `setup=` or `try=LABEL` before a block gives it that role.
- * A run link may come first.
+ * The blocks in a hash of the form `#yaml=…&commands=…`, in order. `setup=` or `try=LABEL` before a block gives it that role,
+ * and `line=N` its place in a fence. A run link may come first.
  */
 export function scriptOf(hash: string): Script {
   const script: Script = { setup: [], played: [], actions: [] }
-  const entries = [...new URLSearchParams(hash.slice(1))]
-  for (const [index, [key, value]] of entries.entries()) {
-    const steps = stepsOf(key, dedent(value))
-    const [role, label] = entries[index - 1] ?? ['', '']
-    if (role !== 'try') script[role === 'setup' ? 'setup' : 'played'].push(...steps)
+  let marks = new Map<string, string>()
+  for (const [key, value] of new URLSearchParams(hash.slice(1))) {
+    if (key !== 'yaml' && key !== 'commands') {
+      marks.set(key, value)
+      continue
+    }
+    const steps = stepsOf(key, dedent(value), Number(marks.get('line')))
+    const label = marks.get('try')
+    if (label === undefined) script[marks.has('setup') ? 'setup' : 'played'].push(...steps)
     else if (steps.length > 0) script.actions.push({ label: label.trim(), steps })
+    marks = new Map()
   }
   return script
 }
 
-function stepsOf(key: string, text: string): ScriptStep[] {
-  if (key === 'commands') return commandsOf(text).map((line) => ({ type: 'command', text: line }))
-  return key === 'yaml' && text !== '' ? [{ type: 'yaml', text: `${text}\n` }] : []
+/** `firstLine` is NaN outside a fence. */
+function stepsOf(key: 'yaml' | 'commands', text: string, firstLine: number): ScriptStep[] {
+  const at = (index: number) => firstLine > 0 && { line: firstLine + index }
+  if (key === 'yaml') return text === '' ? [] : [{ type: 'yaml', text: `${text}\n`, ...at(0) }]
+  const lines = text.split('\n')
+  const steps: ScriptStep[] = []
+  for (let start = 0, end = 0; start < lines.length; start = end) {
+    end = commandEnd(lines, start)
+    const command = lines.slice(start, end).join('\n')
+    if (!noCommand.test(command)) steps.push({ type: 'command', text: command.replace(/^\s*(\$ )?/, ''), ...at(start) })
+  }
+  return steps
 }
+
+const noCommand = /^\s*(#|$)/
 
 /** `service/shop` or `service/NAMESPACE/shop` as the target of a traffic fault; undefined for anything else. */
 export function parseTrafficTarget(text: string): string | undefined {
@@ -54,21 +75,17 @@ function dedent(text: string): string {
   return lines.map((line) => line.slice(indent)).join('\n')
 }
 
-/** One command per line. A trailing backslash, pipe or `&&`, or a here-document, continues it. */
-function commandsOf(text: string): string[] {
-  const commands: string[] = []
-  let lines: string[] = []
+/** The index after the command that starts at `start`. A trailing backslash, pipe or `&&`, or a here-document, continues it. */
+export function commandEnd(lines: readonly string[], start: number): number {
+  if (noCommand.test(lines[start] ?? '')) return start + 1
   let delimiter: string | undefined
-  for (const line of text.split('\n')) {
-    if (lines.length === 0 && /^\s*(#|$)/.test(line)) continue
-    lines.push(lines.length === 0 ? line.replace(/^\s*(\$ )?/, '') : line)
+  for (let index = start; index < lines.length; index++) {
+    const line = lines[index] ?? ''
     if (delimiter === undefined) delimiter = /(?<!<)<<-?\s*['"]?([A-Za-z_]\w*)/.exec(line)?.[1]
     else if (line.trim() === delimiter) delimiter = undefined
-    if (delimiter !== undefined || /(\\|\||&&)$/.test(line)) continue
-    commands.push(lines.join('\n'))
-    lines = []
+    if (delimiter === undefined && !/(\\|\||&&)$/.test(line)) return index + 1
   }
-  return lines.length > 0 ? [...commands, lines.join('\n')] : commands
+  return lines.length
 }
 
 /** `90`, `90.5s` or `1:30` in ms; undefined for anything else. */

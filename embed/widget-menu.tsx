@@ -6,6 +6,7 @@ import { embedText } from '../src/i18n/embed-text.ts'
 import { playerText } from '../src/i18n/player-text.ts'
 import { useLanguage } from '../src/i18n/text.ts'
 import { type MenuEntry, MenuPopup, type MenuPopupProps } from '../src/ui/popups.tsx'
+import { hasApplication } from './address.ts'
 import { useClip } from './clip.ts'
 import { replay, setLooping } from './clip-playback.ts'
 import { openInApplication } from './open-in-application.ts'
@@ -29,7 +30,9 @@ export function WidgetMenu(props: MenuPopupProps): ReactNode {
         checked: hasCaptions,
         onSelect: () => useClip.setState({ hasCaptions: !hasCaptions }),
       },
-      { name: 'open', label: embedText(language).open, icon: <ExternalLink />, onSelect: openInApplication },
+      ...(hasApplication
+        ? [{ name: 'open', label: embedText(language).open, icon: <ExternalLink />, onSelect: openInApplication }]
+        : []),
     ],
   }
   const hasDiagram = document.querySelector('.diagram-tools') !== null

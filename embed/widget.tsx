@@ -16,6 +16,7 @@ import { viewLabel } from '../src/state/view-label.ts'
 import { LazyBoundary } from '../src/ui/lazy-boundary.tsx'
 import { Menu } from '../src/ui/menu.tsx'
 import { TooltipLayer } from '../src/ui/tooltip-layer.tsx'
+import { hasApplication } from './address.ts'
 import { useClip } from './clip.ts'
 import { isFocusedView, type Options, type Viewable } from './options.ts'
 
@@ -42,7 +43,7 @@ export function Widget({ options }: { readonly options: Options }) {
     document.documentElement.dataset['theme'] = theme
   }, [theme])
   const text = embedText(usePreferences((preferences) => preferences.language))
-  const { range, hasCaptions, isPoster, problems, actions } = useClip()
+  const { range, hasCaptions, isPoster, isPreparing, problems, actions } = useClip()
   const { view } = options
   const isWide = useMedia('(min-width: 700px)')
   const diagrams = view.filter((name) => name === 'diagram' || name === 'architecture' || isFocusedView(name))
@@ -57,7 +58,7 @@ export function Widget({ options }: { readonly options: Options }) {
   const isDiagramHidden = !isSplit && diagrams.length > 0 && !diagrams.some((name) => name === selected)
   return (
     <>
-      <div className={isPlaying ? 'widget is-playing' : 'widget'} inert={isPoster}>
+      <div className={isPlaying ? 'widget is-playing' : 'widget'} inert={isPoster || isPreparing}>
         <LazyBoundary>{problems.length > 0 && <Problems />}</LazyBoundary>
         <div className={isSplit ? 'widget-views is-split' : 'widget-views'}>
           <Views names={tabs} chosen={selected} onChoose={setChosen} />
@@ -65,7 +66,9 @@ export function Widget({ options }: { readonly options: Options }) {
         </div>
         {hasCaptions && !isDiagramHidden && (
           <div className="widget-captions">
-            <LazyBoundary>{!isPoster && <Captions followsSteps={!options.isViewChosen} />}</LazyBoundary>
+            <LazyBoundary>
+              {!isPoster && !isPreparing && <Captions followsSteps={!options.isViewChosen} />}
+            </LazyBoundary>
           </div>
         )}
         <LazyBoundary>{actions.length > 0 && <TryConsole />}</LazyBoundary>
@@ -81,7 +84,7 @@ export function Widget({ options }: { readonly options: Options }) {
               <LazyBoundary>{range ? <Scrubber range={range} /> : <VirtualTime />}</LazyBoundary>
             </>
           )}
-          {!range && (
+          {!range && hasApplication && (
             <a
               className="widget-open"
               href="../"
@@ -104,6 +107,11 @@ export function Widget({ options }: { readonly options: Options }) {
         </div>
         <TooltipLayer />
       </div>
+      {isPreparing && (
+        <p className="widget-status" role="status">
+          {text.starting}
+        </p>
+      )}
       <LazyBoundary>{isPoster && <PosterButton isPaused={options.isPaused} />}</LazyBoundary>
     </>
   )

@@ -31,6 +31,7 @@ export async function* measureSizes(only: string | undefined): AsyncGenerator<Me
   yield { name: 'size: widget, without the worker', value: kib(widget), unit: 'KiB gz', goal: 150 }
   yield { name: 'size: widget, before it runs', value: kib(loadedWith('embed/index.html')), unit: 'KiB gz', goal: 10 }
   yield { name: 'size: the element', value: kib(['embed/wheelhouse-cluster.js']), unit: 'KiB gz', goal: 2 }
+  yield { name: 'size: the host script', value: kib(['embed/wheelhouse-cluster.host.js']), unit: 'KiB gz', goal: 5 }
 }
 
 /** The worker's entry and what it imports without being asked to: Vite leaves workers out of the manifest. */

@@ -17,20 +17,21 @@ const visitCount = 3
 /** Lets the frame's own page load, and the previous visit's processes end. */
 const restMs = 500
 
-/** `needs` is a directory of the builds that can show it. */
-type Kind = { readonly name: string; readonly markup: string; readonly needs: string }
+/** `needs` is a directory of the builds that can show it. `goal` is the ratio to release 0.3.0. */
+type Kind = { readonly name: string; readonly markup: string; readonly needs: string; readonly goal: number | null }
 
 const kinds: readonly Kind[] = [
-  { name: 'plain', markup: '<wheelhouse-cluster></wheelhouse-cluster>', needs: 'embed' },
+  { name: 'plain', markup: '<wheelhouse-cluster></wheelhouse-cluster>', needs: 'embed', goal: null },
   {
     name: 'script',
     markup: `<wheelhouse-cluster><script type="text/x-shellscript">
       kubectl create deployment web --image=nginx --replicas=3
     </script></wheelhouse-cluster>`,
     needs: 'embed',
+    goal: 0.6,
   },
   // Release 0.2.0 has neither focused views nor setup blocks.
-  { name: 'figure', markup: markupOf(figures.rollout, 'en', 'A figure'), needs: 'how-kubernetes-works' },
+  { name: 'figure', markup: markupOf(figures.rollout, 'en', 'A figure'), needs: 'how-kubernetes-works', goal: null },
 ]
 
 /** `baseline` is a built checkout of another version, or ''. */
@@ -64,7 +65,12 @@ export async function* measureWidgetPicture(
       for (const [network, sites] of Object.entries(networks)) {
         const urls = sites.map((site) => `${article}?${new URLSearchParams({ site, kind: kind.name })}`)
         const isComparable = existsSync(join(baseline, 'dist', kind.needs))
-        yield* compare(browser, `widget picture, ${kind.name}, ${network}`, isComparable ? urls : urls.slice(0, 1))
+        yield* compare(
+          browser,
+          `widget picture, ${kind.name}, ${network}`,
+          isComparable ? urls : urls.slice(0, 1),
+          kind.goal,
+        )
       }
   } finally {
     for (const server of servers) server.stop()
@@ -73,7 +79,12 @@ export async function* measureWidgetPicture(
 }
 
 /** Visits the builds in turns. The median drops the first visit if it was slower, as when the proxy compressed its files. */
-async function* compare(browser: Browser, name: string, urls: readonly string[]): AsyncGenerator<Measure> {
+async function* compare(
+  browser: Browser,
+  name: string,
+  urls: readonly string[],
+  goal: number | null,
+): AsyncGenerator<Measure> {
   const times = urls.map((): number[] => [])
   for (let round = 0; round < visitCount; round++)
     for (const [index, url] of urls.entries()) times[index]?.push(await secondsToPicture(browser, url))
@@ -86,7 +97,7 @@ async function* compare(browser: Browser, name: string, urls: readonly string[])
   if (own !== undefined) yield { name, value: own, unit: 's', goal: null }
   if (own === undefined || base === undefined) return
   yield { name: `${name}: baseline`, value: base, unit: 's', goal: null }
-  yield { name: `${name}: ratio`, value: own / base, unit: '×', goal: 0.5 }
+  yield { name: `${name}: ratio`, value: own / base, unit: '×', goal }
 }
 
 async function secondsToPicture(browser: Browser, url: string): Promise<number> {

@@ -51,6 +51,19 @@ export async function driveWidget({ equal }: Driver): Promise<void> {
   equal('replay', await widget.call('load', (await widget.call<{ recording: object }>('export')).recording), 'same')
 }
 
+/** The frame has the page's origin here, so the journey can look inside. */
+export async function runFence({ all, check }: Driver): Promise<void> {
+  const code = '# view: workload:hello\n# speed: 10\nkubectl create deployment hello --image=nginx --replicas=2'
+  await check('page', () => all('main')[0])
+  all('main')[0]?.insertAdjacentHTML('beforeend', `<pre><code class="language-wheelhouse">${code}</code></pre>`)
+  const widget = () => all('main > div')[0]?.shadowRoot?.querySelector('iframe')?.contentDocument?.documentElement
+  await check('figure', () => widget()?.textContent?.includes('2 of 2 ready') && widget()?.dataset['theme'] === 'light')
+  document.body.style.color = 'white'
+  await check('dark', () => widget()?.dataset['theme'] === 'dark')
+  document.body.style.paddingTop = '3000px'
+  await check('picture', () => widget()?.querySelector<HTMLImageElement>('.poster-picture')?.naturalWidth)
+}
+
 export async function showViews({ all, check, sh, until }: Driver): Promise<void> {
   await until('the page', () => window.wheelhouse && all('#diagram [aria-label$=": Running"]')[0])
   await window.wheelhouse.setSpeed(10)

@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { bind } from '../../cli/bind.ts'
 import { siteServer } from '../../cli/site.ts'
+import { cdnServer } from '../cdn.ts'
 import type { Browser } from './browsers.ts'
 import { drive, type Journey, type Report } from './page-driver.ts'
 
@@ -16,11 +17,19 @@ const script = '<script src="journey.js"></script>'
 const article = `<!doctype html><html lang="en"><title>An article</title>${script}
 <script type="module" src="embed/wheelhouse-cluster.js"></script><wheelhouse-cluster seed="1"></wheelhouse-cluster>`
 
+const post = (
+  cdn: string,
+): string => `<!doctype html><html lang="en"><title>A post</title><script src="journey.js"></script>
+<script src="${cdn}embed/wheelhouse-cluster.classic.js"></script><main></main>`
+
 export async function runJourney(browser: Browser, path: string, journey: Journey): Promise<Report> {
   const home = mkdtempSync(join(tmpdir(), 'wheelhouse-browser-'))
   const site = siteServer(copySite(join(home, 'site'), journey), '/')
+  const cdn = cdnServer(join(home, 'site'))
+  const cdnUrl = `http://127.0.0.1:${(await bind(cdn, 0, '127.0.0.1')).port}/`
   const server = createServer((request, response) => {
-    if (request.url !== '/report') site.emit('request', request, response)
+    if (request.url === '/post.html') response.writeHead(200, { 'content-type': 'text/html' }).end(post(cdnUrl))
+    else if (request.url !== '/report') site.emit('request', request, response)
     else void json(request).then((report) => response.end(() => server.emit('report', report)))
   })
   const { port } = await bind(server, 0, '127.0.0.1')
@@ -48,7 +57,7 @@ export async function runJourney(browser: Browser, path: string, journey: Journe
     throw new Error(`${browser.name} sent no report: ${String(cause)}\n${log}`, { cause })
   } finally {
     for (const child of children.reverse()) await stop(child)
-    server.close().closeAllConnections()
+    for (const each of [server, cdn]) each.close().closeAllConnections()
     rmSync(home, { recursive: true, force: true, maxRetries: 10 })
   }
 }

@@ -30,6 +30,9 @@ import 'monaco-editor/editor/browser/coreCommands.js'
 import 'monaco-editor/editor/common/standaloneStrings.js'
 import 'monaco-editor/languages/definitions/yaml/register'
 import { configureMonacoYaml, type JSONSchema } from 'monaco-yaml'
+import editorWorker from '../../../workers/editor.worker.ts?worker&url'
+import yamlWorker from '../../../workers/yaml.worker.ts?worker&url'
+import { moduleWorker } from '../../bridge/module-worker.ts'
 import { siteUrl } from './site-url.ts'
 import { tidySuggestions } from './suggestions.ts'
 
@@ -39,10 +42,7 @@ declare global {
   }
 }
 
-const spawn = (label: string): Worker =>
-  label === 'yaml'
-    ? new Worker(new URL('../../../workers/yaml.worker.ts', import.meta.url), { type: 'module', name: 'yaml' })
-    : new Worker(new URL('../../../workers/editor.worker.ts', import.meta.url), { type: 'module', name: 'editor' })
+const spawn = (label: string): Worker => moduleWorker(label === 'yaml' ? yamlWorker : editorWorker)
 
 window.MonacoEnvironment = { getWorker: (_id, label) => spawn(label) }
 

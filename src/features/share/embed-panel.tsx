@@ -1,31 +1,45 @@
 import { Check, Copy, Download } from 'lucide-react'
 import { type CSSProperties, useEffect, useState } from 'react'
-import { recording } from '../../bridge/commands.ts'
+import type { Fence } from '../../../embed/fence.ts'
+import { userObjects } from '../../../lesson/user-objects.ts'
+import { recording, snapshot } from '../../bridge/commands.ts'
 import { useLateText } from '../../i18n/late-text.ts'
 import { useText } from '../../i18n/text.ts'
+import { currentCluster } from '../../state/cluster-store.ts'
 import { currentPageView } from '../../state/page-view.ts'
+import { homeView, useShownView } from '../../state/shown-view.ts'
 import { timeText } from '../../state/time-text.ts'
+import { viewLabel } from '../../state/view-label.ts'
+import { controlPlaneViews, viewsOf } from '../../state/views-of.ts'
+import { ownInputs } from '../../state/welcome.ts'
 import { Button } from '../../ui/button.tsx'
 import { copyText } from '../../ui/copy-text.ts'
 import { Segmented } from '../../ui/segmented.tsx'
 import { Toggle } from '../../ui/toggle.tsx'
+import { isLocalAddress } from './local-address.ts'
+import { runFence } from './run-fence.ts'
 import { longestLink, packRun } from './run-link.ts'
-import { type Embedding, type SnippetKind, snippetKinds, snippetOf, widgetAddress } from './snippets.ts'
+import { type Embedding, type SnippetKind, scriptTag, snippetKinds, snippetOf, widgetAddress } from './snippets.ts'
 import './embed-panel.css'
 
 const panels = ['diagram', 'architecture', 'terminal', 'editor', 'objects', 'inspector', 'trace'] as const
 const heights = [360, 480, 640] as const
+/** Their views are offered, newest first. */
+const maxObjects = 50
 
 /** Chooses how a cluster is to look in somebody's page, shows it so, and gives the lines to paste. */
 export function EmbedPanel({ onSaveImage }: { readonly onSaveImage: () => Promise<void> }) {
   const text = useLateText('embed')
   const app = useText('app')
+  const viewText = useText('views')
   const run = useRun()
+  const [views] = useState(focusedViews)
+  const [focused, setFocused] = useState(() => views.find((name) => name === useShownView.getState().name) ?? '')
   const [hasRun, setHasRun] = useState(true)
   const [imageError, setImageError] = useState('')
-  const [kind, setKind] = useState<SnippetKind>('element')
+  const [kind, setKind] = useState<SnippetKind>('fence')
   const [chosen, setChosen] = useState({
-    view: ['diagram'] as readonly string[],
+    view: (focused === '' ? ['diagram'] : []) as readonly string[],
     language: '' as Embedding['language'],
     theme: 'system' as Embedding['theme'],
     start: 'seen' as Embedding['start'],
@@ -39,6 +53,8 @@ export function EmbedPanel({ onSaveImage }: { readonly onSaveImage: () => Promis
   const change = (part: Partial<typeof chosen>) => setChosen({ ...chosen, ...part })
   const embedding: Embedding = {
     ...chosen,
+    view: focused === '' ? chosen.view : [focused, ...chosen.view],
+    script: run.script,
     widget: new URL('embed/', document.baseURI).href,
     application: new URL('.', document.baseURI).href,
     run: hasRun ? run.hash : '',
@@ -71,6 +87,17 @@ export function EmbedPanel({ onSaveImage }: { readonly onSaveImage: () => Promis
               {names[name] ?? name}
             </Toggle>
           ))}
+          <label className="embed-view">
+            {text.focusedView}
+            <select value={focused} onChange={({ target }) => setFocused(target.value)}>
+              <option value="">{text.noView}</option>
+              {views.map((name) => (
+                <option key={name} value={name}>
+                  {viewLabel(name, viewText)}
+                </option>
+              ))}
+            </select>
+          </label>
         </fieldset>
         <Choice label={text.theme} value={chosen.theme} names={text.themes} onChange={(theme) => change({ theme })} />
         <Choice
@@ -124,12 +151,16 @@ export function EmbedPanel({ onSaveImage }: { readonly onSaveImage: () => Promis
         <figcaption>{text.preview}</figcaption>
       </figure>
       <div className="embed-snippet">
-        <Segmented
-          label={text.kind}
-          value={kind}
-          options={snippetKinds.map((value) => ({ value, label: text.kinds[value] }))}
-          onChange={setKind}
-        />
+        <label className="embed-view">
+          {text.kind}
+          <select value={kind} onChange={({ target }) => setKind(target.value as SnippetKind)}>
+            {snippetKinds.map((value) => (
+              <option key={value} value={value}>
+                {text.kinds[value]}
+              </option>
+            ))}
+          </select>
+        </label>
         <textarea
           readOnly
           rows={3}
@@ -137,7 +168,14 @@ export function EmbedPanel({ onSaveImage }: { readonly onSaveImage: () => Promis
           value={snippet}
           onFocus={(event) => event.target.select()}
         />
+        {kind === 'fence' && (
+          <label className="embed-script">
+            {text.script}
+            <input readOnly value={scriptTag(embedding.widget)} onFocus={(event) => event.target.select()} />
+          </label>
+        )}
         <CopyButton text={text} snippet={snippet} />
+        {isLocalAddress() && <p className="embed-warning">{text.localAddress(location.host)}</p>}
         {kind === 'markdown' && embedding.run !== '' && (
           <div className="embed-image">
             <Button
@@ -198,11 +236,25 @@ function CopyButton({
   )
 }
 
+/** The view that is open, and those of the author's objects, the machines and the control plane. */
+function focusedViews(): string[] {
+  const { objects, machineNames } = currentCluster()
+  const own = userObjects(objects.values(), snapshot().inputs).slice(0, maxObjects)
+  const names = new Set([
+    useShownView.getState().name,
+    ...own.flatMap(({ uid }) => viewsOf({ type: 'object', uid })),
+    ...machineNames.slice(0, maxObjects).flatMap((name) => viewsOf({ type: 'machine', name })),
+    ...Object.values(controlPlaneViews),
+  ])
+  return [...names].filter((name) => name !== homeView)
+}
+
 type PackedRun = {
   readonly isPacked: boolean
   /** The link's payload; '' until it is packed, and when it is too long for a link. */
   readonly hash: string
   readonly isTooLong: boolean
+  readonly script?: Fence | undefined
   /** The default start and end points. */
   readonly from: string
   readonly to: string
@@ -215,9 +267,16 @@ function useRun(): PackedRun {
     void recording().then(async (shared) => {
       const hash = await packRun({ recording: shared, view: currentPageView(), name: '' })
       const isTooLong = hash.length > longestLink
-      const from = timeText(shared.inputs[0]?.atMs ?? shared.untilMs, 1)
+      const from = timeText(ownInputs(shared)[0]?.atMs ?? shared.untilMs, 1)
       if (isCurrent)
-        setRun({ isPacked: true, hash: isTooLong ? '' : hash, isTooLong, from, to: timeText(shared.untilMs, 1) })
+        setRun({
+          isPacked: true,
+          hash: isTooLong ? '' : hash,
+          isTooLong,
+          script: runFence(shared),
+          from,
+          to: timeText(shared.untilMs, 1),
+        })
     })
     return () => {
       isCurrent = false

@@ -11,6 +11,7 @@ import { copyText } from '../../ui/copy-text.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Tabs } from '../../ui/tabs.tsx'
 import { Toggle } from '../../ui/toggle.tsx'
+import { isLocalAddress } from './local-address.ts'
 import { QrCode } from './qr-code.tsx'
 import { longestLink, packRun, type SharedRun } from './run-link.ts'
 import './share.css'
@@ -100,7 +101,7 @@ function LinkPanel({ onSave }: { readonly onSave: () => void }) {
       </div>
       <figure className="share-code">
         {link.length <= longestQr ? <QrCode text={link} label={text.qr} /> : <p>{text.noQr(sizeText(link.length))}</p>}
-        {link.length <= longestQr && <figcaption>{isLocal() ? text.qrLocal : text.qrHint}</figcaption>}
+        {link.length <= longestQr && <figcaption>{isLocalAddress() ? text.qrLocal : text.qrHint}</figcaption>}
       </figure>
     </div>
   )
@@ -164,10 +165,6 @@ async function pack(hasView: boolean): Promise<{ link: string; run: SharedRun }>
   const view = { ...(hasView && currentPageView()), ...(nowMs < headMs && { atMs: nowMs }) }
   const run = { recording: await recording(), view, name: useSession.getState().name }
   return { link: `${location.href.replace(/#.*$/, '')}${await packRun(run)}`, run }
-}
-
-function isLocal(): boolean {
-  return /^(localhost|127\.|\[?::1)/.test(location.hostname)
 }
 
 function sizeText(bytes: number): string {

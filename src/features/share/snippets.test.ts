@@ -17,7 +17,7 @@ test('what the widget does of itself is not written down', () => {
   expect(widgetAddress(plain)).toBe('https://example.org/wh/embed/')
   expect(
     snippetOf('element', plain),
-  ).toBe(`<script type="module" src="https://example.org/wh/embed/wheelhouse-cluster.js"></script>
+  ).toBe(`<script src="https://example.org/wh/embed/wheelhouse-cluster.classic.js"></script>
 <wheelhouse-cluster height="480" label="A cluster"></wheelhouse-cluster>`)
 })
 
@@ -42,10 +42,11 @@ test('panels, language, theme and the run are part of the address', () => {
 })
 
 test('a label can’t break out of what it is written into', () => {
-  for (const kind of snippetKinds) {
+  expect(snippetOf('fence', { ...plain, label: 'a\n```\n<script>' })).toBe(
+    '````wheelhouse\n# label: a ``` <script>\n````',
+  )
+  for (const kind of snippetKinds.filter((each) => each !== 'fence')) {
     const snippet = snippetOf(kind, { ...plain, label: '"><script>alert(1)</script>](x' })
-    expect(snippet.replace(/^<script type="module".*$/m, '')).not.toMatch(
-      kind === 'markdown' ? /[^\\]\]\(x/ : /<script/,
-    )
+    expect(snippet.replace(/^<script src=.*$/m, '')).not.toMatch(kind === 'markdown' ? /[^\\]\]\(x/ : /<script/)
   }
 })

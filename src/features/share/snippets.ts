@@ -1,4 +1,5 @@
 // What to paste where, to have a cluster in one's own page.
+import { type Fence, writeFence } from '../../../embed/fence.ts'
 
 export type Embedding = {
   /** The widget's page, with a slash at its end. */
@@ -7,6 +8,8 @@ export type Embedding = {
   readonly application: string
   /** `#w1:…` of a run, or '' for a fresh cluster. */
   readonly run: string
+  /** The same run as manifests and commands, if there is such a form. */
+  readonly script?: Fence | undefined
   readonly view: readonly string[]
   readonly language: '' | 'en' | 'ko'
   readonly theme: 'system' | 'light' | 'dark'
@@ -22,7 +25,7 @@ export type Embedding = {
   readonly label: string
 }
 
-export const snippetKinds = ['element', 'iframe', 'jekyll', 'mdx', 'markdown'] as const
+export const snippetKinds = ['fence', 'element', 'iframe', 'jekyll', 'mdx', 'markdown'] as const
 export type SnippetKind = (typeof snippetKinds)[number]
 
 /** The widget's address with everything that was chosen. */
@@ -35,6 +38,8 @@ export function snippetOf(kind: SnippetKind, embedding: Embedding): string {
   const { widget, application, run, height, label } = embedding
   const frame = `src="${attribute(widgetAddress(embedding))}" title="${attribute(label)}" loading="lazy"`
   switch (kind) {
+    case 'fence':
+      return fenceOf(embedding)
     case 'element': {
       const attributes = [
         ...(run === '' ? [] : [['src', `${widget}${run}`]]),
@@ -42,7 +47,7 @@ export function snippetOf(kind: SnippetKind, embedding: Embedding): string {
         ['height', String(height)],
         ['label', label],
       ].map(([name, value = '']) => ` ${name}="${attribute(value)}"`)
-      return `<script type="module" src="${attribute(widget)}wheelhouse-cluster.js"></script>
+      return `${scriptTag(widget)}
 <wheelhouse-cluster${attributes.join('')}></wheelhouse-cluster>`
     }
     case 'iframe':
@@ -61,6 +66,28 @@ export function snippetOf(kind: SnippetKind, embedding: Embedding): string {
       return `[![${label.replace(/[[\]\\]/g, '\\$&')}](${image})](${application}${run})`
     }
   }
+}
+
+/** Unlike a module, the classic script loads from a host that sends no CORS headers. */
+export function scriptTag(widget: string): string {
+  return `<script src="${attribute(widget)}wheelhouse-cluster.classic.js"></script>`
+}
+
+function fenceOf(embedding: Embedding): string {
+  const { run, view, from, to, height, label } = embedding
+  // The start and end points are times of the run, which a script does not keep.
+  // Nor does it keep the generated name of a pod.
+  const isExact = from || to || view.some((name) => /^(pod|scheduler):/.test(name))
+  const script = run === '' || isExact ? undefined : embedding.script
+  const attributes = {
+    ...Object.fromEntries(settings(embedding)),
+    ...(height !== 480 && { height: String(height) }),
+    label,
+    ...(script?.attributes ?? (run !== '' && { src: run })),
+  }
+  const text = writeFence({ attributes, blocks: script?.blocks ?? [] })
+  const ticks = '`'.repeat(Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length)) + 1)
+  return `${ticks}wheelhouse\n${text}${ticks}`
 }
 
 /** What differs from what the widget does of itself. */

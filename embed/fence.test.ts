@@ -1,0 +1,78 @@
+import { expect, test } from 'vitest'
+import { type Fence, parseFence, writeFence } from './fence.ts'
+import { scriptOf } from './script.ts'
+
+const pod = 'apiVersion: v1\nkind: Pod\n\nmetadata: { name: a }\n---\n# label: not an attribute\nkind: Service'
+const hereDocument = 'kubectl apply -f - <<EOF\n# try: not a section\napiVersion: v1\nEOF'
+
+test('leading comments are attributes, and other comments are ignored', () => {
+  const source = '# A first pod. Note: it is small.\n# view: workload:a, terminal\n#loop\n\n# speed: auto\r\nls\n'
+  expect(parseFence(source)).toEqual({
+    attributes: { view: 'workload:a, terminal', loop: 'yes', speed: 'auto' },
+    blocks: [{ type: 'commands', role: 'play', label: '', text: 'ls', line: 6 }],
+    mistakes: [],
+  })
+})
+
+test('sections give roles, and a blank line separates a manifest from commands', () => {
+  const { blocks, mistakes } = parseFence(
+    `# setup\n${pod}\n\nls\n# play:\n${hereDocument}\n${pod}\n# try: Go: now\npwd`,
+  )
+  expect(mistakes).toEqual([])
+  expect(blocks.map(({ line, role, label, type, text }) => [line, role, label, type, text])).toEqual([
+    [2, 'setup', '', 'yaml', pod],
+    [10, 'setup', '', 'commands', 'ls'],
+    [12, 'play', '', 'commands', hereDocument],
+    [16, 'play', '', 'yaml', pod],
+    [24, 'try', 'Go: now', 'commands', 'pwd'],
+  ])
+})
+
+test.each([
+  ['# veiw: etcd', 1, 'unknown'],
+  ['# constructor: x', 1, 'unknown'],
+  ['\n# view: wrkload:shop', 2, 'invalid'],
+  ['# view:', 1, 'invalid'],
+  ['# theme: drak', 1, 'invalid'],
+  ['# speed: 0', 1, 'invalid'],
+  ['# workers: 1.5', 1, 'invalid'],
+  ['# to: 61:00', 1, 'invalid'],
+  ['# height: tall', 1, 'invalid'],
+  ['# traffic: shop', 1, 'invalid'],
+  ['# src: https://example.org/', 1, 'invalid'],
+  ['# seed: 1\n# seed: 2', 2, 'repeated'],
+  ['ls\n# view: etcd\nls', 2, 'misplaced'],
+  ['# setup:\n# try: Go\nls', 1, 'empty'],
+  ['ls\n# try: Go', 2, 'empty'],
+])('%j has a mistake in line %i: %s', (source, line, kind) => {
+  expect(parseFence(source).mistakes).toMatchObject([{ line, kind, text: source.split('\n')[line - 1] }])
+})
+
+test('src gives a run, and never the address of the frame', () => {
+  expect(parseFence('# src: https://example.org/other/#w2:abc').attributes).toEqual({ src: '#w2:abc' })
+})
+
+test('a written fence is read as it was', () => {
+  const block = { role: 'play', label: '' } as const
+  const fence: Fence = {
+    attributes: { view: 'etcd', label: 'A: b' },
+    blocks: [
+      { ...block, role: 'setup', type: 'yaml', text: pod },
+      { ...block, type: 'yaml', text: pod },
+      { ...block, type: 'yaml', text: pod },
+      { ...block, type: 'commands', text: `ls\n${hereDocument}` },
+      { role: 'try', label: 'Go', type: 'commands', text: 'ls' },
+      { role: 'try', label: 'Go', type: 'yaml', text: pod },
+    ],
+  }
+  expect(parseFence(writeFence(fence))).toMatchObject({ ...fence, mistakes: [] })
+})
+
+test('each command knows its line in the fence', () => {
+  const hash = new URLSearchParams([
+    ['line', '4'],
+    ['setup', ''],
+    ['commands', 'ls \\\n  -l\n\n# A comment\npwd'],
+  ])
+  expect(scriptOf(`#${hash}`).setup.map(({ line }) => line)).toEqual([4, 8])
+})

@@ -1,0 +1,153 @@
+// The text of a `wheelhouse` code block, as the attributes and blocks of <wheelhouse-cluster>, and back. Everything that is
+// not a manifest or a command is a comment, so the block stays valid where it is shown as code.
+import { parseViewName, viewSyntax } from '../lesson/view-name.ts'
+import { viewable } from './options.ts'
+import { commandEnd, parseTime, parseTrafficTarget } from './script.ts'
+
+export type Block = {
+  readonly type: 'yaml' | 'commands'
+  readonly role: 'setup' | 'play' | 'try'
+  /** The button of a `try` block; otherwise ''. */
+  readonly label: string
+  readonly text: string
+}
+
+export type Fence = { readonly attributes: Readonly<Record<string, string>>; readonly blocks: readonly Block[] }
+
+export type Mistake = {
+  readonly line: number
+  readonly kind: 'unknown' | 'invalid' | 'repeated' | 'misplaced' | 'empty'
+  /** What the author wrote. */
+  readonly text: string
+  /** The valid names or values, without words that would need translation. */
+  readonly expected: string
+}
+
+/** Lines count from 1. An attribute with a mistake is left out. */
+export type ParsedFence = Pick<Fence, 'attributes'> & {
+  readonly blocks: readonly (Block & { readonly line: number })[]
+  readonly mistakes: readonly Mistake[]
+}
+
+type Rule = readonly [expected: string, isValid: (value: string) => boolean]
+
+const oneOf = (...values: readonly string[]): Rule => [values.join(', '), (value) => values.includes(value)]
+const numberIn = (min: number, max: number, pattern = /^\d+$/): Rule => [
+  `${min}…${max}`,
+  (value) => pattern.test(value) && Number(value) >= min && Number(value) <= max,
+]
+const yesOrNo: Rule = ['yes, no', (value) => /^(yes|no|true|false)$/.test(value)]
+const time: Rule = ['45, 1:30', (value) => (parseTime(value) ?? Number.NaN) <= 3_600_000]
+const url: Rule = ['URL', (value) => value !== '']
+const [speeds, isSpeed] = numberIn(0.01, 1000, /^[\d.]+$/)
+const isView = (name: string): boolean => viewable.some((one) => one === name) || parseViewName(name) !== undefined
+
+const rules: Readonly<Record<string, Rule>> = {
+  view: [[...new Set([...viewable, ...viewSyntax])].join(', '), (value) => value.split(/[\s,]+/).every(isView)],
+  traffic: ['service/NAME, ingress/NAME, gateway/NAME', (value) => parseTrafficTarget(value) !== undefined],
+  src: ['#w2:…', (value) => /#w\d+:[^&#\s]+$/.test(value)],
+  manifest: url,
+  poster: url,
+  from: time,
+  to: time,
+  loop: yesOrNo,
+  captions: yesOrNo,
+  start: oneOf('seen', 'click'),
+  paused: oneOf('yes', 'no'),
+  speed: [`auto, ${speeds}`, (value) => value === 'auto' || isSpeed(value)],
+  seed: numberIn(1, 2 ** 32 - 1),
+  workers: numberIn(1, 5000),
+  topology: oneOf('single', 'stacked', 'external', 'cloud', 'bare', 'vagrant'),
+  lang: oneOf('en', 'ko'),
+  theme: oneOf('light', 'dark', 'system'),
+  height: ['480, 60vh, auto', (value) => /^(auto|\d+|[\d.]+(%|[a-z]+)|(calc|clamp|min|max|var)\(.+\))$/.test(value)],
+  label: ['', () => true],
+  sandbox: ['allow-scripts', (value) => value.split(/\s+/).includes('allow-scripts')],
+}
+
+const attributeLine = /^# ?([a-z]+):(?:\s+(.*))?$/
+const sectionLine = /^# ?(?:(setup|play):?|(try)(?::\s*(.*))?)$/
+const manifestStart = /^(---|\{\s*"|(apiVersion|kind|metadata):)/
+/** What may stand in the first column of a manifest. */
+const manifestLine = /^([\s#{}[\]-]|\.\.\.$|["']?[\w./-]+["']?:(\s|$))/
+
+export function parseFence(source: string): ParsedFence {
+  const lines = source.split(/\r?\n/).map((line) => line.replaceAll('\u00a0', ' '))
+  const attributes: Record<string, string> = {}
+  const blocks: (Block & { readonly line: number })[] = []
+  const mistakes: Mistake[] = []
+  let section: Pick<Block, 'role' | 'label'> | undefined
+  /** The index of a section's comment, until a block follows it. */
+  let emptySection: number | undefined
+  const report = (index: number, kind: Mistake['kind'], expected = ''): void =>
+    void mistakes.push({ line: index + 1, kind, text: lines[index]?.trim() ?? '', expected })
+  const readAttribute = (index: number, name: string, value: string): void => {
+    const rule = Object.hasOwn(rules, name) ? rules[name] : undefined
+    if (section || blocks.length > 0) return rule && report(index, 'misplaced')
+    if (!rule) return report(index, 'unknown', Object.keys(rules).join(', '))
+    if (Object.hasOwn(attributes, name)) return report(index, 'repeated')
+    if (!rule[1](value)) return report(index, 'invalid', rule[0])
+    // Markdown may come from a site's visitors, who must not choose what the frame loads.
+    attributes[name] = name === 'src' ? value.slice(value.lastIndexOf('#')) : value
+  }
+
+  for (let index = 0; index < lines.length; ) {
+    const line = lines[index]?.trimEnd() ?? ''
+    if (!/^\s*(#|$)/.test(line)) {
+      const type = manifestStart.test(line) ? 'yaml' : 'commands'
+      const end = type === 'yaml' ? manifestEnd(lines, index) : commandsEnd(lines, index)
+      const text = lines.slice(index, end).join('\n').trimEnd()
+      blocks.push({ type, role: 'play', label: '', ...section, text, line: index + 1 })
+      emptySection = undefined
+      index = end
+      continue
+    }
+    const [isSection, role, isTry, label = ''] = sectionLine.exec(line) ?? []
+    const [, name, value = ''] = attributeLine.exec(line.replace(/^# ?(loop|paused)$/, '$&: yes')) ?? []
+    if (isSection) {
+      if (emptySection !== undefined) report(emptySection, 'empty')
+      section = { role: isTry ? 'try' : role === 'setup' ? 'setup' : 'play', label }
+      emptySection = index
+    } else if (name) readAttribute(index, name, value)
+    index++
+  }
+  if (emptySection !== undefined) report(emptySection, 'empty')
+  return { attributes, blocks, mistakes }
+}
+
+/** A manifest ends at a section, or at a command after a blank line. */
+function manifestEnd(lines: readonly string[], start: number): number {
+  let isAfterBlank = false
+  for (let index = start; index < lines.length; index++) {
+    const line = lines[index]?.trimEnd() ?? ''
+    if (sectionLine.test(line) || (isAfterBlank && line !== '' && !manifestLine.test(line))) return index
+    if (!line.startsWith('#')) isAfterBlank = line === ''
+  }
+  return lines.length
+}
+
+/** Commands end at a section, an attribute or a manifest, unless that is inside a here-document. */
+function commandsEnd(lines: readonly string[], start: number): number {
+  for (let index = start; index < lines.length; index = commandEnd(lines, index)) {
+    const line = lines[index]?.trimEnd() ?? ''
+    const isAttribute = Object.hasOwn(rules, attributeLine.exec(line)?.[1] ?? '')
+    if (sectionLine.test(line) || isAttribute || manifestStart.test(line)) return index
+  }
+  return lines.length
+}
+
+/** The inverse of `parseFence`. */
+export function writeFence({ attributes, blocks }: Fence): string {
+  const header = Object.entries(attributes).map(([name, value]) => `# ${name}: ${oneLine(value)}\n`)
+  const body = blocks.map(({ type, role, label, text }, index) => {
+    const previous = blocks[index - 1]
+    // Without a comment between them, two blocks of one type would be read as one.
+    const isNewSection = role !== (previous?.role ?? 'play') || role === 'try' || type === previous?.type
+    return `${isNewSection ? `${`# ${role}: ${oneLine(label)}`.trimEnd()}\n` : ''}${text.trimEnd()}\n`
+  })
+  return `${header.join('')}${body.join('\n')}`
+}
+
+function oneLine(text: string): string {
+  return text.replace(/\s+/g, ' ').trim()
+}

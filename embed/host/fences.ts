@@ -1,0 +1,103 @@
+// Shows a figure in place of each `wheelhouse` code block. The block's own nodes and attributes belong to the site's
+// framework and are never changed: a wrapping <div> gets a shadow root, and a bare <pre> gets a sibling that hides it.
+import { parseFence } from '../fence.ts'
+
+const language = ':is(.language-wheelhouse, .highlight-wheelhouse, [data-language=wheelhouse])'
+const fenceSelector = `${language} pre, pre${language}, pre.wheelhouse, pre:has(> code:is(${language}, .wheelhouse))`
+const siblingAttribute = 'data-wheelhouse-figure'
+
+/** A figure that has not run has no picture, so its code is printed. */
+const figureStyle = `:host { all: unset !important; display: block !important; margin: 1em 0 !important }
+wheelhouse-cluster { border-radius: 12px; outline: 1px solid #8884; break-inside: avoid }
+.source { display: none; margin: 0; font: 10pt/1.4 monospace; text-align: left; white-space: pre-wrap }
+@media print { .source { display: block } .source + * { display: none !important } }`
+
+/** The text that each holder shows as a figure. */
+const shown = new Map<Element, string>()
+
+export function followFences(): void {
+  const sheet = new CSSStyleSheet()
+  sheet.replaceSync(`pre:has(+ [${siblingAttribute}]) { display: none !important }`)
+  document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet]
+  let isScheduled = false
+  const schedule = (): void => {
+    if (isScheduled) return
+    isScheduled = true
+    setTimeout(() => {
+      isScheduled = false
+      update()
+    })
+  }
+  const changes = { childList: true, subtree: true, characterData: true, attributeFilter: ['class'] }
+  new MutationObserver(schedule).observe(document, changes)
+  document.addEventListener('readystatechange', schedule)
+  schedule()
+}
+
+function update(): void {
+  // The parser may be in the middle of a block.
+  if (document.readyState === 'loading') return
+  const current = new Set<Element>()
+  for (const pre of document.querySelectorAll(fenceSelector)) {
+    const holder = holderOf(pre)
+    if (!holder || current.has(holder)) continue
+    current.add(holder)
+    // With line numbers in a table, the code is in the last cell.
+    const text = textOf([...holder.querySelectorAll('pre')].at(-1) ?? pre)
+    if (shown.get(holder) === text) continue
+    shown.set(holder, text)
+    const root = holder.shadowRoot ?? holder.attachShadow({ mode: 'open' })
+    root.replaceChildren(...figureOf(text))
+  }
+  for (const holder of shown.keys()) {
+    if (current.has(holder)) continue
+    shown.delete(holder)
+    // A framework may reuse the <div> for other content, and a shadow root cannot be removed.
+    holder.shadowRoot?.replaceChildren(document.createElement('slot'))
+    if (holder.hasAttribute(siblingAttribute)) holder.remove()
+  }
+}
+
+function holderOf(pre: Element): Element | undefined {
+  const wrapper = pre.closest(`div${language}`)
+  if (wrapper) return wrapper
+  if (pre.nextElementSibling?.hasAttribute(siblingAttribute)) return pre.nextElementSibling
+  // A node that is added before hydration is a mismatch.
+  if (document.readyState !== 'complete') return undefined
+  const sibling = document.createElement('div')
+  sibling.setAttribute(siblingAttribute, '')
+  pre.after(sibling)
+  return sibling
+}
+
+/** Prism's React renderer ends lines with <br>, and has a newline besides in an empty one. */
+function textOf(pre: Element): string {
+  const code = pre.querySelector('code') ?? pre
+  if (!code.querySelector('br')) return code.textContent ?? ''
+  const read = (node: Node): string => {
+    if (node instanceof Text) return node.data.replaceAll('\n', '')
+    return node.nodeName === 'BR' ? '\n' : [...node.childNodes].map(read).join('')
+  }
+  return read(code)
+}
+
+function figureOf(text: string): Element[] {
+  const { attributes, blocks, mistakes } = parseFence(text)
+  const figure = create('wheelhouse-cluster', '', attributes)
+  for (const { line, kind, text, expected } of mistakes)
+    figure.append(create('pre', '', { 'data-line': line, 'data-mistake': [kind, text, expected].join('\n') }))
+  for (const { line, type, role, label, text } of blocks)
+    figure.append(create('pre', text, { 'data-line': line, [`data-${type}`]: '', [`data-${role}`]: label }))
+  // Until the element has read them.
+  for (const block of figure.children) block.setAttribute('hidden', '')
+  const source = create('pre', text, { class: 'source' })
+  figure.addEventListener('ready', () => source.remove())
+  return [create('style', figureStyle), ...('poster' in attributes ? [] : [source]), figure]
+}
+
+function create(tag: string, text: string, attributes: Readonly<Record<string, string | number>> = {}): HTMLElement {
+  const element = document.createElement(tag)
+  element.textContent = text
+  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value))
+  return element
+}

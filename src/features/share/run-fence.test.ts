@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest'
+import { writeFence } from '../../../embed/fence.ts'
+import { topologyOf } from '../../../recording/topologies.ts'
+import type { RecordedInput, Recording } from '../../../workers/contract/recording.ts'
+import { shopFile, shopTimes } from '../../state/welcome.ts'
+import { runFence } from './run-fence.ts'
+
+const exec = (line: string, result = 0): RecordedInput => ({ atMs: 200_000, type: 'exec', line, result })
+const runOf = (inputs: readonly RecordedInput[], more: Partial<Recording> = {}): Recording => ({
+  version: 2,
+  seed: 1,
+  topology: topologyOf(3, 'single', undefined, 'page'),
+  inputs,
+  untilMs: 300_000,
+  ...more,
+})
+
+test('the first screen’s shop is the setup, and the author’s commands are played', () => {
+  const fence = runFence(
+    runOf(
+      [
+        {
+          atMs: shopTimes.applyMs,
+          type: 'apply',
+          file: shopFile,
+          text: '# shop: ours\nkind: Service\n',
+          dryRun: false,
+        },
+        {
+          atMs: shopTimes.trafficMs,
+          type: 'chaos',
+          fault: { type: 'traffic', target: 'service/default/shop', perSecond: 4 },
+        },
+        exec('kubectl get pods'),
+        exec('kubectl get nothing', 1),
+      ],
+      { topology: topologyOf(2, 'stacked', undefined, 'page') },
+    ),
+  )
+  expect(fence && writeFence(fence)).toBe(`# workers: 2
+# topology: stacked
+# traffic: service/shop
+# setup:
+kind: Service
+
+# play:
+kubectl get pods
+kubectl get nothing || true
+`)
+})
+
+test.each<[string, Recording]>([
+  ['a fault', runOf([{ atMs: 1, type: 'chaos', fault: { type: 'cordon', node: 'worker-1', cordoned: true } }])],
+  ['typed input', runOf([exec('ssh worker-1'), { atMs: 1, type: 'stdin', text: 'exit\n' }])],
+  ['a generated name', runOf([exec('kubectl logs web-x7k2p')], { choices: [[1, 'name pods/default/web-', 'x7k2p']] })],
+  ['a file of the editor', runOf([exec('kubectl delete -f small-shop.yaml')])],
+  ['a running command', runOf([{ atMs: 1, type: 'exec', line: 'kubectl get pods -w' }])],
+  ['another Kubernetes version', runOf([], { topology: topologyOf(3, 'single', '1.33', 'page') })],
+])('a run with %s has no script', (_, recording) => {
+  expect(runFence(recording)).toBeUndefined()
+})

@@ -1,0 +1,68 @@
+// A run as the manifests and commands of a Markdown fence, which readers can also use where no script runs.
+import type { Block, Fence } from '../../../embed/fence.ts'
+import { commandEnd } from '../../../embed/script.ts'
+import { topologyKinds, topologyOf } from '../../../recording/topologies.ts'
+import type { RecordedInput, Recording } from '../../../workers/contract/recording.ts'
+import { ownInputs } from '../../state/welcome.ts'
+
+/** Undefined if a script would not do the same, as with a fault, typed input or the generated name of a pod. */
+export function runFence(recording: Recording): Fence | undefined {
+  const { inputs, choices = [], base } = recording
+  const own = ownInputs(recording)
+  const [shop, traffic] = inputs.slice(0, inputs.length - own.length)
+  const cluster = clusterAttributes(recording)
+  const blocks = own.map(blockOf)
+  if (base || !cluster || !blocks.every((block) => block !== undefined)) return undefined
+  const generated = choices.filter(([, key]) => key.startsWith('name ')).map(([, , suffix]) => suffix)
+  // Addresses are assigned in another order too.
+  if (blocks.some(({ text }) => generated.some((name) => text.includes(name)) || /\b10\.(96|244)\./.test(text)))
+    return undefined
+  const setup: Block[] =
+    shop?.type === 'apply' ? [{ type: 'yaml', role: 'setup', label: '', text: manifestOf(shop.text) }] : []
+  const fault = traffic?.type === 'chaos' && traffic.fault.type === 'traffic' ? traffic.fault : undefined
+  return {
+    attributes: { ...cluster, ...(fault && { traffic: fault.target.replace('/default/', '/') }) },
+    blocks: [...setup, ...joinCommands(blocks)],
+  }
+}
+
+function clusterAttributes({ topology }: Recording): Record<string, string> | undefined {
+  const workers = topology.machines.filter(({ role }) => role === 'worker').length
+  const kind = topologyKinds.find(
+    (each) => JSON.stringify(topologyOf(workers, each, undefined, 'page')) === JSON.stringify(topology),
+  )
+  if (!kind || workers === 0) return undefined
+  return { ...(workers !== 3 && { workers: String(workers) }), ...(kind !== 'single' && { topology: kind }) }
+}
+
+function blockOf(input: RecordedInput): Block | undefined {
+  const played = { role: 'play', label: '' } as const
+  if (input.type === 'apply') {
+    const text = manifestOf(input.text)
+    return input.result === 0 && !input.dryRun && /^(---|apiVersion:|kind:)/.test(text)
+      ? { ...played, type: 'yaml', text }
+      : undefined
+  }
+  if (input.type !== 'exec' || input.terminal || input.result === undefined) return undefined
+  const lines = input.line.trim().split('\n')
+  // Apply also saves its file on the laptop, under a name that a fence does not have.
+  if (commandEnd(lines, 0) < lines.length || /\.ya?ml\b/.test(lines[0] ?? '')) return undefined
+  if (input.result !== 0 && (lines.length > 1 || input.line.includes('#'))) return undefined
+  return { ...played, type: 'commands', text: `${lines.join('\n')}${input.result === 0 ? '' : ' || true'}` }
+}
+
+/** Leading comments could be read as attributes. */
+function manifestOf(text: string): string {
+  return text.replace(/^(\s*#.*\n)*\s*/, '').trimEnd()
+}
+
+function joinCommands(blocks: readonly Block[]): Block[] {
+  const joined: Block[] = []
+  for (const block of blocks) {
+    const last = joined.at(-1)
+    if (last?.type === 'commands' && block.type === 'commands')
+      joined[joined.length - 1] = { ...last, text: `${last.text}\n${block.text}` }
+    else joined.push(block)
+  }
+  return joined
+}
