@@ -13,6 +13,7 @@ import { measureLessons } from './bench/lesson-bench.ts'
 import type { Measure } from './bench/measure.ts'
 import { measurePage } from './bench/page-bench.ts'
 import { measureRaft } from './bench/raft-bench.ts'
+import { measureRehearsal } from './bench/rehearsal-bench.ts'
 import { measureReopen } from './bench/reopen-bench.ts'
 import { measureRewind } from './bench/rewind-bench.ts'
 import { measureScheduler } from './bench/scheduler-bench.ts'
@@ -36,6 +37,7 @@ const sources: readonly Source[] = [
   measureReopen,
   measureRewind,
   measureLessons,
+  measureRehearsal,
   measureWorker,
   measureSizes,
   measureDownload,

@@ -1,6 +1,7 @@
 // The door of the Web Worker: exposes the playground to the page, and lends it real time.
 import { expose } from 'comlink'
 import type { LessonApi } from './contract/lesson.ts'
+import type { RehearsalApi } from './contract/rehearsal.ts'
 import type { ReviewApi } from './contract/review.ts'
 import type { StandbyApi } from './contract/standby.ts'
 import type { Surroundings } from './playground/playback/timekeeper.ts'
@@ -36,4 +37,8 @@ const standby: StandbyApi = {
   standBy: async (...args) => (await import('./playground/saved/standby.ts')).standBy(playground, ...args),
 }
 
-expose(Object.assign(playground, lessons, review, standby))
+const rehearsal: RehearsalApi = {
+  rehearse: async (...args) => (await import('./playground/rehearsal/rehearse.ts')).rehearse(surroundings, ...args),
+}
+
+expose(Object.assign(playground, lessons, review, standby, rehearsal))

@@ -36,16 +36,17 @@ async function round(): Promise<number> {
   const laptop = simulation.machine('laptop')
   const kubectl = laptop?.executable('kubectl')
   if (!laptop || !kubectl) throw new Error('the topology has no laptop')
-  laptop.disk.install(
-    '/home/user/demo.yaml',
-    Array.from({ length: serviceCount }, (_, at) => service(at)).join('---\n'),
-  )
+  laptop.disk.install('/home/user/demo.yaml', demoManifest())
   const demoMs = await cpuMsOf(() => {
     laptop.start('kubectl', kubectl, { args: ['apply', '-f', '/home/user/demo.yaml'] })
     return simulation.run(simulation.agenda.nowMs + limitMs, () => ready.size === serviceCount)
   })
   if (ready.size < serviceCount) throw new Error(`only ${ready.size} of ${serviceCount} services are Ready`)
   return demoMs / bootMs
+}
+
+export function demoManifest(): string {
+  return Array.from({ length: serviceCount }, (_, at) => service(at)).join('---\n')
 }
 
 function service(at: number): string {

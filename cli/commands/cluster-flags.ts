@@ -1,4 +1,4 @@
-// The flags that `serve` and `run` share.
+// The flags that `serve`, `run` and `check` share.
 import { presetMinors } from '../../workers/apimachinery/release-history.ts'
 import { type TopologyKind, topologyKinds } from '../../workers/cluster/topology.ts'
 import { maxNodes } from '../../workers/sdk/arguments.ts'

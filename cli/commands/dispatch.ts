@@ -5,6 +5,7 @@ import { pageCommand } from './page.ts'
 const commands = new Map<string, () => Promise<Command>>([
   ['serve', async () => (await import('./serve.ts')).serveCommand],
   ['run', async () => (await import('./run.ts')).runManifestsCommand],
+  ['check', async () => (await import('./check.ts')).checkCommand],
   ['simulate', async () => (await import('./simulate.ts')).simulateCommand],
   ['lesson', async () => (await import('./lesson.ts')).lessonCommand],
   ['export', async () => (await import('./export.ts')).exportCommand],

@@ -13,6 +13,7 @@ Usage:
   wheelhouse [flags]        Serve the playground page
   wheelhouse serve          Serve a simulated cluster's API to kubectl, Helm or k9s
   wheelhouse run FILE...    Apply manifests to a new cluster and print the result
+  wheelhouse check FILE...  Find what is wrong with manifests, and rehearse failures
   wheelhouse simulate       Check the cluster's invariants under random faults
   wheelhouse lesson         Create or test lessons
   wheelhouse export DIR     Write the page as a static site

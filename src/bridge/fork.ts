@@ -13,7 +13,18 @@ export async function continueFromHere(atMs: number = currentCluster().nowMs): P
   await switchBranch(whole, before, () => leaveFuture({ recording: whole, outcome: end, partedAtMs: atMs }, 'forked'))
 }
 
-/** The same, and time passes. */
+/** Opens `run`, which continues this run from `partedAtMs`, as a new branch. */
+export async function openAsBranch(run: Recording, partedAtMs: number): Promise<void> {
+  const [whole, end] = await Promise.all([recording(), outcome()])
+  await switchBranch(whole, run, () => leaveFuture({ recording: whole, outcome: end, partedAtMs }, 'forked'))
+}
+
+/** Opens `run` in place of the current branch, which is dropped. */
+export async function replaceBranch(run: Recording): Promise<void> {
+  await switchBranch(await recording(), run, () => undefined)
+}
+
+/** Like `continueFromHere`, and time passes. */
 export async function playFromHere(): Promise<void> {
   await continueFromHere()
   await play()

@@ -11,18 +11,18 @@ export class WorkerStoppedError extends Error {
 export type GuardedLink = {
   readonly api: ClusterApi
   readonly isStopped: () => boolean
-  /** Terminates the worker. Pending and later calls reject with a WorkerStoppedError. */
-  readonly stop: () => void
+  /** Terminates the worker. Pending and later calls reject with `reason`, or else a WorkerStoppedError. */
+  readonly stop: (reason?: Error) => void
 }
 
 type Method = (...args: readonly unknown[]) => Promise<unknown>
 
 export function guardLink(link: { readonly api: ClusterApi; terminate(): void }): GuardedLink {
   const pending = new Set<(error: Error) => void>()
-  let isStopped = false
+  let stopReason: Error | undefined
   const call = (name: keyof ClusterApi, args: readonly unknown[]): Promise<unknown> =>
     new Promise((resolve, reject) => {
-      if (isStopped) throw new WorkerStoppedError()
+      if (stopReason) throw stopReason
       pending.add(reject)
       void (link.api[name] as Method)(...args)
         .then(resolve, reject)
@@ -33,11 +33,11 @@ export function guardLink(link: { readonly api: ClusterApi; terminate(): void })
       get: (_, name): Method | undefined =>
         name === 'then' ? undefined : (...args) => call(name as keyof ClusterApi, args),
     }),
-    isStopped: () => isStopped,
-    stop: () => {
-      isStopped = true
+    isStopped: () => stopReason !== undefined,
+    stop: (reason = new WorkerStoppedError()) => {
+      stopReason ??= reason
       link.terminate()
-      for (const reject of pending) reject(new WorkerStoppedError())
+      for (const reject of pending) reject(stopReason)
       pending.clear()
     },
   }

@@ -15,6 +15,8 @@ export type TrafficSettings = {
   readonly path?: string
   /** Of an Ingress or a Gateway, prefer the rules that lead to the Service of this name. */
   readonly service?: string
+  /** A client inside the cluster connects to the cluster IP without looking it up. */
+  readonly skipsDns?: boolean
 }
 
 export type Fault =

@@ -1,14 +1,32 @@
 // The result of rehearsing an update or a failure in a copy of the run.
 import type { Sentence } from './problems.ts'
+import type { Recording } from './recording.ts'
 
 export type RehearsalScenario = 'rollout' | 'drain' | 'node-failure'
 
 export type Rehearsal = {
   readonly scenario: RehearsalScenario
+  /** Whether the scenario ran to its end and the workloads were ready again. */
   readonly completed: boolean
   /** The longest time for which a Service had no ready pod. */
   readonly unavailableSeconds: number
   readonly failedRequests: number
+  readonly totalRequests: number
   /** What happened, and why. */
   readonly message: Sentence
+  /** The application's images that ran as stand-ins, whose behavior is an assumption. */
+  readonly standIns: readonly string[]
+}
+
+export type RehearsalRun = {
+  readonly result: Rehearsal
+  /** The user's run, followed by the inputs of the scenario. */
+  readonly recording: Recording
+  /** Where to watch it from: a time and the name of a view. */
+  readonly moment: { readonly atMs: number; readonly view: string }
+}
+
+export type RehearsalApi = {
+  /** Continues a copy of `run`. Without a namespace, the application is everything but the cluster's own add-ons. */
+  rehearse(run: Recording, scenario: RehearsalScenario, namespace: string | undefined): Promise<RehearsalRun>
 }

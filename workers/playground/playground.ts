@@ -320,6 +320,11 @@ export class Playground implements ClusterApi {
     return this.#run?.laptop.traffic?.flows ?? []
   }
 
+  /** The machine that registered as this Node. */
+  machineOfNode(node: string): string {
+    return this.#running().projector.shown.renamed.get(node) ?? node
+  }
+
   get inputs(): Recording['inputs'] {
     return this.#run?.recorder.inputs ?? []
   }

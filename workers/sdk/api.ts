@@ -54,7 +54,7 @@ export type Cluster = {
    * @example
    * await cluster.apply(await readFile('deployment.yaml', 'utf8'))
    */
-  apply(manifest: string): Promise<AppliedObject[]>
+  apply(manifest: string, options?: ApplyOptions): Promise<AppliedObject[]>
   /**
    * Runs a bash command or script on the simulated laptop. Virtual time passes until it exits.
    * A nonzero exit code does not reject. Variables and the working directory persist between calls.
@@ -82,6 +82,22 @@ export type Cluster = {
    * const { failed } = await traffic.stop()
    */
   sendTraffic(target: string, options?: TrafficOptions): Promise<Traffic>
+  /**
+   * What is wrong in the cluster: root causes, each with its effects. A pod that is still starting is not a problem.
+   *
+   * @example
+   * await cluster.apply(manifest)
+   * expect(await cluster.problems({ settle: true })).toEqual([])
+   */
+  problems(options?: ProblemsOptions): Promise<Problem[]>
+  /**
+   * Runs an update, a drain and a node failure, each in a copy of the cluster as it is now. The cluster itself is left alone.
+   *
+   * @example
+   * const [drain] = await cluster.rehearse({ scenarios: ['drain'] })
+   * expect(drain).toMatchObject({ completed: true, unavailableSeconds: 0 })
+   */
+  rehearse(options?: RehearseOptions): Promise<Rehearsal[]>
   /** The machines as they are now, including the laptop and others outside the cluster. */
   machines(): Promise<MachineInfo[]>
   /**
@@ -120,6 +136,60 @@ export type Cluster = {
   listen(options?: ListenOptions): Promise<Listener>
   /** Stops the cluster and its listener. Pending and later calls reject. */
   close(): Promise<void>
+}
+
+export type ApplyOptions = {
+  /** The name by which messages and problems refer to the text. Default: `manifest.yaml`. */
+  readonly file?: string
+}
+
+export type ProblemsOptions = {
+  /** First lets virtual time pass until the pods have stopped changing. Default: false. */
+  readonly settle?: boolean
+}
+
+export type Problem = {
+  /** What is at fault: `Kind/namespace/name`, or `Kind/name` without a namespace. */
+  object: string
+  /** The title, the effects and the advice together. */
+  message: string
+  /** The kind of cause, such as `missing-key`. */
+  cause: string
+  title: string
+  advice?: string
+  effects: { object: string; message: string }[]
+  /** What `object` refers to, but does not exist. */
+  missing?: string
+  /** The condition, event or field that shows it. */
+  evidence: string
+  source?: { file: string; line: number }
+  /** Shows the same on a real cluster. */
+  command: string
+  /** A command that adds a stand-in for what your own cluster probably has. */
+  standIn?: string
+}
+
+export type RehearsalScenario = 'rollout' | 'drain' | 'node-failure'
+
+export type RehearseOptions = {
+  /** Default: all three. */
+  readonly scenarios?: readonly RehearsalScenario[]
+  /** Default: all but those of the cluster and its add-ons. */
+  readonly namespace?: string
+}
+
+export type Rehearsal = {
+  scenario: RehearsalScenario
+  /** Whether the scenario ran to its end and the workloads were ready again. */
+  completed: boolean
+  /** The longest time for which a Service had no ready pod. */
+  unavailableSeconds: number
+  failedRequests: number
+  totalRequests: number
+  /** What happened, and why. */
+  message: string
+  /** The images that ran as stand-ins, whose behavior is an assumption. */
+  standIns: string[]
 }
 
 export type TrafficOptions = {

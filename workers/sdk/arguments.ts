@@ -2,12 +2,13 @@
 
 import { NotARecording } from '../../recording/fields.ts'
 import { readRecording } from '../../recording/read-recording.ts'
+import type { KubeObject } from '../apimachinery/object.ts'
 import { presetMinors } from '../apimachinery/release-history.ts'
 import { topologyKind, topologyOf } from '../cluster/topology.ts'
 import type { TrafficFault } from '../contract/fault.ts'
 import type { Recording } from '../contract/recording.ts'
 import type { Simulation } from '../simulation/simulation.ts'
-import type { ClusterOptions, Duration, Fault, TrafficOptions } from './api.ts'
+import type { ClusterOptions, Duration, Fault, RehearsalScenario, RehearseOptions, TrafficOptions } from './api.ts'
 import { checkKeys, invalid } from './invalid-argument.ts'
 import { withMachines } from './machine-options.ts'
 
@@ -126,4 +127,20 @@ export function trafficFault(target: string, options: TrafficOptions): TrafficFa
     invalid('perSecond', 'above 0 and at most 100', perSecond)
   if (!/^[a-z0-9-]+$/.test(namespace)) invalid('namespace', 'the name of a namespace', namespace)
   return { type: 'traffic', target: `${kind}/${namespace}/${name}`, perSecond, ...request }
+}
+
+export const rehearsalScenarios: readonly RehearsalScenario[] = ['rollout', 'drain', 'node-failure']
+
+export function rehearsalPlan(
+  options: RehearseOptions,
+  { trace }: Simulation,
+): { scenarios: readonly RehearsalScenario[]; namespace: string | undefined } {
+  checkKeys(options, ['scenarios', 'namespace'])
+  const { scenarios = rehearsalScenarios, namespace } = options
+  if (!Array.isArray(scenarios) || !scenarios.every((one) => rehearsalScenarios.includes(one)))
+    invalid('scenarios', `an array of ${rehearsalScenarios.join(', ')}`, scenarios)
+  const namespaces = trace.storedObjects('', 'Namespace') as readonly KubeObject[]
+  if (namespace !== undefined && !namespaces.some(({ metadata }) => metadata.name === namespace))
+    invalid('namespace', 'the name of a namespace that exists', namespace)
+  return { scenarios, namespace }
 }

@@ -16,6 +16,7 @@ import type { Simulation } from '../simulation/simulation.ts'
 import type {
   ApiObject,
   AppliedObject,
+  ApplyOptions,
   Cluster,
   ClusterOptions,
   Duration,
@@ -28,15 +29,20 @@ import type {
   MachineInfo,
   MachineOptions,
   MachineSettings,
+  Problem,
+  ProblemsOptions,
+  Rehearsal,
+  RehearseOptions,
   Traffic,
   TrafficOptions,
   TrafficTotals,
 } from './api.ts'
-import { checkFault, durationMs, initialRecording, trafficFault } from './arguments.ts'
+import { checkFault, durationMs, initialRecording, rehearsalPlan, trafficFault } from './arguments.ts'
 import { downloaderOf } from './downloader.ts'
 import { imageLabels } from './image-definition.ts'
 import { checkKeys, invalid } from './invalid-argument.ts'
 import { additionOf, infoOf, machineNamed, updateOf } from './machine-options.ts'
+import { plainProblem } from './plain-problem.ts'
 
 /** What differs between Node and a browser. */
 export type Platform = Pick<Surroundings, 'settle' | 'nowMs' | 'pause'> & {
@@ -108,10 +114,14 @@ export class Session implements Cluster {
     return this.#simulation.agenda.nowMs
   }
 
-  apply(manifest: string): Promise<AppliedObject[]> {
+  apply(manifest: string, options: ApplyOptions = {}): Promise<AppliedObject[]> {
     return this.#enqueue(async () => {
       if (typeof manifest !== 'string') invalid('manifest', 'a string', manifest)
-      const input = { type: 'apply', text: manifest, file: 'manifest.yaml', dryRun: false } as const
+      checkKeys(options, ['file'])
+      const { file = 'manifest.yaml' } = options
+      if (typeof file !== 'string' || file === '' || file.length > 300)
+        invalid('file', 'a file name of at most 300 characters', file)
+      const input = { type: 'apply', text: manifest, file, dryRun: false } as const
       const running = await this.#submit<readonly DocumentResult[]>(input)
       if (!(await this.#waitFor(running, defaultTimeoutMs))) throw new Error('apply timed out after 1h of virtual time')
       const applied: AppliedObject[] = []
@@ -171,6 +181,34 @@ export class Session implements Cluster {
         return totals()
       }
       return { totals: () => this.#enqueue(async () => totals()), stop: () => this.#enqueue(stop) }
+    })
+  }
+
+  problems(options: ProblemsOptions = {}): Promise<Problem[]> {
+    return this.#enqueue(async () => {
+      checkKeys(options, ['settle'])
+      if (typeof (options.settle ?? false) !== 'boolean') invalid('settle', 'true or false', options.settle)
+      if (options.settle) {
+        const { settle } = await import('../playground/rehearsal/settle.ts')
+        const run = { playground: this.#playground, simulation: this.#simulation, isCanceled: this.#isStopped }
+        await settle(run).finally(() => this.#checkRunning())
+      }
+      return (await this.#playground.problems()).map(plainProblem)
+    })
+  }
+
+  rehearse(options: RehearseOptions = {}): Promise<Rehearsal[]> {
+    return this.#enqueue(async () => {
+      const { scenarios, namespace } = rehearsalPlan(options, this.#simulation)
+      const { rehearse } = await import('../playground/rehearsal/rehearse.ts')
+      const platform = { ...this.#platform, isCanceled: this.#isStopped }
+      const run = await this.#playground.recording()
+      const results: Rehearsal[] = []
+      for (const scenario of scenarios) {
+        const { result } = await rehearse(platform, run, scenario, namespace).finally(() => this.#checkRunning())
+        results.push({ ...result, message: result.message.en, standIns: [...result.standIns] })
+      }
+      return results
     })
   }
 
@@ -309,6 +347,8 @@ export class Session implements Cluster {
     this.#stopReason ??= reason
     this.#stopped.settle()
   }
+
+  readonly #isStopped = (): boolean => this.#stopReason !== undefined
 
   #checkRunning(): void {
     if (this.#stopReason !== undefined) throw this.#stopReason

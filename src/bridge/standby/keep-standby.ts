@@ -4,20 +4,20 @@ import { useConnection } from '../../state/connection.ts'
 import { useLesson } from '../../state/lesson.ts'
 import { usePlayback } from '../../state/playback.ts'
 import { recording, snapshot } from '../commands.ts'
-import { offerStandby, openWorker } from '../connect.ts'
+import { offerStandby } from '../connect.ts'
+import { canReplaySpeculatively, openReplayWorker } from '../replay-worker.ts'
 import { standbyTarget } from './standby-target.ts'
 import { type StandbyWorker, startStandby } from './standby-worker.ts'
 
 /** In real time: the gap between updates, and the pause after a rewind in which the new run has the processor to itself. */
 const delayMs = { update: 300, afterOpening: 1500 }
-/** A standby doubles the memory that the cluster takes. */
-const maxSize = { machines: 20, pods: 300 }
 
 /** Returns the function that stops it. */
 export function keepStandby(minReplayMs: number): () => void {
-  if (!hasCapacity()) return () => undefined
+  // The fake cluster of development builds has no run to replay.
+  if (new URLSearchParams(location.search).has('fake')) return () => undefined
   let standby: { readonly worker: StandbyWorker; readonly atMs: number } | undefined
-  /** After a failure, or once the cluster was large, this run gets no standby. */
+  /** After a failure, or once there was too little memory, this run gets no standby. */
   let isRuledOut = false
   let isStopped = false
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -31,8 +31,8 @@ export function keepStandby(minReplayMs: number): () => void {
     release()
   }
   const update = async (): Promise<void> => {
-    const { nowMs, headMs, machines, byPlural } = currentCluster()
-    if (machines.size > maxSize.machines || (byPlural.get('pods')?.length ?? 0) > maxSize.pods) ruleOut()
+    const { nowMs, headMs } = currentCluster()
+    if (!isRuledOut && !canReplaySpeculatively()) ruleOut()
     const { connection } = useConnection.getState()
     const isLive = connection.phase === 'live' || connection.phase === 'restored'
     if (isStopped || isRuledOut || !isLive || document.hidden || usePlayback.getState().isAhead) return
@@ -44,7 +44,7 @@ export function keepStandby(minReplayMs: number): () => void {
     const run = await recording(atMs)
     if (isStopped || isRuledOut || connection !== useConnection.getState().connection) return
     standby?.worker.moveTo(run)
-    standby = { worker: standby?.worker ?? startStandby(openWorker(), run, ruleOut), atMs }
+    standby = { worker: standby?.worker ?? startStandby(openReplayWorker(), run, ruleOut), atMs }
   }
   const schedule = (afterMs = delayMs.update): void => {
     timer ??= setTimeout(() => {
@@ -80,13 +80,4 @@ export function keepStandby(minReplayMs: number): () => void {
     offerStandby(undefined)
     release()
   }
-}
-
-/** Only Chromium reports the device's memory. Elsewhere, a device without a mouse is taken to have little. */
-function hasCapacity(): boolean {
-  // The fake cluster of development builds has no run to replay.
-  if (new URLSearchParams(location.search).has('fake')) return false
-  const { deviceMemory, hardwareConcurrency } = navigator as Navigator & { deviceMemory?: number }
-  const hasMemory = deviceMemory === undefined ? matchMedia('(any-pointer: fine)').matches : deviceMemory > 4
-  return hasMemory && hardwareConcurrency > 1
 }

@@ -2,8 +2,8 @@
 import type { ClusterApi } from '../../../workers/contract/cluster-api.ts'
 import type { Frame } from '../../../workers/contract/frame.ts'
 import type { Recording } from '../../../workers/contract/recording.ts'
-import type { StandbyApi } from '../../../workers/contract/standby.ts'
 import type { ClusterLink } from '../connect.ts'
+import type { ReplayWorker } from '../replay-worker.ts'
 
 export type StandbyWorker = {
   /** Replays up to the end of a recording of the same cluster. */
@@ -19,8 +19,8 @@ export type StandbyWorker = {
 const maxHeldObjects = 20_000
 
 /** `onFailure` is called if the worker crashes or grows too large before it is taken. */
-export function startStandby(link: ClusterLink, first: Recording, onFailure: () => void): StandbyWorker {
-  const api = link.api as ClusterApi & StandbyApi
+export function startStandby(link: ReplayWorker, first: Recording, onFailure: () => void): StandbyWorker {
+  const { api } = link
   let held: Frame[] = []
   let isOwned = true
   const fail = (): void => {
@@ -35,8 +35,8 @@ export function startStandby(link: ClusterLink, first: Recording, onFailure: () 
   const ready = api.standBy(first, false)
   // Frames carry `untilMs` as their goal, which must not exceed the end that is chosen later.
   const opened = ready.then(() => api.start({ ...first, untilMs: 1 }, (frame) => onFrame(frame)))
+  // It stays pending until the worker is taken, so a crash rejects it.
   opened.catch(fail)
-  link.onCrash(fail)
 
   let isPlaying = false
   const takeover: Partial<ClusterApi> = {

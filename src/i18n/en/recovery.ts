@@ -2,6 +2,7 @@ export const recovery = {
   replaying: 'Replaying the run…',
   opening: 'Opening the run…',
   cancel: 'Cancel',
+  noMemoryForCopy: 'This device has too little memory for a second copy of a cluster this large.',
   workerStopped: 'The simulation stopped before it could respond.',
   stopped: {
     hung: 'This run makes the simulation hang.',

@@ -25,6 +25,8 @@ export type Destination = {
 type Route =
   /** A client outside the cluster picks one of these `ip:port` for each request. */
   | { readonly from: 'outside'; readonly addresses: readonly string[] }
+  /** A client inside connects to a cluster IP. */
+  | { readonly from: 'inside'; readonly addresses: readonly string[] }
   /** A client inside looks `name` up at `nameServer` for each request. */
   | { readonly from: 'inside'; readonly name: string; readonly port: number; readonly nameServer: string | undefined }
 
@@ -49,7 +51,7 @@ export function destinationOf(fault: TrafficFault, list: ListObjects): Destinati
       servicePort: port,
       isTls: isHttpsPort(servicePort ?? { port }),
       hasProxy: false,
-      ...routeTo(service, fault.port, list),
+      ...routeTo(service, fault.port, list, fault.skipsDns),
     }
   }
   const entry = kind === 'ingress' ? find(ingressGroup, 'Ingress') : find(gatewayGroup, 'Gateway')
@@ -144,7 +146,7 @@ function concreteHost(pattern: string, list: ListObjects): string {
   }
 }
 
-function routeTo(service: Service, wantedPort: number | undefined, list: ListObjects): Route {
+function routeTo(service: Service, wantedPort: number | undefined, list: ListObjects, skipsDns = false): Route {
   const { metadata, spec, status } = service
   const servicePort = tcpPortOf(service, wantedPort)
   const port = wantedPort ?? servicePort?.port ?? 80
@@ -152,6 +154,8 @@ function routeTo(service: Service, wantedPort: number | undefined, list: ListObj
   if (balancer) return { from: 'outside', addresses: [`${balancer}:${port}`] }
   const addresses = servicePort?.nodePort ? nodeAddresses(list).map((ip) => `${ip}:${servicePort.nodePort}`) : []
   if (addresses.length > 0) return { from: 'outside', addresses }
+  if (skipsDns && spec.clusterIP && spec.clusterIP !== 'None')
+    return { from: 'inside', addresses: [`${spec.clusterIP}:${port}`] }
   const dns = list<Service>('', 'Service').find(
     (one) => one.metadata.namespace === 'kube-system' && one.metadata.name === 'kube-dns',
   )

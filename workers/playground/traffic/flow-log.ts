@@ -98,7 +98,7 @@ export class FlowLog {
       bySecond.set(secondMs, bySecond.get(secondMs) ?? [])
       bySecond.get(secondMs)?.push(request)
     }
-    const totals = sinceMs === undefined ? this.totalsAt(atMs) : this.#totalsBetween(sinceMs, atMs)
+    const totals = sinceMs === undefined ? this.totalsAt(atMs) : this.totalsBetween(sinceMs, atMs)
     const lastFailure =
       totals.failed > 0 && this.#requests.findLast(({ failure, doneAtMs = 0 }) => failure && doneAtMs <= atMs)
     return {
@@ -113,7 +113,8 @@ export class FlowLog {
     }
   }
 
-  #totalsBetween(fromMs: number, untilMs: number): TrafficTotals {
+  /** Of the requests in the log that were sent and had finished in that span. */
+  totalsBetween(fromMs: number, untilMs: number): TrafficTotals {
     const totals = { ...noTotals, causes: {} }
     for (const request of this.#sentBetween(fromMs, untilMs))
       if (request.doneAtMs !== undefined && request.doneAtMs <= untilMs) count(totals, request, 1)

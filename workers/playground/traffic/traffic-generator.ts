@@ -111,7 +111,7 @@ export class TrafficGenerator {
         `${attempt.redirects > 0 ? 'the target of a redirect' : target} has no address`,
       )
     if (!client) return fail('node-unreachable', 'client', 'no machine is on to send the request from')
-    if (destination.from === 'outside')
+    if ('addresses' in destination)
       return this.#get(client, this.#random.pick(destination.addresses), destination, attempt)
     const { name, port, nameServer } = destination
     if (!nameServer) return fail('dns-unavailable', 'dns', `lookup ${name}: there is no Service kube-dns`)

@@ -3,7 +3,7 @@ import { create } from 'zustand'
 import { commandEntries, conditionEntries, quietPeriods } from '../../../../lesson/review-entries.ts'
 import type { CheckSample, ReviewEntry, ReviewedAttempt } from '../../../../workers/contract/review.ts'
 import { recording } from '../../../bridge/commands.ts'
-import { openReviewWorker, type ReviewWorker } from '../../../bridge/review-worker.ts'
+import { openReplayWorker, type ReplayWorker } from '../../../bridge/replay-worker.ts'
 import { useFutures } from '../../../state/futures.ts'
 import { usePlayer } from '../player/player-store.ts'
 
@@ -23,7 +23,7 @@ const tailMs = 5000
 
 export const useReview = create<Review>(() => noReview)
 
-let worker: ReviewWorker | undefined
+let worker: ReplayWorker | undefined
 
 usePlayer.subscribe(({ sessionId }, before) => {
   if (sessionId === before.sessionId) return
@@ -41,8 +41,7 @@ export async function startReview(isRetry = false): Promise<void> {
   const key = [sessionId, page, useFutures.getState().current, commands.length, commands.at(-1)?.atMs].join()
   if (key === useReview.getState().key && !isRetry) return
   stopWorker()
-  const own = openReviewWorker()
-  worker = own
+  let own: ReplayWorker | undefined
   const periods = quietPeriods(run, setUp.inputCount)
   const show = (found: readonly ReviewEntry[], replays: number): void => {
     const entries = [...commands, ...found].sort((a, b) => a.atMs - b.atMs)
@@ -51,6 +50,8 @@ export async function startReview(isRetry = false): Promise<void> {
   }
   try {
     show([], 0)
+    own = openReplayWorker()
+    worker = own
     const effects = await own.api.findEffects(attempt)
     show(effects, 1)
     const samples: CheckSample[] = []
@@ -62,7 +63,7 @@ export async function startReview(isRetry = false): Promise<void> {
   } catch (error) {
     if (worker === own) useReview.setState({ phase: 'stopped', error: (error as Error).message })
   } finally {
-    own.stop()
+    own?.terminate()
   }
 }
 
@@ -73,7 +74,7 @@ export function cancelReview(): void {
 }
 
 function stopWorker(): void {
-  worker?.stop()
+  worker?.terminate()
   worker = undefined
 }
 

@@ -1,12 +1,17 @@
-import { type ReactNode, useEffect, useRef } from 'react'
+import { lazy, type ReactNode, useEffect, useRef } from 'react'
 import { ProblemList } from '../../../explain/problems/problem-list.tsx'
 import { useProblemColumn } from '../../../state/problem-column.ts'
+import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
 import { useRunCommand } from '../kit/command.tsx'
 import type { ViewProps } from '../kit/view-definition.ts'
 import { useMapState } from './map-store.ts'
 
+const RehearsalPanel = lazy(async () => ({
+  default: (await import('../rehearsal/rehearsal-panel.tsx')).RehearsalPanel,
+}))
+
 /** Beside the map, or below it in a narrow pane. It stays mounted while it is collapsed. */
-export function SideColumn({ problems }: ViewProps<'app'>): ReactNode {
+export function SideColumn({ model, problems }: ViewProps<'app'>): ReactNode {
   const canAct = useRunCommand() !== undefined
   const column = useRef<HTMLDivElement>(null)
   const requests = useProblemColumn((state) => state.requests)
@@ -16,5 +21,17 @@ export function SideColumn({ problems }: ViewProps<'app'>): ReactNode {
     useMapState.setState({ isSideChosen: true })
     requestAnimationFrame(() => column.current?.querySelector<HTMLElement>('.problem-title')?.focus())
   }, [requests])
-  return <div ref={column}>{problems && <ProblemList problems={problems} canAct={canAct} />}</div>
+  // Where problems are hidden, as in an exam, a rehearsal would give them away.
+  if (!problems) return null
+  const namespace = model.namespaces.length === 1 ? model.namespaces[0] : undefined
+  return (
+    <div ref={column}>
+      <ProblemList problems={problems} canAct={canAct} />
+      {canAct && model.cards.some(({ type }) => type === 'workload') && (
+        <LazyBoundary>
+          <RehearsalPanel namespace={namespace} hasProblems={problems.length > 0} />
+        </LazyBoundary>
+      )}
+    </div>
+  )
 }

@@ -2,7 +2,8 @@
 import { create } from 'zustand'
 import type { ClusterApi } from '../../../../workers/contract/cluster-api.ts'
 import type { Recording } from '../../../../workers/contract/recording.ts'
-import { openWorker } from '../../../bridge/connect.ts'
+import { WorkerStoppedError } from '../../../bridge/guarded-link.ts'
+import { openReplayWorker, type ReplayWorker } from '../../../bridge/replay-worker.ts'
 import { useShownView } from '../../../state/shown-view.ts'
 
 type BranchWorker = {
@@ -23,23 +24,30 @@ let open: { readonly recording: Recording; readonly close: () => void } | undefi
 export function openBranch(recording: Recording): void {
   if (open?.recording === recording) return
   open?.close()
-  const link = openWorker()
+  let worker: ReplayWorker | undefined
   const close = (): void => {
     unsubscribe()
-    link.terminate()
+    worker?.terminate()
     open = undefined
     useBranchWorker.setState(idle)
   }
   const unsubscribe = useShownView.subscribe(({ comparedBranch }) => comparedBranch === '' && close())
   open = { recording, close }
-  link.onCrash(failBranch)
-  // From its checkpoint, a branch would have no history before its end.
-  const { checkpoint: _, ...replayed } = recording
-  link.api
-    .start(replayed, ({ headMs }) => useBranchWorker.setState({ progress: Math.min(1, headMs / recording.untilMs) }))
-    .then(() => useBranchWorker.setState({ api: link.api }), failBranch)
+  const replay = async (): Promise<void> => {
+    worker = openReplayWorker()
+    const { api } = worker
+    // From its checkpoint, a branch would have no history before its end.
+    const { checkpoint: _, ...replayed } = recording
+    await api.start(replayed, ({ headMs }) =>
+      useBranchWorker.setState({ progress: Math.min(1, headMs / recording.untilMs) }),
+    )
+    useBranchWorker.setState({ api })
+  }
+  replay().catch(failBranch)
 }
 
 export function failBranch(failure: unknown): void {
+  // The comparison was closed.
+  if (failure instanceof WorkerStoppedError) return
   useBranchWorker.setState({ error: failure instanceof Error ? failure.message : String(failure) })
 }

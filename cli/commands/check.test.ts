@@ -1,0 +1,65 @@
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { invoke, temporaryDirectory } from '../testing/invoke.ts'
+
+const deployment = (name: string, container: string): string => `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}}
+spec:
+  selector: {matchLabels: {app: ${name}}}
+  template:
+    metadata: {labels: {app: ${name}}}
+    spec:
+      containers:
+      - name: app
+        ${container.replaceAll('\n', '\n        ')}
+`
+
+it('waits for a slow starter, and exits with 0', async () => {
+  const container = `image: example/shop:1
+env: [{name: START_DELAY_SECONDS, value: '400'}]
+readinessProbe: {httpGet: {path: /healthz, port: 8080}}`
+  const directory = temporaryDirectory({ 'slow.yaml': deployment('slow', container) })
+  expect(await invoke('check --nodes 1', [directory])).toEqual({ code: 0, stdout: 'No problems found.\n', stderr: '' })
+})
+
+it('finds crash loops that start late, a missing object and a rejected document', async () => {
+  const directory = temporaryDirectory({
+    'a.yaml': deployment('crashes', "image: busybox\ncommand: [sh, -c, 'sleep 100; exit 3']"),
+    'b.yaml': deployment('killed', 'image: nginx\nlivenessProbe: {tcpSocket: {port: 81}, initialDelaySeconds: 200}'),
+    'c.yaml': deployment('secretive', 'image: nginx\nenvFrom: [{secretRef: {name: token}}]'),
+    'd.yaml': 'apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: one}\n',
+  })
+  const { code, stdout } = await invoke('check --nodes 1 --json', [directory])
+  const { problems, errors } = JSON.parse(stdout) as { problems: { object: string }[]; errors: string[] }
+  expect(problems.map(({ object }) => object).sort()).toEqual([
+    'Deployment/default/crashes',
+    'Deployment/default/killed',
+    'Deployment/default/secretive',
+    expect.stringMatching(/^Widget\/.*one$/),
+  ])
+  expect([code, errors]).toEqual([1, []])
+})
+
+it('prints the file, the line and a command, and fails on a file without objects', async () => {
+  const directory = temporaryDirectory({
+    'app.yaml': deployment('web', 'image: nginx\nenvFrom: [{secretRef: {name: token}}]'),
+    'empty.yaml': '# nothing\n',
+  })
+  const { code, stdout } = await invoke('check --nodes 1 --until 60s', [directory])
+  expect(stdout).toContain(`${join(directory, 'app.yaml')}:12: Deployment/default/web\n`)
+  expect(stdout).toMatch(/token.*\n {2}\$ kubectl /s)
+  expect(stdout).toContain('empty.yaml: no objects passed to apply')
+  expect(code).toBe(1)
+})
+
+it('exits with 1 if only a rehearsal does not complete', async () => {
+  const pod = 'apiVersion: v1\nkind: Pod\nmetadata: {name: bare}\nspec: {containers: [{name: app, image: nginx}]}\n'
+  const { code, stdout } = await invoke('check --nodes 1 --rehearse', [temporaryDirectory({ 'pod.yaml': pod })])
+  expect(stdout).toMatch(/No problems found.*Rehearsal drain: DID NOT COMPLETE.*This is a simulation/s)
+  expect(code).toBe(1)
+})
+
+it.each(['check', 'check missing.yaml', 'check package.json --json -o trace'])('rejects %s', async (line) => {
+  expect((await invoke(line)).code).toBe(2)
+})

@@ -1,0 +1,135 @@
+// Rehearsals through the SDK.
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import type { Cluster, Rehearsal, RehearsalScenario } from '../workers/sdk/api.ts'
+import { createCluster } from './node-sdk.ts'
+
+let cluster: Cluster
+
+beforeEach(async () => {
+  cluster = await createCluster()
+}, 120_000)
+afterEach(() => cluster.close())
+
+const labels = { app: 'web' }
+const service = {
+  apiVersion: 'v1',
+  kind: 'Service',
+  metadata: { name: 'web' },
+  spec: { selector: labels, ports: [{ port: 80 }] },
+}
+
+function workload(spec: object, podSpec: object = {}, kind = 'Deployment'): object {
+  const container = {
+    name: 'app',
+    image: 'example.com/web:1',
+    ports: [{ containerPort: 80 }],
+    readinessProbe: { httpGet: { port: 80 }, initialDelaySeconds: 10 },
+    lifecycle: { preStop: { sleep: { seconds: 5 } } },
+  }
+  const template = { metadata: { labels }, spec: { containers: [container], ...podSpec } }
+  return {
+    apiVersion: 'apps/v1',
+    kind,
+    metadata: { name: 'web' },
+    spec: { selector: { matchLabels: labels }, template, ...spec },
+  }
+}
+
+async function rehearse(objects: readonly object[], ...scenarios: RehearsalScenario[]): Promise<Rehearsal[]> {
+  await cluster.apply([service, ...objects].map((object) => JSON.stringify(object)).join('\n---\n'))
+  return cluster.rehearse({ scenarios })
+}
+
+it('passes a replicated application, names its stand-ins, and leaves the cluster alone', async () => {
+  const budget = {
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    metadata: { name: 'web' },
+    spec: { maxUnavailable: 1, selector: { matchLabels: labels } },
+  }
+  const [rollout, drain, failure] = await rehearse(
+    [workload({ replicas: 3 }), budget],
+    'rollout',
+    'drain',
+    'node-failure',
+  )
+  for (const result of [rollout, drain])
+    expect(result).toMatchObject({ completed: true, unavailableSeconds: 0, failedRequests: 0 })
+  expect(rollout?.totalRequests).toBeGreaterThan(100)
+  expect(failure).toMatchObject({ completed: true, unavailableSeconds: 0, standIns: ['example.com/web:1'] })
+  // The node is marked NotReady after about 50 seconds, and its pods are evicted 300 seconds later.
+  expect(failure?.message).toMatch(/recovered (5 min [45]\d s|6 min).*sent to a node that was off/)
+  expect(JSON.parse(await cluster.save()).inputs).toHaveLength(1)
+})
+
+it('finds the outage of Recreate, and the budget that blocks a drain', async () => {
+  const budget = {
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    metadata: { name: 'keep-all' },
+    spec: { minAvailable: 2, selector: { matchLabels: labels } },
+  }
+  const [rollout, drain] = await rehearse(
+    [workload({ replicas: 2, strategy: { type: 'Recreate' } }), budget],
+    'rollout',
+    'drain',
+  )
+  expect(rollout).toMatchObject({
+    completed: true,
+    message: expect.stringContaining('`Recreate` stopped all its pods'),
+  })
+  // 5 seconds of preStop, then 10 until the first probe.
+  expect(rollout?.unavailableSeconds).toBeGreaterThanOrEqual(15)
+  expect(drain).toMatchObject({ completed: false, message: expect.stringContaining('`keep-all` allows no eviction') })
+})
+
+it('finds a rollout with no room to surge', async () => {
+  const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: labels } }
+  const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } }
+  const [rollout] = await rehearse([workload({ replicas: 3 }, { affinity })], 'rollout')
+  expect(rollout).toMatchObject({ completed: false, unavailableSeconds: 0 })
+  expect(rollout?.message).toMatch(/`web` never finishes.*anti-affinity/)
+})
+
+it('finds a volume that pins its pod', async () => {
+  const claim = {
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: 'data' },
+    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+  }
+  const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }]
+  const [drain, failure] = await rehearse([claim, workload({}, { volumes })], 'drain', 'node-failure')
+  expect(drain?.message).toMatch(/until `worker-\d` was uncordoned.*volume.*single replica/i)
+  expect(drain?.unavailableSeconds).toBeGreaterThan(30)
+  expect(failure).toMatchObject({ completed: false, message: expect.stringMatching(/does not recover.*volume/i) })
+})
+
+it('finds a pod that has no controller, and a StatefulSet that waits for its node', async () => {
+  const pod = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'bare' },
+    spec: { nodeName: 'worker-1', containers: [{ name: 'app', image: 'nginx' }] },
+  }
+  const [drain, failure] = await rehearse(
+    [pod, workload({}, { nodeName: 'worker-1' }, 'StatefulSet')],
+    'drain',
+    'node-failure',
+  )
+  expect(drain).toMatchObject({
+    completed: false,
+    message: expect.stringMatching(/declare no controller.*default\/bare/),
+  })
+  expect(failure).toMatchObject({
+    completed: false,
+    message: expect.stringMatching(/replaces `bare`.*`web-0` stays Terminating/),
+  })
+})
+
+it('rejects bad options', async () => {
+  await expect(cluster.rehearse({ scenarios: ['reboot' as never] })).rejects.toThrow(
+    'an array of rollout, drain, node-failure',
+  )
+  await expect(cluster.rehearse({ namespace: 'shop' })).rejects.toThrow('a namespace that exists')
+})

@@ -1,0 +1,40 @@
+import { showView } from './views.ts'
+import { exec, expect, test, visit } from './visit.ts'
+
+test('a rehearsal finds a budget that blocks the drain, and can be watched without losing the run', async ({
+  page,
+  troubles: _,
+}) => {
+  test.slow()
+  await visit(page)
+  await exec(
+    page,
+    `kubectl create deployment queue --image=example.com/queue:1 --port=80 --replicas=2; kubectl expose deployment queue
+kubectl create pdb keep-all --selector=app=queue --min-available=2; kubectl rollout status deployment/queue`,
+  )
+  await showView(page, 'app')
+  const panel = page.getByRole('region', { name: 'Rehearsal' })
+  const button = (name: string) => panel.getByRole('button', { name, exact: true })
+  await button('Rehearse').press('Enter')
+  await expect(panel.getByRole('progressbar')).toBeVisible()
+  await expect(button('Cancel')).toBeFocused()
+  await page.keyboard.press('Enter')
+  await expect(panel.getByRole('progressbar')).toBeHidden()
+
+  await page.keyboard.press('Enter')
+  await expect(panel.getByRole('listitem')).toHaveCount(3, { timeout: 120_000 })
+  await expect(panel).toContainText(/Does not complete.*keep-all allows no eviction/)
+  await expect(panel).toContainText('queue:1 ran as stand-ins')
+
+  await button('Watch: Drain').click()
+  await expect(page.locator('[data-view^="node:worker-"]')).toBeVisible({ timeout: 60_000 })
+  await showView(page, 'app')
+  await expect(panel).toContainText('You are watching a rehearsal.')
+  await button('Back to your run').click()
+  await expect(button('Rehearse again')).toBeVisible({ timeout: 60_000 })
+  expect(await exec(page, '! kubectl get nodes | grep SchedulingDisabled')).toBe(0)
+
+  await exec(page, 'kubectl delete pdb keep-all')
+  await expect(panel).toContainText('The application has changed since these results.')
+  await expect(button('Watch: Drain')).toBeHidden()
+})

@@ -1,0 +1,19 @@
+# A GitHub Actions workflow. Copy it to .github/workflows in a project that has wheelhouse as a dev dependency and its
+# manifests in k8s/. The job fails if they have a problem, or if a rollout, a drain or a node failure does not complete.
+name: Check manifests
+on:
+  pull_request:
+    paths: ['k8s/**']
+permissions:
+  contents: read
+jobs:
+  check:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - run: npm ci
+      # For a chart: helm template ./chart | npx --no wheelhouse check - --rehearse
+      - run: npx --no wheelhouse check k8s/ --rehearse

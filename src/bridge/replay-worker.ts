@@ -1,0 +1,41 @@
+// A second worker that replays a run without touching or delaying the cluster on screen. The standby, the review of a lesson,
+// Compare and rehearsals each open one here.
+import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
+import type { RehearsalApi } from '../../workers/contract/rehearsal.ts'
+import type { ReviewApi } from '../../workers/contract/review.ts'
+import type { StandbyApi } from '../../workers/contract/standby.ts'
+import { currentText } from '../i18n/text.ts'
+import { currentCluster } from '../state/cluster-store.ts'
+import { type ClusterLink, openWorker } from './connect.ts'
+import { guardLink } from './guarded-link.ts'
+
+/** After `terminate`, pending and later calls reject with a WorkerStoppedError; after a crash, with its message. */
+export type ReplayWorker = ClusterLink & { readonly api: ClusterApi & RehearsalApi & ReviewApi & StandbyApi }
+
+/** A replay doubles the memory that the cluster takes. One that the user asked for may take more than a guess may. */
+const maxSize = { speculative: { machines: 20, pods: 300 }, onSmallDevice: { machines: 200, pods: 3000 } }
+
+/** Throws if the device is unlikely to have the memory, because running out would end the whole tab. */
+export function openReplayWorker(): ReplayWorker {
+  if (!hasAmpleMemory() && !isWithin(maxSize.onSmallDevice)) throw new Error(currentText().recovery.noMemoryForCopy)
+  const worker = openWorker()
+  const { api, stop } = guardLink(worker)
+  worker.onCrash((message) => stop(new Error(message)))
+  return { api: api as ReplayWorker['api'], terminate: () => stop(), onCrash: worker.onCrash }
+}
+
+/** Whether a replay that may never be used is worth its memory and a core. */
+export function canReplaySpeculatively(): boolean {
+  return hasAmpleMemory() && navigator.hardwareConcurrency > 1 && isWithin(maxSize.speculative)
+}
+
+function isWithin(size: typeof maxSize.speculative): boolean {
+  const { machines, byPlural } = currentCluster()
+  return machines.size <= size.machines && (byPlural.get('pods')?.length ?? 0) <= size.pods
+}
+
+/** Only Chromium reports the device's memory. Elsewhere, a device without a mouse is taken to have little. */
+function hasAmpleMemory(): boolean {
+  const { deviceMemory } = navigator as Navigator & { deviceMemory?: number }
+  return deviceMemory === undefined ? matchMedia('(any-pointer: fine)').matches : deviceMemory > 4
+}

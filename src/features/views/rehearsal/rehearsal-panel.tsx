@@ -1,0 +1,113 @@
+import type { ReactNode } from 'react'
+import type { Rehearsal, RehearsalRun } from '../../../../workers/contract/rehearsal.ts'
+import { MarkedSentence } from '../../../explain/problems/marked-sentence.tsx'
+import { describeImages } from '../../../state/describe-images.ts'
+import { Button } from '../../../ui/button.tsx'
+import { classNames } from '../../../ui/class-names.ts'
+import { Status } from '../kit/status.tsx'
+import { useViewText } from '../kit/use-view-text.ts'
+import {
+  cancelRehearsal,
+  returnToOwnRun,
+  scenarios,
+  startRehearsal,
+  useRehearsals,
+  useStanding,
+  watchRehearsal,
+} from './rehearsal-store.ts'
+import { rehearsalText } from './text.ts'
+import './rehearsal.css'
+
+type RehearsalPanelProps = { readonly namespace: string | undefined; readonly hasProblems: boolean }
+
+const tones = { stuck: 'bad', outage: 'bad', failures: 'waiting', passed: 'good' } as const
+const maxImages = 3
+
+export function RehearsalPanel({ namespace, hasProblems }: RehearsalPanelProps): ReactNode {
+  const text = useViewText(rehearsalText)
+  const state = useRehearsals()
+  const standing = useStanding()
+  const { runs = [], isRunning = false, error = undefined } = state.namespace === namespace ? state : {}
+  const next = isRunning ? scenarios[runs.length] : undefined
+  const isStale = standing === 'stale' && runs.length > 0
+  const [label, act] = isRunning
+    ? [text.cancel, cancelRehearsal]
+    : standing === 'watching'
+      ? [text.back, returnToOwnRun]
+      : [runs.length > 0 ? text.again : text.start, () => startRehearsal(namespace)]
+  const progress = next && text.running(text.scenarios[next], runs.length + 1, scenarios.length)
+  const notice = error ? text.failed(error) : isStale ? text.stale : standing === 'watching' && text.watching
+  return (
+    <section className="rehearsal" aria-label={text.title}>
+      <header>
+        <h3>{text.title}</h3>
+        {/* One button throughout, so that it keeps the focus. */}
+        <Button size="small" variant={isRunning || hasProblems ? 'normal' : 'primary'} onClick={() => void act()}>
+          {label}
+        </Button>
+      </header>
+      <p role="status" className={classNames('rehearsal-status', !progress && !notice && 'sr-only')}>
+        {progress || notice || (runs.length === scenarios.length && text.finished)}
+      </p>
+      {progress && <progress aria-label={progress} value={runs.length + 0.3} max={scenarios.length} />}
+      {runs.length === 0 && !isRunning && (
+        <p className="rehearsal-note">{hasProblems ? text.hasProblems : text.intro}</p>
+      )}
+      {runs.length > 0 && (
+        <>
+          <ul className={classNames(isStale && 'is-stale')}>
+            {runs.map((run) => (
+              <Result key={run.result.scenario} run={run} canWatch={!isStale} />
+            ))}
+          </ul>
+          <Assumptions images={runs[0]?.result.standIns ?? []} />
+          <p className="rehearsal-note">{text.simulation}</p>
+        </>
+      )}
+    </section>
+  )
+}
+
+function Result({ run, canWatch }: { readonly run: RehearsalRun; readonly canWatch: boolean }): ReactNode {
+  const text = useViewText(rehearsalText)
+  const name = text.scenarios[run.result.scenario]
+  const outcome = outcomeOf(run.result)
+  return (
+    <li>
+      <div className="rehearsal-result">
+        <strong>{name}</strong>
+        <Status tone={tones[outcome]}>{text.outcomes[outcome]}</Status>
+        {canWatch && (
+          <Button size="small" aria-label={text.watchLabel(name)} onClick={() => void watchRehearsal(run)}>
+            {text.watch}
+          </Button>
+        )}
+      </div>
+      <p>
+        <MarkedSentence sentence={run.result.message} />
+      </p>
+    </li>
+  )
+}
+
+function Assumptions({ images }: { readonly images: readonly string[] }): ReactNode {
+  const text = useViewText(rehearsalText)
+  if (images.length === 0) return null
+  const names = images.slice(0, maxImages).map((image) => image.replace(/@.*/, '').replace(/.*\//, ''))
+  return (
+    <>
+      <p className="rehearsal-note">
+        {text.assumed(names.join(', ') + (images.length > maxImages ? text.more(images.length - maxImages) : ''))}
+      </p>
+      <Button size="small" onClick={() => void describeImages(images)}>
+        {text.describe}
+      </Button>
+    </>
+  )
+}
+
+function outcomeOf({ completed, unavailableSeconds, failedRequests }: Rehearsal): keyof typeof tones {
+  if (!completed) return 'stuck'
+  if (unavailableSeconds > 0) return 'outage'
+  return failedRequests > 0 ? 'failures' : 'passed'
+}

@@ -1,0 +1,118 @@
+// Runs the three scenarios in a replay worker, and keeps their results while views come and go.
+import { useSyncExternalStore } from 'react'
+import { create } from 'zustand'
+import { isChange } from '../../../../lesson/learner-inputs.ts'
+import type { Recording } from '../../../../workers/contract/recording.ts'
+import type { RehearsalRun, RehearsalScenario } from '../../../../workers/contract/rehearsal.ts'
+import { play, recording, seek, snapshot } from '../../../bridge/commands.ts'
+import { openAsBranch, replaceBranch, returnTo } from '../../../bridge/fork.ts'
+import { WorkerStoppedError } from '../../../bridge/guarded-link.ts'
+import { openReplayWorker, type ReplayWorker } from '../../../bridge/replay-worker.ts'
+import { currentCluster, onFrame } from '../../../state/cluster-store.ts'
+import { dropFuture, useFutures } from '../../../state/futures.ts'
+import { openView } from '../../../state/shown-view.ts'
+
+type Rehearsals = {
+  readonly namespace: string | undefined
+  /** The run that was rehearsed. */
+  readonly base: Recording | undefined
+  readonly runs: readonly RehearsalRun[]
+  readonly isRunning: boolean
+  readonly error: string | undefined
+  /** The user's own branch, while a rehearsal is watched. */
+  readonly ownBranch: string | undefined
+}
+
+/** How the run on screen relates to the results. */
+type Standing = 'current' | 'watching' | 'stale'
+
+export const scenarios: readonly RehearsalScenario[] = ['rollout', 'drain', 'node-failure']
+
+const none: Rehearsals = {
+  namespace: undefined,
+  base: undefined,
+  runs: [],
+  isRunning: false,
+  error: undefined,
+  ownBranch: undefined,
+}
+
+export const useRehearsals = create<Rehearsals>(() => none)
+
+let worker: ReplayWorker | undefined
+let attempts = 0
+
+export async function startRehearsal(namespace: string | undefined): Promise<void> {
+  cancelRehearsal()
+  const attempt = attempts
+  useRehearsals.setState({ ...none, namespace, isRunning: true })
+  try {
+    const { nowMs, headMs } = currentCluster()
+    const base = await recording(nowMs < headMs ? nowMs : undefined)
+    if (attempt !== attempts) return
+    useRehearsals.setState({ base })
+    worker = openReplayWorker()
+    const { api } = worker
+    for (const scenario of scenarios) {
+      const run = await api.rehearse(base, scenario, namespace)
+      useRehearsals.setState(({ runs }) => ({ runs: [...runs, run] }))
+    }
+  } catch (error) {
+    if (attempt === attempts) useRehearsals.setState({ error: (error as Error).message })
+  }
+  if (attempt === attempts) cancelRehearsal()
+}
+
+/** Keeps the results that have arrived. */
+export function cancelRehearsal(): void {
+  attempts++
+  worker?.terminate()
+  worker = undefined
+  useRehearsals.setState({ isRunning: false })
+}
+
+/** The user's run is kept as a branch. One watched rehearsal replaces another. */
+export async function watchRehearsal({ recording: run, moment }: RehearsalRun): Promise<void> {
+  try {
+    if (standing() === 'watching') await replaceBranch(run)
+    else {
+      useRehearsals.setState({ ownBranch: useFutures.getState().current })
+      await openAsBranch(run, useRehearsals.getState().base?.untilMs ?? 0)
+    }
+    await seek(moment.atMs)
+    openView(moment.view)
+    await play()
+  } catch (error) {
+    // The user canceled the replay, or the connection notice reports why it stopped.
+    if (!(error instanceof WorkerStoppedError)) throw error
+  }
+}
+
+export async function returnToOwnRun(): Promise<void> {
+  const { others, current } = useFutures.getState()
+  const own = others.find(({ name }) => name === useRehearsals.getState().ownBranch)
+  if (own && (await returnTo(own))) dropFuture(current)
+}
+
+export function useStanding(): Standing {
+  return useSyncExternalStore(onFrame, standing)
+}
+
+function standing(): Standing {
+  const { base, runs } = useRehearsals.getState()
+  const shown = base && changesOf(snapshot())
+  if (!base || shown === changesOf(base)) return 'current'
+  return runs.some((run) => changesOf(run.recording) === shown) ? 'watching' : 'stale'
+}
+
+const knownChanges = new WeakMap<Recording['inputs'], string>()
+
+/** The same for two runs if the user has changed the same things in both. */
+function changesOf({ seed, inputs }: Recording): string {
+  const known = knownChanges.get(inputs)
+  if (known !== undefined) return known
+  const changes = inputs.filter(isChange).map((input) => `${input.atMs} ${'line' in input ? input.line : input.type}`)
+  const text = [seed, ...changes].join('\n')
+  knownChanges.set(inputs, text)
+  return text
+}

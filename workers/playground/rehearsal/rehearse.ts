@@ -1,0 +1,75 @@
+// Runs one scenario on a copy of a run. Every figure and reason in the result is something that happened in that copy.
+import type { Sentence } from '../../contract/problems.ts'
+import type { Recording } from '../../contract/recording.ts'
+import type { RehearsalRun, RehearsalScenario } from '../../contract/rehearsal.ts'
+import { drain } from './drain.ts'
+import { nodeFailure } from './node-failure.ts'
+import { type Outage, outageMs } from './outage-log.ts'
+import { type RehearsalPlatform, RehearsalSession } from './rehearsal-session.ts'
+import { RehearsalTraffic } from './rehearsal-traffic.ts'
+import { rollout } from './rollout.ts'
+import { type Scenario, type ScenarioOutcome, workloadView } from './scenario.ts'
+import { sentences } from './sentences.ts'
+
+const scenarios: Readonly<Record<RehearsalScenario, Scenario>> = { rollout, drain, 'node-failure': nodeFailure }
+
+/** Requests that are in flight at the end time out within this. */
+const tailMs = 4000
+/** Watching starts this long before the moment that matters. */
+const leadInMs = 1000
+
+export async function rehearse(
+  platform: RehearsalPlatform,
+  run: Recording,
+  name: RehearsalScenario,
+  namespace: string | undefined,
+): Promise<RehearsalRun> {
+  const scenario = scenarios[name]
+  const session = new RehearsalSession(platform)
+  await session.open(run, namespace)
+  const { playground, healthy, unhealthy } = session
+  const standIns = session.standInImages()
+  const traffic = new RehearsalTraffic(session)
+  await traffic.start(session.outages.services, scenario.requestsPerSecond)
+  const startMs = session.nowMs
+  const outcome: ScenarioOutcome =
+    healthy.length > 0 || (name !== 'rollout' && unhealthy.length === 0 && session.application.pods().length > 0)
+      ? await scenario.run(session)
+      : { completed: unhealthy.length === 0, sentences: [sentences.nothingToRehearse] }
+  await playground.runUntil(session.nowMs + tailMs)
+
+  const { nowMs } = session
+  const [worst, ...others] = session.outages.longest(nowMs)
+  const requests = traffic.count()
+  const all = [
+    ...outcome.sentences,
+    ...(worst ? [describeOutage(worst, nowMs), scenario.explain(worst) ?? []].flat() : []),
+    ...(others.length > 0 ? [sentences.otherOutages(others.map(({ service }) => service))] : []),
+    ...(requests.total > 0 ? [sentences.requests(requests)] : []),
+    ...(unhealthy.length > 0 ? [sentences.leftOut(unhealthy)] : []),
+    ...(traffic.unreachable.length > 0 ? [sentences.noTraffic(traffic.unreachable)] : []),
+  ]
+  const serviceView = traffic.worstTarget()?.replace('/', ':')
+  const { atMs, view } = (!outcome.completed && outcome.moment) ||
+    (worst && { atMs: worst.fromMs, view: worst.workload ? workloadView(worst.workload) : 'app' }) ||
+    outcome.moment || { atMs: startMs, view: serviceView ?? 'app' }
+  return {
+    result: {
+      scenario: name,
+      completed: outcome.completed,
+      unavailableSeconds: worst ? Math.ceil(outageMs(worst, nowMs) / 1000) : 0,
+      failedRequests: requests.failed,
+      totalRequests: requests.total,
+      message: { en: all.map(({ en }) => en).join(' '), ko: all.map(({ ko }) => ko).join(' ') },
+      standIns,
+    },
+    // A recording of an earlier moment takes no checkpoint, so watching it replays its history.
+    recording: await playground.recording(nowMs - 1),
+    moment: { atMs: atMs - leadInMs, view },
+  }
+}
+
+function describeOutage(outage: Outage, nowMs: number): Sentence {
+  const { service, untilMs } = outage
+  return untilMs === undefined ? sentences.stillDown(service) : sentences.outage(service, outageMs(outage, nowMs))
+}

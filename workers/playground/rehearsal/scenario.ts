@@ -1,0 +1,25 @@
+import type { Sentence } from '../../contract/problems.ts'
+import type { RehearsalRun } from '../../contract/rehearsal.ts'
+import type { Workload } from './application.ts'
+import type { Outage } from './outage-log.ts'
+import type { RehearsalSession } from './rehearsal-session.ts'
+
+export type ScenarioOutcome = {
+  readonly completed: boolean
+  /** The summary first, then the reasons. */
+  readonly sentences: readonly Sentence[]
+  /** Set if something other than an outage or failed requests is worth watching. */
+  readonly moment?: RehearsalRun['moment']
+}
+
+export type Scenario = {
+  /** To all Services together. A long scenario needs fewer to show its effects. */
+  readonly requestsPerSecond: number
+  run(session: RehearsalSession): Promise<ScenarioOutcome>
+  /** Why a Service lost all its pods at once. */
+  explain(outage: Outage): Sentence | undefined
+}
+
+export function workloadView({ metadata }: Pick<Workload, 'metadata'>): string {
+  return `workload:${metadata.namespace}/${metadata.name}`
+}

@@ -1,0 +1,185 @@
+// What a rehearsal reports. In Korean a noun follows each name, so that no particle depends on its last sound.
+import type { KubeObject } from '../../apimachinery/object.ts'
+import type { Sentence } from '../../contract/problems.ts'
+import type { FailureCause } from '../../contract/traffic.ts'
+import type { TrafficCount } from './rehearsal-traffic.ts'
+
+type Objects = readonly Pick<KubeObject, 'metadata'>[]
+
+const maxNames = 3
+
+const causes: Partial<Record<FailureCause, Sentence>> = {
+  'no-endpoints': { en: 'their Service had no ready pod', ko: '서비스에 준비된 파드가 없었기' },
+  'node-unreachable': { en: 'they were sent to a node that was off', ko: '꺼진 노드로 요청이 향했기' },
+  'dns-unavailable': { en: 'cluster DNS did not respond', ko: '클러스터 DNS가 응답하지 않았기' },
+  'pod-terminating': {
+    en: 'they reached a pod that had already stopped, which a `preStop` delay prevents',
+    ko: '`preStop` 대기가 모자라 이미 종료된 파드에 요청이 도착했기',
+  },
+  'not-listening': {
+    en: 'they reached a pod that was not listening yet, which a readiness probe prevents',
+    ko: '준비성 프로브가 걸러 내지 못한, 아직 포트를 열지 않은 파드에 요청이 도착했기',
+  },
+  reset: { en: 'a server exited while it handled them', ko: '요청을 처리하던 서버가 종료되었기' },
+  timeout: { en: 'a pod did not respond in time', ko: '파드가 제시간에 응답하지 않았기' },
+  overloaded: { en: 'the remaining pods were overloaded', ko: '남은 파드가 과부하 상태였기' },
+  'http-error': { en: 'a pod responded with an error', ko: '파드가 오류로 응답했기' },
+}
+
+function names(objects: Objects): Sentence {
+  const shown = objects.slice(0, maxNames).map(({ metadata }) => `\`${metadata.name}\``)
+  const more = objects.length - shown.length
+  const en = more > 0 ? [...shown, `${more} more`] : shown
+  return {
+    en: [en.slice(0, -1).join(', '), en.at(-1)].filter(Boolean).join(' and '),
+    ko: `${shown.join(', ')}${more > 0 ? ` 외 ${more}개` : ''}`,
+  }
+}
+
+/** A sentence about some objects. `is` picks the English word for one or for several. */
+function about(
+  write: (name: Sentence, is: (one: string, many: string) => string, node: string) => Sentence,
+): (objects: Objects, node?: string) => Sentence {
+  return (objects, node = '') =>
+    write(names(objects), (one, many) => (objects.length === 1 ? one : many), `\`${node}\``)
+}
+
+function duration(ms: number): Sentence {
+  const all = Math.ceil(ms / 1000)
+  const [minutes, seconds] = [Math.floor(all / 60), all % 60]
+  if (minutes === 0) return { en: `${seconds} s`, ko: `${seconds}초` }
+  return seconds === 0
+    ? { en: `${minutes} min`, ko: `${minutes}분` }
+    : { en: `${minutes} min ${seconds} s`, ko: `${minutes}분 ${seconds}초` }
+}
+
+const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
+
+export const sentences = {
+  nothingToRehearse: {
+    en: 'No workload is running, so there is nothing to rehearse.',
+    ko: '실행 중인 워크로드가 없어 리허설할 것이 없습니다.',
+  },
+  commandFailed: (command: string, stderr: string): Sentence => {
+    const error =
+      stderr
+        .trim()
+        .split('\n')
+        .at(-1)
+        ?.replace(/^error: |\.$/g, '') ?? ''
+    return {
+      en: `\`${command}\` failed: ${error || 'it did not end'}.`,
+      ko: `\`${command}\` 명령이 실패했습니다: ${error || '끝나지 않음'}.`,
+    }
+  },
+  schedulerSaid: (message: string): Sentence => {
+    const filters = message.replace(/\.( .*)?$/, '')
+    return { en: `A new pod cannot be scheduled: ${filters}.`, ko: `새 파드를 스케줄링할 수 없습니다: ${filters}.` }
+  },
+  moreProblems: (count: number): Sentence => ({
+    en: `${counted(count, 'more problem')} appeared.`,
+    ko: `문제가 ${count}개 더 나타났습니다.`,
+  }),
+  leftOut: about((name, is) => ({
+    en: `${name.en} ${is('was', 'were')} not ready beforehand, and ${is('is', 'are')} left out.`,
+    ko: `${name.ko} 워크로드는 처음부터 준비되지 않아 제외했습니다.`,
+  })),
+  noTraffic: about((name) => ({
+    en: `Requests to ${name.en} failed beforehand too, and are not counted.`,
+    ko: `${name.ko} 서비스로 보낸 요청은 처음부터 실패해서 세지 않았습니다.`,
+  })),
+
+  rolledOut: (count: number, ms: number): Sentence => ({
+    en: `${counted(count, 'workload')} rolled out in ${duration(ms).en}.`,
+    ko: `워크로드 ${count}개의 롤아웃이 ${duration(ms).ko} 만에 끝났습니다.`,
+  }),
+  rolloutStuck: about((name) => ({
+    en: `The rollout of ${name.en} never finishes.`,
+    ko: `${name.ko} 롤아웃이 끝나지 않습니다.`,
+  })),
+  notRestarted: about((name, is) => ({
+    en: `${name.en} ${is('does', 'do')} not roll out automatically, and ${is('was', 'were')} not restarted.`,
+    ko: `${name.ko} 워크로드는 자동으로 롤아웃되지 않아 재시작하지 않았습니다.`,
+  })),
+  recreate: {
+    en: 'The strategy `Recreate` stopped all its pods before it started new ones.',
+    ko: '`Recreate` 전략이 새 파드를 시작하기 전에 파드를 모두 종료했습니다.',
+  },
+  maxUnavailable: (value: number | string): Sentence => ({
+    en: `With \`maxUnavailable: ${value}\`, its last old pod stopped before a new one was ready.`,
+    ko: `\`maxUnavailable: ${value}\` 설정에서 새 파드가 준비되기 전에 마지막 기존 파드가 종료되었습니다.`,
+  }),
+
+  drained: (count: number, ms: number): Sentence => ({
+    en: `${counted(count, 'node')} drained in ${duration(ms).en}.`,
+    ko: `노드 ${count}개의 드레인이 ${duration(ms).ko} 만에 끝났습니다.`,
+  }),
+  drainStuck: (node: string): Sentence => ({
+    en: `The drain of \`${node}\` never finishes.`,
+    ko: `\`${node}\` 드레인이 끝나지 않습니다.`,
+  }),
+  budgetBlocks: (budget: string, needs: number, has: number): Sentence => ({
+    en: `The PodDisruptionBudget \`${budget}\` allows no eviction: it needs ${counted(needs, 'healthy pod')} and has ${has}.`,
+    ko: `\`${budget}\` PodDisruptionBudget이 축출을 허용하지 않습니다. 정상 파드가 ${needs}개 필요한데 지금 ${has}개입니다.`,
+  }),
+  stayTerminating: about((name, is) => ({
+    en: `${name.en} ${is('stays', 'stay')} Terminating.`,
+    ko: `${name.ko} 파드가 Terminating 상태로 남아 있습니다.`,
+  })),
+  waitedForNode: about((name, _, node) => ({
+    en: `${name.en} lacked pods until ${node} was uncordoned.`,
+    ko: `${node} 노드의 차단을 해제할 때까지 ${name.ko} 워크로드의 파드가 부족했습니다.`,
+  })),
+  notRecoveredAfterDrain: about((name, _, node) => ({
+    en: `${name.en} did not recover after the drain of ${node}.`,
+    ko: `${node} 드레인 뒤에 ${name.ko} 워크로드가 복구되지 않았습니다.`,
+  })),
+  evictedTogether: {
+    en: 'All its pods were evicted before a replacement was ready.',
+    ko: '대체 파드가 준비되기 전에 파드가 모두 축출되었습니다.',
+  },
+
+  recovered: (node: string, ms: number): Sentence => ({
+    en: `The application recovered ${duration(ms).en} after \`${node}\` failed.`,
+    ko: `\`${node}\` 장애 후 ${duration(ms).ko} 만에 애플리케이션이 복구되었습니다.`,
+  }),
+  notRecovered: about((name, is, node) => ({
+    en: `${name.en} ${is('does', 'do')} not recover while ${node} is off.`,
+    ko: `${node} 노드가 꺼져 있는 동안 ${name.ko} 워크로드가 복구되지 않습니다.`,
+  })),
+  notReplaced: about((name) => ({
+    en: `No controller replaces ${name.en}.`,
+    ko: `${name.ko} 파드를 대체할 컨트롤러가 없습니다.`,
+  })),
+  statefulSetWaits: about((name, is) => ({
+    en: `${name.en} ${is('stays', 'stay')} Terminating, and a StatefulSet replaces a pod only once its node confirms that it has stopped.`,
+    ko: `${name.ko} 파드가 Terminating 상태로 남습니다. 스테이트풀셋은 노드가 종료를 확인해야 파드를 대체합니다.`,
+  })),
+  notEvicted: about((name, is) => ({
+    en: `${name.en} ${is('was', 'were')} not evicted from it within 10 minutes.`,
+    ko: `${name.ko} 파드는 10분 안에 그 노드에서 축출되지 않았습니다.`,
+  })),
+  sameNode: (count: number): Sentence => ({
+    en: `All ${count} of its pods ran on that node.`,
+    ko: `파드 ${count}개가 모두 그 노드에 있었습니다.`,
+  }),
+
+  singleReplica: { en: 'It has a single replica.', ko: '레플리카가 하나뿐입니다.' },
+  outage: ({ metadata }: KubeObject, ms: number): Sentence => ({
+    en: `The Service \`${metadata.name}\` had no ready pod for ${duration(ms).en}.`,
+    ko: `\`${metadata.name}\` 서비스에 ${duration(ms).ko} 동안 준비된 파드가 없었습니다.`,
+  }),
+  stillDown: ({ metadata }: KubeObject): Sentence => ({
+    en: `The Service \`${metadata.name}\` is left without a ready pod.`,
+    ko: `\`${metadata.name}\` 서비스에 준비된 파드가 하나도 남지 않습니다.`,
+  }),
+  otherOutages: about((name) => ({ en: `${name.en} also had an outage.`, ko: `${name.ko} 서비스도 중단되었습니다.` })),
+  requests: ({ total, failed, mainCause }: TrafficCount): Sentence => {
+    if (failed === 0) return { en: `None of ${total} requests failed.`, ko: `요청 ${total}건이 모두 성공했습니다.` }
+    const cause = mainCause && causes[mainCause]
+    return {
+      en: `${failed} of ${total} requests failed${cause ? `, mainly because ${cause.en}` : ''}.`,
+      ko: `요청 ${total}건 중 ${failed}건이 실패했습니다.${cause ? ` 주로 ${cause.ko} 때문입니다.` : ''}`,
+    }
+  },
+}
