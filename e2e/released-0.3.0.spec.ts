@@ -13,7 +13,7 @@ async function expectShop(page: Page) {
     'curl -fs https://files.example.org/app/banner.yaml | grep banner',
   ])
   await page.evaluate(() => window.wheelhouse.show('service:shop'))
-  await expect(button(page, /^Stop/).first()).toBeVisible()
+  await expect(button(page, /^Request rate/)).toContainText('4/s')
 }
 
 test('link.txt opens whole, without the consent of its run', async ({ page, troubles: _ }) => {
