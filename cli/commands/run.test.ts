@@ -13,6 +13,17 @@ it('applies a file and prints the workloads', async () => {
   expect(code).toBe(0)
 })
 
+it('warns once of a setting without effect, however many pods have it', async () => {
+  const pod = (name: string) =>
+    `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}}\nspec: {containers: [{name: edge, image: "traefik:v3.1", args: [--providers.docker]}]}\n`
+  const directory = temporaryDirectory({ 'a.yaml': pod('a'), 'b.yaml': pod('b') })
+  const { code, stderr } = await invoke('run --nodes 1 --until 40s', [directory])
+  expect(stderr.match(/^Warning: .*/gm)).toEqual([
+    expect.stringMatching(/pod default\/[ab]: Flag --providers.docker has no effect in this simulation$/),
+  ])
+  expect(code).toBe(0)
+})
+
 it.each([
   ['single', ['control-plane']],
   ['stacked', ['control-plane-1', 'control-plane-2', 'control-plane-3']],
