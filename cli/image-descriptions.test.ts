@@ -28,7 +28,8 @@ function description(...images: object[]): string {
 const reviews = 'bookstore/reviews:1.0'
 const unknown = 'school/api:1'
 const never = { restartPolicy: 'Never' }
-const copyPlugins = 'set -e\nyes n | cp -i /usr/share/jenkins/ref/plugins/* /plugins/\necho copied\n'
+const copyPlugins =
+  'set -e\ninstall-plugins\ncp /plugins/* /dev/shm/\nyes n | cp -i /usr/share/jenkins/ref/* /plugins/\n'
 
 beforeAll(async () => {
   cluster = await createCluster({ nodes: 2 })
@@ -128,7 +129,7 @@ describe('an undescribed image', () => {
   it.each([
     ['undeclared', /1\/1 +Running/, /StandInUndeclaredPort.*Port 9090 .* declares only 8080/],
     ['library', /Completed/, /StandInAssumedFile.*\/opt\/scripts\/libfs.sh/],
-    ['plugins', /Completed/, /StandInAssumedFile.*\/usr\/share\/jenkins\/ref\/plugins/],
+    ['plugins', /Completed/, /(?=.*placeholders for \/usr\/share\/jenkins\/ref)(?=.*a placeholder into \/plugins)/s],
     ['reads', /Error/, /StandInMissingFile/],
     ['waits', /1\/1 +Running +0/, /StandInSkippedCommand.*pg_isready/],
     ['one-off', /1\/1 +Running/, /StandInKeepsRunning/],

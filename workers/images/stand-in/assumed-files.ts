@@ -1,10 +1,12 @@
 // The files of an unknown image are unknown too. Those that its command line, or a script that it runs from a volume, copies,
 // sources or runs are taken to exist, with a warning.
+
+import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import { binary } from '../../os/fs/executable.ts'
 import type { FileSystem } from '../../os/fs/file-system.ts'
 import type { ImageEntry, ImageFiles } from '../../os/fs/image.ts'
 import { absolutePath } from '../../os/fs/path.ts'
-import type { ContainerConfig } from '../../protocols/cri.ts'
+import type { ContainerConfig, Mount } from '../../protocols/cri.ts'
 import { buildStepLabel } from '../../protocols/registry.ts'
 import type { ContainerContext } from '../behaviour.ts'
 import type { ImageContents } from '../image-contents.ts'
@@ -24,7 +26,9 @@ export function assumedFiles(
 ): ImageFiles {
   const { mounts, workingDir, labels } = context.config
   if (labels[buildStepLabel]) return {}
-  const line = commandText(context.config, node)
+  const line = commandText(context.config, (path, { hostPath, containerPath }) =>
+    node.tryRead(hostPath + path.slice(containerPath.replace(/\/$/, '').length)),
+  )
   const assumed: string[] = []
   const files: Record<string, ImageEntry> = {}
   const assume = (word: string, entry: ImageEntry, child = ''): void => {
@@ -68,8 +72,30 @@ export function assumedFiles(
   return files
 }
 
+/**
+ * A program that completes as a stand-in writes nothing. If its script goes on to copy `DIRECTORY/*`, as Jenkins' does after it
+ * downloads plugins, an empty directory gets a placeholder.
+ */
+export function assumeOutput(context: ContainerContext, fs: FileSystem): void {
+  const text = commandText(context.config, (path) => fs.tryRead(path))
+  for (const [, directory = '', pattern = ''] of text.matchAll(
+    /(?:^|[\s;&|(])cp[ \t]+(?:-\S+[ \t]+)*(\/[\w./-]+)\/(\*[\w.]*)\s/g,
+  )) {
+    if (fs.tryReaddir(directory).length > 0) continue
+    const path = `${directory}/${pattern.replace('*', standInProgram)}`
+    if (attempt(() => fs.writeFile(path, '')) instanceof ErrnoError) continue
+    context.warn(
+      'StandInAssumedFile',
+      `${context.image} is not simulated, so its programs write no files. The stand-in put a placeholder into ${directory}.`,
+    )
+  }
+}
+
 /** The command line, followed by the shell scripts in volumes that it names, and those that they name. */
-function commandText({ command, args, mounts }: ContainerConfig, node: FileSystem): string {
+function commandText(
+  { command, args, mounts }: ContainerConfig,
+  read: (path: string, mount: Mount) => string | undefined,
+): string {
   const texts = [[...command, ...args].join(' ')]
   const innermostFirst = mounts.toSorted((a, b) => b.containerPath.length - a.containerPath.length)
   const seen = new Set<string>()
@@ -80,7 +106,7 @@ function commandText({ command, args, mounts }: ContainerConfig, node: FileSyste
       )
       if (!mount || seen.has(path) || texts.length > maxScripts) continue
       seen.add(path)
-      const script = node.tryRead(mount.hostPath + path.slice(mount.containerPath.replace(/\/$/, '').length))
+      const script = read(path, mount)
       if (script && (path.endsWith('.sh') || /^#!.*sh\b/.test(script))) texts.push(script.replaceAll(/^\s*#.*/gm, ''))
     }
   return texts.join('\n')

@@ -5,6 +5,7 @@ import { basename } from '../../os/fs/path.ts'
 import { buildStepLabel, registeredLabel } from '../../protocols/registry.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Behaviour, ContainerContext } from '../behaviour.ts'
+import { assumeOutput } from './assumed-files.ts'
 import { Listeners } from './listeners.ts'
 import { expandVariables } from './responses.ts'
 
@@ -118,6 +119,7 @@ async function runServer(
   if (lifetimeMs === undefined) await host.signal().wait()
   else await clock.sleep(Math.max(0, progress.readyAtMs + lifetimeMs - clock.nowMs()))
   context.standIn = undefined
+  if (!exitCode) assumeOutput(context, host.fs)
   return exitCode ?? 0
 }
 
