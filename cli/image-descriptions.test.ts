@@ -29,7 +29,7 @@ const reviews = 'bookstore/reviews:1.0'
 const unknown = 'school/api:1'
 const never = { restartPolicy: 'Never' }
 const copyPlugins =
-  'set -e\ninstall-plugins\ncp /plugins/* /dev/shm/\nyes n | cp -i /usr/share/jenkins/ref/* /plugins/\n'
+  'set -e\ninstall-plugins\ncp /plugins/* /dev/shm/\nyes n | cp -i /usr/share/jenkins/ref/*.jpi /plugins/\n'
 
 beforeAll(async () => {
   cluster = await createCluster({ nodes: 2 })
