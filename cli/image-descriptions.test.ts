@@ -16,9 +16,14 @@ const podIp = (name: string): string => `$(kubectl get pod ${name} -o jsonpath={
 const warningsOf = (name: string): Promise<string> =>
   run(`kubectl get events --field-selector type=Warning,involvedObject.name=${name}`)
 
-function pod(name: string, image: string, container: object = {}, spec: object = {}): object {
+function pod(name: string, image: string, container: object = {}, spec: object = {}) {
   const containers = [{ name: 'main', image, ...container }]
   return { apiVersion: 'v1', kind: 'Pod', metadata: { name, labels: { app: name } }, spec: { containers, ...spec } }
+}
+
+/** A stand-in completes in a Helm hook. */
+function hook(object: ReturnType<typeof pod>): object {
+  return { ...object, metadata: { ...object.metadata, annotations: { 'helm.sh/hook': 'test' } } }
 }
 
 function description(...images: object[]): string {
@@ -56,21 +61,23 @@ beforeAll(async () => {
     }),
     pod('one-off', unknown, { args: ['migrate'] }, never),
     { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'scripts' }, data: { 'init.sh': copyPlugins } },
-    pod(
-      'plugins',
-      unknown,
-      {
-        command: ['sh', '/scripts/init.sh'],
-        securityContext: { readOnlyRootFilesystem: true },
-        volumeMounts: ['scripts', 'plugins'].map((name) => ({ name, mountPath: `/${name}` })),
-      },
-      {
-        ...never,
-        volumes: [
-          { name: 'scripts', configMap: { name: 'scripts' } },
-          { name: 'plugins', emptyDir: {} },
-        ],
-      },
+    hook(
+      pod(
+        'plugins',
+        unknown,
+        {
+          command: ['sh', '/scripts/init.sh'],
+          securityContext: { readOnlyRootFilesystem: true },
+          volumeMounts: ['scripts', 'plugins'].map((name) => ({ name, mountPath: `/${name}` })),
+        },
+        {
+          ...never,
+          volumes: [
+            { name: 'scripts', configMap: { name: 'scripts' } },
+            { name: 'plugins', emptyDir: {} },
+          ],
+        },
+      ),
     ),
     pod(
       'read-only',
