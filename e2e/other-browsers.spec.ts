@@ -49,7 +49,7 @@ for (const browser of [firefox, webKit])
 
     test('draws every focused view', async () => {
       expect(await runJourney(browser, '?seed=1', showViews)).toEqual(
-        report('set-up workload service pod storage scheduler node apiserver etcd apply requests'.split(' ')),
+        report('set-up app workload service pod storage scheduler node apiserver etcd apply requests'.split(' ')),
       )
     })
 

@@ -19,20 +19,21 @@ export function layOutMap(nodes: readonly GraphNode[], edges: readonly GraphEdge
   const singles = groups.filter((group) => group.length === 1).flat()
   if (connected.length === 1 && singles.length * 3 <= nodes.length) return layOutLayers(nodes, edges, room)
   // Unless one group dominates, all cards are equally wide and form a grid.
-  const isGrid = connected.every((group) => group.length * 2 <= nodes.length)
-  const width = Math.max(...(isGrid ? nodes : singles).map((node) => node.width))
+  const isGrid = singles.length > 2 && connected.every((group) => group.length * 2 <= nodes.length)
+  const commonWidth = Math.max(...(isGrid ? nodes : singles).map((node) => node.width))
   const parts = [
     ...connected.map((group) => {
       const own = edges.filter(({ from }) => group.some(({ id }) => id === from))
       const height = (room.height * group.length) / nodes.length
       if (group.length * 2 > nodes.length) return layOutLayers(group, own, { ...room, height })
       return layOutLayers(
-        group.map((node) => (isGrid ? { ...node, width } : node)),
+        group.map((node) => (isGrid ? { ...node, width: commonWidth } : node)),
         own,
         { width: 1, height: room.height },
       )
     }),
-    ...singles.map(({ id, height }) => {
+    ...singles.map(({ id, height, width: ownWidth }) => {
+      const width = singles.length > 2 ? commonWidth : ownWidth
       return { width, height, boxes: new Map([[id, { x: 0, y: 0, width, height }]]), paths: new Map() }
     }),
   ]

@@ -21,8 +21,8 @@ function directPath(from: Box, to: Box): readonly Curve[] {
 }
 
 const minFanArrows = 3
-/** The most different hues first. */
-const hueOrder = [0, 3, 2, 1]
+/** Pink is last, because it is close to the red of problems. */
+const hueOrder = [2, 1, 0, 3]
 
 type MapArrowsProps = {
   readonly arrows: readonly AppArrow[]

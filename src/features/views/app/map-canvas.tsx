@@ -40,6 +40,8 @@ type MapCanvasProps = {
 export const margin = { x: 12, y: 10 }
 const nodeTypes = { card: ({ data }: { readonly data: MapCardProps }) => <MapCard {...data} /> }
 const zoomStep = 1.3
+/** With this many Services that have no arrow, the legend says why that may be. */
+const minUnconnected = 3
 
 export function MapCanvas(props: MapCanvasProps): ReactNode {
   const { cards, messages, placement, size, maxFitZoom, isList, selected, matches } = props
@@ -51,6 +53,9 @@ export function MapCanvas(props: MapCanvasProps): ReactNode {
   const arrowsKey = JSON.stringify(props.arrows)
   const arrows = useMemo(() => JSON.parse(arrowsKey) as readonly AppArrow[], [arrowsKey])
 
+  const unconnected = cards.filter(
+    ({ card: { id, services } }) => services.length > 0 && !arrows.some(({ from, to }) => from === id || to === id),
+  )
   const found = isList ? [] : (matches ?? []).flatMap((id) => placement.boxes.get(id) ?? [])
   const whole = viewportOf({ x: 0, y: 0, width: placement.width, height: placement.height }, size, maxFitZoom)
   const { x, y, zoom } = found.length > 0 && whole.zoom < 0.9 ? viewportOf(boundsOf(found), size, 1) : whole
@@ -137,7 +142,7 @@ export function MapCanvas(props: MapCanvasProps): ReactNode {
                 {text.legend[type]}
               </span>
             ))}
-          {cards.length > 4 && arrows.length * 2 < cards.length && text.unconnected}
+          {unconnected.length >= minUnconnected && text.unconnected}
         </p>
         {props.isFolded !== undefined && (
           <IconButton
