@@ -26,7 +26,6 @@ test('a dry run tells what would happen and changes nothing', async ({ page, tro
   await expect(page.getByRole('heading', { name: 'Result of the dry run' })).toBeVisible()
   await expect(diagram(page).locator('[aria-label^="Service redis"]')).toHaveCount(0)
   await apply(page)
-  await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Cluster' }).click()
   await expect(pods(page, 'frontend-')).toHaveCount(3)
   await expect(diagram(page).locator('[aria-label^="Service redis-follower, ClusterIP, 2"]')).toBeVisible()
   await expect(pods(page, 'redis-follower')).toHaveCount(2)

@@ -10,6 +10,9 @@ function cardOf(view: Locator, name: string): Locator {
   return view.locator(`.react-flow__node[data-id="Deployment/default/${name}"]`)
 }
 
+// Otherwise, `visit` pins the diagram.
+test.beforeEach(({ page }) => page.addInitScript(() => localStorage.setItem('wheelhouse.workspace', '{}')))
+
 test('Apply of twelve services leads to a readable map, without waiting for Next', async ({ page, troubles: _ }) => {
   await page.setViewportSize({ width: 1366, height: 650 })
   await visit(page)
