@@ -55,6 +55,8 @@ export function readLesson(id: string, files: LessonFiles, seed: number): Lesson
   if (pages.length === 0)
     pages.push({ ...readPage(reader, 'intro', none, none, false), text: { ...description, directory: '' } })
   if (pages[0]?.comparison) ours.fail('has "compare" on the first page, which has no earlier page to compare with')
+  if (cluster.user && pages.some(({ file }) => file))
+    ours.get('user').fail("cannot be combined with editor, whose file is in root's home directory")
   const task = readTaskKeys(ours)
   const { domain } = task
   if (domain && pages.filter(({ verify }) => verify).length !== 1)

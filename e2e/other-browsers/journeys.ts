@@ -132,7 +132,7 @@ export async function takeExam({ all, check, click, until, isReloaded, reload }:
     await click('[aria-label="Practice: Workloads and scheduling"]')
     await check('task', () => isReady() && all('[role="timer"]', '0:2')[0] && all('.xterm-rows', 'user@laptop')[0])
     paste('ssh control-plane')
-    await until('the host', () => all('.xterm-rows', 'root@control-plane')[0])
+    await until('the host', () => all('.xterm-rows', 'candidate@control-plane')[0])
     paste('echo 2 | tee /opt/answers/revision.txt | sed s/^/written-/')
     await check('answer', () => all('.xterm-rows', 'written-2')[0])
     await click('.lesson-footer button', 'Flag')

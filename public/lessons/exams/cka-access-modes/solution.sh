@@ -17,16 +17,35 @@ spec:
   selector: {matchLabels: {edition: "{{EDITION}}"}}
   resources: {requests: {storage: 1Gi}}
 EOF
-kubectl -n {{NS}} patch deployment indexer --patch-file /dev/stdin <<'EOF'
+kubectl -n {{NS}} apply -f - <<'EOF'
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: indexer
 spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app: indexer
   template:
+    metadata:
+      labels:
+        app: indexer
     spec:
-      volumes:
-        - {name: journal, persistentVolumeClaim: {claimName: journal}}
-        - {name: catalog, persistentVolumeClaim: {claimName: catalog}}
       containers:
         - name: app
+          image: nginx
           volumeMounts:
-            - {name: journal, mountPath: /journal}
-            - {name: catalog, mountPath: /catalog, readOnly: true}
+            - name: journal
+              mountPath: /journal
+            - name: catalog
+              mountPath: /catalog
+              readOnly: true
+      volumes:
+        - name: journal
+          persistentVolumeClaim:
+            claimName: journal
+        - name: catalog
+          persistentVolumeClaim:
+            claimName: catalog
 EOF

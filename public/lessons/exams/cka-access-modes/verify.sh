@@ -1,6 +1,3 @@
-k() { kubectl -n "$NS" "$@"; }
-rolled_out() { [ "$(k get deployment "$1" -o jsonpath='{.status.replicas} {.status.updatedReplicas} {.status.readyReplicas}')" = "$2 $2 $2" ]; }
-
 claim() { k get pvc "$1" -o jsonpath='{.status.phase} {.spec.volumeName} {.spec.accessModes[*]}'; }
 mounted() {
   k get deployment indexer -o json | jq -e --arg claim "$1" --argjson readOnly "$2" '.spec.template.spec | (.volumes[]? | select(.persistentVolumeClaim.claimName == $claim)) as $volume |
@@ -15,3 +12,5 @@ rolled_out indexer 1 && mounted journal false && mounted catalog true
 check 'indexer runs with a writable journal and a read-only catalog' 'indexer가 쓰기 가능한 journal과 읽기 전용 catalog로 실행됩니다' 3
 [ "$(kubectl get pv disk-a disk-b -o jsonpath='{.items[*].status.phase}')" = 'Available Available' ]
 check 'The other volumes are available' '나머지 볼륨이 사용 가능합니다' 0
+[ "$(field pv '.items[*].metadata.name')" = 'disk-a disk-b disk-c disk-d' ]
+check 'No volume was added or deleted' '추가되거나 삭제된 볼륨이 없습니다' 0

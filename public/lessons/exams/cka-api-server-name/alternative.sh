@@ -1,3 +1,4 @@
+sudo -i
 openssl x509 -in /etc/kubernetes/pki/ca.crt -noout -enddate > /opt/answers/ca-expiry.txt
 kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' | yq '.apiServer.certSANs += ["{{NAME}}"]' > /root/kubeadm.yaml
 kubectl -n kube-system create configmap kubeadm-config --from-file=ClusterConfiguration=/root/kubeadm.yaml --dry-run=client -o yaml | kubectl replace -f -

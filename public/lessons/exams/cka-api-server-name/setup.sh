@@ -1,28 +1,7 @@
 set -e
-k() { kubectl -n "$NS" "$@"; }
-app() {
-  k apply -f - <<EOF
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: $1}
-spec:
-  replicas: $2
-  selector: {matchLabels: {app: $1}}
-  template:
-    metadata: {labels: {app: $1}}
-    spec:
-      containers: [{name: app, image: "example/shop:1", ports: [{name: http, containerPort: 8080}]}]
-      $3
----
-apiVersion: v1
-kind: Service
-metadata: {name: $1}
-spec: {selector: {app: $1}, ports: [{port: 80, targetPort: 8080}]}
-EOF
-}
 mkdir -p /opt/answers
 kubectl create namespace "$NS"
-app billing 1 'nodeName: control-plane'
+add_app billing 1 'nodeName: control-plane'
 echo "192.168.1.10 $NAME" >> /etc/hosts
 cp /etc/kubernetes/pki/ca.crt /var/tmp/.ca.crt
-k wait deployments --all --for=condition=Available --timeout=2m
+await_deployments

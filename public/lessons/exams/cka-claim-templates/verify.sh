@@ -1,10 +1,3 @@
-k() { kubectl -n "$NS" "$@"; }
-intact() {
-  for name in "$@"; do
-    [ "$(k get deployment "$name" -o jsonpath='{.metadata.generation} {.status.readyReplicas}')" = '1 1' ] || return 1
-  done
-}
-
 bound() { [ "$(k get pvc "data-broker-$1" -o jsonpath='{.status.phase} {.spec.storageClassName} {.status.capacity.storage} {.spec.accessModes[*]}')" = "Bound $CLASS $SIZE ReadWriteOnce" ]; }
 mounted() { k get pod "broker-$1" -o json | jq -e --arg claim "data-broker-$1" '(.spec.volumes[] | select(.persistentVolumeClaim.claimName == $claim) | .name) as $volume | any(.spec.containers[0].volumeMounts[]; .name == $volume and .mountPath == "/data") and .status.containerStatuses[0].ready'; }
 
@@ -14,5 +7,9 @@ bound 0 && bound 1
 check 'Each replica has a bound claim as specified' '레플리카마다 조건에 맞는 클레임이 바인딩되었습니다' 3
 mounted 0 && mounted 1
 check 'Both pods are ready with their claim at /data' '두 파드가 클레임을 /data에 마운트하고 준비되었습니다' 2
-intact billing && [ "$(kubectl get storageclass | awk '/\(default\)/ {print $1}')" = local-path ]
-check 'The default class and billing are unchanged' '기본 클래스와 billing이 그대로입니다' 0
+[ "$(kubectl get storageclass | awk '/\(default\)/ {print $1}')" = local-path ]
+check 'local-path is still the only default class' 'local-path가 여전히 유일한 기본 클래스입니다' 0
+unchanged deployment/billing
+check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
+available billing
+check 'billing is available' 'billing 디플로이먼트가 사용 가능합니다' 0

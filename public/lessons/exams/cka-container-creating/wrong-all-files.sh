@@ -1,3 +1,6 @@
 echo {{PLUGIN}} > /opt/answers/plugin.txt
-ssh worker-1 'rm /etc/cni/net.d/*'
-scp -p /opt/cni/bin/bridge worker-1:/opt/cni/bin/
+exit
+ssh worker-1
+sudo -i
+rm /etc/cni/net.d/*
+apt-get update; apt-get install -y --reinstall kubernetes-cni

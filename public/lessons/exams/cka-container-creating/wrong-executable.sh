@@ -1,2 +1,5 @@
 echo {{PLUGIN}} > /opt/answers/plugin.txt
-ssh worker-1 'ls /etc/cni/net.d /opt/cni/bin; rm /etc/cni/net.d/05-trial.conflist'
+exit
+ssh worker-1
+sudo -i
+ls /etc/cni/net.d /opt/cni/bin; rm /etc/cni/net.d/05-trial.conflist

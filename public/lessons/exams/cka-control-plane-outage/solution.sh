@@ -1,3 +1,4 @@
+sudo -i
 crictl logs --tail=3 $(crictl ps -a -q --name etcd | head -n 1)
 printf '%s\n' --{{FLAG}} --etcd-cafile > /opt/answers/flags.txt
 sed -i 's|/etcd-server[.]|/server.|' /etc/kubernetes/manifests/etcd.yaml

@@ -1,6 +1,3 @@
-k() { kubectl -n "$NS" "$@"; }
-answer() { xargs < "/opt/answers/$1"; }
-
 pki=/etc/kubernetes/pki/etcd
 etcdctl --cacert $pki/ca.crt --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key --command-timeout=1s get "/registry/namespaces/$NS" --keys-only | grep "$NS"
 check 'etcd serves the existing data' 'etcd가 기존 데이터를 제공합니다' 3
@@ -8,5 +5,7 @@ kubectl get --raw /readyz --request-timeout=2s && k get deployment billing --req
 check 'The API server is ready' 'API 서버가 준비되었습니다' 3
 [ "$(answer flags.txt | xargs -n 1 | sed 's/^--//' | sort | xargs)" = "$(printf '%s\n' etcd-cafile "$FLAG" | sort | xargs)" ]
 check 'The answer names both flags' '답안에 두 플래그가 적혀 있습니다' 2
-grep -e '- --client-cert-auth=true' /etc/kubernetes/manifests/etcd.yaml && curl -fsm 2 "$(cat /var/tmp/.billing-address)"
-check 'etcd requires client certificates, and billing responds' 'etcd가 클라이언트 인증서를 요구하고 billing이 응답합니다' 0
+[ "$(grep -E '^ *- .?--client-cert-auth' /etc/kubernetes/manifests/etcd.yaml | tail -n 1 | grep -c =true)" = 1 ]
+check 'etcd requires client certificates' 'etcd가 클라이언트 인증서를 요구합니다' 0
+curl -fsm 2 "$(cat /var/tmp/.billing-address)"
+check 'billing responds' 'billing이 응답합니다' 0

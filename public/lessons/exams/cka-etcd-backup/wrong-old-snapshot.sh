@@ -1,3 +1,4 @@
+sudo -i
 cp /srv/backup/initial.db /srv/backup/{{FILE}}.db
 chmod 600 /srv/backup/{{FILE}}.db
 etcdutl snapshot restore /srv/backup/{{FILE}}.db --data-dir /var/lib/etcd-verify

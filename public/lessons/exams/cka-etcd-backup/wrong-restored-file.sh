@@ -1,3 +1,4 @@
+sudo -i
 pki=/etc/kubernetes/pki/etcd
 etcdctl --endpoints https://127.0.0.1:2379 --cacert $pki/ca.crt --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key snapshot save /srv/backup/{{FILE}}.db
 chmod 600 /srv/backup/{{FILE}}.db

@@ -1,5 +1,10 @@
 kubectl describe node worker-1 | grep Pressure
-ssh worker-1 'df -h /; du -sh /var/*; grep -r /var/spool /etc/systemd/system'
 echo DiskPressure > /opt/answers/condition.txt
-ssh worker-1 systemctl disable --now {{UNIT}}
-ssh worker-1 rm /var/spool/capture/dump.bin
+exit
+ssh worker-1
+sudo -i
+df -h /
+du -sh /var/*
+grep -r /var/spool /etc/systemd/system
+systemctl disable --now {{UNIT}}
+rm /var/spool/capture/dump.bin

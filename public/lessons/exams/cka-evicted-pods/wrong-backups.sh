@@ -1,3 +1,6 @@
 echo DiskPressure > /opt/answers/condition.txt
-ssh worker-1 systemctl disable --now {{UNIT}}
-ssh worker-1 rm /var/backups/ledger.tar
+exit
+ssh worker-1
+sudo -i
+systemctl disable --now {{UNIT}}
+rm /var/backups/ledger.tar

@@ -1,2 +1,5 @@
 echo DiskPressure > /opt/answers/condition.txt
-ssh worker-1 rm /var/spool/capture/dump.bin
+exit
+ssh worker-1
+sudo -i
+rm /var/spool/capture/dump.bin

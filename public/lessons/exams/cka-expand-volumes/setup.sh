@@ -1,10 +1,5 @@
 set -e
 kubectl create namespace "$NS"
-k() { kubectl -n "$NS" "$@"; }
-echo_app() {
-  kubectl -n "${2:-$NS}" create deployment "$1" --image=hashicorp/http-echo --port=5678 -- /http-echo -text="$1"
-  kubectl -n "${2:-$NS}" expose deployment "$1" --port=80 --target-port=5678
-}
 
 kubectl apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1
@@ -151,7 +146,7 @@ spec:
           hostPath:
             path: /var/lib/kubelet
 EOF
-echo_app billing
+add_echo billing
 k apply -f - <<'EOF'
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
@@ -176,4 +171,4 @@ spec:
 EOF
 k rollout status statefulset metrics --timeout=4m
 for pod in metrics-0 metrics-1; do k exec "$pod" -- touch /data/samples /tmp/started; done
-k wait deployments --all --for=condition=Available --timeout=3m
+await_deployments

@@ -1,14 +1,9 @@
 set -e
 kubectl create namespace "$NS"
-k() { kubectl -n "$NS" "$@"; }
-echo_app() {
-  kubectl -n "${2:-$NS}" create deployment "$1" --image=hashicorp/http-echo --port=5678 -- /http-echo -text="$1"
-  kubectl -n "${2:-$NS}" expose deployment "$1" --port=80 --target-port=5678
-}
 
-echo_app site
-echo_app api
-echo_app status
+add_echo site
+add_echo api
+add_echo status
 k patch service api --type=merge -p '{"spec":{"ports":[{"name":"rest","port":9000,"targetPort":5678}]}}'
 kubectl apply --server-side -f https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.4.1/standard-install.yaml
 helm install ngf oci://ghcr.io/nginx/charts/nginx-gateway-fabric -n nginx-gateway --create-namespace --wait
@@ -17,4 +12,4 @@ k create secret tls portal-cert --cert=/tmp/tls.crt --key=/tmp/tls.key
 rm /tmp/tls.key /tmp/tls.crt
 k create ingress portal --class=retired --rule="$HOST/*=site:80,tls=portal-cert" --rule="$HOST/api*=api:rest" --rule="$HOST/status=status:80"
 k create ingress reports --class=retired --rule='reports.example.com/*=status:80'
-k wait deployments --all --for=condition=Available --timeout=3m
+await_deployments

@@ -1,3 +1,6 @@
 echo {{MIRROR}}.invalid/base/sandbox:3.10 > /opt/answers/image.txt
-ssh worker-1 "sed -i 's/^disabled_plugins.*/disabled_plugins = []/' /etc/containerd/config.toml"
-ssh worker-1 'systemctl restart containerd; systemctl restart kubelet'
+exit
+ssh worker-1
+sudo -i
+sed -i 's/^disabled_plugins.*/disabled_plugins = []/' /etc/containerd/config.toml
+systemctl restart containerd; systemctl restart kubelet

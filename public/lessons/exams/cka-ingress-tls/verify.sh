@@ -1,10 +1,3 @@
-k() { kubectl -n "$NS" "$@"; }
-intact() {
-  for name in "$@"; do
-    [ "$(k get deployment "$name" -o jsonpath='{.metadata.generation} {.status.readyReplicas}')" = '1 1' ] || return 1
-  done
-}
-
 address=$(kubectl -n ingress-nginx get service ingress-nginx-controller -o jsonpath='{.spec.clusterIP}')
 get() { curl -sm 2 --resolve "my.example.com:443:$address" "https://my.example.com$1" "${@:2}"; }
 
@@ -14,7 +7,13 @@ k get ingress my && get / --cacert "/opt/certs/$PAIR.crt"
 check 'The host presents that certificate' '호스트가 그 인증서를 제시합니다' 2
 curl -sim 2 -H 'Host: my.example.com' "$address" | grep -i '^location: https://my.example.com'
 check 'HTTP redirects to HTTPS' 'HTTP가 HTTPS로 리다이렉트됩니다' 1
-[ "$(get /files -k) $(get /files/a.pdf -k) $(get /settings -k)" = 'files files account' ]
+[ "$(get /files -k) $(get /files/a.pdf -k) $(get /filesystem -k) $(get /settings -k)" = 'files files account account' ]
 check 'Each path reaches its Service' '각 경로가 해당 서비스로 전달됩니다' 3
-intact account files status && [ "$(curl -sm 2 -H 'Host: status.example.com' "$address")" = status ]
-check 'The Deployments are unchanged, and status works' '디플로이먼트가 그대로이고 status가 동작합니다' 0
+unchanged deployment/account
+check 'The Deployment account is unchanged' 'account 디플로이먼트가 그대로입니다' 0
+unchanged deployment/files
+check 'The Deployment files is unchanged' 'files 디플로이먼트가 그대로입니다' 0
+unchanged deployment/status
+check 'The Deployment status is unchanged' 'status 디플로이먼트가 그대로입니다' 0
+[ "$(curl -sm 2 -H 'Host: status.example.com' "$address")" = status ]
+check 'status answers over plain HTTP' 'status가 일반 HTTP로 응답합니다' 0

@@ -1,25 +1,4 @@
 set -e
-k() { kubectl -n "$NS" "$@"; }
-app() {
-  k apply -f - <<EOF
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: $1}
-spec:
-  replicas: $2
-  selector: {matchLabels: {app: $1}}
-  template:
-    metadata: {labels: {app: $1}}
-    spec:
-      containers: [{name: app, image: "example/shop:1", ports: [{name: http, containerPort: 8080}]}]
-      $3
----
-apiVersion: v1
-kind: Service
-metadata: {name: $1}
-spec: {selector: {app: $1}, ports: [{port: 80, targetPort: 8080}]}
-EOF
-}
 cat > /tmp/install.sh <<'EOF'
 set -e
 swapoff -a; sed -i '/swap/s/^/#/' /etc/fstab
@@ -44,9 +23,9 @@ cp /etc/kubernetes/admin.conf ~/.kube/config
 ssh worker-1 "$(kubeadm token create --print-join-command)"
 mkdir -p /opt/answers
 kubectl create namespace "$NS"
-app billing 1 'nodeName: control-plane'
-app web 1
-app guest 1
+add_app billing 1 'nodeName: control-plane'
+add_app web 1
+add_app guest 1
 k apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,4 +1,10 @@
-ssh worker-1 'apt-get update; apt-get install -y containerd'
-ssh worker-1 "sed -i 's|crio/crio|containerd/containerd|' /etc/crictl.yaml"
-ssh worker-1 "sed -i 's|crio/crio|containerd/containerd|' /etc/default/kubelet; systemctl restart kubelet"
+exit
+ssh worker-1
+sudo -i
+apt-get update; apt-get install -y containerd
+sed -i 's|crio/crio|containerd/containerd|' /etc/crictl.yaml
+sed -i 's|crio/crio|containerd/containerd|' /etc/default/kubelet; systemctl restart kubelet
+exit
+exit
+ssh control-plane
 kubectl uncordon worker-1

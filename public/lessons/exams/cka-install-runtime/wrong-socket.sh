@@ -1,4 +1,10 @@
-ssh worker-1 'apt-get update; apt-get install -y containerd'
-ssh worker-1 "mkdir -p /etc/containerd; containerd config default | sed '/SystemdCgroup/s/false/true/' > /etc/containerd/config.toml; systemctl restart containerd"
-ssh worker-1 "sed -i 's|crio/crio|containerd/containerd|' /etc/crictl.yaml"
+exit
+ssh worker-1
+sudo -i
+apt-get update; apt-get install -y containerd
+mkdir -p /etc/containerd; containerd config default | sed '/SystemdCgroup/s/false/true/' > /etc/containerd/config.toml; systemctl restart containerd
+sed -i 's|crio/crio|containerd/containerd|' /etc/crictl.yaml
+exit
+exit
+ssh control-plane
 kubectl uncordon worker-1

@@ -1,4 +1,11 @@
 kubectl -n {{NS}} exec deploy/portal -- cat /etc/resolv.conf | awk '/^nameserver/ { print $2 }' | tee /opt/answers/nameserver.txt
-ssh worker-1 'sed -i s/{{SERVER}}/10.96.0.10/ /var/lib/kubelet/config.yaml; systemctl restart kubelet'
+exit
+ssh worker-1
+sudo -i
+sed -i s/{{SERVER}}/10.96.0.10/ /var/lib/kubelet/config.yaml
+systemctl restart kubelet
+exit
+exit
+ssh control-plane
 kubectl -n {{NS}} rollout restart deployment portal
-kubectl -n {{NS}} patch networkpolicy portal --type=json -p '[{"op":"add","path":"/spec/egress/0/ports/-","value":{"port":53,"protocol":"UDP"}}]'
+kubectl -n {{NS}} get networkpolicy portal -o yaml | yq '.spec.egress[0].ports += [{"port": 53, "protocol": "UDP"}]' | kubectl replace -f -

@@ -1,8 +1,3 @@
-k() { kubectl -n "$NS" "$@"; }
-answer() { xargs < "/opt/answers/$1"; }
-unchanged() { [ "$(k get deployment "$1" -o jsonpath='{.metadata.generation}')" = 1 ]; }
-responds() { curl -fsm 2 "$(k get service "$1" -o jsonpath='{.spec.clusterIP}')"; }
-
 [ "$(answer nameserver.txt)" = "$SERVER" ]
 check 'The answer has the address' '답안에 해당 주소가 적혀 있습니다' 1
 kubectl get --raw /api/v1/nodes/worker-1/proxy/configz | jq -e '.kubeletconfig.clusterDNS == ["10.96.0.10"]' && k exec deploy/portal -- grep -x 'nameserver 10.96.0.10' /etc/resolv.conf
@@ -11,5 +6,7 @@ k exec deploy/portal -- curl -fsm 2 http://billing
 check 'portal reaches billing by name' 'portal이 billing에 이름으로 접속합니다' 3
 responds vault && ! k exec deploy/portal -- curl -fsm 1 "$(k get service vault -o jsonpath='{.spec.clusterIP}')"
 check 'portal cannot reach vault' 'portal이 vault에 접속할 수 없습니다' 0
-unchanged billing && responds billing
-check 'billing is unchanged and responds' 'billing이 변경되지 않았고 응답합니다' 0
+unchanged deployment/billing
+check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
+responds billing
+check 'billing responds' 'billing이 응답합니다' 0

@@ -1,32 +1,11 @@
 set -e
-k() { kubectl -n "$NS" "$@"; }
-app() {
-  k apply -f - <<EOF
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: $1}
-spec:
-  replicas: $2
-  selector: {matchLabels: {app: $1}}
-  template:
-    metadata: {labels: {app: $1}}
-    spec:
-      containers: [{name: app, image: "example/shop:1", ports: [{name: http, containerPort: 8080}]}]
-      $3
----
-apiVersion: v1
-kind: Service
-metadata: {name: $1}
-spec: {selector: {app: $1}, ports: [{port: 80, targetPort: 8080}]}
-EOF
-}
 mkdir -p /opt/answers
 kubectl create namespace "$NS"
-app billing 1 'nodeName: control-plane'
+add_app billing 1 'nodeName: control-plane'
 k create serviceaccount support
 k create serviceaccount backup
 k create configmap runbook --from-literal=contact=on-call
 k create configmap pricing --from-literal=margin=12
 kubectl create clusterrolebinding "$BINDING" --clusterrole=cluster-admin --serviceaccount="$NS:backup" --serviceaccount="$NS:support"
 kubectl create clusterrolebinding support --clusterrole=view --group=support
-k wait deployments --all --for=condition=Available --timeout=2m
+await_deployments

@@ -1,7 +1,8 @@
 kubectl get clusterrolebindings -o wide | awk '/{{NS}}.support/ { print $1 }' | tee /opt/answers/binding.txt
-kubectl -n {{NS}} create role support --verb=get,list --resource=pods
-kubectl -n {{NS}} patch role support --type=json -p '[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["pods/log"],"verbs":["get"]}},{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["configmaps"],"resourceNames":["runbook"],"verbs":["get"]}}]'
-kubectl -n {{NS}} create rolebinding support --role=support --serviceaccount={{NS}}:support
+kubectl create clusterrolebinding {{BINDING}} --clusterrole=cluster-admin --serviceaccount={{NS}}:backup --dry-run=client -o yaml | kubectl replace -f -
+kubectl -n {{NS}} create role pods --verb=get,list --resource=pods,pods/log
+kubectl -n {{NS}} create role runbook --verb=get --resource=configmaps --resource-name=runbook
+kubectl -n {{NS}} create rolebinding pods --role=pods --serviceaccount={{NS}}:support
+kubectl -n {{NS}} create rolebinding runbook --role=runbook --serviceaccount={{NS}}:support
 kubectl create clusterrole node-lister --verb=list --resource=nodes
 kubectl create clusterrolebinding support-nodes --clusterrole=node-lister --serviceaccount={{NS}}:support
-kubectl patch clusterrolebinding {{BINDING}} --type=json -p '[{"op":"remove","path":"/subjects/1"}]'

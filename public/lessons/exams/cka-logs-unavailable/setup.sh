@@ -1,29 +1,8 @@
 set -e
-k() { kubectl -n "$NS" "$@"; }
-app() {
-  k apply -f - <<EOF
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: $1}
-spec:
-  replicas: $2
-  selector: {matchLabels: {app: $1}}
-  template:
-    metadata: {labels: {app: $1}}
-    spec:
-      containers: [{name: app, image: "example/shop:1", ports: [{name: http, containerPort: 8080}]}]
-      $3
----
-apiVersion: v1
-kind: Service
-metadata: {name: $1}
-spec: {selector: {app: $1}, ports: [{port: 80, targetPort: 8080}]}
-EOF
-}
 mkdir -p /opt/answers
 kubectl create namespace "$NS"
-app billing 1 'nodeName: control-plane'
+add_app billing 1 'nodeName: control-plane'
 k run audit --image=busybox:1.37 -- sh -c 'echo starting; echo "receipt $(hostname | md5sum | cut -c1-10)"; echo waiting; sleep infinity'
 k wait pods --all --for=condition=Ready --timeout=2m
-k wait deployments --all --for=condition=Available --timeout=2m
+await_deployments
 k logs audit | grep '^receipt' > /var/tmp/.receipt

@@ -1,5 +1,15 @@
-ssh worker-1 'iptables -S INPUT; grep -r iptables /etc/systemd/system; ss -ltn'
-ssh worker-1 'sed -i /^address:/d /var/lib/kubelet/config.yaml; systemctl restart kubelet'
-ssh worker-1 iptables -D INPUT -p tcp --dport 10250 -j DROP
+kubectl get nodes
+exit
+ssh worker-1
+sudo -i
+ss -ltn
+sed -i /^address:/d /var/lib/kubelet/config.yaml
+systemctl restart kubelet
+iptables -S INPUT
+iptables -D INPUT -p tcp --dport 10250 -j DROP
+grep -r iptables /etc/systemd/system
+sed -i /10250/d /etc/iptables/rules.v4
+exit
+exit
+ssh control-plane
 sleep 10; kubectl -n {{NS}} logs audit | grep ^receipt > /opt/answers/receipt.txt
-ssh worker-1 sed -i /10250/d /etc/iptables/rules.v4

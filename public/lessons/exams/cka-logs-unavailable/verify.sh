@@ -1,8 +1,3 @@
-k() { kubectl -n "$NS" "$@"; }
-answer() { xargs < "/opt/answers/$1"; }
-unchanged() { [ "$(k get deployment "$1" -o jsonpath='{.metadata.generation}')" = 1 ]; }
-responds() { curl -fsm 2 "$(k get service "$1" -o jsonpath='{.spec.clusterIP}')"; }
-
 saved=$(ssh worker-1 cat /etc/iptables/rules.v4 | grep '^-')
 timeout 3 kubectl -n "$NS" logs audit && k exec audit -- true
 check 'kubectl logs and exec work' 'kubectl logs와 exec가 동작합니다' 4
@@ -12,5 +7,7 @@ check 'The repair survives a reboot' '재부팅 후에도 유지됩니다' 2
 check 'The file has the log line' '파일에 해당 로그 줄이 있습니다' 1
 grep -e '--dport 23 -j DROP' <<<"$saved" && ssh worker-1 "systemctl is-enabled $UNIT && iptables -C INPUT -p tcp --dport 23 -j DROP"
 check 'Port 23 stays blocked' '23 포트가 계속 차단됩니다' 0
-unchanged billing && responds billing
-check 'billing is unchanged and responds' 'billing이 변경되지 않았고 응답합니다' 0
+unchanged deployment/billing
+check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
+responds billing
+check 'billing responds' 'billing이 응답합니다' 0

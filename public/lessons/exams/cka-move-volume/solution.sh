@@ -1,8 +1,9 @@
 volume=$(kubectl -n {{NS}} get pvc records -o jsonpath='{.spec.volumeName}')
-kubectl patch pv $volume -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+kubectl get pv $volume -o yaml | yq '.spec.persistentVolumeReclaimPolicy = "Retain"' | kubectl replace -f -
 kubectl -n {{NS}} delete deployment prototype
 kubectl -n {{NS}} delete pvc records scratch
-kubectl patch pv $volume -p '{"spec":{"claimRef":null}}'
+kubectl wait pv/$volume --for=jsonpath='{.status.phase}'=Released --timeout=2m
+kubectl get pv $volume -o yaml | yq 'del(.spec.claimRef)' | kubectl replace -f -
 kubectl -n {{TARGET}} apply -f - <<EOF
 apiVersion: v1
 kind: PersistentVolumeClaim

@@ -1,8 +1,6 @@
 set -e
 mkdir -p /opt/answers
 kubectl create namespace "$NS"
-k() { kubectl -n "$NS" "$@"; }
-add_client() { kubectl -n "${3:-$NS}" run "$1" --image=busybox --labels="${2:-app=$1}" -- sleep infinity; }
 
 add_client console
 k apply -f - <<'EOF'

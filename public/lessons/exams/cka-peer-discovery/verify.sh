@@ -1,5 +1,3 @@
-k() { kubectl -n "$NS" "$@"; }
-
 addresses=$(k exec console -- nslookup "members.$NS.svc.cluster.local")
 resolves() { ip=$(k get pod "$1" -o jsonpath='{.status.podIP}') && [ -n "$ip" ] && echo "$addresses" | grep -wF "$ip"; }
 
@@ -11,5 +9,7 @@ check 'The replica that is not ready is included' '준비되지 않은 레플리
 check "leader follows store-$LEADER" "leader가 store-$LEADER 파드를 가리킵니다" 2
 grep -Ex "store-2\.members\.$NS\.svc\.cluster\.local\.?" /opt/answers/peer.txt
 check 'The file has the stable name of store-2' '파일에 store-2의 고정된 이름이 있습니다' 1
-[ "$(k get statefulset store -o jsonpath='{.metadata.generation}')" = 1 ] && k exec console -- wget -qO- -T 1 readers
-check 'The StatefulSet is unchanged, and readers works' '스테이트풀셋이 그대로이고 readers가 동작합니다' 0
+unchanged statefulset/store
+check 'The StatefulSet store is unchanged' 'store 스테이트풀셋이 그대로입니다' 0
+k exec console -- wget -qO- -T 1 readers
+check 'The Service readers works' 'readers 서비스가 동작합니다' 0

@@ -8,5 +8,9 @@ check 'IP forwarding is on, also after a reboot' 'IP 포워딩이 켜져 있고 
 check "The three packages are at 1.36.$PATCH" "세 패키지가 1.36.$PATCH 버전입니다" 2
 [ "$(apt-mark showhold | grep -cxE 'kubeadm|kubelet|kubectl')" = 3 ]
 check 'The packages are held' '패키지 버전이 고정되었습니다' 1
-systemctl is-active inventory && grep '^tmpfs /srv/inventory' /etc/fstab
-check 'inventory runs and keeps its mount' 'inventory가 실행 중이고 마운트가 유지됩니다' 0
+systemctl is-active inventory
+check 'inventory runs' 'inventory가 실행 중입니다' 0
+grep '^tmpfs /srv/inventory' /etc/fstab
+check 'Its mount stays in /etc/fstab' '마운트가 /etc/fstab에 남아 있습니다' 0
+! command -v containerd && ! command -v crio && ! command -v dockerd
+check 'No runtime is installed' '런타임이 설치되지 않았습니다' 0

@@ -1,3 +1,25 @@
-kubectl -n {{NS}} patch pod simulation --type=json -p '[{"op":"add","path":"/spec/tolerations/-","value":{"key":"team","value":"{{TEAM}}","effect":"NoExecute"}}]'
-kubectl -n {{NS}} patch daemonset node-agent -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"team","operator":"Exists"},{"key":"node-role.kubernetes.io/control-plane","operator":"Exists"}]}}}}'
+kubectl -n {{NS}} get pod simulation -o yaml | yq '.spec.tolerations += [{"key": "team", "value": "{{TEAM}}", "effect": "NoExecute"}]' | kubectl replace -f -
+kubectl -n {{NS}} apply -f - <<'EOF'
+apiVersion: apps/v1
+kind: DaemonSet
+metadata:
+  name: node-agent
+spec:
+  selector:
+    matchLabels:
+      app: node-agent
+  template:
+    metadata:
+      labels:
+        app: node-agent
+    spec:
+      tolerations:
+        - key: team
+          operator: Exists
+        - key: node-role.kubernetes.io/control-plane
+          operator: Exists
+      containers:
+        - name: agent
+          image: nginx
+EOF
 kubectl taint node worker-2 team={{TEAM}}:NoExecute

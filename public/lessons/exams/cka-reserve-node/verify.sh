@@ -1,6 +1,3 @@
-k() { kubectl -n "$NS" "$@"; }
-nodes_of() { k get pods -l "app=$1" -o json | jq -r '.items[] | select(.status.phase == "Running" and .metadata.deletionTimestamp == null) | .spec.nodeName' | sort | xargs; }
-
 taints() { kubectl get node "$1" -o jsonpath='{range .spec.taints[*]}{.key}={.value}:{.effect}{"\n"}{end}'; }
 
 taints worker-2 | grep -x "team=$TEAM:NoExecute"
@@ -9,5 +6,7 @@ check 'worker-2 has a taint that evicts' 'worker-2에 파드를 축출하는 테
 check 'web runs on worker-1 only' 'web이 worker-1에서만 실행됩니다' 1
 [ "$(nodes_of node-agent)" = 'control-plane worker-1 worker-2' ]
 check 'node-agent runs on every node' 'node-agent가 모든 노드에서 실행됩니다' 3
-[ -z "$(k get pod simulation -o jsonpath='{.metadata.deletionTimestamp}{.spec.tolerations[?(@.key=="team")].tolerationSeconds}')" ] && k exec simulation -- test -e /tmp/progress && taints control-plane | grep control-plane=:NoSchedule
-check 'simulation keeps running, and the control plane keeps its taint' 'simulation이 계속 실행되고 컨트롤 플레인의 테인트가 그대로입니다' 0
+[ -z "$(k get pod simulation -o jsonpath='{.metadata.deletionTimestamp}{.spec.tolerations[?(@.key=="team")].tolerationSeconds}')" ] && k exec simulation -- test -e /tmp/progress
+check 'simulation keeps running' 'simulation이 계속 실행됩니다' 0
+taints control-plane | grep control-plane=:NoSchedule
+check 'The control plane keeps its taint' '컨트롤 플레인의 테인트가 그대로입니다' 0

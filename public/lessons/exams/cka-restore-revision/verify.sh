@@ -1,11 +1,3 @@
-k() { kubectl -n "$NS" "$@"; }
-intact() {
-  for name in "$@"; do
-    [ "$(k get deployment "$name" -o jsonpath='{.metadata.generation} {.status.readyReplicas}')" = '1 1' ] || return 1
-  done
-}
-rolled_out() { [ "$(k get deployment "$1" -o jsonpath='{.status.replicas} {.status.updatedReplicas} {.status.readyReplicas}')" = "$2 $2 $2" ]; }
-
 orders() { k get deployment orders -o jsonpath="$1"; }
 
 [ "$(xargs < /opt/answers/revision.txt)" = 2 ]
@@ -14,5 +6,9 @@ rolled_out orders 3 && [ "$(orders '{.spec.template.spec.containers[0].image} {.
 check 'That template is fully rolled out' '그 템플릿의 롤아웃이 완료되었습니다' 4
 [[ $(orders '{.spec.strategy.rollingUpdate.maxUnavailable}/{.spec.strategy.rollingUpdate.maxSurge}/{.spec.minReadySeconds}') =~ ^0%?/(1|25%)/5$ ]]
 check 'Future rollouts are configured as required' '이후 롤아웃이 요구대로 설정되었습니다' 2
-intact billing && [ "$(orders '{.metadata.annotations.deployment\.kubernetes\.io/revision}')" -ge 4 ]
-check 'orders keeps its history, and billing is unchanged' 'orders의 이력이 유지되고 billing이 그대로입니다' 0
+[ "$(orders '{.metadata.annotations.deployment\.kubernetes\.io/revision}')" -ge 4 ]
+check 'orders keeps its history' 'orders의 이력이 유지됩니다' 0
+unchanged deployment/billing
+check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
+available billing
+check 'billing is available' 'billing 디플로이먼트가 사용 가능합니다' 0

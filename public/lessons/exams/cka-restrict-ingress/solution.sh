@@ -14,4 +14,15 @@ spec:
       ports:
         - port: {{PORT}}
 EOF
-kubectl -n {{NS}} patch networkpolicy open -p '{"spec":{"podSelector":{"matchLabels":{"app":"portal"}}}}'
+kubectl -n {{NS}} apply -f - <<'EOF'
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: open
+spec:
+  podSelector:
+    matchLabels:
+      app: portal
+  ingress:
+    - {}
+EOF

@@ -1,14 +1,9 @@
 set -e
 kubectl create namespace "$NS"
-k() { kubectl -n "$NS" "$@"; }
-echo_app() {
-  kubectl -n "${2:-$NS}" create deployment "$1" --image=hashicorp/http-echo --port=5678 -- /http-echo -text="$1"
-  kubectl -n "${2:-$NS}" expose deployment "$1" --port=80 --target-port=5678
-}
 
 kubectl create namespace inventory
-echo_app home
-echo_app costs inventory
+add_echo home
+add_echo costs inventory
 kubectl -n inventory create deployment stock --image=example/shop:1 --port=8080
 kubectl -n inventory expose deployment stock
 kubectl apply --server-side -f https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.4.1/standard-install.yaml
@@ -29,5 +24,5 @@ spec:
   rules: [{backendRefs: [{name: home, port: 80}]}]
 EOF
 k wait gateway/public --for=condition=Programmed --timeout=3m
-k wait deployments --all --for=condition=Available --timeout=3m
+await_deployments
 sleep 3

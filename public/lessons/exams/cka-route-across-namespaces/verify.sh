@@ -1,10 +1,3 @@
-k() { kubectl -n "$NS" "$@"; }
-intact() {
-  for name in "$@"; do
-    [ "$(k get deployment "$name" -o jsonpath='{.metadata.generation} {.status.readyReplicas}')" = '1 1' ] || return 1
-  done
-}
-
 address=$(k get service public-nginx -o jsonpath='{.spec.clusterIP}')
 
 [ "$(curl -sm 2 "$address/$PREFIX/healthz")" = ok ] && curl -sm 2 "$address/$PREFIX/" | grep '^shop 1 on stock'
@@ -14,5 +7,7 @@ check 'The permission covers only this reference' '이 참조만 허용되어 �
 headers=$(curl -sim 2 "$address/blog/news")
 echo "$headers" | grep '^HTTP.* 301' && echo "$headers" | grep -i '^location: .*//blog.example.com'
 check '/blog redirects permanently' '/blog가 영구 리다이렉트됩니다' 2
-intact home && [ "$(curl -sm 2 "$address/cart")" = home ]
-check 'Other paths reach the unchanged home' '다른 경로가 변경되지 않은 home으로 전달됩니다' 0
+[ "$(curl -sm 2 "$address/cart") $(curl -sm 2 "$address/blogger")" = 'home home' ]
+check 'Other paths reach home' '다른 경로는 home으로 갑니다' 0
+unchanged deployment/home
+check 'The Deployment home is unchanged' 'home 디플로이먼트가 그대로입니다' 0

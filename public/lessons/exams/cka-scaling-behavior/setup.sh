@@ -1,19 +1,5 @@
 set -e
 kubectl create namespace "$NS"
-k() { kubectl -n "$NS" "$@"; }
-add_deployment() {
-  k apply -f - <<EOF
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: $1}
-spec:
-  replicas: $2
-  selector: {matchLabels: {app: $1}}
-  template:
-    metadata: {labels: {app: $1}}
-    spec: {terminationGracePeriodSeconds: 1, $3}
-EOF
-}
 
 kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml
 kubectl -n kube-system patch deployment metrics-server --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--kubelet-insecure-tls"}]'
@@ -22,4 +8,4 @@ add_deployment billing 1 'containers: [{name: app, image: nginx, resources: {req
 k autoscale deployment quotes --name=frontend --min=1 --max=3 --cpu=90%
 k autoscale deployment billing --name=backend --min=1 --max=2 --cpu=80%
 kubectl -n kube-system rollout status deployment metrics-server --timeout=5m
-k wait deployments --all --for=condition=Available --timeout=3m
+await_deployments

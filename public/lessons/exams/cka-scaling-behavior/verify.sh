@@ -1,17 +1,18 @@
-k() { kubectl -n "$NS" "$@"; }
-intact() {
-  for name in "$@"; do
-    [ "$(k get deployment "$name" -o jsonpath='{.metadata.generation} {.status.readyReplicas}')" = '1 1' ] || return 1
-  done
-}
-
 hpa() { k get hpa quotes -o json | jq -e "$1"; }
 
-hpa ".spec | .minReplicas == 2 and .maxReplicas == $MAX and .metrics[0].resource.name == \"cpu\" and .metrics[0].resource.target.averageUtilization == 65" && [ "$(k get hpa -o jsonpath='{.items[?(@.spec.scaleTargetRef.name=="quotes")].metadata.name}')" = quotes ]
-check 'quotes has one autoscaler, with the right range and target' 'quotes의 오토스케일러가 하나이고 범위와 목표가 맞습니다' 2
+hpa ".spec | .minReplicas == 2 and .maxReplicas == $MAX and (.metrics | length) == 1 and .metrics[0].resource.name == \"cpu\" and .metrics[0].resource.target.averageUtilization == 65"
+check 'The autoscaler has the right range and target' '오토스케일러의 범위와 목표가 맞습니다' 1
+[ "$(k get hpa -o jsonpath='{.items[?(@.spec.scaleTargetRef.name=="quotes")].metadata.name}')" = quotes ]
+check 'It is the only autoscaler of quotes' 'quotes의 유일한 오토스케일러입니다' 1
 hpa ".spec.behavior.scaleDown | .stabilizationWindowSeconds == $WINDOW and .selectPolicy != \"Disabled\" and [.policies[]? | [.type, .value, .periodSeconds]] == [[\"Pods\", 1, 60]]"
 check 'Scaling down is delayed and limited' '축소가 지연되고 제한됩니다' 2
 hpa 'any(.status.conditions[]?; .type == "ScalingActive" and .status == "True")' && [ "$(k get deployment quotes -o jsonpath='{.spec.template.spec.containers[?(@.name=="proxy")].resources.requests.cpu}')" = 50m ]
 check 'The autoscaler computes the utilization' '오토스케일러가 사용률을 계산합니다' 3
-intact billing && [ "$(k get hpa backend -o jsonpath='{.spec.maxReplicas}') $(k get deployment quotes -o jsonpath='{.spec.template.spec.containers[?(@.name=="app")].resources.requests.cpu}')" = '2 150m' ]
-check 'billing, its autoscaler and the existing request are unchanged' 'billing과 그 오토스케일러, 기존 요청이 그대로입니다' 0
+[ "$(field deployment/quotes '.spec.template.spec.containers[?(@.name=="app")].resources.requests.cpu')" = 150m ]
+check 'The existing request is kept' '기존 요청량이 그대로입니다' 0
+[ "$(field hpa/backend .spec.maxReplicas)" = 2 ] && unchanged hpa/backend
+check 'The autoscaler of billing is unchanged' 'billing의 오토스케일러가 그대로입니다' 0
+unchanged deployment/billing
+check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
+available billing
+check 'billing is available' 'billing 디플로이먼트가 사용 가능합니다' 0

@@ -1,4 +1,4 @@
-kubectl -n {{NS}} patch service edge -p '{"spec":{"type":"NodePort","externalTrafficPolicy":"Local","ports":[{"port":80,"nodePort":{{PORT}}}]}}'
+kubectl -n {{NS}} get service edge -o yaml | yq '.spec.type = "NodePort" | .spec.externalTrafficPolicy = "Local" | .spec.ports[0].nodePort = {{PORT}}' | kubectl replace -f -
 kubectl -n {{NS}} create service externalname rates --external-name=tariffs.pricing.svc.cluster.local
 address=$(kubectl get node worker-2 -o jsonpath='{.status.addresses[?(@.type=="InternalIP")].address}')
 kubectl -n {{NS}} apply -f - <<EOF

@@ -1,10 +1,3 @@
-k() { kubectl -n "$NS" "$@"; }
-intact() {
-  for name in "$@"; do
-    [ "$(k get deployment "$name" -o jsonpath='{.metadata.generation} {.status.readyReplicas}')" = '1 1' ] || return 1
-  done
-}
-
 get() { k exec console -- wget -qO- -T 1 "$1"; }
 
 curl -fsm 1 "worker-1:$PORT" | grep 'Hostname: edge'
@@ -15,5 +8,7 @@ check 'edge preserves client addresses' 'edge가 클라이언트 주소를 유�
 check 'rates is an alias for tariffs' 'rates가 tariffs의 별칭입니다' 2
 [ "$(k get service legacy -o jsonpath='{.spec.selector}')$(get legacy)" = legacy ]
 check 'legacy reaches the server without a selector' 'legacy가 셀렉터 없이 서버에 연결됩니다' 3
-intact edge && get 10.96.0.80
-check 'edge keeps its cluster IP and its Deployment' 'edge의 클러스터 IP와 디플로이먼트가 그대로입니다' 0
+get 10.96.0.80
+check 'edge keeps its cluster IP' 'edge의 클러스터 IP가 그대로입니다' 0
+unchanged deployment/edge
+check 'The Deployment edge is unchanged' 'edge 디플로이먼트가 그대로입니다' 0

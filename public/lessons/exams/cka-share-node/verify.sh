@@ -1,12 +1,3 @@
-k() { kubectl -n "$NS" "$@"; }
-intact() {
-  for name in "$@"; do
-    [ "$(k get deployment "$name" -o jsonpath='{.metadata.generation} {.status.readyReplicas}')" = '1 1' ] || return 1
-  done
-}
-rolled_out() { [ "$(k get deployment "$1" -o jsonpath='{.status.replicas} {.status.updatedReplicas} {.status.readyReplicas}')" = "$2 $2 $2" ]; }
-nodes_of() { k get pods -l "app=$1" -o json | jq -r '.items[] | select(.status.phase == "Running" and .metadata.deletionTimestamp == null) | .spec.nodeName' | sort | xargs; }
-
 bytes() { echo "$1" | awk '{ n = $0 + 0; base = /i$/ ? 1024 : 1000; if (/[kK]/) n *= base; if (/M/) n *= base ^ 2; if (/G/) n *= base ^ 3; if (/m/) n /= 1000; printf "%.0f\n", n }'; }
 allocatable=$(bytes "$(kubectl get node worker-1 -o jsonpath='{.status.allocatable.memory}')")
 request=$(bytes "$(k get deployment "$APP" -o jsonpath='{.spec.template.spec.containers[?(@.name=="main")].resources.requests.memory}')")
@@ -17,5 +8,9 @@ check 'Three replicas are ready on worker-1' '레플리카 3개가 worker-1에�
 check 'main requests at least 15% of the memory' 'main이 메모리의 15% 이상을 요청합니다' 2
 [ "$(k get pods -l "app=$APP" -o jsonpath='{.items[*].status.qosClass}')" = 'Guaranteed Guaranteed Guaranteed' ]
 check 'The pods are Guaranteed' '파드가 Guaranteed입니다' 2
-intact database && [ "$(k get deployment "$APP" -o jsonpath='{.spec.template.spec.initContainers[0].name}')" = prepare ]
-check 'database is unchanged, and the init container remains' 'database가 그대로이고 초기화 컨테이너가 남아 있습니다' 0
+[ "$(field "deployment/$APP" '.spec.template.spec.initContainers[0].name')" = prepare ] && kept "deployment/$APP" '.spec.template.spec.initContainers[0] | .image, .command'
+check 'The init container is kept' '초기화 컨테이너가 그대로 있습니다' 0
+unchanged deployment/database
+check 'The Deployment database is unchanged' 'database 디플로이먼트가 그대로입니다' 0
+available database
+check 'database is available' 'database 디플로이먼트가 사용 가능합니다' 0

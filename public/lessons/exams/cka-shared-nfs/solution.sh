@@ -1,5 +1,10 @@
 cat /etc/exports
-ssh worker-2 'apt-get update && apt-get install -y nfs-common'
+exit
+ssh worker-2
+sudo apt-get update
+sudo apt-get install -y nfs-common
+exit
+ssh control-plane
 server=$(kubectl get node control-plane -o jsonpath='{.status.addresses[?(@.type=="InternalIP")].address}')
 kubectl -n {{NS}} apply -f - <<EOF
 apiVersion: v1
@@ -19,4 +24,4 @@ spec:
   storageClassName: ""
   resources: {requests: {storage: 5Gi}}
 EOF
-kubectl -n {{NS}} patch deployment site -p '{"spec":{"template":{"spec":{"volumes":[{"name":"assets","persistentVolumeClaim":{"claimName":"assets"}}],"containers":[{"name":"web","volumeMounts":[{"name":"assets","mountPath":"/usr/share/nginx/html"}]}]}}}}'
+kubectl -n {{NS}} get deployment site -o yaml | yq '.spec.template.spec.volumes = [{"name": "assets", "persistentVolumeClaim": {"claimName": "assets"}}] | .spec.template.spec.containers[0].volumeMounts = [{"name": "assets", "mountPath": "/usr/share/nginx/html"}]' | kubectl replace -f -

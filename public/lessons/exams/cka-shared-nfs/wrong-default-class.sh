@@ -1,5 +1,11 @@
 cat /etc/exports
-ssh worker-2 'apt-get update && apt-get install -y nfs-common'
+exit
+ssh worker-2
+sudo -i
+apt-get update && apt-get install -y nfs-common
+exit
+exit
+ssh control-plane
 server=$(kubectl get node control-plane -o jsonpath='{.status.addresses[?(@.type=="InternalIP")].address}')
 kubectl -n {{NS}} apply -f - <<EOF
 apiVersion: v1

@@ -1,3 +1,4 @@
+sudo -i
 echo /etc/kubernetes/scheduler.conf > /opt/answers/file.txt
 sed -i s/:{{PORT}}/:6443/ /etc/kubernetes/scheduler.conf
 crictl stop $(crictl ps -q --name kube-scheduler)

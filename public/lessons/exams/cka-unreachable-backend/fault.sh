@@ -1,5 +1,4 @@
 set -e
-k() { kubectl -n "$NS" "$@"; }
 k apply -f - <<EOF
 apiVersion: apps/v1
 kind: Deployment

@@ -1,5 +1,4 @@
 kubectl -n {{NS}} describe pods -l app=stock | grep 'probe failed'
 echo 404 > /opt/answers/status.txt
-kubectl -n {{NS}} patch deployment stock --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/path","value":"/healthz"}]'
-kubectl -n {{NS}} patch service stock -p '{"spec":{"ports":[{"port":80,"targetPort":"http"}]}}'
-kubectl -n {{NS}} patch service stock -p '{"spec":{"externalTrafficPolicy":"Cluster"}}'
+kubectl -n {{NS}} get deployment stock -o yaml | sed 's|path: /ready|path: /healthz|' | kubectl replace -f -
+kubectl -n {{NS}} get service stock -o yaml | sed 's/targetPort: web/targetPort: http/; s/Policy: Local/Policy: Cluster/' | kubectl replace -f -

@@ -1,15 +1,10 @@
 set -e
 kubectl create namespace "$NS"
-k() { kubectl -n "$NS" "$@"; }
-echo_app() {
-  kubectl -n "${2:-$NS}" create deployment "$1" --image=hashicorp/http-echo --port=5678 -- /http-echo -text="$1"
-  kubectl -n "${2:-$NS}" expose deployment "$1" --port=80 --target-port=5678
-}
 
 kubectl create namespace edge
 kubectl label namespace edge edge-access=granted
-for app in current next pages; do echo_app "$app"; done
-echo_app help edge
+for app in current next pages; do add_echo "$app"; done
+add_echo help edge
 kubectl apply --server-side -f https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.4.1/standard-install.yaml
 helm install ngf oci://ghcr.io/nginx/charts/nginx-gateway-fabric -n nginx-gateway --create-namespace --wait
 kubectl -n edge apply -f - <<'EOF'
@@ -34,5 +29,5 @@ spec:
 EOF
 kubectl -n edge wait gateway/shared --for=condition=Programmed --timeout=3m
 kubectl -n edge wait deployments --all --for=condition=Available --timeout=3m
-k wait deployments --all --for=condition=Available --timeout=3m
+await_deployments
 sleep 3

@@ -1,10 +1,3 @@
-k() { kubectl -n "$NS" "$@"; }
-intact() {
-  for name in "$@"; do
-    [ "$(k get deployment "$name" -o jsonpath='{.metadata.generation} {.status.readyReplicas}')" = '1 1' ] || return 1
-  done
-}
-
 address=$(kubectl -n edge get service shared-nginx -o jsonpath='{.spec.clusterIP}')
 get() { curl -sm 2 -H 'Host: app.example.com' -H "X-Tester: $2" "$address$1"; }
 # The proxy picks at random, so requests show that both backends answer, and the route gives the exact ratio.
@@ -25,5 +18,9 @@ get /api/items off | grep -Ex 'current|next' && k get httproute release -o json 
 check "next receives $SHARE% of the other API requests" "그 밖의 API 요청 중 $SHARE%가 next로 전달됩니다" 3
 [ "$(get /about on) $(get / off)" = 'pages pages' ]
 check 'Other paths go to pages' '다른 경로가 pages로 전달됩니다' 2
-intact current next pages && [ "$(kubectl -n edge get gateway shared -o jsonpath='{.metadata.generation}') $(curl -sm 2 -H 'Host: help.example.com' "$address")" = '1 help' ]
-check 'The Gateway and the Deployments are unchanged, and help works' '게이트웨이와 디플로이먼트가 그대로이고 help가 동작합니다' 0
+NS=edge unchanged gateway/shared
+check 'The Gateway is unchanged' '게이트웨이가 그대로입니다' 0
+unchanged deployment/{current,next,pages} && NS=edge unchanged deployment/help
+check 'The Deployments are unchanged' '디플로이먼트가 그대로입니다' 0
+[ "$(curl -sm 2 -H 'Host: help.example.com' "$address")" = help ]
+check 'help.example.com works' 'help.example.com이 동작합니다' 0

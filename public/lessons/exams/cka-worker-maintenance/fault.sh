@@ -1,25 +1,4 @@
 set -e
-k() { kubectl -n "$NS" "$@"; }
-app() {
-  k apply -f - <<EOF
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: $1}
-spec:
-  replicas: $2
-  selector: {matchLabels: {app: $1}}
-  template:
-    metadata: {labels: {app: $1}}
-    spec:
-      containers: [{name: app, image: "example/shop:1", ports: [{name: http, containerPort: 8080}]}]
-      $3
----
-apiVersion: v1
-kind: Service
-metadata: {name: $1}
-spec: {selector: {app: $1}, ports: [{port: 80, targetPort: 8080}]}
-EOF
-}
 kubectl cordon worker-1
 ssh worker-1 bash -e <<EOF
 systemctl disable --now kubelet
@@ -29,5 +8,5 @@ sed -i 's|pki/ca.crt|pki/cluster-ca.crt|' /var/lib/kubelet/config.yaml
 systemctl daemon-reload
 systemctl start kubelet || true
 EOF
-app orders 2 'nodeSelector: {kubernetes.io/hostname: worker-1}'
+add_app orders 2 'nodeSelector: {kubernetes.io/hostname: worker-1}'
 kubectl wait node/worker-1 --for=condition=Ready=Unknown --timeout=2m

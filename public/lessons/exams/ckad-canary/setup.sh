@@ -1,25 +1,9 @@
 set -e
-k() { kubectl -n "$NS" "$@"; }
-# deploy NAME REPLICAS POD_SPEC [LABELS]
-deploy() {
-  k apply -f - <<EOF
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: $1}
-spec:
-  replicas: $2
-  selector: {matchLabels: {${4:-app: $1}}}
-  template:
-    metadata: {labels: {${4:-app: $1}}}
-    spec: {terminationGracePeriodSeconds: 2, $3}
-EOF
-}
 shop='containers: [{name: app, image: "example/shop:1", ports: [{containerPort: 8080}]}]'
-available() { k wait deployments "$@" --for=condition=Available --timeout=3m; }
 
 kubectl create namespace "$NS"
-deploy search 5 "$shop" 'app: search, track: stable'
-deploy billing 1 "$shop" 'app: billing, track: stable'
+add_deployment search 5 "$shop" 'app: search, track: stable'
+add_deployment billing 1 "$shop" 'app: billing, track: stable'
 k expose deployment search --port=80 --target-port=8080
-available --all
+await_deployments
 k create quota pods --hard=pods=6

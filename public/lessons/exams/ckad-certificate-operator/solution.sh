@@ -9,6 +9,33 @@ spec:
   duration: $(({{DAYS}} * 24))h
   issuerRef: {name: internal, kind: ClusterIssuer}
 EOF
-kubectl -n {{NS}} patch deployment visa -p '{"spec":{"template":{"spec":{"volumes":[{"name":"tls","secret":{"secretName":"visa-tls"}}],"containers":[{"name":"app","volumeMounts":[{"name":"tls","mountPath":"/etc/tls"}]}]}}}}'
+kubectl -n {{NS}} apply -f - <<'EOF'
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: visa
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app: visa
+  template:
+    metadata:
+      labels:
+        app: visa
+    spec:
+      containers:
+        - name: app
+          image: example/shop:1
+          ports:
+            - containerPort: 8080
+          volumeMounts:
+            - name: tls
+              mountPath: /etc/tls
+      volumes:
+        - name: tls
+          secret:
+            secretName: visa-tls
+EOF
 kubectl -n {{NS}} delete certificate retired
 kubectl -n {{NS}} delete secret old-tls

@@ -1,25 +1,9 @@
 set -e
-k() { kubectl -n "$NS" "$@"; }
-# deploy NAME REPLICAS POD_SPEC [LABELS]
-deploy() {
-  k apply -f - <<EOF
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: $1}
-spec:
-  replicas: $2
-  selector: {matchLabels: {${4:-app: $1}}}
-  template:
-    metadata: {labels: {${4:-app: $1}}}
-    spec: {terminationGracePeriodSeconds: 2, $3}
-EOF
-}
 shop='containers: [{name: app, image: "example/shop:1", ports: [{containerPort: 8080}]}]'
-available() { k wait deployments "$@" --for=condition=Available --timeout=3m; }
 
 mkdir -p /opt/answers
 kubectl create namespace "$NS"
-deploy billing 1 "$shop"
+add_deployment billing 1 "$shop"
 k create secret generic vault --from-literal="WHOAMI_PORT_NUMBER=$PORT"
 k apply -f - <<'EOF'
 apiVersion: v1
@@ -36,4 +20,4 @@ k expose pod vault --port=80 --target-port=http
 k wait pod/vault --for=condition=Ready --timeout=2m
 k delete secret vault
 k get pod vault -o jsonpath='{.status.containerStatuses[0].containerID}' > /var/lib/vault-container
-available billing
+await_deployments billing

@@ -1,7 +1,4 @@
 set -e
-k() { kubectl -n "$NS" "$@"; }
-available() { k wait deployments "$@" --for=condition=Available --timeout=3m; }
-
 kubectl create namespace "$NS"
 chart=/opt/charts/forecast
 mkdir -p $chart/templates
@@ -33,6 +30,6 @@ version 1.0.0
 helm install legacy $chart -n "$NS-lab"
 helm install public $chart -n "$NS" --set "message=sunny-$NS"
 helm install partner $chart -n "$NS" --set message=partners
-available --all
+await_deployments
 helm upgrade partner $chart -n "$NS" --set image=registry.invalid/forecast
 version 1.1.0

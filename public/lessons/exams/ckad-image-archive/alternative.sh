@@ -1,3 +1,4 @@
+sudo -i
 cat > /opt/build/report/Dockerfile <<'EOF'
 FROM busybox:1.36 AS release
 COPY report.sh /app/

@@ -1,3 +1,4 @@
+sudo -i
 cd /opt/build/report
 echo signing.key > .dockerignore
 sed -i '/^RUN /a USER 10001' Dockerfile

@@ -1,3 +1,4 @@
+sudo -i
 cd /opt/build/menu
 echo 'LABEL team={{NS}}' >> Dockerfile
 podman build -f Dockerfile -t menu public

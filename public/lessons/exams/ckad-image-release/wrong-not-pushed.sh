@@ -1,3 +1,4 @@
+sudo -i
 cd /opt/build/menu
 sed -i 's|COPY \. |COPY public/ |' Dockerfile
 podman build --label team={{NS}} -t registry.example.com/{{NS}}/menu:{{TAG}} .

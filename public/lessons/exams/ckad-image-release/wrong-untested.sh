@@ -1,3 +1,4 @@
+sudo -i
 cd /opt/build/menu
 podman build --label team={{NS}} -t registry.example.com/{{NS}}/menu:{{TAG}} .
 podman login -u builder -p practice registry.example.com

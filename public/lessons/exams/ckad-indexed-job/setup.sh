@@ -1,6 +1,4 @@
 set -e
-k() { kubectl -n "$NS" "$@"; }
-
 mkdir -p /opt/answers
 kubectl create namespace "$NS"
 mkdir -p /opt/tally

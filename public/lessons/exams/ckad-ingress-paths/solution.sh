@@ -1,5 +1,5 @@
 kubectl get ingressclasses
-kubectl -n {{NS}} patch ingress site --type=json -p '[{"op":"replace","path":"/spec/ingressClassName","value":"nginx"},{"op":"replace","path":"/spec/rules/0/http/paths/0/backend/service/port/number","value":8000}]'
+kubectl -n {{NS}} create ingress site --class=nginx --rule='{{SITE}}.example.com/*=site:8000' --dry-run=client -o yaml | kubectl replace -f -
 kubectl -n {{NS}} apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: Ingress

@@ -1,7 +1,3 @@
-k() { kubectl -n "$NS" "$@"; }
-field() { k get "$1" -o jsonpath="{$2}"; }
-untouched() { k get deployment "$1" -o jsonpath='{.metadata.generation} {.status.availableReplicas}' | grep -q '^1 [1-9]'; }
-
 address=$(kubectl -n ingress-nginx get service ingress-nginx-controller -o jsonpath='{.spec.clusterIP}')
 arrives() {
   reply=$(curl -fsm 2 -H "Host: $SITE.example.com" "$address$1")
@@ -13,5 +9,11 @@ arrives /api/items/7 api /items/7 && arrives /api/cart api /cart
 check 'api gets its paths without the prefix' 'api가 접두사 없는 경로를 받습니다' 3
 arrives /apiary site /apiary
 check '/apiary goes to site' '/apiary가 site로 전달됩니다' 1
-untouched site && untouched api && [ "$(field services '.items[*].spec.ports[*].port')" = '8000 8000' ]
-check 'The Deployments and Services are unchanged' '디플로이먼트와 서비스가 그대로입니다' 0
+unchanged deployment/site
+check 'The Deployment site is unchanged' 'site 디플로이먼트가 그대로입니다' 0
+unchanged deployment/api
+check 'The Deployment api is unchanged' 'api 디플로이먼트가 그대로입니다' 0
+[ "$(field services '.items[*].spec.ports[*].port')" = '8000 8000' ] && unchanged services
+check 'The Services are unchanged' '서비스가 그대로입니다' 0
+NS=ingress-nginx unchanged {deployment,configmap}/ingress-nginx-controller
+check 'The controller is unchanged' '컨트롤러가 그대로입니다' 0

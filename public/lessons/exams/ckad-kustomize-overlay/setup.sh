@@ -1,7 +1,4 @@
 set -e
-k() { kubectl -n "$NS" "$@"; }
-available() { k wait deployments "$@" --for=condition=Available --timeout=3m; }
-
 kubectl create namespace "$NS"
 mkdir -p /opt/feed/base /opt/feed/production /opt/feed/staging
 cd /opt/feed/base
@@ -37,4 +34,4 @@ done
 echo "namespace: $NS" >> ../staging/kustomization.yaml
 cat ./* | sha256sum > /var/lib/feed-base.sum
 kubectl apply -k ../staging
-available feed
+await_deployments feed

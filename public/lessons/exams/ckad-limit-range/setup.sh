@@ -1,24 +1,8 @@
 set -e
-k() { kubectl -n "$NS" "$@"; }
-# deploy NAME REPLICAS POD_SPEC [LABELS]
-deploy() {
-  k apply -f - <<EOF
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: $1}
-spec:
-  replicas: $2
-  selector: {matchLabels: {${4:-app: $1}}}
-  template:
-    metadata: {labels: {${4:-app: $1}}}
-    spec: {terminationGracePeriodSeconds: 2, $3}
-EOF
-}
 shop='containers: [{name: app, image: "example/shop:1", ports: [{containerPort: 8080}]}]'
-available() { k wait deployments "$@" --for=condition=Available --timeout=3m; }
 
 kubectl create namespace "$NS"
-deploy quiz 2 "$shop"
-deploy grader 1 'containers: [{name: app, image: "example/shop:1", resources: {requests: {memory: 600Mi}, limits: {memory: 1Gi}}}]'
-deploy billing 1 'containers: [{name: app, image: "example/shop:1", resources: {limits: {memory: 200Mi}}}]'
-available --all
+add_deployment quiz 2 "$shop"
+add_deployment grader 1 'containers: [{name: app, image: "example/shop:1", resources: {requests: {memory: 600Mi}, limits: {memory: 1Gi}}}]'
+add_deployment billing 1 'containers: [{name: app, image: "example/shop:1", resources: {limits: {memory: 200Mi}}}]'
+await_deployments

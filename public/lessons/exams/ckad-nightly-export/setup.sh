@@ -1,6 +1,4 @@
 set -e
-k() { kubectl -n "$NS" "$@"; }
-
 kubectl create namespace "$NS"
 k create configmap storage --from-literal="bucket-name=$NS-exports"
 k create cronjob cleanup --image=busybox:1.36 --schedule='0 6 1 * *' -- echo cleaned

@@ -1,7 +1,11 @@
 kubectl -n {{NS}} get configmap storage -o yaml
-kubectl -n {{NS}} patch cronjob export -p '
+kubectl -n {{NS}} apply -f - <<'EOF'
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: export
 spec:
-  schedule: "30 {{HOUR}} * * 1-5"
+  schedule: 30 {{HOUR}} * * 1-5
   timeZone: Asia/Seoul
   suspend: false
   concurrencyPolicy: Forbid
@@ -12,7 +16,16 @@ spec:
       activeDeadlineSeconds: 120
       template:
         spec:
+          restartPolicy: Never
           containers:
             - name: export
-              env: [{name: BUCKET, valueFrom: {configMapKeyRef: {name: storage, key: bucket-name}}}]'
+              image: busybox:1.36
+              command: [sh, -c, echo "exported to $BUCKET"]
+              env:
+                - name: BUCKET
+                  valueFrom:
+                    configMapKeyRef:
+                      name: storage
+                      key: bucket-name
+EOF
 kubectl -n {{NS}} create job export-trial --from=cronjob/export

@@ -1,2 +1,2 @@
 kubectl -n {{NS}} describe networkpolicies
-kubectl -n {{NS}} patch deployment orders -p '{"spec":{"template":{"metadata":{"labels":{"exposure":"internal","stock-client":"true","zone":"{{ZONE}}"}}}}}'
+kubectl -n {{NS}} get deployment orders -o yaml | yq '.spec.template.metadata.labels += {"exposure": "internal", "stock-client": "true", "zone": "{{ZONE}}"}' | kubectl replace -f -

@@ -1,25 +1,9 @@
 set -e
-k() { kubectl -n "$NS" "$@"; }
-# deploy NAME REPLICAS POD_SPEC [LABELS]
-deploy() {
-  k apply -f - <<EOF
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: $1}
-spec:
-  replicas: $2
-  selector: {matchLabels: {${4:-app: $1}}}
-  template:
-    metadata: {labels: {${4:-app: $1}}}
-    spec: {terminationGracePeriodSeconds: 2, $3}
-EOF
-}
 shop='containers: [{name: app, image: "example/shop:1", ports: [{containerPort: 8080}]}]'
-available() { k wait deployments "$@" --for=condition=Available --timeout=3m; }
 
 kubectl create namespace "$NS"
-deploy billing 1 'containers: [{name: app, image: "example/shop:1", resources: {requests: {cpu: 150m, memory: 100Mi}}}]'
-available billing
+add_deployment billing 1 'containers: [{name: app, image: "example/shop:1", resources: {requests: {cpu: 150m, memory: 100Mi}}}]'
+await_deployments billing
 k create quota compute --hard="requests.cpu=600m,requests.memory=$((MEMORY * 3 + 100))Mi"
 sleep 2
-deploy render 3 "initContainers: [{name: warm-up, image: 'busybox:1.36', command: [echo, ready]}], $shop"
+add_deployment render 3 "initContainers: [{name: warm-up, image: 'busybox:1.36', command: [echo, ready]}], $shop"

@@ -1,24 +1,8 @@
 set -e
-k() { kubectl -n "$NS" "$@"; }
-# deploy NAME REPLICAS POD_SPEC [LABELS]
-deploy() {
-  k apply -f - <<EOF
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: $1}
-spec:
-  replicas: $2
-  selector: {matchLabels: {${4:-app: $1}}}
-  template:
-    metadata: {labels: {${4:-app: $1}}}
-    spec: {terminationGracePeriodSeconds: 2, $3}
-EOF
-}
 shop='containers: [{name: app, image: "example/shop:1", ports: [{containerPort: 8080}]}]'
-available() { k wait deployments "$@" --for=condition=Available --timeout=3m; }
 
 kubectl create namespace "$NS"
-deploy billing 1 "$shop"
+add_deployment billing 1 "$shop"
 k create service clusterip catalog --tcp=80:8080
 mkdir -p /opt/catalog
 cat > /opt/catalog/deployment.yaml <<EOF
@@ -72,4 +56,4 @@ spec:
               serviceName: catalog
               servicePort: 80
 EOF
-available billing
+await_deployments billing

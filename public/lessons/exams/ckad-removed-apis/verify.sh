@@ -1,9 +1,3 @@
-k() { kubectl -n "$NS" "$@"; }
-field() { k get "$1" -o jsonpath="{$2}"; }
-holds() { [ "$(k get "$1" -o json | jq "$2")" = true ]; }
-untouched() { k get deployment "$1" -o jsonpath='{.metadata.generation} {.status.availableReplicas}' | grep -q '^1 [1-9]'; }
-inside() { k exec "deploy/$1" -- "${@:2}"; }
-
 [ "$(k apply --dry-run=server -f /opt/catalog -o name | wc -l)" = 3 ]
 check 'The API server accepts the three files' 'API 서버가 세 파일을 받아들입니다' 2
 [ "$(field deployment/catalog .status.availableReplicas)" = 2 ] && inside billing curl -fsm 2 catalog
@@ -12,5 +6,7 @@ check 'Two pods serve catalog' '파드 두 개가 catalog의 요청을 처리합
 check 'The CronJob has its schedule' '크론잡의 스케줄이 유지되었습니다' 1
 holds ingress/catalog '.spec.rules[0] | .host == "catalog.example.com" and (.http.paths[0] | .path == "/books" and .pathType == "Prefix" and .backend.service.name == "catalog" and .backend.service.port.number == 80)'
 check 'The Ingress routes the prefix /books to catalog' '인그레스가 /books 접두사를 catalog로 라우팅합니다' 2
-untouched billing
-check 'The Deployment billing is unchanged and available' 'billing 디플로이먼트가 그대로이고 사용 가능합니다' 0
+unchanged deployment/billing
+check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
+available billing
+check 'billing is available' 'billing 디플로이먼트가 사용 가능합니다' 0

@@ -1,21 +1,4 @@
 set -e
-k() { kubectl -n "$NS" "$@"; }
-# deploy NAME REPLICAS POD_SPEC [LABELS]
-deploy() {
-  k apply -f - <<EOF
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: $1}
-spec:
-  replicas: $2
-  selector: {matchLabels: {${4:-app: $1}}}
-  template:
-    metadata: {labels: {${4:-app: $1}}}
-    spec: {terminationGracePeriodSeconds: 2, $3}
-EOF
-}
-available() { k wait deployments "$@" --for=condition=Available --timeout=3m; }
-
 mkdir -p /opt/answers
 kubectl create namespace "$NS"
 kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml
@@ -25,7 +8,7 @@ for pod in alder birch cedar; do
   if [ $pod = "$HEAVY" ]; then memory=150; fi
   k run $pod --image=example/shop:1 --labels=tier=batch --env=MEMORY_MB=$memory
 done
-deploy billing 1 'containers: [{name: app, image: "example/shop:1", env: [{name: MEMORY_MB, value: "220"}]}]'
-deploy media 1 'containers: [{name: app, image: "example/shop:1", resources: {requests: {cpu: 250m}}}, {name: compress, image: polinux/stress, command: [stress, --cpu, "1"]}]'
-available --all
+add_deployment billing 1 'containers: [{name: app, image: "example/shop:1", env: [{name: MEMORY_MB, value: "220"}]}]'
+add_deployment media 1 'containers: [{name: app, image: "example/shop:1", resources: {requests: {cpu: 250m}}}, {name: compress, image: polinux/stress, command: [stress, --cpu, "1"]}]'
+await_deployments
 until k top pod "$HEAVY"; do sleep 5; done

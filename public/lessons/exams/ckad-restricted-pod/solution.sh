@@ -1,11 +1,37 @@
 kubectl -n {{NS}} get events --field-selector reason=FailedCreate
-kubectl -n {{NS}} patch deployment notes -p '
+kubectl -n {{NS}} apply -f - <<'EOF'
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: notes
 spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app: notes
   template:
+    metadata:
+      labels:
+        app: notes
     spec:
-      securityContext: {runAsNonRoot: true, runAsUser: {{RUNAS}}, runAsGroup: 3000, seccompProfile: {type: RuntimeDefault}}
-      volumes: [{name: tmp, emptyDir: {}}]
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: {{RUNAS}}
+        runAsGroup: 3000
+        seccompProfile:
+          type: RuntimeDefault
       containers:
         - name: web
-          securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
-          volumeMounts: [{name: tmp, mountPath: /tmp}]'
+          image: nginxinc/nginx-unprivileged:1.29
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+      volumes:
+        - name: tmp
+          emptyDir: {}
+EOF

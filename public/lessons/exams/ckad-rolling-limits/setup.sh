@@ -1,25 +1,9 @@
 set -e
-k() { kubectl -n "$NS" "$@"; }
-# deploy NAME REPLICAS POD_SPEC [LABELS]
-deploy() {
-  k apply -f - <<EOF
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: $1}
-spec:
-  replicas: $2
-  selector: {matchLabels: {${4:-app: $1}}}
-  template:
-    metadata: {labels: {${4:-app: $1}}}
-    spec: {terminationGracePeriodSeconds: 2, $3}
-EOF
-}
 shop='containers: [{name: app, image: "example/shop:1", ports: [{containerPort: 8080}]}]'
-available() { k wait deployments "$@" --for=condition=Available --timeout=3m; }
 
 kubectl create namespace "$NS"
-deploy tickets 3 "$shop"
-deploy billing 1 "$shop"
+add_deployment tickets 3 "$shop"
+add_deployment billing 1 "$shop"
 k patch deployment tickets -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
-available --all
+await_deployments
 k create quota pods --hard=pods=5

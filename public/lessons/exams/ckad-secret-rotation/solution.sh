@@ -1,13 +1,39 @@
 kubectl -n {{NS}} create secret generic smtp --from-literal='password=m@il$Box-{{CODE}}'
-kubectl -n {{NS}} patch deployment mailer -p '
+kubectl -n {{NS}} apply -f - <<'EOF'
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: mailer
 spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app: mailer
   template:
+    metadata:
+      labels:
+        app: mailer
     spec:
-      volumes:
-        - name: signing
-          secret: {secretName: signing, defaultMode: 0400, items: [{key: current, path: dkim.key}]}
       containers:
         - name: app
-          env: [{name: SMTP_PASSWORD, value: null, valueFrom: {secretKeyRef: {name: smtp, key: password}}}]
-          volumeMounts: [{name: signing, mountPath: /etc/signing, readOnly: true}]'
+          image: example/shop:1
+          env:
+            - name: SMTP_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  name: smtp
+                  key: password
+          volumeMounts:
+            - name: signing
+              mountPath: /etc/signing
+              readOnly: true
+      volumes:
+        - name: signing
+          secret:
+            secretName: signing
+            defaultMode: 0400
+            items:
+              - key: current
+                path: dkim.key
+EOF
 kubectl -n {{NS}} get secret signing -o jsonpath='{.data.retired}' | base64 -d > /opt/answers/retired-key.txt

@@ -1,26 +1,10 @@
 set -e
-k() { kubectl -n "$NS" "$@"; }
-# deploy NAME REPLICAS POD_SPEC [LABELS]
-deploy() {
-  k apply -f - <<EOF
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: $1}
-spec:
-  replicas: $2
-  selector: {matchLabels: {${4:-app: $1}}}
-  template:
-    metadata: {labels: {${4:-app: $1}}}
-    spec: {terminationGracePeriodSeconds: 2, $3}
-EOF
-}
 shop='containers: [{name: app, image: "example/shop:1", ports: [{containerPort: 8080}]}]'
-available() { k wait deployments "$@" --for=condition=Available --timeout=3m; }
 
 kubectl create namespace "$NS"
 kubectl create namespace "$NS-shared"
 kubectl -n "$NS-shared" run rates-v2 --image=example/shop:1 --port=8080 --expose
-deploy planner 1 "$shop"
+add_deployment planner 1 "$shop"
 k apply -f - <<'EOF'
 apiVersion: apps/v1
 kind: StatefulSet
@@ -36,4 +20,4 @@ EOF
 k create service clusterip cache --tcp=8080
 k set selector service cache component=cache
 k rollout status statefulset cache --timeout=2m
-available planner
+await_deployments planner

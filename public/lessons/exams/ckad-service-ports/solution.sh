@@ -1,3 +1,31 @@
-kubectl -n {{NS}} patch service meter --type=merge -p '{"spec":{"ports":[{"name":"http","port":80,"targetPort":"http"},{"name":"metrics","port":9090,"targetPort":"stats"}]}}'
-kubectl -n {{NS}} expose deployment meter --name=meter-public --type=NodePort --port=80 --target-port=http --session-affinity=ClientIP
-kubectl -n {{NS}} patch service meter-public -p '{"spec":{"ports":[{"port":80,"nodePort":{{PORT}}}]}}'
+kubectl -n {{NS}} apply -f - <<'EOF'
+apiVersion: v1
+kind: Service
+metadata:
+  name: meter
+spec:
+  selector:
+    app: meter
+  ports:
+    - name: http
+      port: 80
+      targetPort: http
+    - name: metrics
+      port: 9090
+      targetPort: stats
+EOF
+kubectl -n {{NS}} apply -f - <<'EOF'
+apiVersion: v1
+kind: Service
+metadata:
+  name: meter-public
+spec:
+  type: NodePort
+  sessionAffinity: ClientIP
+  selector:
+    app: meter
+  ports:
+    - port: 80
+      targetPort: http
+      nodePort: {{PORT}}
+EOF

@@ -1,8 +1,3 @@
-k() { kubectl -n "$NS" "$@"; }
-field() { k get "$1" -o jsonpath="{$2}"; }
-holds() { [ "$(k get "$1" -o json | jq "$2")" = true ]; }
-untouched() { k get deployment "$1" -o jsonpath='{.metadata.generation} {.status.availableReplicas}' | grep -q '^1 [1-9]'; }
-
 address=$(field service/meter .spec.clusterIP)
 curl -fsm 2 "$address" | grep -q shop
 check 'Port 80 reaches the application' '80번 포트가 애플리케이션으로 연결됩니다' 2
@@ -12,5 +7,7 @@ holds service/meter-public ".spec.sessionAffinity == \"ClientIP\" and .spec.port
 check 'The node port answers, with session affinity' '노드 포트가 응답하고 세션 어피니티가 설정되었습니다' 3
 holds services '[.items[].spec.ports[] | select(.nodePort and (.targetPort == 5678 or .targetPort == "stats"))] == []'
 check 'The exporter has no node port' '익스포터에 노드 포트가 없습니다' 0
-untouched meter
-check 'The Deployment meter is unchanged and available' 'meter 디플로이먼트가 그대로이고 사용 가능합니다' 0
+unchanged deployment/meter
+check 'The Deployment meter is unchanged' 'meter 디플로이먼트가 그대로입니다' 0
+available meter
+check 'meter is available' 'meter 디플로이먼트가 사용 가능합니다' 0

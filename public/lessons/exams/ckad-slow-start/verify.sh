@@ -1,9 +1,3 @@
-k() { kubectl -n "$NS" "$@"; }
-holds() { [ "$(k get "$1" -o json | jq "$2")" = true ]; }
-rolled() { [ "$(k get deployment "$1" -o json | jq '.spec.replicas as $n | .metadata.generation == .status.observedGeneration and ([.status | .replicas, .updatedReplicas, .availableReplicas] == [$n, $n, $n])')" = true ]; }
-untouched() { k get deployment "$1" -o jsonpath='{.metadata.generation} {.status.availableReplicas}' | grep -q '^1 [1-9]'; }
-inside() { k exec "deploy/$1" -- "${@:2}"; }
-
 container() { holds deployment/pricing ".spec.template.spec.containers[0] | $1"; }
 # pod_has PROBE FILTER: a pod runs with the template's probe, and its container's status passes the filter.
 pod_has() {
@@ -15,9 +9,13 @@ container '.startupProbe | ((.initialDelaySeconds // 0) + .periodSeconds * .fail
 check 'A probe allows 90 to 120 seconds, and the pod starts without a restart' '프로브가 시작 시간을 90~120초 허용하고 파드가 재시작 없이 시작됩니다' 2
 container '.readinessProbe | .httpGet.path == "/healthz" and .periodSeconds == 4 and .failureThreshold == 2' && pod_has readinessProbe .ready
 check 'The pod passes a probe that would take it out of the Service' '실패하면 서비스에서 제외되는 프로브를 파드가 통과합니다' 2
-rolled pricing && inside billing curl -fsm 2 pricing
-check 'The rollout is finished and the Service answers' '롤아웃이 끝났고 서비스가 응답합니다' 3
-container '(.livenessProbe | .periodSeconds == 3 and .failureThreshold == 2 and (.initialDelaySeconds // 0) == 0) and any(.env[]; .value == "25")'
-check 'The existing probe and the environment are kept' '기존 프로브와 환경 변수가 유지됩니다' 0
-untouched billing
-check 'The Deployment billing is unchanged and available' 'billing 디플로이먼트가 그대로이고 사용 가능합니다' 0
+rolled_out pricing && inside billing curl -fsm 2 pricing
+check 'The Service answers after the rollout' '롤아웃이 끝난 뒤 서비스가 응답합니다' 3
+container '.livenessProbe | .periodSeconds == 3 and .failureThreshold == 2 and (.initialDelaySeconds // 0) == 0' && kept deployment/pricing '.spec.template.spec.containers[0].livenessProbe'
+check 'The existing probe is unchanged' '기존 프로브가 그대로입니다' 0
+container 'any(.env[]; .value == "25")' && kept deployment/pricing '.spec.template.spec.containers[0].env | sort_by(.name)'
+check 'The environment variables are unchanged' '환경 변수가 그대로입니다' 0
+unchanged deployment/billing
+check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
+available billing
+check 'billing is available' 'billing 디플로이먼트가 사용 가능합니다' 0

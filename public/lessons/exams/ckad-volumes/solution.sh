@@ -8,15 +8,39 @@ spec:
   accessModes: [ReadWriteOnce]
   resources: {requests: {storage: 1Gi}}
 EOF
-kubectl -n {{NS}} patch deployment wiki -p '
+kubectl -n {{NS}} apply -f - <<'EOF'
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: wiki
 spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app: wiki
   template:
+    metadata:
+      labels:
+        app: wiki
     spec:
-      volumes:
-        - {name: data, persistentVolumeClaim: {claimName: wiki-data}}
-        - {name: cache, emptyDir: {medium: Memory, sizeLimit: {{SIZE}}Mi}}
+      terminationGracePeriodSeconds: 1
       containers:
         - name: app
-          volumeMounts: [{name: data, mountPath: /data}, {name: cache, mountPath: /cache}]'
+          image: busybox:1.36
+          command: [sleep, infinity]
+          volumeMounts:
+            - name: data
+              mountPath: /data
+            - name: cache
+              mountPath: /cache
+      volumes:
+        - name: data
+          persistentVolumeClaim:
+            claimName: wiki-data
+        - name: cache
+          emptyDir:
+            medium: Memory
+            sizeLimit: {{SIZE}}Mi
+EOF
 kubectl -n {{NS}} rollout status deployment wiki --timeout=30s && sleep 5
 kubectl -n {{NS}} exec -i deploy/wiki -- sh -c 'cat > /data/pages.txt' < pages.txt

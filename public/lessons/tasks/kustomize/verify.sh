@@ -2,5 +2,5 @@
 check 'The overlay sets the namespace, replicas and image' '오버레이가 네임스페이스, 레플리카 수, 이미지를 지정합니다' 2
 [ "$(kubectl get deployment web -n "$STAGE" -o jsonpath='{.status.readyReplicas}')" = "$COUNT" ]
 check 'The pods are ready' '파드가 준비되었습니다'
-[ "$(kubectl kustomize ~/app/base | grep -cE 'image: nginx:1.27|replicas: 1')" = 2 ]
+[ "$(kubectl kustomize ~/app/base | grep -cE 'image: nginx:1.27|replicas: 1')" = 2 ] && same_files ~/app/base
 check 'The base is unchanged' '베이스가 변경되지 않았습니다' 0

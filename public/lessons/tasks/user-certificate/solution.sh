@@ -9,4 +9,5 @@ spec:
 EOF
 kubectl certificate approve {{PERSON}}; sleep 2
 kubectl get csr {{PERSON}} -o jsonpath='{.status.certificate}' | base64 -d > ~/{{PERSON}}.crt
-kubectl create rolebinding {{PERSON}} --clusterrole=view --user={{PERSON}}
+kubectl create role pod-lister --verb=list --resource=pods
+kubectl create rolebinding {{PERSON}} --role=pod-lister --user={{PERSON}}
