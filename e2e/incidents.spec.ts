@@ -12,7 +12,7 @@ test('a shared incident shows its traffic without the cause, survives a reload, 
   await page.getByLabel('Seed').fill('7')
   expect(await violationsOf(page)).toEqual([])
   const link = await page.getByLabel('Link for a class').inputValue()
-  expect(link).toContain('?lesson=incident-v1-easy-7')
+  expect(link).toContain('?lesson=incident-v2-easy-7')
 
   await page.goto(link)
   await isReady()

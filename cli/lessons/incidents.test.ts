@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { drawFaults, faultCatalog } from '../../lesson/incidents/draw-faults.ts'
+import type { Fault } from '../../lesson/incidents/fault.ts'
 import { incidentFiles } from '../../lesson/incidents/incident-files.ts'
 import { currentEdition, difficulties, incidentKey, parseIncidentKey } from '../../lesson/incidents/incident-key.ts'
 import { readLesson } from '../../lesson/read-lesson.ts'
@@ -32,11 +33,19 @@ describe('keys', () => {
 
 describe('the draw', () => {
   // Links and saved attempts depend on this. New faults belong to a new edition.
-  it('of edition 1 never changes', () => {
+  it.each([
+    [1, 949_650_274],
+    [2, 1_274_566_176],
+  ])('of edition %i never changes', (edition, hash) => {
     const draws = difficulties.flatMap((difficulty) =>
-      seeds.map((seed) => drawFaults({ edition: 1, difficulty, seed }).map(({ id }) => id)),
+      seeds.map((seed) => drawFaults({ edition, difficulty, seed }).map(({ id }) => id)),
     )
-    expect(hashText(JSON.stringify(draws))).toBe(949_650_274)
+    expect(hashText(JSON.stringify(draws))).toBe(hash)
+  })
+
+  it('for hard always has a fault that is made and repaired on a machine', () => {
+    const isOnMachine = ({ inject, repair }: Fault) => inject.startsWith('ssh ') && repair.includes('ssh ')
+    expect(seeds.filter((seed) => !drawFaults({ ...easy, difficulty: 'hard', seed }).some(isOnMachine))).toEqual([])
   })
 
   it.each(difficulties)('for %s has its number of faults, which change different parts', (difficulty) => {
@@ -78,12 +87,15 @@ describe('playing', () => {
       await learner.type(`${script}; sleep 20`)
       return (await learner.check(0)).conditions.flatMap(({ isMet, text }) => (isMet ? [] : [text.en]))
     }
-    const from = [{ podSelector: { matchExpressions: [{ key: 'app', operator: 'NotIn', values: ['storefront'] }] } }]
-    const policy = JSON.stringify({ spec: { ingress: [{ from }] } })
-    expect(await unmetAfter(`kubectl patch networkpolicy inventory --type=merge -p '${policy}'`)).toEqual([])
+    const admit = (operator: string, app: string) => {
+      const from = [{ podSelector: { matchExpressions: [{ key: 'app', operator, values: [app] }] } }]
+      return `kubectl patch networkpolicy inventory --type=merge -p '${JSON.stringify({ spec: { ingress: [{ from }] } })}'`
+    }
+    expect(await unmetAfter(admit('NotIn', 'storefront'))).toEqual(['Only orders can reach inventory'])
+    expect(await unmetAfter(admit('In', 'orders'))).toEqual([])
     expect(
       await unmetAfter('kubectl delete networkpolicy,quota --all; kubectl scale deploy orders --replicas=1'),
-    ).toEqual(['All five pods are ready', 'storefront cannot reach inventory', 'The quota still exists'])
+    ).toEqual(['All five pods are ready', 'Only orders can reach inventory', 'The quota still limits the pods'])
     const bypass = 'kubectl set env deploy/storefront UPSTREAM_URL-; ssh worker-1 rm /srv/stock/stock.csv'
     const unmet = await unmetAfter(bypass)
     expect(unmet).toEqual(expect.arrayContaining(['The page shows the stock list', 'The stock data is kept']))

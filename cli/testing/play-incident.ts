@@ -16,7 +16,14 @@ const symptoms: Readonly<Record<Symptom, string>> = {
   error: '$SUCCEEDED = 0 && $FAILURE_CAUSES = http-error',
   timeout: '$SUCCEEDED = 0 && $FAILURE_CAUSES = timeout',
   intermittent: '$SUCCEEDED -gt 10 && $FAILED -gt 10',
-  failing: '$FAILED -gt $SUCCEEDED',
+  failing: '$FAILED -gt $SUCCEEDED && $FAILURE_CAUSES != http-error',
+}
+/** With several faults, some requests may fail in another way. */
+const sharedSymptoms: Readonly<Record<Symptom, string>> = {
+  ...symptoms,
+  refused: '$SUCCEEDED = 0 && $FAILURE_CAUSES =~ no-endpoints|not-listening',
+  error: '$SUCCEEDED = 0 && $FAILURE_CAUSES =~ http-error',
+  timeout: '$SUCCEEDED = 0 && $FAILURE_CAUSES =~ timeout',
 }
 
 /** The problems are empty if customers see the reported symptom, the constraints hold, and the solution ends the incident. */
@@ -30,7 +37,7 @@ export async function playIncident(
   const problems = await learner.enter(0)
   await learner.wait(readingMs)
   const symptom = symptomOf(faults)
-  const text = `[[ ${symptoms[symptom]} && $RECENTLY_FAILED -gt 0 ]]
+  const text = `[[ ${(faults.length > 1 ? sharedSymptoms : symptoms)[symptom]} && $RECENTLY_FAILED -gt 0 ]]
 check "expected ${symptom}, but $SUCCEEDED succeeded and $FAILED failed: $FAILURE_CAUSES"`
   problems.push(...unmet(await learner.prove({ name: 'symptom', text })))
   const before = await learner.check(0)

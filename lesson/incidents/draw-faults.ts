@@ -15,18 +15,22 @@ const clusterFaults = [...nodeFaults, ...controlPlaneFaults]
 /** In the order of injection: a fault may need the parts that later ones break. Repairs run in reverse. */
 export const faultCatalog: readonly Fault[] = [...applicationFaults, ...clusterFaults]
 
+/** Their repair needs a shell on a node. */
+const machineFaults = clusterFaults.filter(({ repair }) => /^ssh /m.test(repair))
+
 /** What each fault of an incident is drawn from. */
 const pools = {
   easy: [applicationFaults],
   medium: [faultCatalog, applicationFaults],
-  hard: [clusterFaults, faultCatalog, applicationFaults],
+  hard: [machineFaults, faultCatalog, applicationFaults],
 }
+const firstEditionPools = { ...pools, hard: [clusterFaults, faultCatalog, applicationFaults] }
 
 /** In the order of injection. */
 export function drawFaults({ edition, difficulty, seed }: Incident): readonly Fault[] {
   const rng = new Random(seed, `incident/${difficulty}`)
   const drawn: Fault[] = []
-  for (const pool of pools[difficulty]) {
+  for (const pool of (edition === 1 ? firstEditionPools : pools)[difficulty]) {
     const changed = drawn.flatMap(({ changes }) => changes)
     const fits = (fault: Fault): boolean =>
       (fault.edition ?? 1) <= edition && !fault.changes.some((part) => changed.includes(part))

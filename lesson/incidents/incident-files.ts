@@ -56,9 +56,12 @@ export function incidentFiles(incident: Incident, faults: readonly Fault[] = dra
   return new Map(Object.entries(texts).map(([name, text]) => [name, strToU8(`${text.trim()}\n`)]))
 }
 
-/** One fault can mask another, so the report of several says only that the shop fails. */
+/** In the order in which a request meets their faults. A fault that fails only some requests masks nothing. */
+const maskingOrder: readonly Symptom[] = ['failing', 'refused', 'timeout', 'error']
+
+/** One fault can mask another, so the report of several names the symptom that customers meet first. */
 export function symptomOf(faults: readonly Fault[]): Symptom {
-  return (faults.length === 1 && faults[0]?.symptom) || 'failing'
+  return maskingOrder.find((symptom) => faults.some((fault) => fault.symptom === symptom)) ?? 'intermittent'
 }
 
 function hintsOf({ question, direction, inspect, repair }: Fault, number: number, count: number): Translated[] {

@@ -1,10 +1,10 @@
-// An incident is a lesson whose key holds all that is needed to generate it, such as `incident-v1-hard-42`.
+// An incident is a lesson whose key holds all that is needed to generate it, such as `incident-v2-hard-42`.
 
 export const difficulties = ['easy', 'medium', 'hard'] as const
 export type Difficulty = (typeof difficulties)[number]
 
 /** The edition of the fault catalog that new incidents draw from. */
-export const currentEdition = 1
+export const currentEdition = 2
 
 export type Incident = { readonly edition: number; readonly difficulty: Difficulty; readonly seed: number }
 

@@ -40,12 +40,12 @@ export const reports: Readonly<Record<Symptom, readonly Translated[]>> = {
   ],
   failing: [
     {
-      en: 'I have been trying to place an order, and it just does not work.',
-      ko: '아까부터 주문하려고 하는데 도무지 되지 않아요.',
+      en: 'Your pages take ages and then time out, or the connection fails. I hardly ever get to see the products.',
+      ko: '페이지가 한참 로딩되다가 시간 초과가 나거나 연결에 실패해요. 상품이 보이는 일이 거의 없습니다.',
     },
     {
-      en: 'Is the shop down? Nobody in our office can order.',
-      ko: '쇼핑몰에 장애가 났나요? 저희 사무실에서 아무도 주문을 못 하고 있어요.',
+      en: 'Nobody in our office can order. The browser waits and waits, or says that it cannot reach the site.',
+      ko: '저희 사무실에서 아무도 주문을 못 하고 있어요. 브라우저가 계속 기다리기만 하거나 사이트에 연결할 수 없다고 합니다.',
     },
   ],
 }

@@ -90,9 +90,12 @@ spec:
 ]
 
 const lastRow = 'sextant,37'
+const rows = `item,count anchor,12 compass,85 ${lastRow}`
+/** The fault `policy-label` admits the second label, which no pod has. A repair may leave that rule in place. */
+const callers = 'default/app=orders default/app=order-service'
 
 export const setUpScript = `set -e
-ssh worker-1 'mkdir -p /srv/stock && printf "%s\\n" item,count anchor,12 compass,85 ${lastRow} > /srv/stock/stock.csv'
+ssh worker-1 'mkdir -p /srv/stock && printf "%s\\n" ${rows} > /srv/stock/stock.csv'
 kubectl apply -f - <<'EOF'
 ${manifests.join('\n---\n')}
 EOF
@@ -109,12 +112,13 @@ check 'All five pods are ready' '파드 5개가 모두 준비되었습니다'
 check 'The page shows the stock list' '페이지에 재고 목록이 표시됩니다'
 [ "\${RECENTLY_FAILED_STOREFRONT:-0}" = 0 ] && [ "\${RECENTLY_SUCCEEDED_STOREFRONT:-0}" -gt 0 ]
 eventually 'Every request succeeds for five seconds' '5초 동안 모든 요청이 성공합니다' 2
-ssh worker-1 grep -rqs ${lastRow} /srv
+[[ $(ssh worker-1 'grep -rls ${lastRow} /srv | xargs -r cat' | xargs) = *'${rows}'* ]]
 check 'The stock data is kept' '재고 데이터가 보존되어 있습니다' 0
-! kubectl exec deployment/storefront -n default --request-timeout=2s -- curl -s -m 1 inventory
-check 'storefront cannot reach inventory' 'storefront는 inventory에 접속할 수 없습니다' 0
-! kubectl get resourcequota budget -n default --request-timeout=2s 2>&1 | grep -q NotFound
-check 'The quota still exists' '쿼터가 그대로 있습니다' 0
+is_down() { ! kubectl get --raw /readyz --request-timeout=2s > /dev/null; }
+is_down || { allows_only ingress default/app=inventory ${callers} && ! kubectl exec deployment/storefront -n default --request-timeout=2s -- curl -s -m 1 inventory; }
+check 'Only orders can reach inventory' 'orders만 inventory에 접속할 수 있습니다' 0
+is_down || [ -n "$(kubectl get resourcequota budget -n default -o jsonpath='{.spec.hard.pods}')" ]
+check 'The quota still limits the pods' '쿼터가 여전히 파드 수를 제한합니다' 0
 `
 
 export const briefing: Translated = {
