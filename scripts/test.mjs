@@ -38,6 +38,7 @@ const slowUnitTests = [
   'cli/conformance/conformance.test.ts',
   'cli/conformance/sandboxed-kubectl.test.ts',
   'cli/lessons/built-in-rest.test.ts',
+  'cli/lessons/grading.test.ts',
   'e2e/add-ons.test.ts',
   'e2e/article.test.ts',
   'e2e/components.test.ts',

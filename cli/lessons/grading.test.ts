@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest'
+import { builtInTasks, proveGrading } from '../testing/prove-grading.ts'
+
+const tasks = builtInTasks()
+const examTasks = tasks.filter(({ exams }) => exams.length > 0)
+/** grading.soak.test.ts plays all. */
+const sample = ['ckad-quota-fit', 'ckad-service-account', 'cka-restrict-egress', 'cka-unassigned-pods']
+
+it.each(tasks.filter(({ id }) => sample.includes(id)))(
+  '$id keeps its credit after detours, and loses it for more than was asked',
+  async (task) => {
+    expect(await proveGrading(task)).toEqual([])
+  },
+)
+
+it('every exam task has the hosts of the real exam', () => {
+  expect(examTasks.filter(({ cluster }) => cluster.user !== 'candidate').map(({ id }) => id)).toEqual([])
+})
+
+it('no check takes a first generation for unchanged', () => {
+  const reading = tasks.filter(({ pages }) => pages[0]?.verify?.text.includes('metadata.generation'))
+  expect(reading.map(({ id }) => id)).toEqual([])
+})
+
+it('no model answer sends a JSON patch', () => {
+  const patching = tasks.filter(({ pages }) => / patch .*(--type[= ]json|'[[{]")/.test(pages[0]?.solution ?? ''))
+  expect(patching.map(({ id }) => id)).toEqual([])
+})
