@@ -59,3 +59,14 @@ it('applies the rest of a directory after a rejected file, and exits with 1', as
   expect(itemsOf(stdout, 'ConfigMap')).toContainEqual(expect.objectContaining({ data: { ko: '안녕' } }))
   expect(code).toBe(1)
 })
+
+it('applies a file of image descriptions before the others', async () => {
+  const directory = temporaryDirectory({
+    'app.yaml':
+      'apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {containers: [{name: a, image: "school/a:2"}]}\n',
+    'images.yaml': 'apiVersion: wheelhouse/v1\nkind: ImageDescription\nimages: [{name: school/a, tags: ["1"]}]\n',
+  })
+  const { stdout, stderr } = await invoke('run --nodes 1 --until 40s', [directory])
+  expect(stderr).toMatch(/^imagedescription\/school\/a created .*\npod\/a created\n$/)
+  expect(stdout).toMatch(/pod\/a +0\/1 +(ErrImagePull|ImagePullBackOff)/)
+})

@@ -83,7 +83,7 @@ function ResultRow(props: { readonly result: DocumentResult; readonly goTo: (lin
           }}
         />
       )}
-      {!isBad && (
+      {!isBad && result.kind !== 'ImageDescription' && (
         <IconButton
           size="small"
           label={text.showOnDiagram(result.name)}
