@@ -31,7 +31,7 @@ test('Apply of twelve services leads to a readable map, without waiting for Next
     })
   })
   expect(faults).toEqual([])
-  await view.getByRole('searchbox', { name: 'Find on the map' }).fill('redis')
+  await view.getByRole('searchbox', { name: 'Find on the map' }).fill('payment')
   await expect(view.locator('.is-match')).toHaveCount(1)
 })
 
@@ -58,7 +58,10 @@ test('the map shows calls, keeps its places, marks a problem and opens a card', 
   await exec(page, 'kubectl delete secret cart; kubectl rollout restart deployment/cart')
   await expect(cardOf(view, 'cart').locator('.map-row.has-problem')).toHaveText(/^\dSecret cart/)
 
-  await cardOf(view, 'cart').getByRole('button', { name: 'Deployment cart', exact: true }).press('Enter')
+  const title = cardOf(view, 'cart').getByRole('button', { name: 'Deployment cart', exact: true })
+  await title.press('ArrowUp')
+  await expect(cardOf(view, 'cart').getByRole('button', { name: /^Service/ })).toBeFocused()
+  await title.press('Enter')
   await expect(page.locator('[data-view="workload:cart"]')).toBeVisible()
 
   await page.setViewportSize({ width: 390, height: 750 })

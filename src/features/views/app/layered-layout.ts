@@ -20,6 +20,8 @@ const rowGap = { min: 9, max: 26 }
 const laneGap = 8
 /** Added to what the arrows of each gap climb, so that a gap with level arrows also grows. */
 const evenClimb = 60
+/** A gap whose arrows climb more than this is widened even if the map then has to shrink. */
+const tangledClimb = 1400
 const sweeps = 24
 /** Dagre's order depends on that of its input. A graph is ordered this often, divided by its number of slots. */
 const orderingBudget = 160
@@ -67,9 +69,10 @@ export function layOutLayers(nodes: readonly GraphNode[], edges: readonly GraphE
           ),
         ) + evenClimb,
     )
-  const spare = Math.max(0, room.width - sum(widths) - climbs.length * columnGap.min)
-  const gaps = climbs.map((climb) =>
-    Math.min(columnGap.min + (spare * climb) / sum(climbs), columnGap.max + climb / 16),
+  const least = climbs.map((climb) => columnGap.min + clamp((climb - tangledClimb) / 30, { min: 0, max: 50 }))
+  const spare = Math.max(0, room.width - sum(widths) - sum(least))
+  const gaps = climbs.map((climb, rank) =>
+    Math.min((least[rank] ?? 0) + (spare * climb) / sum(climbs), columnGap.max + climb / 16),
   )
   const lefts = widths.map((_, rank) => Math.round(sum(widths.slice(0, rank)) + sum(gaps.slice(0, rank))))
   const leftOf = (rank: number): number => lefts[rank] ?? 0

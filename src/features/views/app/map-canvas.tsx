@@ -1,6 +1,14 @@
 // The map's surface. It follows the content until the user pans or zooms.
 import { Maximize, Minus, Plus, Rows3 } from 'lucide-react'
-import { type FocusEvent, type ReactNode, type SyntheticEvent, useEffect, useMemo, useState } from 'react'
+import {
+  type FocusEvent,
+  type KeyboardEvent,
+  type ReactNode,
+  type SyntheticEvent,
+  useEffect,
+  useMemo,
+  useState,
+} from 'react'
 import { type Node, ReactFlow, useReactFlow, type Viewport, ViewportPortal } from 'reactflow'
 import type { AppArrow } from '../../../../workers/contract/view-models/app.ts'
 import { isMotionReduced } from '../../../state/preferences.ts'
@@ -90,6 +98,16 @@ export function MapCanvas(props: MapCanvasProps): ReactNode {
     setMoved(true)
     void flow.setViewport(viewportOf(box, size, view.zoom))
   }
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const { key, target, ctrlKey, metaKey } = event
+    if (ctrlKey || metaKey) return
+    if (!isList && /^[-+=]$/.test(key)) zoomBy(key === '-' ? 1 / zoomStep : zoomStep)
+    // A card is one tab stop. Up and Down reach its pods, Services and rows.
+    const parts = [...((target as Element).closest('.map-card')?.querySelectorAll('button') ?? [])]
+    if (parts.length === 0 || (key !== 'ArrowDown' && key !== 'ArrowUp')) return
+    event.preventDefault()
+    parts.at((parts.indexOf(target as HTMLButtonElement) + (key === 'ArrowDown' ? 1 : -1)) % parts.length)?.focus()
+  }
   return (
     <>
       <div style={size}>
@@ -106,6 +124,7 @@ export function MapCanvas(props: MapCanvasProps): ReactNode {
           nodesFocusable={false}
           elementsSelectable={false}
           disableKeyboardA11y
+          attributionPosition="bottom-left"
           panOnDrag={!isList}
           zoomOnScroll={!isList && window.self === window.top}
           zoomOnPinch={!isList}
@@ -122,9 +141,7 @@ export function MapCanvas(props: MapCanvasProps): ReactNode {
           onNodeMouseEnter={(_, { id }) => setPointed(id)}
           onNodeMouseLeave={() => setPointed('')}
           onFocus={reveal}
-          onKeyDown={({ key, ctrlKey, metaKey }) => {
-            if (!isList && !ctrlKey && !metaKey && /^[-+=]$/.test(key)) zoomBy(key === '-' ? 1 / zoomStep : zoomStep)
-          }}
+          onKeyDown={onKeyDown}
           onBlur={() => setPointed('')}
         >
           <ViewportPortal>

@@ -39,7 +39,7 @@ export const MapCard = memo(function MapCard({ card, width, arrows, failures }: 
     <div className={classNames('map-card', `is-${card.type}`, hasProblem && 'has-problem', !object.uid && 'is-absent')}>
       <div className="map-card-main">
         {captionOf(card) && <span className="map-caption">{captionOf(card)}</span>}
-        <Part object={object} className="map-name">
+        <Part object={object} className="map-name" isTabStop>
           {!captionOf(card).startsWith(object.kind) && <span className="sr-only">{object.kind} </span>}
           <strong>{object.name}</strong>
           {!object.uid && <span className="sr-only">: {text.absent}</span>}
@@ -160,14 +160,21 @@ type PartProps = {
   readonly object: ObjectName
   readonly className: string
   readonly tooltip?: string
+  readonly isTabStop?: boolean
   readonly children: ReactNode
 }
 
 /** A button that selects and opens `object`, or plain text if that does not exist. */
-function Part({ object: { uid }, className, tooltip, children }: PartProps) {
+function Part({ object: { uid }, className, tooltip, isTabStop = false, children }: PartProps) {
   const target = useTarget({ type: 'object', uid })
   return uid ? (
-    <button type="button" className={className} data-tooltip={tooltip} {...target}>
+    <button
+      type="button"
+      className={className}
+      data-tooltip={tooltip}
+      tabIndex={isTabStop ? undefined : -1}
+      {...target}
+    >
       {children}
     </button>
   ) : (

@@ -60,9 +60,12 @@ export function queryApp(context: ViewContext, subject: string): ViewContent<App
   const sortKey = ({ object }: AppCard): string => `${object.namespace} ${object.name} ${object.kind}`
   const cards = [...graph.cards.values()].sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1))
   const arrows = [...graph.arrows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, arrow]) => arrow)
+  // The Services that pass a request on to the most others come first.
+  const reach = (service: Service): number =>
+    arrows.filter(({ from }) => from === graph.backends.get(keyOf(service))).length
   const targets = [
     ...cards.filter(({ type, object }) => type === 'entry' && object.uid !== '').map(({ object }) => object),
-    ...services.map(nameOf).sort((a, b) => (a.name < b.name ? -1 : 1)),
+    ...[...services].sort((a, b) => reach(b) - reach(a) || (keyOf(a) < keyOf(b) ? -1 : 1)).map(nameOf),
   ].map(({ kind, namespace, name }) => `${kind.toLowerCase()}/${namespace}/${name}`)
   return {
     model: { namespaces, cards, arrows, calls: recentCalls(context, graph.cardsByAddress) },
