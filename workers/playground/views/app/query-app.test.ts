@@ -20,8 +20,9 @@ describe('the map of stored objects', () => {
     const namespaces = ['default', 'team', 'kube-system'].map((name) => `{kind: Namespace, metadata: {name: ${name}}}`)
     for (const document of parseAllDocuments([...namespaces, ...documents].join('\n---\n'))) {
       const { metadata, ...rest } = document.toJS() as KubeObject
-      const object = { ...rest, metadata: { namespace: 'default', uid: `${rest.kind}-${metadata.name}`, ...metadata } }
-      const { uid = '', namespace, name } = object.metadata
+      const { namespace = 'default', name } = metadata
+      const uid = `${rest.kind}-${name}`
+      const object = { ...rest, metadata: { ...metadata, namespace, uid } }
       shown.objects.set(uid, { object, record: 1, atMs: 0, group: '', resourceVersion: 1, root: uid })
       if (object.kind === 'Service') shown.services.set(`${namespace}/${name}`, uid)
     }
