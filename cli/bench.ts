@@ -12,6 +12,7 @@ import { measureFirstCommand } from './bench/first-command-bench.ts'
 import { measureLessons } from './bench/lesson-bench.ts'
 import type { Measure } from './bench/measure.ts'
 import { measurePage } from './bench/page-bench.ts'
+import { measureProblems } from './bench/problems-bench.ts'
 import { measureRaft } from './bench/raft-bench.ts'
 import { measureRehearsal } from './bench/rehearsal-bench.ts'
 import { measureReopen } from './bench/reopen-bench.ts'
@@ -34,6 +35,7 @@ const sources: readonly Source[] = [
   measureScheduler,
   measureCluster,
   measureCold,
+  measureProblems,
   measureReopen,
   measureRewind,
   measureLessons,

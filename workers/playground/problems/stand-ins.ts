@@ -1,8 +1,8 @@
 // Commands that add what the user's own cluster probably has. Each is safe to repeat, and labels what it makes up.
 import type { ObjectKey } from '../../contract/problems.ts'
+import { standInLabel } from '../stand-in-label.ts'
 import { kubectl } from './finding.ts'
 
-const label = 'wheelhouse/stand-in'
 const ingressNginx =
   'https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.13.0/deploy/static/provider/baremetal/deploy.yaml'
 const metalLb = 'https://raw.githubusercontent.com/metallb/metallb/v0.15.2/config/manifests/metallb-native.yaml'
@@ -19,7 +19,7 @@ function applyCommand(
   body: object = {},
   annotations?: object,
 ): string {
-  const metadata = { name, ...(namespace && { namespace }), labels: { [label]: 'true' }, annotations }
+  const metadata = { name, ...(namespace && { namespace }), labels: { [standInLabel]: 'true' }, annotations }
   return `echo ${quote(JSON.stringify({ apiVersion, kind, metadata, ...body }))} | kubectl apply -f -`
 }
 

@@ -4,6 +4,7 @@ import { stringAt } from '../../apimachinery/json-value.ts'
 import type { AppliedApplication } from '../../contract/walkthrough.ts'
 import type { KubeApiRequest } from '../../protocols/kube-api.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
+import { standInLabel } from '../stand-in-label.ts'
 import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
 
 type Input = Extract<TraceRecord, { type: 'input' }>
@@ -52,6 +53,8 @@ export class ApplicationDetector {
 
   /** Too many requests to show one by one. */
   get isLarge(): boolean {
+    // Adding a stand-in is set-up, and not something to watch.
+    if (this.#input.input === 'exec' && String(this.#input.detail).includes(standInLabel)) return true
     return Math.max(this.#declared ?? 0, this.#workloads.size) >= minWorkloads || this.#writes >= minWrites
   }
 

@@ -79,11 +79,10 @@ export function wrongServer(survey: Survey, machine: string, program: string): s
   const route = survey.routes.find(
     ({ protocol, client }) => protocol === 'kube-api' && client.machine === machine && client.program === program,
   )
-  const [attempt] = route ? latestFailures(route) : []
-  if (!route || attempt?.failure?.type !== 'no-listener') return undefined
-  const { machine: server } = attempt.failure
-  const { port } = splitAddress(route.target)
-  const isUp = survey.context.picture.components.get(`${server}/kube-apiserver`)?.alive
-  const ports = survey.reportOf(server)?.sockets.filter((socket) => socket.program === 'kube-apiserver') ?? []
-  return isUp && ports.length > 0 && ports.every((socket) => socket.port !== port) ? route.target : undefined
+  if (!route || latestFailures(route).length === 0) return undefined
+  const { ip, port } = splitAddress(route.target)
+  const server = [...survey.context.picture.machines.values()].find(({ address }) => address === ip)
+  const sockets = survey.reportOf(server?.name ?? '')?.sockets.filter((socket) => socket.namespace === ip) ?? []
+  const isUp = sockets.some((socket) => socket.program === 'kube-apiserver')
+  return isUp && sockets.every((socket) => socket.port !== port) ? route.target : undefined
 }

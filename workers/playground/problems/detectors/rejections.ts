@@ -29,7 +29,7 @@ export function* rejectionProblems(survey: Survey): Iterable<Finding> {
       const name = code(`${object.kind}/${object.name}`)
       yield {
         object,
-        evidence: rejection.message,
+        evidence: /no matches for kind .*/.exec(rejection.message)?.[0] ?? rejection.message,
         command: `${applyCommand(report)} --dry-run=server`,
         ...(line !== undefined && report.file !== 'STDIN' && { source: { file: report.file, line } }),
         ...(cause.cause !== 'rejected' &&

@@ -1,0 +1,231 @@
+// cli/lessons/problems.test.ts covers the faults of the incidents and lessons. These are the faults of pasted manifests.
+import { beforeAll, expect, it } from 'vitest'
+import type { Problem } from '../../contract/problems.ts'
+import type { Recording } from '../../contract/recording.ts'
+import { TestRun } from '../saved/testing/test-run.ts'
+
+let empty: Recording
+beforeAll(async () => {
+  const run = await TestRun.start(2)
+  await run.sh('sleep 1')
+  empty = await run.api.recording()
+}, 120_000)
+
+async function applied(text: string, seconds: number): Promise<TestRun> {
+  const run = await TestRun.restore(empty)
+  await run.api.submit({ type: 'apply', text, file: 'app.yaml', dryRun: false })
+  await run.api.runUntil(run.frame.headMs + seconds * 1000)
+  return run
+}
+
+function deployment(name: string, container: string, { replicas = 1, pod = '' } = {}): string {
+  return `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}}
+spec:
+  replicas: ${replicas}
+  selector: {matchLabels: {app: ${name}}}
+  template:
+    metadata: {labels: {app: ${name}}}
+    spec:
+      ${pod}
+      containers:
+        - name: app
+          ${container}`
+}
+
+function service(name: string, spec = 'ports: [{port: 80}]'): string {
+  return `apiVersion: v1
+kind: Service
+metadata: {name: ${name}}
+spec:
+  selector: {app: ${name}}
+  ${spec}`
+}
+
+const file = (...documents: readonly string[]): string => documents.join('\n---\n')
+const titles = (problems: readonly Problem[]): string[] => problems.map(({ title }) => title.en)
+const lineOf = (text: string, { source }: Problem): string | undefined => text.split('\n')[(source?.line ?? 0) - 1]?.trim()
+
+it('reports five failing pods and an empty Service as one cause, with its line, at any moment shown', async () => {
+  const text = file(
+    'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\ndata: {log_level: info}',
+    deployment(
+      'api',
+      `image: nginx:1.27
+          env:
+            - name: LEVEL
+              valueFrom:
+                configMapKeyRef: {name: settings, key: LOG_LEVEL}`,
+      { replicas: 5 },
+    ),
+    service('api'),
+  )
+  const run = await applied(text, 30)
+  const problems = await run.api.problems()
+  expect(problems).toMatchObject([
+    {
+      object: { kind: 'Deployment', namespace: 'default', name: 'api' },
+      title: { en: 'The ConfigMap `settings` has no key `LOG_LEVEL`.' },
+      advice: { en: 'It has `log_level`.' },
+      effects: [
+        { text: { en: '5 pods of `api` are not ready (`CreateContainerConfigError`).' } },
+        { text: { en: 'The Service `api` has no endpoint.' } },
+      ],
+      command: 'kubectl describe configmap settings',
+    },
+  ])
+  expect(problems.map((problem) => lineOf(text, problem))).toEqual(['configMapKeyRef: {name: settings, key: LOG_LEVEL}'])
+  for (const type of ['workload', 'service'] as const)
+    expect((await run.api.view({ type, subject: 'api' })).problems).toEqual(problems)
+  expect((await run.api.view({ type: 'node', subject: 'worker-1' })).problems).toEqual([])
+
+  const brokenAtMs = run.frame.headMs
+  await run.sh(`kubectl patch configmap settings -p '{"data":{"LOG_LEVEL":"info"}}'; sleep 1`)
+  expect(await run.api.problems()).toEqual([])
+  await run.api.seek(brokenAtMs)
+  expect(await run.api.problems()).toEqual(problems)
+})
+
+it('raises no alarm at any second while a healthy application starts and is updated', async () => {
+  const text = file(
+    service('slow', 'ports: [{port: 80, targetPort: 8080}]'),
+    deployment('slow', 'image: example/shop:2\n          readinessProbe: {httpGet: {path: /healthz, port: 8080}, periodSeconds: 2}', {
+      replicas: 2,
+    }),
+    deployment('optional', 'image: nginx\n          envFrom: [{secretRef: {name: absent, optional: true}}]'),
+    deployment('idle', 'image: nginx\n          envFrom: [{secretRef: {name: absent}}]', { replicas: 0 }),
+    service('idle'),
+    deployment('unmounted', 'image: nginx', { pod: 'volumes: [{name: extra, configMap: {name: absent}}]' }),
+    deployment('stored', 'image: redis\n          volumeMounts: [{name: data, mountPath: /data}]', {
+      pod: 'volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]',
+    }),
+    'apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: data}\nspec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}',
+    'apiVersion: batch/v1\nkind: Job\nmetadata: {name: once}\nspec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: busybox, command: [echo]}]}}}',
+  )
+  const run = await applied(text, 0)
+  const seen: string[] = []
+  for (let second = 0; second < 90; second++) {
+    if (second === 45) await run.sh('kubectl rollout restart deployment')
+    await run.api.runUntil(run.frame.headMs + 1000)
+    seen.push(...titles(await run.api.problems()))
+  }
+  expect(seen).toEqual([])
+  expect(await run.sh('kubectl get deployment slow stored -o jsonpath={..readyReplicas}')).toBe('2 1')
+})
+
+it('names what another cluster has, and its stand-ins make the application run', async () => {
+  const text = file(
+    `apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: db}
+spec:
+  selector: {matchLabels: {app: db}}
+  template:
+    metadata: {labels: {app: db}}
+    spec:
+      containers:
+        - name: db
+          image: postgres:16
+          env: [{name: POSTGRES_PASSWORD, valueFrom: {secretKeyRef: {name: credentials, key: password}}}]
+          volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]
+  volumeClaimTemplates:
+    - metadata: {name: data}
+      spec:
+        accessModes: [ReadWriteOnce]
+        storageClassName: gp3
+        resources: {requests: {storage: 1Gi}}`,
+    deployment('web', 'image: nginx\n          resources: {requests: {cpu: 50m}}', { pod: 'priorityClassName: critical' }),
+    service('web', 'type: LoadBalancer\n  ports: [{port: 80}]'),
+    `apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: web, annotations: {kubernetes.io/ingress.class: alb}}
+spec: {defaultBackend: {service: {name: web, port: {number: 80}}}}`,
+    `apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: {name: web}
+spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, maxReplicas: 3}`,
+    'apiVersion: monitoring.coreos.com/v1\nkind: ServiceMonitor\nmetadata: {name: web}\nspec: {endpoints: []}',
+    'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: jobs}',
+    'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: b, namespace: jobs}',
+  )
+  const run = await applied(text, 40)
+  const problems = await run.api.problems()
+  expect(titles(problems)).toEqual([
+    'No CustomResourceDefinition defines `ServiceMonitor`.',
+    'There is no Namespace `jobs`.',
+    'There is no StorageClass `gp3`.',
+    'There is no PriorityClass `critical`.',
+    // The pod is still Pending for its claim.
+    'There is no Secret `credentials`.',
+    'Nothing in this cluster provides load balancers.',
+    'No controller serves the IngressClass `alb`.',
+    'This cluster has no metrics-server.',
+  ])
+  expect(problems[1]?.effects).toHaveLength(2)
+  expect(problems.slice(2, 4).map((problem) => lineOf(text, problem))).toEqual(['storageClassName: gp3', 'priorityClassName: critical'])
+
+  for (const { standIn = 'false' } of problems.toReversed()) await run.sh(standIn)
+  await run.sh('sleep 90')
+  expect(titles(await run.api.problems())).toEqual([])
+  expect(await run.sh('kubectl get statefulset/db deployment/web -o jsonpath={..readyReplicas}')).toBe('1 1')
+  expect(await run.sh('curl -s $(kubectl get service web -o jsonpath={..ingress[0].ip})')).toContain('Welcome to nginx')
+  expect(await run.sh('curl -s $(kubectl get ingress web -o jsonpath={..ingress[0].ip}):$(kubectl get service -n ingress-nginx ingress-nginx-controller -o jsonpath={.spec.ports[0].nodePort})')).toContain('Welcome to nginx')
+  expect(await run.sh('kubectl get sc,secret,ns -l wheelhouse/stand-in -o name')).toBe(
+    'storageclass.storage.k8s.io/gp3\nsecret/credentials\nnamespace/jobs',
+  )
+})
+
+it.each(['editor', 'terminal'])('explains documents that were rejected in the %s, until they are accepted', async (place) => {
+  const text = file(
+    'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: early, namespace: later}',
+    'apiVersion: v1\nkind: Namespace\nmetadata: {name: later}',
+    'apiVersion: extensions/v1beta1\nkind: Ingress\nmetadata: {name: old}',
+    'apiVersion: apps/v1\nkind: Deploymnet\nmetadata: {name: typo}',
+    'apiVersion: v1\nkind: Secret\nmetadata: {name: token}\ndata: {key: 12}',
+    deployment('user', `image: \${REGISTRY}/user\n          envFrom: [{secretRef: {name: token}}]`),
+  )
+  const run = place === 'editor' ? await applied(text, 0) : await TestRun.restore(empty)
+  await run.api.putFile('app.yaml', Buffer.from(text).toString('base64'))
+  await run.sh(`${place === 'editor' ? '' : 'kubectl apply -f ./app.yaml; '}sleep 15`)
+  const problems = (await run.api.problems()).toSorted((a, b) => (a.source?.line ?? 0) - (b.source?.line ?? 0))
+  expect(problems.map(({ title, advice }) => `${title.en} ${advice?.en ?? ''}`.trim())).toEqual([
+    'Documents were applied before the Namespace `later` existed. Apply the file again, and put that document first.',
+    'This cluster does not serve Ingress in `extensions/v1beta1`. Use `networking.k8s.io/v1`. Its fields may differ.',
+    'There is no kind `Deploymnet` in `apps/v1`. Did you mean `Deployment`?',
+    // The Deployment that needs it is no second problem.
+    '`Secret/token` was rejected.',
+    // biome-ignore lint/suspicious/noTemplateCurlyInString: the manifest's own variable
+    '`${REGISTRY}/user` is not a valid image name. It contains a variable that nothing has replaced.',
+  ])
+  await run.sh('kubectl create secret generic token; kubectl delete deployment user; sleep 2')
+  expect(await run.api.problems()).toHaveLength(3)
+  await run.sh('kubectl get namespace later -o yaml > app.yaml; kubectl apply -f app.yaml')
+  expect(await run.api.problems()).toEqual([])
+})
+
+it('quotes names from a manifest in the command of a stand-in', async () => {
+  const run = await applied(`apiVersion: "a.example.com/v1'; touch made; '"\nkind: Thing\nmetadata: {name: a}`, 5)
+  const [problem] = await run.api.problems()
+  expect(problem?.cause).toBe('missing-definition')
+  await run.sh(problem?.standIn ?? '')
+  expect(await run.sh('ls made')).toContain('No such file')
+})
+
+it('reports a program that ends, a failed Job, and the port that a stand-in only pretends to have', async () => {
+  const text = file(
+    deployment('brief', 'image: busybox\n          command: [echo, done]'),
+    `apiVersion: batch/v1
+kind: Job
+metadata: {name: migrate}
+spec: {backoffLimit: 0, template: {spec: {restartPolicy: Never, containers: [{name: a, image: busybox, command: [sh, -c, "echo no schema >&2; exit 3"]}]}}}`,
+    deployment('api', 'image: ghcr.io/acme/api:1\n          ports: [{containerPort: 3000}]'),
+    service('api', 'ports: [{port: 80, targetPort: 8080}]'),
+  )
+  const problems = await (await applied(text, 40)).api.problems()
+  expect(problems.map(({ title, evidence }) => [title.en, evidence])).toEqual([
+    ['The program in `brief` ends, and is restarted each time.', 'done'],
+    ['The Job `migrate` has failed.', 'Job has reached the specified backoff limit: no schema'],
+    ['The Service `api` targets port `8080`, but its pods declare only `3000`.', 'TargetPort: 8080/TCP'],
+  ])
+})
