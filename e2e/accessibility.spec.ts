@@ -96,24 +96,24 @@ for (const [theme, language] of [
   ['light', 'en'],
   ['dark', 'ko'],
 ] as const)
-  test(`nothing bars the way to workings: ${theme}, ${language}`, async ({ page, troubles: _ }) => {
+  test(`the details of views are accessible: ${theme}, ${language}`, async ({ page, troubles: _ }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await visit(page, { theme, language })
     await page.evaluate(() => window.wheelhouse.exec('kubectl create deployment web --image=nginx --save-config'))
     await page.evaluate(() => window.wheelhouse.exec('kubectl create service clusterip wbe --tcp=80'))
     await page.locator('.transport button').first().click()
-    for (const [plural, name] of [
-      ['nodes', 'worker-1'],
-      ['services', 'wbe'],
-      ['deployments', 'web'],
-    ] as const) {
-      await page.locator('[data-tab="objects"]').click()
-      await page.getByRole('button', { name: new RegExp(`^${plural}`) }).click()
-      await page.getByRole('button', { name, exact: true }).click()
-      await page.locator('[data-tab="workings"]').click()
-      await expect(page.locator('.workings')).toBeVisible()
-      await check(page, `workings of ${name}`)
+    for (const name of ['node:worker-1', 'service:wbe', 'workload:web']) {
+      await page.evaluate((view) => window.wheelhouse.show(view), name)
+      await page
+        .locator(`[data-view="${name}"]`)
+        .getByRole('button', { name: /^(Details|자세히)$/ })
+        .click()
+      await expect(page.locator('.view-details')).toBeVisible()
+      await check(page, `details of ${name}`)
     }
+    await page.locator('[data-tab="objects"]').click()
+    await page.getByRole('button', { name: /^deployments/ }).click()
+    await page.getByRole('button', { name: 'web', exact: true }).click()
     await page.locator('.inspector-views button').last().click()
     await expect(page.locator('.apply-row')).not.toHaveCount(0)
     await check(page, 'apply view')

@@ -26,5 +26,10 @@ export async function* measureProblems(only: string | undefined): AsyncGenerator
   }
   await cluster.close()
   const medianMs = times.toSorted((a, b) => a - b)[Math.floor(rounds / 2)] ?? 0
-  yield { name: 'problems: one query against starting 1,000 pods', value: (100 * medianMs) / startMs, unit: '%', goal: 1 }
+  yield {
+    name: 'problems: one query against starting 1,000 pods',
+    value: (100 * medianMs) / startMs,
+    unit: '%',
+    goal: 1,
+  }
 }

@@ -112,14 +112,20 @@ describe('a troubleshooting lesson', () => {
     'crash-loop': { variable: ['crash-loop', /QUEUE is not set/], command: ['crash-loop', /\/opt\/start/] },
     forbidden: { group: ['api-group', /deployments.*apps/], subject: ['missing-object', /`ops`.*`default`/] },
     'killed-container': { '': ['out-of-memory', /100Mi/] },
-    'missing-configuration': { key: ['missing-key', /password.*passwd/], namespace: ['missing-object', /`default`.*`apps`/] },
+    'missing-configuration': {
+      key: ['missing-key', /password.*passwd/],
+      namespace: ['missing-object', /`default`.*`apps`/],
+    },
     'names-do-not-resolve': {
       replicas: ['dns-scaled-down', /zero/],
       corefile: ['dns-zone', /cluster\.locale/],
       selector: ['selector', /kube-dns.*k8s-app=coredns/],
     },
     'never-ready': { port: ['probe-port', /8080.*`80`/], path: ['probe-path', /healthz.*404/] },
-    'no-pods-at-all': { quota: ['quota-needs-resources', /requests\.cpu/], account: ['missing-object', /ServiceAccount `web`/] },
+    'no-pods-at-all': {
+      quota: ['quota-needs-resources', /requests\.cpu/],
+      account: ['missing-object', /ServiceAccount `web`/],
+    },
     'node-not-ready': {
       disabled: ['daemon-stopped', /kubelet/],
       config: ['daemon-stopped', /ca\.pem/],
@@ -150,7 +156,9 @@ describe('a troubleshooting lesson', () => {
     })
 
   it('is covered with each of its faults', () => {
-    const listed = Object.entries(expected).flatMap(([id, faults]) => Object.keys(faults).map((fault) => `${id} ${fault}`))
+    const listed = Object.entries(expected).flatMap(([id, faults]) =>
+      Object.keys(faults).map((fault) => `${id} ${fault}`),
+    )
     expect(variants.map(({ id, fault }) => `${id} ${fault}`).sort()).toEqual(listed.sort())
   })
 
@@ -161,7 +169,9 @@ describe('a troubleshooting lesson', () => {
     await learner.wait(20_000)
     // The check tries what the learner would try.
     await learner.check(0)
-    expect((await learner.problems()).map(summaryOf)).toEqual(matching(expected[id]?.[fault] ?? ['none is listed', /$^/]))
+    expect((await learner.problems()).map(summaryOf)).toEqual(
+      matching(expected[id]?.[fault] ?? ['none is listed', /$^/]),
+    )
     await learner.type(lesson.pages[page]?.solution)
     expect((await learner.check(180_000)).isPassed).toBe(true)
     await learner.wait(10_000)

@@ -130,6 +130,7 @@ const inTab = (terminal: TerminalId | undefined): { terminal?: TerminalId } => (
 export const columnsOf = (plural: string): ReturnType<ClusterApi['columnsOf']> => api().columnsOf(plural)
 export const inspect = (target: Target): Promise<Inspection | undefined> => api().inspect(target)
 export const queryView: ClusterApi['view'] = (...args) => api().view(...args)
+export const queryDetails: ClusterApi['details'] = (uid) => api().details(uid)
 export const machineDetails = (machine: string, query: MachineQuery): Promise<MachineDetails> =>
   api().machineDetails(machine, query)
 export const why = (record: number): Promise<Why> => api().why(record)

@@ -1,7 +1,6 @@
 // What the inspector shows.
 
 import type { ComponentView, MachineView, TraceLine } from './views.ts'
-import type { Workings } from './workings.ts'
 
 export type Inspection =
   | {
@@ -26,15 +25,12 @@ export type Inspection =
       readonly history: readonly TraceLine[]
       /** The images of a pod that run as stand-ins. */
       readonly standInImages?: readonly string[]
-      readonly workings?: Workings
     }
   | { readonly type: 'component'; readonly view: ComponentView; readonly recent: readonly TraceLine[] }
   | {
       readonly type: 'machine'
       readonly view: MachineView
       readonly recent: readonly TraceLine[]
-      /** Of the node that the machine is, if there is one. */
-      readonly workings?: Workings
     }
   | {
       readonly type: 'message'

@@ -57,8 +57,6 @@ export type RolloutStep =
       readonly type: 'wait'
       readonly until: 'available' | 'gone'
       readonly pods: readonly WaitedFor[]
-      /** Why pods cannot even be created, or ''. */
-      readonly failure: string
     }
   /** Nothing, until somebody deletes these pods. */
   | { readonly type: 'by-hand'; readonly pods: readonly WaitedFor[] }

@@ -15,7 +15,7 @@ export function applyText(
   if (!laptop) throw new Error('the topology has no laptop')
   const { outcome, settle } = pendingOutcome<readonly DocumentResult[]>()
   simulation.input('apply', { file, dryRun }, () => {
-    laptop.disk.write(`${home}/${baseName(file)}`, text)
+    laptop.disk.install(`${home}/${baseName(file)}`, text)
     laptop.start('kubectl', applyManifest({ text, file, dryRun, done: settle }))
   })
   return outcome

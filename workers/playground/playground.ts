@@ -20,6 +20,7 @@ import type { RunOutcome, TimelineView } from '../contract/timeline.ts'
 import type { MachineChange } from '../contract/topology.ts'
 import type { ViewName, ViewResult } from '../contract/view-models/view-result.ts'
 import type { WalkthroughMove, WalkthroughView } from '../contract/walkthrough.ts'
+import type { Workings } from '../contract/workings.ts'
 import type { CompletionSource } from '../os/shell/completion.ts'
 import type { TraceListener } from '../simulation/trace.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
@@ -237,6 +238,12 @@ export class Playground implements ClusterApi {
       const { projector, time } = this.#running()
       return { projector, atMs: time.shownMs, flows: this.trafficFlows }
     })
+  }
+
+  async details(uid: string): Promise<Workings | undefined> {
+    const { queryDetails } = await import('./views/query-details.ts')
+    const { projector, time } = this.#running()
+    return queryDetails(uid, projector, time.shownMs)
   }
 
   async problems(): Promise<readonly Problem[]> {

@@ -97,6 +97,7 @@ function fakeApi(kind: string): ClusterApi {
     chaos: async () => undefined,
     columnsOf: async () => ['NAME', 'STATUS', 'AGE'].map((name) => ({ name, wideOnly: false, numeric: false })),
     problems: async () => [],
+    details: async () => undefined,
     machineDetails: async () => ({ type: 'error', message: 'The fake cluster has no machines.' }),
     inspect: async () => undefined,
     why: async () => ({ origin: 'forgotten', steps: [], spans: [] }),

@@ -1,9 +1,9 @@
 // The caption after an apply: what was stored, and then whether it works.
-import { type ReactNode, useEffect, useState } from 'react'
+import { type ReactNode, useCallback } from 'react'
 import type { ViewResult } from '../../../workers/contract/view-models/view-result.ts'
 import { queryView } from '../../bridge/commands.ts'
+import { useFrameQuery } from '../../bridge/use-frame-query.ts'
 import { useApplyOutcome } from '../../state/apply-outcome.ts'
-import { onFrame } from '../../state/cluster-store.ts'
 import { useShownView } from '../../state/shown-view.ts'
 import { Button } from '../../ui/button.tsx'
 import { MarkedSentence } from './marked-sentence.tsx'
@@ -24,7 +24,9 @@ export function OutcomeCaption({ isAlways, children }: Props): ReactNode {
   const counts = useApplyOutcome((outcome) => outcome.counts)
   const view = useShownView(({ name }) => name)
   const isOnMap = /^app(:|$)/.test(view)
-  const result = useApplication(isOnMap ? view.slice('app:'.length) : '')
+  const subject = isOnMap ? view.slice('app:'.length) : ''
+  const query = useCallback(() => queryView({ type: 'app', subject }) as Promise<ViewResult<'app'>>, [subject])
+  const result = useFrameQuery(query, periodMs)
   const problems = result?.problems ?? []
   const [first] = problems
   const replicas =
@@ -52,33 +54,4 @@ export function OutcomeCaption({ isAlways, children }: Props): ReactNode {
       )}
     </section>
   )
-}
-
-/** The map's query, asked again after frames. */
-function useApplication(namespace: string): ViewResult<'app'> | undefined {
-  const [result, setResult] = useState<ViewResult<'app'>>()
-  useEffect(() => {
-    let isStale = true
-    let isMounted = true
-    const ask = (): void => {
-      if (!isStale) return
-      isStale = false
-      // While another run opens there is no answer, and its first frame asks again.
-      queryView({ type: 'app', subject: namespace }).then(
-        (next) => isMounted && setResult(next as ViewResult<'app'>),
-        () => undefined,
-      )
-    }
-    ask()
-    const timer = setInterval(ask, periodMs)
-    const unsubscribe = onFrame(() => {
-      isStale = true
-    })
-    return () => {
-      isMounted = false
-      clearInterval(timer)
-      unsubscribe()
-    }
-  }, [namespace])
-  return result
 }

@@ -10,7 +10,6 @@ import { MachineProcesses } from './machine/machine-processes.tsx'
 import { MachineUnits } from './machine/machine-units.tsx'
 import { Reference } from './object-inspection.tsx'
 import { Facts, Head, Pages, Records, Section } from './sections.tsx'
-import { useWorkingsPage } from './workings/use-workings-page.tsx'
 
 type OfMachine = Extract<Inspection, { type: 'machine' }>
 
@@ -20,7 +19,6 @@ export function MachineInspection({ inspection }: { readonly inspection: OfMachi
   const view = useMachine(inspection.view.name) ?? inspection.view
   const node = useCluster((cluster) => cluster.nodes.get(view.name))
   const components = useCluster((cluster) => cluster.componentsOf.get(view.name))
-  const workings = useWorkingsPage(inspection.workings)
   return (
     <>
       <Head
@@ -63,7 +61,6 @@ export function MachineInspection({ inspection }: { readonly inspection: OfMachi
               </>
             ),
           },
-          ...workings,
           {
             name: 'files',
             label: text.files,

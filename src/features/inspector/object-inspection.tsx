@@ -10,7 +10,6 @@ import { Badge, type Tone } from '../../ui/badge.tsx'
 import { FromOutside } from './from-outside.tsx'
 import { Code, Facts, Head, type Page, Pages, Records, Section } from './sections.tsx'
 import { StandInSection } from './stand-in-section.tsx'
-import { useWorkingsPage } from './workings/use-workings-page.tsx'
 
 type OfObject = Extract<Inspection, { type: 'object' }>
 
@@ -19,14 +18,12 @@ export function ObjectInspection({ uid, inspection }: { readonly uid: string; re
   const object = useObject(uid)
   const self = inspection.owners[0]
   const kind = object?.kind ?? self?.kind ?? ''
-  const workings = useWorkingsPage(inspection.workings)
   const pages: Page[] = [
     {
       name: 'summary',
       label: text.summary,
       content: () => <Summary object={object} inspection={inspection} />,
     },
-    ...workings,
     { name: 'yaml', label: text.yaml, content: () => <Code code={inspection.yaml} /> },
     { name: 'events', label: text.events, content: () => <Events inspection={inspection} /> },
     { name: 'trace', label: text.trace, content: () => <Records lines={inspection.history} /> },

@@ -11,6 +11,7 @@ import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { catalog, type FocusedType } from './catalog.ts'
 import { CompareMenu } from './compare/compare-menu.tsx'
+import { DetailsButton } from './details/details-button.tsx'
 import { CommandContext } from './kit/command.tsx'
 import { kitText } from './kit/text.ts'
 import { useSize } from './kit/use-size.ts'
@@ -32,6 +33,7 @@ const Comparison = lazy(async () => ({ default: (await import('./compare/compari
 const comfortableSize = { width: 840, height: 380 }
 const maxScale = 2
 
+const hasDetails: readonly FocusedType[] = ['workload', 'service', 'node']
 const definitions = new Map<FocusedType, Promise<ViewDefinition<FocusedType>>>()
 
 type FocusedViewProps = {
@@ -98,6 +100,9 @@ function KnownView(props: Required<FocusedViewProps> & { readonly view: ViewName
             <Actions model={content.model as never} atMs={atMs} traffic={traffic} problems={problems} />
           )}
           {hasNavigation && view.type !== 'app' && <ProblemsButton count={problems?.length ?? 0} />}
+          {hasNavigation && hasDetails.includes(view.type) && content?.subject && (
+            <DetailsButton subject={content.subject} />
+          )}
           {!traffic?.perSecond && <SendTrafficButton targets={content?.trafficTargets ?? []} />}
           {hasNavigation && <CompareMenu hasAction={Boolean(result?.lastAction)} />}
           {hasNavigation && comparedBranch === '' && (

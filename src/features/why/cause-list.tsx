@@ -1,5 +1,5 @@
 import { FileCode2, ScanSearch, TimerReset, VolumeX } from 'lucide-react'
-import type { CauseStep, FactKey, Why } from '../../../workers/contract/causes.ts'
+import type { CauseStep, Why } from '../../../workers/contract/causes.ts'
 import type { LateMessages } from '../../i18n/late-text.ts'
 import type { Depth } from '../../state/preferences.ts'
 import { inspectTarget, useSelection } from '../../state/selection.ts'
@@ -13,9 +13,6 @@ import { StepMark } from '../../ui/step-mark.tsx'
 import { durationText } from './duration-text.ts'
 import { isAbout } from './linked-step.ts'
 import { upstreamOf } from './upstream.ts'
-
-/** Choices whose arithmetic the inspector shows: they open there. */
-const reckoned: ReadonlySet<FactKey> = new Set(['scale', 'taint', 'node-silent'])
 
 export type LinkedProps = {
   readonly answer: Why
@@ -81,9 +78,7 @@ export function CauseList(
                   className="why-open"
                   label={text.open}
                   icon={<ScanSearch />}
-                  onClick={() =>
-                    step.target && inspectTarget(step.target, reckoned.has(step.fact.key) ? 'workings' : undefined)
-                  }
+                  onClick={() => step.target && inspectTarget(step.target)}
                 />
               )}
               {index === 0 && answer.manifest && <ManifestLink manifest={answer.manifest} text={text} />}

@@ -1,11 +1,6 @@
 export const workings = {
-  rollout: 'Rollout',
-  endpoints: 'Endpoints',
-  eviction: 'Eviction',
   inTime: (time: string) => `in ${time}`,
-  inSpan: (from: number, by: number) => `in ${from} to ${by} s`,
   seconds: (n: number) => `${n} s`,
-  ago: (time: string) => `${time} ago`,
   more: (n: number) => `and ${n} more`,
 
   // A Deployment.
@@ -13,7 +8,6 @@ export const workings = {
   roundedUp: 'rounded up',
   roundedDown: 'rounded down',
   raised: 'both round to 0, so one pod may be unavailable',
-  recreate: 'Recreate: all old pods terminate before a new one starts.',
 
   // What comes next.
   next: 'Next action',
@@ -29,7 +23,6 @@ export const workings = {
   untilGone: 'Waiting for these pods to terminate:',
   byHand: 'With OnDelete, an old pod is replaced only when you delete it.',
   availableIn: (time: string) => `ready; available in ${time}`,
-  stuck: (message: string) => `No pod can be created: ${message}`,
   deadline: (time: string, left: string) => `The progress deadline is ${time} (in ${left}).`,
   deadlinePassed: (seconds: number) =>
     `No progress for ${seconds} s (ProgressDeadlineExceeded). The controller keeps retrying.`,
@@ -54,16 +47,10 @@ export const workings = {
   rulesHint: 'In iptables-save format. Rules that only mark packets are omitted.',
 
   // A node.
-  lease: 'Lease renewed',
-  leaseForgotten: 'before the recorded history',
-  lost: 'Becomes NotReady',
-  lostAt: 'Became NotReady',
-  lostIf: 'without further heartbeats',
   grace: (grace: number, look: number) =>
-    `After more than ${grace} s without a renewal. The controller checks every ${look} s, so it may take up to ${2 * look} s more.`,
+    `It becomes NotReady after more than ${grace} s without a heartbeat. The controller checks every ${look} s, so it may take up to ${2 * look} s more.`,
   taints: 'Taints',
   noTaints: 'None. An unreachable node gets unreachable:NoSchedule and unreachable:NoExecute.',
-  unwatched: 'No kube-controller-manager is the leader, so node failures are not detected and no pods are evicted.',
   heldBack: (silent: number, nodes: number) =>
     `${silent} of ${nodes} nodes are NotReady. The controller suspects a network failure and has suspended evictions.`,
   fates: 'Pods on this node',

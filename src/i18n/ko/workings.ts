@@ -3,20 +3,14 @@ import type { Translated } from '../messages.ts'
 import { josa } from './josa.ts'
 
 export const workings: Translated<typeof english> = {
-  rollout: '롤아웃',
-  endpoints: '엔드포인트',
-  eviction: '축출',
   inTime: (time) => `${time} 뒤`,
-  inSpan: (from, by) => `${from}~${by}초 뒤`,
   seconds: (n) => `${n}초`,
-  ago: (time) => `${time} 전`,
   more: (n) => `외 ${n}개`,
 
   share: (written, of, exact) => josa`${of}개의 ${written}는 ${exact}`,
   roundedUp: '올림',
   roundedDown: '내림',
   raised: '둘 다 0이므로 파드 1개까지 사용 불가를 허용합니다',
-  recreate: 'Recreate: 이전 파드가 모두 종료된 뒤 새 파드를 시작합니다.',
 
   next: '다음 작업',
   done: '없습니다. 롤아웃이 완료되었습니다.',
@@ -30,7 +24,6 @@ export const workings: Translated<typeof english> = {
   untilGone: '다음 파드가 종료되기를 기다립니다:',
   byHand: 'OnDelete 전략에서는 이전 파드를 직접 삭제해야 교체됩니다.',
   availableIn: (time) => `준비됨, ${time} 뒤 사용 가능`,
-  stuck: (message) => `파드를 만들 수 없습니다: ${message}`,
   deadline: (time, left) => `진행 기한은 ${time}입니다(${left} 남음).`,
   deadlinePassed: (seconds) =>
     `${seconds}초 동안 진행되지 않았습니다(ProgressDeadlineExceeded). 컨트롤러는 계속 재시도합니다.`,
@@ -52,16 +45,10 @@ export const workings: Translated<typeof english> = {
   headless: '헤드리스 서비스에는 클러스터 IP와 규칙이 없습니다. DNS가 파드의 주소를 반환합니다.',
   rulesHint: 'iptables-save 형식입니다. 패킷 마킹 규칙은 생략했습니다.',
 
-  lease: '마지막 리스 갱신',
-  leaseForgotten: '보관된 기록 이전',
-  lost: 'NotReady 전환 예정',
-  lostAt: 'NotReady로 전환됨',
-  lostIf: '하트비트가 더 없을 경우',
   grace: (grace, look) =>
-    `리스가 ${grace}초 넘게 갱신되지 않으면 전환됩니다. 컨트롤러가 ${look}초마다 확인하므로 최대 ${2 * look}초 더 걸릴 수 있습니다.`,
+    `하트비트가 ${grace}초 넘게 없으면 NotReady가 됩니다. 컨트롤러가 ${look}초마다 확인하므로 최대 ${2 * look}초 더 걸릴 수 있습니다.`,
   taints: '테인트',
   noTaints: '없습니다. 연결이 끊기면 unreachable:NoSchedule과 unreachable:NoExecute가 추가됩니다.',
-  unwatched: '리더인 kube-controller-manager가 없어 노드 장애를 감지하거나 파드를 축출할 수 없습니다.',
   heldBack: (silent, nodes) =>
     `노드 ${nodes}개 중 ${silent}개가 NotReady입니다. 컨트롤러가 네트워크 장애로 판단해 축출을 중단했습니다.`,
   fates: '이 노드의 파드',

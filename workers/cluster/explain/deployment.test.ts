@@ -85,7 +85,7 @@ describe('the arithmetic of a rollout', () => {
   it('waits for the new pod when neither may one more come nor one go', async () => {
     const strategy = { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } } as const
     const { next } = await rollout({ strategy }, { old: 3, fresh: 1 })
-    expect(next).toEqual({ type: 'wait', until: 'available', pods: [{ uid: 'web-2-0', name: 'web-2-0' }], failure: '' })
+    expect(next).toEqual({ type: 'wait', until: 'available', pods: [{ uid: 'web-2-0', name: 'web-2-0' }] })
   })
 
   it('counts a pod as available when it has been ready for minReadySeconds, and says when that is', async () => {

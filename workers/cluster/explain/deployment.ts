@@ -23,6 +23,11 @@ import { withHandsTied } from './dry-run.ts'
 import { boundOf, ownedBy } from './owned.ts'
 import { waitFor } from './waited-for.ts'
 
+/** maxSurge and maxUnavailable as numbers of pods. */
+export function rolloutLimits(deployment: Deployment): { readonly maxSurge: number; readonly maxUnavailable: number } {
+  return fenceposts(deployment)
+}
+
 /** `objects` is all that the API server has, at `nowMs` of Unix time. */
 export async function deploymentRollout(
   deployment: Deployment,
@@ -66,10 +71,9 @@ async function nextStep(
   if (deployment.spec.paused && !isDone) return { type: 'paused' }
   if (isDone) return { type: 'done' }
   const old = owned.filter((each) => each !== newest).flatMap(({ metadata }) => podsOf(metadata.uid ?? ''))
-  const failure = conditionOf(deployment.status, 'ReplicaFailure')?.message ?? ''
-  if (!isRollingUpdate(deployment) && old.length > 0) return waitFor('gone', old, 0, nowMs, failure)
+  if (!isRollingUpdate(deployment) && old.length > 0) return waitFor('gone', old, 0, nowMs)
   const fresh = newest ? podsOf(newest.metadata.uid ?? '') : []
-  return waitFor('available', fresh, deployment.spec.minReadySeconds ?? 0, nowMs, failure)
+  return waitFor('available', fresh, deployment.spec.minReadySeconds ?? 0, nowMs)
 }
 
 type Scaling = { readonly replicaSet: string; readonly from: number; readonly to: number }

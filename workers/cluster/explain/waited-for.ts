@@ -10,10 +10,9 @@ export function waitFor(
   pods: readonly Pod[],
   minReadySeconds: number,
   nowMs: number,
-  failure = '',
 ): RolloutStep {
   const left = until === 'gone' ? pods : pods.filter((pod) => !isPodAvailable(pod, minReadySeconds, nowMs))
-  return { type: 'wait', until, pods: left.map((pod) => waitedFor(pod, minReadySeconds)), failure }
+  return { type: 'wait', until, pods: left.map((pod) => waitedFor(pod, minReadySeconds)) }
 }
 
 export function waitedFor(pod: Pod, minReadySeconds: number): WaitedFor {

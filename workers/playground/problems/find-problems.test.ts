@@ -45,7 +45,8 @@ spec:
 
 const file = (...documents: readonly string[]): string => documents.join('\n---\n')
 const titles = (problems: readonly Problem[]): string[] => problems.map(({ title }) => title.en)
-const lineOf = (text: string, { source }: Problem): string | undefined => text.split('\n')[(source?.line ?? 0) - 1]?.trim()
+const lineOf = (text: string, { source }: Problem): string | undefined =>
+  text.split('\n')[(source?.line ?? 0) - 1]?.trim()
 
 it('reports five failing pods and an empty Service as one cause, with its line, at any moment shown', async () => {
   const text = file(
@@ -75,7 +76,9 @@ it('reports five failing pods and an empty Service as one cause, with its line, 
       command: 'kubectl describe configmap settings',
     },
   ])
-  expect(problems.map((problem) => lineOf(text, problem))).toEqual(['configMapKeyRef: {name: settings, key: LOG_LEVEL}'])
+  expect(problems.map((problem) => lineOf(text, problem))).toEqual([
+    'configMapKeyRef: {name: settings, key: LOG_LEVEL}',
+  ])
   for (const type of ['workload', 'service'] as const)
     expect((await run.api.view({ type, subject: 'api' })).problems).toEqual(problems)
   expect((await run.api.view({ type: 'node', subject: 'worker-1' })).problems).toEqual([])
@@ -90,9 +93,13 @@ it('reports five failing pods and an empty Service as one cause, with its line, 
 it('raises no alarm at any second while a healthy application starts and is updated', async () => {
   const text = file(
     service('slow', 'ports: [{port: 80, targetPort: 8080}]'),
-    deployment('slow', 'image: example/shop:2\n          readinessProbe: {httpGet: {path: /healthz, port: 8080}, periodSeconds: 2}', {
-      replicas: 2,
-    }),
+    deployment(
+      'slow',
+      'image: example/shop:2\n          readinessProbe: {httpGet: {path: /healthz, port: 8080}, periodSeconds: 2}',
+      {
+        replicas: 2,
+      },
+    ),
     deployment('optional', 'image: nginx\n          envFrom: [{secretRef: {name: absent, optional: true}}]'),
     deployment('idle', 'image: nginx\n          envFrom: [{secretRef: {name: absent}}]', { replicas: 0 }),
     service('idle'),
@@ -135,7 +142,9 @@ spec:
         accessModes: [ReadWriteOnce]
         storageClassName: gp3
         resources: {requests: {storage: 1Gi}}`,
-    deployment('web', 'image: nginx\n          resources: {requests: {cpu: 50m}}', { pod: 'priorityClassName: critical' }),
+    deployment('web', 'image: nginx\n          resources: {requests: {cpu: 50m}}', {
+      pod: 'priorityClassName: critical',
+    }),
     service('web', 'type: LoadBalancer\n  ports: [{port: 80}]'),
     `apiVersion: networking.k8s.io/v1
 kind: Ingress
@@ -163,46 +172,56 @@ spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, maxRe
     'This cluster has no metrics-server.',
   ])
   expect(problems[1]?.effects).toHaveLength(2)
-  expect(problems.slice(2, 4).map((problem) => lineOf(text, problem))).toEqual(['storageClassName: gp3', 'priorityClassName: critical'])
+  expect(problems.slice(2, 4).map((problem) => lineOf(text, problem))).toEqual([
+    'storageClassName: gp3',
+    'priorityClassName: critical',
+  ])
 
   for (const { standIn = 'false' } of problems.toReversed()) await run.sh(standIn)
   await run.sh('sleep 90')
   expect(titles(await run.api.problems())).toEqual([])
   expect(await run.sh('kubectl get statefulset/db deployment/web -o jsonpath={..readyReplicas}')).toBe('1 1')
   expect(await run.sh('curl -s $(kubectl get service web -o jsonpath={..ingress[0].ip})')).toContain('Welcome to nginx')
-  expect(await run.sh('curl -s $(kubectl get ingress web -o jsonpath={..ingress[0].ip}):$(kubectl get service -n ingress-nginx ingress-nginx-controller -o jsonpath={.spec.ports[0].nodePort})')).toContain('Welcome to nginx')
+  expect(
+    await run.sh(
+      'curl -s $(kubectl get ingress web -o jsonpath={..ingress[0].ip}):$(kubectl get service -n ingress-nginx ingress-nginx-controller -o jsonpath={.spec.ports[0].nodePort})',
+    ),
+  ).toContain('Welcome to nginx')
   expect(await run.sh('kubectl get sc,secret,ns -l wheelhouse/stand-in -o name')).toBe(
     'storageclass.storage.k8s.io/gp3\nsecret/credentials\nnamespace/jobs',
   )
 })
 
-it.each(['editor', 'terminal'])('explains documents that were rejected in the %s, until they are accepted', async (place) => {
-  const text = file(
-    'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: early, namespace: later}',
-    'apiVersion: v1\nkind: Namespace\nmetadata: {name: later}',
-    'apiVersion: extensions/v1beta1\nkind: Ingress\nmetadata: {name: old}',
-    'apiVersion: apps/v1\nkind: Deploymnet\nmetadata: {name: typo}',
-    'apiVersion: v1\nkind: Secret\nmetadata: {name: token}\ndata: {key: 12}',
-    deployment('user', `image: \${REGISTRY}/user\n          envFrom: [{secretRef: {name: token}}]`),
-  )
-  const run = place === 'editor' ? await applied(text, 0) : await TestRun.restore(empty)
-  await run.api.putFile('app.yaml', Buffer.from(text).toString('base64'))
-  await run.sh(`${place === 'editor' ? '' : 'kubectl apply -f ./app.yaml; '}sleep 15`)
-  const problems = (await run.api.problems()).toSorted((a, b) => (a.source?.line ?? 0) - (b.source?.line ?? 0))
-  expect(problems.map(({ title, advice }) => `${title.en} ${advice?.en ?? ''}`.trim())).toEqual([
-    'Documents were applied before the Namespace `later` existed. Apply the file again, and put that document first.',
-    'This cluster does not serve Ingress in `extensions/v1beta1`. Use `networking.k8s.io/v1`. Its fields may differ.',
-    'There is no kind `Deploymnet` in `apps/v1`. Did you mean `Deployment`?',
-    // The Deployment that needs it is no second problem.
-    '`Secret/token` was rejected.',
-    // biome-ignore lint/suspicious/noTemplateCurlyInString: the manifest's own variable
-    '`${REGISTRY}/user` is not a valid image name. It contains a variable that nothing has replaced.',
-  ])
-  await run.sh('kubectl create secret generic token; kubectl delete deployment user; sleep 2')
-  expect(await run.api.problems()).toHaveLength(3)
-  await run.sh('kubectl get namespace later -o yaml > app.yaml; kubectl apply -f app.yaml')
-  expect(await run.api.problems()).toEqual([])
-})
+it.each(['editor', 'terminal'])(
+  'explains documents that were rejected in the %s, until they are accepted',
+  async (place) => {
+    const text = file(
+      'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: early, namespace: later}',
+      'apiVersion: v1\nkind: Namespace\nmetadata: {name: later}',
+      'apiVersion: extensions/v1beta1\nkind: Ingress\nmetadata: {name: old}',
+      'apiVersion: apps/v1\nkind: Deploymnet\nmetadata: {name: typo}',
+      'apiVersion: v1\nkind: Secret\nmetadata: {name: token}\ndata: {key: 12}',
+      deployment('user', `image: \${REGISTRY}/user\n          envFrom: [{secretRef: {name: token}}]`),
+    )
+    const run = place === 'editor' ? await applied(text, 0) : await TestRun.restore(empty)
+    await run.api.putFile('app.yaml', Buffer.from(text).toString('base64'))
+    await run.sh(`${place === 'editor' ? '' : 'kubectl apply -f ./app.yaml; '}sleep 15`)
+    const problems = (await run.api.problems()).toSorted((a, b) => (a.source?.line ?? 0) - (b.source?.line ?? 0))
+    expect(problems.map(({ title, advice }) => `${title.en} ${advice?.en ?? ''}`.trim())).toEqual([
+      'Documents were applied before the Namespace `later` existed. Apply the file again, and put that document first.',
+      'This cluster does not serve Ingress in `extensions/v1beta1`. Use `networking.k8s.io/v1`. Its fields may differ.',
+      'There is no kind `Deploymnet` in `apps/v1`. Did you mean `Deployment`?',
+      // The Deployment that needs it is no second problem.
+      '`Secret/token` was rejected.',
+      // biome-ignore lint/suspicious/noTemplateCurlyInString: the manifest's own variable
+      '`${REGISTRY}/user` is not a valid image name. It contains a variable that nothing has replaced.',
+    ])
+    await run.sh('kubectl create secret generic token; kubectl delete deployment user; sleep 2')
+    expect(await run.api.problems()).toHaveLength(3)
+    await run.sh('kubectl get namespace later -o yaml > app.yaml; kubectl apply -f app.yaml')
+    expect(await run.api.problems()).toEqual([])
+  },
+)
 
 it('quotes names from a manifest in the command of a stand-in', async () => {
   const run = await applied(`apiVersion: "a.example.com/v1'; touch made; '"\nkind: Thing\nmetadata: {name: a}`, 5)

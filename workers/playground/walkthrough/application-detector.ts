@@ -4,8 +4,8 @@ import { stringAt } from '../../apimachinery/json-value.ts'
 import type { AppliedApplication } from '../../contract/walkthrough.ts'
 import type { KubeApiRequest } from '../../protocols/kube-api.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
-import { standInLabel } from '../stand-in-label.ts'
 import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
+import { standInLabel } from '../stand-in-label.ts'
 
 type Input = Extract<TraceRecord, { type: 'input' }>
 

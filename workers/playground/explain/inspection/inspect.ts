@@ -2,16 +2,13 @@
 import { stringify } from 'yaml'
 import { controllerOf, type KubeObject } from '../../../apimachinery/object.ts'
 import type { Event, Pod } from '../../../apis/core/types.ts'
-import { workingsOf } from '../../../cluster/explain/workings-of.ts'
 import type { Inspection } from '../../../contract/inspection.ts'
 import type { Target } from '../../../contract/target.ts'
 import type { TraceLine } from '../../../contract/views.ts'
-import type { Workings } from '../../../contract/workings.ts'
 import { epochMs } from '../../../simulation/process-host.ts'
 import type { Simulation } from '../../../simulation/simulation.ts'
 import type { KnownObject } from '../../known-object.ts'
 import type { Projector } from '../../projection/projector.ts'
-import { lastLease } from '../last-lease.ts'
 import { inspectMessage } from './message-inspection.ts'
 import { standInImages } from './stand-in-images.ts'
 
@@ -50,38 +47,32 @@ export async function inspect(
   }
 }
 
-async function inspectMachine(
+function inspectMachine(
   name: string,
   simulation: Simulation,
   projector: Projector,
   atMs: number,
-): Promise<Inspection | undefined> {
+): Inspection | undefined {
   const view = projector.machine(name)
   const machine = simulation.machine(name)
   if (!view || !machine) return undefined
   const isHere = ({ source }: TraceLine) => source === name || source.startsWith(`${name}/`)
-  const node = [...projector.objects.values()].find(
-    ({ object }) => object.kind === 'Node' && object.metadata.name === name,
-  )
-  const workings = node && (await workingsAt(node.object, projector, atMs))
   return {
     type: 'machine',
     view,
     recent: recent(projector, atMs, isHere),
-    ...(workings ? { workings } : {}),
   }
 }
 
-async function inspectObject(
+function inspectObject(
   uid: string,
   simulation: Simulation,
   projector: Projector,
   atMs: number,
-): Promise<Inspection | undefined> {
+): Inspection | undefined {
   const known = projector.objects.get(uid)
   if (!known) return undefined
   const { object } = known
-  const workings = await workingsAt(object, projector, atMs)
   return {
     type: 'object',
     yaml: toYaml(withoutManagedFields(object)),
@@ -90,13 +81,7 @@ async function inspectObject(
     owners: ownersOf(object, projector.objects),
     history: recent(projector, atMs, ({ about }) => about === uid),
     ...(object.kind === 'Pod' && { standInImages: standInImages(object as Pod, simulation) }),
-    ...(workings ? { workings } : {}),
   }
-}
-
-function workingsAt(object: KubeObject, projector: Projector, atMs: number): Promise<Workings | undefined> {
-  const objects = [...projector.objects.values()].map((known) => known.object)
-  return workingsOf(object, objects, (name) => lastLease(projector.history, atMs, name), epochMs + atMs)
 }
 
 /** As kubectl shows it: who owns which field is asked for apart. */

@@ -1,8 +1,10 @@
 // The model of `workload:NAME`: how do I get the pods that I asked for?
 import { milliValue } from '../../../apimachinery/quantity.ts'
+import type { Deployment } from '../../../apis/apps/types.ts'
 import { formatMetrics } from '../../../apis/autoscaling/horizontal-pod-autoscaler/metrics-cell.ts'
 import type { HorizontalPodAutoscaler } from '../../../apis/autoscaling/v2-types.ts'
 import type { Pod } from '../../../apis/core/types.ts'
+import { rolloutLimits } from '../../../cluster/explain/deployment.ts'
 import type { ViewContent } from '../../../contract/view-models/view-result.ts'
 import type { PodGroup, WorkloadModel, WorkloadState } from '../../../contract/view-models/workload.ts'
 import { servicesSelecting, trafficTargetsOf } from '../traffic-targets.ts'
@@ -36,7 +38,8 @@ export function queryWorkload(context: ViewContext, subject: string): ViewConten
     state: stateOf(workload, groups, counts),
     ...counts,
     containers: (podSpecOf(workload)?.containers ?? []).map(({ name, image = '' }) => ({ name, image })),
-    ...(kind === 'Deployment' && spec.strategy?.type !== 'Recreate' && { limits: limitsOf(workload) }),
+    ...(kind === 'Deployment' &&
+      spec.strategy?.type !== 'Recreate' && { limits: rolloutLimits(workload as Deployment) }),
     canUndo: context.ownedBy(kind === 'Deployment' ? 'ReplicaSet' : 'ControllerRevision', workload).length > 1,
     groups,
     actions: controllerActions(context, uids, groups),
@@ -72,16 +75,6 @@ function stateOf(
   )
   if (!hasOldPods) return ready === desired && active === desired ? 'steady' : 'scaling'
   return strategy === 'Recreate' ? 'recreating' : strategy === 'OnDelete' ? 'waiting-for-delete' : 'rolling'
-}
-
-/** Like ResolveFenceposts: of 3 replicas, 25% is a surge of 1 (rounded up) and 0 unavailable (rounded down). */
-function limitsOf(deployment: Workload): NonNullable<WorkloadModel['limits']> {
-  const replicas = desiredOf(deployment)
-  const pods = (value: number | string = 0): number =>
-    typeof value === 'number' ? value : (Number.parseInt(value, 10) * replicas) / 100
-  const maxSurge = Math.ceil(pods(deployment.spec.strategy?.rollingUpdate?.maxSurge))
-  const maxUnavailable = Math.floor(pods(deployment.spec.strategy?.rollingUpdate?.maxUnavailable))
-  return { maxSurge, maxUnavailable: Math.min(replicas, maxSurge === 0 ? maxUnavailable || 1 : maxUnavailable) }
 }
 
 function autoscalerOf(autoscaler: HorizontalPodAutoscaler): NonNullable<WorkloadModel['autoscaler']> {

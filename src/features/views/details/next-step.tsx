@@ -1,8 +1,7 @@
 import { StepForward } from 'lucide-react'
 import type { RolloutStep, WaitedFor } from '../../../../workers/contract/workings.ts'
-import { useObject } from '../../../state/cluster-store.ts'
-import { Section } from '../sections.tsx'
 import { PodLine } from './pod-line.tsx'
+import { Section } from './section.tsx'
 import { lengthText, useSecondsUntil } from './time-left.ts'
 import type { WorkingsText } from './workings-text.ts'
 
@@ -44,7 +43,6 @@ function contentOf(step: RolloutStep, text: WorkingsText, why: string | undefine
         </>
       )
     case 'wait':
-      if (step.failure !== '') return <p>{text.stuck(step.failure)}</p>
       return (
         <>
           <p>{step.until === 'gone' ? text.untilGone : (why ?? text.untilAvailable)}</p>
@@ -60,23 +58,13 @@ function WaitedPods({ pods, text }: { readonly pods: readonly WaitedFor[]; reado
       {pods.slice(0, mostPods).map((pod) => (
         <li key={pod.uid}>
           <PodLine uid={pod.uid} name={pod.name}>
-            {pod.availableAtMs === undefined ? (
-              <PodState uid={pod.uid} />
-            ) : (
-              <ReadyFor atMs={pod.availableAtMs} text={text} />
-            )}
+            {pod.availableAtMs !== undefined && <ReadyFor atMs={pod.availableAtMs} text={text} />}
           </PodLine>
         </li>
       ))}
       {pods.length > mostPods && <li>{text.more(pods.length - mostPods)}</li>}
     </ul>
   )
-}
-
-function PodState({ uid }: { readonly uid: string }) {
-  const pod = useObject(uid)?.pod
-  if (!pod) return null
-  return `${pod.status}${pod.reason === '' ? '' : `: ${pod.reason}`}`
 }
 
 function ReadyFor({ atMs, text }: { readonly atMs: number; readonly text: WorkingsText }) {

@@ -1,17 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { clients } from '../../../cluster/clients.ts'
-import { Cluster } from '../../../cluster/cluster.ts'
-import { defaultTopology } from '../../../cluster/topology.ts'
-import type { Inspection } from '../../../contract/inspection.ts'
-import type { NodeWorkings, PodwiseRollout } from '../../../contract/workings.ts'
-import { settle } from '../../../simulation/testing/settle.ts'
-import { Projector } from '../../projection/projector.ts'
-import { Terminal } from '../../terminal.ts'
-import { inspect } from './inspect.ts'
+import { clients } from '../../cluster/clients.ts'
+import { Cluster } from '../../cluster/cluster.ts'
+import { defaultTopology } from '../../cluster/topology.ts'
+import type { NodeWorkings, PodwiseRollout } from '../../contract/workings.ts'
+import { settle } from '../../simulation/testing/settle.ts'
+import { Projector } from '../projection/projector.ts'
+import { Terminal } from '../terminal.ts'
+import { queryDetails } from './query-details.ts'
 
-type OfObject = Extract<Inspection, { type: 'object' }>
-
-/** A cluster that is up, with a way to type, to let time pass, and to inspect an object as the page does. */
+/** A cluster that is up, with a way to type, to let time pass, and to ask for an object's details as the page does. */
 async function playing() {
   const topology = defaultTopology()
   const cluster = new Cluster({ clients, seed: 1, topology, settle })
@@ -23,13 +20,11 @@ async function playing() {
   terminal.powerOn()
   const pass = (ms: number) => simulation.run(simulation.agenda.nowMs + ms)
   await pass(1000)
-  const look = async (kind: string, name: string, atMs = simulation.agenda.nowMs): Promise<OfObject> => {
+  const look = async (kind: string, name: string, atMs = simulation.agenda.nowMs) => {
     const known = [...projector.objects.values()].find(
       ({ object }) => object.kind === kind && object.metadata.name === name,
     )
-    const seen = await inspect({ type: 'object', uid: known?.object.metadata.uid ?? '' }, simulation, projector, atMs)
-    if (seen?.type !== 'object') throw new Error(`there is no ${kind} ${name}`)
-    return seen
+    return queryDetails(known?.object.metadata.uid ?? '', projector, atMs)
   }
   const type = async (line: string, ms: number) => {
     terminal.exec(line)
@@ -44,7 +39,7 @@ describe('a node without power', () => {
     await type('kubectl create deployment web --image=nginx --replicas=3', 20_000)
     // A worker that runs only its replica and kube-proxy.
     let name = ''
-    const node = async (atMs?: number) => (await look('Node', name, atMs)).workings as NodeWorkings
+    const node = async (atMs?: number) => (await look('Node', name, atMs)) as NodeWorkings
     for (name of ['worker-1', 'worker-2', 'worker-3']) if ((await node()).pods.length === 2) break
     simulation.machine(name)?.powerOff()
     const diedAtMs = simulation.agenda.nowMs
@@ -92,7 +87,7 @@ describe('a StatefulSet with a partition', () => {
       },
     })
     await type(`echo '${manifest}' | kubectl apply -f -`, 30_000)
-    const db = async () => (await look('StatefulSet', 'db')).workings as PodwiseRollout
+    const db = async () => (await look('StatefulSet', 'db')) as PodwiseRollout
     expect((await db()).next).toEqual({ type: 'done' })
     await type('kubectl set image statefulset/db db=nginx:1.27', 500)
     expect((await db()).next).toMatchObject({ type: 'wait', until: 'available', pods: [{ name: 'db-2' }] })

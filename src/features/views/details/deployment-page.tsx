@@ -1,6 +1,5 @@
 import type { Bound, DeploymentRollout } from '../../../../workers/contract/workings.ts'
 import { timeText } from '../../../state/time-text.ts'
-import { Facts } from '../sections.tsx'
 import { NextStep } from './next-step.tsx'
 import { lengthText, useSecondsUntil } from './time-left.ts'
 import type { WorkingsText } from './workings-text.ts'
@@ -13,20 +12,17 @@ export function DeploymentPage({ rollout, text }: Props) {
   const isTight = strategy === 'RollingUpdate' && current >= maxPods && available <= minAvailable
   return (
     <div className="workings">
-      {strategy === 'Recreate' ? (
-        <p className="workings-note">{text.recreate}</p>
-      ) : (
-        <Facts
-          facts={[
-            ['maxSurge', shareText(maxSurge, replicas, text.roundedUp, text)],
-            [
-              'maxUnavailable',
-              maxUnavailable.pods > maxUnavailable.exact
-                ? text.raised
-                : shareText(maxUnavailable, replicas, text.roundedDown, text),
-            ],
-          ]}
-        />
+      {strategy === 'RollingUpdate' && (
+        <dl className="details-facts">
+          <dt>maxSurge</dt>
+          <dd>{shareText(maxSurge, replicas, text.roundedUp, text)}</dd>
+          <dt>maxUnavailable</dt>
+          <dd>
+            {maxUnavailable.pods > maxUnavailable.exact
+              ? text.raised
+              : shareText(maxUnavailable, replicas, text.roundedDown, text)}
+          </dd>
+        </dl>
       )}
       <NextStep step={rollout.next} text={text} {...(isTight ? { why: text.tight(current, available) } : {})} />
       {rollout.deadline && <DeadlineNote deadline={rollout.deadline} text={text} />}

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import type { ServiceWorkings } from '../../../../workers/contract/workings.ts'
 import { inspectTarget } from '../../../state/selection.ts'
-import { Section } from '../sections.tsx'
 import { RuleLines } from './rule-lines.tsx'
+import { Section } from './section.tsx'
 import type { WorkingsText } from './workings-text.ts'
 
 type Props = { readonly service: ServiceWorkings; readonly text: WorkingsText }

@@ -1,16 +1,13 @@
-// The small exact views: how a thing comes to be as it is, reckoned by the programs that make it so.
+// The Details of the workload, Service and node views, which the controllers' own functions compute.
 
 import type { Page } from '@playwright/test'
 import { expectViewToFit, showView } from './views.ts'
-import { apply, diagram, exec, expect, openPanel, pods, replaceText, results, setSpeed, test, visit } from './visit.ts'
+import { apply, diagram, exec, expect, pods, replaceText, results, setSpeed, test, visit } from './visit.ts'
 
-/** Opens the page of an object's workings, found in the list of objects. */
-async function openWorkings(page: Page, plural: string, name: string, label: string) {
-  await openPanel(page, 'Objects')
-  await page.getByRole('button', { name: new RegExp(`^${plural}`) }).click()
-  await page.getByRole('button', { name, exact: true }).click()
-  await page.locator('.inspector').getByRole('tab', { name: label }).click()
-  return page.locator('.workings')
+async function openDetails(page: Page, name: string) {
+  const view = await showView(page, name)
+  await view.getByRole('button', { name: 'Details' }).click()
+  return view.getByRole('region', { name: 'Details' })
 }
 
 test('a rollout that cannot go on: the bounds, the pods in them, and the one that it waits for', async ({
@@ -20,7 +17,7 @@ test('a rollout that cannot go on: the bounds, the pods in them, and the one tha
   await visit(page)
   await apply(page)
   await expect(pods(page, 'hello-web')).toHaveCount(3, { timeout: 30_000 })
-  const rollout = await openWorkings(page, 'deployments', 'hello-web', 'Rollout')
+  const rollout = await openDetails(page, 'workload:hello-web')
   await expect(rollout).toContainText('None: the rollout is complete.')
   await exec(page, 'kubectl set image deployment/hello-web nginx=nginx:no-such')
   await expect(rollout).toContainText('maximum of 4 pods and its minimum of 3 available.')
@@ -30,7 +27,9 @@ test('a rollout that cannot go on: the bounds, the pods in them, and the one tha
   const revision = view.locator('.workload-group', { hasText: 'revision 2' })
   await expect(revision).toContainText('0 of 1 ready')
   await expect(revision.locator('.view-pod')).toHaveCount(1)
-  await expect(rollout).toContainText(/ImagePull/, { timeout: 30_000 })
+  await expect(view.locator('.workload-now')).toContainText('The image nginx:no-such cannot be pulled.', {
+    timeout: 30_000,
+  })
   // What it waits for is set right: it goes on, in sight.
   await exec(page, 'kubectl set image deployment/hello-web nginx=nginx:1.27')
   await expect(rollout).toContainText('None: the rollout is complete.', { timeout: 60_000 })
@@ -44,11 +43,13 @@ test('a Service that nobody answers: what is wrong, mended with what it offers, 
   await exec(page, 'kubectl create deployment shop --image=nginx --replicas=2')
   await exec(page, 'kubectl create service clusterip shpo --tcp=80')
   await expect(pods(page, 'shop')).toHaveCount(2, { timeout: 30_000 })
-  const service = await openWorkings(page, 'services', 'shpo', 'Endpoints')
+  const service = await openDetails(page, 'service:shpo')
   const view = await showView(page, 'service:shpo')
   await expect(view).toContainText('No pod has the selector’s labels')
   await expect(service.locator('.rule-lines')).toContainText('has no endpoints')
+  await service.press('Escape')
   await view.getByRole('button', { name: 'Fix' }).click()
+  await view.getByRole('button', { name: 'Details' }).click()
   await expect(view).not.toContainText('No pod has the selector’s labels', { timeout: 30_000 })
   await expect(view.locator('.service-selected .view-pod')).toHaveCount(2)
   await expect(service).toContainText('2 ready')
@@ -62,8 +63,8 @@ test('a machine without power: when it counts as lost, which pods leave when, an
   await visit(page)
   await exec(page, 'kubectl create deployment web --image=nginx --replicas=6')
   await expect(pods(page, 'web')).toHaveCount(6, { timeout: 30_000 })
-  const node = await openWorkings(page, 'nodes', 'worker-1', 'Eviction')
-  await expect(node).toContainText('After more than 50 s without a renewal.')
+  const node = await openDetails(page, 'node:worker-1')
+  await expect(node).toContainText('after more than 50 s without a heartbeat.')
   await expect(node.getByRole('listitem').filter({ hasText: /^web-/ }).first()).toContainText(
     'evicted 300 s after the taint',
   )

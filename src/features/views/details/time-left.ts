@@ -7,11 +7,6 @@ export function useSecondsUntil(atMs: number): number {
   return useCluster(({ nowMs }) => Math.max(0, Math.ceil((atMs - nowMs) / 1000)))
 }
 
-/** Whole seconds since a moment. */
-export function useSecondsSince(atMs: number): number {
-  return useCluster(({ nowMs }) => Math.max(0, Math.floor((nowMs - atMs) / 1000)))
-}
-
 /** `48 s`, `4:12`. */
 export function lengthText(seconds: number, text: WorkingsText): string {
   return seconds < 100 ? text.seconds(seconds) : timeText(seconds * 1000, 0)

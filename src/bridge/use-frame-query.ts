@@ -1,0 +1,39 @@
+import { useEffect, useState } from 'react'
+import { onFrame } from '../state/cluster-store.ts'
+import { useConnection } from '../state/connection.ts'
+import { WorkerStoppedError } from './guarded-link.ts'
+
+/** The latest result of a query about the time shown. It is asked again after frames, with at least `minGapMs` in between. */
+export function useFrameQuery<T>(query: () => Promise<T>, minGapMs: number): T | undefined {
+  const [result, setResult] = useState<T>()
+  useEffect(() => {
+    let isMounted = true
+    let isBusy = false
+    let isStale = false
+    const ask = (): void => {
+      isStale = isBusy
+      if (isBusy || !isMounted) return
+      isBusy = true
+      void query()
+        .then((next) => isMounted && setResult(next), ignoreStoppedWorker)
+        .finally(() =>
+          setTimeout(() => {
+            isBusy = false
+            if (isStale) ask()
+          }, minGapMs),
+        )
+    }
+    ask()
+    const unsubscribe = onFrame(ask)
+    return () => {
+      isMounted = false
+      unsubscribe()
+    }
+  }, [query, minGapMs])
+  return result
+}
+
+/** While a run opens, the last result stays, and the new worker's first frame asks again. */
+function ignoreStoppedWorker(error: unknown): void {
+  if (useConnection.getState().connection.phase === 'live' && !(error instanceof WorkerStoppedError)) reportError(error)
+}

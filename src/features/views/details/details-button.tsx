@@ -1,0 +1,41 @@
+import { ListTree } from 'lucide-react'
+import { lazy, type ReactNode, useRef, useState } from 'react'
+import type { ObjectName } from '../../../../workers/contract/view-models/object-name.ts'
+import { IconButton } from '../../../ui/icon-button.tsx'
+import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
+import { kitText } from '../kit/text.ts'
+import { useViewText } from '../kit/use-view-text.ts'
+
+const DetailsPanel = lazy(async () => ({ default: (await import('./details-panel.tsx')).DetailsPanel }))
+
+const kindsWithDetails = ['Deployment', 'StatefulSet', 'DaemonSet', 'Service', 'Node']
+
+/** Opens the figures that the picture has no room for, over its right side. */
+export function DetailsButton({ subject }: { readonly subject: Pick<ObjectName, 'uid' | 'kind'> }): ReactNode {
+  const text = useViewText(kitText)
+  const opener = useRef<HTMLButtonElement>(null)
+  const [isOpen, setIsOpen] = useState(false)
+  if (!kindsWithDetails.includes(subject.kind)) return null
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: it only keeps Escape from closing the whole view.
+    <span
+      style={{ display: 'contents' }}
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape' || !isOpen) return
+        event.preventDefault()
+        setIsOpen(false)
+        opener.current?.focus()
+      }}
+    >
+      <IconButton
+        ref={opener}
+        size="small"
+        label={text.details}
+        icon={<ListTree />}
+        aria-expanded={isOpen}
+        onClick={() => setIsOpen(!isOpen)}
+      />
+      <LazyBoundary>{isOpen && <DetailsPanel uid={subject.uid} label={text.details} />}</LazyBoundary>
+    </span>
+  )
+}

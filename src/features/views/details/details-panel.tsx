@@ -1,0 +1,28 @@
+// A rollout's arithmetic and next action, a Service's rules, and what becomes of the pods of a lost node.
+import { type ReactNode, useCallback } from 'react'
+import { queryDetails } from '../../../bridge/commands.ts'
+import { useFrameQuery } from '../../../bridge/use-frame-query.ts'
+import { useLateText } from '../../../i18n/late-text.ts'
+import { DeploymentPage } from './deployment-page.tsx'
+import { NodePage } from './node-page.tsx'
+import { PodwisePage } from './podwise-page.tsx'
+import { ServicePage } from './service-page.tsx'
+import './details.css'
+
+const minGapMs = 400
+
+export function DetailsPanel({ uid, label }: { readonly uid: string; readonly label: string }): ReactNode {
+  const text = useLateText('workings')
+  const query = useCallback(() => queryDetails(uid), [uid])
+  const details = useFrameQuery(query, minGapMs)
+  if (!text || !details) return null
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it.
+    <section className="view-details" aria-label={label} tabIndex={0}>
+      {details.type === 'deployment' && <DeploymentPage rollout={details} text={text} />}
+      {details.type === 'podwise' && <PodwisePage rollout={details} text={text} />}
+      {details.type === 'service' && <ServicePage service={details} text={text} />}
+      {details.type === 'node' && <NodePage node={details} text={text} />}
+    </section>
+  )
+}
