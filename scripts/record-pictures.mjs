@@ -1,5 +1,5 @@
 // Records the pictures of the manual and the README's animation from the production build.
-//   npm run build && node scripts/record-pictures.mjs [app] [views] [page] [demo]
+//   npm run build && node scripts/record-pictures.mjs [app] [problems] [views] [page] [demo]
 import { spawn } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { chromium, expect } from '@playwright/test'
@@ -52,7 +52,7 @@ const scenes = [
   ['apply:deployment/shop', `kubectl scale deployment shop --replicas=5\n${applying(shop.replace('200m', '250m'))}`],
 ]
 
-const recorders = { app: recordApp, views: recordViews, page: recordPage, demo: recordDemo }
+const recorders = { app: recordApp, problems: recordProblems, views: recordViews, page: recordPage, demo: recordDemo }
 const requested = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(recorders)
 const browser = await chromium.launch({
   executablePath: findChromium(),
@@ -77,6 +77,14 @@ async function recordApp() {
   await page.locator('.view-messages .is-success').first().waitFor()
   await page.waitForTimeout(1200)
   await page.locator('.view-pane').screenshot({ path: `${directory}/app.png` })
+}
+
+async function recordProblems() {
+  const { page, run } = await open('?seed=1&view=app')
+  await run(`${applying(readFileSync('e2e/fixtures/another-cluster.yaml', 'utf8'))}\nsleep 40`)
+  await page.getByRole('heading', { name: 'Problems (4)' }).waitFor()
+  await page.waitForTimeout(1200)
+  await page.locator('.view-pane').screenshot({ path: `${directory}/problems.png` })
 }
 
 async function recordViews() {

@@ -20,9 +20,13 @@ export type Unsupported = {
 const wording =
   /^(?!\+)(?:\S+: (?:-c: )?(?:line )?\d+: |-?(?:ba)?sh: )?(?:(?:error|warning|[EN]):? )?(.+?),? (?:or )?(?:is|are) not supported in this simulation.*/im
 
+export function saysUnsupported(text: string): boolean {
+  return text.includes('not supported in this simulation')
+}
+
 /** Records an error message if it has the wording. Standard error and Events pass through here. */
 export function recordIfUnsupported(source: { readonly trace: HostTrace }, text: string): void {
-  const [message, feature] = (text.includes('not supported in this simulation') && wording.exec(text)) || []
+  const [message, feature] = (saysUnsupported(text) && wording.exec(text)) || []
   if (message && feature) source.trace.unsupported(feature, message)
 }
 

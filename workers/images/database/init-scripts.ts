@@ -1,7 +1,7 @@
 // /docker-entrypoint-initdb.d: the scripts that a database image runs once, after it initializes its data directory.
 // What the simulation lacks is skipped and reported. Only a script that would really fail stops the container.
 import type { Host } from '../../simulation/host.ts'
-import { reportNoEffect } from '../../simulation/unsupported.ts'
+import { reportNoEffect, saysUnsupported } from '../../simulation/unsupported.ts'
 import { type Answer, type CatalogStore, type DatabaseEndpoint, listen, noRows } from './server.ts'
 
 const scriptDirectory = '/docker-entrypoint-initdb.d'
@@ -95,7 +95,7 @@ async function runScript(
   let isUnsupported = false
   let code = 0
   const watched = (write: (text: string) => void) => (text: string) => {
-    isUnsupported ||= text.includes('not supported in this simulation')
+    isUnsupported ||= saysUnsupported(text)
     write(text)
   }
   const child = host.processes.start('bash', {
