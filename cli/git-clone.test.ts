@@ -19,6 +19,7 @@ const branches = {
   main,
   'day/2': { 'run.sh': 'second', 'icon.png': 'PNG' },
   huge: Object.fromEntries(Array.from({ length: 2001 }, (_, at) => [`${at}.yaml`, 'a'])),
+  described: { 'lab/images.yaml': 'apiVersion: wheelhouse/v1\nkind: ImageDescription\nimages: [{name: school/api}]\n' },
   escaping: { '../outside': 'a' },
 }
 const download = vi.fn(async (one: string) => {
@@ -50,6 +51,10 @@ it('clones without pictures and large binaries, and says so', async () => {
 it('keeps the pictures of a small repository, and switches branches', async () => {
   expect(await sh(`git clone -q -b day/2 ${url} two; cat two/icon.png`)).toBe('PNG')
   expect(await sh('(cd two; git checkout -q main; ls -1)')).toBe('day 1\nold.txt\nrun.sh\nsmall.bin\n')
+})
+
+it('applies the image descriptions of a repository', async () => {
+  expect(await sh(`git clone -b described ${url} described`)).toContain('imagedescription/school/api created')
 })
 
 it('pulls new commits, but not over local changes', async () => {
