@@ -24,10 +24,10 @@ kubectl create pdb keep-all --selector=app=queue --min-available=2; kubectl roll
   await page.keyboard.press('Enter')
   await expect(panel.getByRole('listitem')).toHaveCount(3, { timeout: 120_000 })
   await expect(panel).toContainText(/Does not complete.*keep-all allows no eviction/)
-  await expect(panel).toContainText('queue:1 ran as stand-ins')
+  await expect(panel).toContainText('Stand-ins ran in place of queue:1')
 
   await button('Watch: Drain').click()
-  await expect(page.locator('[data-view^="node:worker-"]')).toBeVisible({ timeout: 60_000 })
+  await expect(page.locator('[data-view^="node:worker-"] .view-stage')).toBeVisible({ timeout: 60_000 })
   await showView(page, 'app')
   await expect(panel).toContainText('You are watching a rehearsal.')
   await button('Back to your run').click()

@@ -40,6 +40,7 @@ const slowUnitTests = [
   'cli/lessons/built-in-rest.test.ts',
   'cli/lessons/grading.test.ts',
   'cli/lessons/problems.test.ts',
+  'cli/rehearsal.test.ts',
   'e2e/add-ons.test.ts',
   'e2e/article.test.ts',
   'e2e/components.test.ts',

@@ -24,7 +24,7 @@ export function checkReport({ problems, rehearsals, errors }: CheckResult): stri
 
 function problemText({ object, source, title, effects, advice, command }: Problem): string {
   const place = source ? `${source.file}:${source.line}: ` : ''
-  const details = [...effects.map(({ message }) => `- ${message}`), advice, command && `$ ${command}`]
+  const details = [advice, ...effects.map(({ message }) => `- ${message}`), command && `$ ${command}`]
   return `${place}${object}\n${indent([title, ...details.flatMap((line) => line || [])])}`
 }
 

@@ -151,7 +151,7 @@ export type ProblemsOptions = {
 export type Problem = {
   /** What is at fault: `Kind/namespace/name`, or `Kind/name` without a namespace. */
   object: string
-  /** The title, the effects and the advice together. */
+  /** The title, the advice and the effects together. */
   message: string
   /** The kind of cause, such as `missing-key`. */
   cause: string

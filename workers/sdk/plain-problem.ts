@@ -7,7 +7,7 @@ export function plainProblem(problem: FoundProblem): Problem {
   const effects = problem.effects.map((effect) => ({ object: textOf(effect.object), message: effect.text.en }))
   return {
     object: textOf(object),
-    message: [title.en, ...effects.map(({ message }) => message), advice?.en].filter(Boolean).join(' '),
+    message: [title.en, advice?.en, ...effects.map(({ message }) => message)].filter(Boolean).join(' '),
     cause,
     title: title.en,
     ...(advice && { advice: advice.en }),

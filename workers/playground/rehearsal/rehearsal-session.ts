@@ -1,4 +1,5 @@
 // A copy of the user's run in which a scenario acts, through recorded inputs only, and observes what follows.
+import { maxReplayCost } from '../../../recording/history-gap.ts'
 import type { Pod } from '../../apis/core/types.ts'
 import type { Problem, Sentence } from '../../contract/problems.ts'
 import type { Recording } from '../../contract/recording.ts'
@@ -61,7 +62,10 @@ export class RehearsalSession implements LiveRun {
 
   /** Replays `run`, and lets pods that are still starting finish. */
   async open(run: Recording, namespace: string | undefined): Promise<void> {
-    await this.playground.start(run, ({ terminal: outputs }) => {
+    // This release made the recording, so a short replay need not be compared with its checkpoint.
+    const { checkpoint, ...replayed } = run
+    const isLong = checkpoint !== undefined && checkpoint.replayCost > maxReplayCost
+    await this.playground.start(isLong ? run : replayed, ({ terminal: outputs }) => {
       for (const { terminal = 0, stream, text } of outputs)
         if (this.#command && terminal === this.#terminal && stream === 'stderr') this.#command.stderr += text
     })

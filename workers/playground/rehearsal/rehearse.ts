@@ -61,7 +61,8 @@ export async function rehearse(
       failedRequests: requests.failed,
       totalRequests: requests.total,
       message: { en: all.map(({ en }) => en).join(' '), ko: all.map(({ ko }) => ko).join(' ') },
-      standIns,
+      // A run that opens from its checkpoint shows its stand-ins only as pods are replaced.
+      standIns: [...new Set([...standIns, ...session.standInImages()])].sort(),
     },
     // A recording of an earlier moment takes no checkpoint, so watching it replays its history.
     recording: await playground.recording(nowMs - 1),

@@ -5,7 +5,7 @@ import { type Scenario, workloadView } from './scenario.ts'
 import { sentences } from './sentences.ts'
 
 export const rollout: Scenario = {
-  requestsPerSecond: 60,
+  requestsPerSecond: 48,
   async run(session) {
     const startMs = session.nowMs
     const workloads = session.healthy.filter(canRestart)

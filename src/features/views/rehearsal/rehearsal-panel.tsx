@@ -21,6 +21,7 @@ import './rehearsal.css'
 type RehearsalPanelProps = { readonly namespace: string | undefined; readonly hasProblems: boolean }
 
 const tones = { stuck: 'bad', outage: 'bad', failures: 'waiting', passed: 'good' } as const
+const exclamationMark = 'M8 3v6M8 12.5v.5'
 const maxImages = 3
 
 export function RehearsalPanel({ namespace, hasProblems }: RehearsalPanelProps): ReactNode {
@@ -76,7 +77,7 @@ function Result({ run, canWatch }: { readonly run: RehearsalRun; readonly canWat
     <li>
       <div className="rehearsal-result">
         <strong>{name}</strong>
-        <Status tone={tones[outcome]}>{text.outcomes[outcome]}</Status>
+        <Status tone={tones[outcome]} {...(outcome === 'failures' && { sign: exclamationMark })}>{text.outcomes[outcome]}</Status>
         {canWatch && (
           <Button size="small" aria-label={text.watchLabel(name)} onClick={() => void watchRehearsal(run)}>
             {text.watch}

@@ -22,7 +22,7 @@ const en = {
   stale: 'The application has changed since these results.',
   failed: (error: string) => `The rehearsal stopped: ${error}`,
   assumed: (images: string) =>
-    `Assumed: ${images} ran as stand-ins, which start at once, pass their probes and exit at once unless they are described.`,
+    `Stand-ins ran in place of ${images}. Unless an image is described, it is assumed to start at once, pass its probes and exit at once.`,
   more: (count: number) => ` and ${count} more`,
   describe: 'Describe these images',
   simulation: 'This is a simulation. Times and counts will differ on a real cluster.',
