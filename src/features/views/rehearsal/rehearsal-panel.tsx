@@ -8,6 +8,7 @@ import { Status } from '../kit/status.tsx'
 import { useViewText } from '../kit/use-view-text.ts'
 import {
   cancelRehearsal,
+  noRehearsals,
   returnToOwnRun,
   scenarios,
   startRehearsal,
@@ -26,16 +27,15 @@ const maxImages = 3
 
 export function RehearsalPanel({ namespace, hasProblems }: RehearsalPanelProps): ReactNode {
   const text = useViewText(rehearsalText)
-  const state = useRehearsals()
   const standing = useStanding()
-  const { runs = [], isRunning = false, error = undefined } = state.namespace === namespace ? state : {}
+  const { runs, isRunning, error } = useRehearsals((state) => (state.namespace === namespace ? state : noRehearsals))
   const next = isRunning ? scenarios[runs.length] : undefined
   const isStale = standing === 'stale' && runs.length > 0
   const [label, act] = isRunning
     ? [text.cancel, cancelRehearsal]
     : standing === 'watching'
-      ? [text.back, returnToOwnRun]
-      : [runs.length > 0 ? text.again : text.start, () => startRehearsal(namespace)]
+      ? [text.back, () => void returnToOwnRun()]
+      : [runs.length > 0 ? text.again : text.start, () => void startRehearsal(namespace)]
   const progress = next && text.running(text.scenarios[next], runs.length + 1, scenarios.length)
   const notice = error ? text.failed(error) : isStale ? text.stale : standing === 'watching' && text.watching
   return (
@@ -43,7 +43,7 @@ export function RehearsalPanel({ namespace, hasProblems }: RehearsalPanelProps):
       <header>
         <h3>{text.title}</h3>
         {/* One button throughout, so that it keeps the focus. */}
-        <Button size="small" variant={isRunning || hasProblems ? 'normal' : 'primary'} onClick={() => void act()}>
+        <Button size="small" variant={isRunning || hasProblems ? 'normal' : 'primary'} onClick={act}>
           {label}
         </Button>
       </header>
@@ -77,7 +77,9 @@ function Result({ run, canWatch }: { readonly run: RehearsalRun; readonly canWat
     <li>
       <div className="rehearsal-result">
         <strong>{name}</strong>
-        <Status tone={tones[outcome]} {...(outcome === 'failures' && { sign: exclamationMark })}>{text.outcomes[outcome]}</Status>
+        <Status tone={tones[outcome]} {...(outcome === 'failures' && { sign: exclamationMark })}>
+          {text.outcomes[outcome]}
+        </Status>
         {canWatch && (
           <Button size="small" aria-label={text.watchLabel(name)} onClick={() => void watchRehearsal(run)}>
             {text.watch}

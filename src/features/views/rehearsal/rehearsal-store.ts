@@ -28,7 +28,7 @@ type Standing = 'current' | 'watching' | 'stale'
 
 export const scenarios: readonly RehearsalScenario[] = ['rollout', 'drain', 'node-failure']
 
-const none: Rehearsals = {
+export const noRehearsals: Rehearsals = {
   namespace: undefined,
   base: undefined,
   runs: [],
@@ -37,7 +37,7 @@ const none: Rehearsals = {
   ownBranch: undefined,
 }
 
-export const useRehearsals = create<Rehearsals>(() => none)
+export const useRehearsals = create<Rehearsals>(() => noRehearsals)
 
 let worker: ReplayWorker | undefined
 let attempts = 0
@@ -45,7 +45,7 @@ let attempts = 0
 export async function startRehearsal(namespace: string | undefined): Promise<void> {
   cancelRehearsal()
   const attempt = attempts
-  useRehearsals.setState({ ...none, namespace, isRunning: true })
+  useRehearsals.setState({ ...noRehearsals, namespace, isRunning: true })
   try {
     const { nowMs, headMs } = currentCluster()
     const base = await recording(nowMs < headMs ? nowMs : undefined)
