@@ -61,6 +61,7 @@ for (const [name, site] of Object.entries(sites))
     }
     try {
       await page.goto(`http://127.0.0.1:${(await bind(server, 0, '127.0.0.1')).port}/`, { waitUntil: 'networkidle' })
+      if (site.isSlides) await page.locator('.reveal.ready, .bespoke-marp-active').waitFor()
       if (site.isSlides) await page.keyboard.press('PageDown')
       else await page.getByRole('link', { name: 'See a rolling update' }).click()
       await expectFigure()

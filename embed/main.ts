@@ -80,9 +80,13 @@ else if (hasLivePoster) onceSeen(root, load)
 // Keys arrive only after the focus has.
 const reportKeys = () => void import('./unused-keys.ts').then(({ reportUnusedKeys }) => reportUnusedKeys(), reportError)
 if (parent !== window) addEventListener('focus', reportKeys, { once: true, capture: true })
-// The printed frame is narrower, and nothing is laid out again for it: see poster.css.
-const keepWidth = () => matchMedia('print').matches || root.style.setProperty('--screen-width', `${innerWidth}px`)
-addEventListener('resize', keepWidth)
+// A printed frame is resized just before it is drawn, too late for a new layout. poster.css scales the previous one.
+const keepWidth = () => root.style.setProperty('--screen-width', `${innerWidth}px`)
+let resizeTimer = 0
+addEventListener('resize', () => {
+  clearTimeout(resizeTimer)
+  resizeTimer = window.setTimeout(keepWidth, 1000)
+})
 keepWidth()
 
 /** Neither starts nor wakes the cluster. */
