@@ -3,7 +3,9 @@
 import { parseFence } from '../fence.ts'
 
 const language = ':is(.language-wheelhouse, .highlight-wheelhouse, [data-language=wheelhouse])'
-const fenceSelector = `${language} pre, pre${language}, pre.wheelhouse, pre:has(> code:is(${language}, .wheelhouse))`
+/** Marp replaces each <pre> with an element of its own. */
+const codeBlock = ':is(pre, marp-pre)'
+const fenceSelector = `${language} pre, pre${language}, pre.wheelhouse, ${codeBlock}:has(> code:is(${language}, .wheelhouse))`
 const siblingAttribute = 'data-wheelhouse-figure'
 
 /** A figure that has not run has no picture, so its code is printed. */
@@ -17,7 +19,7 @@ const shown = new Map<Element, string>()
 
 export function followFences(): void {
   const sheet = new CSSStyleSheet()
-  sheet.replaceSync(`pre:has(+ [${siblingAttribute}]) { display: none !important }`)
+  sheet.replaceSync(`${codeBlock}:has(+ [${siblingAttribute}]) { display: none !important }`)
   document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet]
   let isScheduled = false
   const schedule = (): void => {
