@@ -70,7 +70,8 @@ for (const [name, site] of Object.entries(sites))
       await expect(frame.locator('html')).toHaveAttribute('data-theme', 'light')
       await page.screenshot({ path: test.info().outputPath(`${name}-light.png`) })
 
-      await frame.getByRole('button', { name: 'Roll out version 2' }).click()
+      // By key, because Playwright misplaces a click in a frame that an SVG scales, as in Marp.
+      await frame.getByRole('button', { name: 'Roll out version 2' }).press('Enter')
       await expect(frame.getByRole('log')).toContainText('image updated')
       await site.toDark(page)
       await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark')
