@@ -6,6 +6,7 @@ import type { Recording } from '../../contract/recording.ts'
 import type { Simulation } from '../../simulation/simulation.ts'
 import type { Surroundings } from '../playback/timekeeper.ts'
 import { Playground } from '../playground.ts'
+import { isPinned, pinnedByVolume } from '../problems/detectors/scheduling.ts'
 import { Application, desiredPods, type Workload } from './application.ts'
 import { OutageLog } from './outage-log.ts'
 import { sentences } from './sentences.ts'
@@ -143,11 +144,16 @@ export class RehearsalSession implements LiveRun {
   /** The query counts a pod that waits for a lost node among that node's effects, without saying why it fits nowhere else. */
   #schedulerMessage(): readonly Sentence[] {
     const pods = this.application.podsByWorkload()
-    const condition = this.notReady()
+    const stuck = this.notReady()
+    const condition = stuck
       .flatMap(({ metadata }) => pods.get(metadata.uid) ?? [])
       .flatMap(({ status }) => status?.conditions ?? [])
       .find(({ reason }) => reason === 'Unschedulable')
-    return condition?.message ? [sentences.schedulerSaid(condition.message)] : []
+    const app = stuck.find(({ metadata }) =>
+      pods.get(metadata.uid)?.some(({ status }) => condition && status?.conditions?.includes(condition)),
+    )
+    if (!app || !condition?.message) return []
+    return [isPinned(condition.message) ? pinnedByVolume(app.metadata) : sentences.schedulerSaid(condition.message)]
   }
 
   standInImages(): readonly string[] {

@@ -1,8 +1,10 @@
 // Nodes that cannot run pods, and why. Their pods are effects.
 import type { Node, Pod } from '../../../apis/core/types.ts'
+import type { ProblemEffect } from '../../../contract/problems.ts'
 import { code, describeCommand, type Finding, keyFor, sentence } from '../finding.ts'
 import { conditionOf, type Survey } from '../survey.ts'
 import { wrongServer } from './control-plane.ts'
+import { isPinned, pinnedByVolume } from './scheduling.ts'
 
 type Cause = Pick<Finding, 'cause' | 'title'> & Partial<Finding>
 
@@ -26,7 +28,9 @@ export function* nodeProblems(survey: Survey): Iterable<Finding> {
     const cause = causeOf(survey, node)
     const isAffected = (pod: Pod): boolean =>
       pod.spec.nodeName ? pod.spec.nodeName === name && pod.status?.phase !== 'Succeeded' : waitsForNode(pod)
-    if (cause) yield { ...base, ...cause, pods: pods.filter(isAffected) }
+    const affected = cause ? pods.filter(isAffected) : []
+    if (cause)
+      yield { ...base, ...cause, pods: affected, effects: affected.flatMap((pod) => pinnedEffect(survey, pod)) }
     for (const [type, [en, ko]] of cause ? [] : Object.entries(pressures)) {
       const condition = conditionOf(node, type)
       if (condition?.status !== 'True') continue
@@ -47,6 +51,12 @@ function waitsForNode(pod: Pod): boolean {
   return (
     message.includes('untolerated taint') && !/Insufficient|Pod's node affinity|unschedulable|unbound/.test(message)
   )
+}
+
+function pinnedEffect(survey: Survey, pod: Pod): ProblemEffect[] {
+  const app = survey.appOf(pod)
+  if (!app || pod.spec.nodeName || !isPinned(conditionOf(pod, 'PodScheduled')?.message ?? '')) return []
+  return [{ object: keyFor(app.object), text: pinnedByVolume(app) }]
 }
 
 function causeOf(survey: Survey, node: Node): Cause | undefined {

@@ -1,6 +1,7 @@
 // Pods that fit on no node. The cause is the one change that the scheduler's own filters show would let the pod fit.
 import type { Node, Pod } from '../../../apis/core/types.ts'
 import { schedulingFixes } from '../../../cluster/scheduling-fixes.ts'
+import type { Sentence } from '../../../contract/problems.ts'
 import type { SchedulingFix } from '../../../contract/scheduling.ts'
 import type { App } from '../apps.ts'
 import { code, codeList, describeCommand, type Finding, keyFor, sentence } from '../finding.ts'
@@ -56,20 +57,29 @@ function causeOf(survey: Survey, app: App, pod: Pod, message: string): Cause | u
   const objects = [...survey.context.picture.objects.values()].map(({ object }) => object)
   const fixes = fixesOfPods.get(pod) ?? schedulingFixes(pod, objects) ?? []
   fixesOfPods.set(pod, fixes)
-  const isPinned = /volume node affinity|PersistentVolume's node affinity/.test(message)
-  const advice = isPinned
-    ? sentence(
-        `The volume of ${name} is on one node, so its pod can run nowhere else.`,
-        `${name}의 볼륨이 한 노드에 있어서 파드는 다른 노드에서 실행될 수 없습니다.`,
-      )
-    : undefined
+  const advice = isPinned(message) ? pinnedByVolume(app) : undefined
   const cause = fixes.map(({ change }) => fromChange(survey, app, change)).find(Boolean)
   if (cause) return { advice, ...cause }
+  // The rule of its running siblings keeps the pod out too, so dropping its own is no fix.
+  const field = 'affinity.podAntiAffinity'
+  if (message.includes('anti-affinity') && app.spec.affinity?.podAntiAffinity)
+    return { ...unmetDemand(app, field, []), field: `${app.specField}.${field}`, advice }
   return {
     cause: 'unschedulable',
     title: sentence(`No node can take the pods of ${name}.`, `${name}의 파드를 받을 수 있는 노드가 없습니다.`),
     advice,
   }
+}
+
+export function isPinned(schedulerMessage: string): boolean {
+  return /volume node affinity|PersistentVolume's node affinity/.test(schedulerMessage)
+}
+
+export function pinnedByVolume({ name }: Pick<App, 'name'>): Sentence {
+  return sentence(
+    `The volume of ${code(name)} is on one node, so its pod can run nowhere else.`,
+    `${code(name)}의 볼륨이 한 노드에 있어서 파드는 다른 노드에서 실행될 수 없습니다.`,
+  )
 }
 
 function fromChange(survey: Survey, app: App, change: SchedulingFix['change']): Cause | undefined {
