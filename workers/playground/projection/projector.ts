@@ -71,8 +71,8 @@ export class Projector {
   #mostArrivals = maxMessages
   /** The newest message that a person set off. */
   #tale: Tale = noTale
-  /** The inputs whose messages Auto speed does not slow down for. */
-  readonly #hurried = new Set<number>()
+  /** The inputs whose messages Auto speed does not slow down for, each until a virtual time. */
+  readonly #hurried = new Map<number, number>()
 
   constructor(trace: Trace, topology: Topology, startMs = 0) {
     this.#trace = trace
@@ -90,9 +90,9 @@ export class Projector {
     return this.#tale
   }
 
-  /** Auto speed no longer slows down for the messages that the input `root` causes. */
-  hurry(root: number): void {
-    this.#hurried.add(root)
+  /** Auto speed does not slow down for the messages that the input `root` causes before `untilMs`. */
+  hurry(root: number, untilMs: number): void {
+    this.#hurried.set(root, untilMs)
   }
 
   /** When the messages now under way arrive. */
@@ -272,7 +272,8 @@ export class Projector {
     const screenMs = root === 0 ? 0 : screenMsOf(record)
     if (screenMs === 0) return
     const { sentAtMs, arrivesAtMs } = record
-    if (!this.#hurried.has(root)) this.#tale = { arrivesAtMs, tookMs: arrivesAtMs - sentAtMs, screenMs }
+    if (sentAtMs >= (this.#hurried.get(root) ?? 0))
+      this.#tale = { arrivesAtMs, tookMs: arrivesAtMs - sentAtMs, screenMs }
     // One that has already arrived keeps time fast. Each new one ends a frame, so it is renewed only now and then.
     else if (sentAtMs - this.#tale.arrivesAtMs > hurriedRenewalMs) this.#tale = { ...noTale, arrivesAtMs: sentAtMs }
   }

@@ -10,8 +10,8 @@ import { standInLabel } from '../stand-in-label.ts'
 type Input = Extract<TraceRecord, { type: 'input' }>
 
 const minWorkloads = 2
-/** A command's manifests are not known in advance. With this many writes it is hurried before any workload is seen. */
-const minWrites = 6
+/** Long enough for kubectl to send its next request. */
+const lookaheadMs = 5
 const applyingCommand =
   /\b(kubectl|k)\s[^\n;|]*\b(apply|create)\b[^\n;|]*\s(-f|-k|--filename|--kustomize)|\bhelm\s[^\n;|]*\b(install|upgrade)\b/
 const workloadDocument = /^kind:\s*["']?(Deployment|StatefulSet|DaemonSet|CronJob|Job)\b/gm
@@ -31,7 +31,7 @@ export class ApplicationDetector {
     if (input.input === 'apply')
       return (input.detail as { readonly dryRun?: boolean }).dryRun ? undefined : new ApplicationDetector(input, text)
     const isApplying = input.input === 'exec' && applyingCommand.test(String(input.detail))
-    return isApplying ? new ApplicationDetector(input, () => '') : undefined
+    return isApplying ? new ApplicationDetector(input, () => String(input.detail)) : undefined
   }
 
   private constructor(input: Input, text: () => string) {
@@ -51,11 +51,16 @@ export class ApplicationDetector {
     this.#namespaces.add(namespace)
   }
 
-  /** Too many requests to show one by one. */
-  get isLarge(): boolean {
+  /**
+   * For how long after the latest request Auto speed is not to slow down. A command's files are not known in advance, so
+   * from its second write on, it is hurried to the next one.
+   */
+  get hurryMs(): number {
     // Adding a stand-in is set-up, and not something to watch.
-    if (this.#input.input === 'exec' && String(this.#input.detail).includes(standInLabel)) return true
-    return Math.max(this.#declared ?? 0, this.#workloads.size) >= minWorkloads || this.#writes >= minWrites
+    if (this.#input.input === 'exec' && String(this.#input.detail).includes(standInLabel))
+      return Number.POSITIVE_INFINITY
+    if (Math.max(this.#declared ?? 0, this.#workloads.size) >= minWorkloads) return Number.POSITIVE_INFINITY
+    return this.#input.input === 'exec' && this.#writes > 1 ? lookaheadMs : 0
   }
 
   get application(): AppliedApplication | undefined {

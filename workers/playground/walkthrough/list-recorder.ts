@@ -45,7 +45,7 @@ export class ListRecorder {
     if (record.type === 'state' || (record.type === 'write' && record.ref.kind === 'Lease')) return
     if (record.type === 'message' && record.protocol === 'kube-api' && record.part === 'request') {
       this.#context.addRequest(record)
-      if (/^(kubectl|helm)$/.test(record.from.program)) this.#detect(record.id, record.payload as KubeApiRequest)
+      if (/^(kubectl|helm)$/.test(record.from.program)) this.#detect(record, record.payload as KubeApiRequest)
     }
     if (record.type === 'message' && !requestProtocols.has(record.protocol)) return
     if (record.type === 'message' && record.protocol === 'dns' && record.part === 'request')
@@ -76,14 +76,14 @@ export class ListRecorder {
     if (this.#candidates.size > maxCandidates) this.#candidates.delete(oldest)
   }
 
-  #detect(record: number, request: KubeApiRequest): void {
+  #detect(record: TraceRecord, request: KubeApiRequest): void {
     const { projector } = this.#context
-    const id = projector.rootOf(record)
+    const id = projector.rootOf(record.id)
     const detector = this.#detectors.get(id)
     if (!detector) return
     detector.see(request)
-    const { isLarge, application } = detector
-    if (isLarge) projector.hurry(id)
+    const { hurryMs, application } = detector
+    if (hurryMs > 0) projector.hurry(id, record.atMs + hurryMs)
     if (!application) return
     this.application = application
     this.#candidates.delete(id)

@@ -222,12 +222,13 @@ it('follows a pod through the load balancer of a highly available control plane'
 })
 
 it('a change to a route does not start a list for the proxy’s own request to its controller', async () => {
-  const { playground, run, wait } = await boot(topologyOf(1))
+  const { playground, clock, run } = await boot(topologyOf(1))
   for (const file of ['gateway-1.yaml', 'gateway-2.yaml']) {
     void playground.apply(readFileSync(`public/manifests/${file}`, 'utf8'), file, false)
-    await wait(60_000)
+    await playground.seek(clock.nowMs + 60_000)
   }
-  await run(`kubectl patch httproute shop --type=merge -p '{"spec":{"hostnames":["other.example"]}}'`)
+  void playground.exec(`kubectl patch httproute shop --type=merge -p '{"spec":{"hostnames":["other.example"]}}'`)
+  await playground.seek(clock.nowMs + 15_000)
   expect((await playground.walkthrough()).lists.filter(({ kind }) => kind.endsWith('request'))).toEqual([])
   expect((await run(`curl -H 'Host: other.example' worker-1:30081`)).steps.at(-1)?.values).toMatchObject({
     status: 200,
