@@ -12,7 +12,7 @@ import { type StopReason, setConnection, useConnection } from '../state/connecti
 import { pageDownloader } from './downloads.ts'
 import { type GuardedLink, guardLink, WorkerStoppedError } from './guarded-link.ts'
 import { moduleWorker } from './module-worker.ts'
-import { startWatchdog, type Watchdog, type WorkerStage } from './watchdog.ts'
+import { noteFileLength, startWatchdog, type Watchdog, type WorkerStage } from './watchdog.ts'
 
 export type ClusterLink = {
   readonly api: ClusterApi
@@ -143,6 +143,7 @@ export function connect(
       if (withheld) withheld.push(frame)
       else follow(frame)
     }
+    for (const input of recording.inputs) noteInput(input)
     link = own
     kept = recording
     unconfirmed = []
@@ -177,6 +178,7 @@ export function connect(
   }
   const keep = async (sent?: Input): Promise<void> => {
     if (link.isStopped()) return
+    if (sent) noteInput(sent)
     if (sent) unconfirmed = [...unconfirmed, { ...sent, atMs: headMs }]
     const covered = new Set(unconfirmed)
     kept = await link.api.recording(undefined, 'recent')
@@ -224,4 +226,8 @@ function progressOf({ converted, headMs, goalMs }: Frame, { version, untilMs }: 
 /** The connection notice reports a stopped worker once, so callers that do not wait for a result need no handler. */
 function ignoreStoppedWorker(event: PromiseRejectionEvent): void {
   if (event.reason instanceof WorkerStoppedError) event.preventDefault()
+}
+
+function noteInput(input: Input): void {
+  for (const value of Object.values(input)) if (typeof value === 'string') noteFileLength(value.length)
 }

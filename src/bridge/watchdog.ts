@@ -6,9 +6,18 @@ const checkEveryMs = 380
 /**
  * Checks in a row that may find a ping unanswered. Booting: 30 s, because thousands of machines power on in one instant.
  * Replaying: 8 s, so that a slow instant that caused a restart can finish the second time. Live: under 2 s.
- * A large cluster: 30 s at any stage, because a checkpoint or a garbage collection takes seconds.
+ * A large cluster: 30 s at any stage, because a checkpoint or a garbage collection takes seconds. So does parsing a large file.
  */
 const maxMissedChecks = { booting: 80, replaying: 20, live: 4, large: 80 }
+
+const largeFileLength = 100_000
+/** A file can be read again at any time, so this lasts for as long as the page does. */
+let hasLargeFile = false
+
+/** Notes the size of a text or file that the worker is given. */
+export function noteFileLength(length: number): void {
+  hasLargeFile ||= length >= largeFileLength
+}
 
 export type WorkerStage = keyof typeof maxMissedChecks
 
@@ -23,7 +32,7 @@ export function startWatchdog(ping: () => Promise<void>, onHang: () => void): Wa
   let missed = 0
   const timer = setInterval(() => {
     if (document.hidden) return
-    if (missed >= maxMissedChecks[stage]) onHang()
+    if (missed >= maxMissedChecks[hasLargeFile ? 'large' : stage]) onHang()
     else if (missed++ === 0)
       ping().then(
         () => {

@@ -4,6 +4,7 @@ import { useEffect, useMemo } from 'react'
 import { create } from 'zustand'
 import type { builder } from './en/builder.ts'
 import type { embed } from './en/embed.ts'
+import type { examples } from './en/examples.ts'
 import type { explanation } from './en/explanation.ts'
 import type { facts } from './en/facts.ts'
 import type { gateway } from './en/gateway.ts'
@@ -25,6 +26,7 @@ import { type Translated, useLanguage, useRespelling } from './text.ts'
 export type LateMessages = Translated<{
   builder: typeof builder
   embed: typeof embed
+  examples: typeof examples
   facts: typeof facts
   message: typeof message
   noEffect: typeof noEffect
@@ -49,6 +51,7 @@ const loaders: Readonly<Record<Language, Loaders>> = {
   en: {
     builder: async () => (await import('./en/builder.ts')).builder,
     embed: async () => (await import('./en/embed.ts')).embed,
+    examples: async () => (await import('./en/examples.ts')).examples,
     facts: async () => (await import('./en/facts.ts')).facts,
     message: async () => (await import('./en/message.ts')).message,
     noEffect: async () => (await import('./en/no-effect.ts')).noEffect,
@@ -68,6 +71,7 @@ const loaders: Readonly<Record<Language, Loaders>> = {
   ko: {
     builder: async () => (await import('./ko/builder.ts')).builder,
     embed: async () => (await import('./ko/embed.ts')).embed,
+    examples: async () => (await import('./ko/examples.ts')).examples,
     facts: async () => (await import('./ko/facts.ts')).facts,
     message: async () => (await import('./ko/message.ts')).message,
     noEffect: async () => (await import('./ko/no-effect.ts')).noEffect,

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { useLateText } from '../../i18n/late-text.ts'
 import { useText } from '../../i18n/text.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { type Example, fetchExamples, openExample } from './examples.ts'
@@ -8,14 +9,15 @@ import { closeGallery } from './gallery.ts'
 export function ExamplesDialog() {
   const app = useText('app')
   const text = useText('editor')
+  const names = useLateText('examples')
   const [examples, setExamples] = useState<readonly Example[]>([])
   const [hasFailed, setHasFailed] = useState(false)
   useEffect(() => {
     fetchExamples().then(setExamples, () => setHasFailed(true))
   }, [])
-  const titles: Readonly<Record<string, string>> = text.exampleTitles
-  const lines: Readonly<Record<string, string>> = text.exampleLines
-  const groups: Readonly<Record<string, string>> = text.groups
+  const titles: Readonly<Record<string, string>> = names?.titles ?? {}
+  const lines: Readonly<Record<string, string>> = names?.lines ?? {}
+  const groups: Readonly<Record<string, string>> = names?.groups ?? {}
   const open = (file: string) =>
     void openExample(file).then(closeGallery, () => {
       setHasFailed(true)
@@ -24,7 +26,7 @@ export function ExamplesDialog() {
     <Dialog title={text.examplesTitle} closeLabel={app.close} onClose={closeGallery} width={1000}>
       <p className="gallery-intro">{text.examplesIntro}</p>
       {hasFailed && <p role="alert">{text.examplesFailed}</p>}
-      {[...new Set(examples.map((example) => example.group))].map((group) => (
+      {[...new Set(names ? examples.map((example) => example.group) : [])].map((group) => (
         <section key={group} className="gallery-group">
           <h3>{groups[group] ?? group}</h3>
           <ul>

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { parseAllDocuments } from 'yaml'
-import { en } from '../../i18n/en.ts'
-import { ko } from '../../i18n/ko.ts'
+import { examples as en } from '../../i18n/en/examples.ts'
+import { examples as ko } from '../../i18n/ko/examples.ts'
 
 const folder = new URL('../../../public/manifests/', import.meta.url)
 const index = JSON.parse(readFileSync(new URL('index.json', folder), 'utf8')) as { file: string; group: string }[]
@@ -10,10 +10,10 @@ const files = readdirSync(folder).filter((file) => file.endsWith('.yaml'))
 
 it('every example stands in the gallery, with a title and a line in both languages', () => {
   expect(index.map(({ file }) => file).sort()).toEqual(files.sort())
-  for (const { editor } of [en, ko]) {
-    expect(Object.keys(editor.exampleTitles).sort()).toEqual(files)
-    expect(Object.keys(editor.exampleLines).sort()).toEqual(files)
-    for (const { group } of index) expect(Object.keys(editor.groups)).toContain(group)
+  for (const text of [en, ko]) {
+    expect(Object.keys(text.titles).sort()).toEqual(files)
+    expect(Object.keys(text.lines).sort()).toEqual(files)
+    for (const { group } of index) expect(Object.keys(text.groups)).toContain(group)
   }
 })
 

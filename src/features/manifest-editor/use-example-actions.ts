@@ -1,0 +1,20 @@
+import { useLateText } from '../../i18n/late-text.ts'
+import type { Action } from '../../state/action.ts'
+import { showPanel } from '../../state/workspace.ts'
+import { openExample } from './examples.ts'
+
+/** One action for each example, for the palette. Empty until their texts have loaded. */
+export function useExampleActions(): readonly Action[] {
+  const text = useLateText('examples')
+  const lines: Readonly<Record<string, string>> = text?.lines ?? {}
+  return Object.entries(text?.titles ?? {}).map(([file, title]) => ({
+    name: `example-${file}`,
+    label: () => title,
+    hint: () => lines[file] ?? '',
+    group: 'examples',
+    perform: () => {
+      showPanel('right', 'editor')
+      void openExample(file).catch(() => undefined)
+    },
+  }))
+}
