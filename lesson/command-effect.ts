@@ -16,6 +16,8 @@ const readOnly = [
   'wget(?=.* (-\\w*O ?-|--spider))(?!.*( --(post|method)))',
   'ssh \\S+$',
   'for \\w+ in|done$|fi$|env$',
+  // What `sudo -i`, `sudo -s` and `sudo su -` leave: they only open a shell.
+  '(-[is]|su( -)?)$',
 ].map((pattern) => new RegExp(`^(${pattern})( |$)`))
 /** What only runs the rest of the line. */
 const wrapper = new RegExp(

@@ -82,6 +82,15 @@ it.each([
   expect(conditionEntries(samples).map(summary).join()).toBe(expected)
 })
 
+it('a detour is listed once, and does not keep the task from being solved', () => {
+  const detours = [{ en: 'web was restarted' }]
+  const samples = [{}, { detours }, { detours, isPassed: true }].map((result, atMs) => ({
+    atMs,
+    result: { isPassed: false, score: 0, detail: '', conditions: [], ...result },
+  }))
+  expect(conditionEntries(samples).map(summary)).toEqual(['detour web was restarted', 'solved'])
+})
+
 it('a pod that the fault deletes is listed as deleted while it still terminates', () => {
   const effects = new FaultEffects({ fromMs: 0, writesUntilMs: 10, untilMs: 10 })
   const ref = { kind: 'Pod', namespace: 'default', name: 'web', uid: '1' }

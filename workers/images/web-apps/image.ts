@@ -33,7 +33,7 @@ const httpEcho: Behaviour = (argv) => async (host) => {
   }
   stopOnTerminate(host)
   host.stdio.stdout(`${host.clock.timestamp()} [INFO] server is listening on :${port}\n`)
-  listenHttp(
+  const isListening = listenHttp(
     host,
     port,
     ({ method, path }, exchange) => {
@@ -44,6 +44,10 @@ const httpEcho: Behaviour = (argv) => async (host) => {
     },
     { address },
   )
+  if (!isListening) {
+    host.stdio.stderr(`${host.clock.timestamp()} [ERR] server exited with: listen tcp :${port}: bind failed\n`)
+    return 1
+  }
   await host.signal().wait()
   return 0
 }
