@@ -97,7 +97,8 @@ describe('the widget', () => {
 
   it('keeps the attributes of its element', async () => {
     const define = vi.fn()
-    vi.stubGlobal('document', {})
+    vi.stubGlobal('document', { querySelector: () => null })
+    vi.stubGlobal('MutationObserver', class { observe = vi.fn() })
     vi.stubGlobal('HTMLElement', class {})
     vi.stubGlobal('customElements', { define, get: () => undefined })
     await import('../../embed/element.ts')
