@@ -47,6 +47,7 @@ const slowUnitTests = [
   'e2e/kubeadm.test.ts',
   'e2e/released/released.test.ts',
   'e2e/released/surface-0.3.0.test.ts',
+  'workers/clients/kubectl/examples/examples.test.ts',
 ]
 
 /** Playwright matches this against file names, titles and tags. */

@@ -38,7 +38,7 @@ export type Context = {
   out(text: string): void
   /** The path of the built-in command that takes these words, so that no plugin can. */
   builtInFor(words: readonly string[]): string | undefined
-  /** What `-h` prints. */
+  /** What `-h` prints, without the examples. */
   help(): string
   err(text: string): void
   /** Builds the kustomization of `-k`, which is read as the file {@link kustomizedFile}. */

@@ -1,8 +1,15 @@
 // Flags that several commands share.
 import type { FlagTable } from '../../lib/flags/pflag.ts'
 
+/** The help of `-o`, for a command that prints objects and has `more` formats of its own. */
+export function outputHelp(...more: readonly string[]): string {
+  const formats =
+    'json, yaml, kyaml, name, go-template, go-template-file, template, templatefile, jsonpath, jsonpath-as-json, jsonpath-file'
+  return `Output format. One of: (${[formats, ...more].join(', ')}).`
+}
+
 export const outputFlags: FlagTable = {
-  output: { type: 'string', short: 'o', value: '', help: 'Output format, such as json, yaml, name or jsonpath=…' },
+  output: { type: 'string', short: 'o', value: '', help: outputHelp() },
   template: { type: 'string', value: '', help: 'Template string for -o jsonpath and go-template' },
   'show-managed-fields': { type: 'bool', value: 'false', help: 'Keep managedFields in JSON and YAML output' },
   'allow-missing-template-keys': { type: 'bool', value: 'true', help: 'Ignore missing fields in templates' },

@@ -1,8 +1,9 @@
-// What `-h` prints: a command's purpose, its subcommands or flags, and its usage line, in the shape of kubectl's help.
+// What `-h` prints: a command's purpose, its examples, its subcommands or flags, and its usage line, in the shape of kubectl's help.
 
 import { alignRows } from '../../apimachinery/tab-writer.ts'
 import type { FlagSpec, FlagTable } from '../../lib/flags/pflag.ts'
 import type { Command } from './command.ts'
+import type { Example } from './examples/examples.ts'
 import { globalFlags } from './global-flags.ts'
 
 /** The last paragraph of what commands are for that take any kind. */
@@ -13,9 +14,15 @@ const columns = { minWidth: 14, padding: 3 }
 export type CommandGroup = readonly [heading: string, commands: readonly Command[]]
 
 /** `groups` are the subcommands where they stand under headings of their own. */
-export function helpOf(command: Command, path: string, groups: readonly CommandGroup[] = groupsOf(command)): string {
+export function helpOf(
+  command: Command,
+  path: string,
+  examples: readonly Example[] = [],
+  groups: readonly CommandGroup[] = groupsOf(command),
+): string {
   const parts = [command.short]
   if (command.aliases && path !== 'kubectl') parts.push(`Aliases:\n${[command.name, ...command.aliases].join(', ')}`)
+  if (examples.length > 0) parts.push(`Examples:\n${examples.map(exampleHelp).join('\n  \n')}`)
   for (const [heading, commands] of groups)
     parts.push(`${heading}:\n${indent(alignRows(commands.map(commandRow), columns))}`)
   const flags = flagsHelp(command.flags ?? {})
@@ -29,6 +36,10 @@ export function helpOf(command: Command, path: string, groups: readonly CommandG
 function groupsOf({ subcommands = [] }: Command): readonly CommandGroup[] {
   const shown = subcommands.filter(({ hidden }) => !hidden).sort(byName)
   return shown.length > 0 ? [['Available Commands', shown]] : []
+}
+
+function exampleHelp({ description, command }: Example): string {
+  return indent(`# ${description}\n${command}`)
 }
 
 function commandRow({ name, short }: Command): readonly string[] {

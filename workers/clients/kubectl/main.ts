@@ -31,7 +31,7 @@ export async function runCommand(
       const { completeLine } = await host.load(() => import('./complete/complete-line.ts'))
       return completeLine(host, words.slice(1), words[0] === '__complete', out, err)
     }
-    if (words[0] === 'help') return explainCommand(words.slice(1), out, err)
+    if (words[0] === 'help') return explainCommand(host, words.slice(1), out, err)
     const minWords = pluginWordCount(words)
     if (minWords !== undefined) {
       const { runPlugin } = await host.load(() => import('./plugins/run-plugin.ts'))
@@ -92,14 +92,19 @@ function asAlias(found: Found, path: string | undefined): Found {
 }
 
 /** `kubectl help rollout undo`; words that lead nowhere are passed over, but for the first. */
-function explainCommand(words: readonly string[], out: (text: string) => void, err: (text: string) => void): number {
+async function explainCommand(
+  host: Host,
+  words: readonly string[],
+  out: (text: string) => void,
+  err: (text: string) => void,
+): Promise<number> {
   const topics = words.filter((word) => !word.startsWith('-'))
   const [first = ''] = topics
   if (first === '') out(rootHelp())
   else if (first === 'help') out(helpOf(help, 'kubectl help'))
   else if (root.subcommands?.some(({ name, aliases }) => name === first || aliases?.includes(first))) {
     const { command, path } = findCommand(topics)
-    if (!command.hidden) out(helpOf(command, path))
+    if (!command.hidden) out(await helpWithExamples(host, command, path))
   } else err(`Unknown help topic [\`${topics.join('` `')}\`]\n\n\n${rootHelp()}`)
   return 0
 }
@@ -111,7 +116,12 @@ const help: Command = {
 }
 
 function rootHelp(): string {
-  return helpOf(root, 'kubectl', commandGroups)
+  return helpOf(root, 'kubectl', [], commandGroups)
+}
+
+async function helpWithExamples(host: Host, command: Command, path: string): Promise<string> {
+  const { examplesOf } = await host.load(() => import('./examples/examples.ts'))
+  return helpOf(command, path, examplesOf(path))
 }
 
 async function run(
@@ -127,7 +137,7 @@ async function run(
   const folder = parsed.flags.string('kustomize')
   const flags = folder === '' ? parsed.flags : parsed.flags.with('filename', kustomizedFile)
   if (command === root) return out(rootHelp())
-  if (flags.bool('help')) return out(helpOf(command, path))
+  if (flags.bool('help')) return out(await helpWithExamples(host, command, path))
   if (!command.run) return showGroup(command, path, args, out)
   checkFlags(table, flags, path, err)
   for (const [name, variable] of Object.entries(command.gatedFlags ?? {}))

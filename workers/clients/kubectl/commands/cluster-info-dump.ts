@@ -17,7 +17,7 @@ import { pathOf } from '../../../client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { plainMessage } from '../errors.ts'
-import { outputFlags } from '../flag-sets.ts'
+import { outputFlags, outputHelp } from '../flag-sets.ts'
 import { printSortedJson } from '../printers/json-printer.ts'
 import { objectPrinter, withoutManagedFields } from '../printers/printer.ts'
 import { followLogs } from '../streams/log-stream.ts'
@@ -40,7 +40,7 @@ export const clusterInfoDump: Command = {
   usage: '[flags] [options]',
   flags: {
     ...outputFlags,
-    output: { type: 'string', short: 'o', value: 'json', help: 'Output format' },
+    output: { type: 'string', short: 'o', value: 'json', help: outputHelp() },
     'output-directory': {
       type: 'string',
       value: '',

@@ -11,7 +11,7 @@ import {
 } from '../config/kubeconfig.ts'
 import { fileFields, withoutSecrets } from '../config/kubeconfig-entry.ts'
 import { fail, failUsage } from '../errors.ts'
-import { outputFlags } from '../flag-sets.ts'
+import { outputFlags, outputHelp } from '../flag-sets.ts'
 import { objectPrinter } from '../printers/printer.ts'
 
 export const configView: Command = {
@@ -20,7 +20,7 @@ export const configView: Command = {
   usage: '[flags] [options]',
   flags: {
     ...outputFlags,
-    output: { type: 'string', short: 'o', value: 'yaml', help: 'yaml, json, jsonpath or a template' },
+    output: { type: 'string', short: 'o', value: 'yaml', help: outputHelp() },
     merge: { type: 'bool', value: 'true', help: 'Merge the files of KUBECONFIG' },
     raw: { type: 'bool', value: 'false', help: 'Show secrets too' },
     minify: { type: 'bool', value: 'false', help: 'Only what the current context uses' },

@@ -6,7 +6,7 @@ import type { Client } from '../client.ts'
 import type { Command, Context } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { CommandError, ErrorList, fail, throwAll } from '../errors.ts'
-import { allNamespacesFlags, fileFlags, outputFlags, selectorFlags } from '../flag-sets.ts'
+import { allNamespacesFlags, fileFlags, outputFlags, outputHelp, selectorFlags } from '../flag-sets.ts'
 import { supportedResources } from '../help.ts'
 import { exitWith, FatalLog } from '../klog.ts'
 import { parseColumnsFile, parseCustomColumns, printCustomColumns } from '../printers/custom-columns.ts'
@@ -37,6 +37,12 @@ export const get: Command = {
     '[(-o|--output=)json|yaml|kyaml|name|go-template|go-template-file|template|templatefile|jsonpath|jsonpath-as-json|jsonpath-file|custom-columns|custom-columns-file|wide] (TYPE[.VERSION][.GROUP] [NAME | -l label] | TYPE[.VERSION][.GROUP]/NAME ...) [flags] [options]',
   flags: {
     ...outputFlags,
+    output: {
+      type: 'string',
+      short: 'o',
+      value: '',
+      help: outputHelp('custom-columns', 'custom-columns-file', 'wide'),
+    },
     ...fileFlags,
     ...selectorFlags,
     ...allNamespacesFlags,

@@ -5,7 +5,7 @@ import type { Flags, FlagTable } from '../../../lib/flags/pflag.ts'
 import type { Command, Context } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { CommandError, fail } from '../errors.ts'
-import { outputFlags } from '../flag-sets.ts'
+import { outputFlags, outputHelp } from '../flag-sets.ts'
 import {
   type Alias,
   type AllowlistEntry,
@@ -52,7 +52,7 @@ const set: Command = {
 const view: Command = {
   name: 'view',
   short: 'Display the current kuberc configuration',
-  flags: { ...outputFlags, ...fileFlag, output: { type: 'string', short: 'o', value: 'yaml' } },
+  flags: { ...outputFlags, ...fileFlag, output: { type: 'string', short: 'o', value: 'yaml', help: outputHelp() } },
   async run(context) {
     const { path, asked } = fileOf(context)
     const text = read(context, path)

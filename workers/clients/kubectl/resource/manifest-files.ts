@@ -1,7 +1,8 @@
-// Finds and reads the files behind `-f`: single files, directories, standard input.
+// Finds and reads the files behind `-f`: single files, patterns, directories, standard input.
 import { isObject, stringAt } from '../../../apimachinery/json-value.ts'
 import { decodeFile } from '../../../lib/decode-file.ts'
 import { DownloadError, download } from '../../../os/net/download.ts'
+import { glob } from '../../../os/shell/expansion/glob.ts'
 import { type Context, kustomizedFile } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { CommandError, fail } from '../errors.ts'
@@ -28,7 +29,7 @@ export async function loadManifests(
     errors.push(error)
     return []
   }
-  for (const file of files)
+  for (const file of files.flatMap((name) => expandPattern(context, name)))
     for (const { source, text } of await (file === kustomizedFile
       ? texts(context, file, recursive).catch(ofKustomization)
       : texts(context, file, recursive))) {
@@ -43,6 +44,13 @@ export async function loadManifests(
   const isFile =
     only === kustomizedFile || /^https?:\/\//.test(only) || context.host.disk.has(absolutePath(context.host, only))
   return { documents, errors, singular: files.length === 1 && isFile }
+}
+
+/** Like cli-runtime's expandIfFilePattern: a name that does not exist is tried as a pattern. */
+function expandPattern({ host }: Context, name: string): readonly string[] {
+  if (!/[*?[]/.test(name) || /^https?:\/\//.test(name) || host.disk.has(absolutePath(host, name))) return [name]
+  const matches = glob(host.fs, name, new Set(['dotglob']))
+  return matches?.length ? matches : [name]
 }
 
 async function downloadManifest({ host }: Context, url: string): Promise<string> {
