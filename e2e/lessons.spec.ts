@@ -406,6 +406,7 @@ test('an exam keeps its tasks over a reload, gives partial credit when time is u
   await expect(report.locator('.is-unmet')).toHaveText(['b exists'])
   await expect(report.locator('.exam-result').first()).toContainText(/Time spent \d+:\d\d/)
   await expect(page.getByRole('region', { name: 'Score history' })).toContainText('CKA · Full exam94%')
+  await expect(report.getByRole('button', { name: /^Retry/ })).toHaveAccessibleName('Retry: About storage')
   await button(page, 'Review: About storage').click()
   await expect(panel(page).getByRole('heading', { name: 'About storage' })).toBeVisible()
   await expect(button(page, 'Replay your attempt')).toBeVisible({ timeout: 90_000 })
@@ -413,6 +414,40 @@ test('an exam keeps its tasks over a reload, gives partial credit when time is u
   await expect(timeline(page).getByRole('listitem')).toContainText(['create ns a', 'Met: “a exists”'], {
     timeout: 90_000,
   })
+})
+
+test('an exam shows a task at once, opens the last one selected, and stops its clock meanwhile', async ({ page }) => {
+  test.setTimeout(300_000)
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await page.goto('?exam=3&format=ckad-full')
+  await button(page, 'Start the exam').click()
+  await isReady(page)
+  const stored = () => page.evaluate(() => JSON.parse(localStorage.getItem('wheelhouse.exam') ?? '{}'))
+  const before = await stored()
+  await page.evaluate(() =>
+    new MutationObserver(() => {
+      if (document.querySelector('.lesson [role="alert"]')) document.body.dataset['hadAlert'] = 'true'
+    }).observe(document.body, { childList: true, subtree: true }),
+  )
+  await button(page, 'Task 10').click()
+  await button(page, 'Task 12').click()
+  const constraints = page.locator('.lesson[data-ready="false"]').getByRole('note', { name: 'Constraints' })
+  await expect(constraints).toBeInViewport({ ratio: 0.95 })
+  const preview = await panel(page).locator('.lesson-body').textContent()
+  await page.screenshot({ path: test.info().outputPath('set-up.png') })
+  await isReady(page)
+  await expect(panel(page).getByRole('heading', { name: /^Task 12/ })).toBeVisible()
+  expect(await panel(page).locator('.lesson-body').textContent()).toBe(preview)
+  await expect(
+    panel(page)
+      .locator('.lesson-body > .markdown')
+      .getByRole('button', { name: /^Copy: / }),
+  ).not.toHaveCount(0)
+  await expect(page.locator('body')).not.toHaveAttribute('data-had-alert')
+  const after = await stored()
+  expect(after.endsAt).toBeGreaterThan(before.endsAt)
+  expect(after.endsAt - after.setUpMs).toBe(before.endsAt - before.setUpMs)
+  expect(await violationsOf(page)).toEqual([])
 })
 
 /** The solution of a built-in lesson. */

@@ -6,11 +6,10 @@ import { classNames } from '../../../ui/class-names.ts'
 import { Dialog } from '../../../ui/dialog.tsx'
 import { showProblem } from '../catalog/open-source.ts'
 import { usePlayer } from '../player/player-store.ts'
-import { SetUpStatus } from '../player/set-up-status.tsx'
-import { Markdown } from '../text/markdown.tsx'
+import { SettingUp, SetUpStatus } from '../player/set-up-status.tsx'
 import { useLessonText } from '../text/use-lesson-text.ts'
-import { type Exam, finishExam, isOwned, openTask, updateTask, useExam } from './exam.ts'
-import { TaskFacts } from './task-facts.tsx'
+import { type Exam, finishExam, isOwned, openTask, taskSeed, updateTask, useExam } from './exam.ts'
+import { TaskText } from './task-text.tsx'
 import { useTimeLeft } from './use-time-left.ts'
 import './exam.css'
 
@@ -53,7 +52,6 @@ function Running({ exam }: { readonly exam: Exam }): ReactNode {
   const task = exam.tasks[index]
   const share = Math.round(taskShares(exam.name, exam.tasks)[index] ?? 0)
   const isReady = index === shown && activity === 'idle' && attempt?.entries[attempt.page]?.isStarted === true
-  const page = isReady && lesson?.pages[attempt.page]
   const open = (at: number): void => void openTask(at).catch(showProblem)
   return (
     <div className="lesson exam-running" data-ready={isReady}>
@@ -89,9 +87,11 @@ function Running({ exam }: { readonly exam: Exam }): ReactNode {
           {text.task(index + 1)} <small>{task && `${domains[task.domain]} · ${text.weight(share)}`}</small>
         </h3>
         {error && <code className="lesson-box is-danger">{error}</code>}
-        {page && lesson && <TaskFacts lesson={lesson} />}
-        {page ? <Markdown text={page.text} /> : <SetUpStatus isExam />}
+        {task && (
+          <TaskText taskKey={task.key} seed={taskSeed(exam, index)} opened={index === shown ? lesson : undefined} />
+        )}
       </section>
+      {!isReady && <div className="exam-set-up">{index === shown ? <SetUpStatus isExam /> : <SettingUp isExam />}</div>}
       <footer className="lesson-footer">
         <Button
           variant="quiet"

@@ -30,6 +30,7 @@ export function ExamReport({ exam, cards }: Props): ReactNode {
             {text.report}{' '}
             <Badge tone={isPassed ? 'success' : 'warning'}>{isPassed ? text.passed : text.notPassed}</Badge>
           </h3>
+          {!isPassed && <p>{text.onTheHardSide}</p>}
           <p>
             {formatLabel(exam, all)}
             {!exam.avoidsRepeats && (
@@ -80,14 +81,26 @@ function TaskResult({ task, index }: { readonly task: Task; readonly index: numb
         {result && !result.isPassed && <GradedConditions result={result} />}
       </div>
       <span>{result ? `${Math.round(result.score * 100)}%` : sessionId ? text.notGraded : text.notOpened}</span>
-      <Button
-        size="small"
-        {...(!sessionId && { variant: 'quiet' })}
-        aria-label={`${action}: ${title}`}
-        onClick={() => void (sessionId ? reviewTask(index) : startLesson(key)).catch(showProblem)}
-      >
-        {action}
-      </Button>
+      <span className="exam-actions">
+        <Button
+          size="small"
+          {...(!sessionId && { variant: 'quiet' })}
+          aria-label={`${action}: ${title}`}
+          onClick={() => void (sessionId ? reviewTask(index) : startLesson(key)).catch(showProblem)}
+        >
+          {action}
+        </Button>
+        {sessionId && result?.score !== 1 && (
+          <Button
+            size="small"
+            variant="quiet"
+            aria-label={`${text.retry}: ${title}`}
+            onClick={() => void startLesson(key).catch(showProblem)}
+          >
+            {text.retry}
+          </Button>
+        )}
+      </span>
     </li>
   )
 }

@@ -40,6 +40,8 @@ export type Exam = ExamLink & {
   readonly avoidsRepeats?: boolean
   /** In real time, so the clock runs while the page is closed. */
   readonly endsAt: number
+  /** The time that set-ups have added to `endsAt`. */
+  readonly setUpMs?: number
   readonly phase: 'running' | 'grading' | 'finished'
   readonly current: number
   readonly tasks: readonly Task[]
@@ -52,11 +54,20 @@ const patienceMs = 62_000
 /** A hidden tab ticks once a minute. A longer gap means that the computer was asleep. */
 const maxTickMs = 90_000
 
-export const useExam = create<{ readonly exam: Exam | undefined; readonly isBusy: boolean }>(() => ({
-  exam: asExam(readLocal(key)),
-  isBusy: false,
-}))
+/** A longer set-up means that the computer was asleep. */
+const maxSetUpMs = 300_000
+
+type ExamState = {
+  readonly exam: Exam | undefined
+  readonly isBusy: boolean
+  /** When the clock stopped for the set-up that is in progress. */
+  readonly pausedAt: number | undefined
+}
+
+export const useExam = create<ExamState>(() => ({ exam: asExam(readLocal(key)), isBusy: false, pausedAt: undefined }))
 watchLocal(key, refresh)
+useExam.subscribe(pauseForSetUp)
+usePlayer.subscribe(pauseForSetUp)
 
 usePlayer.subscribe(({ sessionId, attempt }, before) => {
   if (!attempt?.exam || (sessionId === before.sessionId && before.attempt)) return
@@ -71,14 +82,14 @@ claimOpenTask()
 let tickedAtMs = Date.now()
 // Not in a component: on a phone the terminal takes the place of the exam's panel.
 setInterval(() => {
-  const { exam } = useExam.getState()
+  const { exam, pausedAt } = useExam.getState()
   const { sessionId, activity } = usePlayer.getState()
   const elapsedMs = Date.now() - tickedAtMs
   tickedAtMs += elapsedMs
   if (!exam || !isOwned(exam)) return
   const shown = exam.phase === 'running' ? exam.tasks.findIndex((task) => task.sessionId === sessionId) : -1
   if (shown >= 0 && activity === 'idle' && elapsedMs > 0 && elapsedMs < maxTickMs) addTaskTime(shown, elapsedMs)
-  const isOver = exam.phase === 'grading' || (exam.phase === 'running' && Date.now() >= exam.endsAt)
+  const isOver = exam.phase === 'grading' || (exam.phase === 'running' && (pausedAt ?? Date.now()) >= exam.endsAt)
   if (isOver && usePlayer.getState().attempt?.exam === 'running') void finishExam()
 }, 1000)
 
@@ -110,7 +121,10 @@ export async function startExam(
   for (const { sessionId } of earlier) if (sessionId) await removeAttempt(sessionId)
 }
 
-export function openTask(index: number): Promise<void> {
+/** A call during a switch changes its destination. */
+export async function openTask(index: number): Promise<void> {
+  const { isBusy, exam: before } = useExam.getState()
+  if (isBusy && before?.phase === 'running') return updateExam({ current: index })
   return exclusively(async () => {
     const { exam } = useExam.getState()
     // This tab's cluster is older than the one that the owner has saved.
@@ -118,8 +132,29 @@ export function openTask(index: number): Promise<void> {
     closeOverlay()
     claim()
     updateExam({ current: index })
-    await switchTo(index)
+    for (let wanted = index, opened = -1; wanted !== opened; wanted = useExam.getState().exam?.current ?? opened) {
+      opened = wanted
+      await switchTo(wanted)
+    }
   })
+}
+
+/** The seed of a task's lesson, which decides the names in its text. */
+export function taskSeed({ seed, tasks }: Exam, index: number): number {
+  return loadAttempt(tasks[index]?.sessionId ?? '')?.seed ?? seed + index
+}
+
+/** Stops the clock while a task's cluster is being set up, and moves the end by that time. */
+function pauseForSetUp(): void {
+  const { exam, isBusy, pausedAt } = useExam.getState()
+  const { attempt, activity } = usePlayer.getState()
+  const isWaiting = isBusy || (attempt?.exam === 'running' && activity === 'setting-up')
+  const isPaused = exam?.phase === 'running' && isOwned(exam) && isWaiting
+  if (isPaused === (pausedAt !== undefined)) return
+  useExam.setState({ pausedAt: isPaused ? Date.now() : undefined })
+  if (!exam || pausedAt === undefined) return
+  const elapsedMs = Math.max(0, Math.min(Date.now() - pausedAt, maxSetUpMs))
+  updateExam({ endsAt: exam.endsAt + elapsedMs, setUpMs: (exam.setUpMs ?? 0) + elapsedMs })
 }
 
 export function updateTask(index: number, change: Partial<Task>): void {
@@ -165,8 +200,8 @@ export function scoreOf({ name, tasks }: Exam): ExamScore {
 function recordResults(): void {
   const { exam } = useExam.getState()
   if (!exam) return
-  const { name, scope, endsAt, tasks } = exam
-  const startedAtMs = endsAt - examSize(exam).durationMs
+  const { name, scope, endsAt, setUpMs = 0, tasks } = exam
+  const startedAtMs = endsAt - setUpMs - examSize(exam).durationMs
   addToHistory([{ name, scope, startedAtMs, ...scoreOf(exam), tasks: tasks.map((task) => task.key) }])
   const times = taskTimes()
   updateExam({ phase: 'finished', tasks: tasks.map((task, index) => ({ ...task, spentMs: times[index] })) })

@@ -41,7 +41,7 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
   const task = (
     <>
       {page.verify && <TaskFacts lesson={lesson} />}
-      <Markdown text={problem} />
+      <Markdown text={problem} copiesCode={lesson.exams.length > 0} />
     </>
   )
   const lastHint = useScrollTo<HTMLDivElement>(hints.length)

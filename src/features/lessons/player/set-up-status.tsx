@@ -5,7 +5,7 @@ import { Button } from '../../../ui/button.tsx'
 import { useLessonText } from '../text/use-lesson-text.ts'
 import { leaveLesson } from './player.ts'
 import { usePlayer } from './player-store.ts'
-import { startPage } from './set-up.ts'
+import { hasWarnings, startPage } from './set-up.ts'
 
 /** Shown in place of a page until it is set up and the learner has seen its problems. */
 export function SetUpStatus({ isExam = false }: { readonly isExam?: boolean }): ReactNode {
@@ -14,19 +14,9 @@ export function SetUpStatus({ isExam = false }: { readonly isExam?: boolean }): 
   const { lesson, attempt, activity, error } = usePlayer()
   const result = attempt?.entries[attempt.page]?.result
   if (error && !result) return null
-  if (!lesson || !attempt || !result || activity === 'setting-up')
-    return (
-      <div className="lesson-waiting">
-        <span role="status">{text.settingUp}</span>
-        <progress aria-label={text.settingUp} />
-        {/* In an exam, opening another task cancels the set-up. Leaving would hide a clock that keeps running. */}
-        {!isExam && (
-          <Button size="small" onClick={() => void leaveLesson()}>
-            {text.cancel}
-          </Button>
-        )}
-      </div>
-    )
+  if (!lesson || !attempt || !result || activity === 'setting-up') return <SettingUp isExam={isExam} />
+  // A page without warnings starts by itself.
+  if (!hasWarnings(attempt.page) && !error) return <SettingUp isExam={isExam} />
   const isUnsupported = result.problems.some(({ type }) => type === 'unsupported')
   return (
     <div className="lesson-box is-warning" role="alert">
@@ -44,6 +34,24 @@ export function SetUpStatus({ isExam = false }: { readonly isExam?: boolean }): 
         </Button>
         <Button onClick={() => openOverlay('lessons')}>{frame.catalog}</Button>
       </div>
+    </div>
+  )
+}
+
+export function SettingUp({ isExam }: { readonly isExam: boolean }): ReactNode {
+  const { player: text, exam } = useLessonText()
+  return (
+    <div className="lesson-waiting">
+      <span role="status">
+        {text.settingUp} {isExam && exam.clockStopped}
+      </span>
+      <progress aria-label={text.settingUp} />
+      {/* In an exam, opening another task cancels the set-up. Leaving would hide a clock that keeps running. */}
+      {!isExam && (
+        <Button size="small" onClick={() => void leaveLesson()}>
+          {text.cancel}
+        </Button>
+      )}
     </div>
   )
 }

@@ -106,7 +106,7 @@ async function catchUp(): Promise<void> {
   }
 }
 
-function hasWarnings(index: number): boolean {
+export function hasWarnings(index: number): boolean {
   const { lesson, attempt } = usePlayer.getState()
   const problems = attempt?.entries[index]?.result?.problems ?? []
   return problems.length > 0 || (index === 0 && lesson?.replacedBackend !== undefined)

@@ -6,14 +6,21 @@ import { typeInTerminal } from '../../../state/command-request.ts'
 import { useLessonFile } from '../../../state/lesson-file.ts'
 import { openView } from '../../../state/shown-view.ts'
 import { viewLabel } from '../../../state/view-label.ts'
+import { classNames } from '../../../ui/class-names.ts'
 import { copyText } from '../../../ui/copy-text.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
 import { useLessonText } from './use-lesson-text.ts'
 
 const feedbackMs = 1500
 
+type Props = {
+  readonly block: CodeBlock
+  /** For texts with many spans: the icon shows only on hover, on focus and after a copy. */
+  readonly isQuiet?: boolean
+}
+
 /** A code span or block that runs in the terminal or can be copied. */
-export function CodeAction({ block }: { readonly block: CodeBlock }): ReactNode {
+export function CodeAction({ block, isQuiet = false }: Props): ReactNode {
   const text = useLessonText().player
   const labels = useText('views')
   const [isCopied, setIsCopied] = useState(false)
@@ -47,7 +54,7 @@ export function CodeAction({ block }: { readonly block: CodeBlock }): ReactNode 
     return (
       <button
         type="button"
-        className="code-span"
+        className={classNames('code-span', isQuiet && 'is-quiet', isCopied && 'is-copied')}
         aria-label={`${isRun ? text.run : text.copy}: ${code}`}
         onClick={isRun ? run : copy}
       >

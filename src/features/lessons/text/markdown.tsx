@@ -15,6 +15,7 @@ type Context = {
   readonly blocks: readonly CodeBlock[]
   readonly files: LessonFiles | undefined
   readonly directory: string
+  readonly copiesCode: boolean
   readonly remoteImage: (name: string) => string
 }
 
@@ -32,9 +33,12 @@ const tableParts = ['table', 'thead', 'tbody', 'tr']
 export function Markdown({
   text,
   isInline = false,
+  copiesCode = false,
 }: {
   readonly text: Localized | LessonText
   readonly isInline?: boolean
+  /** A click on any code span copies it. */
+  readonly copiesCode?: boolean
 }): ReactNode {
   const source = useLocalize()(text)
   const files = usePlayer((player) => player.files)
@@ -51,9 +55,10 @@ export function Markdown({
       blocks,
       files,
       directory,
+      copiesCode,
       remoteImage,
     })
-  }, [source, isInline, files, directory, remoteImage])
+  }, [source, isInline, files, directory, copiesCode, remoteImage])
   // The key resets the state of code blocks when the text changes.
   return createElement(isInline ? 'span' : 'div', { key: source, className: 'markdown' }, content)
 }
@@ -70,6 +75,14 @@ function convert(element: Element, key: number, context: Context): ReactNode {
   const number = (name: string): number | undefined => Number(element.getAttribute(name)) || undefined
   const block = context.blocks[Number(element.getAttribute('data-block') ?? -1)]
   if (block) return <CodeAction key={key} block={block} />
+  if (tag === 'code' && context.copiesCode && !element.closest('a, pre'))
+    return (
+      <CodeAction
+        key={key}
+        block={{ code: element.textContent ?? '', language: '', action: 'copy', isInline: true }}
+        isQuiet
+      />
+    )
   if (tag === 'br' || tag === 'hr') return createElement(tag, { key })
   if (tag === 'img') return image(element, key, context)
   const children = childrenOf(element, context)

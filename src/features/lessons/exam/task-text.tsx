@@ -1,0 +1,44 @@
+import { type ReactNode, useEffect, useState } from 'react'
+import { readLesson } from '../../../../lesson/read-lesson.ts'
+import type { Lesson } from '../../../../workers/contract/lesson.ts'
+import { loadFiles } from '../sources/library.ts'
+import { Markdown } from '../text/markdown.tsx'
+import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { splitConstraints } from './split-constraints.ts'
+import { TaskFacts } from './task-facts.tsx'
+
+type Props = {
+  readonly taskKey: string
+  readonly seed: number
+  /** The player's lesson, once the task's session is open. Until then the text is read without a cluster. */
+  readonly opened: Lesson | undefined
+}
+
+/** Render it with a `key` per task. */
+export function TaskText({ taskKey, seed, opened }: Props): ReactNode {
+  const labels = useLessonText().exam
+  const localize = useLocalize()
+  const [preview, setPreview] = useState<Lesson>()
+  useEffect(() => {
+    // Opening the task reads the same files, and reports a failure.
+    loadFiles(taskKey)
+      .then((files) => setPreview(readLesson(taskKey, files, seed)))
+      .catch(() => undefined)
+  }, [taskKey, seed])
+  const lesson = opened ?? preview
+  const page = lesson?.pages.find(({ verify }) => verify)
+  if (!lesson || !page) return null
+  const { goals, constraints } = splitConstraints(localize(page.text))
+  const part = (source: string): ReactNode => <Markdown text={{ ...page.text, en: source, ko: source }} copiesCode />
+  return (
+    <>
+      <TaskFacts lesson={lesson} />
+      {part(goals)}
+      {constraints && (
+        <div className="exam-constraints" role="note" aria-label={labels.constraints}>
+          {part(constraints)}
+        </div>
+      )}
+    </>
+  )
+}
