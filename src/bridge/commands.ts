@@ -109,8 +109,9 @@ export const putFile = (name: string, base64: string): Promise<void> =>
   act({ type: 'file', name, base64 }, (cluster) => cluster.putFile(name, base64)).then((warning) => {
     if (warning) usePageProblems.setState({ warning })
   }, reportRejection)
-export const exec = (line: string, terminal?: TerminalId): Promise<number> =>
-  act({ type: 'exec', line, ...inTab(terminal) }, (cluster) => cluster.exec(line, terminal))
+/** Only a typed line gets history expansion. */
+export const exec = (line: string, terminal?: TerminalId, isTyped = false): Promise<number> =>
+  act({ type: 'exec', line, ...inTab(terminal) }, (cluster) => cluster.exec(line, terminal, !isTyped))
 export const interrupt = (terminal?: TerminalId): Promise<void> => api().interrupt(terminal)
 export const input = (text: string, terminal?: TerminalId): Promise<void> =>
   act({ type: 'stdin', text, ...inTab(terminal) }, (cluster) => cluster.input(text, terminal))

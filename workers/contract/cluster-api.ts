@@ -48,8 +48,11 @@ export type ClusterApi = {
   draftImageDescription(images: readonly string[]): Promise<string>
   /** Puts a file of any bytes into the home folder of the laptop. Returns the error of an invalid image description in it. */
   putFile(name: string, base64: string): Promise<string | undefined>
-  /** Runs a line in a terminal's shell; output comes through frames' `terminal`. Resolves with the exit code. */
-  exec(line: string, terminal?: TerminalId): Promise<number>
+  /**
+   * Runs a line in a terminal's shell; output comes through frames' `terminal`. Resolves with the exit code.
+   * `!!` and `!$` are expanded unless `isVerbatim` is set, as it is for scripts.
+   */
+  exec(line: string, terminal?: TerminalId, isVerbatim?: boolean): Promise<number>
   /** Ctrl-C: interrupts what `exec` runs. */
   interrupt(terminal?: TerminalId): Promise<void>
   /** Sends a line of standard input to what `exec` runs. */

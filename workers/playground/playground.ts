@@ -8,6 +8,7 @@ import type { DocumentResult } from '../contract/documents.ts'
 import type { Downloader } from '../contract/download.ts'
 import type { Fault } from '../contract/fault.ts'
 import type { Frame } from '../contract/frame.ts'
+import { expandHistory } from '../contract/history-expansion.ts'
 import type { ImportPlan } from '../contract/import-plan.ts'
 import type { Inspection } from '../contract/inspection.ts'
 import type { MachineDetails, MachineQuery } from '../contract/machine-details.ts'
@@ -180,7 +181,9 @@ export class Playground implements ClusterApi {
     return (await import('./draft-description.ts')).draftDescription(images, objects, cluster.simulation)
   }
 
-  exec(line: string, terminal?: TerminalId): Promise<number> {
+  async exec(typed: string, terminal?: TerminalId, isVerbatim = false): Promise<number> {
+    const previous = this.inputs.findLast((input) => input.type === 'exec' && (input.terminal ?? 0) === (terminal ?? 0))
+    const line = isVerbatim ? typed : expandHistory(typed, previous?.type === 'exec' ? previous.line : undefined)
     const command = this.#act({ type: 'exec', line, ...(terminal ? { terminal } : {}) }) as Promise<number>
     const onExit = (): void => {
       if (this.#command === command) this.#command = undefined

@@ -1,14 +1,18 @@
 // The page's side of a running vi or nano: the file as it is on the simulated disk, and the commands that write it.
-import { type EditRequest, parseJson } from './shell-messages.ts'
+import { type EditRequest, type JobMessage, parseJson } from './shell-messages.ts'
 
 type Command = { readonly save?: string; readonly path?: string; readonly quit?: boolean; readonly code?: number }
 type Write = { readonly command: Command; readonly done?: (error: string | undefined) => void }
+
+/** A shell command with its standard input, or a file to read. */
+export type Job = { readonly run: string; readonly input: string } | { readonly read: string }
 
 export class EditedFile {
   readonly request: EditRequest
   readonly #send: (line: string) => Promise<void>
   readonly #onChange: () => void
   #writes: Write[] = []
+  #onJobMessage: ((message: JobMessage) => void) | undefined
   path: string
   savedText: string
   /** False as soon as the user quits, so that the next keys go to the shell. True again if the last write fails. */
@@ -33,6 +37,23 @@ export class EditedFile {
     this.#issue({ command: { quit: true, ...(code !== 0 && { code }) } })
   }
 
+  /** Resolves with the exit code. One job runs at a time. */
+  start(job: Job, onOutput: (text: string) => void): Promise<number> {
+    return new Promise((done) => {
+      this.#onJobMessage = (message) => (message.type === 'output' ? onOutput(message.text) : done(message.code))
+      this.#sendForJob(job)
+    })
+  }
+
+  cancelJob(): void {
+    this.#sendForJob({ cancel: true })
+  }
+
+  onJobMessage(message: JobMessage): void {
+    this.#onJobMessage?.(message)
+    if (message.type === 'exited') this.#onJobMessage = undefined
+  }
+
   /** Follows a recorded command during a replay. */
   replay(line: string): void {
     const { save, path, quit } = (parseJson(line) ?? {}) as Record<string, unknown>
@@ -44,6 +65,13 @@ export class EditedFile {
   onWritten(error: string | undefined): void {
     const write = this.#writes[0]
     if (write) this.#settle(write, error)
+  }
+
+  #sendForJob(command: object): void {
+    this.#send(`${JSON.stringify(command)}\n`).catch((error: Error) => {
+      this.onJobMessage({ type: 'output', text: `${error.message}\n` })
+      this.onJobMessage({ type: 'exited', code: 1 })
+    })
   }
 
   #issue(write: Write): void {

@@ -30,6 +30,7 @@ export type KeyName =
   | 'kill-word-left'
   | 'kill-word-right'
   | 'yank'
+  | 'last-argument'
   | 'transpose'
 
 /** The longest first, so that a sequence is not taken for its beginning. */
@@ -55,6 +56,8 @@ const sequences: readonly (readonly [string, KeyName])[] = [
   ['\x1bOF', 'end'],
   ['\x1bb', 'word-left'],
   ['\x1bf', 'word-right'],
+  ['\x1b.', 'last-argument'],
+  ['\x1b_', 'last-argument'],
   ['\x1bd', 'kill-word-right'],
   ['\x1b\x7f', 'kill-word-left'],
   ['\x01', 'home'],

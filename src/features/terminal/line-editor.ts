@@ -1,5 +1,6 @@
 // The line that a person is typing, edited as bash does it: movement, killing and yanking, history, reverse search.
 // A pure step from one state to the next; running, completing and drawing are the session's.
+import { lastArgument } from '../../../workers/contract/history-expansion.ts'
 import type { Key, KeyName } from './keys.ts'
 
 export type LineState = {
@@ -11,6 +12,8 @@ export type LineState = {
   readonly at: number
   /** The line being typed, while an older one is shown. */
   readonly stash: string
+  /** Set while Alt+. is being repeated: the history line that it used, and where it put the word. */
+  readonly lastArgument?: { readonly at: number; readonly from: number }
   readonly search?: {
     readonly query: string
     readonly found: number
@@ -28,7 +31,9 @@ export function emptyLine(history: readonly string[]): LineState {
   return { text: '', cursor: 0, killed: '', at: history.length, stash: '' }
 }
 
-export function editLine(state: LineState, key: Key, history: readonly string[]): LineStep {
+export function editLine(before: LineState, key: Key, history: readonly string[]): LineStep {
+  const { lastArgument: _, ...rest } = before
+  const state = key.type === 'press' && key.name === 'last-argument' ? before : rest
   if (state.search !== undefined) return searchHistory(state, state.search, key, history)
   if (key.type === 'press') return press(state, key.name, history)
   return done(insert(state, key.text))
@@ -85,6 +90,8 @@ function press(state: LineState, name: KeyName, history: readonly string[]): Lin
       return done(kill(state, cursor, wordRight(text, cursor)))
     case 'yank':
       return done(insert(state, state.killed))
+    case 'last-argument':
+      return insertLastArgument(state, history)
     case 'transpose':
       return done(transpose(state))
     case 'escape':
@@ -139,6 +146,14 @@ function find(state: LineState, query: string, below: number, history: readonly 
     }
   }
   return { ...state, search: { query, found: state.search?.found ?? below, failed: query !== '', before } }
+}
+
+/** Each repeat replaces the word with that of the line before. */
+function insertLastArgument(state: LineState, history: readonly string[]): LineStep {
+  const { at, from } = state.lastArgument ?? { at: state.at, from: state.cursor }
+  const line = history[at - 1]
+  if (line === undefined) return bell(state)
+  return done({ ...insert(remove(state, from, state.cursor), lastArgument(line)), lastArgument: { at: at - 1, from } })
 }
 
 function recall(state: LineState, at: number, history: readonly string[]): LineStep {

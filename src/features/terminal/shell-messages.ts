@@ -10,13 +10,21 @@ export type EditRequest = {
   readonly isNew: boolean
   /** From `vi +12 FILE`. */
   readonly line?: number
+  /** The user's `~/.vimrc`. */
+  readonly vimrc?: string
 }
+
+/** About the command that the editor runs, or the file that it reads. */
+export type JobMessage =
+  | { readonly type: 'output'; readonly text: string }
+  | { readonly type: 'exited'; readonly code: number }
 
 export type ShellMessage =
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'edit'; readonly request: EditRequest }
   /** The result of the editor's oldest unanswered write. */
   | { readonly type: 'written'; readonly error: string | undefined }
+  | JobMessage
   /** Lines that were typed while a program ran, and that it did not read. */
   | { readonly type: 'unread'; readonly text: string }
 
@@ -37,10 +45,25 @@ function parseMessage(type: string, json: string): ShellMessage | undefined {
   const value = parseJson(json)
   if (type === 'unread' && typeof value === 'string') return { type, text: value }
   if (type !== 'edit') return undefined
-  const { editor, path, text, isNew, line, written, error } = (value ?? {}) as Record<string, unknown>
+  const { editor, path, text, isNew, line, vimrc, written, error, output, exited } = (value ?? {}) as Record<
+    string,
+    unknown
+  >
   if (typeof written === 'string') return { type: 'written', error: typeof error === 'string' ? error : undefined }
+  if (typeof output === 'string') return { type: 'output', text: output }
+  if (typeof exited === 'number') return { type: 'exited', code: exited }
   if (typeof editor !== 'string' || typeof path !== 'string' || typeof text !== 'string') return undefined
-  return { type, request: { editor, path, text, isNew: isNew === true, ...(typeof line === 'number' && { line }) } }
+  return {
+    type,
+    request: {
+      editor,
+      path,
+      text,
+      isNew: isNew === true,
+      ...(typeof line === 'number' && { line }),
+      ...(typeof vimrc === 'string' && { vimrc }),
+    },
+  }
 }
 
 /** Undefined for invalid JSON. */

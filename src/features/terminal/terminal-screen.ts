@@ -58,7 +58,7 @@ export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScr
       bell: () => useTerminal.setState(({ bells }) => ({ bells: bells + 1 })),
     },
     {
-      exec: (line) => exec(line, id),
+      exec: (line) => exec(line, id, true),
       interrupt: () => interrupt(id),
       input: (text) => input(text, id),
       complete: (line, cursor, prompt) =>

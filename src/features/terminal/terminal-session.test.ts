@@ -326,3 +326,11 @@ it('a program may set colors and clear the screen', () => {
   t.session.output('old\x1b[H\x1b[2J\x1b[1;32mok\x1b[0m\x1b[5A\n')
   expect(t.raw()).toContain('old\x1b[H\x1b[2J\x1b[1;32mok\x1b[0m^[[5A\r\n')
 })
+
+it('Alt+. inserts the last argument, and a repeat takes that of the line before', () => {
+  const t = setup(['vi a.yaml', 'cat b.yaml'])
+  t.session.type('ls \x1b.')
+  expect(t.shown()).toBe(`${prompt} ls b.yaml`)
+  t.session.type('\x1b. \x1b.')
+  expect(t.shown()).toBe(`${prompt} ls a.yaml b.yaml`)
+})

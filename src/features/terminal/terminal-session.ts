@@ -1,5 +1,6 @@
 // One terminal tab as the user sees it: the prompt, the line being typed, and what runs. It knows neither the DOM nor xterm.
 // What runs follows from the shell's events, so a replay rebuilds a session, even in the middle of ssh or vi.
+import { expandHistory, usesHistory } from '../../../workers/contract/history-expansion.ts'
 import type { Completion, TerminalEvent } from '../../../workers/contract/terminal.ts'
 import { EditedFile } from './edited-file.ts'
 import { type Key, readKeys } from './keys.ts'
@@ -34,6 +35,7 @@ type Command = { readonly line: string; isConfirmed: boolean }
 
 const maxHistory = 500
 const shellPrompt = /[$#>] $/
+const bashPrompt = /\S@\S+:.*[$#] $/
 const exitCommand = /^\s*(exit|logout)\s*$/
 const endOfInput = '\x04'
 
@@ -114,6 +116,7 @@ export class TerminalSession {
       if (message.type === 'text') this.#print(message.text)
       else if (message.type === 'edit') this.#edit(message.request)
       else if (message.type === 'written') this.#file?.onWritten(message.error)
+      else if (message.type === 'output' || message.type === 'exited') this.#file?.onJobMessage(message)
       else if (this.#typedInput.endsWith(message.text)) {
         this.#typedInput = ''
         this.#waiting.push(...message.text.replace(/\n$/, '').split('\n'))
@@ -246,14 +249,23 @@ export class TerminalSession {
     else this.#submitToProgram(text)
   }
 
-  #submitToProgram(text: string): void {
-    if (this.#isAtPrompt && this.running !== undefined) {
+  #submitToProgram(typed: string): void {
+    const { tail } = this.#display
+    this.#commit(typed)
+    let text = typed
+    try {
+      // The worker expands the laptop's lines. To it, a line for another shell is only standard input.
+      if (bashPrompt.test(tail)) text = expandHistory(typed, this.#history.at(-1))
+    } catch (error) {
+      this.#display.print(`${(error as Error).message}\n`)
+      text = ''
+    }
+    if (text !== typed && text !== '') this.#display.print(`${text}\n`)
+    if (shellPrompt.test(tail) && this.running !== undefined) {
       this.#remember(text)
       this.#isLoggingOut = exitCommand.test(text)
       this.#redundantOutput = '> '.repeat(text.split('\n').length - 1)
     }
-    const { tail } = this.#display
-    this.#commit(text)
     this.#sendOrReport(`${text}\n`, tail)
   }
 
@@ -262,7 +274,8 @@ export class TerminalSession {
     const whole = this.#before === '' ? text : `${this.#before}\n${text}`
     this.#before = goesOn(whole) ? whole : ''
     if (this.#before !== '' || whole.trim() === '') return
-    this.#remember(whole)
+    // A line with `!!` enters the history when the shell confirms it, expanded.
+    if (!usesHistory(joinLines(whole))) this.#remember(whole)
     if (exitCommand.test(whole) && this.#events.onExit?.()) return
     const command: Command = { line: joinLines(whole), isConfirmed: false }
     this.#commands.push(command)
@@ -292,8 +305,11 @@ export class TerminalSession {
 
   #confirm(line: string): void {
     const own = this.#commands.find((command) => !command.isConfirmed)
-    if (own?.line === line) {
+    if (own && (own.line === line || usesHistory(own.line))) {
       own.isConfirmed = true
+      if (own.line === line) return
+      this.#display.print(`${line}\n`)
+      this.#remember(line)
       return
     }
     this.#display.echo(this.#laptopPrompt(), line)

@@ -35,6 +35,8 @@ export const terminal = {
     save: 'Save',
     saveAndQuit: 'Save and quit',
     discard: 'Quit without saving',
+    interrupt: 'Interrupt',
+    continue: 'Continue',
   },
   nanoKeys: {
     help: 'Help',

@@ -38,6 +38,8 @@ export const terminal: Messages['terminal'] = {
     save: '저장',
     saveAndQuit: '저장 후 종료',
     discard: '저장하지 않고 종료',
+    interrupt: '중단',
+    continue: '계속',
   },
   nanoKeys: {
     help: '도움말',

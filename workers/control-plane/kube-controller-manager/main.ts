@@ -32,10 +32,9 @@ export const kubeControllerManager: Program = component(async (host) => {
   klog(host, 'I', 'controllermanager.go:191', 'Starting', { version: releaseOf(host.disk, name) })
   validate(host, flags)
   const selectors = flags.all('controllers')
-  const enabled =
-    selectors.join() === '*'
-      ? controllers
-      : (await host.load(() => import('./select-controllers.ts'))).selectControllers(host, controllers, selectors)
+  const enabled = ['*', '*,bootstrapsigner,tokencleaner'].includes(selectors.join())
+    ? controllers
+    : (await host.load(() => import('./select-controllers.ts'))).selectControllers(host, controllers, selectors)
   serveHealth(host, flags.string('bind-address'), port)
   klog(host, 'I', 'secure_serving.go:211', `Serving securely on ${flags.string('bind-address')}:${port}`)
   const manager = new ControllerManager(host, managerFlags(flags), config)

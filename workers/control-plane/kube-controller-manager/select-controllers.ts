@@ -21,7 +21,10 @@ const aliases = new Map([
 const notSimulated = `cloudnodelifecycle legacyserviceaccounttokencleaner noderoute
   route selinuxwarning service servicecidr servicelb ttl`.split(/\s+/)
 
-/** Applies --controllers: `*` for all, `name` to enable one, `-name` to disable one. */
+/**
+ * Applies --controllers: `*` for all, `name` to enable one, `-name` to disable one. Unlike upstream, `*` includes bootstrapsigner
+ * and tokencleaner, because the manifests in runs saved by 0.3.0 do not name them.
+ */
 export function selectControllers(
   host: Host,
   all: readonly NamedController[],

@@ -3,6 +3,7 @@
 import { binaries } from '../../os/fs/executable.ts'
 import type { ImageFiles } from '../../os/fs/image.ts'
 import { type Distribution, debian } from '../../os/packages/system-image.ts'
+import { oldNslookupVersion } from '../../os/tools/catalog.ts'
 import type { ImageBehaviour } from '../behaviour.ts'
 import { busybox } from '../image-contents.ts'
 import { busyboxHttpd } from './busybox-httpd.ts'
@@ -75,6 +76,9 @@ export const baseImages: readonly ImageBehaviour[] = [
       'k8s.gcr.io/busybox',
     ),
     commands: { httpd: busyboxHttpd },
+    // BusyBox 1.29 replaced its nslookup.
+    versionedFiles: (version) =>
+      /^1\.2[0-8]\b/.test(version) ? binaries('/usr/bin', ['nslookup'], oldNslookupVersion) : {},
     binDirectory: '/usr/bin',
   },
   {

@@ -6,7 +6,7 @@ const base =
 const applets =
   'arp bc hexdump ifconfig less nc nslookup ping route strings telnet top traceroute tree unzip vi watch wget xxd'
 const debian = 'curl envsubst join tput'
-const packaged = 'column dig ex file gawk host htpasswd jq nano openssl pager uuidgen vim yq zip'
+const packaged = 'column dig ex file gawk host htpasswd jq nano openssl pager uuidgen vim whereis yq zip'
 
 export const toolNames = {
   busybox: `${base} ${applets} busybox time`.split(' '),
@@ -14,6 +14,9 @@ export const toolNames = {
   /** The laptop and the nodes have every tool but busybox, whose presence selects its wording. */
   machine: `${base} ${applets} ${debian} ${packaged}`.split(' '),
 }
+
+/** The version in the executable of BusyBox's older nslookup. */
+export const oldNslookupVersion = '1.28'
 
 function lazyTool(name: string): Program {
   let loading: Promise<Program | undefined> | undefined

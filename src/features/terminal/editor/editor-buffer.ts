@@ -39,6 +39,9 @@ export type Question = {
   readonly answer: (value: string | undefined) => void
 }
 
+/** A shell command that Vim runs. `code` is undefined until it has ended. */
+export type CommandOutput = { readonly line: string; readonly text: string; readonly code?: number }
+
 type BufferStatus = {
   readonly isModified: boolean
   /** `12,5`: line and column. */
@@ -47,6 +50,7 @@ type BufferStatus = {
   readonly message: string
   readonly isError: boolean
   readonly question: Question | undefined
+  readonly output: CommandOutput | undefined
 }
 
 const colors = HighlightStyle.define([
@@ -65,9 +69,11 @@ export class EditorBuffer {
     message: '',
     isError: false,
     question: undefined,
+    output: undefined,
   }))
   readonly #draftName: string
   readonly #configured = new Compartment()
+  readonly #colored = new Compartment()
   /** The text of a write that is still on its way, so that `:w` followed by `:q` works over a slow link. */
   #writing: string | undefined
   options: BufferOptions
@@ -101,7 +107,8 @@ export class EditorBuffer {
         history(),
         drawSelection(),
         highlightSpecialChars(),
-        isYaml ? [yamlLanguage, syntaxHighlighting(colors)] : [],
+        isYaml ? yamlLanguage : [],
+        this.#colored.of(syntaxHighlighting(colors)),
         indentService.of((context, at) => (this.#isIndenting ? context.lineIndent(at, -1) : 0)),
         this.#configured.of(extensionsOf(this.options)),
         EditorState.allowMultipleSelections.of(true),
@@ -161,6 +168,10 @@ export class EditorBuffer {
   configure(change: Partial<BufferOptions>): void {
     this.options = { ...this.options, ...change }
     this.view.dispatch({ effects: this.#configured.reconfigure(extensionsOf(this.options)) })
+  }
+
+  setColored(isColored: boolean): void {
+    this.view.dispatch({ effects: this.#colored.reconfigure(isColored ? syntaxHighlighting(colors) : []) })
   }
 
   report(message: string, isError = false): void {

@@ -6,6 +6,7 @@ import { usePreferences } from '../../../state/preferences.ts'
 import { Button } from '../../../ui/button.tsx'
 import type { EditedFile } from '../edited-file.ts'
 import { useTerminal } from '../terminal-store.ts'
+import { CommandOutputPane } from './command-output.tsx'
 import type { EditorBuffer } from './editor-buffer.ts'
 import { openNano } from './nano.ts'
 import { QuestionLine } from './question-line.tsx'
@@ -27,7 +28,8 @@ function bufferOf(file: EditedFile, host: string): EditorBuffer {
 export function TerminalEditor({ file, host }: { readonly file: EditedFile; readonly host: string }): ReactNode {
   const text = useText('terminal')
   const buffer = bufferOf(file, host)
-  const { isModified, position, mode, message, isError, question } = useStore(buffer.status)
+  const { isModified, position, mode, message, isError, question, output } = useStore(buffer.status)
+  const hasOutput = output !== undefined
   const fontSize = usePreferences(({ terminalSize, scale }) => Math.round(terminalSize * scale))
   const focusRequests = useTerminal((state) => state.focusRequests)
   const body = useRef<HTMLDivElement>(null)
@@ -42,8 +44,10 @@ export function TerminalEditor({ file, host }: { readonly file: EditedFile; read
   // biome-ignore lint/correctness/useExhaustiveDependencies: each request moves the focus.
   useLayoutEffect(() => {
     // A widget that replays an editor must not take the focus from the page around it.
-    if (attached === buffer && !question && document.hasFocus()) buffer.view.focus()
-  }, [attached, buffer, question, focusRequests])
+    if (attached !== buffer || question || hasOutput || !document.hasFocus())
+      return // Vim's command line may have opened in place of a command's output.
+    ;(buffer.view.dom.querySelector('input') ?? buffer.view).focus()
+  }, [attached, buffer, question, hasOutput, focusRequests])
   useEffect(() => {
     // Ctrl+W searches in nano and deletes a word in Vim, but a page cannot stop it from closing the browser tab.
     const confirmLeaving = (event: Event): void => {
@@ -67,14 +71,20 @@ export function TerminalEditor({ file, host }: { readonly file: EditedFile; read
           {isModified ? text.editChanged : file.request.isNew && file.savedText === '' ? text.editNew : ''}
         </span>
       </header>
-      <div className="terminal-editor-body" ref={body} style={{ fontSize }} inert={question !== undefined} />
+      <div
+        className="terminal-editor-body"
+        ref={body}
+        style={{ fontSize }}
+        inert={question !== undefined || hasOutput}
+      />
+      {output && <CommandOutputPane buffer={buffer} output={output} />}
       <div className="terminal-editor-status">
         <span role="status" className={isError && mode === '' ? 'is-error' : undefined}>
           {mode === '' ? message : `-- ${mode} --`}
         </span>
         <span>{position}</span>
       </div>
-      <footer>
+      <footer inert={hasOutput}>
         {question ? (
           <QuestionLine key={question.label} question={question} />
         ) : buffer.isNano ? (

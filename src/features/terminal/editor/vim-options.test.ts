@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { evaluateSet } from './vim-options.ts'
+import { evaluateSet, evaluateVimrc } from './vim-options.ts'
 
 const options = {
   number: true,
@@ -24,4 +24,14 @@ it.each([
   ['spell', { message: expect.stringContaining('"spell" is not supported') }],
 ])(':set %s', (argument, expected) => {
   expect(evaluateSet(argument, options)).toMatchObject(expected)
+})
+
+it('applies the set lines of a .vimrc, and lists what has no effect', () => {
+  const text =
+    '" exam\nset nocompatible nonumber ts=2 " narrow\n:set ai cursorcolumn | syntax off\ncolorscheme desert\n'
+  expect(evaluateVimrc(text, options)).toEqual({
+    options: { ...options, number: false, tabstop: 2, autoindent: true },
+    isColored: false,
+    ignored: ['cursorcolumn', 'colorscheme desert'],
+  })
 })

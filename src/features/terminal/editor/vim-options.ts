@@ -32,3 +32,34 @@ export function evaluateSet(argument: string, options: BufferOptions): SetResult
   const width = Number(/^=(\d+)$/.exec(suffix)?.[1])
   return width >= (name === 'tabstop' ? 1 : 0) && width <= maxWidth ? { change: { [name]: width } } : invalid
 }
+
+type Vimrc = {
+  readonly options: BufferOptions
+  readonly isColored: boolean
+  /** The options and lines that have no effect here. */
+  readonly ignored: readonly string[]
+}
+
+/** Applies the `set` and `syntax` lines of a .vimrc. */
+export function evaluateVimrc(text: string, defaults: BufferOptions): Vimrc {
+  let options = defaults
+  let isColored = true
+  const ignored: string[] = []
+  for (const line of text.split(/[\n|]/).map((one) =>
+    one
+      .replace(/(^|\s)".*/, '')
+      .replace(/^[\s:]+/, '')
+      .trim(),
+  )) {
+    const [command = '', ...words] = line.split(/\s+/)
+    if (/^sy(n|ntax)? (on|enable|off)$/.test(line)) isColored = words[0] !== 'off'
+    else if (/^(se|set|setl|setlocal)$/.test(command))
+      for (const word of words) {
+        const result = evaluateSet(word, options)
+        if ('change' in result) options = { ...options, ...result.change }
+        else if (word !== 'nocompatible') ignored.push(word)
+      }
+    else if (line !== '') ignored.push(line)
+  }
+  return { options, isColored, ignored }
+}

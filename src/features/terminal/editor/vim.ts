@@ -1,22 +1,19 @@
 // vi: the Vim binding supplies modes, motions, registers and substitution. This adds the commands that need a file.
-import type { EditorView } from '@codemirror/view'
-import { type ExParams, getCM, Vim, vim } from '@replit/codemirror-vim'
+import { getCM, Vim, vim } from '@replit/codemirror-vim'
 import type { EditedFile } from '../edited-file.ts'
 import { EditorBuffer } from './editor-buffer.ts'
-import { evaluateSet } from './vim-options.ts'
+import { type Call, define, linesOf, textOf, vimBuffers } from './vim-command.ts'
+import { copyLines, moveLines, retab, shiftLines } from './vim-lines.ts'
+import { evaluateSet, evaluateVimrc } from './vim-options.ts'
+import { read, runOrFilter, showCommand } from './vim-shell.ts'
 
-type Call = {
-  readonly argument: string
-  readonly isForced: boolean
-  readonly range?: Pick<ExParams, 'line' | 'lineEnd'>
-}
-
-const buffers = new WeakMap<EditorView, EditorBuffer>()
 const unsaved = 'E37: No write since last change (add ! to override)'
 
 export function openVim(file: EditedFile, host: string): EditorBuffer {
   const buffer = new EditorBuffer(file, host, () => vim())
-  buffers.set(buffer.view, buffer)
+  vimBuffers.set(buffer.view, buffer)
+  buffer.view.dom.addEventListener('keydown', separateAddress, true)
+  if (file.request.vimrc !== undefined) applyVimrc(buffer, file.request.vimrc)
   getCM(buffer.view)?.on('vim-mode-change', ({ mode, subMode = '' }: { mode: string; subMode?: string }) => {
     const name = `${mode} ${subMode.replace('wise', '')}`.trim().toUpperCase()
     buffer.status.setState({ mode: mode === 'normal' ? '' : name })
@@ -32,12 +29,17 @@ export function runVimCommand({ view }: EditorBuffer, command?: string): void {
   if (command) Vim.handleEx(cm, command)
 }
 
+export function pressVimKey({ view }: EditorBuffer, key: string): void {
+  Vim.handleKey(getCM(view) as Parameters<typeof Vim.handleEx>[0], key, 'user')
+}
+
 async function write(buffer: EditorBuffer, { argument, isForced, range }: Call, quit: boolean): Promise<void> {
   const path = argument || buffer.file.path
-  if (/^[!>+]|\|/.test(argument)) return buffer.report(`":w ${argument}" is not supported. Use :w or :w FILE.`, true)
+  const text = range ? textOf(linesOf(buffer, range)) : buffer.text
+  if (argument.startsWith('!') && !quit) return showCommand(buffer, argument.slice(1), text)
+  if (/^[!>+]|\|/.test(argument))
+    return buffer.report(`":w ${argument}" is not supported. Use :w, :w FILE or :w !COMMAND.`, true)
   if (path === '') return buffer.report('E32: No file name', true)
-  const lines = buffer.text.split(/(?<=\n)/)
-  const text = range ? lines.slice(range.line, (range.lineEnd ?? range.line) + 1).join('') : buffer.text
   if (text !== buffer.text && path === buffer.file.path && !isForced)
     return buffer.report('E140: Use ! to write partial buffer', true)
   const error = await buffer.write(path, quit, text)
@@ -64,19 +66,23 @@ function set(buffer: EditorBuffer, { argument }: Call): void {
   }
 }
 
-/** Names are written as in Vim's help: `w[rite]`. */
-function define(names: string, run: (buffer: EditorBuffer, call: Call) => unknown): void {
-  for (const name of names.split(' '))
-    Vim.defineEx(name.replace(/[[\]]/g, ''), name.replace(/\[.*/, ''), (cm, params) => {
-      const buffer = buffers.get(cm.cm6)
-      const rest = params.argString ?? ''
-      const call: Call = {
-        argument: rest.replace(/^!/, '').trim(),
-        isForced: rest.startsWith('!'),
-        ...(params.line !== undefined && { range: params }),
-      }
-      if (buffer) run(buffer, call)
-    })
+function syntax(buffer: EditorBuffer, { argument }: Call): void {
+  if (['on', 'enable', 'off'].includes(argument)) buffer.setColored(argument !== 'off')
+  else buffer.report(`":syntax ${argument}" is not supported. Use :syntax on or :syntax off.`, true)
+}
+
+function applyVimrc(buffer: EditorBuffer, text: string): void {
+  const { options, isColored, ignored } = evaluateVimrc(text, buffer.options)
+  buffer.configure(options)
+  buffer.setColored(isColored)
+  // The notice of a recovered draft matters more.
+  if (ignored.length > 0 && !buffer.isModified) buffer.report(`.vimrc: not supported: ${ignored.join(', ')}`)
+}
+
+/** The binding takes digits for a part of a command's name, so `:t5` needs a space. */
+function separateAddress({ key, target }: KeyboardEvent): void {
+  if (key === 'Enter' && target instanceof HTMLInputElement && target.parentElement?.textContent?.startsWith(':'))
+    target.value = target.value.replace(/^((?:[\d\s.,$%+-]|'.)*(?:t|co|copy|m|move))(?=\d)/, '$1 ')
 }
 
 define('w[rite] wa[ll] up[date]', (buffer, call) => write(buffer, call, false))
@@ -86,6 +92,24 @@ define('q[uit] qa[ll]', quit)
 define('cq[uit]', (buffer) => buffer.quit(1))
 define('e[dit]', revert)
 define('se[t] setl[ocal]', set)
+define('sy[ntax]', syntax)
+define('!', runOrFilter)
+define('r[ead]', read)
+define('t co[py]', copyLines)
+define('m[ove]', moveLines)
+define('> <', shiftLines)
+define('ret[ab]', retab)
+// The binding would deny that these are commands.
+define(
+  `a[ppend] ab[breviate] ar[gs] au[tocmd] b[uffer] bd[elete] bn[ext] bp[revious] buffers c[hange] cal[l] cd ce[nter] clo[se] diffs[plit]
+  ea[rlier] ec[ho] ene[w] exe[cute] Ex[plore] f[ile] files filet[ype] fin[d] h[elp] hi[ghlight] his[tory] i[nsert] ju[mps] lat[er] le[ft]
+  let ls ma[rk] mak[e] n[ext] new nu[mber] on[ly] p[rint] prev[ious] pw[d] ri[ght] sav[eas] sh[ell] sil[ent] so[urce] sp[lit] tabc[lose]
+  tabe[dit] tabn[ext] tabnew tabp[revious] ter[minal] ve[rsion] vert[ical] vi[sual] vie[w] vim[grep] vne[w] vs[plit] wn[ext] = & ~ # @`.replace(
+    /\s+/g,
+    ' ',
+  ),
+  (buffer, { name }) => buffer.report(`":${name}" is not supported in this editor`, true),
+)
 Vim.map('ZZ', ':x<CR>', 'normal')
 Vim.map('ZQ', ':q!<CR>', 'normal')
 // Vim's pattern syntax instead of JavaScript's.

@@ -91,7 +91,7 @@ function controllerManager({
       `--client-ca-file=${pki}/ca.crt`,
       `--cluster-signing-cert-file=${pki}/ca.crt`,
       `--cluster-signing-key-file=${pki}/ca.key`,
-      '--controllers=*',
+      '--controllers=*,bootstrapsigner,tokencleaner',
       `--requestheader-client-ca-file=${pki}/front-proxy-ca.crt`,
       `--root-ca-file=${pki}/ca.crt`,
       `--service-account-private-key-file=${pki}/sa.key`,

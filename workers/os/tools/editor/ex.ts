@@ -18,6 +18,7 @@ const help = `Commands, with or without a colon; N is a line, N,M lines, % all, 
   d        delete                 s/old/new/g  substitute
   u        undo                   w  write    q  quit    wq or x  write and quit    q!  quit without writing
 `
+const onlyListed = ' (line mode supports only the commands that h lists)'
 
 class Editor {
   readonly #io: Context
@@ -62,7 +63,8 @@ class Editor {
     const { first, last, rest } = this.#addresses(line.trim().replace(/^:+\s*/, ''))
     const name = /^([a-z]+!?|#)?/.exec(rest)?.[0] ?? ''
     if (/^s[^a-z\s]/.test(rest)) return this.#substitute(first ?? this.#at, last, rest)
-    if (rest !== name && !(name === 'w' || name === 'set')) throw new ToolError(`E492: Not an editor command: ${rest}`)
+    if (rest !== name && !(name === 'w' || name === 'set'))
+      throw new ToolError(`E492: Not an editor command: ${rest}${onlyListed}`)
     switch (name) {
       case '':
         if (line.trim() !== '' || this.#at < this.#lines.length) this.#show(last ?? this.#at + 1, last ?? this.#at + 1)
@@ -121,7 +123,7 @@ class Editor {
       case 'cq':
         return 1
       default:
-        throw new ToolError(`E492: Not an editor command: ${rest} (h for help)`)
+        throw new ToolError(`E492: Not an editor command: ${rest}${onlyListed}`)
     }
   }
 

@@ -1,7 +1,9 @@
 // nslookup, dig and host.
 import type { DnsAnswer, DnsRequest, DnsResponse } from '../../../protocols/dns.ts'
 import { type Commands, choose } from '../../admin/command.ts'
+import { binary } from '../../fs/executable.ts'
 import { askServer, candidates, dnsOf, isAddress, lookUp } from '../../net/name-lookup.ts'
+import { oldNslookupVersion } from '../catalog.ts'
 import { type Context, tool } from '../context.ts'
 
 type RecordType = DnsRequest['type']
@@ -44,12 +46,39 @@ function describe(record: DnsAnswer): string {
   return `${record.name}\t${{ CNAME: 'canonical name', PTR: 'name', SRV: 'service' }[record.type]} = ${dataOf(record)}\n`
 }
 
+/** Up to BusyBox 1.28, nslookup numbers the addresses and adds their reverse names. */
+async function oldNslookup(io: Context, name: string, server: string): Promise<number> {
+  const ask = (names: readonly string[], type: RecordType) =>
+    search(names, (one) => askServer(io.host, server, one, type))
+  const print = async (addresses: readonly string[]): Promise<void> => {
+    for (const [index, address] of addresses.entries()) {
+      const record = (await ask([reverseName(address)], 'PTR'))?.answers[0]
+      io.print(`Address ${index + 1}: ${address}${record ? ` ${dataOf(record).slice(0, -1)}` : ''}`)
+    }
+  }
+  io.print(`Server:    ${server}`)
+  await print([server])
+  io.print('')
+  const addresses = isAddress(name)
+    ? [name]
+    : ((await ask(candidates(io.host, name), 'A'))?.answers ?? []).flatMap((one) =>
+        'address' in one ? [one.address] : [],
+      )
+  if (addresses.length === 0) throw io.failure(`can't resolve '${name}'`)
+  io.print(`Name:      ${name}`)
+  await print(addresses)
+  return 0
+}
+
 const nslookup = tool({ usage: 'NAME [SERVER]', flags: 'type|query|querytype|q=', singleDash: true }, async (io) => {
   const { host } = io
   io.expectOperands(1, 2)
   const [name = '', given] = io.operands
   const type = isAddress(name) ? 'PTR' : choose('nslookup', types, (io.options.get('type') ?? 'A').toUpperCase())
   const server = await serverOf(io, given)
+  // The older one has no options. A query for another type gets the newer one's answer.
+  const isOld = io.fs.tryRead('/usr/bin/nslookup') === binary('nslookup', oldNslookupVersion)
+  if (isOld && !io.options.has('type')) return oldNslookup(io, name, server)
   const names = isAddress(name) ? [reverseName(name)] : candidates(host, name)
   const response = await search(names, (one) => askServer(host, server, one, type))
   if (!response) {

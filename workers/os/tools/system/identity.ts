@@ -1,4 +1,4 @@
-// What a machine or container says about itself: uname, hostname and which.
+// What a machine or container says about itself: uname, hostname, which and whereis.
 import type { Commands } from '../../admin/command.ts'
 import { defaultPath, findInPath } from '../../fs/executable.ts'
 import { tool } from '../context.ts'
@@ -69,6 +69,22 @@ const which = tool({ usage: 'COMMAND...', flags: 'a s', failureCode: 2 }, (io) =
   return code
 })
 
+/** Machines have no manuals or sources, so `-b` changes nothing. */
+const whereis = tool({ usage: 'NAME...', harmless: 'b' }, (io) => {
+  if (io.operands.length === 0) throw io.usageFailure('not enough arguments')
+  const standard =
+    '/usr/bin:/usr/sbin:/usr/lib:/etc:/usr/local/bin:/usr/local/sbin:/usr/local/etc:/usr/libexec:/usr/share'
+  // /bin and /sbin are links into /usr.
+  const directories = new Set(
+    `${standard}:${io.host.env['PATH'] ?? ''}`.split(':').filter((path) => !/^(\/s?bin)?$/.test(path)),
+  )
+  for (const operand of io.operands) {
+    const name = operand.slice(operand.lastIndexOf('/') + 1)
+    const paths = [...directories].map((directory) => `${directory}/${name}`)
+    io.print([`${name}:`, ...paths.filter((path) => name !== '' && io.fs.tryStat(path))].join(' '))
+  }
+})
+
 export const commands: Commands = {
   arch: tool({}, (io) => io.print('x86_64')),
   hostname,
@@ -77,5 +93,6 @@ export const commands: Commands = {
     const { choices, random } = io.host
     io.print(choices.choose('uid', 'uuidgen', random.uuid()))
   }),
+  whereis,
   which,
 }

@@ -66,7 +66,8 @@ function modelContents(image: StoredImage): ImageContents {
   const isAlpine = /:[^/]*alpine/.test(image.repoTags[0] ?? '')
   const behavior = modelOf(image)
   const isStandIn = behavior.standIn === 'image'
-  const version = (behavior.versionedFiles && image.config.Labels?.[versionLabel]) ?? ''
+  const taggedVersion = /:(\d[\d.]*)[^/:]*$/.exec(image.repoTags[0] ?? '')?.[1]
+  const version = (behavior.versionedFiles && (image.config.Labels?.[versionLabel] ?? taggedVersion)) ?? ''
   return cachedContents(`${behavior === unknownImage ? '' : image.repository} ${isAlpine} ${version}`, () => {
     const { userland, commands, tools = isStandIn ? likelyTools : [] } = behavior
     const distribution = behavior.distribution ?? (isAlpine ? alpine : userland === 'busybox' ? busybox : debian)
