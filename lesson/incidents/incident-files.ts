@@ -56,12 +56,15 @@ export function incidentFiles(incident: Incident, faults: readonly Fault[] = dra
   return new Map(Object.entries(texts).map(([name, text]) => [name, strToU8(`${text.trim()}\n`)]))
 }
 
-/** In the order in which a request meets their faults. A fault that fails only some requests masks nothing. */
+/** In the order in which a request meets their faults. */
 const maskingOrder: readonly Symptom[] = ['failing', 'refused', 'timeout', 'error']
 
 /** One fault can mask another, so the report of several names the symptom that customers meet first. */
 export function symptomOf(faults: readonly Fault[]): Symptom {
-  return maskingOrder.find((symptom) => faults.some((fault) => fault.symptom === symptom)) ?? 'intermittent'
+  const has = (symptom: Symptom): boolean => faults.some((fault) => fault.symptom === symptom)
+  // Requests that a node drops never get as far as being refused.
+  if (has('refused') && has('intermittent')) return 'failing'
+  return maskingOrder.find(has) ?? 'intermittent'
 }
 
 function hintsOf({ question, direction, inspect, repair }: Fault, number: number, count: number): Translated[] {
