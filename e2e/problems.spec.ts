@@ -42,3 +42,23 @@ test('a troubleshooting lesson shows no problem, even when its diagram is reveal
   await expect(map.getByRole('region', { name: /^Problems/ })).toHaveCount(0)
   await expect(map.locator('.map-number')).toHaveCount(0)
 })
+
+test('files that are dropped together are applied together, the namespace first', async ({ page, troubles: _ }) => {
+  await visit(page)
+  const [namespace = '', ...rest] = manifest.split('---\n').slice(0, 4)
+  const files = {
+    'api.yaml': rest.join('---\n'),
+    'ns.yaml': namespace,
+    'typo.yaml': 'apiVersion: v1\nkind: Servce\nmetadata: {name: a}',
+  }
+  const dataTransfer = await page.evaluateHandle((texts) => {
+    const data = new DataTransfer()
+    for (const [name, text] of Object.entries(texts)) data.items.add(new File([text], name))
+    return data
+  }, files)
+  await page.locator('.editor').dispatchEvent('drop', { dataTransfer })
+  await page.getByRole('button', { name: 'Apply all 3' }).click()
+  await expect(page.locator('[data-view^="app"]')).toContainText('6/6', { timeout: 60_000 })
+  const problems = page.getByRole('region', { name: 'Problems (1)' })
+  await expect(problems.getByRole('button', { name: 'Line 2 of typo.yaml' })).toBeVisible()
+})

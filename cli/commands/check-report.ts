@@ -22,9 +22,10 @@ export function checkReport({ problems, rehearsals, errors }: CheckResult): stri
   return `${blocks.filter(Boolean).join('\n\n')}\n`
 }
 
-function problemText({ object, source, title, effects, advice, command }: Problem): string {
+function problemText({ object, source, title, effects, advice, evidence, command }: Problem): string {
   const place = source ? `${source.file}:${source.line}: ` : ''
-  const details = [advice, ...effects.map(({ message }) => `- ${message}`), command && `$ ${command}`]
+  const quoted = evidence.split('\n').map((line) => line && `> ${line}`)
+  const details = [advice, ...quoted, ...effects.map(({ message }) => `- ${message}`), command && `$ ${command}`]
   return `${place}${object}\n${indent([title, ...details.flatMap((line) => line || [])])}`
 }
 

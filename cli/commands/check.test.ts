@@ -63,3 +63,24 @@ it('exits with 1 if only a rehearsal does not complete', async () => {
 it.each(['check', 'check missing.yaml', 'check package.json --json -o trace'])('rejects %s', async (line) => {
   expect((await invoke(line)).code).toBe(2)
 })
+
+it('sends requests to find a call to a wrong port, and quotes why a document was rejected', async () => {
+  const service = (name: string): string =>
+    `---\napiVersion: v1\nkind: Service\nmetadata: {name: ${name}}\nspec: {selector: {app: ${name}}, ports: [{port: 80, targetPort: 8080}]}\n`
+  const directory = temporaryDirectory({
+    'a.yaml':
+      deployment('front', 'image: example/shop:1\nenv: [{name: UPSTREAM_URL, value: "http://back:81"}]') +
+      service('front'),
+    'b.yaml': deployment('back', 'image: example/shop:1') + service('back'),
+    'c.yaml': deployment('typo', 'image: nginx\nreadynessProbe: {}'),
+  })
+  const { stdout } = await invoke('check --nodes 1', [directory])
+  expect(stdout).toContain('The Service `back` is called on port `81`, but has only `80`.')
+  expect(stdout).toMatch(/> .*unknown field.*readynessProbe/)
+  expect(stdout).toContain('2 problems found.')
+})
+
+it('says how to build a kustomization', async () => {
+  const { code, stderr } = await invoke('check', [temporaryDirectory({ 'kustomization.yml': 'resources: []' })])
+  expect([code, stderr]).toEqual([2, expect.stringContaining('kubectl kustomize')])
+})

@@ -32,7 +32,7 @@ ${allowDownloadUsage}`,
     for (const manifest of manifests)
       await apply(cluster, manifest).catch(({ message }: Error) => failures.push([manifest.path, message]))
     if (flags.has('until') || flags.has('speed')) await runUntil(cluster, untilMs, speed)
-    const problems = await cluster.problems({ settle: !flags.has('until') })
+    const problems = await cluster.problems({ settle: !flags.has('until'), traffic: !flags.has('until') })
     // A rejected document is a problem already. These are files that could not be applied at all.
     const errors = failures
       .filter(([path]) => !problems.some(({ source }) => source?.file === path))

@@ -100,7 +100,12 @@ function descriptionsFirst(a: Manifest, b: Manifest): number {
 
 function manifestsIn(directory: string): string[] {
   const names = readdirSync(directory).filter((name) => /\.(ya?ml|json)$/.test(name))
-  if (names.length === 0) throw new Error('it has no .yaml, .yml or .json file')
+  if (names.some((name) => /^kustomization\.ya?ml$/.test(name)))
+    throw new Error(
+      `it is a kustomization. Build it with "kubectl kustomize ${directory}", and pipe that in with - as the file`,
+    )
+  if (names.length === 0)
+    throw new Error('it has no .yaml, .yml or .json file. Subdirectories are not read: name each of them')
   return names.sort().map((name) => join(directory, name))
 }
 

@@ -146,6 +146,8 @@ export type ApplyOptions = {
 export type ProblemsOptions = {
   /** First lets virtual time pass until the pods have stopped changing. Default: false. */
   readonly settle?: boolean
+  /** Then sends requests to the HTTP Services for 12 seconds, to find faults of connections. Default: false. */
+  readonly traffic?: boolean
 }
 
 export type Problem = {

@@ -186,14 +186,17 @@ export class Session implements Cluster {
 
   problems(options: ProblemsOptions = {}): Promise<Problem[]> {
     return this.#enqueue(async () => {
-      checkKeys(options, ['settle'])
-      if (typeof (options.settle ?? false) !== 'boolean') invalid('settle', 'true or false', options.settle)
+      checkKeys(options, ['settle', 'traffic'])
+      for (const key of ['settle', 'traffic'] as const)
+        if (typeof (options[key] ?? false) !== 'boolean') invalid(key, 'true or false', options[key])
+      const run = { playground: this.#playground, simulation: this.#simulation, isCanceled: this.#isStopped }
       if (options.settle) {
         const { settle } = await import('../playground/rehearsal/settle.ts')
-        const run = { playground: this.#playground, simulation: this.#simulation, isCanceled: this.#isStopped }
         await settle(run).finally(() => this.#checkRunning())
       }
-      return (await this.#playground.problems()).map(plainProblem)
+      if (!options.traffic) return (await this.#playground.problems()).map(plainProblem)
+      const { problemsUnderTraffic } = await import('../playground/rehearsal/problems-under-traffic.ts')
+      return (await problemsUnderTraffic(run).finally(() => this.#checkRunning())).map(plainProblem)
     })
   }
 

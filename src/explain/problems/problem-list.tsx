@@ -22,6 +22,8 @@ type Props = {
 
 const pageSize = 30
 const maxEffects = 4
+/** With more problems, an open one would push the others out of a laptop's pane. */
+const maxWithOneOpen = 2
 
 export function ProblemList({ problems, canAct }: Props): ReactNode {
   const text = useProblemText()
@@ -48,7 +50,7 @@ export function ProblemList({ problems, canAct }: Props): ReactNode {
       {problems.length === 0 && <p className="problems-none">{text.none}</p>}
       <ol>
         {problems.slice(0, limit).map((problem, index) => {
-          const isOpen = chosen.get(problem.id) ?? index === 0
+          const isOpen = chosen.get(problem.id) ?? (index === 0 && problems.length <= maxWithOneOpen)
           return (
             <li key={problem.id}>
               <button

@@ -10,7 +10,9 @@ type StandIns = {
   add(problems: readonly Problem[]): void
 }
 
-/** Runs the commands that add stand-ins, one after the other. They are ordinary recorded commands, so Undo removes them. */
+const appliesFile = /kubectl apply -f (?!-|https:)\S+( -n \S+)?$/
+
+/** Runs the commands that add stand-ins as one recorded line, so that one Undo removes them. */
 export function useStandIns(): StandIns {
   const [pending, setPending] = useState<readonly string[]>([])
   const [failure, setFailure] = useState(false)
@@ -18,13 +20,12 @@ export function useStandIns(): StandIns {
     setPending(problems.map(({ id }) => id))
     setFailure(false)
     // Those that apply a file again come last, when everything else that it needs is there.
-    const commands = new Set(problems.flatMap(({ standIn }) => standIn ?? []).reverse())
-    for (const command of commands) {
-      const finished = exec(command).catch(() => 1)
-      if (!usePlayback.getState().playing) void play()
-      // A file that is applied again may still have other rejected documents, which the list shows.
-      if ((await finished) !== 0 && !/kubectl apply -f [^-\s]\S*( -n \S+)?$/.test(command)) setFailure(true)
-    }
+    const commands = [...new Set(problems.flatMap(({ standIn }) => standIn ?? []).reverse())]
+    const line = commands.map((command) => (appliesFile.test(command) ? `${command};` : `${command} &&`)).join(' ')
+    const finished = exec(line.replace(/(;| &&)$/, '')).catch(() => 1)
+    if (!usePlayback.getState().playing) void play()
+    // A file that is applied again may still have other rejected documents, which the list shows.
+    setFailure((await finished) !== 0 && !appliesFile.test(commands.at(-1) ?? ''))
     setPending([])
   }
   return { pending, failure, add: (problems) => void addAll(problems) }

@@ -8,6 +8,7 @@ import { Button } from '../../ui/button.tsx'
 import { classNames } from '../../ui/class-names.ts'
 import { keyNames } from '../../ui/key-names.ts'
 import { applyActiveFile, useApplied } from './apply-results.ts'
+import { useFileBatch } from './file-batch.ts'
 import { manifestFiles } from './manifest-files.ts'
 import { useEditorStatus } from './problems.ts'
 
@@ -21,6 +22,10 @@ export function ApplyBar({ goTo }: { readonly goTo: (line: number, column: numbe
   // A dry run of the first screen's shop says nothing until the manifest is edited.
   const isDeployed = useStore(manifestFiles.store, ({ files, active }) =>
     files.some(({ id, example, kept }) => id === active && example === shopFile && !kept),
+  )
+  const batch = useFileBatch(({ ids }) => ids)
+  const batchSize = useStore(manifestFiles.store, ({ files, active }) =>
+    batch.includes(active) ? files.filter(({ id }) => batch.includes(id)).length : 0,
   )
   const [isListOpen, setIsListOpen] = useState(false)
   const hasErrors = problems.some((problem) => problem.severity === 'error')
@@ -70,7 +75,12 @@ export function ApplyBar({ goTo }: { readonly goTo: (line: number, column: numbe
         )}
         <span className="editor-position">{text.position(String(line), String(column))}</span>
         <div className="editor-bar-actions">
-          {!isDeployed && (
+          {batchSize > 1 && (
+            <Button disabled={isApplying} data-tooltip={text.applyAllHint} onClick={() => void applyAll(batch)}>
+              {text.applyAll(batchSize)}
+            </Button>
+          )}
+          {!isDeployed && batchSize < 2 && (
             <Button
               variant="quiet"
               disabled={isApplying}
@@ -94,4 +104,10 @@ export function ApplyBar({ goTo }: { readonly goTo: (line: number, column: numbe
       </div>
     </footer>
   )
+}
+
+async function applyAll(ids: readonly string[]): Promise<void> {
+  const { applyBatch } = await import('./apply-batch.ts')
+  // A rejected input is reported where it is sent.
+  await applyBatch(manifestFiles.store.getState().files.filter(({ id }) => ids.includes(id))).catch(() => undefined)
 }

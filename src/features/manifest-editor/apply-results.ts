@@ -29,7 +29,7 @@ onInput((input) => {
   if (input.type !== 'apply' || !input.dryRun) useApplyOutcome.setState({ counts: undefined })
   // A stand-in applies the file again, which outdates its results.
   for (const { id, name } of input.type === 'exec' ? manifestFiles.store.getState().files : [])
-    if (input.type === 'exec' && input.line.endsWith(`&& kubectl apply -f ${name}`)) clearApplied(id)
+    if (input.type === 'exec' && `${input.line};`.includes(`&& kubectl apply -f ${name};`)) clearApplied(id)
 })
 
 export function isRejected({ outcome }: DocumentResult): boolean {

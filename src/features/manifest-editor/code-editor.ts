@@ -135,7 +135,11 @@ function reword(model: monaco.editor.ITextModel, checks: Checks): void {
   const lines = new Set<number>()
   const isBlank = model.getValueLength() < 1000 && model.getValue().trim() === ''
   const next = markers.flatMap((marker) => {
-    if (isBlank || lines.has(marker.startLineNumber)) return []
+    // kubectl skips an empty document.
+    const isEmptyDocument =
+      marker.message.startsWith('Incorrect type') &&
+      /^(---)?\s*(#.*)?$/.test(model.getLineContent(marker.startLineNumber))
+    if (isBlank || isEmptyDocument || lines.has(marker.startLineNumber)) return []
     lines.add(marker.startLineNumber)
     const message = inWords(marker.message, model.getLineContent(marker.startLineNumber), checks)
     return { ...marker, message, severity: monaco.MarkerSeverity.Error }

@@ -87,6 +87,8 @@ function useSourceRequests(editor: RefObject<CodeEditor | undefined>): void {
   const request = useViewRequest((state) => state.request)
   useEffect(() => {
     if (request?.type !== 'source') return
+    // Otherwise the panel would return to that line whenever it is shown again.
+    useViewRequest.setState({ request: undefined })
     const file = manifestFiles.store.getState().files.find(({ name }) => name === request.file)
     if (!file) return
     manifestFiles.moveCursor(file.id, request.line, 1)

@@ -3,16 +3,18 @@
 import { limits } from '../../../recording/limits.ts'
 import { putFile } from '../../bridge/commands.ts'
 import type { Messages } from '../../i18n/text.ts'
+import { useFileBatch } from './file-batch.ts'
 import { manifestFiles } from './manifest-files.ts'
 import { longestText } from './saved-files.ts'
 
-const maxFiles = 20
+const maxFiles = 50
 /** What fits into one input of a saved run as base64. */
 const maxMegabytes = (limits.inputLength / 4e6) * 3
 
 /** Returns a sentence about the first file that was not opened. */
 export async function openFiles(files: readonly File[], text: Messages['editor']): Promise<string | undefined> {
   let notice = files.length > maxFiles ? text.tooMany(maxFiles) : undefined
+  const ids: string[] = []
   for (const file of files.slice(0, maxFiles)) {
     if (file.size > maxMegabytes * 1e6) {
       notice ??= text.tooLarge(file.name, maxMegabytes)
@@ -21,12 +23,14 @@ export async function openFiles(files: readonly File[], text: Messages['editor']
     const bytes = new Uint8Array(await file.arrayBuffer())
     const content = textOf(bytes)
     if (content !== undefined && content.length <= longestText) {
-      manifestFiles.add(file.name, content.replace(/\r*\n|\r/g, '\n'))
+      const id = manifestFiles.add(file.name, content.replace(/\r*\n|\r/g, '\n'))
+      if (/\.(ya?ml|json)$/.test(file.name) && !file.name.startsWith('kustomization.')) ids.push(id)
       continue
     }
     await putFile(file.name, base64Of(bytes))
     notice ??= content === undefined ? text.onLaptop(file.name) : text.tooLargeToEdit(file.name)
   }
+  if (ids.length > 1) useFileBatch.setState({ ids })
   return notice
 }
 
@@ -45,7 +49,7 @@ function encodingOf([first, second]: Uint8Array): string {
   return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8'
 }
 
-function base64Of(bytes: Uint8Array): string {
+export function base64Of(bytes: Uint8Array): string {
   let binary = ''
   for (const byte of bytes) binary += String.fromCharCode(byte)
   return btoa(binary)

@@ -248,3 +248,29 @@ spec: {backoffLimit: 0, template: {spec: {restartPolicy: Never, containers: [{na
     ['The Service `api` targets port `8080`, but its pods declare only `3000`.', 'TargetPort: 8080/TCP'],
   ])
 })
+
+it('blames the typo, and not what depends on it', async () => {
+  const unreadable = (name: string): string =>
+    `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: ${name}\nspec:\n  replicas: 1\n   paused: true`
+  const text = file(
+    unreadable('one'),
+    service('one'),
+    unreadable('two'),
+    deployment(
+      'orders',
+      'image: nginx\n          ports: [{name: http, containerPort: 80}]\n          readinessProbe: {httpGet: {port: htttp}}',
+    ),
+    service('orders'),
+    deployment(
+      'caller',
+      'image: nginx\n          env:\n            - {name: ORDERS_URL, value: "http://ordrs-api"}\n            - {name: API_URL, value: "http://order:80"}\n            - {name: SHOP_URL, value: "http://orderss"}',
+    ),
+  )
+  const problems = await (await applied(text, 40)).api.problems()
+  expect(problems.map(({ object, title }) => `${object.name}: ${title.en}`)).toEqual([
+    'one: A document of `app.yaml` cannot be read.',
+    'two: A document of `app.yaml` cannot be read.',
+    'caller: There is no Service `orderss`.',
+    'orders: The readiness probe of `orders` uses a port named `htttp`, which the container does not have.',
+  ])
+})

@@ -15,6 +15,7 @@ import { creationProblems } from './detectors/creation.ts'
 import { dnsProblems } from './detectors/dns.ts'
 import { entryProblems } from './detectors/entries.ts'
 import { failedPodProblems } from './detectors/failed-pods.ts'
+import { misspelledHostProblems } from './detectors/misspelled-hosts.ts'
 import { nodeProblems } from './detectors/nodes.ts'
 import { policyProblems } from './detectors/policies.ts'
 import { referenceProblems } from './detectors/references.ts'
@@ -41,6 +42,7 @@ const detectors: readonly ((survey: Survey) => Iterable<Finding>)[] = [
   entryProblems,
   autoscalerProblems,
   policyProblems,
+  misspelledHostProblems,
   dnsProblems,
   waitingProblems,
   connectionProblems,

@@ -71,11 +71,11 @@ export class RehearsalTraffic {
   }
 }
 
-function targetOf({ metadata }: Service): string {
+export function targetOf({ metadata }: Service): string {
   return `service/${metadata.namespace}/${metadata.name}`
 }
 
-function isHttp(service: Service): boolean {
+export function isHttp(service: Service): boolean {
   const port = tcpPortOf(service)
   return (
     port !== undefined &&

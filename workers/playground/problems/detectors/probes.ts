@@ -79,6 +79,19 @@ function wrongTarget(
 ): ContainerCause | undefined {
   const name = subjectName(subject)
   const [en, ko] = [`The ${type} probe of ${name.en}`, `${name.ko}의 ${korean[type]} 프로브`]
+  const { port: named } = probe.httpGet ?? probe.tcpSocket ?? {}
+  const names = subject.container.ports?.flatMap((one) => one.name ?? []) ?? []
+  if (typeof named === 'string' && !/^\d+$/.test(named) && !names.includes(named))
+    return {
+      cause: 'probe-port',
+      field: `${type}Probe.${probe.tcpSocket ? 'tcpSocket' : 'httpGet'}.port`,
+      evidence,
+      title: sentence(
+        `${en} uses a port named ${code(named)}, which the container does not have.`,
+        `${ko}가 컨테이너에 없는 ${code(named)} 이름의 포트를 씁니다.`,
+      ),
+      advice: names.length > 0 ? sentence(`It has ${codeList(names)}.`, `있는 포트: ${codeList(names)}.`) : undefined,
+    }
   const status = /statuscode: (40[1345])/.exec(evidence)?.[1]
   if (status && probe.httpGet) {
     const path = code(probe.httpGet.path ?? '/')

@@ -19,12 +19,10 @@ export function* rejectionProblems(survey: Survey): Iterable<Finding> {
   for (const [index, report] of reports.entries())
     for (const rejection of report.rejections) {
       const document = documentFor(report, rejection)
-      const object = document
-        ? documentKey(document, report.namespace)
-        : { kind: 'File', namespace: '', name: report.file }
+      const object = document ? documentKey(document, report.namespace) : guessedKey(report, rejection)
       if (document && isSuperseded(survey, object, report, reports.slice(index + 1))) continue
       survey.rejected.add(keyText(object))
-      const cause = document ? causeOf(survey, report, rejection, document, object) : unreadable(report)
+      const cause = document ? causeOf(survey, report, rejection, document, object) : unreadable(report, rejection)
       const line = document && cause.field ? document.lineOf(cause.field) : (rejection.faultLine ?? document?.line)
       const name = code(`${object.kind}/${object.name}`)
       yield {
@@ -74,9 +72,22 @@ function isSuperseded(
   )
 }
 
-function unreadable({ file }: ManifestReport): Cause {
+/** What an unreadable document seems to be, so that what depends on it is not blamed. */
+function guessedKey({ file, text, namespace }: ManifestReport, rejection: Rejection): ObjectKey {
+  const lines = text.split('\n')
+  const at = Math.min(lines.length, rejection.faultLine ?? 0)
+  const start = lines.findLastIndex((line, index) => index < at && line.startsWith('---')) + 1
+  const [document = ''] = lines.slice(start).join('\n').split(/^---/m)
+  const value = (pattern: RegExp): string | undefined => (at > 0 ? pattern.exec(document)?.[1] : undefined)
+  const [kind, name] = [value(/^kind: *"?(\w+)/m), value(/^ {1,4}name: *"?([\w.-]+)/m)]
+  if (!kind || !name) return { kind: 'File', namespace: '', name: file }
+  return { kind, namespace: value(/^ {1,4}namespace: *"?([\w-]+)/m) ?? namespace, name }
+}
+
+function unreadable({ file }: ManifestReport, { message }: Rejection): Cause {
   return {
     cause: 'unreadable',
+    subject: `${file} ${message}`,
     title: sentence(`A document of ${code(file)} cannot be read.`, `${code(file)}의 문서를 읽을 수 없습니다.`),
   }
 }
@@ -92,7 +103,7 @@ function causeOf(
     report.file === 'STDIN' ? command : [command, applyCommand(report)].filter(Boolean).join(' && ')
   const tooEarly = (kind: string, name: string): Cause => ({
     cause: 'applied-too-early',
-    subject: `${report.file} ${name}`,
+    subject: name,
     title: sentence(
       `Documents were applied before the ${kind} ${code(name)} existed.`,
       `${kind} ${code(name)}이(가) 생기기 전에 문서가 적용되었습니다.`,
@@ -102,6 +113,25 @@ function causeOf(
       '파일을 다시 적용하고, 그 문서를 맨 앞에 두세요.',
     ),
   })
+  if (object.kind === 'Kustomization' ? !object.name : /(^|\/)kustomization\.ya?ml$/.test(report.file))
+    return {
+      cause: 'kustomization',
+      title: sentence(
+        `${code(report.file)} is a kustomization, not an object.`,
+        `${code(report.file)}은(는) 오브젝트가 아니라 kustomization입니다.`,
+      ),
+      advice: sentence('Apply its directory with `kubectl apply -k`.', '`kubectl apply -k`로 디렉터리를 적용하세요.'),
+      effects: [],
+    }
+  if (object.kind === '' || object.name === '')
+    return {
+      cause: 'rejected',
+      subject: `${report.file} ${document.line}`,
+      title: sentence(
+        `A document of ${code(report.file)} has no ${code(object.kind ? 'metadata.name' : 'kind')}.`,
+        `${code(report.file)}의 문서에 ${code(object.kind ? 'metadata.name' : 'kind')}이(가) 없습니다.`,
+      ),
+    }
   const [, namespace] = /namespaces "([^"]+)" not found/.exec(message) ?? []
   if (namespace) {
     if (survey.get('Namespace', '', namespace)) return tooEarly('Namespace', namespace)

@@ -1,0 +1,4 @@
+import { create } from 'zustand'
+
+/** The IDs of the manifests that were last opened together. */
+export const useFileBatch = create<{ readonly ids: readonly string[] }>(() => ({ ids: [] }))
