@@ -84,7 +84,7 @@ const programs: Readonly<Record<string, Program>> = {
   [`${oldEtcdDirectory}/etcdctl`]: etcdctlOf(oldEtcd),
   helm: lazy(async () => (await import('../clients/helm/main.ts')).helm),
   kind: lazy(async () => (await import('../clients/kind/main.ts')).kind),
-  'lesson-grade': lazy(async () => (await import('../lessons/grade/main.ts')).grade),
+  'lesson-grade': lazy(async () => (await import('../clients/lesson-grade/main.ts')).grade),
   minikube: lazy(async () => (await import('../clients/minikube/main.ts')).minikube),
   mongosh: lazy(async () => (await import('../images/mongo/mongosh.ts')).mongosh),
   kubeadm: lazy(async () => (await import('../clients/kubeadm/main.ts')).kubeadm),

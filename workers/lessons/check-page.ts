@@ -1,7 +1,7 @@
 import type { CheckResult, Condition, Lesson, LessonScript } from '../contract/lesson.ts'
+import { conditionMarker as marker } from '../lib/condition-marker.ts'
 import type { Playground } from '../playground/playground.ts'
 import { checkPrelude } from './check-prelude.ts'
-import { conditionMarker as marker } from './condition-marker.ts'
 import { advance, runHidden } from './hidden-script.ts'
 import { plainText } from './plain-text.ts'
 
