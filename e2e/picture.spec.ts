@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { apply, diagram, expect, openExample, pods, test, visit } from './visit.ts'
+import { apply, chooseMenuItem, diagram, exec, expect, openExample, pods, test, visit } from './visit.ts'
 
 test('a saved picture shows the diagram, and dropped on the page it brings its run back', async ({
   page,
@@ -14,6 +14,7 @@ test('a saved picture shows the diagram, and dropped on the page it brings its r
   const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')])
   const svg = readFileSync(await download.path(), 'utf8')
   expect(svg).toMatch(/<text[^>]*>kube-apiserver<\/text>/)
+  expect(svg).not.toMatch(/<text[^>]*>(Back|Next|Views)<\/text>/)
   expect(svg).not.toMatch(/<script|\son\w+=/)
 
   await page.goto('?seed=6')
@@ -26,6 +27,64 @@ test('a saved picture shows the diagram, and dropped on the page it brings its r
   await page.dispatchEvent('#diagram', 'drop', { dataTransfer: file })
   await expect(pods(page, 'hello-web-')).toHaveCount(3, { timeout: 60_000 })
   await expect(page.locator('.transport-seed')).toContainText('5')
+})
+
+test('a clip has the chosen size, theme and length, and leaves the page as it was', async ({ page, troubles: _ }) => {
+  await visit(page, { seed: 5, theme: 'dark' })
+  await exec(page, 'kubectl create deployment web --image=nginx; sleep 10')
+  await page.evaluate(() => window.wheelhouse.pause())
+  const now = () => page.evaluate(() => window.wheelhouse.now())
+  const [nowMs, box] = [await now(), await diagram(page).boundingBox()]
+  await chooseMenuItem(page, 'Present', /Save a GIF/)
+  const dialog = page.getByRole('dialog')
+  const length = dialog.getByLabel('Length in seconds')
+  await dialog.getByRole('combobox', { name: 'View' }).selectOption('workload:web')
+  await dialog.getByRole('radio', { name: 'Light' }).check()
+  await length.fill('61')
+  await length.press('Enter')
+  await expect(dialog.getByRole('alert')).toHaveText('A clip can be 1 to 60 seconds long.')
+  await length.fill('60')
+  await length.press('Enter')
+  await expect(dialog.getByRole('progressbar')).toBeVisible()
+  await expect(dialog.getByRole('button', { name: 'Cancel' })).toBeFocused()
+  await page.keyboard.press('Enter')
+  await expect(dialog.getByRole('status')).toHaveText('Canceled.')
+
+  await length.fill('1')
+  const save = async () => {
+    const [download] = await Promise.all([page.waitForEvent('download'), length.press('Enter')])
+    return { name: download.suggestedFilename(), bytes: readFileSync(await download.path()) }
+  }
+  const gif = await page.evaluate(
+    async (bytes) => {
+      const decoder = new ImageDecoder({ data: new Uint8Array(bytes), type: 'image/gif' })
+      await Promise.all([decoder.tracks.ready, decoder.completed])
+      const count = decoder.tracks.selectedTrack?.frameCount ?? 0
+      const canvas = new OffscreenCanvas(800, 450).getContext('2d')
+      let size: number[] = []
+      const pixelsOf = async (frameIndex: number) => {
+        const { image } = await decoder.decode({ frameIndex })
+        size = [image.displayWidth, image.displayHeight]
+        canvas?.drawImage(image, 0, 0)
+        image.close()
+        // Without the caption, whose clock always changes.
+        return canvas?.getImageData(0, 0, 800, 380).data ?? []
+      }
+      const [first, last] = [await pixelsOf(0), await pixelsOf(count - 1)]
+      const hasMoved = first.some((value, at) => value !== last[at])
+      return { count, size, isLight: (last[0] ?? 0) > 200, hasMoved }
+    },
+    [...(await save()).bytes],
+  )
+  expect(gif).toEqual({ count: 10, size: [800, 450], isLight: true, hasMoved: true })
+  await dialog.getByRole('radio', { name: 'Video' }).check()
+  const video = await save()
+  expect(video.bytes.toString('latin1', 0, 64)).toContain(video.name === 'wheelhouse.mp4' ? 'ftyp' : 'webm')
+
+  await page.keyboard.press('Escape')
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
+  await expect(pods(page, 'web-')).toHaveCount(1)
+  expect([await now(), await diagram(page).boundingBox()]).toEqual([nowMs, box])
 })
 
 test('on paper there is the diagram alone, as wide as the sheet and in the light theme', async ({

@@ -1,10 +1,9 @@
 // Records the pictures of the manual and the README's animation from the production build.
 //   npm run build && node scripts/record-pictures.mjs [app] [problems] [views] [page] [demo]
 import { spawn } from 'node:child_process'
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync } from 'node:fs'
 import { chromium, expect } from '@playwright/test'
 import { chromiumArgs, findChromium } from './chromium.mjs'
-import { encodeGif } from './encode-gif.mjs'
 
 const address = 'http://127.0.0.1:4189/'
 const directory = 'docs/pictures'
@@ -117,37 +116,34 @@ async function recordPage() {
   await lesson.page.screenshot({ path: `${directory}/lesson.png` })
 }
 
-/** The ships, a rollout that drops requests, and the same rollout with a readiness probe beside it. */
+/** A rollout that drops requests, beside the same rollout with a readiness probe, saved through Share → Picture. */
 async function recordDemo() {
   const { page, call, run } = await open('?seed=1')
-  const frames = []
-  const capture = async (count, stepMs, delayMs) => {
-    for (let index = 0; index < count; index++) {
-      await call('seek', (await call('now')) + stepMs)
-      await page.waitForTimeout(700)
-      frames.push({ png: await page.locator('#diagram').screenshot(), delayMs })
-    }
-  }
   await run(
     `${applying(shop.replace(/ +# Gets requests.*?periodSeconds: 2\n/s, ''))}\nkubectl rollout status deploy/shop`,
   )
-  await run('sleep 3')
+  await run(`cat > with-probe.yaml <<'END'\n${shop.replace('shop:1', 'shop:2')}END\nsleep 3`)
   await call('chaos', traffic)
   await run('sleep 20')
-  await page.addStyleTag({ content: '.diagram-bar { display: none }' })
-  await capture(1, 100, 2000)
   await call('show', 'workload:shop')
-  await capture(6, 230, 200)
+  const startMs = await call('now')
   await run('kubectl set image deployment/shop shop=example/shop:2')
-  await capture(22, 530, 260)
+  await call('seek', startMs + 30_000)
   await page.getByRole('button', { name: 'Compare' }).click()
   await page.getByRole('menuitem').first().click()
   await page.locator('.comparison .view-stage').nth(1).waitFor()
-  await run(`cat > with-probe.yaml <<'END'\n${shop.replace('shop:1', 'shop:2')}END`)
   await run('kubectl apply -f with-probe.yaml')
-  await capture(24, 1030, 280)
-  await capture(1, 1030, 3000)
-  writeFileSync('docs/demo.gif', encodeGif(frames))
+  await call('seek', startMs + 30_000)
+
+  await page.getByRole('button', { name: 'Present' }).click()
+  await page.getByRole('menuitem', { name: 'Save a GIF or a video' }).click()
+  await page.getByRole('radio', { name: '1280 × 720' }).check()
+  await page.getByLabel('From', { exact: true }).fill(`${Math.floor(startMs / 1000) - 1}s`)
+  await page.getByLabel('To', { exact: true }).fill(`${Math.floor(startMs / 1000) + 29}s`)
+  await page.getByLabel('Length in seconds').fill('15')
+  const download = page.waitForEvent('download', { timeout: 600_000 })
+  await page.getByRole('button', { name: 'Save', exact: true }).click()
+  await (await download).saveAs('docs/demo.gif')
 }
 
 async function open(query) {

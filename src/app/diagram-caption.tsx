@@ -2,10 +2,12 @@ import { lazy, type ReactNode } from 'react'
 import { applyActiveFile } from '../features/manifest-editor/apply-results.ts'
 import { openExample } from '../features/manifest-editor/examples.ts'
 import { manifestFiles } from '../features/manifest-editor/manifest-files.ts'
+import { PictureClock } from '../features/picture/picture-clock.tsx'
 import { useText } from '../i18n/text.ts'
 import { useApplyOutcome } from '../state/apply-outcome.ts'
 import { currentCluster, useCluster } from '../state/cluster-store.ts'
 import { useLesson } from '../state/lesson.ts'
+import { usePictureMode } from '../state/picture-mode.ts'
 import { usePlayback } from '../state/playback.ts'
 import { useShownView } from '../state/shown-view.ts'
 import { useStepKind } from '../state/step-goal.ts'
@@ -36,7 +38,9 @@ export function DiagramCaption(): ReactNode {
   const hint = isLesson ? <LessonHint /> : <Invitation />
   // A lesson has its own instructions, and the next set-up command would give its answers away.
   const idle = hasBareMachines && !isLesson ? <SetupCaption>{hint}</SetupCaption> : hint
-  const steps = <Caption idle={booted && idle} sinceMs={stepStartMs} />
+  // A picture has nothing to click, so it gets the widget's wording and no invitations.
+  const isPicture = usePictureMode(({ isOn }) => isOn)
+  const steps = isPicture ? <Caption isEmbedded /> : <Caption idle={booted && idle} sinceMs={stepStartMs} />
   const outcome = useOutcome()
   const caption =
     outcome === 'none' || isLesson ? (
@@ -44,6 +48,13 @@ export function DiagramCaption(): ReactNode {
     ) : (
       <LazyBoundary fallback={steps}>
         <OutcomeCaption isAlways={outcome === 'always'}>{steps}</OutcomeCaption>
+      </LazyBoundary>
+    )
+  if (isPicture)
+    return (
+      <LazyBoundary>
+        {caption}
+        <PictureClock />
       </LazyBoundary>
     )
   const welcome = (

@@ -23,7 +23,7 @@ export function HeaderMenus({ isPhone }: { readonly isPhone: boolean }): ReactNo
   if (isEmbedded()) return menu(text.menuMain, settings)
   if (mode === 'exam') return menu(text.menuMain, section('lessons'), settings)
   const cluster = section('empty-cluster builder sessions', `${text.menuCluster} · ${seed}`)
-  const pictures = section('save-svg save-png print')
+  const pictures = section('save-clip save-svg save-png print')
   if (isPhone || mode === 'lesson')
     return menu(
       text.menuMain,

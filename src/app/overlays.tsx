@@ -29,6 +29,10 @@ const overlays: readonly OverlaySpec[] = [
     Overlay: lazy(async () => ({ default: (await import('./share-overlay.tsx')).ShareOverlay })),
   },
   {
+    name: 'picture',
+    Overlay: lazy(async () => ({ default: (await import('./share-overlay.tsx')).PictureOverlay })),
+  },
+  {
     name: 'sessions',
     Overlay: lazy(async () => ({ default: (await import('./sessions-overlay.tsx')).SessionsOverlay })),
   },

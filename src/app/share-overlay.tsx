@@ -1,17 +1,28 @@
 import { savePicture } from '../features/picture/actions.ts'
+import { PicturePanel } from '../features/picture/picture-panel.tsx'
+import { pictureText } from '../features/picture/text.ts'
 import { saveRun } from '../features/sessions/save-run.ts'
-import { EmbedPanel } from '../features/share/embed-panel.tsx'
+import { EmbedPanel, focusedViews } from '../features/share/embed-panel.tsx'
 import { ShareDialog, type ShareTab } from '../features/share/share-dialog.tsx'
+import { useViewText } from '../features/views/kit/use-view-text.ts'
 import { useLateText } from '../i18n/late-text.ts'
 import { useSession } from '../state/session.ts'
 import type { OverlayProps } from './overlay-props.ts'
 
-export function ShareOverlay({ onClose }: OverlayProps) {
+export function PictureOverlay(props: OverlayProps) {
+  return <ShareOverlay {...props} initialTab="picture" />
+}
+
+export function ShareOverlay({ onClose, initialTab = 'link' }: OverlayProps & { readonly initialTab?: string }) {
+  const picture = useViewText(pictureText)
   const text = useLateText('embed')
   // Ways to share beside the link: one entry each.
   const more: readonly ShareTab[] = text
-    ? [{ name: 'embed', label: text.tab, panel: <EmbedPanel onSaveImage={() => savePicture('png')} /> }]
+    ? [
+        { name: 'embed', label: text.tab, panel: <EmbedPanel onSaveImage={() => savePicture('png')} /> },
+        { name: 'picture', label: picture.tab, panel: <PicturePanel listViews={focusedViews} /> },
+      ]
     : []
   const save = () => void saveRun(useSession.getState().name || 'wheelhouse')
-  return <ShareDialog onClose={onClose} onSave={save} more={more} />
+  return <ShareDialog onClose={onClose} onSave={save} more={more} initialTab={initialTab} />
 }

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import { onFrame } from '../state/cluster-store.ts'
 import { useConnection } from '../state/connection.ts'
+import { delayPicture, usePictureMode } from '../state/picture-mode.ts'
 import { WorkerStoppedError } from './guarded-link.ts'
 
 /** The latest result of a query about the time shown. It is asked again after frames, with at least `minGapMs` in between. */
@@ -14,14 +15,13 @@ export function useFrameQuery<T>(query: () => Promise<T>, minGapMs: number): T |
       isStale = isBusy
       if (isBusy || !isMounted) return
       isBusy = true
-      void query()
+      const round = query()
         .then((next) => isMounted && setResult(next), ignoreStoppedWorker)
-        .finally(() =>
-          setTimeout(() => {
-            isBusy = false
-            if (isStale) ask()
-          }, minGapMs),
-        )
+        .then(() => usePictureMode.getState().isOn || new Promise((resolve) => setTimeout(resolve, minGapMs)))
+      void delayPicture(round).finally(() => {
+        isBusy = false
+        if (isStale) ask()
+      })
     }
     ask()
     const unsubscribe = onFrame(ask)

@@ -31,11 +31,11 @@ function scheduleRefresh(): void {
   setTimeout(() => {
     isScheduled = false
     // The worker may be restarting; its first frame asks again.
-    refresh().catch(() => undefined)
+    refreshWalkthrough().catch(() => undefined)
   }, pollMs)
 }
 
-async function refresh(): Promise<WalkthroughView> {
+export async function refreshWalkthrough(): Promise<WalkthroughView> {
   const view = await commands.walkthrough()
   show(view)
   return view
@@ -53,7 +53,7 @@ function show(view: WalkthroughView): void {
 
 export async function moveWalkthrough(move: WalkthroughMove): Promise<boolean> {
   const hasMoved = await commands.moveWalkthrough(move)
-  const { current } = await refresh()
+  const { current } = await refreshWalkthrough()
   if (hasMoved || !current) return hasMoved
   const isStalled = move.type === 'next' && !current.isDone
   const isExpired = move.type === 'go' || (move.type === 'back' && current.index > 0)
@@ -92,7 +92,7 @@ export async function revealSteps<T>(action: Promise<T>): Promise<T> {
   })
   try {
     const result = await action
-    await refresh().catch(() => undefined)
+    await refreshWalkthrough().catch(() => undefined)
     return result
   } finally {
     stop()

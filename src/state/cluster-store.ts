@@ -8,6 +8,7 @@ import { isBackgroundTraffic } from './background-traffic.ts'
 import { foldFrame } from './follow-cluster.ts'
 import { createMirror, type Mirror } from './mirror.ts'
 import { useNoEffect } from './no-effect.ts'
+import { usePictureMode } from './picture-mode.ts'
 import { followPlayback, resetPlayback } from './playback.ts'
 import { onShownTime } from './shown-time.ts'
 import { useWorkspace } from './workspace.ts'
@@ -65,7 +66,8 @@ export function followCluster(frame: Frame, wallMs: number = performance.now()):
 
 /** Stepping shows every message, because a step may consist of nothing else. */
 function withoutMutedMessages(frame: Frame): Frame {
-  if ((frame.rate === 0 && frame.number > 1) || useWorkspace.getState().showsSystem) return frame
+  const isStepping = frame.rate === 0 && frame.number > 1 && usePictureMode.getState().clipRate === 0
+  if (isStepping || useWorkspace.getState().showsSystem) return frame
   return { ...frame, messages: frame.messages.filter((message) => !isBackgroundTraffic(message)) }
 }
 

@@ -1,9 +1,10 @@
-import * as commands from '../../bridge/commands.ts'
 import type { Action } from '../../state/action.ts'
+import { openOverlay } from '../../state/workspace.ts'
 import { saveFile } from '../../ui/save-file.ts'
-import type { PictureFormat } from './save-picture.ts'
+import type { StillFormat } from './export-still.ts'
 
 export const pictureActions: readonly Action[] = [
+  { name: 'save-clip', label: (text) => text.picture.saveClip, group: 'view', perform: () => openOverlay('picture') },
   { name: 'save-svg', label: (text) => text.picture.saveSvg, group: 'view', perform: () => void savePicture('svg') },
   { name: 'save-png', label: (text) => text.picture.savePng, group: 'view', perform: () => void savePicture('png') },
   {
@@ -15,9 +16,8 @@ export const pictureActions: readonly Action[] = [
   },
 ]
 
-/** Downloads the diagram as `wheelhouse.svg` or `wheelhouse.png`. */
-export async function savePicture(format: PictureFormat): Promise<void> {
-  const { diagramPicture } = await import('./save-picture.ts')
-  const session = format === 'svg' ? JSON.stringify(await commands.recording()) : ''
-  saveFile(await diagramPicture(format, session), `wheelhouse.${format}`)
+/** Downloads the main pane as `wheelhouse.svg` or `wheelhouse.png`. */
+export async function savePicture(format: StillFormat): Promise<void> {
+  const { exportStill } = await import('./export-still.ts')
+  saveFile(await exportStill(format), `wheelhouse.${format}`)
 }

@@ -45,6 +45,7 @@ function draw(drawing: Drawing, element: Element): void {
   else if (element instanceof SVGSVGElement) drawIcon(drawing, element)
   else {
     drawBox(drawing, element, style)
+    if (element instanceof HTMLSpanElement) drawLegendLine(drawing, element)
     const isClipped =
       style.overflow === 'hidden' &&
       (element.scrollHeight > element.clientHeight + 2 || element.scrollWidth > element.clientWidth + 2)
@@ -99,9 +100,11 @@ function drawBox(drawing: Drawing, element: Element, style: CSSStyleDeclaration)
   const scale = scaleOf(element)
   const radius = Math.min(Number.parseFloat(style.borderTopLeftRadius) * scale || 0, width / 2, height / 2)
   const border = Number.parseFloat(style.borderTopWidth) * scale || 0
-  const isFramed = border > 0 && style.borderTopStyle !== 'none' && isSeen(style.borderTopColor)
+  const hasTopBorder = border > 0 && isSeen(style.borderTopColor)
+  const isRule = hasTopBorder && style.borderLeftWidth === '0px' && style.borderBottomWidth === '0px'
+  const isFramed = hasTopBorder && !isRule
   const washes = gradientsOf(style.backgroundImage)
-  if (!isFramed && !isSeen(style.backgroundColor) && washes.length === 0) return
+  if (!hasTopBorder && !isSeen(style.backgroundColor) && washes.length === 0) return
   const inset = isFramed ? border / 2 : 0
   const dashes = style.borderTopStyle === 'dashed' ? ` stroke-dasharray="${round(border * 3)}"` : ''
   const frame = isFramed ? ` stroke="${style.borderTopColor}" stroke-width="${round(border)}"${dashes}` : ''
@@ -113,6 +116,31 @@ function drawBox(drawing: Drawing, element: Element, style: CSSStyleDeclaration)
   }
   if (washes.length === 0 || frame !== '')
     drawing.parts.push(`<rect ${place} fill="${washes.length === 0 ? fill : 'none'}"${frame}/>`)
+  if (isRule) drawRule(drawing, x, y + border / 2, width, border, style)
+}
+
+/** The sample line before a legend's label, which is the top border of its `::before`. */
+function drawLegendLine(drawing: Drawing, label: HTMLElement): void {
+  const style = getComputedStyle(label, '::before')
+  if (style.content !== '""' || style.position !== 'static' || style.borderTopWidth === '0px') return
+  const { x, y, height } = boxOf(drawing, label)
+  const scaled = (length: string): number => Number.parseFloat(length) * scaleOf(label) || 0
+  drawRule(drawing, x, y + height / 2, scaled(style.width), scaled(style.borderTopWidth), style)
+}
+
+function drawRule(
+  drawing: Drawing,
+  x: number,
+  y: number,
+  length: number,
+  width: number,
+  style: CSSStyleDeclaration,
+): void {
+  const dash = { dashed: 3, dotted: 1 }[style.borderTopStyle]
+  const dashes = dash ? ` stroke-dasharray="${round(width * dash)} ${round(width * 1.5)}"` : ''
+  drawing.parts.push(
+    `<path d="M${x} ${round(y)}h${round(length)}" stroke="${style.borderTopColor}" stroke-width="${round(width)}"${dashes}/>`,
+  )
 }
 
 const directions: Readonly<Record<string, string>> = {

@@ -4,7 +4,7 @@ import { currentCluster } from '../../state/cluster-store.ts'
 import { usePlayback } from '../../state/playback.ts'
 import { currentTheme, usePreferences } from '../../state/preferences.ts'
 import { timeText } from '../../state/time-text.ts'
-import { diagramSvg } from './save-picture.ts'
+import { drawPicture, mainPane } from './draw-picture.ts'
 import './print.css'
 
 let sheet: HTMLElement | undefined
@@ -39,8 +39,9 @@ export async function printDiagram(): Promise<void> {
 
 /** Undefined where the diagram is not in sight, as on a phone that shows something else. */
 function layOut(): HTMLElement | undefined {
-  const svg = diagramSvg('')
-  if (svg === undefined) return undefined
+  const pane = mainPane()
+  if (!pane) return undefined
+  const svg = drawPicture(pane)
   // What a drawing refers to must be its own: the page that it was drawn from is not there on paper.
   const own = svg.replaceAll(/ id="|url\(#/g, '$&printed-')
   const text = currentText()

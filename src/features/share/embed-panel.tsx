@@ -237,7 +237,7 @@ function CopyButton({
 }
 
 /** The view that is open, and those of the author's objects, the machines and the control plane. */
-function focusedViews(): string[] {
+export function focusedViews(): string[] {
   const { objects, machineNames } = currentCluster()
   const own = userObjects(objects.values(), snapshot().inputs).slice(0, maxObjects)
   const names = new Set([

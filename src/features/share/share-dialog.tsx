@@ -33,9 +33,10 @@ export function ShareDialog(props: {
   /** Hands the run on as a file. */
   readonly onSave: () => void
   readonly more?: readonly ShareTab[]
+  readonly initialTab?: string
 }) {
   const text = useLateText('share')
-  const [selected, setSelected] = useState('link')
+  const [selected, setSelected] = useState(props.initialTab ?? 'link')
   if (!text) return null
   const link = <LinkPanel onSave={props.onSave} />
   const more = props.more ?? []

@@ -4,6 +4,7 @@ import type { ClusterApi } from '../../../../workers/contract/cluster-api.ts'
 import type { Recording } from '../../../../workers/contract/recording.ts'
 import { WorkerStoppedError } from '../../../bridge/guarded-link.ts'
 import { openReplayWorker, type ReplayWorker } from '../../../bridge/replay-worker.ts'
+import { delayPicture } from '../../../state/picture-mode.ts'
 import { useShownView } from '../../../state/shown-view.ts'
 
 type BranchWorker = {
@@ -43,7 +44,7 @@ export function openBranch(recording: Recording): void {
     )
     useBranchWorker.setState({ api })
   }
-  replay().catch(failBranch)
+  delayPicture(replay()).catch(failBranch)
 }
 
 export function failBranch(failure: unknown): void {

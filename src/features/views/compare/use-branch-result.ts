@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import type { ViewName, ViewResult } from '../../../../workers/contract/view-models/view-result.ts'
 import type { Future } from '../../../state/futures.ts'
+import { delayPicture } from '../../../state/picture-mode.ts'
 import { failBranch, openBranch, useBranchWorker } from './branch-worker.ts'
 
 /** A view of another branch at `atMs`: in its history, or running on past its end. Undefined while it is replayed. */
@@ -26,7 +27,7 @@ export function useBranchResult(
       }
       state.isBusy = false
     }
-    catchUp().catch(failBranch)
+    delayPicture(catchUp()).catch(failBranch)
   }, [api, type, subject, atMs, partedAtMs])
   return result
 }

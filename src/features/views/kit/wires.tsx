@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { usePictureMode } from '../../../state/picture-mode.ts'
 import { shownMs, usePlayback } from '../../../state/playback.ts'
 import { isMotionReduced } from '../../../state/preferences.ts'
 import { type Box, type Curve, curveOf, type Link, pathOf, pointAlong } from './route.ts'
@@ -77,7 +78,7 @@ export function MovingMessages({ messages: routed }: { readonly messages: readon
       const nowMs = shownMs()
       if (nowMs === drawnMs) return
       drawnMs = nowMs
-      const spanMs = travelMs * Math.max(1, usePlayback.getState().rate)
+      const spanMs = travelMs * Math.max(1, usePlayback.getState().rate, usePictureMode.getState().clipRate)
       const travelling = routed.filter(
         ({ atMs, kind }) => atMs <= nowMs && nowMs - atMs < spanMs * (kind === 'failure' ? 1 + lingering : 1),
       )

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest'
+import { defaultRange, frameTimes, rangeProblem } from './clip-range.ts'
+
+const history = { recordedFromMs: 10_200, headMs: 90_700 }
+
+test('frames are evenly spaced and include both ends', () => {
+  expect(frameTimes({ fromMs: 100, toMs: 1000, seconds: 1 }, 4)).toEqual([100, 400, 700, 1000])
+})
+
+test.each([
+  ['starts before the last action', 40_500, 39_000, 59_000],
+  ['ends with the run', 85_000, 84_000, 90_000],
+  ['starts within the history', 10_300, 11_000, 31_000],
+  ['shows the end of a run without actions', undefined, 70_000, 90_000],
+  ['ignores an action that is no longer in the history', 5000, 70_000, 90_000],
+])('the default range %s', (_, lastActionMs, fromMs, toMs) => {
+  const range = defaultRange(history, lastActionMs)
+  expect(range).toEqual({ fromMs, toMs, seconds: 10 })
+  expect(rangeProblem(range, history)).toBeUndefined()
+})
+
+test.each([
+  [20_000, 20_000, 10, 'empty'],
+  [10_000, 20_000, 10, 'outside'],
+  [20_000, 91_000, 10, 'outside'],
+  [20_000, 30_000, 61, 'length'],
+  [20_000, 30_000, Number.NaN, 'length'],
+])('%d to %d ms in %d s is rejected as %s', (fromMs, toMs, seconds, problem) => {
+  expect(rangeProblem({ fromMs, toMs, seconds }, history)).toBe(problem)
+})

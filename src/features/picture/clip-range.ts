@@ -1,0 +1,39 @@
+// Which moments a clip shows. Pure.
+
+/** Virtual time from `fromMs` to `toMs`, played in `seconds`. */
+export type ClipRange = { readonly fromMs: number; readonly toMs: number; readonly seconds: number }
+
+/** The part of the run that can be shown. */
+export type History = { readonly recordedFromMs: number; readonly headMs: number }
+
+/** A clip is held in memory until it is saved, and each of its frames takes a seek. */
+export const clipSeconds = { min: 1, max: 60 }
+
+const leadInMs = 1000
+const defaultSpanMs = 20_000
+
+/** Starts just before the last action, or else shows the latest part of the run. The ends are whole seconds where they can be. */
+export function defaultRange({ recordedFromMs, headMs }: History, lastActionMs: number | undefined): ClipRange {
+  const firstMs = Math.ceil(recordedFromMs / 1000) * 1000
+  const lastMs = Math.floor(headMs / 1000) * 1000
+  const isKept = lastActionMs !== undefined && lastActionMs >= recordedFromMs
+  const fromMs = Math.max(firstMs, isKept ? Math.floor(lastActionMs / 1000) * 1000 - leadInMs : lastMs - defaultSpanMs)
+  return { fromMs, toMs: Math.min(lastMs, fromMs + defaultSpanMs), seconds: 10 }
+}
+
+export type RangeProblem = 'empty' | 'outside' | 'length'
+
+/** A clip never runs the cluster on: that would change the user's run. */
+export function rangeProblem({ fromMs, toMs, seconds }: ClipRange, history: History): RangeProblem | undefined {
+  if (!(seconds >= clipSeconds.min && seconds <= clipSeconds.max)) return 'length'
+  if (toMs <= fromMs) return 'empty'
+  return fromMs < history.recordedFromMs || toMs > history.headMs ? 'outside' : undefined
+}
+
+/** Evenly spaced, with both ends: 0 to 900 ms in 1 s at 4 frames a second gives 0, 300, 600 and 900. */
+export function frameTimes({ fromMs, toMs, seconds }: ClipRange, framesPerSecond: number): readonly number[] {
+  const last = Math.round(seconds * framesPerSecond) - 1
+  return Array.from({ length: last + 1 }, (_, index) =>
+    index === last ? toMs : fromMs + ((toMs - fromMs) * index) / last,
+  )
+}

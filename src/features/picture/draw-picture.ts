@@ -1,0 +1,21 @@
+// The one place that turns the main pane into a picture. Stills, the frames of a clip and print all come from here.
+import { currentText } from '../../i18n/text.ts'
+import { elementSvg } from './element-svg.ts'
+
+/** Controls, and whatever floats over the picture. Buttons that are content, such as a pod's tile, have none of these classes. */
+const notDrawn = [
+  '.ui-button, .ui-icon-button, .ui-menu-arrow, .focus-ring, .sr-only',
+  '.diagram-tools, .diagram-controls, .react-flow__minimap, .react-flow__attribution',
+  '.view-actions, .view-command, .view-pod-delete, .rehearsal',
+  '.caption.welcome, .caption-text.is-hint, .caption-countdown',
+].join()
+
+/** The diagram or a focused view, with its traffic strip and caption. Undefined where it is hidden, as in an exam. */
+export function mainPane(): HTMLElement | undefined {
+  return document.getElementById('diagram') ?? undefined
+}
+
+/** The pane as it is now, as an SVG document. `run` is kept as its metadata, so that the picture can be opened again. */
+export function drawPicture(pane: HTMLElement, run = ''): string {
+  return elementSvg(pane, currentText().picture.title, notDrawn, run)
+}

@@ -1,0 +1,32 @@
+import { recording } from '../../bridge/commands.ts'
+import { currentText } from '../../i18n/text.ts'
+import { createSurface, paintSvg } from './paint-svg.ts'
+import type { PictureOptions } from './picture-options.ts'
+import { withPictureSession } from './picture-session.ts'
+
+export type StillFormat = 'svg' | 'png'
+
+/** A PNG of the pane's own size has this many pixels for each CSS pixel. */
+const screenScale = 2
+
+/** The moment that is shown. An SVG carries the run, and opens it when it is dropped on the page. */
+export function exportStill(format: StillFormat, options: PictureOptions = {}, signal?: AbortSignal): Promise<Blob> {
+  const { size } = options
+  return withPictureSession({ ...options, ...(signal && { signal }) }, async ({ pane, pictureAt }) => {
+    if (format === 'svg') {
+      const svg = await pictureAt(undefined, JSON.stringify(await recording()))
+      const sized = size
+        ? svg.replace(/width="[^"]*" height="[^"]*"/, `width="${size.width}" height="${size.height}"`)
+        : svg
+      return new Blob([sized], { type: 'image/svg+xml' })
+    }
+    const surface = createSurface(
+      size?.width ?? pane.clientWidth * screenScale,
+      size?.height ?? pane.clientHeight * screenScale,
+    )
+    await paintSvg(surface, await pictureAt())
+    const png = await new Promise<Blob | null>((resolve) => surface.canvas.toBlob(resolve, 'image/png'))
+    if (!png) throw new Error(currentText().picture.tooLarge)
+    return png
+  })
+}

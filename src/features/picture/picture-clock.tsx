@@ -1,0 +1,11 @@
+import type { ReactNode } from 'react'
+import { useCluster } from '../../state/cluster-store.ts'
+import { usePictureMode } from '../../state/picture-mode.ts'
+import { timeText } from '../../state/time-text.ts'
+
+/** A clip is rarely in real time, so it shows the virtual time beside its caption. */
+export function PictureClock(): ReactNode {
+  const nowMs = useCluster((cluster) => cluster.nowMs)
+  const clipRate = usePictureMode((mode) => mode.clipRate)
+  return clipRate > 0 && <span className="picture-clock">{timeText(nowMs, clipRate < 1 ? 3 : 1)}</span>
+}

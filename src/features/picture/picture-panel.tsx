@@ -1,0 +1,175 @@
+import { Download } from 'lucide-react'
+import { type ReactNode, useRef, useState } from 'react'
+import { parseTime } from '../../../embed/script.ts'
+import { snapshot } from '../../bridge/commands.ts'
+import { type Translated, useText } from '../../i18n/text.ts'
+import { currentCluster } from '../../state/cluster-store.ts'
+import { currentTheme } from '../../state/preferences.ts'
+import { homeView, useShownView } from '../../state/shown-view.ts'
+import { timeText } from '../../state/time-text.ts'
+import { viewLabel } from '../../state/view-label.ts'
+import { ownInputs } from '../../state/welcome.ts'
+import { Button } from '../../ui/button.tsx'
+import { Segmented } from '../../ui/segmented.tsx'
+import { useViewText } from '../views/kit/use-view-text.ts'
+import { type ClipRange, clipSeconds, defaultRange, rangeProblem } from './clip-range.ts'
+import { exportClip } from './export-clip.ts'
+import { exportStill } from './export-still.ts'
+import { pictureSizes } from './picture-options.ts'
+import { pictureText } from './text.ts'
+import { useExport } from './use-export.ts'
+import './picture-panel.css'
+
+type Text = Translated<typeof pictureText.en>
+type RangeFields = { readonly from: string; readonly to: string; readonly seconds: string }
+
+const sizeNames = Object.fromEntries(
+  Object.entries(pictureSizes).map(([name, { width, height }]) => [name, `${width} × ${height}`]),
+) as Record<keyof typeof pictureSizes, string>
+
+/** Share's tab for stills and clips. `listViews` names the focused views to offer beside the diagram and the map. */
+export function PicturePanel({ listViews }: { readonly listViews: () => readonly string[] }): ReactNode {
+  const text = useViewText(pictureText)
+  const labels = useText('views')
+  const [views] = useState(() => [...new Set([homeView, 'app', ...listViews()])])
+  const [format, setFormat] = useState<keyof Text['formats']>('gif')
+  const [view, setView] = useState(useShownView.getState().name)
+  const [size, setSize] = useState<keyof typeof pictureSizes>('small')
+  const [theme, setTheme] = useState(currentTheme)
+  const [fields, setFields] = useState(defaultFields)
+  const [problem, setProblem] = useState('')
+  const { state, start, cancel } = useExport()
+  const button = useRef<HTMLButtonElement>(null)
+  const isWorking = state.type === 'working'
+  const isClip = format === 'gif' || format === 'video'
+  const range = rangeOf(fields)
+  const speed = range ? (range.toMs - range.fromMs) / (range.seconds * 1000) : 0
+  const error = problem || (state.type === 'failed' ? text.failed(state.reason) : '')
+
+  const save = (): void => {
+    const options = { view, theme, size: pictureSizes[size] }
+    const found = isClip ? problemText(range, text) : ''
+    setProblem(found)
+    // The fields are about to be disabled, and would lose the focus.
+    if (!found) button.current?.focus()
+    if (!isClip) void start((signal) => exportStill(format, options, signal))
+    else if (range && !found)
+      void start((signal, onProgress) => exportClip(format, { ...options, range, signal, onProgress }))
+  }
+  const field = (name: keyof RangeFields): ReactNode => (
+    <label className="picture-choice">
+      <span>{text[name]}</span>
+      <input value={fields[name]} onChange={({ target }) => setFields({ ...fields, [name]: target.value })} />
+    </label>
+  )
+  return (
+    <form
+      className="picture-panel"
+      onSubmit={(event) => {
+        event.preventDefault()
+        if (isWorking) cancel()
+        else save()
+      }}
+    >
+      <p>{text.intro}</p>
+      <fieldset className="picture-choices" disabled={isWorking}>
+        <div>
+          <Choice label={text.format} names={text.formats} value={format} onChange={setFormat} />
+          <p>{text.hints[format]}</p>
+        </div>
+        <div>
+          <label className="picture-choice">
+            <span>{text.view}</span>
+            <select value={view} onChange={({ target }) => setView(target.value)}>
+              {views.map((name) => (
+                <option key={name} value={name}>
+                  {viewLabel(name, labels)}
+                </option>
+              ))}
+            </select>
+          </label>
+          <Choice label={text.size} names={sizeNames} value={size} onChange={setSize} />
+          <Choice label={text.theme} names={text.themes} value={theme} onChange={setTheme} />
+        </div>
+        {isClip && (
+          <div>
+            {field('from')}
+            {field('to')}
+            {field('seconds')}
+            {speed > 0 && Number.isFinite(speed) && <p>{text.speed(String(Number(speed.toPrecision(2))))}</p>}
+          </div>
+        )}
+      </fieldset>
+      <div className="picture-result">
+        {/* One button for both, so that it keeps the focus. */}
+        <Button ref={button} type="submit" variant={isWorking ? 'normal' : 'primary'} icon={!isWorking && <Download />}>
+          {isWorking ? text.cancel : text.save}
+        </Button>
+        {isWorking && state.total > 0 && (
+          <>
+            <progress aria-label={text.progress} value={state.done} max={state.total} />
+            <span>{text.frames(state.done, state.total)}</span>
+          </>
+        )}
+        <span role="status">
+          {isWorking && text.working}
+          {!error && state.type === 'canceled' && text.canceled}
+          {!error && state.type === 'saved' && text.saved(state.name, `${(state.bytes / 1e6).toFixed(2)} MB`)}
+        </span>
+      </div>
+      {error && (
+        <p className="picture-error" role="alert">
+          {error}
+        </p>
+      )}
+    </form>
+  )
+}
+
+function Choice<T extends string>(props: {
+  readonly label: string
+  readonly names: Readonly<Record<T, string>>
+  readonly value: T
+  readonly onChange: (value: T) => void
+}): ReactNode {
+  const { names, ...rest } = props
+  const options = (Object.keys(names) as T[]).map((value) => ({ value, label: names[value] }))
+  return (
+    <div className="picture-choice">
+      <span aria-hidden="true">{props.label}</span>
+      <Segmented {...rest} options={options} />
+    </div>
+  )
+}
+
+function defaultFields(): RangeFields {
+  const { fromMs, toMs, seconds } = defaultRange(currentCluster(), ownInputs(snapshot()).at(-1)?.atMs)
+  return { from: timeText(fromMs, 0), to: timeText(toMs, 0), seconds: String(seconds) }
+}
+
+function rangeOf({ from, to, seconds }: RangeFields): ClipRange | undefined {
+  const [fromMs, toMs] = [parseClock(from), parseClock(to)]
+  return fromMs === undefined || toMs === undefined ? undefined : { fromMs, toMs, seconds: Number(seconds) }
+}
+
+/** Also takes hours, as `timeText` writes them. */
+function parseClock(text: string): number | undefined {
+  const [, hours = '0', rest = text] = /^\s*(\d+):(\d+:.*)$/.exec(text) ?? []
+  const ms = parseTime(rest)
+  return ms === undefined ? undefined : Number(hours) * 3_600_000 + ms
+}
+
+function problemText(range: ClipRange | undefined, text: Text): string {
+  if (!range) return text.badTime
+  const history = currentCluster()
+  switch (rangeProblem(range, history)) {
+    case 'length':
+      return text.length(clipSeconds.min, clipSeconds.max)
+    case 'empty':
+      return text.empty
+    case 'outside':
+      return text.outside(timeText(Math.ceil(history.recordedFromMs / 100) * 100, 1), timeText(history.headMs, 1))
+    default:
+      return ''
+  }
+}

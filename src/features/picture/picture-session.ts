@@ -1,0 +1,155 @@
+// Borrows the main pane for pictures. Whatever a session changes (moment, playback, view, theme, size) it puts back, also
+// after an error or a cancellation, and it never advances the cluster.
+import * as commands from '../../bridge/commands.ts'
+import { refreshWalkthrough } from '../../bridge/walkthrough.ts'
+import { currentText } from '../../i18n/text.ts'
+import { currentCluster } from '../../state/cluster-store.ts'
+import { useConnection } from '../../state/connection.ts'
+import { isPictureDelayed, usePictureMode } from '../../state/picture-mode.ts'
+import { shownMs, usePlayback } from '../../state/playback.ts'
+import { usePreferences } from '../../state/preferences.ts'
+import { useShownView } from '../../state/shown-view.ts'
+import { useWorkspace } from '../../state/workspace.ts'
+import { drawPicture, mainPane } from './draw-picture.ts'
+import type { PictureOptions, PictureSize } from './picture-options.ts'
+import './picture-session.css'
+
+export type PictureSession = {
+  readonly pane: HTMLElement
+  /** The picture of a moment as an SVG document; by default, of the moment that was shown. */
+  readonly pictureAt: (atMs?: number, run?: string) => Promise<string>
+}
+
+type SessionOptions = PictureOptions & { readonly clipRate?: number; readonly signal?: AbortSignal }
+
+/** Something that never stops changing delays a picture by this many animation frames. */
+const maxRestlessFrames = 30
+
+let previous: Promise<unknown> = Promise.resolve()
+
+/** Sessions take turns, because there is only one pane. */
+export function withPictureSession<T>(
+  options: SessionOptions,
+  task: (session: PictureSession) => Promise<T>,
+): Promise<T> {
+  const result = previous.then(() => runSession(options, task))
+  previous = result.catch(() => undefined)
+  return result
+}
+
+async function runSession<T>(options: SessionOptions, task: (session: PictureSession) => Promise<T>): Promise<T> {
+  const { signal, clipRate = 0 } = options
+  const restorePage = arrangePage(options)
+  let restorePlayback: (() => Promise<void>) | undefined
+  try {
+    await nextFrame()
+    const pane = mainPane()
+    if (!pane) throw new Error(currentText().picture.noDiagram)
+    // A still of a stopped worker's last picture is still worth saving.
+    const isLive = useConnection.getState().connection.phase === 'live'
+    if (isLive) restorePlayback = await holdPlayback(clipRate > 0)
+    resize(pane, options.size)
+    await until(() => pane.querySelector('.view-stage, .view-empty, .diagram-canvas, [role=alert]') !== null, signal)
+    const pictureAt = async (atMs?: number, run = ''): Promise<string> => {
+      signal?.throwIfAborted()
+      if (atMs !== undefined) await seek(atMs, signal)
+      if (isLive) await refreshWalkthrough()
+      await settle(pane, signal)
+      return drawPicture(pane, run)
+    }
+    // The first pass loads what the view, its texts and its fonts need.
+    await pictureAt()
+    return await task({ pane, pictureAt })
+  } finally {
+    // The page comes last: until the moment is back, an unpinned view would follow the clip's steps.
+    await Promise.resolve(restorePlayback?.()).finally(restorePage)
+  }
+}
+
+/** None of these changes is saved as a preference. */
+function arrangePage({ view, theme, clipRate = 0 }: SessionOptions): () => void {
+  const shown = useShownView.getState()
+  const { phone } = useWorkspace.getState()
+  const preferred = usePreferences.getState().theme
+  useShownView.setState({ name: view ?? shown.name, isPinned: true })
+  useWorkspace.setState({ phone: 'diagram' })
+  usePreferences.setState({ theme: theme ?? preferred })
+  usePictureMode.setState({ isOn: true, clipRate })
+  return () => {
+    const pane = mainPane()
+    pane?.removeAttribute('data-picture')
+    for (const name of ['width', 'height']) pane?.style.removeProperty(name)
+    usePictureMode.setState({ isOn: false, clipRate: 0 })
+    usePreferences.setState({ theme: preferred })
+    useWorkspace.setState({ phone })
+    useShownView.setState(shown)
+  }
+}
+
+function resize(pane: HTMLElement, size: PictureSize | undefined): void {
+  pane.setAttribute('data-picture', size ? 'sized' : '')
+  if (!size) return
+  pane.style.width = `${size.width / size.scale}px`
+  pane.style.height = `${size.height / size.scale}px`
+}
+
+/** Pauses, and returns the function that goes back to this moment and resumes. */
+async function holdPlayback(isClip: boolean): Promise<() => Promise<void>> {
+  const { playing, speed } = usePlayback.getState()
+  await commands.pause()
+  await until(() => !usePlayback.getState().playing && shownMs() === currentCluster().nowMs)
+  const { nowMs } = currentCluster()
+  const { current } = await refreshWalkthrough()
+  // At Auto speed, each step of the past would dim the rest of the picture for a frame or two.
+  if (isClip) await commands.setSpeed(1)
+  return async () => {
+    if (isClip) {
+      await commands.setSpeed(speed)
+      // Several steps can share an instant, so the time alone does not say which one was shown.
+      if (current?.steps[current.index]?.atMs === nowMs)
+        await commands.moveWalkthrough({ type: 'go', list: current.id, index: current.index })
+      else await commands.seek(nowMs)
+      await refreshWalkthrough()
+    }
+    if (playing) await commands.play()
+  }
+}
+
+async function seek(atMs: number, signal: AbortSignal | undefined): Promise<void> {
+  const reachedMs = await commands.seek(atMs)
+  // Frames and replies travel on separate ports, in either order.
+  await until(() => currentCluster().nowMs === reachedMs && shownMs() === reachedMs, signal)
+}
+
+/** Waits until a whole animation frame passes in which nothing is outstanding and nothing changes. */
+async function settle(pane: HTMLElement, signal: AbortSignal | undefined): Promise<void> {
+  let hasChanged = true
+  const observer = new MutationObserver(() => {
+    hasChanged = true
+  })
+  observer.observe(pane, { subtree: true, childList: true, attributes: true, characterData: true })
+  try {
+    for (let count = 0; hasChanged && count < maxRestlessFrames; count++) {
+      hasChanged = isPictureDelayed()
+      await until(() => !isPictureDelayed() && document.fonts.status === 'loaded', signal)
+      await nextFrame()
+    }
+  } finally {
+    observer.disconnect()
+  }
+  // Cards slide in wall-clock time, which a picture does not have.
+  for (const animation of pane.getAnimations({ subtree: true }))
+    if (animation.effect?.getComputedTiming().endTime !== Number.POSITIVE_INFINITY) animation.finish()
+}
+
+async function until(isDone: () => boolean, signal?: AbortSignal): Promise<void> {
+  while (!isDone()) {
+    signal?.throwIfAborted()
+    await new Promise((resolve) => setTimeout(resolve, 4))
+  }
+}
+
+/** Resolves after the next frame's callbacks, layout and resize observers. */
+function nextFrame(): Promise<void> {
+  return new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))
+}
