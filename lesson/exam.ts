@@ -33,11 +33,18 @@ type Candidate = {
   readonly key: string
   readonly domain: ExamDomain | undefined
   readonly exams?: readonly ExamName[]
+  readonly minutes?: number | undefined
 }
 type WeightedTask = { readonly domain: ExamDomain; readonly weight?: number | undefined }
 
 /** Of a task that states none. */
 const defaultWeight = 5
+const shortTaskMinutes = 4
+const shortTaskShare = 1 / 3
+
+export function isShortTask({ exams, minutes = Infinity }: Pick<Candidate, 'exams' | 'minutes'>): boolean {
+  return exams !== undefined && minutes <= shortTaskMinutes
+}
 
 export function domainsOf(name: ExamName): ExamDomain[] {
   return curricula[name].map(({ domain }) => domain)
@@ -48,8 +55,8 @@ export function examSize({ scope }: ExamFormat): { readonly taskCount: number; r
 }
 
 /**
- * Within a domain, the exam's own tasks come before practice tasks, and unseen tasks before those seen longest ago. `seen` has the keys
- * of earlier exams, oldest first. Other domains fill a shortfall.
+ * Within a domain and a length, the exam's own tasks come before practice tasks, and unseen tasks before those seen longest ago. `seen`
+ * has the keys of earlier exams, oldest first. Other domains fill a shortfall.
  */
 export function drawTasks<T extends Candidate>(
   pool: readonly T[],
@@ -66,12 +73,34 @@ export function drawTasks<T extends Candidate>(
   const counts = tasksPerDomain(format, random)
   const candidates = shuffle(
     pool.filter(({ domain, exams }) => domain && counts.has(domain) && (exams?.includes(format.name) ?? true)),
-  ).sort((a, b) => Number(!a.exams) - Number(!b.exams) || seen.lastIndexOf(a.key) - seen.lastIndexOf(b.key))
+  ).sort(
+    (a, b) =>
+      Number(!a.exams) - Number(!b.exams) ||
+      Number(isShortTask(a)) - Number(isShortTask(b)) ||
+      seen.lastIndexOf(a.key) - seen.lastIndexOf(b.key),
+  )
   const drawn = [...counts].flatMap(([domain, count]) =>
     candidates.filter((task) => task.domain === domain).slice(0, count),
   )
   const spare = candidates.filter((task) => !drawn.includes(task))
-  return shuffle([...drawn, ...spare].slice(0, examSize(format).taskCount))
+  const tasks = [...drawn, ...spare].slice(0, examSize(format).taskCount)
+  const shortTasks = spare.filter((task) => isShortTask(task) && !tasks.includes(task))
+  return shuffle(mixInShortTasks(tasks, shortTasks, format))
+}
+
+/** Replaces long tasks with short ones of the same domain, until a third are short and the estimates fit the time. */
+function mixInShortTasks<T extends Candidate>(tasks: readonly T[], shortTasks: readonly T[], format: ExamFormat): T[] {
+  const { taskCount, durationMs } = examSize(format)
+  const mixed = [...tasks]
+  // Every domain gets one before any gets a second.
+  const round = (task: T): number => shortTasks.filter(({ domain }) => domain === task.domain).indexOf(task)
+  for (const short of shortTasks.toSorted((a, b) => round(a) - round(b))) {
+    const hasEnough = mixed.filter(isShortTask).length >= Math.round(taskCount * shortTaskShare)
+    if (hasEnough && sum(mixed.map(({ minutes = 0 }) => minutes)) * 60_000 <= durationMs) break
+    const index = mixed.findLastIndex((task) => task.domain === short.domain && !isShortTask(task))
+    if (index >= 0) mixed[index] = short
+  }
+  return mixed
 }
 
 function tasksPerDomain(format: ExamFormat, random: Random): Map<ExamDomain, number> {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { isShortTask } from '../../lesson/exam.ts'
 import { isTeaching } from '../../lesson/lesson-kind.ts'
 import { readLesson } from '../../lesson/read-lesson.ts'
 import { playLessons, sampleLessons } from '../testing/play-lessons.ts'
@@ -34,10 +35,10 @@ it.each(all.filter(({ exams }) => exams.length > 0))('the exam task $id is compl
   const [page] = task.pages
   const weights = [...(page?.verify?.text ?? '').matchAll(/^ *check .* (\d+)$/gm)].map(([, weight]) => Number(weight))
   expect(task).toMatchObject({ weight: expect.any(Number), cluster: { needsSsh: true }, pages: { length: 1 } })
-  expect(task.minutes).toBeGreaterThanOrEqual(5)
+  expect(task.minutes).toBeGreaterThanOrEqual(3)
   expect(task.minutes).toBeLessThanOrEqual(10)
   expect(task.docs).not.toEqual([])
-  expect(weights.filter(Boolean).length).toBeGreaterThanOrEqual(3)
+  expect(weights.filter(Boolean).length).toBeGreaterThanOrEqual(isShortTask(task) ? 1 : 3)
   expect(weights).toContain(0)
   expect(page).toMatchObject({ view: expect.any(String), explanation: expect.anything() })
   expect(page?.alternatives).not.toEqual([])

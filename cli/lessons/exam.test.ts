@@ -1,7 +1,8 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { listedSections } from '../../lesson/catalog.ts'
+import { listedSections, readCard } from '../../lesson/catalog.ts'
 import { domainLessons } from '../../lesson/domain-lessons.ts'
-import { domainsOf, drawTasks, examNames, scoreExam, taskShares } from '../../lesson/exam.ts'
+import { domainsOf, drawTasks, examNames, examSize, isShortTask, scoreExam, taskShares } from '../../lesson/exam.ts'
 import type { ExamDomain, ExamName } from '../../workers/contract/lesson.ts'
 import { lessonsIn } from './lesson-directory.ts'
 
@@ -59,6 +60,48 @@ describe('the draw', () => {
   it('keeps practice to its domain', () => {
     const tasks = drawTasks(pool, { name: 'ckad', scope: 'design' }, 1)
     expect(tasks.map(({ domain }) => domain)).toEqual(Array(4).fill('design'))
+  })
+})
+
+describe.each(examNames)('the draw from the built-in tasks of the %s', (name) => {
+  const cards = lessonsIn('public/lessons').map(({ id, directory }) =>
+    readCard(id, id, readFileSync(`${directory}/index.json`)),
+  )
+  const seeds = Array.from({ length: 100 }, (_, seed) => seed)
+  const full = { name, scope: 'full' } as const
+  const domainsIn = (tasks: readonly { domain: string | undefined }[]) =>
+    tasks.map(({ domain }) => String(domain)).sort()
+
+  it.each(['full', 'short', ...domainsOf(name)] as const)('mixes lengths and fits the time: %s', (scope) => {
+    const { taskCount, durationMs } = examSize({ name, scope })
+    for (const seed of seeds) {
+      const tasks = drawTasks(cards, { name, scope }, seed)
+      expect(new Set(tasks).size).toBe(taskCount)
+      expect(scope === 'full' ? [5, 6] : [1, 2]).toContain(tasks.filter(isShortTask).length)
+      expect(tasks.reduce((total, { minutes = Number.NaN }) => total + minutes, 0)).toBeLessThanOrEqual(
+        durationMs / 60_000,
+      )
+    }
+  })
+
+  it('keeps the number of tasks in each domain, and gives each a short one', () => {
+    for (const seed of seeds) {
+      const tasks = drawTasks(cards, full, seed)
+      expect(domainsIn(tasks)).toEqual(domainsIn(drawTasks(pool, full, seed)))
+      expect(new Set(domainsIn(tasks.filter(isShortTask))).size).toBe(5)
+    }
+  })
+
+  it('repeats no task in the second exam', () => {
+    for (const seed of seeds) {
+      const first = keysOf(drawTasks(cards, full, seed))
+      expect(keysOf(drawTasks(cards, full, seed + 1, first)).filter((key) => first.includes(key))).toEqual([])
+    }
+  })
+
+  it('can draw every task', () => {
+    const drawn = new Set(seeds.flatMap((seed) => drawTasks(cards, full, seed)))
+    expect(keysOf(cards.filter((card) => card.exams?.includes(name) && !drawn.has(card)))).toEqual([])
   })
 })
 

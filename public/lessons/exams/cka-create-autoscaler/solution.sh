@@ -1,0 +1,1 @@
+kubectl -n {{NS}} autoscale deployment search --min=2 --max={{MAX}} --cpu={{TARGET}}%

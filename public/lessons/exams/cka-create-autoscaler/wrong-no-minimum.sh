@@ -1,0 +1,1 @@
+kubectl -n {{NS}} autoscale deployment search --max={{MAX}} --cpu={{TARGET}}%

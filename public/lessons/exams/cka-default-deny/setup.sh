@@ -1,0 +1,4 @@
+set -e
+kubectl create namespace "$NS"
+add_app ledger 1
+await_deployments

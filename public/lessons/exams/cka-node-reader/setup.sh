@@ -1,0 +1,2 @@
+set -e
+kubectl create clusterrolebinding developers --clusterrole=view --group=developers

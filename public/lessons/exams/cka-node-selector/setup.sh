@@ -1,0 +1,4 @@
+set -e
+kubectl create namespace "$NS"
+kubectl label node worker-1 disk=hdd
+kubectl label node worker-2 "disk=$DISK"

@@ -1,0 +1,11 @@
+kubectl -n {{NS}} apply -f - <<'EOF'
+apiVersion: v1
+kind: Pod
+metadata:
+  name: cache
+spec:
+  nodeName: worker-2
+  containers:
+    - name: cache
+      image: nginx:1.27
+EOF

@@ -1,0 +1,1 @@
+kubectl -n {{NS}} label pods -l app=catalog app={{TYPO}} --overwrite

@@ -1,0 +1,4 @@
+exit
+ssh worker-1
+systemctl is-active kubelet; systemctl is-enabled kubelet
+sudo systemctl start kubelet

@@ -1,0 +1,20 @@
+kubectl -n {{NS}} apply -f - <<'EOF'
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: api
+spec:
+  podSelector:
+    matchLabels:
+      app: api
+  ingress:
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: {{NS}}
+          podSelector:
+            matchLabels:
+              app: {{CLIENT}}
+      ports:
+        - port: 8080
+EOF

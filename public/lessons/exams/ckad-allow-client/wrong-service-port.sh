@@ -1,0 +1,17 @@
+kubectl -n {{NS}} apply -f - <<'EOF'
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: api
+spec:
+  podSelector:
+    matchLabels:
+      app: api
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app: {{CLIENT}}
+      ports:
+        - port: 80
+EOF

@@ -1,0 +1,2 @@
+kubectl -n {{NS}} create cronjob heartbeat --image=busybox:1.36 --schedule='30 {{HOUR}} * * *' -- echo alive
+kubectl -n {{NS}} create job heartbeat-now --image=busybox:1.36 -- echo alive

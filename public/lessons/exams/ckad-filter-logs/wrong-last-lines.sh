@@ -1,0 +1,1 @@
+kubectl -n {{NS}} logs -l run=importer | grep ERROR > /opt/answers/errors.log

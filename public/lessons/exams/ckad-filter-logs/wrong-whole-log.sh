@@ -1,0 +1,1 @@
+kubectl -n {{NS}} logs importer > /opt/answers/errors.log

@@ -1,0 +1,4 @@
+set -e
+kubectl create namespace "$NS"
+add_deployment kiosk 2 'containers: [{name: app, image: "example/shop:1", ports: [{containerPort: 8080}]}]'
+await_deployments

@@ -1,0 +1,4 @@
+set -e
+kubectl create namespace "$NS"
+add_app billing 1
+await_deployments

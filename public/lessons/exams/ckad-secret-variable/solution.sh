@@ -1,0 +1,2 @@
+kubectl -n {{NS}} create secret generic api --from-literal=API_TOKEN={{TOKEN}}
+kubectl -n {{NS}} set env deployment/notifier --from=secret/api

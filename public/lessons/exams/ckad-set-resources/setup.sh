@@ -1,0 +1,5 @@
+set -e
+kubectl create namespace "$NS"
+add_app resizer 1
+add_app billing 1
+await_deployments

@@ -1,0 +1,1 @@
+kubectl -n {{NS}} set resources deployment resizer --requests=cpu={{CPU}},memory=128Mi

@@ -1,0 +1,1 @@
+kubectl -n {{NS}} rollout restart deployment cart

@@ -1,0 +1,2 @@
+kubectl -n {{NS}} set image deployment/store app=example/shop:2
+kubectl -n {{NS}} scale deployment store --replicas={{COUNT}}
