@@ -1,6 +1,7 @@
 // The cluster as the page uses it: runs it at a pace, hands it what a person does, records that, and tells in frames
 // what changed. Inputs are taken in only between two instants, so that a replay finds them at the same place.
 
+import { expandHistory } from '../../recording/history-expansion.ts'
 import { Cluster } from '../cluster/cluster.ts'
 import type { CauseStep, Why } from '../contract/causes.ts'
 import type { ClusterApi } from '../contract/cluster-api.ts'
@@ -8,7 +9,6 @@ import type { DocumentResult } from '../contract/documents.ts'
 import type { Downloader } from '../contract/download.ts'
 import type { Fault } from '../contract/fault.ts'
 import type { Frame } from '../contract/frame.ts'
-import { expandHistory } from '../contract/history-expansion.ts'
 import type { ImportPlan } from '../contract/import-plan.ts'
 import type { Inspection } from '../contract/inspection.ts'
 import type { MachineDetails, MachineQuery } from '../contract/machine-details.ts'

@@ -3,7 +3,7 @@
 import { binaries } from '../../os/fs/executable.ts'
 import type { ImageFiles } from '../../os/fs/image.ts'
 import { type Distribution, debian } from '../../os/packages/system-image.ts'
-import { oldNslookupVersion } from '../../os/tools/catalog.ts'
+import { oldNslookupVersion } from '../../os/tools/net/old-nslookup-version.ts'
 import type { ImageBehaviour } from '../behaviour.ts'
 import { busybox } from '../image-contents.ts'
 import { busyboxHttpd } from './busybox-httpd.ts'

@@ -15,9 +15,6 @@ export const toolNames = {
   machine: `${base} ${applets} ${debian} ${packaged}`.split(' '),
 }
 
-/** The version in the executable of BusyBox's older nslookup. */
-export const oldNslookupVersion = '1.28'
-
 function lazyTool(name: string): Program {
   let loading: Promise<Program | undefined> | undefined
   const load = async (): Promise<Program | undefined> => {

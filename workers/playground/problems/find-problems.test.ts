@@ -233,6 +233,7 @@ it('quotes names from a manifest in the command of a stand-in', async () => {
 
 it('reports a program that ends, a failed Job, and the port that a stand-in only pretends to have', async () => {
   const text = file(
+    deployment('hooked', 'image: nginx\n          lifecycle: {postStart: {exec: {command: ["false"]}}}'),
     deployment('brief', 'image: busybox\n          command: [echo, done]'),
     `apiVersion: batch/v1
 kind: Job
@@ -243,6 +244,7 @@ spec: {backoffLimit: 0, template: {spec: {restartPolicy: Never, containers: [{na
   )
   const problems = await (await applied(text, 40)).api.problems()
   expect(problems.map(({ title, evidence }) => [title.en, evidence])).toEqual([
+    ['The postStart hook of `hooked` fails, so the kubelet stops it.', 'PostStartHook failed'],
     ['The program in `brief` ends, and is restarted each time.', 'done'],
     ['The Job `migrate` has failed.', 'Job has reached the specified backoff limit: no schema'],
     ['The Service `api` targets port `8080`, but its pods declare only `3000`.', 'TargetPort: 8080/TCP'],

@@ -3,8 +3,8 @@ import type { DnsAnswer, DnsRequest, DnsResponse } from '../../../protocols/dns.
 import { type Commands, choose } from '../../admin/command.ts'
 import { binary } from '../../fs/executable.ts'
 import { askServer, candidates, dnsOf, isAddress, lookUp } from '../../net/name-lookup.ts'
-import { oldNslookupVersion } from '../catalog.ts'
 import { type Context, tool } from '../context.ts'
+import { oldNslookupVersion } from './old-nslookup-version.ts'
 
 type RecordType = DnsRequest['type']
 

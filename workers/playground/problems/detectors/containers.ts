@@ -196,6 +196,17 @@ function restarting(subject: Subject): ContainerCause | undefined {
       evidence: (exit.message ?? '').replace(/^.*error during container init: /s, ''),
       title: sentence(`The command of ${name.en} cannot be started.`, `${name.ko}의 명령을 시작할 수 없습니다.`),
     }
+  const hook = survey.lastEvent(pod, /^FailedPostStartHook$/)
+  if (hook && container.lifecycle?.postStart)
+    return {
+      cause: 'post-start-hook',
+      field: 'lifecycle.postStart',
+      evidence: hook.message,
+      title: sentence(
+        `The postStart hook of ${name.en} fails, so the kubelet stops it.`,
+        `${name.ko}의 postStart 훅이 실패해 kubelet이 컨테이너를 중지합니다.`,
+      ),
+    }
   const killed = failingLiveness(subject, exit.startedAt)
   if (killed) return killed
   const log = survey.exitLog(pod, container.name)

@@ -84,10 +84,10 @@ function guessedKey({ file, text, namespace }: ManifestReport, rejection: Reject
   return { kind, namespace: value(/^ {1,4}namespace: *"?([\w-]+)/m) ?? namespace, name }
 }
 
-function unreadable({ file }: ManifestReport, { message }: Rejection): Cause {
+function unreadable({ file }: ManifestReport, { message, line }: Rejection): Cause {
   return {
     cause: 'unreadable',
-    subject: `${file} ${message}`,
+    subject: `${file} ${line ?? message}`,
     title: sentence(`A document of ${code(file)} cannot be read.`, `${code(file)}의 문서를 읽을 수 없습니다.`),
   }
 }
