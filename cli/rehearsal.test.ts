@@ -83,6 +83,22 @@ it('finds the outage of Recreate, and the budget that blocks a drain', async () 
   expect(drain).toMatchObject({ completed: false, message: expect.stringContaining('`keep-all` allows no eviction') })
 })
 
+it('names an outage that no request reaches, gives no advice that cannot help, and lists no described image', async () => {
+  const recreate = { strategy: { type: 'Recreate' } }
+  const web = workload(recreate, {
+    containers: [{ name: 'app', image: 'example.com/web:1', ports: [{ containerPort: 80 }] }],
+  })
+  const database = JSON.stringify([service, web]).replaceAll('web', 'db').replaceAll(':80', ':3306')
+  await cluster.apply(
+    'apiVersion: wheelhouse/v1\nkind: ImageDescription\nimages: [{name: example.com/db, ports: [3306]}]',
+  )
+  const [rollout] = await rehearse([web, ...JSON.parse(database)], 'rollout')
+  expect(rollout?.failedRequests).toBeGreaterThan(0)
+  expect(rollout?.message).toContain('No request reaches `db`, so')
+  expect(rollout?.message).not.toMatch(/preStop|readiness/)
+  expect(rollout?.standIns).toEqual(['example.com/web:1'])
+})
+
 it('finds a rollout with no room to surge', async () => {
   const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: labels } }
   const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } }

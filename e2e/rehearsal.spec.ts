@@ -38,3 +38,30 @@ kubectl create pdb keep-all --selector=app=queue --min-available=2; kubectl roll
   await expect(panel).toContainText('The application has changed since these results.')
   await expect(button('Watch: Drain')).toBeHidden()
 })
+
+test('Watch plays the failed requests at Auto speed, and stops after them', async ({ page, troubles: _ }) => {
+  test.slow()
+  await visit(page)
+  await exec(
+    page,
+    `kubectl create deployment web --image=example.com/web:1 --port=80; kubectl expose deployment web
+kubectl patch deployment web -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'; kubectl rollout status deployment/web`,
+  )
+  await showView(page, 'app')
+  const panel = page.getByRole('region', { name: 'Rehearsal' })
+  await panel.getByRole('button', { name: 'Rehearse', exact: true }).click()
+  await expect(panel).toContainText(/\d+ of \d+ requests failed/, { timeout: 120_000 })
+  await panel.getByRole('button', { name: 'Cancel' }).click()
+  await page.evaluate(() => window.wheelhouse.setSpeed('story'))
+  await panel.getByRole('button', { name: 'Watch: Update' }).click()
+  const view = page.locator('[data-view="service:default/web"]')
+  await expect(view).toContainText(/[1-9]\d* failed/, { timeout: 60_000 })
+  await expect(page.getByRole('button', { name: /^Play\b/ }).first()).toBeVisible({ timeout: 60_000 })
+})
+
+test('the widget offers no rehearsal', async ({ page, troubles: _ }) => {
+  await page.goto('embed/?seed=1&speed=10&view=app:kube-system')
+  await expect(page.locator('.map-card').first()).toBeVisible({ timeout: 60_000 })
+  await expect(page.locator('.map-side')).toContainText('Problems')
+  await expect(page.locator('.rehearsal')).toHaveCount(0)
+})

@@ -75,3 +75,21 @@ test('a pinned view stays when an application is applied', async ({ page, troubl
   await exec(page, applyBookstore)
   await expect(view).toContainText('2 of 2 ready')
 })
+
+test('on a first visit, traffic can go to another Service, and one click removes the sample shop', async ({
+  page,
+  troubles: _,
+}) => {
+  await page.goto('./')
+  await page.waitForFunction(() => window.wheelhouse !== undefined)
+  await expect(page.getByText('Requests to shop')).toBeVisible({ timeout: 90_000 })
+  await page.evaluate(() => window.wheelhouse.setSpeed(10))
+  await exec(page, applyBookstore)
+  const view = page.locator('[data-view="app"]')
+  await expect(view).toContainText('Requests to shop')
+  await expect(view.getByRole('button', { name: 'Send traffic' })).toBeVisible()
+  await view.getByRole('button', { name: 'Remove the sample shop' }).click()
+  await expect(cardOf(view, 'shop')).toBeHidden()
+  await expect(cardOf(view, 'cart')).toBeVisible()
+  await expect(view).not.toContainText('Requests to shop')
+})

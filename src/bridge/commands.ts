@@ -102,7 +102,15 @@ export const timeline = (fromMs: number, toMs: number, parts: number): Promise<T
 export const setSpeed = (speed: Speed): Promise<void> => api().setSpeed(speed)
 
 export const apply = (text: string, file: string, dryRun: boolean): Promise<readonly DocumentResult[]> =>
-  act({ type: 'apply', text, file, dryRun }, (cluster) => cluster.apply(text, file, dryRun))
+  act({ type: 'apply', text, file, dryRun }, (cluster) => cluster.apply(text, file, dryRun)).then((results) => {
+    if (
+      !dryRun &&
+      results.some(({ kind, outcome }) => kind === 'ImageDescription' && ['created', 'configured'].includes(outcome))
+    )
+      import('./restart-notice.ts').then(({ noticeRestart }) => noticeRestart(text, results)).catch(() => undefined)
+    return results
+  })
+export const describedWorkloads: ClusterApi['describedWorkloads'] = (text) => api().describedWorkloads(text)
 export const draftImageDescription = (images: readonly string[]): Promise<string> => api().draftImageDescription(images)
 export const planImport = (text: string): ReturnType<ClusterApi['planImport']> => api().planImport(text)
 export const putFile = (name: string, base64: string): Promise<void> =>

@@ -9,7 +9,7 @@ import type { ImportPlan } from './import-plan.ts'
 import type { Inspection } from './inspection.ts'
 import type { MachineDetails, MachineQuery } from './machine-details.ts'
 import type { Speed, StepGoal } from './playback.ts'
-import type { Problem } from './problems.ts'
+import type { ObjectKey, Problem } from './problems.ts'
 import type { Recording, Replayed } from './recording.ts'
 import type { Target } from './target.ts'
 import type { Completion, TerminalId } from './terminal.ts'
@@ -46,6 +46,8 @@ export type ClusterApi = {
   planImport(text: string): Promise<ImportPlan>
   /** The YAML of an ImageDescription to edit: the images' current settings, or else what their pods declare. */
   draftImageDescription(images: readonly string[]): Promise<string>
+  /** The workloads with a running pod whose image the ImageDescriptions in `text` name. */
+  describedWorkloads(text: string): Promise<readonly ObjectKey[]>
   /** Puts a file of any bytes into the home folder of the laptop. Returns the error of an invalid image description in it. */
   putFile(name: string, base64: string): Promise<string | undefined>
   /**

@@ -14,7 +14,7 @@ export type Rehearsal = {
   readonly totalRequests: number
   /** What happened, and why. */
   readonly message: Sentence
-  /** The application's images that ran as stand-ins, whose behavior is an assumption. */
+  /** The application's images that ran as stand-ins without a description, whose behavior is an assumption. */
   readonly standIns: readonly string[]
 }
 
@@ -22,8 +22,8 @@ export type RehearsalRun = {
   readonly result: Rehearsal
   /** The user's run, followed by the inputs of the scenario. */
   readonly recording: Recording
-  /** Where to watch it from: a time and the name of a view. */
-  readonly moment: { readonly atMs: number; readonly view: string }
+  /** The part to watch, the name of the view that shows it, and the speed at which to play it. */
+  readonly clip: { readonly fromMs: number; readonly untilMs: number; readonly view: string; readonly speed: number }
 }
 
 export type RehearsalApi = {

@@ -175,6 +175,10 @@ export class Playground implements ClusterApi {
     return name.endsWith('/') ? (await import('./check-directory.ts')).checkDirectory(name, base64) : undefined
   }
 
+  async describedWorkloads(text: string): ReturnType<ClusterApi['describedWorkloads']> {
+    return (await import('./described-workloads.ts')).describedWorkloads(text, this.#running().cluster.simulation)
+  }
+
   async draftImageDescription(images: readonly string[]): Promise<string> {
     const { cluster, projector } = this.#running()
     const objects = [...projector.objects.values()].map(({ object }) => object)

@@ -87,6 +87,7 @@ function fakeApi(kind: string): ClusterApi {
     apply: async () => [],
     changeMachine: async () => '',
     planImport: () => Promise.reject(new Error('the fake cluster cannot import')),
+    describedWorkloads: async () => [],
     draftImageDescription: () => Promise.reject(new Error('the fake cluster has no images')),
     putFile: async () => undefined,
     exec: () => Promise.reject(new Error('The fake cluster has no shell.')),

@@ -13,6 +13,7 @@ import { catalog, type FocusedType } from './catalog.ts'
 import { CompareMenu } from './compare/compare-menu.tsx'
 import { DetailsButton } from './details/details-button.tsx'
 import { CommandContext } from './kit/command.tsx'
+import { NavigationContext } from './kit/navigation.ts'
 import { kitText } from './kit/text.ts'
 import { useSize } from './kit/use-size.ts'
 import { useViewText } from './kit/use-view-text.ts'
@@ -62,7 +63,9 @@ export function FocusedView({ name, hasNavigation = true }: FocusedViewProps): R
           {view && view.type !== 'diagram' ? (
             <Suspense>
               <ViewScaleContext value={scale}>
-                <KnownView name={name} view={{ ...view, type: view.type }} hasNavigation={hasNavigation} />
+                <NavigationContext value={hasNavigation}>
+                  <KnownView name={name} view={{ ...view, type: view.type }} hasNavigation={hasNavigation} />
+                </NavigationContext>
               </ViewScaleContext>
             </Suspense>
           ) : (
@@ -88,13 +91,17 @@ function KnownView(props: Required<FocusedViewProps> & { readonly view: ViewName
   const [run, ran] = useDirectAction()
   const { Actions } = definition
   const { content, traffic, atMs = 0 } = result ?? {}
+  const running = traffic?.perSecond ? traffic.target : undefined
+  const idleTargets = content?.trafficTargets?.filter((target) => target !== running) ?? []
   const label = viewLabel(name, labels)
   const picture = { definition, label: viewLabel(name.replace(/^scheduler:/, 'pod:'), labels) }
   return (
     <CommandContext value={run}>
       <div className="view-header">
         {hasNavigation && <Breadcrumb />}
-        <h2 title={label}>{label}</h2>
+        <h2 title={label} aria-label={label}>
+          <ViewLabel label={label} />
+        </h2>
         <div className="view-actions">
           {content && Actions && (
             <Actions model={content.model as never} atMs={atMs} traffic={traffic} problems={problems} />
@@ -103,7 +110,7 @@ function KnownView(props: Required<FocusedViewProps> & { readonly view: ViewName
           {hasNavigation && hasDetails.includes(view.type) && content?.subject && (
             <DetailsButton subject={content.subject} />
           )}
-          {!traffic?.perSecond && <SendTrafficButton targets={content?.trafficTargets ?? []} />}
+          {(view.type === 'app' || !running) && <SendTrafficButton targets={idleTargets} />}
           {hasNavigation && <CompareMenu hasAction={Boolean(result?.lastAction)} />}
           {hasNavigation && comparedBranch === '' && (
             <IconButton
@@ -137,11 +144,29 @@ function Breadcrumb() {
   return (
     <nav className="view-breadcrumb" aria-label={text.breadcrumb}>
       {[homeView, ...trail.slice(-1)].map((name) => (
-        <Button key={name} size="small" variant="quiet" icon={<ChevronLeft />} onClick={() => openView(name)}>
-          <span>{viewLabel(name, labels)}</span>
+        <Button
+          key={name}
+          size="small"
+          variant="quiet"
+          icon={<ChevronLeft />}
+          aria-label={viewLabel(name, labels)}
+          onClick={() => openView(name)}
+        >
+          <ViewLabel label={viewLabel(name, labels)} />
         </Button>
       ))}
     </nav>
+  )
+}
+
+/** Where room is short, the kind and the namespace are cut before the name. */
+function ViewLabel({ label }: { readonly label: string }) {
+  const nameStart = Math.max(label.lastIndexOf('/'), label.lastIndexOf(' ')) + 1
+  return (
+    <span className="view-label">
+      <span>{label.slice(0, nameStart)}</span>
+      <span>{label.slice(nameStart)}</span>
+    </span>
   )
 }
 

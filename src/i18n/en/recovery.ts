@@ -2,6 +2,7 @@ export const recovery = {
   replaying: 'Replaying the run…',
   opening: 'Opening the run…',
   cancel: 'Cancel',
+  needsRestart: (command: string) => `Running pods use the description only after a restart: ${command}`,
   noMemoryForCopy: 'This device has too little memory for a second copy of a cluster this large.',
   workerStopped: 'The simulation stopped before it could respond.',
   stopped: {

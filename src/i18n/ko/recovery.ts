@@ -4,6 +4,7 @@ export const recovery: typeof english = {
   replaying: '실행을 다시 재생하는 중…',
   opening: '실행 기록을 여는 중…',
   cancel: '취소',
+  needsRestart: (command) => `실행 중인 파드에는 재시작해야 반영됩니다: ${command}`,
   noMemoryForCopy: '이 기기에는 이만큼 큰 클러스터의 사본을 하나 더 둘 메모리가 부족합니다.',
   workerStopped: '응답하기 전에 시뮬레이션이 중지되었습니다.',
   stopped: {

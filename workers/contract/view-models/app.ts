@@ -47,9 +47,9 @@ export const maxPodsPerCard = 12
 export type AppArrow = {
   readonly from: string
   readonly to: string
-  /** `reference`: a variable, an argument or a mounted ConfigMap names the Service. */
-  readonly type: 'route' | 'reference' | 'owner'
-  /** The rules of a route, or the variables and ConfigMaps of a reference. */
+  /** `reference`: a variable, an argument or a mounted ConfigMap names the Service. `call`: the image's description does. */
+  readonly type: 'route' | 'reference' | 'call' | 'owner'
+  /** The rules of a route, the variables and ConfigMaps of a reference, or the URLs of calls. Empty for a call that was only observed. */
   readonly reasons: readonly string[]
 }
 
@@ -69,4 +69,6 @@ export type AppModel = {
   readonly cards: readonly AppCard[]
   readonly arrows: readonly AppArrow[]
   readonly calls: readonly AppCall[]
+  /** The first screen's shop is unchanged, and is not the only workload. */
+  readonly hasSampleShop?: boolean
 }

@@ -52,7 +52,7 @@ export async function sendDescription(
     const { body } = await host.network.call<Http>('http', `${registryAddress}:443`, request, { timeoutMs })
     const outcome = body === 'created' || body === 'configured' ? body : 'unchanged'
     const effect =
-      body === 'unchanged' ? '' : dryRun ? ' (dry run)' : ' (in the simulated registry; affects new containers)'
+      body === 'unchanged' ? '' : dryRun ? ' (dry run)' : ' (in the simulated registry; running pods need a restart)'
     return { ...base, outcome, message: `imagedescription/${name} ${body}${effect}`, problems }
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error
@@ -69,7 +69,7 @@ function locate(document: Document, problems: readonly FieldProblem[]): Document
 }
 
 /** The descriptions among the files of a course, and the syntax errors of the files that have one. */
-function findDescriptions(files: Files): { documents: [string, Document][]; errors: string[] } {
+export function findDescriptions(files: Files): { documents: [string, Document][]; errors: string[] } {
   const documents: [string, Document][] = []
   const errors: string[] = []
   for (const [path, text] of files) {

@@ -34,6 +34,8 @@ export class Picture {
   readonly reports: Map<string, unknown>
   /** The files that kubectl applied, by name, oldest first. */
   readonly manifests: Map<string, ManifestReport>
+  /** By image, as pods name it: its labels when a container last started from it, if they describe calls. */
+  readonly callingImages: Map<string, Readonly<Record<string, string>>>
   readonly verdicts: Map<string, SchedulingView>
   readonly endpoints: ServiceEndpoints
   /** uids of Services by `namespace/name`, and of Nodes by machine. */
@@ -54,6 +56,7 @@ export class Picture {
     this.sandboxes = new Map(from?.sandboxes)
     this.reports = new Map(from?.reports)
     this.manifests = new Map(from?.manifests)
+    this.callingImages = new Map(from?.callingImages)
     this.verdicts = new Map(from?.verdicts)
     this.endpoints = new ServiceEndpoints(from?.endpoints)
     this.services = new Map(from?.services)
@@ -204,6 +207,7 @@ export class Picture {
     const id = `${machine}/${pod.uid}`
     changes.sandboxes.add(id)
     if (record.change === 'sandbox-removed') return this.#removeSandbox(id, changes)
+    if (record.change === 'created') this.#seeImage(record)
     const known = this.sandboxes.get(id)
     const mirrorPod = this.objects.has(pod.uid) ? undefined : this.#mirrorPodOf(machine, pod.name, pod.namespace)
     const shownAs = mirrorPod ?? known?.shownAs ?? pod.uid
@@ -211,6 +215,15 @@ export class Picture {
     if (shownAs !== pod.uid || this.objects.has(pod.uid) || this.berths.of(pod.uid)) return
     this.berths.enter(pod.uid, machine)
     changes.berths.add(pod.uid)
+  }
+
+  #seeImage({ pod, container, detail }: Extract<TraceRecord, { type: 'runtime' }>): void {
+    const spec = (this.objects.get(pod.uid)?.object as Pod | undefined)?.spec
+    const { image } =
+      [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])].find(({ name }) => name === container) ?? {}
+    const { labels } = (detail ?? {}) as { readonly labels?: Readonly<Record<string, string>> }
+    if (image && labels) this.callingImages.set(image, labels)
+    else if (image) this.callingImages.delete(image)
   }
 
   #removeSandbox(id: string, changes: Changes): void {

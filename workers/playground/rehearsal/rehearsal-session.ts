@@ -1,8 +1,10 @@
 // A copy of the user's run in which a scenario acts, through recorded inputs only, and observes what follows.
 import { maxReplayCost } from '../../../recording/history-gap.ts'
+import { parseImageReference } from '../../apimachinery/image-reference.ts'
 import type { Pod } from '../../apis/core/types.ts'
 import type { Problem, Sentence } from '../../contract/problems.ts'
 import type { Recording } from '../../contract/recording.ts'
+import { registeredImagePath } from '../../protocols/registry.ts'
 import type { Simulation } from '../../simulation/simulation.ts'
 import type { Surroundings } from '../playback/timekeeper.ts'
 import { Playground } from '../playground.ts'
@@ -156,6 +158,7 @@ export class RehearsalSession implements LiveRun {
     return [isPinned(condition.message) ? pinnedByVolume(app.metadata) : sentences.schedulerSaid(condition.message)]
   }
 
+  /** Without those that have a description. */
   standInImages(): readonly string[] {
     const images = this.application
       .pods()
@@ -164,7 +167,13 @@ export class RehearsalSession implements LiveRun {
           .filter(({ name }) => this.#standIns.get(metadata.uid ?? '')?.has(name))
           .flatMap(({ image }) => image ?? []),
       )
-    return [...new Set(images)].sort()
+    return [...new Set(images)].filter((image) => !this.#isDescribed(image)).sort()
+  }
+
+  #isDescribed(image: string): boolean {
+    const { repository = '', tag = '' } = parseImageReference(image) ?? {}
+    const disk = this.simulation.machine('registry')?.disk
+    return [tag, ''].some((one) => disk?.has(registeredImagePath(repository, one)))
   }
 }
 

@@ -5,6 +5,8 @@ import type { TrafficFault } from '../../contract/fault.ts'
 import type { FailureCause } from '../../contract/traffic.ts'
 import type { FlowLog } from '../traffic/flow-log.ts'
 import { tcpPortOf } from '../traffic/service-port.ts'
+import { largestBurst, type Span } from './clip.ts'
+import type { Outage } from './outage-log.ts'
 import type { LiveRun } from './settle.ts'
 
 export type TrafficCount = { readonly total: number; readonly failed: number; readonly mainCause?: FailureCause }
@@ -19,7 +21,8 @@ export class RehearsalTraffic {
   /** Services whose requests failed before the scenario, as under a NetworkPolicy. They get none. */
   readonly unreachable: Service[] = []
   readonly #run: LiveRun
-  readonly #flows: FlowLog[] = []
+  readonly #flows = new Map<Service, FlowLog>()
+  readonly #addressed = new Set<string>()
   #fromMs = 0
 
   constructor(run: LiveRun) {
@@ -29,6 +32,10 @@ export class RehearsalTraffic {
   /** Shares `perSecond` among the Services. Traffic that the user has started keeps its settings. */
   async start(services: readonly Service[], perSecond: number): Promise<void> {
     const { playground, simulation } = this.#run
+    playground.watchTrace((record) => {
+      if (record.type === 'message' && record.part === 'request' && record.from.program !== 'kubelet')
+        this.#addressed.add(record.to.address.replace(/:\d+$/, ''))
+    })
     const targets = services.filter(isHttp)
     const flowTo = (service: Service): FlowLog | undefined =>
       playground.trafficFlows.findLast(({ fault }) => fault.target === targetOf(service) && fault.perSecond > 0)
@@ -42,7 +49,7 @@ export class RehearsalTraffic {
     this.#fromMs = simulation.agenda.nowMs
     for (const service of targets) {
       const flow = flowTo(service)
-      if (flow && flow.totalsBetween(startMs, this.#fromMs).succeeded > 0) this.#flows.push(flow)
+      if (flow && flow.totalsBetween(startMs, this.#fromMs).succeeded > 0) this.#flows.set(service, flow)
       else if (flow) {
         this.unreachable.push(service)
         await playground.chaos({ ...flow.fault, perSecond: 0 })
@@ -54,7 +61,7 @@ export class RehearsalTraffic {
   count(): TrafficCount {
     const causes = new Map<string, number>()
     let [total, failed] = [0, 0]
-    for (const flow of this.#flows) {
+    for (const flow of this.#flows.values()) {
       const totals = flow.totalsBetween(this.#fromMs, this.#run.simulation.agenda.nowMs)
       total += totals.succeeded + totals.failed
       failed += totals.failed
@@ -64,10 +71,19 @@ export class RehearsalTraffic {
     return { total, failed, ...(main && { mainCause: main[0] as FailureCause }) }
   }
 
-  /** The target with the most failures. */
-  worstTarget(): string | undefined {
-    const failed = (flow: FlowLog): number => flow.totalsBetween(this.#fromMs, Number.POSITIVE_INFINITY).failed
-    return this.#flows.toSorted((a, b) => failed(b) - failed(a))[0]?.fault.target
+  /** The Service with the most failed requests, and when most of them failed. */
+  worstFailures(): (Span & { readonly service: Service }) | undefined {
+    const [worst] = [...this.#flows]
+      .map(([service, flow]) => ({ service, times: flow.failureTimes(this.#fromMs) }))
+      .sort((a, b) => b.times.length - a.times.length)
+    const burst = worst && largestBurst(worst.times)
+    return burst && { ...burst, service: worst.service }
+  }
+
+  /** Whether any request was addressed to the Service or its pods, directly or by a pod that passed one on. */
+  hasReached({ service, podsBefore }: Outage): boolean {
+    const addresses = [service.spec.clusterIP, ...podsBefore.map(({ status }) => status?.podIP)]
+    return this.#flows.has(service) || addresses.some((address) => this.#addressed.has(address ?? ''))
   }
 }
 

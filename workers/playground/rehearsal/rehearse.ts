@@ -2,6 +2,7 @@
 import type { Sentence } from '../../contract/problems.ts'
 import type { Recording } from '../../contract/recording.ts'
 import type { RehearsalRun, RehearsalScenario } from '../../contract/rehearsal.ts'
+import { clipOf, type Span } from './clip.ts'
 import { drain } from './drain.ts'
 import { nodeFailure } from './node-failure.ts'
 import { type Outage, outageMs } from './outage-log.ts'
@@ -15,8 +16,8 @@ const scenarios: Readonly<Record<RehearsalScenario, Scenario>> = { rollout, drai
 
 /** Requests that are in flight at the end time out within this. */
 const tailMs = 4000
-/** Watching starts this long before the moment that matters. */
-const leadInMs = 1000
+/** Watching starts at most this long before the scenario, when its traffic is already running. */
+const leadInMs = 2000
 
 export async function rehearse(
   platform: RehearsalPlatform,
@@ -39,20 +40,23 @@ export async function rehearse(
   await playground.runUntil(session.nowMs + tailMs)
 
   const { nowMs } = session
-  const [worst, ...others] = session.outages.longest(nowMs)
+  const outages = session.outages.longest(nowMs)
+  const [worst, ...others] = outages
+  const failures = traffic.worstFailures()
+  const hasOutage = outages.some(({ service }) => service === failures?.service)
+  const unmeasured = outages.filter((outage) => !traffic.hasReached(outage)).map(({ service }) => service)
   const requests = traffic.count()
   const all = [
     ...outcome.sentences,
     ...(worst ? [describeOutage(worst, nowMs), scenario.explain(worst) ?? []].flat() : []),
     ...(others.length > 0 ? [sentences.otherOutages(others.map(({ service }) => service))] : []),
-    ...(requests.total > 0 ? [sentences.requests(requests)] : []),
+    ...(requests.total > 0 ? [sentences.requests(requests, hasOutage)] : []),
+    ...(requests.total > 0 && unmeasured.length > 0 ? [sentences.notReached(unmeasured)] : []),
     ...(unhealthy.length > 0 ? [sentences.leftOut(unhealthy)] : []),
     ...(traffic.unreachable.length > 0 ? [sentences.noTraffic(traffic.unreachable)] : []),
   ]
-  const serviceView = traffic.worstTarget()?.replace('/', ':')
-  const { atMs, view } = (!outcome.completed && outcome.moment) ||
-    (worst && { atMs: worst.fromMs, view: worst.workload ? workloadView(worst.workload) : 'app' }) ||
-    outcome.moment || { atMs: startMs, view: serviceView ?? 'app' }
+  const limits = { fromMs: startMs - leadInMs, untilMs: nowMs - 1 }
+  const { view, ...span } = highlight(outcome, worst, failures, hasOutage, { fromMs: startMs, untilMs: nowMs })
   return {
     result: {
       scenario: name,
@@ -66,8 +70,27 @@ export async function rehearse(
     },
     // A recording of an earlier moment takes no checkpoint, so watching it replays its history.
     recording: await playground.recording(nowMs - 1),
-    moment: { atMs: atMs - leadInMs, view },
+    clip: clipOf(view, span, limits),
   }
+}
+
+/** The failed requests, unless they are incidental to a scenario that is stuck. Otherwise what is stuck, or the longest outage. */
+function highlight(
+  { completed, moment }: ScenarioOutcome,
+  outage: Outage | undefined,
+  failures: ReturnType<RehearsalTraffic['worstFailures']>,
+  areFromOutage: boolean,
+  whole: Span,
+): Span & { readonly view: string } {
+  if (failures && (completed || areFromOutage || !moment)) {
+    const { service, ...span } = failures
+    return { ...span, view: `service:${service.metadata.namespace}/${service.metadata.name}` }
+  }
+  if (outage && (completed || !moment)) {
+    const { fromMs, untilMs = whole.untilMs, workload } = outage
+    return { fromMs, untilMs, view: workload ? workloadView(workload) : 'app' }
+  }
+  return { fromMs: moment?.atMs ?? whole.fromMs, untilMs: whole.untilMs, view: moment?.view ?? 'app' }
 }
 
 function describeOutage(outage: Outage, nowMs: number): Sentence {

@@ -1,5 +1,4 @@
 import type { Sentence } from '../../contract/problems.ts'
-import type { RehearsalRun } from '../../contract/rehearsal.ts'
 import type { Workload } from './application.ts'
 import type { Outage } from './outage-log.ts'
 import type { RehearsalSession } from './rehearsal-session.ts'
@@ -9,7 +8,7 @@ export type ScenarioOutcome = {
   /** The summary first, then the reasons. */
   readonly sentences: readonly Sentence[]
   /** Set if something other than an outage or failed requests is worth watching. */
-  readonly moment?: RehearsalRun['moment']
+  readonly moment?: { readonly atMs: number; readonly view: string }
 }
 
 export type Scenario = {

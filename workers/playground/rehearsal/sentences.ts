@@ -12,18 +12,21 @@ const causes: Partial<Record<FailureCause, Sentence>> = {
   'no-endpoints': { en: 'their Service had no ready pod', ko: '서비스에 준비된 파드가 없었기' },
   'node-unreachable': { en: 'they were sent to a node that was off', ko: '꺼진 노드로 요청이 향했기' },
   'dns-unavailable': { en: 'cluster DNS did not respond', ko: '클러스터 DNS가 응답하지 않았기' },
-  'pod-terminating': {
-    en: 'they reached a pod that had already stopped, which a `preStop` delay prevents',
-    ko: '`preStop` 대기가 모자라 이미 종료된 파드에 요청이 도착했기',
-  },
+  'pod-terminating': { en: 'they reached a pod that had already stopped', ko: '이미 종료된 파드에 요청이 도착했기' },
   'not-listening': {
-    en: 'they reached a pod that was not listening yet, which a readiness probe prevents',
-    ko: '준비성 프로브가 걸러 내지 못한, 아직 포트를 열지 않은 파드에 요청이 도착했기',
+    en: 'they reached a pod that was not listening yet',
+    ko: '아직 포트를 열지 않은 파드에 요청이 도착했기',
   },
   reset: { en: 'a server exited while it handled them', ko: '요청을 처리하던 서버가 종료되었기' },
   timeout: { en: 'a pod did not respond in time', ko: '파드가 제시간에 응답하지 않았기' },
   overloaded: { en: 'the remaining pods were overloaded', ko: '남은 파드가 과부하 상태였기' },
   'http-error': { en: 'a pod responded with an error', ko: '파드가 오류로 응답했기' },
+}
+
+/** These help only while another pod is ready to take the requests. */
+const remedies: Partial<Record<FailureCause, Sentence>> = {
+  'pod-terminating': { en: 'A `preStop` delay prevents that.', ko: '`preStop` 대기로 막을 수 있습니다.' },
+  'not-listening': { en: 'A readiness probe prevents that.', ko: '준비성 프로브로 막을 수 있습니다.' },
 }
 
 function names(objects: Objects): Sentence {
@@ -174,12 +177,17 @@ export const sentences = {
     ko: `\`${metadata.name}\` 서비스에 준비된 파드가 하나도 남지 않습니다.`,
   }),
   otherOutages: about((name) => ({ en: `${name.en} also had an outage.`, ko: `${name.ko} 서비스도 중단되었습니다.` })),
-  requests: ({ total, failed, mainCause }: TrafficCount): Sentence => {
+  notReached: about((name, is) => ({
+    en: `No request reaches ${name.en}, so this count leaves out ${is('its outage', 'their outages')}. An image description can add the calls to ${is('it', 'them')}.`,
+    ko: `${name.ko} 서비스에는 요청이 가지 않으므로 그 중단은 이 수치에 반영되지 않습니다. 이미지 동작을 기술하면 호출을 추가할 수 있습니다.`,
+  })),
+  requests: ({ total, failed, mainCause }: TrafficCount, hasOutage: boolean): Sentence => {
     if (failed === 0) return { en: `None of ${total} requests failed.`, ko: `요청 ${total}건이 모두 성공했습니다.` }
     const cause = mainCause && causes[mainCause]
+    const remedy = mainCause && !hasOutage ? remedies[mainCause] : undefined
     return {
-      en: `${failed} of ${total} requests failed${cause ? `, mainly because ${cause.en}` : ''}.`,
-      ko: `요청 ${total}건 중 ${failed}건이 실패했습니다.${cause ? ` 주로 ${cause.ko} 때문입니다.` : ''}`,
+      en: `${failed} of ${total} requests failed${cause ? `, mainly because ${cause.en}` : ''}.${remedy ? ` ${remedy.en}` : ''}`,
+      ko: `요청 ${total}건 중 ${failed}건이 실패했습니다.${cause ? ` 주로 ${cause.ko} 때문입니다.` : ''}${remedy ? ` ${remedy.ko}` : ''}`,
     }
   },
 }

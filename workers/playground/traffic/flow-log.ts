@@ -121,6 +121,11 @@ export class FlowLog {
     return totals
   }
 
+  /** When each failed request in the log was sent, from `fromMs` on. */
+  failureTimes(fromMs: number): readonly number[] {
+    return this.#sentBetween(fromMs, Number.POSITIVE_INFINITY).flatMap((one) => (one.failure ? one.sentAtMs : []))
+  }
+
   #settingsAt(atMs: number): TrafficFault {
     return (this.#settings.findLast((one) => one.atMs <= atMs) ?? this.#settings[0])?.fault as TrafficFault
   }

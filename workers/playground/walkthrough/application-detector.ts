@@ -1,5 +1,5 @@
-// Recognizes an input that applies several workloads. A walkthrough follows one pod, which says little about a whole
-// application, and Auto speed would take minutes to show each of its requests.
+// Recognizes an input that applies or restarts several workloads. A walkthrough follows one pod, which says little about a
+// whole application, and Auto speed would take minutes to show each of its requests.
 import { stringAt } from '../../apimachinery/json-value.ts'
 import type { AppliedApplication } from '../../contract/walkthrough.ts'
 import type { KubeApiRequest } from '../../protocols/kube-api.ts'
@@ -14,6 +14,7 @@ const minWorkloads = 2
 const lookaheadMs = 5
 const applyingCommand =
   /\b(kubectl|k)\s[^\n;|]*\b(apply|create)\b[^\n;|]*\s(-f|-k|--filename|--kustomize)|\bhelm\s[^\n;|]*\b(install|upgrade)\b/
+const restartCommand = /\b(kubectl|k)\s[^\n;|]*\brollout\s+restart\b/
 const workloadDocument = /^kind:\s*["']?(Deployment|StatefulSet|DaemonSet|CronJob|Job)\b/gm
 const workloadPath =
   /^\/apis\/(?:apps|batch)\/v1\/namespaces\/([^/]+)\/(deployments|statefulsets|daemonsets|cronjobs|jobs)(?:\/([^/?]+))?(?:\?|$)/
@@ -26,11 +27,12 @@ export class ApplicationDetector {
   #declared: number | undefined
   #writes = 0
 
-  /** Undefined unless `input` applies manifests. `text` gives the file of an Apply from the editor. */
+  /** Undefined unless `input` applies manifests or restarts workloads. `text` gives the file of an Apply from the editor. */
   static of(input: Input, text: () => string): ApplicationDetector | undefined {
     if (input.input === 'apply')
       return (input.detail as { readonly dryRun?: boolean }).dryRun ? undefined : new ApplicationDetector(input, text)
-    const isApplying = input.input === 'exec' && applyingCommand.test(String(input.detail))
+    const isApplying =
+      input.input === 'exec' && [applyingCommand, restartCommand].some((one) => one.test(String(input.detail)))
     return isApplying ? new ApplicationDetector(input, () => String(input.detail)) : undefined
   }
 

@@ -12,7 +12,8 @@ import { AppActions } from './app-actions.tsx'
 import { drawnCards, foldCard, standingArrows } from './drawn-cards.ts'
 import { MapCanvas } from './map-canvas.tsx'
 import { useMapState } from './map-store.ts'
-import { movingRequests } from './moving-requests.ts'
+import { movingRequests, observedArrows } from './moving-requests.ts'
+import { RemoveShopButton } from './remove-shop-button.tsx'
 import { SideColumn } from './side-column.tsx'
 import { appText } from './text.ts'
 import { enlargement, sideWidth, useArrangement } from './use-arrangement.ts'
@@ -83,7 +84,7 @@ function AppBody(props: ViewProps<'app'>): ReactNode {
           <ReactFlowProvider key={String(isList)}>
             <MapCanvas
               cards={drawn}
-              arrows={model.arrows}
+              arrows={[...model.arrows, ...observedArrows(model)]}
               messages={movingRequests(model, traffic, placement)}
               placement={placement}
               size={size}
@@ -92,6 +93,7 @@ function AppBody(props: ViewProps<'app'>): ReactNode {
               isFolded={folded.some((card) => card.folded.length > 0) ? isFolded : undefined}
               selected={selected?.id ?? ''}
               matches={matches}
+              action={model.hasSampleShop && <RemoveShopButton />}
             />
           </ReactFlowProvider>
         )}

@@ -68,6 +68,13 @@ it.each([
     problem('Monitor api', 'CustomResourceDefinition monitors'),
     ['api: CustomResourceDefinition monitors'],
   ],
+  [
+    'on a new card for each rejected workload',
+    problem('ServiceAccount robot', 'Namespace shop', ['ServiceAccount robot', 'Deployment api', 'CronJob report']),
+    ['api: Namespace shop', 'report: Namespace shop'],
+  ],
+  ['on a new card for an invalid workload', { ...problem('Deployment api'), cause: 'rejected' }, ['api: card']],
+  ['nowhere for a workload outside the map', problem('Deployment coredns'), []],
 ])('a problem is marked %s', (_, one, expected) => {
   const marks = drawnCards(model, [one]).flatMap(({ object, rows, problems, effects }) =>
     [

@@ -21,14 +21,22 @@ export type DrawnCard = Omit<AppCard, 'rows' | 'members'> & {
 
 /** A Service that more cards name, such as a telemetry collector, would hide the structure behind its arrows. */
 const maxCallers = 6
+const workloadKinds = [
+  'Deployment',
+  'StatefulSet',
+  'DaemonSet',
+  'ReplicaSet',
+  'ReplicationController',
+  'Job',
+  'CronJob',
+  'Pod',
+]
+const rejectionCauses = ['rejected', 'api-version', 'applied-too-early', 'missing-definition']
 
 export function drawnCards(model: AppModel, problems: readonly Problem[]): readonly DrawnCard[] {
   const known = new Set(model.cards.flatMap(({ members }) => members))
-  const unplaced = problems.filter(
-    ({ object, missing, effects }) =>
-      missing && ![object, missing, ...effects.map((effect) => effect.object)].some((one) => known.has(idOf(one))),
-  )
-  const cards = [...model.cards, ...new Map(unplaced.map(({ object }) => [idOf(object), absentCard(object)])).values()]
+  const absent = problems.flatMap((problem) => rejectedObjects(problem, known))
+  const cards = [...model.cards, ...new Map(absent.map((object) => [idOf(object), absentCard(object)])).values()]
   const namespaces = new Set(cards.map(({ object }) => object.namespace).filter(Boolean))
   return cards.map(({ members, ...card }) => {
     const has = (object: ObjectKey | undefined): boolean => object !== undefined && members.includes(idOf(object))
@@ -80,6 +88,18 @@ export function standingArrows(arrows: readonly AppArrow[], cards: readonly Draw
 
 function idOf({ kind, namespace, name }: ObjectKey): string {
   return `${kind}/${namespace}/${name}`
+}
+
+/** Each workload that a problem kept from being created. If there is none, the object that refers to something missing. */
+function rejectedObjects(
+  { cause, object, missing, effects }: Problem,
+  known: ReadonlySet<string>,
+): readonly ObjectKey[] {
+  const objects = [object, ...effects.map((effect) => effect.object)]
+  const isUnplaced = missing !== undefined && ![missing, ...objects].some((one) => known.has(idOf(one)))
+  if (!isUnplaced && !rejectionCauses.includes(cause)) return []
+  const workloads = objects.filter((one) => workloadKinds.includes(one.kind) && !known.has(idOf(one)))
+  return workloads.length === 0 && isUnplaced ? [object] : workloads
 }
 
 /** For a document that the API server rejected. */

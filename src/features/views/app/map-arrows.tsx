@@ -42,7 +42,9 @@ export const MapArrows = memo(function MapArrows({ arrows, placement, active }: 
     <svg className={classNames('map-arrows', active && 'has-active')} aria-hidden="true">
       {arrows.map((arrow) => {
         const isActive = arrow.from === active || arrow.to === active
-        const curves = isActive || placement.paths.has(edgeKey(arrow)) ? pathBetween(placement, arrow) : []
+        const isObserved = arrow.type === 'call' && arrow.reasons.length === 0
+        const curves =
+          isActive || isObserved || placement.paths.has(edgeKey(arrow)) ? pathBetween(placement, arrow) : []
         const [, , before, tip] = curves.at(-1) ?? []
         if (!before || !tip) return null
         const line = curves.map((curve, index) => pathOf(curve).replace(index === 0 ? /^$/ : /^M[^C]+/, '')).join('')

@@ -43,6 +43,8 @@ type MapCanvasProps = {
   readonly selected: string
   /** The IDs of the cards that match the search, if there is one. */
   readonly matches: readonly string[] | undefined
+  /** Shown in the footer. */
+  readonly action: ReactNode
 }
 
 export const margin = { x: 12, y: 10 }
@@ -152,7 +154,7 @@ export function MapCanvas(props: MapCanvasProps): ReactNode {
       </div>
       <div className="map-footer">
         <p className="map-legend" aria-hidden="true">
-          {(['route', 'reference', 'owner'] as const)
+          {(['route', 'reference', 'call', 'owner'] as const)
             .filter((type) => arrows.some((arrow) => arrow.type === type))
             .map((type) => (
               <span key={type} className={`is-${type}`}>
@@ -161,6 +163,7 @@ export function MapCanvas(props: MapCanvasProps): ReactNode {
             ))}
           {unconnected.length >= minUnconnected && text.unconnected}
         </p>
+        {props.action}
         {props.isFolded !== undefined && (
           <IconButton
             size="small"

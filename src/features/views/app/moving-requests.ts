@@ -1,9 +1,9 @@
 // The requests to draw: generated traffic on its way to a card, and the calls that pods make to each other.
 import type { TrafficModel } from '../../../../workers/contract/traffic.ts'
-import type { AppModel } from '../../../../workers/contract/view-models/app.ts'
+import type { AppArrow, AppModel } from '../../../../workers/contract/view-models/app.ts'
 import type { Curve } from '../kit/route.ts'
 import type { RoutedMessage } from '../kit/wires.tsx'
-import { curvesThrough, type Placement } from './layered-layout.ts'
+import { curvesThrough, edgeKey, type Placement } from './layered-layout.ts'
 import { pathBetween } from './map-arrows.tsx'
 
 /** How far left of its first card a request comes into sight. */
@@ -46,6 +46,16 @@ export function movingRequests(
     return [{ id, atMs, curves: last === first ? arrival : route(first, last), kind: failure ? 'failure' : 'success' }]
   })
   return [...generated, ...calls]
+}
+
+/** Arrows for the recent calls that follow none. They do not shape the layout, so no card moves when they come and go. */
+export function observedArrows(model: AppModel): readonly AppArrow[] {
+  const pairs = new Map(model.calls.map(({ from, to }) => [edgeKey({ from, to }), { from, to }]))
+  for (const arrow of model.arrows) pairs.delete(edgeKey(arrow))
+  return [...pairs]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .filter(([, { from, to }]) => cardsBetween(model, from, to).length === 2)
+    .map(([, pair]) => ({ ...pair, type: 'call', reasons: [] }))
 }
 
 /** From `from` to `to`, through the card of a Service if the request passes one. */

@@ -1,8 +1,9 @@
-import { lazy, type ReactNode, useEffect, useRef } from 'react'
+import { lazy, type ReactNode, use, useEffect, useRef } from 'react'
 import { ProblemList } from '../../../explain/problems/problem-list.tsx'
 import { useProblemColumn } from '../../../state/problem-column.ts'
 import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
 import { useRunCommand } from '../kit/command.tsx'
+import { NavigationContext } from '../kit/navigation.ts'
 import type { ViewProps } from '../kit/view-definition.ts'
 import { useMapState } from './map-store.ts'
 
@@ -13,6 +14,7 @@ const RehearsalPanel = lazy(async () => ({
 /** Beside the map, or below it in a narrow pane. It stays mounted while it is collapsed. */
 export function SideColumn({ model, problems }: ViewProps<'app'>): ReactNode {
   const canAct = useRunCommand() !== undefined
+  const canRehearse = use(NavigationContext) && canAct
   const column = useRef<HTMLDivElement>(null)
   const requests = useProblemColumn((state) => state.requests)
   useEffect(() => {
@@ -27,7 +29,7 @@ export function SideColumn({ model, problems }: ViewProps<'app'>): ReactNode {
   return (
     <div ref={column}>
       <ProblemList problems={problems} canAct={canAct} />
-      {canAct && model.cards.some(({ type }) => type === 'workload') && (
+      {canRehearse && model.cards.some(({ type }) => type === 'workload') && (
         <LazyBoundary>
           <RehearsalPanel namespace={namespace} hasProblems={problems.length > 0} />
         </LazyBoundary>

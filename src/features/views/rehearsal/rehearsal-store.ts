@@ -4,13 +4,13 @@ import { create } from 'zustand'
 import { isChange } from '../../../../lesson/learner-inputs.ts'
 import type { Recording } from '../../../../workers/contract/recording.ts'
 import type { RehearsalRun, RehearsalScenario } from '../../../../workers/contract/rehearsal.ts'
-import { play, recording, seek, snapshot } from '../../../bridge/commands.ts'
+import { recording, snapshot } from '../../../bridge/commands.ts'
 import { openAsBranch, replaceBranch, returnTo } from '../../../bridge/fork.ts'
 import { WorkerStoppedError } from '../../../bridge/guarded-link.ts'
 import { openReplayWorker, type ReplayWorker } from '../../../bridge/replay-worker.ts'
 import { currentCluster, onFrame } from '../../../state/cluster-store.ts'
 import { dropFuture, useFutures } from '../../../state/futures.ts'
-import { openView } from '../../../state/shown-view.ts'
+import { playClip, restorePlayback } from './play-clip.ts'
 
 type Rehearsals = {
   readonly namespace: string | undefined
@@ -72,16 +72,14 @@ export function cancelRehearsal(): void {
 }
 
 /** The user's run is kept as a branch. One watched rehearsal replaces another. */
-export async function watchRehearsal({ recording: run, moment }: RehearsalRun): Promise<void> {
+export async function watchRehearsal({ recording: run, clip }: RehearsalRun): Promise<void> {
   try {
     if (standing() === 'watching') await replaceBranch(run)
     else {
       useRehearsals.setState({ ownBranch: useFutures.getState().current })
       await openAsBranch(run, useRehearsals.getState().base?.untilMs ?? 0)
     }
-    await seek(moment.atMs)
-    openView(moment.view)
-    await play()
+    await playClip(clip, () => standing() === 'watching')
   } catch (error) {
     // The user canceled the replay, or the connection notice reports why it stopped.
     if (!(error instanceof WorkerStoppedError)) throw error
@@ -92,6 +90,7 @@ export async function returnToOwnRun(): Promise<void> {
   const { others, current } = useFutures.getState()
   const own = others.find(({ name }) => name === useRehearsals.getState().ownBranch)
   if (own && (await returnTo(own))) dropFuture(current)
+  if (standing() !== 'watching') await restorePlayback()
 }
 
 export function useStanding(): Standing {

@@ -2,10 +2,12 @@
 // names such as `user` and `cart` that also occur as database names and in prose.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Container, PodSpec } from '../../../apis/core/types.ts'
+import { parseCallTarget } from '../../../lib/call-target.ts'
+import { readBehavior } from '../../../lib/stand-in-behavior.ts'
 
 export type ConfigMap = KubeObject & { readonly data?: Readonly<Record<string, string>> }
 
-/** `source` is the variable, the ConfigMap, or `args`. */
+/** `source` is the variable, the ConfigMap, `args`, or the URL of a call. */
 export type NamedHost = { readonly host: string; readonly source: string }
 
 const name = '[a-z][a-z0-9-]{0,62}(?:\\.[a-z0-9-]{1,63}){0,6}'
@@ -48,7 +50,27 @@ export function namedHosts(spec: PodSpec, configMap: (name: string) => ConfigMap
   ]
 }
 
-function containerHosts(container: Container, configMap: (name: string) => ConfigMap | undefined): NamedHost[] {
+/** The hosts that a container calls according to its image's `labels`. The source is the URL. */
+export function calledHosts(
+  container: Container,
+  labels: Readonly<Record<string, string>>,
+  configMap: (name: string) => ConfigMap | undefined,
+): readonly NamedHost[] {
+  const behavior = readBehavior(labels)
+  if (typeof behavior === 'string') return []
+  const { expand } = environmentOf(container, configMap)
+  return Object.values(behavior.responses ?? {})
+    .flatMap(({ calls = [] }) => calls)
+    .flatMap((source) => {
+      const target = parseCallTarget(expand(source))
+      return target ? [{ host: target.name, source }] : []
+    })
+}
+
+function environmentOf(
+  container: Container,
+  configMap: (name: string) => ConfigMap | undefined,
+): { variables: ReadonlyMap<string, string>; expand: (text: string) => string } {
   const variables = new Map<string, string>()
   const expand = (text: string): string => text.replace(/\$\((\w+)\)/g, (all, key: string) => variables.get(key) ?? all)
   for (const { prefix = '', configMapRef } of container.envFrom ?? [])
@@ -58,6 +80,11 @@ function containerHosts(container: Container, configMap: (name: string) => Confi
     const reference = valueFrom?.configMapKeyRef
     variables.set(key, reference ? (configMap(reference.name ?? '')?.data?.[reference.key] ?? '') : expand(value))
   }
+  return { variables, expand }
+}
+
+function containerHosts(container: Container, configMap: (name: string) => ConfigMap | undefined): NamedHost[] {
+  const { variables, expand } = environmentOf(container, configMap)
   const line = expand([...(container.command ?? []), ...(container.args ?? [])].join(' '))
   return [
     ...[...variables].flatMap(([source, value]) => hostsInVariable(source, value).map((host) => ({ host, source }))),

@@ -168,4 +168,24 @@ describe('the map of a running application', () => {
     await run.api.seek(atMs)
     expect(await model()).toEqual(before)
   })
+
+  it('has an arrow for a described call once a pod has started with it, and keeps it without pods', async () => {
+    await run.api.seek(run.frame.headMs)
+    const description =
+      'apiVersion: wheelhouse/v1\nkind: ImageDescription\nimages: [{name: example.com/ui, responses: {/: {calls: ["http://catalog/"]}}}]\n'
+    const arrows = async () => arrowsOf(await model()).filter((arrow) => arrow.startsWith('Deployment ui '))
+    await run.sh(`kubectl create deployment ui --image=example.com/ui:1 --port=80; kubectl rollout status deployment/ui
+      kubectl apply -f - <<'END'\n${description}END`)
+    expect(await run.api.describedWorkloads(description)).toEqual([
+      { kind: 'Deployment', namespace: 'default', name: 'ui' },
+    ])
+    expect(await arrows()).toEqual([])
+
+    await run.sh('kubectl rollout restart deployment ui reviews; kubectl rollout status deployment/ui')
+    const { application, current } = await run.api.walkthrough()
+    expect([application?.namespaces, current]).toEqual([['default'], undefined])
+    expect(await arrows()).toEqual(['Deployment ui call Deployment catalog'])
+    await run.sh('kubectl scale deployment ui --replicas=0; sleep 5')
+    expect(await arrows()).toEqual(['Deployment ui call Deployment catalog'])
+  })
 })

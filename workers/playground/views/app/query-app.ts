@@ -1,5 +1,5 @@
-// The model of `app` and `app:NAMESPACE`: what does my application consist of? Cards and arrows follow from specs alone,
-// never from pods or endpoints, so they stay the same while pods come and go.
+// The model of `app` and `app:NAMESPACE`: what does my application consist of? Cards and arrows follow from specs and image
+// descriptions, never from pods or endpoints, so they stay the same while pods come and go.
 import { fromLabels, matchesSelector } from '../../../apimachinery/label-selector.ts'
 import { controllerOf, type KubeObject, keyOf } from '../../../apimachinery/object.ts'
 import type { Pod, Service } from '../../../apis/core/types.ts'
@@ -10,7 +10,7 @@ import { nameOf, type ViewContext } from '../view-context.ts'
 import { type Workload, workloadKinds } from '../workload/workload.ts'
 import { idOf, plainCard } from './card.ts'
 import { type Entry, entriesIn } from './entry-cards.ts'
-import { type ConfigMap, namedHosts, serviceKeysOf } from './named-hosts.ts'
+import { type ConfigMap, calledHosts, namedHosts, serviceKeysOf } from './named-hosts.ts'
 import { recentCalls } from './recent-calls.ts'
 import { podTemplateOf, podTiles, workloadCard } from './workload-card.ts'
 
@@ -68,7 +68,13 @@ export function queryApp(context: ViewContext, subject: string): ViewContent<App
     ...[...services].sort((a, b) => reach(b) - reach(a) || (keyOf(a) < keyOf(b) ? -1 : 1)).map(nameOf),
   ].map(({ kind, namespace, name }) => `${kind.toLowerCase()}/${namespace}/${name}`)
   return {
-    model: { namespaces, cards, arrows, calls: recentCalls(context, graph.cardsByAddress) },
+    model: {
+      namespaces,
+      cards,
+      arrows,
+      calls: recentCalls(context, graph.cardsByAddress),
+      ...(hasSampleShop(workloads) && { hasSampleShop: true }),
+    },
     trafficTargets: [...new Set(targets)],
   }
 }
@@ -163,16 +169,27 @@ function addReferences(context: ViewContext, graph: Graph, workload: Workload): 
   const { spec } = podTemplateOf(workload)
   const configMap = (name: string) =>
     name ? context.find<ConfigMap>(['ConfigMap'], `${namespace}/${name}`) : undefined
-  for (const { host, source } of spec ? namedHosts(spec, configMap) : []) {
-    const key = serviceKeysOf(host, namespace).find((one) => context.picture.services.has(one))
-    if (!key || key === 'default/kubernetes' || key === 'kube-system/kube-dns') continue
-    graph.connect(
-      idOf(workload),
-      graph.backends.get(key) ?? addOutsideService(context, graph, key),
-      'reference',
-      source,
-    )
-  }
+  if (!spec) return
+  const called = [...(spec.initContainers ?? []), ...spec.containers].flatMap((container) =>
+    calledHosts(container, context.picture.callingImages.get(container.image ?? '') ?? {}, configMap),
+  )
+  for (const [type, hosts] of [
+    ['reference', namedHosts(spec, configMap)],
+    ['call', called],
+  ] as const)
+    for (const { host, source } of hosts) {
+      const key = serviceKeysOf(host, namespace).find((one) => context.picture.services.has(one))
+      if (!key || key === 'default/kubernetes' || key === 'kube-system/kube-dns') continue
+      graph.connect(idOf(workload), graph.backends.get(key) ?? addOutsideService(context, graph, key), type, source)
+    }
+}
+
+/** The first screen's Deployment as it was applied, beside other workloads. */
+function hasSampleShop(workloads: readonly Workload[]): boolean {
+  const shop = workloads.find((one) => idOf(one) === 'Deployment/default/shop')
+  const isUntouched =
+    shop?.metadata.generation === 1 && podTemplateOf(shop).spec?.containers[0]?.image === 'example/shop:1'
+  return isUntouched && workloads.length > 1
 }
 
 function addOwnerArrows(context: ViewContext, graph: Graph): void {

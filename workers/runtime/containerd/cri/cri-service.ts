@@ -593,8 +593,11 @@ export class CriService {
   }
 }
 
-function createdDetail(name: string, { standIn }: StoredImage): object {
-  return standIn === 'image' ? { image: name, isStandIn: true } : { image: name }
+function createdDetail(name: string, { standIn, config: { Labels } }: StoredImage): object {
+  if (standIn !== 'image') return { image: name }
+  // The map draws the calls that an image's description lists.
+  const hasCalls = Object.values(Labels ?? {}).some((text) => text.includes('"calls"'))
+  return { image: name, isStandIn: true, ...(hasCalls && { labels: Labels }) }
 }
 
 function refuse(exchange: Exchange, code: string, message: string): void {

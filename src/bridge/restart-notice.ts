@@ -1,0 +1,27 @@
+// After an Apply that changed an image description: says which workloads still run without it.
+import type { DocumentResult } from '../../workers/contract/documents.ts'
+import { currentText } from '../i18n/text.ts'
+import { usePageProblems } from '../state/page-problems.ts'
+import { describedWorkloads, onInput } from './commands.ts'
+
+/** The notice stays until the user's next input. */
+export async function noticeRestart(text: string, results: readonly DocumentResult[]): Promise<void> {
+  const created = results.filter(({ outcome }) => outcome === 'created')
+  const workloads = (await describedWorkloads(text)).filter(
+    ({ kind, namespace, name }) =>
+      !created.some((one) => one.kind === kind && one.namespace === namespace && one.name === name),
+  )
+  if (workloads.length === 0) return
+  const commands = [...new Set(workloads.map(({ namespace }) => namespace))].map((namespace) => {
+    const names = workloads
+      .filter((one) => one.namespace === namespace)
+      .map(({ kind, name }) => `${kind.toLowerCase()}/${name}`)
+    return `kubectl rollout restart ${names.join(' ')}${namespace === 'default' ? '' : ` -n ${namespace}`}`
+  })
+  const warning = currentText().recovery.needsRestart(commands.join('; '))
+  usePageProblems.setState({ warning })
+  const unsubscribe = onInput(() => {
+    unsubscribe()
+    if (usePageProblems.getState().warning === warning) usePageProblems.setState({ warning: '' })
+  })
+}

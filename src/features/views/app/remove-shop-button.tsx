@@ -1,0 +1,38 @@
+import { type ReactNode, use } from 'react'
+import { chaos, snapshot } from '../../../bridge/commands.ts'
+import { pinView } from '../../../state/shown-view.ts'
+import { ownInputs } from '../../../state/welcome.ts'
+import { Button } from '../../../ui/button.tsx'
+import { useRunCommand } from '../kit/command.tsx'
+import { NavigationContext } from '../kit/navigation.ts'
+import { useViewText } from '../kit/use-view-text.ts'
+import { appText } from './text.ts'
+
+const line = 'kubectl delete deployment/shop service/shop'
+
+/** Only in a run that began with the first screen. In any other, the user has applied the shop. */
+export function RemoveShopButton(): ReactNode {
+  const text = useViewText(appText)
+  const run = useRunCommand()
+  if (!use(NavigationContext) || !run) return null
+  const { inputs } = snapshot()
+  const traffic = inputs[1]
+  if (ownInputs({ inputs }).length === inputs.length || traffic?.type !== 'chaos') return null
+  const { fault } = traffic
+  const remove = async (): Promise<void> => {
+    // The walkthrough of the deletion would leave the map.
+    pinView(true)
+    if (fault.type === 'traffic') await chaos({ ...fault, perSecond: 0 })
+    run(line)
+  }
+  return (
+    <Button
+      size="small"
+      className="map-remove-shop"
+      data-tooltip={line}
+      onClick={() => void remove().catch(() => undefined)}
+    >
+      {text.removeShop}
+    </Button>
+  )
+}
