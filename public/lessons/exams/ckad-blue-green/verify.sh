@@ -1,5 +1,5 @@
 reply() { curl -fsm 2 "$(field "service/$1" .spec.clusterIP)"; }
-rolled_out checkout-green && holds deployment/checkout-green ".spec.replicas == $COUNT"' and (.spec.template | .metadata.labels.app == "checkout" and .metadata.labels.slot == "green" and (.spec.containers[0] | .image == "example/shop:2" and .readinessProbe.httpGet.port == 9000 and .readinessProbe.httpGet.path == "/healthz"))'
+rolled_out checkout-green && holds deployment/checkout-green ".spec.replicas == $COUNT"' and (.spec.template | .metadata.labels.app == "checkout" and .metadata.labels.slot == "green" and (.spec.containers[0] | .image == "example/shop:2" and .readinessProbe.httpGet.port == 9000 and .readinessProbe.httpGet.path == "/healthz" and .readinessProbe.periodSeconds == 3))'
 check 'Green is ready with version 2' '그린이 버전 2로 준비되었습니다' 2
 ! serving checkout | grep -qv '^checkout-green-' && reply checkout | grep -q 'shop 2'
 check 'checkout is served by green only' 'checkout이 그린으로만 연결됩니다' 3

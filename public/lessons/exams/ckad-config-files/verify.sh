@@ -1,4 +1,4 @@
-holds configmap/portal-env ".data.REGION == \"$REGION\" and .data.THEME == \"dark\"" && field deployment/portal .spec.template | grep -q portal-env && [ "$(inside portal printenv REGION THEME | xargs)" = "$REGION dark" ]
+holds configmap/portal-env ".data.REGION == \"$REGION\" and .data.THEME == \"dark\"" && field deployment/portal .spec.template | grep -q portal-env && holds deployment/portal 'all(.spec.template.spec.containers[0].env[]?; (.name != "REGION" and .name != "THEME") or .valueFrom.configMapKeyRef.name == "portal-env")' && [ "$(inside portal printenv REGION THEME | xargs)" = "$REGION dark" ]
 check 'The container gets its variables from portal-env' '컨테이너가 portal-env에서 환경 변수를 받습니다' 2
 holds configmap/portal-notice .immutable
 check 'portal-notice is immutable' 'portal-notice가 불변입니다' 1
