@@ -206,7 +206,7 @@ const overlayActions: readonly Action[] = [
   { name: 'help', label: (text) => text.app.actionHelp, keys: '?', group: 'help', perform: () => openOverlay('help') },
   {
     name: 'preferences',
-    label: (text) => text.preferences.action,
+    label: (text) => text.app.actionPreferences,
     group: 'help',
     perform: () => openOverlay('preferences'),
   },

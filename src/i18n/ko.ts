@@ -5,13 +5,9 @@ import { app } from './ko/app.ts'
 import { chaos } from './ko/chaos.ts'
 import { diagram } from './ko/diagram.ts'
 import { editor } from './ko/editor.ts'
-import { inspector } from './ko/inspector.ts'
 import { lessonFrame } from './ko/lesson-frame.ts'
-import { machine } from './ko/machine.ts'
-import { objects } from './ko/objects.ts'
 import { palette } from './ko/palette.ts'
 import { picture } from './ko/picture.ts'
-import { preferences } from './ko/preferences.ts'
 import { recovery } from './ko/recovery.ts'
 import { terminal } from './ko/terminal.ts'
 import { timeline } from './ko/timeline.ts'
@@ -22,16 +18,12 @@ export const ko: Messages = {
   app,
   recovery,
   terminal,
-  preferences,
   palette,
   picture,
   editor,
   chaos,
   diagram,
-  inspector,
   lessonFrame,
-  machine,
-  objects,
   timeline,
   views,
 }

@@ -5,7 +5,7 @@ import { showPanel } from './workspace.ts'
 
 /** Opens an ImageDescription of these images in the editor, filled in from their pods. */
 export async function describeImages(images: readonly string[]): Promise<void> {
-  const comment = currentText().inspector.descriptionComment.replaceAll(/^/gm, '# ')
+  const comment = currentText().editor.descriptionComment.replaceAll(/^/gm, '# ')
   showFile('images.yaml', `${comment}\n${await draftImageDescription(images)}`)
   showPanel('right', 'editor')
 }

@@ -1,6 +1,5 @@
 import type { ApiExchange, Inspection } from '../../../workers/contract/inspection.ts'
 import { type LateMessages, useLateText } from '../../i18n/late-text.ts'
-import { useText } from '../../i18n/text.ts'
 import { currentCluster } from '../../state/cluster-store.ts'
 import { inspectTarget } from '../../state/selection.ts'
 import { timeText } from '../../state/time-text.ts'
@@ -8,6 +7,7 @@ import { applyViewName } from '../../state/views-of.ts'
 import { Badge } from '../../ui/badge.tsx'
 import { DiffText } from '../../ui/diff-text.tsx'
 import { Code, Facts, Head, type Page, Pages } from './sections.tsx'
+import { useInspectorText } from './use-inspector-text.ts'
 import { ViewLinks } from './view-buttons.tsx'
 
 type OfMessage = Extract<Inspection, { type: 'message' }>
@@ -15,7 +15,7 @@ type Text = LateMessages['message']
 
 /** A message opened: what it says, who may say so by which rule, what the server made of it, and what it took. */
 export function MessageInspection({ inspection }: { readonly inspection: OfMessage }) {
-  const words = useText('inspector')
+  const words = useInspectorText()
   const text = useLateText('message')
   if (!text) return null
   const { api, part, line, title } = inspection

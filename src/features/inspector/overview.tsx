@@ -4,10 +4,11 @@ import { useCluster } from '../../state/cluster-store.ts'
 import { openOverlay, showPanel } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
 import { Facts } from './sections.tsx'
+import { useInspectorText } from './use-inspector-text.ts'
 
 /** Nothing is selected: the cluster in numbers, and what one could do. */
 export function Overview() {
-  const text = useText('inspector')
+  const text = useInspectorText()
   const { actionBuilder } = useText('app')
   const counts = useCluster((cluster) => {
     const of = (plural: string) => cluster.byPlural.get(plural) ?? []

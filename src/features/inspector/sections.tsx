@@ -13,6 +13,7 @@ import { RecordRow } from '../../ui/record-row.tsx'
 import { Tabs } from '../../ui/tabs.tsx'
 import { highlightYaml } from './highlight-yaml.tsx'
 import { TerminalButton } from './terminal-button.tsx'
+import { useInspectorText } from './use-inspector-text.ts'
 
 export function Head(props: {
   readonly kind: string
@@ -21,7 +22,7 @@ export function Head(props: {
   /** The record to ask why about; 0: none. */
   readonly record?: number
 }) {
-  const text = useText('inspector')
+  const text = useInspectorText()
   const { record } = props
   return (
     <header className="inspector-head">
@@ -44,7 +45,7 @@ export type Page = { readonly name: string; readonly label: string; readonly con
 
 /** Pages of an inspection; the one last looked at stays open for the next thing. */
 export function Pages({ pages }: { readonly pages: readonly Page[] }) {
-  const text = useText('inspector')
+  const text = useInspectorText()
   const wanted = useSelection((selection) => selection.page)
   const page = pages.find((each) => each.name === wanted) ?? pages[0]
   if (!page) return null
@@ -83,7 +84,7 @@ export function Section({ title, children }: { readonly title: string; readonly 
 }
 
 export function Records({ lines }: { readonly lines: readonly TraceLine[] }) {
-  const text = useText('inspector')
+  const text = useInspectorText()
   const kinds = useText('timeline').kindsOf
   if (lines.length === 0) return <p className="inspector-note">{text.noTrace}</p>
   return (
@@ -105,7 +106,7 @@ export function Records({ lines }: { readonly lines: readonly TraceLine[] }) {
 }
 
 export function Code({ code }: { readonly code: string }) {
-  const text = useText('inspector')
+  const text = useInspectorText()
   const [isCopied, setIsCopied] = useState(false)
   if (code === '') return <p className="inspector-note">{text.noBody}</p>
   return (

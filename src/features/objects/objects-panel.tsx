@@ -3,11 +3,11 @@ import { useDeferredValue, useMemo, useState } from 'react'
 import type { ObjectView } from '../../../workers/contract/views.ts'
 import { kindEntry } from '../../explain/subject.ts'
 import { useLateText } from '../../i18n/late-text.ts'
-import { useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { Menu } from '../../ui/menu.tsx'
 import { SearchField } from '../../ui/search-field.tsx'
 import { ObjectTable } from './object-table.tsx'
+import { useObjectsText } from './use-objects-text.ts'
 import { useRows } from './use-rows.ts'
 import './objects-panel.css'
 
@@ -28,7 +28,7 @@ const first = [
 ]
 /** The diagram's twin: every object in a table, with the columns of `kubectl get -o wide`. */
 export function ObjectsPanel() {
-  const text = useText('objects')
+  const text = useObjectsText()
   const [plural, setPlural] = useState('pods')
   const [namespace, setNamespace] = useState('')
   const [words, setWords] = useState('')
@@ -94,7 +94,7 @@ export function ObjectsPanel() {
 }
 
 function NamespaceMenu(props: { readonly chosen: string; readonly choose: (namespace: string) => void }) {
-  const text = useText('objects')
+  const text = useObjectsText()
   const names = useCluster((cluster) =>
     (cluster.byPlural.get('namespaces') ?? []).map((uid) => cluster.objects.get(uid)?.name ?? '').join(' '),
   )

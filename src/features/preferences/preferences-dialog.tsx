@@ -8,6 +8,7 @@ import { Dialog } from '../../ui/dialog.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { Toggle } from '../../ui/toggle.tsx'
+import { usePreferencesText } from './use-preferences-text.ts'
 import './preferences.css'
 
 const themes = ['system', 'light', 'dark'] as const
@@ -27,7 +28,7 @@ const namings = [
 /** What the reader prefers: looks, language, motion, text sizes. */
 export function PreferencesDialog({ onClose }: { readonly onClose: () => void }) {
   const app = useText('app')
-  const text = useText('preferences')
+  const text = usePreferencesText()
   const preferences = usePreferences()
   const { sites } = useAllowedSites()
   return (
@@ -128,7 +129,7 @@ function Row(props: { readonly label: string; readonly hint?: string; readonly c
 }
 
 function Size(props: { readonly label: string; readonly value: number; readonly onChange: (size: number) => void }) {
-  const text = useText('preferences')
+  const text = usePreferencesText()
   const { label, value, onChange } = props
   return (
     <div className="preferences-size">

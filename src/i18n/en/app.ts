@@ -62,4 +62,5 @@ export const app = {
   update: 'A new version of Wheelhouse is available. Your run is restored after the reload.',
   updateNow: 'Reload',
   liveLog: 'Recent activity',
+  actionPreferences: 'Preferences',
 }

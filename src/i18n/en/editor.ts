@@ -102,4 +102,5 @@ export const editor = {
   actionOpenExample: (title: string) => `Example: ${title}`,
   actionNew: 'New manifest',
   keyboardHint: 'Tab inserts spaces. Press Ctrl+M (Control+Shift+M on a Mac) to make Tab move the focus.',
+  descriptionComment: 'Edit this to match the real images.\nThen apply it and restart the pods.',
 }

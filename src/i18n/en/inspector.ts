@@ -7,7 +7,6 @@ export const inspector = {
   standInHint: (images: string) =>
     `A stand-in runs in place of ${images}. With a description, a wrong port, probe path or tag fails as it would on a real cluster.`,
   describeImages: (count: number): string => (count === 1 ? 'Describe this image' : 'Describe these images'),
-  descriptionComment: 'Edit this to match the real images.\nThen apply it and restart the pods.',
   overview: 'Cluster',
   nodes: 'Nodes',
   pods: 'Pods',

@@ -25,5 +25,4 @@ export const preferences = {
   screenReader: 'Screen reader mode for the terminal',
   screenReaderHint: 'Exposes terminal output as text that a screen reader can navigate.',
   kept: 'Preferences are stored only in this browser.',
-  action: 'Preferences',
 }

@@ -64,4 +64,5 @@ export const app: Messages['app'] = {
   update: 'Wheelhouse 새 버전이 준비되었습니다. 새로고침해도 작업은 유지됩니다.',
   updateNow: '새로고침',
   liveLog: '최근 활동',
+  actionPreferences: '환경 설정',
 }

@@ -105,4 +105,5 @@ export const editor: Messages['editor'] = {
   actionNew: '새 매니페스트',
   keyboardHint:
     'Tab 키는 공백을 입력합니다. Ctrl+M(Mac에서는 Control+Shift+M)을 누르면 Tab 키로 포커스를 옮길 수 있습니다.',
+  descriptionComment: '실제 이미지에 맞게 수정하세요.\n적용을 누른 뒤 파드를 재시작하세요.',
 }

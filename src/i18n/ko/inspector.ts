@@ -1,6 +1,7 @@
-import type { Messages } from '../messages.ts'
+import type { inspector as en } from '../en/inspector.ts'
+import type { Translated } from '../messages.ts'
 
-export const inspector: Messages['inspector'] = {
+export const inspector: Translated<typeof en> = {
   nothing: '선택한 항목이 없습니다',
   nothingHint: '다이어그램에서 노드, 컴포넌트, 파드, 서비스, 메시지를 선택하면 설명이 표시됩니다.',
   gone: '표시된 시점에는 이 항목이 없습니다.',
@@ -9,7 +10,6 @@ export const inspector: Messages['inspector'] = {
   standInHint: (images) =>
     `${images} 대신 대체 컨테이너가 실행됩니다. 이미지 동작을 정의하면 잘못된 포트, 프로브 경로, 태그가 실제 클러스터에서처럼 실패합니다.`,
   describeImages: () => '이미지 동작 정의',
-  descriptionComment: '실제 이미지에 맞게 수정하세요.\n적용을 누른 뒤 파드를 재시작하세요.',
   overview: '클러스터',
   nodes: '노드',
   pods: '파드',

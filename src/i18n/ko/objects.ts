@@ -1,6 +1,7 @@
-import type { Messages } from '../messages.ts'
+import type { objects as en } from '../en/objects.ts'
+import type { Translated } from '../messages.ts'
 
-export const objects: Messages['objects'] = {
+export const objects: Translated<typeof en> = {
   kinds: '종류',
   filter: '오브젝트 필터',
   filterPlaceholder: '이름, 레이블, 상태로 검색…',

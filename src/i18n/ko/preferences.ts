@@ -1,6 +1,7 @@
-import type { Messages } from '../messages.ts'
+import type { preferences as en } from '../en/preferences.ts'
+import type { Translated } from '../messages.ts'
 
-export const preferences: Messages['preferences'] = {
+export const preferences: Translated<typeof en> = {
   title: '환경 설정',
   looks: '화면',
   downloads: '다운로드를 허용한 사이트',
@@ -27,5 +28,4 @@ export const preferences: Messages['preferences'] = {
   screenReader: '터미널 스크린 리더 모드',
   screenReaderHint: '터미널 출력을 스크린 리더가 읽을 수 있는 텍스트로 제공합니다.',
   kept: '설정은 이 브라우저에만 저장됩니다.',
-  action: '환경 설정',
 }

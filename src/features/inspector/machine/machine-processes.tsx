@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { useText } from '../../../i18n/text.ts'
+import { useMachineText } from '../use-machine-text.ts'
 import { DetailsFrame, DetailsTable } from './details-frame.tsx'
 import { useMachineDetails } from './use-machine-details.ts'
 
@@ -9,7 +9,7 @@ const maxInlineLength = 60
 
 /** A machine's process tree, containers included. */
 export function MachineProcesses({ machine }: { readonly machine: string }): ReactNode {
-  const text = useText('machine')
+  const text = useMachineText()
   const details = useMachineDetails(machine, 'processes')
   const processes = details?.type === 'processes' ? details.processes : undefined
   return (

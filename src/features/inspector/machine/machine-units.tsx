@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
-import { useText } from '../../../i18n/text.ts'
+import { useMachineText } from '../use-machine-text.ts'
 import { DetailsFrame, DetailsTable } from './details-frame.tsx'
 import { useMachineDetails } from './use-machine-details.ts'
 
 /** A machine's systemd units, with their states in the words of systemctl. */
 export function MachineUnits({ machine }: { readonly machine: string }): ReactNode {
-  const text = useText('machine')
+  const text = useMachineText()
   const details = useMachineDetails(machine, 'units')
   const units = details?.type === 'units' ? details.units : undefined
   return (
