@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { Locator } from '@playwright/test'
 import { violationsOf } from './axe.ts'
 import { showView } from './views.ts'
-import { exec, expect, openExample, test, visit } from './visit.ts'
+import { apply, exec, expect, openExample, replaceText, test, visit } from './visit.ts'
 
 const applyBookstore = `kubectl apply -f - <<'END'\n${readFileSync('public/manifests/bookstore.yaml', 'utf8')}END`
 
@@ -92,4 +92,28 @@ test('on a first visit, traffic can go to another Service, and one click removes
   await expect(cardOf(view, 'shop')).toBeHidden()
   await expect(cardOf(view, 'cart')).toBeVisible()
   await expect(view).not.toContainText('Requests to shop')
+})
+
+test('a description names the restart that it needs, and a long title keeps its name', async ({
+  page,
+  troubles: _,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await visit(page)
+  const namespace = 'payments-team-production-europe-west-blue-second-generation'
+  await exec(
+    page,
+    `kubectl create namespace ${namespace}; kubectl create deployment checkout --image=example.com/checkout:1 --port=80 -n ${namespace}
+kubectl rollout status deployment/checkout -n ${namespace}`,
+  )
+  await replaceText(page, 'apiVersion: wheelhouse/v1\nkind: ImageDescription\nimages: [{name: example.com/checkout}]\n')
+  await apply(page)
+  await expect(
+    page.getByText(`after a restart: kubectl rollout restart deployment/checkout -n ${namespace}`),
+  ).toBeVisible()
+  const view = await showView(page, `workload:${namespace}/checkout`)
+  const isCut = await view
+    .locator('h2 .view-label > span')
+    .evaluateAll((parts) => parts.map((part) => part.scrollWidth > part.clientWidth))
+  expect(isCut).toEqual([true, false])
 })
