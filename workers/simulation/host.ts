@@ -401,6 +401,8 @@ export type StartOptions = {
   /** Called when the program begins to read its standard input: one that never does takes nothing from a shared one. */
   readonly onReadStdin?: (isRaw: boolean) => void
   readonly onReleaseStdin?: (unread: string) => void
+  /** Receives the `unsupported` messages of the process and its descendants. They are then not held against its container. */
+  readonly onUnsupported?: ((message: string) => void) | undefined
   /** Counts what the program's servers are asked; default: nobody does. */
   readonly meter?: Meter
   /** Leaves no start or exit record in the trace. A panic is still recorded. */
@@ -435,9 +437,9 @@ export type HostTrace = {
   decision(decision: string, about: ObjectRef | undefined, detail: unknown): number
   /**
    * Records that the simulation lacks `feature`. Only for a `message` in the real tool's words: one on standard error that says
-   * "… is not supported in this simulation" is recorded by itself.
+   * "… is not supported in this simulation" is recorded by itself. A runtime passes the `names` of the container that it reports for.
    */
-  unsupported(feature: string, message: string, isSkipped?: true): void
+  unsupported(feature: string, message: string, isSkipped?: true, names?: ContainerScope['names']): void
   /** Records what an API object became in storage. */
   write(entry: Omit<Extract<TraceRecord, { type: 'write' }>, 'type' | 'id' | 'atMs' | 'cause'>): number
   /** Records what a list of a kind shows to have happened that nobody has told. */

@@ -494,19 +494,24 @@ class ProcessTrace implements HostTrace {
     return this.#trace.append({ type: 'decision', source: this.#source, decision, about, detail })
   }
 
-  unsupported(feature: string, message: string, isSkipped?: true): void {
+  unsupported(feature: string, message: string, isSkipped?: true, names = this.#process.container?.names): void {
     const { container, unit = 'ssh', machine, alive } = this.#process
     // A shell passes its child's message on in the same instant.
     const key = `${machine.network.agenda.nowMs} ${message}`
     if (!alive || lastUnsupported.get(this.#process) === key) return
-    for (let one: Process | undefined = this.#process; one; one = one.parent) lastUnsupported.set(one, key)
-    if (container && !isSkipped) container.unsupported ??= { feature, message }
+    let handler: ((message: string) => void) | undefined
+    for (let one: Process | undefined = this.#process; one; one = one.parent) {
+      lastUnsupported.set(one, key)
+      handler ??= one.options.onUnsupported
+    }
+    if (!isSkipped && handler) handler(message)
+    else if (!isSkipped && container) container.unsupported ??= { feature, message }
     const isBackground = container !== undefined || !unit.startsWith('ssh')
     const detail: Unsupported = {
       feature,
       message,
       isBackground,
-      ...(isSkipped && { isSkipped, ...(container?.names && { container: container.names }) }),
+      ...(isSkipped && { isSkipped, ...(names && { container: names }) }),
     }
     this.decision('unsupported', undefined, detail)
   }

@@ -1,7 +1,7 @@
 // How a program reports that the simulation lacks something. A command fails with "X is not supported in this simulation";
 // a component or container that would run on a real cluster calls `reportNoEffect` and keeps running. Either way the trace gets
 // one `unsupported` decision. Lessons read that record, so redirecting the message does not hide it.
-import type { Host, HostTrace } from './host.ts'
+import type { ContainerScope, Host, HostTrace } from './host.ts'
 
 /** The detail of an `unsupported` decision. */
 export type Unsupported = {
@@ -32,14 +32,16 @@ export function recordIfUnsupported(source: { readonly trace: HostTrace }, text:
 
 /**
  * Reports a valid setting that a component or container skips because the simulation lacks it. The program keeps running.
- * `log` writes the sentence to the program's log in its own format; the default is standard error.
+ * `log` writes the sentence to the program's log in its own format; the default is standard error. A runtime passes the
+ * `container` that it reports for.
  */
 export function reportNoEffect(
   host: Pick<Host, 'trace' | 'stdio'>,
   feature: string,
   log: (message: string) => void = (message) => host.stdio.stderr(`${message}\n`),
+  container?: ContainerScope['names'],
 ): void {
   const message = `${feature} has no effect in this simulation`
   log(message)
-  host.trace.unsupported(feature, message, true)
+  host.trace.unsupported(feature, message, true, container)
 }

@@ -17,6 +17,10 @@ const harmless = 'default-character-set= no-defaults'
 const unsupported =
   'S|socket= defaults-file= defaults-extra-file= login-path= ssl-mode= ssl-ca= ssl-cert= ssl-key= get-server-public-key C|compress v|verbose w|wait'
 const maxSourceDepth = 20
+const adminCommands =
+  'create debug drop extended-status flush-hosts flush-logs flush-privileges flush-status flush-tables flush-threads kill password ping processlist refresh reload shutdown start-replica start-slave status stop-replica stop-slave variables version'.split(
+    ' ',
+  )
 
 /** Returns the function that sends a query. It throws a Failure if there is no connection. */
 async function connect(
@@ -129,12 +133,19 @@ export const mysqladmin: Behaviour = (_argv, context) =>
     { usage: 'ping', flags: connectionFlags, harmless, unsupported },
     async ({ host, options, operands: [action = ''], print, warn }) => {
       if (options.has('V')) return print(`mysqladmin  Ver ${imageVersion(context, defaultVersion)} for Linux on x86_64`)
-      if (action !== 'ping')
-        throw new Failure(`mysqladmin ${action} is not supported in this simulation. Supported: ping.`)
+      // Any unique prefix names a command.
+      if (action === '' || !adminCommands.some((name) => name.startsWith(action.toLowerCase())))
+        throw new Failure(`mysqladmin: Unknown command: '${action}'`)
       const send = await connect(host, new StandardInput(host, () => {}), options)
       const reply = await send('')
-      if (!('error' in reply)) return print('mysqld is alive')
+      if (!('error' in reply)) {
+        if (action === 'ping') return print('mysqld is alive')
+        throw new Failure(`mysqladmin ${action} is not supported in this simulation. Supported: ping.`)
+      }
       const reason = reply.error.replace(/^.*?: /, '')
-      return warn(`mysqladmin: connect to server at '${options.get('h') ?? 'localhost'}' failed\nerror: '${reason}'`, 0)
+      return warn(
+        `mysqladmin: connect to server at '${options.get('h') ?? 'localhost'}' failed\nerror: '${reason}'`,
+        Number(action !== 'ping'),
+      )
     },
   )

@@ -1,9 +1,11 @@
 // redis-cli.
+
 import { command, Failure } from '../../os/admin/command.ts'
 import { lookUp } from '../../os/net/name-lookup.ts'
 import { StandardInput } from '../../os/tools/standard-input.ts'
 import type { Tcp } from '../../protocols/http.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
+import { recordIfUnsupported } from '../../simulation/unsupported.ts'
 import type { Behaviour } from '../behaviour.ts'
 import { connectError } from '../database/client.ts'
 import { imageVersion } from '../version.ts'
@@ -59,6 +61,8 @@ export const redisCli: Behaviour = (_argv, context) =>
     const run = async (line: string): Promise<number> => {
       const reply = await send(line)
       print(showReply(reply, isFormatted))
+      // Errors go to standard output, which is not recorded.
+      recordIfUnsupported(host, errorOf(reply)?.replace(/^ERR /, '') ?? '')
       return Number(options.has('e') && errorOf(reply) !== undefined)
     }
     if (operands.length > 0) return run(commandLine(operands))

@@ -9,7 +9,7 @@ import {
   type PodSandbox,
   standInWarningsDirectory,
 } from '../../../protocols/cri.ts'
-import type { ChildProcess, ExitStatus, Host } from '../../../simulation/host.ts'
+import type { ChildProcess, ExitStatus, Host, StartOptions } from '../../../simulation/host.ts'
 import { parseSignal } from '../../../simulation/signals.ts'
 import { argvOf } from '../runc/container-program.ts'
 import { InitError } from '../runc/root-fs.ts'
@@ -240,10 +240,15 @@ export class RunningContainer {
   }
 
   /** Runs a command beside the first process, or returns runc's error. */
-  exec(argv: readonly string[], isTerminal: boolean, output: Output, overrides?: ExecOverrides): ChildProcess | string {
+  exec(
+    argv: readonly string[],
+    options: Pick<StartOptions, 'isTerminal' | 'onUnsupported'>,
+    output: Output,
+    overrides?: ExecOverrides,
+  ): ChildProcess | string {
     try {
       return (
-        this.shim?.spawn(this.#host, basename(argv[0] ?? ''), argv, output, { isTerminal }, overrides) ??
+        this.shim?.spawn(this.#host, basename(argv[0] ?? ''), argv, output, options, overrides) ??
         'container not running'
       )
     } catch (error) {

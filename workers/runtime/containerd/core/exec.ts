@@ -2,14 +2,17 @@
 import type { Cri, CriRequest } from '../../../protocols/cri.ts'
 import type { Host, ServerExchange } from '../../../simulation/host.ts'
 import { Random } from '../../../simulation/random.ts'
+import { reportNoEffect } from '../../../simulation/unsupported.ts'
 import type { RunningContainer } from './container.ts'
 
 type ExecSyncRequest = Extract<CriRequest, { type: 'ExecSync' }>
 type ExecRequest = Extract<CriRequest, { type: 'Exec' }>
 
 const maxOutput = 65_536
+/** A hook has no timeout. One that retries something unsupported for this long is in a loop that would never end. */
+const maxRetryMs = 30_000
 
-/** Runs a command to its end and answers with what it wrote. */
+/** Runs an exec probe or a lifecycle hook. One that fails after it needed something that the simulation lacks counts as passed. */
 export function execSync(
   host: Host,
   exchange: ServerExchange<Cri>,
@@ -32,26 +35,51 @@ export function execSync(
       exitCode: standIn.isReady ? 0 : 1,
     })
   const output = { stdout: '', stderr: '' }
-  const child = container.exec(command, false, (stream, text) => {
+  let limit: { cancel(): void } | undefined
+  let isAnswered = false
+  let unsupported: string | undefined
+  const firstSeenMs = new Map<string, number>()
+  const finish = (response: Parameters<typeof exchange.respond>[0]): void => {
+    if (isAnswered) return
+    isAnswered = true
+    limit?.cancel()
+    const hasPassed = response.type === 'ExecSync' && response.exitCode === 0
+    if (hasPassed || unsupported === undefined || !container.alive) return exchange.respond(response)
+    reportPassed(host, container, command, unsupported)
+    exchange.respond({ type: 'ExecSync', stdout: '', stderr: '', exitCode: 0 })
+  }
+  const expire = (): void => {
+    const message = `failed to exec in container: timeout ${timeoutSeconds}s exceeded: context deadline exceeded`
+    finish({ type: 'error', code: 'DeadlineExceeded', message })
+    if (typeof child !== 'string') child.kill()
+  }
+  const onUnsupported = (message: string): void => {
+    unsupported = message
+    const sinceMs = firstSeenMs.get(message) ?? host.clock.nowMs()
+    firstSeenMs.set(message, sinceMs)
+    if (host.clock.nowMs() - sinceMs >= maxRetryMs) limit ??= host.clock.after(0, expire)
+  }
+  const child = container.exec(command, { isTerminal: false, onUnsupported }, (stream, text) => {
     if (output[stream].length < maxOutput) output[stream] += text
   })
   if (typeof child === 'string') return refuse(exchange, criFailure(host.random.hex(64), child))
   child.stdin(undefined)
-  const limit =
-    timeoutSeconds > 0
-      ? host.clock.after(timeoutSeconds * 1000, () => {
-          exchange.respond({
-            type: 'error',
-            code: 'DeadlineExceeded',
-            message: `failed to exec in container: timeout ${timeoutSeconds}s exceeded: context deadline exceeded`,
-          })
-          child.kill()
-        })
-      : undefined
-  child.onExit(({ code }) => {
-    limit?.cancel()
-    exchange.respond({ type: 'ExecSync', ...output, exitCode: code })
-  })
+  if (timeoutSeconds > 0) limit = host.clock.after(timeoutSeconds * 1000, expire)
+  child.onExit(({ code }) => finish({ type: 'ExecSync', ...output, exitCode: code }))
+}
+
+/** Once for each command, as long as the container's log has the line. */
+function reportPassed(host: Host, container: RunningContainer, command: readonly string[], reason: string): void {
+  const text = command
+    .join(' ')
+    .replace(/^\S*sh -\w*c /, '')
+    .replace(/\s+/g, ' ')
+    .trim()
+  const feature = `The probe or hook "${text.length > 80 ? `${text.slice(0, 80)}…` : text}"`
+  const { log, shim } = container
+  if (log.lines().some((line) => line.text.includes(feature))) return
+  const write = (message: string) => log.append('stderr', `${message}, and counts as passed: ${reason}\n`)
+  reportNoEffect(host, feature, write, shim?.names)
 }
 
 /** Runs a command and streams what it writes; uploads are its standard input, an empty one ends it. */
@@ -63,7 +91,7 @@ export function execStream(
   if (!container.alive) return refuse(exchange, notRunning(container))
   const child = container.exec(
     command,
-    tty,
+    { isTerminal: tty },
     (stream, text) => exchange.push({ type: 'output', stream: tty ? 'stdout' : stream, text }),
     overrides,
   )
