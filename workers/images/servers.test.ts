@@ -126,15 +126,20 @@ SELECT 'CREATE DATABASE lazy'\\gexec
     image: 'mysql',
     files: {
       [`${init}/a.sql`]: `/*!40101 SET NAMES utf8 */;
-DROP DATABASE IF EXISTS app; CREATE DATABASE \`app\`; USE app;
+DROP DATABASE IF EXISTS app; CREATE DATABASE /*!32312 IF NOT EXISTS*/ \`app\` /*!40100 DEFAULT CHARACTER SET utf8mb4 */; USE app;
+CREATE USER 'exporter'@'localhost' IDENTIFIED BY 'e';
 CREATE USER 'app'@'%' IDENTIFIED BY 'secret'; CREATE USER 'app'@'localhost' IDENTIFIED BY 'secret';
 INSERT INTO a VALUES ('it\\'s; fine');
 DELIMITER $$
 CREATE PROCEDURE p() BEGIN SELECT 1; END$$
 DELIMITER ;`,
     },
-    checks: { 'mysql -h $IP -uapp -psecret app -Ne "select database()"': /^app\n/ },
-    log: /INSERT INTO a has no effect.*CREATE PROCEDURE p has no effect/s,
+    checks: {
+      'mysql -h $IP -uapp -psecret app -Ne "select database()"': /^app\n/,
+      'mysql -uexporter -pe -Ne "select 1"': /^1\n/,
+      'mysql -h $IP -uexporter -pe -Ne "select 1"': /Access denied for user 'exporter'@'10\./,
+    },
+    log: /"SET NAMES utf8" has no effect.*INSERT INTO a has no effect.*CREATE PROCEDURE p has no effect/s,
   },
   'mongo-port': {
     image: 'mongo',
@@ -143,10 +148,14 @@ DELIMITER ;`,
       [`${init}/a.js`]: `db = db.getSiblingDB('app')\ndb.createUser({\n  user: 'app',\n  pwd: 'secret',\n  roles: []\n})\ndb.a.insertOne({})`,
     },
     checks: {
-      'mongosh mongodb://app:secret@$IP:27018 --eval "db.runCommand({ping: 1})"': /ok: 1/,
+      'mongosh mongodb://app:secret@$IP:27018/app --eval "db.runCommand({ping: 1})"': /ok: 1/,
+      'mongosh mongodb://app:secret@$IP:27018/other?authSource=app --eval "db.version()"': /^8/,
+      'mongosh --port 27018 -u app -p secret --authenticationDatabase app --eval "db.version()"': /^8/,
+      'mongosh mongodb://app:secret@$IP:27018/other --eval "db.version()"': /Authentication failed/,
+      'mongosh mongodb://app:secret@$IP:27018 --eval "db.version()"': /Authentication failed/,
       'mongosh --eval 1': /ECONNREFUSED/,
     },
-    log: /replSet has no effect.*db.a.insertOne has no effect/s,
+    log: /replSet has no effect.*"db.a.insertOne\(\{\}\)" has no effect/s,
   },
   'mongo-file': {
     image: 'mongo',

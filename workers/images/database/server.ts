@@ -9,8 +9,11 @@ import { bind, type Endpoint, isLocalConnection } from '../bind.ts'
 import { stopOnTerminate } from '../serve.ts'
 import { exitWith } from '../server-flags.ts'
 
+/** `scope` is MySQL's host pattern or MongoDB's authentication database. An account without one is valid everywhere. */
+export type Account = readonly [user: string, password: string, scope?: string]
+
 export type Catalog = {
-  readonly passwords: readonly (readonly [user: string, password: string])[]
+  readonly passwords: readonly Account[]
   readonly databases: readonly string[]
   /** Whether any password is accepted. */
   readonly isOpen?: boolean
@@ -26,6 +29,8 @@ export type Request = {
   readonly password: string
   readonly database: string
   readonly query: string
+  /** MongoDB's authentication database. */
+  readonly authSource?: string
 }
 export type Table = {
   readonly columns: readonly string[]

@@ -1,7 +1,7 @@
 // What the SQL servers do with a statement. They run constant SELECTs and manage databases and accounts. Any other statement is
 // either certainly invalid, or unsupported.
-import type { Catalog, CatalogStore, Reply } from './server.ts'
-import { unbalancedToken } from './statements.ts'
+import type { Account, Catalog, CatalogStore, Reply } from './server.ts'
+import { excerpt, openConditionalComments, unbalancedToken } from './statements.ts'
 
 export type SqlDialect = {
   readonly name: 'postgres' | 'mysql'
@@ -26,9 +26,10 @@ export type Session = {
 const objectKinds =
   /^(access|aggregate|algorithm|cast|collation|constraint|conversion|database|default|definer|domain|event|extension|external|foreign|fulltext|function|global|group|index|json|language|library|local|logfile|masking|materialized|operator|or|policy|procedural|procedure|publication|recursive|resource|role|rule|schema|sequence|server|spatial|sql|statistics|subscription|table|tablespace|temp|temporary|text|transform|trigger|trusted|type|undo|unique|unlogged|user|view)$/i
 
-export function runSql(query: string, dialect: SqlDialect, session: Session): Reply {
-  const near = invalidToken(query, dialect)
+export function runSql(statement: string, dialect: SqlDialect, session: Session): Reply {
+  const near = invalidToken(statement, dialect)
   if (near !== undefined) return { error: dialect.syntaxError(near) }
+  const query = dialect.name === 'mysql' ? openConditionalComments(statement) : statement
   const { store, user, functions } = session
   const reply =
     select(query, functions, dialect) ?? (store.mayAdminister(user) ? administer(query, dialect, store) : undefined)
@@ -51,15 +52,15 @@ function invalidToken(query: string, { name, verbs }: SqlDialect): string | unde
   return unbalancedToken(query, name)
 }
 
-/** The verb and the object, such as `CREATE TABLE items`. It never holds a value, which could be a password. */
+/** The verb and the object, such as `CREATE TABLE items`, or else the beginning. It never holds a value, which could be a password. */
 export function summarize(query: string): string {
-  const text = query.slice(0, 300).replace(/^\/\*!\d*\s*|[`"]/g, '')
+  const text = query.slice(0, 300).replace(/[`"]/g, '')
   const [, head, name] =
     /^((?:create|alter|drop)\s+(?:or\s+replace\s+)?(?:(?:unique|temp\w*|unlogged|materialized)\s+)?\w+|insert\s+into|delete\s+from|update|copy)\s+(?:if\s+(?:not\s+)?exists\s+|only\s+)?'?([\w.]+)/i.exec(
       text,
     ) ?? []
   if (head) return `${head.replace(/\s+/g, ' ').toUpperCase()} ${name}`
-  return /^\\\S+/.exec(text)?.[0] ?? /\w+/.exec(text)?.[0].toUpperCase() ?? 'SQL'
+  return excerpt(query)
 }
 
 function select(query: string, functions: Session['functions'], { columnOf }: SqlDialect): Reply | undefined {
@@ -94,15 +95,21 @@ function administer(query: string, dialect: SqlDialect, store: CatalogStore): Re
   const name = quoted ?? (isPostgres ? plain.toLowerCase() : plain)
   const { catalog } = store
   const kind = noun === 'USER' || noun === 'ROLE' ? 'role' : 'database'
-  const exists = kind === 'role' ? catalog.passwords.some(([one]) => one === name) : catalog.databases.includes(name)
+  const host = isPostgres ? undefined : /^\s*@\s*['"`]?([^\s'"`]+)/.exec(rest)?.[1]?.toLowerCase()
+  const scope = host === '%' ? undefined : host
+  // The image creates root for localhost too. The catalog lists that account only once its password differs.
+  const hasAccount =
+    catalog.passwords.some((one) => one[0] === name && one[2] === scope) || (name === 'root' && scope === 'localhost')
+  const exists = kind === 'role' ? hasAccount : catalog.databases.includes(name)
   const done = { columns: [], rows: [], tag: `${verb} ${kind.toUpperCase()}` }
   const isRedundant = verb === 'CREATE' ? exists : !exists
-  // MySQL has an account for each user and host. The catalog has one for each user, and any host may use it.
+  // A data directory of an earlier release does not record the hosts of MySQL's accounts.
   const isOtherAccount = !isPostgres && kind === 'role' && (isRedundant || verb === 'DROP')
   if (isRedundant && condition) return done
   if (isOtherAccount || (isRedundant && catalog.hasSkippedAccounts)) return undefined
   if (isRedundant) return { error: (exists ? dialect.existsError : dialect.missingError)(kind, name) }
-  const change = kind === 'role' ? changeAccount(catalog, verb, noun, name, rest) : changeDatabase(catalog, verb, name)
+  const change =
+    kind === 'role' ? changeAccount(catalog, verb, noun, name, scope, rest) : changeDatabase(catalog, verb, name)
   if (change) store.update(change)
   return change && done
 }
@@ -117,6 +124,7 @@ function changeAccount(
   verb: string,
   noun: string,
   name: string,
+  scope: string | undefined,
   rest: string,
 ): Partial<Catalog> | undefined {
   if (verb === 'DROP') return { passwords: passwords.filter(([one]) => one !== name) }
@@ -125,10 +133,10 @@ function changeAccount(
   const attributes = rest.replace(passwordClause, '')
   const isHashed = /^(md5[\da-f]{32}|SCRAM-SHA-256\$.*)$/.test(password ?? '')
   if (isHashed || /\b(nologin|identified|password)\b/i.test(attributes)) return undefined
+  const account: Account = scope === undefined ? [name, password ?? ''] : [name, password ?? '', scope]
   if (verb === 'CREATE')
-    return noun === 'USER' || /\blogin\b/i.test(attributes)
-      ? { passwords: [...passwords, [name, password ?? '']] }
-      : undefined
+    return noun === 'USER' || /\blogin\b/i.test(attributes) ? { passwords: [...passwords, account] } : undefined
   if (password === undefined) return undefined
-  return { passwords: passwords.map((one) => (one[0] === name ? [name, password] : one)) }
+  const old = passwords.find((one) => one[0] === name && one[2] === scope)
+  return { passwords: old ? passwords.map((one) => (one === old ? account : one)) : [...passwords, account] }
 }

@@ -37,8 +37,9 @@ it.each([
   ['create table if not exists "items"(id int)', 'CREATE TABLE items'],
   ["INSERT INTO public.items VALUES ('secret')", 'INSERT INTO public.items'],
   ["ALTER USER 'app'@'%' IDENTIFIED BY 'secret'", 'ALTER USER app'],
-  ['/*!40101 SET NAMES utf8 */', 'SET'],
-  ['\\copy a from b', '\\copy'],
+  ["SET PASSWORD FOR a =\n 'it''s secret'", `"SET PASSWORD FOR a = '…'"`],
+  [`SELECT ${'a'.repeat(60)}`, `"SELECT ${'a'.repeat(53)}…"`],
+  ['\\copy a from b', '"\\copy a from b"'],
 ])('summarizes %j without its values', (statement, summary) => {
   expect(summarize(statement)).toBe(summary)
 })

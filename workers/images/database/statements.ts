@@ -108,6 +108,28 @@ export class Splitter {
   }
 }
 
+const maxExcerpt = 60
+
+/** The beginning of a statement, in quotes. String literals are left out, because one could be a password. */
+export function excerpt(statement: string): string {
+  const text = statement
+    .slice(0, 1000)
+    .replace(/(['"])(?:\\.|\1\1|(?!\1).)*\1?/gs, "'…'")
+    .replace(/(password\s*)[$`].*/is, '$1…')
+    .replace(/\s+/g, ' ')
+    .trim()
+  return `"${text.length > maxExcerpt ? `${text.slice(0, maxExcerpt)}…` : text}"`
+}
+
+/** MySQL runs the content of a comment that starts with `!` and an optional version. mysqldump writes these. */
+export function openConditionalComments(statement: string): string {
+  if (!statement.includes('/*!')) return statement
+  const pattern = new RegExp(String.raw`${escaped("'")}|${escaped('"')}|/\*!(?:\d{5})?(?!\d)(.*?)\*/`, 'gs')
+  return statement
+    .replace(pattern, (whole, content?: string) => (content === undefined ? whole : ` ${content} `))
+    .trim()
+}
+
 function endOfCopyData(text: string, at: number): number {
   const end = matchAt(/\n\\\.\r?(?:\n|$)/g, text, at)
   return end ? end.index + end[0].length : text.length

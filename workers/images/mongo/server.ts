@@ -4,17 +4,19 @@ import type { Behaviour } from '../behaviour.ts'
 import type { Endpoint } from '../bind.ts'
 import { runInitScripts } from '../database/init-scripts.ts'
 import {
+  type Account,
   type Answer,
   type Catalog,
   CatalogStore,
   initialize,
-  isPasswordRight,
   noRows,
   type Reply,
+  type Request,
   readCatalog,
   serve,
   setting,
 } from '../database/server.ts'
+import { excerpt } from '../database/statements.ts'
 import { readOnce, startUp } from '../resume.ts'
 import { exitWith, rejectHelp, reportUnapplied } from '../server-flags.ts'
 import { imageVersion } from '../version.ts'
@@ -37,7 +39,7 @@ export const mongod: Behaviour = (argv, context) => async (host) => {
     )
   const directory = directoryOf(argv)
   const stored = readCatalog(host, directory)
-  const catalog: Catalog = stored ?? { passwords: user ? [[user, password]] : [], databases: [] }
+  const catalog: Catalog = stored ?? { passwords: user ? [[user, password, 'admin']] : [], databases: [] }
   const error = !stored && initialize(host, directory, catalog, 'WiredTiger', 'WiredTiger\n')
   if (error) exitWith(host, `IllegalOperation: Attempted to create a lock file in ${directory}: ${error.message}`, 100)
   context.chargeMemory(160 << 20)
@@ -45,16 +47,18 @@ export const mongod: Behaviour = (argv, context) => async (host) => {
   const store = new CatalogStore(host, directory, catalog)
   const answer: Answer = (request) => {
     const { query } = request
-    if (request.user && !store.acceptsAnyLogin && !isPasswordRight(store.catalog, request))
+    const isLogin = ([name, secret, source = request.authSource]: Account) =>
+      name === request.user && secret === request.password && source === request.authSource
+    if (request.user && !store.acceptsAnyLogin && !store.catalog.passwords.some(isLogin))
       return store.reject('MongoServerError: Authentication failed.')
     if (query === '') return noRows
     if (ping.test(query)) return result(query.endsWith('.ok') ? '1' : '{ ok: 1 }')
     if (query === 'db.version()') return result(version)
     return (
-      (store.mayAdminister(request.user) && createUser(store, query)) || {
+      (store.mayAdminister(request.user) && createUser(store, request)) || {
         error:
           "This command is not supported in this simulation. Supported: db.adminCommand('ping'), db.version(), db.createUser()",
-        unsupported: /[\w$.]+/.exec(query)?.[0] ?? 'of JavaScript',
+        unsupported: excerpt(query),
       }
     )
   }
@@ -64,8 +68,8 @@ export const mongod: Behaviour = (argv, context) => async (host) => {
     store,
     answer,
     log: (text) => host.stdio.stdout(`${text}\n`),
-    client: 'mongosh',
-    env: {},
+    client: 'mongosh "$MONGO_INITDB_DATABASE"',
+    env: { MONGO_INITDB_DATABASE: setting(host, 'MONGO_INITDB_DATABASE') || 'test' },
     extension: 'js',
   })
   const ready = `{"t":{"$date":"${host.clock.timestamp()}"},"s":"I",  "c":"NETWORK",  "id":23016,   "ctx":"listener","msg":"Waiting for connections","attr":{"port":${endpoint.port},"ssl":"off"}}\n`
@@ -76,15 +80,18 @@ function result(text: string): Reply {
   return { columns: [], rows: [[text]] }
 }
 
-/** Only with a literal name and password. Unlike MongoDB, an account belongs to no database. */
-function createUser(store: CatalogStore, query: string): Reply | undefined {
-  if (!/^db(\.getSiblingDB\([^)]*\))?\.createUser\(/.test(query)) return undefined
+/** Only with a literal name and password. If an expression names the database, the account is valid in every database. */
+function createUser(store: CatalogStore, { query, database }: Request): Reply | undefined {
+  const [call, sibling] = /^db(?:\.getSiblingDB\(([^)]*)\))?\.createUser\(/.exec(query) ?? []
+  if (!call) return undefined
+  const source = sibling === undefined ? database : /^\s*['"]([\w-]+)['"]\s*$/.exec(sibling)?.[1]
   const [user, password] = ['user', 'pwd'].map(
     (key) => new RegExp(`\\b${key}['"]?\\s*:\\s*(['"])((?:(?!\\1).)*)\\1\\s*[,}]`).exec(query)?.[2],
   )
   const { passwords } = store.catalog
-  if (!user || !password || passwords.some(([name]) => name === user)) return undefined
-  store.update({ passwords: [...passwords, [user, password]] })
+  if (!user || !password || passwords.some(([name, , other = source]) => name === user && other === source))
+    return undefined
+  store.update({ passwords: [...passwords, source ? [user, password, source] : [user, password]] })
   return result('{ ok: 1 }')
 }
 

@@ -8,7 +8,6 @@ import {
   CatalogStore,
   type DatabaseEndpoint,
   initialize,
-  isPasswordRight,
   noRows,
   readCatalog,
   serve,
@@ -18,6 +17,7 @@ import { runSql, type SqlDialect } from '../database/sql.ts'
 import { readOnce, sleepUntil, startTimeMs, startUp } from '../resume.ts'
 import { exitWith, rejectHelp, reportUnapplied } from '../server-flags.ts'
 import { imageVersion } from '../version.ts'
+import { accountFor } from './accounts.ts'
 import { directoryOf } from './directory.ts'
 import { readOptions } from './settings.ts'
 
@@ -81,7 +81,7 @@ export const mysqld: Behaviour = (argv, context) => async (host) => {
     const { user, password, database, query } = request
     const { catalog } = store
     const account = `'${user}'@'${client.isLocal ? 'localhost' : client.address}'`
-    if (!store.acceptsAnyLogin && !isPasswordRight(catalog, request))
+    if (!store.acceptsAnyLogin && accountFor(catalog.passwords, user, client)?.[1] !== password)
       return store.reject(
         `ERROR 1045 (28000): Access denied for user ${account} (using password: ${password ? 'YES' : 'NO'})`,
       )
