@@ -71,8 +71,8 @@ describe('a canary', () => {
 
 it('what makes no difference here is named', () => {
   expect(ignoredAnnotations(annotated({ 'server-snippet': 'x', 'app-root': '/', 'auth-type': 'digest' }))).toEqual([
-    'annotation "nginx.ingress.kubernetes.io/server-snippet" is not supported in this simulation and has no effect',
-    'annotation "nginx.ingress.kubernetes.io/auth-type: digest" is not supported in this simulation and has no effect',
+    'annotation "nginx.ingress.kubernetes.io/server-snippet"',
+    'annotation "nginx.ingress.kubernetes.io/auth-type: digest"',
   ])
   expect(ignoredOptions({ hsts: 'false', 'use-gzip': 'true' })).toEqual(['option "use-gzip"'])
 })

@@ -22,7 +22,8 @@ export function reviewIngress(
   const paths = isJudged ? wrongPaths(object) : []
   const invalid = paths.length > 0 ? `ingress contains invalid paths: ${paths.join('\n')}` : undefined
   const problem = isJudged ? (refusedSnippet(object, options) ?? invalid ?? overlap(object, others) ?? '') : ''
-  const warnings = isJudged ? [...paths, ...(problem === '' ? ignoredAnnotations(object) : [])] : []
+  const ignored = isJudged && problem === '' ? ignoredAnnotations(object) : []
+  const warnings = [...paths, ...ignored.map((one) => `${one} is not supported in this simulation and has no effect`)]
   const status = { status: 'Failure', message: problem, reason: 'BadRequest', code: 400 }
   const response = {
     uid,

@@ -166,13 +166,14 @@ function bytesOf(size: string): number {
   return Number(digits) * 1024 ** ['', 'k', 'm', 'g'].indexOf(unit.toLowerCase())
 }
 
-/** One sentence for each annotation that makes no difference here. */
+/** The annotations that have no effect here. */
 export function ignoredAnnotations({ metadata }: Ingress): string[] {
   return Object.entries(metadata.annotations ?? {})
     .filter(([name]) => name.startsWith(prefix))
     .flatMap(([name, value]) => {
-      if (name === `${prefix}auth-type` && value !== 'basic') return storedOnly('annotation', `${name}: ${value}`)
-      return simulated.some((one) => name === prefix + one) ? [] : storedOnly('annotation', name)
+      if (name === `${prefix}auth-type` && value !== 'basic') return `annotation "${name}: ${value}"`
+      if (name === `${prefix}backend-protocol` && /^http$/i.test(value)) return []
+      return simulated.some((one) => name === prefix + one) ? [] : `annotation "${name}"`
     })
 }
 
@@ -180,8 +181,4 @@ export function ignoredOptions(data: Options): string[] {
   return Object.keys(data)
     .filter((name) => !options.some((one) => name === one))
     .map((name) => `option "${name}"`)
-}
-
-function storedOnly(what: string, name: string): string[] {
-  return [`${what} "${name}" is not supported in this simulation and has no effect`]
 }

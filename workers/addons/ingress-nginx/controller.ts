@@ -28,7 +28,7 @@ import { reviewIngress } from './admission.ts'
 import { ignoredAnnotations, ignoredOptions, type Options } from './annotations.ts'
 import { passwordsIn } from './certificates.ts'
 import { Nginx } from './nginx.ts'
-import { serversOf } from './routes.ts'
+import { ignoredPaths, serversOf } from './routes.ts'
 
 /** nginx is configured anew three times in ten seconds at most. */
 const syncIntervalMs = 10_000 / 3
@@ -210,9 +210,11 @@ class Controller {
     if (!old) {
       log(this.#host, 'I', `store.go:443] "Found valid IngressClass" ${about} ingressclass="${found.className}"`)
     }
-    const known = old ? ignoredAnnotations(old) : []
-    for (const text of ignoredAnnotations(ingress))
-      if (!known.includes(text)) log(this.#host, 'W', `store.go:443] ${about} ${text}`)
+    const ignored = (one: Ingress) => [...ignoredAnnotations(one), ...ignoredPaths(one)]
+    const known = old ? ignored(old) : []
+    for (const feature of ignored(ingress))
+      if (!known.includes(feature))
+        reportNoEffect(this.#host, feature, (text) => log(this.#host, 'W', `store.go:443] ${about} ${text}`))
     this.#recorder.event(ingress, 'Normal', 'Sync', 'Scheduled for sync')
     this.#scheduleSync()
   }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { HTTPIngressPath, Ingress, IngressSpec } from '../../apis/networking/types.ts'
-import { routeOf, serversOf } from './routes.ts'
+import { ignoredPaths, routeOf, serversOf } from './routes.ts'
 
 const backend = (name: string) => ({ service: { name, port: { number: 80 } } })
 
@@ -151,4 +151,20 @@ describe('a canary', () => {
     ])
     expect(ask([canary()], 'http://a.example/')).toBe('not-found')
   })
+})
+
+it.each([
+  ['/((?!api).*)', '/shop', 'Prefix /((?!api).*) < /to/shop'],
+  ['/((?!api).*)', '/API/a', 'not-found'],
+  ['/((?:(?!a|b).)*)$', '/cd', 'Prefix /((?:(?!a|b).)*)$ < /to/cd'],
+])('matches the lookahead in %s against %s', (pattern, path, expected) => {
+  const one = ingress(rules('a', `Prefix ${pattern}`), { 'rewrite-target': '/to/$1' })
+  expect(ask([one], `http://a${path}`)).toBe(expected)
+  expect(ignoredPaths(one)).toEqual([])
+})
+
+it('reports a pattern that could backtrack without end', () => {
+  const one = ingress(rules('a', 'Prefix /(?!b)(a+)+$'), { 'use-regex': 'true' })
+  expect(ignoredPaths(one)).toEqual(['path "/(?!b)(a+)+$"'])
+  expect(ask([one], `http://a/${'a'.repeat(60)}!`)).toBe('not-found')
 })

@@ -3,7 +3,6 @@
 
 import type { Ingress } from '../../apis/networking/types.ts'
 import { type Backend, backendOf, byAge, hostPatterns, isBelow, pathsOf } from '../../client-go/ingress/routing.ts'
-import { goRegExp } from '../../lib/go-regexp.ts'
 import {
   annotationOf,
   type Canary,
@@ -13,6 +12,7 @@ import {
   type Options,
   rulesOf,
 } from './annotations.ts'
+import { pathPattern } from './path-pattern.ts'
 
 export type Location = {
   readonly path: string
@@ -111,7 +111,7 @@ function serverOf(servers: Servers, host: string): Server | undefined {
 }
 
 function locationOf({ locations, hasPatterns }: Server, path: string): Location | undefined {
-  if (hasPatterns) return locations.find((location) => goRegExp(`(?i)^${location.path}`)?.test(path))
+  if (hasPatterns) return locations.find((location) => pathPattern(`^${location.path}`)?.exec(path))
   return (
     locations.find((one) => one.isExact && one.path === path) ??
     locations.find((one) => !one.isExact && isBelow(path, one.path))
@@ -121,7 +121,7 @@ function locationOf({ locations, hasPatterns }: Server, path: string): Location 
 /** nginx' `rewrite`: the target takes the place of the whole path, with what the groups of the path's pattern caught. */
 function rewritten({ path: pattern, rules: { rewriteTarget } }: Location, path: string, args: string): string {
   if (rewriteTarget === '' || rewriteTarget === pattern) return path + args
-  const groups = goRegExp(`(?i)${pattern}`)?.exec(path)
+  const groups = pathPattern(pattern)?.exec(path)
   if (!groups) return path + args
   const target = rewriteTarget.replaceAll(/\$(\d)/g, (_, group: string) => groups[Number(group)] ?? '')
   return target + (target.includes('?') ? args.replace('?', '&') : args)
@@ -135,6 +135,12 @@ function addCanary(drafts: ReadonlyMap<string, Draft>, ingress: Ingress): void {
     const found = locations[at]
     if (found && !found.canary) locations[at] = { ...found, canary: { backend, policy: canaryOf(ingress) } }
   }
+}
+
+/** The regular expressions that match nothing here. */
+export function ignoredPaths(ingress: Ingress): string[] {
+  const hosts = hostsWithPatterns([ingress])
+  return pathsOf(ingress).flatMap(({ host, path }) => (hosts.has(host) && !pathPattern(path) ? `path "${path}"` : []))
 }
 
 function hostsWithPatterns(ingresses: readonly Ingress[]): ReadonlySet<string> {
