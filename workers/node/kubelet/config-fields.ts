@@ -56,8 +56,59 @@ export function reportFields(host: Host, file: Fields, warn: (message: string) =
   fields.report(host, file, warn)
 }
 
-/** Like ValidateKubeletConfiguration. For a file without a type error. */
+/** Go's cipher suites, with the insecure ones and Kubernetes' older names for ChaCha20. */
+const cipherSuite =
+  /^TLS_(AES_128_GCM_SHA256|AES_256_GCM_SHA384|CHACHA20_POLY1305_SHA256|(ECDHE_ECDSA|ECDHE_RSA|RSA)_WITH_(AES_128_(CBC_SHA|CBC_SHA256|GCM_SHA256)|AES_256_(CBC_SHA|GCM_SHA384)|RC4_128_SHA)|ECDHE_(ECDSA|RSA)_WITH_CHACHA20_POLY1305(_SHA256)?|(ECDHE_)?RSA_WITH_3DES_EDE_CBC_SHA)$/
+
+/** The other fields that decide whether a field's value is valid. */
+export const relatedFields: Readonly<Record<string, readonly string[]>> = {
+  cpuManagerPolicy: ['kubeReserved', 'systemReserved', 'reservedSystemCPUs'],
+  imageGCHighThresholdPercent: ['imageGCLowThresholdPercent'],
+  imageGCLowThresholdPercent: ['imageGCHighThresholdPercent'],
+  maxParallelImagePulls: ['serializeImagePulls'],
+  shutdownGracePeriodCriticalPods: ['shutdownGracePeriod'],
+}
+
+/** Why the kubelet exits with these values. For a file without a type error. */
 export function valueError(file: Fields): string | undefined {
+  const invalid = validationError(file) ?? imageError(file)
+  if (invalid) return `failed to validate kubelet configuration, error: ${invalid}`
+  const cipher = [file['tlsCipherSuites'] ?? []]
+    .flat()
+    .map(String)
+    .find((name) => !cipherSuite.test(name))
+  if (cipher !== undefined)
+    return `failed to construct kubelet dependencies: Cipher suite ${cipher} not supported or doesn't exist`
+  const version = file['tlsMinVersion'] as string | undefined
+  if (version && !/^VersionTLS1[0-3]$/.test(version))
+    return `failed to construct kubelet dependencies: unknown tls version "${version}"`
+  const reservesCpu = (name: string) => Number.parseFloat(String((file[name] as Fields | undefined)?.['cpu'])) > 0
+  const hasReservation = file['reservedSystemCPUs'] || ['kubeReserved', 'systemReserved'].some(reservesCpu)
+  if (file['cpuManagerPolicy'] === 'static' && !hasReservation)
+    return 'failed to run Kubelet: [cpumanager] unable to determine reserved CPU resources for static policy'
+  return undefined
+}
+
+function imageError(file: Fields): string | undefined {
+  const [high, low] = [
+    Number(file['imageGCHighThresholdPercent'] ?? 85),
+    Number(file['imageGCLowThresholdPercent'] ?? 80),
+  ]
+  const highText = `imageGCHighThresholdPercent (--image-gc-high-threshold) ${high}`
+  const lowText = `imageGCLowThresholdPercent (--image-gc-low-threshold) ${low}`
+  const outside = high < 0 || high > 100 ? highText : low < 0 || low > 100 ? lowText : undefined
+  if (outside) return `invalid configuration: ${outside} must be between 0 and 100, inclusive`
+  if (low >= high) return `invalid configuration: ${lowText} must be less than ${highText}`
+  const pulls = Number(file['maxParallelImagePulls'] ?? 1)
+  if (pulls < 1) return `invalid configuration: maxParallelImagePulls ${pulls} must be a positive number`
+  // With more than one pull, serializeImagePulls defaults to false.
+  if (pulls > 1 && file['serializeImagePulls'] === true)
+    return 'invalid configuration: maxParallelImagePulls cannot be larger than 1 unless SerializeImagePulls (--serialize-image-pulls) is set to false'
+  return undefined
+}
+
+/** Like ValidateKubeletConfiguration. */
+function validationError(file: Fields): string | undefined {
   const flagOf = (name: string): string =>
     `${name} (--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)})`
   const port = ['healthzPort', 'port', 'readOnlyPort'].find(

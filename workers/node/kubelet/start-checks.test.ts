@@ -101,6 +101,15 @@ it.each([
   ['featureGates: {MemoryQoS: maybe}', 'invalid value of MemoryQoS=maybe'],
   ['cpuManagerPolicy: statik', 'must be one of: none, static'],
   ['shutdownGracePeriodCriticalPods: 10s', 'must not be greater than shutdownGracePeriod'],
+  ['tlsCipherSuites: [TLS_BOGUS]', "Cipher suite TLS_BOGUS not supported or doesn't exist"],
+  ['tlsMinVersion: TLS1.2', 'unknown tls version "TLS1.2"'],
+  [
+    'imageGCHighThresholdPercent: 50',
+    '80 must be less than imageGCHighThresholdPercent (--image-gc-high-threshold) 50',
+  ],
+  ['imageGCHighThresholdPercent: 101', '101 must be between 0 and 100'],
+  ['maxParallelImagePulls: 5\nserializeImagePulls: true', 'maxParallelImagePulls cannot be larger than 1'],
+  ['cpuManagerPolicy: static', 'unable to determine reserved CPU resources for static policy'],
   ['authorization: {mode: RBAC}', 'unknown authorization mode RBAC'],
 ])('rejects the field %s', async (line, problem) => {
   expect(await start(flags, { [configFile]: config + line })).toEqual({
@@ -113,7 +122,11 @@ it.each([
   ['podPidsLimit: 4096', 'Field podPidsLimit'],
   ['shutdownGracePeriod: 30s', 'Field shutdownGracePeriod'],
   ['memorySwap: {swapBehavior: LimitedSwap}', 'Field memorySwap'],
-  ['cpuManagerPolicy: static', 'Field cpuManagerPolicy'],
+  ['cpuManagerPolicy: static\nreservedSystemCPUs: "0"', 'Field cpuManagerPolicy'],
+  ['cpuManagerPolicy: static\nkubeReserved: {cpu: 100m}', 'Field cpuManagerPolicy'],
+  ['maxParallelImagePulls: 5', 'Field maxParallelImagePulls'],
+  ['tlsCipherSuites: [TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305, TLS_RSA_WITH_AES_256_GCM_SHA384]', 'Field tlsCipherSuites'],
+  ['tlsMinVersion: VersionTLS13', 'Field tlsMinVersion'],
   ['topologyManagerPolicy: best-effort', 'Field topologyManagerPolicy'],
   ['featureGates: {ImageVolume: true}', 'Feature gate ImageVolume=true'],
   ['featureGates: {NodeSwap: true}', 'Feature gate NodeSwap=true'],
@@ -122,6 +135,12 @@ it.each([
     code: undefined,
     problem: expect.stringContaining(`${feature} has no effect in this simulation`),
   })
+})
+
+it('validates flags together with the fields', async () => {
+  const files = { [configFile]: `${config}cpuManagerPolicy: static` }
+  expect((await start([...flags, '--reserved-cpus=0'], files)).code).toBeUndefined()
+  expect((await start([...flags, '--tls-min-version=1.2'])).problem).toContain('unknown tls version')
 })
 
 it('accepts the zero values that kubeadm writes, and warns of fields without effect', async () => {

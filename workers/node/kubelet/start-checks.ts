@@ -62,15 +62,30 @@ function decodeProblem(value: object): string | undefined {
   return typeError(value as Readonly<Record<string, unknown>>)
 }
 
-function checkFields(host: Host, { fields }: KubeletConfig): void {
-  const error = valueError(fields)
-  if (error) failConfig(`failed to validate kubelet configuration, error: ${error}`)
+/** Flags without effect whose values are validated, with the fields that they override. */
+const validatedFlags: Readonly<Record<string, string>> = {
+  'cpu-manager-policy': 'cpuManagerPolicy',
+  'image-gc-high-threshold': 'imageGCHighThresholdPercent',
+  'image-gc-low-threshold': 'imageGCLowThresholdPercent',
+  'reserved-cpus': 'reservedSystemCPUs',
+  'tls-cipher-suites': 'tlsCipherSuites',
+  'tls-min-version': 'tlsMinVersion',
+}
+
+function checkFields(host: Host, flags: Flags, { fields }: KubeletConfig): void {
+  const overridden = { ...fields }
+  for (const [flag, value] of flags.given()) {
+    const name = validatedFlags[flag]
+    if (name) overridden[name] = name === 'tlsCipherSuites' ? value.split(',').filter(Boolean) : value
+  }
+  const error = valueError(overridden)
+  if (error) failConfig(error)
   reportFields(host, fields, (message) => klog(host, 'W', 'server.go:226', message))
 }
 
 /** Also obtains a client certificate if there is none. Returns the configuration with the runtime's actual endpoint. */
 export async function prepareMachine(host: Host, flags: Flags, config: KubeletConfig): Promise<KubeletConfig> {
-  checkFields(host, config)
+  checkFields(host, flags, config)
   const bootstrap = flags.string('bootstrap-kubeconfig')
   const needsBootstrap = bootstrap !== '' && !(await hasCredentials(host, config.kubeconfig))
   if (needsBootstrap && !host.disk.has(bootstrap))

@@ -5,7 +5,7 @@ const head = 'kind: KubeletConfiguration\n# mine\nmaxPods: 50\n'
 
 it('turns invalid values that used to be ignored into comments', () => {
   expect(migrateKubeletConfig(`${head}cpuManagerPolicy: static\nfeatureGates:\n  NoSuchGate: true\n`)).toBe(
-    `${head}cpuManagerPolicy: static\n# Not supported in this simulation:\n# featureGates:\n#   NoSuchGate: true\n`,
+    `${head}# Not supported in this simulation:\n# cpuManagerPolicy: static\n# featureGates:\n#   NoSuchGate: true\n`,
   )
 })
 
@@ -13,6 +13,8 @@ it.each([
   head,
   `${head}cpuManagerPolicy: none\n`,
   `${head}shutdownGracePeriod: 30s\nshutdownGracePeriodCriticalPods: 10s\n`,
+  `${head}cpuManagerPolicy: static\nkubeReserved: {cpu: 100m}\n`,
+  `${head}imageGCHighThresholdPercent: 70\nimageGCLowThresholdPercent: 50\n`,
   `${head}broken: [\n`,
   'kind: Pod\n# KubeletConfiguration\nport: 1\n',
 ])('leaves %j as it is', (text) => {

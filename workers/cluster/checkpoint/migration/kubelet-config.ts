@@ -1,7 +1,7 @@
 // Releases up to 0.2.0 ignored the kubelet's configuration fields that they did not implement, even with an invalid value.
 // Today's kubelet rejects such a value.
 import { isMap, parseDocument, stringify } from 'yaml'
-import { typeError, valueError } from '../../../node/kubelet/config-fields.ts'
+import { relatedFields, typeError, valueError } from '../../../node/kubelet/config-fields.ts'
 
 /** Turns each such field into a comment, so that the kubelet runs as it did and the user's text is kept. */
 export function migrateKubeletConfig(text: string): string {
@@ -11,8 +11,8 @@ export function migrateKubeletConfig(text: string): string {
     return text
   const file = document.toJS() as Readonly<Record<string, unknown>>
   const rejected = Object.entries(file).filter(([name, value]) => {
-    // This field is valid only together with the other.
-    const other = name === 'shutdownGracePeriodCriticalPods' && { shutdownGracePeriod: file['shutdownGracePeriod'] }
+    const related = Object.hasOwn(relatedFields, name) ? relatedFields[name] : undefined
+    const other = Object.fromEntries(related?.map((one) => [one, file[one]]) ?? [])
     return !typeError({ [name]: value }) && valueError({ ...other, [name]: value })
   })
   if (rejected.length === 0) return text
