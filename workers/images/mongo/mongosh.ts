@@ -30,7 +30,7 @@ export const mongosh: Program = command(
     const [givenName = '127.0.0.1', givenPort] = options.get('host')?.split(':') ?? []
     const [name, port] = [url?.[3] ?? givenName, url?.[4] ?? givenPort ?? options.get('port') ?? '27017']
     const timeoutMs = Number(/[?&]serverSelectionTimeoutMS=(\d+)/i.exec(address)?.[1] ?? 30_000)
-    const named = (url ? /^(?:mongodb:\/\/)?[^/]*\/([^?]*)/ : /^([\w-]+)$/).exec(address)?.[1]
+    const named = (url ? /^[^/?]*\/([^?]*)/ : /^([\w-]+)$/).exec(address.replace('mongodb://', ''))?.[1]
     /** '' after a statement that may have changed it in a way that the simulation cannot follow. */
     let database = named || 'test'
     const login = {

@@ -46,7 +46,7 @@ export function execSync(
     const hasPassed = response.type === 'ExecSync' && response.exitCode === 0
     if (hasPassed || unsupported === undefined || !container.alive) return exchange.respond(response)
     reportPassed(host, container, command, unsupported)
-    exchange.respond({ type: 'ExecSync', stdout: '', stderr: '', exitCode: 0 })
+    exchange.respond({ type: 'ExecSync', ...output, exitCode: 0 })
   }
   const expire = (): void => {
     const message = `failed to exec in container: timeout ${timeoutSeconds}s exceeded: context deadline exceeded`
