@@ -97,7 +97,11 @@ it('fetches a changed file again on request', async () => {
   expect(await sh(`${command} -s`)).toBe('new')
   expect(await sh(`curl -s ${url}`)).toMatch(/^new/)
   delete files[url]
-  expect(await sh(`${command} -s`)).toMatch(/^new.*saved in this run/)
+  expect(await sh(`${command} -s`)).toMatch(/^new.*was not fetched again. This is the copy saved in this run.\s*$/)
+  download.mockRejectedValueOnce(new DownloadFailed('denied'))
+  const denied = await sh(`${command} -s`)
+  expect(denied).toMatch(/^new.*was not fetched again, because the request was denied/)
+  expect(denied).not.toContain('no-cache')
 })
 
 it('`wheelhouse run` names the flag that a URL needs', async () => {

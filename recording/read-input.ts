@@ -11,7 +11,7 @@ import { readMachine } from './read-machine.ts'
 export type MachineNames = Pick<ReadonlySet<string>, 'has'>
 
 const downloadFailure =
-  /^(blocked|offline|timeout|too-large|redirect|private|failed|limit|not-allowed|redirect:[a-z0-9.-]+|\d{3})$/
+  /^(blocked|offline|timeout|too-large|redirect|private|failed|limit|denied|not-allowed|redirect:[a-z0-9.-]+|\d{3})$/
 
 export function readInput(value: unknown, at: string, machines: MachineNames): RecordedInput {
   const input = readAction(value, at, machines)

@@ -10,6 +10,8 @@ export type DownloadRequest = {
   readonly isFromContainer: boolean
   /** The simulation has an equivalent, so this is not worth a question. */
   readonly hasEquivalent: boolean
+  /** The run has a copy, which the program gets if the download fails. */
+  readonly isRefetch?: boolean
 }
 
 /** A number is the HTTP status. These values are part of the recording format. */
@@ -22,6 +24,8 @@ export type DownloadFailure =
   | 'private'
   | 'failed'
   | 'limit'
+  /** The user has denied a refetch. */
+  | 'denied'
   /** The CLI has no `--allow-download` for the host, or for the named one that it redirects to. */
   | 'not-allowed'
   | `redirect:${string}`

@@ -42,6 +42,7 @@ const reasons: Readonly<Record<string, string>> = {
   redirect: 'the real site redirects to another URL, which cannot be followed',
   private: 'it leads to a local or private address',
   failed: 'the real download failed',
+  denied: 'the request was denied',
   limit: 'this run has reached its limit of real downloads or of questions about them',
 }
 
@@ -61,8 +62,10 @@ export async function findRealFile(
   const isFromContainer = headers[clientHeader] === 'container'
   const { machine, program } = peer
   const savedAt = host.fs.tryStat(file)?.mtimeMs
-  if (savedAt === undefined || /no-cache/i.test(headers['cache-control'] ?? '')) {
-    host.trace.decision('download', undefined, { url, requestedUrl, machine, program, isFromContainer, hasEquivalent })
+  const isRefetch = savedAt !== undefined && /no-cache/i.test(headers['cache-control'] ?? '')
+  if (savedAt === undefined || isRefetch) {
+    const detail = { url, requestedUrl, machine, program, isFromContainer, hasEquivalent }
+    host.trace.decision('download', undefined, isRefetch ? { ...detail, isRefetch } : detail)
     await host.clock.sleep(hasEquivalent ? 1 : downloadMs)
   }
   const failure = host.fs.tryRead(`${file}.failure`)
@@ -77,6 +80,7 @@ export async function findRealFile(
     ? ['The repository', 'git pull']
     : [requestedUrl, `curl -H 'Cache-Control: no-cache' '${requestedUrl.replaceAll("'", `'\\''`)}'`]
   const why = problem.reason ? `, because ${problem.reason}` : ''
+  if (isRefetch) return { body, savedCopy: `${name} was not fetched again${why}. This is the copy saved in this run.` }
   return { body, savedCopy: `${name} comes from the copy saved in this run${why}. To fetch it again, run: ${command}` }
 }
 
@@ -104,7 +108,9 @@ function describeFailure(failure: string, url: string): RealFile {
     return { reason: `it exceeds ${limit} without its pictures, or this run is full`, advice, failure: 'reset' }
   }
   const reason = reasons[failure]
-  return /offline|limit/.test(failure) ? { reason } : { reason, failure: failure === 'timeout' ? 'timeout' : 'reset' }
+  return /offline|limit|denied/.test(failure)
+    ? { reason }
+    : { reason, failure: failure === 'timeout' ? 'timeout' : 'reset' }
 }
 
 function rejectionOf({ method, headers }: HttpRequest, url: string): string | undefined {

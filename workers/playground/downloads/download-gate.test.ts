@@ -34,6 +34,15 @@ it('asks again after the consent has been withdrawn', async () => {
   expect(calls()).toEqual({ asked: 2, fetched: 1 })
 })
 
+it('records a denial only for a refetch, and once for a program that retries', async () => {
+  const { request, inputs, typeCommand } = setUp('denied')
+  await request('a.org/new')
+  expect(inputs).toEqual([])
+  typeCommand()
+  for (const path of [1, 1, 2]) await request(`a.org/${path}`, { isRefetch: true })
+  expect(inputs.slice(1)).toMatchObject([1, 2].map((path) => ({ url: `https://a.org/${path}`, failure: 'denied' })))
+})
+
 it('replaces an equivalent only where the site is already allowed', async () => {
   const { request, calls } = setUp('site')
   await request('a.org/1', { hasEquivalent: true })

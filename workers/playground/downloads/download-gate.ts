@@ -66,7 +66,8 @@ export class DownloadGate {
     if (this.#allowedSites.has(site) && (await this.#downloader.isStillAllowed?.(site)) === false)
       this.#allowedSites.delete(site)
     if (!this.#downloader.ask || this.#allowedSites.has(site)) return true
-    if (request.hasEquivalent || this.#turn.isMuted) return false
+    if (request.hasEquivalent) return false
+    if (this.#turn.isMuted) return this.#deny(request)
     const denials = this.#denials.get(site) ?? 0
     const isOverLimit = request.isFromContainer
       ? denials >= maxDenials.container || this.#containerQuestions++ >= maxContainerQuestions
@@ -80,6 +81,14 @@ export class DownloadGate {
     if (consent === 'site' || consent === 'once') return true
     this.#denials.set(site, denials + 1)
     this.#turn.isMuted = true
+    return this.#deny(request)
+  }
+
+  /** The saved copy takes the place of a denied refetch, so the command has to say why. */
+  #deny({ url, isRefetch }: DownloadRequest): false {
+    if (!isRefetch) return false
+    this.#turn.urls.add(url)
+    this.#recordFailure(url, 'denied')
     return false
   }
 
