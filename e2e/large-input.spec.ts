@@ -30,6 +30,20 @@ test('a file of the size and kind of a rendered monitoring chart is applied', as
   await expect(pods(page, 'dashboards')).toHaveCount(1)
 })
 
+test('a file opens in the editor without waiting for a larger one that was chosen with it', async ({ page }) => {
+  await visit(page)
+  // The worker never confirms the upload.
+  await page.evaluate(() => {
+    Worker.prototype.postMessage = () => undefined
+  })
+  await page.getByRole('button', { name: 'Files', exact: true }).click()
+  const chooser = page.waitForEvent('filechooser')
+  await page.getByRole('menuitem', { name: 'Open file…' }).click()
+  const file = (name: string, text: string) => ({ name, mimeType: 'text/yaml', buffer: Buffer.from(text) })
+  await (await chooser).setFiles([file('crds.yaml', `# ${'x'.repeat(5_000_000)}`), file('rule.yaml', alertRuleCrd)])
+  await expect(page.getByRole('button', { name: 'rule.yaml', exact: true })).toBeVisible()
+})
+
 test('a file that is too large for the editor goes to the terminal', async ({ page, troubles: _ }) => {
   await visit(page)
   await openFile(page, 'crds.yaml', `# ${'x'.repeat(5_000_000)}\n${alertRuleCrd}`)

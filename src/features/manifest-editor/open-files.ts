@@ -15,6 +15,7 @@ const maxMegabytes = (limits.inputLength / 4e6) * 3
 export async function openFiles(files: readonly File[], text: Messages['editor']): Promise<string | undefined> {
   let notice = files.length > maxFiles ? text.tooMany(maxFiles) : undefined
   const ids: string[] = []
+  const uploads: { readonly name: string; readonly bytes: Uint8Array }[] = []
   for (const file of files.slice(0, maxFiles)) {
     if (file.size > maxMegabytes * 1e6) {
       notice ??= text.tooLarge(file.name, maxMegabytes)
@@ -27,10 +28,12 @@ export async function openFiles(files: readonly File[], text: Messages['editor']
       if (/\.(ya?ml|json)$/.test(file.name) && !file.name.startsWith('kustomization.')) ids.push(id)
       continue
     }
-    await putFile(file.name, base64Of(bytes))
+    uploads.push({ name: file.name, bytes })
     notice ??= content === undefined ? text.onLaptop(file.name) : text.tooLargeToEdit(file.name)
   }
   if (ids.length > 1) useFileBatch.setState({ ids })
+  // Last, because the editor must not wait for a worker that is busy or has stopped.
+  for (const { name, bytes } of uploads) await putFile(name, base64Of(bytes))
   return notice
 }
 
