@@ -416,6 +416,28 @@ test('an exam keeps its tasks over a reload, gives partial credit when time is u
   })
 })
 
+test('the review of an exam task plays a model answer that changes hosts', async ({ page, troubles: _ }) => {
+  test.setTimeout(300_000)
+  await page.addInitScript(() => {
+    const tasks = [{ key: 'cka-upgrade-worker', title: { en: 'Upgrade' }, domain: 'troubleshooting' }]
+    const exam = { seed: 1, endsAt: Date.now() + 3_600_000, phase: 'running', current: 0, tasks }
+    localStorage.setItem('wheelhouse.exam', JSON.stringify(exam))
+  })
+  await page.goto('?exam')
+  await button(page, 'Return to the exam').click()
+  await isReady(page)
+  await button(page, 'Finish').click()
+  await button(page, 'Finish and grade').click()
+  await button(page, 'Review: Upgrade').click({ timeout: 90_000 })
+  await button(page, 'Play the model answer').click({ timeout: 90_000 })
+  await expect(terminal(page)).toContainText('kubectl get nodes', { timeout: 90_000 })
+  await setSpeed(page, 10)
+  await expect(terminal(page)).toContainText('node/worker-1 uncordoned', { timeout: 120_000 })
+  expect(await page.getByRole('tab', { name: /^\d: / }).allInnerTexts()).toEqual([
+    expect.stringContaining('control-plane'),
+  ])
+})
+
 test('an exam shows a task at once, opens the last one selected, and stops its clock meanwhile', async ({ page }) => {
   test.setTimeout(300_000)
   await page.setViewportSize({ width: 1366, height: 650 })

@@ -1,7 +1,7 @@
 // What only a browser shows of storage: events between tabs, and a real quota. src/state/local-json.test.ts covers each item.
 import type { Page } from '@playwright/test'
 import { isReady, lesson } from './released/saved-files.ts'
-import { exec, expect, test, visit } from './visit.ts'
+import { exec, expect, openTerminal, test, visit } from './visit.ts'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 
@@ -18,6 +18,25 @@ function fillStorage(page: Page): Promise<void> {
       } catch {
         size = Math.floor(size / 2)
       }
+  })
+}
+
+/** Until a reload, new workers get no messages, so the next run never finishes opening. */
+function stallNextWorker(page: Page): Promise<void> {
+  return page.evaluate(() => {
+    window.Worker = class extends Worker {
+      override postMessage(): void {}
+    }
+  })
+}
+
+function savedRunNames(page: Page): Promise<string[]> {
+  return page.evaluate(async () => {
+    const result = <T>(request: IDBRequest<T>) =>
+      new Promise<T>((resolve) => request.addEventListener('success', () => resolve(request.result)))
+    const db = await result(indexedDB.open('wheelhouse'))
+    const heads = await result<{ name: string }[]>(db.transaction('heads').objectStore('heads').getAll())
+    return heads.map(({ name }) => name).sort()
   })
 }
 
@@ -38,6 +57,7 @@ test('an exam moves between two tabs without losing answers', async ({ page: fir
   await second.goto('?exam')
   await button(second, 'Return to the exam').click()
   await expect(first.getByRole('dialog', { name: 'The exam is open in another tab' })).toBeVisible()
+  await expect(exec(first, 'touch stale')).rejects.toThrow()
   await answer(second, 1, 'ls first && touch second')
   await button(second, 'Task 2').click()
   await answer(second, 2, 'touch third')
@@ -45,12 +65,16 @@ test('an exam moves between two tabs without losing answers', async ({ page: fir
 
   await button(first, 'Continue in this tab').last().click()
   await expect(second.getByRole('dialog', { name: 'The exam is open in another tab' })).toBeVisible({ timeout: 90_000 })
+  // Typed while the run opens.
+  const rows = await openTerminal(first)
+  await first.keyboard.type('touch fourth; echo status $?\n')
+  await expect(rows).toContainText('status 0', { timeout: 90_000 })
   await second.close()
-  await isReady(first)
-  await button(first, /^Task 2, Flagged/i).click()
-  await answer(first, 2, 'ls third')
+  await expect(button(first, /^Task 2, Flagged/i)).toHaveAttribute('aria-current', 'step')
+  await answer(first, 2, 'ls third fourth')
   await button(first, 'Task 1').click()
-  await answer(first, 1, 'ls first second')
+  await answer(first, 1, 'ls first second && test ! -e stale')
+  expect(await savedRunNames(first)).toEqual(['Mock exam, task 1', 'Mock exam, task 2'])
 
   await fillStorage(first)
   await button(first, 'Flag').click()
@@ -63,7 +87,10 @@ test('a draft survives Try it and a reload, and says when storage is full', asyn
   await exec(page, 'kubectl create namespace mine')
   await openAuthor(page)
   await title.fill('My lesson')
+  await stallNextWorker(page)
   await button(page, 'Try it').click()
+  await expect(button(page, 'Back to editing')).toBeVisible()
+  await page.reload()
   await isReady(page)
   // The run of the lesson gets a draft of its own.
   await openAuthor(page)

@@ -69,11 +69,15 @@ export function ConnectionNotice(): ReactNode {
         </div>
       )
     case 'failed':
+      // The exam has a dialog for this.
+      if (connection.why === 'moved') return null
       return <Stopped why={connection.why} message={connection.message} />
   }
 }
 
-function Stopped({ why, message }: { readonly why: StopReason | undefined; readonly message: string }): ReactNode {
+type StoppedProps = { readonly why: Exclude<StopReason, 'moved'> | undefined; readonly message: string }
+
+function Stopped({ why, message }: StoppedProps): ReactNode {
   const app = useText('app')
   const text = useText('recovery')
   const isChunkMissing = isLoadFailure(message)

@@ -4,6 +4,8 @@
 import type { Recording } from '../../workers/contract/recording.ts'
 import { snapshot } from '../bridge/commands.ts'
 import { keepSession, lastWrites } from '../features/sessions/keep-session.ts'
+import { attemptKey } from '../state/lesson.ts'
+import { readLocal } from '../state/local-json.ts'
 import { currentPageView } from '../state/page-view.ts'
 import { forgetTab, lastSession, rememberTab, sessionOfTab, setRunNotice, useSession } from '../state/session.ts'
 import { ownInputs, useWelcome } from '../state/welcome.ts'
@@ -18,9 +20,13 @@ export async function firstRun(): Promise<FirstRun> {
   const fresh = defaultRecording(location.search)
   if (!tab && !isLink() && !isLessonLink()) return { recording: await newRun(fresh), settle: offerLast }
   const { runOfLink, runOfSession } = await import('./restore-run.ts')
-  const restored = tab && (await runOfSession(tab.id, tab.left))
-  if (!restored && isLessonLink() && !isLink()) return (await import('./lessons.ts')).runOfLessonLink(fresh)
-  return restored ?? (isLink() ? runOfLink(location.hash, fresh) : { recording: await newRun(fresh) })
+  const restored = tab && (await runOfSession(tab.id, tab.left, tab.name))
+  if (restored) return restored
+  if (isLink()) return runOfLink(location.hash, fresh)
+  if (isLessonLink()) return (await import('./lessons.ts')).runOfLessonLink(fresh)
+  const hasAttempt = tab && readLocal(attemptKey(tab.id)) !== undefined
+  const lesson = hasAttempt ? await (await import('./lessons.ts')).runOfAttempt(tab.id, tab.name) : undefined
+  return lesson ?? { recording: await newRun(fresh), settle: offerLast }
 }
 
 /** Without the shop's manifest, as when the network fails, the page opens on the empty cluster. */
@@ -50,12 +56,12 @@ export function keepRun(recording: Recording): void {
 
 /** Hands the run to the next page load, including what IndexedDB had no time to store. */
 function leaveRun(): void {
-  const { id, kept } = useSession.getState()
+  const { id, name, kept } = useSession.getState()
   // A run that is still opening is opened from its source again.
   if (openedId !== id && kept === 'not-yet') return
   const recording = snapshot()
   // An untouched cluster is not worth reopening, nor is the run before it.
-  if (ownInputs(recording).length === 0 && kept !== 'kept') return forgetTab()
+  if (ownInputs(recording).length === 0 && name === '' && kept !== 'kept') return forgetTab()
   // The editor stores its files itself.
   const { file: _, ...view } = currentPageView()
   const left = { headMs: recording.untilMs, writtenAt: lastWrites() }

@@ -1,10 +1,13 @@
 // Connects the lesson player to sessions and the presenter's notes. Every entry into lessons goes through this module.
+import { lessonRecording } from '../../lesson/lesson-topology.ts'
+import { readLesson } from '../../lesson/read-lesson.ts'
 import type { Recording } from '../../workers/contract/recording.ts'
 import { useCatalog } from '../features/lessons/catalog/catalog-store.ts'
 import { importDropped, lessonOfLink, showProblem } from '../features/lessons/catalog/open-source.ts'
+import { loadAttempt } from '../features/lessons/player/attempt.ts'
 import { followSession as follow, prepareLesson, startLesson } from '../features/lessons/player/player.ts'
 import { setRunHost } from '../features/lessons/player/run-host.ts'
-import { loadSiteCatalog, useLibrary } from '../features/lessons/sources/library.ts'
+import { loadFiles, loadSiteCatalog, useLibrary } from '../features/lessons/sources/library.ts'
 import { keptNotes, readNotes } from '../features/presenter/notes.ts'
 import { takeSession } from '../features/sessions/keep-session.ts'
 import { continueSession, openFresh } from '../features/sessions/open-run.ts'
@@ -50,6 +53,19 @@ export function openDropped(source: File | FileSystemDirectoryEntry): Promise<vo
 export async function openLink(): Promise<void> {
   const link = await lessonOfLink().catch(showProblem)
   if (link) await startLesson(link.key, link).catch(showProblem)
+}
+
+/** Restarts a lesson that was reloaded before its first autosave. Imports and exam tasks have no link to open again. */
+export async function runOfAttempt(sessionId: string, name: string): Promise<FirstRun | undefined> {
+  const attempt = loadAttempt(sessionId)
+  if (!attempt) return undefined
+  try {
+    const recording = lessonRecording(readLesson(attempt.key, await loadFiles(attempt.key), attempt.seed))
+    takeSession(sessionId, name)
+    return { recording }
+  } catch (error) {
+    return showProblem(error)
+  }
 }
 
 /** The run of the lesson that the address names, so that no other cluster has to boot first. */

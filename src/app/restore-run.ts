@@ -2,11 +2,13 @@
 import { historyGapOf } from '../../recording/history-gap.ts'
 import type { Recording, Replayed } from '../../workers/contract/recording.ts'
 import { NotARecording, readRecording } from '../bridge/read-recording.ts'
-import { newCopyOf, takeSession } from '../features/sessions/keep-session.ts'
+import { isExamTask, newCopyOf, takeSession } from '../features/sessions/keep-session.ts'
 import { openRun, preserveOriginal, settleOn } from '../features/sessions/open-run.ts'
 import { loadSession } from '../features/sessions/session-store.ts'
 import { unpackRun } from '../features/share/run-link.ts'
 import { restoreFutures } from '../state/futures.ts'
+import { examKey } from '../state/lesson.ts'
+import { readLocal } from '../state/local-json.ts'
 import { readPageView } from '../state/page-view.ts'
 import { type LeftRun, newSessionId, setRunNotice } from '../state/session.ts'
 
@@ -17,14 +19,17 @@ export type FirstRun = {
 }
 
 /** The session that was open in this tab, as it was left; undefined: it is gone. */
-export async function runOfSession(id: string, left: LeftRun): Promise<FirstRun | undefined> {
+export async function runOfSession(id: string, left: LeftRun, unsavedName = ''): Promise<FirstRun | undefined> {
   const session = await loadSession(id)
   const recording = recordingOf(left) ?? session?.recording
   if (!recording) return undefined
-  const name = session?.head.name ?? ''
+  const name = session?.head.name ?? unsavedName
   const savedAt = session?.head.savedAt
   const isTakenByOtherTab = savedAt !== undefined && Array.isArray(left.writtenAt) && !left.writtenAt.includes(savedAt)
-  takeSession(isTakenByOtherTab ? newCopyOf(id) : id, name, savedAt)
+  // A task has one run, so the exam continues where the other tab left it.
+  if (isTakenByOtherTab && isExamTask(id))
+    return (await runOfSession(currentExamSession() ?? id, { headMs: 0 })) ?? runOfSession(id, { headMs: 0 })
+  takeSession(isTakenByOtherTab ? newCopyOf(id) : id, name, session?.head)
   if (session) restoreFutures(session.futures)
   const { hash: _, ...run } = recording
   return {
@@ -49,6 +54,11 @@ export async function runOfSession(id: string, left: LeftRun): Promise<FirstRun 
         })
     },
   }
+}
+
+function currentExamSession(): string | undefined {
+  const exam = readLocal(examKey) as { current: number; tasks?: readonly { sessionId?: string }[] } | undefined
+  return exam?.tasks?.[exam.current]?.sessionId
 }
 
 function recordingOf({ recording }: LeftRun): Recording | undefined {

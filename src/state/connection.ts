@@ -1,7 +1,8 @@
 // How the page stands with the Web Worker in which the cluster lives.
 import { create } from 'zustand'
 
-export type StopReason = 'hung' | 'crashed' | 'canceled'
+/** `moved`: another tab has taken over the exam. */
+export type StopReason = 'hung' | 'crashed' | 'canceled' | 'moved'
 
 export type Connection =
   /** With `keepsPicture`, the page still shows the run that is being replaced. */

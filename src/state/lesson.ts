@@ -37,6 +37,9 @@ export function isEmbedded(): boolean {
   return new URLSearchParams(location.search).has('embed')
 }
 
+/** The key in localStorage of the mock exam. */
+export const examKey = 'wheelhouse.exam'
+
 /** The key in localStorage of the attempt that belongs to a session. */
 export function attemptKey(sessionId: string): string {
   return `wheelhouse.attempt.${sessionId}`

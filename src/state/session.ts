@@ -100,13 +100,20 @@ export type LeftRun = {
   readonly writtenAt?: unknown
 }
 /** What a tab was opened with, so that a reload brings its session back and another address does not. */
-type Tab = { readonly id: string; readonly search: string; readonly hash: string; readonly left?: LeftRun }
+type Tab = {
+  readonly id: string
+  readonly name?: string
+  readonly search: string
+  readonly hash: string
+  readonly left?: LeftRun
+}
 
 /** False: there is no storage, or not enough of it. */
 export function rememberTab(id: string, left?: LeftRun): boolean {
   try {
     const { search, hash } = location
-    sessionStorage.setItem(tabKey, JSON.stringify({ id, search, hash, ...(left && { left }) } satisfies Tab))
+    const { name } = useSession.getState()
+    sessionStorage.setItem(tabKey, JSON.stringify({ id, name, search, hash, ...(left && { left }) } satisfies Tab))
     return true
   } catch {
     return false
@@ -122,12 +129,12 @@ export function forgetTab(): void {
 }
 
 /** The session that was open in this tab at this address, and how it was left. */
-export function sessionOfTab(): { readonly id: string; readonly left: LeftRun } | undefined {
+export function sessionOfTab(): { readonly id: string; readonly name: string; readonly left: LeftRun } | undefined {
   try {
     const tab = JSON.parse(sessionStorage.getItem(tabKey) ?? '{}') as Partial<Tab>
-    const { id, search, hash, left } = tab
+    const { id, name = '', search, hash, left } = tab
     if (search !== location.search || hash !== location.hash || typeof id !== 'string') return undefined
-    return { id, left: { ...left, headMs: typeof left?.headMs === 'number' ? left.headMs : 0 } }
+    return { id, name, left: { ...left, headMs: typeof left?.headMs === 'number' ? left.headMs : 0 } }
   } catch {
     return undefined
   }

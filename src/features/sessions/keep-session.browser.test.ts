@@ -1,9 +1,11 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { topologyOf } from '../../../workers/cluster/topology.ts'
 import type { Recording } from '../../../workers/contract/recording.ts'
+import { attemptKey } from '../../state/lesson.ts'
+import { writeLocal } from '../../state/local-json.ts'
 import { newSessionId } from '../../state/session.ts'
 import { keepSession, takeSession } from './keep-session.ts'
-import { loadSession, removeSession } from './session-store.ts'
+import { loadSession, removeSession, saveSession } from './session-store.ts'
 
 const runUntil = (untilMs: number): Recording => ({ version: 2, seed: 1, topology: topologyOf(1), inputs: [], untilMs })
 
@@ -24,6 +26,22 @@ test('recordings that wait for a write are replaced by the newest', async () => 
   expect(heads.map((head) => head?.nowMs)).toEqual([1, 4, 4, 4])
   expect(put.mock.calls.flatMap(([value]) => value.recording?.untilMs ?? [])).toEqual([1, 4])
   expect((await loadSession(id))?.recording.untilMs).toBe(4)
+})
+
+test.each([
+  ['keeps its session if another tab has only saved time', 0, true],
+  ['continues in a copy if another tab has saved an action', 1, false],
+])('an exam task %s', async (_, actions, isSame) => {
+  const id = openSession()
+  writeLocal(attemptKey(id), { exam: 'running' })
+  onTestFinished(() => void writeLocal(attemptKey(id), undefined))
+  await keepSession(runUntil(1))
+  const stored = await loadSession(id)
+  if (!stored) throw new Error('not saved')
+  await saveSession({ ...stored, head: { ...stored.head, savedAt: 1, actions } }, stored.head.savedAt)
+  const head = await keepSession(runUntil(2))
+  onTestFinished(() => removeSession(head?.id ?? id))
+  expect([head?.id === id, head?.nowMs]).toEqual([isSame, 2])
 })
 
 test('a waiting write does not reach a session that opens after it', async () => {

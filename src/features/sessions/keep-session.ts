@@ -13,7 +13,7 @@ import { describeInput } from './describe-input.ts'
 import { saveSession, tidySessions } from './session-store.ts'
 
 /** The stored version of the current session that this tab last read or wrote. Replaced when another session is opened. */
-let base: { savedAt: number | undefined } = { savedAt: undefined }
+let base: { head: SessionHead | undefined } = { head: undefined }
 let lastAttemptAt = 0
 let queue: Promise<unknown> = Promise.resolve()
 let waiting: Write | undefined
@@ -60,7 +60,13 @@ async function keep(recording: Recording): Promise<SessionHead | undefined> {
   lastAttemptAt = head.savedAt
   // A branch's outcome is recomputed when it is opened.
   const futures = { current, others: others.map(({ outcome: _, ...future }) => future) }
-  const result = await saveSession({ head, recording, view: currentPageView(), futures }, own.savedAt)
+  // An exam moves between tabs, and the previous owner may have autosaved after this tab read the session.
+  const baseActions = isExamTask(id) ? own.head?.actions : undefined
+  const result = await saveSession(
+    { head, recording, view: currentPageView(), futures },
+    own.head?.savedAt,
+    baseActions,
+  )
   if (own !== base) return undefined
   if (result === 'conflict') {
     // Another tab has written this session: continue in a copy.
@@ -73,7 +79,7 @@ async function keep(recording: Recording): Promise<SessionHead | undefined> {
   usePageProblems.setState({ isRunUnsaved: result === 'failed' })
   rememberTab(id)
   if (result === 'failed') return undefined
-  own.savedAt = head.savedAt
+  own.head = head
   rememberLast(head)
   requestPersistentStorage()
   if (kept !== 'kept') void tidySessions()
@@ -82,7 +88,11 @@ async function keep(recording: Recording): Promise<SessionHead | undefined> {
 
 /** The values of `savedAt` that the stored session can have if no other tab wrote it: a write may be in flight. */
 export function lastWrites(): readonly number[] {
-  return [base.savedAt ?? 0, lastAttemptAt]
+  return [base.head?.savedAt ?? 0, lastAttemptAt]
+}
+
+export function isExamTask(id: string): boolean {
+  return (readLocal(attemptKey(id)) as { exam?: string } | undefined)?.exam !== undefined
 }
 
 /** The ID for a copy of a session, which has the original's lesson attempt and draft. */
@@ -93,9 +103,9 @@ export function newCopyOf(id: string): string {
   return copyId
 }
 
-/** Switches to another session. `savedAt` is that of its stored version, if it has one. */
-export function takeSession(id: string, name: string, savedAt?: number): void {
-  base = { savedAt }
+/** Switches to another session. `head` is that of its stored version, if it has one. */
+export function takeSession(id: string, name: string, head?: SessionHead): void {
+  base = { head }
   useWelcome.setState({ stage: 'none' })
   useSession.setState({ id, name, kept: 'not-yet' })
   usePageProblems.setState({ isRunUnsaved: false })

@@ -124,7 +124,7 @@ async function returnIfCanceled(previous: SessionHead | undefined): Promise<void
 }
 
 function switchTo(name: string, stored?: Session, id = stored?.head.id ?? newSessionId()): void {
-  takeSession(id, name, stored?.head.savedAt)
+  takeSession(id, name, stored?.head)
   setRunNotice(undefined)
   forgetFutures()
   if (!stored) return

@@ -46,10 +46,12 @@ function database(): Promise<IDBDatabase | undefined> {
 /**
  * Replaces a session in one transaction, so a failed write leaves the stored version intact. `conflict`: the stored version
  * is not the one saved at `baseSavedAt`, so another tab has written it. Unlike Web Locks, this works on plain http.
+ * With `baseActions`, a version that still has that many actions is no conflict: only time has passed in it.
  */
 export async function saveSession(
   { head, recording, view, futures }: Session,
   baseSavedAt: number | undefined,
+  baseActions?: number,
 ): Promise<'saved' | 'conflict' | 'failed'> {
   const db = await database()
   if (!db) return 'failed'
@@ -59,7 +61,7 @@ export async function saveSession(
       const request = headStore.get(head.id)
       request.onsuccess = () => {
         const stored = readSessionHead(request.result)
-        if (stored && stored.savedAt !== baseSavedAt) return
+        if (stored && stored.savedAt !== baseSavedAt && stored.actions !== baseActions) return
         headStore.put(head)
         runStore.put({ recording, view, futures }, head.id)
         result = 'saved'

@@ -24,7 +24,7 @@ export function ExamPanel(): ReactNode {
 
 function InAnotherTab(): ReactNode {
   const text = useLessonText().exam
-  // The reload opens the task as the other tab left it. The dialog keeps the learner from typing into a terminal that no longer counts.
+  // The reload opens the task as the other tab left it.
   const takeOver = (): void => location.reload()
   return (
     <Dialog title={text.inAnotherTab} closeLabel={text.continueHere} onClose={takeOver} width={440}>

@@ -5,7 +5,9 @@ import type { LessonCard } from '../../../../lesson/catalog.ts'
 import { drawTasks, type ExamFormat, type ExamScore, examSize, scoreExam } from '../../../../lesson/exam.ts'
 import { currentDraw, type ExamLink, tasksOfLink } from '../../../../lesson/exam-draws/exam-link.ts'
 import type { CheckResult, ExamDomain, Localized } from '../../../../workers/contract/lesson.ts'
+import { stopWorker } from '../../../bridge/commands.ts'
 import { useConnection } from '../../../state/connection.ts'
+import { examKey as key } from '../../../state/lesson.ts'
 import { readLocal, updateLocal, watchLocal, writeLocal } from '../../../state/local-json.ts'
 import { useSession } from '../../../state/session.ts'
 import { closeOverlay, openOverlay } from '../../../state/workspace.ts'
@@ -47,7 +49,6 @@ export type Exam = ExamLink & {
   readonly tasks: readonly Task[]
 }
 
-const key = 'wheelhouse.exam'
 const tabId = crypto.getRandomValues(new Uint32Array(2)).join('-')
 /** Time for the last change to take effect. */
 const patienceMs = 62_000
@@ -65,7 +66,7 @@ type ExamState = {
 }
 
 export const useExam = create<ExamState>(() => ({ exam: asExam(readLocal(key)), isBusy: false, pausedAt: undefined }))
-watchLocal(key, refresh)
+watchLocal(key, followOtherTab)
 useExam.subscribe(pauseForSetUp)
 usePlayer.subscribe(pauseForSetUp)
 
@@ -227,7 +228,7 @@ export function reviewTask(index: number): Promise<void> {
 async function switchTo(index: number): Promise<boolean> {
   const { exam } = useExam.getState()
   const task = exam?.tasks[index]
-  if (!exam || !task) return false
+  if (!exam || !task || !isOwned(exam)) return false
   if (task.sessionId === useSession.getState().id && useConnection.getState().connection.phase !== 'failed') return true
   abortSetUp()
   if (task.sessionId && (await runHost().resume(task.sessionId))) return true
@@ -286,6 +287,13 @@ function claimOpenTask(): void {
     void whenReady()
       .then(() => (exam.phase === 'finished' ? reviewTask : openTask)(exam.current))
       .catch(showProblem)
+}
+
+/** A tab that loses the exam stops its cluster, so that it neither takes input nor autosaves over the owner's run. */
+function followOtherTab(): void {
+  refresh()
+  const { exam } = useExam.getState()
+  if (exam && !isOwned(exam) && usePlayer.getState().attempt?.exam === 'running') stopWorker('moved')
 }
 
 function refresh(): void {
