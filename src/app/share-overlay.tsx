@@ -4,8 +4,8 @@ import { pictureText } from '../features/picture/text.ts'
 import { saveRun } from '../features/sessions/save-run.ts'
 import { EmbedPanel, focusedViews } from '../features/share/embed-panel.tsx'
 import { ShareDialog, type ShareTab } from '../features/share/share-dialog.tsx'
-import { useViewText } from '../features/views/kit/use-view-text.ts'
 import { useLateText } from '../i18n/late-text.ts'
+import { useBundledText } from '../i18n/use-bundled-text.ts'
 import { useSession } from '../state/session.ts'
 import type { OverlayProps } from './overlay-props.ts'
 
@@ -14,7 +14,7 @@ export function PictureOverlay(props: OverlayProps) {
 }
 
 export function ShareOverlay({ onClose, initialTab = 'link' }: OverlayProps & { readonly initialTab?: string }) {
-  const picture = useViewText(pictureText)
+  const picture = useBundledText(pictureText)
   const text = useLateText('embed')
   // Ways to share beside the link: one entry each.
   const more: readonly ShareTab[] = text

@@ -107,10 +107,12 @@ export const apply = (text: string, file: string, dryRun: boolean): Promise<read
       !dryRun &&
       results.some(({ kind, outcome }) => kind === 'ImageDescription' && ['created', 'configured'].includes(outcome))
     )
-      import('./restart-notice.ts').then(({ noticeRestart }) => noticeRestart(text, results)).catch(() => undefined)
+      import('./restart-notice.ts')
+        .then(({ noticeRestart }) => noticeRestart(text, results, { describedWorkloads, onInput }))
+        .catch(() => undefined)
     return results
   })
-export const describedWorkloads: ClusterApi['describedWorkloads'] = (text) => api().describedWorkloads(text)
+const describedWorkloads: ClusterApi['describedWorkloads'] = (text) => api().describedWorkloads(text)
 export const draftImageDescription = (images: readonly string[]): Promise<string> => api().draftImageDescription(images)
 export const planImport = (text: string): ReturnType<ClusterApi['planImport']> => api().planImport(text)
 export const putFile = (name: string, base64: string): Promise<void> =>

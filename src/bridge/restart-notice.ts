@@ -1,11 +1,18 @@
 // After an Apply that changed an image description: says which workloads still run without it.
+import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
 import type { DocumentResult } from '../../workers/contract/documents.ts'
 import { currentText } from '../i18n/text.ts'
 import { usePageProblems } from '../state/page-problems.ts'
-import { describedWorkloads, onInput } from './commands.ts'
+
+/** The commands that this needs. They are passed in, because their module loads this one. */
+type Commands = Pick<ClusterApi, 'describedWorkloads'> & { readonly onInput: (listener: () => void) => () => void }
 
 /** The notice stays until the user's next input. */
-export async function noticeRestart(text: string, results: readonly DocumentResult[]): Promise<void> {
+export async function noticeRestart(
+  text: string,
+  results: readonly DocumentResult[],
+  { describedWorkloads, onInput }: Commands,
+): Promise<void> {
   const created = results.filter(({ outcome }) => outcome === 'created')
   const workloads = (await describedWorkloads(text)).filter(
     ({ kind, namespace, name }) =>

@@ -3,6 +3,7 @@ import { type ReactNode, useRef, useState } from 'react'
 import { parseTime } from '../../../embed/script.ts'
 import { snapshot } from '../../bridge/commands.ts'
 import { type Translated, useText } from '../../i18n/text.ts'
+import { useBundledText } from '../../i18n/use-bundled-text.ts'
 import { currentCluster } from '../../state/cluster-store.ts'
 import { currentTheme } from '../../state/preferences.ts'
 import { homeView, useShownView } from '../../state/shown-view.ts'
@@ -11,7 +12,6 @@ import { viewLabel } from '../../state/view-label.ts'
 import { ownInputs } from '../../state/welcome.ts'
 import { Button } from '../../ui/button.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
-import { useViewText } from '../views/kit/use-view-text.ts'
 import { type ClipRange, clipSeconds, defaultRange, rangeProblem } from './clip-range.ts'
 import { exportClip } from './export-clip.ts'
 import { exportStill } from './export-still.ts'
@@ -29,7 +29,7 @@ const sizeNames = Object.fromEntries(
 
 /** Share's tab for stills and clips. `listViews` names the focused views to offer beside the diagram and the map. */
 export function PicturePanel({ listViews }: { readonly listViews: () => readonly string[] }): ReactNode {
-  const text = useViewText(pictureText)
+  const text = useBundledText(pictureText)
   const labels = useText('views')
   const [views] = useState(() => [...new Set([homeView, 'app', ...listViews()])])
   const [format, setFormat] = useState<keyof Text['formats']>('gif')

@@ -4,6 +4,7 @@ import { lazy, type ReactNode, Suspense, use, useEffect, useRef } from 'react'
 import { parseViewName, viewSyntax } from '../../../lesson/view-name.ts'
 import type { ViewName } from '../../../workers/contract/view-models/view-result.ts'
 import { useText } from '../../i18n/text.ts'
+import { useBundledText } from '../../i18n/use-bundled-text.ts'
 import { useFutures } from '../../state/futures.ts'
 import { homeView, openView, pinView, useShownView } from '../../state/shown-view.ts'
 import { viewLabel } from '../../state/view-label.ts'
@@ -16,7 +17,6 @@ import { CommandContext } from './kit/command.tsx'
 import { NavigationContext } from './kit/navigation.ts'
 import { kitText } from './kit/text.ts'
 import { useSize } from './kit/use-size.ts'
-import { useViewText } from './kit/use-view-text.ts'
 import type { ViewDefinition } from './kit/view-definition.ts'
 import { ViewScaleContext } from './kit/view-scale.ts'
 import { ProblemsButton } from './problems-button.tsx'
@@ -79,7 +79,7 @@ export function FocusedView({ name, hasNavigation = true }: FocusedViewProps): R
 
 function KnownView(props: Required<FocusedViewProps> & { readonly view: ViewName & { readonly type: FocusedType } }) {
   const { name, view, hasNavigation } = props
-  const text = useViewText(kitText)
+  const text = useBundledText(kitText)
   const labels = useText('views')
   const loading = definitions.get(view.type) ?? (catalog[view.type]() as Promise<ViewDefinition<FocusedType>>)
   definitions.set(view.type, loading)
@@ -138,7 +138,7 @@ function KnownView(props: Required<FocusedViewProps> & { readonly view: ViewName
 }
 
 function Breadcrumb() {
-  const text = useViewText(kitText)
+  const text = useBundledText(kitText)
   const labels = useText('views')
   const trail = useShownView((shown) => shown.trail)
   return (
@@ -171,7 +171,7 @@ function ViewLabel({ label }: { readonly label: string }) {
 }
 
 function UnknownView({ name, hasNavigation }: Required<FocusedViewProps>) {
-  const text = useViewText(kitText)
+  const text = useBundledText(kitText)
   return (
     <>
       <div className="view-header">{hasNavigation && <Breadcrumb />}</div>

@@ -108,7 +108,8 @@ export class CatalogStore {
 
   /** A failed login, which says so if a skipped statement may be the cause. */
   reject(error: string): Reply {
-    const note = '\nAn init script has statements about databases or accounts that have no effect in this simulation.'
+    const note =
+      '\nStatements of an init script about databases or accounts were skipped. They have no effect in this simulation.'
     return { error: this.catalog.hasSkippedAccounts ? error + note : error }
   }
 }

@@ -1,13 +1,13 @@
 // apiserver. The request travels along one path with a sign at each stage, and the path ends where it was rejected.
 import type { CSSProperties, ReactNode } from 'react'
 import type { RequestStage } from '../../../../workers/contract/view-models/apiserver.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import type { Link } from '../kit/route.ts'
 import { useStage } from '../kit/stage.tsx'
 import { Status } from '../kit/status.tsx'
 import type { Size } from '../kit/use-size.ts'
-import { useViewText } from '../kit/use-view-text.ts'
 import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { type Message, type Wire, Wires } from '../kit/wires.tsx'
 import { ExchangeCards, requestAnchor } from './exchange-cards.tsx'
@@ -29,7 +29,7 @@ const stages: readonly RequestStage[] = [...serverStages, 'etcd', 'watchers']
 const lineHeight = 15
 
 function ApiServerBody({ model, atMs }: ViewProps<'apiserver'>): ReactNode {
-  const text = useViewText(apiServerText)
+  const text = useBundledText(apiServerText)
   const { arrangement, lines, isLow } = layOut(useStage())
   const { server, isRunning, etcd, request } = model
   const stop = stages.find((stage) => /rejected|pending/.test(request?.stages[stage] ?? ''))

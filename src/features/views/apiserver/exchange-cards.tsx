@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import type { ApiRequest, RequestStage } from '../../../../workers/contract/view-models/apiserver.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { Card } from '../kit/card.tsx'
 import { CommandButton } from '../kit/command.tsx'
 import { Status } from '../kit/status.tsx'
-import { useViewText } from '../kit/use-view-text.ts'
 import { apiServerText } from './text.ts'
 
 export const requestAnchor = 'request'
@@ -19,7 +19,7 @@ type ExchangeCardsProps = {
 
 /** What the client asked for, and what it got back. */
 export function ExchangeCards({ request, stop, atMs }: ExchangeCardsProps): ReactNode {
-  const text = useViewText(apiServerText)
+  const text = useBundledText(apiServerText)
   if (!request)
     return (
       <div className="apiserver-exchange">

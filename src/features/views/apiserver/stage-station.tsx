@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import type { ApiRequest, RequestStage, StageResult } from '../../../../workers/contract/view-models/apiserver.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { Status, type Tone } from '../kit/status.tsx'
 import { useTarget } from '../kit/use-target.ts'
-import { useViewText } from '../kit/use-view-text.ts'
 import { stageLines } from './stage-lines.ts'
 import { apiServerText } from './text.ts'
 
@@ -27,7 +27,7 @@ export function boxAnchor(stage: RequestStage): string {
 
 /** One stage: a sign on the request's path, whose anchor is the stage's name, and what the stage found. */
 export function StageStation({ stage, request, component }: StageStationProps): ReactNode {
-  const text = useViewText(apiServerText)
+  const text = useBundledText(apiServerText)
   const result = request?.stages[stage] ?? 'unreached'
   const tone = tones[result]
   const [finding, ...details] = request ? stageLines(stage, request, text) : [text.questions[stage]]

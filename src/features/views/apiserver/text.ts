@@ -1,6 +1,6 @@
 import type { RequestStage, StageResult } from '../../../../workers/contract/view-models/apiserver.ts'
 import { josa } from '../../../i18n/ko/josa.ts'
-import type { ViewTexts } from '../kit/use-view-text.ts'
+import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
 
 const en = {
   stages: {
@@ -67,7 +67,7 @@ const en = {
   notified: 'get a watch event from the API server',
 }
 
-export const apiServerText: ViewTexts<typeof en> = {
+export const apiServerText: BundledTexts<typeof en> = {
   en,
   ko: {
     stages: {

@@ -1,9 +1,9 @@
 import { PanelRight, Search } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { useViewRequest } from '../../../state/view-request.ts'
 import { Button } from '../../../ui/button.tsx'
 import { classNames } from '../../../ui/class-names.ts'
-import { useViewText } from '../kit/use-view-text.ts'
 import type { ViewProps } from '../kit/view-definition.ts'
 import { useMapState } from './map-store.ts'
 import { appText } from './text.ts'
@@ -12,7 +12,7 @@ import { appText } from './text.ts'
 const minCardsToSearch = 7
 
 export function AppActions({ model: { cards }, problems = [] }: ViewProps<'app'>): ReactNode {
-  const text = useViewText(appText)
+  const text = useBundledText(appText)
   const isSideOpen = useMapState((state) => state.isSideOpen)
   const workloads = cards.filter(({ type }) => type === 'workload')
   const ready = workloads.filter(({ replicas }) => !replicas || replicas.ready >= replicas.desired)
@@ -34,7 +34,7 @@ export function AppActions({ model: { cards }, problems = [] }: ViewProps<'app'>
 }
 
 function SearchField() {
-  const text = useViewText(appText)
+  const text = useBundledText(appText)
   const search = useMapState((state) => state.search)
   const input = useRef<HTMLInputElement>(null)
   useEffect(() => {

@@ -2,9 +2,9 @@
 import type { ReactNode } from 'react'
 import { ReactFlowProvider } from 'reactflow'
 import type { AppCard } from '../../../../workers/contract/view-models/app.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { useSelection } from '../../../state/selection.ts'
 import { classNames } from '../../../ui/class-names.ts'
-import { useViewText } from '../kit/use-view-text.ts'
 import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { podFailures } from '../traffic/requests.ts'
 import { trafficText } from '../traffic/text.ts'
@@ -24,8 +24,8 @@ export const appView: ViewDefinition<'app'> = { Body: AppBody, Actions: AppActio
 
 function AppBody(props: ViewProps<'app'>): ReactNode {
   const { model, atMs, traffic, problems = [] } = props
-  const text = useViewText(appText)
-  const { causes } = useViewText(trafficText)
+  const text = useBundledText(appText)
+  const { causes } = useBundledText(trafficText)
   const whole = drawnCards(model, problems)
   const folded = whole.map(foldCard)
   const arrows = standingArrows(model.arrows, whole)

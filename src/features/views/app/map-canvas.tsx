@@ -11,13 +11,13 @@ import {
 } from 'react'
 import { type Node, ReactFlow, useReactFlow, type Viewport, ViewportPortal } from 'reactflow'
 import type { AppArrow } from '../../../../workers/contract/view-models/app.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { isMotionReduced } from '../../../state/preferences.ts'
 import { useViewRequest } from '../../../state/view-request.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
 import type { Box } from '../kit/route.ts'
 import type { Size } from '../kit/use-size.ts'
-import { useViewText } from '../kit/use-view-text.ts'
 import { MovingMessages, type RoutedMessage } from '../kit/wires.tsx'
 import type { Placement } from './layered-layout.ts'
 import { zoomToFit } from './layout.ts'
@@ -55,7 +55,7 @@ const minUnconnected = 3
 
 export function MapCanvas(props: MapCanvasProps): ReactNode {
   const { cards, messages, placement, size, maxFitZoom, isList, selected, matches } = props
-  const text = useViewText(appText)
+  const text = useBundledText(appText)
   const flow = useReactFlow()
   const [pointed, setPointed] = useState('')
   const [isMoved, setMoved] = useState(false)

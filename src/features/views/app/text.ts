@@ -1,5 +1,5 @@
 import { josa } from '../../../i18n/ko/josa.ts'
-import type { ViewTexts } from '../kit/use-view-text.ts'
+import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
 
 const en = {
   map: 'Map of the application',
@@ -34,7 +34,7 @@ const en = {
   absent: 'does not exist',
 }
 
-export const appText: ViewTexts<typeof en> = {
+export const appText: BundledTexts<typeof en> = {
   en,
   ko: {
     map: '애플리케이션 맵',

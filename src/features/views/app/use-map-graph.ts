@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { AppArrow } from '../../../../workers/contract/view-models/app.ts'
-import { useViewText } from '../kit/use-view-text.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { cardSize, type MeasureText } from './card-size.ts'
 import type { DrawnCard } from './drawn-cards.ts'
 import type { GraphEdge, GraphNode } from './layered-layout.ts'
@@ -10,7 +10,7 @@ export type MapGraph = { readonly nodes: readonly GraphNode[]; readonly edges: r
 
 /** The same object for as long as the sizes and the arrows are the same, so that the layout is not computed again. */
 export function useMapGraph(cards: readonly DrawnCard[], arrows: readonly AppArrow[]): MapGraph {
-  const text = useViewText(appText)
+  const text = useBundledText(appText)
   const measure = useMeasureText()
   const key = JSON.stringify({
     nodes: cards.map((card) => ({ id: card.id, isEntry: card.type === 'entry', ...cardSize(card, text, measure) })),

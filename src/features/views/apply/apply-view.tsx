@@ -3,11 +3,11 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useState } from 'react'
 import type { MergeFate, MergeView } from '../../../../workers/contract/merge.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { classNames } from '../../../ui/class-names.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
 import { useStage } from '../kit/stage.tsx'
-import { useViewText } from '../kit/use-view-text.ts'
 import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { type Column, changes, FieldRow } from './field-row.tsx'
 import { applyText } from './text.ts'
@@ -23,7 +23,7 @@ const allColumns: readonly Column[] = ['applied', 'wanted', 'result', 'live']
 const shortValueLength = 24
 
 function ApplyBody({ model: { latest, next, isLatestOutdated } }: ViewProps<'apply'>): ReactNode {
-  const text = useViewText(applyText)
+  const text = useBundledText(applyText)
   // The user's choice holds until there is another apply, or the object drifts.
   const situation = `${latest?.atMs} ${isLatestOutdated}`
   const [choice, setChoice] = useState<{ readonly situation: string; readonly showsNext: boolean }>()
@@ -66,7 +66,7 @@ type MergeProps = {
 }
 
 function Merge({ situation, merge: { way, outcome, fields }, error, children }: MergeProps) {
-  const text = useViewText(applyText)
+  const text = useBundledText(applyText)
   const { width, height } = useStage()
   const [paging, setPaging] = useState({ situation, first: 0 })
   const isNarrow = width < 660

@@ -1,8 +1,8 @@
 import { ArrowLeft, ArrowRight, X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { MergedField, MergeFate } from '../../../../workers/contract/merge.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { classNames } from '../../../ui/class-names.ts'
-import { useViewText } from '../kit/use-view-text.ts'
 import { applyText } from './text.ts'
 
 export type Column = 'applied' | 'wanted' | 'result' | 'live'
@@ -13,7 +13,7 @@ export const changes: readonly MergeFate[] = ['removed', 'changed', 'added']
 /** One field. An arrow and a color show whether its result comes from the file or from the live object. */
 export function FieldRow(props: { readonly field: MergedField; readonly columns: readonly Column[] }): ReactNode {
   const { field, columns } = props
-  const text = useViewText(applyText)
+  const text = useBundledText(applyText)
   const { path, name, fate, owners, live, result } = field
   const isChange = changes.includes(fate)
   const isBlocked = fate === 'conflict' || fate === 'rejected'

@@ -1,6 +1,6 @@
 import type { MergeFate } from '../../../../workers/contract/merge.ts'
 import { josa } from '../../../i18n/ko/josa.ts'
-import type { ViewTexts } from '../kit/use-view-text.ts'
+import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
 
 const fields = (count: number): string => (count === 1 ? '1 field' : `${count} fields`)
 
@@ -50,7 +50,7 @@ const en = {
   nextPage: 'Next fields',
 }
 
-export const applyText: ViewTexts<typeof en> = {
+export const applyText: BundledTexts<typeof en> = {
   en,
   ko: {
     neverApplied: '이 오브젝트에는 마지막으로 적용한 구성이 없습니다.',

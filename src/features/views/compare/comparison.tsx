@@ -1,10 +1,10 @@
 import { type ReactNode, useEffect } from 'react'
 import type { ViewName, ViewResult } from '../../../../workers/contract/view-models/view-result.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { dismissNotice, type Future, useFutures } from '../../../state/futures.ts'
 import { compareBranch, useShownView } from '../../../state/shown-view.ts'
 import { Button } from '../../../ui/button.tsx'
 import { CommandContext } from '../kit/command.tsx'
-import { useViewText } from '../kit/use-view-text.ts'
 import { ViewPicture, type ViewPictureProps } from '../view-picture.tsx'
 import { useBranchWorker } from './branch-worker.ts'
 import { compareText } from './text.ts'
@@ -15,7 +15,7 @@ type ComparisonProps = ViewPictureProps & { readonly view: ViewName }
 
 /** Another branch beside the current one, in the same view and at the same virtual time. */
 export function Comparison({ branch, ...props }: ComparisonProps & { readonly branch: string }): ReactNode {
-  const text = useViewText(compareText)
+  const text = useBundledText(compareText)
   const { others, current } = useFutures()
   const title = useShownView(({ branchLabels }) => branchLabels?.[1]) ?? text.current(current)
   const other = others.find(({ name }) => name === branch)
@@ -36,7 +36,7 @@ export function Comparison({ branch, ...props }: ComparisonProps & { readonly br
 }
 
 function OtherBranch({ branch, view, ...picture }: ComparisonProps & { readonly branch: Future }) {
-  const text = useViewText(compareText)
+  const text = useBundledText(compareText)
   const result = useBranchResult(branch, view, picture.result.atMs)
   const { progress, error } = useBranchWorker()
   const title = useShownView(({ branchLabels }) => branchLabels?.[0]) ?? text.branch(branch.name)

@@ -1,4 +1,4 @@
-import type { ViewTexts } from '../kit/use-view-text.ts'
+import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
 
 const en = {
   compare: 'Compare',
@@ -14,7 +14,7 @@ const en = {
   failed: (message: string) => `This branch could not be opened: ${message}`,
 }
 
-export const compareText: ViewTexts<typeof en> = {
+export const compareText: BundledTexts<typeof en> = {
   en,
   ko: {
     compare: '비교',

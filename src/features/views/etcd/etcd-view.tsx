@@ -1,11 +1,11 @@
 // etcd. From left to right: who leads, what each member's log holds, and the keys that the committed entries add up to.
 import type { CSSProperties, ReactNode } from 'react'
 import type { EtcdModel } from '../../../../workers/contract/view-models/etcd.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { useStage } from '../kit/stage.tsx'
 import { Status } from '../kit/status.tsx'
 import type { Size } from '../kit/use-size.ts'
-import { useViewText } from '../kit/use-view-text.ts'
 import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { MemberLogs } from './member-logs.tsx'
 import { MemberRing, RingWires } from './member-ring.tsx'
@@ -74,7 +74,7 @@ function EtcdBody({ model }: ViewProps<'etcd'>): ReactNode {
 }
 
 function Summary({ model: { members, voters, quorum, available, leader } }: { readonly model: EtcdModel }) {
-  const text = useViewText(etcdText)
+  const text = useBundledText(etcdText)
   const leading = members.find(({ id }) => id === leader)
   const candidate = members.find(({ role, isPartitioned }) => role.endsWith('candidate') && !isPartitioned)
   const sentence = (): string => {

@@ -3,20 +3,20 @@ import { Plug, Power, Unplug } from 'lucide-react'
 import type { CSSProperties, ReactNode } from 'react'
 import type { RaftMember } from '../../../../workers/contract/view-models/etcd.ts'
 import { partition, performFault, power } from '../../../bridge/faults.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
 import { hueClass } from '../kit/card.tsx'
 import { useRunCommand } from '../kit/command.tsx'
 import { Status } from '../kit/status.tsx'
 import { useTarget } from '../kit/use-target.ts'
-import { useViewText } from '../kit/use-view-text.ts'
 import { MemberBadge } from './member-ring.tsx'
 import { etcdText } from './text.ts'
 
 type MemberLogsProps = { readonly members: readonly RaftMember[]; readonly columns: number }
 
 export function MemberLogs({ members, columns }: MemberLogsProps): ReactNode {
-  const text = useViewText(etcdText)
+  const text = useBundledText(etcdText)
   const first = Math.max(1, Math.max(...members.map(({ lastIndex }) => lastIndex)) - columns + 1)
   const indexes = Array.from({ length: columns }, (_, column) => first + column)
   return (
@@ -42,7 +42,7 @@ type RowProps = {
 }
 
 function MemberRow({ member, members, indexes }: RowProps) {
-  const text = useViewText(etcdText)
+  const text = useBundledText(etcdText)
   const { id, name, role, term, vote, isPartitioned, commitIndex, lastIndex, terms } = member
   const votedFor = members.findIndex((one) => one.name === vote) + 1
   const isBehind = lastIndex > 0 && lastIndex < (indexes[0] ?? 0)
@@ -88,7 +88,7 @@ function MemberRow({ member, members, indexes }: RowProps) {
 
 /** These need no confirmation, because the same button undoes them. */
 function MemberFaults({ member: { machine, isPoweredOn, isPartitioned } }: { readonly member: RaftMember }) {
-  const text = useViewText(etcdText)
+  const text = useBundledText(etcdText)
   if (!useRunCommand() || isPoweredOn === undefined) return null
   return (
     <span className="etcd-faults">

@@ -2,9 +2,9 @@
 import { Crown } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { EtcdModel, RaftMember, RaftMessageView } from '../../../../workers/contract/view-models/etcd.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import type { Link, Point } from '../kit/route.ts'
-import { useViewText } from '../kit/use-view-text.ts'
 import { type Message, type Wire, Wires } from '../kit/wires.tsx'
 import { etcdText } from './text.ts'
 
@@ -17,7 +17,7 @@ const messageKinds: Readonly<Record<RaftMessageView['type'], Message['kind']>> =
 }
 
 export function MemberRing({ model }: { readonly model: EtcdModel }): ReactNode {
-  const text = useViewText(etcdText)
+  const text = useBundledText(etcdText)
   const { members, registry } = model
   const points = ringPoints(members.length)
   return (

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import type { Registry } from '../../../../workers/contract/view-models/etcd.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { Card } from '../kit/card.tsx'
 import { kitText } from '../kit/text.ts'
-import { useViewText } from '../kit/use-view-text.ts'
 import { etcdText } from './text.ts'
 
 type RegistryCardProps = {
@@ -17,8 +17,8 @@ export function RegistryCard({
   keys,
   maxDirectories,
 }: RegistryCardProps): ReactNode {
-  const text = useViewText(etcdText)
-  const { more } = useViewText(kitText)
+  const text = useBundledText(etcdText)
+  const { more } = useBundledText(kitText)
   const shown = directories.slice(0, maxDirectories).sort((a, b) => a.name.localeCompare(b.name))
   return (
     <Card

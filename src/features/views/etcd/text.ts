@@ -1,6 +1,6 @@
 import type { RaftRole } from '../../../../workers/contract/view-models/etcd.ts'
 import { josa } from '../../../i18n/ko/josa.ts'
-import type { ViewTexts } from '../kit/use-view-text.ts'
+import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
 
 const en = {
   roles: {
@@ -44,7 +44,7 @@ const en = {
   written: (verb: string, revision: number) => `${verb} at revision ${revision}`,
 }
 
-export const etcdText: ViewTexts<typeof en> = {
+export const etcdText: BundledTexts<typeof en> = {
   en,
   ko: {
     roles: {

@@ -1,5 +1,5 @@
 import { josa } from '../../../i18n/ko/josa.ts'
-import type { ViewTexts } from './use-view-text.ts'
+import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
 
 const en = {
   breadcrumb: 'Views',
@@ -31,7 +31,7 @@ const en = {
   secondsLeft: (seconds: number) => `${seconds} s left`,
 }
 
-export const kitText: ViewTexts<typeof en> = {
+export const kitText: BundledTexts<typeof en> = {
   en,
   ko: {
     breadcrumb: '뷰',

@@ -1,10 +1,10 @@
 import { Plug, Power, Square, Unplug } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { partition, power, requestFault, unit } from '../../../bridge/faults.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Menu } from '../../../ui/menu.tsx'
 import { useRunCommand } from '../kit/command.tsx'
-import { useViewText } from '../kit/use-view-text.ts'
 import type { ViewProps } from '../kit/view-definition.ts'
 import { nodeText } from './text.ts'
 
@@ -12,7 +12,7 @@ import { nodeText } from './text.ts'
 const unitNames: Readonly<Record<string, string>> = { dockerd: 'docker', 'cri-dockerd': 'cri-docker' }
 
 export function NodeActions({ model: { machine, chain } }: ViewProps<'node'>): ReactNode {
-  const text = useViewText(nodeText)
+  const text = useBundledText(nodeText)
   const run = useRunCommand()
   const { name, on, role } = machine
   const isCut = machine.partition !== 'none'

@@ -2,13 +2,13 @@
 // runc, and each pod's processes hang below a shim.
 import { type CSSProperties, type ReactNode, useState } from 'react'
 import type { NodeModel, NodePod } from '../../../../workers/contract/view-models/node.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { useSpotlight } from '../../../state/spotlight.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import type { Link } from '../kit/route.ts'
 import { useStage } from '../kit/stage.tsx'
 import { Status } from '../kit/status.tsx'
-import { useViewText } from '../kit/use-view-text.ts'
 import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { type Message, type Wire, Wires } from '../kit/wires.tsx'
 import { HeartbeatCard, heartbeatAnchor } from './heartbeat-card.tsx'
@@ -23,7 +23,7 @@ import './node.css'
 export const nodeView: ViewDefinition<'node'> = { Body: NodeBody, Actions: NodeActions }
 
 function NodeBody({ model, atMs }: ViewProps<'node'>): ReactNode {
-  const text = useViewText(nodeText)
+  const text = useBundledText(nodeText)
   const { isList, detail, hasFiles, ruleCount, podColumns, maxPods } = layOutNode(useStage(), model)
   const spotlit = useSpotlight(({ keys }) => keys)
   const [opened, open] = useState('')
@@ -122,7 +122,7 @@ type ProxyCardProps = {
 }
 
 function ProxyCard({ proxy: { isRunning: isAlive, mode, total, rules }, machine, count }: ProxyCardProps) {
-  const text = useViewText(nodeText)
+  const text = useBundledText(nodeText)
   return (
     <Card
       anchor="kube-proxy"

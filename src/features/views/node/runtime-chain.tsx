@@ -1,10 +1,10 @@
 // The programs that a container start passes through, from the kubelet to runc.
 import type { ReactNode } from 'react'
 import type { NodeModel } from '../../../../workers/contract/view-models/node.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import { Status, type Tone } from '../kit/status.tsx'
-import { useViewText } from '../kit/use-view-text.ts'
 import { nodeText } from './text.ts'
 
 export const filesAnchor = 'static pod files'
@@ -20,7 +20,7 @@ type RuntimeChainProps = {
 
 /** Each program's anchor is its name. */
 export function RuntimeChain({ model, hasFiles, isBrief }: RuntimeChainProps): ReactNode {
-  const text = useViewText(nodeText)
+  const text = useBundledText(nodeText)
   const { machine, chain, staticPods, pods, starts } = model
   const shimCount = new Set(pods.flatMap(({ containers }) => containers.map(({ shimPid }) => shimPid))).size
   const [start] = starts

@@ -1,6 +1,6 @@
 import { josa } from '../../../i18n/ko/josa.ts'
 import type { Translated } from '../../../i18n/text.ts'
-import type { ViewTexts } from '../kit/use-view-text.ts'
+import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
 
 const en = {
   machine: 'Machine',
@@ -78,7 +78,7 @@ const en = {
 
 export type NodeText = Translated<typeof en>
 
-export const nodeText: ViewTexts<typeof en> = {
+export const nodeText: BundledTexts<typeof en> = {
   en,
   ko: {
     machine: '머신',

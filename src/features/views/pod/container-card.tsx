@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
 import type { ContainerModel, ProbeModel, ResourceUse } from '../../../../workers/contract/view-models/pod.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { cpuText, memoryText } from '../../../state/quantity-text.ts'
 import { Card } from '../kit/card.tsx'
 import { Gauge } from '../kit/gauge.tsx'
 import { Status } from '../kit/status.tsx'
 import { kitText } from '../kit/text.ts'
-import { useViewText } from '../kit/use-view-text.ts'
 import { hasResources, type PodLayout } from './layout.ts'
 import { containerState } from './summary.ts'
 import { podText } from './text.ts'
@@ -16,8 +16,8 @@ export function mountAnchor({ name }: ContainerModel, path: string): string {
 
 export function ContainerCard(props: { readonly container: ContainerModel; readonly layout: PodLayout }): ReactNode {
   const { container, layout } = props
-  const text = useViewText(podText)
-  const kit = useViewText(kitText)
+  const text = useBundledText(podText)
+  const kit = useBundledText(kitText)
   const { name, image, role, restarts, probes, cpu, memory, mounts } = container
   const { tone, words } = containerState(container, text)
   const isNarrow = layout.cardSize === 'narrow'
@@ -77,7 +77,7 @@ export function ContainerCard(props: { readonly container: ContainerModel; reado
 
 /** The most telling probe, or else the usage, for a card that has no room for their own lines. */
 function Reading({ container: { probes, cpu, memory } }: { readonly container: ContainerModel }) {
-  const text = useViewText(podText)
+  const text = useBundledText(podText)
   const probe = probes.find(({ result }) => result === 'failed') ?? probes[0]
   if (probe) return <ProbeResult probe={probe} />
   if (memory.used === undefined) return null
@@ -85,7 +85,7 @@ function Reading({ container: { probes, cpu, memory } }: { readonly container: C
 }
 
 function ProbeResult({ probe: { kind, result, failures, failureThreshold } }: { readonly probe: ProbeModel }) {
-  const text = useViewText(podText)
+  const text = useBundledText(podText)
   const isCounting = result === 'failed' && (kind !== 'Readiness' || failures < failureThreshold)
   return (
     <Status tone={result === 'idle' ? 'neutral' : result === 'passed' ? 'good' : 'bad'}>
@@ -95,7 +95,7 @@ function ProbeResult({ probe: { kind, result, failures, failureThreshold } }: { 
 }
 
 function Probe({ probe }: { readonly probe: ProbeModel }) {
-  const text = useViewText(podText)
+  const text = useBundledText(podText)
   const { action, periodSeconds, output } = probe
   const schedule = text.every(action, periodSeconds)
   return (
@@ -115,7 +115,7 @@ type UsageProps = {
 }
 
 function Usage({ label, use: { used, request, limit }, format, hasRequest }: UsageProps) {
-  const text = useViewText(podText)
+  const text = useBundledText(podText)
   const isRequestShown = request > 0 && (hasRequest || limit === 0)
   const bounds = [
     ...(isRequestShown ? [text.request(format(request))] : []),

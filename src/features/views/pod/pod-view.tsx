@@ -3,12 +3,12 @@ import { HardDrive, Network } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import type { ContainerModel, PodModel, VolumeModel } from '../../../../workers/contract/view-models/pod.ts'
 import { usePlainSentence } from '../../../explain/problems/sentence-text.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import { useStage } from '../kit/stage.tsx'
 import { Status } from '../kit/status.tsx'
 import { useTarget } from '../kit/use-target.ts'
-import { useViewText } from '../kit/use-view-text.ts'
 import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { type Wire, Wires } from '../kit/wires.tsx'
 import { ContainerCard, mountAnchor } from './container-card.tsx'
@@ -25,7 +25,7 @@ const volumeAnchor = (name: string): string => `volume ${name}`
 
 function PodBody({ model, atMs, problems }: ViewProps<'pod'>): ReactNode {
   const plain = usePlainSentence()
-  const text = useViewText(podText)
+  const text = useBundledText(podText)
   const stage = useStage()
   const [chosen, choose] = useState('')
   const { pod, containers, deletedAtMs } = model
@@ -123,7 +123,7 @@ function PodBody({ model, atMs, problems }: ViewProps<'pod'>): ReactNode {
 }
 
 function Placement({ model: { pod, machine, hasHostNetwork } }: { readonly model: PodModel }) {
-  const text = useViewText(podText)
+  const text = useBundledText(podText)
   const node = useTarget({ type: 'machine', name: machine })
   return (
     <span className="podview-placement">

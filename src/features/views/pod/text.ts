@@ -1,6 +1,6 @@
 import { josa } from '../../../i18n/ko/josa.ts'
 import type { Translated } from '../../../i18n/text.ts'
-import type { ViewTexts } from '../kit/use-view-text.ts'
+import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
 
 const failures = (count: number): string => (count === 1 ? '1 more failure' : `${count} more failures`)
 
@@ -97,7 +97,7 @@ export type PodText = Translated<typeof en>
 
 const koProbes = { Startup: '스타트업', Liveness: '활성', Readiness: '준비성' }
 
-export const podText: ViewTexts<typeof en> = {
+export const podText: BundledTexts<typeof en> = {
   en,
   ko: {
     pod: '파드',

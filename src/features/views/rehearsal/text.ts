@@ -1,5 +1,5 @@
 import type { RehearsalScenario } from '../../../../workers/contract/rehearsal.ts'
-import type { ViewTexts } from '../kit/use-view-text.ts'
+import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
 
 const en = {
   title: 'Rehearsal',
@@ -28,7 +28,7 @@ const en = {
   simulation: 'This is a simulation. Times and counts will differ on a real cluster.',
 }
 
-export const rehearsalText: ViewTexts<typeof en> = {
+export const rehearsalText: BundledTexts<typeof en> = {
   en,
   ko: {
     title: '리허설',

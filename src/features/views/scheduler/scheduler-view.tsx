@@ -2,10 +2,10 @@
 // and the pod moves to the end of the winner's lane.
 import { Ban, Droplet } from 'lucide-react'
 import type { CSSProperties, ReactNode } from 'react'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { PromptButton } from '../kit/prompt-button.tsx'
 import { useStage } from '../kit/stage.tsx'
-import { useViewText } from '../kit/use-view-text.ts'
 import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { Fixes } from './fixes.tsx'
 import { layOutScheduler } from './layout.ts'
@@ -18,7 +18,7 @@ import './scheduler.css'
 export const schedulerView: ViewDefinition<'scheduler'> = { Body: SchedulerBody, Actions: SchedulerActions }
 
 function SchedulerBody({ model, atMs }: ViewProps<'scheduler'>): ReactNode {
-  const text = useViewText(schedulerText)
+  const text = useBundledText(schedulerText)
   const stage = useStage()
   const layout = layOutScheduler(stage, model)
   const { isNarrow, isLow, isTall, laneHeight, lanes, filters } = layout
@@ -65,7 +65,7 @@ function SchedulerBody({ model, atMs }: ViewProps<'scheduler'>): ReactNode {
 }
 
 function SchedulerActions({ model: { node, nodes } }: ViewProps<'scheduler'>): ReactNode {
-  const text = useViewText(schedulerText)
+  const text = useBundledText(schedulerText)
   const suggested = node || (nodes.find(({ taints }) => taints.length === 0) ?? nodes[0])?.name
   if (!suggested) return null
   const isCordoned = (name: string): boolean => nodes.some((one) => one.name === name && one.isCordoned)

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { SchedulerNode } from '../../../../workers/contract/view-models/scheduler.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { hueClass } from '../kit/card.tsx'
-import { useViewText } from '../kit/use-view-text.ts'
 import { schedulerText } from './text.ts'
 
 export type ScoreScale = {
@@ -34,7 +34,7 @@ function segmentClass(index: number): string {
 }
 
 export function ScoreBar({ node, scale }: { readonly node: SchedulerNode; readonly scale: ScoreScale }): ReactNode {
-  const text = useViewText(schedulerText)
+  const text = useBundledText(schedulerText)
   const describe = (isMeant: (plugin: string) => boolean): string =>
     node.scores
       .filter(({ plugin }) => isMeant(plugin))
@@ -71,7 +71,7 @@ export function ScoreBar({ node, scale }: { readonly node: SchedulerNode; readon
 }
 
 export function ScoreLegend({ scale }: { readonly scale: ScoreScale }): ReactNode {
-  const text = useViewText(schedulerText)
+  const text = useBundledText(schedulerText)
   return (
     <ul className="scheduler-legend">
       {scale.base > 0 && (

@@ -1,5 +1,5 @@
 import { josa } from '../../../i18n/ko/josa.ts'
-import type { ViewTexts } from '../kit/use-view-text.ts'
+import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
 
 const nodes = (count: number): string => (count === 1 ? '1 node' : `${count} nodes`)
 
@@ -90,7 +90,7 @@ const en = {
   run: 'Run',
 }
 
-export const schedulerText: ViewTexts<typeof en> = {
+export const schedulerText: BundledTexts<typeof en> = {
   en,
   ko: {
     pod: '파드',

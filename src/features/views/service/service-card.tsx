@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import type { ServiceModel } from '../../../../workers/contract/view-models/service.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import { Status } from '../kit/status.tsx'
-import { useViewText } from '../kit/use-view-text.ts'
 import { LabelChip } from './label-chip.tsx'
 import { anchors } from './paths.ts'
 import { serviceText } from './text.ts'
@@ -18,7 +18,7 @@ export function ServiceCard({
   readonly model: ServiceModel
   readonly hasOutlet: boolean
 }): ReactNode {
-  const text = useViewText(serviceText)
+  const text = useBundledText(serviceText)
   const { service, type, clusterIP, ports, selector } = model
   const exists = service.uid !== ''
   const isHeadless = clusterIP === 'None'

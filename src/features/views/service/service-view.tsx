@@ -6,12 +6,12 @@ import type { Problem } from '../../../../workers/contract/problems.ts'
 import type { TrafficRequest } from '../../../../workers/contract/traffic.ts'
 import type { ServiceModel } from '../../../../workers/contract/view-models/service.ts'
 import { usePlainSentence } from '../../../explain/problems/sentence-text.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import { CommandButton } from '../kit/command.tsx'
 import { Headline } from '../kit/headline.tsx'
 import { useStage } from '../kit/stage.tsx'
-import { useViewText } from '../kit/use-view-text.ts'
 import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { Wires } from '../kit/wires.tsx'
 import { podFailures, requestMessages } from '../traffic/requests.ts'
@@ -31,8 +31,8 @@ export const serviceView: ViewDefinition<'service'> = { Body: ServiceBody, Actio
 const failureLastsMs = 2500
 
 function ServiceBody({ model, atMs, traffic, problems }: ViewProps<'service'>): ReactNode {
-  const text = useViewText(serviceText)
-  const { causes } = useViewText(trafficText)
+  const text = useBundledText(serviceText)
+  const { causes } = useBundledText(trafficText)
   const stage = useStage()
   const layout = layOutService(stage, model, traffic?.target ?? '')
   const { arrangement, isLow, isTall, isDirect, active, sources, maxRoutes, siblings } = layout
@@ -98,8 +98,8 @@ type ServiceHeadlineProps = {
 /** A fault in the objects comes first, because it explains the failures that follow from it. */
 function ServiceHeadline({ model, layout: { active, headlineLines: lines }, failed, cause }: ServiceHeadlineProps) {
   const plain = usePlainSentence()
-  const text = useViewText(serviceText)
-  const { why } = useViewText(trafficText)
+  const text = useBundledText(serviceText)
+  const { why } = useBundledText(trafficText)
   const { service, trouble, externalName, clusterIP, selector, addresses, pods, nearMisses } = model
   const bad = (sentence: string, fix = ''): ReactNode => (
     <Headline tone="bad" lines={lines} sentence={sentence}>

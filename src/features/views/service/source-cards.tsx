@@ -3,12 +3,12 @@ import { Box, Globe } from 'lucide-react'
 import { Fragment, type ReactNode } from 'react'
 import type { ObjectName } from '../../../../workers/contract/view-models/object-name.ts'
 import type { ServiceModel } from '../../../../workers/contract/view-models/service.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import { Status } from '../kit/status.tsx'
 import { kitText } from '../kit/text.ts'
 import { useTarget } from '../kit/use-target.ts'
-import { useViewText } from '../kit/use-view-text.ts'
 import { type Source, shownRoutes } from './layout.ts'
 import { anchors } from './paths.ts'
 import { serviceText } from './text.ts'
@@ -22,7 +22,7 @@ type SourceProps = {
 }
 
 export function SourceCards({ source, model, maxRoutes, problem }: SourceProps): ReactNode {
-  const text = useViewText(serviceText)
+  const text = useBundledText(serviceText)
   const { externalIP, ports } = model
   const [port] = ports
   const address = externalIP ? `${externalIP}:${port?.port}` : `${text.anyNode}:${port?.nodePort}`
@@ -42,7 +42,7 @@ export function SourceCards({ source, model, maxRoutes, problem }: SourceProps):
 }
 
 function DnsCard({ model, problem }: Pick<SourceProps, 'model' | 'problem'>) {
-  const text = useViewText(serviceText)
+  const text = useBundledText(serviceText)
   const { service, clusterIP, externalName, addresses, dns } = model
   const answer =
     externalName || (clusterIP === 'None' ? text.podAddresses(addresses.length) : clusterIP) || text.noRecord
@@ -69,8 +69,8 @@ function EntryCard({
   maxRoutes,
   problem,
 }: SourceProps & { readonly source: Source & { type: 'entry' } }) {
-  const text = useViewText(serviceText)
-  const { more } = useViewText(kitText)
+  const text = useBundledText(serviceText)
+  const { more } = useBundledText(kitText)
   const { entry } = source
   const routes = shownRoutes(entry, model, maxRoutes)
   const hidden = entry.routes.length - routes.length

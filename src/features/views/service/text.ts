@@ -1,6 +1,6 @@
 import { josa } from '../../../i18n/ko/josa.ts'
 import { kindName } from '../../../i18n/ko/kind-name.ts'
-import type { ViewTexts } from '../kit/use-view-text.ts'
+import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
 
 const en = {
   kind: (kind: string) => kind,
@@ -75,7 +75,7 @@ const koreanKinds: Readonly<Record<string, string>> = {
   NetworkPolicy: '네트워크 정책',
 }
 
-export const serviceText: ViewTexts<typeof en> = {
+export const serviceText: BundledTexts<typeof en> = {
   en,
   ko: {
     kind: (kind) => koreanKinds[kind] ?? kindName(kind),

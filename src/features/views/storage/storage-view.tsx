@@ -3,13 +3,13 @@ import { Trash2 } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { StorageModel, StorageState } from '../../../../workers/contract/view-models/storage.ts'
 import { usePlainSentence } from '../../../explain/problems/sentence-text.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { CommandButton, kubectl } from '../kit/command.tsx'
 import { Headline } from '../kit/headline.tsx'
 import type { Link } from '../kit/route.ts'
 import { useStage } from '../kit/stage.tsx'
 import { Status, type Tone } from '../kit/status.tsx'
-import { useViewText } from '../kit/use-view-text.ts'
 import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { type Wire, Wires } from '../kit/wires.tsx'
 import { ClaimCard, ClassCard, DiskCard, VolumeCard } from './cards.tsx'
@@ -42,7 +42,7 @@ const tones: Readonly<Record<StorageState, Tone>> = {
 
 function StorageBody({ model, atMs, problems }: ViewProps<'storage'>): ReactNode {
   const plain = usePlainSentence()
-  const text = useViewText(storageText)
+  const text = useBundledText(storageText)
   const { width, height } = useStage()
   const { state, message, claim, storageClass, volume, onDelete } = model
   const arrangement: Arrangement = width >= 660 ? 'chain' : height >= (width < 440 ? 300 : 380) ? 'list' : 'steps'
@@ -108,7 +108,7 @@ function wiresOf({ state, claim, pods, volume }: StorageModel, arrangement: Arra
 }
 
 function DeletionEffects({ onDelete: { pod, claim } }: { readonly onDelete: NonNullable<StorageModel['onDelete']> }) {
-  const text = useViewText(storageText)
+  const text = useBundledText(storageText)
   const takesClaim = pod === 'claim-deleted' || pod === 'claim-terminating'
   const isLostWithClaim = claim === 'deleted' || claim === 'recycled'
   const effect = (title: string, isLost: boolean, why: string): ReactNode => (
@@ -128,7 +128,7 @@ function DeletionEffects({ onDelete: { pod, claim } }: { readonly onDelete: NonN
 }
 
 function StorageActions({ model: { claim, pods } }: ViewProps<'storage'>): ReactNode {
-  const text = useViewText(storageText)
+  const text = useBundledText(storageText)
   const pod = pods.find((one) => one.pod.look !== 'terminating')?.pod
   return (
     <>

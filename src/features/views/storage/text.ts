@@ -1,6 +1,6 @@
 import type { Disk, StorageState, VolumeMismatch } from '../../../../workers/contract/view-models/storage.ts'
 import { josa } from '../../../i18n/ko/josa.ts'
-import type { ViewTexts } from '../kit/use-view-text.ts'
+import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
 
 /** `place` is a phrase from `places`. */
 type Names = Readonly<Record<'place' | 'className' | 'provisioner' | 'claim', string>>
@@ -97,7 +97,7 @@ const en = {
   deleteClaim: 'Delete claim',
 }
 
-export const storageText: ViewTexts<typeof en> = {
+export const storageText: BundledTexts<typeof en> = {
   en,
   ko: {
     claim: '퍼시스턴트볼륨클레임',

@@ -2,12 +2,12 @@ import { History, X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { FailureCause, TrafficModel, TrafficRequest } from '../../../../workers/contract/traffic.ts'
 import { seek } from '../../../bridge/commands.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { timeText } from '../../../state/time-text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { IconButton } from '../../../ui/icon-button.tsx'
 import { shortName } from '../kit/pod-tile.tsx'
 import { Status } from '../kit/status.tsx'
-import { useViewText } from '../kit/use-view-text.ts'
 import { trafficText } from './text.ts'
 
 type FailureDetailsProps = {
@@ -21,7 +21,7 @@ const arrivalMs = 900
 
 /** Where one request stopped and why, and the count of each cause. */
 export function FailureDetails({ traffic, request, onClose }: FailureDetailsProps): ReactNode {
-  const text = useViewText(trafficText)
+  const text = useBundledText(trafficText)
   const { failure, pod, sentAtMs, doneAtMs = sentAtMs } = request
   if (!failure) return null
   const { cause, machine, policy = '', error } = failure

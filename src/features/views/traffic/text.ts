@@ -1,6 +1,6 @@
 import type { FailureCause } from '../../../../workers/contract/traffic.ts'
 import { josa } from '../../../i18n/ko/josa.ts'
-import type { ViewTexts } from '../kit/use-view-text.ts'
+import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
 
 /** `pod`, `machine` and `policy` are names, or ''. */
 export type Where = Readonly<Record<'pod' | 'machine' | 'policy', string>>
@@ -75,7 +75,7 @@ const en = {
   } satisfies Record<FailureCause, (where: Where) => string>,
 }
 
-export const trafficText: ViewTexts<typeof en> = {
+export const trafficText: BundledTexts<typeof en> = {
   en,
   ko: {
     send: '트래픽 보내기',

@@ -1,8 +1,8 @@
 import { type MouseEvent, type ReactNode, useId, useRef } from 'react'
 import type { TrafficModel, TrafficRequest } from '../../../../workers/contract/traffic.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { useLesson } from '../../../state/lesson.ts'
 import { useSize } from '../kit/use-size.ts'
-import { useViewText } from '../kit/use-view-text.ts'
 import { trafficText } from './text.ts'
 
 type TrafficChartProps = {
@@ -19,7 +19,7 @@ const minLatencyScaleMs = 200
 
 /** One bar for each second. The bars fill in from the left and then scroll, so a first look shows time passing. */
 export function TrafficChart({ traffic, atMs, selected, onSelect }: TrafficChartProps): ReactNode {
-  const text = useViewText(trafficText)
+  const text = useBundledText(trafficText)
   const frame = useRef<HTMLDivElement>(null)
   const hatch = useId()
   const { width = 0, height = 0 } = useSize(frame) ?? {}

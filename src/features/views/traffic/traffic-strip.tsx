@@ -1,11 +1,11 @@
 import { type ReactNode, useState } from 'react'
 import type { TrafficModel, TrafficRequest } from '../../../../workers/contract/traffic.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { targetLabel } from '../../../state/target-label.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Menu } from '../../../ui/menu.tsx'
 import { useRunCommand } from '../kit/command.tsx'
 import { Status } from '../kit/status.tsx'
-import { useViewText } from '../kit/use-view-text.ts'
 import { FailureDetails } from './failure-details.tsx'
 import { RequestDialog } from './request-dialog.tsx'
 import { setTraffic } from './requests.ts'
@@ -24,7 +24,7 @@ type TrafficStripProps = {
 
 /** What the users of an application see: successes, failures and latency over the last minute, and the totals. */
 export function TrafficStrip({ traffic, atMs, isSlim = false, hidesCauses = false }: TrafficStripProps): ReactNode {
-  const text = useViewText(trafficText)
+  const text = useBundledText(trafficText)
   const canChange = useRunCommand() !== undefined
   const [selected, setSelected] = useState<TrafficRequest>()
   const [isEditing, setIsEditing] = useState(false)

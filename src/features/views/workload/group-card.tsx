@@ -1,11 +1,11 @@
 import type { CSSProperties, ReactNode } from 'react'
 import type { FailureCause } from '../../../../workers/contract/traffic.ts'
 import type { PodGroup, PodSlot } from '../../../../workers/contract/view-models/workload.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { useSpotlight } from '../../../state/spotlight.ts'
 import { Card } from '../kit/card.tsx'
 import { PodCounts, type PodSize, PodTile } from '../kit/pod-tile.tsx'
 import { kitText } from '../kit/text.ts'
-import { useViewText } from '../kit/use-view-text.ts'
 import { trafficText } from '../traffic/text.ts'
 import { workloadText } from './text.ts'
 
@@ -25,9 +25,9 @@ export function groupAnchor({ owner }: PodGroup): string {
 
 /** One revision or Job with its pods. */
 export function GroupCard({ group, isChild, podSize, maxCells, atMs, failures }: GroupCardProps): ReactNode {
-  const text = useViewText(workloadText)
-  const { more } = useViewText(kitText)
-  const { causes } = useViewText(trafficText)
+  const text = useBundledText(workloadText)
+  const { more } = useBundledText(kitText)
+  const { causes } = useBundledText(trafficText)
   const spotlit = useSpotlight(({ keys }) => keys)
   const { owner, images, revision, revisionIndex, ready, desired, slots, omitted } = group
   const isNamed = ({ pod }: PodSlot): boolean => spotlit.has(`object:${pod?.uid}`)

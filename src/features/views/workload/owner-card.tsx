@@ -2,17 +2,17 @@ import type { ReactNode } from 'react'
 import type { Problem } from '../../../../workers/contract/problems.ts'
 import type { ControllerAction, WorkloadModel } from '../../../../workers/contract/view-models/workload.ts'
 import { usePlainSentence } from '../../../explain/problems/sentence-text.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { Card } from '../kit/card.tsx'
 import { Gauge } from '../kit/gauge.tsx'
 import { Status } from '../kit/status.tsx'
-import { useViewText } from '../kit/use-view-text.ts'
 import { workloadText } from './text.ts'
 
 /** What was asked for, the limits that apply, and what the controllers are doing about it. */
 export function OwnerCard(props: { readonly model: WorkloadModel; readonly cause: Problem | undefined }): ReactNode {
   const { model, cause } = props
   const plain = usePlainSentence()
-  const text = useViewText(workloadText)
+  const text = useBundledText(workloadText)
   const { owner, state, desired, ready, active, limits, job, schedule, actions } = model
   const problem = plain(cause?.title, cause?.advice)
   const isBad = problem !== '' || state === 'stalled' || state === 'failed'
@@ -71,7 +71,7 @@ export function OwnerCard(props: { readonly model: WorkloadModel; readonly cause
 }
 
 function Action({ action }: { readonly action: ControllerAction }) {
-  const text = useViewText(workloadText)
+  const text = useBundledText(workloadText)
   const what =
     action.type === 'scale'
       ? text.scales(action.target, action.from, action.to)
@@ -90,7 +90,7 @@ export function AutoscalerCard({
 }: {
   readonly autoscaler: NonNullable<WorkloadModel['autoscaler']>
 }): ReactNode {
-  const text = useViewText(workloadText)
+  const text = useBundledText(workloadText)
   const { uid, kind, min, max, metrics, load = 0 } = autoscaler
   return (
     <Card

@@ -1,7 +1,7 @@
 import type { WorkloadState } from '../../../../workers/contract/view-models/workload.ts'
 import { josa } from '../../../i18n/ko/josa.ts'
 import { kindName } from '../../../i18n/ko/kind-name.ts'
-import type { ViewTexts } from '../kit/use-view-text.ts'
+import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
 
 const pods = (count: number): string => (count === 1 ? '1 pod' : `${count} pods`)
 
@@ -55,7 +55,7 @@ const en = {
   undo: 'Undo',
 }
 
-export const workloadText: ViewTexts<typeof en> = {
+export const workloadText: BundledTexts<typeof en> = {
   en,
   ko: {
     kind: (kind) => (kind === 'HorizontalPodAutoscaler' ? '오토스케일러' : kindName(kind)),

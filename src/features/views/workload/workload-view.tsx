@@ -2,12 +2,12 @@
 // the Service, and reach only the pods that are its endpoints.
 import type { ReactNode } from 'react'
 import type { TrafficRequest } from '../../../../workers/contract/traffic.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import type { Link } from '../kit/route.ts'
 import { useStage } from '../kit/stage.tsx'
 import { Status } from '../kit/status.tsx'
-import { useViewText } from '../kit/use-view-text.ts'
 import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { type Wire, Wires } from '../kit/wires.tsx'
 import { podFailures, requestMessages } from '../traffic/requests.ts'
@@ -26,8 +26,8 @@ const clients = 'clients'
 const cellArea = 27 * 27
 
 function WorkloadBody({ model, atMs, traffic, problems }: ViewProps<'workload'>): ReactNode {
-  const text = useViewText(workloadText)
-  const words = useViewText(trafficText)
+  const text = useBundledText(workloadText)
+  const words = useBundledText(trafficText)
   const stage = useStage()
   const { owner, groups, service, autoscaler } = model
   const { arrangement, podSize, isLow } = layOutWorkload(
