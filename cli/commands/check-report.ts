@@ -16,7 +16,7 @@ export function checkReport({ problems, rehearsals, errors }: CheckResult): stri
     count === 0 ? 'No problems found.' : `${count} ${count === 1 ? 'problem' : 'problems'} found.`,
     ...rehearsals.map(rehearsalText),
     standIns.length > 0 &&
-      `These images ran as stand-ins. Unless an ImageDescription says otherwise, they start at once, pass their probes and exit at once:\n${indent(standIns)}`,
+      `These images have no description, so they are assumed to start at once, pass their probes and stop at once on SIGTERM:\n${indent(standIns)}`,
     rehearsals.length > 0 && 'This is a simulation. Times and counts will differ on a real cluster.',
   ]
   return `${blocks.filter(Boolean).join('\n\n')}\n`

@@ -197,6 +197,7 @@ it.each(['editor', 'terminal'])(
   async (place) => {
     const text = file(
       'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: early, namespace: later}',
+      'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: second, namespace: later}',
       'apiVersion: v1\nkind: Namespace\nmetadata: {name: later}',
       'apiVersion: extensions/v1beta1\nkind: Ingress\nmetadata: {name: old}',
       'apiVersion: apps/v1\nkind: Deploymnet\nmetadata: {name: typo}',
@@ -216,6 +217,7 @@ it.each(['editor', 'terminal'])(
       // biome-ignore lint/suspicious/noTemplateCurlyInString: the manifest's own variable
       '`${REGISTRY}/user` is not a valid image name. It contains a variable that nothing has replaced.',
     ])
+    expect(problems[0]?.effects.map(({ object }) => object.name)).toEqual(['early', 'second'])
     await run.sh('kubectl create secret generic token; kubectl delete deployment user; sleep 2')
     expect(await run.api.problems()).toHaveLength(3)
     await run.sh('kubectl get namespace later -o yaml > app.yaml; kubectl apply -f app.yaml')

@@ -44,11 +44,17 @@ function applyCommand({ file, namespace }: ManifestReport): string {
 }
 
 /** kubectl's errors name the object, but not its place in the file. */
-function documentFor(report: ManifestReport, { line, message }: Rejection): ManifestDocument | undefined {
+function documentFor(report: ManifestReport, rejection: Rejection): ManifestDocument | undefined {
+  const { line, message } = rejection
   const documents = documentsOf(report)
   if (line !== undefined) return documents.find((document) => document.line === line)
   const [, namespace] = /namespaces "([^"]+)" not found/.exec(message) ?? []
-  if (namespace) return documents.find((document) => documentKey(document, report.namespace).namespace === namespace)
+  if (namespace) {
+    // This error names only the namespace, once for each of its documents.
+    const position = report.rejections.filter((one) => one.message === message).indexOf(rejection)
+    const inside = documents.filter((document) => documentKey(document, report.namespace).namespace === namespace)
+    return inside[position] ?? inside[0]
+  }
   if (message.startsWith('error: error parsing')) return undefined
   const named = documents.filter(({ value }) => message.includes(`"${stringAt(value, 'metadata', 'name')}"`))
   const isOfKind = ({ value }: ManifestDocument): boolean =>
