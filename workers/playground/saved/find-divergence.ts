@@ -19,6 +19,8 @@ const systemFile = new RegExp(
 /** UIDs, container IDs, token volume names and timestamps. */
 const incidental =
   /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{64}|kube-api-access-\w{5}|\d{4}-\d\d-\d\dT[\d:.]+Z/g
+/** The default that kubeadm writes into the controller manager's manifest. Releases up to 0.3.0 wrote `--controllers=*`. */
+const defaultControllers = '--controllers=*,bootstrapsigner,tokencleaner'
 
 /** The first object or file that differs, or undefined. `firstInputMs` separates the user's changes from the boot. */
 export function findDivergence(
@@ -100,5 +102,5 @@ function filesOf({ name, files }: MachineState, sinceMs: number): string[] {
 }
 
 function normalize(text: string): string {
-  return text.replace(incidental, '')
+  return text.replace(incidental, '').replaceAll(defaultControllers, '--controllers=*')
 }
