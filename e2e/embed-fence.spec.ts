@@ -82,15 +82,18 @@ test('the editor and its workers run from a CDN', async ({ page }) => {
 })
 
 test('a mistake shows its line, and a wrapper’s nodes stay as they are', async ({ page, troubles: _ }) => {
-  const text = '# veiw: etcd\n# theme: drak\nkubectl get nothing\n\napiVersion: v1\nkind: Pod\nmetadata: [\n'
+  const text =
+    '# veiw: etcd\n# theme: drak\n# view: workload:wbe\nkubectl get nothing\napiVersion: v1\nkind: Pod\nmetadata: [\nkubectl apply -f web.yaml\n'
   const lines = text.split('\n').map((line) => `<span>${line || '\n'}<br></span>`)
   const markup = `<div class="language-wheelhouse"><pre><code>${lines.join('')}</code></pre></div>`
   await open(page, markup)
   const alert = page.frameLocator('iframe').getByRole('alert')
   await expect(alert).toContainText('Line 1: "# veiw: etcd" is not an attribute', { timeout: 90_000 })
   await expect(alert).toContainText('Line 2: "# theme: drak" has an invalid value. Expected: light, dark, system')
-  await expect(alert).toContainText('Line 3: Exit code 1: kubectl get nothing')
+  await expect(alert).toContainText('Line 4: Exit code 1: kubectl get nothing')
   await expect(alert).toContainText('Line 7: ')
+  await expect(alert).toContainText('Manifests in this block are applied automatically')
+  await expect(alert).toContainText('The view "workload:wbe" names an object that this block does not create')
   await page.screenshot({ path: test.info().outputPath('mistakes.png') })
   expect(await page.locator('main').innerHTML()).toBe(markup)
 

@@ -28,8 +28,19 @@ test('sections give roles, and a blank line separates a manifest from commands',
   ])
 })
 
+test('a section may be capitalized, and a common command needs no blank line after a manifest', () => {
+  const { blocks, mistakes } = parseFence('# View: the first pod\n# Setup:\nkind: Pod\nkubectl get po\n# Try: Go\nls')
+  expect(mistakes).toEqual([])
+  expect(blocks.map(({ role, label, text }) => [role, label, text])).toEqual([
+    ['setup', '', 'kind: Pod'],
+    ['setup', '', 'kubectl get po'],
+    ['try', 'Go', 'ls'],
+  ])
+})
+
 test.each([
   ['# veiw: etcd', 1, 'unknown'],
+  ['# View: etcd', 1, 'capitalized'],
   ['# constructor: x', 1, 'unknown'],
   ['\n# view: wrkload:shop', 2, 'invalid'],
   ['# view:', 1, 'invalid'],

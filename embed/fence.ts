@@ -16,7 +16,7 @@ export type Fence = { readonly attributes: Readonly<Record<string, string>>; rea
 
 export type Mistake = {
   readonly line: number
-  readonly kind: 'unknown' | 'invalid' | 'repeated' | 'misplaced' | 'empty'
+  readonly kind: 'unknown' | 'invalid' | 'repeated' | 'misplaced' | 'empty' | 'capitalized'
   /** What the author wrote. */
   readonly text: string
   /** The valid names or values, without words that would need translation. */
@@ -66,7 +66,9 @@ const rules: Readonly<Record<string, Rule>> = {
 }
 
 const attributeLine = /^# ?([a-z]+):(?:\s+(.*))?$/
-const sectionLine = /^# ?(?:(setup|play):?|(try)(?::\s*(.*))?)$/
+const sectionLine = /^# ?(?:(setup|play):?|(try)(?::\s*(.*))?)$/i
+/** Ends a manifest even without a blank line. */
+const commandStart = /^(\$|kubectl|k|helm|curl|sleep) /
 const manifestStart = /^(---|\{\s*"|(apiVersion|kind|metadata):)/
 /** What may stand in the first column of a manifest. */
 const manifestLine = /^([\s#{}[\]-]|\.\.\.$|["']?[\w./-]+["']?:(\s|$))/
@@ -106,21 +108,29 @@ export function parseFence(source: string): ParsedFence {
     const [, name, value = ''] = attributeLine.exec(line.replace(/^# ?(loop|paused)$/, '$&: yes')) ?? []
     if (isSection) {
       if (emptySection !== undefined) report(emptySection, 'empty')
-      section = { role: isTry ? 'try' : role === 'setup' ? 'setup' : 'play', label }
+      section = { role: isTry ? 'try' : role?.toLowerCase() === 'setup' ? 'setup' : 'play', label }
       emptySection = index
     } else if (name) readAttribute(index, name, value)
+    else if (!section && blocks.length === 0 && isCapitalizedAttribute(line)) report(index, 'capitalized')
     index++
   }
   if (emptySection !== undefined) report(emptySection, 'empty')
   return { attributes, blocks, mistakes }
 }
 
-/** A manifest ends at a section, or at a command after a blank line. */
+/** `# View: etcd` is meant as an attribute, and `# View: the pods of a node` as a remark. */
+function isCapitalizedAttribute(line: string): boolean {
+  const [, name = '', value = ''] = attributeLine.exec(line.toLowerCase()) ?? []
+  return name !== 'label' && !value.includes(' ') && Object.hasOwn(rules, name) && rules[name]?.[1](value) === true
+}
+
+/** A manifest ends at a section, at a common command, or at any command after a blank line. */
 function manifestEnd(lines: readonly string[], start: number): number {
   let isAfterBlank = false
   for (let index = start; index < lines.length; index++) {
     const line = lines[index]?.trimEnd() ?? ''
-    if (sectionLine.test(line) || (isAfterBlank && line !== '' && !manifestLine.test(line))) return index
+    const isCommand = commandStart.test(line) || (isAfterBlank && line !== '' && !manifestLine.test(line))
+    if (isCommand || sectionLine.test(line)) return index
     if (!line.startsWith('#')) isAfterBlank = line === ''
   }
   return lines.length

@@ -10,6 +10,7 @@ import { followClip, rewind, seekAndWait } from './clip-playback.ts'
 import type { Mistake } from './fence.ts'
 import { releaseFrames } from './frames.ts'
 import { holdPicture } from './hold-picture.ts'
+import { misspelledViews } from './misspelled-views.ts'
 import type { Options } from './options.ts'
 import { tell } from './player.ts'
 import { fileNameOf, messageOf, runScript, startTraffic } from './run-script.ts'
@@ -68,6 +69,7 @@ async function openClip(
     show()
   }
   problems.push(...(await runScript(played, text, setup.filter(({ type }) => type === 'yaml').length)))
+  problems.push(...(await misspelledViews(connected, options.view, scriptOf(address.hash))).map(text.noSubject))
 
   const { inputs } = await commands.recording()
   // The first screen's shop is not the author's work, so it counts as a setup.

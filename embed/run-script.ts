@@ -32,6 +32,8 @@ export async function runScript(steps: readonly ScriptStep[], text: PlayerText, 
     const errors = await running.catch((error: unknown) => [messageOf(error)])
     const { type, line } = step
     problems.push(...errors.map((error) => (type === 'command' && line ? `${text.line(line)}: ${error}` : error)))
+    const isFileMissing = errors.some((error) => /the path ".*" does not exist/.test(error))
+    if (isFileMissing && files > 0) problems.push(text.alreadyApplied)
     await settle()
   }
   return problems

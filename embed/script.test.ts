@@ -41,3 +41,13 @@ test.each([
 ])('the traffic target %s is %s', (written, target) => {
   expect(parseTrafficTarget(written)).toBe(target)
 })
+
+test('a fence that starts with a prompt runs only its prompted lines', () => {
+  const commands = '$ kubectl get pods \\\n  -o wide\nNAME |\n$ ls\npwd'
+  const run = (marks: object) => scriptOf(`#${new URLSearchParams({ ...marks, commands })}`).played
+  expect(run({ line: '2' })).toEqual([
+    { type: 'command', text: 'kubectl get pods \\\n  -o wide', line: 2 },
+    { type: 'command', text: 'ls', line: 5 },
+  ])
+  expect(run({}).at(-1)?.text).toBe('pwd')
+})

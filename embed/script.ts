@@ -45,7 +45,11 @@ function stepsOf(key: 'yaml' | 'commands', text: string, firstLine: number): Scr
   if (key === 'yaml') return text === '' ? [] : [{ type: 'yaml', text: `${text}\n`, ...at(0) }]
   const lines = text.split('\n')
   const steps: ScriptStep[] = []
+  // In a fence that starts with a prompt, the other lines are pasted output.
+  const isTranscript = firstLine > 0 && prompt.test(text)
   for (let start = 0, end = 0; start < lines.length; start = end) {
+    end = start + 1
+    if (isTranscript && !prompt.test(lines[start] ?? '')) continue
     end = commandEnd(lines, start)
     const command = lines.slice(start, end).join('\n')
     if (!noCommand.test(command)) steps.push({ type: 'command', text: command.replace(/^\s*(\$ )?/, ''), ...at(start) })
@@ -53,6 +57,7 @@ function stepsOf(key: 'yaml' | 'commands', text: string, firstLine: number): Scr
   return steps
 }
 
+const prompt = /^\s*\$ /
 const noCommand = /^\s*(#|$)/
 
 /** `service/shop` or `service/NAMESPACE/shop` as the target of a traffic fault; undefined for anything else. */

@@ -19,6 +19,11 @@ test.each([
   expect(rangeProblem(range, history)).toBeUndefined()
 })
 
+test('the default range includes the start of the newest pod, up to two minutes', () => {
+  const endOf = (newestPodMs: number) => defaultRange({ recordedFromMs: 0, headMs: 600_000 }, 40_500, newestPodMs).toMs
+  expect([5000, 75_300, 500_000].map(endOf)).toEqual([59_000, 95_000, 159_000])
+})
+
 test.each([
   [20_000, 20_000, 10, 'empty'],
   [10_000, 20_000, 10, 'outside'],

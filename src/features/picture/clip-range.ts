@@ -11,14 +11,23 @@ export const clipSeconds = { min: 1, max: 60 }
 
 const leadInMs = 1000
 const defaultSpanMs = 20_000
+const longestDefaultSpanMs = 120_000
 
-/** Starts just before the last action, or else shows the latest part of the run. The ends are whole seconds where they can be. */
-export function defaultRange({ recordedFromMs, headMs }: History, lastActionMs: number | undefined): ClipRange {
+/**
+ * Starts just before the last action, or else shows the latest part of the run. It lasts until the pod created at `newestPodMs`
+ * has had time to start, so that a rollout is shown whole. The ends are whole seconds where they can be.
+ */
+export function defaultRange(
+  { recordedFromMs, headMs }: History,
+  lastActionMs: number | undefined,
+  newestPodMs = 0,
+): ClipRange {
   const firstMs = Math.ceil(recordedFromMs / 1000) * 1000
   const lastMs = Math.floor(headMs / 1000) * 1000
   const isKept = lastActionMs !== undefined && lastActionMs >= recordedFromMs
   const fromMs = Math.max(firstMs, isKept ? Math.floor(lastActionMs / 1000) * 1000 - leadInMs : lastMs - defaultSpanMs)
-  return { fromMs, toMs: Math.min(lastMs, fromMs + defaultSpanMs), seconds: 10 }
+  const settledMs = Math.max(fromMs, Math.floor(newestPodMs / 1000) * 1000) + defaultSpanMs
+  return { fromMs, toMs: Math.min(lastMs, settledMs, fromMs + longestDefaultSpanMs), seconds: 10 }
 }
 
 export type RangeProblem = 'empty' | 'outside' | 'length'

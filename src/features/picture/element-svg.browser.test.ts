@@ -56,3 +56,12 @@ test('a tank that is half full is half full', () => {
   )
   expect([...svg.querySelectorAll('stop')].map((stop) => stop.getAttribute('offset'))).toEqual(['50%', '50%'])
 })
+
+test('a wrapped text keeps its distance from the text before it', () => {
+  const svg = drawn('<p style="width: 12ch"><b>One.</b> Two and three</p><pre>a   b</pre>')
+  const [first, second, third, spaced] = svg.querySelectorAll('text')
+  const [x, width, next] = [first?.getAttribute('x'), first?.getAttribute('textLength'), second?.getAttribute('x')]
+  expect([second?.textContent, third?.textContent]).toEqual(['Two and', 'three'])
+  expect(Number(next) - Number(x) - Number(width)).toBeGreaterThan(5)
+  expect([spaced?.textContent, spaced?.getAttribute('xml:space')]).toEqual(['a   b', 'preserve'])
+})

@@ -186,6 +186,7 @@ function drawText(drawing: Drawing, node: Text, parent: Element, style: CSSStyle
   if (node.data.trim() === '') return
   const size = Number.parseFloat(style.fontSize) * scaleOf(parent)
   const right = clipOf(parent, style)
+  const spacing = /^(pre|pre-wrap|break-spaces)$/.test(style.whiteSpace) ? ' xml:space="preserve"' : ''
   for (const { text, box } of linesOf(node)) {
     if (box.width === 0 || box.left >= right) continue
     const shown = box.right > right + 1 ? shortened(text, (right - box.left) / box.width) : text
@@ -193,7 +194,7 @@ function drawText(drawing: Drawing, node: Text, parent: Element, style: CSSStyle
     // Where letters stand on their line, near enough for every face.
     const baseline = box.top + box.height / 2 + size * 0.35
     drawing.parts.push(
-      `<text x="${round(box.left - drawing.left)}" y="${round(baseline - drawing.top)}" font-family="${escaped(style.fontFamily)}" font-size="${round(size)}" font-weight="${style.fontWeight}" fill="${style.color}" textLength="${round(width)}" lengthAdjust="spacingAndGlyphs">${escaped(cased(shown, style.textTransform))}</text>`,
+      `<text x="${round(box.left - drawing.left)}" y="${round(baseline - drawing.top)}" font-family="${escaped(style.fontFamily)}" font-size="${round(size)}" font-weight="${style.fontWeight}" fill="${style.color}" textLength="${round(width)}" lengthAdjust="spacingAndGlyphs"${spacing}>${escaped(cased(shown, style.textTransform))}</text>`,
     )
   }
 }
@@ -207,16 +208,16 @@ function linesOf(node: Text): readonly { readonly text: string; readonly box: DO
   const boxes = [...range.getClientRects()]
   if (boxes.length <= 1) return boxes[0] ? [{ text: node.data.trim(), box: boxes[0] }] : []
   const lines: { text: string; box: DOMRect }[] = []
-  for (let at = 0; at < node.length; at++) {
-    range.setStart(node, at)
-    range.setEnd(node, at + 1)
+  for (const { 0: spaced, 1: character = '', index } of node.data.trimEnd().matchAll(/\s*(\S)/gu)) {
+    range.setStart(node, index + spaced.length - character.length)
+    range.setEnd(node, index + spaced.length)
     const [box] = range.getClientRects()
     if (!box) continue
     const line = lines.at(-1)
     if (line && Math.abs(line.box.top - box.top) < box.height / 2) {
-      line.text += node.data[at]
+      line.text += spaced
       line.box = new DOMRect(line.box.left, line.box.top, box.right - line.box.left, line.box.height)
-    } else lines.push({ text: node.data[at] ?? '', box })
+    } else lines.push({ text: character, box })
   }
   return lines
 }

@@ -143,7 +143,12 @@ function Choice<T extends string>(props: {
 }
 
 function defaultFields(): RangeFields {
-  const { fromMs, toMs, seconds } = defaultRange(currentCluster(), ownInputs(snapshot()).at(-1)?.atMs)
+  const cluster = currentCluster()
+  const newestPodMs = [...cluster.objects.values()].reduce(
+    (newest, { kind, createdAtMs }) => (kind === 'Pod' ? Math.max(newest, createdAtMs) : newest),
+    0,
+  )
+  const { fromMs, toMs, seconds } = defaultRange(cluster, ownInputs(snapshot()).at(-1)?.atMs, newestPodMs)
   return { from: timeText(fromMs, 0), to: timeText(toMs, 0), seconds: String(seconds) }
 }
 

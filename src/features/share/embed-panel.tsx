@@ -69,7 +69,7 @@ export function EmbedPanel({ onSaveImage }: { readonly onSaveImage: () => Promis
     editor: text.editor,
     terminal: text.terminal,
   }
-  const snippet = snippetOf(kind, embedding)
+  const snippet = run.isPacked ? snippetOf(kind, embedding) : ''
   const preview = widgetAddress({ ...embedding, start: 'click' })
   return (
     <div className="embed-panel">
@@ -228,7 +228,12 @@ function CopyButton({
     )
   return (
     <div className="embed-copy">
-      <Button variant="primary" icon={isDone ? <Check /> : <Copy />} onClick={() => void copy()}>
+      <Button
+        variant="primary"
+        icon={isDone ? <Check /> : <Copy />}
+        disabled={snippet === ''}
+        onClick={() => void copy()}
+      >
         {isDone ? text.copied : text.copy}
       </Button>
       <span role="status">{hasFailed ? text.notCopied : ''}</span>
