@@ -5,6 +5,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { gitHubFile } from '../cli/testing/mock-github.ts'
 import { zipFiles } from '../lesson/archive.ts'
+import { limits } from '../recording/limits.ts'
 import { chooseMenuItem, exec, expect, linkOf, openTerminal, pods, test, visit } from './visit.ts'
 
 const source = 'https://raw.githubusercontent.com/kubernetes/website/main/content/en/examples/new'
@@ -106,7 +107,7 @@ test('a dropped course that is too large loses its pictures, and says so', async
   const course = test.info().outputPath('course')
   mkdirSync(course, { recursive: true })
   writeFileSync(`${course}/a.txt`, 'kept')
-  writeFileSync(`${course}/photo.jpg`, randomBytes(4e6))
+  writeFileSync(`${course}/photo.jpg`, randomBytes(limits.inputLength))
   await visit(page)
   const session = await page.context().newCDPSession(page)
   const data = { items: [], files: [course], dragOperationsMask: 1 }

@@ -10,7 +10,7 @@ type OverlaySpec = { readonly name: string; readonly Overlay: ComponentType<Over
 const overlays: readonly OverlaySpec[] = [
   {
     name: 'palette',
-    Overlay: lazy(async () => ({ default: (await import('./palette-overlay.tsx')).PaletteOverlay })),
+    Overlay: lazy(async () => (await import('./palette-overlay.tsx')).loadPalette()),
   },
   {
     name: 'help',

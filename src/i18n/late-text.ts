@@ -105,7 +105,7 @@ export function useLateText<P extends Part>(part: P): LateMessages[P] | undefine
   return useMemo(() => messages && respell(messages), [messages, respell])
 }
 
-async function loadLateText<P extends Part>(part: P, language: Language): Promise<void> {
+export async function loadLateText<P extends Part>(part: P, language: Language): Promise<void> {
   if (useLoaded.getState()[part]?.language === language) return
   const messages = await loaders[language][part]()
   useLoaded.setState({ [part]: { language, messages } })

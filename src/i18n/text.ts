@@ -27,6 +27,10 @@ export function currentText(): Messages {
   return useMessages.getState().messages
 }
 
+export function currentLanguage(): Language {
+  return useMessages.getState().language
+}
+
 export function useLanguage(): Language {
   return useMessages((state) => state.language)
 }

@@ -156,6 +156,8 @@ function pauseForSetUp(): void {
   if (!exam || pausedAt === undefined) return
   const elapsedMs = Math.max(0, Math.min(Date.now() - pausedAt, maxSetUpMs))
   updateExam({ endsAt: exam.endsAt + elapsedMs, setUpMs: (exam.setUpMs ?? 0) + elapsedMs })
+  // A task that is left before the next tick has a time too.
+  if (exam.phase === 'running') addTaskTime(exam.current, 0)
 }
 
 export function updateTask(index: number, change: Partial<Task>): void {
