@@ -5,7 +5,7 @@ import { LessonError, type LessonFiles } from '../lesson-files.ts'
 import { drawFaults } from './draw-faults.ts'
 import type { Fault, Symptom, Translated } from './fault.ts'
 import { currentEdition, type Incident, incidentKey } from './incident-key.ts'
-import { reports } from './reports.ts'
+import { firstEditionReports, reports } from './reports.ts'
 import { briefing, setUpScript, traffic, verifyScript } from './shop.ts'
 
 const difficultyNames = {
@@ -27,7 +27,9 @@ export function incidentFiles(incident: Incident, faults: readonly Fault[] = dra
     en: `Incident ${seed} (${difficultyNames[difficulty].en})`,
     ko: `장애 ${seed} (${difficultyNames[difficulty].ko})`,
   }
-  const report = new Random(seed, 'incident/report').pick(reports[symptomOf(faults)])
+  const symptom = symptomOf(faults)
+  const isVague = incident.edition === 1 && (faults.length > 1 || symptom === 'failing')
+  const report = new Random(seed, 'incident/report').pick(isVague ? firstEditionReports : reports[symptom])
   const step = {
     title: { ko: title.ko },
     traffic,

@@ -49,3 +49,15 @@ export const reports: Readonly<Record<Symptom, readonly Translated[]>> = {
     },
   ],
 }
+
+/** In edition 1, an incident whose faults have no single symptom has one of these. */
+export const firstEditionReports: readonly Translated[] = [
+  {
+    en: 'I have been trying to place an order, and it just does not work.',
+    ko: '아까부터 주문하려고 하는데 도무지 되지 않아요.',
+  },
+  {
+    en: 'Is the shop down? Nobody in our office can order.',
+    ko: '쇼핑몰에 장애가 났나요? 저희 사무실에서 아무도 주문을 못 하고 있어요.',
+  },
+]
