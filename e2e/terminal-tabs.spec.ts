@@ -163,10 +163,10 @@ test('an input over the limit is rejected with its reason', async ({ page }) => 
   await edit(page, 'nano big')
   await buffer(page).evaluate((element) => {
     const clipboardData = new DataTransfer()
-    clipboardData.setData('text/plain', `${'x'.repeat(99)}\n`.repeat(41_000))
+    clipboardData.setData('text/plain', `${'x'.repeat(99)}\n`.repeat(121_000))
     element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
   })
   await keys(page, '{Control+x}y\n')
-  await expect(status(page)).toContainText(/Error writing big: .*4,?000,?000/)
+  await expect(status(page)).toContainText(/Error writing big: .*12,?000,?000/)
   await expect(buffer(page)).toContainText('xxx')
 })

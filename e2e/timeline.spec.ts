@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { timeText } from '../src/state/time-text.ts'
 import {
   apply,
   chooseTimeItem,
@@ -161,6 +162,8 @@ test('acting in the past keeps the picture, the clock and the terminal until the
       hasOutput: document.querySelector('.xterm-rows')?.textContent?.includes('successfully rolled out'),
       isReplaying: document.querySelector('.notice.is-opening progress ~ button') !== null,
     }))
+  // The first seek also shows a moment in the past while it runs ahead.
+  await expect.poll(async () => (await look()).clock).toBe(timeText(atMs, 0))
   const before = await look()
   await page.keyboard.type('echo branched\n')
   let during = before
