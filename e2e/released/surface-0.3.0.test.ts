@@ -51,7 +51,8 @@ it.each(
 
 it('keeps the traffic of the widget', async () => {
   const define = vi.fn()
-  vi.stubGlobal('document', {})
+  vi.stubGlobal('document', { querySelector: () => null })
+  vi.stubGlobal('MutationObserver', class { observe = vi.fn() })
   vi.stubGlobal('HTMLElement', class {})
   vi.stubGlobal('customElements', { define, get: () => undefined })
   vi.resetModules()
