@@ -1,5 +1,5 @@
 // Packs the checkout, installs the archive in a directory outside it, and uses it as the README says.
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { chromium } from 'playwright'
@@ -78,6 +78,13 @@ describe('the README', () => {
     },
     async 'wheelhouse run'(args) {
       expect(await node([bin, ...args], { cwd })).toMatch(/deployment.apps\/frontend +([1-9])\/\1 /)
+    },
+    async 'wheelhouse check'(args) {
+      mkdirSync(join(cwd, 'k8s'))
+      write('k8s/web.yaml', readFileSync('public/manifests/hello-web.yaml', 'utf8'))
+      expect(await node([bin, ...args], { cwd })).toMatch(
+        /rollout: completed.*drain: completed.*node-failure: completed/s,
+      )
     },
     async 'wheelhouse serve'(args) {
       const url = await serve([bin, ...args, '--port', '0'], { cwd })
