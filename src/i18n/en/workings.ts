@@ -20,6 +20,7 @@ export const workings = {
   tight: (most: number, least: number) =>
     `The rollout is at its maximum of ${most} pods and its minimum of ${least} available. Waiting for:`,
   untilAvailable: 'Waiting for these pods to become available:',
+  untilCreated: 'Waiting for new pods to be created.',
   untilGone: 'Waiting for these pods to terminate:',
   byHand: 'With OnDelete, an old pod is replaced only when you delete it.',
   availableIn: (time: string) => `ready; available in ${time}`,

@@ -21,6 +21,7 @@ export const workings: Translated<typeof english> = {
   delete: (names) => `삭제: ${names}`,
   tight: (most, least) => `최대 파드 수(${most}개)와 최소 가용 파드 수(${least}개)에 도달해 다음 파드를 기다립니다:`,
   untilAvailable: '다음 파드가 사용 가능해지기를 기다립니다:',
+  untilCreated: '새 파드가 생성되기를 기다립니다.',
   untilGone: '다음 파드가 종료되기를 기다립니다:',
   byHand: 'OnDelete 전략에서는 이전 파드를 직접 삭제해야 교체됩니다.',
   availableIn: (time) => `준비됨, ${time} 뒤 사용 가능`,

@@ -43,6 +43,7 @@ function contentOf(step: RolloutStep, text: WorkingsText, why: string | undefine
         </>
       )
     case 'wait':
+      if (step.pods.length === 0 && step.until !== 'gone') return <p>{text.untilCreated}</p>
       return (
         <>
           <p>{step.until === 'gone' ? text.untilGone : (why ?? text.untilAvailable)}</p>
