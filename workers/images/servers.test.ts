@@ -100,7 +100,7 @@ SELECT 'CREATE DATABASE lazy'\\gexec
     checks: {
       'psql postgres://app:secret@$IP/other -Atc "select current_user"': /^app\n$/,
       'psql -U app -c "select * from items"; echo $?': /^1\n.*not supported.*CREATE TABLE items was skipped/s,
-      'psql -U app lazy': /"lazy" does not exist\nAn init script .* no effect/,
+      'psql -U app lazy': /"lazy" does not exist\nStatements of an init script .* were skipped\. They have no effect/,
       'psql -U app -c "selec 1"': /syntax error at or near "selec"/,
     },
     log: /CREATE TABLE sourced has no effect.*CREATE FUNCTION f has.*rest of \S+3.sh has.*4.sql.xz has.*pg_hba.conf has/s,
