@@ -58,7 +58,7 @@ test('a tank that is half full is half full', () => {
 })
 
 test('a wrapped text keeps its distance from the text before it', () => {
-  const svg = drawn('<p style="width: 12ch"><b>One.</b> Two and three</p><pre>a   b</pre>')
+  const svg = drawn('<p style="width: 15ch"><b>One.</b> Two and three</p><pre>a   b</pre>')
   const [first, second, third, spaced] = svg.querySelectorAll('text')
   const [x, width, next] = [first?.getAttribute('x'), first?.getAttribute('textLength'), second?.getAttribute('x')]
   expect([second?.textContent, third?.textContent]).toEqual(['Two and', 'three'])
