@@ -270,7 +270,7 @@ describe('/docker-entrypoint-initdb.d', () => {
       'UNUSED',
       'a.js',
       ['db.a.insertOne({})'],
-      /db.a.insertOne has no effect in this simulation[\s\S]*running$/,
+      /The statement "db\.a\.insertOne\(\{\}\)" has no effect in this simulation[\s\S]*running$/,
     ],
   ])('%s with %s runs %s: %j', async (base, variable, file, lines, output) => {
     expect(await start(base, variable, file, ...lines)).toMatch(output)
