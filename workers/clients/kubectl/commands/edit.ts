@@ -35,7 +35,11 @@ export const edit: Command = {
   async run(context) {
     const { args, flags } = context
     if (args.length === 0 && flags.all('filename').length === 0) failNothing()
-    const { infos, errors } = await selectObjects(context, { args, files: true })
+    const { infos, errors } = await selectObjects(context, {
+      args,
+      files: true,
+      all: args.length === 1 && !args[0]?.includes('/'),
+    })
     throwAll(errors)
     if (infos.length === 0) fail('edit cancelled, no objects found')
     await editInfos(context, await Promise.all(infos.map((info) => subresourceOf(context, info))))
@@ -108,9 +112,11 @@ async function take(
   const objects = documents.flatMap(({ value }) =>
     stringAt(value, 'kind') === 'List' ? listAt(value, 'items').filter(isObject) : [value],
   )
-  for (const info of infos) {
-    const object = objects.find((one) => stringAt(one, 'metadata', 'name') === info.name) ?? objects[0]
-    if (!object) continue
+  // An item that was removed from the list stays as it is.
+  for (const object of objects) {
+    const named = infos.filter(({ name }) => name === stringAt(object, 'metadata', 'name'))
+    const info = named.find(({ resource }) => resource.kind === stringAt(object, 'kind')) ?? named[0] ?? only
+    if (!info) continue
     const unknown = await whyInvalid(context, object)
     if (unknown !== undefined) return refused(context, info, unknown)
     if (stringAt(object, 'metadata', 'name') !== info.name) {
