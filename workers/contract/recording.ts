@@ -18,7 +18,10 @@ export type Replayed = 'same' | 'equivalent' | 'restored' | 'different' | 'unkno
 /** What a person did, and when, in virtual ms. */
 export type RecordedInput = {
   readonly atMs: number
-  /** 0 for success, else the exit code, the number of rejected documents or the HTTP status. Absent until it is known. */
+  /**
+   * 0 for success, else the exit code, the number of rejected documents or the HTTP status. Absent until it is known.
+   * Standard input has one only if a shell ran it as a command.
+   */
   readonly result?: number
 } & (
   | { readonly type: 'apply'; readonly text: string; readonly file: string; readonly dryRun: boolean }

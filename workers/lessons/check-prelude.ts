@@ -3,6 +3,7 @@ import { shellQuote } from '../../lesson/shell-quote.ts'
 import { conditionMarker } from '../lib/condition-marker.ts'
 import type { Playground } from '../playground/playground.ts'
 import { virtualNow } from './hidden-script.ts'
+import { type TypedCommand, typedCommands } from './typed-commands.ts'
 
 /** The span of RECENTLY_FAILED and RECENTLY_SUCCEEDED. */
 const recentMs = 5000
@@ -12,23 +13,35 @@ function reporter(name: string, type = name, prefix = ''): string {
   return `${name}() { printf '\\n${conditionMarker}${type}\\t%s\\t%s\\t${prefix}%s\\t%s\\n' "$?" "\${3:-1}" "$1" "\${2:-}"; }`
 }
 
+/** A function that succeeds if enough of `lines` match a pattern. */
+function matcher(name: string, lines: string): string {
+  return `${name}() { [ "$(printf '%s\\n' ${shellQuote(lines)} | grep -Ec -- "$1")" -ge "\${2:-1}" ]; }`
+}
+
 /** Marks the conditions of a proof that name the index of a prediction's choice. */
 export const choicePrefix = 'choice '
 
 export async function checkPrelude(playground: Playground, script: string, sinceMs: number): Promise<string> {
   const nowMs = await virtualNow(playground)
+  const linesThat = (wanted: TypedCommand['outcome']): string =>
+    typedCommands(playground.inputs, sinceMs, nowMs)
+      .flatMap(({ line, outcome }) => (outcome === wanted ? line : []))
+      .join('\n')
   const definitions: Readonly<Record<string, () => string>> = {
     eventually: () => reporter('eventually'),
     mistake: () => reporter('mistake'),
     happened: () => reporter('happened', 'check', choicePrefix),
-    ran: () =>
-      `ran() { [ "$(printf '%s\\n' ${shellQuote(commandsSince(playground, sinceMs))} | grep -Ec -- "$1")" -ge "\${2:-1}" ]; }`,
+    ran: () => matcher('ran', commandsSince(playground, sinceMs)),
+    ran_ok: () => matcher('ran_ok', linesThat('succeeded')),
+    ran_failed: () => matcher('ran_failed', linesThat('failed')),
     SUCCEEDED: () => requestCounts(playground, sinceMs, nowMs, ''),
     FAILED: () => requestCounts(playground, sinceMs, nowMs, ''),
     RECENTLY_: () => requestCounts(playground, nowMs - recentMs, nowMs, 'RECENTLY_'),
     FAILURE_CAUSES: () => `FAILURE_CAUSES='${causesSince(playground, sinceMs, nowMs).join(' ')}'`,
   }
-  const used = Object.entries(definitions).filter(([name]) => new RegExp(`\\b${name}(?![a-z])`).test(script))
+  const used = Object.entries(definitions).filter(([name]) =>
+    new RegExp(`\\b${name}(?![a-z]|_ok|_failed)`).test(script),
+  )
   return [reporter('check'), ...new Set(used.map(([, define]) => define()))].join('; ')
 }
 

@@ -1,4 +1,5 @@
 // A shell that reads commands from standard input: `curl … | bash`, or a prompt behind ssh, sudo -i or kubectl exec -it.
+import { type PromptReport, promptTopic } from '../../lib/prompt-report.ts'
 import { reportFinishedJobs } from './execution/jobs.ts'
 import { readLine, receiveSignal, runToEnd } from './execution/signals.ts'
 import { decodePrompt } from './expansion/prompt.ts'
@@ -80,6 +81,7 @@ async function runPrompt(shell: Shell, input: InputBuffer): Promise<number> {
     try {
       const text = await readCommand(shell, input)
       if (text === undefined || (await runTyped(shell, text))) break
+      shell.host.trace.state({ command: text, code: shell.status } satisfies PromptReport, promptTopic)
     } catch (error) {
       if (!(error instanceof ShellError) && !(error instanceof Jump && error.kind === 'interrupt')) throw error
       shell.reportFailure(error)

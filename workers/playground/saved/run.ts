@@ -10,6 +10,7 @@ import type { OutsideHandlers } from '../outside-client.ts'
 import { watchSetup } from '../projection/watch-setup.ts'
 import { type Input, Recorder } from '../recorder.ts'
 import { NeededChoices } from './needed-choices.ts'
+import { PromptResults } from './prompt-results.ts'
 import { activeLinkFaults } from './saved-state.ts'
 
 /** A run without inputs that is this short is reproduced by its seed. */
@@ -24,6 +25,7 @@ export class Run {
   #needed: NeededChoices
   readonly #earlierChoices: readonly RecordedChoice[]
   readonly #bootRecords: number
+  readonly #promptResults: PromptResults
 
   /** `base` is the checkpoint that the cluster was restored from, and `baseFaults` are its link faults. */
   constructor(
@@ -42,6 +44,7 @@ export class Run {
     this.#needed = new NeededChoices(choices)
     this.#earlierChoices = base ? choices.filter(([atMs]) => atMs <= base.atMs) : []
     this.#bootRecords = cluster.simulation.trace.count
+    this.#promptResults = new PromptResults(cluster.simulation.trace)
     watchSetup(cluster)
   }
 
@@ -72,6 +75,7 @@ export class Run {
     })
     const recordResult = this.recorder.add({ ...input, atMs: this.nowMs })
     void outcome.result.then(recordResult)
+    if (input.type === 'stdin') this.#promptResults.expect(input.text, recordResult)
     return outcome
   }
 

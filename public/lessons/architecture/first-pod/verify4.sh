@@ -5,5 +5,5 @@ mistake 'The pod `cache` has another image than `redis`. Check the spelling afte
 check 'The pod cache exists' 'cache 파드를 만듭니다'
 [[ $pod = *true ]]
 eventually 'Its container runs' '컨테이너가 실행됩니다'
-ran 'logs .*cache'
+ran_ok 'logs .*cache'
 check 'You read its log' '로그를 읽습니다'
