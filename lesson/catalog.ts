@@ -20,6 +20,7 @@ export type CatalogSection = {
   readonly title: Localized
   readonly description: Localized
   readonly isPractice?: boolean
+  readonly isOptional?: boolean
   readonly lessons: readonly LessonCard[]
 }
 
@@ -35,6 +36,21 @@ export function listedSections(sections: readonly CatalogSection[]): CatalogSect
   return sections
     .map((section) => ({ ...section, lessons: section.lessons.filter(({ exams }) => !exams) }))
     .filter(({ lessons }) => lessons.length > 0)
+}
+
+/** The chapters that the course leads through. */
+export function mainPath<T extends Pick<CatalogSection, 'isPractice' | 'isOptional'>>(sections: readonly T[]): T[] {
+  return sections.filter(({ isPractice, isOptional }) => !isPractice && !isOptional)
+}
+
+/** The lesson that "Next lesson" opens. It never enters an optional chapter, and ends where one ends. */
+export function lessonAfter(sections: readonly CatalogSection[], key: string): LessonCard | undefined {
+  const own = sections.find(({ lessons }) => lessons.some((card) => card.key === key))
+  if (!own) return undefined
+  const cards = own.isOptional
+    ? own.lessons
+    : sections.flatMap(({ isOptional, lessons }) => (isOptional ? [] : lessons))
+  return cards[cards.findIndex((card) => card.key === key) + 1]
 }
 
 /** 0 if a lesson does not state its duration, because the sum would then be too low. */

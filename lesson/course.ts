@@ -9,11 +9,13 @@ export type Section = {
   readonly description: Localized
   /** Exercises to take in any order, which the catalog shows after the chapters. */
   readonly isPractice?: boolean
+  /** A chapter that the course does not lead through. */
+  readonly isOptional?: boolean
   readonly lessons: readonly string[]
 }
 
 /** `start` is the index of the chapter's first item. */
-type Chapter = { readonly start: number; readonly title: Localized; readonly description: Localized }
+type Chapter = Pick<Section, 'title' | 'description' | 'isOptional'> & { readonly start: number }
 
 /** `structures` holds at least every structure.json among `paths`. */
 export function findSections(paths: readonly string[], structures: LessonFiles): Section[] {
@@ -39,10 +41,10 @@ export function findSections(paths: readonly string[], structures: LessonFiles):
     const items = [...listed, ...others]
     const title = localized(structure, 'title') ?? fallback
     const description = localized(structure, 'description') ?? { en: '' }
-    const isPractice = readPractice(structure)
+    const isPractice = readFlag(structure.get('wheelhouse').get('practice'))
     // Items before the first chapter stand under the directory's own title.
-    const chapters = [{ start: 0, title, description }, ...readChapters(structure)]
-    return chapters.flatMap(({ start, ...heading }, index) => {
+    const chapters: Chapter[] = [{ start: 0, title, description }, ...readChapters(structure)]
+    return chapters.flatMap(({ start, isOptional, ...heading }, index) => {
       const own: string[] = []
       const nested = items.slice(start, chapters[index + 1]?.start).flatMap(({ path, title }) => {
         if (path === undefined) return []
@@ -50,7 +52,11 @@ export function findSections(paths: readonly string[], structures: LessonFiles):
         return visit(path, title ?? { en: baseName(path) })
       })
       const sections = own.length > 0 ? [{ ...heading, lessons: own }, ...nested] : nested
-      return isPractice ? sections.map((section) => ({ ...section, isPractice })) : sections
+      return sections.map((section) => ({
+        ...section,
+        ...(isPractice && { isPractice }),
+        ...(isOptional && { isOptional }),
+      }))
     })
   }
   return visit('', { en: '' })
@@ -63,19 +69,23 @@ function readChapters(structure: JsonField): Chapter[] {
     .map((item) => item.get('path').string())
   const chapters: Chapter[] = []
   for (const field of structure.get('wheelhouse').get('chapters').items()) {
-    field.only('start', 'title', 'description')
+    field.only('start', 'title', 'description', 'optional')
     const start = paths.indexOf(field.get('start').string())
     if (start < 0) field.get('start').fail('must be the path of one of the items')
     if (start <= (chapters.at(-1)?.start ?? -1))
       field.get('start').fail('must come after the previous chapter in items')
     const description = field.get('description').optional(readLabel) ?? { en: '' }
-    chapters.push({ start, title: readLabel(field.get('title')), description })
+    chapters.push({
+      start,
+      title: readLabel(field.get('title')),
+      description,
+      isOptional: readFlag(field.get('optional')),
+    })
   }
   return chapters
 }
 
-function readPractice(structure: JsonField): boolean {
-  const field = structure.get('wheelhouse').get('practice')
+function readFlag(field: JsonField): boolean {
   if (field.isPresent && typeof field.value !== 'boolean') field.fail('must be true or false')
   return field.value === true
 }

@@ -26,7 +26,16 @@ it('practice includes nested courses', () => {
   expect(sectionsOf({ practice: true }).map(({ isPractice }) => isPractice)).toEqual([true, true])
 })
 
+it('an optional chapter includes nested courses, and ends at the next chapter', () => {
+  const chapters = [
+    { start: 'b', title: 'Old', optional: true },
+    { start: 'c', title: 'New' },
+  ]
+  expect(sectionsOf({ chapters }).map(({ isOptional }) => isOptional)).toEqual([undefined, true, true, undefined])
+})
+
 it.each([
+  [{ chapters: [{ start: 'a', title: 'X', optional: 1 }] }, 'chapters[0].optional must be true or false'],
   [{ chapters: [{ start: 'x', title: 'X' }] }, 'chapters[0].start must be the path of one of the items'],
   [{ chapters: ['b', 'a'].map((start) => ({ start, title: 'X' })) }, 'chapters[1].start must come after the previous'],
   [{ chapters: [{ start: 'a' }] }, 'chapters[0].title is missing'],

@@ -17,9 +17,9 @@ export function lessonList(root: string): string {
     readCard(id, id, readFileSync(join(directory, 'index.json'))),
   )
   const catalog = sections.map((section) => ({ ...section, lessons: cards.splice(0, section.lessons.length) }))
-  const tables = listedSections(catalog).map(({ title, description, lessons }) => {
+  const tables = listedSections(catalog).map(({ title, description, isOptional, lessons }) => {
     const rows = lessons.map(({ key, title: name, minutes = '' }) => `| ${name.en} | \`${key}\` | ${minutes} |\n`)
-    return `## ${title.en}\n\n${description.en}\n\n| Lesson | Name | Minutes |\n|---|---|---:|\n${rows.join('')}`
+    return `## ${title.en}${isOptional ? ' (optional)' : ''}\n\n${description.en}\n\n| Lesson | Name | Minutes |\n|---|---|---:|\n${rows.join('')}`
   })
   return [header, ...tables].join('\n')
 }

@@ -25,6 +25,7 @@ export const lessons = {
     start: 'Start',
     continue: 'Continue',
     invitation: 'Each lesson gives you a fresh cluster that is safe to break. Follow the path, or open any lesson.',
+    optional: 'Optional',
     practice: 'Practice after the course',
     allDone: 'You have completed every lesson.',
     failed: 'This could not be opened.',

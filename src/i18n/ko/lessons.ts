@@ -28,6 +28,7 @@ export const lessons: typeof english = {
     continue: '이어서 하기',
     invitation:
       '레슨마다 마음껏 망가뜨려도 되는 새 클러스터가 주어집니다. 순서대로 따라가거나 원하는 레슨을 골라 보세요.',
+    optional: '선택 학습',
     practice: '코스를 마친 뒤 연습하기',
     allDone: '모든 레슨을 완료했습니다.',
     failed: '열 수 없습니다.',

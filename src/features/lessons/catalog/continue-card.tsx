@@ -1,6 +1,6 @@
 import { ArrowRight } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
-import { type CatalogSection, type LessonCard, totalMinutes } from '../../../../lesson/catalog.ts'
+import { type CatalogSection, type LessonCard, mainPath, totalMinutes } from '../../../../lesson/catalog.ts'
 import { Button } from '../../../ui/button.tsx'
 import { startLesson } from '../player/player.ts'
 import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
@@ -13,7 +13,7 @@ type Props = { readonly sections: readonly CatalogSection[]; readonly next: Less
 export function ContinueCard({ sections, next }: Props): ReactNode {
   const text = useLessonText().catalog
   const progress = useProgress()
-  const course = sections.filter(({ isPractice }) => !isPractice).flatMap(({ lessons }) => lessons)
+  const course = mainPath(sections).flatMap(({ lessons }) => lessons)
   const unfinished = course.filter(({ key }) => !progress[key]?.isDone)
   const done = course.length - unfinished.length
   const minutesLeft = totalMinutes(unfinished)

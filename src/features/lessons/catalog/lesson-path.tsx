@@ -1,6 +1,6 @@
-import { Check, ChevronDown, Dumbbell } from 'lucide-react'
+import { BookOpen, Check, ChevronDown, Dumbbell } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react'
-import { type CatalogSection, type LessonCard, totalMinutes } from '../../../../lesson/catalog.ts'
+import { type CatalogSection, type LessonCard, mainPath, totalMinutes } from '../../../../lesson/catalog.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { startLesson } from '../player/player.ts'
 import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
@@ -10,11 +10,12 @@ import { showProblem } from './open-source.ts'
 import { useProgress } from './progress.ts'
 import './lesson-path.css'
 
-/** The site's lessons as numbered chapters along a line, followed by practice. */
+/** The site's lessons as numbered chapters along a line, followed by optional chapters and practice. */
 export function LessonPath({ sections }: { readonly sections: readonly CatalogSection[] }): ReactNode {
   const text = useLessonText().catalog
   const next = nextLesson(sections, useProgress())
-  const chapters = sections.filter(({ isPractice }) => !isPractice)
+  const chapters = mainPath(sections)
+  const optional = sections.filter(({ isOptional, isPractice }) => isOptional && !isPractice)
   const practice = sections.filter(({ isPractice }) => isPractice)
   return (
     <div className="path">
@@ -25,29 +26,41 @@ export function LessonPath({ sections }: { readonly sections: readonly CatalogSe
             <Chapter key={section.lessons[0]?.key} section={section} number={index + 1} next={next} />
           ))}
         </ol>
-        {practice.length > 0 && (
-          <>
-            <p className="path-divider">{text.practice}</p>
-            <ul>
-              {practice.map((section) => (
-                <Chapter key={section.lessons[0]?.key} section={section} next={next} />
-              ))}
-            </ul>
-          </>
-        )}
+        <SideChapters title={text.optional} sections={optional} next={next} />
+        <SideChapters title={text.practice} sections={practice} next={next} />
       </div>
     </div>
   )
 }
 
+type SideProps = {
+  readonly title: string
+  readonly sections: readonly CatalogSection[]
+  readonly next: LessonCard | undefined
+}
+
+function SideChapters({ title, sections, next }: SideProps): ReactNode {
+  if (sections.length === 0) return null
+  return (
+    <>
+      <p className="path-divider">{title}</p>
+      <ul>
+        {sections.map((section) => (
+          <Chapter key={section.lessons[0]?.key} section={section} next={next} />
+        ))}
+      </ul>
+    </>
+  )
+}
+
 type ChapterProps = {
   readonly section: CatalogSection
-  /** Practice has none. */
+  /** Only the main path has numbers. */
   readonly number?: number
   readonly next: LessonCard | undefined
 }
 
-function Chapter({ section: { title, description, lessons }, number, next }: ChapterProps): ReactNode {
+function Chapter({ section: { title, description, isPractice, lessons }, number, next }: ChapterProps): ReactNode {
   const text = useLessonText()
   const localize = useLocalize()
   const done = useProgress((progress) => lessons.filter(({ key }) => progress[key]?.isDone).length)
@@ -55,6 +68,7 @@ function Chapter({ section: { title, description, lessons }, number, next }: Cha
   const isCurrent = next !== undefined && lessons.includes(next)
   const isDone = done === lessons.length
   const minutes = totalMinutes(lessons)
+  const icon = isPractice ? <Dumbbell /> : <BookOpen />
   useEffect(() => {
     if (!isCurrent) return undefined
     // The dialog has no layout until its own effect has opened it, which is after this one.
@@ -69,7 +83,7 @@ function Chapter({ section: { title, description, lessons }, number, next }: Cha
       <details open={isCurrent}>
         <summary>
           <span className="path-ring" aria-hidden="true" style={{ '--done': done / lessons.length } as CSSProperties}>
-            <span>{isDone ? <Check /> : (number ?? <Dumbbell />)}</span>
+            <span>{isDone ? <Check /> : (number ?? icon)}</span>
           </span>
           <h3>{localize(title) || text.imports.untitled}</h3>
           <span className="path-description">{localize(description)}</span>

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { lessonAfter } from '../../../../lesson/catalog.ts'
 import { nextLesson } from './next-lesson.ts'
 
 const text = { title: { en: '' }, description: { en: '' } }
@@ -7,7 +8,7 @@ const section = (keys: string, isPractice = false) => ({
   isPractice,
   lessons: keys.split(' ').map((key) => ({ ...text, key, minutes: 1, domain: undefined })),
 })
-const sections = [section('task', true), section('a b'), section('c d')]
+const sections = [section('task', true), section('a b'), { ...section('x y'), isOptional: true }, section('c d')]
 const started = (updatedAtMs = 0) => ({ solved: 0, total: 2, isDone: false, updatedAtMs })
 const done = (updatedAtMs = 0) => ({ solved: 2, total: 2, isDone: true, updatedAtMs })
 
@@ -21,8 +22,21 @@ it.each([
   ['a task in progress', { a: done(1), task: started(2) }, 'task'],
   ['the course after a task', { a: done(1), task: done(2) }, 'b'],
   ['practice after the course', { a: done(), b: done(), c: done(), d: done() }, 'task'],
+  ['an optional lesson in progress', { a: done(1), x: started(2) }, 'x'],
+  ['the course after an optional lesson', { a: done(1), x: done(2) }, 'b'],
   ['no import or removed lesson', { 'import:x/': started(1) }, 'a'],
   ['nothing when all is completed', { a: done(), b: done(), c: done(), d: done(), task: done() }, undefined],
 ])('chooses %s', (_, progress, key) => {
   expect(nextLesson(sections, progress)?.key).toBe(key)
+})
+
+it.each([
+  ['a', 'b'],
+  ['b', 'c'],
+  ['x', 'y'],
+  ['y', undefined],
+  ['d', undefined],
+  ['unknown', undefined],
+])('"Next lesson" leads from %s to %s', (key, next) => {
+  expect(lessonAfter(sections, key)?.key).toBe(next)
 })

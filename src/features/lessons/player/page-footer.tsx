@@ -1,5 +1,6 @@
 import { ArrowDown, ArrowRight, Lightbulb, ListChecks, Play } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
+import { lessonAfter } from '../../../../lesson/catalog.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
 import { isTeaching } from '../../../../lesson/lesson-kind.ts'
 import { openOverlay } from '../../../state/workspace.ts'
@@ -85,8 +86,8 @@ function useNextLesson(key: string): string | undefined {
   const { site = [], imports } = useLibrary()
   useEffect(() => void loadSiteCatalog().catch(() => undefined), [])
   for (const sections of [site, ...imports.map((one) => one.sections)]) {
-    const keys = sections.flatMap(({ lessons }) => lessons.map((card) => card.key))
-    if (keys.includes(key)) return keys[keys.indexOf(key) + 1]
+    const next = lessonAfter(sections, key)
+    if (next) return next.key
   }
   return undefined
 }
