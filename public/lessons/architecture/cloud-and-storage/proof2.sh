@@ -1,2 +1,2 @@
-kubectl exec deploy/shop -- cat /data/orders; happened 0
-files=$(kubectl exec deploy/shop -- ls /data) && [ -z "$files" ]; happened 2
+[ "$(kubectl get pv -o jsonpath='{..csi.driver} {..claimRef.name}')" = 'disk.csi.example.com orders' ]
+check 'The CSI driver made a volume for the claim'

@@ -1,2 +1,5 @@
-[ "$(kubectl get pv -o jsonpath='{..csi.driver} {..claimRef.name}')" = 'disk.csi.example.com orders' ]
-check 'The CSI driver made a volume for the claim'
+order=$(kubectl exec deploy/shop -- cat /data/orders)
+volumes=$(kubectl get pv -o name | wc -l)
+[ -n "$order" ] && [ "$volumes" = 1 ] && [ "$(kubectl get volumeattachments -o jsonpath='{..nodeName}')" = worker-2 ]; happened 0
+[ "$volumes" = 2 ]; happened 1
+[ -z "$order" ]; happened 2

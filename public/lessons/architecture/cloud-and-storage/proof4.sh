@@ -1,5 +1,7 @@
 order=$(kubectl exec deploy/shop -- cat /data/orders)
-volumes=$(kubectl get pv -o name | wc -l)
-[ -n "$order" ] && [ "$volumes" = 1 ] && [ "$(kubectl get volumeattachments -o jsonpath='{..nodeName}')" = worker-2 ]; happened 0
-[ "$volumes" = 2 ]; happened 1
-[ -z "$order" ]; happened 2
+deleted=$(kubectl get pvc orders -o jsonpath='{.metadata.deletionTimestamp}')
+[ -z "$order" ]; happened 0
+[ -n "$order" ] && [ -n "$deleted" ]; happened 1
+[ -z "$deleted" ]; happened 2
+[ "$(kubectl get pv -o jsonpath='{..persistentVolumeReclaimPolicy}')" = Delete ]
+check 'The reclaim policy is Delete'

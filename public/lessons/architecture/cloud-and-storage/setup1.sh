@@ -170,3 +170,5 @@ EOF
 kubectl expose deployment shop --port=80 --target-port=8080
 kubectl rollout status deployment shop
 kubectl rollout status -n csi-example statefulset/csi-controller
+kubectl exec deploy/shop -- sh -c 'echo "order 1: two mugs" > /data/orders'
+kubectl annotate pods -l app=shop example.com/first-order=true

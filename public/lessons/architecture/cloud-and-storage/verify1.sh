@@ -1,5 +1,4 @@
-read -r type address <<<"$(kubectl get service shop -o jsonpath='{.spec.type} {.status.loadBalancer.ingress[0].ip}')"
-[ "$type" = LoadBalancer ]
-check 'The Service asks for a load balancer' '서비스가 로드 밸런서를 요청합니다'
-[ -n "$address" ]
-eventually 'It gets an address' '주소를 받습니다'
+[ -z "$(kubectl get pods -l app=shop -o jsonpath='{..annotations.example\.com/first-order}')" ]
+check 'Replace the pod' '파드를 교체합니다'
+[ "$(kubectl get deployment shop -o jsonpath='{.status.readyReplicas}')" = 1 ] && ran_ok 'exec.* ls .*/data'
+check 'List the files in /data' '/data의 파일 목록을 봅니다'

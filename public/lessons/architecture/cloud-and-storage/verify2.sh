@@ -1,4 +1,4 @@
-[ -z "$(kubectl get pods -l app=shop -o jsonpath='{..annotations.example\.com/first-order}')" ]
-check 'Replace the pod' '파드를 교체합니다'
-[ "$(kubectl get deployment shop -o jsonpath='{.status.readyReplicas}')" = 1 ] && ran 'exec.* ls .*/data'
-check 'List the files in /data' '/data의 파일 목록을 봅니다'
+kubectl get pvc orders
+check 'Create the claim' '클레임을 만듭니다'
+[ "$(kubectl get pods -l app=shop -o jsonpath='{..claimName} {..containerStatuses[0].ready}')" = 'orders true' ]
+eventually 'The shop runs with its disk' 'shop이 디스크와 함께 실행됩니다'

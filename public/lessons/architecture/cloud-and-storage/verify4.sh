@@ -1,6 +1,7 @@
-[[ $(kubectl get deployment shop -o jsonpath='{..nodeSelector}') = *worker-2* ]]
-check 'Move the shop to worker-2' 'shop을 worker-2로 옮깁니다'
-[ "$(kubectl get pods -l app=shop -o jsonpath='{..nodeName} {..containerStatuses[0].ready}')" = 'worker-2 true' ]
-eventually 'The new pod runs' '새 파드가 실행됩니다'
-ran 'exec.*/data'
+claim=$(kubectl get pvc orders --ignore-not-found -o jsonpath='{.metadata.name} {.metadata.deletionTimestamp}')
+[ -z "$claim" ]
+mistake 'The pod went too, and the disk with it. This step needs the pod to keep running.' '파드까지 사라져서 디스크도 삭제되었습니다. 이 단계에서는 파드가 계속 실행되어야 합니다.'
+[[ $claim = 'orders '?* ]]
+check 'Delete the claim' '클레임을 삭제합니다'
+ran_ok 'exec.*/data'
 check 'Look for the order' '주문을 찾아봅니다'

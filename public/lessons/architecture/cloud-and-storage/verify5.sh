@@ -1,7 +1,8 @@
-claim=$(kubectl get pvc orders --ignore-not-found -o jsonpath='{.metadata.name} {.metadata.deletionTimestamp}')
-[ -z "$claim" ]
-mistake 'The pod went too, and the disk with it. This step needs the pod to keep running.' '파드까지 사라져서 디스크도 삭제되었습니다. 이 단계에서는 파드가 계속 실행되어야 합니다.'
-[[ $claim = 'orders '?* ]]
-check 'Delete the claim' '클레임을 삭제합니다'
-ran 'exec.*/data'
-check 'Look for the order' '주문을 찾아봅니다'
+volume=$(kubectl get pv -o jsonpath='{..persistentVolumeReclaimPolicy}')
+[ -z "$volume" ]
+mistake 'The claim went with the pod, and the policy Delete destroyed the disk. The volume must be changed first.' '파드와 함께 클레임이 사라졌고, Delete 정책에 따라 디스크도 삭제되었습니다. 볼륨을 먼저 바꿔야 합니다.'
+[[ $volume = *Retain* ]]
+check 'The disk will outlive its claim' '클레임이 사라져도 디스크가 남게 합니다'
+[ -z "$(kubectl get pvc orders --ignore-not-found -o jsonpath='{.metadata.deletionTimestamp}')" ] &&
+  [ -z "$(kubectl get pods -l app=shop -o jsonpath='{..annotations.example\.com/old}')" ]
+check 'The old pod and its claim are gone' '이전 파드와 클레임이 사라집니다'

@@ -1,2 +1,6 @@
-[ "$(kubectl get services -A | grep -c LoadBalancer)" = 1 ]
-check 'There is one load balancer'
+sleep 30
+address=$(kubectl get ingress shop -o jsonpath='{.status.loadBalancer.ingress}')
+created=$?
+[ -n "$address" ]; happened 0
+[ "$created" != 0 ]; happened 1
+[ "$created" = 0 ] && [ -z "$address" ]; happened 2

@@ -1,4 +1,2 @@
-kubectl get ingressclass nginx
-check 'Install the controller' '컨트롤러를 설치합니다'
-[ "$RECENTLY_SUCCEEDED" -gt 0 ] && [ "$RECENTLY_FAILED" = 0 ]
-eventually 'Customers reach the shop' '고객이 쇼핑몰에 접속합니다'
+kubectl get ingress shop
+check 'Apply the Ingress' '인그레스를 적용합니다'

@@ -1,6 +1,4 @@
-[[ $(kubectl get ingress shop -o jsonpath='{..path}') = */cart* ]]
-check 'Add the path /cart' '/cart 경로를 추가합니다'
-ran 'shop\.example/cart'
-check 'Request /cart/items' '/cart/items를 요청합니다'
-ran 'blog\.example'
-check 'Request the other name' '다른 이름으로 요청합니다'
+kubectl get ingressclass nginx
+check 'Install the controller' '컨트롤러를 설치합니다'
+[ "$RECENTLY_SUCCEEDED" -gt 0 ] && [ "$RECENTLY_FAILED" = 0 ]
+eventually 'Customers reach the shop' '고객이 쇼핑몰에 접속합니다'

@@ -1,4 +1,6 @@
-[[ $(kubectl get httproute shop -o jsonpath='{..backendRefs[*].name}') = *shop-v3* ]]
-check 'Apply the weights' '가중치를 적용합니다'
-[ "$FAILED" -ge 15 ]
-eventually 'Watch the requests for a while' '요청을 잠시 지켜봅니다'
+kubectl get ingress shop -o jsonpath='{range ..paths[*]}{.path} {.backend.service.name}{"\n"}{end}' | grep -qx '/cart cart'
+check 'Add the path /cart' '/cart 경로를 추가합니다'
+ran_ok 'shop\.example/cart'
+check 'Request /cart/items' '/cart/items를 요청합니다'
+ran_ok 'blog\.example'
+check 'Request the other name' '다른 이름으로 요청합니다'

@@ -1,16 +1,4 @@
-old=0 new=0 broken=0
-for backend in $(kubectl get httproutes -o jsonpath='{range .items[*].spec.rules[*].backendRefs[*]}{.name}={.weight} {end}'); do
-  case $backend in
-    shop=*) old=${backend#*=} ;;
-    shop-v2=*) new=${backend#*=} ;;
-    shop-v3=*) broken=${backend#*=} ;;
-  esac
-done
-((new > 0 && broken == 0 && old != 3 * new))
-mistake 'Weights are proportions, not percentages. For a quarter, shop needs three times the weight of shop-v2.' '가중치는 백분율이 아니라 비율입니다. 4분의 1이 되려면 shop의 가중치가 shop-v2의 세 배여야 합니다.'
-((new > 0 && broken == 0 && old == 3 * new))
-check 'shop-v2 gets a quarter, and version 3 nothing' 'shop-v2가 4분의 1을 받고 버전 3은 받지 않습니다'
-((new > 0)) && curl -s -m 1 shop.example/cart/items | grep -q 'your cart'
-check '/cart/items reaches the cart' '/cart/items가 cart로 갑니다'
-[ "$RECENTLY_FAILED" = 0 ] && curl -s -m 1 shop.example | grep -q '^shop'
-eventually 'Requests stop failing' '요청이 더 이상 실패하지 않습니다'
+[[ $(kubectl get httproute shop -o jsonpath='{..backendRefs[*].name}') = *shop-v3* ]]
+check 'Apply the weights' '가중치를 적용합니다'
+[ "$FAILED" -ge 15 ]
+eventually 'Watch the requests for a while' '요청을 잠시 지켜봅니다'

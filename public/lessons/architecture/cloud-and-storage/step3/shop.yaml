@@ -14,7 +14,7 @@ spec:
         app: shop
     spec:
       nodeSelector:
-        kubernetes.io/hostname: worker-1
+        kubernetes.io/hostname: worker-2
       containers:
         - name: shop
           image: example/shop:1
@@ -25,14 +25,3 @@ spec:
         - name: data
           persistentVolumeClaim:
             claimName: orders
----
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata:
-  name: orders
-spec:
-  storageClassName: csi-disk
-  resources:
-    requests:
-      storage: 1Gi
-  accessModes: [ReadWriteOnce]

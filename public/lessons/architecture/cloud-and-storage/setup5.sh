@@ -1,0 +1,1 @@
+kubectl annotate pods -l app=shop example.com/old=true

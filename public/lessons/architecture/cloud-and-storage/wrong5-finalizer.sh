@@ -1,0 +1,2 @@
+kubectl patch $(kubectl get pv -o name) -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+kubectl patch pvc orders -p '{"metadata":{"finalizers":null}}'

@@ -1,0 +1,13 @@
+# The weights of shop and shop-v2 in the rule for /, and that of shop-v3 in any rule.
+read -r old new broken <<<"$(kubectl get httproutes -o json | jq -r '
+  def weight($name): [.[].backendRefs[]? | select(.name == $name) | .weight // 1] | add // 0;
+  [.items[].spec.rules[]] as $all | ($all | map(select(any((.matches // [{}])[]; (.path.value // "/") == "/")))) as $root
+  | "\($root | weight("shop")) \($root | weight("shop-v2")) \($all | weight("shop-v3"))"')"
+((new > 0 && broken == 0 && old != 3 * new))
+mistake 'Weights are proportions, not percentages. For a quarter, shop needs three times the weight of shop-v2.' '가중치는 백분율이 아니라 비율입니다. 4분의 1이 되려면 shop의 가중치가 shop-v2의 세 배여야 합니다.'
+((new > 0 && broken == 0 && old == 3 * new))
+check 'shop-v2 gets a quarter, and version 3 nothing' 'shop-v2가 4분의 1을 받고 버전 3은 받지 않습니다'
+((new > 0)) && curl -s -m 1 shop.example/cart/items | grep -q 'your cart'
+check '/cart/items reaches the cart' '/cart/items가 cart로 갑니다'
+[ "$RECENTLY_FAILED" = 0 ] && curl -s -m 1 shop.example | grep -q '^shop'
+eventually 'Requests stop failing' '요청이 더 이상 실패하지 않습니다'
