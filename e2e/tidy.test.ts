@@ -35,7 +35,7 @@ const contract = 'workers/contract'
 const allowed: Readonly<Record<string, readonly string[]>> = {
   'workers/os/fs': [],
   'workers/os': [...shared, contract],
-  'workers/simulation': ['workers/os/fs'],
+  'workers/simulation': ['workers/os/fs', 'workers/apimachinery/not-supported.ts'],
   'workers/lib': ['workers/apimachinery'],
   'workers/apimachinery': [],
   'workers/protocols': ['workers/apimachinery'],
@@ -203,10 +203,11 @@ describe('the architecture', () => {
     expect(breaches.map(({ path }) => path)).toEqual([])
   })
 
-  // Only the first wording produces the `unsupported` record that lessons read; the others are not failures or are recorded separately.
+  // Only `notSupported` produces the `unsupported` record that lessons read; these wordings are not failures or are recorded separately.
   it('has one wording for what the simulation cannot do', () => {
     const accepted = [
-      /(is|are) not supported in this simulation/,
+      // The notes of charts.
+      /(injection|Middleware,) are not supported in this simulation/,
       /(no|without) effect in this simulation/,
       /exceeds the limit of \S+ in this simulation/,
       /is outside (this|the) simulation/,
@@ -218,7 +219,10 @@ describe('the architecture', () => {
     const suspect =
       /\b(this|the) simulation\b|\b(not|n't|cannot|never)( be)? simulate|\bonly\b.* (is|are) simulated|\bWheelhouse (does not|doesn't|cannot|has no)\b/i
     const breaches = sources
-      .filter(({ path }) => path.startsWith('workers/') && path !== 'workers/simulation/unsupported.ts')
+      .filter(
+        ({ path }) =>
+          path.startsWith('workers/') && !/^workers\/(simulation\/un|apimachinery\/not-)supported/.test(path),
+      )
       .flatMap(({ path, code }) =>
         code
           .split('\n')

@@ -1,4 +1,5 @@
 // Flags that the scheduler and the controller managers share.
+import { notSupported } from '../apimachinery/not-supported.ts'
 import { loadCaBundle, loadKeyPair } from '../component-base/files.ts'
 import { securePortOf } from '../component-base/flags.ts'
 import { klog } from '../component-base/klog.ts'
@@ -60,7 +61,5 @@ export async function controllerClientConfig(
   path = flags.string('kubeconfig'),
 ): Promise<ClientConfig> {
   if (path !== '') return loadKubeconfig(host, path, flags.string('master'))
-  return flags.has('master')
-    ? failConfig('--master without --kubeconfig is not supported in this simulation')
-    : inClusterConfig(host)
+  return flags.has('master') ? failConfig(notSupported('--master without --kubeconfig')) : inClusterConfig(host)
 }

@@ -1,6 +1,8 @@
 // Turns the cluster and user of a kubeconfig into credentials and TLS settings. Like clientcmd's validation and client-go/transport.
+
 import { decodeBase64 } from '../apimachinery/base64.ts'
 import { memoizeText } from '../apimachinery/memoize.ts'
+import { notSupported } from '../apimachinery/not-supported.ts'
 import { failConfig } from '../component-base/run.ts'
 import { certificateBlocks, readCertificate } from '../lib/x509/certificate.ts'
 import { isPlainIdentity } from '../lib/x509/identity.ts'
@@ -25,7 +27,7 @@ export function transportOf(
     [user, 'exec'],
     [user, 'auth-provider'],
   ] as const)
-    if (entry.fields[field]) failConfig(`"${field}" of ${entry.name} is not supported in this simulation`)
+    if (entry.fields[field]) failConfig(notSupported(`"${field}" of ${entry.name}`))
   const authorities = dataOrFile(cluster, 'certificate-authority', read)
   const isInsecure = cluster.fields['insecure-skip-tls-verify'] === true
   if (authorities !== undefined && isInsecure)

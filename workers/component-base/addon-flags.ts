@@ -15,7 +15,7 @@ export function addonFlags(
   { implemented = '', harmless = '', unsupported = '' }: AddonFlags,
 ): Readonly<Record<string, string>> {
   const fail = (message: string): never => {
-    host.stdio.stderr(`Error: ${message}\n`)
+    host.stdio.error(`Error: ${message}\n`)
     return host.exit(1)
   }
   const table = { ...flagTable(unsupported, { unsupported: true }), ...flagTable(`${harmless} ${implemented}`) }

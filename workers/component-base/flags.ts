@@ -1,4 +1,5 @@
 // Parses a component's command line. An upstream flag that is not implemented is reported as having no effect.
+import { notSupported } from '../apimachinery/not-supported.ts'
 import { type Flags, type FlagTable, parseLine, unsupportedFlags } from '../lib/flags/pflag.ts'
 import type { Host } from '../simulation/host.ts'
 import type { ComponentFlags } from './flag-catalog.ts'
@@ -39,5 +40,5 @@ export function securePortOf(host: Host, flags: Flags): number {
 
 /** A loop with a shorter period would stall virtual time. */
 export function checkPeriod(name: string, periodMs: number): number {
-  return periodMs >= 100 ? periodMs : failConfig(`${name} below 100ms is not supported in this simulation`)
+  return periodMs >= 100 ? periodMs : failConfig(notSupported(`${name} below 100ms`))
 }

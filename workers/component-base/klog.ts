@@ -14,7 +14,7 @@ export function klog(
 ): void {
   let text = fields ? JSON.stringify(message) : message
   for (const key in fields) text += ` ${key}=${JSON.stringify(fields[key])}`
-  host.stdio.stderr(
+  host.stdio.error(
     `${severity}${klogDate(host.clock.microTimestamp())} ${String(host.pid).padStart(7)} ${source}] ${text}\n`,
   )
 }

@@ -28,7 +28,7 @@ export function component(main: Program): Program {
     try {
       return await main(host)
     } catch (error) {
-      if (error instanceof UsageError) host.stdio.stderr(`Error: ${error.message}\n`)
+      if (error instanceof UsageError) host.stdio.error(`Error: ${error.message}\n`)
       else if (error instanceof ConfigError) klog(host, 'E', 'run.go:72', 'command failed', { err: error.message })
       else if (error instanceof NetworkError && error.code === 'in-use')
         klog(host, 'E', 'run.go:72', 'command failed', { err: `failed to create listener: ${error.message}` })

@@ -1,4 +1,5 @@
 // Entrypoint scripts of official images: they prepare something and then run the command they are given.
+import { notSupported } from '../apimachinery/not-supported.ts'
 import { attempt, ErrnoError } from '../os/fs/errno.ts'
 import type { FileSystem } from '../os/fs/file-system.ts'
 import type { ImageFiles } from '../os/fs/image.ts'
@@ -16,7 +17,7 @@ export const runCommandLine: Behaviour = (argv) => (host) => exec(host, argv)
 async function exec(host: Host, argv: readonly string[], options?: StartOptions): Promise<number> {
   const running = attempt(() => host.processes.replace(argv.slice(1), options))
   if (!(running instanceof ErrnoError)) return running
-  host.stdio.stderr(
+  host.stdio.error(
     `${argv[0]}: line 12: exec: ${argv[1] ?? ''}: ${running.code === 'ENOENT' ? 'not found' : running.message}\n`,
   )
   return running.code === 'ENOENT' ? 127 : 126
@@ -67,8 +68,7 @@ export function lazyProgram(load: () => Promise<Behaviour>): Behaviour {
 
 /** Programs of the real image that have no model. They fail and say so. */
 export function unsupportedPrograms(names: string): Record<string, Behaviour> {
-  const program: (name: string) => Behaviour = (name) => () => async (host) =>
-    exitWith(host, `${name} is not supported in this simulation`)
+  const program: (name: string) => Behaviour = (name) => () => async (host) => exitWith(host, notSupported(name))
   return Object.fromEntries(names.split(' ').map((name) => [name, program(name)]))
 }
 

@@ -1,5 +1,6 @@
 // The rule for a server's flags and settings: an unknown one fails as it really does, and a real one that the model does not
 // apply is reported while the server keeps running.
+import { notSupported } from '../apimachinery/not-supported.ts'
 import { flagTable } from '../lib/flags/flag-table.ts'
 import { type Flags, parseLine } from '../lib/flags/pflag.ts'
 import type { Host } from '../simulation/host.ts'
@@ -13,7 +14,7 @@ export function reportUnapplied(host: Host, names: readonly string[], log?: (mes
 }
 
 export function exitWith(host: Host, message: string, code = 1): never {
-  host.stdio.stderr(`${message}\n`)
+  host.stdio.error(`${message}\n`)
   return host.exit(code)
 }
 
@@ -47,5 +48,5 @@ export function flagValue(argv: readonly string[], name: string): string | undef
 
 /** `--help` is a real flag, but must not start the server. */
 export function rejectHelp(host: Host, argv: readonly string[]): void {
-  if (argv.includes('--help')) exitWith(host, `${argv[0]} --help is not supported in this simulation`)
+  if (argv.includes('--help')) exitWith(host, notSupported(`${argv[0]} --help`))
 }

@@ -25,6 +25,7 @@ it.each([
   ['/usr/bin/python3 -V', 'python3'],
   ['sudo timeout 5 trivy image nginx &>/dev/null', 'trivy'],
   ['ssh worker-1 "perl -e 1 2>/dev/null"', 'perl'],
+  ['kubectl run net --image=nicolaka/netshoot -- sleep 99; sleep 20; kubectl exec net -- nmap 2>/dev/null', 'nmap'],
   ['frobnicate 2>&-', 'frobnicate'],
   ['kubectl get pods --username=a 2>/dev/null', 'kubectl --username'],
   ['cat --frobnicate 2>/dev/null', 'cat --frobnicate'],
@@ -38,6 +39,9 @@ it.each([
 it.each([
   'kubectl get pod missing',
   'echo "python3: command not found" >&2; exit 1',
+  'echo "python3 is not supported in this simulation" >&2; exit 1',
+  'ssh worker-1 "echo python3 is not supported in this simulation >&2; exit 1"',
+  'kubectl run echo -i --restart=Never --image=busybox -- sh -c "sleep 2; echo x is not supported in this simulation >&2; exit 1"',
   'command -v python3',
   './answer.sh',
   'kubectl run p --image=python -- python -c 1; sleep 30; false',

@@ -1,5 +1,7 @@
 // Runs a lesson's script out of the learner's sight, with virtual time passing as fast as possible.
+
 import { shellQuote } from '../../lesson/shell-quote.ts'
+import { notSupported } from '../apimachinery/not-supported.ts'
 import type { Lesson, LessonScript } from '../contract/lesson.ts'
 import type { Playground } from '../playground/playground.ts'
 import type { ScriptResult } from '../playground/run-script.ts'
@@ -42,7 +44,7 @@ export async function runHidden(
 ): Promise<HiddenRun> {
   const [, interpreter = 'bash', flags] = /^#!\s*(?:\S*\/env\s+)?(?:\S*\/)?(\S+)(?:[ \t]+(-\w+))?/.exec(text) ?? []
   if (!/^(ba|da|z)?sh$/.test(interpreter)) {
-    const message = `${interpreter} is not supported in this simulation`
+    const message = notSupported(interpreter)
     return { result: { exitCode: 126, output: message, stderr: message }, needs: [{ feature: interpreter, message }] }
   }
   const variables = Object.entries(lesson.variables).map(([key, value]) => `${key}=${shellQuote(value)}`)

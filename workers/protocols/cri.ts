@@ -293,7 +293,13 @@ export type CriEvent =
       readonly containers: readonly Container[]
     }
   | LogLine
-  | { readonly type: 'output'; readonly stream: 'stdout' | 'stderr'; readonly text: string }
+  /** `isUnsupported`: the text has a message that the process recorded as unsupported, and the client records too. */
+  | {
+      readonly type: 'output'
+      readonly stream: 'stdout' | 'stderr'
+      readonly text: string
+      readonly isUnsupported?: true
+    }
   | { readonly type: 'exit'; readonly code: number }
 
 export type Cri = {

@@ -30,7 +30,11 @@ export type WatchEvent<T = unknown> =
   | { readonly type: 'ERROR'; readonly object: Status }
 
 /** A piece of a stream that is no watch: a log line, output of exec. */
-export type StreamChunk = { readonly channel: 'stdout' | 'stderr' | 'error'; readonly text: string }
+export type StreamChunk = {
+  readonly channel: 'stdout' | 'stderr' | 'error'
+  readonly text: string
+  readonly isUnsupported?: true
+}
 
 /** Credentials are headers: `authorization: Bearer TOKEN`, or `x-client-cert` with a PEM certificate or `name;O=group`. */
 export type KubeApi = {

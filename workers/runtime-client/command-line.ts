@@ -1,4 +1,5 @@
 // The flags and help of a subcommand, as crictl, ctr, docker and nerdctl declare them.
+import { notSupported } from '../apimachinery/not-supported.ts'
 import { flagTable } from '../lib/flags/flag-table.ts'
 import { type ParsedLine, type ParseSettings, parseLine, unsupportedFlags } from '../lib/flags/pflag.ts'
 import { ClientError } from './connection.ts'
@@ -22,7 +23,7 @@ export function parseArguments(
     )
   const line = parseLine(words, table, toError, settings)
   const [rejected] = unsupportedFlags(table, line.flags)
-  if (rejected) throw new ClientError(`--${rejected} is not supported in this simulation`)
+  if (rejected) throw new ClientError(notSupported(`--${rejected}`))
   return line
 }
 

@@ -1,4 +1,5 @@
 // The parts of a container's configuration that several clients take from their flags.
+import { notSupported } from '../apimachinery/not-supported.ts'
 import type { ContainerConfig } from '../protocols/cri.ts'
 import type { Host } from '../simulation/host.ts'
 import { ClientError } from './connection.ts'
@@ -40,8 +41,7 @@ export function envList(pairs: Readonly<Record<string, string>>): ContainerConfi
 export function parseUser(text: string): Pick<ContainerConfig, 'user'> {
   if (text === '') return {}
   const [, uid, gid] = /^(\d+)(?::(\d+))?$/.exec(text.replaceAll('root', '0').replaceAll('nobody', '65534')) ?? []
-  if (uid === undefined)
-    throw new ClientError(`user "${text}" is not supported in this simulation. Use UID or UID:GID.`)
+  if (uid === undefined) throw new ClientError(notSupported(`user "${text}"`, 'Use UID or UID:GID.'))
   return { user: { uid: Number(uid), ...(gid !== undefined && { gid: Number(gid) }) } }
 }
 

@@ -2,6 +2,7 @@
 
 import { formatImageReference, parseImageReference } from '../apimachinery/image-reference.ts'
 import { at, listAt, stringAt } from '../apimachinery/json-value.ts'
+import { notSupported } from '../apimachinery/not-supported.ts'
 import { readTar, writeTar } from '../lib/tar.ts'
 import { configBlob, layersOf, manifestBlob, mediaTypesOf, parseImage } from '../oci/image-format.ts'
 import { digestOf } from '../oci/layer.ts'
@@ -110,8 +111,7 @@ export async function loadImages(host: Host, path: string): Promise<StoredImage[
       ...(read(file) && { archive: read(file) }),
     }))
     const image = parseImage(digestIn(configPath), read(configPath), parsed)
-    if (!image)
-      throw new ClientError('an archive that is damaged or was saved elsewhere is not supported in this simulation')
+    if (!image) throw new ClientError(notSupported('an archive that is damaged or was saved elsewhere'))
     return {
       ...image,
       repoTags: names.flatMap((name) => parseImageReference(`${name}`) ?? []).map(formatImageReference),

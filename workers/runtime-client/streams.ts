@@ -10,7 +10,7 @@ type StreamOptions = {
   readonly tty?: boolean
   readonly timestamps?: boolean
   /** Default: the client's own streams. */
-  readonly onOutput?: (stream: 'stdout' | 'stderr', text: string) => void
+  readonly onOutput?: (stream: 'stdout' | 'stderr', text: string, isUnsupported?: true) => void
 }
 
 /** Ctrl-P, Ctrl-Q. */
@@ -20,7 +20,12 @@ const detachKeys = '\x10\x11'
 export async function stream(
   { host, endpoint }: Pick<Connection, 'host' | 'endpoint'>,
   request: Containerd['request'],
-  { stdin, tty, timestamps, onOutput = (name, text) => host.stdio[name](text) }: StreamOptions,
+  {
+    stdin,
+    tty,
+    timestamps,
+    onOutput = (name, text, isUnsupported) => host.stdio[isUnsupported ? 'error' : name](text),
+  }: StreamOptions,
 ): Promise<number> {
   const ended = host.signal()
   let code = 0
@@ -36,7 +41,7 @@ export async function stream(
       })
     },
     onEvent: (event) => {
-      if (event.type === 'output') onOutput(event.stream, event.text)
+      if (event.type === 'output') onOutput(event.stream, event.text, event.isUnsupported)
       if (event.type === 'exit') code = event.code
       if (event.type !== 'log') return
       const time = timestamps ? new Date(event.atMs).toISOString().replace('Z', '000000Z ') : ''

@@ -355,6 +355,8 @@ export type Stdio = {
   readonly inherited?: unknown
   stdout(text: string): void
   stderr(text: string): void
+  /** Writes the program's own error message to standard error, and records it if it comes from `notSupported`. */
+  error(text: string): void
   /** Whether a person types the input, rather than a pipe or a file bringing it. */
   readonly isTerminal: boolean
   /** Whether standard output is a terminal. */
@@ -436,8 +438,8 @@ export type HostTrace = {
   /** Records a choice that this program made. Returns the record's id, so that what follows can name it as its cause. */
   decision(decision: string, about: ObjectRef | undefined, detail: unknown): number
   /**
-   * Records that the simulation lacks `feature`. Only for a `message` in the real tool's words: one on standard error that says
-   * "… is not supported in this simulation" is recorded by itself. A runtime passes the `names` of the container that it reports for.
+   * Records that the simulation lacks `feature`. Only for a `message` in the real tool's words: `stdio.error` records those of
+   * `notSupported`. A runtime passes the `names` of the container that it reports for.
    */
   unsupported(feature: string, message: string, isSkipped?: true, names?: ContainerScope['names']): void
   /** Records what an API object became in storage. */

@@ -433,7 +433,8 @@ function stdioOf(host: ProcessHost): Stdio {
   } = process.options
   return {
     stdout,
-    stderr: (text) => {
+    stderr,
+    error: (text) => {
       recordIfUnsupported(host, text)
       stderr(text)
     },

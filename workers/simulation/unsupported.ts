@@ -1,6 +1,7 @@
-// How a program reports that the simulation lacks something. A command fails with "X is not supported in this simulation";
+// How a program reports that the simulation lacks something. A command fails with the message of `notSupported`;
 // a component or container that would run on a real cluster calls `reportNoEffect` and keeps running. Either way the trace gets
 // one `unsupported` decision. Lessons read that record, so redirecting the message does not hide it.
+import { parseNotSupported } from '../apimachinery/not-supported.ts'
 import type { ContainerScope, Host, HostTrace } from './host.ts'
 
 /** The detail of an `unsupported` decision. */
@@ -16,18 +17,10 @@ export type Unsupported = {
   readonly container?: { readonly pod: string; readonly name: string }
 }
 
-/** Lines that start with `+` come from `set -x`. The optional prefixes are a shell's position and an error label. */
-const wording =
-  /^(?!\+)(?:\S+: (?:-c: )?(?:line )?\d+: |-?(?:ba)?sh: )?(?:(?:error|warning|[EN]):? )?(.+?),? (?:or )?(?:is|are) not supported in this simulation.*/im
-
-export function saysUnsupported(text: string): boolean {
-  return text.includes('not supported in this simulation')
-}
-
-/** Records an error message if it has the wording. Standard error and Events pass through here. */
-export function recordIfUnsupported(source: { readonly trace: HostTrace }, text: string): void {
-  const [message, feature] = (saysUnsupported(text) && wording.exec(text)) || []
-  if (message && feature) source.trace.unsupported(feature, message)
+/** Records an error message that comes from `notSupported`, where it goes elsewhere than to `stdio.error`. */
+export function recordIfUnsupported(source: { readonly trace: HostTrace }, error: string): void {
+  const found = parseNotSupported(error)
+  if (found) source.trace.unsupported(found.feature, found.message)
 }
 
 /**

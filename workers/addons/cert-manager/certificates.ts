@@ -1,7 +1,9 @@
 // Keeps each Certificate's Secret valid. Unlike cert-manager: a certificate is signed at once, and its CertificateRequest
 // only records that. A hash on the Secret tells whether the spec has changed since.
+
 import { encodeBase64 } from '../../apimachinery/base64.ts'
 import { canonicalJson } from '../../apimachinery/json-value.ts'
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { formatTime } from '../../apimachinery/time.ts'
 import type { Secret } from '../../apis/core/types.ts'
 import { secrets } from '../../apis/resources.ts'
@@ -121,12 +123,7 @@ async function issue(
   const signed = sign(spec, ca, secretText(old, 'tls.key'), host.random.hex(16), host.clock.unixMs())
   const { algorithm = 'RSA' } = spec.privateKey ?? {}
   if (algorithm !== 'RSA')
-    recorder.event(
-      certificate,
-      'Warning',
-      'Simulated',
-      `${algorithm} is not supported in this simulation, so the key is RSA`,
-    )
+    recorder.event(certificate, 'Warning', 'Simulated', `${notSupported(algorithm)}, so the key is RSA`)
   const annotations = {
     ...spec.secretTemplate?.annotations,
     [`${prefix}alt-names`]: (spec.dnsNames ?? []).join(),

@@ -1,4 +1,5 @@
 // cert-manager's controller, with the self-signed and CA issuers. Unlike cert-manager: there is no leader election.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { ingresses } from '../../apis/networking/resources.ts'
 import { secrets } from '../../apis/resources.ts'
 import { isRetriable } from '../../client-go/controller.ts'
@@ -62,7 +63,7 @@ async function reconcile(context: Context): Promise<void> {
   const unsigned = {
     isReady: false,
     reason: 'Unsupported',
-    message: 'A CertificateRequest without a Certificate is not supported in this simulation',
+    message: notSupported('A CertificateRequest without a Certificate'),
   }
   const tasks: (() => Promise<unknown>)[] = [
     ...[...cache.issuers.list(), ...cache.clusterIssuers.list()].map(

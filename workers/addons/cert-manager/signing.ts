@@ -1,5 +1,7 @@
 // Checks an issuer and a Certificate's spec, and makes the key and the certificate. Pure.
+
 import { decodeBase64 } from '../../apimachinery/base64.ts'
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Secret } from '../../apis/core/types.ts'
 import { parseDuration } from '../../lib/flags/pflag.ts'
 import { nameTags, readCertificate } from '../../lib/x509/certificate.ts'
@@ -45,7 +47,7 @@ export function issuerReadiness({ spec = {} }: Issuer, secret: Secret | undefine
     return {
       isReady: false,
       reason: 'Unsupported',
-      message: `The ${Object.keys(spec)[0] ?? 'empty'} issuer is not supported in this simulation. Use selfSigned or ca.`,
+      message: notSupported(`The ${Object.keys(spec)[0] ?? 'empty'} issuer`, 'Use selfSigned or ca.'),
     }
   const failed = (reason: string, why: string) => ({
     isReady: false,
@@ -63,7 +65,7 @@ export function issuerReadiness({ spec = {} }: Issuer, secret: Secret | undefine
 /** Unlike cert-manager, whose webhook rejects an invalid spec, this is reported in the Ready condition. */
 export function specProblem(spec: CertificateSpec): string | undefined {
   const unknown = Object.keys(spec).find((field) => !supportedFields.includes(field))
-  if (unknown) return `spec.${unknown} is not supported in this simulation`
+  if (unknown) return notSupported(`spec.${unknown}`)
   if (
     ![spec.commonName, spec.dnsNames, spec.ipAddresses, spec.uris, spec.emailAddresses].some((names) => names?.length)
   )

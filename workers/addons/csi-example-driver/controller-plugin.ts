@@ -1,4 +1,5 @@
 // The CSI controller service. It also stands in for the storage system, and keeps each disk in two files under /storage.
+import { notSupportedPlural } from '../../apimachinery/not-supported.ts'
 import type { CsiRequest, CsiResponse } from '../../protocols/csi.ts'
 import type { Http, HttpRequest } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
@@ -35,8 +36,7 @@ export function runControllerPlugin(host: Host): void {
     if (request.type === 'CreateVolume') {
       if (request.accessModes.some((mode) => mode.endsWith('Many')))
         throw new RpcError('InvalidArgument', 'a disk attaches to one node; use ReadWriteOnce')
-      if (request.volumeMode === 'Block')
-        throw new RpcError('InvalidArgument', 'block volumes are not supported in this simulation')
+      if (request.volumeMode === 'Block') throw new RpcError('InvalidArgument', notSupportedPlural('block volumes'))
       const volumeId = request.name.replace(/^pvc-/, 'disk-')
       const disk = read(volumeId) ?? { capacityBytes: sizeFor(request.requiredBytes), attachment: 0 }
       write(volumeId, disk)

@@ -184,7 +184,7 @@ class KubeletPlugin {
   }
 
   #log(level: 'I' | 'E', text: string): void {
-    this.#host.stdio.stderr(`${level} ${text}\n`)
+    this.#host.stdio.error(`${level} ${text}\n`)
   }
 }
 
@@ -202,7 +202,7 @@ function clusterConfig(host: Host): ClientConfig | undefined {
     return inClusterConfig(host)
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error)
-    host.stdio.stderr(`Error: create client: ${why}\n`)
+    host.stdio.error(`Error: create client: ${why}\n`)
     return undefined
   }
 }

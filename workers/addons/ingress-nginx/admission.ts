@@ -1,5 +1,6 @@
 // The webhook that looks at Ingresses before they are stored. Like internal/admission/controller and CheckIngress.
 // Unlike upstream: it does not try out the whole configuration of nginx, but looks for the two mistakes that people make.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Ingress } from '../../apis/networking/types.ts'
 import { ignoredAnnotations, isCanary, type Options, refusedSnippet } from './annotations.ts'
 
@@ -23,7 +24,7 @@ export function reviewIngress(
   const invalid = paths.length > 0 ? `ingress contains invalid paths: ${paths.join('\n')}` : undefined
   const problem = isJudged ? (refusedSnippet(object, options) ?? invalid ?? overlap(object, others) ?? '') : ''
   const ignored = isJudged && problem === '' ? ignoredAnnotations(object) : []
-  const warnings = [...paths, ...ignored.map((one) => `${one} is not supported in this simulation and has no effect`)]
+  const warnings = [...paths, ...ignored.map((one) => `${notSupported(one)} and has no effect`)]
   const status = { status: 'Failure', message: problem, reason: 'BadRequest', code: 400 }
   const response = {
     uid,

@@ -103,5 +103,5 @@ async function authorityIn(client: RestClient, flags: Flags): Promise<string | u
 }
 
 function log(host: Host, level: 'info' | 'fatal', msg: string): void {
-  host.stdio.stderr(`${JSON.stringify({ level, msg, source: 'cmd', time: host.clock.timestamp() })}\n`)
+  host.stdio.error(`${JSON.stringify({ level, msg, source: 'cmd', time: host.clock.timestamp() })}\n`)
 }

@@ -295,5 +295,5 @@ function keyOf({ namespace, service }: Backend): string {
 }
 
 function log({ clock, stdio }: Host, level: 'I' | 'W' | 'E' | 'F', text: string): void {
-  stdio.stderr(`${level}${klogDate(clock.microTimestamp())}       7 ${text}\n`)
+  stdio.error(`${level}${klogDate(clock.microTimestamp())}       7 ${text}\n`)
 }

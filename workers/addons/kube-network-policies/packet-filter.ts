@@ -20,7 +20,7 @@ export async function runPacketFilter(host: Host): Promise<number> {
   try {
     client = new RestClient(host, { ...inClusterConfig(host), userAgent: 'netpol/v0.0.0 (linux/amd64)' })
   } catch (error) {
-    host.stdio.stderr(`can not create client-go configuration: ${(error as Error).message}\n`)
+    host.stdio.error(`can not create client-go configuration: ${(error as Error).message}\n`)
     return 1
   }
   const informers = new InformerFactory(host, client)

@@ -1,4 +1,5 @@
 // MetalLB's controller: assigns addresses from the pools to Services of type LoadBalancer.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { keyOf } from '../../apimachinery/object.ts'
 import type { Service } from '../../apis/core/types.ts'
 import { services } from '../../apis/resources.ts'
@@ -30,7 +31,7 @@ function allocate(service: Service, pools: readonly Pool[], users: ReadonlyMap<s
   if (wanted && pool && user === keyOf(service)) return { address: wanted, pool: pool.metadata.name }
   if (requested)
     return pool
-      ? `address also in use by ${user}; sharing addresses is not supported in this simulation`
+      ? notSupported(`address also in use by ${user}; sharing addresses`)
       : `["${requested}"] is not allowed in config`
   for (const one of allowed.filter(({ spec }) => poolName !== undefined || spec?.autoAssign !== false))
     for (const [first, last] of rangesOf(one))

@@ -1,4 +1,5 @@
 // MetalLB's address pools.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Resource } from '../../apimachinery/resource.ts'
 import { ipv4Range, ipv4ToNumber } from '../../lib/ip.ts'
@@ -47,8 +48,7 @@ export function poolWith(pools: readonly Pool[], address: string): Pool | undefi
 export function problemOf(pool: Pool, others: readonly Pool[]): string | undefined {
   const { name } = pool.metadata
   if (addressesOf(pool).length === 0) return `parsing address pool ${name}: pool has no prefixes defined`
-  if (pool.spec?.serviceAllocation)
-    return `parsing address pool ${name}: serviceAllocation is not supported in this simulation`
+  if (pool.spec?.serviceAllocation) return notSupported(`parsing address pool ${name}: serviceAllocation`)
   const taken = others.filter(({ metadata }) => metadata.name !== name).flatMap(rangesOf)
   for (const text of addressesOf(pool)) {
     const range = parseRange(text)

@@ -1,5 +1,7 @@
 // The controller's validating webhook, and the Secrets that the upstream manifest expects it to create.
+
 import { encodeBase64 } from '../../apimachinery/base64.ts'
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { ValidatingWebhookConfiguration } from '../../apis/admissionregistration/types.ts'
 import { secrets } from '../../apis/resources.ts'
@@ -33,9 +35,7 @@ function objection({ object }: Request, namespace: string, pools: readonly Pool[
   if (!object?.metadata) return undefined
   if (object.metadata.namespace !== namespace) return `resource must be created in ${namespace} namespace`
   if (object.kind === 'IPAddressPool') return problemOf(object, pools)
-  return object.kind === 'L2Advertisement'
-    ? undefined
-    : 'BGP is not supported in this simulation: use an L2Advertisement'
+  return object.kind === 'L2Advertisement' ? undefined : notSupported('BGP', 'use an L2Advertisement')
 }
 
 /** Does nothing for what the manifest lacks. */

@@ -125,7 +125,7 @@ function clusterConfig(host: Host): ClientConfig | undefined {
   try {
     return inClusterConfig(host)
   } catch (error) {
-    host.stdio.stderr(`panic: ${error instanceof Error ? error.message : String(error)}\n`)
+    host.stdio.error(`panic: ${error instanceof Error ? error.message : String(error)}\n`)
     return undefined
   }
 }

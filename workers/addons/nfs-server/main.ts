@@ -1,4 +1,5 @@
 // The programs of nfs-kernel-server and nfs-common.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { type Commands, command, Failure } from '../../os/admin/command.ts'
 import { lookUp } from '../../os/net/name-lookup.ts'
 import { type Nfs, nfsPort } from '../../protocols/nfs.ts'
@@ -35,7 +36,7 @@ const exportfs = command({ flags: 'a r u v s' }, ({ fs, options, print, warn }) 
 const showmount = command(
   { usage: '[HOST]', flags: 'e|exports' },
   async ({ host, options, operands: [name = host.hostname], print }) => {
-    if (!options.has('e')) throw new Failure('showmount without -e is not supported in this simulation')
+    if (!options.has('e')) throw new Failure(notSupported('showmount without -e'))
     const found = await lookUp(host, name)
     if (!found.found) throw new Failure('clnt_create: RPC: Unknown host')
     try {

@@ -1,4 +1,5 @@
 // Traefik's static configuration, from its command line. Option names ignore case.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { failConfig } from '../../component-base/run.ts'
 
 export type EntryPoint = { readonly name: string; readonly port: number; readonly hasTls: boolean }
@@ -41,7 +42,7 @@ function readArguments(args: readonly string[]): Map<string, string> {
   let awaitsValue: string | undefined
   for (const arg of args[0] === 'traefik' ? args.slice(1) : args) {
     const [, name, value] = /^--?([^=]+)(?:=(.*))?$/s.exec(arg) ?? []
-    const key = name?.toLowerCase() ?? awaitsValue ?? failConfig(`traefik ${arg} is not supported in this simulation`)
+    const key = name?.toLowerCase() ?? awaitsValue ?? failConfig(notSupported(`traefik ${arg}`))
     const node = unknownNode(key.replace(/\[\d+\]/g, ''))
     if (node) failConfig(`failed to decode configuration from flags: field not found, node: ${node}`)
     given.set(key, name === undefined ? arg : (value ?? 'true'))

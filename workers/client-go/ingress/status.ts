@@ -33,7 +33,7 @@ export async function publishStatus(host: Host, options: StatusOptions, isLeavin
     for (const ingress of options.list()) await setAddresses(options.client, ingress, addresses)
   } catch (error) {
     if (!(error instanceof ApiError || error instanceof NetworkError)) throw error
-    host.stdio.stderr(`error updating ingress status: ${error.message}\n`)
+    host.stdio.error(`error updating ingress status: ${error.message}\n`)
   }
 }
 

@@ -1,4 +1,5 @@
 // crictl runp, create, start and run: pods and containers from configuration files, without a kubelet.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { readYamlDocuments } from '../../apimachinery/yaml-reader.ts'
 import type { ParsedLine } from '../../lib/flags/pflag.ts'
 import { configLines } from '../../os/kernel/config-files.ts'
@@ -52,7 +53,7 @@ class Fields {
 
   finish(): void {
     const unread = Object.keys(this.#values).find((key) => !this.#read.has(key))
-    if (unread) throw new ClientError(`${this.#path}.${unread} is not supported in this simulation`)
+    if (unread) throw new ClientError(notSupported(`${this.#path}.${unread}`))
     for (const child of this.#children) child.finish()
   }
 }

@@ -104,7 +104,7 @@ export async function forEachTarget(
       stdio.stdout(`${await act(id)}\n`)
     } catch (error) {
       if (!(error instanceof ClientError)) throw error
-      stdio.stderr(`E: ${error.message}\n`)
+      stdio.error(`E: ${error.message}\n`)
       code = 1
     }
   }

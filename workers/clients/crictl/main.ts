@@ -1,5 +1,6 @@
 // crictl: a client of a machine's container runtime. It works without the API server. Like kubernetes-sigs/cri-tools.
 
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { printYaml } from '../../apimachinery/yaml-printer.ts'
 import type { ParsedLine } from '../../lib/flags/pflag.ts'
 import { binaryVersion } from '../../os/packages/binary-version.ts'
@@ -98,7 +99,7 @@ export const crictl: Program = async (host) => {
     return await run(host)
   } catch (error) {
     if (!(error instanceof ClientError)) throw error
-    host.stdio.stderr(`E: ${error.message}\n`)
+    host.stdio.error(`E: ${error.message}\n`)
     return 1
   }
 }
@@ -116,7 +117,7 @@ async function run(host: Host): Promise<number> {
       `USAGE:\n   crictl [global options] command [command options]\n\nCOMMANDS:\n   ${names}\n\nGLOBAL OPTIONS:\n${flagHelp(globalFlags)}`,
     )
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined
-  if (!command) throw new ClientError(`"${name}" is not supported in this simulation. Supported commands: ${names}.`)
+  if (!command) throw new ClientError(notSupported(`"${name}"`, `Supported commands: ${names}.`))
   const line = parseArguments(words, command, { interspersed: name !== 'exec', singleDash: true })
   if (line.flags.bool('help'))
     return print(host, `USAGE:\n   crictl ${name} [command options]\n\nOPTIONS:\n${flagHelp(command)}`)
@@ -136,9 +137,7 @@ function formatted({ flags }: ParsedLine, value: unknown): string {
   if (format === 'go-template') return renderTemplate(flags.string('template'), value)
   if (format === 'json' || format === 'yaml')
     return format === 'yaml' ? printYaml(value) : JSON.stringify(value, null, 2)
-  throw new ClientError(
-    `--output ${format} is not supported in this simulation. Supported formats: json, yaml, go-template.`,
-  )
+  throw new ClientError(notSupported(`--output ${format}`, 'Supported formats: json, yaml, go-template.'))
 }
 
 async function version(runtime: Runtime): Promise<number> {

@@ -1,4 +1,5 @@
 // crictl info, imagefsinfo, stats and config.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { printYaml } from '../../apimachinery/yaml-printer.ts'
 import type { ParsedLine } from '../../lib/flags/pflag.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
@@ -90,7 +91,7 @@ export async function configure({ host, configPath }: Runtime, { flags, args }: 
   const config = { ...readConfig(host, host.fs.access(configPath) ? configPath : undefined) }
   const check = (key: string): string => {
     if (!settings.includes(key))
-      throw new ClientError(`option "${key}" is not supported in this simulation. Supported: ${settings.join(', ')}.`)
+      throw new ClientError(notSupported(`option "${key}"`, `Supported: ${settings.join(', ')}.`))
     return key
   }
   if (flags.has('get') || flags.bool('list')) {

@@ -1,4 +1,5 @@
 // What ctr's subcommands have in common.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { alignRows } from '../../apimachinery/tab-writer.ts'
 import type { ParsedLine } from '../../lib/flags/pflag.ts'
 import type { FlagLists } from '../../runtime-client/command-line.ts'
@@ -19,7 +20,7 @@ export function print({ host }: Connection, ...lines: readonly string[]): void {
 
 export function log({ host }: Connection, level: 'warning' | 'error', message: string, error?: string): void {
   const cause = error === undefined ? '' : ` error=${JSON.stringify(error)}`
-  host.stdio.stderr(`time="${host.clock.timestamp()}" level=${level} msg=${JSON.stringify(message)}${cause}\n`)
+  host.stdio.error(`time="${host.clock.timestamp()}" level=${level} msg=${JSON.stringify(message)}${cause}\n`)
 }
 
 /** With `--quiet`, only the first column. ctr pads the last column too. */
@@ -44,9 +45,7 @@ export function matchesFilters(filters: readonly string[], fields: Readonly<Reco
   const matches = (filter: string): boolean => {
     const [, field = '', operator, value = ''] = /^(\w+)(==|!=|~=)"?([^,"]*)"?$/.exec(filter) ?? []
     if (!Object.hasOwn(fields, field))
-      throw new ClientError(
-        `filter "${filter}" is not supported in this simulation. Supported fields: ${Object.keys(fields).join(', ')}.`,
-      )
+      throw new ClientError(notSupported(`filter "${filter}"`, `Supported fields: ${Object.keys(fields).join(', ')}.`))
     return operator === '~=' ? (fields[field] ?? '').includes(value) : (fields[field] === value) === (operator === '==')
   }
   return filters.length === 0 || filters.some(matches)

@@ -1,4 +1,5 @@
 // ctr containers, ctr tasks and ctr run. A container is a record; a task is its running process.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { ParsedLine } from '../../lib/flags/pflag.ts'
 import type { ContainerInfo } from '../../protocols/containerd.ts'
 import type { Mount } from '../../protocols/cri.ts'
@@ -31,7 +32,7 @@ async function findTask(connection: Connection, id: string | undefined): Promise
 function parseMount(text: string): Mount {
   const { type, src, source = src, dst, destination = dst, options = '' } = parsePairs(text.split(','))
   if (type !== 'bind' || !source || !destination)
-    throw new ClientError(`mount "${text}" is not supported in this simulation. Use type=bind,src=PATH,dst=PATH.`)
+    throw new ClientError(notSupported(`mount "${text}"`, 'Use type=bind,src=PATH,dst=PATH.'))
   return { hostPath: source, containerPath: destination, readonly: options.split(':').includes('ro') }
 }
 

@@ -1,4 +1,5 @@
 // ctr: containerd's debugging client. Like cmd/ctr in containerd.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { binaryVersion } from '../../os/packages/binary-version.ts'
 import { commandNames, findCommand, flagHelp, parseArguments } from '../../runtime-client/command-line.ts'
 import { ClientError, type Connection, call } from '../../runtime-client/connection.ts'
@@ -112,7 +113,7 @@ export const ctr: Program = async (host) => {
     return await dispatch(connection, 'ctr', root, args)
   } catch (error) {
     if (!(error instanceof ClientError)) throw error
-    host.stdio.stderr(`${error.exitCode === 3 ? '' : 'ctr: '}${error.message}\n`)
+    host.stdio.error(`${error.exitCode === 3 ? '' : 'ctr: '}${error.message}\n`)
     return error.exitCode
   }
 }
@@ -134,9 +135,7 @@ async function dispatch(
   const next = findCommand(entry.commands, name)
   if (next) return dispatch(connection, `${path} ${name}`, next, rest)
   if (notSimulated.includes(name))
-    throw new ClientError(
-      `"${name}" is not supported in this simulation. Supported commands: ${commandNames(entry.commands)}.`,
-    )
+    throw new ClientError(notSupported(`"${name}"`, `Supported commands: ${commandNames(entry.commands)}.`))
   if (!/^(help|h|-h|--help)$/.test(name)) throw new ClientError(`No help topic for '${name}'`, 3)
   const commands = Object.keys(entry.commands).map((names) => `   ${names.replaceAll(' ', ', ')}\n`)
   const options = entry === root ? `\nGLOBAL OPTIONS:\n${flagHelp(globalFlags)}` : ''

@@ -1,5 +1,7 @@
 // What the subcommands of docker, nerdctl and podman have in common: names, lookups and output.
+
 import { formatImageReference, parseImageReference } from '../../apimachinery/image-reference.ts'
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { alignRows } from '../../apimachinery/tab-writer.ts'
 import type { Flags, ParsedLine } from '../../lib/flags/pflag.ts'
 import type { ContainerInfo, StoredImage } from '../../protocols/containerd.ts'
@@ -41,7 +43,7 @@ export function print({ host }: Client, ...lines: readonly string[]): void {
 export function report({ host, name }: Pick<Client, 'host' | 'name'>, error: ClientError): void {
   const message = error.message.replace(/^Error response from daemon: /, '')
   const fromDaemon = error instanceof DaemonError ? 'Error response from daemon: ' : ''
-  host.stdio.stderr(
+  host.stdio.error(
     name === 'docker'
       ? `${error.exitCode >= 125 ? 'docker: ' : ''}${fromDaemon}${message}\n`
       : `${name === 'podman' ? 'Error:' : 'FATA[0000]'} ${message}\n`,
@@ -200,10 +202,7 @@ export function filterBy<T>(
   const filters = flags.all('filter').map((filter) => {
     const [key = '', ...value] = filter.split('=')
     const test = Object.hasOwn(tests, key) ? tests[key] : undefined
-    if (!test)
-      throw new ClientError(
-        `filter '${key}' is not supported in this simulation. Supported: ${Object.keys(tests).join(', ')}.`,
-      )
+    if (!test) throw new ClientError(notSupported(`filter '${key}'`, `Supported: ${Object.keys(tests).join(', ')}.`))
     return { key: key === 'label' ? filter : key, matches: (item: T) => test(item, value.join('=')) }
   })
   return items.filter((item) => filters.every(({ key }) => filters.some((one) => one.key === key && one.matches(item))))

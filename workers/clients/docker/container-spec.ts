@@ -1,4 +1,5 @@
 // Turns the flags of `run` and `create` into a container specification. Like cli/command/container/opts.go.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Flags } from '../../lib/flags/pflag.ts'
 import { absolutePath } from '../../os/fs/path.ts'
 import { configLines } from '../../os/kernel/config-files.ts'
@@ -64,7 +65,7 @@ function parseRestart(text: string): Pick<ContainerSpec, 'restart' | 'maxRestart
 export function parseNetwork(flags: Flags): ContainerSpec['network'] {
   const name = flags.string('network') || flags.string('net') || 'bridge'
   if (name === 'bridge' || name === 'host' || name === 'none') return name
-  throw new ClientError(`network "${name}" is not supported in this simulation. Supported: bridge, host, none.`)
+  throw new ClientError(notSupported(`network "${name}"`, 'Supported: bridge, host, none.'))
 }
 
 type Subject = { readonly id: string; readonly name: string; readonly reference: string; readonly image: StoredImage }
@@ -81,8 +82,7 @@ export function containerSpec(
   const ports = [...flags.all('publish'), ...exposed].map(parsePort)
   if (ports.length > 0 && network !== 'bridge')
     host.stdio.stderr(`WARNING: Published ports are discarded when using ${network} network mode\n`)
-  if (!['', 'host'].includes(flags.string('pid')))
-    throw new ClientError('a --pid other than host is not supported in this simulation')
+  if (!['', 'host'].includes(flags.string('pid'))) throw new ClientError(notSupported('a --pid other than host'))
   if (flags.bool('rm') && flags.string('restart') !== 'no')
     throw new ClientError('conflicting options: --restart and --rm')
   const fromFiles = flags.all('env-file').flatMap((path) => {

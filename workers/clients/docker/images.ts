@@ -1,5 +1,7 @@
 // images, rmi, tag, save and load.
+
 import { byBytes } from '../../apimachinery/json-value.ts'
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { baseOf } from '../../oci/image-format.ts'
 import { matchesWildcard } from '../../os/admin/format.ts'
 import type { StoredImage } from '../../protocols/containerd.ts'
@@ -132,12 +134,10 @@ export const imageCommands: Commands = {
     async run(client, { args, flags }) {
       const format = flags.string('format') || 'both'
       if (format !== 'docker-archive' && format !== 'oci-archive' && (format !== 'both' || flags.has('format')))
-        throw new ClientError(
-          `--format ${format} is not supported in this simulation. Supported: docker-archive, oci-archive.`,
-        )
+        throw new ClientError(notSupported(`--format ${format}`, 'Supported: docker-archive, oci-archive.'))
       if (client.name === 'podman' && args.length > 1 && !flags.bool('multi-image-archive'))
         throw new ClientError(
-          'saving one image under several names is not supported in this simulation. For several images, use --multi-image-archive.',
+          notSupported('saving one image under several names', 'For several images, use --multi-image-archive.'),
         )
       const images: StoredImage[] = []
       for (const name of args) {

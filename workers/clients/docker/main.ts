@@ -1,4 +1,5 @@
 // docker and nerdctl. nerdctl has Docker's command line, but calls containerd directly and knows its namespaces.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { binaryVersion } from '../../os/packages/binary-version.ts'
 import {
   commandNames,
@@ -54,8 +55,7 @@ function connect(host: Host, name: Client['name'], address: string, namespace: s
     (name === 'docker'
       ? env['DOCKER_HOST'] || 'unix:///var/run/docker.sock'
       : env['CONTAINERD_ADDRESS'] || '/run/containerd/containerd.sock')
-  if (/^(?!unix:)\w+:\/\//.test(endpoint))
-    throw new ClientError(`${endpoint} is not supported in this simulation: only unix sockets are`)
+  if (/^(?!unix:)\w+:\/\//.test(endpoint)) throw new ClientError(notSupported(endpoint, 'only unix sockets are'))
   const dialError = (reason: string): ClientError => {
     if (name === 'nerdctl') return new ClientError(`cannot access containerd socket "${endpoint}": ${reason}`)
     return new ClientError(
@@ -75,7 +75,7 @@ async function dispatch(client: Client, path: string, entry: Entry, words: reado
     if (next) return dispatch(client, `${path} ${name}`, next, rest)
     const names = commandNames(entry.commands)
     if (/^(help|-h|--help)$/.test(name)) return stdout(`Usage:  ${path} COMMAND\n\nSupported commands: ${names}\n`)
-    throw new ClientError(`'${path} ${name}' is not supported in this simulation. Supported commands: ${names}.`)
+    throw new ClientError(notSupported(`'${path} ${name}'`, `Supported commands: ${names}.`))
   }
   // nerdctl accepts its namespace after the command too.
   const own = client.name === 'nerdctl' ? `${/(^| )n\|/.test(entry.flags ?? '') ? '' : 'n|'}namespace` : ''

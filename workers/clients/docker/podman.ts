@@ -1,5 +1,6 @@
 // podman: Docker's commands with Podman's names, messages and registry settings.
 // Unlike Podman: it has no engine of its own. It calls containerd, which keeps each user's images and containers in a namespace.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Command as CobraCommand } from '../../lib/cobra/command.ts'
 import { execute } from '../../lib/cobra/execute.ts'
 import type { FlagSpec } from '../../lib/cobra/flag-spec.ts'
@@ -61,9 +62,7 @@ function toCobra(names: string, entry: Entry): CobraCommand<Context> {
       async run({ line }) {
         const list = `Supported commands: ${supported.join(', ')}.`
         throw new ClientError(
-          line.args[0]
-            ? `'podman ${name} ${line.args[0]}' is not supported in this simulation. ${list}`
-            : `missing command. ${list}`,
+          line.args[0] ? `${notSupported(`'podman ${name} ${line.args[0]}'`)}. ${list}` : `missing command. ${list}`,
         )
       },
     }
@@ -96,19 +95,18 @@ export const podman: Program = async (host) => {
     endpoint: '/run/containerd/containerd.sock',
     namespace: uid === 0 ? 'podman' : `podman-${uid}`,
     isRootless: true,
-    dialError: () =>
-      new ClientError('podman without containerd is not supported in this simulation: run systemctl start containerd'),
+    dialError: () => new ClientError(notSupported('podman without containerd', 'run systemctl start containerd')),
   }
   try {
     return await execute(root, host.args, {
       out: (text) => host.stdio.stdout(text),
-      err: (text) => host.stdio.stderr(text),
+      err: (text) => host.stdio.error(text),
       context: ({ flags }) => ({ client, line: flags.line }),
       onUsageError(problem, usage) {
         const unknown = usage === undefined && /"(.*?)"/.exec(problem)?.[1]
         throw new ClientError(
           unknown
-            ? `'podman ${unknown}' is not supported in this simulation. See 'podman --help'.`
+            ? notSupported(`'podman ${unknown}'`, "See 'podman --help'.")
             : `${problem}\nSee 'podman ${host.args[0]} --help'`,
         )
       },

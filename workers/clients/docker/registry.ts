@@ -1,6 +1,8 @@
 // pull, push, login and logout.
+
 import { decodeBase64, encodeBase64 } from '../../apimachinery/base64.ts'
 import { isObject, type JsonObject } from '../../apimachinery/json-value.ts'
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Flags } from '../../lib/flags/pflag.ts'
 import { isPrivateRegistry } from '../../lib/private-registry.ts'
 import { registryKey } from '../../oci/docker-config.ts'
@@ -204,7 +206,7 @@ export const registryCommands: Commands = {
       if (destination !== undefined && client.name !== 'podman')
         throw new ClientError(`"${client.name} push" requires exactly 1 argument.`)
       if (/^(oci|oci-archive|docker-archive|docker-daemon|dir|containers-storage):/.test(destination ?? ''))
-        throw new ClientError(`the destination ${destination} is not supported in this simulation. Use podman save.`)
+        throw new ClientError(notSupported(`the destination ${destination}`, 'Use podman save.'))
       const tags = flags.bool('all-tags')
         ? (await listImages(client))
             .flatMap(({ repoTags }) => repoTags)

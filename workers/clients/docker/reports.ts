@@ -1,4 +1,5 @@
 // ps, stats, port and inspect.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { goRegExp } from '../../lib/go-regexp.ts'
 import { layersOf, mediaTypesOf } from '../../oci/image-format.ts'
 import type { ContainerInfo, StoredImage } from '../../protocols/containerd.ts'
@@ -231,7 +232,7 @@ export function inspect(only?: 'container' | 'image'): Command {
     async run(client, { args, flags }) {
       const type = only ?? flags.string('type')
       if (!['', 'container', 'image'].includes(type))
-        throw new ClientError(`--type ${type} is not supported in this simulation. Supported: container, image.`)
+        throw new ClientError(notSupported(`--type ${type}`, 'Supported: container, image.'))
       const found: object[] = []
       const errors: ClientError[] = []
       const find = async (name: string): Promise<void> => {

@@ -1,5 +1,6 @@
 // etcdutl: works on etcd's files, without a running etcd. Like etcdutl/ctl.go.
 
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { Failure } from '../../lib/cobra/exit.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Command } from './cobrautl/command.ts'
@@ -71,10 +72,7 @@ const backupCommand: Command = {
   ],
   required: ['data-dir', 'backup-dir'],
   async run(): Promise<never> {
-    throw new Failure(
-      exitCodes.feature,
-      'backup of the v2 store is not supported in this simulation: use etcdctl snapshot save',
-    )
+    throw new Failure(exitCodes.feature, notSupported('backup of the v2 store', 'use etcdctl snapshot save'))
   },
 }
 
@@ -99,9 +97,6 @@ const migrateCommand: Command = {
   ],
   required: ['data-dir', 'target-version'],
   async run(): Promise<never> {
-    throw new Failure(
-      exitCodes.feature,
-      'migrate is not supported in this simulation: all versions of this etcd keep one format',
-    )
+    throw new Failure(exitCodes.feature, notSupported('migrate', 'all versions of this etcd keep one format'))
   },
 }

@@ -1,6 +1,8 @@
 // git, as far as guides use it: clone, checkout and pull of the simulated internet's repositories and of GitHub's.
 // There is no history.
+
 import { someOf } from '../../../download/skipped-files.ts'
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { sha1 } from '../../lib/hash.ts'
 import { choose, command, Failure, type Invocation } from '../../os/admin/command.ts'
 import type { FileSystem } from '../../os/fs/file-system.ts'
@@ -19,8 +21,7 @@ type Hashes = ReadonlyMap<string, string>
 const fatal = (message: string): Failure => new Failure(`fatal: ${message}`, 128)
 
 async function fetchSnapshot(host: Host, url: string, ref: string, headers = {}): Promise<GitSnapshot> {
-  if (!/^https?:\/\//.test(url))
-    throw fatal(`'${url}': a protocol other than HTTP or HTTPS is not supported in this simulation`)
+  if (!/^https?:\/\//.test(url)) throw fatal(notSupported(`'${url}': a protocol other than HTTP or HTTPS`))
   const repository = url.replace(/\/+$/, '')
   try {
     const snapshot = JSON.parse(
@@ -118,7 +119,7 @@ function switchFiles(fs: FileSystem, target: Checkout, before: Hashes, after: Gi
 
 async function checkout({ host, fs, options, operands: [ref, extra], warn }: Invocation): Promise<void> {
   if (ref === undefined || extra !== undefined || options.has('b'))
-    throw fatal("this form of checkout is not supported in this simulation: use 'git checkout BRANCH_OR_TAG'")
+    throw fatal(notSupported('this form of checkout', "use 'git checkout BRANCH_OR_TAG'"))
   const current = findCheckout(fs)
   const before = readIndex(fs, current.root)?.hashes ?? hashesOf(await fetchSnapshot(host, current.url, current.ref))
   const after = await fetchSnapshot(host, current.url, ref)

@@ -1,4 +1,5 @@
 // helm: finds the command, parses its flags and runs it.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { flagUsage } from '../../lib/flags/flag-usage.ts'
 import { type FlagTable, parseLine, unsupportedFlags } from '../../lib/flags/pflag.ts'
 import type { Host, Program } from '../../simulation/host.ts'
@@ -49,7 +50,7 @@ export const helm: Program = async (host) => {
     await run(host)
     return 0
   } catch (error) {
-    host.stdio.stderr(`Error: ${messageOf(error)}\n`)
+    host.stdio.error(`Error: ${messageOf(error)}\n`)
     return 1
   }
 }
@@ -61,15 +62,14 @@ const unsupportedVariables =
 const nameOf = ({ names }: Command): string => names.split(' ')[0] ?? ''
 
 async function run(host: Host): Promise<void> {
-  const { stdout: out, stderr: err } = host.stdio
+  const { stdout: out, error: err } = host.stdio
   const { command, path, words } = findCommand(host.args[0] === 'help' ? [...host.args.slice(1), '--help'] : host.args)
   const table: FlagTable = { ...globalFlags, ...command.flags }
   const { flags, args } = parseLine(words, table, (message) => new HelmError(message))
   if (flags.bool('help') || !command.run) return out(helpOf(command, path))
-  for (const name of unsupportedFlags(table, flags)) fail(`--${name} is not supported in this simulation`)
+  for (const name of unsupportedFlags(table, flags)) fail(notSupported(`--${name}`))
   for (const [name, value] of Object.entries(host.env))
-    if (value !== '' && unsupportedVariables.test(`${name}=${value}`))
-      fail(`${name} is not supported in this simulation`)
+    if (value !== '' && unsupportedVariables.test(`${name}=${value}`)) fail(notSupported(name))
   for (const [name, { deprecated }] of Object.entries(table))
     if (deprecated && flags.has(name)) err(`Flag --${name} has been deprecated, ${deprecated}\n`)
   if (flags.has('output') && !['table', 'json', 'yaml'].includes(flags.string('output')))
@@ -99,7 +99,7 @@ function findCommand(typed: readonly string[]): { command: Command; path: string
       at += /^(-\w|--[\w-]+)$/.test(word) && spec?.type !== 'bool' && !/^(-h|--help)$/.test(word) ? 2 : 1
       continue
     }
-    if (unsupportedCommands.test(`${path} ${word}`)) fail(`"${path} ${word}" is not supported in this simulation`)
+    if (unsupportedCommands.test(`${path} ${word}`)) fail(notSupported(`"${path} ${word}"`))
     command =
       command.subcommands.find(({ names }) => names.split(' ').includes(word)) ??
       fail(`unknown command "${word}" for "${path}"\nRun '${path} --help' for usage.`)

@@ -1,4 +1,5 @@
 // kubeadm: finds the command, parses its flags and reports errors.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { flagTable } from '../../lib/flags/flag-table.ts'
 import { flagUsage } from '../../lib/flags/flag-usage.ts'
 import { type FlagTable, parseLine, unsupportedFlags } from '../../lib/flags/pflag.ts'
@@ -37,7 +38,7 @@ export const kubeadm: Program = async (host) => {
     return 0
   } catch (error) {
     const prefix = minor >= 34 ? 'error: ' : ''
-    host.stdio.stderr(
+    host.stdio.error(
       `${prefix}${describeError(error)}\nTo see the stack trace of this error execute with --v=5 or higher\n`,
     )
     return 1
@@ -50,14 +51,12 @@ async function dispatch(host: Host, words: readonly string[]): Promise<void> {
   const command = commands[name]
   const word = rest[0]
   if (!command && word?.startsWith('-') === false)
-    fail(
-      `"${`kubeadm ${name}`.trim()} ${word}" is not supported in this simulation. Supported commands: ${subcommandsOf(name).join(', ')}`,
-    )
+    fail(notSupported(`"${`kubeadm ${name}`.trim()} ${word}"`, `Supported commands: ${subcommandsOf(name).join(', ')}`))
   const table = tableOf(command)
   const { flags, args } = parseLine(rest, table, (message) => new KubeadmError(message))
   if (isHelp || flags.bool('help') || name === '') return host.stdio.stdout(usage(name, table))
   if (!command) fail(`missing subcommand; "${name}" is not meant to be run on its own`)
-  for (const flag of unsupportedFlags(table, flags)) fail(`--${flag} is not supported in this simulation`)
+  for (const flag of unsupportedFlags(table, flags)) fail(notSupported(`--${flag}`))
   const extra = args[command.maxArgs ?? 0]
   if (extra !== undefined) fail(`unknown command "${extra}" for "kubeadm ${name}"`)
   if (flags.int('v') > 0) host.stdio.stderr('Flag --v has no effect in this simulation\n')

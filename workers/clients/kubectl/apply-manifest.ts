@@ -44,7 +44,7 @@ export function applyManifest({ text, file, dryRun, done }: ApplyRequest): Progr
     for (const document of documents.filter(({ value }) => !isImageDescription(value)))
       results.push(await applier.apply(document))
     results.sort((a, b) => a.document - b.document)
-    for (const result of results) (hasFailed(result) ? host.stdio.stderr : host.stdio.stdout)(`${result.message}\n`)
+    for (const result of results) (hasFailed(result) ? host.stdio.error : host.stdio.stdout)(`${result.message}\n`)
     const rejections = results
       .filter(hasFailed)
       .map(({ message, line, problems }) => ({ message, line, faultLine: problems[0]?.line ?? line }))
@@ -95,7 +95,7 @@ class Applier {
       forceConflicts: false,
       subresource: '',
       force: false,
-      warn: host.stdio.stderr,
+      warn: host.stdio.error,
     }
   }
 
@@ -162,7 +162,7 @@ class Applier {
       clientConfig(this.#host, flags),
       flags.string('cache-dir'),
       false,
-      this.#host.stdio.stderr,
+      this.#host.stdio.error,
     )
     return this.#client
   }

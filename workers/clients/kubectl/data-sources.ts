@@ -3,6 +3,7 @@
 import { encodeBase64 } from '../../apimachinery/base64.ts'
 import { isUtf8, joinedBytes, shownText } from '../../apimachinery/bytes-in-text.ts'
 import { canonicalJson, type JsonObject, stringAt, withAt } from '../../apimachinery/json-value.ts'
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { strictEnvVarNameErrors } from '../../apimachinery/rare-name-validation.ts'
 import { utf8Bytes } from '../../apimachinery/utf8.ts'
 import type { FlagTable } from '../../lib/flags/pflag.ts'
@@ -79,9 +80,7 @@ export function readFile(context: Context, path: string): string {
   const exists = context.host.disk.has(absolutePath(context.host, path))
   return (
     context.readFile(path) ??
-    fail(
-      `error reading ${path}: ${exists ? 'reading this content is not supported in this simulation' : 'no such file or directory'}`,
-    )
+    fail(`error reading ${path}: ${exists ? notSupported('reading this content') : 'no such file or directory'}`)
   )
 }
 

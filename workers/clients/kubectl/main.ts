@@ -1,5 +1,6 @@
 // kubectl: the user's tool on the laptop. Finds the command, parses its flags, runs it, and ends with its exit code.
 
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { type Flags, type FlagTable, missingFlags, parseLine } from '../../lib/flags/pflag.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { Client, failOnWarnings } from './client.ts'
@@ -14,7 +15,7 @@ import { helpOf } from './help.ts'
 import type { Preferred } from './kuberc/apply-preferences.ts'
 
 export const kubectl: Program = async (host) => {
-  const { stdout: out, stderr: err } = host.stdio
+  const { stdout: out, error: err } = host.stdio
   return runCommand(host, host.args, out, err)
 }
 
@@ -47,7 +48,7 @@ export async function runCommand(
 /** A plugin that is built from kubectl's own parts, such as kubectl-convert. */
 export function pluginProgram(command: Command): Program {
   return (host) => {
-    const { stdout: out, stderr: err } = host.stdio
+    const { stdout: out, error: err } = host.stdio
     return reportingErrors(host, err, async (manifests) => {
       await run(host, command, `kubectl ${command.name}`, host.args, { out, err, manifests })
       return 0
@@ -204,7 +205,7 @@ function checkFlags(table: FlagTable, flags: Flags, path: string, err: (text: st
     if (deprecated !== undefined && flags.has(name)) err(`Flag --${name} has been deprecated, ${deprecated}\n`)
   for (const [name, { unsupported, value = '' }] of Object.entries(table))
     if (unsupported && flags.has(name) && flags.string(name) !== value)
-      fail(`--${name} is not supported in this simulation: see ${globalFlags[name] ? 'kubectl options' : `${path} -h`}`)
+      fail(`${notSupported(`--${name}`)}: see ${globalFlags[name] ? 'kubectl options' : `${path} -h`}`)
   const missing = missingFlags(table, flags)
   if (missing.length > 0)
     throw new CommandError(`error: required flag(s) ${missing.map((name) => `"${name}"`).join(', ')} not set`)

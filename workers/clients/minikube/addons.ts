@@ -1,6 +1,8 @@
 // minikube addons. An add-on is the manifest of the simulated internet with minikube's settings, and it is enabled while
 // its main object exists.
+
 import { at, type JsonObject, listAt, stringAt, withAt } from '../../apimachinery/json-value.ts'
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { readYamlDocuments } from '../../apimachinery/yaml-reader.ts'
 import { boxTable, type Command, type Context, clusterNodes, fail, run } from './context.ts'
 
@@ -95,10 +97,7 @@ const addons: Readonly<Record<string, Addon>> = {
 
 export async function setAddon(context: Context, name: string, isEnabled: boolean): Promise<undefined> {
   const addon = Object.hasOwn(addons, name) ? addons[name] : undefined
-  if (!addon)
-    fail(
-      `the add-on "${name}" is not supported in this simulation. Supported add-ons: ${Object.keys(addons).join(', ')}`,
-    )
+  if (!addon) fail(notSupported(`the add-on "${name}"`, `Supported add-ons: ${Object.keys(addons).join(', ')}`))
   if (isEnabled) context.out(`* Enabling and verifying the ${name} addon...\n`)
   await addon.set(context, isEnabled)
   context.out(`* The '${name}' addon is ${isEnabled ? 'enabled' : 'disabled'}\n`)

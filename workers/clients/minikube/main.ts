@@ -1,5 +1,6 @@
 // A thin minikube over the cluster of the current kubeconfig, so that tutorials written for it can be followed.
 // Unlike minikube: it creates and deletes no cluster, and nodes keep their own names.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { execute } from '../../lib/cobra/execute.ts'
 import type { FlagSpec } from '../../lib/cobra/flag-spec.ts'
 import type { Program } from '../../simulation/host.ts'
@@ -146,7 +147,7 @@ const root: Command = {
 }
 
 export const minikube: Program = async (host) => {
-  const { stdout: out, stderr: err } = host.stdio
+  const { stdout: out, error: err } = host.stdio
   const [name = '', subcommand = ''] = host.args
   const group = root.commands?.find(({ use, run }) => use === name && !run)
   const isUnknown =
@@ -155,7 +156,7 @@ export const minikube: Program = async (host) => {
     !group.commands?.some(({ use, aliases }) => use.split(' ')[0] === subcommand || aliases?.includes(subcommand))
   const rejected = (what: string, hint: string | undefined): Command => ({
     ...root,
-    run: async () => fail(`"minikube ${what}" is not supported in this simulation. ${hint}`),
+    run: async () => fail(`${notSupported(`"minikube ${what}"`)}. ${hint}`),
   })
   const command = Object.hasOwn(alternatives, name)
     ? rejected(name, alternatives[name])

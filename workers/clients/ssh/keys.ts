@@ -1,5 +1,7 @@
 // ssh-keygen and ssh-copy-id, for scripts that set up logins. The keys are random bytes, and the server does not check them.
+
 import { encodeBase64 } from '../../apimachinery/base64.ts'
+import { notSupportedPlural } from '../../apimachinery/not-supported.ts'
 import { fromUtf8 } from '../../apimachinery/utf8.ts'
 import { toPem } from '../../lib/x509/der.ts'
 import { choose, Failure } from '../../os/admin/command.ts'
@@ -15,7 +17,7 @@ export const sshKeygen: Program = tool({ flags: 't= b= f= C= N= q' }, async (io)
   const { fs, host, options } = io
   const type = options.get('t') ?? 'ed25519'
   const bytes = choose('ssh-keygen', { ed25519: 32, rsa: Math.min(2048, io.count('b', 3072) >> 3) }, type)
-  if (options.get('N')) throw io.failure('passphrases are not supported in this simulation')
+  if (options.get('N')) throw io.failure(notSupportedPlural('passphrases'))
   const path = options.get('f') ?? `${directoryOf(io)}/id_${type}`
   const say = (line: string): void => void (options.has('q') || io.print(line))
   say(`Generating public/private ${type} key pair.`)

@@ -1,4 +1,5 @@
 // One machine of a Vagrantfile, and the actions on it.
+import { notSupported, notSupportedPlural } from '../../apimachinery/not-supported.ts'
 import { Failure, type Invocation } from '../../os/admin/command.ts'
 import { basename, dirname } from '../../os/fs/path.ts'
 import { DownloadError, download } from '../../os/net/download.ts'
@@ -95,9 +96,7 @@ export class Machine {
       )
     if (/centos|rhel|rocky|alma|oracle/i.test(box)) return 'centos-7'
     if (/debian|ubuntu|bionic|precise|focal|jammy/i.test(box)) return 'debian'
-    return this.#fail(
-      `The box '${box}' is not supported in this simulation. Use a CentOS, Debian or Ubuntu box, such as centos/7.`,
-    )
+    return this.#fail(notSupported(`The box '${box}'`, 'Use a CentOS, Debian or Ubuntu box, such as centos/7.'))
   }
 
   /** `provision` overrides the default, which is to provision only the first time. */
@@ -131,7 +130,7 @@ export class Machine {
       this.say('Machine booted and ready!')
       const own = this.#running().address
       for (const port of forwardedPorts.filter((one) => one !== 22))
-        this.#detail(`Forwarded ports are not supported in this simulation. Use ${own}:${port}.`)
+        this.#detail(notSupportedPlural('Forwarded ports', `Use ${own}:${port}.`))
       if (syncedFolders.size > 0) this.say('Mounting shared folders...')
       for (const [guest, local] of syncedFolders) this.#detail(`${guest} => ${fs.realpath(this.#onLaptop(local))}`)
     }

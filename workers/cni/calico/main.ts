@@ -1,4 +1,5 @@
 // The programs of Calico's images.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Node } from '../../apis/core/types.ts'
 import { nodes } from '../../apis/resources.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
@@ -33,7 +34,7 @@ const node: Program = async (host) => {
     return probe(host, healthPort, flag.endsWith('live') ? '/liveness' : '/readiness')
   // These mount the BPF filesystem and note the time of a shutdown, which nothing here reads.
   if (flag === '-init' || flag === '-shutdown') return 0
-  host.stdio.stderr(`calico-node ${flag} is not supported in this simulation\n`)
+  host.stdio.error(`${notSupported(`calico-node ${flag}`)}\n`)
   return 1
 }
 
@@ -92,7 +93,7 @@ const combined: Program = async (host) => {
   if (/^component node health( --(felix|bird6?)-(live|ready))+$/.test(line))
     return probe(host, healthPort, line.includes('-ready') ? '/readiness' : '/liveness')
   if (/^component node (init( --best-effort)?|shutdown)$/.test(line)) return 0
-  host.stdio.stderr(`calico ${line} is not supported in this simulation\n`)
+  host.stdio.error(`${notSupported(`calico ${line}`)}\n`)
   return 1
 }
 

@@ -1,6 +1,7 @@
 // calico-node: claims address blocks for its node, routes the blocks of other nodes, and enforces NetworkPolicies.
 // Unlike Calico: routes come from the API instead of BGP, and policies are not written as iptables rules.
 
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Node, Pod } from '../../apis/core/types.ts'
 import { nodes, pods } from '../../apis/resources.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
@@ -144,10 +145,9 @@ export const calicoNode = agent('calico-node', logError, async (host, client) =>
   const { env, kernel, disk } = host
   const { stack } = kernel
   const name = env['NODENAME'] || host.machine.name
-  if (env['DATASTORE_TYPE'] !== 'kubernetes')
-    failConfig('a DATASTORE_TYPE other than kubernetes is not supported in this simulation')
+  if (env['DATASTORE_TYPE'] !== 'kubernetes') failConfig(notSupported('a DATASTORE_TYPE other than kubernetes'))
   if (env['CALICO_NETWORKING_BACKEND'] === 'none')
-    failConfig('Calico without its own networking (policy-only, Canal) is not supported in this simulation')
+    failConfig(notSupported('Calico without its own networking (policy-only, Canal)'))
   if (host.address !== stack.address || !host.fs.can('NET_ADMIN'))
     failConfig('calico-node needs the host network and CAP_NET_ADMIN')
   let isReady = false

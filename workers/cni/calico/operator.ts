@@ -1,6 +1,8 @@
 // tigera-operator: installs Calico as the Installation named `default` says, and reports in TigeraStatus objects.
 // Unlike the operator: there is no Typha, CSI driver, API server, Goldmane or Whisker.
+
 import { deepEqual } from '../../apimachinery/deep-equal.ts'
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Resource } from '../../apimachinery/resource.ts'
 import type { DaemonSet } from '../../apis/apps/types.ts'
@@ -74,10 +76,9 @@ function problemOf(
   pools: readonly Pool[],
   podSubnet: string | undefined,
 ): string | undefined {
-  if ((spec.cni?.type ?? 'Calico') !== 'Calico')
-    return `spec.cni.type ${spec.cni?.type} is not supported in this simulation`
+  if ((spec.cni?.type ?? 'Calico') !== 'Calico') return notSupported(`spec.cni.type ${spec.cni?.type}`)
   const dataplane = spec.calicoNetwork?.linuxDataplane ?? 'Iptables'
-  if (dataplane !== 'Iptables') return `the ${dataplane} dataplane is not supported in this simulation`
+  if (dataplane !== 'Iptables') return notSupported(`the ${dataplane} dataplane`)
   for (const { cidr = '' } of pools) {
     if (!ipv4Range(cidr)) return `IP pool CIDR (${cidr}) is invalid`
     if (
@@ -185,7 +186,7 @@ export const tigeraOperator = agent('operator', logError, async (host, client) =
         name,
         extras[i]?.get('default') && {
           reason: 'NotSimulated',
-          message: 'This component is not supported in this simulation; pods and NetworkPolicies do not need it',
+          message: `${notSupported('This component')}; pods and NetworkPolicies do not need it`,
         },
       )
   })

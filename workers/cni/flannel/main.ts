@@ -1,6 +1,7 @@
 // flannel: gives each node's pod CIDR a route on every other node, through VXLAN or directly (host-gw). It enforces no
 // NetworkPolicies. Like flanneld with --kube-subnet-mgr.
 
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Node, Pod } from '../../apis/core/types.ts'
 import { nodes, pods } from '../../apis/resources.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
@@ -43,7 +44,7 @@ function readNetConf(host: Host, path: string): NetConf {
   if (backend === 'vxlan' || backend === 'host-gw') return { network, backend, port }
   if (!['ipip', 'ipsec', 'udp', 'wireguard'].includes(backend))
     failConfig(`Error fetching backend: unknown backend type: ${backend}`)
-  reportNoEffect(host, `The backend ${backend}`, (text) => host.stdio.stderr(`${text}: using vxlan\n`))
+  reportNoEffect(host, `The backend ${backend}`, (text) => host.stdio.error(`${text}: using vxlan\n`))
   return { network, backend: 'vxlan', port }
 }
 
@@ -113,7 +114,7 @@ const flanneld = agent('flanneld', logError, async (host, client) => {
   const flags = addonFlags(host, flannelFlags)
   const isOn = (flag: string) => flag in flags && flags[flag] !== 'false'
   if (!isOn('kube-subnet-mgr'))
-    failConfig('Failed to create SubnetManager: etcd is not supported in this simulation: pass --kube-subnet-mgr')
+    failConfig(notSupported('Failed to create SubnetManager: etcd', 'pass --kube-subnet-mgr'))
   if ((flags['iface'] ?? stack.device) !== stack.device && flags['iface'] !== stack.address)
     failConfig(`Could not find valid interface matching ${flags['iface']}: the machine has only ${stack.device}`)
   const { network, backend, port } = readNetConf(host, flags['net-config-path'] ?? '/etc/kube-flannel/net-conf.json')
@@ -163,7 +164,7 @@ const flanneld = agent('flanneld', logError, async (host, client) => {
 const installConf: Program = async ({ args: [source = '', target = ''], fs, stdio }) => {
   const error = attempt(() => fs.writeFile(target, fs.readFile(source)))
   if (!(error instanceof ErrnoError)) return 0
-  stdio.stderr(`install-conf: ${error.path}: ${error.message}\n`)
+  stdio.error(`install-conf: ${error.path}: ${error.message}\n`)
   return 1
 }
 

@@ -1,4 +1,5 @@
 // The executables in /opt/cni/bin, when a user runs one. The container runtime does their work; see os/net/cni-config.ts.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { withFlags } from '../../component-base/addon-flags.ts'
 import { basename } from '../../os/fs/path.ts'
 import type { Program } from '../../simulation/host.ts'
@@ -6,7 +7,7 @@ import type { Program } from '../../simulation/host.ts'
 const plugin: Program = async ({ calledAs, env, stdio, trace }) => {
   if (env['CNI_COMMAND']) {
     const feature = 'running a CNI plugin by hand'
-    const message = `${feature} is not supported in this simulation`
+    const message = notSupported(feature)
     trace.unsupported(feature, message)
     stdio.stdout(`{"code": 999, "msg": "${message}"}\n`)
     return 1

@@ -62,7 +62,7 @@ export const runControllerManager = component(async (host) => {
 })
 
 function refuse(host: Host, why: string): number {
-  host.stdio.stderr(`${why}\n`)
+  host.stdio.error(`${why}\n`)
   return 1
 }
 

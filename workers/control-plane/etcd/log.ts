@@ -14,6 +14,6 @@ export function createLog({ stdio, clock }: Host, minLevel = 'info'): Log {
   const levels: readonly string[] = logLevels
   return (level, caller, msg, fields) => {
     if (levels.indexOf(level) >= levels.indexOf(minLevel))
-      stdio.stderr(`${JSON.stringify({ level, ts: clock.microTimestamp(), caller, msg, ...fields })}\n`)
+      stdio.error(`${JSON.stringify({ level, ts: clock.microTimestamp(), caller, msg, ...fields })}\n`)
   }
 }

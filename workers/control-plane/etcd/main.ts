@@ -1,6 +1,7 @@
 // etcd: the store of the whole cluster. One member of a group, for clients that speak protocols/etcd.ts on port 2379, for the
 // other members on 2380, and for probes where it is told to. It knows keys, revisions and leases, and nothing of Kubernetes.
 
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { parseComponentFlags } from '../../component-base/flags.ts'
 import { ConfigError, failConfig, UsageError } from '../../component-base/run.ts'
 import { binaryVersion } from '../../os/fs/binary-version.ts'
@@ -44,7 +45,7 @@ export function etcdOf(version: string): Program {
     } catch (error) {
       if (error instanceof UsageError) {
         const message = error.message.replace('unknown flag: -', 'flag provided but not defined: ')
-        host.stdio.stderr(`${message}\nUsage:\n\n  etcd [flags]\n    Start an etcd server.\n\n`)
+        host.stdio.error(`${message}\nUsage:\n\n  etcd [flags]\n    Start an etcd server.\n\n`)
         return 2
       }
       if (!(error instanceof ConfigError || error instanceof NetworkError)) throw error
@@ -67,9 +68,7 @@ async function run(host: Host, config: EtcdConfig): Promise<void> {
   await server.recoverLateState()
   // With a single member there is no membership to discard.
   if (config.flags.bool('force-new-cluster') && config.initialCluster.size + server.members.length > 2)
-    failConfig(
-      '--force-new-cluster is not supported in this simulation for several members: restore a snapshot instead',
-    )
+    failConfig(`${notSupported('--force-new-cluster')} for several members: restore a snapshot instead`)
   server.onRemoved = () => leaveGroup(server)
   server.onGroupChange = () => {
     if (server.members.length > 1 && !server.peers) host.spawn(() => connect(server, []))

@@ -1,6 +1,7 @@
 // kube-controller-manager: one program, many controllers. Each watches a part of the cluster and brings what is closer to
 // what is wanted. Only the instance that holds the Lease works. Like cmd/kube-controller-manager.
 
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { releaseOf } from '../../apimachinery/release.ts'
 import { controllerClientConfig, leaseSettings, prepareSecurePort } from '../../client-go/controller-options.ts'
 import { EventRecorder } from '../../client-go/event-recorder.ts'
@@ -63,7 +64,7 @@ function validate(host: Host, flags: Flags): void {
       'Controller: Invalid --cluster-cidr, mask size of cluster CIDR must be less than or equal to --node-cidr-mask-size configured for CIDR family',
     )
   if (isWithin(services.replace(/\/.*/, ''), pods))
-    failConfig('a --service-cluster-ip-range inside --cluster-cidr is not supported in this simulation')
+    failConfig(notSupported('a --service-cluster-ip-range inside --cluster-cidr'))
 }
 
 /** Starts the controllers once this instance leads, and ends the program when it no longer does. */

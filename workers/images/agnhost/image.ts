@@ -1,4 +1,5 @@
 // agnhost, the multipurpose image of Kubernetes' own tests. Like test/images/agnhost.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { klog } from '../../component-base/klog.ts'
 import { flagTable } from '../../lib/flags/flag-table.ts'
 import { parseDuration, parseLine } from '../../lib/flags/pflag.ts'
@@ -32,11 +33,10 @@ const connect: Subcommand = {
   flags: 'timeout protocol=tcp',
   async run({ host, flags, args: [target = ''] }) {
     const fail = (message: string): number => {
-      host.stdio.stderr(`${message}\n`)
+      host.stdio.error(`${message}\n`)
       return 1
     }
-    if (flags.string('protocol') !== 'tcp')
-      return fail('OTHER: a protocol other than TCP is not supported in this simulation')
+    if (flags.string('protocol') !== 'tcp') return fail(notSupported('OTHER: a protocol other than TCP'))
     const [name = '', port] = target.split(':')
     const found = await lookUp(host, name)
     if (!found.found) return fail(`DNS: lookup ${name}: no such host`)
@@ -109,14 +109,12 @@ const subcommands: Readonly<Record<string, Subcommand>> = {
 const agnhost: Behaviour = (argv, context) => async (host) => {
   const [, name = 'help', ...words] = argv
   const fail = (message: string): never => {
-    host.stdio.stderr(`Error: ${message}\n`)
+    host.stdio.error(`Error: ${message}\n`)
     return host.exit(1)
   }
   const command = Object.hasOwn(subcommands, name) ? subcommands[name] : undefined
   if (!command)
-    return fail(
-      `"${name}" is not supported in this simulation. Supported commands: ${Object.keys(subcommands).sort().join(', ')}`,
-    )
+    return fail(notSupported(`"${name}"`, `Supported commands: ${Object.keys(subcommands).sort().join(', ')}`))
   // klog's flags only set how much is logged.
   const { flags, args } = parseLine(words, flagTable(`v|v alsologtostderr:bool ${command.flags ?? ''}`), fail)
   stopOnTerminate(host)

@@ -1,4 +1,5 @@
 // The small servers of agnhost.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { absolutePath } from '../../os/fs/path.ts'
 import type { HttpResponse, Udp } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
@@ -11,7 +12,7 @@ import type { Subcommand } from './subcommand.ts'
 /** Asks another netexec, and reports its responses as JSON. */
 async function dial(host: Host, query: Call['query']): Promise<HttpResponse> {
   if (!['', 'http', 'udp'].includes(query('protocol')))
-    return textResponse(`protocol ${query('protocol')} is not supported in this simulation`, 400)
+    return textResponse(notSupported(`protocol ${query('protocol')}`), 400)
   const [name, port, line] = [query('host'), query('port'), query('request')]
   const [responses, errors]: [string[], string[]] = [[], []]
   const overUdp = async () =>

@@ -1,6 +1,7 @@
 // Cassandra as Kubernetes' tutorial runs it: nodes find each other through their seeds, and nodetool shows the ring.
 // Unlike the original: it holds no data.
 
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { lookUp } from '../../os/net/name-lookup.ts'
 import type { Tcp } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
@@ -34,7 +35,7 @@ const cassandra: Behaviour = () => async (host) => {
   log(`Cluster name ${host.env['CASSANDRA_CLUSTER_NAME'] ?? 'Test Cluster'}; seeds ${seeds.join(',')}`)
   await startUp(host, startMs)
   listenTcp(host, gossipPort, merge)
-  listenTcp(host, cqlPort, () => 'CQL is not supported in this simulation. The server only accepts connections.')
+  listenTcp(host, cqlPort, () => notSupported('CQL', 'The server only accepts connections.'))
   log(`Node /${own} state jump to NORMAL`)
   log(`Starting listening for CQL clients on /0.0.0.0:${cqlPort} (unencrypted)...`)
   for (;;) {
@@ -65,17 +66,17 @@ function uuid(host: Host): string {
 }
 
 const nodetool: Behaviour = (argv) => async (host) => {
-  const { stdout, stderr } = host.stdio
+  const { stdout, error: printError } = host.stdio
   const answer = await ask(host, '127.0.0.1', '{}')
   if (answer === undefined) {
-    stderr(
+    printError(
       "nodetool: Failed to connect to '127.0.0.1:7199' - ConnectException: 'Connection refused (Connection refused)'.\n",
     )
     return 1
   }
   if (argv[1] === 'drain') return 0
   if (argv[1] !== 'status') {
-    stderr(`nodetool: ${argv[1] ?? ''} is not supported in this simulation: only status and drain are\n`)
+    printError(`${notSupported(`nodetool: ${argv[1] ?? ''}`, 'only status and drain are')}\n`)
     return 1
   }
   stdout(statusOf(readRing(answer), host))

@@ -1,7 +1,8 @@
 // /docker-entrypoint-initdb.d: the scripts that a database image runs once, after it initializes its data directory.
 // What the simulation lacks is skipped and reported. Only a script that would really fail stops the container.
+import { parseNotSupported } from '../../apimachinery/not-supported.ts'
 import type { Host } from '../../simulation/host.ts'
-import { reportNoEffect, saysUnsupported } from '../../simulation/unsupported.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import { type Answer, type CatalogStore, type DatabaseEndpoint, listen, noRows } from './server.ts'
 
 const scriptDirectory = '/docker-entrypoint-initdb.d'
@@ -94,15 +95,14 @@ async function runScript(
   const prelude = `set -eo pipefail; docker_process_sql() { ${client} "$@"; }; psql=(docker_process_sql); mysql=(docker_process_sql); mongo=(docker_process_sql); mysql_note() { echo "$@"; }`
   let isUnsupported = false
   let code = 0
-  const watched = (write: (text: string) => void) => (text: string) => {
-    isUnsupported ||= saysUnsupported(text)
-    write(text)
-  }
   const child = host.processes.start('bash', {
     args: ['-c', `${prelude}; ${command}`, path],
     env: { ...host.env, ...env },
-    stdout: watched((text) => stdio.stdout(text)),
-    stderr: watched((text) => stdio.stderr(text)),
+    stdout: stdio.stdout,
+    stderr: stdio.stderr,
+    onUnsupported: (message) => {
+      isUnsupported ||= parseNotSupported(message) !== undefined
+    },
   })
   const ended = host.signal()
   child.stdin(undefined)

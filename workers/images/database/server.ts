@@ -1,5 +1,6 @@
 // What the database servers share. Accounts are written to the data directory when it is initialized, so a password that
 // changes in the environment later has no effect, as in the real images.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { parseJson } from '../../oci/parse-json.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import type { Tcp } from '../../protocols/http.ts'
@@ -130,8 +131,7 @@ export async function listen(host: Host, endpoint: DatabaseEndpoint, answer: Ans
   const server: Server<Tcp> = (exchange) => {
     const { line } = exchange.request
     const request = parseJson(line) as Request | undefined
-    if (typeof request?.query !== 'string')
-      return exchange.respond({ line: line && 'this protocol is not supported in this simulation' })
+    if (typeof request?.query !== 'string') return exchange.respond({ line: line && notSupported('this protocol') })
     const client = { address: exchange.peer.address.replace(/:\d+$/, ''), isLocal: isLocalConnection(exchange) }
     exchange.respond({ line: JSON.stringify(answer(request, client)) })
   }

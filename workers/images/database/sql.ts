@@ -1,5 +1,6 @@
 // What the SQL servers do with a statement. They run constant SELECTs and manage databases and accounts. Any other statement is
 // either certainly invalid, or unsupported.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Account, Catalog, CatalogStore, Reply } from './server.ts'
 import { excerpt, openConditionalComments, unbalancedToken } from './statements.ts'
 
@@ -38,7 +39,10 @@ export function runSql(statement: string, dialect: SqlDialect, session: Session)
   const skipped = store.catalog.skipped?.find((one) => words.has(/\w+$/.exec(one.toLowerCase())?.[0] ?? ''))
   const note = skipped ? `\nAn init script's ${skipped} was skipped for the same reason.` : ''
   return {
-    error: `ERROR: this SQL is not supported in this simulation. Supported: SELECT of constants and ${Object.keys(functions).join(', ')}; as the superuser, CREATE and DROP of databases and users${note}`,
+    error: notSupported(
+      'ERROR: this SQL',
+      `Supported: SELECT of constants and ${Object.keys(functions).join(', ')}; as the superuser, CREATE and DROP of databases and users${note}`,
+    ),
     unsupported: summarize(query),
   }
 }

@@ -23,19 +23,19 @@ const httpd: Behaviour = (argv, context) => async (host) => {
     `${stamp()} [mpm_event:notice] [pid 1:tid 1] AH00492: caught SIGWINCH, shutting down gracefully\n`,
   )
   if (host.fs.access(configFile))
-    reportNoEffect(host, configFile, (text) => host.stdio.stderr(`${text}: the defaults apply\n`))
+    reportNoEffect(host, configFile, (text) => host.stdio.error(`${text}: the defaults apply\n`))
   const flags = options.given.filter(([name, value]) => name !== 'D' || value !== 'FOREGROUND')
   reportUnapplied(
     host,
     flags.map(([name]) => `-${name}`),
   )
   const address = host.address
-  host.stdio.stderr(
+  host.stdio.error(
     `AH00558: httpd: Could not reliably determine the server's fully qualified domain name, using ${address}. Set the 'ServerName' directive globally to suppress this message\n`,
   )
   const error = attempt(() => host.fs.writeFile('/usr/local/apache2/logs/httpd.pid', `${host.pid}\n`))
   if (error instanceof ErrnoError) {
-    host.stdio.stderr(
+    host.stdio.error(
       `${stamp()} [core:error] [pid 1:tid 1] (${error.errno})${error.message}: AH00099: could not create ${error.path}\n`,
     )
     return 1

@@ -49,7 +49,7 @@ export const mongosh: Program = command(
       if (/\bdb\s*=(?!=)|\buse\b\s*[(\w]/.test(query)) database = ''
       const reply = await ask(host, { name, port, timeoutMs }, { ...login, database, query })
       if ('failure' in reply) throw new Failure(describeFailure(reply, port, timeoutMs))
-      if ('error' in reply) host.stdio.stderr(`${reply.error}\n`)
+      if ('error' in reply) host.stdio.error(`${reply.error}\n`)
       else print(...reply.rows.flat())
       return 'error' in reply ? 1 : 0
     }

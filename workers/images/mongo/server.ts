@@ -1,4 +1,5 @@
 // mongod: it checks accounts and answers the commands that probes use.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Behaviour } from '../behaviour.ts'
 import type { Endpoint } from '../bind.ts'
@@ -56,8 +57,7 @@ export const mongod: Behaviour = (argv, context) => async (host) => {
     if (query === 'db.version()') return result(version)
     return (
       (store.mayAdminister(request.user) && createUser(store, request)) || {
-        error:
-          "This command is not supported in this simulation. Supported: db.adminCommand('ping'), db.version(), db.createUser()",
+        error: notSupported('This command', "Supported: db.adminCommand('ping'), db.version(), db.createUser()"),
         unsupported: excerpt(query),
       }
     )

@@ -1,5 +1,6 @@
 // mysql and mysqladmin.
 
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Options } from '../../lib/flags/getopt.ts'
 import { command, Failure } from '../../os/admin/command.ts'
 import { StandardInput } from '../../os/tools/standard-input.ts'
@@ -83,7 +84,7 @@ export const mysql: Behaviour = (_argv, context) =>
       const splitter = new Splitter('mysql')
       let depth = 0
       const fail = (message: string, isFatal = !options.has('f')): number => {
-        host.stdio.stderr(`${message}\n`)
+        host.stdio.error(`${message}\n`)
         return Number(isFatal)
       }
       const source = async (path: string): Promise<number> => {
@@ -140,7 +141,7 @@ export const mysqladmin: Behaviour = (_argv, context) =>
       const reply = await send('')
       if (!('error' in reply)) {
         if (action === 'ping') return print('mysqld is alive')
-        throw new Failure(`mysqladmin ${action} is not supported in this simulation. Supported: ping.`)
+        throw new Failure(notSupported(`mysqladmin ${action}`, 'Supported: ping.'))
       }
       const reason = reply.error.replace(/^.*?: /, '')
       return warn(

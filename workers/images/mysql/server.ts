@@ -38,7 +38,7 @@ const dialect: SqlDialect = {
 const passwordVariables = ['MYSQL_ROOT_PASSWORD', 'MYSQL_ALLOW_EMPTY_PASSWORD', 'MYSQL_RANDOM_ROOT_PASSWORD']
 
 export const mysqld: Behaviour = (argv, context) => async (host) => {
-  const { stdout, stderr } = host.stdio
+  const { stdout, error: printError } = host.stdio
   rejectHelp(host, argv)
   const version = imageVersion(context, defaultVersion)
   if (argv.includes('--version') || argv.includes('-V'))
@@ -46,7 +46,7 @@ export const mysqld: Behaviour = (argv, context) => async (host) => {
   const stamp = () => host.clock.timestamp().replace('T', ' ').replace('Z', '+00:00')
   const note = (text: string) => stdout(`${stamp()} [Note] [Entrypoint]: ${text}\n`)
   const fail = (text: string): number => {
-    stderr(`${stamp()} [ERROR] ${text}\n`)
+    printError(`${stamp()} [ERROR] ${text}\n`)
     return 1
   }
   note(`Entrypoint script for MySQL Server ${version}-1.el9 started.`)
@@ -56,7 +56,7 @@ export const mysqld: Behaviour = (argv, context) => async (host) => {
       host,
       argv,
       (message) => exitWith(host, `${stamp()} [ERROR] [Server] ${message}`),
-      (message) => stderr(`${stamp()} [Warning] [Server] ${message}\n`),
+      (message) => printError(`${stamp()} [Warning] [Server] ${message}\n`),
     ),
   )
   const isNew = !host.fs.access(`${directory}/ibdata1`)

@@ -1,7 +1,10 @@
 // The images of network plugins and MetalLB. Those of plugins that are not simulated say so and exit.
+
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { networkImages } from '../../lib/network-images.ts'
 import { binary } from '../../os/fs/executable.ts'
 import type { ImageBehaviour } from '../behaviour.ts'
+import { exitWith } from '../server-flags.ts'
 
 const executable = (text: string) => ({ text, mode: 0o755 })
 
@@ -45,8 +48,9 @@ export const networkPluginImages: readonly ImageBehaviour[] = [
     }),
   ),
   ...Object.entries(others).map(([name, repositories]): ImageBehaviour => {
-    const script = `#!/bin/sh\necho '${name} is not supported in this simulation. Use flannel or Calico as the network plugin.' >&2\nexit 1\n`
-    const files = Object.fromEntries(otherCommands.map((path) => [path, executable(script)]))
-    return { repositories, userland: 'busybox', commands: {}, files, memoryBytes: 1 << 20 }
+    const message = notSupported(name, 'Use flannel or Calico as the network plugin.')
+    const files = Object.fromEntries(otherCommands.map((path) => [path, executable(binary('network-plugin'))]))
+    const commands: ImageBehaviour['commands'] = { 'network-plugin': () => async (host) => exitWith(host, message) }
+    return { repositories, userland: 'busybox', commands, files, memoryBytes: 1 << 20 }
   }),
 ]

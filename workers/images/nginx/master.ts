@@ -29,18 +29,18 @@ const bindErrors: Readonly<Record<string, string>> = {
 /** Interned, because the replicas that start in one second log the same text. */
 function log(host: Host, level: string, ...lines: readonly string[]): void {
   const date = host.clock.timestamp().slice(0, 19).replace('T', ' ').replaceAll('-', '/')
-  host.stdio.stderr(interned(lines.map((line) => `${date} [${level}] 1#1: ${line}\n`).join('')))
+  host.stdio.error(interned(lines.map((line) => `${date} [${level}] 1#1: ${line}\n`).join('')))
 }
 
 export const nginx: Behaviour = (argv, context) => async (host) => {
-  const { stderr } = host.stdio
+  const { error: printError } = host.stdio
   const running: { site?: Site } = {}
   let isTest = false
   let path = '/etc/nginx/nginx.conf'
   try {
     const options = getopt(argv.slice(1), { flags: 'c= g= s= t T v V q', harmless: 'e= p=' })
     if (options.operands.length > 0) throw new ConfigError(`invalid option: "${options.operands[0]}"`)
-    if (options.has('v', 'V')) return stderr(`nginx version: nginx/${versionOf(context)}\n`)
+    if (options.has('v', 'V')) return printError(`nginx version: nginx/${versionOf(context)}\n`)
     isTest = options.has('t', 'T')
     path = options.get('c') ?? path
     const signal = options.get('s')
@@ -57,7 +57,7 @@ export const nginx: Behaviour = (argv, context) => async (host) => {
       return await serve(host, context, argv, path, site, running)
     }
     if (!options.has('q'))
-      stderr(
+      printError(
         `nginx: the configuration file ${path} syntax is ok\nnginx: configuration file ${path} test is successful\n`,
       )
     if (options.has('T'))
@@ -66,7 +66,7 @@ export const nginx: Behaviour = (argv, context) => async (host) => {
   } catch (error) {
     if (!(error instanceof ConfigError || error instanceof OptionError)) throw error
     log(host, 'emerg', error.message)
-    stderr(`nginx: [emerg] ${error.message}\n${isTest ? `nginx: configuration file ${path} test failed\n` : ''}`)
+    printError(`nginx: [emerg] ${error.message}\n${isTest ? `nginx: configuration file ${path} test failed\n` : ''}`)
     return 1
   }
 }

@@ -1,4 +1,5 @@
 // BusyBox's httpd applet: serves the static files of a directory, in the background unless -f is given.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { getopt, OptionError, type Options } from '../../lib/flags/getopt.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
@@ -9,7 +10,7 @@ const optionSpec = { flags: 'f p= h=', unsupported: 'c= d= e= i m= r= u= v' }
 
 export const busyboxHttpd: Behaviour = (argv) => async (host) => {
   const fail = (message: string): never => {
-    host.stdio.stderr(`httpd: ${message}\n`)
+    host.stdio.error(`httpd: ${message}\n`)
     return host.exit(1)
   }
   const options = parse(argv.slice(1), fail)
@@ -17,7 +18,7 @@ export const busyboxHttpd: Behaviour = (argv) => async (host) => {
   if (!host.fs.access(home)) fail(`can't change directory to '${home}': No such file or directory`)
   const address = options.get('p') ?? '80'
   const port = Number(/^(?:0\.0\.0\.0:)?(\d+)$/.exec(address)?.[1])
-  if (!(port > 0 && port < 65_536)) fail(`-p ${address} is not supported in this simulation: give a port number`)
+  if (!(port > 0 && port < 65_536)) fail(notSupported(`-p ${address}`, 'give a port number'))
 
   const isForeground = options.has('f')
   const error = isForeground ? listen(host, port, home) : await daemonize(host, port, home)

@@ -1,5 +1,6 @@
 // perl, as far as the Job of Kubernetes' documentation goes, which works out the digits of pi. Other programs are not run here.
 
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
 import { sleepUntil, startTimeMs } from '../resume.ts'
 import { imageVersion } from '../version.ts'
@@ -9,7 +10,7 @@ const maxDigits = 20_000
 const msForTwoThousand = 4_000
 
 const perl: Behaviour = (argv, context) => async (host) => {
-  const { stdout, stderr } = host.stdio
+  const { stdout, error: printError } = host.stdio
   if (argv.includes('-v')) {
     const version = imageVersion(context, '5.34.0')
     const [, minor, patch] = version.split('.')
@@ -18,7 +19,7 @@ const perl: Behaviour = (argv, context) => async (host) => {
   }
   const digits = Number(/^\s*print\s+bpi\((\d+)\)\s*;?\s*$/.exec(argv.at(-1) ?? '')?.[1] ?? 0)
   if (digits < 1 || digits > maxDigits) {
-    stderr('perl: this program is not supported in this simulation. Supported: print bpi(N).\n')
+    printError(`${notSupported('perl: this program', 'Supported: print bpi(N).')}\n`)
     return 2
   }
   context.chargeCpu(1000)

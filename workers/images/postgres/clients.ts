@@ -198,7 +198,7 @@ class Session implements StatementReader {
 
   /** A script continues after an error unless ON_ERROR_STOP is set. */
   #fail(message: string): number {
-    this.#host.stdio.stderr(`${message}\n`)
+    this.#host.stdio.error(`${message}\n`)
     return this.isCommand ? 1 : this.stopsOnError ? 3 : 0
   }
 

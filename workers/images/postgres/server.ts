@@ -39,7 +39,7 @@ export function socketName(port: number | string): string {
 }
 
 export const postgres: Behaviour = (argv, context) => async (host) => {
-  const { stdout, stderr } = host.stdio
+  const { stdout, error: printError } = host.stdio
   rejectHelp(host, argv)
   const version = imageVersion(context, defaultVersion)
   if (argv[1] === '--version' || argv[1] === '-V') return stdout(`postgres (PostgreSQL) ${version}\n`)
@@ -47,7 +47,7 @@ export const postgres: Behaviour = (argv, context) => async (host) => {
   const data = directoryOf(host)
   const stamp = () => `${host.clock.microTimestamp().slice(0, 23).replace('T', ' ')} UTC [1]`
   const fail = (text: string): number => {
-    stderr(text)
+    printError(text)
     return 1
   }
   const fatal = (message: string): never => exitWith(host, `${stamp()} FATAL:  ${message}`)
@@ -113,7 +113,7 @@ export const postgres: Behaviour = (argv, context) => async (host) => {
   })
   if (code !== 0) return code
   if (isNew) stdout('\nPostgreSQL init process complete; ready for start up.\n\n')
-  const warn = (message: string) => stderr(`${stamp()} WARNING:  ${message}\n`)
+  const warn = (message: string) => printError(`${stamp()} WARNING:  ${message}\n`)
   const endpoint = readOnce(host, 'endpoint', () => configure(host, flags, defaultPort, fatal, warn))
   const listening = endpoint.addresses.map(
     (address) =>

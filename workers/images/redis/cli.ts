@@ -1,5 +1,6 @@
 // redis-cli.
 
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { command, Failure } from '../../os/admin/command.ts'
 import { lookUp } from '../../os/net/name-lookup.ts'
 import { StandardInput } from '../../os/tools/standard-input.ts'
@@ -29,9 +30,7 @@ export const redisCli: Behaviour = (_argv, context) =>
     if (options.has('v')) return print(`redis-cli ${imageVersion(context, defaultVersion)}`)
     const url = /^redis:\/\/(?:(?:([^:@]*):)?([^@]*)@)?([^:/]+)(?::(\d+))?(?:\/0?)?$/.exec(options.get('u') ?? '')
     if (options.has('u') && !url)
-      throw new Failure(
-        'redis-cli: a URL other than redis://[[USER:]PASSWORD@]HOST[:PORT] is not supported in this simulation',
-      )
+      throw new Failure(notSupported('redis-cli: a URL other than redis://[[USER:]PASSWORD@]HOST[:PORT]'))
     const [name, port] = [url?.[3] ?? options.get('h') ?? '127.0.0.1', url?.[4] ?? options.get('p') ?? '6379']
     const [user, given] = [url?.[1] || options.get('user'), url?.[2] ?? options.get('a')]
     if (given !== undefined && !options.has('no-auth-warning'))

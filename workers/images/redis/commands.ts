@@ -1,4 +1,5 @@
 // What redis does with a command line, and how the answer crosses the network and is shown: texts, numbers and lists of texts.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 export type Values = Map<string, string | readonly string[]>
 
 export type Reply =
@@ -19,7 +20,7 @@ const missingCommand =
   /^(H(M?[GS]ET|GETALL|DEL|KEYS|VALS|LEN|EXISTS|INCRBY)|S(ADD|REM|MEMBERS|ISMEMBER|CARD|POP)|Z(ADD|REM|RANGE|SCORE|CARD|RANK)|X(ADD|READ|RANGE|LEN)|B[LR]POP|L(INDEX|SET|REM|TRIM|MOVE)|M[GS]ET|SET(EX|NX)|GET(SET|DEL)|(IN|DE)CRBY|DECR|STRLEN|P?EXPIRE|P?TTL|PERSIST|RENAME|SCAN|FLUSHDB|SELECT|ECHO|MULTI|EXEC|EVAL|PUBLISH|P?SUBSCRIBE|MONITOR|CLIENT|CLUSTER|ACL)$/
 const setOption = /^(EX|PX|EXAT|PXAT|NX|XX|GET|KEEPTTL)$/i
 
-const unsupported = (what: string): Reply => ({ error: `ERR ${what} is not supported in this simulation` })
+const unsupported = (what: string): Reply => ({ error: notSupported(`ERR ${what}`) })
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' }
 

@@ -1,4 +1,5 @@
 // redis-server: keys and values over lines, alone or following a leader.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { lookUp } from '../../os/net/name-lookup.ts'
 import type { Tcp } from '../../protocols/http.ts'
 import type { Host, Server } from '../../simulation/host.ts'
@@ -48,7 +49,7 @@ function configure(
   const key = name.toLowerCase()
   if (action.toLowerCase() === 'get') return settings.has(key) ? [key, settings.get(key) ?? ''] : []
   if (!settings.has(key)) return { error: `ERR Unknown option or number of arguments for CONFIG SET - '${name}'` }
-  if (/^(port|bind|replicaof)$/.test(key)) return { error: `ERR CONFIG SET ${key} is not supported in this simulation` }
+  if (/^(port|bind|replicaof)$/.test(key)) return { error: notSupported(`ERR CONFIG SET ${key}`) }
   settings.set(key, normalize(key, rest.join(' ')))
   return ok
 }
@@ -59,7 +60,7 @@ function authenticate(settings: Settings, args: readonly string[]): Reply {
   const user = args.length > 1 ? args[0] : 'default'
   if (args.length === 0) return { error: "ERR wrong number of arguments for 'auth' command" }
   if ((settings.has('user') || settings.has('aclfile')) && (user !== 'default' || !password))
-    return { error: 'ERR AUTH as an ACL user is not supported in this simulation' }
+    return { error: notSupported('ERR AUTH as an ACL user') }
   if (!password && args.length === 1)
     return {
       error:

@@ -5,6 +5,7 @@ import { decodeBase64 } from '../../apimachinery/base64.ts'
 import { isObject } from '../../apimachinery/json-value.ts'
 import { accessLogDate } from '../../apimachinery/log-dates.ts'
 import { memoizeText } from '../../apimachinery/memoize.ts'
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { logLine } from '../../component-base/logrus.ts'
 import { matchesBcrypt } from '../../lib/bcrypt.ts'
 import { keyPairError } from '../../lib/x509/verify.ts'
@@ -25,13 +26,13 @@ const applied =
 
 export const registry: Behaviour = (argv, context) => async (host) => {
   const fail = (message: string): never => {
-    host.stdio.stderr(`${message}\n`)
+    host.stdio.error(`${message}\n`)
     return host.exit(1)
   }
   if (argv[1] === '--version' || argv[1] === '-v')
     return host.stdio.stdout(`registry github.com/docker/distribution ${imageVersion(context, '2.8.3')}\n`)
   if (/^--(?!help)/.test(argv[1] ?? '')) fail(`Error: unknown flag: ${argv[1]}`)
-  if (argv[1] !== 'serve') fail(`registry ${argv[1] ?? 'help'} is not supported in this simulation. Supported: serve.`)
+  if (argv[1] !== 'serve') fail(notSupported(`registry ${argv[1] ?? 'help'}`, 'Supported: serve.'))
   const flag = argv.slice(2).find((arg) => arg.startsWith('-'))
   if (flag) fail(`Error: unknown flag: ${flag}`)
   const path = argv[2] ?? host.env['REGISTRY_CONFIGURATION_PATH'] ?? ''

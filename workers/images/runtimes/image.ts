@@ -1,5 +1,6 @@
 // Images of programming languages, and hello-world. Programs in those languages are not run here.
 
+import { notSupported, notSupportedPlural } from '../../apimachinery/not-supported.ts'
 import { absolutePath } from '../../os/fs/path.ts'
 import { systemGroups, systemUsers } from '../../os/fs/skeleton.ts'
 import type { HttpRequest, HttpResponse } from '../../protocols/http.ts'
@@ -26,7 +27,7 @@ const interpreter: Behaviour = (argv, context) => async (host) => {
   if (script === undefined && argv.length === 1) return 0
   if (argv[1] === '-c' || argv[1] === '-e') {
     if (startsServer.test(argv[2] ?? '')) return standIn(`The program after ${argv[0]} ${argv[1]}`)(argv, context)(host)
-    host.stdio.stderr(`${argv[0]}: programs given on the command line are not supported in this simulation\n`)
+    host.stdio.error(`${notSupportedPlural(`${argv[0]}: programs given on the command line`)}\n`)
     return 1
   }
   if (script !== undefined && /\.(py|[cm]?js)$/.test(script) && !host.fs.access(script)) {
@@ -63,7 +64,7 @@ const pythonHttpServer: Behaviour = (argv) => async (host) => {
 }
 
 const notInstalled: Behaviour = (argv) => async (host) => {
-  host.stdio.stderr(`${argv[0]} is not supported in this simulation: nothing was installed.\n`)
+  host.stdio.error(`${notSupported(argv[0] ?? '')}: nothing was installed.\n`)
   return 1
 }
 

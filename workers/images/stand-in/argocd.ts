@@ -21,7 +21,7 @@ const argocd: Behaviour = (argv, context) => async (host) => {
   } catch (error) {
     if (!(error instanceof Error)) throw error
     if (!error.message.includes('already exists')) {
-      host.stdio.stderr(`${error.message}\n`)
+      host.stdio.error(`${error.message}\n`)
       return 20
     }
   }

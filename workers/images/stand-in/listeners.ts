@@ -110,7 +110,7 @@ export class Listeners {
     this.#inFlight++
     host.spawn(async () => {
       const problem = await makeCalls(host, calls, Number(request.headers[hopsHeader]) || 0)
-      if (problem) host.stdio.stderr(`error: ${request.method} ${request.path}: ${problem}\n`)
+      if (problem) host.stdio.error(`error: ${request.method} ${request.path}: ${problem}\n`)
       exchange.respond(problem ? textResponse(`bad gateway: ${problem}\n`, 502) : response)
       if (--this.#inFlight === 0) this.#onIdle?.()
     })

@@ -1,5 +1,6 @@
 // The program of an image that has no model. It does what its description says, and otherwise what its pod expects: it serves,
 // passes probes or completes. A guess that could hide a mistake is reported through `context.warn`.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { readBehavior, type StandInBehavior } from '../../lib/stand-in-behavior.ts'
 import { basename } from '../../os/fs/path.ts'
 import { buildStepLabel, registeredLabel } from '../../protocols/registry.ts'
@@ -27,16 +28,16 @@ export function standIn(subject?: string): Behaviour {
     const { config } = context
     const notice = `${subject ?? context.image} is not simulated.`
     if (config.labels[buildStepLabel]) {
-      host.stdio.stderr(
-        `${argv[0]} is not supported in this simulation: a build cannot run compilers, interpreters or other programs without a model\n`,
+      host.stdio.error(
+        `${notSupported(argv[0] ?? '', 'a build cannot run compilers, interpreters or other programs without a model')}\n`,
       )
       return 1
     }
     if (context.isExec(host))
-      return host.stdio.stderr(`${argv[0]}: ${notice} This stand-in command does nothing and succeeds.\n`)
+      return host.stdio.error(`${argv[0]}: ${notice} This stand-in command does nothing and succeeds.\n`)
     const behavior = behaviorOf(context)
     if (typeof behavior === 'string') {
-      host.stdio.stderr(`${behavior}\n`)
+      host.stdio.error(`${behavior}\n`)
       return 2
     }
     // `kubectl run -it` with a toolbox image.
@@ -66,7 +67,7 @@ async function runClient(host: Host, context: ContainerContext, name: string): P
   const { expectations, command, args, stdin } = context.config
   const isInScript = ![command[0], args[0]].some((word) => basename(word ?? '') === name)
   if (!expectations?.mustComplete && (stdin || !isInScript)) {
-    host.stdio.stderr(`${name} is not supported in this simulation: ${context.image} runs as a stand-in\n`)
+    host.stdio.error(`${notSupported(name)}: ${context.image} runs as a stand-in\n`)
     return 1
   }
   context.warn(

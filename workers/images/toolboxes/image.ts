@@ -1,15 +1,17 @@
 // Images that people run to debug a network. They have tools and no server.
+
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { binary } from '../../os/fs/executable.ts'
-import type { ImageFiles } from '../../os/fs/image.ts'
 import type { ImageBehaviour } from '../behaviour.ts'
 import { alpine } from '../operating-systems/image.ts'
+import { exitWith } from '../server-flags.ts'
 
 const script = (text: string) => ({ text: `#!/bin/sh\n${text}\n`, mode: 0o755 })
 
-const notSimulated: ImageFiles = Object.fromEntries(
+const notSimulated: ImageBehaviour['commands'] = Object.fromEntries(
   'drill iperf3 mtr nmap socat tcpdump tshark'
     .split(' ')
-    .map((name) => [`/usr/bin/${name}`, script(`echo "${name} is not supported in this simulation" >&2; exit 127`)]),
+    .map((name) => [name, () => async (host) => exitWith(host, notSupported(name), 127)]),
 )
 
 export const toolboxImages: readonly ImageBehaviour[] = [
@@ -17,9 +19,10 @@ export const toolboxImages: readonly ImageBehaviour[] = [
     repositories: ['docker.io/nicolaka/netshoot'],
     userland: 'busybox',
     distribution: alpine,
-    commands: {},
+    commands: notSimulated,
+    binDirectory: '/usr/bin',
     tools: ['bash', 'curl', 'dig', 'host', 'jq', 'openssl', 'ss', 'vim'],
-    files: { ...notSimulated, '/usr/bin/zsh': { text: binary('bash'), mode: 0o755 } },
+    files: { '/usr/bin/zsh': { text: binary('bash'), mode: 0o755 } },
     memoryBytes: 4 << 20,
   },
   {

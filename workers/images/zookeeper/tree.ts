@@ -1,4 +1,6 @@
 // The nodes that ZooKeeper keeps, and what zkCli.sh does with them. Pure.
+import { notSupported } from '../../apimachinery/not-supported.ts'
+
 type Znode = {
   readonly value: string
   readonly date: string
@@ -71,7 +73,7 @@ export function execute(
     case 'ls':
       return `[${childrenOf({ '/zookeeper': undefined, ...nodes }, path).join(', ')}]`
     default:
-      return `zkCli.sh: ${command} is not supported in this simulation: only create, get, set, delete and ls are`
+      return notSupported(`zkCli.sh: ${command}`, 'only create, get, set, delete and ls are')
   }
 }
 

@@ -1,5 +1,6 @@
 // The flags of a command, from its command line or its environment.
 
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { type ParsedLine, parseBool, parseDuration, parseLine, unsupportedFlags } from '../flags/pflag.ts'
 import type { FlagSpec } from './flag-spec.ts'
 
@@ -27,7 +28,7 @@ export class Flags {
     this.line = parseLine(words, table, (message) => new FlagError(message), { interspersed })
     const { flags, args } = this.line
     const [rejected] = unsupportedFlags(table, flags)
-    if (rejected) throw new FlagError(`--${rejected} is not supported in this simulation`)
+    if (rejected) throw new FlagError(notSupported(`--${rejected}`))
     for (const [name, text] of flags.given()) this.#store(table[name] as FlagSpec, text)
     return [...args]
   }

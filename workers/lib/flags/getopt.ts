@@ -1,4 +1,5 @@
 // The option parser of every simulated C program and shell builtin. Like GNU getopt_long.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 
 /**
  * Each list is a space-separated string of options. `|` joins aliases, a trailing `=` requires a value, and `=?` allows
@@ -103,7 +104,7 @@ export function getopt(args: readonly string[], spec: OptionSpec): Options {
   const find = (name: string, typed: string, unknown: string): Definition => {
     const definition = definitions.get(name)
     if (!definition) throw new OptionError(unknown, typed)
-    if (!definition.supported) throw new OptionError(`option '${typed}' is not supported in this simulation`, typed)
+    if (!definition.supported) throw new OptionError(notSupported(`option '${typed}'`), typed)
     return definition
   }
   let ended = false

@@ -1,4 +1,5 @@
 // How kubelets before 1.27 choose their runtime. Up to 1.23 the default is Docker, through the built-in dockershim.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { failConfig } from '../../component-base/run.ts'
 import type { Flags } from '../../lib/flags/pflag.ts'
 import type { Host } from '../../simulation/host.ts'
@@ -26,8 +27,7 @@ export async function startLegacyRuntime(
     failConfig(
       `failed to validate kubelet flags: unsupported CRI runtime: "${runtime}"${minor < 24 ? '' : ', only "remote" is currently supported'}`,
     )
-  if (flags.string('network-plugin') !== 'cni')
-    failConfig('dockershim without --network-plugin=cni is not supported in this simulation')
+  if (flags.string('network-plugin') !== 'cni') failConfig(notSupported('dockershim without --network-plugin=cni'))
   const { startDockershim } = await host.load(() => import('./dockershim.ts'))
   const error = await startDockershim(host, config.cgroupDriver)
   return error ? failConfig(error) : dockershimEndpoint

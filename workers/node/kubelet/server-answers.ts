@@ -1,4 +1,5 @@
 // What the kubelet's server answers on port 10250. Fetched at the first request. Like pkg/kubelet/server.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Pod } from '../../apis/core/types.ts'
 import type { CriRequest } from '../../protocols/cri.ts'
 import type { Kubelet } from '../../protocols/kubelet.ts'
@@ -20,8 +21,7 @@ export function answer(host: Host, cri: CriClient, sources: ServerSources, excha
   const options = readQuery(query)
   if (sources.config.fields['enableDebuggingHandlers'] === false && debuggingPaths.test(path))
     return exchange.respond(refusal(405, 'Debug endpoints are disabled.'))
-  if (unsupportedPaths.test(path))
-    return exchange.respond(refusal(501, `the kubelet's ${path} is not supported in this simulation`))
+  if (unsupportedPaths.test(path)) return exchange.respond(refusal(501, notSupported(`the kubelet's ${path}`)))
   switch (parts[0]) {
     case 'configz':
       return host.spawn(async () => {
@@ -176,7 +176,8 @@ function streamOver(cri: CriClient, exchange: Exchange, request: CriRequest): vo
       exchange.end()
     },
     onEvent: (event) => {
-      if (event.type === 'output') exchange.push({ channel: event.stream, text: event.text })
+      if (event.type === 'output')
+        exchange.push({ channel: event.stream, text: event.text, ...(event.isUnsupported && { isUnsupported: true }) })
       if (event.type === 'exit') exchange.push({ channel: 'error', text: JSON.stringify(exitStatus(event.code)) })
     },
     onEnd: () => exchange.end(),

@@ -1,4 +1,5 @@
 // The kubelet's endpoints for clients such as curl. The API server and metrics-server use the `kubelet` protocol instead.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { acceptHandshake } from '../../component-base/handshake.ts'
 import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import { noticeHeader } from '../../protocols/internet.ts'
@@ -40,7 +41,7 @@ export async function serveHttp(
   if (rejection) return send(...rejection)
   if (/^\/(exec|attach|portForward)\//.test(path)) return send(400, 'Upgrade request required')
   if (path.startsWith('/run/') || /[?&]follow=true/.test(path))
-    return send(501, `${path} over plain HTTP is not supported in this simulation. Use kubectl.`)
+    return send(501, notSupported(`${path} over plain HTTP`, 'Use kubectl.'))
   let log: string | undefined
   answer(host, cri, sources, {
     ...adapt(exchange, ({ status, body }) => {

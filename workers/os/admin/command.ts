@@ -1,4 +1,5 @@
 // The frame of an administration command: option parsing, output and errors.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { getopt, OptionError, type OptionSpec, type Options } from '../../lib/flags/getopt.ts'
 import type { Host, Program, StartOptions } from '../../simulation/host.ts'
 import { attempt, ErrnoError } from '../fs/errno.ts'
@@ -48,7 +49,7 @@ export function command(spec: Spec, run: (invocation: Invocation) => unknown): P
     let code = 0
     const print = (...lines: readonly string[]) => void (lines.length > 0 && host.stdio.stdout(`${lines.join('\n')}\n`))
     const warn = (line: string, exitCode = 1) => {
-      if (line !== '') host.stdio.stderr(`${line}\n`)
+      if (line !== '') host.stdio.error(`${line}\n`)
       code = exitCode || code
     }
     try {
@@ -85,7 +86,7 @@ function help(name: string, { usage = '', flags = '', harmless = '' }: Spec): st
 
 export function unsupported(name: string, what: string, supported?: Iterable<string>): Failure {
   const alternatives = supported ? ` Supported: ${[...supported].join(', ')}.` : ''
-  return new Failure(`${name}: ${what} is not supported in this simulation.${alternatives}`)
+  return new Failure(`${notSupported(`${name}: ${what}`)}.${alternatives}`)
 }
 
 /** Looks up a subcommand or format that the user named. */

@@ -1,4 +1,5 @@
 // Distinguishes a command that is merely not installed from one that the simulation does not have at all.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Host } from '../../simulation/host.ts'
 import { isInContainer } from './is-in-container.ts'
 
@@ -22,7 +23,7 @@ export function isWellKnownCommand(name: string): boolean {
  */
 export function reportMissingCommand(host: Host, name: string, position = ''): string {
   if (isInContainer(host) || name.includes('/') || host.processes.has(name)) return ''
-  if (wellKnown.has(name)) return `\n${name} is not supported in this simulation`
+  if (wellKnown.has(name)) return notSupported(`\n${name}`)
   host.trace.unsupported(name, `${position}${name}: command not found`)
   return ''
 }

@@ -1,5 +1,7 @@
 // CNI configuration files, and what their plugins do for a pod. Like libcni and containerd's go-cni.
+
 import { memoizeText } from '../../apimachinery/memoize.ts'
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { FileSystem } from '../fs/file-system.ts'
 
 const cniDirectory = '/etc/cni/net.d'
@@ -83,7 +85,7 @@ export function planPodLink(fs: FileSystem, { plugins }: CniConfig): PodLinkPlan
       if (type && !fs.access(`/opt/cni/bin/${type}`, 'x'))
         return failed(`failed to find plugin "${type}" in path [/opt/cni/bin]`, plugin)
     if (!simulated.test(plugin.type))
-      return failed('this plugin is not supported in this simulation. Supported: bridge, ptp, flannel, calico', plugin)
+      return failed(notSupported('this plugin', 'Supported: bridge, ptp, flannel, calico'), plugin)
   }
   if (main.type === 'flannel') {
     const subnet = /^FLANNEL_SUBNET=(.*)/m.exec(fs.tryRead(flannelSubnetFile) ?? '')?.[1]
@@ -101,8 +103,7 @@ export function planPodLink(fs: FileSystem, { plugins }: CniConfig): PodLinkPlan
   }
   const { ipam, capabilities, ipMasq, bridge = 'cni0' } = main
   const subnet = capabilities?.ipRanges ? fs.tryRead(podCidrFile) : (ipam?.ranges?.[0]?.[0] ?? ipam)?.subnet
-  if (ipam?.type !== 'host-local')
-    return failed('an IPAM plugin other than host-local is not supported in this simulation')
+  if (ipam?.type !== 'host-local') return failed(notSupported('an IPAM plugin other than host-local'))
   if (!subnet) return failed('no IP ranges specified')
   return { subnets: [`${subnet}`], bridge: main.type === 'bridge' ? bridge : undefined, masquerades: ipMasq }
 }

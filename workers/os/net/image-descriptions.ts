@@ -85,7 +85,7 @@ export function findDescriptions(files: Files): { documents: [string, Document][
 /** Makes the descriptions in a copied or cloned directory take effect, and reports each on standard error. */
 export async function sendDescriptionsIn(host: Host, files: Files): Promise<void> {
   const { documents, errors } = findDescriptions(files)
-  for (const error of errors) host.stdio.stderr(`error: ${error}\n`)
+  for (const error of errors) host.stdio.error(`error: ${error}\n`)
   for (const [source, document] of documents)
     host.stdio.stderr(`${(await sendDescription(host, document, { source, method: 'PUT', dryRun: false })).message}\n`)
 }

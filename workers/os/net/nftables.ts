@@ -1,4 +1,5 @@
 // nftables: compiles rules in nft's syntax for the kernel's chains. It covers what kube-proxy and simple firewalls use.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { ipv4Range } from '../../lib/ip.ts'
 import { inRange, ipRange } from '../../simulation/net/ip-range.ts'
 import { type CompiledRule, noteClient } from '../../simulation/net/iptables-rule.ts'
@@ -159,7 +160,7 @@ export function compileNftRule(text: string, table: Table): CompiledRule {
   for (let rest = text.trim(); rest !== ''; ) {
     const [pattern, compile] = statements.find(([one]) => one.test(rest)) ?? []
     const [matched = '', ...groups] = pattern?.exec(rest) ?? []
-    if (!compile) throw new NftError(`'${rest}' is not supported in this simulation`)
+    if (!compile) throw new NftError(notSupported(`'${rest}'`))
     steps.push(compile(groups, table))
     rest = rest.slice(matched.length).trim()
   }

@@ -1,6 +1,7 @@
 // The simulation has no HTTP proxies. A command on a machine fails if the environment would send its request through one. In a
 // container, which would run on a real cluster, the request goes direct and the variable is reported.
 
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { isWithin } from '../../lib/ip.ts'
 import type { Host } from '../../simulation/host.ts'
 import { reportNoEffect } from '../../simulation/unsupported.ts'
@@ -18,7 +19,7 @@ export function proxyError(host: Host, url: string, options: Options = {}): stri
   const variable = proxyVariable(host.env, url, options)
   if (!variable) return undefined
   if (!containerOf(host))
-    return `the proxy in ${variable} is not supported in this simulation. Unset it, or add ${partsOf(url).host} to NO_PROXY.`
+    return notSupported(`the proxy in ${variable}`, `Unset it, or add ${partsOf(url).host} to NO_PROXY.`)
   reportNoEffect(host, `The proxy in ${variable}`)
   return undefined
 }

@@ -21,7 +21,7 @@ export const sshd: Program = async (host) => {
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error
     const reason = error.code === 'denied' ? 'Permission denied' : 'Address already in use'
-    host.stdio.stderr(`Bind to port 22 on 0.0.0.0 failed: ${reason}.\nCannot bind any address.\n`)
+    host.stdio.error(`Bind to port 22 on 0.0.0.0 failed: ${reason}.\nCannot bind any address.\n`)
     return 255
   }
   return host.signal().wait()

@@ -1,4 +1,5 @@
 // apk, for adding tools to an Alpine container.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { type Commands, command, Failure, unsupported } from '../admin/command.ts'
 import { configLines } from '../kernel/config-files.ts'
 import { Installer } from './installer.ts'
@@ -36,7 +37,7 @@ const apk = command(
       const found = installer.candidate(name)
       if (!found)
         throw new Failure(
-          `ERROR: unable to select packages:\n  ${name} (no such package)\nthe package ${name} is not supported in this simulation`,
+          notSupported(`ERROR: unable to select packages:\n  ${name} (no such package)\nthe package ${name}`),
         )
       return found
     })

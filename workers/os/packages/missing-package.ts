@@ -1,3 +1,4 @@
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Host } from '../../simulation/host.ts'
 
 /** These are simulated, and are missing only until their repository is added. */
@@ -6,5 +7,5 @@ const fromOtherRepository = /^(kube(adm|ctl|let|rnetes-cni)|cri-tools|containerd
 /** Records a package that no simulated repository has. */
 export function reportMissingPackage(host: Host, name: string): void {
   if (!fromOtherRepository.test(name))
-    host.trace.unsupported(`the package ${name}`, `the package ${name} is not supported in this simulation`)
+    host.trace.unsupported(`the package ${name}`, notSupported(`the package ${name}`))
 }

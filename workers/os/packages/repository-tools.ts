@@ -1,5 +1,7 @@
 // The commands with which installation guides add a repository and its key.
+
 import { decodeBase64 } from '../../apimachinery/base64.ts'
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { type Commands, choose, command, Failure, type Invocation, readInput, unsupported } from '../admin/command.ts'
 import { basename } from '../fs/path.ts'
 import { fetchFile } from './fetch-file.ts'
@@ -110,9 +112,7 @@ export const commands: Commands = {
   lsb_release: lsbRelease,
   'yum-config-manager': yumConfigManager,
   'not-simulated': async ({ calledAs, stdio }) => {
-    stdio.stderr(
-      `${basename(calledAs)} is not supported in this simulation. It installs only so that scripts can go on.\n`,
-    )
+    stdio.error(`${notSupported(basename(calledAs), 'It installs only so that scripts can go on.')}\n`)
     return 1
   },
 }

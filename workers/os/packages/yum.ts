@@ -1,5 +1,6 @@
 // yum (also as dnf) and rpm. Signatures are not checked, and a service is neither enabled nor started on installation.
 
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { type Commands, choose, command, Failure, type Invocation } from '../admin/command.ts'
 import { matchesWildcard, table } from '../admin/format.ts'
 import { fetchFile } from './fetch-file.ts'
@@ -26,8 +27,7 @@ function readRepositories({ fs, options }: Invocation): { id: string; name: stri
       .replaceAll('$basearch', 'x86_64')
       .replaceAll('$releasever', osRelease(fs, 'VERSION_ID'))
     const offered = packagesAt(baseUrl, 'rpm')
-    if (!offered)
-      throw new Failure(`Cannot find a valid baseurl for repo: ${id}\n${baseUrl} is not supported in this simulation`)
+    if (!offered) throw new Failure(notSupported(`Cannot find a valid baseurl for repo: ${id}\n${baseUrl}`))
     const excluded = isNamedBy('disableexcludes') ? [] : field('exclude').split(/[\s,]+/)
     const packages = offered.filter(({ name }) => !excluded.some((pattern) => matchesWildcard(pattern, name)))
     return [{ id, name: field('name'), packages: packages.map((one) => ({ ...one, repository: id })) }]

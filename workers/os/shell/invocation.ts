@@ -57,7 +57,7 @@ export async function runShell(host: Host, program: string): Promise<number> {
   const line = parseCommandLine(host.args)
   const name = host.calledAs.replace(/^-/, '')
   if (typeof line === 'string' || (line.modes.has('c') && line.operands.length === 0)) {
-    host.stdio.stderr(
+    host.stdio.error(
       `${name}: ${typeof line === 'string' ? `${line}: invalid option` : '-c: option requires an argument'}\n`,
     )
     return 2

@@ -1,4 +1,5 @@
 // Finds and parses unit files and their drop-ins. See systemd.unit(5) and systemd.syntax(7).
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { FileSystem } from '../fs/file-system.ts'
 import { configFiles } from '../kernel/config-files.ts'
 
@@ -90,8 +91,7 @@ function problemOf(name: string, file: Pick<UnitFile, 'settings'>): string | und
     return [...file.settings.keys()].some((id) => id.startsWith('Timer.On'))
       ? undefined
       : 'Timer unit lacks value setting'
-  if (!name.endsWith('.service'))
-    return 'A unit type other than service, socket, target or timer is not supported in this simulation'
+  if (!name.endsWith('.service')) return notSupported('A unit type other than service, socket, target or timer')
   const commands = file.settings.get('Service.ExecStart')?.length ?? 0
   if (commands === 0) return 'Service has no ExecStart=, ExecStop=, or SuccessAction='
   if (commands > 1 && setting(file, 'Service.Type') !== 'oneshot')

@@ -1,5 +1,6 @@
 // The frame of a tool. It adds buffered output, standard input and GNU's error wording to a command.
 
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Options } from '../../lib/flags/getopt.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { command, Failure, type Invocation, isBusybox, type Spec } from '../admin/command.ts'
@@ -134,8 +135,7 @@ export class Context {
   async read(file: string): Promise<string> {
     // Such a device has no end, and /dev/zero not even a line.
     if (file === '/dev/zero' && /^(sort|tac|tail)$/.test(this.name)) return exhaustMemory(this.host)
-    if (/^\/dev\/(zero|u?random)$/.test(file))
-      throw this.failure(`reading all of ${file} is not supported in this simulation`)
+    if (/^\/dev\/(zero|u?random)$/.test(file)) throw this.failure(notSupported(`reading all of ${file}`))
     return isStandardInput(file) ? this.stdin.readAll() : this.fs.readFile(file)
   }
 

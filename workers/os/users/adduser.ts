@@ -1,5 +1,6 @@
 // adduser and addgroup of BusyBox and Debian, as Dockerfiles use them. Both are fronts for useradd and groupadd here.
 
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Program } from '../../simulation/host.ts'
 import { type Commands, command, Failure, type Invocation, isBusybox } from '../admin/command.ts'
 import { findGroup } from './accounts.ts'
@@ -45,7 +46,7 @@ const adduser = command(
     const isDebian = !isBusybox(fs)
     if (isDebian && operands.length === 2) return addMember(invocation)
     if (!options.has('D', 'S'))
-      throw new Failure('adduser: setting a password is not supported in this simulation. Use --disabled-password.')
+      throw new Failure(notSupported('adduser: setting a password', 'Use --disabled-password.'))
     const [name = '', group] = operands
     const isSystem = options.has('S')
     const sharedGroup = isSystem && !options.has('G', 'group') && findGroup(fs, 'nogroup') ? 'nogroup' : undefined

@@ -1,4 +1,5 @@
 // containerd's own API: namespaces, images, containers and tasks. Loaded when ctr, nerdctl or dockerd first calls.
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Containerd, ContainerdRequest, ContainerdResponse, ContainerInfo } from '../../protocols/containerd.ts'
 import type { Cri } from '../../protocols/cri.ts'
 import type { Host, ServerExchange } from '../../simulation/host.ts'
@@ -158,7 +159,7 @@ export class ApiService {
         if (!own)
           throw new ContainerError(
             'Unimplemented',
-            'starting a container of a pod is not supported in this simulation: the kubelet does that',
+            notSupported('starting a container of a pod', 'the kubelet does that'),
           )
         const { attach } = request
         await this.#host.clock.sleep(this.#host.random.between(150, 300))

@@ -1,6 +1,7 @@
 // containerd's command line and config.toml, in versions 1 to 3. Like cmd/containerd/server/config.
 
 import { parse, stringify, TomlError } from 'smol-toml'
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { logLine } from '../../component-base/logrus.ts'
 import { criAddress } from '../../lib/cri-endpoint.ts'
 import { flagTable } from '../../lib/flags/flag-table.ts'
@@ -21,7 +22,7 @@ const registryKey = /\.registry\.(config_path|mirrors\..*\.endpoint|configs\..*\
 /** The settings to run with, or the exit code of a command such as `containerd config default`. */
 export function configure(host: Host, version: string): ContainerdConfig | number {
   const fail = (message: string): never => {
-    host.stdio.stderr(`containerd: ${message}\n`)
+    host.stdio.error(`containerd: ${message}\n`)
     return host.exit(1)
   }
   const print = (text: string): number => {
@@ -42,9 +43,7 @@ export function configure(host: Host, version: string): ContainerdConfig | numbe
   if (flags.has('address')) config.socket = flags.string('address')
   if (command === 'config dump' || command === 'config migrate') return print(formatConfig(config))
   if (command !== '')
-    fail(
-      `'${command}' is not supported in this simulation. Supported commands: config default, config dump, config migrate.`,
-    )
+    fail(notSupported(`'${command}'`, 'Supported commands: config default, config dump, config migrate.'))
   const ignored = changedKeys(file, parse(formatConfig(config, Number(file['version'] ?? 1) < 3))).filter(
     (key) => !registryKey.test(key),
   )

@@ -20,7 +20,7 @@ export const containerd: Program = async (host) => {
   if (typeof config === 'number') return config
   const problem = startProblem(host)
   if (problem) {
-    host.stdio.stderr(`containerd: ${problem}\n`)
+    host.stdio.error(`containerd: ${problem}\n`)
     return 1
   }
   logLine(host, 'info', 'starting containerd')

@@ -1,5 +1,6 @@
 // cri-dockerd: dockershim as a service of its own, for kubelets from 1.24 on.
 
+import { notSupported } from '../../apimachinery/not-supported.ts'
 import { dockerInfo, dockerIsDown, serveDockershim } from '../../component-base/dockershim.ts'
 import { logLine } from '../../component-base/logrus.ts'
 import { criAddress } from '../../lib/cri-endpoint.ts'
@@ -22,8 +23,7 @@ export const criDockerd: Program = async (host) => {
   const version = binaryVersion(host, 'cri-dockerd')
   if (flags.bool('version')) return host.stdio.stdout(`cri-dockerd ${version} (HEAD)\n`)
   if (args[0] !== undefined) fail(`unknown command: ${args[0]}`)
-  if (flags.string('network-plugin') !== 'cni')
-    fail('a --network-plugin other than cni is not supported in this simulation')
+  if (flags.string('network-plugin') !== 'cni') fail(notSupported('a --network-plugin other than cni'))
   if (
     flags.has('pod-infra-container-image') &&
     !/\/pause(-amd64)?:[\d.]+$/.test(flags.string('pod-infra-container-image'))

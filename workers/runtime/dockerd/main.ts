@@ -19,7 +19,7 @@ const connectAttempts = 50
 
 export const dockerd: Program = async (host) => {
   const fail = (message: string): never => {
-    host.stdio.stderr(`${message}\n`)
+    host.stdio.error(`${message}\n`)
     return host.exit(1)
   }
   const version = binaryVersion(host, 'dockerd') ?? ''

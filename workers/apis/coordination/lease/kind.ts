@@ -1,6 +1,7 @@
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { forbidden, invalid } from '../../../apimachinery/field-error.ts'
 import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineKind } from '../../define-kind.ts'
 import { mustNotBeNegative, validateAnyObjectMeta, validateAnyObjectMetaUpdate } from '../../object-meta-validation.ts'
@@ -37,7 +38,6 @@ function validateLease({ spec }: Lease): FieldError[] {
     errors.push(forbidden('spec.preferredHolder', 'can only be specified when `strategy` is defined'))
   }
   // Coordinated leader election is not simulated: nobody would act on these.
-  if (spec.strategy !== undefined)
-    errors.push(forbidden('spec.strategy', 'coordinated leader election is not supported in this simulation'))
+  if (spec.strategy !== undefined) errors.push(forbidden('spec.strategy', notSupported('coordinated leader election')))
   return errors
 }

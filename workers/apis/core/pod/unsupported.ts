@@ -1,13 +1,15 @@
 // Fields of a pod that Kubernetes knows and this cluster does not act on. Where taking them would be a lie they are
 // refused here; those that make no difference to be seen are listed, with the reason, in docs/fields.md.
+
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { forbidden } from '../../../apimachinery/field-error.ts'
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import type { Container, PodSpec, Volume } from '../types.ts'
 
 type Rule<T> = {
   /** Path below the object. */
   readonly field: string
-  /** The subject of `… is not supported in this simulation`. */
+  /** The feature for `notSupported`. */
   readonly what: string
   isUsed(object: T): boolean
 }
@@ -74,5 +76,5 @@ function refusals<T>(rules: readonly Rule<T>[], object: T, path: string): FieldE
 }
 
 export function refusal(path: string, what: string): FieldError {
-  return forbidden(path, `${what} is not supported in this simulation`)
+  return forbidden(path, notSupported(what))
 }

@@ -1,5 +1,6 @@
 // Runs the stages of a Dockerfile that the target needs, one after the other. Like BuildKit's dockerfile2llb.
 
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { deriveImage, scratchImage } from '../../../oci/image-format.ts'
 import { digestOf } from '../../../oci/layer.ts'
 import { absolutePath } from '../../../os/fs/path.ts'
@@ -75,8 +76,7 @@ export class Builder {
       if (other) await this.build(other)
     progress.start(from, stage, baseName)
     const platform = expand(from.flags['platform'] ?? 'linux/amd64', this.#globalArgs)
-    if (platform !== 'linux/amd64')
-      throw new ClientError(`the platform ${platform} is not supported in this simulation`)
+    if (platform !== 'linux/amd64') throw new ClientError(notSupported(`the platform ${platform}`))
     if (baseName === '') throw new ClientError(`base name (${stage.image}) should not be blank`)
     const image = parent
       ? undefined

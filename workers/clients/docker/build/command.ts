@@ -1,4 +1,5 @@
 // build: its flags, its context and where the image goes.
+import { notSupported, parseNotSupported } from '../../../apimachinery/not-supported.ts'
 import type { Flags, ParsedLine } from '../../../lib/flags/pflag.ts'
 import { baseOf, deriveImage } from '../../../oci/image-format.ts'
 import { readInput } from '../../../os/admin/command.ts'
@@ -16,7 +17,6 @@ import type { BuildContext } from './copy-sources.ts'
 import { type Dockerfile, parseDockerfile } from './dockerfile.ts'
 import { parseDockerignore } from './dockerignore.ts'
 import { buildahProgress, buildKitProgress, type Progress } from './progress.ts'
-import { unsupportedWording } from './run-step.ts'
 
 /** Without `path`, the image goes to the store. */
 type Destination = { readonly path?: string; readonly format?: 'both' | 'oci-archive'; readonly pushes: boolean }
@@ -30,12 +30,15 @@ function parseDestination({ name }: Client, flags: Flags): Destination {
     return { path: dest, format: type === 'oci' ? 'oci-archive' : 'both', pushes }
   if (!given || (isKnown && !dest && /^(image|docker|registry)$/.test(type ?? ''))) return { pushes }
   throw new ClientError(
-    `--output ${given} is not supported in this simulation. Supported: ${name === 'podman' ? 'podman save' : 'type=docker, type=oci with dest=FILE, type=registry'}.`,
+    notSupported(
+      `--output ${given}`,
+      `Supported: ${name === 'podman' ? 'podman save' : 'type=docker, type=oci with dest=FILE, type=registry'}.`,
+    ),
   )
 }
 
 function openContext({ host: { fs }, name }: Client, path: string, dockerfile: string): BuildContext {
-  if (/^(\w+:\/\/|git@)/.test(path)) throw new ClientError(`a remote build context is not supported in this simulation`)
+  if (/^(\w+:\/\/|git@)/.test(path)) throw new ClientError(notSupported('a remote build context'))
   if (path === '-') return { fs, isIgnored: () => true }
   const found = attempt(() => fs.chdir(path).locate('.'))
   if (found instanceof ErrnoError) throw new ClientError(`unable to prepare context: path "${path}" not found`)
@@ -66,7 +69,7 @@ async function readDockerfile({ host, name }: Client, path: string, target: stri
         ? `no Containerfile or Dockerfile specified or found in context directory: ${path}`
         : `failed to read dockerfile: open ${basename(path)}: ${text.message.toLowerCase()}`,
     )
-  if (text.includes('\0')) throw new ClientError(`an archive as the build context is not supported in this simulation`)
+  if (text.includes('\0')) throw new ClientError(notSupported('an archive as the build context'))
   const dockerfile = parseDockerfile(text)
   const last = dockerfile.stages.findIndex((stage) => stage.name === target.toLowerCase())
   if (target && last < 0) throw new ClientError(`target stage "${target}" could not be found`)
@@ -101,7 +104,7 @@ export async function build(
     const tags = flags.all('tag').map((tag) => localName(client, tag))
     const destination = parseDestination(client, flags)
     if (!['', 'auto', 'plain'].includes(flags.string('progress')))
-      throw new ClientError(`--progress ${flags.string('progress')} is not supported in this simulation`)
+      throw new ClientError(notSupported(`--progress ${flags.string('progress')}`))
     const format = flags.string('format') || 'docker'
     if (format !== 'docker' && format !== 'oci') throw new ClientError(`unrecognized image type "${format}"`)
     const path = findDockerfile(client, directory, flags.string('file'))
@@ -141,12 +144,12 @@ export async function build(
   } catch (error) {
     if (!(error instanceof ClientError)) throw error
     const reason = error.message.replace(/^Error response from daemon: /, '')
-    const message = unsupportedWording.test(reason)
+    const message = parseNotSupported(reason)
       ? reason
       : (progress?.fail(reason) ?? (isPodman ? reason : `failed to solve: ${reason}`))
     const status = isPodman ? Number(/exit status (\d+)$/.exec(message)?.[1] ?? 125) : 1
     host.stdio.stderr(withheld.slice(Math.max(0, withheld.lastIndexOf(isPodman ? 'STEP ' : '\n\n#'))).trimStart())
-    host.stdio.stderr(`${isPodman ? 'Error' : 'ERROR'}: ${message}\n`)
+    host.stdio.error(`${isPodman ? 'Error' : 'ERROR'}: ${message}\n`)
     return host.exit(error.exitCode === 1 ? status : error.exitCode)
   }
 }

@@ -1,4 +1,5 @@
 // The files that COPY and ADD take from the build context, an image, a URL or a here-document.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { unpackLayer } from '../../../oci/layer.ts'
 import { selectFiles } from '../../../oci/select-files.ts'
 import { attempt, ErrnoError } from '../../../os/fs/errno.ts'
@@ -35,9 +36,7 @@ export async function fromImage(client: Client, image: StoredImage, pattern: str
       const path = /^lstat (.*): no such file/.exec(error.message)?.[1]
       if (path === undefined) throw error
       throw image.standIn === 'image'
-        ? new ClientError(
-            `copying ${path} from ${image.repository}, whose files are unknown, is not supported in this simulation`,
-          )
+        ? new ClientError(notSupported(`copying ${path} from ${image.repository}, whose files are unknown,`))
         : notFound(path)
     },
   )
@@ -49,7 +48,7 @@ function notFound(path: string): ClientError {
 }
 
 export async function fromUrl({ host }: Client, url: string): Promise<CopySource> {
-  if (/\.git(#|$)/.test(url)) throw new ClientError('ADD of a Git repository is not supported in this simulation')
+  if (/\.git(#|$)/.test(url)) throw new ClientError(notSupported('ADD of a Git repository'))
   try {
     return textSource(basename(url.replace(/[?#].*/, '')) || '__unnamed__', await download(host, url), 0o600)
   } catch (error) {

@@ -1,4 +1,5 @@
 // Splits a Dockerfile into stages and instructions. Like BuildKit's frontend/dockerfile/parser.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { ClientError } from '../../../runtime-client/connection.ts'
 
 export type Heredoc = { readonly name: string; readonly text: string; readonly expands: boolean }
@@ -42,7 +43,7 @@ function parseError(line: number, message: string): ClientError {
 export function parseInstructions(source: string): Instruction[] {
   const lines = source.replace(/^\ufeff/, '').split(/\r?\n/)
   if (lines.slice(0, 3).some((line) => /^#\s*escape\s*=\s*`/i.test(line)))
-    throw new ClientError('the escape directive is not supported in this simulation')
+    throw new ClientError(notSupported('the escape directive'))
   const isBlank = (line = ''): boolean => /^\s*(#|$)/.test(line)
   const instructions: Instruction[] = []
   for (let at = 0; at < lines.length; at++) {
@@ -73,7 +74,7 @@ export function parseInstructions(source: string): Instruction[] {
       })
       at = end
     }
-    if (name === 'ONBUILD') throw new ClientError('ONBUILD is not supported in this simulation')
+    if (name === 'ONBUILD') throw new ClientError(notSupported('ONBUILD'))
     if (!instructionFlags.has(name)) throw parseError(line, `unknown instruction: ${word}`)
     if (rest === '') throw parseError(line, `${name} requires at least one argument`)
     instructions.push({
@@ -91,7 +92,7 @@ export function parseInstructions(source: string): Instruction[] {
 function parseFlags(instruction: string, text: string): Record<string, string> {
   const pairs = [...text.matchAll(/--([^=\s]+)(?:=(\S*))?/g)].map(([, name = '', value = '']) => {
     if (!instructionFlags.get(instruction)?.split(' ').includes(name))
-      throw new ClientError(`${instruction} --${name} is not supported in this simulation`)
+      throw new ClientError(notSupported(`${instruction} --${name}`))
     return [name, value]
   })
   return Object.fromEntries(pairs)

@@ -1,4 +1,5 @@
 // RUN: a command in a temporary container, whose changes become a layer.
+import { notSupported, parseNotSupported } from '../../../apimachinery/not-supported.ts'
 import { isWellKnownCommand } from '../../../os/admin/missing-command.ts'
 import type { ContainerSpec, ImageLayer, StoredImage } from '../../../protocols/containerd.ts'
 import { buildStepLabel } from '../../../protocols/registry.ts'
@@ -15,8 +16,6 @@ export type RunStep = {
   readonly env: Readonly<Record<string, string>>
   readonly network: ContainerSpec['network']
 }
-
-export const unsupportedWording = /is not supported in this simulation|are not supported in this simulation/
 
 /** A here-document by itself is the script. After a command, it is left to the shell. */
 export function scriptOf({ rest, heredocs }: Instruction): string {
@@ -52,10 +51,10 @@ export async function runStep(
   }
   let isCanceled = false
   let missing: string | undefined
-  const onOutput: Progress['output'] = (kind, text) => {
+  const onOutput = (kind: 'stdout' | 'stderr', text: string, isUnsupported?: true): void => {
     missing = /([^\s:]+): (?:command )?not found\n/.exec(text)?.[1] ?? missing
     // It is reported once, as the build's error.
-    if (!unsupportedWording.test(text)) progress.output(kind, text)
+    if (!(isUnsupported && parseNotSupported(text))) progress.output(kind, text)
   }
   await call(client, { type: 'Containers.Create', spec, image })
   host.onTerminate(() => {
@@ -69,12 +68,10 @@ export async function runStep(
     // Even if the script went on, the image would silently lack the result.
     if (unsupported)
       throw new ClientError(
-        unsupportedWording.test(unsupported.message)
-          ? unsupported.message
-          : `${unsupported.feature} is not supported in this simulation`,
+        parseNotSupported(unsupported.message) ? unsupported.message : notSupported(unsupported.feature),
       )
     if (code === 127 && missing && !missing.includes('/') && (isWellKnownCommand(missing) || image.standIn))
-      throw new ClientError(`${missing} is not supported in this simulation`)
+      throw new ClientError(notSupported(missing))
     if (code !== 0)
       throw new ClientError(
         `process ${JSON.stringify(command.join(' '))} did not complete successfully: exit code: ${code}`,

@@ -1,4 +1,5 @@
 // Quotes and variables in a Dockerfile. Like BuildKit's frontend/dockerfile/shell.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { ClientError } from '../../../runtime-client/connection.ts'
 
 export type Variables = ReadonlyMap<string, string>
@@ -35,7 +36,7 @@ export function expandVariables(text: string, variables: Variables): string {
 
 function substitute(reference: string, variables: Variables): string {
   const [, name, colon, operator, operand = ''] = /^\$\{?(\w+)(?:(:?)([-+?])(.*)\}|\}?)$/s.exec(reference) ?? []
-  if (name === undefined) throw new ClientError(`the substitution ${reference} is not supported in this simulation`)
+  if (name === undefined) throw new ClientError(notSupported(`the substitution ${reference}`))
   const value = variables.get(name)
   const isSet = colon ? Boolean(value) : value !== undefined
   if (operator === '+') return isSet ? expand(operand, variables) : ''

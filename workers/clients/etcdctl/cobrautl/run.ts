@@ -19,7 +19,7 @@ type Style = 'etcd' | 'cobra'
 
 /** Runs the line that the host was started with, and resolves with the exit code. */
 export function execute(host: Host, release: Release, root: Command, style: Style = 'etcd'): Promise<number> {
-  const { stdout: out, stderr: err } = host.stdio
+  const { stdout: out, error: err } = host.stdio
   const onUsageError = (problem: string, usage: string | undefined): void => {
     if (usage !== undefined) out(usage)
     err(`Error: ${problem}\n${usage === undefined ? `Run '${nameOf(root)} --help' for usage.` : ''}\n`)

@@ -1,6 +1,7 @@
 // etcdctl check perf: writes at a set rate for a minute and says how it went. Like etcdctl/ctlv3/command/check.go.
 
 import { goQuote } from '../../../apimachinery/go-string.ts'
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { Exit, Failure } from '../../../lib/cobra/exit.ts'
 import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
 import type { Client } from '../client/client.ts'
@@ -190,6 +191,6 @@ async function checkDatascale(context: Context): Promise<undefined> {
   loadOf(context)
   throw new Failure(
     exitCodes.feature,
-    'check datascale is not supported in this simulation: this etcd does not tell how much memory its process takes',
+    notSupported('check datascale', 'this etcd does not tell how much memory its process takes'),
   )
 }

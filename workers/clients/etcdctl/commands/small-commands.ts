@@ -1,5 +1,6 @@
 // etcdctl version, help, completion and what 3.4 had besides.
 
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { localFlags, nameOf } from '../../../lib/cobra/command.ts'
 import { Failure } from '../../../lib/cobra/exit.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
@@ -88,9 +89,6 @@ export const migrateCommand: Command = {
     { name: 'no-ttl', unsupported: true, type: 'bool', value: 'false', usage: 'Do not convert TTL keys' },
   ],
   async run(): Promise<never> {
-    throw new Failure(
-      exitCodes.feature,
-      'migrate is not supported in this simulation: copy keys with etcdctl of both APIs',
-    )
+    throw new Failure(exitCodes.feature, notSupported('migrate', 'copy keys with etcdctl of both APIs'))
   },
 }

@@ -1,5 +1,6 @@
 // The v2 client's commands and flags as words: how a line is read, and what help looks like. Like urfave/cli, as etcdctl of 3.4 uses
 // it.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { parseBool, parseLine } from '../../../lib/flags/pflag.ts'
 
 export type V2Flag = {
@@ -58,7 +59,7 @@ export function readFlags(
   const values = new Map<string, string>()
   for (const [name, value] of line.flags.given()) {
     const flag = byName.get(name) as V2Flag
-    if (flag.unsupported) throw new V2UsageError(`-${name} is not supported in this simulation`)
+    if (flag.unsupported) throw new V2UsageError(notSupported(`-${name}`))
     values.set(namesOf(flag.names)[0] ?? '', value)
   }
   // Without a flag before it the separator is not kept.

@@ -89,7 +89,7 @@ const version: V2Flag = { names: 'version, v', type: 'bool', usage: 'print the v
 const listed = commands.map((command) => (command.name === 'help' ? { ...command, name: 'help, h' } : command))
 
 export async function runV2(host: Host, release: Release): Promise<number> {
-  const { stdout: out, stderr: err } = host.stdio
+  const { stdout: out, error: err } = host.stdio
   const wholeHelp = appHelp(release.version, listed, globalFlags)
   let global: { flags: V2Flags; rest: string[] }
   try {
@@ -139,7 +139,7 @@ async function runCommand(
   global: V2Flags,
   release: Release,
 ): Promise<number> {
-  const { stdout: out, stderr: err } = host.stdio
+  const { stdout: out, error: err } = host.stdio
   if (command.commands) {
     const [name, ...rest] = words
     if (name === undefined || name === '--help' || name === '-h') {
@@ -171,13 +171,13 @@ async function perform(host: Host, command: V2Command<V2Context>, context: V2Con
   } catch (error) {
     if (error instanceof V2Exit) return error.code
     if (!(error instanceof V2Failure)) throw error
-    host.stdio.stderr(`Error:  ${error.message}\n${error.detail === '' ? '' : `\n${error.detail}\n`}`)
+    host.stdio.error(`Error:  ${error.message}\n${error.detail === '' ? '' : `\n${error.detail}\n`}`)
     return error.isConnection ? exitCodes.connection : exitCodes.server
   }
 }
 
 function contextOf(host: Host, global: V2Flags, { flags, rest }: { flags: V2Flags; rest: string[] }): V2Context {
-  const { stdout: out, stderr: err } = host.stdio
+  const { stdout: out, error: err } = host.stdio
   const input = new Input(host)
   const endpoints = endpointsOf(host, global)
   const timeoutMs = parseDuration(global.string('timeout') || '2s') ?? 2000

@@ -1,5 +1,7 @@
 // Sprig's functions that depend on the clock or on randomness: dates, random strings, keys and certificates.
+
 import { bytesToBase64, decodeBase64 } from '../../../apimachinery/base64.ts'
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { parseDuration } from '../../../lib/flags/pflag.ts'
 import type { TemplateFunction, TemplateFunctions } from '../../../lib/go-template/builtins.ts'
 import { goText } from '../../../lib/go-template/text.ts'
@@ -64,7 +66,7 @@ export function generatorFunctions(nowMs: number, random: Random): TemplateFunct
     dateInZone: define('sas', (layout: string, time: unknown, zone: string) =>
       ['', 'UTC', 'Local', 'GMT'].includes(zone)
         ? date(layout, time)
-        : problem(`time zone "${zone}" is not supported in this simulation; use UTC`),
+        : problem(`${notSupported(`time zone "${zone}"`)}; use UTC`),
     ),
     htmlDate: define('a', (time: unknown) => date('2006-01-02', time)),
     dateModify: define('sm', (change: string, time: Values) => timeOf(msOf(time) + (parseDuration(change) ?? 0))),
@@ -88,7 +90,7 @@ export function generatorFunctions(nowMs: number, random: Random): TemplateFunct
     genPrivateKey: define('s', (type: string) =>
       type === 'rsa'
         ? privateKeyPem(newModulus(random.hex(16)))
-        : problem(`key type "${type}" is not supported in this simulation; use rsa`),
+        : problem(`${notSupported(`key type "${type}"`)}; use rsa`),
     ),
     genCA: define('si', (name: string, days: bigint) => issue(name, days, { isCa: true })),
     genSelfSignedCert: define('slli', leaf),

@@ -1,6 +1,8 @@
 // Renders the templates of a chart and its subcharts. Like helm/pkg/engine.
+
 import { goQuote } from '../../../apimachinery/go-string.ts'
 import { byBytes } from '../../../apimachinery/json-value.ts'
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { builtins, type TemplateFunctions, TemplateProblem } from '../../../lib/go-template/builtins.ts'
 import { executeTemplate, type TemplateContext, TemplateExecError } from '../../../lib/go-template/execute.ts'
 import { type Nodes, parseGoTemplate, TemplateSyntaxError } from '../../../lib/go-template/parse.ts'
@@ -72,7 +74,7 @@ function libraryFunctions({ nowMs, seed, lookup = () => ({}), onFailure }: Rende
     .map((name) => [`must${name.replace(/./, (first) => first.toUpperCase())}`, library[name]])
   const rejected = unsupported
     .split(/\s+/)
-    .map((name) => [name, define('a*', () => problem('this function is not supported in this simulation'))])
+    .map((name) => [name, define('a*', () => problem(notSupported('this function')))])
   return { ...library, ...Object.fromEntries([...must, ...rejected]) }
 }
 

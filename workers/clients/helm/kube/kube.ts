@@ -58,7 +58,7 @@ export class Kube {
       return fail(`${method.charAt(0)}${method.slice(1).toLowerCase()} "${this.#url}${path}": ${error.message}`)
     })
     for (const [, text = ''] of (response.headers['warning'] ?? '').matchAll(/^\d+ \S+ (".*")/gm)) {
-      if (!this.#warnings.has(text)) this.host.stdio.stderr(`Warning: ${text.slice(1, -1).replace(/\\(.)/g, '$1')}\n`)
+      if (!this.#warnings.has(text)) this.host.stdio.error(`Warning: ${text.slice(1, -1).replace(/\\(.)/g, '$1')}\n`)
       this.#warnings.add(text)
     }
     if (response.status >= 400) throw ApiError.of(response)

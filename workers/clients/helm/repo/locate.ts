@@ -1,4 +1,5 @@
 // Resolves a chart reference: a path, `repo/name`, a URL, or a name with --repo.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { sha256 } from '../../../lib/hash.ts'
 import { equivalentAnnotation, ociMirror } from '../../../protocols/helm.ts'
 import { unpackChart } from '../chart/archive.ts'
@@ -78,7 +79,10 @@ function checkSimulated(index: Index, repository: string, chart: string): void {
   const isCopy = [...index.values()].some(([newest]) => newest?.annotations?.[equivalentAnnotation])
   if (!isCopy || index.has(chart)) return
   fail(
-    `chart "${chart}" of ${repository} is not supported in this simulation. This copy of the repository has only: ${[...index.keys()].join(', ')}. To install another chart, download its archive and drop it on the page.`,
+    notSupported(
+      `chart "${chart}" of ${repository}`,
+      `This copy of the repository has only: ${[...index.keys()].join(', ')}. To install another chart, download its archive and drop it on the page.`,
+    ),
   )
 }
 

@@ -1,4 +1,5 @@
 // Reads the file of --config. Like cmd/kubeadm/app/util/config.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
 import { readFile } from '../../../component-base/files.ts'
 import { withErrorPrefix } from '../../../component-base/run.ts'
@@ -107,7 +108,7 @@ export function readConfigFile(host: Host, path: string, isStrict = false): Read
   const text = withErrorPrefix(`unable to read config from "${path}"`, () => readFile(host, path))
   const { documents, errors } = readYamlDocuments(text)
   if (errors[0]) fail(errors[0].message)
-  const warn = (message: string): void => (isStrict ? fail(message) : host.stdio.stderr(`WARNING: ${message}\n`))
+  const warn = (message: string): void => (isStrict ? fail(message) : host.stdio.error(`WARNING: ${message}\n`))
   const byKind: Record<string, Mapping> = {}
   for (const { value } of documents) {
     const { apiVersion, kind, ...fields } = (typeof value === 'object' ? (value ?? {}) : {}) as Mapping
@@ -159,7 +160,7 @@ function checked(value: unknown, schema: Schema, path: string, source: Source): 
     if (schema.startsWith('=')) {
       const isEmpty = typeof value === 'object' && Object.keys(value as object).length === 0
       if (!isEmpty && (typeof value === 'object' || `=${value}` !== schema))
-        fail(`${source.kind}.${path} is not supported in this simulation`)
+        fail(notSupported(`${source.kind}.${path}`))
     } else expect(schema === 'duration' ? 'string' : schema)
     if (schema === 'duration' && parseDuration(value as string) === undefined)
       fail(`${source.kind}.${path}: time: invalid duration "${value}"`)

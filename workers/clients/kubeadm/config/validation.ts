@@ -1,4 +1,5 @@
 // Validates a configuration. Like cmd/kubeadm/app/apis/kubeadm/validation.
+import { notSupportedPlural } from '../../../apimachinery/not-supported.ts'
 import { parseCidr, parseIp } from '../../../lib/ip.ts'
 import { fail } from '../kubeadm-error.ts'
 import type { BootstrapToken, ClusterConfiguration, ExtraArgs, NodeConfiguration } from './types.ts'
@@ -106,7 +107,7 @@ function validatePodSubnet(subnet: string, controllerArgs: ExtraArgs | undefined
 }
 
 function prefixOf(field: string, subnet: string): number {
-  if (/[:,]/.test(subnet)) fail(`${field}: IPv6 and dual-stack networks are not supported in this simulation`)
+  if (/[:,]/.test(subnet)) fail(notSupportedPlural(`${field}: IPv6 and dual-stack networks`))
   return parseCidr(subnet)?.prefix ?? invalid(field, subnet, "couldn't parse subnet")
 }
 

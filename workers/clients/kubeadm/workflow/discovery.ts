@@ -95,7 +95,7 @@ async function byToken(
     attempt().catch((error: Error) => {
       if (error.message === reported || run.host.clock.nowMs() - startMs < 4000) throw error
       reported = error.message
-      run.host.stdio.stderr(`[discovery] Retrying due to error: ${describeError(error)}\n`)
+      run.host.stdio.error(`[discovery] Retrying due to error: ${describeError(error)}\n`)
       throw error
     })
   const { kubeconfig = '', ...signatures } = await run.retry('discovery', loggedAttempt, 5000)

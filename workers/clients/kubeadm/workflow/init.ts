@@ -154,7 +154,7 @@ export const initCommands: Commands = workflowCommands({
   begin: ({ print, host, config: { kubernetesVersion } }) => {
     print(`[init] Using Kubernetes version: ${kubernetesVersion}`)
     const notice = apiNotice(kubernetesVersion)
-    if (notice) host.stdio.stderr(`[init] ${notice}\n`)
+    if (notice) host.stdio.error(`[init] ${notice}\n`)
   },
 })
 

@@ -28,12 +28,12 @@ export function report({ host, flags, settings }: NodeRun, findings: readonly Fi
   for (const [check, message, level] of findings) {
     if (!message) continue
     if (level || ignored.has('all') || ignored.has(check.toLowerCase()))
-      host.stdio.stderr(`\t[WARNING ${check}]: ${message}\n`)
+      host.stdio.error(`\t[WARNING ${check}]: ${message}\n`)
     else errors += `\t[ERROR ${check}]: ${message}\n`
   }
   if (!errors) return
   const summary = `[preflight] Some fatal errors occurred:\n${errors}[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\``
-  host.stdio.stderr(`${summary}\n`)
+  host.stdio.error(`${summary}\n`)
   fail('preflight checks failed')
 }
 

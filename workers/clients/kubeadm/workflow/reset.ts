@@ -49,7 +49,7 @@ async function leaveEtcd(run: NodeRun): Promise<void> {
   const manifest = run.files.get(`${manifestDirectory}/etcd.yaml`)
   if (manifest === undefined) return
   await removeEtcdMember(run).catch((error: Error) =>
-    run.host.stdio.stderr(
+    run.host.stdio.error(
       `[reset] Failed to remove etcd member: ${describeError(error)}, please manually remove this etcd member using etcdctl\n`,
     ),
   )
@@ -87,7 +87,7 @@ async function cleanUpNode(run: NodeRun): Promise<void> {
 async function removePods({ runtime, host }: NodeRun): Promise<void> {
   await runtime
     .removePods()
-    .catch((error: Error) => host.stdio.stderr(`[reset] Failed to remove containers: ${describeError(error)}\n`))
+    .catch((error: Error) => host.stdio.error(`[reset] Failed to remove containers: ${describeError(error)}\n`))
 }
 
 function empty({ host: { fs } }: NodeRun, directory: string): void {

@@ -2,6 +2,7 @@
 // kubectl/pkg/explain/v2.
 
 import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import type { Command, Context } from '../command.ts'
 import { CommandError, fail } from '../errors.ts'
 import { supportedResources } from '../help.ts'
@@ -26,7 +27,7 @@ export const explain: Command = {
     if (args.length > 1) fail('We accept only this format: explain RESOURCE')
     const output = flags.string('output')
     if (output === 'plaintext-openapiv2')
-      fail('plaintext-openapiv2, the layout of older releases, is not supported in this simulation: leave out --output')
+      fail(notSupported('plaintext-openapiv2, the layout of older releases,', 'leave out --output'))
     if (output !== 'plaintext') fail(`unrecognized format: ${output}`)
     context.client().discovery.attempts = 2
     const [type = '', ...path] = await typeAndFields(context, (args[0] ?? '').replace(/\.$/, ''))

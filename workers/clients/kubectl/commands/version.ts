@@ -52,7 +52,7 @@ export const version: Command = {
       if (serverVersion) context.out(`Server Version: ${stringAt(serverVersion, 'gitVersion')}\n`)
     }
     const notice = serverVersion && apiNotice(stringAt(serverVersion, 'gitVersion'))
-    if (notice) context.host.stdio.stderr(`${notice}\n`)
+    if (notice) context.host.stdio.error(`${notice}\n`)
     if (problem) throw problem
   },
 }

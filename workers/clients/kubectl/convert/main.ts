@@ -1,6 +1,8 @@
 // kubectl-convert: rewrites manifests in another API version, with defaults filled in. Like k8s.io/kubernetes/pkg/kubectl/cmd/convert.
 // Unlike Kubernetes: the target has to be a version that is still served.
+
 import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { decode } from '../../../apis/decode.ts'
 import { apiVersionOf, type Kind } from '../../../apis/define-kind.ts'
@@ -56,11 +58,10 @@ async function convert(
   const upgrade = latest && Object.hasOwn(upgrades, apiVersion) ? upgrades[apiVersion]?.[name] : undefined
   const from = upgrade ? latest : versions.find((kind) => apiVersionOf(kind) === apiVersion)
   if (!latest) fail(`unable to decode "${source}": no kind "${name}" is registered for version "${apiVersion}"`)
-  if (!from) fail(`converting ${name} from "${apiVersion}" is not supported in this simulation`)
+  if (!from) fail(notSupported(`converting ${name} from "${apiVersion}"`))
   const wanted = flags.string('output-version') || apiVersionOf(latest)
   const to = versions.find((kind) => apiVersionOf(kind) === wanted)
-  if (!to && upgrades[wanted]?.[name])
-    fail(`converting to the removed version "${wanted}" is not supported in this simulation`)
+  if (!to && upgrades[wanted]?.[name]) fail(notSupported(`converting to the removed version "${wanted}"`))
   if (!to) fail(`${latest.group.split('.')[0] || 'core'}.${name} is not suitable for converting to "${wanted}"`)
   for (const { open } of [latest, from, to]) if (open) await host.load(open)
   const decoded = decode(from.schema, { ...(upgrade?.(object) ?? object), apiVersion: apiVersionOf(from) })

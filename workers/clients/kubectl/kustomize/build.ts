@@ -2,6 +2,7 @@
 // hangs on final names. Like kustomize/api/internal/target/kusttarget.go. Refused: helm, programs as plugins, URLs.
 
 import { at, type JsonObject, stringAt, withAt } from '../../../apimachinery/json-value.ts'
+import { notSupportedPlural } from '../../../apimachinery/not-supported.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
@@ -47,8 +48,7 @@ const nothing: Layers = { built: [], vars: [], fields: defaultFields }
 const maxDepth = 20
 const maxObjects = 5000
 const remote = /^(?:https?:|git@|ssh:|github\.com)/
-const unreachable =
-  'remote resources are not supported in this simulation: fetch it with curl or git clone, and name the local copy'
+const unreachable = notSupportedPlural('remote resources', 'fetch it with curl or git clone, and name the local copy')
 
 /** The manifests as YAML; warnings go to `warn`. */
 export function buildKustomization(host: Host, folder: string, warn: (text: string) => void, isOpen = false): string {

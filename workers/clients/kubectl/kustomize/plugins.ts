@@ -3,6 +3,7 @@
 // Like kustomize/api/internal/plugins/loader.
 
 import { at, isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { sortKeys } from '../../../apimachinery/sort-keys.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import { fail } from '../errors.ts'
@@ -66,7 +67,7 @@ export function pluginOf(config: JsonObject): Plugin {
   if (apiVersion !== 'builtin') return fail(`external plugins disabled; unable to load external plugin '${kind}'`)
   const make = Object.hasOwn(makers, kind) ? makers[kind] : undefined
   if (make) return make(config, objects(config, 'fieldSpecs').map(specOf))
-  if (notSimulated.includes(kind)) return fail(`kustomize: the builtin ${kind} is not supported in this simulation`)
+  if (notSimulated.includes(kind)) return fail(notSupported(`kustomize: the builtin ${kind}`))
   return fail(`unable to load builtin ${kind}.builtin.[noGrp]`)
 }
 

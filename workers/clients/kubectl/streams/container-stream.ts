@@ -46,10 +46,10 @@ export async function streamContainer(context: Context, pod: Pod, request: Strea
   ]
   const path = pathOf(pods, pod.metadata.namespace ?? '', pod.metadata.name, action)
   const stream = context.client().streamText('POST', path, query, {
-    onChunk({ channel, text }) {
+    onChunk({ channel, text, isUnsupported }) {
       isInterruptUnanswered = false
       if (channel === 'stdout') (request.out ?? context.out)(text)
-      else if (channel === 'stderr') (request.err ?? context.err)(text)
+      else if (channel === 'stderr') (request.err ?? host.stdio[isUnsupported ? 'error' : 'stderr'])(text)
       else status += text
     },
     onEnd(error) {

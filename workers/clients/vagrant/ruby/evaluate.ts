@@ -1,4 +1,5 @@
 // Runs parsed Ruby.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { type BlockNode, type CallNode, type Node, parse } from './parser.ts'
 import { RubyError } from './ruby-error.ts'
 import { type Block, callMethod, checkSize, format, isTruthy, textOf, type Value } from './values.ts'
@@ -84,10 +85,7 @@ export function evaluate(
     if (name === 'raise' || name === 'abort') throw new RubyError(line, textOf(args.at(-1)))
     if (name === 'puts') print(args.map(textOf).join('\n'))
     else if (!/^[$@]/.test(name))
-      throw new RubyError(
-        line,
-        `'${name}' is not defined in this file, and Ruby's library is not supported in this simulation`,
-      )
+      throw new RubyError(line, notSupported(`'${name}' is not defined in this file, and Ruby's library`))
     return null
   }
 

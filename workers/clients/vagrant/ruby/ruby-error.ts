@@ -1,3 +1,4 @@
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 /** A Vagrantfile that is invalid, or that needs more Ruby than is supported. */
 export class RubyError extends Error {
   readonly line: number
@@ -9,5 +10,5 @@ export class RubyError extends Error {
 }
 
 export function unsupported(line: number, what: string): never {
-  throw new RubyError(line, `${what} is not supported in this simulation`)
+  throw new RubyError(line, notSupported(what))
 }

@@ -2,6 +2,7 @@
 // has answered, and what is shown waits on its way out.
 // Unlike Kubernetes, which has a cache for each version: the webhook is asked anew for every client.
 
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import type { KubeList, KubeObject } from '../../../apimachinery/object.ts'
 import { badRequestStatus } from '../../../apimachinery/status-error.ts'
 import { apiVersionOf, type CustomType } from '../../../apis/define-kind.ts'
@@ -26,7 +27,7 @@ export function withConversion(serve: SubresourceHandler): SubresourceHandler {
     if (!kind.custom?.webhook) return serve(server, registry, context)
     const isConverted = kind.version !== storage.kind.version
     if (isConverted && context.info.subresource === 'scale')
-      refuse(badRequestStatus('scale in a version that a webhook converts to is not supported in this simulation'))
+      refuse(badRequestStatus(notSupported('scale in a version that a webhook converts to')))
     const selection = isConverted && selectsOwnFields(context) ? selectionOf(kind, context.info) : undefined
     const convert = converterOf(kind.custom.webhook, admissionLookup(server))
     const show: Show = (body, done, failed) => {

@@ -1,6 +1,8 @@
 // Validates an EncryptionConfiguration and builds its transformers. Like apiserver/pkg/server/options/encryptionconfig.
+
 import { base64Bytes } from '../../../apimachinery/base64.ts'
 import { isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { failConfig } from '../../../component-base/run.ts'
 import { checkFields, checkType } from '../options/config-file.ts'
 import { encryptionPrefix, identity, type Transformer } from '../storage/stored-value.ts'
@@ -49,7 +51,7 @@ function keysOf(given: unknown, path: string): Key[] {
       `${path}: Invalid value: more than one provider specified in a single element, should split into different list elements`,
     )
   const [provider, settings] = first
-  if (provider === 'kms') failConfig('the kms provider is not supported in this simulation')
+  if (provider === 'kms') failConfig(notSupported('the kms provider'))
   const cipher = ciphers[provider]
   if (!cipher) return [{ provider, prefix: '', secret: '' }]
   return required(settings, `${path}.${provider}.`, 'keys').map((key, i) => {

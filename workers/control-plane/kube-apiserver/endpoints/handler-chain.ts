@@ -199,6 +199,6 @@ function headersOf(
 /** What is no refusal is a fault of ours: the request gets a panic's answer, and the log the rest. */
 function statusOf({ host }: Server, error: unknown) {
   if (error instanceof StatusError) return error.status
-  host.stdio.stderr(`${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`)
+  host.stdio.error(`${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`)
   return internalErrorStatus('This request caused apiserver to panic. Look in the logs for details.')
 }

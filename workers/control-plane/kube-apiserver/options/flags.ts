@@ -1,4 +1,5 @@
 // The flags of kube-apiserver.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { parseComponentFlags } from '../../../component-base/flags.ts'
 import { failConfig } from '../../../component-base/run.ts'
 import { flagTable } from '../../../lib/flags/flag-table.ts'
@@ -36,7 +37,7 @@ export async function readFlags(host: Host): Promise<Flags> {
     )
   if (flags.all('etcd-servers').length === 0) failConfig('--etcd-servers must be specified')
   const ranges = flags.string('service-cluster-ip-range')
-  if (ranges.includes(':')) failConfig('--service-cluster-ip-range: IPv6 is not supported in this simulation')
+  if (ranges.includes(':')) failConfig(notSupported('--service-cluster-ip-range: IPv6'))
   if (!ipv4Range(ranges)) failConfig('service-cluster-ip-range[0] is not a valid cidr')
   const [address, ports] = [flags.string('advertise-address'), flags.string('service-node-port-range')]
   if (address !== '' && !parseIp(address))

@@ -1,6 +1,8 @@
 // Profiles made from a configuration: which plugins, in which order, with which weights and arguments. Like NewFramework in
 // pkg/scheduler/framework/runtime and mergePlugins in apis/config/v1.
+
 import { formatFieldError } from '../../../apimachinery/field-error.ts'
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import type { Plugin } from '../plugin.ts'
 import { interPodAffinityWith } from '../plugins/inter-pod-affinity.ts'
 import { nodeAffinityWith } from '../plugins/node-affinity.ts'
@@ -187,9 +189,7 @@ function refuseHalves(at: Readonly<Record<ExtensionPoint, readonly PluginEntry[]
   ] as const)
     for (const { name } of at[second]) {
       if (!implemented[name]?.includes(first) || at[first].some((one) => one.name === name)) continue
-      throw new Error(
-        `${second} of plugin "${name}" without its ${first} is not supported in this simulation: disable both`,
-      )
+      throw new Error(notSupported(`${second} of plugin "${name}" without its ${first}`, 'disable both'))
     }
 }
 

@@ -1,6 +1,8 @@
 // The environment of a container: ConfigMaps and Secrets, the pod's own fields, plain values, and the Services there are.
 // Like pkg/kubelet/kubelet_pods.go makeEnvironmentVariables.
+
 import { decodeBase64 } from '../../../apimachinery/base64.ts'
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import type { ConfigMap, Container, EnvVar, FileKeySelector, Pod, Secret } from '../../../apis/core/types.ts'
 import { configMaps, secrets } from '../../../apis/resources.ts'
 import { fieldValue, resourceValue } from '../volumes/downward-api.ts'
@@ -90,7 +92,7 @@ async function variableValue(
     if ('problem' in found) throw new ConfigError(found.problem)
     return found.value || undefined
   }
-  throw new ConfigError(`the source of environment variable ${name} is not supported in this simulation`)
+  throw new ConfigError(notSupported(`the source of environment variable ${name}`))
 }
 
 type Data = Readonly<Record<string, string>>

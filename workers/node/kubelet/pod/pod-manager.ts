@@ -241,7 +241,7 @@ export class PodManager {
     const rejection = isKnown ? undefined : (pressureRejection(pod) ?? otherwise ?? this.#makeRoom(pod))
     if (rejection) {
       this.#rejected.add(uid)
-      host.stdio.stderr(
+      host.stdio.error(
         `I predicate.go:212] "Failed to admit pod" pod="${keyOf(pod)}" err=${JSON.stringify(rejection.message)}\n`,
       )
       events.warning(pod, '', rejection.reason, rejection.message)

@@ -1,6 +1,7 @@
 // Volumes of a pod that are claims: which folder of the machine each one is. Like the volume manager's desired state of
 // the world populator, and pkg/volume/local and hostpath. Of volumes that are not on the node, only CSI and NFS volumes are simulated.
 
+import { notSupportedPlural } from '../../../apimachinery/not-supported.ts'
 import { foreignClaimProblem } from '../../../apis/core/pod/ephemeral-volumes.ts'
 import { claimOf } from '../../../apis/core/pod/volume-claims.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '../../../apis/core/types.ts'
@@ -53,8 +54,7 @@ async function find(
       nfs: { ...spec.nfs, readOnly: spec.nfs.readOnly || (spec.mountOptions?.includes('ro') ?? false) },
     }
   const path = spec.csi ? await (await csi.get()).setUp(pod, bound, spec.csi) : (local?.path ?? hostPath?.path)
-  if (path === undefined)
-    throw new MountError(`persistent volumes of type ${sourceOf(spec)} are not supported in this simulation`)
+  if (path === undefined) throw new MountError(notSupportedPlural(`persistent volumes of type ${sourceOf(spec)}`))
   const isProvisioned = metadata.annotations?.['pv.kubernetes.io/provisioned-by'] === 'rancher.io/local-path'
   if (isProvisioned && !fs.access(path)) {
     // Upstream, the provisioner's helper pod does this.

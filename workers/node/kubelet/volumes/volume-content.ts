@@ -1,6 +1,7 @@
 // The files of a pod's volumes: what ConfigMaps, Secrets, tokens and the pod itself put there.
 
 import { decodeBase64 } from '../../../apimachinery/base64.ts'
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import type { ConfigMap, KeyToPath, Pod, Secret, Volume, VolumeProjection } from '../../../apis/core/types.ts'
 import { configMaps, secrets } from '../../../apis/resources.ts'
 import type { WatchedObjects } from '../watched-objects.ts'
@@ -42,7 +43,7 @@ async function projectionFiles(sources: ContentSources, pod: Pod, source: Volume
     const { path } = source.serviceAccountToken
     return [[path, await sources.tokens.get(pod, source.serviceAccountToken)]]
   }
-  throw new MountError('this kind of projected source is not supported in this simulation')
+  throw new MountError(notSupported('this kind of projected source'))
 }
 
 type Reference = {

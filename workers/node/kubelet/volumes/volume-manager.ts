@@ -2,6 +2,7 @@
 // machine's disk; claims are folders of the machine itself. Other storage is NFS, or needs a CSI driver.
 
 import { inOnePiece } from '../../../apimachinery/in-one-piece.ts'
+import { notSupportedPlural } from '../../../apimachinery/not-supported.ts'
 import type { Container, Pod, Volume } from '../../../apis/core/types.ts'
 import type { RestClient } from '../../../client-go/rest-client.ts'
 import { ErrnoError } from '../../../os/fs/errno.ts'
@@ -168,8 +169,7 @@ export class VolumeManager {
     if (volume.emptyDir) return this.#createDirectory(pod, volume)
     if (volume.hostPath) return this.#checkHostPath(volume.hostPath.path, volume.hostPath.type ?? '')
     if (volume.persistentVolumeClaim || volume.ephemeral || volume.nfs) return this.#setUpClaim(pod, volume)
-    if (!isProjection(volume))
-      throw new MountError(`volumes of type ${sourceOf(volume)} are not supported in this simulation`)
+    if (!isProjection(volume)) throw new MountError(notSupportedPlural(`volumes of type ${sourceOf(volume)}`))
     const payload = await volumeContent(this.#sources, pod, volume)
     const { fs, clock } = this.#host
     this.#createDirectory(pod, volume)
@@ -213,7 +213,7 @@ export class VolumeManager {
     const { fs } = this.#host
     const wanted = type === 'CharDevice' ? 'device' : type.replace('OrCreate', '').toLowerCase()
     if (type === 'Socket' || type === 'BlockDevice')
-      throw new MountError(`hostPath volumes of type ${type} are not supported in this simulation`)
+      throw new MountError(notSupportedPlural(`hostPath volumes of type ${type}`))
     if (type === 'DirectoryOrCreate' && !fs.access(path)) fs.mkdir(path, { recursive: true })
     if (type === 'FileOrCreate' && !fs.access(path)) fs.writeFile(path, '')
     if (fs.tryStat(path)?.type !== wanted)

@@ -1,4 +1,5 @@
 // Builtins about commands: alias, type, command, builtin, hash, history, compgen and help.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { findInPath } from '../../fs/executable.ts'
 import { withCallDepth } from '../execution/calls.ts'
 import { pace } from '../execution/signals.ts'
@@ -139,8 +140,7 @@ const compgen = withOptions(
   { flags: 'a e v A= G= W=' },
   ({ shell }, options) => {
     const action = options.get('A')
-    if (action !== undefined && action !== 'function')
-      throw new CommandError(`-A ${action} is not supported in this simulation`, 2)
+    if (action !== undefined && action !== 'function') throw new CommandError(notSupported(`-A ${action}`), 2)
     const pattern = options.get('G')
     const words = [
       ...(options.has('a') ? [...shell.aliases.keys()].sort() : []),

@@ -1,4 +1,5 @@
 // declare, typeset, local, export, readonly, unset and let.
+import { notSupportedPlural } from '../../../apimachinery/not-supported.ts'
 import { ArithmeticError } from '../expansion/arithmetic.ts'
 import {
   type ArrayEntry,
@@ -166,7 +167,7 @@ function listVariables({ shell, name: builtin }: Call, on: string): number {
 
 function declareFunctions(call: Call, operands: readonly string[], { on, off }: Changes): number {
   const { shell } = call
-  if (on.includes('r')) throw new CommandError('read-only functions are not supported in this simulation', 2)
+  if (on.includes('r')) throw new CommandError(notSupportedPlural('read-only functions'), 2)
   const all = [...shell.functions].filter(([, { isExported }]) => isExported || !on.includes('x')).map(([name]) => name)
   return forEachOperand(call, operands.length > 0 ? operands : all.sort(), (name) => {
     const found = shell.functions.get(name)

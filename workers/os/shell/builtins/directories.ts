@@ -1,4 +1,5 @@
 // cd, pwd and the directory stack.
+import { notSupportedPlural } from '../../../apimachinery/not-supported.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import { absolutePath } from '../../fs/path.ts'
 import { abbreviateHome } from '../expansion/prompt.ts'
@@ -50,8 +51,7 @@ function printStack(shell: Shell): number {
 }
 
 function rejectRotation(operand: string | undefined): void {
-  if (operand?.startsWith('+'))
-    throw new CommandError(`${operand}: positions in the stack are not supported in this simulation`, 2)
+  if (operand?.startsWith('+')) throw new CommandError(notSupportedPlural(`${operand}: positions in the stack`), 2)
 }
 
 const pushd = withOptions('[dir]', { unsupported: 'n' }, ({ shell }, { operands: [operand] }) => {

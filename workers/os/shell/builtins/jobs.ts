@@ -1,4 +1,5 @@
 // jobs, wait, kill, fg, bg and disown.
+import { notSupportedPlural } from '../../../apimachinery/not-supported.ts'
 import { parseSignal, signalNames } from '../../../simulation/signals.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import { describeJob, findJob, forgetJob, isStopped } from '../execution/jobs.ts'
@@ -99,8 +100,7 @@ const kill: Builtin = (call) => {
       '[-s sigspec | -n signum | -sigspec] pid | jobspec ... or kill -l [sigspec]',
     )
   return forEachOperand(call, operands, (operand) => {
-    if (/^(0|-\d+)$/.test(operand))
-      throw new CommandError(`${operand}: process groups are not supported in this simulation`)
+    if (/^(0|-\d+)$/.test(operand)) throw new CommandError(notSupportedPlural(`${operand}: process groups`))
     if (!/^(%|\d+$)/.test(operand)) throw new CommandError(`${operand}: arguments must be process or job IDs`)
     const pid = operand[0] === '%' ? findJob(shell, operand).process.namespacePid : Number(operand)
     const error = attempt(() => shell.host.processes.kill(pid, signal))

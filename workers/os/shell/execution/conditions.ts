@@ -1,4 +1,5 @@
 // `[[ … ]]`, and the tests that only a shell can answer.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { binaryTest, unaryTest } from '../../tools/script/test-expression.ts'
 import { ArithmeticError } from '../expansion/arithmetic.ts'
 import { Pattern } from '../expansion/pattern.ts'
@@ -36,7 +37,7 @@ export async function evaluateCondition(shell: Shell, condition: Condition): Pro
       const operand = await expandText(shell, condition.operand)
       await trace(shell, () => `[[ ${operator} ${operand || "''"} ]]`)
       const result = shellTest(shell, operator, operand) ?? unaryTest(operator, operand, shell.fs)
-      if (result === undefined) throw new CommandError(`[[: ${operator} is not supported in this simulation`, 2)
+      if (result === undefined) throw new CommandError(notSupported(`[[: ${operator}`), 2)
       return result
     }
     case 'binary':

@@ -1,4 +1,5 @@
 // Redirections: opening files and changing the descriptor table.
+import { notSupportedPlural } from '../../../apimachinery/not-supported.ts'
 import { rootCredentials } from '../../fs/credentials.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import type { FileSystem } from '../../fs/file-system.ts'
@@ -96,7 +97,7 @@ function open(shell: Shell, path: string, given: string, isReopening: boolean): 
   if (duplicate) return duplicate
   if (path === '/dev/tty') throw new CommandError(`${path}: No such device or address`)
   if (shell.isBash && /^\/dev\/(tcp|udp)\//.test(path))
-    throw new CommandError(`${path}: network redirections are not supported in this simulation; use nc or curl`)
+    throw new CommandError(`${notSupportedPlural(`${path}: network redirections`)}; use nc or curl`)
   if (operator === '>' && shell.options.has('noclobber') && fs.tryStat(path)?.type === 'file')
     throw new CommandError(
       shell.isBash ? `${path}: cannot overwrite existing file` : `cannot create ${path}: File exists`,

@@ -211,12 +211,13 @@ export class Shell {
   }
 
   printError(text: string): void {
-    recordIfUnsupported(this.host, text)
     if (this.host.alive) attempt(() => this.files.get(2)?.write?.(text, this.process))
   }
 
   report(message: string, origin = ''): void {
-    this.printError(`${this.position(origin)}${message}\n`)
+    const text = `${this.position(origin)}${message}\n`
+    recordIfUnsupported(this.host, text)
+    this.printError(text)
   }
 
   /** The start of an error message: the shell's name and the line, in the style of the dialect. */

@@ -1,5 +1,6 @@
 // Parses commands, one line at a time as shells do: an alias or option takes effect on the next line, and the commands
 // before a syntax error still run. Follows the grammar of POSIX and bash's parse.y.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import type {
   Assignment,
   CaseItem,
@@ -279,7 +280,7 @@ export class Parser extends WordParser {
         return { type: 'condition', condition }
       }
       case 'coproc':
-        throw new ParseError('coproc is not supported in this simulation', this.line)
+        throw new ParseError(notSupported('coproc'), this.line)
       default:
         this.position = start
         throw this.unexpected()

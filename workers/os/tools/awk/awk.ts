@@ -1,4 +1,5 @@
 // awk: runs a program over lines split into fields. Like gawk, without its extensions other than gensub and strftime.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import type { Commands } from '../../admin/command.ts'
 import { type Context, tool } from '../context.ts'
 import { unescapeText } from '../format/printf.ts'
@@ -184,7 +185,7 @@ class Awk implements AwkMachine {
   async #record(reader: LineReader): Promise<string | undefined> {
     const separator = this.text(this.get('RS'))
     if (separator.length > 1 && /[\\^$.*+?()[\]{}|]/.test(separator))
-      throw new ToolError('a regular expression in RS is not supported in this simulation')
+      throw new ToolError(notSupported('a regular expression in RS'))
     if (separator !== '') return reader.next(separator)
     let record: string | undefined
     for (let line = await reader.next(); line !== undefined; line = await reader.next()) {

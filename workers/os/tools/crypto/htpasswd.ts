@@ -1,4 +1,5 @@
 // htpasswd: the file of users and passwords for basic authentication, as an Ingress or a registry reads it.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { apr1 } from '../../../lib/apr1.ts'
 import { type Commands, Failure } from '../../admin/command.ts'
 import { type Context, splitLines, tool } from '../context.ts'
@@ -24,7 +25,7 @@ async function hash(io: Context, password: string): Promise<string> {
   const { bcrypt, maxBcryptCost } = await io.host.load(() => import('../../../lib/bcrypt.ts'))
   const cost = Number(io.options.get('C') ?? 5)
   if (!Number.isInteger(cost) || cost < 4) throw io.failure('Unable to encode with bcrypt: Invalid argument', 3)
-  if (cost > maxBcryptCost) throw io.failure(`a cost above ${maxBcryptCost} is not supported in this simulation`, 3)
+  if (cost > maxBcryptCost) throw io.failure(notSupported(`a cost above ${maxBcryptCost}`), 3)
   return bcrypt(password, io.host.random.suffix(22), cost)
 }
 

@@ -1,4 +1,5 @@
 // The subcommands of openssl for certificates: req, x509, verify and s_client.
+import { notSupported, notSupportedPlural } from '../../../apimachinery/not-supported.ts'
 import { fromUtf8 } from '../../../apimachinery/utf8.ts'
 import type { Options } from '../../../lib/flags/getopt.ts'
 import { readCertificate } from '../../../lib/x509/certificate.ts'
@@ -77,7 +78,7 @@ function parseExtensions(lines: readonly string[]): Extensions {
       else if (key === 'basicConstraints' && /^CA:(true|false)$/i.test(item)) extensions.isCa = /true/i.test(item)
       else if (/^(extendedKey|key)Usage$/.test(key ?? '') && usage) extensions.usages.push(usage)
       else if (key && item === 'critical') extensions.critical.push(key)
-      else throw new Failure(`Error adding extensions: '${line.trim()}' is not supported in this simulation`)
+      else throw new Failure(notSupported(`Error adding extensions: '${line.trim()}'`))
     }
   }
   return extensions
@@ -107,12 +108,9 @@ async function newRequest(io: Context, options: Options): Promise<void> {
   const config = parseConfig(options.has('config') ? await readInput(io, options.get('config'), 'configuration') : '')
   const subject = options.get('subj') ?? configuredSubject(config)
   if (subject === undefined)
-    throw new Failure(
-      'req: prompts are not supported in this simulation; give the subject with -subj, or set prompt = no',
-    )
+    throw new Failure(`${notSupportedPlural('req: prompts')}; give the subject with -subj, or set prompt = no`)
   const [, bits] =
-    /^rsa(?::(\d+))?$/.exec(options.get('newkey') ?? 'rsa') ??
-    failWith('req: a key type other than RSA is not supported in this simulation')
+    /^rsa(?::(\d+))?$/.exec(options.get('newkey') ?? 'rsa') ?? failWith(notSupported('req: a key type other than RSA'))
   const key = options.has('key')
     ? await readInput(io, options.get('key'), 'private key')
     : newKey(io, Number(bits ?? requestSetting(config, 'default_bits') ?? 2048))
@@ -130,8 +128,7 @@ async function newRequest(io: Context, options: Options): Promise<void> {
   const pem = toPem(makeRequest(modulus, subjectOf(io, subject), names), requestLabel)
   const request = readCertificateRequest(pem)
   if (!options.has('x509') || !request) {
-    if (usages.length > 0)
-      throw new Failure('req: a request extension other than subjectAltName is not supported in this simulation')
+    if (usages.length > 0) throw new Failure(notSupported('req: a request extension other than subjectAltName'))
     return show(io, options, pem, requestLabel)
   }
   if (!(Number(options.get('days') ?? 30) > 0))
@@ -175,7 +172,7 @@ function show(io: Context, options: Options, pem: string, label: 'CERTIFICATE' |
         : `Could not read certificate from ${options.get('in') ?? '<stdin>'}\nUnable to load certificate`,
     )
   const style = options.get('nameopt') ?? 'oneline'
-  if (!/^(oneline|RFC2253)$/i.test(style)) throw new Failure(`-nameopt ${style} is not supported in this simulation`)
+  if (!/^(oneline|RFC2253)$/i.test(style)) throw new Failure(notSupported(`-nameopt ${style}`))
   const name = (text: string): string =>
     style === 'oneline' ? text : text.replaceAll(' = ', '=').split(', ').reverse().join(',')
   const algorithm = options.last('md5', 'sha1', 'sha256', 'sha512')

@@ -1,4 +1,5 @@
 // OpenSSL's configuration files, as far as they describe a subject and extensions.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { Failure } from '../../admin/command.ts'
 
 type Entry = readonly [key: string, value: string]
@@ -16,8 +17,7 @@ export function parseConfig(text: string): OpensslConfig {
     if (heading !== undefined) {
       entries = sections.get(heading) ?? []
       sections.set(heading, entries)
-    } else if (/^\.|\$/.test(line))
-      throw new Failure(`'${line}': a variable or directive is not supported in this simulation`)
+    } else if (/^\.|\$/.test(line)) throw new Failure(notSupported(`'${line}': a variable or directive`))
     else if (equals > 0)
       entries.push([
         line.slice(0, equals).trim(),

@@ -1,4 +1,5 @@
 // The subcommands of openssl for RSA keys.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import type { Options } from '../../../lib/flags/getopt.ts'
 import { fromPem, readAll, toPem } from '../../../lib/x509/der.ts'
 import { privateKeyPem } from '../../../lib/x509/issue.ts'
@@ -20,7 +21,7 @@ export function modulusLine(modulus: Uint8Array): string {
 
 function generate(io: Context, options: Options): void {
   if (options.get('algorithm')?.toUpperCase().startsWith('RSA') === false)
-    throw new Failure('genpkey: a key type other than RSA is not supported in this simulation')
+    throw new Failure(notSupported('genpkey: a key type other than RSA'))
   const pem = newKey(io, Number(options.get('pkeyopt')?.replace('rsa_keygen_bits:', '') ?? options.operands[0] ?? 2048))
   const modulus = modulusOf(pem)
   writeOutput(io, options.get('out'), options.has('traditional') && modulus ? privateKeyPem(modulus) : pem)

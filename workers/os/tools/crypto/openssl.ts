@@ -1,5 +1,7 @@
 // openssl, for keys, requests, certificates and digests. Like OpenSSL 3.0.
+
 import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { fromUtf8 } from '../../../apimachinery/utf8.ts'
 import { apr1 } from '../../../lib/apr1.ts'
 import { getopt, OptionError, type Options } from '../../../lib/flags/getopt.ts'
@@ -16,8 +18,7 @@ const version = 'OpenSSL 3.0.17 1 Jul 2025 (Library: OpenSSL 3.0.17 1 Jul 2025)'
 const maxRandomBytes = 1_000_000
 
 async function password(io: Context, options: Options): Promise<void> {
-  if (!options.has('apr1'))
-    throw new Failure('passwd: this algorithm is not supported in this simulation. Supported: -apr1.')
+  if (!options.has('apr1')) throw new Failure(notSupported('passwd: this algorithm', 'Supported: -apr1.'))
   const words = options.operands.length > 0 ? options.operands : splitLines(await io.read('-'))
   for (const word of words) io.print(apr1(word, options.get('salt') ?? randomSalt(io)))
 }

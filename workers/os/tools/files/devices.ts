@@ -1,4 +1,5 @@
 // The devices that never end. Tools that read a given number of bytes get all of them here.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { fromUtf8 } from '../../../apimachinery/utf8.ts'
 import type { Context } from '../context.ts'
 
@@ -9,7 +10,7 @@ export function isEndless(path: string): boolean {
 }
 
 export function readEndless(io: Context, path: string, bytes: number): string {
-  if (bytes > maxTextBytes) throw io.failure(`${path}: reading more than 32 MiB is not supported in this simulation`)
+  if (bytes > maxTextBytes) throw io.failure(notSupported(`${path}: reading more than 32 MiB`))
   if (path === '/dev/zero') return '\0'.repeat(bytes)
   return fromUtf8(Uint8Array.from({ length: bytes }, () => io.host.random.below(256)))
 }

@@ -1,4 +1,5 @@
 // find. Its expression is a language of its own, so getopt does not parse it.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import type { Commands } from '../../admin/command.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import type { Stat } from '../../fs/file-system.ts'
@@ -281,7 +282,7 @@ function formatFile(io: Context, format: string, { path, stat, depth, start }: F
   return format.replace(/%(-?)(\d{0,3})([TAC].|.)/g, (whole, left: string, width: string, key: string) => {
     const time = { '@': '%s.%N0', '+': '%F+%T.%N0' }[key.slice(1)] ?? `%${key.slice(1)}`
     const value = key.length > 1 ? strftime(time, stat.mtimeMs) : fields[key]
-    if (value === undefined) throw io.failure(`the directive '${whole}' is not supported in this simulation`)
+    if (value === undefined) throw io.failure(notSupported(`the directive '${whole}'`))
     return left ? `${value}`.padEnd(Number(width)) : `${value}`.padStart(Number(width))
   })
 }

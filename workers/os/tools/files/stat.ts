@@ -1,4 +1,5 @@
 // stat and du: what the file system knows about files.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import type { Commands } from '../../admin/command.ts'
 import { humanSize } from '../../admin/format.ts'
 import type { Stat } from '../../fs/file-system.ts'
@@ -39,7 +40,7 @@ function formatStat(io: Context, format: string, path: string, stat: Stat): stri
     N: quote(path) + (stat.type === 'symlink' ? ` -> ${quote(fs.readlink(path))}` : ''),
   }
   return format.replace(/%([-0#]*)(\d{0,3})(.)/g, (whole, flags: string, width: string, letter: string) => {
-    if (!(letter in fields)) throw io.failure(`the directive '${whole}' is not supported in this simulation`)
+    if (!(letter in fields)) throw io.failure(notSupported(`the directive '${whole}'`))
     const text = `${flags.includes('#') && letter === 'a' ? '0' : ''}${fields[letter]}`
     return flags.includes('-')
       ? text.padEnd(Number(width))
@@ -58,7 +59,7 @@ const stat = tool({ usage: 'FILE...', flags: 'c|format= printf= L|dereference f|
   io.expectOperands(1)
   const format = options.has('c') ? `${options.get('c')}\n` : unescapeText(options.get('printf') ?? defaultFormat)
   if (options.has('f') && /%[^Tn]/.test(format))
-    throw io.failure('-f with a directive other than %T and %n is not supported in this simulation')
+    throw io.failure(notSupported('-f with a directive other than %T and %n'))
   for (const path of io.operands)
     io.try(`cannot ${io.isBusybox ? 'stat' : 'statx'} '${path}'`, () => {
       if (!options.has('f'))

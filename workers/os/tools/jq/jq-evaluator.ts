@@ -1,5 +1,6 @@
 // Runs jq's filters: every filter makes any number of values of one, and paths to what it found where these are asked for.
 
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { ToolError } from '../tool-error.ts'
 import type { Filter, Pattern } from './jq-syntax.ts'
 import { formatted } from './jq-texts.ts'
@@ -208,7 +209,7 @@ export class Evaluator {
         yield* this.#call(filter.name, filter.args, at, scope)
         return
       default:
-        throw new ToolError(`error: ${filter.type} is not supported in this simulation`, 3)
+        throw new ToolError(notSupported(`error: ${filter.type}`), 3)
     }
   }
 

@@ -1,4 +1,5 @@
 // What a jq filter is made of, and how it is read.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { ToolError } from '../tool-error.ts'
 
 export type Filter =
@@ -229,7 +230,7 @@ class JqParser {
         } else if (!this.#sees('[')) throw this.#unexpected()
       } else if (this.#take('[')) filter = this.#bracket(filter)
       else if (this.#take('?')) filter = { type: 'try', body: filter, handler: undefined }
-      else if (this.#sees('?//')) throw problem('?// is not supported in this simulation')
+      else if (this.#sees('?//')) throw problem(notSupported('?//'))
       else if (this.#takeName('as')) {
         const pattern = this.#pattern()
         this.#expect('|')

@@ -1,6 +1,7 @@
 // curl, for HTTP and HTTPS. It shows no progress meter, and header lines end without a carriage return.
 
 import { byteLength } from '../../../apimachinery/bytes-in-text.ts'
+import { notSupported, notSupportedPlural } from '../../../apimachinery/not-supported.ts'
 import { utf8Bytes } from '../../../apimachinery/utf8.ts'
 import { readServerCertificate } from '../../../lib/x509/server-certificate.ts'
 import { keyPairError } from '../../../lib/x509/verify.ts'
@@ -106,7 +107,7 @@ function requestOf(io: Context, data: string | undefined): Request {
     ...(certificate !== undefined && { 'x-client-cert': certificate.trim() }),
   }
   if (options.all('b').some((cookie) => !cookie.includes('=')))
-    throw new CurlError(2, 'cookie files are not supported in this simulation')
+    throw new CurlError(2, notSupportedPlural('cookie files'))
   return {
     method:
       options.get('X') ?? (options.has('I') ? 'HEAD' : options.has('T') ? 'PUT' : body === undefined ? 'GET' : 'POST'),
@@ -157,7 +158,7 @@ async function boundAddress({ host, options }: Context, target: string, scheme: 
   const source = host.address === stack.address || ip.startsWith('127.') ? stack.sourceFor(ip) : host.address
   if (addresses.includes(source)) return undefined
   if (scheme === 'http' && host.address === stack.address && stack.isLocal(ip)) return addresses[0]
-  throw new CurlError(45, `the route to ${ip} has the source ${source}; another is not supported in this simulation`)
+  throw new CurlError(45, notSupported(`the route to ${ip} has the source ${source}; another`))
 }
 
 const opensslAlerts: Readonly<Record<string, string>> = {
@@ -309,7 +310,7 @@ function writeOut(
   const expand = (whole: string, kind?: string, name = ''): string => {
     if (kind === undefined) return { '\\n': '\n', '\\t': '\t', '\\r': '\r' }[whole] ?? '%'
     if (kind === 'header') return response?.headers[name.toLowerCase()] ?? ''
-    if (!values.has(name)) io.warn(`the --write-out variable '${name}' is not supported in this simulation`, 0)
+    if (!values.has(name)) io.warn(notSupported(`the --write-out variable '${name}'`), 0)
     return `${values.get(name) ?? ''}`
   }
   io.out((io.options.get('w') ?? '').replace(/%(header|)\{([\w-]+)\}|\\[ntr]|%%/g, expand))

@@ -97,7 +97,7 @@ export async function transfer(
   const notify = (notice: string | undefined): void => {
     if (!notice) return
     host.trace.unsupported(url.href, notice)
-    host.stdio.stderr(`${notice}\n`)
+    host.stdio.error(`${notice}\n`)
   }
   const [name = url.host, port = url.port] = rest.connectTo?.split(':') ?? []
   const found = await lookUp(host, name)

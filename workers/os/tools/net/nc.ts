@@ -1,4 +1,5 @@
 // nc: tests a TCP or UDP port, sends its input as one message, or listens. telnet: connects and sends lines.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import type { Http, Tcp, Udp } from '../../../protocols/http.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
 import type { Commands } from '../../admin/command.ts'
@@ -59,7 +60,7 @@ const nc = tool(
     if (!/^\d{1,5}$/.test(portText)) throw io.failure(`bad port '${portText}'`)
     if (options.has('l'))
       return listen(io, Number(portText), options.get('s') ?? io.operands.find((word) => word !== portText))
-    if (options.has('s')) throw io.failure('-s without -l is not supported in this simulation')
+    if (options.has('s')) throw io.failure(notSupported('-s without -l'))
     const [name = ''] = io.operands
     const found = await lookUp(host, name)
     if (!found.found) throw io.failure(`bad address '${name}'`)

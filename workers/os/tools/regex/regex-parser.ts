@@ -1,4 +1,5 @@
 // Reads regular expressions: POSIX basic and extended with GNU's additions, and the common part of Perl's.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 
 export type Syntax = 'basic' | 'extended' | 'perl'
 
@@ -166,7 +167,7 @@ class RegexParser {
       this.#at += named[0].length
     } else if (this.#perl && this.#source.startsWith('?:', this.#at)) this.#at += 2
     else if (this.#perl && this.#source.startsWith('?', this.#at))
-      throw this.#problem('this kind of (? group is not supported in this simulation')
+      throw this.#problem(notSupported('this kind of (? group'))
     else index = ++this.groups
     const body = this.#alternatives()
     if (!this.#operator(')')) throw this.#problem('Unmatched ( or \\(')
@@ -194,7 +195,7 @@ class RegexParser {
       }
       if (char === '<' || char === '>') return literal(char)
       if (/[a-z]/i.test(char) && !/[bB]/.test(char) && !(char in escapeClasses) && !(char in controlEscapes))
-        throw this.#problem(`the escape \\${char} is not supported in this simulation`)
+        throw this.#problem(notSupported(`the escape \\${char}`))
     }
     if (char === 'b') return { type: 'boundary', side: 'either' }
     if (char === 'B') return { type: 'boundary', side: 'neither' }

@@ -37,7 +37,7 @@ const test: Program = async ({ args, calledAs, fs, stdio }) => {
       : 1
   } catch (error) {
     if (!(error instanceof TestError)) throw error
-    stdio.stderr(`${name}: ${error.message}\n`)
+    stdio.error(`${name}: ${error.message}\n`)
     return 2
   }
 }

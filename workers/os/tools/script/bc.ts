@@ -1,4 +1,5 @@
 // bc: decimal arithmetic with variables, `if` and `print`. It has no loops or functions other than sqrt.
+import { notSupported, notSupportedPlural } from '../../../apimachinery/not-supported.ts'
 import type { Commands } from '../../admin/command.ts'
 import { type Context, tool } from '../context.ts'
 import { ToolError } from '../tool-error.ts'
@@ -93,7 +94,7 @@ class Calculator {
 
   #format({ units, scale }: Decimal): string {
     const base = this.#setting('obase')
-    if (base !== 10 && scale > 0) throw new ToolError('fractions in other bases are not supported in this simulation')
+    if (base !== 10 && scale > 0) throw new ToolError(notSupportedPlural('fractions in other bases'))
     if (units === 0n) return '0'
     const digits = (units < 0n ? -units : units).toString(base).toUpperCase().padStart(scale, '0')
     return (units < 0n ? '-' : '') + (scale > 0 ? `${digits.slice(0, -scale)}.${digits.slice(-scale)}` : digits)
@@ -169,8 +170,7 @@ class Calculator {
       return () => squareRoot(inner(), this.#setting('scale'))
     }
     if (/^[a-z]/.test(token)) {
-      if (this.#tokens[0] === '(' || token === 'define')
-        throw new ToolError(`'${token}' is not supported in this simulation`)
+      if (this.#tokens[0] === '(' || token === 'define') throw new ToolError(notSupported(`'${token}'`))
       return () => this.#variables.get(token) ?? integer(0)
     }
     const [, whole, fraction = ''] = /^(?=.)([\dA-F]*)(?:\.(\d*))?$/.exec(token) ?? []

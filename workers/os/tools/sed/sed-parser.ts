@@ -1,4 +1,5 @@
 // Reads sed's scripts.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { Regex, RegexProblem } from '../regex/regex.ts'
 import { ToolError } from '../tool-error.ts'
 
@@ -184,7 +185,7 @@ class SedParser {
       if (flag === 'g') global = true
       else if (flag === 'p') print = true
       else if (flag === 'i' || flag === 'I') ignoreCase = true
-      else if (flag === 'e') throw this.#problem("the `e' flag is not supported in this simulation")
+      else if (flag === 'e') throw this.#problem(notSupported("the `e' flag"))
       else if (/[1-9]/.test(flag)) {
         nth = Number(this.#while(/\d/))
         continue

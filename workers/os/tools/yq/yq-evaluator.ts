@@ -1,5 +1,7 @@
 // Evaluates yq expressions. Each takes a list of matches and gives another, and assignments change documents in place.
+
 import { isMap, isScalar, isSeq, type Node, Scalar } from 'yaml'
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import type { Context } from '../context.ts'
 import { ToolError } from '../tool-error.ts'
 import { functions } from './yq-functions.ts'
@@ -127,7 +129,7 @@ export class Evaluator {
       case 'call': {
         const { name, args } = expression
         const found = functions.get(name)
-        if (!found) throw new ToolError(`'${name}' is not an operator, or is not supported in this simulation`)
+        if (!found) throw new ToolError(notSupported(`'${name}' is not an operator, or`))
         if (found.needsArgument && args.length === 0) throw new ToolError(`'${name}' expects an argument`)
         const arg = (index: number, on = match): Match[] => (args[index] ? run(args[index], [on]) : [])
         const result = found.run({ io: this.#io, match, node: match.node, arg })

@@ -1,5 +1,7 @@
 // yq: queries and edits YAML and JSON. Like mikefarah/yq 4.
+
 import { isScalar, visit } from 'yaml'
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { type Commands, Failure } from '../../admin/command.ts'
 import { attempt } from '../../fs/errno.ts'
 import { type Context, tool } from '../context.ts'
@@ -13,7 +15,7 @@ function formatOf(io: Context, option: string, firstFile = ''): 'yaml' | 'json' 
   const name = io.options.get(option)?.replace(/^=/, '') ?? 'auto'
   if (/^a(uto)?$/.test(name)) return firstFile.endsWith('.json') ? 'json' : 'yaml'
   if (/^(y|ya?ml|j|json)$/.test(name)) return name.startsWith('j') ? 'json' : 'yaml'
-  throw new ToolError(`the format '${name}' is not supported in this simulation; use yaml or json`)
+  throw new ToolError(`${notSupported(`the format '${name}'`)}; use yaml or json`)
 }
 
 async function readRoots(io: Context, file: string, fileIndex: number, isJson: boolean): Promise<Match[]> {

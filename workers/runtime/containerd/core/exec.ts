@@ -89,10 +89,14 @@ export function execStream(
   { command, tty, stdin, overrides }: ExecRequest,
 ): void {
   if (!container.alive) return refuse(exchange, notRunning(container))
+  let unsupported: string | undefined
+  const onUnsupported = (message: string): void => {
+    unsupported = message
+  }
   const child = container.exec(
     command,
-    { isTerminal: tty },
-    (stream, text) => exchange.push({ type: 'output', stream: tty ? 'stdout' : stream, text }),
+    { isTerminal: tty, onUnsupported },
+    (stream, text) => exchange.push(outputEvent(tty ? 'stdout' : stream, text, unsupported)),
     overrides,
   )
   if (typeof child === 'string') {
@@ -121,7 +125,7 @@ export function attachStream(
   const takesInput = stdin && config.stdin
   exchange.respond({ type: 'OK' })
   const stopListening = container.listen((stream, text) =>
-    exchange.push({ type: 'output', stream: config.tty ? 'stdout' : stream, text }),
+    exchange.push(outputEvent(config.tty ? 'stdout' : stream, text, container.shim?.unsupported?.message)),
   )
   const stopWaiting = container.onEnd(() => {
     exchange.push({ type: 'exit', code: reportsExitCode ? container.value.exitCode : 0 })
@@ -133,6 +137,11 @@ export function attachStream(
     stopWaiting()
     if (takesInput && config.stdinOnce) container.stdin(undefined)
   })
+}
+
+function outputEvent(stream: 'stdout' | 'stderr', text: string, unsupported: string | undefined): Cri['event'] {
+  const isUnsupported = stream === 'stderr' && unsupported !== undefined && text.includes(unsupported)
+  return { type: 'output', stream, text, ...(isUnsupported && { isUnsupported }) }
 }
 
 /** To a terminal Ctrl-D is the end of input. */

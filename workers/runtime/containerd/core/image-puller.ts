@@ -1,6 +1,8 @@
 // Pulls images: resolves the name to a digest, fetches manifest, configuration and layers (three at a time, as
 // containerd does), and unpacks them. Errors read as containerd 2's.
+
 import { formatImageReference, parseImageReference } from '../../../apimachinery/image-reference.ts'
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { isPrivateRegistry } from '../../../lib/private-registry.ts'
 import { parseJson } from '../../../oci/parse-json.ts'
 import type { ImageConfig, ImageLayer, RegistryOptions, StoredImage } from '../../../protocols/containerd.ts'
@@ -59,8 +61,7 @@ export async function pullImage(
   const names = { repoTags: tag === '' ? [] : [`${repository}:${tag}`], repoDigests: [`${repository}@${digest}`] }
   const known = stored(`${repository}@${digest}`)
   if (known) return { ...known, ...names }
-  const damaged = () =>
-    failure(source, 'an image that is damaged or was made elsewhere is not supported in this simulation')
+  const damaged = () => failure(source, notSupported('an image that is damaged or was made elsewhere'))
   const manifest = parseManifest(await fetchPart(source, `manifests/${digest}`))
   if (!manifest) throw damaged()
   onPlan(estimateMs(manifest.layers))

@@ -12,7 +12,7 @@ function madeWith(text: string): ContainerConfig | string {
   const host = {
     disk: { readText: () => text },
     clock: { timestamp: () => '', microTimestamp: () => '' },
-    stdio: { stderr: () => {} },
+    stdio: { error: () => {} },
     trace: { unsupported: (feature: string) => reported.push(feature) },
   }
   return withMachineParts(host as unknown as Host, config)

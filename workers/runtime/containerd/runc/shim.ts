@@ -316,7 +316,7 @@ export class Shim implements ContainerScope, ContainerContext {
     const problem = execProblem(this.readOnlyFiles, command, this.#variables()['PATH'])
     if (problem) throw new InitError(problem)
     return async ({ stdio }) => {
-      stdio.stderr(`exec ${command}: ${error.message.toLowerCase()}\n`)
+      stdio.error(`exec ${command}: ${error.message.toLowerCase()}\n`)
       return 255
     }
   }

@@ -1,7 +1,9 @@
 // Asks a backend whether a pod's images may run. Like plugin/pkg/admission/imagepolicy.
 // Unlike Kubernetes: a failed call is not retried, and the backend sees no client certificate.
+
 import { encodeBase64 } from '../../../../apimachinery/base64.ts'
 import { at, type JsonObject, listAt, stringAt, withAt } from '../../../../apimachinery/json-value.ts'
+import { notSupported } from '../../../../apimachinery/not-supported.ts'
 import type { WebhookClientConfig } from '../../../../apis/admissionregistration/types.ts'
 import type { Pod } from '../../../../apis/core/types.ts'
 import { readFile } from '../../../../component-base/files.ts'
@@ -104,7 +106,7 @@ function readBackend(host: Host, path: string): WebhookClientConfig {
     stringAt(of, field) && readFile(host, absolutePath(dirname(path), stringAt(of, field)))
   for (const field of ['client-certificate', 'client-key']) contents(user, field)
   const url = stringAt(cluster, 'server') || noServer()
-  if (!url.startsWith('https://')) failConfig('an image policy backend without TLS is not supported in this simulation')
+  if (!url.startsWith('https://')) failConfig(notSupported('an image policy backend without TLS'))
   return {
     url,
     caBundle:
