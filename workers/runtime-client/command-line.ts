@@ -1,7 +1,7 @@
-// The flags and help of a subcommand, as crictl, ctr, docker and nerdctl declare them.
+// The flags and help of a subcommand, as crictl and ctr declare them. docker and nerdctl parse their global flags here.
 import { notSupported } from '../apimachinery/not-supported.ts'
 import { flagTable } from '../lib/flags/flag-table.ts'
-import { type ParsedLine, type ParseSettings, parseLine, unsupportedFlags } from '../lib/flags/pflag.ts'
+import { type FlagSpec, type ParsedLine, type ParseSettings, parseLine, unsupportedFlags } from '../lib/flags/pflag.ts'
 import { ClientError } from './connection.ts'
 
 /** In the notation of `flagTable`. */
@@ -13,8 +13,7 @@ export function parseArguments(
   { flags = '', unsupported = '' }: FlagLists,
   settings: ParseSettings,
 ): ParsedLine {
-  const help = flags.includes('h|hostname') ? 'help:bool' : 'h|help:bool'
-  const table = { ...flagTable(`${help} ${flags}`), ...flagTable(unsupported, { unsupported: true }) }
+  const table = { ...flagTable(`h|help:bool ${flags}`), ...flagTable(unsupported, { unsupported: true }) }
   const toError = (message: string) =>
     new ClientError(
       settings.singleDash
@@ -29,8 +28,12 @@ export function parseArguments(
 
 export function flagHelp({ flags = '' }: FlagLists): string {
   return Object.entries(flagTable(`${flags} help:bool`))
-    .map(([name, { short, type }]) => `   --${name}${short ? `, -${short}` : ''}${type === 'bool' ? '' : ' value'}\n`)
+    .map(([name, spec]) => flagHelpLine(name, spec))
     .join('')
+}
+
+export function flagHelpLine(name: string, { short, type }: FlagSpec): string {
+  return `   --${name}${short ? `, -${short}` : ''}${type === 'bool' ? '' : ' value'}\n`
 }
 
 /** The keys of `table` list a command's names: `'list ls'`. */

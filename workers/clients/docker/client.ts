@@ -3,9 +3,9 @@
 import { formatImageReference, parseImageReference } from '../../apimachinery/image-reference.ts'
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import { alignRows } from '../../apimachinery/tab-writer.ts'
+import type { Entry } from '../../lib/cobra/command-table.ts'
 import type { Flags, ParsedLine } from '../../lib/flags/pflag.ts'
 import type { ContainerInfo, StoredImage } from '../../protocols/containerd.ts'
-import type { FlagLists } from '../../runtime-client/command-line.ts'
 import {
   ClientError,
   type Connection,
@@ -19,22 +19,13 @@ import { decimalSize, humanDuration } from '../../runtime-client/units.ts'
 
 export type Client = Connection & { readonly name: 'docker' | 'nerdctl' | 'podman' }
 
-export type Command = FlagLists & {
-  readonly usage?: string
-  /** The least and greatest number of arguments; default: none. */
-  readonly arity?: readonly [min: number, max?: number]
+export type Command = Entry<Client> & {
+  readonly flags?: string
   /** Flags that only some of the clients have. */
   readonly ownFlags?: Readonly<Partial<Record<Client['name'], string>>>
-  /** Its flags end at the first argument, because a command line follows. */
-  readonly takesCommand?: true
-  run(client: Client, line: ParsedLine): Promise<unknown>
 }
 
 export type Commands = Readonly<Record<string, Command>>
-
-export function flagsOf({ flags = '', ownFlags }: Command, name: Client['name']): string {
-  return `${flags} ${ownFlags?.[name] ?? ''}`
-}
 
 export function print({ host }: Client, ...lines: readonly string[]): void {
   for (const line of lines) host.stdio.stdout(`${line}\n`)

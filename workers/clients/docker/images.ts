@@ -55,7 +55,7 @@ async function removeImage(client: Client, name: string, isForced: boolean, take
 export const imageCommands: Commands = {
   images: {
     usage: '[REPOSITORY[:TAG]]',
-    arity: [0, 1],
+    argCount: [0, 1],
     // There are no intermediate images for --all to add.
     flags: 'a|all:bool digests:bool f|filter:array format no-trunc:bool q|quiet:bool',
     async run(client, { args: [wanted], flags }) {
@@ -108,7 +108,7 @@ export const imageCommands: Commands = {
   },
   rmi: {
     usage: 'IMAGE [IMAGE...]',
-    arity: [1],
+    argCount: [1],
     flags: 'f|force:bool',
     ownFlags: { podman: 'a|all:bool' },
     run: async (client, line) =>
@@ -118,7 +118,7 @@ export const imageCommands: Commands = {
   },
   tag: {
     usage: 'SOURCE_IMAGE[:TAG] TARGET_IMAGE[:TAG]',
-    arity: [2, 2],
+    argCount: [2, 2],
     async run(client, { args: [source = '', target = ''] }) {
       await call(client, {
         type: 'Images.Put',
@@ -128,7 +128,7 @@ export const imageCommands: Commands = {
   },
   save: {
     usage: 'IMAGE [IMAGE...]',
-    arity: [1],
+    argCount: [1],
     flags: 'o|output',
     ownFlags: { podman: 'format=docker-archive m|multi-image-archive:bool q|quiet:bool' },
     async run(client, { args, flags }) {

@@ -24,7 +24,7 @@ const buildKitFlags = 'progress push:bool load:bool'
 
 export const build: Command = {
   usage: 'PATH | -',
-  arity: [1, 1],
+  argCount: [1, 1],
   // Temporary containers are always removed, and --load is the default.
   flags:
     'build-arg:array f|file label:array network no-cache:bool o|output pull:bool q|quiet:bool rm:bool force-rm:bool t|tag:array target',
@@ -42,7 +42,7 @@ export const build: Command = {
 
 export const commit: Command = {
   usage: 'CONTAINER [REPOSITORY[:TAG]]',
-  arity: [1, 2],
+  argCount: [1, 2],
   // A commit takes no time, so there is nothing to pause.
   flags: 'a|author c|change:array m|message p|pause:bool=true',
   async run(client, { args: [name = '', tag], flags }) {
@@ -77,7 +77,7 @@ export const commit: Command = {
 
 export const exportContainer: Command = {
   usage: 'CONTAINER',
-  arity: [1, 1],
+  argCount: [1, 1],
   flags: 'o|output',
   async run(client, { args: [name = ''], flags }) {
     const { image: parent, layer } = await call(client, {
@@ -92,7 +92,7 @@ export const exportContainer: Command = {
 
 export const history: Command = {
   usage: 'IMAGE',
-  arity: [1, 1],
+  argCount: [1, 1],
   flags: 'format no-trunc:bool q|quiet:bool',
   async run(client, { args: [name = ''], flags }) {
     const image = await findImage(client, name)
@@ -127,7 +127,7 @@ export const history: Command = {
 
 export const imageTree: Command = {
   usage: 'IMAGE',
-  arity: [1, 1],
+  argCount: [1, 1],
   async run(client, { args: [name = ''] }) {
     const [image, all] = [await findImage(client, name), await listImages(client)]
     const layers = layersOf(image)

@@ -108,7 +108,7 @@ function forEachCommand(
 ): Command {
   return {
     usage: 'CONTAINER [CONTAINER...]',
-    arity: [1],
+    argCount: [1],
     flags,
     ownFlags: { podman: 'a|all:bool' },
     run: async (client, line) =>
@@ -127,8 +127,8 @@ function stop(client: Client, { id }: ContainerInfo, flags: Flags): Promise<unkn
 export const lifecycleCommands: Commands = {
   run: {
     usage: 'IMAGE [COMMAND] [ARG...]',
-    arity: [1],
-    takesCommand: true,
+    argCount: [1],
+    interspersed: false,
     flags: `d|detach:bool sig-proxy:bool=true ${specFlags.flags}`,
     ownFlags: registryFlags,
     unsupported: specFlags.unsupported,
@@ -148,15 +148,15 @@ export const lifecycleCommands: Commands = {
   },
   create: {
     usage: 'IMAGE [COMMAND] [ARG...]',
-    arity: [1],
-    takesCommand: true,
+    argCount: [1],
+    interspersed: false,
     ...specFlags,
     ownFlags: registryFlags,
     run: async (client, line) => print(client, await create(client, line)),
   },
   start: {
     usage: 'CONTAINER [CONTAINER...]',
-    arity: [1],
+    argCount: [1],
     flags: 'a|attach:bool i|interactive:bool',
     async run(client, { args, flags }) {
       if (!flags.bool('attach') && !flags.bool('interactive'))
@@ -207,8 +207,8 @@ export const lifecycleCommands: Commands = {
   }),
   exec: {
     usage: 'CONTAINER COMMAND [ARG...]',
-    arity: [2],
-    takesCommand: true,
+    argCount: [2],
+    interspersed: false,
     flags: 'e|env:array i|interactive:bool t|tty:bool u|user w|workdir',
     unsupported: 'd|detach:bool privileged:bool env-file',
     async run(client, { args: [name = '', ...command], flags }) {
@@ -240,7 +240,7 @@ export const lifecycleCommands: Commands = {
   },
   attach: {
     usage: 'CONTAINER',
-    arity: [1, 1],
+    argCount: [1, 1],
     flags: 'no-stdin:bool sig-proxy:bool=true',
     unsupported: 'detach-keys',
     async run(client, { args, flags }) {
@@ -257,7 +257,7 @@ export const lifecycleCommands: Commands = {
   },
   logs: {
     usage: 'CONTAINER',
-    arity: [1, 1],
+    argCount: [1, 1],
     flags: 'f|follow:bool since n|tail=all t|timestamps:bool',
     unsupported: 'details:bool until',
     async run(client, { args, flags }) {

@@ -1,50 +1,54 @@
 // docker and nerdctl. nerdctl has Docker's command line, but calls containerd directly and knows its namespaces.
+
 import { notSupported } from '../../apimachinery/not-supported.ts'
+import { type Command, nameOf } from '../../lib/cobra/command.ts'
+import type { Entry } from '../../lib/cobra/command-table.ts'
+import { type ExecuteOptions, execute } from '../../lib/cobra/execute.ts'
+import { Exit } from '../../lib/cobra/exit.ts'
 import { binaryVersion } from '../../os/packages/binary-version.ts'
-import {
-  commandNames,
-  type FlagLists,
-  findCommand,
-  flagHelp,
-  parseArguments,
-} from '../../runtime-client/command-line.ts'
+import { type FlagLists, flagHelpLine, parseArguments } from '../../runtime-client/command-line.ts'
 import { ClientError } from '../../runtime-client/connection.ts'
 import type { Host, Program } from '../../simulation/host.ts'
-import { type Client, flagsOf, report } from './client.ts'
-import { type CommandTable, type Entry, sharedCommands } from './commands.ts'
+import { type Client, type Commands, report } from './client.ts'
+import { commandTree, sharedCommands } from './commands.ts'
 import { info, listNamespaces, version } from './system.ts'
 
-const shared: CommandTable = { ...sharedCommands, info, version, system: { commands: { info } } }
+const shared: Commands = { ...sharedCommands, info, version, system: { commands: { info } } }
 
-export const docker: Program = (host) =>
-  run(host, 'docker', { flags: 'H|host v|version:bool', unsupported: 'c|context config D|debug:bool tls:bool' }, shared)
+export const docker = program(
+  'docker',
+  { flags: 'H|host v|version:bool', unsupported: 'c|context config D|debug:bool tls:bool' },
+  { commands: shared },
+)
 
-export const nerdctl: Program = (host) =>
-  run(
-    host,
-    'nerdctl',
-    { flags: 'a|address H|host n|namespace v|version:bool', unsupported: 'debug:bool snapshotter=overlayfs' },
-    {
-      ...shared,
-      'namespace ns': { commands: { 'ls list': listNamespaces } },
-    },
-  )
+export const nerdctl = program(
+  'nerdctl',
+  { flags: 'a|address H|host n|namespace v|version:bool', unsupported: 'debug:bool snapshotter=overlayfs' },
+  {
+    persistentFlags: 'n|namespace',
+    commands: { ...shared, 'namespace|ns': { commands: { 'ls|list': listNamespaces } } },
+  },
+)
 
-async function run(host: Host, name: Client['name'], globalFlags: FlagLists, commands: CommandTable): Promise<unknown> {
-  try {
-    const { flags, args } = parseArguments(host.args, globalFlags, { interspersed: false })
-    if (flags.bool('version')) {
-      const own = binaryVersion(host, name)
-      return host.stdio.stdout(
-        name === 'docker' ? `Docker version ${own}, build simulated\n` : `nerdctl version ${own}\n`,
-      )
+/** `globalFlags` are accepted only before the command. */
+function program(name: Client['name'], globalFlags: FlagLists, entry: Entry<Client>): Program {
+  const root = commandTree(name, entry)
+  return async (host) => {
+    try {
+      const { flags, args } = parseArguments(host.args, globalFlags, { interspersed: false })
+      if (flags.bool('version')) {
+        const own = binaryVersion(host, name)
+        return host.stdio.stdout(
+          name === 'docker' ? `Docker version ${own}, build simulated\n` : `nerdctl version ${own}\n`,
+        )
+      }
+      const client = connect(host, name, flags.string('host') || flags.string('address'), flags.string('namespace'))
+      return await execute(root, args, optionsFor(client))
+    } catch (error) {
+      if (!(error instanceof ClientError)) throw error
+      report({ host, name }, error)
+      return error.exitCode
     }
-    const client = connect(host, name, flags.string('host') || flags.string('address'), flags.string('namespace'))
-    return await dispatch(client, name, { commands }, args)
-  } catch (error) {
-    if (!(error instanceof ClientError)) throw error
-    report({ host, name }, error)
-    return error.exitCode
   }
 }
 
@@ -67,32 +71,38 @@ function connect(host: Host, name: Client['name'], address: string, namespace: s
   return { host, name, endpoint, dialError, namespace: namespace || env['CONTAINERD_NAMESPACE'] || 'default' }
 }
 
-async function dispatch(client: Client, path: string, entry: Entry, words: readonly string[]): Promise<unknown> {
-  const { stdout } = client.host.stdio
-  if ('commands' in entry) {
-    const [name = 'help', ...rest] = words
-    const next = findCommand(entry.commands, name)
-    if (next) return dispatch(client, `${path} ${name}`, next, rest)
-    const names = commandNames(entry.commands)
-    if (/^(help|-h|--help)$/.test(name)) return stdout(`Usage:  ${path} COMMAND\n\nSupported commands: ${names}\n`)
-    throw new ClientError(notSupported(`'${path} ${name}'`, `Supported commands: ${names}.`))
+function optionsFor(client: Client): ExecuteOptions<Client> {
+  const { stdout: out, error: err } = client.host.stdio
+  return {
+    out,
+    err,
+    context: ({ flags }) => ({ ...client, namespace: flags.string('namespace') || client.namespace }),
+    usage: help,
+    onUsageError(problem) {
+      throw new ClientError(problem)
+    },
+    onUnknownCommand(path, word = 'help') {
+      if (word !== 'help')
+        throw new ClientError(notSupported(`'${typedPath(path)} ${word}'`, `${supportedCommands(path)}.`))
+      out(help(path))
+      throw new Exit(0)
+    },
+    argCountError({ path }, { kind, count }) {
+      const problem = count === 0 ? 'accepts no arguments' : `requires ${kind} ${count} argument${count > 1 ? 's' : ''}`
+      return new ClientError(`"${typedPath(path)}" ${problem}.\nSee '${typedPath(path)} --help'.\n\n${usageLine(path)}`)
+    },
   }
-  // nerdctl accepts its namespace after the command too.
-  const own = client.name === 'nerdctl' ? `${/(^| )n\|/.test(entry.flags ?? '') ? '' : 'n|'}namespace` : ''
-  const line = parseArguments(
-    words,
-    { ...entry, flags: `${flagsOf(entry, client.name)} ${own}` },
-    { interspersed: !entry.takesCommand },
-  )
-  const usage = `Usage:  ${path} [OPTIONS] ${entry.usage ?? ''}`.trimEnd()
-  if (line.flags.bool('help'))
-    return stdout(`${usage}\n\nOptions:\n${flagHelp({ flags: flagsOf(entry, client.name) })}`)
-  const [min, max = Number.POSITIVE_INFINITY] = entry.arity ?? [0, 0]
-  if (line.args.length < min || line.args.length > max) {
-    const count = line.args.length < min ? min : max
-    const bound = min === max ? 'exactly' : line.args.length < min ? 'at least' : 'at most'
-    const problem = max === 0 ? 'accepts no arguments' : `requires ${bound} ${count} argument${count > 1 ? 's' : ''}`
-    throw new ClientError(`"${path}" ${problem}.\nSee '${path} --help'.\n\n${usage}`)
-  }
-  return entry.run({ ...client, namespace: line.flags.string('namespace') || client.namespace }, line)
+}
+
+type Path = readonly Command[]
+
+const typedPath = (path: Path): string => path.map((one) => one.calledAs ?? one.use).join(' ')
+const supportedCommands = (path: Path): string => `Supported commands: ${path.at(-1)?.commands?.map(nameOf).join(', ')}`
+const usageLine = (path: Path): string => `Usage:  ${typedPath(path)} [OPTIONS]${path.at(-1)?.use.replace(/^\S+/, '')}`
+
+function help(path: Path): string {
+  const { commands, flags = [] } = path.at(-1) as Command
+  if (commands) return `Usage:  ${typedPath(path)} COMMAND\n\n${supportedCommands(path)}\n`
+  const lines = flags.filter(({ unsupported }) => !unsupported).map((flag) => flagHelpLine(flag.name, flag))
+  return `${usageLine(path)}\n\nOptions:\n${lines.join('')}   --help\n`
 }

@@ -185,7 +185,7 @@ async function askCredentials({ host, name }: Client, flags: Flags): Promise<str
 export const registryCommands: Commands = {
   pull: {
     usage: 'NAME[:TAG|@DIGEST]',
-    arity: [1, 1],
+    argCount: [1, 1],
     flags: 'q|quiet:bool',
     ownFlags: registryFlags,
     unsupported: 'a|all-tags:bool platform=linux/amd64',
@@ -198,7 +198,7 @@ export const registryCommands: Commands = {
   },
   push: {
     usage: 'NAME[:TAG]',
-    arity: [1, 2],
+    argCount: [1, 2],
     flags: 'q|quiet:bool',
     ownFlags: { ...registryFlags, docker: 'a|all-tags:bool' },
     unsupported: 'platform=linux/amd64',
@@ -219,7 +219,7 @@ export const registryCommands: Commands = {
   },
   login: {
     usage: '[SERVER]',
-    arity: [0, 1],
+    argCount: [0, 1],
     flags: 'p|password password-stdin:bool u|username',
     ownFlags: { ...registryFlags, podman: 'authfile tls-verify:bool=true' },
     async run(client, { args: [server], flags }) {
@@ -251,7 +251,7 @@ export const registryCommands: Commands = {
   },
   logout: {
     usage: '[SERVER]',
-    arity: [0, 1],
+    argCount: [0, 1],
     ownFlags: { podman: 'authfile' },
     async run(client, { args: [server], flags }) {
       const key = serverKey(client, server)

@@ -94,7 +94,7 @@ const sampleMs = 1000
 /** Unlike Docker: network and block I/O are not counted, so they have no columns. */
 const stats: Command = {
   usage: '[CONTAINER...]',
-  arity: [0],
+  argCount: [0],
   flags: 'a|all:bool format no-stream:bool no-trunc:bool',
   async run(client, { args, flags }) {
     const { clock, machine } = client.host
@@ -134,7 +134,7 @@ const stats: Command = {
 
 const port: Command = {
   usage: 'CONTAINER [PRIVATE_PORT[/PROTO]]',
-  arity: [1, 2],
+  argCount: [1, 2],
   async run(client, { args: [name = '', wanted] }) {
     const ports = (await findContainer(client, name)).ports.map((one) => [
       `${one.containerPort}/${one.protocol}`,
@@ -227,7 +227,7 @@ function imageJson(client: Client, image: StoredImage): object {
 export function inspect(only?: 'container' | 'image'): Command {
   return {
     usage: 'NAME|ID [NAME|ID...]',
-    arity: [1],
+    argCount: [1],
     flags: `f|format ${only ? '' : 'type'}`,
     async run(client, { args, flags }) {
       const type = only ?? flags.string('type')

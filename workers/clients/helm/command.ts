@@ -1,4 +1,5 @@
-import type { Flags, FlagTable } from '../../lib/flags/pflag.ts'
+import type { Entry } from '../../lib/cobra/command-table.ts'
+import type { Flags } from '../../lib/flags/pflag.ts'
 import type { Host } from '../../simulation/host.ts'
 
 export type Context = {
@@ -9,16 +10,4 @@ export type Context = {
   readonly err: (text: string) => void
 }
 
-export type Command = {
-  /** The name, then aliases, separated by spaces. */
-  readonly names: string
-  readonly short: string
-  readonly usage?: string
-  /** The smallest and largest number of arguments. Default: none. */
-  readonly argCount?: readonly [min: number, max: number]
-  readonly flags?: FlagTable
-  readonly subcommands?: readonly Command[]
-  readonly run?: (context: Context) => void | Promise<void>
-}
-
-export const many = Number.POSITIVE_INFINITY
+export type Command = Entry<Context>

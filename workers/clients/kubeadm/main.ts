@@ -1,11 +1,12 @@
-// kubeadm: finds the command, parses its flags and reports errors.
+// kubeadm: the tree of commands, its help and its errors.
 import { notSupported } from '../../apimachinery/not-supported.ts'
+import { type Command, commandPath, nameOf } from '../../lib/cobra/command.ts'
+import { fromTable } from '../../lib/cobra/command-table.ts'
+import { execute } from '../../lib/cobra/execute.ts'
+import { briefFlagLines } from '../../lib/cobra/usage.ts'
 import { flagTable } from '../../lib/flags/flag-table.ts'
-import { flagUsage } from '../../lib/flags/flag-usage.ts'
-import { type FlagTable, parseLine, unsupportedFlags } from '../../lib/flags/pflag.ts'
-import type { Host, Program } from '../../simulation/host.ts'
+import type { Program } from '../../simulation/host.ts'
 import { certificateCommands } from './certificates.ts'
-import type { Command, Commands } from './command.ts'
 import { configCommands } from './config/commands.ts'
 import { describeError } from './describe-error.ts'
 import { fail, KubeadmError } from './kubeadm-error.ts'
@@ -18,75 +19,61 @@ import { initCommands } from './workflow/init.ts'
 import { joinCommands } from './workflow/join.ts'
 import { resetCommands } from './workflow/reset.ts'
 
-const commands: Commands = {
-  ...certificateCommands,
-  ...configCommands,
-  ...initCommands,
-  ...joinCommands,
-  ...kubeconfigCommands,
-  ...resetCommands,
-  ...tokenCommands,
-  ...upgradeCommands,
-  ...versionCommands,
-}
+const root = fromTable('kubeadm', {
+  persistentFlags: { ...flagTable('h|help:bool v|v:int'), ...flagTable('rootfs', { unsupported: true }) },
+  commands: {
+    ...certificateCommands,
+    ...configCommands,
+    ...initCommands,
+    ...joinCommands,
+    ...kubeconfigCommands,
+    ...resetCommands,
+    ...tokenCommands,
+    ...upgradeCommands,
+    ...versionCommands,
+  },
+})
 
 export const kubeadm: Program = async (host) => {
+  const { stdout: out, error: err } = host.stdio
   const minor = minorOf(kubeadmRelease(host))
+  // Until 1.21, some commands were below `alpha`.
+  const words = host.args.slice(minor < 22 && host.args[0] === 'alpha' ? 1 : 0)
   try {
-    // Until 1.21, some commands were below `alpha`.
-    await dispatch(host, host.args.slice(minor < 22 && host.args[0] === 'alpha' ? 1 : 0))
+    await execute(root, words[0] === 'help' ? [...words.slice(1), '--help'] : words, {
+      out,
+      err,
+      context({ args, flags }) {
+        if (flags.number('v') > 0) err('Flag --v has no effect in this simulation\n')
+        return { host, args, flags: flags.line.flags }
+      },
+      usage,
+      onUsageError: fail,
+      onUnknownCommand(path, word) {
+        if (word === undefined)
+          fail(`missing subcommand; "${commandPath(path.slice(1))}" is not meant to be run on its own`)
+        fail(notSupported(`"${commandPath(path)} ${word}"`, `Supported commands: ${subcommands(path).join(', ')}`))
+      },
+      argCountError: ({ path, args }, { count }) =>
+        new KubeadmError(`unknown command "${args[count]}" for "${commandPath(path)}"`),
+    })
     return 0
   } catch (error) {
     const prefix = minor >= 34 ? 'error: ' : ''
-    host.stdio.error(
-      `${prefix}${describeError(error)}\nTo see the stack trace of this error execute with --v=5 or higher\n`,
-    )
+    err(`${prefix}${describeError(error)}\nTo see the stack trace of this error execute with --v=5 or higher\n`)
     return 1
   }
 }
 
-async function dispatch(host: Host, words: readonly string[]): Promise<void> {
-  const isHelp = words[0] === 'help'
-  const { name, rest } = findCommand(words.slice(isHelp ? 1 : 0))
-  const command = commands[name]
-  const word = rest[0]
-  if (!command && word?.startsWith('-') === false)
-    fail(notSupported(`"${`kubeadm ${name}`.trim()} ${word}"`, `Supported commands: ${subcommandsOf(name).join(', ')}`))
-  const table = tableOf(command)
-  const { flags, args } = parseLine(rest, table, (message) => new KubeadmError(message))
-  if (isHelp || flags.bool('help') || name === '') return host.stdio.stdout(usage(name, table))
-  if (!command) fail(`missing subcommand; "${name}" is not meant to be run on its own`)
-  for (const flag of unsupportedFlags(table, flags)) fail(notSupported(`--${flag}`))
-  const extra = args[command.maxArgs ?? 0]
-  if (extra !== undefined) fail(`unknown command "${extra}" for "kubeadm ${name}"`)
-  if (flags.int('v') > 0) host.stdio.stderr('Flag --v has no effect in this simulation\n')
-  await command.run({ host, flags, args })
+function subcommands(path: readonly Command[]): readonly string[] {
+  return (path.at(-1)?.commands ?? []).map(nameOf).sort()
 }
 
-/** Flags may stand between the words of a command. */
-function findCommand(words: readonly string[]): { readonly name: string; readonly rest: readonly string[] } {
-  let name = ''
-  const rest: string[] = []
-  for (const word of words) {
-    if (subcommandsOf(name).includes(word) && rest[0]?.startsWith('-') !== false) name = `${name} ${word}`.trim()
-    else rest.push(word)
-  }
-  return { name, rest }
-}
-
-function subcommandsOf(name: string): readonly string[] {
-  const prefix = name && `${name} `
-  const names = Object.keys(commands).filter((one) => one.startsWith(prefix))
-  return [...new Set(names.flatMap((one) => one.slice(prefix.length).split(' ', 1)))].sort()
-}
-
-function tableOf({ flags = '', unsupported = '' }: Partial<Command> = {}): FlagTable {
-  return { ...flagTable(`${flags} h|help:bool v|v:int`), ...flagTable(`${unsupported} rootfs`, { unsupported: true }) }
-}
-
-function usage(name: string, table: FlagTable): string {
-  const list = subcommandsOf(name)
+function usage(path: readonly Command[]): string {
+  const { long, flags = [] } = path.at(-1) as Command
+  const list = subcommands(path)
     .map((one) => `  ${one}\n`)
     .join('')
-  return `${commands[name]?.about?.concat('\n') ?? ''}Usage:\n  kubeadm ${name && `${name} `}${list ? `[command]\n\nAvailable Commands:\n${list}` : '[flags]\n'}\nFlags:\n${flagUsage(table)}`
+  const operands = list ? `[command]\n\nAvailable Commands:\n${list}` : '[flags]\n'
+  return `${long ? `${long}\n` : ''}Usage:\n  ${commandPath(path)} ${operands}\nFlags:\n${briefFlagLines([...flags, ...(root.persistentFlags ?? [])])}`
 }

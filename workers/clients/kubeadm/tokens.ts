@@ -28,13 +28,14 @@ export const defaultTokenGroup = 'system:bootstrappers:kubeadm:default-node-toke
 const common = 'dry-run:bool kubeconfig=/etc/kubernetes/admin.conf'
 
 export const tokenCommands: Commands = {
+  token: { persistentFlags: common },
   'token create': {
     flags: `${common} certificate-key description groups:list=${defaultTokenGroup} print-join-command:bool ttl:duration=24h usages:list=${allUsages}`,
     unsupported: 'config',
-    maxArgs: 1,
+    argCount: [0, 1],
     run: create,
   },
-  'token delete': { flags: common, maxArgs: Number.POSITIVE_INFINITY, run: remove },
+  'token delete': { flags: common, argCount: [0], run: remove },
   'token generate': { run: ({ host }) => host.stdio.stdout(`${drawToken(host)}\n`) },
   'token list': { flags: common, unsupported: 'o|output=text', run: list },
 }

@@ -2,11 +2,11 @@
 import { type Command, inheritedFlags, localFlags, nameOf } from './command.ts'
 import type { FlagSpec } from './flag-spec.ts'
 
-/** The command with its parents and the words that are left; or what is wrong. */
+/** The command with its parents and the words that are left. `unknown` is the first of those, if it should have named a subcommand. */
 export function findCommand<C>(
   root: Command<C>,
   words: readonly string[],
-): { path: Command<C>[]; rest: string[] } | string {
+): { path: Command<C>[]; rest: string[]; unknown?: string } {
   const path = [root]
   const rest = [...words]
   for (;;) {
@@ -15,9 +15,9 @@ export function findCommand<C>(
     const word = at < 0 ? undefined : rest[at]
     if (word === undefined || !command.commands) return { path, rest }
     const next = subcommand(command, word, root.matchesPrefixes === true)
-    if (!next) return command === root ? unknown(root, word) : { path, rest }
+    if (!next) return command !== root && command.run ? { path, rest } : { path, rest, unknown: word }
     rest.splice(at, 1)
-    path.push(next)
+    path.push({ ...next, calledAs: word })
   }
 }
 
@@ -46,7 +46,7 @@ function subcommand<C>(command: Command<C>, word: string, matchesPrefixes: boole
   return like.length === 1 ? like[0] : undefined
 }
 
-function unknown(root: Command, word: string): string {
+export function unknownCommand(root: Command, word: string): string {
   const like = (root.commands ?? []).map(nameOf).filter((name) => isLike(word.toLowerCase(), name))
   const hint = like.length === 0 ? '' : `\n\nDid you mean this?\n${like.map((name) => `\t${name}\n`).join('')}`
   return `unknown command "${word}" for "${nameOf(root)}"${hint}`

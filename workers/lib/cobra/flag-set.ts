@@ -28,7 +28,7 @@ export class Flags {
     this.line = parseLine(words, table, (message) => new FlagError(message), { interspersed })
     const { flags, args } = this.line
     const [rejected] = unsupportedFlags(table, flags)
-    if (rejected) throw new FlagError(notSupported(`--${rejected}`))
+    if (rejected && !flags.bool('help')) throw new FlagError(notSupported(`--${rejected}`))
     for (const [name, text] of flags.given()) this.#store(table[name] as FlagSpec, text)
     return [...args]
   }

@@ -1,13 +1,4 @@
 // The declaration of a flag.
+import type { FlagSpec as PflagSpec } from '../flags/pflag.ts'
 
-export type FlagType = 'string' | 'bool' | 'int' | 'uint' | 'float' | 'duration' | 'list' | 'array'
-
-export type FlagSpec = {
-  readonly name: string
-  readonly short?: string
-  readonly type: FlagType
-  readonly value: string
-  readonly usage: string
-  /** Any value but the default is rejected. */
-  readonly unsupported?: true
-}
+export type FlagSpec = PflagSpec & { readonly name: string; readonly value: string; readonly usage: string }

@@ -1,10 +1,10 @@
 // Cobra's default usage template.
-import { type Command, inheritedFlags, localFlags, nameOf } from './command.ts'
+import { type Command, commandPath, inheritedFlags, localFlags, nameOf } from './command.ts'
 import type { FlagSpec } from './flag-spec.ts'
 
 export function defaultUsage(path: readonly Command[]): string {
   const command = path.at(-1) as Command
-  const names = path.map(nameOf).join(' ')
+  const names = commandPath(path)
   const parents = path.slice(0, -1).map(nameOf)
   const sections: string[] = []
   const line = [...parents, command.use].join(' ')
@@ -13,7 +13,9 @@ export function defaultUsage(path: readonly Command[]): string {
   if (command.commands) {
     const subs = [...command.commands].sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1))
     const width = Math.max(11, ...subs.map((sub) => nameOf(sub).length))
-    sections.push(`Available Commands:\n${subs.map((sub) => `  ${nameOf(sub).padEnd(width)} ${sub.short}\n`).join('')}`)
+    sections.push(
+      `Available Commands:\n${subs.map((sub) => `  ${nameOf(sub).padEnd(width)} ${sub.short ?? ''}\n`).join('')}`,
+    )
   }
   sections.push(`Flags:\n${flagLines(localFlags(command))}`)
   const inherited = inheritedFlags(path)
@@ -31,6 +33,7 @@ const typeNames: Readonly<Record<FlagSpec['type'], string>> = {
   list: ' strings',
   array: ' stringArray',
   float: ' float',
+  map: ' stringToString',
 }
 
 /** Like pflag's FlagUsages. */
@@ -47,4 +50,15 @@ function flagLines(flags: readonly FlagSpec[]): string {
     })
   const width = Math.max(...rows.map(([head]) => head.length))
   return rows.map(([head, usage]) => `${head.padEnd(width)}   ${usage}\n`).join('')
+}
+
+/** One line for each supported flag, without a description. */
+export function briefFlagLines(flags: readonly FlagSpec[]): string {
+  return flags
+    .filter(({ unsupported }) => !unsupported)
+    .map(({ name, short, type, value }) => {
+      const operand = type === 'bool' ? '' : ` ${type === 'list' || type === 'array' ? 'strings' : type}`
+      return `  ${short ? `-${short},` : '   '} --${name}${operand}${value && value !== 'false' ? ` (default ${value})` : ''}\n`
+    })
+    .join('')
 }

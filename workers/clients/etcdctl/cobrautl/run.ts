@@ -64,8 +64,8 @@ function makeContext(parts: Parts): Context {
 
 /** Shows the help of the command that `words` lead to. Like cobra's help command. */
 export function showHelp({ release, root, out, err }: Context, words: readonly string[]): number {
-  const found = words.length === 0 ? { path: [root] } : findCommand({ ...root, matchesPrefixes: true }, words)
-  if (typeof found === 'string') {
+  const found = findCommand({ ...root, matchesPrefixes: true }, words)
+  if (found.unknown !== undefined && found.path.length === 1) {
     err(`Unknown help topic [${words.map((word) => `\`${word}\``).join(' ')}]\n`)
     out(usageOf([root], release))
   } else out(usageOf(found.path, release))

@@ -8,7 +8,7 @@ import { missingDependencies } from '../chart/dependencies.ts'
 import { readChartFiles, writeFile } from '../chart/directory.ts'
 import { scaffold } from '../chart/scaffold.ts'
 import { parseVersion, satisfies } from '../chart/semver.ts'
-import { type Command, type Context, many } from '../command.ts'
+import type { Command, Context } from '../command.ts'
 import { fail } from '../errors.ts'
 import { chartFlags, unsupported } from '../flags.ts'
 import { table } from '../output.ts'
@@ -16,7 +16,6 @@ import { downloadChart, loadChart, sourceOf } from '../repo/locate.ts'
 import { updateDependencies } from '../repo/update-dependencies.ts'
 
 export const createCommand: Command = {
-  names: 'create',
   short: 'Create a chart directory with example templates',
   usage: 'NAME',
   argCount: [1, 1],
@@ -46,13 +45,8 @@ const parts = {
       .join('\n---\n'),
 }
 
-function showCommandFor(
-  names: string,
-  short: string,
-  shown: readonly ((chart: Chart) => string | undefined)[],
-): Command {
+function showCommandFor(short: string, shown: readonly ((chart: Chart) => string | undefined)[]): Command {
   return {
-    names,
     short,
     usage: '[CHART]',
     argCount: [1, 1],
@@ -71,22 +65,20 @@ function showCommandFor(
 }
 
 export const showCommand: Command = {
-  names: 'show inspect',
   short: 'Print parts of a chart',
-  subcommands: [
-    showCommandFor('all', 'Print all of these', Object.values(parts)),
-    showCommandFor('chart', 'Print Chart.yaml', [parts.chart]),
-    showCommandFor('crds', 'Print the files in crds/', [parts.crds]),
-    showCommandFor('readme', 'Print the README', [parts.readme]),
-    showCommandFor('values', 'Print values.yaml', [parts.values]),
-  ],
+  commands: {
+    all: showCommandFor('Print all of these', Object.values(parts)),
+    chart: showCommandFor('Print Chart.yaml', [parts.chart]),
+    crds: showCommandFor('Print the files in crds/', [parts.crds]),
+    readme: showCommandFor('Print the README', [parts.readme]),
+    values: showCommandFor('Print values.yaml', [parts.values]),
+  },
 }
 
 export const pullCommand: Command = {
-  names: 'pull fetch',
   short: 'Download a chart',
   usage: '[chart URL | repo/chartname] [...]',
-  argCount: [1, many],
+  argCount: [1],
   flags: { ...chartFlags, ...flagTable('d|destination=. untar:bool untardir=.'), ...unsupported('prov:bool') },
   async run(context) {
     const { flags, host } = context
@@ -107,10 +99,9 @@ export const pullCommand: Command = {
 }
 
 export const packageCommand: Command = {
-  names: 'package',
   short: 'Pack a chart directory into an archive',
   usage: '[CHART_PATH] [...]',
-  argCount: [1, many],
+  argCount: [1],
   flags: {
     ...flagTable('app-version u|dependency-update:bool d|destination=. version'),
     ...unsupported('sign:bool key keyring passphrase-file'),
@@ -158,21 +149,18 @@ function listDependencies({ args: [path = '.'], host, out }: Context): void {
 const onChart = { usage: 'CHART', argCount: [0, 1] } as const
 
 export const dependencyCommand: Command = {
-  names: 'dependency dep dependencies',
   short: 'Manage the subcharts in charts/',
-  subcommands: [
-    {
+  commands: {
+    build: {
       ...onChart,
-      names: 'build',
       short: 'Download the versions in Chart.lock',
       run: (context) => updateDependencies(context, context.args[0] ?? '.', true),
     },
-    { ...onChart, names: 'list ls', short: 'List the dependencies', run: listDependencies },
-    {
+    'list|ls': { ...onChart, short: 'List the dependencies', run: listDependencies },
+    'update|up': {
       ...onChart,
-      names: 'update up',
       short: 'Download the newest versions that Chart.yaml allows',
       run: (context) => updateDependencies(context, context.args[0] ?? '.', false),
     },
-  ],
+  },
 }

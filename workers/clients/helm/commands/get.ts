@@ -16,13 +16,11 @@ import { computedValues, type Release } from '../release/release.ts'
 import { getRelease } from '../release/storage.ts'
 
 function releaseCommand(
-  names: string,
   short: string,
   flags: FlagTable,
   print: (context: Context, release: Release, kube: Kube) => void | Promise<void>,
 ): Command {
   return {
-    names,
     short,
     usage: 'RELEASE_NAME',
     argCount: [1, 1],
@@ -73,23 +71,21 @@ function printMetadata(context: Context, release: Release): void {
 }
 
 export const getCommand: Command = {
-  names: 'get',
   short: 'Print what is stored about a release',
-  subcommands: [
-    releaseCommand('all', 'Print everything', {}, (context, release) => printRelease(context, release, { all: true })),
-    releaseCommand('hooks', 'Print the hooks', {}, ({ out }, release) => out(hooksText(release))),
-    releaseCommand('manifest', 'Print the rendered objects', {}, ({ out }, { manifest = '' }) => out(`${manifest}\n`)),
-    releaseCommand('metadata', 'Print the chart, status and labels', outputFlag, printMetadata),
-    releaseCommand('notes', 'Print the notes', {}, ({ out }, { info }) =>
+  commands: {
+    all: releaseCommand('Print everything', {}, (context, release) => printRelease(context, release, { all: true })),
+    hooks: releaseCommand('Print the hooks', {}, ({ out }, release) => out(hooksText(release))),
+    manifest: releaseCommand('Print the rendered objects', {}, ({ out }, { manifest = '' }) => out(`${manifest}\n`)),
+    metadata: releaseCommand('Print the chart, status and labels', outputFlag, printMetadata),
+    notes: releaseCommand('Print the notes', {}, ({ out }, { info }) =>
       out(info.notes ? `NOTES:\n${info.notes}\n` : ''),
     ),
-    releaseCommand(
-      'values',
+    values: releaseCommand(
       'Print the given values, or with --all the computed ones',
       { ...outputFlag, ...flagTable('a|all:bool') },
       printValues,
     ),
-  ],
+  },
 }
 
 /** The server's tables of the release's objects and of the pods that they select. */
@@ -123,7 +119,6 @@ async function resourceTables(kube: Kube, release: Release): Promise<string> {
 }
 
 export const statusCommand: Command = releaseCommand(
-  'status',
   'Print the state of a release and its objects',
   outputFlag,
   async (context, release, kube) => printRelease(context, release, { resources: await resourceTables(kube, release) }),

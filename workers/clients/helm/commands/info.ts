@@ -7,7 +7,6 @@ import { helmHome, repositoryCachePath, repositoryConfigPath } from '../paths.ts
 import { helmVersion } from '../version.ts'
 
 export const versionCommand: Command = {
-  names: 'version',
   short: 'Print the version of Helm that is simulated',
   flags: { ...flagTable('short:bool'), ...unsupported('template') },
   run({ flags, out }) {
@@ -19,7 +18,6 @@ export const versionCommand: Command = {
 }
 
 export const envCommand: Command = {
-  names: 'env',
   short: 'Print the environment variables that Helm reads',
   usage: '[NAME]',
   argCount: [0, 1],

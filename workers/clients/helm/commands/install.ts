@@ -6,7 +6,7 @@ import { missingDependencies, resolveDependencies } from '../chart/dependencies.
 import { writeFile } from '../chart/directory.ts'
 import { globMatcher } from '../chart/glob.ts'
 import { parseVersion } from '../chart/semver.ts'
-import { type Command, type Context, many } from '../command.ts'
+import type { Command, Context } from '../command.ts'
 import { defaultApiVersions } from '../engine/built-in-objects.ts'
 import { splitDocuments, withSource } from '../engine/manifests.ts'
 import { fail, wrap } from '../errors.ts'
@@ -60,10 +60,9 @@ async function installableChart(context: Context, reference: string): Promise<Ch
 }
 
 export const installCommand: Command = {
-  names: 'install',
   short: 'Install a chart as a new release',
   usage: '[NAME] [CHART]',
-  argCount: [1, many],
+  argCount: [1],
   flags: { ...installFlags, ...outputFlag },
   run: (context) =>
     wrap('INSTALLATION FAILED', async () => {
@@ -76,7 +75,6 @@ export const installCommand: Command = {
 }
 
 export const upgradeCommand: Command = {
-  names: 'upgrade',
   short: 'Change the chart or the values of a release',
   usage: '[RELEASE] [CHART]',
   argCount: [2, 2],
@@ -136,10 +134,9 @@ async function renderTemplates(context: Context): Promise<string> {
 }
 
 export const templateCommand: Command = {
-  names: 'template',
   short: 'Render a chart without installing it',
   usage: '[NAME] [CHART]',
-  argCount: [1, many],
+  argCount: [1],
   flags: {
     ...installFlags,
     ...flagTable(

@@ -10,7 +10,7 @@ import { readChartFiles } from '../chart/directory.ts'
 import { validateValues } from '../chart/schema.ts'
 import { parseVersion } from '../chart/semver.ts'
 import { parseValues, parseYaml, type Values } from '../chart/values.ts'
-import { type Command, type Context, many } from '../command.ts'
+import type { Command, Context } from '../command.ts'
 import { defaultApiVersions } from '../engine/built-in-objects.ts'
 import { renderChart } from '../engine/render.ts'
 import { fail, messageOf } from '../errors.ts'
@@ -118,10 +118,9 @@ function lintChart(context: Context, path: string, given: Values): string[] {
 }
 
 export const lintCommand: Command = {
-  names: 'lint',
   short: 'Check a chart for mistakes',
   usage: 'PATH',
-  argCount: [0, many],
+  argCount: [0],
   flags: { ...valuesFlags, ...flagTable('kube-version quiet:bool strict:bool with-subcharts:bool') },
   async run(context) {
     const { args, flags, host, out } = context

@@ -19,7 +19,6 @@ function chartColumns({ chart: { metadata } }: Release): { chart: string; app_ve
 }
 
 export const listCommand: Command = {
-  names: 'list ls',
   short: 'List releases',
   flags: {
     ...outputFlag,
@@ -72,7 +71,6 @@ export const listCommand: Command = {
 }
 
 export const historyCommand: Command = {
-  names: 'history hist',
   short: 'List the revisions of a release',
   usage: 'RELEASE_NAME',
   argCount: [1, 1],

@@ -1,6 +1,6 @@
 // helm rollback, uninstall and test.
 import { flagTable } from '../../../lib/flags/flag-table.ts'
-import { type Command, many } from '../command.ts'
+import type { Command } from '../command.ts'
 import { fail, messageOf } from '../errors.ts'
 import { applyFlags, waitFlags } from '../flags.ts'
 import { Kube } from '../kube/kube.ts'
@@ -12,7 +12,6 @@ import { getRelease, updateRelease } from '../release/storage.ts'
 import { uninstall } from '../release/uninstall.ts'
 
 export const rollbackCommand: Command = {
-  names: 'rollback',
   short: 'Return a release to an earlier revision',
   usage: '<RELEASE> [REVISION]',
   argCount: [1, 2],
@@ -27,10 +26,9 @@ export const rollbackCommand: Command = {
 }
 
 export const uninstallCommand: Command = {
-  names: 'uninstall del delete un',
   short: 'Delete releases and their objects',
   usage: 'RELEASE_NAME [...]',
-  argCount: [1, many],
+  argCount: [1],
   flags: {
     ...waitFlags,
     ...flagTable('cascade=background description dry-run:bool ignore-not-found:bool keep-history:bool'),
@@ -53,7 +51,6 @@ export const uninstallCommand: Command = {
 }
 
 export const testCommand: Command = {
-  names: 'test',
   short: 'Run the test hooks of a release',
   usage: '[RELEASE]',
   argCount: [1, 1],

@@ -4,7 +4,7 @@ import { flagTable } from '../../../lib/flags/flag-table.ts'
 import { goRegExp, goRegExpError } from '../../../lib/go-regexp.ts'
 import { hubSearchUrl } from '../../../protocols/helm.ts'
 import { parseConstraint, satisfies } from '../chart/semver.ts'
-import { type Command, type Context, many } from '../command.ts'
+import type { Command, Context } from '../command.ts'
 import { fail, messageOf } from '../errors.ts'
 import { outputFlag, repositoryFlags } from '../flags.ts'
 import { printOutput, table } from '../output.ts'
@@ -73,38 +73,33 @@ async function update(context: Context): Promise<void> {
 }
 
 export const repoCommand: Command = {
-  names: 'repo',
   short: 'Add, list, update and remove chart repositories',
-  subcommands: [
-    {
-      names: 'add',
+  commands: {
+    add: {
       short: 'Add a repository',
       usage: '[NAME] [URL]',
       argCount: [2, 2],
       flags: { ...repositoryFlags, ...flagTable('force-update:bool') },
       run: add,
     },
-    {
-      names: 'list ls',
+    'list|ls': {
       short: 'List the repositories',
       flags: { ...outputFlag, ...flagTable('no-headers:bool') },
       run: list,
     },
-    {
-      names: 'remove rm',
+    'remove|rm': {
       short: 'Remove repositories',
       usage: '[REPO1 [REPO2 ...]]',
-      argCount: [1, many],
+      argCount: [1],
       run: remove,
     },
-    {
-      names: 'update up',
+    'update|up': {
       short: 'Download the indexes again',
       usage: '[REPO1 [REPO2 ...]]',
-      argCount: [0, many],
+      argCount: [0],
       run: update,
     },
-  ],
+  },
 }
 
 function printResults(
@@ -163,27 +158,24 @@ async function searchHub(context: Context): Promise<void> {
 }
 
 export const searchCommand: Command = {
-  names: 'search',
   short: 'Search for charts',
-  subcommands: [
-    {
-      names: 'hub',
+  commands: {
+    hub: {
       short: 'Search all repositories of the simulation',
       usage: '[KEYWORD]',
-      argCount: [0, many],
+      argCount: [0],
       flags: { ...outputFlag, ...flagTable('fail-on-no-result:bool list-repo-url:bool max-col-width:uint=70') },
       run: searchHub,
     },
-    {
-      names: 'repo',
+    repo: {
       short: 'Search the repositories that you added',
       usage: '[keyword]',
-      argCount: [0, many],
+      argCount: [0],
       flags: {
         ...outputFlag,
         ...flagTable('devel:bool fail-on-no-result:bool max-col-width:uint=50 r|regexp:bool version l|versions:bool'),
       },
       run: searchRepositories,
     },
-  ],
+  },
 }

@@ -13,7 +13,7 @@ export const upgradeCommands: Commands = {
   'upgrade apply': {
     flags: `${flags} f|force:bool y|yes:bool`,
     unsupported: `${planOptions} patches skip-phases`,
-    maxArgs: 1,
+    argCount: [0, 1],
     run: async (call) => applyUpgrade(await UpgradeRun.open(call), call.args[0] ?? ''),
   },
   'upgrade node': {
@@ -29,7 +29,7 @@ export const upgradeCommands: Commands = {
   'upgrade plan': {
     flags: 'ignore-preflight-errors:list kubeconfig',
     unsupported: `${planOptions} etcd-upgrade:bool=true o|output=text`,
-    maxArgs: 1,
+    argCount: [0, 1],
     run: async (call) => planUpgrade(await UpgradeRun.open(call), call.args[0]),
   },
 }

@@ -128,7 +128,7 @@ export const joinCommands: Commands = workflowCommands({
     discovery-token discovery-token-ca-cert-hash:list discovery-token-unsafe-skip-ca-verification:bool dry-run:bool node-name
     tls-bootstrap-token token`,
   unsupported: 'patches',
-  maxArgs: 1,
+  argCount: [0, 1],
   prepare: (call) => new JoinRun(call),
   begin: (run) => validateDiscovery(run.settings.node),
   finish: (run) => run.print(run.isDryRun ? '[dryrun] Finished dry-running successfully' : summary(run)),

@@ -1,5 +1,6 @@
 // Turns a list of phases into a command and its `phase` subcommands. Like cmd/kubeadm/app/cmd/phases/workflow.
-import type { Command, Commands, Invocation } from '../command.ts'
+import type { Entry } from '../../../lib/cobra/command-table.ts'
+import type { Commands, Invocation } from '../command.ts'
 import { describeError } from '../describe-error.ts'
 import { fail } from '../kubeadm-error.ts'
 import type { NodeRun } from '../node-run.ts'
@@ -13,7 +14,8 @@ export type Phase<Run> = {
   readonly steps?: readonly (readonly [name: string, run: (run: Run) => unknown])[]
 }
 
-export type Workflow<Run> = Omit<Command, 'run'> & {
+export type Workflow<Run> = Pick<Entry<Invocation>, 'unsupported' | 'argCount'> & {
+  readonly flags?: string
   readonly name: string
   readonly phases: readonly Phase<Run>[]
   /** Flags that the whole command has and no phase has. */
@@ -33,7 +35,7 @@ export function workflowCommands<Run extends NodeRun>(workflow: Workflow<Run>): 
     ...steps.map(([step, one]) => ({ path: `${phase}/${step}`, run: one })),
   ])
   const below = (parent: string): Task<Run>[] => tasks.filter(({ path }) => `${path}/`.startsWith(`${parent}/`))
-  const commands: Record<string, Command> = {}
+  const commands: Record<string, Entry<Invocation>> = {}
   for (const phase of phases) {
     const define = (words: string, path: string): void => {
       const run = async (call: Invocation) => runTasks(await prepare(call), below(path))
@@ -45,7 +47,7 @@ export function workflowCommands<Run extends NodeRun>(workflow: Workflow<Run>): 
   commands[name] = {
     ...rest,
     flags: [flags, ownFlags, 'skip-phases:list', ...phases.map((phase) => phase.flags)].join(' '),
-    about: `The "${name}" command executes the following phases:\n${tasks.map(({ path }) => `  ${path.replace(/.*\//, '  /')}\n`).join('')}`,
+    long: `The "${name}" command executes the following phases:\n${tasks.map(({ path }) => `  ${path.replace(/.*\//, '  /')}\n`).join('')}`,
     run: async (call) => {
       const run = await prepare(call)
       const skipped = (run.settings.node.skipPhases ?? []).flatMap((path) =>
