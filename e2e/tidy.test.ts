@@ -71,7 +71,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     'download/url-policy.ts',
     'download/skipped-files.ts',
     ...['command-effect', 'file-list', 'github-files', 'json-field', 'lesson-files'].map((name) => `lesson/${name}.ts`),
-    'lesson/learner-inputs.ts',
+    'lesson/engine/learner-inputs.ts',
   ],
   'workers/lessons': [
     'workers/sdk',

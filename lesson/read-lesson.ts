@@ -10,7 +10,15 @@ import { decodeText, LessonError, type LessonFiles, lessonLimits, parseJson } fr
 import { LessonReader } from './lesson-reader.ts'
 import { lessonTopology } from './lesson-topology.ts'
 import { solutionIn } from './published-solution.ts'
-import { readComparison, readFile, readPrediction, readQuiz, readSpeed, readTraffic } from './read-step-keys.ts'
+import {
+  readComparison,
+  readExpectation,
+  readFile,
+  readPrediction,
+  readQuiz,
+  readSpeed,
+  readTraffic,
+} from './read-step-keys.ts'
 import { readTaskKeys } from './read-task-keys.ts'
 import { readVariables } from './variables.ts'
 import { parseViewName, unknownViewMessage } from './view-name.ts'
@@ -18,7 +26,7 @@ import { parseViewName, unknownViewMessage } from './view-name.ts'
 const lessonKeys =
   'title description minutes revision topology workers login host user troubleshooting domain exams weight docs variables intro steps finish'
 const pageKeys =
-  'title fault solution alternatives wrong hints quiz predict proof focus view speed traffic editor compare notes explanation'
+  'title fault solution alternatives wrong hints quiz predict proof expect focus view speed traffic editor compare notes explanation'
 /** The keys that 0.2.0 rejects. A lesson with one of them was written for checks that repeat. */
 const repeatingKeys =
   'revision host exams weight docs alternatives predict proof view speed traffic editor compare'.split(' ')
@@ -169,6 +177,7 @@ function readPage(
     file: editor,
     comparison: ours.get('compare').optional((one) => readComparison(reader, one, view)),
     proof: script('proof'),
+    expectation: ours.get('expect').optional(readExpectation),
     notes: markdown('notes'),
     explanation: markdown('explanation'),
   }

@@ -1,6 +1,6 @@
 // The structured keys of a page: questions, traffic, the editor's file and the comparison.
 import type { TrafficFault } from '../workers/contract/fault.ts'
-import type { LessonFile, LessonPage, Quiz } from '../workers/contract/lesson.ts'
+import type { Expectation, LessonFile, LessonPage, Quiz } from '../workers/contract/lesson.ts'
 import type { JsonField } from './json-field.ts'
 import { baseName } from './lesson-files.ts'
 import type { LessonReader } from './lesson-reader.ts'
@@ -87,4 +87,15 @@ export function readSpeed(field: JsonField): LessonPage['speed'] {
   return typeof value === 'number' && value >= 0.1 && value <= 30
     ? value
     : field.fail('must be "auto" or a number from 0.1 to 30')
+}
+
+export function readExpectation(field: JsonField): Expectation {
+  field.only('problems', 'seconds')
+  return {
+    problems: field
+      .get('problems')
+      .oneOrMore()
+      .map((one) => one.string()),
+    waitMs: field.get('seconds').optional((one) => 1000 * one.integer(1, 3600)),
+  }
 }

@@ -1,7 +1,7 @@
 // The parts of a review that follow from a run's inputs and from the results of its checks.
 import type { RecordedInput, Recording } from '../workers/contract/recording.ts'
 import type { CheckSample, QuietPeriod, ReviewEntry } from '../workers/contract/review.ts'
-import { isChange } from './learner-inputs.ts'
+import { isChange } from './engine/learner-inputs.ts'
 
 /** Each period costs a replay. */
 const maxPeriods = 12

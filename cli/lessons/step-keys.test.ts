@@ -1,7 +1,7 @@
 import { strToU8 } from 'fflate'
 import { expect, it } from 'vitest'
 import { markedLines } from '../../lesson/editor-file.ts'
-import { branchPoint } from '../../lesson/learner-inputs.ts'
+import { branchPoint } from '../../lesson/engine/learner-inputs.ts'
 import { isTeaching } from '../../lesson/lesson-kind.ts'
 import { splitAtPrediction } from '../../lesson/quiz.ts'
 import { readLesson } from '../../lesson/read-lesson.ts'

@@ -86,7 +86,7 @@ export async function proveGrading(lesson: Lesson): Promise<string[]> {
     if ((await learner.check(0)).isPassed) problems.push(`${name} earns full credit`)
   }
   for (const [name, text] of Object.entries(excesses(lesson))) {
-    const learner = await first.returnTo(first.start)
+    const learner = await first.retried()
     await run(learner, noteRevision)
     await learner.type(solution)
     await expectFullCredit(learner, `before ${name}`)

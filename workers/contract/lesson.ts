@@ -1,6 +1,7 @@
 // Lessons as the player and the runner see them: files are read and variables are filled in.
 import type { TrafficFault } from './fault.ts'
 import type { Speed } from './playback.ts'
+import type { Problem } from './problems.ts'
 
 /** English, and Korean if the lesson has it. */
 export type Localized = { readonly en: string; readonly ko?: string }
@@ -31,6 +32,14 @@ export type LessonFile = {
   readonly marks: readonly string[]
   /** The text after the learner's edit. */
   readonly solution: string | undefined
+}
+
+/** What belongs to a page's solution, although it looks like a learner who is stuck. */
+export type Expectation = {
+  /** Causes of the problems query that the page provokes on purpose. */
+  readonly problems: readonly string[]
+  /** How long its check may wait after the learner's last change. Undefined for the default. */
+  readonly waitMs: number | undefined
 }
 
 /** The introduction, a step or the closing page. */
@@ -68,6 +77,7 @@ export type LessonPage = {
   readonly comparison: readonly [Localized, Localized] | undefined
   /** Run only by `lesson test`, to prove the prediction's answer and the text's claims. */
   readonly proof: LessonScript | undefined
+  readonly expectation?: Expectation | undefined
   readonly notes: LessonText | undefined
   readonly explanation: LessonText | undefined
 }
@@ -128,6 +138,8 @@ export type SetUpResult = {
   /** Virtual time at which the page's fault script started. */
   readonly faultAtMs: number | undefined
   readonly readyAtMs: number
+  /** IDs of the problems that the learner did not cause. */
+  readonly knownProblems?: readonly string[]
 }
 
 export type Condition = {
@@ -152,6 +164,8 @@ export type CheckResult = {
   readonly detail: string
   /** What the script needed that the simulation lacks. If it did not pass, the answer is then unknown and not wrong. */
   readonly needs?: readonly string[]
+  /** The cluster's problems when a check that did not pass ended. Absent in an exam's tasks. */
+  readonly problems?: readonly Problem[]
 }
 
 export type LessonApi = {
@@ -159,9 +173,15 @@ export type LessonApi = {
   setUpPage(lesson: Lesson, page: number): Promise<SetUpResult>
   /**
    * Runs the check of a page that opened at `sinceMs`. One that fails is repeated for up to `patienceMs` of virtual time, or with
-   * `wait` for as long as it is waiting for the cluster.
+   * `wait` for as long as it is waiting for the cluster and no problem appears that is neither known nor expected.
    */
-  checkPage(lesson: Lesson, page: number, patienceMs: number | 'wait', sinceMs: number): Promise<CheckResult>
+  checkPage(
+    lesson: Lesson,
+    page: number,
+    patienceMs: number | 'wait',
+    sinceMs: number,
+    knownProblems?: readonly string[],
+  ): Promise<CheckResult>
   /** Runs the check once, at the pace at which the cluster is playing. */
   pollPage(lesson: Lesson, page: number, sinceMs: number): Promise<CheckResult>
   /** Writes a file to the home directory on the lesson's machine. */

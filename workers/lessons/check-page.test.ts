@@ -10,6 +10,7 @@ function check(text: string) {
   const lesson = {
     cluster: { login: 'control-plane' },
     variables: { A: '' },
+    exams: [],
     pages: [{ verify: { name: 'verify.sh', text } }],
   }
   return checkPage(playground, lesson as never, 0, 0)

@@ -1,4 +1,5 @@
-import type { CheckResult, Condition, Lesson, LessonScript } from '../contract/lesson.ts'
+import { explainsChecks, unexpectedProblems } from '../../lesson/engine/obstacle.ts'
+import type { CheckResult, Condition, Lesson, LessonPage, LessonScript } from '../contract/lesson.ts'
 import { conditionMarker as marker } from '../lib/condition-marker.ts'
 import type { Playground } from '../playground/playground.ts'
 import { checkPrelude } from './check-prelude.ts'
@@ -17,10 +18,12 @@ export async function checkPage(
   index: number,
   patience: number | 'wait',
   sinceMs = 0,
+  knownProblems: readonly string[] = [],
 ): Promise<CheckResult> {
   for (let waitedMs = 0; ; ) {
-    const result = await runCheck(playground, lesson, verifyOf(lesson, index), sinceMs)
-    const patienceMs = patience === 'wait' ? waitFor(result) : patience
+    const result = await checkOnce(playground, lesson, index, sinceMs, false)
+    const patienceMs = patience === 'wait' ? waitFor(result, lesson.pages[index]) : patience
+    if (patience === 'wait' && unexpectedProblems(lesson.pages[index], result, knownProblems).length > 0) return result
     if (result.isPassed || result.needs || result.mistakes || waitedMs >= patienceMs) return result
     // Short gaps end a skipped wait soon after the moment that it was for.
     const isEventual = result.conditions.some((condition) => condition.isEventual)
@@ -30,13 +33,27 @@ export async function checkPage(
   }
 }
 
-function waitFor({ conditions }: CheckResult): number {
+function waitFor({ conditions }: CheckResult, page: LessonPage | undefined): number {
   if (!conditions.some(({ isEventual }) => isEventual)) return maxWaitMs.plain
-  return conditions.find(({ isMet }) => !isMet)?.isEventual ? maxWaitMs.eventual : firstRetryMs
+  return conditions.find(({ isMet }) => !isMet)?.isEventual
+    ? Math.max(maxWaitMs.eventual, page?.expectation?.waitMs ?? 0)
+    : firstRetryMs
 }
 
 export function pollPage(playground: Playground, lesson: Lesson, index: number, sinceMs: number): Promise<CheckResult> {
-  return runCheck(playground, lesson, verifyOf(lesson, index), sinceMs, true)
+  return checkOnce(playground, lesson, index, sinceMs, true)
+}
+
+async function checkOnce(
+  playground: Playground,
+  lesson: Lesson,
+  index: number,
+  sinceMs: number,
+  keepsPace: boolean,
+): Promise<CheckResult> {
+  const result = await runCheck(playground, lesson, verifyOf(lesson, index), sinceMs, keepsPace)
+  const problems = result.isPassed || !explainsChecks(lesson, index) ? [] : await playground.problems()
+  return problems.length > 0 ? { ...result, problems } : result
 }
 
 export async function runCheck(

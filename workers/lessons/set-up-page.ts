@@ -1,3 +1,4 @@
+import { explainsChecks } from '../../lesson/engine/obstacle.ts'
 import { lessonTopology } from '../../lesson/lesson-topology.ts'
 import { shellQuote } from '../../lesson/shell-quote.ts'
 import type { TrafficFault } from '../contract/fault.ts'
@@ -63,7 +64,9 @@ export async function setUpPage(playground: Playground, lesson: Lesson, index: n
   if (fault) await run(fault, { isTraced: true })
   if (user) await run({ name: 'backend', text: handOverScript(user) })
   if (snapshot) await run({ name: 'snapshot', text: snapshot })
-  return { problems, faultAtMs, readyAtMs: await virtualNow(playground) }
+  const knownProblems = explainsChecks(lesson, index) ? (await playground.problems()).map(({ id }) => id) : []
+  const readyAtMs = await virtualNow(playground)
+  return { problems, faultAtMs, readyAtMs, ...(knownProblems.length > 0 && { knownProblems }) }
 }
 
 export async function writeLessonFile(

@@ -1,12 +1,18 @@
-// Takes a lesson's pages as the player and a learner do together.
-
-import { branchPoint } from '../../lesson/learner-inputs.ts'
+// Drives the lesson engine on a Playground, and does what a learner would do.
+import { type Mark, newAttempt } from '../../lesson/engine/attempt.ts'
+import { drive } from '../../lesson/engine/drive.ts'
+import {
+  type DriverEvent,
+  type Effect,
+  idleState,
+  type LessonEvent,
+  type LessonState,
+} from '../../lesson/engine/protocol.ts'
 import { lessonRecording } from '../../lesson/lesson-topology.ts'
-import { showMeRewinds } from '../../lesson/show-me.ts'
 import type { Downloader } from '../contract/download.ts'
 import type { CheckResult, Lesson, LessonPage, LessonScript } from '../contract/lesson.ts'
 import type { Problem } from '../contract/problems.ts'
-import type { Recording } from '../contract/recording.ts'
+import type { RecordedInput, Recording } from '../contract/recording.ts'
 import type { Surroundings } from '../playground/playback/timekeeper.ts'
 import { Playground } from '../playground/playground.ts'
 import { checkPage, runCheck } from './check-page.ts'
@@ -17,92 +23,105 @@ import { collectNeeds } from './unsupported.ts'
 
 export type Platform = Omit<Surroundings, 'fail'> & { readonly downloader?: Downloader | undefined }
 
-/** The moment at which a page was set up. */
-export type PageStart = { readonly index: number; readonly inputCount: number; readonly atMs: number }
+type Cluster = { readonly playground: Playground; readonly typist: Typist }
 
 export class SimulatedLearner {
-  readonly typist: Typist
-  start: PageStart
+  state: LessonState
+  /** The runs that comparisons have left, by the name in the attempt's entry. */
+  readonly branches = new Map<string, Recording>()
   readonly #lesson: Lesson
   readonly #platform: Platform
-  readonly #playground: Playground
+  #cluster: Cluster
+  #nowMs = 0
+  /** What the foreground scripts have reported since a page was last opened. */
+  #foregroundProblems: string[] = []
 
-  private constructor(lesson: Lesson, platform: Platform, start: PageStart) {
-    // A paused playground fails only inside a call, which then rejects too.
-    this.#playground = new Playground({ ...platform, fail: () => undefined })
-    this.typist = new Typist(this.#playground, lesson)
-    this.start = start
+  private constructor(lesson: Lesson, platform: Platform, cluster: Cluster, state: LessonState) {
+    this.state = state
     this.#lesson = lesson
     this.#platform = platform
+    this.#cluster = cluster
   }
 
-  static async begin(
-    lesson: Lesson,
-    platform: Platform,
-    recording: Recording = lessonRecording(lesson),
-    start: PageStart = { index: 0, inputCount: 0, atMs: 0 },
-  ): Promise<SimulatedLearner> {
-    const learner = new SimulatedLearner(lesson, platform, start)
-    await learner.#playground.start(recording, ({ terminal }) => learner.typist.follow(terminal), platform.downloader)
+  /** Boots the cluster. No page is set up until the first `enter`. */
+  static async begin(lesson: Lesson, platform: Platform): Promise<SimulatedLearner> {
+    const cluster = await openCluster(lesson, platform, lessonRecording(lesson))
+    const attempt = newAttempt(lesson.id, lesson, false)
+    return new SimulatedLearner(lesson, platform, cluster, { ...idleState, attempt })
+  }
+
+  get typist(): Typist {
+    return this.#cluster.typist
+  }
+
+  get inputs(): readonly RecordedInput[] {
+    return this.#cluster.playground.inputs
+  }
+
+  async recording(): Promise<Recording> {
+    return this.#cluster.playground.recording()
+  }
+
+  async dispatch(event: LessonEvent): Promise<void> {
+    this.#nowMs = await virtualNow(this.#cluster.playground)
+    const driver = {
+      lesson: this.#lesson,
+      state: () => this.state,
+      run: () => ({ inputs: this.inputs, nowMs: this.#nowMs }),
+      commit: (state: LessonState) => {
+        this.state = state
+      },
+      perform: async (effect: Effect) => {
+        const outcome = await this.#perform(effect)
+        this.#nowMs = await virtualNow(this.#cluster.playground)
+        return outcome
+      },
+    }
+    await drive(driver, event)
+  }
+
+  /** Opens a page, accepts the problems of its set-up, and returns them. */
+  async enter(page: number): Promise<string[]> {
+    this.#foregroundProblems = []
+    await this.dispatch({ type: 'open', page })
+    await this.dispatch({ type: 'connected' })
+    await this.dispatch({ type: 'start' })
+    const problems = this.state.attempt.entries[page]?.result?.problems ?? []
+    return [...problems.map(({ script, message }) => `${script}: ${message}`), ...this.#foregroundProblems]
+  }
+
+  /** Another learner, who has come as far and then starts the open page again. This one keeps its run. */
+  async retried(): Promise<SimulatedLearner> {
+    const learner = new SimulatedLearner(this.#lesson, this.#platform, this.#cluster, this.state)
+    await learner.dispatch({ type: 'retry' })
     return learner
   }
 
-  /** A replay of this run up to the start of a page, as after Reset or Show me. */
-  async returnTo(start: PageStart): Promise<SimulatedLearner> {
-    const learner = await this.#replay(start.atMs, start.inputCount, start)
-    await learner.type(this.#lesson.pages[start.index]?.foreground)
-    return learner
+  /** Replaces the run with its beginning, as Undo does, or a reload that loses the last inputs. */
+  async reopenAt(mark: Mark): Promise<void> {
+    await this.#rewind(mark)
+    this.state = { ...idleState, attempt: this.state.attempt }
+    await this.dispatch({ type: 'connected' })
   }
 
-  /** Solves the page as Show me does, and returns the learner whose run has the solution. */
-  async showMe(page: LessonPage, lastCheck: CheckResult): Promise<SimulatedLearner> {
-    const rewinds = showMeRewinds(this.#playground.inputs, this.start.inputCount, lastCheck)
-    const learner = rewinds ? await this.returnTo(this.start) : this
-    await learner.solve(page)
-    return learner
-  }
-
-  /** A replay up to just before the page's first change. Undefined if there was none. */
-  async branch(): Promise<SimulatedLearner | undefined> {
-    const point = branchPoint(this.#playground.inputs, this.start.inputCount)
-    return point && this.#replay(point.atMs, point.inputCount, this.start)
-  }
-
-  async #replay(untilMs: number, inputCount: number, start: PageStart): Promise<SimulatedLearner> {
-    // A recording of the past has no checkpoint, so it is replayed.
-    await this.wait(1)
-    const { inputs, ...run } = await this.#playground.recording(untilMs)
-    const recording = { ...run, inputs: inputs.slice(0, inputCount) }
-    const learner = await SimulatedLearner.begin(this.#lesson, this.#platform, recording, start)
-    learner.typist.transcript = this.typist.transcript
-    return learner
-  }
-
-  /** Sets a page up and returns its problems. */
-  async enter(index: number): Promise<string[]> {
-    const { problems } = await setUpPage(this.#playground, this.#lesson, index)
-    this.start = { index, inputCount: this.#playground.inputs.length, atMs: await virtualNow(this.#playground) }
-    const lines = await this.type(this.#lesson.pages[index]?.foreground)
-    return [
-      ...problems.map(({ script, message }) => `${script}: ${message}`),
-      ...lines.map((line) => `foreground: ${line}`),
-    ]
-  }
-
+  /** Follows the page's solution or its commands. */
   async solve(page: LessonPage): Promise<string[]> {
     // An introduction may share its file with a step. The solution in it is then that step's.
     const isRepeated =
       page.type === 'intro' &&
       this.#lesson.pages.some(({ verify, text }) => verify && !page.verify && text.en === page.text.en)
-    if (page.file?.solution !== undefined)
-      await writeLessonFile(this.#playground, this.#lesson, page.file.name, page.file.solution)
+    if (page.file?.solution !== undefined) await this.write(page.file.name, page.file.solution)
     return this.type(isRepeated ? undefined : (page.solution ?? page.commands))
+  }
+
+  write(name: string, text: string): Promise<void> {
+    return writeLessonFile(this.#cluster.playground, this.#lesson, name, text)
   }
 
   /** Returns the messages about what is unsupported. */
   async type(script: string | undefined): Promise<string[]> {
     if (script === undefined) return []
-    const { needs } = await collectNeeds(this.#playground, () => this.typist.type(script))
+    const { needs } = await collectNeeds(this.#cluster.playground, () => this.typist.type(script))
     // A lesson may show an error on purpose, and says so by quoting it.
     const quoted = this.#lesson.pages.map(({ text, explanation }) => `${text.en}${explanation?.en ?? ''}`).join()
     return needs
@@ -111,18 +130,75 @@ export class SimulatedLearner {
   }
 
   wait(ms: number): Promise<void> {
-    return advance(this.#playground, ms)
+    return advance(this.#cluster.playground, ms)
   }
 
-  check(patienceMs: number): Promise<CheckResult> {
-    return checkPage(this.#playground, this.#lesson, this.start.index, patienceMs, this.start.atMs)
+  async check(patience: number | 'wait'): Promise<CheckResult> {
+    await this.dispatch({ type: 'check', patience })
+    const { attempt, results } = this.state
+    const result = results[attempt.page]
+    if (!result) throw new Error(`page ${attempt.page} of ${this.#lesson.id} has no check`)
+    return result
   }
 
   problems(): Promise<readonly Problem[]> {
-    return this.#playground.problems()
+    return this.#cluster.playground.problems()
   }
 
   prove(proof: LessonScript): Promise<CheckResult> {
-    return runCheck(this.#playground, this.#lesson, proof, this.start.atMs)
+    const { entries, page } = this.state.attempt
+    return runCheck(this.#cluster.playground, this.#lesson, proof, entries[page]?.result?.readyAtMs ?? 0)
   }
+
+  /** The other effects change only what the page shows. */
+  async #perform(effect: Effect): Promise<DriverEvent | undefined> {
+    const { playground } = this.#cluster
+    if (effect.type === 'setUp') {
+      const { page } = effect
+      const from = page === 0 ? { inputCount: 0, atMs: 0 } : { inputCount: this.inputs.length, atMs: this.#nowMs }
+      await this.dispatch({ type: 'set-up-began', page, from })
+      return { type: 'set-up-ended', page, result: await setUpPage(playground, this.#lesson, page) }
+    }
+    if (effect.type === 'branch') {
+      const name = `page ${effect.page}`
+      this.branches.set(name, await this.#recordingUntil(this.#nowMs))
+      return { type: 'branched', page: effect.page, name }
+    }
+    if (effect.type === 'rewind') {
+      await this.#rewind(effect.to)
+      return { type: 'rewound' }
+    }
+    if (effect.type === 'check') {
+      const { page, patience, sinceMs, knownProblems } = effect
+      const result = await checkPage(playground, this.#lesson, page, patience, sinceMs, knownProblems)
+      return { type: 'checked', page, result }
+    }
+    if (effect.type === 'writeFile') await this.write(effect.name, effect.text)
+    if (effect.type === 'type') {
+      const lines = await this.type(effect.script)
+      if (effect.role === 'foreground') this.#foregroundProblems.push(...lines.map((line) => `foreground: ${line}`))
+    }
+    return undefined
+  }
+
+  /** A recording of the past has no checkpoint, so it is replayed. */
+  async #recordingUntil(atMs: number): Promise<Recording> {
+    await this.wait(1)
+    return this.#cluster.playground.recording(atMs)
+  }
+
+  async #rewind({ inputCount, atMs }: Mark): Promise<void> {
+    const { inputs, ...run } = await this.#recordingUntil(atMs)
+    const { transcript } = this.typist
+    this.#cluster = await openCluster(this.#lesson, this.#platform, { ...run, inputs: inputs.slice(0, inputCount) })
+    this.typist.transcript = transcript
+  }
+}
+
+async function openCluster(lesson: Lesson, platform: Platform, recording: Recording): Promise<Cluster> {
+  // A paused playground fails only inside a call, which then rejects too.
+  const playground = new Playground({ ...platform, fail: () => undefined })
+  const typist = new Typist(playground, lesson)
+  await playground.start(recording, ({ terminal }) => typist.follow(terminal), platform.downloader)
+  return { playground, typist }
 }

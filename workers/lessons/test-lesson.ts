@@ -26,7 +26,7 @@ const settlingMs = 30_000
 
 /** With `isQuick`, only the solutions are played, and neither the alternatives nor the wrong ones. */
 export async function testLesson(lesson: Lesson, platform: Platform, isQuick = false): Promise<LessonReport> {
-  let learner = await SimulatedLearner.begin(lesson, platform)
+  const learner = await SimulatedLearner.begin(lesson, platform)
   const problems: string[] = []
   const before: boolean[] = []
   const after: (boolean | null)[] = []
@@ -34,12 +34,9 @@ export async function testLesson(lesson: Lesson, platform: Platform, isQuick = f
   for (const [index, page] of lesson.pages.entries()) {
     const name = nameOf(lesson, page)
     const report = (...lines: readonly string[]): number => problems.push(...lines.map((line) => `${name}: ${line}`))
-    if (page.comparison) {
-      const branch = await learner.branch()
-      if (!branch) report('the previous page changes nothing, so there is nothing to compare with')
-      learner = branch ?? learner
-    }
     const setUpProblems = await learner.enter(index)
+    if (page.comparison && learner.state.attempt.entries[index - 1]?.branch === undefined)
+      report('the previous page changes nothing, so there is nothing to compare with')
     setupOk &&= setUpProblems.length === 0
     problems.push(...setUpProblems)
     for (const quiz of page.quizzes) {
@@ -97,7 +94,7 @@ export async function testLesson(lesson: Lesson, platform: Platform, isQuick = f
 async function testAlternatives(solved: SimulatedLearner, page: LessonPage): Promise<string[]> {
   const problems: string[] = []
   for (const { name, text } of page.alternatives) {
-    const learner = await solved.returnTo(solved.start)
+    const learner = await solved.retried()
     const lines = await learner.type(text)
     const result = await learner.check(patienceOf(page))
     if (!result.isPassed) lines.push(`the check rejects this right solution: ${unmet(result)}`)
@@ -110,15 +107,15 @@ async function testAlternatives(solved: SimulatedLearner, page: LessonPage): Pro
 async function testWrongSolutions(solved: SimulatedLearner, page: LessonPage, isSolvable: boolean): Promise<string[]> {
   const problems: string[] = []
   for (const wrong of page.wrong) {
-    const learner = await solved.returnTo(solved.start)
+    const learner = await solved.retried()
     const lines = await learner.type(wrong.text)
     await learner.wait(settlingMs)
     // What the cluster is still working on must not pass later either.
     const wrongResult = await learner.check(isEventual(page) ? patienceMs.plain : 0)
     if (wrongResult.isPassed) lines.push('the check accepts this wrong solution')
-    if (isSolvable && wrong === page.wrong[0]) {
-      const again = await learner.showMe(page, wrongResult)
-      const result = await again.check(patienceOf(page))
+    if (isSolvable && page.solution !== undefined && wrong === page.wrong[0]) {
+      await learner.dispatch({ type: 'show-me' })
+      const result = await learner.check(patienceOf(page))
       if (!result.isPassed) lines.push(`Show me fails after this wrong solution: ${unmet(result)}`)
     }
     problems.push(...lines.map((line) => `${wrong.name}: ${line}`))

@@ -13,12 +13,13 @@ import { useSession } from '../../../state/session.ts'
 import { closeOverlay, openOverlay } from '../../../state/workspace.ts'
 import { useCatalog } from '../catalog/catalog-store.ts'
 import { showProblem } from '../catalog/open-source.ts'
-import { loadAttempt, removeAttempt, saveAttempt } from '../player/attempt.ts'
+import { dispatch } from '../player/driver.ts'
 import { check, firstChangeMs, replay } from '../player/page-actions.ts'
 import { abortSetUp, prepareLesson, randomSeed } from '../player/player.ts'
-import { updateAttempt, usePlayer } from '../player/player-store.ts'
+import { usePlayer } from '../player/player-store.ts'
+import { isLive } from '../player/run-control.ts'
 import { runHost } from '../player/run-host.ts'
-import { isLive } from '../player/set-up.ts'
+import { loadAttempt, removeAttempt, saveAttempt } from '../player/stored-attempt.ts'
 import { addToHistory, storedHistory } from './exam-history.ts'
 import { addTaskTime, clearTaskTimes, taskTimes } from './task-times.ts'
 
@@ -187,7 +188,7 @@ export function finishExam(): Promise<void> {
       if (attempt) saveAttempt(sessionId, { ...attempt, exam: 'review', isConcealed: false })
     }
     recordResults()
-    if (usePlayer.getState().attempt?.exam) updateAttempt(() => ({ exam: 'review', isConcealed: false }))
+    if (usePlayer.getState().attempt?.exam) void dispatch({ type: 'end-exam' })
     useCatalog.setState({ tab: 'exam' })
     openOverlay('lessons')
   })

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { useLesson } from '../../../state/lesson.ts'
 import { Button } from '../../../ui/button.tsx'
 import { useLessonText } from '../text/use-lesson-text.ts'
-import { reveal } from './player-store.ts'
+import { reveal } from './page-actions.ts'
 import '../lessons.css'
 
 /** Says why there is no diagram, and offers it outside of an exam. */

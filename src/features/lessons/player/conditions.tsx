@@ -1,8 +1,8 @@
 import { Circle, CircleCheck, CircleX, LoaderCircle } from 'lucide-react'
 import type { ReactNode } from 'react'
+import type { ConditionState } from '../../../../lesson/engine/condition-states.ts'
 import type { CheckResult } from '../../../../workers/contract/lesson.ts'
 import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
-import type { ConditionState } from './condition-states.ts'
 
 const icons = { met: CircleCheck, open: Circle, waiting: LoaderCircle, unmet: CircleX }
 

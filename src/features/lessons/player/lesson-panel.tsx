@@ -1,5 +1,6 @@
 import { Check, Ellipsis, Eye, Library, LogOut, RefreshCw, RotateCcw, Share2, SkipForward } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
+import { isSolved } from '../../../../lesson/engine/attempt.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Menu } from '../../../ui/menu.tsx'
 import type { MenuItem } from '../../../ui/popups.tsx'
@@ -9,13 +10,12 @@ import { ExamPanel } from '../exam/exam-panel.tsx'
 import { useIsModelAnswer } from '../review/model-answer.ts'
 import { ModelAnswerFooter } from '../review/review.tsx'
 import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
-import { isSolved } from './attempt.ts'
 import { ChangedNotice } from './changed-notice.tsx'
-import { openPage, resetPage } from './page-actions.ts'
+import { openPage, resetPage, reveal } from './page-actions.ts'
 import { PageBody, type PageProps } from './page-body.tsx'
 import { openCatalog, PageFooter } from './page-footer.tsx'
 import { leaveLesson, startLesson } from './player.ts'
-import { reveal, usePlayer } from './player-store.ts'
+import { usePlayer } from './player-store.ts'
 import { SetUpStatus } from './set-up-status.tsx'
 import { ShareLesson } from './share-lesson.tsx'
 import { StepStatus } from './step-status.tsx'
@@ -125,7 +125,7 @@ function LessonMenu(): ReactNode {
   const isReady = lesson && attempt && activity === 'idle' && !isModelAnswer
   const items = [
     attempt?.isConcealed && item(text.reveal, <Eye />, reveal),
-    isReady && item(text.reset, <RotateCcw />, resetPage),
+    isReady && item(text.reset, <RotateCcw />, () => resetPage()),
     isReady &&
       attempt.page < lesson.pages.length - 1 &&
       item(text.skip, <SkipForward />, () => openPage(attempt.page + 1)),

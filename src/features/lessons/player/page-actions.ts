@@ -1,95 +1,58 @@
 // What the learner can do on a page.
-import { isChange } from '../../../../lesson/learner-inputs.ts'
-import { showMeRewinds } from '../../../../lesson/show-me.ts'
-import type { CheckResult, LessonPage } from '../../../../workers/contract/lesson.ts'
-import { lessonApi, play, seek, setSpeed, snapshot } from '../../../bridge/commands.ts'
-import { typeInTerminal, typeOnLessonMachine } from '../../../state/command-request.ts'
+import { isChange } from '../../../../lesson/engine/learner-inputs.ts'
+import type { LessonEvent } from '../../../../lesson/engine/protocol.ts'
+import type { CheckResult } from '../../../../workers/contract/lesson.ts'
+import { play, seek, setSpeed, snapshot } from '../../../bridge/commands.ts'
 import { useLessonFile } from '../../../state/lesson-file.ts'
 import { changeWorkspace } from '../../../state/workspace.ts'
-import { recordResult } from './live-check.ts'
-import { reveal, updateAttempt, usePlayer } from './player-store.ts'
-import { reportFailure, returnToPresent, rewind, synchronize } from './set-up.ts'
-import { replaceText } from './step-file.ts'
+import { dispatch, whenSetUp } from './driver.ts'
+import { usePlayer } from './player-store.ts'
+
+async function act(event: LessonEvent): Promise<void> {
+  usePlayer.setState({ error: undefined })
+  await dispatch(event)
+  await whenSetUp()
+}
 
 export function openPage(page: number): void {
-  updateAttempt(() => ({ page }))
-  void synchronize()
+  void act({ type: 'open', page })
 }
 
 /** Undefined if the check could not run. */
-export async function check(patienceMs: number | 'wait' = 0): Promise<CheckResult | undefined> {
-  const { lesson, attempt, sessionId } = usePlayer.getState()
-  if (!lesson || !attempt) return undefined
-  const { page } = attempt
-  usePlayer.setState({ activity: 'checking', error: undefined })
-  try {
-    await returnToPresent()
-    const result = await lessonApi().checkPage(lesson, page, patienceMs, attempt.entries[page]?.result?.readyAtMs ?? 0)
-    if (usePlayer.getState().sessionId !== sessionId) return undefined
-    usePlayer.setState({ activity: 'idle' })
-    recordResult(page, result)
-    return result
-  } catch (error) {
-    reportFailure(error)
-    return undefined
-  }
+export async function check(patience: number | 'wait' = 0): Promise<CheckResult | undefined> {
+  const { attempt, results, sessionId } = usePlayer.getState()
+  if (!attempt) return undefined
+  await act({ type: 'check', patience })
+  const after = usePlayer.getState()
+  const result = after.results[attempt.page]
+  return after.sessionId === sessionId && result !== results[attempt.page] ? result : undefined
 }
 
 export function showHint(): void {
-  updateAttempt(({ hints, page }) => ({ hints: { ...hints, [page]: (hints[page] ?? 0) + 1 } }))
+  void dispatch({ type: 'hint' })
 }
 
-/** Runs ahead until the check passes, finds a mistake, or needs the learner. */
+export function reveal(): void {
+  void dispatch({ type: 'reveal' })
+}
+
+/** Runs ahead until the check passes, finds a mistake or an obstacle, or needs the learner. */
 export async function skipWait(): Promise<void> {
-  if (usePlayer.getState().activity === 'idle') await check('wait')
+  await check('wait')
 }
 
 /** Starts the step again, with the learner's edits still in the editor. */
-export async function tryAgain(): Promise<void> {
-  const { lesson, attempt } = usePlayer.getState()
-  const { text } = useLessonFile.getState()
-  await resetPage()
-  if (attempt && lesson?.pages[attempt.page]?.file) await replaceText(text)
+export function tryAgain(): Promise<void> {
+  return act({ type: 'retry', fileText: useLessonFile.getState().text })
 }
 
-/** The solution is written for the cluster as the step began, so whatever the learner has changed is undone first. */
-export async function showSolution(page: LessonPage): Promise<void> {
-  const { attempt, results } = usePlayer.getState()
-  const inputCount = attempt?.entries[attempt.page]?.result?.inputCount ?? 0
-  if (showMeRewinds(snapshot().inputs, inputCount, results[attempt?.page ?? 0])) await resetPage()
-  await typeSolution(page)
+export function showSolution(): Promise<void> {
+  return act({ type: 'show-me' })
 }
 
-export async function typeSolution(page: LessonPage): Promise<void> {
-  await returnToPresent()
-  if (page.file) await replaceText(page.file.solution ?? page.file.text)
-  await play()
-  reveal()
-  // An imported step may go on where the one before has logged in.
-  if (usePlayer.getState().lesson?.isNative) typeOnLessonMachine(solutionScript(page))
-  else typeInTerminal(solutionScript(page))
-}
-
-/** The solution, as typed into a new terminal. */
-export function solutionScript({ solution = '' }: LessonPage): string {
-  const cluster = usePlayer.getState().lesson?.cluster
-  return cluster?.needsSsh ? `ssh ${cluster.login}\n${solution}` : solution
-}
-
-/** Returns the cluster to the moment when the page opened, and forgets the later pages. */
-export async function resetPage(): Promise<void> {
-  const { attempt } = usePlayer.getState()
-  const entry = attempt?.entries[attempt.page]
-  if (!attempt || !entry?.result) return
-  const { page } = attempt
-  const { from, result } = entry
-  usePlayer.setState({ results: {}, error: undefined, activity: 'setting-up' })
-  updateAttempt(({ entries, passed }) => ({
-    entries: [...entries.slice(0, page), { from, result }],
-    passed: passed.filter((index) => index < page),
-  }))
-  await rewind({ inputCount: result.inputCount, atMs: result.readyAtMs })
-  await synchronize()
+/** Returns the cluster to the moment when a page opened, by default the open one, and forgets the later pages. */
+export function resetPage(page?: number): Promise<void> {
+  return act({ type: 'retry', ...(page !== undefined && { page }) })
 }
 
 /** Plays the past on the diagram from a moment on. */

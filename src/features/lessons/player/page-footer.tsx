@@ -1,6 +1,7 @@
 import { ArrowDown, ArrowRight, Lightbulb, ListChecks, Play } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
 import { lessonAfter } from '../../../../lesson/catalog.ts'
+import { isPredicting, isSolved } from '../../../../lesson/engine/attempt.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
 import { isTeaching } from '../../../../lesson/lesson-kind.ts'
 import { openOverlay } from '../../../state/workspace.ts'
@@ -10,7 +11,6 @@ import { showProblem } from '../catalog/open-source.ts'
 import { useIncidentText } from '../incidents/use-incident-text.ts'
 import { isImported, loadSiteCatalog, useLibrary } from '../sources/library.ts'
 import { useLessonText } from '../text/use-lesson-text.ts'
-import { isPredicting, isSolved } from './attempt.ts'
 import { check, openPage, showHint, showSolution } from './page-actions.ts'
 import type { PageProps } from './page-body.tsx'
 import { startLesson } from './player.ts'
@@ -52,7 +52,7 @@ export function PageFooter({ lesson, attempt, page }: PageProps): ReactNode {
         </Button>
       )}
       {isUnchecked && !isAsking && !attempt.exam && page.solution !== undefined && (
-        <Button variant="quiet" icon={<Play />} onClick={() => void showSolution(page)}>
+        <Button variant="quiet" icon={<Play />} onClick={() => void showSolution()}>
           {text.player.showMe}
         </Button>
       )}

@@ -1,4 +1,10 @@
-import { onInput, pause, play } from '../../../bridge/commands.ts'
+import { isTeaching } from '../../../../lesson/lesson-kind.ts'
+import type { Lesson } from '../../../../workers/contract/lesson.ts'
+import { keepRun, onInput, pause, play } from '../../../bridge/commands.ts'
+import { usePlayback } from '../../../state/playback.ts'
+import { usePlayer } from './player-store.ts'
+
+const commandPollMs = 700
 
 let stopWaiting: (() => void) | undefined
 
@@ -18,4 +24,17 @@ export async function resume(): Promise<void> {
   stopWaiting()
   stopWaiting = undefined
   await play()
+}
+
+/** After a pass, the failures that the explanation is about would scroll off the strip while it is read. A command may finish first. */
+export async function holdPicture(lesson: Lesson, page: number): Promise<void> {
+  if (!isTeaching(lesson) || !usePlayback.getState().hasTraffic) return
+  const { sessionId } = usePlayer.getState()
+  for (let attempts = 0; attempts < 10; attempts++) {
+    const command = (await keepRun()).inputs.findLast((input) => input.type === 'exec')
+    const player = usePlayer.getState()
+    if (player.sessionId !== sessionId || player.attempt?.page !== page || !player.attempt.passed.includes(page)) return
+    if (!command || command.result !== undefined || /^ssh \S+$/.test(command.line)) return pauseUntilInput()
+    await new Promise((resolve) => setTimeout(resolve, commandPollMs))
+  }
 }

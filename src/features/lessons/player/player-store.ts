@@ -1,19 +1,18 @@
 import { create } from 'zustand'
+import type { Attempt } from '../../../../lesson/engine/attempt.ts'
+import { type Activity, idleState, type LessonState } from '../../../../lesson/engine/protocol.ts'
 import type { LessonFiles } from '../../../../lesson/lesson-files.ts'
-import type { CheckResult, Lesson } from '../../../../workers/contract/lesson.ts'
-import { updateProgress } from '../catalog/progress.ts'
-import { type Attempt, saveChange, solvedCount } from './attempt.ts'
+import type { Lesson } from '../../../../workers/contract/lesson.ts'
 
-export type Player = {
+/** The engine's state, which only `dispatch` changes, and what the page adds to it. */
+export type Player = Omit<LessonState, 'attempt'> & {
   readonly sessionId: string
   readonly lesson: Lesson | undefined
   readonly files: LessonFiles | undefined
   readonly attempt: Attempt | undefined
   /** A lesson's files are loading. */
   readonly isOpening: boolean
-  readonly activity: 'setting-up' | 'checking' | 'idle'
-  /** The latest check of each page. */
-  readonly results: Readonly<Record<number, CheckResult>>
+  readonly activity: Activity
   /** The learner has done something on the open page. */
   readonly hasActed: boolean
   /** The cluster is still reacting to it. */
@@ -26,13 +25,13 @@ export type Player = {
 }
 
 export const noPlayer: Player = {
+  ...idleState,
   sessionId: '',
   lesson: undefined,
   files: undefined,
   attempt: undefined,
   isOpening: false,
   activity: 'idle',
-  results: {},
   hasActed: false,
   isSettling: false,
   isStalled: false,
@@ -41,19 +40,3 @@ export const noPlayer: Player = {
 }
 
 export const usePlayer = create<Player>(() => noPlayer)
-
-/** Changes and stores the current attempt, and the progress that follows from it. */
-export function updateAttempt(change: (attempt: Attempt) => Partial<Attempt>): void {
-  const { sessionId, lesson, attempt: before } = usePlayer.getState()
-  if (!lesson || !before) return
-  const changed = change(before)
-  const attempt = { ...before, ...changed }
-  saveChange(sessionId, before, changed)
-  usePlayer.setState({ attempt })
-  const [solved, total] = [solvedCount(lesson, attempt), lesson.pages.length]
-  if (!attempt.exam) updateProgress(attempt.key, { solved, total, isDone: solved === total, sessionId })
-}
-
-export function reveal(): void {
-  updateAttempt(() => ({ isConcealed: false }))
-}

@@ -1,4 +1,6 @@
 // Starts and leaves lessons. The player follows the page's session: it shows a lesson whenever the session has an attempt.
+
+import { isOutdated, newAttempt, solvedCount } from '../../../../lesson/engine/attempt.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
 import { isDiagnosis } from '../../../../lesson/lesson-kind.ts'
 import { lessonRecording } from '../../../../lesson/lesson-topology.ts'
@@ -17,20 +19,13 @@ import { useProgress } from '../catalog/progress.ts'
 import { pageUrl } from '../sources/lesson-link.ts'
 import { isImported, loadFiles } from '../sources/library.ts'
 import { lessonText, localize } from '../text/use-lesson-text.ts'
-import {
-  forgetAttempt,
-  isOutdated,
-  loadAttempt,
-  newAttempt,
-  removeAttempt,
-  saveAttempt,
-  solvedCount,
-} from './attempt.ts'
+import { dispatch, storeAttempt, whenSetUp } from './driver.ts'
 import { isPausedUntilInput } from './pause-until-input.ts'
-import { noPlayer, updateAttempt, usePlayer } from './player-store.ts'
+import { noPlayer, usePlayer } from './player-store.ts'
+import { isLive, reportFailure } from './run-control.ts'
 import { runHost } from './run-host.ts'
-import { isLive, reportFailure, synchronize } from './set-up.ts'
-import { followStep, hasStepSpeed } from './stage.ts'
+import { leaveStage } from './stage.ts'
+import { forgetAttempt, loadAttempt, removeAttempt, saveAttempt } from './stored-attempt.ts'
 
 type Options = {
   readonly seed?: number | undefined
@@ -45,14 +40,16 @@ type NewRun = { readonly sessionId: string; readonly name: string; readonly reco
 let pacedSessionId = ''
 
 usePlayer.subscribe(publish)
-usePlayer.subscribe(followStep)
+usePlayer.subscribe(({ lesson }, before) => {
+  if (before.lesson && lesson !== before.lesson) leaveStage()
+})
 usePreferences.subscribe(publish)
 useConnection.subscribe(({ connection }, before) => {
   if (connection === before.connection) return
   if (isLive()) void resumeOnCluster()
   else if (usePlayer.getState().lesson) {
     useLesson.setState({ login: undefined })
-    usePlayer.setState({ activity: connection.phase === 'failed' ? 'idle' : 'setting-up' })
+    void dispatch({ type: 'disconnected', hasFailed: connection.phase === 'failed' })
   }
 })
 
@@ -112,7 +109,9 @@ export async function followSession(): Promise<void> {
   if (!attempt && player.attempt && isLive()) {
     // The run goes on under a new ID, because another tab has taken its session.
     usePlayer.setState({ sessionId: id })
-    updateAttempt(() => ({}))
+    storeAttempt(player.attempt, player.attempt)
+    // The effects that are in progress belong to the old ID.
+    void dispatch({ type: 'disconnected' })
     return resumeOnCluster()
   }
   usePlayer.setState({ ...noPlayer, ...(attempt && { sessionId: id, attempt, activity: 'setting-up' }) })
@@ -122,7 +121,7 @@ export async function followSession(): Promise<void> {
   setAddress(attempt && !attempt.exam && !isImported(attempt.key) ? { lesson: attempt.key } : {})
   if (!attempt) {
     if (useWorkspace.getState().right === 'lesson') changeWorkspace({ right: 'editor', phone: 'diagram' })
-    return
+    return leaveStage()
   }
   showPlayer()
   try {
@@ -132,8 +131,8 @@ export async function followSession(): Promise<void> {
     if (isOutdated(lesson, attempt)) return usePlayer.setState({ isOutdated: true, activity: 'idle' })
     const earlierId = attempt.exam ? undefined : useProgress.getState()[attempt.key]?.sessionId
     usePlayer.setState({ lesson, files })
-    // The lesson may have been edited since the attempt began.
-    updateAttempt(({ page }) => ({ page: Math.min(page, lesson.pages.length - 1) }))
+    // The lesson may have lost pages since the attempt began.
+    void dispatch({ type: 'open', page: attempt.page })
     // A new attempt replaces the one before, so that the list of sessions has each lesson once.
     if (earlierId && earlierId !== id && attempt.entries.length === 0) {
       const earlier = loadAttempt(earlierId)
@@ -142,6 +141,7 @@ export async function followSession(): Promise<void> {
     await resumeOnCluster()
   } catch (error) {
     reportFailure(error)
+    usePlayer.setState({ activity: 'idle' })
   }
 }
 
@@ -160,13 +160,15 @@ export function abortSetUp(): void {
 async function resumeOnCluster(): Promise<void> {
   const { lesson, attempt, sessionId } = usePlayer.getState()
   if (!lesson || !attempt || !isLive() || sessionId !== useSession.getState().id) return
-  await synchronize()
+  await dispatch({ type: 'connected' })
+  await whenSetUp()
+  if (sessionId !== usePlayer.getState().sessionId) return
   if (pacedSessionId === sessionId || !isLive()) return
   pacedSessionId = sessionId
   // Story pace slows each command down for the diagram, which only our own lessons point at.
   const { speed } = usePlayback.getState()
   const isForDiagram = lesson.isNative && !attempt.isConcealed
-  const isDefault = !hasStepSpeed() && (speed === 'story' || speed === 1 || speed === 2)
+  const isDefault = usePlayer.getState().speed === undefined && (speed === 'story' || speed === 1 || speed === 2)
   if (attempt.exam === 'running' || isDefault) await setSpeed(isForDiagram ? 'story' : 1)
   if (!isPausedUntilInput()) await play()
 }

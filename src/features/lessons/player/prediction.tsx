@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import type { Quiz } from '../../../../workers/contract/lesson.ts'
 import { Markdown } from '../text/markdown.tsx'
 import { useLessonText } from '../text/use-lesson-text.ts'
-import { updateAttempt } from './player-store.ts'
+import { dispatch } from './driver.ts'
 
 type Props = { readonly prediction: Quiz; readonly choice: number | undefined }
 
@@ -19,7 +19,7 @@ export function PredictionForm({ prediction, choice }: Props): ReactNode {
       </p>
     )
   const choose = (index: number): void => {
-    updateAttempt(({ predictions, page }) => ({ predictions: { ...predictions, [page]: index } }))
+    void dispatch({ type: 'predict', choice: index })
     // The button is about to disappear, and the instructions go on below it.
     requestAnimationFrame(() => {
       const element = document.querySelector<HTMLElement>('.lesson-predicted')

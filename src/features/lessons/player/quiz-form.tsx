@@ -5,7 +5,8 @@ import { Button } from '../../../ui/button.tsx'
 import { classNames } from '../../../ui/class-names.ts'
 import { Markdown } from '../text/markdown.tsx'
 import { useLessonText } from '../text/use-lesson-text.ts'
-import { updateAttempt, usePlayer } from './player-store.ts'
+import { dispatch } from './driver.ts'
+import { usePlayer } from './player-store.ts'
 
 /** `id` is the key of the answer in the attempt. */
 export function QuizForm({ quiz, id }: { readonly quiz: Quiz; readonly id: string }): ReactNode {
@@ -27,7 +28,7 @@ export function QuizForm({ quiz, id }: { readonly quiz: Quiz; readonly id: strin
       className="lesson-quiz"
       onSubmit={(event) => {
         event.preventDefault()
-        updateAttempt(({ answers }) => ({ answers: { ...answers, [id]: selected } }))
+        void dispatch({ type: 'answer', quiz: id, choices: selected })
         const form = event.currentTarget
         requestAnimationFrame(() => form.scrollIntoView({ block: 'end' }))
       }}

@@ -1,11 +1,12 @@
 import type { ReactNode } from 'react'
+import { hasWarnings } from '../../../../lesson/engine/attempt.ts'
 import { useText } from '../../../i18n/text.ts'
 import { openOverlay } from '../../../state/workspace.ts'
 import { Button } from '../../../ui/button.tsx'
 import { useLessonText } from '../text/use-lesson-text.ts'
+import { dispatch } from './driver.ts'
 import { leaveLesson } from './player.ts'
 import { usePlayer } from './player-store.ts'
-import { hasWarnings, startPage } from './set-up.ts'
 
 /** Shown in place of a page until it is set up and the learner has seen its problems. */
 export function SetUpStatus({ isExam = false }: { readonly isExam?: boolean }): ReactNode {
@@ -16,7 +17,7 @@ export function SetUpStatus({ isExam = false }: { readonly isExam?: boolean }): 
   if (error && !result) return null
   if (!lesson || !attempt || !result || activity === 'setting-up') return <SettingUp isExam={isExam} />
   // A page without warnings starts by itself.
-  if (!hasWarnings(attempt.page) && !error) return <SettingUp isExam={isExam} />
+  if (!hasWarnings(lesson, attempt, attempt.page) && !error) return <SettingUp isExam={isExam} />
   const isUnsupported = result.problems.some(({ type }) => type === 'unsupported')
   return (
     <div className="lesson-box is-warning" role="alert">
@@ -29,7 +30,7 @@ export function SetUpStatus({ isExam = false }: { readonly isExam?: boolean }): 
       {attempt.page === 0 && lesson.replacedBackend && <p>{text.replacedBackend(lesson.replacedBackend)}</p>}
       <p>{text.mayNotWork}</p>
       <div className="lesson-row">
-        <Button variant="primary" onClick={() => startPage(attempt.page)}>
+        <Button variant="primary" onClick={() => void dispatch({ type: 'start' })}>
           {text.startAnyway}
         </Button>
         <Button onClick={() => openOverlay('lessons')}>{frame.catalog}</Button>

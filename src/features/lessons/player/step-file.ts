@@ -6,7 +6,7 @@ import { typeOnLessonMachine } from '../../../state/command-request.ts'
 import { useLesson } from '../../../state/lesson.ts'
 import { useLessonFile } from '../../../state/lesson-file.ts'
 import { changeWorkspace, showPanel, useWorkspace } from '../../../state/workspace.ts'
-import { reportFailure, returnToPresent } from './set-up.ts'
+import { reportFailure, returnToPresent } from './run-control.ts'
 
 let open: { readonly file: LessonFile; savedText: string } | undefined
 let saving: Promise<void> = Promise.resolve()

@@ -1,26 +1,29 @@
-import { Circle, CircleCheck, FastForward, RotateCcw } from 'lucide-react'
+import { Circle, CircleCheck, FastForward } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { hasOpenQuestion, isPredicting } from '../../../../lesson/engine/attempt.ts'
+import { conditionStates } from '../../../../lesson/engine/condition-states.ts'
 import { isTeaching } from '../../../../lesson/lesson-kind.ts'
 import { Button } from '../../../ui/button.tsx'
-import { Markdown } from '../text/markdown.tsx'
 import { useLessonText } from '../text/use-lesson-text.ts'
-import { hasOpenQuestion, isPredicting } from './attempt.ts'
-import { conditionStates } from './condition-states.ts'
 import { Conditions } from './conditions.tsx'
-import { skipWait, tryAgain } from './page-actions.ts'
+import { ObstacleNotice } from './obstacle-notice.tsx'
+import { skipWait } from './page-actions.ts'
 import type { PageProps } from './page-body.tsx'
 import { usePlayer } from './player-store.ts'
 
 /** Whatever stands between the learner and Next. It does not scroll with the text. */
 export function StepStatus({ lesson, attempt, page }: PageProps): ReactNode {
   const text = useLessonText().player
-  const { results, hasActed, isSettling, isStalled, activity } = usePlayer()
+  const { results, obstacles, hasActed, isSettling, isStalled, activity } = usePlayer()
   const result = results[attempt.page]
+  const obstacle = obstacles[attempt.page]
   const isPassed = attempt.passed.includes(attempt.page)
   const isAsked = !isTeaching(lesson)
-  const isShown = result && !isPredicting(lesson, attempt) && (!result.isPassed || result.needs)
-  const states = result ? conditionStates(result, { hasActed, isStalled, isSettling, isAsked }) : []
-  const isWaiting = states.includes('waiting') || (states.length === 0 && isSettling && !result?.mistakes)
+  const isShown = result && (!isPredicting(lesson, attempt) || obstacle) && (!result.isPassed || result.needs)
+  const states = result
+    ? conditionStates(result, { hasActed, isStalled, isSettling, isAsked, isBlocked: obstacle !== undefined })
+    : []
+  const isWaiting = states.includes('waiting') || (states.length === 0 && isSettling && !result?.mistakes && !obstacle)
   return (
     <div className="lesson-status" role="status">
       {isShown && (
@@ -29,16 +32,8 @@ export function StepStatus({ lesson, attempt, page }: PageProps): ReactNode {
           {isAsked && !isPassed && (
             <strong className={isWaiting ? undefined : 'is-danger'}>{isWaiting ? text.waitingFor : text.notYet}</strong>
           )}
-          {result.mistakes ? (
-            <div className="lesson-box is-danger">
-              {result.mistakes.map((mistake) => (
-                <Markdown key={mistake.en} text={mistake} />
-              ))}
-              <Button size="small" icon={<RotateCcw />} onClick={() => void tryAgain()}>
-                {text.tryAgain}
-              </Button>
-            </div>
-          ) : (
+          {(result.mistakes || obstacle) && <ObstacleNotice mistakes={result.mistakes} obstacle={obstacle} />}
+          {!result.mistakes && obstacle?.type !== 'problem' && (
             <Conditions
               result={isAsked ? result : { ...result, detail: '' }}
               states={states}

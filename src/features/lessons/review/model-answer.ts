@@ -3,9 +3,9 @@ import type { LessonPage } from '../../../../workers/contract/lesson.ts'
 import { keepRun, outcome, setSpeed } from '../../../bridge/commands.ts'
 import { returnTo } from '../../../bridge/fork.ts'
 import { dismissNotice, dropFuture, leaveFuture, useFutures } from '../../../state/futures.ts'
-import { typeSolution } from '../player/page-actions.ts'
-import { updateAttempt, usePlayer } from '../player/player-store.ts'
-import { isLive, rewind, synchronize } from '../player/set-up.ts'
+import { dispatch, whenSetUp } from '../player/driver.ts'
+import { usePlayer } from '../player/player-store.ts'
+import { isLive } from '../player/run-control.ts'
 
 export function useIsModelAnswer(): boolean {
   const branches = usePlayer(({ attempt }) => attempt?.modelAnswer)
@@ -14,20 +14,23 @@ export function useIsModelAnswer(): boolean {
   )
 }
 
+let isStarting = false
+
 export async function playModelAnswer(page: LessonPage): Promise<void> {
   const { attempt, activity, sessionId } = usePlayer.getState()
   const start = attempt?.entries[attempt.page]?.result
-  if (!start || activity !== 'idle') return
-  usePlayer.setState({ activity: 'setting-up' })
+  if (!start || activity !== 'idle' || isStarting) return
+  isStarting = true
   const own = useFutures.getState().current
-  leaveFuture({ recording: await keepRun(), outcome: await outcome(), partedAtMs: start.readyAtMs }, 'forked')
+  try {
+    leaveFuture({ recording: await keepRun(), outcome: await outcome(), partedAtMs: start.readyAtMs }, 'forked')
+  } finally {
+    isStarting = false
+  }
   dismissNotice()
-  updateAttempt(() => ({ modelAnswer: { own, model: useFutures.getState().current } }))
-  await rewind({ inputCount: start.inputCount, atMs: start.readyAtMs })
-  await synchronize()
-  if (!isLive() || usePlayer.getState().sessionId !== sessionId) return
-  if (!page.traffic?.length) await setSpeed('story')
-  await typeSolution(page)
+  await dispatch({ type: 'play-model-answer', own, model: useFutures.getState().current })
+  await whenSetUp()
+  if (isLive() && usePlayer.getState().sessionId === sessionId && !page.traffic?.length) await setSpeed('story')
 }
 
 export async function returnToAttempt(): Promise<void> {
@@ -37,6 +40,6 @@ export async function returnToAttempt(): Promise<void> {
   await returnTo(own)
   dropFuture(branches.model)
   dismissNotice()
-  updateAttempt(() => ({ modelAnswer: undefined }))
+  await dispatch({ type: 'leave-model-answer' })
   await keepRun()
 }

@@ -9,7 +9,7 @@ import { targetLabel } from '../../../state/target-label.ts'
 import { timeText } from '../../../state/time-text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { replay } from '../player/page-actions.ts'
-import { reportFailure } from '../player/set-up.ts'
+import { reportFailure } from '../player/run-control.ts'
 import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
 import { cancelReview, startReview, useReview } from './review-store.ts'
 

@@ -1,7 +1,7 @@
 // Runs the three scenarios in a replay worker, and keeps their results while views come and go.
 import { useSyncExternalStore } from 'react'
 import { create } from 'zustand'
-import { isChange } from '../../../../lesson/learner-inputs.ts'
+import { isChange } from '../../../../lesson/engine/learner-inputs.ts'
 import type { Recording } from '../../../../workers/contract/recording.ts'
 import type { RehearsalRun, RehearsalScenario } from '../../../../workers/contract/rehearsal.ts'
 import { recording, snapshot } from '../../../bridge/commands.ts'

@@ -1,4 +1,4 @@
-import type { CheckResult } from '../../../../workers/contract/lesson.ts'
+import type { CheckResult } from '../../workers/contract/lesson.ts'
 
 /** `open` is still to do, `waiting` is up to the cluster, and `unmet` should have held by now. */
 export type ConditionState = 'met' | 'open' | 'waiting' | 'unmet'
@@ -12,17 +12,26 @@ type Situation = {
   readonly isStalled: boolean
   /** The learner asked for the check, and so believes the work is done. */
   readonly isAsked: boolean
+  /** Waiting will not help. */
+  readonly isBlocked?: boolean
 }
 
-export function conditionStates({ conditions, mistakes }: CheckResult, situation: Situation): ConditionState[] {
+/** Whether the first unmet condition is up to the cluster. */
+export function waitsForCluster({ conditions }: CheckResult, hasActed: boolean): boolean {
+  const first = conditions.findIndex(({ isMet }) => !isMet)
+  return conditions[first]?.isEventual === true && (first > 0 || hasActed)
+}
+
+export function conditionStates(result: CheckResult, situation: Situation): ConditionState[] {
+  const { conditions, mistakes } = result
   const first = conditions.findIndex(({ isMet }) => !isMet)
   // A script that names what it waits for needs no guess from the cluster's activity.
   const isWaiting = conditions.some(({ isEventual }) => isEventual)
-    ? conditions[first]?.isEventual && (first > 0 || situation.hasActed)
+    ? waitsForCluster(result, situation.hasActed)
     : situation.isSettling
   return conditions.map(({ isMet }, index) => {
     if (isMet) return 'met'
-    if ((isWaiting || (situation.isStalled && situation.hasActed)) && !mistakes)
+    if ((isWaiting || (situation.isStalled && situation.hasActed)) && !mistakes && !situation.isBlocked)
       return index === first ? 'waiting' : 'open'
     return situation.isAsked ? 'unmet' : 'open'
   })

@@ -1,10 +1,6 @@
-// One attempt at a lesson. Its cluster is an ordinary session, and this is the rest, stored under the session's ID.
-
-import { isCorrect } from '../../../../lesson/quiz.ts'
-import type { Lesson, SetUpResult } from '../../../../workers/contract/lesson.ts'
-import { attemptKey } from '../../../state/lesson.ts'
-import { readLocal, updateLocal, writeLocal } from '../../../state/local-json.ts'
-import { runHost } from './run-host.ts'
+// One attempt at a lesson. Its cluster is an ordinary run, and this is the rest. It is stored, so new fields must be optional.
+import type { Lesson, SetUpResult } from '../../workers/contract/lesson.ts'
+import { isCorrect } from '../quiz.ts'
 
 /** A point in the run: after this many inputs, at this virtual time. */
 export type Mark = { readonly inputCount: number; readonly atMs: number }
@@ -35,6 +31,16 @@ export type Attempt = {
   readonly answers: Readonly<Record<string, readonly number[]>>
   /** The predicted choice, by page. */
   readonly predictions?: Readonly<Record<number, number>>
+  /** The first submission of each quiz. Absent before 0.4.0, like the four fields that follow. */
+  readonly firstAnswers?: Readonly<Record<string, readonly number[]>>
+  /** Where the run was when a page's check passed. */
+  readonly passedAt?: Readonly<Record<number, Mark>>
+  /** The pages on which Show me was used. */
+  readonly shown?: readonly number[]
+  /** How often the learner started a page again. */
+  readonly retries?: Readonly<Record<number, number>>
+  /** How often a page's check reported a mistake or an obstacle. */
+  readonly mistakes?: Readonly<Record<number, number>>
   /** The names of the learner's branch and of the one on which the model answer plays. */
   readonly modelAnswer?: { readonly own: string; readonly model: string } | undefined
   readonly isConcealed: boolean
@@ -55,31 +61,6 @@ export function newAttempt(key: string, lesson: Lesson, isExam: boolean): Attemp
     isConcealed: isExam || lesson.isTroubleshooting,
     exam: isExam ? 'running' : undefined,
   }
-}
-
-export function loadAttempt(sessionId: string): Attempt | undefined {
-  const attempt = readLocal(attemptKey(sessionId)) as Attempt | undefined
-  return typeof attempt?.key === 'string' && Array.isArray(attempt.entries) ? attempt : undefined
-}
-
-export function saveAttempt(sessionId: string, attempt: Attempt): void {
-  writeLocal(attemptKey(sessionId), attempt)
-}
-
-/** Keeps the other fields as they are stored, because another tab may have the same attempt open. */
-export function saveChange(sessionId: string, before: Attempt, change: Partial<Attempt>): void {
-  const changed = Object.entries(change).filter(([name, value]) => value !== before[name as keyof Attempt])
-  updateLocal(attemptKey(sessionId), (stored) => ({ ...(stored ?? before), ...Object.fromEntries(changed) }))
-}
-
-/** The session stays. */
-export function forgetAttempt(sessionId: string): void {
-  writeLocal(attemptKey(sessionId), undefined)
-}
-
-export async function removeAttempt(sessionId: string): Promise<void> {
-  forgetAttempt(sessionId)
-  await runHost().remove(sessionId)
 }
 
 export function isOutdated(lesson: Lesson, attempt: Attempt): boolean {
@@ -108,4 +89,23 @@ export function isPredicting({ pages }: Lesson, attempt: Attempt, index: number 
 
 export function solvedCount(lesson: Lesson, attempt: Attempt): number {
   return lesson.pages.filter((_, index) => isSolved(lesson, attempt, index)).length
+}
+
+/** Whether the learner must accept a page's set-up before it starts. */
+export function hasWarnings(lesson: Lesson, { entries }: Attempt, index: number): boolean {
+  return Boolean(entries[index]?.result?.problems.length) || (index === 0 && lesson.replacedBackend !== undefined)
+}
+
+export function changeEntry({ entries }: Attempt, index: number, change: Partial<Entry>): Pick<Attempt, 'entries'> {
+  return { entries: entries.map((entry, at) => (at === index ? { ...entry, ...change } : entry)) }
+}
+
+/** Drops the set-ups and passes of a page and of those after it. Answers and the use of help stay. */
+export function forgetFrom(attempt: Attempt, index: number): Pick<Attempt, 'entries' | 'passed' | 'passedAt'> {
+  const marks = Object.entries(attempt.passedAt ?? {}).filter(([page]) => Number(page) < index)
+  return {
+    entries: attempt.entries.slice(0, index),
+    passed: attempt.passed.filter((page) => page < index),
+    passedAt: Object.fromEntries(marks),
+  }
 }

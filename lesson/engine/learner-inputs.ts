@@ -1,0 +1,34 @@
+// Separates what a learner changed from what they only looked at.
+import type { LessonPage } from '../../workers/contract/lesson.ts'
+import type { RecordedInput } from '../../workers/contract/recording.ts'
+import { mayChange } from '../command-effect.ts'
+
+export function isChange(input: RecordedInput): boolean {
+  if (input.type === 'exec') return mayChange(input.line)
+  if (input.type === 'stdin') return mayChange(input.text)
+  return (
+    input.type === 'apply' || input.type === 'machine' || (input.type === 'chaos' && input.fault.type !== 'traffic')
+  )
+}
+
+/** A change that is none of a page's own commands. */
+export function isOwnChange(input: RecordedInput, page: LessonPage | undefined): boolean {
+  const line = input.type === 'exec' ? input.line : input.type === 'stdin' ? input.text : undefined
+  const isGiven = line && [page?.foreground, page?.solution, page?.commands].some((text) => text?.includes(line.trim()))
+  return !isGiven && isChange(input)
+}
+
+/** Where a comparison starts again: just before the first change after `inputCount` inputs. */
+export function branchPoint(
+  inputs: readonly RecordedInput[],
+  inputCount: number,
+): { readonly inputCount: number; readonly atMs: number } | undefined {
+  const index = inputs.findIndex((input, at) => at >= inputCount && isChange(input))
+  const change = inputs[index]
+  return change && { inputCount: index, atMs: change.atMs }
+}
+
+/** Whether the learner has done anything after `inputCount` inputs, even if only to look. */
+export function hasActed(inputs: readonly RecordedInput[], inputCount: number): boolean {
+  return inputs.slice(inputCount).some(({ type }) => type !== 'script')
+}

@@ -1,0 +1,80 @@
+// Decides that waiting will not make a check pass, so that no script has to foresee each mistake.
+import type { CheckResult, Lesson, LessonPage } from '../../workers/contract/lesson.ts'
+import type { Problem } from '../../workers/contract/problems.ts'
+import { isDiagnosis } from '../lesson-kind.ts'
+import type { Attempt } from './attempt.ts'
+import { waitsForCluster } from './condition-states.ts'
+import { hasActed, isChange, isOwnChange } from './learner-inputs.ts'
+import type { Run } from './protocol.ts'
+
+export type Obstacle = {
+  /** `problem`: the learner has caused one that the page does not expect. `overdue`: the check has waited for too long. */
+  readonly type: 'problem' | 'overdue'
+  /** The reasons to show. There are none where finding them is the task. */
+  readonly problems: readonly Problem[]
+  /** If Show me has not helped: the page to repeat, because this one may lack what that should have left. */
+  readonly earlierPage: number | undefined
+}
+
+export const defaultWaitMs = 90_000
+/** A right repair may leave its problem in place for this long. */
+const repairMs = 20_000
+
+/** An exam's tasks are only graded. */
+export function explainsChecks({ exams, pages }: Lesson, index: number): boolean {
+  return exams.length === 0 && pages[index]?.verify !== undefined
+}
+
+export function unexpectedProblems(
+  page: LessonPage | undefined,
+  { problems = [] }: CheckResult,
+  knownProblems: readonly string[],
+): Problem[] {
+  return problems.filter(({ id, cause }) => !knownProblems.includes(id) && !page?.expectation?.problems.includes(cause))
+}
+
+export function findObstacle(
+  lesson: Lesson,
+  attempt: Attempt,
+  { inputs, nowMs }: Run,
+  index: number,
+  result: CheckResult,
+): Obstacle | undefined {
+  const page = lesson.pages[index]
+  const start = attempt.entries[index]?.result
+  if (!page || !start || attempt.exam || result.isPassed || result.needs || !explainsChecks(lesson, index))
+    return undefined
+  const own = inputs.slice(start.inputCount).filter(({ type }) => type !== 'script')
+  const waitedMs = nowMs - ((own.findLast(isChange) ?? own[0])?.atMs ?? start.readyAtMs)
+  const isWaiting = waitsForCluster(result, hasActed(inputs, start.inputCount))
+  const isOverdue = waitedMs >= (page.expectation?.waitMs ?? defaultWaitMs)
+  const caused = unexpectedProblems(page, result, start.knownProblems ?? [])
+  const earlierPage = attempt.shown?.includes(index) ? pageToRepeat(lesson, attempt, inputs, index) : undefined
+  const isStuck = isOverdue && (isWaiting || earlierPage !== undefined)
+  const obstacle = (type: Obstacle['type'], problems: readonly Problem[]): Obstacle => ({
+    type,
+    problems,
+    earlierPage,
+  })
+  // An imported scenario does not say whether its task is a diagnosis.
+  if (isDiagnosis(lesson, index) || !lesson.isNative) {
+    if (isWaiting && caused.length > 0 && waitedMs >= repairMs) return obstacle('problem', [])
+    return isStuck ? obstacle('overdue', []) : undefined
+  }
+  if (caused.length > 0) return obstacle('problem', caused)
+  return isStuck ? obstacle('overdue', unexpectedProblems(page, result, [])) : undefined
+}
+
+/** The latest page that was skipped, passed only after the next one had opened, or changed in another way than by its solution. */
+function pageToRepeat({ pages }: Lesson, attempt: Attempt, inputs: Run['inputs'], before: number): number | undefined {
+  const { entries, passed, passedAt } = attempt
+  const found = entries.slice(0, before).findLastIndex(({ from, branch }, index) => {
+    const page = pages[index]
+    // A comparison has replaced that page's run.
+    if (!page || branch !== undefined) return false
+    const until = entries[index + 1]?.from.inputCount ?? 0
+    if (page.verify && (!passed.includes(index) || (passedAt?.[index]?.inputCount ?? 0) > until)) return true
+    return inputs.slice(from.inputCount, until).some((input) => isOwnChange(input, page))
+  })
+  return found < 0 ? undefined : found
+}

@@ -1,0 +1,147 @@
+// Performs the lesson engine's effects on the page. The rules are in lesson/engine.
+import { type Attempt, solvedCount } from '../../../../lesson/engine/attempt.ts'
+import { drive } from '../../../../lesson/engine/drive.ts'
+import {
+  activityOf,
+  type DriverEvent,
+  type Effect,
+  type LessonEvent,
+  type LessonState,
+} from '../../../../lesson/engine/protocol.ts'
+import type { Lesson } from '../../../../workers/contract/lesson.ts'
+import { keepRun, lessonApi, outcome, play, setSpeed, snapshot } from '../../../bridge/commands.ts'
+import { currentCluster } from '../../../state/cluster-store.ts'
+import { typeInTerminal, typeOnLessonMachine } from '../../../state/command-request.ts'
+import { leaveFuture, useFutures } from '../../../state/futures.ts'
+import { useLesson } from '../../../state/lesson.ts'
+import { compareBranch } from '../../../state/shown-view.ts'
+import { updateProgress } from '../catalog/progress.ts'
+import { holdPicture, pauseUntilInput } from './pause-until-input.ts'
+import { usePlayer } from './player-store.ts'
+import { isLive, reportFailure, returnToPresent, rewind } from './run-control.ts'
+import { enterPage, leavePage } from './stage.ts'
+import { replaceText } from './step-file.ts'
+import { saveChange } from './stored-attempt.ts'
+
+/** Changes the attempt at once. Resolves when the effects have ended, or the worker has been replaced; see `whenSetUp`. */
+export async function dispatch(event: LessonEvent): Promise<void> {
+  const { lesson, sessionId } = usePlayer.getState()
+  if (!lesson) return
+  const state = (): LessonState | undefined => {
+    const { attempt, ...player } = usePlayer.getState()
+    return attempt && player.sessionId === sessionId && player.lesson === lesson ? { ...player, attempt } : undefined
+  }
+  const driver = {
+    lesson,
+    state,
+    run: () => ({ inputs: isLive() ? snapshot().inputs : [], nowMs: currentCluster().headMs }),
+    commit(changed: LessonState) {
+      const before = state()?.attempt
+      if (before && before !== changed.attempt) storeAttempt(before, changed.attempt)
+      usePlayer.setState({ ...changed, activity: activityOf(changed) })
+    },
+    perform: (effect: Effect) => perform(lesson, effect),
+  }
+  await drive(driver, event).catch(reportFailure)
+}
+
+/** Resolves once the open page is set up, which may be on another worker than the one on which an event began. */
+export function whenSetUp(): Promise<void> {
+  return new Promise((resolve) => {
+    const look = (): void => {
+      if (usePlayer.getState().activity === 'setting-up') return
+      stop()
+      resolve()
+    }
+    const stop = usePlayer.subscribe(look)
+    look()
+  })
+}
+
+/** Stores what has changed, and the progress that follows from it. */
+export function storeAttempt(before: Attempt, attempt: Attempt): void {
+  const { sessionId, lesson } = usePlayer.getState()
+  saveChange(sessionId, before, attempt)
+  if (!lesson || attempt.exam) return
+  const [solved, total] = [solvedCount(lesson, attempt), lesson.pages.length]
+  updateProgress(attempt.key, { solved, total, isDone: solved === total, sessionId })
+}
+
+/** A solution, as typed into a new terminal. */
+export function solutionScript({ solution = '' }: { readonly solution: string | undefined }): string {
+  const cluster = usePlayer.getState().lesson?.cluster
+  return cluster?.needsSsh ? `ssh ${cluster.login}\n${solution}` : solution
+}
+
+async function perform(lesson: Lesson, effect: Effect): Promise<DriverEvent | undefined> {
+  switch (effect.type) {
+    case 'setUp':
+      return setUp(lesson, effect.page)
+    case 'branch': {
+      const { current: name } = useFutures.getState()
+      leaveFuture({ recording: await keepRun(), outcome: await outcome(), partedAtMs: effect.at.atMs }, 'forked')
+      // Its worker replays while this one does.
+      compareBranch(name)
+      return { type: 'branched', page: effect.page, name }
+    }
+    case 'rewind':
+      await rewind(effect.to)
+      return { type: 'rewound' }
+    case 'check': {
+      const { page, patience, sinceMs, knownProblems } = effect
+      await returnToPresent()
+      const result = await lessonApi().checkPage(lesson, page, patience, sinceMs, knownProblems)
+      // The engine reads the run's time and inputs.
+      await keepRun()
+      return { type: 'checked', page, result }
+    }
+    case 'type':
+      await type(lesson, effect)
+      break
+    case 'writeFile':
+      await replaceText(effect.text)
+      break
+    case 'setSpeed':
+      void setSpeed(effect.speed).catch(reportFailure)
+      break
+    case 'enter':
+      logIn(lesson)
+      enterPage(lesson, effect, dispatch)
+      break
+    case 'leave':
+      leavePage()
+      break
+    case 'pause':
+      await pauseUntilInput()
+      break
+    case 'passed':
+      void holdPicture(lesson, effect.page).catch(() => undefined)
+  }
+  return undefined
+}
+
+async function setUp(lesson: Lesson, page: number): Promise<DriverEvent | undefined> {
+  const { sessionId, generation } = usePlayer.getState()
+  await returnToPresent()
+  const before = page === 0 ? { inputs: [], untilMs: 0 } : await keepRun()
+  const now = usePlayer.getState()
+  if (now.sessionId !== sessionId || now.generation !== generation) return undefined
+  await dispatch({ type: 'set-up-began', page, from: { inputCount: before.inputs.length, atMs: before.untilMs } })
+  const result = await lessonApi().setUpPage(lesson, page)
+  await keepRun()
+  return { type: 'set-up-ended', page, result }
+}
+
+async function type(lesson: Lesson, { script, role }: Extract<Effect, { type: 'type' }>): Promise<void> {
+  logIn(lesson)
+  if (role === 'foreground') return typeInTerminal(script, false, true)
+  await returnToPresent()
+  await play()
+  // An imported step may go on where the one before has logged in.
+  if (lesson.isNative) typeOnLessonMachine(solutionScript({ solution: script }))
+  else typeInTerminal(solutionScript({ solution: script }))
+}
+
+function logIn({ cluster }: Lesson): void {
+  useLesson.setState({ login: cluster.needsSsh ? undefined : cluster.login })
+}

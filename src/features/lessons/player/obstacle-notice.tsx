@@ -1,0 +1,65 @@
+import { History, RotateCcw } from 'lucide-react'
+import type { ReactNode } from 'react'
+import type { Obstacle } from '../../../../lesson/engine/obstacle.ts'
+import type { Localized } from '../../../../workers/contract/lesson.ts'
+import type { Problem } from '../../../../workers/contract/problems.ts'
+import { Button } from '../../../ui/button.tsx'
+import { Markdown } from '../text/markdown.tsx'
+import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { resetPage, tryAgain } from './page-actions.ts'
+
+type Props = {
+  /** The check's own words come first, because they are written for the step. */
+  readonly mistakes: readonly Localized[] | undefined
+  readonly obstacle: Obstacle | undefined
+}
+
+const maxProblems = 2
+
+/** Why the step does not pass, and the way back. */
+export function ObstacleNotice({ mistakes, obstacle }: Props): ReactNode {
+  const text = useLessonText().player
+  const earlier = obstacle?.earlierPage
+  const problems = obstacle?.problems.slice(0, maxProblems) ?? []
+  return (
+    <div className="lesson-box lesson-obstacle is-danger">
+      {mistakes?.map((mistake) => <Markdown key={mistake.en} text={mistake} />) ?? (
+        <>
+          {problems.map((problem) => (
+            <Reason key={problem.id} problem={problem} />
+          ))}
+          {(problems.length === 0 || obstacle?.type === 'overdue') && <p>{text.waitingWillNotHelp}</p>}
+        </>
+      )}
+      {earlier !== undefined && <p>{text.needsEarlierStep}</p>}
+      <div className="lesson-row">
+        <Button size="small" icon={<RotateCcw />} onClick={() => void tryAgain()}>
+          {text.tryAgain}
+        </Button>
+        {earlier !== undefined && (
+          <Button size="small" icon={<History />} onClick={() => void resetPage(earlier)}>
+            {text.repeatStep(earlier + 1)}
+          </Button>
+        )}
+      </div>
+    </div>
+  )
+}
+
+/** A problem quotes the learner's own text, so it is not read as Markdown. */
+function Reason({ problem }: { readonly problem: Problem }): ReactNode {
+  const localize = useLocalize()
+  const { title, advice, evidence, source } = problem
+  const sentence = [title, advice].flatMap((one) => (one ? localize(one) : [])).join(' ')
+  return (
+    <p>
+      {sentence.split('`').map((part, index) => (index % 2 === 0 ? part : <code key={index}>{part}</code>))}
+      {!advice && (
+        <code className="lesson-output">
+          {source && `${source.file}:${source.line}: `}
+          {evidence}
+        </code>
+      )}
+    </p>
+  )
+}

@@ -1,0 +1,32 @@
+// The player's operations on the page's cluster.
+import type { Mark } from '../../../../lesson/engine/attempt.ts'
+import type { Recording } from '../../../../workers/contract/recording.ts'
+import { play, seek, snapshot, startOver } from '../../../bridge/commands.ts'
+import { WorkerStoppedError } from '../../../bridge/guarded-link.ts'
+import { currentCluster } from '../../../state/cluster-store.ts'
+import { useConnection } from '../../../state/connection.ts'
+import { usePlayback } from '../../../state/playback.ts'
+import { usePlayer } from './player-store.ts'
+
+export function isLive(): boolean {
+  const { phase } = useConnection.getState().connection
+  return phase === 'live' || phase === 'restored'
+}
+
+/** A stopped worker has a notice of its own. */
+export function reportFailure(error: unknown): void {
+  if (!(error instanceof WorkerStoppedError)) usePlayer.setState({ error: (error as Error).message })
+}
+
+/** Scripts can run only in the present. */
+export async function returnToPresent(): Promise<void> {
+  if (!usePlayback.getState().isPast) return
+  await seek(currentCluster().headMs)
+  await play()
+}
+
+/** Restarts the cluster as it was at a mark. */
+export async function rewind({ inputCount, atMs }: Mark): Promise<void> {
+  const { hash: _, ...run }: Recording = snapshot()
+  await startOver({ ...run, inputs: run.inputs.slice(0, inputCount), untilMs: atMs }, true)
+}
