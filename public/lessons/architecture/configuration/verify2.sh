@@ -2,5 +2,5 @@
 check 'The ConfigMap exists' '컨피그맵을 만듭니다'
 [ "$(kubectl get deployment shop -o jsonpath='{.status.readyReplicas}')" = 1 ]
 eventually 'The container starts' '컨테이너가 시작됩니다'
-ran 'exec.*(env|DISCOUNT)'
+ran_ok 'exec.*(env|DISCOUNT)'
 check 'You have looked at the variable' '변수를 확인합니다'

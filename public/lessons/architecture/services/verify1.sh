@@ -1,6 +1,6 @@
 read -r created address <<<"$(kubectl get pods -l app=shop -o jsonpath='{.items[0].metadata.creationTimestamp} {.items[0].status.podIP}')"
 first=$(cat ~/.first-address)
-ran curl
+ran_ok curl
 check 'You have called the pod' '파드의 주소를 호출합니다'
 [ "$address" != "$first" ]
 check 'The pod is deleted' '파드를 삭제합니다'

@@ -1,6 +1,4 @@
-lost=$(kubectl get node worker-1 -o jsonpath='{.status.conditions[?(@.type=="Ready")].lastTransitionTime}')
-newest=$(kubectl get pods --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.creationTimestamp}')
-seconds=$(($(date -d "$newest" +%s) - $(date -d "$lost" +%s)))
-[ "$seconds" -ge 0 ] && [ "$seconds" -lt 60 ]; happened 0
-[ "$seconds" -lt 0 ]; happened 1
-[ "$seconds" -ge 295 ] && [ "$seconds" -le 320 ]; happened 2
+pods=$(for i in $(seq 12); do curl -sS localhost:8080; done | grep -o 'shop-[a-z0-9]*-[a-z0-9]*' | sort -u | wc -l)
+[ "$pods" -gt 1 ]; happened 0
+[ "$pods" = 1 ]; happened 1
+[ "$pods" = 0 ]; happened 2

@@ -1,3 +1,6 @@
-[ "$(kubectl get pods --no-headers | grep -c Pending)" = 4 ]; happened 0
-[ "$(kubectl get deployment shop -o jsonpath='{.spec.replicas}')" != 10 ]; happened 1
-[ "$(kubectl get nodes --no-headers | wc -l)" -gt 2 ]; happened 2
+lost=$(kubectl get node worker-1 -o jsonpath='{.status.conditions[?(@.type=="Ready")].lastTransitionTime}')
+newest=$(kubectl get pods --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.creationTimestamp}')
+seconds=$(($(date -d "$newest" +%s) - $(date -d "$lost" +%s)))
+[ "$seconds" -ge 0 ] && [ "$seconds" -lt 60 ]; happened 0
+[ "$seconds" -lt 0 ]; happened 1
+[ "$seconds" -ge 295 ] && [ "$seconds" -le 320 ]; happened 2

@@ -1,4 +1,4 @@
-ran 'poweroff|shutdown' || kubectl get node worker-1 | grep -q NotReady
-check 'worker-1 loses power' 'worker-1의 전원을 끕니다'
-[ "$(kubectl get pods --field-selector=spec.nodeName=worker-2 --no-headers | grep -c '1/1 *Running')" -ge 4 ]
-eventually 'You watch what the cluster does' '클러스터가 어떻게 하는지 지켜봅니다'
+ran 'port-forward .*shop' && ran_ok 'curl .*(localhost|127\.0\.0\.1):'
+check 'The shop responds through the tunnel' '쇼핑몰이 터널을 통해 응답합니다'
+ran_ok 'curl .*(localhost|127\.0\.0\.1):' 3
+check 'You call it three times' '세 번 호출합니다'

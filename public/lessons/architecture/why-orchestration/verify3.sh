@@ -1,5 +1,4 @@
-replicas=$(kubectl get deployment shop -o jsonpath='{.spec.replicas} {.status.readyReplicas}')
-[[ $replicas = '10 '* ]]
-check 'You ask for ten replicas' '레플리카 열 개를 요청합니다'
-[ "$replicas" = '10 6' ]
-eventually 'The cluster settles' '클러스터가 안정됩니다'
+! ping -c 1 -W 1 worker-1
+check 'worker-1 loses power' 'worker-1의 전원을 끕니다'
+[ "$(kubectl get pods --field-selector=spec.nodeName=worker-2 --no-headers | grep -c '1/1 *Running')" -ge 4 ]
+eventually 'You watch what the cluster does' '클러스터가 어떻게 하는지 지켜봅니다'

@@ -1,0 +1,1 @@
+kubectl set image pod/shop shop=example/shop:1 || true

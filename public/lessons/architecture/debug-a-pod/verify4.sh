@@ -1,0 +1,5 @@
+[[ $(field deployment/orders '..image') =~ ^(docker.io/(library/)?)?mysql:8\.4$ ]]
+check 'orders asks for mysql:8.4' 'orders가 mysql:8.4를 요청합니다'
+# A container that is about to crash is ready for a moment, so ask the database.
+rolled_out orders && inside orders mysqladmin ping
+check 'Its pod runs, and the database responds' '파드가 실행되고 데이터베이스가 응답합니다'

@@ -1,8 +1,0 @@
-apiVersion: v1
-kind: Pod
-metadata:
-  name: cache
-spec:
-  containers:
-    - name: cache
-      image: reddis

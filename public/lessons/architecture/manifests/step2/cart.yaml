@@ -1,0 +1,1 @@
+# The command in this step fills this file.

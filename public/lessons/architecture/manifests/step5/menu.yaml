@@ -1,0 +1,1 @@
+# Your manifest goes here.

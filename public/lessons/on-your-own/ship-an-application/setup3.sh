@@ -1,0 +1,17 @@
+set -e
+kubectl uncordon control-plane worker-1 worker-2
+kubectl delete deployment/tickets service/tickets configmap/tickets --ignore-not-found --cascade=foreground
+kubectl apply -f - <<EOF
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: tickets}
+data: {VENUE: Harbor}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: tickets}
+spec: {selector: {app: tickets}, ports: [{port: 80, targetPort: 3000}]}
+EOF
+add_deployment tickets 2 'containers: [{name: tickets, image: "example/tickets:1", envFrom: [{configMapRef: {name: tickets}}]}]'
+await_deployments tickets
+sleep 10

@@ -1,0 +1,1 @@
+# Your manifests go here. A line with --- separates them.
