@@ -24,7 +24,7 @@ import { readVariables } from './variables.ts'
 import { parseViewName, unknownViewMessage } from './view-name.ts'
 
 const lessonKeys =
-  'title description minutes revision topology workers login host user troubleshooting domain exams weight docs variables intro steps finish'
+  'title description minutes revision introduces topology workers login host user troubleshooting domain exams weight docs variables intro steps finish'
 const pageKeys =
   'title fault solution alternatives wrong hints quiz predict proof expect focus view speed traffic editor compare notes explanation'
 /** The keys that 0.2.0 rejects. A lesson with one of them was written for checks that repeat. */
@@ -79,6 +79,7 @@ export function readLesson(id: string, files: LessonFiles, seed: number): Lesson
     description,
     minutes: ours.get('minutes').optional((field) => field.integer(1, 600)),
     revision: ours.get('revision').optional((field) => field.integer(1, 1_000_000)) ?? 1,
+    introduces: ours.get('introduces').optional((list) => list.items().map((term) => term.string())),
     isNative: ours.isPresent,
     repeatsChecks: [ours, ours.get('intro'), ...additions, ours.get('finish')].some((field) =>
       repeatingKeys.some((key) => field.get(key).isPresent),

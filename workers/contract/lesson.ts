@@ -104,6 +104,8 @@ export type Lesson = {
   readonly minutes: number | undefined
   /** An attempt at another revision cannot be continued. */
   readonly revision: number
+  /** The terms, kinds, fields and kubectl commands that later lessons of its course may take for granted. */
+  readonly introduces?: readonly string[] | undefined
   /** Whether index.json has the `wheelhouse` key. */
   readonly isNative: boolean
   /** Its checks may run without the learner's request. Scripts that were written for 0.2.0 or Killercoda may not be safe to repeat. */

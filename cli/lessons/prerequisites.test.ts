@@ -1,0 +1,90 @@
+import { describe, expect, it } from 'vitest'
+import { mainPath } from '../../lesson/catalog.ts'
+import { readLesson } from '../../lesson/read-lesson.ts'
+import type { Lesson } from '../../workers/contract/lesson.ts'
+import { estimateMinutes } from './estimate-minutes.ts'
+import { lessonsIn, readLessonDirectory, sectionsIn } from './lesson-directory.ts'
+import { prerequisiteFaults } from './prerequisites.ts'
+
+type Step = { readonly text?: string; readonly file?: string; readonly solved?: string; readonly [key: string]: unknown }
+
+function lesson(id: string, introduces: unknown, ...steps: readonly Step[]): Lesson {
+  const files = new Map<string, string>()
+  const additions = steps.map(({ text = 'Go on.', file, solved = '', ...keys }, at) => {
+    files.set(`${at}.md`, text)
+    if (file === undefined) return keys
+    files.set(`${at}.yaml`, file).set(`${at}-solved.yaml`, solved)
+    return { solution: 'true', editor: { file: `${at}.yaml`, solution: `${at}-solved.yaml` }, ...keys }
+  })
+  const details = { steps: steps.map((_, at) => ({ text: `${at}.md` })) }
+  files.set('index.json', JSON.stringify({ title: id, details, wheelhouse: { introduces, steps: additions } }))
+  return readLesson(id, new Map([...files].map(([path, text]) => [path, Buffer.from(text)])), 1)
+}
+
+it.each<[string, Step, string[]]>([
+  ['a command and its kind', { text: '`kubectl -n a get cm`{{exec}}' }, ['kubectl get', 'ConfigMap']],
+  ['a kind in prose', { text: 'Two Deployments do the job.' }, ['Deployment']],
+  ['a field in a hint', { hints: 'Set `hostPath`.' }, ['hostPath:']],
+  ['a command in a solution', { solution: 'kubectl drain a\nkubectl wait pod/a' }, ['kubectl drain']],
+  ['the fields of a patch', { solution: `k patch -p '{"spec":{"paused":true}}'` }, ['spec:', 'paused:']],
+  ['only the fields that change', { file: 'a: 1\nb: {c: 1}', solved: 'a: 1\nb: {c: 1, d: 2}' }, ['b:', 'd:']],
+  ['no label as a field', { file: 'a: 1', solved: 'labels: {tier: web}' }, ['labels:']],
+  ['no command from a sentence about kubectl', { text: 'kubectl reads a file.' }, []],
+  ['nothing in optional reading', { text: '<details>A StatefulSet</details>' }, []],
+])('derives %s', (_, step, terms) => {
+  expect(prerequisiteFaults([lesson('a', [], step)])).toEqual(
+    terms.map((term) => `a step 1 needs "${term}", which no lesson introduces`),
+  )
+})
+
+it('accepts a term only after the lesson that introduces it', () => {
+  const teaches = lesson('probes', ['startup probe'], { text: 'A **startup probe** waits.' })
+  const needs = lesson('update', [], { hints: 'Add a startup probe.' })
+  expect(prerequisiteFaults([teaches, needs])).toEqual([])
+  expect(prerequisiteFaults([needs, teaches])).toEqual(['update step 1 needs "startup probe", which probes introduces'])
+})
+
+it('does not let a hint or a later explanation introduce what a task needs', () => {
+  const task = { hints: 'Set `hostPath`.', explanation: 'That is `hostPath`.' }
+  expect(prerequisiteFaults([lesson('a', ['hostPath:'], task, task)])).toEqual([
+    'a step 1 needs "hostPath:", which this lesson shows only later',
+  ])
+})
+
+it('reports a declaration that is repeated or out of date', () => {
+  const step = { text: 'A Job ends.' }
+  expect(prerequisiteFaults([lesson('a', ['Job', 'CronJob'], step), lesson('b', ['Job'], step)])).toEqual([
+    'b introduces "Job" again, after a',
+    'a introduces "CronJob", but no step shows it',
+  ])
+})
+
+it('rejects a declaration that is not a list of strings', () => {
+  expect(() => lesson('a', [1], {})).toThrow('wheelhouse.introduces[0] must be a string')
+})
+
+describe('the built-in course', () => {
+  const root = 'public/lessons'
+  const sections = sectionsIn(root)
+  const read = (chosen: typeof sections): Lesson[] =>
+    lessonsIn(root, chosen).map(({ id, directory }) => readLesson(id, readLessonDirectory(directory), 1))
+  const path = read(mainPath(sections))
+  const optional = read(sections.filter(({ isOptional }) => isOptional))
+
+  it('needs no term or field before the lesson that introduces it', () => {
+    expect(prerequisiteFaults([...path, ...optional])).toEqual([])
+  })
+
+  it('keeps history off the main path', () => {
+    expect(optional.map(({ id }) => id)).toEqual(['etcd-by-hand', 'vagrant'])
+  })
+
+  it.each([
+    [30, ['kubectl run', 'kubectl port-forward', 'kubectl scale', 'kubectl describe', 'CrashLoopBackOff']],
+    [120, ['dry-run', 'kubectl expose', 'ConfigMap', 'Dockerfile']],
+  ])('has taught by minute %i: %j', (limit, terms) => {
+    let minutes = 0
+    const finished = path.filter((one) => (minutes += Math.max(one.minutes ?? 0, estimateMinutes(one))) <= limit)
+    expect(finished.flatMap(({ introduces = [] }) => introduces)).toEqual(expect.arrayContaining(terms))
+  })
+})
