@@ -6,7 +6,12 @@ import { estimateMinutes } from './estimate-minutes.ts'
 import { lessonsIn, readLessonDirectory, sectionsIn } from './lesson-directory.ts'
 import { prerequisiteFaults } from './prerequisites.ts'
 
-type Step = { readonly text?: string; readonly file?: string; readonly solved?: string; readonly [key: string]: unknown }
+type Step = {
+  readonly text?: string
+  readonly file?: string
+  readonly solved?: string
+  readonly [key: string]: unknown
+}
 
 function lesson(id: string, introduces: unknown, ...steps: readonly Step[]): Lesson {
   const files = new Map<string, string>()

@@ -111,7 +111,9 @@ function leavesOf(yaml: string): Leaf[] {
     // A Service's selector is free-form, and a workload's is not.
     if (fields.at(-1) === 'selector' && !('matchLabels' in value)) return [{ fields, value }]
     const entries = Object.entries(value)
-    return entries.length === 0 ? [{ fields, value }] : entries.flatMap(([key, child]) => visit(child, [...fields, key]))
+    return entries.length === 0
+      ? [{ fields, value }]
+      : entries.flatMap(([key, child]) => visit(child, [...fields, key]))
   }
   return parseAllDocuments(yaml).flatMap((document) => visit(document.toJS(), []))
 }
