@@ -12,7 +12,7 @@ Usage: wheelhouse export DIR [flags]
 
 Flags:
   --widget          Write only what embedded figures need
-  --course DIR      Add the lessons in or below DIR to the catalog
+  --course DIR      Add the lessons in or below DIR, or in a zip, to the catalog
   --lesson-sources  Also write the built-in lessons as directories, about 2,000 more files
   --force           Write into a directory that is not empty. Files of the same name are replaced; none is deleted.`,
   flags: { course: '', force: false, widget: false, 'lesson-sources': false },
@@ -28,9 +28,10 @@ Flags:
       if (readdirSync(directory).length > 0 && !flags.has('force'))
         throw new Error(`${directory} is not empty. Use --force to write into it`)
     }
-    const { courseFiles, writeFiles } = await import('../lessons/add-course.ts')
+    const { courseFiles, withDirectory, writeFiles } = await import('../lessons/add-course.ts')
     // First, so that a malformed lesson leaves the directory untouched.
-    const course = flags.has('course') && courseFiles(builtSite(), flags.text('course'))
+    const course =
+      flags.has('course') && (await withDirectory(flags.text('course'), (root) => courseFiles(builtSite(), root)))
     const site = builtSite()
     const paths = flags.has('widget')
       ? widgetFiles(site)

@@ -1,5 +1,6 @@
 // `wheelhouse` without a subcommand.
 import { readFileSync } from 'node:fs'
+import { networkInterfaces } from 'node:os'
 import { bind } from '../bind.ts'
 import type { Command } from '../command.ts'
 import { UsageError } from '../flags.ts'
@@ -34,10 +35,13 @@ Flags:
     const port = flags.integer('port', 0, 65_535)
     const address = flags.text('address') || flags.reject('address', 'an IP address or a host name')
     const server = siteServer(builtSite(), '/')
-    const { url } = await bind(server, port, address)
+    const { url, port: bound } = await bind(server, port, address)
     const interrupted = io.interrupted()
     // Browsers store sessions per origin, so the printed name must not vary.
     io.stdout(`Wheelhouse is at ${url.replace(/\/\/(127\.0\.0\.1|0\.0\.0\.0|\[::\]):/, '//localhost:')}/\n`)
+    if (address === '0.0.0.0' || address === '::')
+      for (const one of Object.values(networkInterfaces()).flat())
+        if (one?.family === 'IPv4' && !one.internal) io.stdout(`On your network: http://${one.address}:${bound}/\n`)
     await interrupted
     server.close().closeAllConnections()
     return 0

@@ -1,7 +1,8 @@
 // The modules of lesson/, which the page and the CLI share.
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { strFromU8, strToU8 } from 'fflate'
 import { describe, expect, it } from 'vitest'
+import { zipFiles } from '../../lesson/archive.ts'
 import { commandsIn } from '../../lesson/code-blocks.ts'
 import { findSections } from '../../lesson/course.ts'
 import type { LessonFiles } from '../../lesson/lesson-files.ts'
@@ -10,7 +11,8 @@ import { solutionIn } from '../../lesson/published-solution.ts'
 import { readLesson } from '../../lesson/read-lesson.ts'
 import { unzipFiles } from '../../lesson/unzip.ts'
 import { temporaryDirectory } from '../testing/invoke.ts'
-import { courseFiles } from './add-course.ts'
+import { courseFiles, withDirectory } from './add-course.ts'
+import { lessonsIn } from './lesson-directory.ts'
 
 function filesOf(files: Readonly<Record<string, unknown>>): LessonFiles {
   return new Map(
@@ -140,6 +142,14 @@ it('orders a course by structure.json, with unlisted lessons last and no assets'
     ['Course', ['c', 'a', 'b']],
     ['more', ['more/d']],
   ])
+})
+
+it('reads the zip of a lesson as a course of one lesson, named after the zip', async () => {
+  const zip = `${temporaryDirectory({})}/scaling.zip`
+  writeFileSync(zip, zipFiles(new Map([['index.json', Buffer.from('{"title":"Mine"}')]])))
+  expect(await withDirectory(zip, lessonsIn)).toMatchObject([{ id: 'scaling' }])
+  writeFileSync(zip, zipFiles(new Map([['notes.md', Buffer.from('')]])))
+  await expect(withDirectory(zip, lessonsIn)).rejects.toThrow(`${zip}: no index.json`)
 })
 
 it('adds a course to an exported site, ahead of its lessons and to its offline cache', async () => {
