@@ -1,6 +1,7 @@
-import { diagram, expect, linkOf, openPanel, pods, setSpeed, test, visit } from './visit.ts'
+import { expectSlide } from './talk.ts'
+import { chooseMenuItem, diagram, expect, linkOf, openPanel, pods, setSpeed, test, visit } from './visit.ts'
 
-test('a presenter drives the page from a second window: cards, commands, time, spotlight', async ({
+test('a presenter drives the page from a second window: commands on the stage, time, spotlight', async ({
   page,
   context,
   troubles: _,
@@ -9,15 +10,13 @@ test('a presenter drives the page from a second window: cards, commands, time, s
   await page.keyboard.press('ControlOrMeta+k')
   await page.getByRole('dialog').getByRole('combobox').fill('presenter')
   const [desk] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('Enter')])
-  await desk.getByRole('button', { name: 'Edit notes' }).click()
-  await desk.getByRole('textbox', { name: 'Notes' }).fill('Look at the nodes.\n$ kubectl get nodes\n---\nThe end.')
-  await desk.getByRole('button', { name: 'Done' }).click()
-  await expect(desk.getByRole('heading', { name: 'Card 1 of 2' })).toBeVisible()
-
-  await desk.getByRole('button', { name: 'Run: kubectl get nodes' }).click()
-  await expect(page.locator('.xterm-rows')).toContainText('worker-3', { timeout: 30_000 })
-  await desk.keyboard.press('PageDown')
-  await expect(desk.getByText('The end.', { exact: true })).toBeVisible()
+  await expect(page.getByRole('dialog')).toHaveCount(0)
+  await page.keyboard.press('f')
+  await desk.getByLabel('Run a command').fill('kubectl get nodes')
+  await desk.keyboard.press('Enter')
+  await expect(page.locator('.stage-output')).toContainText('worker-3', { timeout: 30_000 })
+  await expect(page.getByRole('banner')).toBeHidden()
+  await page.keyboard.press('f')
 
   await desk.getByRole('button', { name: 'Pause' }).click()
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
@@ -67,4 +66,33 @@ test('a class: a link opens the scenario, the teacher steps back and forth, and 
   await setSpeed(projector, 10)
   await projector.evaluate(() => window.wheelhouse.exec('kubectl delete deployment web'))
   await expect(pods(projector, 'web-', '')).toHaveCount(0, { timeout: 60_000 })
+})
+
+test('the cards of an earlier release become a talk, whose link has no notes and can be edited again', async ({
+  page,
+  troubles: _,
+}) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  await visit(page)
+  await page.evaluate(() =>
+    localStorage.setItem('wheelhouse.notes', 'Count the nodes.\n$ kubectl get nodes\n---\nThe end.'),
+  )
+  await chooseMenuItem(page, 'Present', 'Turn this run into a lesson')
+  await button('Move them here as steps').click()
+  await expect(page.getByLabel('Presenter notes').first()).toHaveValue('Count the nodes.')
+  await expect(page.getByLabel('Presenter notes').last()).toHaveValue('The end.')
+  await expect(button('Move them here as steps')).toHaveCount(0)
+  await button('Present it').click()
+  await expectSlide(page, 1)
+  await page.keyboard.press('PageDown')
+  await page.keyboard.press('PageDown')
+  await expect(page.locator('.talk .command-rows')).toContainText('worker-3', { timeout: 60_000 })
+  await button('End the talk').click()
+
+  await button('Create a link').click({ timeout: 60_000 })
+  await page.goto(await page.getByLabel('Link to this lesson').inputValue())
+  await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', { timeout: 90_000 })
+  await chooseMenuItem(page, 'Lesson options', 'Edit this lesson')
+  await expect(page.getByLabel('kubectl get nodes', { exact: true })).toHaveValue('0', { timeout: 60_000 })
+  await expect(page.getByLabel('Presenter notes').first()).toHaveValue('')
 })

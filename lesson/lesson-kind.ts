@@ -5,6 +5,11 @@ export function isTeaching({ repeatsChecks, domain, isTroubleshooting }: Lesson)
   return repeatsChecks && domain === undefined && !isTroubleshooting
 }
 
+/** A task has nothing to predict, and its talk would give its answer away. */
+export function isPresentable({ domain, isTroubleshooting }: Lesson): boolean {
+  return domain === undefined && !isTroubleshooting
+}
+
 /** Whether finding what is wrong is the learner's task on a page. */
 export function isDiagnosis({ isTroubleshooting, domain, pages }: Lesson, page: number): boolean {
   return isTroubleshooting || domain !== undefined || pages[page]?.fault !== undefined

@@ -45,7 +45,8 @@ export function runActions(inputs: readonly RecordedInput[]): RunAction[] {
         const traffic = trafficOf(input.fault)
         if (traffic) return action(JSON.stringify(traffic)).map((one) => ({ ...one, traffic }))
         const command = faultCommand(input.fault)
-        return action(command ?? input.fault.type, command)
+        // The connection drops with the power, which must not fail a set-up script.
+        return action(command ?? input.fault.type, command, command?.replace(/ poweroff$/, '$& || true'))
       }
       case 'request':
         return input.request.method === 'GET' ? [] : action(`${input.request.method} ${input.request.path}`)
@@ -88,7 +89,7 @@ function isEditorMessage(line: string): boolean {
   return /^\{"(save|quit)":.*\}$/.test(line)
 }
 
-function trafficOf(fault: Fault): StepTraffic | undefined {
+export function trafficOf(fault: Fault): StepTraffic | undefined {
   if (fault.type === 'visits')
     return trafficOf({ type: 'traffic', target: `service/${fault.service}`, perSecond: fault.perSecond })
   if (fault.type !== 'traffic') return undefined
@@ -101,5 +102,5 @@ function faultCommand(fault: Fault): string | undefined {
   if (fault.type === 'cordon') return `kubectl ${fault.cordoned ? 'cordon' : 'uncordon'} ${fault.node}`
   if (fault.type === 'unit') return `ssh ${fault.machine} systemctl ${fault.running ? 'start' : 'stop'} ${fault.unit}`
   if (fault.type === 'crash') return `ssh ${fault.machine} pkill -KILL -f ${fault.program}`
-  return fault.type === 'power' && !fault.on ? `ssh ${fault.machine} poweroff || true` : undefined
+  return fault.type === 'power' && !fault.on ? `ssh ${fault.machine} poweroff` : undefined
 }

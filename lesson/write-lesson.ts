@@ -24,16 +24,28 @@ export type StepDraft = {
   readonly prediction?: PredictionDraft | undefined
 }
 
+export type DraftAction = RunAction & {
+  /** An index of the draft's steps. */
+  readonly step: number | 'set-up' | 'none'
+  /** It comes from a reopened lesson or a presenter card, and not from the run. */
+  readonly isWritten?: boolean
+}
+
 export type LessonDraft = {
   readonly title: string
   readonly description: string
   readonly topology: Topology
   readonly steps: readonly StepDraft[]
-  /** `step` is an index of `steps`. */
-  readonly actions: readonly (RunAction & { readonly step: number | 'set-up' | 'none' })[]
+  readonly actions: readonly DraftAction[]
+  /** The run's inputs before this one belong to the lesson that was reopened. */
+  readonly firstInput?: number
 }
 
 const predictMarker = '<!-- predict -->'
+
+export function commandAction(command: string, step: DraftAction['step']): DraftAction {
+  return { label: command, typed: command, scripted: command, hasFailed: false, step, isWritten: true }
+}
 
 /** What the teacher must still fill in before the step can be written. */
 export function incompletePart({ checks, prediction }: StepDraft): 'prediction' | 'check' | undefined {

@@ -1,11 +1,11 @@
 // Records the pictures of the manual and the README's animation from the production build.
-//   npm run build && node scripts/record-pictures.mjs [app] [problems] [views] [page] [demo]
+//   npm run build && node scripts/record-pictures.mjs [app] [problems] [views] [page] [talk] [demo]
 import { spawn } from 'node:child_process'
 import { mkdirSync, readFileSync } from 'node:fs'
 import { chromium, expect } from '@playwright/test'
 import { chromiumArgs, findChromium } from './chromium.mjs'
 
-const address = 'http://127.0.0.1:4189/'
+const address = `http://127.0.0.1:${process.env.E2E_PORT ?? 4189}/`
 const directory = 'docs/pictures'
 const viewport = { width: 1280, height: 680 }
 const shop = readFileSync('public/manifests/small-shop.yaml', 'utf8')
@@ -51,7 +51,14 @@ const scenes = [
   ['apply:deployment/shop', `kubectl scale deployment shop --replicas=5\n${applying(shop.replace('200m', '250m'))}`],
 ]
 
-const recorders = { app: recordApp, problems: recordProblems, views: recordViews, page: recordPage, demo: recordDemo }
+const recorders = {
+  app: recordApp,
+  problems: recordProblems,
+  views: recordViews,
+  page: recordPage,
+  talk: recordTalk,
+  demo: recordDemo,
+}
 const requested = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(recorders)
 const browser = await chromium.launch({
   executablePath: findChromium(),
@@ -114,6 +121,24 @@ async function recordPage() {
   await lesson.run('kubectl apply -f shop.yaml; sleep 7')
   await lesson.page.waitForTimeout(1500)
   await lesson.page.screenshot({ path: `${directory}/lesson.png` })
+}
+
+async function recordTalk() {
+  const { page } = await open('?lesson=rolling-update&talk')
+  const talk = page.locator('.talk')
+  const advanceTo = async (type) => {
+    await talk.locator('h1, .talk-text').first().waitFor()
+    while ((await talk.getAttribute('data-type')) !== type) await page.keyboard.press('PageDown')
+    await page.locator('.talk[data-status="ready"] .traffic').waitFor()
+    await page.waitForTimeout(2000)
+    await page.screenshot({ path: `${directory}/talk-${type}.png` })
+  }
+  await advanceTo('question')
+  const [presenter] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('p')])
+  await presenter.locator('.presenter-replies').waitFor()
+  await presenter.waitForTimeout(1000)
+  await presenter.screenshot({ path: `${directory}/talk-presenter.png` })
+  await advanceTo('answer')
 }
 
 /** A rollout that drops requests, beside the same rollout with a readiness probe, saved through Share → Picture. */

@@ -39,8 +39,7 @@ async function open(root: HTMLElement): Promise<void> {
   const presenting = new URLSearchParams(location.search).get('presenter')
   if (presenting !== null) {
     await speak()
-    const { openPresenterPage } = await import('./features/presenter/presenter-page.tsx')
-    return openPresenterPage(root, presenting)
+    return (await import('./app/presenter-window.tsx')).openPresenterWindow(root, presenting)
   }
   const link = await clusterLink()
   listenToLessons()

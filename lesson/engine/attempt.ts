@@ -46,6 +46,8 @@ export type Attempt = {
   readonly isConcealed: boolean
   /** `running` while the attempt is a task of an exam, and `review` afterwards. */
   readonly exam: 'running' | 'review' | undefined
+  /** The lesson is being presented, which is no progress of anyone's. */
+  readonly isTalk?: boolean
 }
 
 export function newAttempt(key: string, lesson: Lesson, isExam: boolean): Attempt {

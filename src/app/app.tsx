@@ -31,6 +31,8 @@ const SessionNotice = lazy(async () => ({
 const TimeBar = lazy(async () => ({ default: (await import('../features/timeline/time-bar.tsx')).TimeBar }))
 const TimeDetails = lazy(async () => ({ default: (await import('../features/timeline/time-bar.tsx')).TimeDetails }))
 const PhoneWorkspace = lazy(async () => ({ default: (await import('./phone-workspace.tsx')).PhoneWorkspace }))
+const TalkWorkspace = lazy(async () => ({ default: (await import('./talk-workspace.tsx')).TalkWorkspace }))
+const StageTerminal = lazy(async () => ({ default: (await import('./stage-terminal.tsx')).StageTerminal }))
 
 const NoEffectNotice = lazy(async () => ({ default: (await import('./no-effect-notice.tsx')).NoEffectNotice }))
 const Spotlight = lazy(async () => ({ default: (await import('../features/presenter/spotlight.tsx')).Spotlight }))
@@ -43,13 +45,14 @@ export function App() {
   const scale = usePanelScale()
   const isConcealed = useLesson((lesson) => lesson.isConcealed)
   const isExam = useLesson((lesson) => lesson.mode === 'exam')
+  const isTalk = useLesson((lesson) => lesson.isTalk)
   const isStage = useWorkspace((workspace) => workspace.isStage) && !isConcealed
   const isContrastHigh = useIsContrastHigh()
   const isPhone = useIsPhone()
   const hasNotice = useRunNotice(({ notice }) => notice !== undefined)
   const hasSkipped = useNoEffect(({ settings }) => settings.length > 0)
   const isSpotlit = useSpotlight((spotlight) => spotlight.key !== '')
-  useEffect(() => (isExam ? undefined : listenToShortcuts(actions)), [isExam])
+  useEffect(() => (isExam || isTalk ? undefined : listenToShortcuts(actions)), [isExam, isTalk])
   useStandby()
   const hasTimeline = useIsTimelineDue()
   const track = <div className="time-strip" />
@@ -61,7 +64,7 @@ export function App() {
     document.documentElement.style.setProperty('--scale', String(scale))
   }, [theme, motion, isContrastHigh, scale])
   return (
-    <div className={isPhone ? 'app is-phone' : isStage ? 'app is-stage' : 'app'}>
+    <div className={isPhone && !isTalk ? 'app is-phone' : isStage || isTalk ? 'app is-stage' : 'app'}>
       {!isConcealed && (
         <a className="skip-link" href="#diagram">
           {text.skipToDiagram}
@@ -73,7 +76,10 @@ export function App() {
       />
       <main className="app-main">
         <ConnectionNotice />
-        <LazyBoundary failed={desktop}>{isPhone ? <PhoneWorkspace /> : desktop}</LazyBoundary>
+        <LazyBoundary failed={desktop}>
+          {isTalk ? <TalkWorkspace /> : isPhone ? <PhoneWorkspace /> : desktop}
+        </LazyBoundary>
+        <LazyBoundary>{isStage && !isPhone && <StageTerminal />}</LazyBoundary>
       </main>
       <LazyBoundary>{hasSkipped && <NoEffectNotice />}</LazyBoundary>
       <UpdateNotice />

@@ -1,4 +1,4 @@
-// Connects the lesson player to sessions and the presenter's notes. Every entry into lessons goes through this module.
+// Connects the lesson player to sessions. Every entry into lessons goes through this module.
 import { lessonRecording } from '../../lesson/lesson-topology.ts'
 import { readLesson } from '../../lesson/read-lesson.ts'
 import type { Recording } from '../../workers/contract/recording.ts'
@@ -8,7 +8,6 @@ import { followSession as follow, prepareLesson, startLesson } from '../features
 import { setRunHost } from '../features/lessons/player/run-host.ts'
 import { loadAttempt } from '../features/lessons/player/stored-attempt.ts'
 import { loadFiles, loadSiteCatalog, useLibrary } from '../features/lessons/sources/library.ts'
-import { keptNotes, readNotes } from '../features/presenter/notes.ts'
 import { takeSession } from '../features/sessions/keep-session.ts'
 import { continueSession, openFresh } from '../features/sessions/open-run.ts'
 import { removeSession } from '../features/sessions/session-store.ts'
@@ -21,8 +20,6 @@ setRunHost({
   openDefault: () => openFresh(defaultRecording('')),
   resume: continueSession,
   remove: removeSession,
-  presenterNotes: () =>
-    readNotes(keptNotes()).map(({ text, commands }) => [text, ...commands.map((line) => `$ ${line}`)].join('\n')),
 })
 
 export function followSession(): Promise<void> {

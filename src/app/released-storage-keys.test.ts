@@ -1,6 +1,6 @@
 // The localStorage keys of release 0.1.0 that its saved browser storage does not contain, in that release's format.
 import { expect, it, vi } from 'vitest'
-import { keptNotes } from '../features/presenter/notes.ts'
+import { storedNotes } from '../state/stored-notes.ts'
 
 it('reads the terminal history and the presenter notes', async () => {
   vi.resetModules()
@@ -11,5 +11,5 @@ it('reads the terminal history and the presenter notes', async () => {
   ])
   vi.stubGlobal('localStorage', { getItem: (key: string) => stored.get(key) ?? null })
   expect(loadHistory()).toEqual(['kubectl get pods', 'ls'])
-  expect(keptNotes()).toBe('Hello\n---\n$ kubectl get nodes')
+  expect(storedNotes()).toBe('Hello\n---\n$ kubectl get nodes')
 })

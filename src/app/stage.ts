@@ -9,7 +9,7 @@ export function setStage(isStage: boolean): void {
   document.getElementById('diagram')?.focus()
   // Without permission for full screen, the stage fills the window.
   document.documentElement.requestFullscreen?.().catch(() => undefined)
-  // Opening a bottom panel, for a command from the presenter for example, also ends the stage.
+  // Opening a bottom panel also ends the stage.
   const stop = useWorkspace.subscribe((workspace) => {
     if (workspace.isStage) return
     stop()

@@ -29,6 +29,10 @@ function stillRunning(outputs: readonly TerminalOutput[]): TerminalOutput[] {
 /** Calls `listener` with everything printed so far, and then with what follows. */
 export function onTerminalOutput(listener: (output: TerminalOutput) => void): () => void {
   for (const output of kept) listener(output)
+  return onNewTerminalOutput(listener)
+}
+
+export function onNewTerminalOutput(listener: (output: TerminalOutput) => void): () => void {
   listeners.add(listener)
   return () => {
     listeners.delete(listener)

@@ -22,6 +22,11 @@ export function runInTerminal(line: string): void {
   request({ line, isNewTab: false })
 }
 
+/** Like {@link runInTerminal}, for a stage, whose terminal stays hidden. */
+export function runOnStage(line: string): void {
+  enqueue({ line, isNewTab: false })
+}
+
 /** Opens a new terminal tab, and runs a line in it unless that is empty. */
 export function runInNewTab(line: string): void {
   request({ line, isNewTab: true })
@@ -46,5 +51,9 @@ export function takeCommands(): readonly CommandRequest[] {
 
 function request(command: CommandRequest): void {
   showPanel('bottom', 'terminal', command.typed?.isAutomatic)
+  enqueue(command)
+}
+
+function enqueue(command: CommandRequest): void {
   useCommandRequests.setState(({ waiting }) => ({ waiting: [...waiting, command].slice(-maxWaiting) }))
 }

@@ -17,6 +17,8 @@ export type LessonFrame = {
   readonly fileName: string
   /** The virtual time at which the step opened. */
   readonly stepStartMs: number
+  /** The lesson is being presented, and its slides take the place of the workspace. */
+  readonly isTalk: boolean
 }
 
 export const noLesson: LessonFrame = {
@@ -28,6 +30,7 @@ export const noLesson: LessonFrame = {
   scriptOwner: '',
   fileName: '',
   stepStartMs: 0,
+  isTalk: false,
 }
 
 export const useLesson = create<LessonFrame>(() => noLesson)

@@ -13,6 +13,8 @@ type ShownView = {
   readonly comparedBranch: string
   /** Titles for that branch and the current one, in place of their letters. */
   readonly branchLabels?: readonly string[] | undefined
+  /** Shows that branch alone, at this virtual time. */
+  readonly branchAtMs?: number | undefined
 }
 
 export const homeView = 'diagram'

@@ -5,6 +5,7 @@ test('only wishes get through the channel', () => {
   expect(readWish({ type: 'step', extra: 1 })).toEqual({ type: 'step' })
   expect(readWish({ type: 'speed', speed: 'story' })).toEqual({ type: 'speed', speed: 'story' })
   expect(readWish({ type: 'run', line: 'kubectl get pods' })).toEqual({ type: 'run', line: 'kubectl get pods' })
+  expect(readWish({ type: 'talk', command: 'next' })).toEqual({ type: 'talk', command: 'next' })
   for (const wrong of [
     undefined,
     null,
@@ -13,6 +14,7 @@ test('only wishes get through the channel', () => {
     { type: 'speed', speed: -1 },
     { type: 'speed', speed: 1e9 },
     { type: 'run' },
+    { type: 'talk', command: 'skip' },
     { type: 'spotlight', key: 'x'.repeat(301) },
   ])
     expect(readWish(wrong)).toBeUndefined()

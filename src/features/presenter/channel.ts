@@ -1,10 +1,12 @@
 // What the page and the presenter's window say to each other, over a channel that only these two know the name of.
 import type { Speed } from '../../../workers/contract/playback.ts'
+import { type TalkCommand, type TalkOutline, talkCommands } from '../../state/talk.ts'
 
 /** From the presenter to the page. */
 export type Wish =
   | { readonly type: 'hello' }
-  | { readonly type: 'play' | 'pause' | 'step' | 'step-back' | 'fit' }
+  | { readonly type: 'play' | 'pause' | 'step' | 'step-back' | 'fit' | 'author' }
+  | { readonly type: 'talk'; readonly command: TalkCommand }
   | { readonly type: 'speed'; readonly speed: Speed }
   /** A line for the terminal. */
   | { readonly type: 'run'; readonly line: string }
@@ -24,22 +26,25 @@ export type Telling = {
   readonly spotlight: string
   /** The notes of the lesson's current page; empty if there are none. */
   readonly lessonNotes: string
+  readonly talk: TalkOutline | undefined
 }
 
 export function channelOf(id: string): BroadcastChannel {
   return new BroadcastChannel(`wheelhouse-presenter-${id}`)
 }
 
-const plain = ['hello', 'play', 'pause', 'step', 'step-back', 'fit'] as const
+const plain = ['hello', 'play', 'pause', 'step', 'step-back', 'fit', 'author'] as const
 
 /** Whatever comes over the channel, only wishes get through. */
 export function readWish(data: unknown): Wish | undefined {
   if (typeof data !== 'object' || data === null) return undefined
-  const { type, speed, line, key } = data as Readonly<Record<string, unknown>>
+  const { type, speed, line, key, command } = data as Readonly<Record<string, unknown>>
   const simple = plain.find((each) => each === type)
   if (simple) return { type: simple }
   if (type === 'speed' && (speed === 'story' || (typeof speed === 'number' && speed > 0 && speed <= 1000)))
     return { type, speed }
+  const talkCommand = talkCommands.find((each) => each === command)
+  if (type === 'talk' && talkCommand) return { type, command: talkCommand }
   if (type === 'run' && typeof line === 'string' && line.length <= 10_000) return { type, line }
   if (type === 'spotlight' && typeof key === 'string' && key.length <= 300) return { type, key }
   return undefined

@@ -2,12 +2,13 @@
 import * as commands from '../../bridge/commands.ts'
 import { stepBackward, stepForward } from '../../bridge/walkthrough.ts'
 import { currentCluster } from '../../state/cluster-store.ts'
-import { runInTerminal } from '../../state/command-request.ts'
+import { runInTerminal, runOnStage } from '../../state/command-request.ts'
 import { useLesson } from '../../state/lesson.ts'
 import { shownMs, usePlayback } from '../../state/playback.ts'
 import { lightUp, useSpotlight } from '../../state/spotlight.ts'
+import { useTalkRemote } from '../../state/talk.ts'
 import { requestView } from '../../state/view-request.ts'
-import { showPanel } from '../../state/workspace.ts'
+import { openOverlay, useWorkspace } from '../../state/workspace.ts'
 import { channelOf, readWish, type Telling, type Wish } from './channel.ts'
 
 const tellEveryMs = 250
@@ -26,6 +27,7 @@ export function openPresenter(): boolean {
       if (wish) void grant(wish).then(tell)
     }
     setInterval(tell, tellEveryMs)
+    useTalkRemote.subscribe(tell)
   }
   const address = new URL(location.href)
   address.search = `?presenter=${id}`
@@ -38,7 +40,12 @@ function tell(): void {
 }
 
 async function grant(wish: Wish): Promise<void> {
+  const { remote } = useTalkRemote.getState()
   switch (wish.type) {
+    case 'talk':
+      return remote?.perform(wish.command)
+    case 'author':
+      return openOverlay('lesson-author')
     case 'hello':
       return
     case 'play':
@@ -56,8 +63,8 @@ async function grant(wish: Wish): Promise<void> {
     case 'speed':
       return commands.setSpeed(wish.speed)
     case 'run':
-      showPanel('bottom', 'terminal')
-      return runInTerminal(wish.line)
+      if (remote) return remote.run(wish.line)
+      return useWorkspace.getState().isStage ? runOnStage(wish.line) : runInTerminal(wish.line)
     case 'spotlight':
       if (wish.key !== '') requestView({ type: 'reveal', key: wish.key })
       return lightUp(wish.key)
@@ -87,5 +94,6 @@ function state(): Telling {
     ],
     spotlight: useSpotlight.getState().key,
     lessonNotes: useLesson.getState().notes,
+    talk: useTalkRemote.getState().remote?.outline,
   }
 }

@@ -1,27 +1,26 @@
-import { Maximize, Pause, Pencil, Play, RotateCcw, StepBack, StepForward, Sun } from 'lucide-react'
-import { useEffect, useMemo, useState } from 'react'
-import { createRoot } from 'react-dom/client'
+import { Maximize, Pause, Play, RotateCcw, StepBack, StepForward, Sun } from 'lucide-react'
+import { type ReactNode, useEffect, useState } from 'react'
 import { type LateMessages, useLateText } from '../../i18n/late-text.ts'
+import { takeCommands, useCommandRequests } from '../../state/command-request.ts'
 import { usePreferences, useTheme } from '../../state/preferences.ts'
 import { speeds } from '../../state/speeds.ts'
+import { listenToTalkKeys } from '../../state/talk.ts'
 import { timeText } from '../../state/time-text.ts'
 import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { Menu } from '../../ui/menu.tsx'
 import { TooltipLayer } from '../../ui/tooltip-layer.tsx'
-import { channelOf, type Telling, type Wish } from './channel.ts'
-import { keepNotes, keptNotes, readNotes, watchNotes } from './notes.ts'
+import type { Telling, Wish } from './channel.ts'
+import { CommandField, type MarkdownRenderer, RunNotes, TalkControls, TalkNotes } from './presenter-notes.tsx'
 import './presenter.css'
-
-/** The presenter's window: notes and controls that the audience does not see. */
-export function openPresenterPage(root: HTMLElement, id: string): void {
-  createRoot(root).render(<Presenter channel={channelOf(id)} />)
-}
 
 type Text = LateMessages['presenter']
 type Send = (wish: Wish) => void
 
-function Presenter({ channel }: { readonly channel: BroadcastChannel }) {
+type Props = { readonly channel: BroadcastChannel; readonly markdown: MarkdownRenderer }
+
+/** The presenter's window: notes and controls that the audience does not see. */
+export function PresenterPage({ channel, markdown }: Props): ReactNode {
   const text = useLateText('presenter')
   const theme = useTheme()
   const motion = usePreferences((preferences) => preferences.motion)
@@ -31,6 +30,10 @@ function Presenter({ channel }: { readonly channel: BroadcastChannel }) {
       if (data.type === 'state') setState(data)
     }
     channel.postMessage({ type: 'hello' } satisfies Wish)
+    // This window has no terminal for the commands in a lesson's text.
+    return useCommandRequests.subscribe(() => {
+      for (const { line } of takeCommands()) channel.postMessage({ type: 'run', line } satisfies Wish)
+    })
   }, [channel])
   useEffect(() => {
     document.documentElement.dataset['theme'] = theme
@@ -45,34 +48,31 @@ function Presenter({ channel }: { readonly channel: BroadcastChannel }) {
         <p>{text.waitingHint}</p>
       </main>
     )
-  return <Desk text={text} state={state} send={(wish) => channel.postMessage(wish)} />
+  return <Desk text={text} state={state} channel={channel} markdown={markdown} />
 }
 
-function Desk({ text, state, send }: { readonly text: Text; readonly state: Telling; readonly send: Send }) {
-  const [notes, setNotes] = useState(keptNotes)
-  const [isSaved, setIsSaved] = useState(true)
-  // Text that could not be saved exists only here.
-  useEffect(() => (isSaved ? watchNotes(setNotes) : undefined), [isSaved])
-  const [isEditing, setIsEditing] = useState(false)
-  const [card, setCard] = useState(0)
-  const shownNotes = state.lessonNotes || notes
-  const cards = useMemo(() => readNotes(shownNotes), [shownNotes])
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each page of a lesson starts at its first card.
-  useEffect(() => setCard(0), [state.lessonNotes])
-  const at = Math.min(card, Math.max(0, cards.length - 1))
-  const turn = (by: number) => setCard(Math.min(Math.max(0, at + by), Math.max(0, cards.length - 1)))
-  const { playing } = state
+function Desk({ text, state, channel, markdown }: Props & { readonly text: Text; readonly state: Telling }) {
+  const send: Send = (wish) => channel.postMessage(wish)
+  const { playing, talk } = state
   useEffect(() => {
+    if (talk)
+      return listenToTalkKeys((command) => {
+        if (command === 'return') send({ type: 'spotlight', key: '' })
+        send({ type: 'talk', command })
+        // The terminal is in the other window, so this one's field takes the typing.
+        if (command === 'terminal') document.getElementById('presenter-command')?.focus()
+        else if (document.activeElement instanceof HTMLInputElement) document.activeElement.blur()
+      })
     const onKeyDown = (event: KeyboardEvent) => {
-      if (event.target instanceof HTMLTextAreaElement || event.ctrlKey || event.metaKey || event.altKey) return
+      if (event.target instanceof HTMLInputElement || event.ctrlKey || event.metaKey || event.altKey) return
       const isOnButton = event.target instanceof HTMLElement && event.target.closest('button') !== null
       const deeds: Readonly<Record<string, () => void>> = {
         '.': () => send({ type: 'step' }),
         ',': () => send({ type: 'step-back' }),
-        PageDown: () => turn(1),
-        ArrowRight: () => turn(1),
-        PageUp: () => turn(-1),
-        ArrowLeft: () => turn(-1),
+        PageDown: () => send({ type: 'step' }),
+        ArrowRight: () => send({ type: 'step' }),
+        PageUp: () => send({ type: 'step-back' }),
+        ArrowLeft: () => send({ type: 'step-back' }),
         Escape: () => send({ type: 'spotlight', key: '' }),
         ...(!isOnButton && { ' ': () => send({ type: playing ? 'pause' : 'play' }) }),
       }
@@ -85,26 +85,24 @@ function Desk({ text, state, send }: { readonly text: Text; readonly state: Tell
     return () => document.removeEventListener('keydown', onKeyDown)
   })
   return (
-    <main className="presenter">
+    // A clicked button must not keep the focus, or Space would press it again.
+    <main
+      className="presenter"
+      onMouseDownCapture={(event) => (event.target as Element).closest('button, summary') && event.preventDefault()}
+    >
       <Clocks text={text} nowMs={state.nowMs} />
-      <section className="presenter-notes" aria-label={text.notes}>
-        {!isSaved && <p role="alert">{text.notesUnsaved}</p>}
-        {isEditing ? (
-          <NotesEditor
-            text={text}
-            notes={notes}
-            onChange={(changed) => {
-              setNotes(changed)
-              setIsSaved(keepNotes(changed))
-            }}
-            onDone={() => setIsEditing(false)}
-          />
-        ) : (
-          <Cards text={text} cards={cards} at={at} onTurn={turn} onEdit={() => setIsEditing(true)} send={send} />
-        )}
-      </section>
+      {talk ? (
+        <TalkNotes text={text} talk={talk} send={send} markdown={markdown} />
+      ) : (
+        <RunNotes text={text} notes={state.lessonNotes} send={send} markdown={markdown} />
+      )}
       <aside className="presenter-side">
-        <Controls text={text} state={state} send={send} />
+        {talk ? (
+          <TalkControls text={text} talk={talk} send={send} markdown={markdown} />
+        ) : (
+          <Controls text={text} state={state} send={send} />
+        )}
+        <CommandField text={text} send={send} />
         <Spots text={text} state={state} send={send} />
         <section className="presenter-told">
           <h2>{text.happened}</h2>
@@ -116,7 +114,7 @@ function Desk({ text, state, send }: { readonly text: Text; readonly state: Tell
           </ol>
         </section>
       </aside>
-      <p className="presenter-keys">{text.keys}</p>
+      <p className="presenter-keys">{talk ? text.talkKeys : text.keys}</p>
       <TooltipLayer />
     </main>
   )
@@ -149,87 +147,6 @@ function Clocks({ text, nowMs }: { readonly text: Text; readonly nowMs: number }
         <time>{timeText(nowMs, 1)}</time>
       </div>
     </header>
-  )
-}
-
-function Cards(props: {
-  readonly text: Text
-  readonly cards: ReturnType<typeof readNotes>
-  readonly at: number
-  readonly onTurn: (by: number) => void
-  readonly onEdit: () => void
-  readonly send: Send
-}) {
-  const { text, cards, at, onTurn, send } = props
-  const card = cards[at]
-  const next = cards[at + 1]
-  return (
-    <>
-      <div className="presenter-cards-head">
-        <h2>{card ? text.card(at + 1, cards.length) : text.notes}</h2>
-        <Button size="small" icon={<Pencil />} onClick={props.onEdit}>
-          {text.edit}
-        </Button>
-      </div>
-      {card ? (
-        <div className="presenter-card">
-          {card.text.split('\n').map((line, index) => (
-            <p key={`${index} ${line}`}>{line}</p>
-          ))}
-          {card.commands.map((line) => (
-            <Button key={line} variant="primary" icon={<Play />} onClick={() => send({ type: 'run', line })}>
-              {text.run(line)}
-            </Button>
-          ))}
-        </div>
-      ) : (
-        <p className="presenter-none">{text.noNotes}</p>
-      )}
-      {cards.length > 0 && (
-        <footer className="presenter-next">
-          <p>
-            <strong>{text.next}</strong> {next ? next.text.split('\n')[0] || next.commands[0] : text.lastCard}
-          </p>
-          <Button disabled={at === 0} onClick={() => onTurn(-1)}>
-            {text.previousCard}
-          </Button>
-          <Button disabled={!next} onClick={() => onTurn(1)}>
-            {text.nextCard}
-          </Button>
-        </footer>
-      )}
-    </>
-  )
-}
-
-function NotesEditor(props: {
-  readonly text: Text
-  readonly notes: string
-  readonly onChange: (notes: string) => void
-  readonly onDone: () => void
-}) {
-  const { text, notes } = props
-  return (
-    <>
-      <div className="presenter-cards-head">
-        <h2>{text.notes}</h2>
-        {notes.trim() === '' && (
-          <Button size="small" variant="quiet" onClick={() => props.onChange(text.example)}>
-            {text.useExample}
-          </Button>
-        )}
-        <Button size="small" variant="primary" onClick={props.onDone}>
-          {text.done}
-        </Button>
-      </div>
-      <textarea
-        aria-label={text.notes}
-        aria-describedby="notes-hint"
-        value={notes}
-        onChange={(event) => props.onChange(event.target.value)}
-      />
-      <p id="notes-hint">{text.notesHint}</p>
-    </>
   )
 }
 

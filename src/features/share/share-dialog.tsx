@@ -1,19 +1,17 @@
-import { Check, Copy, Download } from 'lucide-react'
+import { Check, Copy, Download, Maximize } from 'lucide-react'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { recording } from '../../bridge/commands.ts'
 import { useLateText } from '../../i18n/late-text.ts'
-import { currentCluster } from '../../state/cluster-store.ts'
-import { currentPageView } from '../../state/page-view.ts'
-import { useSession } from '../../state/session.ts'
+import { isLocalAddress } from '../../state/local-address.ts'
 import { timeText } from '../../state/time-text.ts'
 import { Button } from '../../ui/button.tsx'
 import { copyText } from '../../ui/copy-text.ts'
 import { Dialog } from '../../ui/dialog.tsx'
+import { maxQrLength, QrCode } from '../../ui/qr-code.tsx'
+import { QrScreen } from '../../ui/qr-screen.tsx'
 import { Tabs } from '../../ui/tabs.tsx'
 import { Toggle } from '../../ui/toggle.tsx'
-import { isLocalAddress } from './local-address.ts'
-import { QrCode } from './qr-code.tsx'
-import { longestLink, packRun, type SharedRun } from './run-link.ts'
+import { linkOfRun } from './link-of-run.ts'
+import { longestLink, type SharedRun } from './run-link.ts'
 import './share.css'
 
 /** Another way to share than by a link, as a tab beside it. */
@@ -23,9 +21,6 @@ export type ShareTab = {
   readonly icon?: ReactNode
   readonly panel: ReactNode
 }
-
-/** A byte-mode QR code holds no more. */
-const longestQr = 2_953
 
 /** The run in hand as a link and a QR code, and whatever other ways there are. */
 export function ShareDialog(props: {
@@ -61,6 +56,7 @@ export function ShareDialog(props: {
 function LinkPanel({ onSave }: { readonly onSave: () => void }) {
   const text = useLateText('share')
   const [hasView, setHasView] = useState(true)
+  const [isEnlarged, setIsEnlarged] = useState(false)
   const { link, run, hasFailed } = useLink(hasView)
   const field = useRef<HTMLInputElement>(null)
   if (!text) return null
@@ -101,9 +97,23 @@ function LinkPanel({ onSave }: { readonly onSave: () => void }) {
         </Button>
       </div>
       <figure className="share-code">
-        {link.length <= longestQr ? <QrCode text={link} label={text.qr} /> : <p>{text.noQr(sizeText(link.length))}</p>}
-        {link.length <= longestQr && <figcaption>{isLocalAddress() ? text.qrLocal : text.qrHint}</figcaption>}
+        {link.length <= maxQrLength ? (
+          <QrCode text={link} label={text.qr} />
+        ) : (
+          <p>{text.noQr(sizeText(link.length))}</p>
+        )}
+        {link.length <= maxQrLength && (
+          <Button size="small" icon={<Maximize />} onClick={() => setIsEnlarged(true)}>
+            {text.enlargeQr}
+          </Button>
+        )}
+        {link.length <= maxQrLength && <figcaption>{isLocalAddress() ? text.qrLocal : text.qrHint}</figcaption>}
       </figure>
+      {isEnlarged && (
+        <QrScreen link={link} title={text.qr} closeLabel={text.close} onClose={() => setIsEnlarged(false)}>
+          <p>{isLocalAddress() ? text.qrLocal : text.qrHint}</p>
+        </QrScreen>
+      )}
     </div>
   )
 }
@@ -150,7 +160,7 @@ function useLink(hasView: boolean) {
   const [packed, setPacked] = useState<{ link?: string; run?: SharedRun; hasFailed: boolean }>({ hasFailed: false })
   useEffect(() => {
     let isCurrent = true
-    pack(hasView).then(
+    linkOfRun(hasView).then(
       (found) => isCurrent && setPacked({ ...found, hasFailed: false }),
       () => isCurrent && setPacked({ hasFailed: true }),
     )
@@ -159,13 +169,6 @@ function useLink(hasView: boolean) {
     }
   }, [hasView])
   return packed
-}
-
-async function pack(hasView: boolean): Promise<{ link: string; run: SharedRun }> {
-  const { nowMs, headMs } = currentCluster()
-  const view = { ...(hasView && currentPageView()), ...(nowMs < headMs && { atMs: nowMs }) }
-  const run = { recording: await recording(), view, name: useSession.getState().name }
-  return { link: `${location.href.replace(/#.*$/, '')}${await packRun(run)}`, run }
 }
 
 function sizeText(bytes: number): string {

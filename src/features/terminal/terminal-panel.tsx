@@ -121,7 +121,9 @@ function Body({ tab: { id, file, running }, screen }: Props): ReactNode {
   const host = useRef<HTMLDivElement>(null)
   const { isSearching, bells, focusRequests } = useTerminal()
   const isTerminalRead = usePreferences((preferences) => preferences.isTerminalRead)
-  const fontSize = usePreferences(({ terminalSize, scale }) => Math.round(terminalSize * scale))
+  // In a talk, 24 px on a 1080p screen.
+  const minFontSize = useLesson(({ isTalk }) => isTalk) ? innerHeight / 45 : 0
+  const fontSize = usePreferences(({ terminalSize, scale }) => Math.round(Math.max(minFontSize, terminalSize * scale)))
   const handledRequests = useRef(focusRequests)
   useLayoutEffect(() => screen.setFontSize(fontSize), [screen, fontSize])
   useLayoutEffect(() => (host.current ? screen.attach(host.current) : undefined), [screen])

@@ -6,6 +6,7 @@ import type { ViewName } from '../../../workers/contract/view-models/view-result
 import { useText } from '../../i18n/text.ts'
 import { useBundledText } from '../../i18n/use-bundled-text.ts'
 import { useFutures } from '../../state/futures.ts'
+import { useLesson } from '../../state/lesson.ts'
 import { homeView, openView, pinView, useShownView } from '../../state/shown-view.ts'
 import { viewLabel } from '../../state/view-label.ts'
 import { Button } from '../../ui/button.tsx'
@@ -89,6 +90,7 @@ function KnownView(props: Required<FocusedViewProps> & { readonly view: ViewName
   const result = useViewResult(view, partedAtMs)
   const problems = useVisibleProblems(result)
   const [run, ran] = useDirectAction()
+  const isTalk = useLesson((lesson) => lesson.isTalk)
   const { Actions } = definition
   const { content, traffic, atMs = 0 } = result ?? {}
   const running = traffic?.perSecond ? traffic.target : undefined
@@ -96,7 +98,7 @@ function KnownView(props: Required<FocusedViewProps> & { readonly view: ViewName
   const label = viewLabel(name, labels)
   const picture = { definition, label: viewLabel(name.replace(/^scheduler:/, 'pod:'), labels) }
   return (
-    <CommandContext value={run}>
+    <CommandContext value={isTalk ? undefined : run}>
       <div className="view-header">
         {hasNavigation && <Breadcrumb />}
         <h2 title={label} aria-label={label}>

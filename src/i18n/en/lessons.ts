@@ -113,6 +113,9 @@ export const lessons = {
     replayRepair: 'Replay the repair',
     replayAttempt: 'Replay your attempt',
     menu: 'Lesson options',
+    present: 'Present this lesson',
+    notPresentable:
+      'Only a teaching lesson can be presented as a talk. Remove “&talk” from the address to open this one.',
     reset: 'Reset this step',
     skip: 'Skip this step',
     restart: 'Restart the lesson',
@@ -166,6 +169,8 @@ export const lessons = {
   share: {
     link: 'Link to this lesson',
     embed: 'HTML to embed it',
+    qrCode: 'Show a QR code',
+    notes: 'The zip keeps your presenter notes. The link leaves them out.',
     sameSeed: 'Give everyone the same names and faults',
     zip: 'Download as a zip',
     tooLarge: 'This lesson is too large for a link. Share it as a zip instead.',
@@ -279,6 +284,13 @@ export const lessons = {
     addStep: 'Add a step',
     removeStep: 'Remove this step',
     createLink: 'Create a link',
+    presentIt: 'Present it',
+    storedCards: (count: number) =>
+      `This browser has ${count} presenter card${count === 1 ? '' : 's'} from an earlier version.`,
+    addCards: 'Move them here as steps',
+    edit: 'Edit this lesson',
+    cannotEdit:
+      'This lesson has parts that the dialog cannot edit, such as hints or translations. Download it as a zip and edit its files.',
     tryIt: 'Try it',
     trying: 'You are trying your draft.',
     backToEditing: 'Back to editing',

@@ -12,6 +12,7 @@ export const share = {
   actions: (n: number) => (n === 1 ? '1 action' : `${n} actions`),
   size: (bytes: string, most: string) => `${bytes} of ${most}`,
   qr: 'QR code of this run',
+  enlargeQr: 'Fill the screen',
   qrHint: 'Scan it with a phone.',
   qrLocal: 'This is a localhost URL, so a phone cannot open it.',
   noQr: (bytes: string) => `The link (${bytes}) exceeds the QR code limit of 2.9 KB.`,

@@ -16,6 +16,7 @@ export const share: Translated<typeof english> = {
   actions: (n) => `작업 ${n}개`,
   size: (bytes, most) => `최대 ${most} 중 ${bytes}`,
   qr: '실행 기록 QR 코드',
+  enlargeQr: '화면 가득 보기',
   qrHint: '휴대폰으로 스캔하세요.',
   qrLocal: '이 주소는 이 컴퓨터에서만 열립니다. 휴대폰에서는 열 수 없습니다.',
   noQr: (bytes) => josa`링크 크기(${bytes})가 QR 코드 한도인 2.9 KB를 넘습니다.`,

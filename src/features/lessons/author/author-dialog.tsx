@@ -1,10 +1,13 @@
-import { Download, Link, Play, Plus } from 'lucide-react'
+import { Download, Link, Play, Plus, Presentation } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
 import type { LessonFiles } from '../../../../lesson/lesson-files.ts'
 import { readLesson } from '../../../../lesson/read-lesson.ts'
+import { noteCards } from '../../../../lesson/talk/note-cards.ts'
+import { withoutNotes } from '../../../../lesson/without-notes.ts'
 import { incompletePart, type LessonDraft, writeLesson } from '../../../../lesson/write-lesson.ts'
 import { useText } from '../../../i18n/text.ts'
 import { useUnsavedKeys } from '../../../state/local-json.ts'
+import { storedNotes } from '../../../state/stored-notes.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog } from '../../../ui/dialog.tsx'
 import { importAndStart } from '../catalog/open-source.ts'
@@ -12,9 +15,10 @@ import { CopyField, saveZip } from '../player/share-lesson.tsx'
 import { packedLink } from '../sources/lesson-link.ts'
 import { importKey } from '../sources/library.ts'
 import { treeOf } from '../sources/tree.ts'
+import { rememberReturn } from '../talk/start-talk.ts'
 import { useLessonText } from '../text/use-lesson-text.ts'
 import { BackToEditing, rememberTrial } from './back-to-editing.tsx'
-import { newStep, openDraft, updateDraft, useDraft } from './draft.ts'
+import { adoptStoredNotes, nameRun, newStep, openDraft, updateDraft, useDraft } from './draft.ts'
 import { loadRunChoices, maxObjects, type RunChoices } from './run-choices.ts'
 import { StepForm } from './step-form.tsx'
 import '../lessons.css'
@@ -30,6 +34,7 @@ export function AuthorDialog({ onClose }: { readonly onClose: () => void }): Rea
   useEffect(openDraft, [])
   useEffect(() => void loadRunChoices().then(setChoices, (error: Error) => setLoadProblem(error.message)), [])
   if (!draft) return null
+  const cardCount = noteCards(storedNotes()).length
   return (
     <Dialog title={frame.author} closeLabel={close} onClose={onClose} width={1080}>
       <div className="author">
@@ -66,6 +71,14 @@ export function AuthorDialog({ onClose }: { readonly onClose: () => void }): Rea
             <p className="lesson-box is-danger" role="alert">
               {text.objectsFailed(loadProblem)}
             </p>
+          )}
+          {cardCount > 0 && (
+            <div className="lesson-box lesson-row">
+              <span>{text.storedCards(cardCount)}</span>
+              <Button size="small" onClick={() => adoptStoredNotes(draft)}>
+                {text.addCards}
+              </Button>
+            </div>
           )}
           {choices.isTruncated && <p className="catalog-note">{text.newestObjects(maxObjects)}</p>}
           {draft.steps.map((step, index) => (
@@ -147,14 +160,16 @@ function Export({ draft }: { readonly draft: LessonDraft }): ReactNode {
     }
   }
   const createLink = (files: LessonFiles): void => {
-    const link = packedLink(files)
+    const link = packedLink(withoutNotes(files))
     setOutcome(link ? { draft, link } : { draft, problem: share.tooLarge })
   }
-  const tryLesson = (files: LessonFiles): void => {
+  const tryLesson = (files: LessonFiles, isTalk = false): void => {
     // A draft that has not been edited is not stored yet.
     updateDraft({})
-    rememberTrial(importKey(title, ''), title)
-    void importAndStart(async () => treeOf(title, files))
+    nameRun(title)
+    rememberTrial(importKey(title, ''))
+    rememberReturn()
+    void importAndStart(async () => treeOf(title, files), isTalk)
   }
   const { link, problem } = outcome?.draft === draft ? outcome : {}
   return (
@@ -165,12 +180,16 @@ function Export({ draft }: { readonly draft: LessonDraft }): ReactNode {
           {problem}
         </p>
       )}
+      {draft.steps.some(({ notes }) => notes.trim() !== '') && <p className="catalog-note">{share.notes}</p>}
       <div className="lesson-row">
         <Button icon={<Download />} onClick={withFiles((files) => saveZip(title, files))}>
           {share.zip}
         </Button>
         <Button icon={<Link />} onClick={withFiles(createLink)}>
           {text.createLink}
+        </Button>
+        <Button icon={<Presentation />} onClick={withFiles((files) => tryLesson(files, true))}>
+          {text.presentIt}
         </Button>
         <Button variant="primary" icon={<Play />} onClick={withFiles(tryLesson)}>
           {text.tryIt}

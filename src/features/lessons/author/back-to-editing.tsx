@@ -17,10 +17,8 @@ type Trials = Readonly<Record<string, string>> | undefined
 
 const key = 'wheelhouse.lesson-trials'
 
-export function rememberTrial(lessonKey: string, title: string): void {
-  const { id, name } = useSession.getState()
-  // A run without inputs is stored only if it has a name.
-  if (name === '') useSession.setState({ name: title })
+export function rememberTrial(lessonKey: string): void {
+  const { id } = useSession.getState()
   updateLocal(key, (trials) => ({ ...(trials as Trials), [lessonKey]: id }))
 }
 

@@ -1,11 +1,14 @@
 // The lesson that is being made from the run. Each run has its own, so the teacher can go on with the run or try the lesson.
 import { create } from 'zustand'
 import { runActions } from '../../../../lesson/run-actions.ts'
-import type { LessonDraft, StepDraft } from '../../../../lesson/write-lesson.ts'
-import { snapshot } from '../../../bridge/commands.ts'
+import { addCards } from '../../../../lesson/talk/add-cards.ts'
+import type { DraftAction, LessonDraft, StepDraft } from '../../../../lesson/write-lesson.ts'
+import { keepRun, snapshot } from '../../../bridge/commands.ts'
 import { readDraft, updateStoredDraft, watchDrafts } from '../../../state/lesson-drafts.ts'
+import { useUnsavedKeys } from '../../../state/local-json.ts'
 import { useSession } from '../../../state/session.ts'
-import { runHost } from '../player/run-host.ts'
+import { forgetStoredNotes, storedNotes } from '../../../state/stored-notes.ts'
+import { ownInputs } from '../../../state/welcome.ts'
 import { lessonText } from '../text/use-lesson-text.ts'
 
 export const useDraft = create<{ readonly draft: LessonDraft | undefined }>(() => ({ draft: undefined }))
@@ -21,16 +24,19 @@ function loadDraft(): void {
   const { id, name } = useSession.getState()
   const earlier = readDraft(id)
   const { inputs, topology } = snapshot()
-  const notes = runHost().presenterNotes().join('\n---\n')
-  const steps = earlier?.steps ?? [{ ...newStep(1), notes }]
-  const actions = runActions(inputs).map((action, index) => {
-    const known = earlier?.actions[index]
+  const steps = earlier?.steps ?? [newStep(1)]
+  const written = earlier?.actions.filter(({ isWritten }) => isWritten) ?? []
+  const recorded = earlier?.actions.filter(({ isWritten }) => !isWritten) ?? []
+  // The first screen's shop and its traffic are there before the teacher does anything.
+  const presetCount = earlier?.firstInput ? 0 : inputs.length - ownInputs({ inputs }).length
+  const actions = runActions(inputs.slice(earlier?.firstInput ?? 0)).map((action, index): DraftAction => {
+    const known = recorded[index]
+    // Up to 0.3.0, a power-off was listed in its scripted form.
+    if (known && [action.label, action.scripted].includes(known.label)) return { ...action, step: known.step }
     const isUsable = (action.typed ?? action.traffic) !== undefined && !action.hasFailed
-    return {
-      ...action,
-      step: known?.label === action.label ? known.step : isUsable ? steps.length - 1 : ('none' as const),
-    }
+    return { ...action, step: index < presetCount ? 'set-up' : isUsable ? steps.length - 1 : 'none' }
   })
+  actions.unshift(...written)
   useDraft.setState({ draft: { title: name, description: '', ...earlier, topology, steps, actions } })
 }
 
@@ -40,6 +46,21 @@ export function updateDraft(change: Partial<LessonDraft>): void {
   useDraft.setState({ draft: { ...before, ...change } })
   const { actions, topology } = before
   updateStoredDraft(useSession.getState().id, (stored = before) => ({ ...stored, actions, topology, ...change }))
+}
+
+/** A run without inputs is stored only if it has a name. */
+export function nameRun(name: string): void {
+  if (useSession.getState().name === '') useSession.setState({ name })
+}
+
+/** The cards are forgotten only once the draft that has them is stored. */
+export function adoptStoredNotes(draft: LessonDraft): void {
+  const { author, player } = lessonText()
+  const { steps, actions } = addCards(draft, storedNotes(), player.step)
+  updateDraft({ steps, actions })
+  nameRun(draft.title.trim() || author.untitled)
+  void keepRun().catch(reportError)
+  if (!useUnsavedKeys.getState().keys.some((key) => key.includes('lesson-draft'))) forgetStoredNotes()
 }
 
 export function newStep(number: number): StepDraft {

@@ -13,7 +13,7 @@ import { type ImportControl, type Tree, treeOf } from '../sources/tree.ts'
 import { webTree } from '../sources/web-tree.ts'
 import { type CatalogState, useCatalog } from './catalog-store.ts'
 
-type Link = { readonly key: string; readonly seed: number | undefined }
+type Link = { readonly key: string; readonly seed: number | undefined; readonly isTalk: boolean }
 
 export function showProblem(error: unknown): undefined {
   showCatalog({ problem: error instanceof Error ? error.message : String(error) })
@@ -24,7 +24,7 @@ export async function lessonOfLink(): Promise<Link | undefined> {
   const query = new URLSearchParams(location.search)
   const wanted = query.get('lesson')
   const link = (key: string | undefined): Link | undefined =>
-    key === undefined ? undefined : { key, seed: seedIn(query, 'seed') }
+    key === undefined ? undefined : { key, seed: seedIn(query, 'seed'), isTalk: query.has('talk') }
   if (location.hash.startsWith(packedPrefix)) {
     const files = await unpackLink(location.hash)
     const { title } = readCard('', 'link', files.get('index.json') ?? new Uint8Array())
@@ -77,11 +77,11 @@ export function importChosen(files: readonly File[]): Promise<void> {
   return importAndStart((control) => directoryTree(baseName(name), listing, control))
 }
 
-export async function importAndStart(read: (control: ImportControl) => Promise<Tree>): Promise<void> {
+export async function importAndStart(read: (control: ImportControl) => Promise<Tree>, isTalk = false): Promise<void> {
   try {
     showCatalog({ tab: 'imports' })
     const key = await importTree(read)
-    if (key !== undefined) await startLesson(key, { isFresh: true })
+    if (key !== undefined) await startLesson(key, { isFresh: true, isTalk })
   } catch (error) {
     showProblem(error)
   }

@@ -62,7 +62,7 @@ export function whenSetUp(): Promise<void> {
 export function storeAttempt(before: Attempt, attempt: Attempt): void {
   const { sessionId, lesson } = usePlayer.getState()
   saveChange(sessionId, before, attempt)
-  if (!lesson || attempt.exam) return
+  if (!lesson || attempt.exam || attempt.isTalk) return
   const [solved, total] = [solvedCount(lesson, attempt), lesson.pages.length]
   updateProgress(attempt.key, { solved, total, isDone: solved === total, sessionId })
 }
@@ -115,7 +115,8 @@ async function perform(lesson: Lesson, effect: Effect): Promise<DriverEvent | un
       await pauseUntilInput()
       break
     case 'passed':
-      void holdPicture(lesson, effect.page).catch(() => undefined)
+      // A talk stops the cluster by itself.
+      if (!useLesson.getState().isTalk) void holdPicture(lesson, effect.page).catch(() => undefined)
   }
   return undefined
 }

@@ -1,14 +1,30 @@
-import { Check, Ellipsis, Eye, Library, LogOut, RefreshCw, RotateCcw, Share2, SkipForward } from 'lucide-react'
+import {
+  Check,
+  Ellipsis,
+  Eye,
+  Library,
+  LogOut,
+  PencilLine,
+  Presentation,
+  RefreshCw,
+  RotateCcw,
+  Share2,
+  SkipForward,
+} from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { isSolved } from '../../../../lesson/engine/attempt.ts'
+import { isPresentable } from '../../../../lesson/lesson-kind.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Menu } from '../../../ui/menu.tsx'
 import type { MenuItem } from '../../../ui/popups.tsx'
 import { BackToEditing } from '../author/back-to-editing.tsx'
+import { editLesson } from '../author/edit-lesson.ts'
 import { showProblem } from '../catalog/open-source.ts'
 import { ExamPanel } from '../exam/exam-panel.tsx'
 import { useIsModelAnswer } from '../review/model-answer.ts'
 import { ModelAnswerFooter } from '../review/review.tsx'
+import { isImported } from '../sources/library.ts'
+import { startTalk } from '../talk/start-talk.ts'
 import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
 import { ChangedNotice } from './changed-notice.tsx'
 import { openPage, resetPage, reveal } from './page-actions.ts'
@@ -112,8 +128,8 @@ function PageList(props: PageProps): ReactNode {
 }
 
 function LessonMenu(): ReactNode {
-  const { player: text, exam, catalog } = useLessonText()
-  const { lesson, attempt, activity } = usePlayer()
+  const { player: text, exam, catalog, author } = useLessonText()
+  const { lesson, files, attempt, activity } = usePlayer()
   const [isSharing, setIsSharing] = useState(false)
   const item = (label: string, icon: ReactNode, onSelect: () => unknown): MenuItem => ({
     name: label,
@@ -130,6 +146,14 @@ function LessonMenu(): ReactNode {
       attempt.page < lesson.pages.length - 1 &&
       item(text.skip, <SkipForward />, () => openPage(attempt.page + 1)),
     lesson && item(text.restart, <RefreshCw />, () => startLesson(lesson.id, { isFresh: true }).catch(showProblem)),
+    lesson &&
+      isPresentable(lesson) &&
+      item(text.present, <Presentation />, () => startTalk(lesson.id).catch(showProblem)),
+    isReady &&
+      files &&
+      lesson.isNative &&
+      isImported(lesson.id) &&
+      item(author.edit, <PencilLine />, () => editLesson(files).catch(showProblem)),
     lesson && item(text.share, <Share2 />, () => setIsSharing(true)),
     item(attempt?.exam ? exam.report : catalog.all, <Library />, () => openCatalog(attempt?.exam ? 'exam' : 'site')),
     item(text.leave, <LogOut />, leaveLesson),

@@ -21,6 +21,8 @@ export type Player = Omit<LessonState, 'attempt'> & {
   readonly isStalled: boolean
   /** The run belongs to an earlier revision of the lesson, which cannot be continued. */
   readonly isOutdated: boolean
+  /** The cluster is on a talk's detour, which the engine must not follow. */
+  readonly isDetached: boolean
   readonly error: string | undefined
 }
 
@@ -36,6 +38,7 @@ export const noPlayer: Player = {
   isSettling: false,
   isStalled: false,
   isOutdated: false,
+  isDetached: false,
   error: undefined,
 }
 

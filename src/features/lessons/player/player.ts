@@ -2,7 +2,7 @@
 
 import { isOutdated, newAttempt, solvedCount } from '../../../../lesson/engine/attempt.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
-import { isDiagnosis } from '../../../../lesson/lesson-kind.ts'
+import { isDiagnosis, isPresentable } from '../../../../lesson/lesson-kind.ts'
 import { lessonRecording } from '../../../../lesson/lesson-topology.ts'
 import { readLesson } from '../../../../lesson/read-lesson.ts'
 import type { Recording } from '../../../../workers/contract/recording.ts'
@@ -33,6 +33,8 @@ type Options = {
   readonly isFresh?: boolean
   /** The task's number in the exam. */
   readonly examTask?: number
+  /** Presents the lesson, in an attempt of its own. */
+  readonly isTalk?: boolean
 }
 type NewRun = { readonly sessionId: string; readonly name: string; readonly recording: Recording }
 
@@ -60,10 +62,13 @@ export function randomSeed(): number {
 /** Reads a lesson. `begin` stores a new attempt, and returns the run that the caller must open. */
 export async function prepareLesson(
   key: string,
-  { seed, isFresh = false, examTask }: Options,
+  { seed, isFresh = false, examTask, isTalk = false }: Options,
 ): Promise<{ readonly savedSessionId: string | undefined; begin(): NewRun }> {
-  const lesson = readLesson(key, await loadFiles(key), parseIncidentKey(key)?.seed ?? seed ?? randomSeed())
-  const earlierId = examTask === undefined ? useProgress.getState()[key]?.sessionId : undefined
+  // A class sees the names that its teacher saw in the rehearsal.
+  const ownSeed = seed ?? (isTalk ? 1 : randomSeed())
+  const lesson = readLesson(key, await loadFiles(key), parseIncidentKey(key)?.seed ?? ownSeed)
+  if (isTalk && !isPresentable(lesson)) throw new Error(lessonText().player.notPresentable)
+  const earlierId = examTask === undefined && !isTalk ? useProgress.getState()[key]?.sessionId : undefined
   const earlier = earlierId === undefined ? undefined : loadAttempt(earlierId)
   const isUnfinished =
     earlier &&
@@ -74,7 +79,7 @@ export async function prepareLesson(
     savedSessionId: !isFresh && isUnfinished && (seed ?? earlier.seed) === earlier.seed ? earlierId : undefined,
     begin() {
       const sessionId = newSessionId()
-      saveAttempt(sessionId, newAttempt(key, lesson, examTask !== undefined))
+      saveAttempt(sessionId, { ...newAttempt(key, lesson, examTask !== undefined), ...(isTalk && { isTalk }) })
       const name = examTask === undefined ? localize(lesson.title) : lessonText().exam.sessionName(examTask)
       return { sessionId, name, recording: lessonRecording(lesson) }
     },
@@ -118,7 +123,11 @@ export async function followSession(): Promise<void> {
   useLesson.setState({ login: undefined })
   // The narrator does not run during a concealed lesson, and would keep its last sentence.
   fallSilent()
-  setAddress(attempt && !attempt.exam && !isImported(attempt.key) ? { lesson: attempt.key } : {})
+  setAddress(
+    attempt && !attempt.exam && !isImported(attempt.key)
+      ? { lesson: attempt.key, ...(attempt.isTalk && { talk: '' }) }
+      : {},
+  )
   if (!attempt) {
     if (useWorkspace.getState().right === 'lesson') changeWorkspace({ right: 'editor', phone: 'diagram' })
     return leaveStage()
@@ -129,7 +138,7 @@ export async function followSession(): Promise<void> {
     if (usePlayer.getState().sessionId !== id) return
     const lesson = readLesson(attempt.key, files, attempt.seed)
     if (isOutdated(lesson, attempt)) return usePlayer.setState({ isOutdated: true, activity: 'idle' })
-    const earlierId = attempt.exam ? undefined : useProgress.getState()[attempt.key]?.sessionId
+    const earlierId = attempt.exam || attempt.isTalk ? undefined : useProgress.getState()[attempt.key]?.sessionId
     usePlayer.setState({ lesson, files })
     // The lesson may have lost pages since the attempt began.
     void dispatch({ type: 'open', page: attempt.page })
@@ -158,8 +167,8 @@ export function abortSetUp(): void {
 }
 
 async function resumeOnCluster(): Promise<void> {
-  const { lesson, attempt, sessionId } = usePlayer.getState()
-  if (!lesson || !attempt || !isLive() || sessionId !== useSession.getState().id) return
+  const { lesson, attempt, sessionId, isDetached } = usePlayer.getState()
+  if (!lesson || !attempt || isDetached || !isLive() || sessionId !== useSession.getState().id) return
   await dispatch({ type: 'connected' })
   await whenSetUp()
   if (sessionId !== usePlayer.getState().sessionId) return
@@ -199,6 +208,7 @@ function publish(): void {
   useLesson.setState({
     mode: attempt.exam === 'running' ? 'exam' : 'lesson',
     isConcealed: attempt.isConcealed,
+    isTalk: attempt.isTalk === true,
     hidesProblems:
       attempt.exam === 'running' ||
       !lesson ||

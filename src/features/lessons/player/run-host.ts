@@ -8,8 +8,6 @@ type RunHost = {
   /** False if the session is gone. */
   resume(sessionId: string): Promise<boolean>
   remove(sessionId: string): Promise<void>
-  /** The cards of the presenter window. */
-  presenterNotes(): readonly string[]
 }
 
 let host: RunHost | undefined

@@ -1,4 +1,4 @@
-import { Copy, Download } from 'lucide-react'
+import { Copy, Download, QrCode } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { zipFiles } from '../../../../lesson/archive.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
@@ -9,8 +9,9 @@ import { copyText } from '../../../ui/copy-text.ts'
 import { Dialog } from '../../../ui/dialog.tsx'
 import { saveFile } from '../../../ui/save-file.ts'
 import { Toggle } from '../../../ui/toggle.tsx'
-import { packedLink, pageUrl } from '../sources/lesson-link.ts'
 import { isImported, sourceUrl } from '../sources/library.ts'
+import { studentLink } from '../sources/student-link.ts'
+import { LessonQr } from '../talk/lesson-qr.tsx'
 import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
 import { usePlayer } from './player-store.ts'
 
@@ -20,15 +21,14 @@ export function ShareLesson({ onClose }: { readonly onClose: () => void }): Reac
   const localize = useLocalize()
   const { lesson, files } = usePlayer()
   const [hasSeed, setHasSeed] = useState(false)
+  const [isQrShown, setIsQrShown] = useState(false)
   if (!lesson || !files) return null
-  const linkWith = (more: Readonly<Record<string, string>>): string | undefined => {
-    const query = { ...(hasSeed && { seed: String(lesson.seed) }), ...more }
-    const source = isImported(lesson.id) ? sourceUrl(lesson.id) : lesson.id
-    return source ? pageUrl({ lesson: source, ...query }) : packedLink(files, query)
-  }
+  const linkWith = (more: Readonly<Record<string, string>>): string | undefined =>
+    studentLink(lesson.id, files, { ...(hasSeed && { seed: String(lesson.seed) }), ...more })
   const [link, embedded] = [linkWith({}), linkWith({ embed: '1', lang: language })]
   const escaped = (value: string): string =>
     value.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;')
+  const isPacked = isImported(lesson.id) && !sourceUrl(lesson.id)
   const title = localize(lesson.title)
   return (
     <Dialog title={text.player.share} closeLabel={text.close} onClose={onClose}>
@@ -49,8 +49,13 @@ export function ShareLesson({ onClose }: { readonly onClose: () => void }): Reac
           <Button icon={<Download />} onClick={() => saveZip(lesson.title.en, files)}>
             {text.share.zip}
           </Button>
+          <Button icon={<QrCode />} onClick={() => setIsQrShown(true)}>
+            {text.share.qrCode}
+          </Button>
         </div>
+        {isPacked && lesson.pages.some(({ notes }) => notes) && <p>{text.share.notes}</p>}
       </div>
+      {isQrShown && <LessonQr lessonLink={link} onClose={() => setIsQrShown(false)} />}
     </Dialog>
   )
 }

@@ -4,6 +4,7 @@ import type { ClusterApi } from '../../../../workers/contract/cluster-api.ts'
 import type { Recording } from '../../../../workers/contract/recording.ts'
 import { WorkerStoppedError } from '../../../bridge/guarded-link.ts'
 import { openReplayWorker, type ReplayWorker } from '../../../bridge/replay-worker.ts'
+import { useLesson } from '../../../state/lesson.ts'
 import { delayPicture } from '../../../state/picture-mode.ts'
 import { useShownView } from '../../../state/shown-view.ts'
 
@@ -27,12 +28,16 @@ export function openBranch(recording: Recording): void {
   open?.close()
   let worker: ReplayWorker | undefined
   const close = (): void => {
-    unsubscribe()
+    for (const unsubscribe of subscriptions) unsubscribe()
     worker?.terminate()
     open = undefined
     useBranchWorker.setState(idle)
   }
-  const unsubscribe = useShownView.subscribe(({ comparedBranch }) => comparedBranch === '' && close())
+  // A talk goes back to a comparison without waiting for a replay.
+  const closeIfUnused = (): void => {
+    if (useShownView.getState().comparedBranch === '' && !useLesson.getState().isTalk) close()
+  }
+  const subscriptions = [useShownView.subscribe(closeIfUnused), useLesson.subscribe(closeIfUnused)]
   open = { recording, close }
   const replay = async (): Promise<void> => {
     worker = openReplayWorker()

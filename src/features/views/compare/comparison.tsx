@@ -18,12 +18,19 @@ export function Comparison({ branch, ...props }: ComparisonProps & { readonly br
   const text = useBundledText(compareText)
   const { others, current } = useFutures()
   const title = useShownView(({ branchLabels }) => branchLabels?.[1]) ?? text.current(current)
+  const branchAtMs = useShownView((shown) => shown.branchAtMs)
   const other = others.find(({ name }) => name === branch)
   useEffect(() => {
     if (other) dismissNotice()
     else compareBranch('')
   }, [other])
   if (!other) return null
+  if (branchAtMs !== undefined)
+    return (
+      <div className="comparison is-single">
+        <OtherBranch branch={other} {...props} result={{ ...props.result, atMs: branchAtMs }} />
+      </div>
+    )
   return (
     <div className="comparison">
       <OtherBranch branch={other} {...props} />

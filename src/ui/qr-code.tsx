@@ -1,4 +1,8 @@
 import { useEffect, useState } from 'react'
+import './qr-code.css'
+
+/** A byte-mode QR code holds no more. */
+export const maxQrLength = 2_953
 
 /** A text as a QR code: dark on white in every theme, as readers of codes want it. What makes it comes when it is needed. */
 export function QrCode({ text, label }: { readonly text: string; readonly label: string }) {

@@ -1,0 +1,60 @@
+import { describe, expect, it } from 'vitest'
+import { isTeaching } from '../../lesson/lesson-kind.ts'
+import { readLesson } from '../../lesson/read-lesson.ts'
+import { rowCount, slideLimits, talkSlides } from '../../lesson/talk/slides.ts'
+import { splitText, textWidth } from '../../lesson/talk/split-text.ts'
+import { lessonsIn, readLessonDirectory } from './lesson-directory.ts'
+import { builtInLessons } from './test-directory.ts'
+
+const lessons = lessonsIn(builtInLessons)
+  .map(({ id, directory }) => readLesson(id, readLessonDirectory(directory), 1))
+  .filter(isTeaching)
+const wordsOf = (text: string): string[] => text.match(/[\p{L}\p{N}]+/gu) ?? []
+
+describe.each(['en', 'ko'] as const)('in %s, the talk of every built-in teaching lesson', (language) => {
+  const talks = lessons.map((lesson) => ({ lesson, slides: talkSlides(lesson, language) }))
+
+  it('has one short text on each slide, with whole markup and code that fits', () => {
+    expect(talks.length).toBeGreaterThan(30)
+    const faults = talks.flatMap(({ lesson, slides }) =>
+      slides.flatMap(({ type, text, code }) => {
+        const isShort =
+          text.trim() !== '' && textWidth(text) <= (type === 'recap' ? slideLimits.recap : slideLimits.text)
+        const isWhole = !/`|\*\*|\{\{|<!--/.test(text.replace(/`[^`]+`/g, 'x').replace(/\*\*.+?\*\*/g, ''))
+        const fits =
+          rowCount(code?.lines ?? []) <= (code?.type === 'manifest' ? slideLimits.manifestRows : slideLimits.codeRows)
+        return isShort && isWhole && fits ? [] : [`${lesson.id}: ${text}`]
+      }),
+    )
+    expect(faults).toEqual([])
+  })
+
+  it('loses no word of its texts and explanations', () => {
+    for (const { lesson, slides } of talks)
+      for (const [index, { text, explanation }] of lesson.pages.entries()) {
+        const shown = slides.flatMap((slide) => (slide.page === index ? wordsOf(slide.text) : []))
+        const source = [text, explanation].map((one) => one?.[language] ?? one?.en ?? '').join('\n\n')
+        const written = splitText(source, Number.POSITIVE_INFINITY).flatMap((passage) => wordsOf(passage.text))
+        let at = 0
+        const missing = written.find((word) => (at = shown.indexOf(word, at) + 1) === 0)
+        expect(missing, `${lesson.id}, page ${index + 1}`).toBeUndefined()
+      }
+  })
+
+  it('asks each prediction before the run, answers it afterward, and ends with the recap', () => {
+    for (const { lesson, slides } of talks) {
+      for (const [index, { prediction, verify }] of lesson.pages.entries()) {
+        const order = slides.filter(
+          ({ page, type, quiz }) => page === index && (type === 'run' || (quiz && quiz === prediction)),
+        )
+        const expected = prediction ? ['question', 'run', 'answer'] : ['run']
+        if (verify)
+          expect(
+            order.map(({ type }) => type),
+            `${lesson.id}, page ${index + 1}`,
+          ).toEqual(expected)
+      }
+      expect(slides.at(-1)?.type, lesson.id).toBe('recap')
+    }
+  })
+})

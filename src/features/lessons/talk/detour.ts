@@ -1,0 +1,41 @@
+// An experiment in the terminal. The engine is disconnected meanwhile, so it neither checks nor repairs what the teacher does.
+import { isChange } from '../../../../lesson/engine/learner-inputs.ts'
+import { keepRun, onInput, pause, play, startOver } from '../../../bridge/commands.ts'
+import { onNewTerminalOutput } from '../../../bridge/terminal-output.ts'
+import { type LoggedCommand, logOutput } from '../../../state/command-log.ts'
+import { restoreFutures, useFutures } from '../../../state/futures.ts'
+import { usePlayback } from '../../../state/playback.ts'
+import { dispatch, whenSetUp } from '../player/driver.ts'
+import { usePlayer } from '../player/player-store.ts'
+
+/** Returns the function that ends it. That restores the run if the detour changed it, or left a command running. */
+export async function beginDetour(): Promise<() => Promise<void>> {
+  await pause()
+  const [run, futures] = [await keepRun(), useFutures.getState()]
+  usePlayer.setState({ isDetached: true })
+  await dispatch({ type: 'disconnected' })
+  let log: readonly LoggedCommand[] = []
+  const stops = [
+    onNewTerminalOutput((output) => {
+      log = logOutput(log, output)
+    }),
+    onInput(() => void play().catch(() => undefined)),
+  ]
+  // The past stays on screen until a command continues from it, on a new branch.
+  await (usePlayback.getState().isPast ? pause() : play())
+  return async () => {
+    for (const stop of stops) stop()
+    await pause().catch(() => undefined)
+    const added = (await keepRun()).inputs.slice(run.inputs.length)
+    const hasBranched = useFutures.getState().current !== futures.current
+    if (hasBranched || added.some(isChange) || log.some(({ isDone }) => !isDone)) {
+      restoreFutures(futures)
+      // From a checkpoint, the run would have no history for the earlier slides.
+      const { checkpoint: _, ...replayed } = run
+      await startOver(replayed, true)
+    }
+    usePlayer.setState({ isDetached: false })
+    await dispatch({ type: 'connected' })
+    await whenSetUp()
+  }
+}

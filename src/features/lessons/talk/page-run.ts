@@ -1,0 +1,99 @@
+// Runs a page's solution through the engine's Show me, and ends the run: by waiting for it, or by running ahead.
+import type { LessonPage } from '../../../../workers/contract/lesson.ts'
+import { interrupt, keepRun, pause, play, seek } from '../../../bridge/commands.ts'
+import { onNewTerminalOutput } from '../../../bridge/terminal-output.ts'
+import { hasTypedAhead } from '../../../bridge/typed-ahead.ts'
+import { currentCluster } from '../../../state/cluster-store.ts'
+import { type LoggedCommand, logOutput } from '../../../state/command-log.ts'
+import { useCommandRequests } from '../../../state/command-request.ts'
+import { usePlayback } from '../../../state/playback.ts'
+import { check, showSolution } from '../player/page-actions.ts'
+import { usePlayer } from '../player/player-store.ts'
+import { type TalkRun, useTalk } from './talk-store.ts'
+
+/** In real time. */
+export const pollMs = 80
+/** In virtual time, as in `lesson test`. */
+const limitMs = { command: 330_000, watch: 15_000, check: 120_000, unchecked: 15_000 }
+const watches = /^\s*watch |\s(-w|--watch|--follow|port-forward|proxy)\b|\b(logs|tail|journalctl)\s(.*\s)?-f/
+
+export function sleep(ms: number = pollMs): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, ms))
+}
+
+/** Adds the terminal's output to the run that is in progress. Returns the function that stops it. */
+export function logRuns(): () => void {
+  return onNewTerminalOutput((output) => {
+    const page = usePlayer.getState().attempt?.page ?? 0
+    const run = useTalk.getState().runs[page]
+    // A worker that replays prints the whole run again.
+    if (run && run.toMs === undefined && usePlayer.getState().activity !== 'setting-up')
+      changeRun(page, { ...run, log: logOutput(run.log, output) })
+  })
+}
+
+export async function startRun(page: number): Promise<void> {
+  changeRun(page, { fromMs: currentCluster().headMs, speed: usePlayback.getState().speed, log: [] })
+  await showSolution()
+}
+
+/** Lets the run play until its commands have ended and its check has passed. Without a check, it plays until the next key. */
+export async function watchRun(index: number, { verify }: LessonPage, isCurrent: () => boolean): Promise<void> {
+  await play()
+  while (isCurrent()) {
+    await sleep()
+    if (!verify || usePlayback.getState().isPast) continue
+    const isChecked = hasPassed(index) || !usePlayer.getState().lesson?.repeatsChecks
+    if (isChecked && (await areCommandsDone(index)) && isCurrent()) return finishRun(index, true)
+  }
+}
+
+/** Runs ahead to the end of the run, and stops there. */
+export async function finishRun(page: number, hasCheck: boolean): Promise<void> {
+  await pause()
+  await seek(currentCluster().headMs)
+  let [line, sinceMs] = ['', 0]
+  while (!(await areCommandsDone(page))) {
+    const { headMs } = currentCluster()
+    const running = runningCommand(page)
+    if (running?.line !== line) [line, sinceMs] = [running?.line ?? '', headMs]
+    const isOverdue = headMs - sinceMs > (watches.test(line) ? limitMs.watch : limitMs.command)
+    if (isOverdue) await interrupt(running?.terminal)
+    await seek(headMs + Math.min(5000, 100 + (headMs - sinceMs) / 2))
+    // A program that ignores Ctrl-C must not stop the talk.
+    if (headMs - sinceMs > 2 * limitMs.command) break
+  }
+  if (!hasCheck) await seek(Math.max(currentCluster().headMs, (runOf(page)?.fromMs ?? 0) + limitMs.unchecked))
+  for (const patience of ['wait', limitMs.check, 'wait'] as const)
+    if (hasCheck && !hasPassed(page)) await check(patience)
+  await pause()
+  const run = runOf(page)
+  if (run) changeRun(page, { ...run, toMs: currentCluster().headMs })
+}
+
+export function hasPassed(page: number): boolean {
+  return usePlayer.getState().attempt?.passed.includes(page) ?? false
+}
+
+/** Looks twice, because the next line may be on its way to the worker. */
+async function areCommandsDone(page: number): Promise<boolean> {
+  // The terminal's code may still be loading.
+  while (useCommandRequests.getState().waiting.length > 0 && runOf(page)) await sleep()
+  const isIdle = (): boolean => !hasTypedAhead() && runningCommand(page) === undefined
+  if (!isIdle()) return false
+  await keepRun()
+  await sleep()
+  return isIdle()
+}
+
+function runningCommand(page: number): LoggedCommand | undefined {
+  return runOf(page)?.log.findLast(({ isDone }) => !isDone)
+}
+
+function runOf(page: number): TalkRun | undefined {
+  return useTalk.getState().runs[page]
+}
+
+function changeRun(page: number, run: TalkRun): void {
+  useTalk.setState(({ runs }) => ({ runs: { ...runs, [page]: run } }))
+}

@@ -1,0 +1,67 @@
+// A slide's words: one short text, and below it the choices, the code or the output.
+import { Check } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { type Slide, type SlideCode, slideLimits } from '../../../../lesson/talk/slides.ts'
+import type { Quiz } from '../../../../workers/contract/lesson.ts'
+import { Caption } from '../../../explain/caption.tsx'
+import { CommandRows } from '../../../explain/command-rows.tsx'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { logRows } from '../../../state/command-log.ts'
+import { usePlayback } from '../../../state/playback.ts'
+import { useWalkthrough } from '../../../state/walkthrough.ts'
+import { classNames } from '../../../ui/class-names.ts'
+import { Markdown } from '../text/markdown.tsx'
+import { useTalk } from './talk-store.ts'
+import { talkText } from './text.ts'
+
+/** The run's slide has little text, and room for more output. */
+const outputRows = { run: 8, later: 5 }
+
+export function SlideBody({ slide, directory }: { readonly slide: Slide; readonly directory: string }): ReactNode {
+  const { type, code, quiz, page } = slide
+  const log = useTalk(({ runs }) => runs[page]?.log)
+  const isRunning = useTalk(({ status }) => status === 'running')
+  const isAuto = usePlayback(({ speed }) => speed === 'story')
+  const isNarrated = useWalkthrough(({ view }) => view.current?.isActive) && isAuto && isRunning
+  const showsOutput = !code && log && log.length > 0 && (type === 'run' || type === 'explanation')
+  return (
+    <>
+      <div className="talk-text">
+        {isNarrated ? <Caption isEmbedded /> : <Markdown text={{ en: slide.text, directory }} />}
+      </div>
+      {quiz && <Choices quiz={quiz} isAnswered={type === 'answer'} />}
+      {code && <Code code={code} />}
+      {showsOutput && <CommandRows rows={logRows(log, type === 'run' ? outputRows.run : outputRows.later)} />}
+    </>
+  )
+}
+
+function Choices({ quiz, isAnswered }: { readonly quiz: Quiz; readonly isAnswered: boolean }): ReactNode {
+  const text = useBundledText(talkText)
+  return (
+    <ol className={classNames('talk-choices', isAnswered && 'is-answered')}>
+      {quiz.choices.map((choice, index) => {
+        const isRight = isAnswered && quiz.answers.includes(index)
+        return (
+          <li key={index} className={isRight ? 'is-right' : undefined}>
+            <b>{isRight ? <Check role="img" aria-label={text.rightAnswer} /> : index + 1}</b>
+            <Markdown text={choice} isInline />
+          </li>
+        )
+      })}
+    </ol>
+  )
+}
+
+function Code({ code: { type, lines } }: { readonly code: SlideCode }): ReactNode {
+  // The lines of a here-document, and those after a backslash, are no commands of their own.
+  const firstData = lines.findIndex((line) => line.includes('<<')) + 1 || lines.length
+  const isCommand = (index: number): boolean =>
+    type === 'command' && index < firstData && !/^\s/.test(lines[index] ?? '') && !lines[index - 1]?.endsWith('\\')
+  return (
+    <CommandRows
+      className={classNames(`is-${type}`, lines.length > slideLimits.codeRows && 'has-columns')}
+      rows={lines.map((line, index) => ({ type: isCommand(index) ? 'command' : 'output', text: line || ' ' }))}
+    />
+  )
+}

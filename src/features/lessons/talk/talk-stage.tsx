@@ -1,0 +1,170 @@
+import { ChevronLeft, ChevronRight, LogOut, Maximize, Presentation, QrCode, SquareTerminal } from 'lucide-react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
+import type { Lesson } from '../../../../workers/contract/lesson.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { usePageProblems } from '../../../state/page-problems.ts'
+import { letterOf, listenToTalkKeys, useTalkRemote } from '../../../state/talk.ts'
+import { Button } from '../../../ui/button.tsx'
+import { classNames } from '../../../ui/class-names.ts'
+import { IconButton } from '../../../ui/icon-button.tsx'
+import { showProblem } from '../catalog/open-source.ts'
+import { ChangedNotice } from '../player/changed-notice.tsx'
+import { usePlayer } from '../player/player-store.ts'
+import { useFocus } from '../player/use-focus.ts'
+import { studentLink } from '../sources/student-link.ts'
+import { useLocalize } from '../text/use-lesson-text.ts'
+import { conduct, runInDetour } from './conduct.ts'
+import { LessonQr } from './lesson-qr.tsx'
+import { isUnmet, outlineOf } from './outline.ts'
+import { SlideBody } from './slide-body.tsx'
+import { endTalk, toggleFullScreen } from './start-talk.ts'
+import { perform, useTalk } from './talk-store.ts'
+import { talkText } from './text.ts'
+import '../lessons.css'
+import './talk.css'
+
+type Props = {
+  readonly view: ReactNode
+  /** Stays mounted, because it types the lesson's commands. */
+  readonly terminal: ReactNode
+  readonly runLink: () => Promise<string>
+  /** False if the browser opens no window. */
+  readonly onOpenPresenter: () => boolean
+}
+
+const noFocus: readonly string[] = []
+
+/** What the room sees: a slide's words above the lesson's view. */
+export function TalkStage({ view, terminal, runLink, onOpenPresenter }: Props): ReactNode {
+  const text = useBundledText(talkText)
+  const localize = useLocalize()
+  const { lesson, files, attempt, error, isOutdated } = usePlayer()
+  const talk = useTalk()
+  const { slides, index, status, cover, isDetour } = talk
+  useEffect(() => lesson && conduct(lesson), [lesson])
+  useEffect(() => lesson && publishOutline(lesson), [lesson])
+  const openPresenter = (): void => {
+    if (!onOpenPresenter()) usePageProblems.setState({ rejection: text.popupBlocked })
+  }
+  useKeys({ p: openPresenter, f: toggleFullScreen })
+  const slide = slides[index]
+  const page = slide && lesson?.pages[slide.page]
+  useFocus(page?.focus ?? noFocus)
+  const isTerminalOpen = isDetour && status === 'ready'
+  const terminalPane = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    if (isTerminalOpen) terminalPane.current?.querySelector<HTMLElement>('.xterm textarea')?.focus()
+  }, [isTerminalOpen])
+  const isFull = !isDetour && (!slide || slide.type === 'title' || slide.type === 'recap')
+  const label =
+    slide && ['question', 'change', 'answer', 'event', 'recap'].includes(slide.type) && text.types[slide.type]
+  const heading = lesson && localize((slide?.type !== 'title' && page?.title) || lesson.title)
+  return (
+    <section
+      className={classNames('talk', isFull && 'is-full', isDetour && 'is-detour')}
+      aria-label={text.stage}
+      data-slide={index + 1}
+      data-type={slide?.type}
+      data-status={status}
+      data-unmet={lesson?.pages.some((_, at) => isUnmet(lesson, talk, at, { attempt })) || undefined}
+    >
+      <div className="talk-band">
+        <header>
+          {label && !isDetour && <strong>{label}</strong>}
+          <h2>{isDetour ? text.detour : slide?.type !== 'title' && slide?.text !== heading && heading}</h2>
+          {status !== 'ready' && status !== 'running' && <span className="talk-status">{text.status[status]}</span>}
+          {slide && <span>{text.position(index + 1, slides.length)}</span>}
+          {isDetour && <Button onClick={() => perform('return')}>{text.backToTalk}</Button>}
+        </header>
+        <div className="talk-body">
+          <div className="talk-slide" aria-live="polite" hidden={isDetour}>
+            {slide?.type === 'title' && <h1>{heading}</h1>}
+            {slide && slide.text !== '' && <SlideBody slide={slide} directory={page?.text.directory ?? ''} />}
+            {index === 0 && <p className="talk-keys">{text.keys}</p>}
+            {isOutdated && attempt && <ChangedNotice lessonKey={attempt.key} />}
+            {error && <p role="alert">{error}</p>}
+          </div>
+          <div
+            ref={terminalPane}
+            className={classNames('stage-terminal', !isTerminalOpen && 'is-hidden')}
+            inert={!isTerminalOpen}
+          >
+            {terminal}
+          </div>
+        </div>
+      </div>
+      <div className="talk-view" inert={isFull}>
+        {view}
+      </div>
+      <Controls onOpenPresenter={openPresenter} />
+      {cover === 'blank' && <div className="talk-blank" role="img" aria-label={text.blank} />}
+      {cover === 'qr-code' && lesson && files && (
+        <LessonQr lessonLink={studentLink(lesson.id, files)} runLink={runLink} onClose={() => perform('return')} />
+      )}
+    </section>
+  )
+}
+
+const controlsShownMs = 2500
+
+/** They appear when the pointer moves, and for the keyboard's focus. */
+function Controls({ onOpenPresenter }: { readonly onOpenPresenter: () => void }): ReactNode {
+  const text = useBundledText(talkText)
+  const [isShown, setIsShown] = useState(false)
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined
+    const show = (): void => {
+      setIsShown(true)
+      clearTimeout(timer)
+      timer = setTimeout(() => setIsShown(false), controlsShownMs)
+    }
+    addEventListener('pointermove', show)
+    return () => {
+      clearTimeout(timer)
+      removeEventListener('pointermove', show)
+    }
+  }, [])
+  return (
+    // A clicked button must not take the focus, or Space would press it again.
+    <nav
+      className={classNames('talk-controls', isShown && 'is-shown')}
+      aria-label={text.controls}
+      onMouseDownCapture={(event) => event.preventDefault()}
+    >
+      <IconButton label={text.previous} keys="PageUp" icon={<ChevronLeft />} onClick={() => perform('back')} />
+      <IconButton label={text.next} keys="PageDown" icon={<ChevronRight />} onClick={() => perform('next')} />
+      <IconButton label={text.terminal} keys="t" icon={<SquareTerminal />} onClick={() => perform('terminal')} />
+      <IconButton label={text.qrCode} keys="q" icon={<QrCode />} onClick={() => perform('qr-code')} />
+      <IconButton label={text.presenter} keys="p" icon={<Presentation />} onClick={onOpenPresenter} />
+      <IconButton label={text.fullScreen} keys="f" icon={<Maximize />} onClick={toggleFullScreen} />
+      <IconButton label={text.end} icon={<LogOut />} onClick={() => void endTalk().catch(showProblem)} />
+    </nav>
+  )
+}
+
+/** The keys of both windows, and the letters that only this one has. */
+function useKeys(letters: Readonly<Record<string, () => void>>): void {
+  useEffect(() => listenToTalkKeys(perform), [])
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent): void => {
+      if (!event.ctrlKey && !event.metaKey && !event.altKey && !event.repeat && !useTalk.getState().isDetour)
+        letters[letterOf(event)]?.()
+    }
+    addEventListener('keydown', onKeyDown)
+    return () => removeEventListener('keydown', onKeyDown)
+  })
+}
+
+function publishOutline(lesson: Lesson): () => void {
+  const publish = (): void => {
+    const outline = outlineOf(lesson, useTalk.getState(), usePlayer.getState())
+    if (JSON.stringify(outline) !== JSON.stringify(useTalkRemote.getState().remote?.outline))
+      useTalkRemote.setState({ remote: { outline, perform, run: runInDetour } })
+  }
+  const stops = [useTalk.subscribe(publish), usePlayer.subscribe(publish)]
+  publish()
+  return () => {
+    for (const stop of stops) stop()
+    useTalkRemote.setState({ remote: undefined })
+  }
+}

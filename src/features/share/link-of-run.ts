@@ -1,0 +1,15 @@
+import { recording } from '../../bridge/commands.ts'
+import { currentCluster } from '../../state/cluster-store.ts'
+import { useLesson } from '../../state/lesson.ts'
+import { currentPageView } from '../../state/page-view.ts'
+import { useSession } from '../../state/session.ts'
+import { packRun, type SharedRun } from './run-link.ts'
+
+/** A link to the current run, at the moment that is shown. */
+export async function linkOfRun(hasView: boolean): Promise<{ readonly link: string; readonly run: SharedRun }> {
+  const { nowMs, headMs } = currentCluster()
+  const view = { ...(hasView && currentPageView()), ...(nowMs < headMs && { atMs: nowMs }) }
+  const run = { recording: await recording(), view, name: useSession.getState().name }
+  const page = location.href.replace(useLesson.getState().isTalk ? /[?#].*$/ : /#.*$/, '')
+  return { link: `${page}${await packRun(run)}`, run }
+}
