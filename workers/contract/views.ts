@@ -30,6 +30,8 @@ export type ComponentView = {
   readonly machine: string
   readonly name: string
   readonly alive: boolean
+  /** It has stopped because its machine is about to power off. */
+  readonly isShutdown?: boolean
   /** How often it was started again. */
   readonly restarts: number
   /** Its inner state, as it tells it: plain values, by name. */

@@ -58,6 +58,8 @@ export class Machine {
   #nextPid = 100
   #facts: MachineFacts
   on = false
+  /** From the moment its services are told to stop until the power is off. */
+  isShuttingDown = false
   kernel: KernelState
   /** How far its clock is ahead of the true time, or (less than 0) behind. Whole ms. */
   clockOffsetMs = 0
@@ -136,6 +138,7 @@ export class Machine {
   powerOff(): void {
     if (!this.on) return
     this.on = false
+    this.isShuttingDown = false
     this.trace.append({ type: 'machine', machine: this.name, change: 'off' })
     for (const process of [...this.#processes]) process.vanish()
     this.#processes.clear()

@@ -21,6 +21,7 @@ export type ProcessMachine = NetworkMachine &
     /** Removes a process that has ended. */
     reap(process: Process): void
     clockOffsetMs: number
+    readonly isShuttingDown: boolean
     readonly resumption: Resumption | undefined
     createHost(process: Process): Host
     start(name: string, program: Program, options: StartOptions | undefined, parent: Process | undefined): Process
@@ -256,7 +257,15 @@ export class Process implements ChildProcess {
 
   #record(change: 'started' | 'exited' | 'killed' | 'panicked', detail: string): void {
     if (this.options.quiet && change !== 'panicked') return
-    this.machine.trace.append({ type: 'process', machine: this.machine.name, program: this.name, change, detail })
+    const { trace, name: machine, isShuttingDown } = this.machine
+    trace.append({
+      type: 'process',
+      machine,
+      program: this.name,
+      change,
+      detail,
+      ...(isShuttingDown && { isShutdown: true }),
+    })
   }
 
   /** Resolves a wait of the program, unless it has died meanwhile. */

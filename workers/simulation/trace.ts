@@ -67,6 +67,8 @@ export type TraceEntry =
       readonly program: string
       readonly change: 'started' | 'exited' | 'killed' | 'panicked'
       readonly detail: string
+      /** The machine is stopping its services in order to power off. */
+      readonly isShutdown?: true
     }
   | { readonly type: 'machine'; readonly machine: string; readonly change: 'on' | 'off' | 'disk-replaced' }
   /** A machine was added, changed or removed in mid-run. `spec` describes it for the diagram. */

@@ -127,6 +127,7 @@ export class Systemd implements Init {
       if (reboot) after(firmwareMs, () => machine.powerOn())
     }
     after(shutdownDelayMs, () => {
+      machine.isShuttingDown = true
       let left = this.units.size
       for (const unit of [...this.units.values()].reverse())
         unit.stop(() => --left === 0 && after(shutdownDelayMs, powerOff))

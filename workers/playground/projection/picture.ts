@@ -268,7 +268,10 @@ export class Picture {
     this.#setMachine(name, { setup, role: setup.member || intended }, changes)
   }
 
-  #seeProcess({ machine, program, change }: Extract<TraceRecord, { type: 'process' }>, changes: Changes): void {
+  #seeProcess(
+    { machine, program, change, isShutdown }: Extract<TraceRecord, { type: 'process' }>,
+    changes: Changes,
+  ): void {
     if (!isComponent(program)) return
     const id = `${machine}/${program}`
     const known = this.components.get(id)
@@ -278,6 +281,7 @@ export class Picture {
       machine,
       name: program,
       alive: started,
+      ...(isShutdown && { isShutdown }),
       restarts: (known?.restarts ?? 0) + (started && known && !isOneShot(program) ? 1 : 0),
       state: started ? {} : (known?.state ?? {}),
     })
@@ -290,8 +294,9 @@ export class Picture {
     // Nothing runs on a machine without power.
     for (const [id, { machine }] of this.sandboxes) if (machine === name) this.#removeSandbox(id, changes)
     for (const [id, component] of this.components)
-      if (component.machine === name && component.alive) {
-        this.components.set(id, { ...component, alive: false })
+      if (component.machine === name && (component.alive || component.isShutdown)) {
+        const { isShutdown: _, ...stopped } = component
+        this.components.set(id, { ...stopped, alive: false })
         changes.components.add(id)
       }
   }

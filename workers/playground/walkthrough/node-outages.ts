@@ -48,7 +48,8 @@ function stateOf(
   projector: Projector,
 ): NodeOutage['actual'] | undefined {
   if (!machine.on) return 'off'
-  if (projector.component(`${machine.name}/kubelet`)?.alive === false) return 'kubelet-down'
+  const kubelet = projector.component(`${machine.name}/kubelet`)
+  if (kubelet?.alive === false && !kubelet.isShutdown) return 'kubelet-down'
   // Cutting off the only control plane node isolates every kubelet but its own.
   if (planes.length === 1 && planes[0] === machine) return undefined
   const isCut = ({ partition }: MachineView): boolean => partition !== 'none'

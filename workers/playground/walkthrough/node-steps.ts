@@ -42,7 +42,8 @@ export function startFromFault(id: number, context: TraceContext, fault: TraceRe
 function changeIn(record: TraceRecord): Change | undefined {
   if (record.type === 'machine' && record.change !== 'disk-replaced')
     return { node: record.machine, actual: 'off', isFailed: record.change === 'off' }
-  if (record.type === 'process' && record.program === 'kubelet')
+  // A shutdown stops the kubelet first, but the failure is the machine's.
+  if (record.type === 'process' && record.program === 'kubelet' && !record.isShutdown)
     return { node: record.machine, actual: 'kubelet-down', isFailed: record.change !== 'started' }
   const fault = record.type === 'input' && record.input === 'chaos' ? (record.detail as Fault) : undefined
   return fault?.type === 'partition' ? { node: fault.machine, actual: 'partitioned', isFailed: fault.cut } : undefined
