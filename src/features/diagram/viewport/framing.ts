@@ -19,9 +19,13 @@ export function fitted({ bounds, zoom, cropTop }: Layout, pane: Size): Frame {
   }
 }
 
-/** Pans just far enough to show the items with these keys. If they do not all fit, objects win over components. */
+/**
+ * Pans just far enough to show the items with these keys. If they do not all fit, objects win over components.
+ * kubectl wins over both, because a step that names it is about the command, whose object may not exist yet.
+ */
 export function including(items: readonly Selectable[], keys: readonly string[], view: Frame, pane: Size): Frame {
-  const priority = ({ key }: Selectable): number => priorities.indexOf(key.slice(0, key.indexOf(':')))
+  const priority = ({ key }: Selectable): number =>
+    key.endsWith('/kubectl') ? priorities.length : priorities.indexOf(key.slice(0, key.indexOf(':')))
   return keys
     .flatMap((key) => items.find((item) => item.key === key) ?? [])
     .sort((a, b) => priority(a) - priority(b))

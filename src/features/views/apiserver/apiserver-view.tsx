@@ -79,7 +79,8 @@ function layOut({ width, height }: Size): { arrangement: Arrangement; lines: num
   const linesIn = (room: number): number => Math.max(1, Math.floor(room / lineHeight))
   if (width < 680) {
     const isLow = height < 320
-    return { arrangement: 'list', isLow, lines: isLow ? 1 : Math.min(3, linesIn((height - 132) / stages.length - 3)) }
+    // Here a stage is only as high as its text.
+    return { arrangement: 'list', isLow, lines: isLow ? 2 : 3 }
   }
   if (height >= 290) return { arrangement: 'rows', isLow: false, lines: linesIn(height - 230) }
   const isLow = height < 210

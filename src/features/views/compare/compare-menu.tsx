@@ -29,7 +29,7 @@ export function CompareMenu({ hasAction }: { readonly hasAction: boolean }): Rea
       label={text.compare}
       icon={<Columns2 />}
       align="end"
-      className="ui-button is-normal is-small"
+      className="ui-button is-normal is-small is-compare"
       items={items}
       isLabeled
     />

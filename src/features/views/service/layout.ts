@@ -7,8 +7,11 @@ export type Source =
   | { readonly type: 'entry'; readonly anchor: string; readonly entry: ServiceEntry }
 
 export type ServiceLayout = {
-  /** `columns` reads from left to right, `compact` does so without secondary text, and `list` reads downward on a phone. */
-  readonly arrangement: 'columns' | 'compact' | 'list'
+  /**
+   * `columns` reads from left to right, and `compact` does so without secondary text. `list` reads downward on a phone, and
+   * `stacked`, for a phone's low pane, has the client above the Service and the pods beside it.
+   */
+  readonly arrangement: 'columns' | 'compact' | 'list' | 'stacked'
   readonly isLow: boolean
   readonly headlineLines: 1 | 2 | 3
   /** The one that the traffic takes, or else the outermost. It is always among `sources`. */
@@ -48,12 +51,17 @@ const heights = {
   listService: 104,
 }
 
+/** A lesson names the labels and addresses of this many pods, so a lower pane scrolls rather than leave them out. */
+const minStackedRows = 4
+
 /** `target` is the traffic's, such as `ingress/default/shop`, or ''. */
 export function layOutService({ width, height }: Size, model: ServiceModel, target: string): ServiceLayout {
-  const arrangement = width >= 660 ? 'columns' : height >= (width < 440 ? 270 : 330) ? 'list' : 'compact'
+  const arrangement = arrangementOf({ width, height })
   const isList = arrangement === 'list'
-  const isLow = height < (isList ? 400 : 232)
-  const headlineLines = isList ? (isLow ? 2 : 3) : height < (arrangement === 'compact' ? 200 : 232) ? 1 : 2
+  const isStacked = arrangement === 'stacked'
+  const isNarrow = isList || isStacked
+  const isLow = height < (isNarrow ? 400 : 232)
+  const headlineLines = isNarrow ? (isLow ? 2 : 3) : height < (arrangement === 'compact' ? 200 : 232) ? 1 : 2
   const available = height - 12 - Math.max(26, headlineLines * 17)
 
   const all = sourcesOf(model)
@@ -64,9 +72,9 @@ export function layOutService({ width, height }: Size, model: ServiceModel, targ
   const hasNoProxy = model.clusterIP === 'None' || model.type === 'ExternalName'
   const isDirect = hasNoProxy && active.type === 'inside'
   const routes = active.type === 'entry' ? active.entry.routes : []
-  const hostsHeight = isList || isLow ? 0 : new Set(routes.map(({ host }) => host)).size * heights.host
-  const routeRoom = isList ? 0 : available - (isLow ? 72 : heights.entry) - hostsHeight
-  const maxRoutes = isList ? (isLow ? 2 : 3) : Math.max(1, Math.floor(routeRoom / heights.route))
+  const hostsHeight = isNarrow || isLow ? 0 : new Set(routes.map(({ host }) => host)).size * heights.host
+  const routeRoom = available - (isLow ? 72 : heights.entry) - hostsHeight
+  const maxRoutes = isNarrow ? (isList && isLow ? 2 : 3) : Math.max(1, Math.floor(routeRoom / heights.route))
   // The wires of an Ingress or Gateway fan out, and would cross those of another source.
   let spare = arrangement === 'columns' && !hasNoProxy && active.type !== 'entry' ? available - heights[active.type] : 0
   const sources = all.filter((source) => {
@@ -80,26 +88,25 @@ export function layOutService({ width, height }: Size, model: ServiceModel, targ
   const hasHeading = !isLow
   const podRoom =
     available -
-    (isList ? heights.listService + sourceHeight : 0) -
+    (isList ? heights.listService + sourceHeight : isStacked ? sourceHeight - 30 : 0) -
     (model.policies.length > 0 ? (isLow ? 34 : heights.policy) : 0) -
     (hasHeading ? heights.heading : 0)
-  const rows = Math.floor(
-    (podRoom + 4 - (hasHeading && model.nearMisses.length > 0 ? heights.heading : 0)) / heights.row,
+  const rows = Math.max(
+    isStacked ? minStackedRows : 0,
+    Math.floor((podRoom + 4 - (hasHeading && model.nearMisses.length > 0 ? heights.heading : 0)) / heights.row),
   )
   const selectedRows = Math.max(1, model.pods.length)
   // One near miss is worth turning the selected pods into cells, which take two rows.
   const rowsFit = selectedRows + (rows > 2 ? Math.min(1, model.nearMisses.length) : 0) <= rows || model.pods.length <= 1
-  // Beside an Ingress or a Gateway on a phone, a row has no room for both a label and a pod.
-  const isCramped = arrangement === 'compact' && width < 440 && active.type === 'entry' && model.pods.length > 0
   const maxNearMisses = Math.min(
-    isCramped ? 0 : model.nearMisses.length,
+    model.nearMisses.length,
     Math.max(0, rowsFit ? rows - selectedRows : Math.min(1, rows - 2)),
   )
   const cellRows = Math.max(1, Math.floor(((rows - maxNearMisses) * heights.row - 36) / heights.cell))
   const pictureWidth = Math.min(width, 1000)
   const serviceWidth = arrangement === 'columns' ? Math.min(wantedWidth(model), pictureWidth * 0.34) : 0
   const podsWidth = Math.min(pictureWidth * 0.42, (pictureWidth - serviceWidth) * 0.53)
-  const cellColumns = Math.floor((isList ? width - 70 : podsWidth - 24) / heights.cell)
+  const cellColumns = Math.floor((isList ? width - 70 : isStacked ? width - 150 : podsWidth - 24) / heights.cell)
   const shown = active.type === 'entry' ? shownRoutes(active.entry, model, maxRoutes) : []
   const siblings = model.siblings.flatMap((sibling) => {
     const position = shown.findIndex(({ route }) => route.service?.uid === sibling.uid)
@@ -120,10 +127,16 @@ export function layOutService({ width, height }: Size, model: ServiceModel, targ
     showsPodPorts: width >= (active.type === 'entry' ? 840 : 700) + 14 * labelLength,
     serviceWidth,
     maxRoutes,
-    siblings: siblings.slice(0, isList ? 0 : Math.max(0, Math.min(2, Math.floor(siblingRoom / heights.sibling)))),
+    siblings: siblings.slice(0, isNarrow ? 0 : Math.max(0, Math.min(2, Math.floor(siblingRoom / heights.sibling)))),
     maxNearMisses,
     maxCells: rowsFit ? undefined : cellRows * cellColumns,
   }
+}
+
+function arrangementOf({ width, height }: Size): ServiceLayout['arrangement'] {
+  if (width >= 660) return 'columns'
+  if (width >= 440) return height >= 330 ? 'list' : 'compact'
+  return height >= 350 ? 'list' : 'stacked'
 }
 
 /** An estimate from the number of characters in each line of the card, and the words beside them. */

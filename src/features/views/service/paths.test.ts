@@ -39,9 +39,12 @@ it.each([
   expect(routeOf(request).map(({ to }) => to)).toEqual(hops.split(', '))
 })
 
-it.each([
-  [390, 0],
-  [840, 1],
-])('behind a Gateway, a low pane of %d px lists %d near misses', (width, count) => {
-  expect(layOutService({ width, height: 200 }, model, 'gateway/default/web').maxNearMisses).toBe(count)
+it.each([360, 390, 840])('behind a Gateway, a low pane of %d px lists the near miss', (width) => {
+  expect(layOutService({ width, height: 200 }, model, 'gateway/default/web').maxNearMisses).toBe(1)
+})
+
+it.each([150, 240, 349, 350, 430])('a phone pane that is %d px high has a row for each of four pods', (height) => {
+  const pods = ['a', 'b', 'c', 'd'].map((uid) => ({ pod: { uid }, isEndpoint: true }))
+  const fourPods = { ...model, pods, nearMisses: [] } as unknown as ServiceModel
+  expect(layOutService({ width: 360, height }, fourPods, 'service/default/shop').maxCells).toBeUndefined()
 })

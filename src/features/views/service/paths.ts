@@ -28,30 +28,37 @@ export type Paths = {
 /** `failing` has the UIDs of the pods whose latest request failed. */
 export function pathsOf(model: ServiceModel, layout: ServiceLayout, failing: Pick<ReadonlySet<string>, 'has'>): Paths {
   const { arrangement, active, sources, isDirect, maxRoutes, siblings, maxCells } = layout
+  const isStacked = arrangement === 'stacked'
   const isList = arrangement === 'list'
+  /** The client is above the Service, and its DNS server or proxy beside it. */
+  const isFromAbove = isList || (isStacked && !isDirect)
   const exists = model.service.uid !== ''
 
   const toService = (from: string, port: string): Link =>
-    isList
+    isFromAbove
       ? { from, fromSide: 'bottom', to: anchors.service }
       : { from, fromSide: 'right', to: exists ? port : anchors.service }
   const toHelper = (source: Source, to: string): Link => ({
     from: anchors.client(source),
-    fromSide: isList ? 'right' : 'bottom',
+    fromSide: isFromAbove ? 'right' : isStacked ? 'top' : 'bottom',
     to,
   })
-  const fromDns: Link = { from: anchors.dns, fromSide: isList ? 'left' : 'top', to: anchors.client(active) }
+  const fromDns: Link = {
+    from: anchors.dns,
+    fromSide: isFromAbove ? 'left' : isStacked ? 'bottom' : 'top',
+    to: anchors.client(active),
+  }
   const fromClient = (source: Source): Link =>
     toService(anchors.client(source), source.type === 'outside' && !model.externalIP ? anchors.nodePort : anchors.port)
   const toBackend = (to: string): Link =>
-    isList
+    isList || (isStacked && isDirect)
       ? { from: anchors.outlet, fromSide: 'bottom', to, toSide: 'left' }
       : { from: isDirect ? anchors.client(active) : anchors.targetPort, fromSide: 'right', to }
   const fromEntry = (source: Source) =>
     source.type !== 'entry'
       ? []
       : shownRoutes(source.entry, model, maxRoutes).flatMap(({ route, index, isOwn }) => {
-          const from = isList ? source.anchor : anchors.route(source, index)
+          const from = isFromAbove ? source.anchor : anchors.route(source, index)
           const sibling = siblings.find(({ uid }) => uid === route.service?.uid)
           const link = isOwn
             ? toService(from, anchors.port)
@@ -73,7 +80,7 @@ export function pathsOf(model: ServiceModel, layout: ServiceLayout, failing: Pic
     const lookup: readonly Wire[] = source.type === 'inside' ? [{ ...toHelper(source, anchors.dns), kind: 'idle' }] : []
     const records: Wire = {
       from: anchors.service,
-      fromSide: isList ? 'bottom' : 'right',
+      fromSide: isList ? 'bottom' : isStacked ? 'left' : 'right',
       to: anchors.dns,
       kind: 'idle',
     }

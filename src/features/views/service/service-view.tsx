@@ -48,7 +48,7 @@ function ServiceBody({ model, atMs, traffic, problems }: ViewProps<'service'>): 
         `is-${arrangement}`,
         isLow && 'is-low',
         isTall && 'is-tall',
-        layout.serviceWidth > 210 && 'has-long-names',
+        (arrangement === 'stacked' ? model.service.name.length > 6 : layout.serviceWidth > 210) && 'has-long-names',
         isDirect && 'is-direct',
         active.type === 'entry' && 'has-entry',
       )}
@@ -65,7 +65,9 @@ function ServiceBody({ model, atMs, traffic, problems }: ViewProps<'service'>): 
               problem={source === active && atSource ? causes[atSource.cause] : undefined}
             />
           ))}
-          {isList && isDirect && <i data-anchor={anchors.outlet} className="service-outlet" />}
+          {(isList || arrangement === 'stacked') && isDirect && (
+            <i data-anchor={anchors.outlet} className="service-outlet" />
+          )}
         </div>
         <div className="service-services">
           <ServiceCard model={model} hasOutlet={isList && !isDirect} />
