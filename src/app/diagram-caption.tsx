@@ -94,7 +94,7 @@ function LessonHint(): ReactNode {
   const text = useText('lessonFrame')
   const isPast = usePlayback((playback) => playback.isPast)
   return (
-    <div className="caption">
+    <div className={isPast ? 'caption' : 'caption is-idle'}>
       <p className="caption-text is-hint">{isPast ? text.replaying : text.hint}</p>
     </div>
   )

@@ -1,11 +1,13 @@
 import { LayoutGrid, ScanSearch, ShipWheel } from 'lucide-react'
-import type { ReactNode } from 'react'
+import { lazy, type ReactNode } from 'react'
 import { activeTab, useTerminal } from '../features/terminal/terminal-store.ts'
 import { currentText, useText } from '../i18n/text.ts'
 import { useCluster } from '../state/cluster-store.ts'
 import { useLesson } from '../state/lesson.ts'
 import { useSelection } from '../state/selection.ts'
 import { changeWorkspace, useWorkspace } from '../state/workspace.ts'
+import { classNames } from '../ui/class-names.ts'
+import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { Tabs } from '../ui/tabs.tsx'
 import { DiagramCaption } from './diagram-caption.tsx'
 import { LessonTraffic } from './lesson-traffic.tsx'
@@ -14,6 +16,8 @@ import { PanelBoundary } from './panel-boundary.tsx'
 import { type PanelSpec, usePanels } from './panels.tsx'
 import { PanelsMenu } from './panels-menu.tsx'
 import './phone-workspace.css'
+
+const StatusBar = lazy(async () => ({ default: (await import('../features/lessons/player/status-bar.tsx')).StatusBar }))
 
 /**
  * On a phone: one panel at a time, chosen from the tabs at the bottom. A lesson keeps the diagram above that panel, or its
@@ -43,7 +47,7 @@ export function PhoneWorkspace(): ReactNode {
   const showsInstructions = panel?.name === 'terminal' && (isConcealed || isEditing)
   const above = lesson && (showsInstructions ? <lesson.Panel /> : !isConcealed && diagram)
   return (
-    <div className="phone-workspace">
+    <div className={classNames('phone-workspace', above && panel === lesson && 'is-reading')}>
       <LessonTraffic isSlim />
       {above && (
         <div className="phone-above">
@@ -61,6 +65,7 @@ export function PhoneWorkspace(): ReactNode {
         <div className="dock-column" data-terminal-area={lesson && true}>
           <PanelBoundary key={panel?.name ?? 'diagram'}>{panel ? <panel.Panel /> : diagram}</PanelBoundary>
         </div>
+        <LazyBoundary>{lesson && panel?.name === 'terminal' && !showsInstructions && <StatusBar />}</LazyBoundary>
       </Tabs>
     </div>
   )

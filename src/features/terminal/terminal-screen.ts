@@ -109,7 +109,11 @@ export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScr
         fitIn()
       }
       resizing.observe(host)
-      requestAnimationFrame(fitIn)
+      requestAnimationFrame(() => {
+        fitIn()
+        // A terminal that is resized as it returns to the page would stay above its latest output.
+        terminal.scrollToBottom()
+      })
       return () => {
         resizing.disconnect()
         holder.remove()

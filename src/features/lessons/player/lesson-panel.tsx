@@ -14,6 +14,7 @@ import {
 import { type ReactNode, useState } from 'react'
 import { isSolved } from '../../../../lesson/engine/attempt.ts'
 import { isPresentable } from '../../../../lesson/lesson-kind.ts'
+import { useIsPhone } from '../../../state/use-is-phone.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Menu } from '../../../ui/menu.tsx'
 import type { MenuItem } from '../../../ui/popups.tsx'
@@ -32,17 +33,20 @@ import { PageBody, type PageProps } from './page-body.tsx'
 import { openCatalog, PageFooter } from './page-footer.tsx'
 import { leaveLesson, startLesson } from './player.ts'
 import { usePlayer } from './player-store.ts'
+import { keepScrollTop } from './reading-position.ts'
 import { SetUpStatus } from './set-up-status.tsx'
 import { ShareLesson } from './share-lesson.tsx'
 import { StepStatus } from './step-status.tsx'
 import '../lessons.css'
 import './player.css'
+import './phone.css'
 
 export function LessonPanel(): ReactNode {
   const text = useLessonText().player
   const localize = useLocalize()
   const { lesson, attempt, activity, error, sessionId, isOutdated } = usePlayer()
   const isModelAnswer = useIsModelAnswer()
+  const isPhone = useIsPhone()
   if (attempt?.exam === 'running') return <ExamPanel />
   const page = attempt && lesson?.pages[attempt.page]
   const props = lesson && attempt && page && { lesson, attempt, page }
@@ -50,21 +54,27 @@ export function LessonPanel(): ReactNode {
   const heading = lesson ? localize(lesson.title) : isOutdated ? '' : text.opening
   const title =
     props && !attempt?.exam && lesson?.exams.length === 0 && titleOf(props, props.attempt.page, text, localize)
+  // On a phone, it scrolls away with the text.
+  const header = (
+    <header className="lesson-header">
+      {heading !== '' && <h2>{heading}</h2>}
+      {props && props.lesson.pages.length > 1 && !isModelAnswer && <PageList {...props} />}
+      <LessonMenu />
+    </header>
+  )
   return (
     <div className="lesson" data-ready={isStarted}>
-      <header className="lesson-header">
-        {heading !== '' && <h2>{heading}</h2>}
-        {props && props.lesson.pages.length > 1 && !isModelAnswer && <PageList {...props} />}
-        <LessonMenu />
-      </header>
+      {!isPhone && header}
       <BackToEditing />
       <section
         key={`${sessionId} ${attempt?.page}`}
+        ref={keepScrollTop}
         className="lesson-body"
         aria-label={text.instructions}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also with the keyboard.
         tabIndex={0}
       >
+        {isPhone && header}
         {title && title !== heading && <h3>{title}</h3>}
         {error && (
           <code className="lesson-box is-danger" role="alert">

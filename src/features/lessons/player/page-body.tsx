@@ -1,6 +1,6 @@
 import { History, Lightbulb, Wrench } from 'lucide-react'
-import { type ReactNode, useEffect, useRef } from 'react'
 import { type Attempt, isPredicting, isSolved, solvedCount } from '../../../../lesson/engine/attempt.ts'
+import type { ReactNode } from 'react'
 import { isTeaching } from '../../../../lesson/lesson-kind.ts'
 import { splitAtPrediction } from '../../../../lesson/quiz.ts'
 import type { Lesson, LessonPage } from '../../../../workers/contract/lesson.ts'
@@ -11,10 +11,12 @@ import { useIsModelAnswer } from '../review/model-answer.ts'
 import { PlayModelAnswer, Review } from '../review/review.tsx'
 import { Markdown } from '../text/markdown.tsx'
 import { useLessonText } from '../text/use-lesson-text.ts'
+import { FileExcerpt } from './file-excerpt.tsx'
 import { firstChangeMs, replay } from './page-actions.ts'
 import { usePlayer } from './player-store.ts'
 import { PredictionForm, PredictionResult } from './prediction.tsx'
 import { QuizForm } from './quiz-form.tsx'
+import { useScrollTo } from './reading-position.ts'
 import { useFocus } from './use-focus.ts'
 
 export type PageProps = { readonly lesson: Lesson; readonly attempt: Attempt; readonly page: LessonPage }
@@ -44,9 +46,9 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
       <Markdown text={problem} copiesCode={lesson.exams.length > 0} />
     </>
   )
-  const lastHint = useScrollTo<HTMLDivElement>(hints.length)
-  const outcome = useScrollTo<HTMLDivElement>(isChecked, 'start')
-  const feedback = useScrollTo<HTMLDivElement>(page.quizzes.length > 0 && isDone)
+  const lastHint = useScrollTo<HTMLDivElement>('hint', hints.length)
+  const outcome = useScrollTo<HTMLDivElement>('outcome', isChecked, 'start')
+  const feedback = useScrollTo<HTMLDivElement>('feedback', page.quizzes.length > 0 && isDone)
   useFocus(page.focus)
   return (
     <>
@@ -66,6 +68,7 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
       )}
       {prediction && (isAsking || choice !== undefined) && <PredictionForm prediction={prediction} choice={choice} />}
       {action && !isAsking && <Markdown text={action} />}
+      {page.file && !isAsking && <FileExcerpt />}
       <div className="lesson-stack" aria-live="polite">
         {hints.map((hint, at) => (
           <div key={at} ref={at === hints.length - 1 ? lastHint : undefined} className="lesson-box lesson-hint">
@@ -120,18 +123,4 @@ function Replays({ attempt, page }: Omit<PageProps, 'lesson'>): ReactNode {
       <PlayModelAnswer attempt={attempt} page={page} />
     </div>
   )
-}
-
-/** Scrolls the element into view when `trigger` changes, but not when it first renders. */
-function useScrollTo<T extends HTMLElement>(
-  trigger: unknown,
-  block: ScrollLogicalPosition = 'nearest',
-): React.RefObject<T | null> {
-  const element = useRef<T>(null)
-  const seen = useRef(trigger)
-  useEffect(() => {
-    if (seen.current !== trigger) element.current?.scrollIntoView({ block })
-    seen.current = trigger
-  }, [trigger, block])
-  return element
 }

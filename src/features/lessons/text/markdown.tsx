@@ -7,6 +7,7 @@ import { type CodeBlock, replaceCodeBlocks } from '../../../../lesson/code-block
 import { joinPath, type LessonFiles } from '../../../../lesson/lesson-files.ts'
 import type { LessonText, Localized } from '../../../../workers/contract/lesson.ts'
 import { usePlayer } from '../player/player-store.ts'
+import { ApplyAction, applyLabels } from './apply-action.tsx'
 import { CodeAction } from './code-action.tsx'
 import { useLessonText, useLocalize } from './use-lesson-text.ts'
 import './markdown.css'
@@ -16,6 +17,8 @@ type Context = {
   readonly files: LessonFiles | undefined
   readonly directory: string
   readonly copiesCode: boolean
+  /** Inline text may be the label of a button, which cannot hold another. */
+  readonly isInline: boolean
   readonly remoteImage: (name: string) => string
 }
 
@@ -56,6 +59,7 @@ export function Markdown({
       files,
       directory,
       copiesCode,
+      isInline,
       remoteImage,
     })
   }, [source, isInline, files, directory, copiesCode, remoteImage])
@@ -83,6 +87,8 @@ function convert(element: Element, key: number, context: Context): ReactNode {
         isQuiet
       />
     )
+  if (tag === 'strong' && !context.isInline && applyLabels.includes(element.textContent ?? ''))
+    return <ApplyAction key={key} label={element.textContent ?? ''} />
   if (tag === 'br' || tag === 'hr') return createElement(tag, { key })
   if (tag === 'img') return image(element, key, context)
   const children = childrenOf(element, context)

@@ -1,4 +1,4 @@
-import { useMedia } from '../state/use-media.ts'
+import { useMedia } from './use-media.ts'
 
 export function useIsPhone(): boolean {
   return useMedia('(max-width: 760px)')

@@ -1,0 +1,42 @@
+import { Pencil } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { useLesson } from '../../../state/lesson.ts'
+import { useLessonFile } from '../../../state/lesson-file.ts'
+import { useIsPhone } from '../../../state/use-is-phone.ts'
+import { showPanel } from '../../../state/workspace.ts'
+import { Button } from '../../../ui/button.tsx'
+import { useLessonText } from '../text/use-lesson-text.ts'
+
+/** On a phone, where the editor is in another tab: the marked lines of the step's manifest, and a button that opens it. */
+export function FileExcerpt(): ReactNode {
+  const text = useLessonText().player
+  const name = useLesson(({ fileName }) => fileName)
+  const { text: content, lines } = useLessonFile()
+  if (!useIsPhone() || name === '') return null
+  return (
+    <div className="lesson-excerpt">
+      {lines.length > 0 && (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: long lines scroll, also with the keyboard.
+        <pre tabIndex={0}>
+          <code>{excerptOf(content, lines)}</code>
+        </pre>
+      )}
+      <Button icon={<Pencil />} onClick={() => showPanel('bottom', 'file')}>
+        {text.openFile(name)}
+      </Button>
+    </div>
+  )
+}
+
+/** The lines without their common indentation, and an ellipsis for each gap between them. */
+function excerptOf(content: string, numbers: readonly number[]): string {
+  const all = content.split('\n')
+  const lines = numbers.map((number) => all[number - 1] ?? '')
+  const indent = Math.min(...lines.map((line) => line.search(/\S|$/)))
+  return lines
+    .map(
+      (line, index) =>
+        `${index > 0 && numbers[index - 1] !== (numbers[index] ?? 0) - 1 ? '…\n' : ''}${line.slice(indent)}`,
+    )
+    .join('\n')
+}
