@@ -66,7 +66,7 @@ function StepCaption(props: { readonly isEmbedded: boolean; readonly isWaitingFo
     if (step && current.isDone) return isEmbedded ? text.sentences[step.key].text(step.values) : text.finished(title)
     return title
   }
-  const isIdle = !current?.isActive && !isWaitingForNext && !outage
+  const isIdle = !current?.isActive && !isWaitingForNext
   const position = current && step && `${current.index + 1}${current.isDone ? `/${current.steps.length}` : ''}`
   return (
     <section className={isIdle ? 'caption is-idle' : 'caption'} aria-label={text.caption}>
@@ -97,7 +97,7 @@ function EventCaption({ event, isEmbedded }: { readonly event: CauseStep; readon
   const outage = useWalkthrough(({ view }) => view.outages[0])
   if (!text || !facts) return null
   return (
-    <section className={outage ? 'caption' : 'caption is-idle'} aria-label={text.caption}>
+    <section className="caption is-idle" aria-label={text.caption}>
       <Sentence isEmbedded={isEmbedded}>{sentenceOf(event, depth, facts)}</Sentence>
       {outage && <SkipWait outage={outage} />}
       {!isEmbedded && <IconButton label={text.why} icon={<CircleHelp />} onClick={() => askWhy(event.id)} />}

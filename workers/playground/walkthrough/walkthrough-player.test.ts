@@ -213,6 +213,18 @@ describe('walkthroughs in one cluster', () => {
   })
 })
 
+it('reports a shutdown as a machine that is off, although it stops the kubelet first', async () => {
+  const { playground, run, wait } = await boot(topologyOf(2))
+  await run('ssh worker-1 sudo poweroff', 0)
+  const states = new Set<string>()
+  for (let tenths = 0; tenths < 30; tenths++) {
+    await wait(100)
+    for (const { actual } of (await playground.walkthrough()).outages) states.add(actual)
+  }
+  expect([...states]).toEqual(['off'])
+  expect((await wait(0)).keys.slice(0, 2)).toEqual(['node-off', 'heartbeats-stop'])
+})
+
 it('follows a pod through the load balancer of a highly available control plane', async () => {
   const { run } = await boot(topologyOf(1, 'stacked'))
   const { keys, steps } = await run('kubectl create deployment web --image=nginx', 8_000)

@@ -94,7 +94,8 @@ function Summary({ model: { members, voters, quorum, available, leader } }: { re
 }
 
 function layOut({ width, height }: Size, members: number, hasTree: boolean): EtcdLayout {
-  const isStacked = width < 560 && height >= 300
+  // Side by side, a phone would have no room for the keys, so its lowest panes scroll instead.
+  const isStacked = width < 440 || (width < 560 && height >= 300)
   const room = height - (isStacked ? heights.stackedSummary + heights.stackedRing : heights.summary)
   const isDense = members * heights.member > room - (isStacked ? 0 : heights.legend)
   const memberHeight = isDense ? heights.member / 2 : heights.member

@@ -18,29 +18,34 @@ const podWidth = 156
 const narrowPodWidth = 136
 const podRowHeight = 60
 const proxyWidth = 270
+const lowProxyHeight = 32
 /** Everything but the rows of pods. */
 const frameHeights = { low: 112, medium: 200, full: 256 }
 
 export function layOutNode({ width, height }: Size, { chain, proxy }: NodeModel): NodeLayout {
-  if (width < 560 && height >= 280) {
+  // On a phone, a low list would name a single pod.
+  const isPhone = width < 440
+  if (width < 560 && height >= (isPhone ? 370 : 280)) {
     const podColumns = width >= 450 ? 2 : 1
     const maxPods = podColumns * Math.max(2, Math.floor((height - (proxy ? 190 : 122)) / podRowHeight))
     const hasFiles = height - 140 >= (chain.length + 3) * 42
     return { isList: true, detail: 'low', hasFiles, ruleCount: 1, podColumns, maxPods }
   }
   const programWidth = width / (chain.length + 3)
-  const detail = height < 262 || programWidth < 100 ? 'low' : height < 316 ? 'medium' : 'full'
+  const detail = isPhone || height < 262 || programWidth < 100 ? 'low' : height < 316 ? 'medium' : 'full'
   const hasProxy = proxy !== undefined && width >= 700
   const podColumns = Math.max(
     2,
     Math.floor((width - 40 - (hasProxy ? proxyWidth : 0)) / (width < 560 ? narrowPodWidth : podWidth)),
   )
-  const rows = Math.max(1, Math.floor((height - frameHeights[detail]) / podRowHeight))
+  const isProxyBelow = proxy !== undefined && isPhone
+  const podRoom = height - frameHeights[detail] - (isProxyBelow ? lowProxyHeight : 0)
+  const rows = Math.max(1, Math.floor(podRoom / podRowHeight))
   return {
     isList: false,
     detail,
     hasFiles: programWidth >= 115,
-    ruleCount: hasProxy ? (detail === 'low' ? 0 : rows > 1 ? 4 : 1) : undefined,
+    ruleCount: hasProxy ? (detail === 'low' ? 0 : rows > 1 ? 4 : 1) : isProxyBelow ? 0 : undefined,
     podColumns,
     maxPods: podColumns * rows,
   }
