@@ -115,10 +115,7 @@ test('a step is applied from its text, and its check and answer follow the learn
   }
 })
 
-test('in Korean, the longest prediction is in sight and the clients keep their words whole', async ({
-  page,
-  troubles: _,
-}) => {
+test('in Korean, a prediction is in sight and the clients keep their words whole', async ({ page, troubles: _ }) => {
   test.setTimeout(180_000)
   await page.addInitScript(() => localStorage.setItem('wheelhouse.preferences', '{"language":"ko"}'))
   await page.goto('?lesson=ingress-and-gateway&seed=1')
@@ -135,6 +132,27 @@ test('in Korean, the longest prediction is in sight and the clients keep their w
     return range.getClientRects().length
   })
   expect(lines).toBe(1)
+})
+
+test('the reason why a step cannot pass is in sight with its button, in both tabs', async ({ page, troubles: _ }) => {
+  test.setTimeout(180_000)
+  await page.goto('?lesson=first-pod&seed=1')
+  await stepIsOpen(page, 0)
+  await page.locator('.lesson-prediction button').first().tap()
+  await page.getByRole('tab', { name: 'Terminal' }).tap()
+  await expect(page.locator('.xterm-rows')).toContainText('$', { timeout: 30_000 })
+  await page.locator('.terminal-host').tap()
+  await page.keyboard.type('kubectl run shop --image=example/shpo:1\n')
+  const reason = page.locator('.lesson-status .lesson-box')
+  await expect(reason.getByRole('button', { name: 'Try this step again' })).toBeVisible({ timeout: 90_000 })
+  for (const tab of ['Terminal', 'Lesson']) {
+    await page.getByRole('tab', { name: tab }).tap()
+    for (const phone of phones) {
+      await page.setViewportSize(phone)
+      await expect(reason).toBeInViewport(whole)
+    }
+  }
+  await expectReadable(page)
 })
 
 for (const { id, pages } of lessons)

@@ -1,6 +1,6 @@
 import { History, Lightbulb, Wrench } from 'lucide-react'
-import { type Attempt, isPredicting, isSolved, solvedCount } from '../../../../lesson/engine/attempt.ts'
 import type { ReactNode } from 'react'
+import { type Attempt, isPredicting, isSolved, solvedCount } from '../../../../lesson/engine/attempt.ts'
 import { isTeaching } from '../../../../lesson/lesson-kind.ts'
 import { splitAtPrediction } from '../../../../lesson/quiz.ts'
 import type { Lesson, LessonPage } from '../../../../workers/contract/lesson.ts'
