@@ -13,6 +13,7 @@ Usage:
   wheelhouse lesson test [DIR...] [flags]  Play each lesson in or below DIR (default: the built-in lessons)
 
 A lesson passes if its set-up succeeds and each check fails before the solution and passes after it.
+Each solution is also played with a wrong image, name, label and port, and with a command run twice.
 Exits with 1 if a lesson does not pass.
 
 Flags:
@@ -20,10 +21,20 @@ Flags:
   --seed N     The first seed (default 1)
   --seeds N    How many seeds to try (default 1)
   --quick      Play only each page's solution, without its alternatives and wrong solutions
-  --verbose    Print the learner's terminal to standard error
+  --skip-derived
+               Do not play the mistakes that are derived from the solutions
+  --verbose    Print the learner's terminal, and how each derived mistake ends, to standard error
   --allow-download HOST
                Let lessons fetch real files from this host over HTTPS; repeatable`,
-  flags: { json: false, seed: '1', seeds: '1', quick: false, verbose: false, 'allow-download': '' },
+  flags: {
+    json: false,
+    seed: '1',
+    seeds: '1',
+    quick: false,
+    'skip-derived': false,
+    verbose: false,
+    'allow-download': '',
+  },
   takesOperands: true,
   async run(flags, io) {
     const [action, ...directories] = flags.operands
@@ -43,16 +54,19 @@ async function test(directories: readonly string[], flags: Flags, io: Io): Promi
   const [first, count] = [flags.integer('seed', 0), flags.integer('seeds', 1, 1000)]
   const { builtInLessons, testDirectory } = await import('../lessons/test-directory.ts')
   const downloader = allowDownloads(flags.list('allow-download'))
+  const depth = flags.has('quick') ? 'solutions' : flags.has('skip-derived') ? 'authored' : 'derived'
   let exitCode = 0
   for (const lesson of (directories.length > 0 ? directories : [builtInLessons]).flatMap((root) => lessonsIn(root))) {
     let seed = first
-    let report = await testDirectory(lesson, seed, downloader, flags.has('quick'))
+    let report = await testDirectory(lesson, seed, downloader, depth)
     while (report.problems.length === 0 && seed < first + count - 1)
-      report = await testDirectory(lesson, ++seed, downloader, flags.has('quick'))
-    const { id, setupOk, failsBefore, passesAfter, problems, transcript } = report
-    if (flags.has('verbose')) io.stderr(`${transcript}\n`)
+      report = await testDirectory(lesson, ++seed, downloader, depth)
+    const { id, setupOk, failsBefore, passesAfter, problems, warnings, mistakes, transcript } = report
+    const outcomes = mistakes.map(({ page, kind, outcome }) => `${id} ${page}, ${kind}: ${outcome}\n`)
+    if (flags.has('verbose')) io.stderr(`${transcript}\n${outcomes.join('')}`)
     io.stdout(`${flags.has('json') ? JSON.stringify({ id, setupOk, failsBefore, passesAfter }) : summary(report)}\n`)
     for (const problem of problems) io.stderr(`  ${id} (seed ${seed}): ${problem.replaceAll('\n', '\n    ')}\n`)
+    for (const warning of warnings) io.stderr(`  ${id} (seed ${seed}): warning: ${warning}\n`)
     if (problems.length > 0) exitCode = 1
   }
   return exitCode

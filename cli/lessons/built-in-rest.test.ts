@@ -4,6 +4,10 @@ import { lessonsIn } from './lesson-directory.ts'
 const rest = lessonsIn('public/lessons').filter(({ id }) => !sampleLessons.includes(id))
 const examTasks = rest.filter(({ directory }) => /[\\/]exams[\\/]/.test(directory))
 
-playLessons(rest.filter((lesson) => !examTasks.includes(lesson)))
+// The soak test plays the derived mistakes.
+playLessons(
+  rest.filter((lesson) => !examTasks.includes(lesson)),
+  ['--skip-derived'],
+)
 // The soak test plays their alternatives and wrong solutions.
-playLessons(examTasks, true)
+playLessons(examTasks, ['--quick'])

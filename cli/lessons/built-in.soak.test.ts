@@ -14,7 +14,7 @@ it.concurrent.for(seeds)(
   'every lesson passes under seed %i',
   { timeout: lessonsTimeoutMs },
   async (seed, { expect }) => {
-    const reports = await testWithBundle(directories, seed)
+    const reports = await testWithBundle(directories, seed, seed === seeds[0] ? [] : ['--skip-derived'])
     for (const { id } of lessons)
       expect.soft(reports.get(id)).toEqual({ id, problems: [], setupOk: true, failsBefore: true, passesAfter: true })
   },

@@ -2,7 +2,7 @@ import { performance } from 'node:perf_hooks'
 import { setImmediate } from 'node:timers/promises'
 import { readLesson } from '../../lesson/read-lesson.ts'
 import type { Downloader } from '../../workers/contract/download.ts'
-import { type LessonReport, testLesson } from '../../workers/lessons/test-lesson.ts'
+import { type LessonReport, type TestDepth, testLesson } from '../../workers/lessons/test-lesson.ts'
 import { isBundled, packagePath } from '../package-path.ts'
 import { settle } from '../settle.ts'
 import { type LessonDirectory, readLessonDirectory } from './lesson-directory.ts'
@@ -16,16 +16,25 @@ export async function testDirectory(
   { id, directory }: LessonDirectory,
   seed: number,
   downloader?: Downloader,
-  isQuick = false,
+  depth?: TestDepth,
 ): Promise<LessonReport> {
   try {
     return await testLesson(
       readLesson(id, readLessonDirectory(directory), seed),
       { ...nodePlatform, downloader },
-      isQuick,
+      depth,
     )
   } catch (error) {
     const problems = [error instanceof Error ? error.message : String(error)]
-    return { id, setupOk: false, failsBefore: null, passesAfter: null, problems, transcript: '' }
+    return {
+      id,
+      setupOk: false,
+      failsBefore: null,
+      passesAfter: null,
+      problems,
+      warnings: [],
+      mistakes: [],
+      transcript: '',
+    }
   }
 }

@@ -8,7 +8,7 @@ export const sampleLessons = ['first-pod', 'services', 'service-without-endpoint
 /** Declares a test for each lesson, and plays them in one process per core. */
 export function playLessons(
   lessons: readonly { readonly id: string; readonly directory: string }[],
-  isQuick = false,
+  flags: readonly ('--quick' | '--skip-derived')[] = [],
 ): void {
   describe('playing', () => {
     let reports: ReadonlyMap<string, unknown>
@@ -19,14 +19,12 @@ export function playLessons(
       const shares = Array.from({ length: count }, (_, share) =>
         lessons.filter((_, index) => index % count === share).map(({ directory }) => directory),
       )
-      const results = await Promise.all(
-        shares.map((directories) => testWithBundle(directories, 1, isQuick ? ['--quick'] : [])),
-      )
+      const results = await Promise.all(shares.map((directories) => testWithBundle(directories, 1, flags)))
       reports = new Map(results.flatMap((result) => [...result]))
     }, lessonsTimeoutMs)
 
     it.each(lessons)(
-      `$id fails its checks before the solution${isQuick ? '' : ' and after a wrong one'}, and passes after it`,
+      `$id fails its checks before the solution${flags.includes('--quick') ? '' : ' and after a wrong one'}, and passes after it`,
       ({ id }) => {
         expect(reports.get(id)).toEqual({ id, problems: [], setupOk: true, failsBefore: true, passesAfter: true })
       },

@@ -119,9 +119,9 @@ export class SimulatedLearner {
   }
 
   /** Returns the messages about what is unsupported. */
-  async type(script: string | undefined): Promise<string[]> {
+  async type(script: string | undefined, afterLine?: (line: string) => Promise<void>): Promise<string[]> {
     if (script === undefined) return []
-    const { needs } = await collectNeeds(this.#cluster.playground, () => this.typist.type(script))
+    const { needs } = await collectNeeds(this.#cluster.playground, () => this.typist.type(script, afterLine))
     // A lesson may show an error on purpose, and says so by quoting it.
     const quoted = this.#lesson.pages.map(({ text, explanation }) => `${text.en}${explanation?.en ?? ''}`).join()
     return needs

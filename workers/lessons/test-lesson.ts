@@ -1,9 +1,11 @@
 // Plays a lesson from start to end as a learner who follows its solutions.
+import { explainsChecks } from '../../lesson/engine/obstacle.ts'
 import { repeatedChoice } from '../../lesson/quiz.ts'
 import type { CheckResult, Lesson, LessonPage } from '../contract/lesson.ts'
 import { maxWaitMs } from './check-page.ts'
 import { choicePrefix } from './check-prelude.ts'
 import { type Platform, SimulatedLearner } from './simulated-learner.ts'
+import { findFalseAlarms, type MistakeOutcome, tryMistakes } from './test-waiting.ts'
 
 export type LessonReport = {
   readonly id: string
@@ -14,6 +16,10 @@ export type LessonReport = {
   readonly passesAfter: boolean | null
   /** Why the lesson fails its test; empty if it passes. */
   readonly problems: readonly string[]
+  /** What would mislead a learner, but does not fail the test. */
+  readonly warnings: readonly string[]
+  /** How each mistake that was derived from a solution has ended. */
+  readonly mistakes: readonly (MistakeOutcome & { readonly page: string })[]
   /** The learner's terminal. */
   readonly transcript: string
 }
@@ -24,10 +30,18 @@ const patienceMs = { plain: 126_000, eventual: maxWaitMs.eventual }
 /** After a wrong solution. */
 const settlingMs = 30_000
 
-/** With `isQuick`, only the solutions are played, and neither the alternatives nor the wrong ones. */
-export async function testLesson(lesson: Lesson, platform: Platform, isQuick = false): Promise<LessonReport> {
+/** Each adds to the one before: the solutions; the lesson's alternatives and wrong solutions; derived mistakes. */
+export type TestDepth = 'solutions' | 'authored' | 'derived'
+
+export async function testLesson(
+  lesson: Lesson,
+  platform: Platform,
+  depth: TestDepth = 'derived',
+): Promise<LessonReport> {
   const learner = await SimulatedLearner.begin(lesson, platform)
   const problems: string[] = []
+  const warnings: string[] = []
+  const derived: (MistakeOutcome & { page: string })[] = []
   const before: boolean[] = []
   const after: (boolean | null)[] = []
   let setupOk = true
@@ -75,9 +89,15 @@ export async function testLesson(lesson: Lesson, platform: Platform, isQuick = f
       if (lesson.domain && page.wrong.length === 0) report('an exam task needs a wrong solution')
     }
     if (page.proof) report(...disproved(page, await learner.prove(page.proof)))
-    if (!page.verify || isQuick) continue
+    if (!page.verify || depth === 'solutions') continue
     problems.push(...(await testAlternatives(learner, page)))
     problems.push(...(await testWrongSolutions(learner, page, after.at(-1) === true)))
+    if (!lesson.repeatsChecks || !explainsChecks(lesson, index) || after.at(-1) !== true) continue
+    for (const line of await findFalseAlarms(learner, page)) warnings.push(`${name}: ${line}`)
+    for (const one of depth === 'derived' ? await tryMistakes(learner, page) : []) {
+      derived.push({ ...one, page: name })
+      if (one.outcome === 'waiting') report(`the check waits without end after the derived mistake "${one.kind}"`)
+    }
   }
   // The reader rejects a quiz that could pass without an answer.
   const hasQuiz = lesson.pages.some(({ quizzes }) => quizzes.length > 0)
@@ -87,6 +107,8 @@ export async function testLesson(lesson: Lesson, platform: Platform, isQuick = f
     failsBefore: before.length === 0 && !hasQuiz ? null : before.every(Boolean),
     passesAfter: after.includes(false) ? false : after.length === 0 || after.includes(null) ? null : true,
     problems: [...new Set(problems)],
+    warnings,
+    mistakes: derived,
     transcript: learner.typist.transcript,
   }
 }

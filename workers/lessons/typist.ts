@@ -47,13 +47,14 @@ export class Typist {
     }
   }
 
-  async type(script: string): Promise<void> {
+  async type(script: string, afterLine?: (line: string) => Promise<void>): Promise<void> {
     const { cluster, isNative } = this.#lesson
     for (const [index, line] of script.replace(/\n$/, '').split('\n').entries()) {
       // Without nested ssh, a solution returns to the laptop to reach another host.
       if (cluster.login && !this.#isRunning && (index === 0 || !cluster.user))
         await this.#typeLine(`ssh ${cluster.login}`)
       await this.#typeLine(line)
+      if (!/(^|\n)> $/.test(this.#recent)) await afterLine?.(line)
       if (!isNative && /\b(apply|create|run|expose|delete|patch|restart|EOF)\b/.test(line))
         await advance(this.#playground, readingMs)
     }

@@ -1,0 +1,70 @@
+// Tests what a page says while its check waits: nothing to a learner who is right, and something to one who is not.
+import { mayChange } from '../../lesson/command-effect.ts'
+import { type DerivedMistake, deriveMistakes } from '../../lesson/derive-mistakes.ts'
+import { waitsForCluster } from '../../lesson/engine/condition-states.ts'
+import { defaultWaitMs } from '../../lesson/engine/obstacle.ts'
+import type { LessonPage } from '../contract/lesson.ts'
+import { maxWaitMs } from './check-page.ts'
+import type { SimulatedLearner } from './simulated-learner.ts'
+
+export type MistakeOutcome = {
+  readonly kind: DerivedMistake['kind']
+  /** `overdue` has no reason but the time that has passed, and `waiting` not even that. */
+  readonly outcome: 'pass' | 'reason' | 'overdue' | 'open goal' | 'waiting'
+}
+
+/** How long a learner looks at the result of a command. */
+const pauseMs = 15_000
+
+/** Follows the solution at a person's pace, and returns each obstacle that is reported on the way to a pass. */
+export async function findFalseAlarms(solved: SimulatedLearner, page: LessonPage): Promise<string[]> {
+  const learner = await solved.retried()
+  const index = learner.state.attempt.page
+  const isPassed = (): boolean => learner.state.attempt.passed.includes(index)
+  const causes = new Set<string>()
+  let wasOverdue = false
+  const look = async (afterMs: number): Promise<void> => {
+    if (isPassed()) return
+    await learner.wait(afterMs)
+    const { problems = [] } = await learner.check(0)
+    const obstacle = learner.state.obstacles[index]
+    wasOverdue ||= obstacle?.type === 'overdue'
+    if (obstacle?.type === 'problem')
+      for (const { cause } of obstacle.problems.length > 0 ? obstacle.problems : problems) causes.add(cause)
+  }
+  await look(pauseMs)
+  if (page.file?.solution !== undefined) await learner.write(page.file.name, page.file.solution)
+  await learner.type(page.solution, async (line) => {
+    if (mayChange(line)) for (const afterMs of [2000, pauseMs]) await look(afterMs)
+  })
+  for (let waitedMs = 0; waitedMs < maxWaitMs.eventual; waitedMs += pauseMs) await look(pauseMs)
+  if (!isPassed()) return [`the solution fails if its commands are typed ${pauseMs / 1000} seconds apart`]
+  return [
+    ...[...causes].map((cause) => `the solution shows the problem ${cause} as a mistake; add it to expect.problems`),
+    ...(wasOverdue ? ['the solution is reported as overdue before it passes; raise expect.seconds'] : []),
+  ]
+}
+
+export async function tryMistakes(solved: SimulatedLearner, page: LessonPage): Promise<MistakeOutcome[]> {
+  const outcomes: MistakeOutcome[] = []
+  for (const { kind, script, fileText } of deriveMistakes(page)) {
+    const learner = await solved.retried()
+    if (page.file && fileText !== undefined) await learner.write(page.file.name, fileText)
+    await learner.type(script)
+    outcomes.push({ kind, outcome: await outcomeOf(learner, page) })
+  }
+  return outcomes
+}
+
+async function outcomeOf(learner: SimulatedLearner, page: LessonPage): Promise<MistakeOutcome['outcome']> {
+  for (let waitedMs = 0; waitedMs <= (page.expectation?.waitMs ?? defaultWaitMs); waitedMs += pauseMs) {
+    await learner.wait(pauseMs)
+    const result = await learner.check(0)
+    const obstacle = learner.state.obstacles[learner.state.attempt.page]
+    if (result.isPassed || result.needs) return 'pass'
+    if (result.mistakes || obstacle?.type === 'problem' || obstacle?.problems.length) return 'reason'
+    if (obstacle) return 'overdue'
+    if (!waitsForCluster(result, true)) return 'open goal'
+  }
+  return 'waiting'
+}
