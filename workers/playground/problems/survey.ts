@@ -3,6 +3,7 @@ import { type KubeObject, keyOf } from '../../apimachinery/object.ts'
 import type { Pod, Service } from '../../apis/core/types.ts'
 import type { MachineReport } from '../../cluster/explain/report-machines.ts'
 import type { ContainerProcess } from '../../contract/view-models/node.ts'
+import { groupBy } from '../../lib/group-by.ts'
 import { epochMs } from '../../simulation/process-host.ts'
 import type { ViewContext } from '../views/view-context.ts'
 import { type App, appsByUid } from './apps.ts'
@@ -24,6 +25,29 @@ type StoredEvent = KubeObject & {
 export type Condition = Readonly<
   Partial<Record<'type' | 'status' | 'reason' | 'message' | 'lastTransitionTime', string>>
 >
+
+type ReportIndex = {
+  /** By pod, without the sandbox. */
+  readonly processes: ReadonlyMap<string | undefined, readonly ContainerProcess[]>
+  /** By network namespace. */
+  readonly sockets: ReadonlyMap<string | undefined, MachineReport['sockets']>
+}
+
+/** A report never changes, so its index serves every query until the machine reports again. */
+const reportIndexes = new WeakMap<MachineReport, ReportIndex>()
+
+function indexOf(report: MachineReport | undefined): ReportIndex | undefined {
+  if (!report) return undefined
+  const index = reportIndexes.get(report) ?? {
+    processes: groupBy(
+      report.containers.filter(({ image }) => !/\/pause:/.test(image)),
+      ({ pod }) => pod,
+    ),
+    sockets: groupBy(report.sockets, ({ namespace }) => namespace),
+  }
+  reportIndexes.set(report, index)
+  return index
+}
 
 export class Survey {
   readonly context: ViewContext
@@ -92,12 +116,7 @@ export class Survey {
   }
 
   processesOf({ metadata, spec }: Pod): readonly ContainerProcess[] {
-    const key = keyOf({ metadata })
-    return (
-      this.reportOf(spec.nodeName ?? '')?.containers.filter(
-        ({ pod, image }) => pod === key && !/\/pause:/.test(image),
-      ) ?? []
-    )
+    return indexOf(this.reportOf(spec.nodeName ?? ''))?.processes.get(keyOf({ metadata })) ?? []
   }
 
   processOf(pod: Pod, container: string): ContainerProcess | undefined {
@@ -106,7 +125,7 @@ export class Survey {
 
   /** The TCP sockets in a pod's network namespace. */
   socketsOf({ spec, status }: Pod): MachineReport['sockets'] {
-    return this.reportOf(spec.nodeName ?? '')?.sockets.filter(({ namespace }) => namespace === status?.podIP) ?? []
+    return indexOf(this.reportOf(spec.nodeName ?? ''))?.sockets.get(status?.podIP) ?? []
   }
 
   /** What a container last wrote before it exited, or ''. */
@@ -124,23 +143,13 @@ export class Survey {
 
   /** The latest Event about an object whose reason and message match. */
   lastEvent({ metadata }: KubeObject, reason: RegExp, message = /(?:)/): SeenEvent | undefined {
-    this.#events ??= this.#indexEvents()
+    this.#events ??= groupBy(this.context.list<StoredEvent>('Event'), ({ involvedObject }) => involvedObject?.uid ?? '')
     let last: SeenEvent | undefined
     for (const event of this.#events.get(metadata.uid ?? '') ?? []) {
       const seen = { reason: event.reason ?? '', message: event.message ?? '', atMs: this.writtenAtMs(event) }
       if (reason.test(seen.reason) && message.test(seen.message) && seen.atMs >= (last?.atMs ?? 0)) last = seen
     }
     return last
-  }
-
-  #indexEvents(): ReadonlyMap<string, StoredEvent[]> {
-    const events = new Map<string, StoredEvent[]>()
-    for (const event of this.context.list<StoredEvent>('Event')) {
-      const uid = event.involvedObject?.uid ?? ''
-      const list = events.get(uid) ?? []
-      if (list.push(event) === 1) events.set(uid, list)
-    }
-    return events
   }
 
   /** The virtual time of an object's latest write. */
