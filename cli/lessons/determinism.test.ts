@@ -10,7 +10,11 @@ async function hashWithClockStep(stepMs: number) {
   const clusters: Cluster[] = []
   let nowMs = 0
   const onCluster = (cluster: Cluster) => void clusters.push(cluster)
-  const { problems } = await testLesson(lesson, { ...nodePlatform, nowMs: () => (nowMs += stepMs), onCluster }, 'solutions')
+  const { problems } = await testLesson(
+    lesson,
+    { ...nodePlatform, nowMs: () => (nowMs += stepMs), onCluster },
+    'solutions',
+  )
   expect(problems).toEqual([])
   return clusters[0]?.simulation.trace.hash ?? expect.unreachable('no cluster')
 }

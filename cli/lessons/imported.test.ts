@@ -39,7 +39,15 @@ it('sets up and verifies a scenario that uses the downloads and images of public
     'verify.sh': 'grep "Welcome to nginx" responses && grep -x api responses && kubectl get pod static-controlplane',
   })
   const { transcript, ...report } = await testDirectory({ id: 'imported', directory }, 1)
-  expect(report).toEqual({ id: 'imported', problems: [], warnings: [], mistakes: [], setupOk: true, failsBefore: true, passesAfter: true })
+  expect(report).toEqual({
+    id: 'imported',
+    problems: [],
+    warnings: [],
+    mistakes: [],
+    setupOk: true,
+    failsBefore: true,
+    passesAfter: true,
+  })
   expect(transcript).toContain('No resources found in default namespace.')
   expect(transcript).toContain('1c1\n< a\n---\n> b\n')
 })
