@@ -1,5 +1,7 @@
 // What the rest of the page needs to know about the lesson in progress. The player is in src/features/lessons.
 import { create } from 'zustand'
+import type { Captions, Topic } from '../../workers/contract/lesson.ts'
+import type { Moment } from '../../workers/contract/moment.ts'
 
 export type LessonFrame = {
   readonly mode: 'none' | 'lesson' | 'exam'
@@ -7,6 +9,10 @@ export type LessonFrame = {
   readonly isConcealed: boolean
   /** Finding the fault is the task, so the problems query is not shown. */
   readonly hidesProblems: boolean
+  /** What the step leaves out of captions and views. */
+  readonly captions: Captions | undefined
+  /** The event that the step is about. */
+  readonly moment: Moment | undefined
   /** The machine that terminal tabs log in to. Undefined until the lesson is set up. */
   readonly login: string | undefined
   /** The current page's notes for the presenter window. */
@@ -25,6 +31,8 @@ export const noLesson: LessonFrame = {
   mode: 'none',
   isConcealed: false,
   hidesProblems: false,
+  captions: undefined,
+  moment: undefined,
   login: undefined,
   notes: '',
   scriptOwner: '',
@@ -34,6 +42,11 @@ export const noLesson: LessonFrame = {
 }
 
 export const useLesson = create<LessonFrame>(() => noLesson)
+
+/** Whether the lesson has not taught a topic yet. */
+export function useIsOmitted(topic: Topic): boolean {
+  return useLesson(({ captions }) => captions?.omitted.includes(topic) ?? false)
+}
 
 /** Whether the page is a lesson in another site's frame. */
 export function isEmbedded(): boolean {

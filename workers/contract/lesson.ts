@@ -1,5 +1,6 @@
 // Lessons as the player and the runner see them: files are read and variables are filled in.
 import type { TrafficFault } from './fault.ts'
+import type { Moment } from './moment.ts'
 import type { Speed } from './playback.ts'
 import type { Problem } from './problems.ts'
 
@@ -13,6 +14,10 @@ export type LessonScript = { readonly name: string; readonly text: string }
 export type ExamName = 'cka' | 'ckad'
 type CkaDomain = 'troubleshooting' | 'architecture' | 'networking' | 'workloads' | 'storage'
 export type ExamDomain = CkaDomain | 'design' | 'deployment' | 'observability' | 'environment'
+
+/** A subject that captions and views mention in passing, and that a lesson may not have taught yet. */
+export type Topic = 'probes' | 'resources' | 'rollouts' | 'taints'
+export type Captions = { readonly isShown: boolean; readonly omitted: readonly Topic[] }
 
 export type Quiz = {
   readonly question: LessonText
@@ -72,6 +77,8 @@ export type LessonPage = {
   readonly traffic: readonly TrafficFault[] | undefined
   /** Undefined leaves the choice to the player. */
   readonly speed: Speed | undefined
+  readonly moment?: Moment | undefined
+  readonly captions?: Captions
   readonly file: LessonFile | undefined
   /** The labels of the previous page's branch and of this one, which starts from the same moment. */
   readonly comparison: readonly [Localized, Localized] | undefined

@@ -71,9 +71,11 @@ export type TrafficModel = TrafficTotals & {
   /** 0 once it has been stopped. */
   readonly perSecond: number
   readonly settings: TrafficSettings
-  /** The last minute, oldest first. A second without requests is left out. */
+  /** The length of the strip: a minute, or up to two that reach back to where compared branches parted. */
+  readonly spanMs: number
+  /** That span, oldest first. A second without requests is left out. */
   readonly seconds: readonly TrafficSecond[]
-  /** The user's commands and faults in that minute. */
+  /** The user's commands and faults in that span. */
   readonly actions: readonly { readonly atMs: number; readonly text: string }[]
   /** The latest requests, for animation. */
   readonly recent: readonly TrafficRequest[]

@@ -16,7 +16,7 @@ export type ViewPictureProps = {
 }
 
 /** One branch's picture, with its traffic below. */
-export function ViewPicture({ definition: { Body }, result, label }: ViewPictureProps): ReactNode {
+export function ViewPicture({ definition: { Body, Placeholder }, result, label }: ViewPictureProps): ReactNode {
   const text = useBundledText(kitText)
   const problems = useVisibleProblems(result)
   const { content, traffic, atMs } = result
@@ -30,6 +30,7 @@ export function ViewPicture({ definition: { Body }, result, label }: ViewPicture
         <div className="view-empty" role="status">
           <strong>{text.missing(label)}</strong>
           <span>{text.missingHint}</span>
+          {Placeholder && <Placeholder result={result} />}
         </div>
       )}
       {traffic && <TrafficStrip traffic={traffic} atMs={atMs} />}

@@ -46,6 +46,8 @@ export type NodePod = {
   readonly summary?: PodSummary
   /** The children of its shim. A pod's first is the pause container. */
   readonly containers: readonly ContainerProcess[]
+  /** Containers that have exited and do not run again, other than init containers that completed. */
+  readonly exited?: readonly { readonly name: string; readonly code: number }[]
 }
 
 export type ProxyRule = { readonly service: string; readonly address: string; readonly endpoints: readonly string[] }

@@ -8,7 +8,7 @@ import type { EtcdModel } from './etcd.ts'
 import type { NodeModel } from './node.ts'
 import type { ObjectName } from './object-name.ts'
 import type { PodModel } from './pod.ts'
-import type { SchedulerModel } from './scheduler.ts'
+import type { NodeFit, SchedulerModel } from './scheduler.ts'
 import type { ServiceModel } from './service.ts'
 import type { StorageModel } from './storage.ts'
 import type { WorkloadModel } from './workload.ts'
@@ -45,6 +45,8 @@ export type ViewResult<Type extends ViewType = ViewType> = {
   readonly atMs: number
   /** Absent while the subject does not exist. */
   readonly content?: ViewContent<ViewModels[Type]>
+  /** Of the scheduler's view, while its pod does not exist. */
+  readonly nodes?: readonly NodeFit[]
   readonly traffic?: TrafficModel
   readonly problems?: readonly Problem[]
   /** The user's latest command or fault that changes something. */

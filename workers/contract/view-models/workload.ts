@@ -37,6 +37,8 @@ export type ControllerAction = { readonly atMs: number; readonly controller: str
   | { readonly type: 'start-job' }
 )
 
+export type WorkloadNode = ObjectName & { readonly isCordoned: boolean }
+
 export type WorkloadState =
   | 'steady'
   | 'scaling'
@@ -73,6 +75,16 @@ export type WorkloadModel = {
     /** The first metric's value divided by its target. Absent while it is unknown. */
     readonly load?: number
   }
+  /** The first PodDisruptionBudget that selects its pods. */
+  readonly budget?: ObjectName & {
+    /** `minAvailable 1`. */
+    readonly rule: string
+    readonly allowed: number
+    /** The UIDs of the pods whose eviction was refused in the last seconds. */
+    readonly protected: readonly string[]
+  }
+  /** The nodes that a Deployment's pods can run on, if they are few, and one is cordoned or there is a budget. */
+  readonly nodes?: readonly WorkloadNode[]
   /** The first Service that selects its pods, with the UIDs of the ready endpoints. */
   readonly service?: ObjectName & { readonly endpoints: readonly string[] }
   readonly job?: { readonly parallelism: number; readonly failed: number; readonly backoffLimit: number }

@@ -14,6 +14,10 @@ type Totals = { succeeded: number; failed: number; causes: Partial<Record<Failur
 /** Older requests still count in the totals. */
 const maxRequests = 50_000
 const windowMs = 60_000
+/** Beyond this, a second is too thin to see. */
+const maxSpanMs = 120_000
+/** Shown before the moment at which compared branches parted. */
+const leadMs = 5000
 const maxRecent = 120
 
 export const noTotals: TrafficTotals = { succeeded: 0, failed: 0, causes: {} }
@@ -40,6 +44,10 @@ export class FlowLog {
 
   get succeeded(): number {
     return this.#totals.succeeded
+  }
+
+  get failed(): number {
+    return this.#totals.failed
   }
 
   get inFlight(): number {
@@ -91,7 +99,9 @@ export class FlowLog {
       ...(pod && { pod }),
       ...((end.doneAtMs ?? 0) <= atMs && end),
     })
-    const requests = this.#sentBetween(Math.floor((atMs - windowMs) / 1000) * 1000, atMs).map(asOf)
+    const sincePartedMs = Math.ceil((atMs - (sinceMs ?? atMs) + leadMs) / 1000) * 1000
+    const spanMs = Math.min(maxSpanMs, Math.max(windowMs, sincePartedMs))
+    const requests = this.#sentBetween(Math.floor((atMs - spanMs) / 1000) * 1000, atMs).map(asOf)
     const bySecond = new Map<number, TrafficRequest[]>()
     for (const request of requests) {
       const secondMs = Math.floor(request.sentAtMs / 1000) * 1000
@@ -107,7 +117,8 @@ export class FlowLog {
       perSecond,
       settings,
       seconds: [...bySecond].map(([secondMs, sent]) => secondOf(secondMs, sent)),
-      actions,
+      spanMs,
+      actions: actions.filter((action) => action.atMs > atMs - spanMs),
       recent: requests.slice(-maxRecent),
       ...(lastFailure && { lastFailure }),
     }
@@ -124,6 +135,14 @@ export class FlowLog {
   /** When each failed request in the log was sent, from `fromMs` on. */
   failureTimes(fromMs: number): readonly number[] {
     return this.#sentBetween(fromMs, Number.POSITIVE_INFINITY).flatMap((one) => (one.failure ? one.sentAtMs : []))
+  }
+
+  /** When the first request that was sent from `fromMs` on failed, or Infinity. */
+  firstFailureMs(fromMs: number): number {
+    return this.#sentBetween(fromMs, Number.POSITIVE_INFINITY).reduce(
+      (firstMs, { failure, doneAtMs = firstMs }) => (failure ? Math.min(firstMs, doneAtMs) : firstMs),
+      Number.POSITIVE_INFINITY,
+    )
   }
 
   #settingsAt(atMs: number): TrafficFault {

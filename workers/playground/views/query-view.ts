@@ -26,8 +26,6 @@ const catalog: { readonly [Type in ViewType]: () => Promise<ViewQuery<ViewModels
 /** The scheduler's view is itself the evidence for a pod that fits nowhere. */
 const hasProblems: readonly ViewType[] = ['app', 'workload', 'service', 'storage', 'pod', 'node']
 
-const stripMs = 60_000
-
 /** `now` is called after loading, because virtual time goes on meanwhile. */
 export async function queryView(
   { type, subject }: ViewName,
@@ -36,6 +34,7 @@ export async function queryView(
 ): Promise<ViewResult> {
   const query: ViewQuery<ViewModels[ViewType]> = await catalog[type]()
   const diagnosis = hasProblems.includes(type) ? await import('../problems/problems-at.ts') : undefined
+  const listNodes = type === 'scheduler' ? (await import('./scheduler/query-scheduler.ts')).listNodes : undefined
   const { projector, atMs, flows } = now()
   const context = new ViewContext(projector, atMs)
   const content = query(context, subject)
@@ -48,15 +47,13 @@ export async function queryView(
   )
   // A machine needs the height more than traffic that has stopped does.
   const flow = started.findLast((one) => one.isRunningAt(atMs)) ?? (type === 'node' ? undefined : started.at(-1))
-  const traffic = flow?.modelAt(
-    atMs,
-    actions.filter((action) => action.atMs > atMs - stripMs),
-    totalsSinceMs,
-  )
+  const traffic = flow?.modelAt(atMs, actions, totalsSinceMs)
+  const nodes = content ? undefined : listNodes?.(context)
   const lastAction = actions.at(-1)
   return {
     atMs,
     ...(content && { content }),
+    ...(nodes && { nodes }),
     ...(traffic && { traffic }),
     ...(problems && { problems }),
     ...(lastAction && { lastAction }),

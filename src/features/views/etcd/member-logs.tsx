@@ -1,4 +1,5 @@
-// One row for each member. An index has the same column in every row, so a missing entry is a gap.
+// One row for each member. An index has the same column in every row, so a missing entry is a gap. A member that is too far
+// behind for that shows its own last entries.
 import { Plug, Power, Unplug } from 'lucide-react'
 import type { CSSProperties, ReactNode } from 'react'
 import type { RaftMember } from '../../../../workers/contract/view-models/etcd.ts'
@@ -46,6 +47,8 @@ function MemberRow({ member, members, indexes }: RowProps) {
   const { id, name, role, term, vote, isPartitioned, commitIndex, lastIndex, terms } = member
   const votedFor = members.findIndex((one) => one.name === vote) + 1
   const isBehind = lastIndex > 0 && lastIndex < (indexes[0] ?? 0)
+  const ownCount = Math.min(lastIndex, terms.length, Math.floor(indexes.length / 3))
+  const shown = isBehind ? Array.from({ length: ownCount }, (_, column) => lastIndex - ownCount + 1 + column) : indexes
   return (
     <li className="etcd-member">
       <button type="button" className="etcd-name" title={name} {...useTarget({ type: 'component', id })}>
@@ -62,22 +65,23 @@ function MemberRow({ member, members, indexes }: RowProps) {
         )}
       </span>
       <div className="etcd-log" role="img" aria-label={text.log(name, lastIndex, commitIndex)}>
-        {isBehind ? (
-          <span className="view-note">← {text.behind((indexes.at(-1) ?? 0) - lastIndex)}</span>
-        ) : (
-          indexes.map((index) => {
-            if (index > lastIndex) return <i key={index} className="etcd-entry is-missing" />
-            const entryTerm = terms.at(index - lastIndex - 1) ?? 0
-            return (
-              <i
-                key={index}
-                className={classNames('etcd-entry', hueClass(entryTerm), index <= commitIndex && 'is-committed')}
-                title={entryTerm > 0 ? text.entry(index, entryTerm) : undefined}
-              >
-                {entryTerm || ''}
-              </i>
-            )
-          })
+        {shown.map((index) => {
+          if (index > lastIndex) return <i key={index} className="etcd-entry is-missing" />
+          const entryTerm = terms.at(index - lastIndex - 1) ?? 0
+          return (
+            <i
+              key={index}
+              className={classNames('etcd-entry', hueClass(entryTerm), index <= commitIndex && 'is-committed')}
+              title={entryTerm > 0 ? text.entry(index, entryTerm) : undefined}
+            >
+              {entryTerm || ''}
+            </i>
+          )
+        })}
+        {isBehind && (
+          <span className="view-note" style={{ gridColumnStart: ownCount + 1 }}>
+            … {text.behind((indexes.at(-1) ?? 0) - lastIndex)}
+          </span>
         )}
       </div>
       <span className="etcd-commit view-note">{text.commitIndex(commitIndex)}</span>

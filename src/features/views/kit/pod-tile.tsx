@@ -60,7 +60,7 @@ function PodTileContent({ pod, size, atMs, hue = 0, detail, problem, isAnchored 
       : pod.restarts > 0
         ? text.restarts(pod.restarts)
         : (detail ?? (pod.node || text.noNode)))
-  const label = `${pod.name}: ${state}, ${note}`
+  const label = `${pod.name}: ${state}, ${note || pod.node}`
   const isWorded = size === 'tile' || size === 'row'
   const name = size === 'chip' ? pod.name.replace(/.*-/, '') : shortName(pod.name)
   return (

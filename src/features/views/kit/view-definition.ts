@@ -1,7 +1,7 @@
 import type { ComponentType } from 'react'
 import type { Problem } from '../../../../workers/contract/problems.ts'
 import type { TrafficModel } from '../../../../workers/contract/traffic.ts'
-import type { ViewModels, ViewType } from '../../../../workers/contract/view-models/view-result.ts'
+import type { ViewModels, ViewResult, ViewType } from '../../../../workers/contract/view-models/view-result.ts'
 
 /**
  * All that a view may draw from. It reads no cluster store, because Compare shows the same component for another branch.
@@ -17,6 +17,8 @@ export type ViewProps<Type extends ViewType> = {
 export type ViewDefinition<Type extends ViewType> = {
   /** The picture. It is rendered inside a `Stage`. */
   readonly Body: ComponentType<ViewProps<Type>>
+  /** What can be shown while the subject does not exist. */
+  readonly Placeholder?: ComponentType<{ readonly result: ViewResult }>
   /** Buttons for the header. */
   readonly Actions?: ComponentType<ViewProps<Type>>
 }

@@ -71,7 +71,9 @@ function summaryOf({ machine, heartbeat, chain, pods }: NodeModel, atMs: number,
   if (!heartbeat) return machine.on ? text.unregistered : text.isOff
   const { ready, graceSeconds, isWatched, evictsAtMs, message } = heartbeat
   const seconds = silentSeconds(heartbeat, atMs)
-  const fault = !machine.on ? text.isOff : machine.partition !== 'none' ? text.isCutOff : stopped && text.kubeletDown
+  const [exited] = pods.flatMap((pod) => pod.exited ?? [])
+  const unmanaged = exited ? text.notRestarted(exited.name) : text.kubeletDown
+  const fault = !machine.on ? text.isOff : machine.partition !== 'none' ? text.isCutOff : stopped && unmanaged
   const cause = fault ?? (seconds > overdueSeconds ? text.silent : undefined)
   if (!cause) return ready === 'True' ? text.healthy : message
   if (!isWatched) return `${cause} ${text.unwatched}`

@@ -15,7 +15,7 @@ type PodBoxProps = { readonly pod: NodePod; readonly machine: string; readonly o
 /** The processes under one shim. The anchor is the pod's key. */
 export function PodBox({ pod, machine, onOpen }: PodBoxProps): ReactNode {
   const text = useBundledText(nodeText)
-  const { key, name, isPod, isStatic, summary, containers } = pod
+  const { key, name, isPod, isStatic, summary, containers, exited = [] } = pod
   const note = isStatic ? text.isStatic : !isPod && text.noPod
   return (
     <Card
@@ -31,6 +31,11 @@ export function PodBox({ pod, machine, onOpen }: PodBoxProps): ReactNode {
           {containers.map((container, index) => (
             <span key={container.pid} className={isPod && index === 0 ? 'is-pause' : undefined}>
               {container.name}{' '}
+            </span>
+          ))}
+          {exited.map(({ name: container, code }) => (
+            <span key={container} className="is-exited" title={text.exitCode(code)}>
+              {text.exited(container)}{' '}
             </span>
           ))}
         </button>

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import type { ContainerModel, ProbeModel, ResourceUse } from '../../../../workers/contract/view-models/pod.ts'
 import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { useIsOmitted } from '../../../state/lesson.ts'
 import { cpuText, memoryText } from '../../../state/quantity-text.ts'
 import { Card } from '../kit/card.tsx'
 import { Gauge } from '../kit/gauge.tsx'
@@ -21,6 +22,8 @@ export function ContainerCard(props: { readonly container: ContainerModel; reado
   const { name, image, role, restarts, probes, cpu, memory, mounts } = container
   const { tone, words } = containerState(container, text)
   const isNarrow = layout.cardSize === 'narrow'
+  const omitsProbes = useIsOmitted('probes')
+  const omitsResources = useIsOmitted('resources')
   return (
     <Card
       anchor={`container ${name}`}
@@ -40,7 +43,7 @@ export function ContainerCard(props: { readonly container: ContainerModel; reado
             {probes.map((probe) => (
               <Probe key={probe.kind} probe={probe} />
             ))}
-            {probes.length === 0 && <p className="view-note podview-line">{text.noProbes}</p>}
+            {probes.length === 0 && !omitsProbes && <p className="view-note podview-line">{text.noProbes}</p>}
           </div>
         )}
         {layout.hasUsage && (
@@ -55,7 +58,7 @@ export function ContainerCard(props: { readonly container: ContainerModel; reado
                 {memory.used !== undefined && (
                   <span>{`${text.cpu} ${cpuText(cpu.used ?? 0)} · ${text.memory} ${memoryText(memory.used)}`}</span>
                 )}
-                {!isNarrow && <span>{text.noResources}</span>}
+                {!isNarrow && !omitsResources && <span>{text.noResources}</span>}
               </p>
             )}
           </div>

@@ -4,6 +4,7 @@ import { type ReactNode, useState } from 'react'
 import type { ContainerModel, PodModel, VolumeModel } from '../../../../workers/contract/view-models/pod.ts'
 import { usePlainSentence } from '../../../explain/problems/sentence-text.ts'
 import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { useIsOmitted } from '../../../state/lesson.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import { useStage } from '../kit/stage.tsx'
@@ -32,7 +33,8 @@ function PodBody({ model, atMs, problems }: ViewProps<'pod'>): ReactNode {
   const focus = containers.find(({ name }) => name === chosen) ?? focusOf(model)
   const layout = layOutPod(stage, model, focus)
   const { cards, listed, lanes, hasInitColumn, hasVolumes } = layout
-  const { tone, words } = podSummary(model, focus, atMs, text, plain(problems?.[0]?.title))
+  const wording = useIsOmitted('probes') ? { ...text, readyUnprobed: text.started } : text
+  const { tone, words } = podSummary(model, focus, atMs, wording, plain(problems?.[0]?.title))
   const initial = containers.filter(isInitial)
   const isDeleted = deletedAtMs !== undefined
   const mounted = containers.flatMap(({ mounts }) => mounts.map(({ volume }) => volume))

@@ -3,6 +3,7 @@
 import { Ban, Droplet } from 'lucide-react'
 import type { CSSProperties, ReactNode } from 'react'
 import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { useLesson } from '../../../state/lesson.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { PromptButton } from '../kit/prompt-button.tsx'
 import { useStage } from '../kit/stage.tsx'
@@ -13,15 +14,22 @@ import { NodeLane } from './node-lane.tsx'
 import { ScoreLegend, scoreScale } from './scores.tsx'
 import { Summary } from './summary.tsx'
 import { schedulerText } from './text.ts'
+import { WaitingNodes } from './waiting-nodes.tsx'
 import './scheduler.css'
 
-export const schedulerView: ViewDefinition<'scheduler'> = { Body: SchedulerBody, Actions: SchedulerActions }
+export const schedulerView: ViewDefinition<'scheduler'> = {
+  Body: SchedulerBody,
+  Placeholder: WaitingNodes,
+  Actions: SchedulerActions,
+}
 
 function SchedulerBody({ model, atMs }: ViewProps<'scheduler'>): ReactNode {
   const text = useBundledText(schedulerText)
   const stage = useStage()
   const layout = layOutScheduler(stage, model)
   const { isNarrow, isLow, isTall, laneHeight, lanes, filters } = layout
+  // Where finding the fix is the task, a suggestion would give it away or mislead.
+  const hasFixes = useLesson(({ hidesProblems, captions }) => !hidesProblems && captions?.isShown !== false)
   const scale = scoreScale(model.nodes)
   return (
     <div
@@ -56,7 +64,7 @@ function SchedulerBody({ model, atMs }: ViewProps<'scheduler'>): ReactNode {
       </div>
       <div className="scheduler-footer">
         {scale && <ScoreLegend scale={scale} />}
-        {(model.state === 'unschedulable' || model.state === 'gated') && (
+        {hasFixes && (model.state === 'unschedulable' || model.state === 'gated') && (
           <Fixes fixes={model.fixes} perPage={isNarrow ? 1 : stage.width < 800 ? 2 : 3} />
         )}
       </div>

@@ -1,8 +1,9 @@
 import { History, X } from 'lucide-react'
-import type { ReactNode } from 'react'
+import { type ReactNode, useEffect, useLayoutEffect, useRef } from 'react'
 import type { FailureCause, TrafficModel, TrafficRequest } from '../../../../workers/contract/traffic.ts'
-import { seek } from '../../../bridge/commands.ts'
+import { onInput, seek } from '../../../bridge/commands.ts'
 import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { useLesson } from '../../../state/lesson.ts'
 import { timeText } from '../../../state/time-text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { IconButton } from '../../../ui/icon-button.tsx'
@@ -23,10 +24,16 @@ const arrivalMs = 900
 export function FailureDetails({ traffic, request, onClose }: FailureDetailsProps): ReactNode {
   const text = useBundledText(trafficText)
   const { failure, pod, sentAtMs, doneAtMs = sentAtMs } = request
+  const element = useRef<HTMLElement>(null)
+  // The details are about the cluster as it was before the user's next action, or a lesson's next step.
+  useEffect(() => onInput(onClose), [onClose])
+  useEffect(() => useLesson.subscribe((now, before) => now.stepStartMs !== before.stepStartMs && onClose()), [onClose])
+  useLayoutEffect(() => placeBelowStrip(element.current))
   if (!failure) return null
   const { cause, machine, policy = '', error } = failure
   return (
     <section
+      ref={element}
       className="traffic-details"
       aria-label={text.whyTitle}
       onKeyDown={(event) => {
@@ -56,4 +63,20 @@ export function FailureDetails({ traffic, request, onClose }: FailureDetailsProp
       </ul>
     </section>
   )
+}
+
+/** A low pane has no room for the details. They then hang below the strip in the top layer, so that they cover no pod. */
+function placeBelowStrip(element: HTMLElement | null): void {
+  const strip = element?.parentElement?.getBoundingClientRect()
+  if (!element || !strip) return
+  if (getComputedStyle(element).getPropertyValue('--has-room') !== '') {
+    element.removeAttribute('popover')
+    element.removeAttribute('style')
+    return
+  }
+  element.popover = 'manual'
+  element.togglePopover(true)
+  element.style.left = `${strip.left + 8}px`
+  element.style.width = `${Math.min(760, strip.width - 16)}px`
+  element.style.top = `${Math.max(0, Math.min(strip.bottom, innerHeight - element.offsetHeight - 4))}px`
 }

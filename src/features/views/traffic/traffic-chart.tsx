@@ -12,7 +12,6 @@ type TrafficChartProps = {
   readonly onSelect: (request: TrafficRequest) => void
 }
 
-const barCount = 60
 const labelWidth = 130
 /** The latency line has this scale until a response takes longer. */
 const minLatencyScaleMs = 200
@@ -23,7 +22,8 @@ export function TrafficChart({ traffic, atMs, selected, onSelect }: TrafficChart
   const frame = useRef<HTMLDivElement>(null)
   const hatch = useId()
   const { width = 0, height = 0 } = useSize(frame) ?? {}
-  const { seconds, actions, perSecond } = traffic
+  const { seconds, actions, perSecond, spanMs } = traffic
+  const barCount = spanMs / 1000
   const stepStartMs = useLesson((lesson) => lesson.stepStartMs)
   const startMs = Math.max(seconds[0]?.atMs ?? 0, (Math.floor(atMs / 1000) + 1 - barCount) * 1000)
   const shown = seconds.filter((second) => second.atMs >= startMs)

@@ -1,12 +1,13 @@
 import type { CSSProperties, ReactNode } from 'react'
 import type { FailureCause } from '../../../../workers/contract/traffic.ts'
-import type { PodGroup, PodSlot } from '../../../../workers/contract/view-models/workload.ts'
+import type { PodGroup, PodSlot, WorkloadNode } from '../../../../workers/contract/view-models/workload.ts'
 import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { useSpotlight } from '../../../state/spotlight.ts'
 import { Card } from '../kit/card.tsx'
 import { PodCounts, type PodSize, PodTile } from '../kit/pod-tile.tsx'
 import { kitText } from '../kit/text.ts'
 import { trafficText } from '../traffic/text.ts'
+import { NodeFrame } from './node-frame.tsx'
 import { workloadText } from './text.ts'
 
 type GroupCardProps = {
@@ -17,6 +18,10 @@ type GroupCardProps = {
   readonly maxCells: number
   readonly atMs: number
   readonly failures: ReadonlyMap<string, FailureCause>
+  /** Drawn around their pods. */
+  readonly nodes: readonly WorkloadNode[] | undefined
+  /** The UIDs of the pods whose eviction was just refused. */
+  readonly protectedPods: readonly string[]
 }
 
 export function groupAnchor({ owner }: PodGroup): string {
@@ -24,7 +29,8 @@ export function groupAnchor({ owner }: PodGroup): string {
 }
 
 /** One revision or Job with its pods. */
-export function GroupCard({ group, isChild, podSize, maxCells, atMs, failures }: GroupCardProps): ReactNode {
+export function GroupCard(props: GroupCardProps): ReactNode {
+  const { group, isChild, podSize, maxCells, atMs, failures, nodes, protectedPods } = props
   const text = useBundledText(workloadText)
   const { more } = useBundledText(kitText)
   const { causes } = useBundledText(trafficText)
@@ -44,7 +50,7 @@ export function GroupCard({ group, isChild, podSize, maxCells, atMs, failures }:
   const tile = ({ key, label, pod, image, revisionIndex: hue }: PodSlot, size: PodSize): ReactNode => {
     const failure = failures.get(pod?.uid ?? '')
     if (pod) {
-      const detail = owner.kind === 'DaemonSet' ? label : image
+      const detail = owner.kind === 'DaemonSet' ? label : nodes && pod.node ? '' : image
       return (
         <PodTile
           key={key}
@@ -53,7 +59,7 @@ export function GroupCard({ group, isChild, podSize, maxCells, atMs, failures }:
           atMs={atMs}
           hue={hue}
           detail={detail}
-          problem={failure && causes[failure]}
+          problem={protectedPods.includes(pod.uid) ? text.refused : failure && causes[failure]}
         />
       )
     }
@@ -68,6 +74,14 @@ export function GroupCard({ group, isChild, podSize, maxCells, atMs, failures }:
       </div>
     )
   }
+  const loose = shown.filter(({ pod }) => !nodes?.some(({ name }) => name === pod?.node))
+  const pods = (
+    <div className={`workload-pods is-${podSize}`}>
+      {loose.map((slot) => tile(slot, podSize))}
+      {hidden > 0 && <span className="view-note">{more(hidden)}</span>}
+      {slots.length === 0 && <p className="view-note">{group.isCurrent ? text.noPods : text.keptForUndo}</p>}
+    </div>
+  )
   return (
     <div className="workload-group" style={{ '--slots': Math.min(slots.length, 20) } as CSSProperties}>
       <Card
@@ -88,11 +102,18 @@ export function GroupCard({ group, isChild, podSize, maxCells, atMs, failures }:
         </p>
         {podSize !== 'tile' && podSize !== 'row' && <PodCounts pods={slots.flatMap(({ pod }) => pod ?? [])} />}
         {named.map((slot) => tile(slot, 'row'))}
-        <div className={`workload-pods is-${podSize}`}>
-          {shown.map((slot) => tile(slot, podSize))}
-          {hidden > 0 && <span className="view-note">{more(hidden)}</span>}
-          {slots.length === 0 && <p className="view-note">{group.isCurrent ? text.noPods : text.keptForUndo}</p>}
-        </div>
+        {nodes ? (
+          <div className="workload-nodes">
+            {nodes.map((node) => (
+              <NodeFrame key={node.uid} node={node} podSize={podSize}>
+                {shown.filter(({ pod }) => pod?.node === node.name).map((slot) => tile(slot, podSize))}
+              </NodeFrame>
+            ))}
+            {loose.length > 0 && pods}
+          </div>
+        ) : (
+          pods
+        )}
       </Card>
     </div>
   )

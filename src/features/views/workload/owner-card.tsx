@@ -3,6 +3,7 @@ import type { Problem } from '../../../../workers/contract/problems.ts'
 import type { ControllerAction, WorkloadModel } from '../../../../workers/contract/view-models/workload.ts'
 import { usePlainSentence } from '../../../explain/problems/sentence-text.ts'
 import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { useIsOmitted } from '../../../state/lesson.ts'
 import { Card } from '../kit/card.tsx'
 import { Gauge } from '../kit/gauge.tsx'
 import { Status } from '../kit/status.tsx'
@@ -13,7 +14,8 @@ export function OwnerCard(props: { readonly model: WorkloadModel; readonly cause
   const { model, cause } = props
   const plain = usePlainSentence()
   const text = useBundledText(workloadText)
-  const { owner, state, desired, ready, active, limits, job, schedule, actions } = model
+  const { owner, state, desired, ready, active, job, schedule, actions } = model
+  const limits = useIsOmitted('rollouts') ? undefined : model.limits
   const problem = plain(cause?.title, cause?.advice)
   const isBad = problem !== '' || state === 'stalled' || state === 'failed'
   const count = job ? text.succeeded : ready > desired ? text.readyOver : text.ready
@@ -82,6 +84,19 @@ function Action({ action }: { readonly action: ControllerAction }) {
     <p>
       <strong>{text.controller(action.controller)}</strong> {what}
     </p>
+  )
+}
+
+export function BudgetCard({ budget }: { readonly budget: NonNullable<WorkloadModel['budget']> }): ReactNode {
+  const text = useBundledText(workloadText)
+  const { uid, name, rule, allowed } = budget
+  return (
+    <Card anchor={uid} className="workload-disruption" kind={text.budget} name={name} target={{ type: 'object', uid }}>
+      <p>
+        <span className="view-note">{rule}</span>
+        <Status tone={allowed > 0 ? 'good' : 'waiting'}>{text.evictable(allowed)}</Status>
+      </p>
+    </Card>
   )
 }
 

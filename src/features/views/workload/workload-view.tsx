@@ -14,7 +14,7 @@ import { podFailures, requestMessages } from '../traffic/requests.ts'
 import { trafficText } from '../traffic/text.ts'
 import { GroupCard, groupAnchor } from './group-card.tsx'
 import { layOutWorkload } from './layout.ts'
-import { AutoscalerCard, OwnerCard } from './owner-card.tsx'
+import { AutoscalerCard, BudgetCard, OwnerCard } from './owner-card.tsx'
 import { workloadText } from './text.ts'
 import { WorkloadActions } from './workload-actions.tsx'
 import './workload.css'
@@ -29,10 +29,14 @@ function WorkloadBody({ model, atMs, traffic, problems }: ViewProps<'workload'>)
   const text = useBundledText(workloadText)
   const words = useBundledText(trafficText)
   const stage = useStage()
-  const { owner, groups, service, autoscaler } = model
+  const { owner, groups, service, autoscaler, budget } = model
+  // During a rollout, the revisions need the room.
+  const [populated, another] = groups.filter(({ slots }) => slots.length > 0)
+  const nodes = another ? undefined : model.nodes
   const { arrangement, podSize, isLow } = layOutWorkload(
     stage,
     groups.map(({ slots }) => slots.length),
+    nodes?.map(({ name }) => populated?.slots.filter(({ pod }) => pod?.node === name).length ?? 0),
   )
   const isList = arrangement === 'list'
   const failures = podFailures(traffic, atMs)
@@ -93,6 +97,7 @@ function WorkloadBody({ model, atMs, traffic, problems }: ViewProps<'workload'>)
       <div className="workload-owners">
         {autoscaler && <AutoscalerCard autoscaler={autoscaler} />}
         <OwnerCard model={model} cause={problems?.[0]} />
+        {budget && <BudgetCard budget={budget} />}
       </div>
       <div className="workload-groups">
         {groups.map((group) => (
@@ -104,6 +109,8 @@ function WorkloadBody({ model, atMs, traffic, problems }: ViewProps<'workload'>)
             maxCells={Math.max(8, maxCells)}
             atMs={atMs}
             failures={failures}
+            nodes={group === populated && podSize !== 'cell' ? nodes : undefined}
+            protectedPods={budget?.protected ?? []}
           />
         ))}
         {groups.length === 0 && <p className="view-note">{owner.kind === 'CronJob' ? text.noJobs : text.noPods}</p>}

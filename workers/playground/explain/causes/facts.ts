@@ -6,7 +6,7 @@ import type { CriRequest } from '../../../protocols/cri.ts'
 import type { EtcdRequest } from '../../../protocols/etcd.ts'
 import { registryAddress } from '../../../protocols/internet.ts'
 import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
-import type { MessageRecord, ObjectRef, TraceRecord } from '../../../simulation/trace.ts'
+import type { End, MessageRecord, ObjectRef, TraceRecord } from '../../../simulation/trace.ts'
 import type { EndNames } from '../../projection/end-names.ts'
 import { labelOf } from '../../projection/message-view.ts'
 import { parseRequestPath } from '../../request-path.ts'
@@ -102,9 +102,17 @@ function ofFault(fault: Readonly<Record<string, unknown>>): Fact {
 
 // -------------------------------------------------------------------------------------------------------- messages
 
+/** Where nothing listens, no program has a name. The protocol says which one was meant, or else the port does. */
+function nameOfEnd(end: End, { protocol, part }: MessageRecord, names: EndNames): string {
+  const name = names.said(end)
+  if (name !== end.machine || (part !== 'refused' && part !== 'reset')) return name
+  if (protocol === 'etcd' || protocol === 'raft') return `${name}/etcd`
+  return protocol === 'cri' ? `${name}/containerd` : `${name}${/:\d+$/.exec(end.address)?.[0] ?? ''}`
+}
+
 function ofMessage(record: MessageRecord, names: EndNames): Fact {
-  const who = names.said(record.from)
-  const to = names.said(record.to)
+  const who = nameOfEnd(record.from, record, names)
+  const to = nameOfEnd(record.to, record, names)
   const text = labelOf(record)
   if (record.part === 'refused' || record.part === 'reset' || record.part === 'end')
     return fact(record.part === 'end' ? 'message' : 'unheard', { who, to, text })

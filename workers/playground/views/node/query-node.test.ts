@@ -67,3 +67,12 @@ it('follows a Docker node and a bare machine that are added later', async () => 
   expect(chainOf(bare)).toEqual(['kubelet missing', 'containerd missing'])
   expect(bare.heartbeat).toBeUndefined()
 })
+
+it('keeps a container that has exited until it runs again', async () => {
+  await run.sh(`kubectl run shop --image=example/shop:1 --overrides='{"spec":{"nodeName":"worker-2"}}'
+    kubectl wait pod/shop --for=condition=Ready; ssh worker-2 'sudo systemctl stop kubelet; sudo pkill -9 shop'; sleep 2`)
+  const shop = async () => (await model('worker-2')).pods.find(({ name }) => name === 'shop')
+  expect(await shop()).toMatchObject({ containers: [{ name: 'pause' }], exited: [{ name: 'shop', code: 137 }] })
+  await run.sh('ssh worker-2 sudo systemctl start kubelet; sleep 20')
+  expect(await shop()).not.toHaveProperty('exited')
+})

@@ -56,14 +56,22 @@ export function queryNode(context: ViewContext, subject: string): ViewContent<No
   }
 }
 
-function podsOf(context: ViewContext, bound: readonly Pod[], { containers }: MachineReport): readonly NodePod[] {
+function podsOf(context: ViewContext, bound: readonly Pod[], { containers, exits }: MachineReport): readonly NodePod[] {
   const pods = new Map<string, NodePod>()
   for (const pod of bound) {
     const { namespace, name, annotations } = pod.metadata
     if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') continue
     const key = `${namespace}/${name}`
     const isStatic = ['file', 'http'].includes(annotations?.['kubernetes.io/config.source'] ?? '')
-    pods.set(key, { key, name, isPod: true, isStatic, summary: context.podSummary(pod), containers: [] })
+    const exited = exits
+      .filter(
+        (exit) =>
+          exit.pod === key && (exit.code !== 0 || pod.spec.containers.some((one) => one.name === exit.container)),
+      )
+      .filter((exit) => !containers.some((one) => one.pod === key && one.name === exit.container))
+      .map(({ container, code }) => ({ name: container, code }))
+    const summary = context.podSummary(pod)
+    pods.set(key, { key, name, isPod: true, isStatic, summary, containers: [], ...(exited.length > 0 && { exited }) })
   }
   for (const container of containers) {
     const isPod = container.pod !== ''

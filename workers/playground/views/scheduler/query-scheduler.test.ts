@@ -82,3 +82,12 @@ it.each([
   await run.sh(`${runPod(state, spec)}; sleep 1`)
   expect(await model(state)).toMatchObject({ state, filters: [] })
 })
+
+it('lists the nodes with their labels while the pod does not exist', async () => {
+  await run.sh('kubectl label node worker-1 accelerator=gpu')
+  const { content, nodes } = await run.api.view({ type: 'scheduler', subject: 'not-yet' })
+  expect(content).toBeUndefined()
+  expect(nodes?.filter(({ labels }) => labels.includes('accelerator=gpu')).map(({ name }) => name)).toEqual([
+    'worker-1',
+  ])
+})

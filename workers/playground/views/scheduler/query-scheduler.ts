@@ -4,7 +4,7 @@ import type { Event, Node, Pod } from '../../../apis/core/types.ts'
 import { holdsResources, nodeFits, requestsOf } from '../../../cluster/explain/node-fit.ts'
 import { schedulingFixes } from '../../../cluster/scheduling-fixes.ts'
 import type { SchedulingFix, SchedulingView } from '../../../contract/scheduling.ts'
-import type { SchedulerModel, SchedulerNode, SchedulerState } from '../../../contract/view-models/scheduler.ts'
+import type { NodeFit, SchedulerModel, SchedulerNode, SchedulerState } from '../../../contract/view-models/scheduler.ts'
 import type { ViewContent } from '../../../contract/view-models/view-result.ts'
 import { newestPodOf } from '../newest-pod.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
@@ -33,7 +33,7 @@ export function queryScheduler(context: ViewContext, subject: string): ViewConte
       const result = !results.has(fit.name) ? 'unknown' : rejectedBy === '' ? 'feasible' : 'rejected'
       return { ...fit, result, rejectedBy, reasons, total, scores }
     })
-    .sort((a, b) => (padded(a.name) < padded(b.name) ? -1 : 1))
+    .sort(byName)
   const preempted = preemptedFor(context, pod, verdict)
   const victims = pods.filter(
     (one) => one.metadata.deletionTimestamp && preempted.includes(`${one.metadata.namespace}/${one.metadata.name}`),
@@ -65,6 +65,16 @@ export function queryScheduler(context: ViewContext, subject: string): ViewConte
     fixes: state === 'unschedulable' || state === 'gated' ? fixesFor(context, pod) : [],
   }
   return { model, subject: nameOf(pod) }
+}
+
+/** The nodes as a pod without demands would find them. */
+export function listNodes(context: ViewContext): readonly NodeFit[] {
+  const pod = { metadata: { name: '' }, spec: { containers: [] } } as unknown as Pod
+  return nodeFits(pod, context.list<Node>('Node'), context.list<Pod>('Pod')).toSorted(byName)
+}
+
+function byName(a: NodeFit, b: NodeFit): number {
+  return padded(a.name) < padded(b.name) ? -1 : 1
 }
 
 /** A fix to a pod template replaces the pod, and the replacement shows whether the fix worked. */

@@ -71,3 +71,18 @@ it('groups the pods of a CronJob by Job, and has no model for a deleted workload
   await run.sh('kubectl delete cronjob tick')
   expect(await model('tick')).toBeUndefined()
 })
+
+it('shows the nodes of a drain, and the pod that a budget keeps', async () => {
+  await run.sh(`kubectl create deployment kept --image=nginx:1.27; kubectl rollout status deployment/kept`)
+  expect(await model('kept')).not.toHaveProperty('nodes')
+  const pod = (await model('kept')).groups[0]?.slots[0]?.pod
+  await run.sh(`kubectl create pdb kept --selector=app=kept --min-available=1; sleep 2
+    kubectl drain ${pod?.node} --pod-selector=app=kept --timeout=2s`)
+  const { nodes, budget } = await model('kept')
+  expect(nodes?.map(({ name, isCordoned }) => [name, isCordoned])).toEqual(
+    ['worker-1', 'worker-2'].map((name) => [name, name === pod?.node]),
+  )
+  expect(budget).toMatchObject({ name: 'kept', rule: 'minAvailable 1', allowed: 0, protected: [pod?.uid] })
+  await run.sh(`kubectl uncordon ${pod?.node}; sleep 10`)
+  expect((await model('kept')).budget?.protected).toEqual([])
+})

@@ -10,6 +10,7 @@ import type { PodGroup, WorkloadModel, WorkloadState } from '../../../contract/v
 import { servicesSelecting, trafficTargetsOf } from '../traffic-targets.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
 import { controllerActions } from './controller-actions.ts'
+import { disruptionOf } from './disruption.ts'
 import { isActive, podGroups } from './pod-groups.ts'
 import { desiredOf, podSpecOf, templateOf, type Workload, workloadKinds } from './workload.ts'
 
@@ -43,6 +44,7 @@ export function queryWorkload(context: ViewContext, subject: string): ViewConten
     canUndo: context.ownedBy(kind === 'Deployment' ? 'ReplicaSet' : 'ControllerRevision', workload).length > 1,
     groups,
     actions: controllerActions(context, uids, groups),
+    ...disruptionOf(context, workload, groups),
     ...(autoscaler && { autoscaler: autoscalerOf(autoscaler) }),
     ...(service && { service: { ...nameOf(service), endpoints: context.picture.endpoints.of(service).pods } }),
     ...(kind === 'Job' && {

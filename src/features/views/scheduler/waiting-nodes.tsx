@@ -1,0 +1,46 @@
+import type { ReactNode } from 'react'
+import type { NodeFit } from '../../../../workers/contract/view-models/scheduler.ts'
+import type { ViewResult } from '../../../../workers/contract/view-models/view-result.ts'
+import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { kitText } from '../kit/text.ts'
+import { useTarget } from '../kit/use-target.ts'
+import { shortKey } from './format.ts'
+import { schedulerText } from './text.ts'
+
+const maxNodes = 6
+
+/** While the pod does not exist: the labels and taints that its manifest can refer to. */
+export function WaitingNodes({ result: { nodes = [] } }: { readonly result: ViewResult }): ReactNode {
+  const { more } = useBundledText(kitText)
+  const text = useBundledText(schedulerText)
+  if (nodes.length === 0) return null
+  return (
+    <ul className="scheduler-idle" aria-label={text.nodesNow(nodes.length)}>
+      {nodes.slice(0, maxNodes).map((node) => (
+        <NodeRow key={node.uid} node={node} />
+      ))}
+      {nodes.length > maxNodes && <li className="view-note">{more(nodes.length - maxNodes)}</li>}
+    </ul>
+  )
+}
+
+function NodeRow({ node: { uid, name, isCordoned, taints, labels } }: { readonly node: NodeFit }) {
+  const text = useBundledText(schedulerText)
+  const tags = [
+    ...labels.map((label) => text.label(shortKey(label))),
+    ...taints.map((taint) => text.taint(shortKey(taint.text))),
+    ...(isCordoned ? [text.cordoned] : []),
+  ]
+  return (
+    <li className="view-card">
+      <button type="button" className="view-card-title" {...useTarget({ type: 'object', uid })}>
+        <strong>{name}</strong>
+      </button>
+      <span className="scheduler-tags">
+        {tags.map((tag) => (
+          <span key={tag}>{tag}</span>
+        ))}
+      </span>
+    </li>
+  )
+}
