@@ -41,10 +41,13 @@ test('a first visit shows a shop, follows the deletion of a pod, and leads to th
   await button('Take the tour').click()
   await expect(button('Next')).toBeFocused()
   for (let stop = 1; stop < 12; stop++) await page.keyboard.press('ArrowRight')
+  await expect(button('First lesson')).toBeFocused()
   await button('Add a pod').click()
   await expect(page.getByRole('list', { name: 'Follow one pod' })).toBeVisible()
   await page.evaluate(() => window.wheelhouse.setSpeed(10))
   await expect(pods(page, 'shop-')).toHaveCount(4)
+  await button('First lesson').click()
+  await expect(page).toHaveURL(/lesson=first-pod/)
 })
 
 test('one click gives an empty cluster, and the untouched shop is not saved', async ({ page, troubles: _ }) => {

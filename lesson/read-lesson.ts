@@ -10,6 +10,7 @@ import { decodeText, LessonError, type LessonFiles, lessonLimits, parseJson } fr
 import { LessonReader } from './lesson-reader.ts'
 import { lessonTopology } from './lesson-topology.ts'
 import { solutionIn } from './published-solution.ts'
+import { readCaptions, readMoment } from './read-presentation-keys.ts'
 import {
   readComparison,
   readExpectation,
@@ -24,9 +25,9 @@ import { readVariables } from './variables.ts'
 import { parseViewName, unknownViewMessage } from './view-name.ts'
 
 const lessonKeys =
-  'title description minutes revision introduces topology workers login host user troubleshooting domain exams weight docs variables intro steps finish'
+  'title description minutes revision introduces topology workers login host user troubleshooting domain exams weight docs variables captions intro steps finish'
 const pageKeys =
-  'title fault solution alternatives wrong hints quiz predict proof expect focus view speed traffic editor compare notes explanation'
+  'title fault solution alternatives wrong hints quiz predict proof expect focus view speed moment captions traffic editor compare notes explanation'
 /** The keys that 0.2.0 rejects. A lesson with one of them was written for checks that repeat. */
 const repeatingKeys =
   'revision host exams weight docs alternatives predict proof view speed traffic editor compare'.split(' ')
@@ -50,7 +51,14 @@ export function readLesson(id: string, files: LessonFiles, seed: number): Lesson
   const additions = ours.get('steps').items()
   if (additions.length > steps.length) ours.get('steps').fail('has more entries than details.steps')
   const page = (type: LessonPage['type'], field: JsonField, addition: JsonField): LessonPage[] =>
-    field.isPresent ? [readPage(reader, type, field, addition, ours.isPresent)] : []
+    field.isPresent
+      ? [
+          {
+            ...readPage(reader, type, field, addition, ours.isPresent),
+            captions: readCaptions(ours.get('captions'), addition.get('captions')),
+          },
+        ]
+      : []
   const none = new JsonField('index.json', undefined)
   const pages = [
     ...page('intro', details.get('intro'), ours.get('intro')),
@@ -175,6 +183,7 @@ function readPage(
     prediction: ours.get('predict').optional((one) => readPrediction(reader, one)),
     traffic: ours.get('traffic').optional((list) => list.oneOrMore().map((one) => readTraffic(reader, one))),
     speed: ours.get('speed').optional(readSpeed),
+    moment: ours.get('moment').optional((one) => readMoment(reader, one)),
     file: editor,
     comparison: ours.get('compare').optional((one) => readComparison(reader, one, view)),
     proof: script('proof'),

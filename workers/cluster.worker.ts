@@ -1,6 +1,7 @@
 // The door of the Web Worker: exposes the playground to the page, and lends it real time.
 import { expose } from 'comlink'
 import type { LessonApi } from './contract/lesson.ts'
+import type { MomentApi } from './contract/moment.ts'
 import type { RehearsalApi } from './contract/rehearsal.ts'
 import type { ReviewApi } from './contract/review.ts'
 import type { StandbyApi } from './contract/standby.ts'
@@ -27,6 +28,12 @@ const lessons: LessonApi = {
   writeLessonFile: async (...args) => (await import('./lessons/set-up-page.ts')).writeLessonFile(playground, ...args),
 }
 
+const loadMoment = () => import('./lessons/moment.ts')
+const moments: MomentApi = {
+  findMoment: async (...args) => (await loadMoment()).findMoment(playground, ...args),
+  slowAround: async (...args) => (await loadMoment()).slowAround(playground, ...args),
+}
+
 const loadReview = () => import('./lessons/review/replay-attempt.ts')
 const review: ReviewApi = {
   findEffects: async (...args) => (await loadReview()).findEffects(surroundings, ...args),
@@ -41,4 +48,4 @@ const rehearsal: RehearsalApi = {
   rehearse: async (...args) => (await import('./playground/rehearsal/rehearse.ts')).rehearse(surroundings, ...args),
 }
 
-expose(Object.assign(playground, lessons, review, standby, rehearsal))
+expose(Object.assign(playground, lessons, moments, review, standby, rehearsal))

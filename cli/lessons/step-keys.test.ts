@@ -53,6 +53,11 @@ it.each([
   [{ compare: ['a', 'b'] }, 'compare needs a view'],
   [{ compare: ['a'], view: 'etcd' }, 'compare must list two labels'],
   [{ compare: ['a', 'b'], view: 'etcd' }, 'on the first page'],
+  [{ moment: 'exit' }, 'moment must be one of start:CONTAINER, exit:CONTAINER, event:REASON'],
+  [{ moment: 'leader:one' }, 'moment must be one of'],
+  [{ moment: 'constructor' }, 'moment must be one of'],
+  [{ captions: 'off' }, 'captions must be true, false or an object'],
+  [{ captions: { omit: ['pods'] } }, 'captions.omit[0] must be one of probes'],
   [{ speed: 31 }, 'speed must be "auto" or a number from 0.1 to 30'],
   [{ speed: '4' }, 'speed must be "auto" or a number'],
 ])('rejects %j', (step, message) => {
@@ -86,6 +91,16 @@ it.each([
   const inputs = ['kubectl run earlier', line].map((one, atMs) => ({ type: 'exec', line: one, atMs }) as const)
   expect(branchPoint(inputs, 1)?.inputCount).toBe(inputCount)
 })
+
+it('reports a moment that the solution does not cause', async () => {
+  const lesson = read([
+    { solution: 'kubectl create configmap one; kubectl delete configmap one; sleep 1', moment: 'deleted:ConfigMap' },
+    { solution: 'kubectl create configmap two; sleep 1', moment: 'deleted:ConfigMap' },
+  ])
+  expect((await testLesson(lesson, nodePlatform)).problems).toEqual([
+    'step 2: the moment has not happened when the solution passes',
+  ])
+}, 120_000)
 
 it('disproves a wrong answer and a false claim, and starts a compared step from before the last', async () => {
   const lesson = read(

@@ -40,7 +40,11 @@ export function DiagramCaption(): ReactNode {
   const idle = hasBareMachines && !isLesson ? <SetupCaption>{hint}</SetupCaption> : hint
   // A picture has nothing to click, so it gets the widget's wording and no invitations.
   const isPicture = usePictureMode(({ isOn }) => isOn)
-  const steps = isPicture ? <Caption isEmbedded /> : <Caption idle={booted && idle} sinceMs={stepStartMs} />
+  const steps = isPicture ? (
+    <Caption isEmbedded />
+  ) : (
+    <Caption idle={booted && idle} sinceMs={stepStartMs} onFirstLesson={openFirstLesson} />
+  )
   const outcome = useOutcome()
   const caption =
     outcome === 'none' || isLesson ? (
@@ -62,7 +66,11 @@ export function DiagramCaption(): ReactNode {
       {caption}
     </Welcome>
   )
-  return <LazyBoundary>{isTouring ? <Tour onDeploy={deployExample} /> : isWelcome ? welcome : caption}</LazyBoundary>
+  return (
+    <LazyBoundary>
+      {isTouring ? <Tour onDeploy={deployExample} onFirstLesson={openFirstLesson} /> : isWelcome ? welcome : caption}
+    </LazyBoundary>
+  )
 }
 
 /** An application has no steps, so the caption sums it up. After the steps of one workload, it does so if there is a problem. */

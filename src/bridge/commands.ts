@@ -8,6 +8,7 @@ import type { Fault } from '../../workers/contract/fault.ts'
 import type { Inspection } from '../../workers/contract/inspection.ts'
 import type { LessonApi } from '../../workers/contract/lesson.ts'
 import type { MachineDetails, MachineQuery } from '../../workers/contract/machine-details.ts'
+import type { MomentApi } from '../../workers/contract/moment.ts'
 import type { Speed, StepGoal } from '../../workers/contract/playback.ts'
 import type { Recording, Replayed } from '../../workers/contract/recording.ts'
 import type { Target } from '../../workers/contract/target.ts'
@@ -31,9 +32,11 @@ export function setConnected(connection: Connected): void {
   connected = connection
 }
 
-/** Has something done before everything that a person does. */
-export function onActing(prepare: () => Promise<void>): void {
+/** Sets what happens before a person acts while the past is shown, and returns what it replaces. */
+export function onActing(prepare: typeof beforeActing): typeof beforeActing {
+  const before = beforeActing
   beforeActing = prepare
+  return before
 }
 
 const inputListeners = new Set<(input: Input) => void>()
@@ -166,7 +169,7 @@ export async function keepRun(): Promise<Recording> {
   return snapshot()
 }
 
-export const lessonApi = (): LessonApi => api() as ClusterApi & LessonApi
+export const lessonApi = (): LessonApi & MomentApi => api() as ClusterApi & LessonApi & MomentApi
 export const snapshot = (): Recording => connection().snapshot()
 export const stopWorker = (why: StopReason): void => connection().stop(why)
 export const outcome = (): Promise<RunOutcome> => api().outcome()

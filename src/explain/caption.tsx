@@ -1,16 +1,21 @@
-import { CircleHelp } from 'lucide-react'
+import { CircleHelp, Snail, X } from 'lucide-react'
 import { lazy, type ReactNode, useEffect, useState } from 'react'
 import type { CauseStep } from '../../workers/contract/causes.ts'
+import type { Moment } from '../../workers/contract/moment.ts'
 import { followWalkthrough } from '../bridge/walkthrough.ts'
 import { useLateText } from '../i18n/late-text.ts'
+import { useIsOmitted, useLesson } from '../state/lesson.ts'
 import { useNarration } from '../state/narration.ts'
 import { usePlayback } from '../state/playback.ts'
 import { usePreferences } from '../state/preferences.ts'
 import { askWhy } from '../state/selection.ts'
 import { useStepKind } from '../state/step-goal.ts'
 import { sentenceOf } from '../state/telling.ts'
+import { useTour } from '../state/tour.ts'
 import { useWalkthrough } from '../state/walkthrough.ts'
 import { showPanel } from '../state/workspace.ts'
+import { Button } from '../ui/button.tsx'
+import { focusIfLost } from '../ui/focus-if-lost.ts'
 import { IconButton } from '../ui/icon-button.tsx'
 import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { SkipWait } from './node-outage.tsx'
@@ -29,10 +34,11 @@ type Props = {
   readonly idle?: ReactNode
   /** What ended before this time, such as a widget's setup, is not reported. */
   readonly sinceMs?: number
+  readonly onFirstLesson?: () => void
 }
 
 /** The bar below the diagram: the current step, or else the latest event. Screen readers get both from the live log. */
-export function Caption({ isEmbedded = false, idle = null, sinceMs = 0 }: Props): ReactNode {
+export function Caption({ isEmbedded = false, idle = null, sinceMs = 0, onFirstLesson }: Props): ReactNode {
   useEffect(followWalkthrough, [])
   const event = useFreshEvent()
   const isPlaying = usePlayback(({ playing }) => playing)
@@ -40,16 +46,31 @@ export function Caption({ isEmbedded = false, idle = null, sinceMs = 0 }: Props)
   const isWaitingForNext = isStarting && !isPlaying
   const isByMessage = useStepKind(({ kind }) => kind !== 'walkthrough') && !isPlaying
   const isOld = current !== undefined && !current.isActive && (current.steps.at(-1)?.atMs ?? sinceMs) < sinceMs
+  const { mode, captions, moment } = useLesson()
+  const isSlowed = usePlayback(({ playing, speed, rate }) => playing && speed !== 'story' && rate < Math.min(1, speed))
+  const tourListId = useTour(({ lastListId }) => lastListId)
+  const endsTour = useWalkthrough(
+    ({ view }) => view.lists.find(({ id }) => id > (tourListId ?? id))?.id === current?.id,
+  )
+  const isFinished = current?.isDone === true && !current.isActive
+  if (moment && isSlowed) return <MomentCaption moment={moment} />
+  if (captions?.isShown === false) return idle
+  if (onFirstLesson && mode === 'none' && endsTour && isFinished && outages.length === 0)
+    return <TourEnd onFirstLesson={onFirstLesson} />
   if (event && event.atMs >= sinceMs && (!current?.isActive || isByMessage) && !isWaitingForNext)
     return <EventCaption event={event} isEmbedded={isEmbedded} />
-  if ((!current || isOld) && !isWaitingForNext && outages.length === 0) return idle
-  return <StepCaption isEmbedded={isEmbedded} isWaitingForNext={isWaitingForNext} />
+  // A lesson has its own Next, and its own way to see a step again.
+  const hasNothingToSay = mode === 'none' ? (!current || isOld) && !isWaitingForNext : !current?.isActive
+  if (hasNothingToSay && outages.length === 0) return idle
+  return <StepCaption isEmbedded={isEmbedded} isWaitingForNext={isWaitingForNext && mode === 'none'} />
 }
 
 function StepCaption(props: { readonly isEmbedded: boolean; readonly isWaitingForNext: boolean }): ReactNode {
   const { isEmbedded, isWaitingForNext } = props
   const text = useLateText('steps')
   const { view, notice } = useWalkthrough()
+  const isLesson = useLesson(({ mode }) => mode !== 'none')
+  const omitsTaints = useIsOmitted('taints')
   if (!text) return null
   const { current, outages } = view
   const step = isWaitingForNext ? undefined : current?.steps[current.index]
@@ -58,7 +79,10 @@ function StepCaption(props: { readonly isEmbedded: boolean; readonly isWaitingFo
   const sentence = (): string => {
     if (notice) return text[notice]
     if (isWaitingForNext) return text.starting
-    if (step && current?.isActive) return text.sentences[step.key].text(step.values)
+    if (step && current?.isActive) {
+      const isAboutTaints = step.key === 'taint' || step.key === 'evict'
+      return (omitsTaints && isAboutTaints ? text.withoutTaints[step.key] : text.sentences[step.key].text)(step.values)
+    }
     if (outage) return text.outage.summary(outage.node, text.outage.actual[outage.actual], outage.reported)
     if (!current) return ''
     const title = `${text.kinds[current.kind]}: ${current.subject}`
@@ -85,7 +109,40 @@ function StepCaption(props: { readonly isEmbedded: boolean; readonly isWaitingFo
       <Sentence isEmbedded={isEmbedded}>{sentence()}</Sentence>
       {outage && <SkipWait outage={outage} />}
       {step && current?.isActive && <StepPacing sentence={sentence()} isEmbedded={isEmbedded} />}
-      {(current || isWaitingForNext) && <StepButtons isEmbedded={isEmbedded} />}
+      {(current || isWaitingForNext) && !isLesson && <StepButtons isEmbedded={isEmbedded} />}
+    </section>
+  )
+}
+
+function MomentCaption({ moment: { type, subject } }: { readonly moment: Moment }): ReactNode {
+  const text = useLateText('steps')
+  if (!text) return null
+  return (
+    <section className="caption" aria-label={text.caption}>
+      <Snail className="caption-icon" aria-hidden="true" />
+      <p className="caption-text">
+        <strong>{text.slowMotion}</strong> · {text.moments[type](subject)}
+      </p>
+    </section>
+  )
+}
+
+/** After the walkthrough that the tour's last stop has started. */
+function TourEnd({ onFirstLesson }: { readonly onFirstLesson: () => void }): ReactNode {
+  const text = useLateText('tour')
+  if (!text) return null
+  return (
+    <section className="caption" aria-label={text.title}>
+      <p className="caption-text">{text.followed}</p>
+      <Button variant="primary" ref={focusIfLost} onClick={onFirstLesson}>
+        {text.welcome.lesson}
+      </Button>
+      <IconButton
+        size="small"
+        label={text.leave}
+        icon={<X />}
+        onClick={() => useTour.setState({ lastListId: undefined })}
+      />
     </section>
   )
 }

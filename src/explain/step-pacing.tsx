@@ -4,6 +4,7 @@ import { type ReactNode, useEffect } from 'react'
 import { create } from 'zustand'
 import { moveWalkthrough, pause, play, setSpeed } from '../bridge/commands.ts'
 import { useLateText } from '../i18n/late-text.ts'
+import { useLesson } from '../state/lesson.ts'
 import { readLocal, writeLocal } from '../state/local-json.ts'
 import { usePlayback } from '../state/playback.ts'
 import { useWalkthrough } from '../state/walkthrough.ts'
@@ -31,7 +32,9 @@ export function StepPacing({ sentence, isEmbedded }: Props): ReactNode {
   const manualId = useManualList(({ id }) => id)
   const { id = 0, index = 0, isHeld = false, isTyped = false } = current ?? {}
   const isLast = current?.isDone === true && index === current.steps.length - 1
-  const isFirstEver = isHeld && !isEmbedded && !isTyped && readLocal(seenKey) === undefined
+  // In a lesson, the caption has no Next to wait for.
+  const hasNext = useLesson(({ mode }) => mode === 'none') && !isEmbedded
+  const isFirstEver = isHeld && hasNext && !isTyped && readLocal(seenKey) === undefined
   const waitsForNext = !isLast && isPlaying && (isFirstEver || manualId === id)
   const holdMs = waitsForNext ? Number.POSITIVE_INFINITY : readingTimeMs(sentence)
 

@@ -4,7 +4,14 @@ import { changeWorkspace } from './workspace.ts'
 
 const key = 'wheelhouse.toured'
 
-export const useTour = create<{ readonly isOpen: boolean; readonly stop: number }>(() => ({ isOpen: false, stop: 0 }))
+type Tour = {
+  readonly isOpen: boolean
+  readonly stop: number
+  /** The newest step list from before the last stop started one. */
+  readonly lastListId?: number | undefined
+}
+
+export const useTour = create<Tour>(() => ({ isOpen: false, stop: 0 }))
 
 export function startTour(): void {
   rememberTour()

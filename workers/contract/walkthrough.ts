@@ -116,6 +116,8 @@ export type WalkthroughMove =
   | { readonly type: 'hold'; readonly list: number; readonly index: number; readonly ms: number }
   /** Auto speed holds the steps of the next command while it still runs, as it does those of Apply. */
   | { readonly type: 'pace-next-command' }
+  /** The same for every typed command, until it is turned off. */
+  | { readonly type: 'pace-commands'; readonly isOn: boolean }
 
 /** A node whose kubelet no longer reaches the API server. */
 export type NodeOutage = {

@@ -11,12 +11,14 @@ import {
 import { lessonRecording } from '../../lesson/lesson-topology.ts'
 import type { Downloader } from '../contract/download.ts'
 import type { CheckResult, Lesson, LessonPage, LessonScript } from '../contract/lesson.ts'
+import type { Moment } from '../contract/moment.ts'
 import type { Problem } from '../contract/problems.ts'
 import type { RecordedInput, Recording } from '../contract/recording.ts'
 import type { Surroundings } from '../playground/playback/timekeeper.ts'
 import { Playground } from '../playground/playground.ts'
 import { checkPage, runCheck } from './check-page.ts'
 import { advance, virtualNow } from './hidden-script.ts'
+import { findMoment } from './moment.ts'
 import { setUpPage, writeLessonFile } from './set-up-page.ts'
 import { Typist } from './typist.ts'
 import { collectNeeds } from './unsupported.ts'
@@ -143,6 +145,12 @@ export class SimulatedLearner {
 
   problems(): Promise<readonly Problem[]> {
     return this.#cluster.playground.problems()
+  }
+
+  /** Whether it has happened since the open page's first change. */
+  hasSeen(moment: Moment): boolean {
+    const { entries, page } = this.state.attempt
+    return findMoment(this.#cluster.playground, moment, entries[page]?.result?.inputCount ?? 0) !== undefined
   }
 
   prove(proof: LessonScript): Promise<CheckResult> {

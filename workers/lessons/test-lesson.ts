@@ -88,6 +88,7 @@ export async function testLesson(
       }
       if (lesson.domain && page.wrong.length === 0) report('an exam task needs a wrong solution')
     }
+    if (page.moment && !learner.hasSeen(page.moment)) report('the moment has not happened when the solution passes')
     if (page.proof) report(...disproved(page, await learner.prove(page.proof)))
     if (!page.verify || depth === 'solutions') continue
     problems.push(...(await testAlternatives(learner, page)))

@@ -334,6 +334,11 @@ export class Playground implements ClusterApi {
     return this.#run?.laptop.traffic?.flows ?? []
   }
 
+  get playback(): Pick<Timekeeper, 'pacer'> & Pick<Projector, 'history'> {
+    const { time, projector } = this.#running()
+    return { pacer: time.pacer, history: projector.history }
+  }
+
   /** The machine that registered as this Node. */
   machineOfNode(node: string): string {
     return this.#running().projector.shown.renamed.get(node) ?? node

@@ -15,8 +15,10 @@ import { IconButton } from '../../ui/icon-button.tsx'
 import { spotlightOf, stops } from './stops.ts'
 import '../../explain/caption.css'
 
+type Props = { readonly onDeploy: () => Promise<void>; readonly onFirstLesson: () => void }
+
 /** Introduces each component in the caption bar, so that nothing covers the diagram. */
-export function Tour({ onDeploy }: { readonly onDeploy: () => Promise<void> }): ReactNode {
+export function Tour({ onDeploy, onFirstLesson }: Props): ReactNode {
   const text = useLateText('tour')
   const index = useTour((tour) => tour.stop)
   const stop = stops[index] ?? 'finish'
@@ -40,6 +42,7 @@ export function Tour({ onDeploy }: { readonly onDeploy: () => Promise<void> }): 
   const move = (by: number): void => useTour.setState({ stop: Math.max(0, Math.min(stops.length - 1, index + by)) })
   const deploy = (): void => {
     endTour()
+    useTour.setState({ lastListId: useWalkthrough.getState().view.lists.at(-1)?.id ?? 0 })
     if (shop)
       void startScenario(
         'pod',
@@ -63,8 +66,9 @@ export function Tour({ onDeploy }: { readonly onDeploy: () => Promise<void> }): 
         <Button icon={<ChevronLeft />} aria-disabled={index === 0} onClick={() => move(-1)}>
           <span>{text.back}</span>
         </Button>
-        <Button variant="primary" autoFocus onClick={stop === 'finish' ? deploy : () => move(1)}>
-          {stop === 'finish' ? shop ? text.addPod : text.deploy : <span>{text.next}</span>}
+        {stop === 'finish' && <Button onClick={deploy}>{shop ? text.addPod : text.deploy}</Button>}
+        <Button variant="primary" autoFocus onClick={stop === 'finish' ? onFirstLesson : () => move(1)}>
+          {stop === 'finish' ? text.welcome.lesson : <span>{text.next}</span>}
           <ChevronRight />
         </Button>
       </div>

@@ -14,6 +14,7 @@ import { useWalkthrough } from '../../state/walkthrough.ts'
 import { useWelcome } from '../../state/welcome.ts'
 import { changeWorkspace, useWorkspace } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
+import { focusIfLost } from '../../ui/focus-if-lost.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 import '../../explain/caption.css'
 import './welcome.css'
@@ -84,9 +85,4 @@ function useWalkthroughEnd(): void {
     }
   }, [stage, isSuperseded, isOver])
   useEffect(() => (stage === 'replaced' ? followWalkthrough() : undefined), [stage])
-}
-
-/** The Next button that had the focus is gone. */
-function focusIfLost(button: HTMLButtonElement | null): void {
-  if (document.activeElement === document.body) button?.focus()
 }

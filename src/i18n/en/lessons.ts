@@ -112,6 +112,8 @@ export const lessons = {
     concealed: 'The diagram is hidden because it would show the fault.',
     reveal: 'Show the diagram',
     task: 'Task',
+    seeAgain: 'See it again',
+    toPresent: 'Back to the present',
     replayCause: 'Replay the cause',
     replayRepair: 'Replay the repair',
     replayAttempt: 'Replay your attempt',

@@ -12,8 +12,9 @@ export const tour = {
   addPod: 'Add a pod',
   finishWithShop: {
     name: 'See them work together',
-    text: 'Ask for one more shop pod, and follow it from kubectl to Ready.',
+    text: 'Follow one more shop pod from kubectl to Ready, or run your own in the first lesson.',
   },
+  followed: 'That is how every pod starts. In the first lesson, you run one yourself.',
   welcome: {
     title: 'Welcome',
     starting: 'Starting a Kubernetes cluster in this tab…',
@@ -72,7 +73,7 @@ export const tour = {
     },
     finish: {
       name: 'See them work together',
-      text: 'Deploy three web servers and follow one pod from kubectl to Ready.',
+      text: 'Follow a pod of a new app from kubectl to Ready, or run your own in the first lesson.',
     },
   },
 }

@@ -115,6 +115,8 @@ export const lessons: typeof english = {
     concealed: '장애 원인이 드러나지 않도록 다이어그램을 숨겼습니다.',
     reveal: '다이어그램 보기',
     task: '문제',
+    seeAgain: '다시 보기',
+    toPresent: '현재로 돌아가기',
     replayCause: '원인 다시 보기',
     replayRepair: '복구 다시 보기',
     replayAttempt: '내 풀이 다시 보기',

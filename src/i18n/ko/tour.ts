@@ -14,8 +14,9 @@ export const tour: typeof english = {
   addPod: '파드 추가하기',
   finishWithShop: {
     name: '함께 동작하는 모습 보기',
-    text: '쇼핑몰 파드를 하나 더 요청하고 kubectl부터 Ready까지 따라가 보세요.',
+    text: '새 쇼핑몰 파드를 kubectl부터 Ready까지 따라가거나 첫 레슨에서 직접 실행해 보세요.',
   },
+  followed: '모든 파드가 이렇게 시작됩니다. 첫 레슨에서 직접 실행해 보세요.',
   welcome: {
     title: '시작하기',
     starting: '이 탭에서 쿠버네티스 클러스터를 시작하는 중…',
@@ -74,7 +75,7 @@ export const tour: typeof english = {
     },
     finish: {
       name: '함께 동작하는 모습 보기',
-      text: '웹 서버 3개를 배포하고 파드 하나를 kubectl부터 Ready까지 따라가 보세요.',
+      text: '새 앱의 파드를 kubectl부터 Ready까지 따라가거나 첫 레슨에서 직접 실행해 보세요.',
     },
   },
 }

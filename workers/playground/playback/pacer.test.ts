@@ -12,6 +12,15 @@ describe('the pacer', () => {
     expect(pacer.target(660, 1032, noTale)).toBe(820)
   })
 
+  it('slows down toward a moment, stops at it, and is back at its speed a few seconds later', () => {
+    const pacer = new Pacer()
+    pacer.speed = 2
+    pacer.momentMs = 10_000
+    const rates = [5000, 9200, 9999, 10_000, 10_080, 12_000].map((nowMs) => pacer.rate(nowMs, noTale))
+    expect(rates).toEqual([2, 1, 0.05, 0.001, 0.1, 2])
+    expect(pacer.target(9200, 1000, noTale)).toBe(10_000)
+  })
+
   it('catches up a second at most after the browser slept', () => {
     const pacer = new Pacer()
     pacer.reset(0)

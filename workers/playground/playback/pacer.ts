@@ -25,11 +25,20 @@ const walkthroughBoost = 5
 /** The rate reported while a step is held. Zero would mean paused. */
 const heldRate = 1e-6
 
+/**
+ * Near a lesson's moment, virtual time moves at most its distance from the moment in this much real time. It therefore
+ * almost stands for 0.8 s, and takes another 1.8 s for each tenfold distance: 8 ms, 80 ms, 800 ms.
+ */
+const momentScaleMs = 800
+const slowestRates = { before: 0.05, after: 0.001 }
+
 export class Pacer {
   speed: Speed = 1
   /** At Auto speed: the virtual time that a walkthrough allows for now, or undefined if none is under way. */
   limit: (wallMs: number) => number | undefined = () => undefined
   hasTraffic: () => boolean = () => false
+  /** The virtual time around which playback slows down, at any speed. */
+  momentMs: number | undefined
   #limitMs: number | undefined
   #lastWallMs = 0
 
@@ -43,13 +52,24 @@ export class Pacer {
     const elapsedMs = Math.min(Math.max(0, wallMs - this.#lastWallMs), maxCatchUpMs)
     this.#lastWallMs = wallMs
     this.#limitMs = this.speed === 'story' ? this.limit(wallMs) : undefined
-    const target = Math.min(nowMs + elapsedMs * this.rate(nowMs, tale), this.#limitMs ?? Number.POSITIVE_INFINITY)
+    const { momentMs = 0 } = this
+    const target = Math.min(
+      nowMs + elapsedMs * this.rate(nowMs, tale),
+      this.#limitMs ?? Number.POSITIVE_INFINITY,
+      nowMs < momentMs ? momentMs : Number.POSITIVE_INFINITY,
+    )
     // Never pass the arrival of the message that time is slowed for.
     return this.speed === 'story' && nowMs < tale.arrivesAtMs ? Math.min(target, tale.arrivesAtMs) : target
   }
 
   /** Virtual ms a real ms just now. */
   rate(nowMs: number, tale: Tale): number {
+    const distanceMs = nowMs - (this.momentMs ?? Number.POSITIVE_INFINITY)
+    const slowRate = Math.max(Math.abs(distanceMs) / momentScaleMs, slowestRates[distanceMs < 0 ? 'before' : 'after'])
+    return Math.min(slowRate, this.#usualRate(nowMs, tale))
+  }
+
+  #usualRate(nowMs: number, tale: Tale): number {
     if (this.speed !== 'story') return this.speed
     return Math.min(this.#autoRate(nowMs, tale), this.hasTraffic() ? trafficQuietRate : Number.POSITIVE_INFINITY)
   }

@@ -282,8 +282,9 @@ export class Timekeeper {
     const projector = this.#projector
     const targetMs = this.pacer.target(this.shownMs, this.#surroundings.nowMs(), projector.tale)
     const before = projector.tale
-    // A story stops where a new message sets out, to be slow from there on.
-    const isTold = () => this.pacer.speed === 'story' && projector.tale !== before
+    const { momentMs } = this.pacer
+    // A frame ends at a lesson's moment, and at Auto speed where a new message is sent, to be slow from there on.
+    const isTold = () => this.pacer.momentMs !== momentMs || (this.pacer.speed === 'story' && projector.tale !== before)
     if (this.#pastMs === undefined) await this.#keepUp(targetMs, isTold)
     else this.#goOn(this.#pastMs, Math.min(targetMs, this.headMs), isTold)
     if (this.#unseen < mostUnseen) this.sendFrame()

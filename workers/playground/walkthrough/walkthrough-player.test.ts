@@ -177,6 +177,25 @@ describe('walkthroughs in one cluster', () => {
     expect([...shown]).toEqual(podSteps)
   })
 
+  it('Auto speed shows every step of a typed command once a lesson asks for that', async () => {
+    const { playground, clock, current } = cluster
+    const before = (await current()).id
+    await playground.moveWalkthrough({ type: 'pace-commands', isOn: true })
+    clock.frameMs = 500
+    await playground.play()
+    void playground.exec('kubectl run typed --image=memcached')
+    const held = new Set()
+    while (!held.has('ready')) {
+      await settle()
+      const { id, steps, index, isHeld } = await current()
+      if (id !== before && isHeld) held.add(steps[index]?.key)
+    }
+    await playground.pause()
+    await playground.moveWalkthrough({ type: 'pace-commands', isOn: false })
+    clock.frameMs = 0
+    expect([...held]).toEqual(podSteps.filter((key) => !key.startsWith('create-')))
+  })
+
   it('Auto speed holds the steps of a typed command after it exits, for as long as the page asks', async () => {
     const { playground, clock, current } = cluster
     clock.frameMs = 100

@@ -45,6 +45,7 @@ export class WalkthroughPlayer {
   readonly #isCommandRunning: () => boolean
   /** A typed command is not held until it exits, so that the terminal stays responsive. The page can ask for one to be. */
   #pacesNextInput = false
+  #pacesCommands = false
   #pacedInput = 0
   #moves: Promise<unknown> = Promise.resolve()
 
@@ -118,6 +119,10 @@ export class WalkthroughPlayer {
   async #perform(move: WalkthroughMove): Promise<boolean> {
     if (move.type === 'pace-next-command') {
       this.#pacesNextInput = true
+      return true
+    }
+    if (move.type === 'pace-commands') {
+      this.#pacesCommands = move.isOn
       return true
     }
     if (move.type === 'hold') {
@@ -242,7 +247,7 @@ export class WalkthroughPlayer {
     if (this.#time.isInPast) return true
     const input = this.#recorder.lastInput
     if (!input || input.id !== this.#list?.id) return false
-    if (this.#isTyped()) return !this.#isCommandRunning()
+    if (this.#isTyped()) return this.#pacesCommands || !this.#isCommandRunning()
     return input.input === 'apply' || input.input === 'chaos' || input.id === this.#pacedInput
   }
 

@@ -17,6 +17,7 @@ import { usePlayer } from './player-store.ts'
 import { PredictionForm, PredictionResult } from './prediction.tsx'
 import { QuizForm } from './quiz-form.tsx'
 import { useScrollTo } from './reading-position.ts'
+import { SeeItAgain } from './see-it-again.tsx'
 import { useFocus } from './use-focus.ts'
 
 export type PageProps = { readonly lesson: Lesson; readonly attempt: Attempt; readonly page: LessonPage }
@@ -79,6 +80,7 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
       </div>
       <div ref={outcome} className="lesson-stack lesson-outcome" aria-live="polite">
         {prediction && isChecked && <PredictionResult prediction={prediction} choice={choice} />}
+        {page.verify && isChecked && isTeaching(lesson) && <SeeItAgain page={index} />}
         {(isChecked || !isTeaching(lesson)) &&
           page.quizzes.map((quiz, at) => <QuizForm key={at} quiz={quiz} id={`${index}.${at}`} />)}
         {page.explanation && hasTask && isDone && !hasReview && (

@@ -2,7 +2,7 @@
 
 import { isOutdated, newAttempt, solvedCount } from '../../../../lesson/engine/attempt.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
-import { isDiagnosis, isPresentable } from '../../../../lesson/lesson-kind.ts'
+import { isDiagnosis, isPresentable, isTeaching } from '../../../../lesson/lesson-kind.ts'
 import { lessonRecording } from '../../../../lesson/lesson-topology.ts'
 import { readLesson } from '../../../../lesson/read-lesson.ts'
 import type { Recording } from '../../../../workers/contract/recording.ts'
@@ -204,15 +204,18 @@ function setAddress(query: Readonly<Record<string, string>>): void {
 function publish(): void {
   const { lesson, attempt, activity } = usePlayer.getState()
   if (!attempt) return useLesson.setState(noLesson)
-  const notes = attempt.exam === 'running' ? undefined : lesson?.pages[attempt.page]?.notes
+  const page = lesson?.pages[attempt.page]
+  const notes = attempt.exam === 'running' ? undefined : page?.notes
+  const isDiagnosing =
+    lesson !== undefined && isDiagnosis(lesson, attempt.page) && !attempt.passed.includes(attempt.page)
   useLesson.setState({
     mode: attempt.exam === 'running' ? 'exam' : 'lesson',
     isConcealed: attempt.isConcealed,
     isTalk: attempt.isTalk === true,
-    hidesProblems:
-      attempt.exam === 'running' ||
-      !lesson ||
-      (isDiagnosis(lesson, attempt.page) && !attempt.passed.includes(attempt.page)),
+    hidesProblems: attempt.exam === 'running' || !lesson || isDiagnosing,
+    // A task is concealed instead, and whoever reveals it asks for the captions.
+    captions: isDiagnosing && isTeaching(lesson) ? { omitted: [], ...page?.captions, isShown: false } : page?.captions,
+    moment: page?.moment,
     stepStartMs: attempt.entries[attempt.page]?.result?.readyAtMs ?? 0,
     scriptOwner: lesson && activity !== 'idle' ? localize(lesson.title) : '',
     notes: notes ? localize(notes) : '',

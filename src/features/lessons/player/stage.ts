@@ -6,6 +6,7 @@ import { snapshot } from '../../../bridge/commands.ts'
 import { compareBranch, homeView, openView, useShownView } from '../../../state/shown-view.ts'
 import { localize } from '../text/use-lesson-text.ts'
 import { startLiveCheck } from './live-check.ts'
+import { pacePage, useReplay } from './moment.ts'
 import { resume } from './pause-until-input.ts'
 import { usePlayer } from './player-store.ts'
 import { closeFile, openFile } from './step-file.ts'
@@ -23,6 +24,8 @@ export function enterPage(
   const inputCount = usePlayer.getState().attempt?.entries[index]?.result?.inputCount ?? 0
   usePlayer.setState({ hasActed: hasActed(snapshot().inputs, inputCount), isSettling: false, isStalled: false })
   showView(page.view)
+  // The worker may be replaced meanwhile, and the page is then entered again.
+  if (lesson.isNative) void pacePage(index).catch(() => undefined)
   if (page.file) openFile(lesson, page.file)
   stopCheck?.()
   stopCheck = page.verify && startLiveCheck(lesson, index, sinceMs, dispatch)
@@ -35,6 +38,7 @@ export function enterPage(
 export function leavePage(): void {
   stopCheck?.()
   stopCheck = undefined
+  useReplay.getState().stop?.()
   closeFile()
   if (usePlayer.getState().entered === undefined) void resume().catch(() => undefined)
 }
