@@ -1,5 +1,7 @@
 // JSON merge patches (RFC 7386): a patch looks like the object, null removes, lists are replaced whole.
+
 import { sameJson } from './deep-equal.ts'
+import { isObject } from './json-value.ts'
 
 type Plain = Readonly<Record<string, unknown>>
 
@@ -42,8 +44,4 @@ export function createMergePatch(original: Plain, modified: Plain): Plain {
       patch.push([key, null])
   }
   return Object.fromEntries(patch)
-}
-
-function isObject(value: unknown): value is Plain {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

@@ -1,4 +1,5 @@
 // What was sent to the provider's API. Anybody who reaches it can send anything.
+import { isObject } from '../../apimachinery/json-value.ts'
 import type { CloudLoadBalancerSpec } from '../../protocols/cloud.ts'
 
 /** Undefined: it is none. */
@@ -22,17 +23,13 @@ function parsed(body: string): unknown {
 }
 
 function isLoadBalancer(value: unknown): value is CloudLoadBalancerSpec {
-  if (!isRecord(value)) return false
+  if (!isObject(value)) return false
   const { service, ports, healthCheck, sourceRanges, instances } = value
   const isWhole = typeof service === 'string' && areTexts(sourceRanges) && areTexts(instances)
-  if (!isWhole || !isRecord(healthCheck) || !isPort(healthCheck['port'])) return false
+  if (!isWhole || !isObject(healthCheck) || !isPort(healthCheck['port'])) return false
   if (typeof healthCheck['path'] !== 'string' || !Array.isArray(ports)) return false
-  const isRight = ports.every((one: unknown) => isRecord(one) && isPort(one['port']) && isPort(one['nodePort'], 0))
+  const isRight = ports.every((one: unknown) => isObject(one) && isPort(one['port']) && isPort(one['nodePort'], 0))
   return isRight && new Set(ports.map(({ port, protocol }) => `${port}/${protocol}`)).size === ports.length
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null
 }
 
 function areTexts(value: unknown): value is readonly string[] {

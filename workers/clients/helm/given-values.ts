@@ -1,4 +1,5 @@
 // The values that the command line gives. Like helm/pkg/cli/values.
+import { readInput } from '../../os/read-input.ts'
 import { type SetMode, setValues } from './chart/set-values.ts'
 import { mergeValues, parseValues, type Values } from './chart/values.ts'
 import type { Context } from './command.ts'
@@ -31,13 +32,5 @@ export async function givenValues(context: Context): Promise<Values> {
 
 async function readSource({ host }: Context, path: string): Promise<string> {
   if (/^https?:\/\//.test(path)) return fetchUrl(host, path)
-  if (path !== '-') return host.fs.readFile(path)
-  const ended = host.signal()
-  let text = ''
-  host.stdio.onStdin((piece) => {
-    if (piece === undefined) ended.notify()
-    else text += piece
-  })
-  await ended.wait()
-  return text
+  return path === '-' ? readInput(host) : host.fs.readFile(path)
 }

@@ -2,6 +2,7 @@
 
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import { type Flags, type FlagTable, missingFlags, parseLine } from '../../lib/flags/pflag.ts'
+import { readInput } from '../../os/read-input.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { Client, failOnWarnings } from './client.ts'
 import { type Command, type Context, kustomizedFile } from './command.ts'
@@ -216,15 +217,3 @@ function flagError({ flagError: own }: Command, path: string, message: string): 
 }
 
 const stdinPath = '/dev/stdin'
-
-/** Reads standard input to its end. */
-async function readInput(host: Host): Promise<string> {
-  const ended = host.signal()
-  let text = ''
-  host.stdio.onStdin((piece) => {
-    if (piece === undefined) ended.notify()
-    else text += piece
-  })
-  await ended.wait()
-  return text
-}

@@ -1,7 +1,9 @@
 // What the silence of a node leads to: when its controller takes it for lost, which taints that brings, and when each of its
 // pods has to leave, or why it stays.
+
 import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
 import type { Lease } from '../../apis/coordination/types.ts'
+import { isPodTerminal, podCondition } from '../../apis/core/pod/conditions.ts'
 import type { Node, Pod, Taint } from '../../apis/core/types.ts'
 import type { PodFate } from '../../contract/walkthrough.ts'
 import type { NodeWorkings } from '../../contract/workings.ts'
@@ -16,7 +18,7 @@ import {
   toleratedMs,
   unreachableTaint,
 } from '../../control-plane/kube-controller-manager/node-taints.ts'
-import { isPodTerminal, parseTime, podCondition } from '../../control-plane/kube-controller-manager/pod-state.ts'
+import { parseTime } from '../../control-plane/kube-controller-manager/pod-state.ts'
 import { epochMs } from '../../simulation/process-host.ts'
 
 /** Leases as they were last renewed, by `namespace/name`: they change too often to be among the objects. */

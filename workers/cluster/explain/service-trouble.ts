@@ -1,8 +1,9 @@
 // Why nobody answers behind a Service, and what would help: told only when trying it shows that it does.
+import { isPodReady } from '../../apis/core/pod/conditions.ts'
 import type { Pod, Service, ServicePort } from '../../apis/core/types.ts'
 import { distance } from '../../clients/kubectl/suggestions.ts'
 import type { ServiceTrouble } from '../../contract/workings.ts'
-import { isPodActive, isPodReady } from '../../control-plane/kube-controller-manager/pod-state.ts'
+import { isPodActive } from '../../control-plane/kube-controller-manager/pod-state.ts'
 import { selectsPod, targetPortOf } from '../../control-plane/kube-controller-manager/services-of-pods.ts'
 
 /** So many letters may be wrong in a value that was meant to be another. */

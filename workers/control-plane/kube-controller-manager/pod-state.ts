@@ -1,22 +1,8 @@
 // What controllers ask of a pod. Like pkg/api/v1/pod and pkg/controller/controller_utils.go.
+
 import { deepEqual } from '../../apimachinery/deep-equal.ts'
-import type { Pod, PodCondition } from '../../apis/core/types.ts'
-
-export function podCondition(pod: Pod, type: string): PodCondition | undefined {
-  const conditions = pod.status?.conditions
-  if (conditions) for (const condition of conditions) if (condition.type === type) return condition
-  return undefined
-}
-
-export function isPodReady(pod: Pod): boolean {
-  return podCondition(pod, 'Ready')?.status === 'True'
-}
-
-/** Succeeded or Failed: its containers will never run again. */
-export function isPodTerminal(pod: Pod): boolean {
-  const phase = pod.status?.phase
-  return phase === 'Succeeded' || phase === 'Failed'
-}
+import { isPodReady, isPodTerminal, podCondition } from '../../apis/core/pod/conditions.ts'
+import type { Pod } from '../../apis/core/types.ts'
 
 /** Counts as a replica: not finished and not being deleted. */
 export function isPodActive(pod: Pod): boolean {

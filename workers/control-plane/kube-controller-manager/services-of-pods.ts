@@ -1,16 +1,17 @@
 // Which Services a change of a pod concerns, and what of a pod its Services show. Like
 // k8s.io/endpointslice/util/controller_utils.go.
+
 import { deepEqual } from '../../apimachinery/deep-equal.ts'
 import { fromLabels, matchesSelector } from '../../apimachinery/label-selector.ts'
 import { diffByReference } from '../../apimachinery/list-diff.ts'
 import { memoize } from '../../apimachinery/memoize.ts'
 import { keyOf } from '../../apimachinery/object.ts'
+import { isPodReady, isPodTerminal, podCondition } from '../../apis/core/pod/conditions.ts'
 import type { Pod, Service, ServicePort } from '../../apis/core/types.ts'
 import { services } from '../../apis/resources.ts'
 import type { Informer } from '../../client-go/informer.ts'
 import type { InformerFactory } from '../../client-go/informer-factory.ts'
 import { indexedCandidates } from './pod-indexes.ts'
-import { isPodReady, isPodTerminal, podCondition } from './pod-state.ts'
 
 export function serviceInformer(informers: InformerFactory): Informer<Service> {
   return informers.informer<Service>(services, {

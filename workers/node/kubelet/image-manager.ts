@@ -1,5 +1,6 @@
 // Sees to it that a container's image is on the machine, as its pull policy says. Pulls one image after the other unless
 // told otherwise, and waits longer after each failure. Like pkg/kubelet/images/image_manager.go.
+import { goDuration } from '../../apimachinery/go-duration.ts'
 import { parseImageReference } from '../../apimachinery/image-reference.ts'
 import type { Container, Pod } from '../../apis/core/types.ts'
 import type { Image, PodSandboxConfig } from '../../protocols/cri.ts'
@@ -135,7 +136,7 @@ export class ImageManager {
       pod,
       container.name,
       'Pulled',
-      `Successfully pulled image "${image}" in ${goDuration(endedMs - startedMs)} (${goDuration(endedMs - askedMs)} including waiting). Image size: ${size} bytes.`,
+      `Successfully pulled image "${image}" in ${goDuration(Math.round(endedMs - startedMs))} (${goDuration(Math.round(endedMs - askedMs))} including waiting). Image size: ${size} bytes.`,
     )
     this.#backOff.forget(key)
     this.#onPulled()
@@ -191,15 +192,4 @@ export class ImageManager {
     this.#events.warning(pod, container.name, 'InspectFailed', message)
     return { failure: { reason: 'ImageInspectError', message } }
   }
-}
-
-/** `1.234s`, `250ms`, `1m2.5s`: a duration as Go writes it, in whole milliseconds. */
-export function goDuration(ms: number): string {
-  const whole = Math.round(ms)
-  if (whole === 0) return '0s'
-  if (whole < 1000) return `${whole}ms`
-  const seconds = (whole % 60_000) / 1000
-  const minutes = Math.floor(whole / 60_000)
-  if (minutes === 0) return `${seconds}s`
-  return minutes < 60 ? `${minutes}m${seconds}s` : `${Math.floor(minutes / 60)}h${minutes % 60}m${seconds}s`
 }

@@ -1,7 +1,9 @@
 // apparmor_parser and aa-status: load profiles into a node's kernel and list them.
+
 import type { FileSystem } from '../fs/file-system.ts'
 import { appArmorDirectory } from '../kernel/sysfs.ts'
-import { type Commands, command, Failure, type Invocation, readInput } from './command.ts'
+import { readInput } from '../read-input.ts'
+import { type Commands, command, Failure, type Invocation } from './command.ts'
 
 const profiles = `${appArmorDirectory}/policy/profiles/`
 

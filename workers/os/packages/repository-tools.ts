@@ -2,8 +2,9 @@
 
 import { decodeBase64 } from '../../apimachinery/base64.ts'
 import { notSupported } from '../../apimachinery/not-supported.ts'
-import { type Commands, choose, command, Failure, type Invocation, readInput, unsupported } from '../admin/command.ts'
+import { type Commands, choose, command, Failure, type Invocation, unsupported } from '../admin/command.ts'
 import { basename } from '../fs/path.ts'
+import { readInput } from '../read-input.ts'
 import { fetchFile } from './fetch-file.ts'
 import { osRelease } from './sources.ts'
 

@@ -1,18 +1,11 @@
 // systemctl, and the commands that are shorthand for it.
+
 import { parseSignal } from '../../simulation/signals.ts'
-import {
-  type Commands,
-  choose,
-  command,
-  execute,
-  Failure,
-  type Invocation,
-  readInput,
-  unsupported,
-} from '../admin/command.ts'
+import { type Commands, choose, command, execute, Failure, type Invocation, unsupported } from '../admin/command.ts'
 import { matchesWildcard } from '../admin/format.ts'
 import { dirname } from '../fs/path.ts'
 import { kernelRelease } from '../kernel/modules.ts'
+import { readInput } from '../read-input.ts'
 import { createLink, disable, enable, enablementOf } from './enablement.ts'
 import { systemdOf } from './systemd.ts'
 import type { JobDone, Unit, UnitResult } from './unit.ts'

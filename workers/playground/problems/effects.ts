@@ -1,9 +1,9 @@
 // Follows a cause to what users notice: workloads, then their Services, then the Ingresses and callers of those.
+import { isPodReady } from '../../apis/core/pod/conditions.ts'
 import type { Service } from '../../apis/core/types.ts'
 import type { Ingress } from '../../apis/networking/types.ts'
 import type { ProblemEffect, Sentence } from '../../contract/problems.ts'
 import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
-import { isPodReady } from '../views/view-context.ts'
 import type { App } from './apps.ts'
 import { code, codeList, type Finding, keyFor, sentence } from './finding.ts'
 import { backendsOf } from './ingress-backends.ts'

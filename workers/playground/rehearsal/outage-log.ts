@@ -1,7 +1,8 @@
 // Records when a Service has no ready pod. A pod on a node that is off does not count, although the API says Ready for a while.
+
 import { fromLabels, matchesSelector } from '../../apimachinery/label-selector.ts'
+import { isPodReady } from '../../apis/core/pod/conditions.ts'
 import type { Pod, Service } from '../../apis/core/types.ts'
-import { isPodReady } from '../views/view-context.ts'
 import type { Application, Workload } from './application.ts'
 
 export type Outage = {

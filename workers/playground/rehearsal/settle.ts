@@ -1,9 +1,10 @@
 // Decides when waiting longer would change nothing. A slow start is waited for, and a crash loop is given time to show.
+
 import { controllerOf } from '../../apimachinery/object.ts'
+import { isPodReady } from '../../apis/core/pod/conditions.ts'
 import type { Pod } from '../../apis/core/types.ts'
 import type { Simulation } from '../../simulation/simulation.ts'
 import type { Playground } from '../playground.ts'
-import { isPodReady } from '../views/view-context.ts'
 import { Application } from './application.ts'
 
 export type LiveRun = {

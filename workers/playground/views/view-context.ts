@@ -1,6 +1,8 @@
 // What a view's query may read: the projection at the time shown, and the trace before it. Never the live simulation, so
 // that a view is the same whether its moment is played or rewound to.
+
 import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
+import { isPodReady } from '../../apis/core/pod/conditions.ts'
 import type { Pod } from '../../apis/core/types.ts'
 import type { ObjectName } from '../../contract/view-models/object-name.ts'
 import type { PodSummary } from '../../contract/view-models/pod-summary.ts'
@@ -79,8 +81,4 @@ export class ViewContext {
 
 export function nameOf({ kind = '', metadata: { uid = '', namespace = '', name } }: KubeObject): ObjectName {
   return { uid, kind, namespace, name }
-}
-
-export function isPodReady({ status }: Pod): boolean {
-  return status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') ?? false
 }

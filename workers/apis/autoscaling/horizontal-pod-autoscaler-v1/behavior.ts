@@ -1,4 +1,5 @@
 // How fast an autoscaler may scale, as older versions keep it in an annotation: with the names that Go has for it inside.
+import { isObject } from '../../../apimachinery/json-value.ts'
 import type { HorizontalPodAutoscalerBehavior, HPAScalingRules } from '../v2-types.ts'
 
 export function behaviorText({ scaleUp, scaleDown }: HorizontalPodAutoscalerBehavior): string {
@@ -23,15 +24,11 @@ export function behaviorFrom(text: string | undefined): HorizontalPodAutoscalerB
   if (text === undefined) return undefined
   try {
     // Names without values are as good as left out; Go reads them whatever letters are large.
-    const value: unknown = JSON.parse(text, (_, part: unknown) => (isRecord(part) ? withSmallNames(part) : part))
-    return isRecord(value) && Object.keys(value).length > 0 ? value : undefined
+    const value: unknown = JSON.parse(text, (_, part: unknown) => (isObject(part) ? withSmallNames(part) : part))
+    return isObject(value) && Object.keys(value).length > 0 ? value : undefined
   } catch {
     return undefined
   }
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
 function withSmallNames(part: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {

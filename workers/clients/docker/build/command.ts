@@ -1,10 +1,11 @@
 // build: its flags, its context and where the image goes.
+
 import { notSupported, parseNotSupported } from '../../../apimachinery/not-supported.ts'
 import type { Flags, ParsedLine } from '../../../lib/flags/pflag.ts'
 import { baseOf, deriveImage } from '../../../oci/image-format.ts'
-import { readInput } from '../../../os/admin/command.ts'
 import { attempt, ErrnoError } from '../../../os/fs/errno.ts'
 import { basename } from '../../../os/fs/path.ts'
+import { readInput } from '../../../os/read-input.ts'
 import type { StoredImage } from '../../../protocols/containerd.ts'
 import { ClientError, call } from '../../../runtime-client/connection.ts'
 import { parsePairs } from '../../../runtime-client/container-config.ts'

@@ -1,11 +1,11 @@
 // etcdctl endpoint: asks each endpoint for itself. Like etcdctl/ctlv3/command/ep_command.go.
 
+import { goDuration } from '../../../apimachinery/go-duration.ts'
 import { Exit, Failure } from '../../../lib/cobra/exit.ts'
 import type { Client } from '../client/client.ts'
 import { RpcError } from '../client/rpc-error.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'
-import { formatDuration } from '../durations.ts'
 import type { EndpointHash, EndpointHealth, EndpointStatus } from '../printers/printer.ts'
 import type { Release } from '../release.ts'
 
@@ -64,7 +64,7 @@ async function health(context: Context): Promise<undefined> {
 async function healthOf(context: Context, first: Client, endpoint: string): Promise<EndpointHealth> {
   const { host, release } = context
   const startedAtMs = host.clock.nowMs()
-  const took = () => formatDuration(host.clock.nowMs() - startedAtMs)
+  const took = () => goDuration(host.clock.nowMs() - startedAtMs)
   try {
     const client = await first.to(endpoint)
     const problem = await readable(client)

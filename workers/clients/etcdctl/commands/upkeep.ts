@@ -1,12 +1,12 @@
 // etcdctl compaction, defrag, alarm, move-leader and downgrade: what keeps a group in good order. Like the files of their names in
 // etcdctl/ctlv3/command.
 
+import { goDuration } from '../../../apimachinery/go-duration.ts'
 import { Exit, Failure } from '../../../lib/cobra/exit.ts'
 import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
 import { RpcError } from '../client/rpc-error.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'
-import { formatDuration } from '../durations.ts'
 import { parseInteger } from '../numbers.ts'
 import type { Release } from '../release.ts'
 import { defragDataDir } from '../snapshot/defrag-files.ts'
@@ -63,7 +63,7 @@ async function defrag(context: Context): Promise<undefined> {
   let failures = 0
   for (const endpoint of await endpointsOf(context, first)) {
     const startedAtMs = host.clock.nowMs()
-    const took = () => (release.minor < 6 ? '' : `. took ${formatDuration(host.clock.nowMs() - startedAtMs)}`)
+    const took = () => (release.minor < 6 ? '' : `. took ${goDuration(host.clock.nowMs() - startedAtMs)}`)
     try {
       const client = await first.to(endpoint)
       await client.command({ type: 'defragment' }, true)

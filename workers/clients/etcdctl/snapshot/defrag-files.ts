@@ -1,9 +1,9 @@
 // Defragments a data directory that no etcd has open. Like etcdutl/etcdutl/defrag_command.go.
 
+import { goDuration } from '../../../apimachinery/go-duration.ts'
 import { Failure } from '../../../lib/cobra/exit.ts'
 import type { Context } from '../cobrautl/command.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'
-import { formatDuration } from '../durations.ts'
 import { humanBytes } from '../go-text.ts'
 import { consoleLine, productionLine } from './console-log.ts'
 import { resolvePath } from './files.ts'
@@ -41,7 +41,7 @@ export async function defragDataDir(context: Context, folder: string): Promise<u
       'current-db-size-in-use-bytes-diff': 0,
       'current-db-size-in-use-bytes': inUse,
       'current-db-size-in-use': humanBytes(inUse),
-      took: formatDuration(host.clock.nowMs() - startedAtMs),
+      took: goDuration(host.clock.nowMs() - startedAtMs),
     }),
   )
 }

@@ -1,4 +1,5 @@
 // kubectl drain: cordons a node and evicts its pods. Like kubectl/pkg/drain.
+import { goDuration } from '../../../apimachinery/go-duration.ts'
 import { parseSelector } from '../../../apimachinery/label-selector.ts'
 import { controllerOf } from '../../../apimachinery/object.ts'
 import type { Pod } from '../../../apis/core/types.ts'
@@ -206,13 +207,6 @@ async function evict(context: Context, pod: Pod, deadlineMs: number): Promise<vo
 
 function timeoutReached({ flags }: Context): string {
   return `global timeout reached: ${goDuration(flags.duration('timeout'))}`
-}
-
-/** `7s`, `1m30s`, `1h0m0s`: as Go prints a time span. */
-function goDuration(ms: number): string {
-  const [hours, minutes] = [Math.floor(ms / 3_600_000), Math.floor(ms / 60_000) % 60]
-  const seconds = `${(ms / 1000) % 60}s`
-  return hours > 0 ? `${hours}h${minutes}m${seconds}` : minutes > 0 ? `${minutes}m${seconds}` : seconds
 }
 
 async function waitGone(context: Context, pod: Pod, deadlineMs: number): Promise<void> {

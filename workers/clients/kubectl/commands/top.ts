@@ -1,5 +1,6 @@
 // kubectl top: what nodes and pods use, as the metrics API tells it. Like kubectl/pkg/cmd/top.
 
+import { goDuration } from '../../../apimachinery/go-duration.ts'
 import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import { milliValue } from '../../../apimachinery/quantity.ts'
 import { alignRows, tableColumns } from '../../../apimachinery/tab-writer.ts'
@@ -148,15 +149,7 @@ async function checkMissing(context: Context, namespace: string): Promise<void> 
   const { name, creationTimestamp = '' } = pod.metadata
   const ageMs = context.host.clock.unixMs() - Date.parse(creationTimestamp)
   if (ageMs <= creationDelayMs) fail('metrics not available yet')
-  fail(`Metrics not available for pod ${pod.metadata.namespace}/${name}, age: ${goDuration(ageMs)}`)
-}
-
-/** `3m20.5s`. */
-function goDuration(ms: number): string {
-  const seconds = Math.round(ms % 60_000) / 1000
-  const minutes = Math.floor(ms / 60_000)
-  if (minutes === 0) return `${seconds}s`
-  return minutes < 60 ? `${minutes}m${seconds}s` : `${Math.floor(minutes / 60)}h${minutes % 60}m${seconds}s`
+  fail(`Metrics not available for pod ${pod.metadata.namespace}/${name}, age: ${goDuration(Math.round(ageMs))}`)
 }
 
 function check({ args, flags, path }: Context): void {

@@ -1,5 +1,7 @@
 // Replays recorded exchanges with a real API server and compares the answers, but for what differs from run to run.
+
 import { readFileSync } from 'node:fs'
+import { isObject } from '../../../apimachinery/json-value.ts'
 import type { RestClient } from '../../../client-go/rest-client.ts'
 import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
 
@@ -103,8 +105,4 @@ function ownersOf(entries: readonly unknown[]): [string, unknown][] {
   const others = entries.filter((entry) => isObject(entry) && entry['manager'] !== 'kube-controller-manager')
   if (others.length === 0) return []
   return [['managedFields', others.map((entry) => ({ ...(entry as object), time: undefined }))]]
-}
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

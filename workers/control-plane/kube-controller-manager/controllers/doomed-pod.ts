@@ -1,11 +1,11 @@
 // A pod that the pod garbage collector deletes. Like podgc's markFailedAndDeletePod.
+import { isPodTerminal } from '../../../apis/core/pod/conditions.ts'
 import type { Pod } from '../../../apis/core/types.ts'
 import { pods } from '../../../apis/resources.ts'
 import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { traceRef } from '../controller-context.ts'
 import { isRefusal } from '../pod-control.ts'
-import { isPodTerminal } from '../pod-state.ts'
 
 /** With a message, the pod is marked as failed first. */
 export type Doomed = { readonly pod: Pod; readonly message: string; readonly why: string }

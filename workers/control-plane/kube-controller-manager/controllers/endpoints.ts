@@ -1,8 +1,10 @@
 // The endpoints controller: lists the addresses behind each Service in an Endpoints object of the same name. Like
 // pkg/controller/endpoint/endpoints_controller.go. The newer form are EndpointSlices.
+
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import { memoize } from '../../../apimachinery/memoize.ts'
 import { keyOf, splitKey } from '../../../apimachinery/object.ts'
+import { isPodReady } from '../../../apis/core/pod/conditions.ts'
 import type {
   EndpointAddress,
   EndpointPort,
@@ -20,7 +22,6 @@ import { Late } from '../../../simulation/late.ts'
 import type { ControllerContext } from '../controller-context.ts'
 import { isNamespaceTerminating, isRefusal } from '../pod-control.ts'
 import { podInformer } from '../pod-indexes.ts'
-import { isPodReady } from '../pod-state.ts'
 import {
   hostnameBehind,
   isBehindService,

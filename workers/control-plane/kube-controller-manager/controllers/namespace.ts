@@ -1,7 +1,9 @@
 // The namespace controller: empties a namespace that is being deleted, its pods first, and then lets it go. Like
 // pkg/controller/namespace/deletion.
+
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import { type KubeObject, keyOf } from '../../../apimachinery/object.ts'
+import { isPodTerminal } from '../../../apis/core/pod/conditions.ts'
 import type { Namespace, NamespaceCondition, Pod } from '../../../apis/core/types.ts'
 import { namespaces, pods } from '../../../apis/resources.ts'
 import { RetryLater } from '../../../client-go/controller.ts'
@@ -10,7 +12,7 @@ import { WorkQueue } from '../../../client-go/work-queue.ts'
 import { type ApiResource, can, discoverResources } from '../api-resources.ts'
 import { type ControllerContext, traceRef } from '../controller-context.ts'
 import { isRefusal } from '../pod-control.ts'
-import { isPodTerminal, parseTime } from '../pod-state.ts'
+import { parseTime } from '../pod-state.ts'
 import { namespaceConditions, type Remains } from './namespace-conditions.ts'
 
 /** API servers that have not heard of the deletion yet may still let objects in for so long. */

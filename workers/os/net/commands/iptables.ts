@@ -1,10 +1,12 @@
 // iptables, iptables-save and iptables-restore.
+
 import { getopt, OptionError, type Options } from '../../../lib/flags/getopt.ts'
 import { addressIn } from '../../../lib/hosts-file.ts'
 import { compileRule } from '../../../simulation/net/iptables-rule.ts'
 import { type Chain, iptablesTables, Netfilter, type Table } from '../../../simulation/net/netfilter.ts'
 import type { NetworkStack } from '../../../simulation/net/network-stack.ts'
-import { type Commands, command, Failure, type Invocation, readInput } from '../../admin/command.ts'
+import { type Commands, command, Failure, type Invocation } from '../../admin/command.ts'
+import { readInput } from '../../read-input.ts'
 import { adminStack, noteEdit } from './access.ts'
 import { chainsOf, jumpOf, listChain, referenceCounts, ruleLines, savedTable } from './iptables-listing.ts'
 import { iptablesVersion, parseRule, rewriteRuleArguments, ruleFlags, usageError } from './iptables-syntax.ts'

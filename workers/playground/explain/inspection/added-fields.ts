@@ -1,5 +1,6 @@
 // Lists the fields that the API server added to a new object, each with its source: an admission plugin, the defaults, an
 // allocator or the registry strategy.
+import { isObject } from '../../../apimachinery/json-value.ts'
 export type AddedField = { readonly path: string; readonly value: string; readonly by: string }
 
 const maxFields = 60
@@ -57,8 +58,4 @@ function fieldOf(path: string, value: unknown): AddedField {
   const whole = `${path} ${text}`
   const by = owners.find(([pattern]) => pattern.test(path) || pattern.test(whole))?.[1] ?? 'defaults'
   return { path, value: text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text, by }
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

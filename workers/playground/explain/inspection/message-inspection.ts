@@ -2,6 +2,7 @@
 
 import { stringify } from 'yaml'
 import { decodeBase64 } from '../../../apimachinery/base64.ts'
+import { isObject } from '../../../apimachinery/json-value.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { allowedBy } from '../../../cluster/allowed-by.ts'
 import type { Inspection } from '../../../contract/inspection.ts'
@@ -180,8 +181,4 @@ function bodyText(payload: unknown): string {
 function toYaml(value: unknown, isFlow = false): string {
   const options = { lineWidth: 0, aliasDuplicateObjects: false }
   return stringify(value, isFlow ? { ...options, collectionStyle: 'flow' } : { ...options, sortMapEntries: true })
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

@@ -1,10 +1,11 @@
 // Service accounts that lack a permission: those whose requests are denied, and bindings that cannot grant what they seem to.
+
 import { stringAt } from '../../../apimachinery/json-value.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
+import { isPodReady } from '../../../apis/core/pod/conditions.ts'
 import { kinds } from '../../../apis/kinds.ts'
 import type { Role, RoleBinding } from '../../../apis/rbac/types.ts'
 import { allowedBy } from '../../../cluster/allowed-by.ts'
-import { isPodReady } from '../../views/view-context.ts'
 import { code, describeCommand, type Finding, keyFor, keyText, sentence } from '../finding.ts'
 import { missingObject } from '../missing-object.ts'
 import { statusOf } from '../recent-routes.ts'

@@ -1,6 +1,6 @@
 // Faults that show only in use: requests keep failing, and every object looks healthy.
+import { isPodReady } from '../../../apis/core/pod/conditions.ts'
 import type { Pod, Service } from '../../../apis/core/types.ts'
-import { isPodReady } from '../../views/view-context.ts'
 import { code, codeList, describeCommand, type Finding, keyFor, kubectl, sentence } from '../finding.ts'
 import {
   type Attempt,

@@ -1,6 +1,6 @@
 // Containers that do not start or do not stay up. One finding covers the pods of a workload that fail in the same way.
+import { isPodReady } from '../../../apis/core/pod/conditions.ts'
 import type { ContainerStatus, Pod } from '../../../apis/core/types.ts'
-import { isPodReady } from '../../views/view-context.ts'
 import { containersOf } from '../apps.ts'
 import { type ContainerCause, type Subject, subjectName } from '../container-subject.ts'
 import { code, describeCommand, type Finding, keyFor, keyText, kubectl, sentence } from '../finding.ts'

@@ -1,8 +1,9 @@
 // Cluster DNS that cannot answer, and names that an application keeps asking for in vain.
+
 import { stringAt } from '../../../apimachinery/json-value.ts'
+import { isPodReady } from '../../../apis/core/pod/conditions.ts'
 import type { Service } from '../../../apis/core/types.ts'
 import type { DnsRequest, DnsResponse } from '../../../protocols/dns.ts'
-import { isPodReady } from '../../views/view-context.ts'
 import type { App } from '../apps.ts'
 import { code, codeList, type Finding, keyFor, kubectl, sentence } from '../finding.ts'
 import { missingObject } from '../missing-object.ts'

@@ -1,7 +1,7 @@
 // Services that lead nowhere although their pods are fine, and load balancers without an address.
+import { isPodReady } from '../../../apis/core/pod/conditions.ts'
 import type { Pod, Service, ServicePort } from '../../../apis/core/types.ts'
 import { resolveTargetPort, troubleOf } from '../../../cluster/explain/service-trouble.ts'
-import { isPodReady } from '../../views/view-context.ts'
 import { code, codeList, describeCommand, type Finding, keyFor, sentence } from '../finding.ts'
 import { loadBalancerStandIn } from '../stand-ins.ts'
 import { type Survey, selects } from '../survey.ts'

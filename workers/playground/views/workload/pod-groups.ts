@@ -1,8 +1,10 @@
 // Arranges a workload's pods as its controller sees them: by ReplicaSet, by Job, by ordinal or by node.
+
 import type { KubeObject } from '../../../apimachinery/object.ts'
+import { isPodReady } from '../../../apis/core/pod/conditions.ts'
 import type { Node, Pod, PodSpec } from '../../../apis/core/types.ts'
 import type { PodGroup, PodSlot } from '../../../contract/view-models/workload.ts'
-import { isPodReady, nameOf, type ViewContext } from '../view-context.ts'
+import { nameOf, type ViewContext } from '../view-context.ts'
 import { desiredOf, podSpecOf, type Workload } from './workload.ts'
 
 const maxSlots = 400

@@ -1,6 +1,8 @@
 // One look at one Deployment: which step comes next, and the writes that make it. Like pkg/controller/deployment/sync.go.
+
 import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
 import type { Deployment, DeploymentStatus, ReplicaSet } from '../../../../apis/apps/types.ts'
+import { isPodTerminal } from '../../../../apis/core/pod/conditions.ts'
 import type { Pod } from '../../../../apis/core/types.ts'
 import { podTemplateHash } from '../../../../apis/pod-template-hash.ts'
 import { deployments, replicaSets } from '../../../../apis/resources.ts'
@@ -9,7 +11,6 @@ import { isApiError, type RestClient } from '../../../../client-go/rest-client.t
 import type { Host } from '../../../../simulation/host.ts'
 import { traceRef } from '../../controller-context.ts'
 import { controllerReference, isNamespaceTerminating, isRefusal } from '../../pod-control.ts'
-import { isPodTerminal } from '../../pod-state.ts'
 import {
   annotationNumber,
   desiredReplicasAnnotation,

@@ -1,9 +1,11 @@
 // The disruption controller: counts, for every PodDisruptionBudget, how many of its pods may go.
 // Like pkg/controller/disruption.
+
 import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
 import { matchesLabelSelector } from '../../../../apimachinery/label-selector.ts'
 import type { Condition } from '../../../../apimachinery/meta-types.ts'
 import { controllerOf, keyOf } from '../../../../apimachinery/object.ts'
+import { isPodReady } from '../../../../apis/core/pod/conditions.ts'
 import type { Pod } from '../../../../apis/core/types.ts'
 import type { PodDisruptionBudget, PodDisruptionBudgetStatus } from '../../../../apis/policy/types.ts'
 import { podDisruptionBudgets } from '../../../../apis/resources.ts'
@@ -16,7 +18,7 @@ import type { ControllerContext } from '../../controller-context.ts'
 import { scaledValue } from '../../int-or-percent.ts'
 import { labelSelectorText } from '../../label-selector-text.ts'
 import { candidatesFor, podInformer } from '../../pod-indexes.ts'
-import { isPodReady, parseTime } from '../../pod-state.ts'
+import { parseTime } from '../../pod-state.ts'
 import { WrittenVersions } from '../../written-versions.ts'
 import { ExpectedScale, ScaleError } from './expected-scale.ts'
 

@@ -1,7 +1,9 @@
 // The persistent volume controller: binds claims to volumes, has volumes made for claims that none suits, and frees the
 // volumes of claims that are gone. Like pkg/controller/volume/persistentvolume/pv_controller.go.
+
 import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
 import { type KubeObject, keyOf } from '../../../../apimachinery/object.ts'
+import { isPodTerminal } from '../../../../apis/core/pod/conditions.ts'
 import { claimsOf } from '../../../../apis/core/pod/volume-claims.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../../../apis/core/types.ts'
 import { persistentVolumeClaims, persistentVolumes, storageClasses } from '../../../../apis/resources.ts'
@@ -14,7 +16,6 @@ import type { Host } from '../../../../simulation/host.ts'
 import { type ControllerContext, traceRef } from '../../controller-context.ts'
 import { isRefusal } from '../../pod-control.ts'
 import { podInformer } from '../../pod-indexes.ts'
-import { isPodTerminal } from '../../pod-state.ts'
 import { WrittenVersions } from '../../written-versions.ts'
 import {
   betaStorageProvisioner,

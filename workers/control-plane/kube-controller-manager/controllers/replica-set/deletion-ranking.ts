@@ -1,8 +1,9 @@
 // Which pods of a ReplicaSet go first when there are too many. Like ActivePodsWithRanks in pkg/controller/controller_utils.go.
 
+import { isPodReady } from '../../../../apis/core/pod/conditions.ts'
 import type { Pod } from '../../../../apis/core/types.ts'
 import type { Host } from '../../../../simulation/host.ts'
-import { isPodActive, isPodReady, parseTime, readySinceMs } from '../../pod-state.ts'
+import { isPodActive, parseTime, readySinceMs } from '../../pod-state.ts'
 
 const deletionCost = 'controller.kubernetes.io/pod-deletion-cost'
 const phaseOrder: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Running: 2 }

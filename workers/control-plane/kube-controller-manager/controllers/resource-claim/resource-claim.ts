@@ -1,6 +1,8 @@
 // ResourceClaims: makes those that pods ask for by a template, and takes claims back from pods that are done with them. Finding
 // devices for them is the scheduler's business. Like pkg/controller/resourceclaim.
+
 import { controllerOf, keyOf } from '../../../../apimachinery/object.ts'
+import { isPodTerminal } from '../../../../apis/core/pod/conditions.ts'
 import type { Pod } from '../../../../apis/core/types.ts'
 import { deleteProtection, isReservedFor } from '../../../../apis/resource/pod-claims.ts'
 import { resourceClaimTemplates } from '../../../../apis/resource/resources.ts'
@@ -15,7 +17,6 @@ import { isApiError, type RestClient } from '../../../../client-go/rest-client.t
 import { WorkQueue } from '../../../../client-go/work-queue.ts'
 import type { ControllerContext } from '../../controller-context.ts'
 import { podInformer } from '../../pod-indexes.ts'
-import { isPodTerminal } from '../../pod-state.ts'
 import { ClaimMaker } from './claim-maker.ts'
 import { claimNamesOf } from './claim-names.ts'
 import { startDeviceTaintEvictionController } from './device-taint-eviction.ts'

@@ -1,8 +1,9 @@
 // What the pods and claims of a StatefulSet look like. Like pkg/controller/statefulset/stateful_set_utils.go.
+
 import type { StatefulSet } from '../../../../apis/apps/types.ts'
+import { isPodReady } from '../../../../apis/core/pod/conditions.ts'
 import type { PersistentVolumeClaim, Pod, Volume } from '../../../../apis/core/types.ts'
 import { controllerReference } from '../../pod-control.ts'
-import { isPodReady } from '../../pod-state.ts'
 
 export const revisionLabel = 'controller-revision-hash'
 const podNameLabel = 'statefulset.kubernetes.io/pod-name'

@@ -1,6 +1,8 @@
 // One look at a StatefulSet: its pods are created, replaced and deleted, one after the other or all at once, and counted.
 // Like pkg/controller/statefulset/stateful_set_control.go.
+
 import type { StatefulSet, StatefulSetStatus } from '../../../../apis/apps/types.ts'
+import { isPodTerminal } from '../../../../apis/core/pod/conditions.ts'
 import type { Pod } from '../../../../apis/core/types.ts'
 import { pods } from '../../../../apis/resources.ts'
 import { isRetriable } from '../../../../client-go/controller.ts'
@@ -9,7 +11,7 @@ import { isApiError, type RestClient } from '../../../../client-go/rest-client.t
 import type { Host } from '../../../../simulation/host.ts'
 import { traceRef } from '../../controller-context.ts'
 import { isRefusal } from '../../pod-control.ts'
-import { isPodAvailable, isPodTerminal } from '../../pod-state.ts'
+import { isPodAvailable } from '../../pod-state.ts'
 import { ClaimError, type StatefulClaims } from './stateful-claims.ts'
 import {
   firstOrdinal,

@@ -1,5 +1,7 @@
+// Like time.Duration.String.
+
 /** `1.186311ms`, `940.162µs`, `2s`, `1m30s`. */
-export function formatDuration(ms: number): string {
+export function goDuration(ms: number): string {
   const nanoseconds = Math.round(ms * 1e6)
   if (nanoseconds === 0) return '0s'
   if (nanoseconds < 1000) return `${nanoseconds}ns`
