@@ -22,6 +22,7 @@ const programs = ['control-plane', 'node', 'runtime', 'cni', 'addons', 'clients'
 const shared = [
   'workers/os',
   'workers/lib',
+  'workers/well-known',
   'workers/simulation',
   'workers/apimachinery',
   'workers/protocols',
@@ -37,6 +38,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   'workers/os': [...shared, contract],
   'workers/simulation': ['workers/os/fs', 'workers/apimachinery/not-supported.ts'],
   'workers/lib': ['workers/apimachinery'],
+  'workers/well-known': ['workers/lib', 'workers/apimachinery'],
   'workers/apimachinery': [],
   'workers/protocols': ['workers/apimachinery'],
   'workers/apis': ['workers/lib', 'workers/apimachinery'],

@@ -1,6 +1,5 @@
 // An unpacked image: its files and the programs behind its executables. All containers of an image share one.
 import { memoize } from '../apimachinery/memoize.ts'
-import { canonicalRepository } from '../lib/image-aliases.ts'
 import { binaries, binary } from '../os/fs/executable.ts'
 import type { FileSystem } from '../os/fs/file-system.ts'
 import { buildImage, type ImageFiles } from '../os/fs/image.ts'
@@ -9,6 +8,7 @@ import { absolutePath, basename } from '../os/fs/path.ts'
 import { type Distribution, debian, systemImage } from '../os/packages/system-image.ts'
 import { toolNames } from '../os/tools/catalog.ts'
 import type { StoredImage } from '../protocols/containerd.ts'
+import { canonicalRepository } from '../well-known/image-aliases.ts'
 import type { ContainerContext, ImageBehaviour } from './behaviour.ts'
 
 export type ImageContents = Pick<ImageBehaviour, 'commands' | 'memoryBytes' | 'idleCpuMillis' | 'requestCpuMs'> & {

@@ -1,5 +1,5 @@
 // All images that behave in a way of their own; any other runs as a stand-in.
-import { canonicalRepository } from '../lib/image-aliases.ts'
+import { canonicalRepository } from '../well-known/image-aliases.ts'
 import { agnhostImage, hostnameImage, noNewPrivilegesImage, updateDemoImages } from './agnhost/image.ts'
 import type { ImageBehaviour } from './behaviour.ts'
 import { cassandraImage } from './cassandra/image.ts'

@@ -2,9 +2,9 @@
 // description changes, the nodes' copies are marked as outdated, and their kubelets pull for the next container.
 import { parseImageReference } from '../apimachinery/image-reference.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { canonicalRepository } from '../lib/image-aliases.ts'
 import type { StoredImage } from '../protocols/containerd.ts'
 import { describedPath, outdatedImagePath } from '../protocols/registry.ts'
+import { canonicalRepository } from '../well-known/image-aliases.ts'
 import { storedImages } from './stored-images.ts'
 
 /** Returns a function that stops watching. */

@@ -1,6 +1,5 @@
 // A client's connection to the socket of containerd or dockerd.
 import { isSocketDenied } from '../component-base/unix-socket.ts'
-import { criAddress } from '../lib/cri-endpoint.ts'
 import type {
   Containerd,
   ContainerdCall,
@@ -10,6 +9,7 @@ import type {
 } from '../protocols/containerd.ts'
 import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
+import { criAddress } from '../well-known/cri-endpoint.ts'
 
 /** Ends a command. Each client adds its own prefix. */
 export class ClientError extends Error {

@@ -1,8 +1,9 @@
 // Connects a client's standard streams to a container: run, attach, exec and logs.
-import { criAddress } from '../lib/cri-endpoint.ts'
+
 import { parseDuration } from '../lib/flags/pflag.ts'
 import type { Containerd } from '../protocols/containerd.ts'
 import type { Host } from '../simulation/host.ts'
+import { criAddress } from '../well-known/cri-endpoint.ts'
 import { ClientError, type Connection, call, DaemonError } from './connection.ts'
 
 type StreamOptions = {

@@ -2,11 +2,11 @@
 // stands for every registry there is; which one is meant tells the host header.
 
 import type { KnownImage } from '../../images/known-image.ts'
-import { canonicalRepository } from '../../lib/image-aliases.ts'
 import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import { descriptionsPath, registeredImagePath, registeredOnlyHeader } from '../../protocols/registry.ts'
 import type { Program, ServerExchange } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
+import { canonicalRepository } from '../../well-known/image-aliases.ts'
 import { describeTag, type RegistryImage } from './catalogue.ts'
 import { clusterImages } from './cluster-images.ts'
 

@@ -4,7 +4,6 @@ import { decodeBase64, encodeBase64 } from '../../apimachinery/base64.ts'
 import { isObject, type JsonObject } from '../../apimachinery/json-value.ts'
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Flags } from '../../lib/flags/pflag.ts'
-import { isPrivateRegistry } from '../../lib/private-registry.ts'
 import { registryKey } from '../../oci/docker-config.ts'
 import { layersOf } from '../../oci/image-format.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
@@ -12,6 +11,7 @@ import { dirname } from '../../os/fs/path.ts'
 import { StandardInput } from '../../os/tools/standard-input.ts'
 import type { StoredImage } from '../../protocols/containerd.ts'
 import { ClientError, call, DaemonError, listImages } from '../../runtime-client/connection.ts'
+import { isPrivateRegistry } from '../../well-known/private-registry.ts'
 import {
   type Client,
   type Commands,

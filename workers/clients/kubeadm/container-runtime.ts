@@ -1,11 +1,11 @@
 // The container runtime as kubeadm uses it: through CRI or, before 1.24, through Docker's API.
 
 import { dockerIsDown } from '../../component-base/dockershim.ts'
-import { containerdEndpoint, criAddress } from '../../lib/cri-endpoint.ts'
 import type { Containerd, ContainerdResponse } from '../../protocols/containerd.ts'
 import type { CriRequest } from '../../protocols/cri.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
+import { containerdEndpoint, criAddress } from '../../well-known/cri-endpoint.ts'
 import { fail, KubeadmError } from './kubeadm-error.ts'
 
 export const dockershimSocket = '/var/run/dockershim.sock'

@@ -2,10 +2,10 @@
 
 import { markForResume } from '../../runtime/containerd/core/resume.ts'
 import type { Cluster } from '../cluster.ts'
-import { upgradeLegacyDisk } from '../legacy-disk.ts'
 import { restoreTopology } from '../machine-changes.ts'
 import { installEtcd } from './etcd-files.ts'
 import type { MachineState } from './machine-state.ts'
+import { upgradeLegacyDisk } from './migration/legacy-disk.ts'
 import { restoreNetwork } from './network-state.ts'
 import { ResumedProcesses } from './process-state.ts'
 import { restoreServiceRules } from './service-rules.ts'

@@ -1,8 +1,8 @@
 // The images of network plugins and MetalLB. Those of plugins that are not simulated say so and exit.
 
 import { notSupported } from '../../apimachinery/not-supported.ts'
-import { networkImages } from '../../lib/network-images.ts'
 import { binary } from '../../os/fs/executable.ts'
+import { networkImages } from '../../well-known/network-images.ts'
 import type { ImageBehaviour } from '../behaviour.ts'
 import { exitWith } from '../server-flags.ts'
 

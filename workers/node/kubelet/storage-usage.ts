@@ -2,10 +2,10 @@
 // Like pkg/kubelet/server/stats/volume_stat_calculator.go. Claims are folders of the machine, which have no figures upstream.
 
 import type { Pod, Volume } from '../../apis/core/types.ts'
-import { containerLogPath } from '../../lib/container-log-path.ts'
 import { type Usage as DiskUsage, sumOfUsage, usageOf } from '../../os/fs/usage.ts'
 import type { Container as RuntimeContainer } from '../../protocols/cri.ts'
 import type { Host } from '../../simulation/host.ts'
+import { containerLogPath } from '../../well-known/container-log-path.ts'
 import { runtimeLabels } from './pod/pod-runtime.ts'
 import { volumeFolder } from './volumes/volume-manager.ts'
 import { isInMemory, tmpfsBytes } from './volumes/volume-mounts.ts'

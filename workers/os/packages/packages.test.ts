@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { upgradeLegacyDisk } from '../../cluster/legacy-disk.ts'
+import { upgradeLegacyDisk } from '../../cluster/checkpoint/migration/legacy-disk.ts'
 import { machineWorld } from '../../cluster/testing/machine-world.ts'
 import { binary } from '../fs/executable.ts'
 

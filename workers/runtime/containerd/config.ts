@@ -3,12 +3,12 @@
 import { parse, stringify, TomlError } from 'smol-toml'
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import { logLine } from '../../component-base/logrus.ts'
-import { criAddress } from '../../lib/cri-endpoint.ts'
 import { flagTable } from '../../lib/flags/flag-table.ts'
 import { parseLine } from '../../lib/flags/pflag.ts'
 import type { RegistryHost, RegistryOptions } from '../../protocols/containerd.ts'
 import type { Host } from '../../simulation/host.ts'
 import { reportNoEffect } from '../../simulation/unsupported.ts'
+import { criAddress } from '../../well-known/cri-endpoint.ts'
 import { type ContainerdConfig, configPath, defaultSettings, runcType } from './settings.ts'
 
 type Table = Readonly<Record<string, unknown>>

@@ -3,11 +3,11 @@
 
 import { logLine } from '../../component-base/logrus.ts'
 import { serveSocket } from '../../component-base/unix-socket.ts'
-import { presetContainerdConfig } from '../../lib/containerd-preset.ts'
 import { binaryVersion } from '../../os/packages/binary-version.ts'
 import type { Containerd } from '../../protocols/containerd.ts'
 import type { Cri } from '../../protocols/cri.ts'
 import type { Host, Program, ServerExchange } from '../../simulation/host.ts'
+import { presetContainerdConfig } from '../../well-known/containerd-preset.ts'
 import type { ApiService } from './api-service.ts'
 import { namespacesDirectory } from './core/image-store.ts'
 import { criNamespace } from './core/namespace.ts'

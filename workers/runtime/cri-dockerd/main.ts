@@ -3,12 +3,12 @@
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import { dockerInfo, dockerIsDown, serveDockershim } from '../../component-base/dockershim.ts'
 import { logLine } from '../../component-base/logrus.ts'
-import { criAddress } from '../../lib/cri-endpoint.ts'
 import { flagTable } from '../../lib/flags/flag-table.ts'
 import { parseLine } from '../../lib/flags/pflag.ts'
 import { binaryVersion } from '../../os/packages/binary-version.ts'
 import type { Program } from '../../simulation/host.ts'
 import { reportNoEffect } from '../../simulation/unsupported.ts'
+import { criAddress } from '../../well-known/cri-endpoint.ts'
 
 const flagDefinitions = flagTable(
   'container-runtime-endpoint=unix:///var/run/cri-dockerd.sock network-plugin=cni pod-infra-container-image version:bool',

@@ -7,7 +7,7 @@ import type { ConfigMap, Secret } from '../../../apis/core/types.ts'
 import { configMaps, secrets } from '../../../apis/resources.ts'
 import { isApiError } from '../../../client-go/rest-client.ts'
 import { WorkQueue } from '../../../client-go/work-queue.ts'
-import { signatureKey, signaturePrefix, signClusterInfo } from '../../../lib/bootstrap-signature.ts'
+import { signatureKey, signaturePrefix, signClusterInfo } from '../../../well-known/bootstrap-signature.ts'
 import type { ControllerContext } from '../controller-context.ts'
 
 const clusterInfo = 'kube-public/cluster-info'

@@ -3,9 +3,9 @@
 
 import { inOnePiece } from '../../../apimachinery/in-one-piece.ts'
 import type { Container, Pod } from '../../../apis/core/types.ts'
-import { containerLogPath } from '../../../lib/container-log-path.ts'
 import type { Mount, Container as RuntimeContainer } from '../../../protocols/cri.ts'
 import type { Host } from '../../../simulation/host.ts'
+import { containerLogPath } from '../../../well-known/container-log-path.ts'
 
 const maxMessageLength = 4096
 const maxLogLines = 80

@@ -1,4 +1,4 @@
-// A format 1 disk was a flat map of paths. Owners, modes and packages are added when it is restored (cluster/legacy-disk.ts).
+// A format 1 disk was a flat map of paths. Owners, modes and packages are added when it is restored (legacy-disk.ts).
 import { extractEtcd } from '../../../cluster/checkpoint/etcd-files.ts'
 import { isStaticPodManifest, type MachineState } from '../../../cluster/checkpoint/machine-state.ts'
 import type { DiskEntry } from '../../../os/fs/disk-entries.ts'

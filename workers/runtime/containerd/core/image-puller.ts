@@ -3,12 +3,12 @@
 
 import { formatImageReference, parseImageReference } from '../../../apimachinery/image-reference.ts'
 import { notSupported } from '../../../apimachinery/not-supported.ts'
-import { isPrivateRegistry } from '../../../lib/private-registry.ts'
 import { parseJson } from '../../../oci/parse-json.ts'
 import type { ImageConfig, ImageLayer, RegistryOptions, StoredImage } from '../../../protocols/containerd.ts'
 import type { HttpResponse } from '../../../protocols/http.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
+import { isPrivateRegistry } from '../../../well-known/private-registry.ts'
 import { publicRegistry, type Registry } from '../registry/registry.ts'
 
 /** A gRPC error with containerd's text. */

@@ -1,5 +1,5 @@
 // Finds a registry on the network, and the credentials that it accepts.
-import { isClusterRegistry, isPrivateRegistry } from '../../../lib/private-registry.ts'
+
 import { serverCertificateError } from '../../../lib/x509/verify.ts'
 import { lookUp } from '../../../os/net/name-lookup.ts'
 import type { RegistryHost, RegistryOptions } from '../../../protocols/containerd.ts'
@@ -7,6 +7,7 @@ import type { Http } from '../../../protocols/http.ts'
 import { registeredOnlyHeader } from '../../../protocols/registry.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
+import { isClusterRegistry, isPrivateRegistry } from '../../../well-known/private-registry.ts'
 import { publicRegistry, type Registry } from './registry.ts'
 import { registryHosts } from './registry-hosts.ts'
 

@@ -1,5 +1,5 @@
-import { addressIn } from './hosts-file.ts'
-import { isWithin } from './ip.ts'
+import { addressIn } from '../lib/hosts-file.ts'
+import { isWithin } from '../lib/ip.ts'
 
 /**
  * Whether a registry is looked for in the cluster's own network. The simulated internet serves every other name, because
