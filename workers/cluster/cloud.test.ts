@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sendVisitors } from './send-visitors.ts'
+import { TrafficGenerator } from '../playground/traffic/traffic-generator.ts'
 import { watchedCluster } from './testing/watched-cluster.ts'
 
 async function balancedCluster(policy = 'Cluster') {
@@ -13,7 +13,7 @@ async function balancedCluster(policy = 'Cluster') {
 
 test('people outside reach a Service by its load balancer, which leaves out a node that has died', async () => {
   const { cluster, pass, state } = await balancedCluster()
-  sendVisitors(cluster, 'visitors', 'default/web', 80, 4, '198.51.100.10')
+  new TrafficGenerator(cluster).set({ type: 'traffic', target: 'service/default/web', perSecond: 4 })
   await pass(10_000)
   expect(state('visitors/visitors')).toMatchObject({ last: 20, failed: 0 })
   cluster.simulation.machine('worker-2')?.powerOff()
@@ -37,7 +37,7 @@ test('load balancers are there again when the provider has been down', async () 
   provider?.powerOff()
   await pass(1_000)
   provider?.powerOn()
-  sendVisitors(cluster, 'visitors', 'default/web', 80, 4, '198.51.100.10')
+  new TrafficGenerator(cluster).set({ type: 'traffic', target: 'service/default/web', perSecond: 4 })
   await pass(10_000)
   expect(state('visitors/visitors')).toMatchObject({ last: 20, failed: 0 })
 })

@@ -33,7 +33,7 @@ export type Fault =
     }
   | { readonly type: 'slow-link'; readonly machine: string; readonly extraMs: number; readonly loss: number }
   | { readonly type: 'cordon'; readonly node: string; readonly cordoned: boolean }
-  /** The traffic of runs saved by 0.1.0 and 0.2.0: to a Service (`namespace/name`) at its port on the nodes. */
+  /** The traffic of runs saved by 0.1.0 and 0.2.0: to a Service (`namespace/name`) at its port on the nodes. It runs as `traffic`. */
   | {
       readonly type: 'visits'
       /** Where they are. */

@@ -1,11 +1,10 @@
 // Breaks things on purpose, or mends them. A cordon is no fault: it goes through the API, as kubectl does it.
 import type { Cluster } from '../cluster/cluster.ts'
-import { sendVisitors } from '../cluster/send-visitors.ts'
 import type { Fault } from '../contract/fault.ts'
 import type { Outcome } from './outcome.ts'
 
 export function inject(cluster: Cluster, fault: Fault): Outcome<void> {
-  if (fault.type === 'traffic') throw new Error('traffic is started by the laptop')
+  if (fault.type === 'traffic' || fault.type === 'visits') throw new Error('traffic is started by the laptop')
   const { simulation } = cluster
   const machine = simulation.machine('node' in fault ? 'laptop' : fault.machine)
   if (!machine) throw new Error(`there is no machine ${'machine' in fault ? fault.machine : 'laptop'}`)
@@ -30,8 +29,6 @@ export function inject(cluster: Cluster, fault: Fault): Outcome<void> {
         const isSlow = extraMs > 0 || loss > 0
         return simulation.isolate(machine.name, 'both', isSlow ? { cut: false, extraMs, loss } : undefined)
       }
-      case 'visits':
-        return sendVisitors(cluster, machine.name, fault.service, fault.port, fault.perSecond, fault.address)
       case 'cordon': {
         const kubectl = machine.executable('kubectl')
         if (kubectl) machine.start('kubectl', kubectl, { args: [fault.cordoned ? 'cordon' : 'uncordon', fault.node] })

@@ -2,6 +2,7 @@
 // loaded apart from the cluster.
 
 // Every input passes through the laptop, so no user's pod can precede the checks.
+import { trafficOfVisits } from './traffic/legacy-visits.ts'
 import '../apis/core/pod/install-spec-checks.ts'
 import { clients } from '../cluster/clients.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -105,7 +106,9 @@ export class Laptop {
       case 'image':
         return registerImage(this.#cluster, input)
       case 'chaos': {
-        const { fault } = input
+        const fault = input.fault.type === 'visits' ? trafficOfVisits(input.fault) : input.fault
+        if (input.fault.type === 'visits')
+          for (const flow of this.traffic?.flows ?? []) void this.setTraffic({ ...flow.fault, perSecond: 0 })
         if (fault.type !== 'traffic') return inject(this.#cluster, fault)
         this.#cluster.simulation.input('chaos', fault, () => void this.setTraffic(fault))
         return atOnce

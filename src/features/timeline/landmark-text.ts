@@ -26,8 +26,6 @@ export function landmarkText({ what, values, lane }: Landmark, text: LateMessage
       return text.what.slowLink(of('machine'))
     case 'traffic':
       return text.what.visits(of('target').replace(/^.*\//, ''), Number(values['perSecond'] ?? 0))
-    case 'visits':
-      return text.what.visits(of('service'), Number(values['perSecond'] ?? 0))
     case 'cordon':
       return text.what.cordon(of('node'), isSet('cordoned'))
     case 'panicked':

@@ -1,6 +1,9 @@
 // Opens a saved run: by replay, which keeps its history, or from its checkpoint when replay diverges or would be slow.
+
 import { maxReplayCost } from '../../../recording/history-gap.ts'
 import type { Checkpoint, Recording, Replayed } from '../../contract/recording.ts'
+import { noTotals } from '../traffic/flow-log.ts'
+import { trafficOfVisits, type Visits, visitsFile } from '../traffic/legacy-visits.ts'
 import { bootRun } from './boot-run.ts'
 import { captureRun } from './capture.ts'
 import { findDivergence } from './find-divergence.ts'
@@ -8,6 +11,7 @@ import { isWithin, Replay } from './replay.ts'
 import { type DecodedCheckpoint, restoreRun } from './restore-run.ts'
 import type { Run } from './run.ts'
 import type { RunDriver } from './run-driver.ts'
+import type { SavedState } from './saved-state.ts'
 import { decodeState } from './state-codec.ts'
 
 export type OpenedRun = { readonly run: Run; readonly replayed: Replayed }
@@ -58,8 +62,22 @@ async function decode(
 ): Promise<DecodedCheckpoint | undefined> {
   if (!isWithin(checkpoint, recording)) return undefined
   const { seed, topology } = recording
-  const state = await decodeState(checkpoint.state, topology, giveWay).catch(() => undefined)
+  const state = await decodeState(checkpoint.state, topology, giveWay)
+    .then(convertVisits)
+    .catch(() => undefined)
   if (state?.revision !== 0) return state && { checkpoint, state }
   const { migrateState } = await import('../../cluster/checkpoint/migration/migrate.ts')
   return { checkpoint, state: migrateState(state, seed, topology) }
+}
+
+/** Turns the file that an earlier release kept on the clients' machine into a flow. */
+function convertVisits(state: SavedState): SavedState {
+  const traffic = [...(state.traffic ?? [])]
+  const machines = state.machines.map((machine) => {
+    const file = machine.files.find(({ path }) => path === visitsFile)
+    if (file?.type !== 'file' || machine.name !== 'visitors') return machine
+    if (file.data) traffic.push({ fault: trafficOfVisits(JSON.parse(String(file.data)) as Visits), totals: noTotals })
+    return { ...machine, files: machine.files.filter((one) => one !== file) }
+  })
+  return { ...state, machines, traffic }
 }

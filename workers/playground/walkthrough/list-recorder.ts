@@ -1,6 +1,5 @@
 // Reads the trace and keeps a step list for each recent user action that has one. It only observes the simulation.
 import type { KubeObject } from '../../apimachinery/object.ts'
-import type { Fault } from '../../contract/fault.ts'
 import type { Recording } from '../../contract/recording.ts'
 import type { AppliedApplication } from '../../contract/walkthrough.ts'
 import type { KubeApiRequest } from '../../protocols/kube-api.ts'
@@ -32,7 +31,6 @@ export class ListRecorder {
   readonly #detectors = new Map<number, ApplicationDetector>()
   /** Recent inputs that have no list yet, by record ID. */
   readonly #candidates = new Map<number, { lookupsLeft: number }>()
-  #trafficInput = 0
 
   constructor(projector: Projector, inputs: () => Recording['inputs']) {
     this.#inputs = inputs
@@ -68,9 +66,7 @@ export class ListRecorder {
     if (detector) this.#detectors.set(input.id, detector)
     const [first = 0] = this.#detectors.keys()
     if (this.#detectors.size > maxCandidates) this.#detectors.delete(first)
-    const isTraffic = input.input === 'chaos' && (input.detail as Fault).type === 'visits'
-    if (isTraffic) this.#trafficInput = input.id
-    const sendsRequests = isTraffic || input.input === 'exec' || input.input === 'stdin'
+    const sendsRequests = input.input === 'exec' || input.input === 'stdin'
     this.#candidates.set(input.id, { lookupsLeft: sendsRequests ? maxLookups : 0 })
     const [oldest = 0] = this.#candidates.keys()
     if (this.#candidates.size > maxCandidates) this.#candidates.delete(oldest)
@@ -94,9 +90,7 @@ export class ListRecorder {
 
   #start(record: TraceRecord, previous: KubeObject | undefined): StepList | undefined {
     if (record.type === 'write') return startFromWrite(this.#candidates, this.#context, record, previous)
-    // External clients send on a timer, which has no cause in the trace.
-    const isTraffic = record.type === 'message' && record.from.program === 'visitors'
-    const id = isTraffic ? this.#trafficInput : this.#context.projector.rootOf(record.id)
+    const id = this.#context.projector.rootOf(record.id)
     const candidate = this.#candidates.get(id)
     if (!candidate) return undefined
     const lostQuery = record.type === 'lost' && this.#context.dnsQueries.find((query) => query.id === record.message)

@@ -83,7 +83,7 @@ describe('walkthroughs in one cluster', () => {
   })
 
   it('a request passes DNS and kube-proxy, or a node port from outside', async () => {
-    const { run, playground, wait } = cluster
+    const { run } = cluster
     await run('kubectl create service nodeport web --tcp=80:80 --node-port=30080', 3_000)
     const inside = await run('kubectl run client --rm -i --restart=Never --image=busybox -- wget -qO- web')
     const translated = 'endpoints hop-rule hop-dnat hop-route'
@@ -104,11 +104,6 @@ describe('walkthroughs in one cluster', () => {
       expect(keys.join(' ')).toEqual(outside)
       expect(steps[2]?.path).toEqual([`${node}/kube-proxy`])
     }
-    const traffic = { type: 'visits', machine: 'visitors', service: 'default/web', port: 30080 } as const
-    await playground.chaos({ ...traffic, perSecond: 2 })
-    const { keys, steps } = await wait(2_000)
-    expect([keys.join(' '), steps[0]?.values['client']]).toEqual([outside, 'visitors'])
-    await playground.chaos({ ...traffic, perSecond: 0 })
   })
 
   it('a request that fails ends at the hop that dropped it', async () => {

@@ -93,8 +93,6 @@ function ofFault(fault: Readonly<Record<string, unknown>>): Fact {
       return fact('cordon', values)
     case 'traffic':
       return fact('visits', { ...values, service: String(fault['target']).replace(/^.*\//, '') })
-    case 'visits':
-      return fact('visits', values)
     default:
       return fact('fault-other', { text: String(fault['type']) })
   }
