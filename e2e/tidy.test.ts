@@ -138,16 +138,16 @@ describe('the architecture', () => {
   })
 
   it('keeps lesson/, recording/, download/ and offline/ free of the front ends and the simulation', () => {
-    // The page shares the seeded RNG, so that a seed draws the same exam in every front end.
-    const rng = 'workers/simulation/random.ts'
+    // The page shares the seeded RNG, so that a seed draws the same exam in every front end, and the zip reader.
+    const lent = ['workers/simulation/random.ts', 'workers/lib/read-zip.ts']
     const isAllowed = (from: string, { to, typeOnly }: Import) =>
       !tops.includes(to.split('/')[0] ?? '') ||
       to.startsWith('recording/') ||
       (typeOnly && to.startsWith(`${contract}/`)) ||
-      (from !== rng && to.split('/')[0] === from.split('/')[0]) ||
-      (from.startsWith('lesson/') && to === rng)
+      (!lent.includes(from) && to.split('/')[0] === from.split('/')[0]) ||
+      (from.startsWith('lesson/') && lent.includes(to))
     const breaches = sources
-      .filter(({ path }) => /^(lesson|recording|download|offline)\//.test(path) || path === rng)
+      .filter(({ path }) => /^(lesson|recording|download|offline)\//.test(path) || lent.includes(path))
       .flatMap(({ path, imports }) =>
         imports.filter((one) => !isAllowed(path, one)).map(({ to }) => `${path} -> ${to}`),
       )

@@ -3,7 +3,7 @@ import { descriptionErrors } from '../os/net/image-descriptions.ts'
 import { unpackDirectory } from './unpack-directory.ts'
 
 /** Returns the first error. `name` ends with a slash. */
-export function checkDirectory(name: string, base64: string): string | undefined {
-  const [error] = descriptionErrors(unpackDirectory(name.slice(0, -1), base64))
+export async function checkDirectory(name: string, base64: string): Promise<string | undefined> {
+  const [error] = descriptionErrors(await unpackDirectory(name.slice(0, -1), base64))
   return error && `An ImageDescription was skipped. ${error}`
 }

@@ -22,8 +22,7 @@ export function putFile(
     const path = `/home/user/${/^\.+$/.test(plain) ? 'file' : plain}`
     if (!name.endsWith('/')) return laptop.disk.install(path, text)
     laptop.start('unzip', async (host) => {
-      const { unpackDirectory } = await host.load(() => import('./unpack-directory.ts'))
-      const files = unpackDirectory(path, base64)
+      const files = await host.load(async () => (await import('./unpack-directory.ts')).unpackDirectory(path, base64))
       for (const [file, content] of files) laptop.disk.install(file, content)
       const { sendDescriptionsIn } = await host.load(() => import('../os/net/image-descriptions.ts'))
       await sendDescriptionsIn(host, files)

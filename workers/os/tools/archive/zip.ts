@@ -1,6 +1,8 @@
 // zip and unzip.
-import { type Unzipped, unzipSync, zipSync } from 'fflate'
+
+import { zipSync } from 'fflate'
 import { fromUtf8, utf8Bytes } from '../../../apimachinery/utf8.ts'
+import { readZip, ZipError } from '../../../lib/read-zip.ts'
 import { type Commands, Failure } from '../../admin/command.ts'
 import { epochMs } from '../../fs/file-system.ts'
 import { type Context, tool } from '../context.ts'
@@ -8,16 +10,20 @@ import { maxTextBytes } from '../files/devices.ts'
 import { joinPath, lastComponent, parentPath, walkTree } from '../files/tree-walk.ts'
 import { fnmatch } from '../format/fnmatch.ts'
 
-function readZip(io: Context, path: string): Unzipped {
+async function readArchive(io: Context, path: string): Promise<[member: string, content: Uint8Array][]> {
   const bytes = Uint8Array.from(utf8Bytes(io.fs.readFile(path)))
   let total = 0
-  try {
-    const files = unzipSync(bytes, { filter: ({ originalSize }) => (total += originalSize) <= maxTextBytes })
-    if (total <= maxTextBytes) return files
-  } catch {
-    throw io.failure(`${path}: End-of-central-directory signature not found. This file is not a zipfile.`, 9)
-  }
-  throw io.failure(`${path}: expands beyond the limit of 32 MiB`)
+  const entries = await io.host.load(() =>
+    readZip(bytes, (_, size) => (total += size) <= maxTextBytes).catch((error: unknown) =>
+      error instanceof ZipError ? error : Promise.reject(error),
+    ),
+  )
+  if (entries instanceof ZipError)
+    throw entries.entry === undefined
+      ? io.failure(`${path}: End-of-central-directory signature not found. This file is not a zipfile.`, 9)
+      : io.failure(`${path}: ${entries.message}`, 2)
+  if (total > maxTextBytes) throw io.failure(`${path}: expands beyond the limit of 32 MiB`)
+  return entries.map(({ name, content }) => [name, content])
 }
 
 const unzip = tool({ usage: 'FILE [MEMBER]...', flags: 'd= l p o n j q', failureCode: 10 }, async (io) => {
@@ -28,7 +34,7 @@ const unzip = tool({ usage: 'FILE [MEMBER]...', flags: 'd= l p o n j q', failure
   if (archive === undefined) throw new Failure(`unzip:  cannot find or open ${name}, ${name}.zip or ${name}.ZIP.`, 9)
   const say = (line: string): void => void (options.has('q', 'p') || io.print(line))
   say(`Archive:  ${archive}`)
-  const all = Object.entries(readZip(io, archive))
+  const all = await readArchive(io, archive)
   const entries = all.filter(([path]) => members.length === 0 || members.some((member) => fnmatch(member, path)))
   if (options.has('l')) say('  Length   Name\n---------  ----')
   for (const [member, bytes] of entries) {
@@ -49,7 +55,7 @@ const unzip = tool({ usage: 'FILE [MEMBER]...', flags: 'd= l p o n j q', failure
       const text = fromUtf8(bytes)
       io.try(`cannot create ${path}`, () => {
         fs.mkdir(parentPath(path), { recursive: true })
-        // The library does not read modes, so programs are recognized by their content.
+        // Modes are not stored, so programs are recognized by their content.
         fs.writeFile(path, text, { mode: text.startsWith('#!') || text.startsWith('\x7fELF') ? 0o777 : 0o666 })
         say(`  inflating: ${path}`)
       })
@@ -60,25 +66,28 @@ const unzip = tool({ usage: 'FILE [MEMBER]...', flags: 'd= l p o n j q', failure
   return missing.length > 0 ? 11 : 0
 })
 
-const zip = tool({ usage: 'ARCHIVE FILE...', flags: 'r|recurse-paths j|junk-paths q|quiet', failureCode: 12 }, (io) => {
-  const { fs, options } = io
-  io.expectOperands(2)
-  const [name = '', ...paths] = io.operands
-  const archive = lastComponent(name).includes('.') ? name : `${name}.zip`
-  const files = new Map(Object.entries(fs.access(archive) ? readZip(io, archive) : {}))
-  for (const top of paths)
-    for (const [path] of walkTree(io, top, options.has('r'), true)) {
-      const isDirectory = fs.stat(path).type === 'directory'
-      const relative = options.has('j') ? lastComponent(path) : path.replace(/^(\.?\/)+/, '')
-      if (isDirectory && (options.has('j') || /^\.?$/.test(relative))) continue
-      const member = isDirectory ? joinPath(relative, '') : relative
-      if (!options.has('q')) io.print(`${files.has(member) ? 'updating' : '  adding'}: ${member}`)
-      files.set(member, Uint8Array.from(isDirectory ? [] : utf8Bytes(fs.readFile(path))))
-    }
-  if (files.size === 0) throw io.failure(`Nothing to do! (${archive})`)
-  // The library reads dates in the local time zone; a date without a zone gives the same bytes everywhere.
-  const mtime = new Date(epochMs).toISOString().slice(0, -1)
-  fs.writeFile(archive, fromUtf8(zipSync(Object.fromEntries(files), { mtime })))
-})
+const zip = tool(
+  { usage: 'ARCHIVE FILE...', flags: 'r|recurse-paths j|junk-paths q|quiet', failureCode: 12 },
+  async (io) => {
+    const { fs, options } = io
+    io.expectOperands(2)
+    const [name = '', ...paths] = io.operands
+    const archive = lastComponent(name).includes('.') ? name : `${name}.zip`
+    const files = new Map(fs.access(archive) ? await readArchive(io, archive) : [])
+    for (const top of paths)
+      for (const [path] of walkTree(io, top, options.has('r'), true)) {
+        const isDirectory = fs.stat(path).type === 'directory'
+        const relative = options.has('j') ? lastComponent(path) : path.replace(/^(\.?\/)+/, '')
+        if (isDirectory && (options.has('j') || /^\.?$/.test(relative))) continue
+        const member = isDirectory ? joinPath(relative, '') : relative
+        if (!options.has('q')) io.print(`${files.has(member) ? 'updating' : '  adding'}: ${member}`)
+        files.set(member, Uint8Array.from(isDirectory ? [] : utf8Bytes(fs.readFile(path))))
+      }
+    if (files.size === 0) throw io.failure(`Nothing to do! (${archive})`)
+    // The library reads dates in the local time zone; a date without a zone gives the same bytes everywhere.
+    const mtime = new Date(epochMs).toISOString().slice(0, -1)
+    fs.writeFile(archive, fromUtf8(zipSync(Object.fromEntries(files), { mtime })))
+  },
+)
 
 export const commands: Commands = { unzip, zip }
