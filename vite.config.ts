@@ -1,19 +1,20 @@
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
-import { defineConfig, type Plugin } from 'vite'
-import { lessonBundle } from './cli/lessons/vite-plugin.ts'
-import { article } from './embed/article/vite-plugin.ts'
-import { embedElement } from './embed/build-element.ts'
-import { widgetScenes } from './embed/build-scenes.ts'
-import { serviceWorker } from './offline/build-service-worker.ts'
-import { browserCheck } from './scripts/browser-check.ts'
-import { pageGroups, workerGroups } from './scripts/chunk-groups.ts'
-import { earlyWorker } from './scripts/early-worker.ts'
-import { hoistImports } from './scripts/hoist-imports.ts'
-import { isolatedEntries } from './scripts/isolated-entries.ts'
-import { koreanFont } from './scripts/korean-font.ts'
-import { licenses } from './scripts/licenses.ts'
-import { workerChunkNames } from './scripts/worker-chunk-names.ts'
+import { defineConfig } from 'vite'
+import { article } from './build/article.ts'
+import { browserCheck } from './build/browser-check.ts'
+import { pageGroups, workerGroups } from './build/chunk-groups.ts'
+import { earlyWorker } from './build/early-worker.ts'
+import { embedElement } from './build/embed-element.ts'
+import { hoistImports } from './build/hoist-imports.ts'
+import { isolatedEntries } from './build/isolated-entries.ts'
+import { koreanFont } from './build/korean-font.ts'
+import { lazySha512 } from './build/lazy-sha512.ts'
+import { lessonBundle } from './build/lesson-bundle.ts'
+import { licenses } from './build/licenses.ts'
+import { serviceWorker } from './build/service-worker.ts'
+import { widgetScenes } from './build/widget-scenes.ts'
+import { workerChunkNames } from './build/worker-chunk-names.ts'
 
 export const alias = [
   // monaco-worker-manager imports the path that monaco-editor had before 0.56's exports map.
@@ -24,21 +25,6 @@ export const alias = [
     replacement: fileURLToPath(new URL('./src/features/manifest-editor/no-prettier.ts', import.meta.url)),
   },
 ]
-
-/** Chunks split between modules only. A second copy of sha2.js keeps SHA-512, which boot does not use, out of the first load. */
-function lazySha512(): Plugin {
-  return {
-    name: 'lazy-sha512',
-    enforce: 'pre',
-    resolveId: {
-      filter: { id: /^@noble\/hashes\/sha2\.js$/ },
-      async handler(source, importer) {
-        const resolved = await this.resolve(source, importer)
-        return resolved && !importer?.endsWith('/lib/hash.ts') ? `${resolved.id}?lazy` : resolved
-      },
-    },
-  }
-}
 
 const licensePlugins = licenses()
 

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { builtinModules } from 'node:module'
 import { resolve } from 'node:path'
 import { defineConfig, esmExternalRequirePlugin, type Plugin } from 'vite'
-import { isolatedEntries } from './scripts/isolated-entries.ts'
-import { licenses } from './scripts/licenses.ts'
+import { isolatedEntries } from './build/isolated-entries.ts'
+import { licenses } from './build/licenses.ts'
 
 const { collect, emit } = licenses()
 const declarations: Plugin = {

@@ -55,7 +55,7 @@ test('a first visit and its first command load the worker in a few files', async
   await clusterIsUp(page)
   expect(await page.evaluate(() => window.wheelhouse.exec('kubectl get nodes'))).toBe(0)
   const chunks = [...names].flatMap((name) => /^(first|laptop|workload|part)-/.exec(name)?.[1] ?? [])
-  // The one part is the bundler's runtime. Add the module of any other to scripts/chunk-groups.ts.
+  // The one part is the bundler's runtime. Add the module of any other to build/chunk-groups.ts.
   expect(chunks.sort(), [...names].join(' ')).toEqual(['first', 'laptop', 'part', 'workload'])
 })
 

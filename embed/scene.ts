@@ -1,4 +1,4 @@
-// The first picture of a run, which the build has computed: see build-scenes.ts.
+// The first picture of a run, which the build has computed: see build/widget-scenes.ts.
 import type { Frame } from '../workers/contract/frame.ts'
 import type { Recording } from '../workers/contract/recording.ts'
 import type { Options } from './options.ts'

@@ -1,6 +1,6 @@
 // Caches the files of one build, so that the page opens without a network after the first visit. It serves that build and
 // nothing newer until the user agrees to an update: a page never runs with files of two builds.
-// The build puts `self.wheelhouse` before this (see build-service-worker.ts). `files` is the core, which is cached in the
+// The build puts `self.wheelhouse` before this (see build/service-worker.ts). `files` is the core, which is cached in the
 // background; `optional` has the sizes of the rest, and `digests` the checksums of those whose names contain no hash.
 const { build, files, coreBytes, optional, companions, digests } = self.wheelhouse
 const { scope } = self.registration

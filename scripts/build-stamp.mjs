@@ -15,6 +15,7 @@ const inputs = [
   'lesson',
   'cli/lessons',
   'scripts',
+  'build',
   'index.html',
   'vite.config.ts',
   'package-lock.json',

@@ -1,4 +1,4 @@
-// Prints the opening scenes of the default cluster as JSON, for the seeds in the arguments. See embed/build-scenes.ts.
+// Prints the opening scenes of the default cluster as JSON, for the seeds in the arguments. See build/widget-scenes.ts.
 import { register } from 'tsx/esm/api'
 
 register()

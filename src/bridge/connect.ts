@@ -20,7 +20,7 @@ export type ClusterLink = {
   onCrash(handler: (message?: string) => void): void
 }
 
-/** Starts a Web Worker with a cluster in it, or takes over the one that scripts/early-worker.ts has started. */
+/** Starts a Web Worker with a cluster in it, or takes over the one that build/early-worker.ts has started. */
 export function openWorker(): ClusterLink {
   const page = globalThis as { wheelhouseWorker?: Worker | undefined }
   const worker = page.wheelhouseWorker ?? moduleWorker(clusterWorker)

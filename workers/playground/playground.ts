@@ -71,7 +71,7 @@ export class Playground implements ClusterApi {
     // The laptop's programs are a third of the code: they are loaded while the cluster boots.
     const laptop = import('./laptop.ts')
     const reporter = import('../cluster/explain/report-machines.ts')
-    // Its file has what the first workload needs too: see scripts/chunk-groups.ts.
+    // Its file has what the first workload needs too: see build/chunk-groups.ts.
     if (recording.inputs.length > 0) import('./walkthrough/walkthrough-player.ts').catch(() => undefined)
     const driver: RunDriver = {
       createCluster: (startMs) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { splitBuild } from '../offline/split-build.ts'
+import { splitBuild } from './split-build.ts'
 
 const chunk = (name: string, more = {}) => ({
   fileName: `assets/${name}.js`,

@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url'
 import type { Plugin } from 'vite'
-import { bundleLessons } from './bundle.ts'
+import { bundleLessons } from '../cli/lessons/bundle.ts'
 
-const root = fileURLToPath(new URL('../../public/lessons', import.meta.url))
+const root = fileURLToPath(new URL('../public/lessons', import.meta.url))
 
 /** Adds the catalog and the zips of the built-in lessons to the site. */
 export function lessonBundle(): Plugin {

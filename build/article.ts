@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
-import { articleDirectory, articlePage, pageFiles } from './page.ts'
+import { articleDirectory, articlePage, pageFiles } from '../embed/article/page.ts'
 
-const read = (file: string): string => readFileSync(new URL(file, import.meta.url), 'utf8')
+const read = (file: string): string => readFileSync(new URL(`../embed/article/${file}`, import.meta.url), 'utf8')
 
 /** Adds the article to the build. `site`: the URL of the hosted build, with a slash at its end. */
 export function article(site = 'https://example.org/wheelhouse/'): Plugin {

@@ -12,6 +12,7 @@ const buildFiles = [
   '../vite.config.ts',
   './chunk-groups.ts',
   './hoist-imports.ts',
+  './lazy-sha512.ts',
   './worker-chunk-names.ts',
 ]
 

@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import type { Plugin } from 'vite'
-import type { EarlyFiles, Scene } from './scene.ts'
+import type { EarlyFiles, Scene } from '../embed/scene.ts'
 
 const script = fileURLToPath(new URL('../scripts/print-scenes.mjs', import.meta.url))
 /** A widget without a seed draws one of these. */

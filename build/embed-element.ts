@@ -4,7 +4,7 @@ import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build, type Plugin, type ResolvedConfig } from 'vite'
-import { examplesPage } from './examples-page.ts'
+import { examplesPage } from '../embed/examples-page.ts'
 
 const scripts = [
   { source: 'element.ts', format: 'es', file: 'wheelhouse-cluster.js' },
@@ -74,7 +74,7 @@ export function embedElement(site: string | undefined): Plugin {
             // Vite keeps the whitespace of an ES library.
             rolldownOptions: { output: { minify: true } },
             lib: {
-              entry: fileURLToPath(new URL(source, import.meta.url)),
+              entry: fileURLToPath(new URL(`../embed/${source}`, import.meta.url)),
               formats: [format],
               name: 'WheelhouseElement',
               fileName: () => `embed/${file}`,
