@@ -3,6 +3,7 @@ import type { TrafficModel, TrafficRequest } from '../../../../workers/contract/
 import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { useLesson } from '../../../state/lesson.ts'
 import { useSize } from '../kit/use-size.ts'
+import { actionLabel } from './action-label.ts'
 import { trafficText } from './text.ts'
 
 type TrafficChartProps = {
@@ -113,12 +114,7 @@ export function TrafficChart({ traffic, atMs, selected, onSelect }: TrafficChart
           className="traffic-action-label"
           style={{ left: Math.min(width - labelWidth, xOf(action.atMs)) }}
         >
-          {action.text
-            .replace(/^(kubectl|k) (-n \S+ )?/, '')
-            .replace(/ -.*/, '')
-            .split(' ')
-            .slice(0, 2)
-            .join(' ')}
+          {actionLabel(action.text)}
         </code>
       ))}
     </div>
