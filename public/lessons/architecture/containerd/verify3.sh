@@ -1,4 +1,4 @@
-ran 'exec .*free'
+ran_ok 'exec .*free'
 check 'Ask free' 'free로 확인합니다'
-ran 'memory\.max'
+ran_ok 'memory\.max'
 check 'Read the cgroup' 'cgroup을 읽습니다'

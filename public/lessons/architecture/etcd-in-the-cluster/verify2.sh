@@ -1,4 +1,4 @@
 kubectl get secret db
 check 'You create the Secret' '시크릿을 만듭니다'
-ran 'etcdctl get .*secrets'
+ran_ok 'etcdctl get .*(secrets/default/db\b|secrets.*--prefix|--prefix.*secrets)'
 check 'You read its key' '그 키를 읽습니다'

@@ -1,4 +1,4 @@
-! kubectl get pod web
+ran_ok 'etcdctl .*del' && ! kubectl get pod web
 check 'You delete the key' '키를 지웁니다'
 ! ssh worker-1 crictl ps | grep -q web
 eventually 'You see what the worker does' '워커가 어떻게 하는지 확인합니다'

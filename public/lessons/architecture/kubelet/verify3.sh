@@ -1,4 +1,4 @@
 ! ssh worker-1 pgrep -x shop
 check "The shop's process has exited" 'shop의 프로세스를 종료합니다'
-ran 'kubectl (get|describe) po'
+ran_ok '(get|describe) +po'
 check 'Ask kubectl about the pod' 'kubectl로 파드를 조회합니다'

@@ -1,4 +1,4 @@
 kubectl get networkpolicy shop-egress
 check 'Apply the policy' '정책을 적용합니다'
-ran 'exec.*shop.*orders'
+ran_failed 'exec.*shop.*orders'
 check 'Call orders from the shop' 'shop에서 orders를 호출합니다'

@@ -1,4 +1,4 @@
-ran /break
+ran_ok /break && [ "$FAILED" -gt 0 ]
 check 'One pod is broken' '파드 하나를 고장 냅니다'
 since=$(kubectl get pods -l app=shop -o jsonpath='{range .items[*].status.conditions[?(@.type=="Ready")]}{.status} {.lastTransitionTime}{"\n"}{end}' | sed -n 's/^False //p' | head -1)
 [ -n "$since" ] && [ $(($(date +%s) - $(date -d "$since" +%s))) -ge 20 ]

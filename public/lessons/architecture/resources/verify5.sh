@@ -17,6 +17,6 @@ mistake 'Keep one replica and the whole catalog. Change only the resources.' '�
 [ "$(amount "$cpuLimit" cpu)" -gt 150 ] && [ "$(amount "$memoryLimit" memory)" -gt 200 ]
 check 'Both limits are above what the shop uses' '두 제한을 사용량보다 높게 잡습니다'
 [ "$(amount "${cpu:-$cpuLimit}" cpu)" -ge 150 ] && [ "$(amount "${memory:-$memoryLimit}" memory)" -ge 200 ]
-check 'Both requests cover what it uses' '두 요청을 사용량 이상으로 잡습니다'
+check 'Both requests cover what it uses' '두 요청량을 사용량 이상으로 잡습니다'
 [ "$pod" = ' true 0' ] && [ "$RECENTLY_FAILED" = 0 ]
 eventually 'Every request succeeds' '모든 고객이 응답을 받습니다'

@@ -2,5 +2,5 @@
 check 'The Deployment asks for version 2' '디플로이먼트에 버전 2를 적용합니다'
 [ "$(kubectl get pods -l app=shop -o jsonpath='{.items[*].spec.containers[0].image}')" = 'example/shop:2 example/shop:2 example/shop:2' ]
 eventually 'All three pods are replaced' '파드 세 개가 모두 교체됩니다'
-[ "$RECENTLY_FAILED" = 0 ] && kubectl exec deploy/shop -- curl -fs localhost:8080 | grep -q 2
+[ "$RECENTLY_FAILED" = 0 ] && kubectl exec deploy/shop -- curl -fs localhost:8080 | grep -q '^shop 2 '
 eventually 'Version 2 answers' '버전 2가 응답합니다'

@@ -1,9 +1,9 @@
 can() { kubectl auth can-i "$2" "$3" --as="system:serviceaccount:default:$1" -q; }
-can report delete pods || can report list secrets
-mistake 'The account `report` can do far more than list. Name only the verbs and resources that it needs.' '`report` 어카운트가 조회보다 훨씬 많은 일을 할 수 있습니다. 필요한 동작과 리소스만 적으세요.'
+! may_only default:report 'get,list,watch pods,deployments.apps default'
+mistake 'The account `report` can do more than read pods and Deployments. Name only the verbs and resources that it needs.' '`report` 어카운트가 파드와 디플로이먼트 조회 외의 일도 할 수 있습니다. 필요한 동작과 리소스만 적으세요.'
 can report list pods
 check 'report can list pods' 'report가 파드 목록을 조회할 수 있습니다'
 can report list deployments.apps
 check 'report can list Deployments' 'report가 디플로이먼트 목록을 조회할 수 있습니다'
-! can default list pods
+may_only default:default
 check 'plugin cannot' 'plugin은 조회할 수 없습니다'

@@ -1,4 +1,4 @@
-ran 'docker' && [ "$FAILED" -gt 0 ]
+ran_ok 'start +docker|docker +(re)?start$' && [ "$FAILED" -gt 0 ]
 check 'Docker is restarted' '도커를 재시작합니다'
 [ "$(kubectl get pods -l app=shop -o jsonpath='{..restartCount}')" -gt 0 ] && [ "$RECENTLY_FAILED" = 0 ]
 eventually 'The node settles' '노드가 안정됩니다'

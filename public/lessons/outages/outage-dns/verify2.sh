@@ -4,7 +4,7 @@ mistake 'The node went down before the rule was applied, so this is the same out
 [ -n "$rule" ]
 check 'CoreDNS has a spread constraint' 'CoreDNS에 분배 제약 조건을 적용합니다'
 ready=$(kubectl get node worker-1 -o jsonpath='{.status.conditions[?(@.type=="Ready")].status}')
-ran 'poweroff|shutdown' || [ "$ready" = Unknown ]
+! ping -c 1 -W 1 worker-1
 check 'worker-1 is off' 'worker-1을 끕니다'
 [ "$ready" = Unknown ] && [ "$RECENTLY_FAILED" = 0 ]
 eventually 'About a minute passes' '1분쯤 지켜봅니다'

@@ -1,4 +1,4 @@
-ran 'events|describe'
+ran_ok 'events|describe'
 check 'You have read the Events' '이벤트를 읽습니다'
 [ -n "$(kubectl get deployment shop -o jsonpath='{.spec.template.metadata.annotations}')" ]
 check 'A rollout has started' '롤아웃을 시작합니다'
