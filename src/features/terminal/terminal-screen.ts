@@ -108,13 +108,13 @@ export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScr
         })
         fitIn()
       }
-      resizing.observe(host)
-      requestAnimationFrame(() => {
-        fitIn()
-        // A terminal that is resized as it returns to the page would stay above its latest output.
-        terminal.scrollToBottom()
+      // xterm.js pauses until it sees that it is visible. Resized before that, it keeps its old scroll range and stops following the output.
+      const showing = new IntersectionObserver((entries) => {
+        if (entries.some(({ isIntersecting }) => isIntersecting)) resizing.observe(host)
       })
+      showing.observe(host)
       return () => {
+        showing.disconnect()
         resizing.disconnect()
         holder.remove()
       }
