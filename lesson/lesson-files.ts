@@ -47,9 +47,8 @@ export function baseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1)
 }
 
-export function decodeText(path: string, bytes: Uint8Array): string {
-  if (bytes.length > lessonLimits.textBytes)
-    throw new LessonError(path, `the file exceeds the limit of ${lessonLimits.textBytes / 1000} kB`)
+export function decodeText(path: string, bytes: Uint8Array, maxBytes: number = lessonLimits.textBytes): string {
+  if (bytes.length > maxBytes) throw new LessonError(path, `the file exceeds the limit of ${maxBytes / 1000} kB`)
   if (isLfsPointer(bytes)) throw lfsError(path)
   const text = decode(bytes)
   if (text === undefined || text.includes('\0'))

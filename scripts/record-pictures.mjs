@@ -1,8 +1,9 @@
 // Records the pictures of the manual and the README's animation from the production build.
-//   npm run build && node scripts/record-pictures.mjs [app] [problems] [views] [page] [talk] [demo]
+//   npm run build && node scripts/record-pictures.mjs [app] [problems] [views] [page] [talk] [homework] [demo]
 import { spawn } from 'node:child_process'
 import { mkdirSync, readFileSync } from 'node:fs'
 import { chromium, expect } from '@playwright/test'
+import { tsImport } from 'tsx/esm/api'
 import { chromiumArgs, findChromium } from './chromium.mjs'
 
 const address = `http://127.0.0.1:${process.env.E2E_PORT ?? 4189}/`
@@ -57,6 +58,7 @@ const recorders = {
   views: recordViews,
   page: recordPage,
   talk: recordTalk,
+  homework: recordHomework,
   demo: recordDemo,
 }
 const requested = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(recorders)
@@ -139,6 +141,29 @@ async function recordTalk() {
   await presenter.waitForTimeout(1000)
   await presenter.screenshot({ path: `${directory}/talk-presenter.png` })
   await advanceTo('answer')
+}
+
+/** Simulated students hand in two lessons. The last one gives up, and edits the file. */
+async function recordHomework() {
+  const { builtInLesson, habitsOf, handInOf, simulateWork, withEditedScore } = await tsImport(
+    '../cli/lessons/simulated-class.ts',
+    import.meta.url,
+  )
+  const lessons = ['first-pod', 'replicas'].map((id) => builtInLesson(id, 1))
+  const assignment = `assignment=Week+1&seed=1&${lessons.map(({ id }) => `item=${id}`).join('&')}`
+  const files = []
+  for (const [index, student] of [0, 1, 2, 5, 9, 19].entries()) {
+    const works = []
+    for (const lesson of lessons) works.push(await simulateWork(lesson, habitsOf(student)))
+    const handIn = handInOf(`Student ${index + 1}`, student === 19 ? works.map(withEditedScore) : works, assignment)
+    files.push({ name: `${index + 1}.json`, mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(handIn)) })
+  }
+  const { page, call } = await open('?seed=1&lessons')
+  await call('pause')
+  await page.getByRole('tab', { name: 'Class results' }).click()
+  await page.locator('.homework-results input[type=file]').setInputFiles(files)
+  await page.getByText(/^Verification finished/).waitFor({ timeout: 600_000 })
+  await page.getByRole('dialog').screenshot({ path: `${directory}/class-results.png` })
 }
 
 /** A rollout that drops requests, beside the same rollout with a readiness probe, saved through Share → Picture. */

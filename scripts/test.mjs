@@ -39,6 +39,7 @@ const slowUnitTests = [
   'cli/conformance/sandboxed-kubectl.test.ts',
   'cli/lessons/built-in-rest.test.ts',
   'cli/lessons/grading.test.ts',
+  'cli/lessons/homework-replay.test.ts',
   'cli/lessons/problems.test.ts',
   'cli/rehearsal.test.ts',
   'e2e/add-ons.test.ts',

@@ -1,5 +1,6 @@
 // The door of the Web Worker: exposes the playground to the page, and lends it real time.
 import { expose } from 'comlink'
+import type { HomeworkApi } from './contract/homework.ts'
 import type { LessonApi } from './contract/lesson.ts'
 import type { MomentApi } from './contract/moment.ts'
 import type { RehearsalApi } from './contract/rehearsal.ts'
@@ -40,6 +41,10 @@ const review: ReviewApi = {
   sampleChecks: async (...args) => (await loadReview()).sampleChecks(surroundings, ...args),
 }
 
+const homework: HomeworkApi = {
+  verifyRuns: async (...args) => (await import('./lessons/homework/verify-runs.ts')).verifyRuns(surroundings, ...args),
+}
+
 const standby: StandbyApi = {
   standBy: async (...args) => (await import('./playground/saved/standby.ts')).standBy(playground, ...args),
 }
@@ -48,4 +53,4 @@ const rehearsal: RehearsalApi = {
   rehearse: async (...args) => (await import('./playground/rehearsal/rehearse.ts')).rehearse(surroundings, ...args),
 }
 
-expose(Object.assign(playground, lessons, moments, review, standby, rehearsal))
+expose(Object.assign(playground, lessons, moments, review, homework, standby, rehearsal))

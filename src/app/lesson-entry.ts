@@ -5,7 +5,7 @@ import { usePreferences } from '../state/preferences.ts'
 import { useSession } from '../state/session.ts'
 
 export function isLessonLink(): boolean {
-  return /[?&](lesson|lessons|exam)(=|&|$)/.test(location.search) || location.hash.startsWith('#lesson1:')
+  return /[?&](lesson|lessons|exam|assignment)(=|&|$)/.test(location.search) || location.hash.startsWith('#lesson1:')
 }
 
 export function listenToLessons(): void {

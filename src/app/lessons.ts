@@ -10,7 +10,7 @@ import { loadAttempt } from '../features/lessons/player/stored-attempt.ts'
 import { loadFiles, loadSiteCatalog, useLibrary } from '../features/lessons/sources/library.ts'
 import { takeSession } from '../features/sessions/keep-session.ts'
 import { continueSession, openFresh } from '../features/sessions/open-run.ts'
-import { removeSession } from '../features/sessions/session-store.ts'
+import { loadSession, removeSession } from '../features/sessions/session-store.ts'
 import { openOverlay } from '../state/workspace.ts'
 import { defaultRecording } from './default-recording.ts'
 import { type FirstRun, runOfSession } from './restore-run.ts'
@@ -19,6 +19,7 @@ setRunHost({
   open: openFresh,
   openDefault: () => openFresh(defaultRecording('')),
   resume: continueSession,
+  load: loadSession,
   remove: removeSession,
 })
 

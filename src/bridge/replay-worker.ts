@@ -1,6 +1,7 @@
 // A second worker that replays a run without touching or delaying the cluster on screen. The standby, the review of a lesson,
-// Compare and rehearsals each open one here.
+// Compare, rehearsals and Class results each open one here.
 import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
+import type { HomeworkApi } from '../../workers/contract/homework.ts'
 import type { RehearsalApi } from '../../workers/contract/rehearsal.ts'
 import type { ReviewApi } from '../../workers/contract/review.ts'
 import type { StandbyApi } from '../../workers/contract/standby.ts'
@@ -10,7 +11,9 @@ import { type ClusterLink, openWorker } from './connect.ts'
 import { guardLink } from './guarded-link.ts'
 
 /** After `terminate`, pending and later calls reject with a WorkerStoppedError; after a crash, with its message. */
-export type ReplayWorker = ClusterLink & { readonly api: ClusterApi & RehearsalApi & ReviewApi & StandbyApi }
+export type ReplayWorker = ClusterLink & {
+  readonly api: ClusterApi & HomeworkApi & RehearsalApi & ReviewApi & StandbyApi
+}
 
 /** A replay doubles the memory that the cluster takes. One that the user asked for may take more than a guess may. */
 const maxSize = { speculative: { machines: 20, pods: 300 }, onSmallDevice: { machines: 200, pods: 3000 } }

@@ -30,6 +30,7 @@ async function openTab() {
     ...(await import('../features/lessons/catalog/progress.ts')),
     ...(await import('../features/lessons/exam/exam-history.ts')),
     ...(await import('../features/lessons/exam/task-times.ts')),
+    ...(await import('../features/lessons/homework/assignment-store.ts')),
     ...(await import('../features/lessons/player/stored-attempt.ts')),
   }
 }
@@ -66,6 +67,10 @@ const stored: Record<string, Item> = {
   'task times': {
     write: (tab, change) => tab.addTaskTime(change, 1000),
     has: (tab) => both.map((change) => tab.taskTimes()[change] === 1000),
+  },
+  assignments: {
+    write: (tab, change) => tab.addAssignment({ title: '', seed: change, items: ['first-pod'] }),
+    has: (tab) => both.map((change) => tab.useAssignments.getState().assignments.some(({ seed }) => seed === change)),
   },
   'one draft': {
     write: (tab, change) =>

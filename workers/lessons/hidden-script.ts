@@ -21,7 +21,7 @@ export type ScriptOptions = {
 }
 
 /** A script that still runs after this long is left running, as Killercoda leaves a background script. */
-const maxWaitMs = 600_000
+export const maxScriptWaitMs = 600_000
 
 export type HiddenRun = {
   /** Undefined if the script is still running. */
@@ -61,7 +61,7 @@ export async function runHidden(
     void outcome.result.then((value) => {
       result = value as ScriptResult
     })
-    await advance(playground, maxWaitMs, () => result !== undefined)
+    await advance(playground, maxScriptWaitMs, () => result !== undefined)
     return result
   })
 }

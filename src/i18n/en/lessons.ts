@@ -50,6 +50,7 @@ export const lessons = {
     unsaved:
       'Browser storage is full or unavailable. This import lasts until you close the page. Earlier imports are kept.',
   },
+  homework: { tab: 'Homework', results: 'Class results', handIn: 'Hand in' },
   player: {
     opening: 'Opening the lesson…',
     settingUp: 'Setting up the cluster…',

@@ -1,10 +1,11 @@
 import { Download, PencilRuler, Upload } from 'lucide-react'
-import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { lazy, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useText } from '../../../i18n/text.ts'
 import { openOverlay } from '../../../state/workspace.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog } from '../../../ui/dialog.tsx'
 import { downloadFile } from '../../../ui/download-file.ts'
+import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
 import { SearchField } from '../../../ui/search-field.tsx'
 import { Tabs } from '../../../ui/tabs.tsx'
 import { ExamTab } from '../exam/exam-tab.tsx'
@@ -21,6 +22,9 @@ import { showProblem } from './open-source.ts'
 import { mergeProgress, progressFile } from './progress.ts'
 import '../lessons.css'
 import './catalog.css'
+
+const HomeworkTab = lazy(async () => ({ default: (await import('../homework/homework-tab.tsx')).HomeworkTab }))
+const ResultsTab = lazy(async () => ({ default: (await import('../homework/results-tab.tsx')).ResultsTab }))
 
 export function CatalogDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
   const text = useLessonText()
@@ -49,6 +53,8 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
             { name: 'exam', label: text.exam.title },
             { name: 'incidents', label: frame.incidents },
             { name: 'imports', label: text.imports.tab },
+            { name: 'homework', label: text.homework.tab },
+            { name: 'results', label: text.homework.results },
           ]}
           selected={tab}
           onSelect={(name) => {
@@ -78,6 +84,10 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
             )}
             {tab === 'incidents' && <IncidentsTab />}
             {tab === 'imports' && <ImportsTab filter={filter} />}
+            <LazyBoundary key={tab}>
+              {tab === 'homework' && <HomeworkTab />}
+              {tab === 'results' && <ResultsTab />}
+            </LazyBoundary>
             {tab === 'exam' && site && <ExamTab cards={siteCards} />}
             {tab === 'site' &&
               site &&

@@ -6,12 +6,13 @@ type Props = {
   readonly accept: string
   readonly icon: ReactNode
   readonly isQuiet?: boolean
+  readonly isMultiple?: boolean
   readonly children: string
   readonly onChoose: (files: readonly [File, ...File[]]) => void
 }
 
 /** A button that opens the browser's file picker. */
-export function FileButton({ accept, icon, isQuiet, children, onChoose }: Props): ReactNode {
+export function FileButton({ accept, icon, isQuiet, isMultiple, children, onChoose }: Props): ReactNode {
   const input = useRef<HTMLInputElement>(null)
   return (
     <>
@@ -22,6 +23,7 @@ export function FileButton({ accept, icon, isQuiet, children, onChoose }: Props)
         ref={input}
         type="file"
         hidden
+        multiple={isMultiple}
         {...(accept === 'directory' ? { webkitdirectory: '' } : { accept })}
         onChange={({ target }) => {
           const [first, ...others] = target.files ?? []

@@ -1,9 +1,11 @@
 // Opens lessons from links, URLs and the user's disk, and reports in the catalog what goes wrong.
 import { readCard } from '../../../../lesson/catalog.ts'
 import { readExamLink } from '../../../../lesson/exam-draws/exam-link.ts'
+import { readAssignment } from '../../../../lesson/homework/assignment.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
 import { baseName, LessonError } from '../../../../lesson/lesson-files.ts'
 import { openOverlay } from '../../../state/workspace.ts'
+import { addAssignment } from '../homework/assignment-store.ts'
 import { startLesson } from '../player/player.ts'
 import { githubTree, isGitHub } from '../sources/github-tree.ts'
 import { packedPrefix, unpackLink } from '../sources/lesson-link.ts'
@@ -29,6 +31,10 @@ export async function lessonOfLink(): Promise<Link | undefined> {
     const files = await unpackLink(location.hash)
     const { title } = readCard('', 'link', files.get('index.json') ?? new Uint8Array())
     return link(await importTree(async () => treeOf(title.en, files)))
+  }
+  if (query.has('assignment')) {
+    addAssignment(readAssignment(location.search))
+    return showCatalog({ tab: 'homework' })
   }
   if (query.has('exam')) return showCatalog({ tab: 'exam', examLink: readExamLink(query) })
   if (!wanted) return showCatalog({})
@@ -57,8 +63,17 @@ export async function requestUrl(text: string): Promise<void> {
 }
 
 export function importUrl(href: string): Promise<void> {
-  const url = new URL(href)
-  return importAndStart((control) => (isGitHub(url) ? githubTree(url, control) : webTree(url, control)))
+  return importAndStart((control) => urlTree(new URL(href), control))
+}
+
+/** Imports what is at an address, and starts nothing. False if it was canceled. */
+export async function importCourse(address: string): Promise<boolean> {
+  const url = parseUrl(address.replace(/#.*/s, ''))
+  return (await importKeys((control) => urlTree(url, control))) !== undefined
+}
+
+function urlTree(url: URL, control: ImportControl): Promise<Tree> {
+  return isGitHub(url) ? githubTree(url, control) : webTree(url, control)
 }
 
 export async function importDropped(source: File | FileSystemDirectoryEntry): Promise<void> {
@@ -89,6 +104,12 @@ export async function importAndStart(read: (control: ImportControl) => Promise<T
 
 /** Returns the key of the import's lesson if it has only one. */
 async function importTree(read: (control: ImportControl) => Promise<Tree>): Promise<string | undefined> {
+  const keys = await importKeys(read)
+  return keys && keys.length !== 1 ? showCatalog({ tab: 'imports' }) : keys?.[0]
+}
+
+/** Undefined if the import was canceled. */
+async function importKeys(read: (control: ImportControl) => Promise<Tree>): Promise<string[] | undefined> {
   useCatalog.getState().loading?.cancel()
   const controller = new AbortController()
   const { signal } = controller
@@ -103,8 +124,7 @@ async function importTree(read: (control: ImportControl) => Promise<Tree>): Prom
   try {
     const tree = await read({ signal, onProgress })
     signal.throwIfAborted()
-    const keys = keysOf(await addImport(tree))
-    return keys.length === 1 ? keys[0] : showCatalog({ tab: 'imports' })
+    return keysOf(await addImport(tree))
   } catch (error) {
     if (signal.aborted) return undefined
     throw error

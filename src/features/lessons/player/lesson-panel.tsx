@@ -8,6 +8,7 @@ import {
   Presentation,
   RefreshCw,
   RotateCcw,
+  Send,
   Share2,
   SkipForward,
 } from 'lucide-react'
@@ -22,6 +23,7 @@ import { BackToEditing } from '../author/back-to-editing.tsx'
 import { editLesson } from '../author/edit-lesson.ts'
 import { showProblem } from '../catalog/open-source.ts'
 import { ExamPanel } from '../exam/exam-panel.tsx'
+import { useHandIn } from '../homework/hand-in-button.tsx'
 import { useIsModelAnswer } from '../review/model-answer.ts'
 import { ModelAnswerFooter } from '../review/review.tsx'
 import { isImported } from '../sources/library.ts'
@@ -138,8 +140,9 @@ function PageList(props: PageProps): ReactNode {
 }
 
 function LessonMenu(): ReactNode {
-  const { player: text, exam, catalog, author } = useLessonText()
+  const { player: text, exam, catalog, author, homework } = useLessonText()
   const { lesson, files, attempt, activity } = usePlayer()
+  const handIn = useHandIn()
   const [isSharing, setIsSharing] = useState(false)
   const item = (label: string, icon: ReactNode, onSelect: () => unknown): MenuItem => ({
     name: label,
@@ -156,6 +159,7 @@ function LessonMenu(): ReactNode {
       attempt.page < lesson.pages.length - 1 &&
       item(text.skip, <SkipForward />, () => openPage(attempt.page + 1)),
     lesson && item(text.restart, <RefreshCw />, () => startLesson(lesson.id, { isFresh: true }).catch(showProblem)),
+    isReady && !attempt.exam && item(homework.handIn, <Send />, handIn.open),
     lesson &&
       isPresentable(lesson) &&
       item(text.present, <Presentation />, () => startTalk(lesson.id).catch(showProblem)),
@@ -171,6 +175,7 @@ function LessonMenu(): ReactNode {
   return (
     <>
       <Menu label={text.menu} icon={<Ellipsis />} align="end" items={items.filter((one) => typeof one === 'object')} />
+      {handIn.dialog}
       {isSharing && <ShareLesson onClose={() => setIsSharing(false)} />}
     </>
   )

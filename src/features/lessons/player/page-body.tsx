@@ -7,6 +7,7 @@ import type { Lesson, LessonPage } from '../../../../workers/contract/lesson.ts'
 import { Button } from '../../../ui/button.tsx'
 import { GradedConditions } from '../exam/graded-conditions.tsx'
 import { TaskFacts } from '../exam/task-facts.tsx'
+import { HandInButton } from '../homework/hand-in-button.tsx'
 import { useIsModelAnswer } from '../review/model-answer.ts'
 import { PlayModelAnswer, Review } from '../review/review.tsx'
 import { Markdown } from '../text/markdown.tsx'
@@ -101,6 +102,7 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
       {!isReview && index === lesson.pages.length - 1 && solvedCount(lesson, attempt) === lesson.pages.length && (
         <p className="lesson-complete">{text.complete}</p>
       )}
+      {!isReview && !isModelAnswer && isDone && index === lesson.pages.length - 1 && <HandInButton />}
     </>
   )
 }

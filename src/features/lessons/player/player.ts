@@ -16,6 +16,7 @@ import { newSessionId, rememberTab, useSession } from '../../../state/session.ts
 import { endTour } from '../../../state/tour.ts'
 import { changeWorkspace, closeOverlay, useWorkspace } from '../../../state/workspace.ts'
 import { useProgress } from '../catalog/progress.ts'
+import { assignedSeed } from '../homework/assignment-store.ts'
 import { pageUrl } from '../sources/lesson-link.ts'
 import { isImported, loadFiles } from '../sources/library.ts'
 import { lessonText, localize } from '../text/use-lesson-text.ts'
@@ -64,9 +65,11 @@ export async function prepareLesson(
   key: string,
   { seed, isFresh = false, examTask, isTalk = false }: Options,
 ): Promise<{ readonly savedSessionId: string | undefined; begin(): NewRun }> {
+  const files = await loadFiles(key)
+  const assigned = examTask === undefined ? await assignedSeed(key, seed) : undefined
   // A class sees the names that its teacher saw in the rehearsal.
-  const ownSeed = seed ?? (isTalk ? 1 : randomSeed())
-  const lesson = readLesson(key, await loadFiles(key), parseIncidentKey(key)?.seed ?? ownSeed)
+  const ownSeed = seed ?? (isTalk ? 1 : (assigned ?? randomSeed()))
+  const lesson = readLesson(key, files, parseIncidentKey(key)?.seed ?? ownSeed)
   if (isTalk && !isPresentable(lesson)) throw new Error(lessonText().player.notPresentable)
   const earlierId = examTask === undefined && !isTalk ? useProgress.getState()[key]?.sessionId : undefined
   const earlier = earlierId === undefined ? undefined : loadAttempt(earlierId)
@@ -74,7 +77,8 @@ export async function prepareLesson(
     earlier &&
     (isOutdated(lesson, earlier)
       ? !useProgress.getState()[key]?.isDone
-      : solvedCount(lesson, earlier) < lesson.pages.length)
+      : // A new attempt would replace homework that may not have been handed in.
+        earlier.seed === assigned || solvedCount(lesson, earlier) < lesson.pages.length)
   return {
     savedSessionId: !isFresh && isUnfinished && (seed ?? earlier.seed) === earlier.seed ? earlierId : undefined,
     begin() {

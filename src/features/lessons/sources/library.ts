@@ -93,6 +93,18 @@ export function sourceUrl(key: string): string | undefined {
   return loaded.get(key)?.url
 }
 
+/** The same in every browser that imported the lesson from the web. `#` is followed by its directory in a zip. */
+export async function importAddress(key: string): Promise<string | undefined> {
+  const lesson = loaded.get(key) ?? (await readImported(key).catch(() => undefined))
+  if (lesson && !loaded.has(key)) loaded.set(key, lesson)
+  if (lesson?.url === undefined) return undefined
+  const { name = '' } = useLibrary.getState().imports.find((one) => keysOf(one).includes(key)) ?? {}
+  const directory = key.slice(importKey(name, '').length)
+  const url = new URL(lesson.url)
+  url.hash = url.pathname.endsWith('.zip') ? directory : ''
+  return url.href
+}
+
 export async function addImport({ name, paths, files, urls, url }: Tree): Promise<Import> {
   const found = findSections(paths, files)
   if (found.length === 0) throw new LessonError(name, 'it has no index.json, so it is not a lesson or a course')

@@ -1,0 +1,207 @@
+// The pure parts of homework: links, the hand-in format, duplicates and the CSV. homework-replay.test.ts has the replays.
+import { gzipSync } from 'node:zlib'
+import { describe, expect, it } from 'vitest'
+import { assignmentQuery, examItem, examOf, partsOf, readAssignment } from '../../lesson/homework/assignment.ts'
+import { classCsv } from '../../lesson/homework/class-csv.ts'
+import { stuckSteps, tallies } from '../../lesson/homework/class-statistics.ts'
+import { classTable, type Submission, summarize } from '../../lesson/homework/class-table.ts'
+import { Duplicates } from '../../lesson/homework/duplicates.ts'
+import { type HandIn, handInFileName } from '../../lesson/homework/hand-in.ts'
+import { homeworkLimits } from '../../lesson/homework/limits.ts'
+import { unpackRuns } from '../../lesson/homework/packed-runs.ts'
+import { readHandIn } from '../../lesson/homework/read-hand-in.ts'
+import { verdictOf, withVersionDoubt } from '../../lesson/homework/verdict.ts'
+import { homeworkLesson as lesson } from './testing/homework-lesson.ts'
+
+const step = {
+  page: 0,
+  score: 1,
+  prediction: 2,
+  firstAnswers: [],
+  hints: 1,
+  usedShowMe: false,
+  retries: 0,
+  mistakes: 0,
+}
+const work = { source: 'settings', seed: 7, title: { en: 'Settings' }, revision: 1, steps: [step], runs: 'AAAA' }
+/** Version 1 as it was first written. Never change it: teachers keep such files. */
+const file = {
+  format: 'wheelhouse-hand-in',
+  version: 1,
+  release: '0.3.0',
+  student: '학생 1',
+  savedAt: '2026-03-02T09:30:00.000Z',
+  assignment: 'assignment=Week+3&seed=7&item=settings&item=exam%3Acka-short%3A2',
+  lessons: [work],
+} as const
+const read = (value: unknown): HandIn => readHandIn('a.json', Buffer.from(JSON.stringify(value)))
+const submission = (change: object, id = 0): Submission => ({
+  id,
+  fileName: `${id}.json`,
+  handIn: read({ ...file, ...change }),
+})
+const copy = { source: 'settings', seed: 7, lesson }
+
+describe('an assignment', () => {
+  it('survives its link, and gives each task of its exam the seed that the exam does', () => {
+    const exam = { name: 'ckad', scope: 'short', draw: 2 } as const
+    const items = ['first-pod', 'https://example.com/a.zip#b&c', 'incident-v2-easy-9', examItem(exam)]
+    const assignment = { title: '3주차 & more', seed: 42, items }
+    expect(readAssignment(`?${assignmentQuery(assignment)}&fbclid=1`)).toEqual(assignment)
+    expect(examOf(assignment)).toEqual({ ...exam, seed: 42 })
+    const cards = (['environment', 'design', 'deployment', 'networking', 'observability'] as const).map((domain) => ({
+      key: domain,
+      title: { en: '' },
+      description: { en: '' },
+      minutes: 5,
+      domain,
+    }))
+    expect(partsOf(assignment, cards).map(({ seed }) => seed)).toEqual([42, 42, 9, 42, 43, 44, 45])
+  })
+
+  it.each([
+    ['assignment=a&item=b', 'seed must be a number'],
+    ['assignment=a&seed=1', 'an item is missing'],
+    ['assignment=a&seed=1&item=exam:cka-long:2', 'expected a format such as'],
+    ['assignment=a&seed=1&item=exam:cka-short:99', 'may need a newer release'],
+    ['assignment=a&seed=1&item=exam:cka-short:2&item=exam:cka-full:2', 'more than one exam'],
+    [`seed=1${Array.from({ length: 51 }, (_, at) => `&item=${at}`).join('')}`, 'more than 50 items'],
+  ])('is rejected for link %#', (query, cause) => expect(() => readAssignment(query)).toThrow(cause))
+})
+
+describe('a hand-in', () => {
+  it('of version 1 is read unchanged, also after an editor has saved it', () => {
+    const text = JSON.stringify(file, null, 2).replaceAll('\n', '\r\n')
+    for (const bytes of [Buffer.from(text), Buffer.from(`\ufeff${text}`), Buffer.from(`\ufeff${text}`, 'utf16le')])
+      expect(readHandIn('a.json', bytes)).toEqual(file)
+  })
+
+  const withWork = (change: object) => ({ ...file, lessons: [{ ...work, ...change }] })
+  it.each([
+    [[], 'it is not a hand-in'],
+    [null, 'it is not a hand-in'],
+    [{ format: 'wheelhouse-lesson-progress' }, 'it is not a hand-in'],
+    [{ ...file, version: 2, more: 1 }, 'a newer release of Wheelhouse wrote it'],
+    [{ ...file, score: 100 }, 'score is not supported'],
+    [{ ...file, student: ' \u202e' }, 'student is empty'],
+    [{ ...file, student: 'a'.repeat(101) }, 'student has more than 100 characters'],
+    [{ ...file, savedAt: '2026-13-02T09:30:00Z' }, 'savedAt must be a time'],
+    [{ ...file, assignment: 'seed=7' }, 'assignment is not valid'],
+    [{ ...file, assignment: undefined, lessons: [] }, 'lessons must have exactly one lesson'],
+    [{ ...file, lessons: [work, work] }, 'lessons has a lesson twice'],
+    [withWork({ source: 'other' }), 'lessons[0].source is not part of the assignment'],
+    [withWork({ seed: 8 }), "lessons[0].seed is not the assignment's"],
+    [withWork({ steps: undefined }), 'lessons[0].steps is missing'],
+    [withWork({ steps: [step, step] }), 'lessons[0].steps has a page twice'],
+    [withWork({ steps: [{ ...step, score: 2 }] }), 'lessons[0].steps[0].score must be an integer from 0 to 1'],
+    [withWork({ task: 0, steps: [{ ...step, score: '1' }] }), 'lessons[0].steps[0].score must be a number from 0 to 1'],
+  ])('is rejected with the cause %#', (value, cause) => expect(() => read(value)).toThrow(`a.json: ${cause}`))
+
+  it.each([
+    [Buffer.alloc(0), 'the file is empty'],
+    [Buffer.from(JSON.stringify(file).slice(0, 99)), 'not valid JSON'],
+    [Buffer.from([0x89, 0x50, 0x4e, 0x47]), 'the file is not text'],
+    [Buffer.alloc(homeworkLimits.fileBytes + 1), 'the file exceeds the limit of 20 MB'],
+  ])('that is damaged or too large is rejected %#', (bytes, cause) => {
+    expect(() => readHandIn('a.json', bytes)).toThrow(`a.json: ${cause}`)
+  })
+
+  it('cannot unpack to more than the limit', () => {
+    const bomb = gzipSync(Buffer.alloc(homeworkLimits.runBytes + 1, ' '), { level: 1 }).toString('base64')
+    expect(() => unpackRuns(bomb)).toThrow('exceed the limit of 100 MB')
+  })
+
+  it.each([
+    ['Week 3', '학생 1', 'Week-3-학생-1.hand-in.json'],
+    ['', '../a\\b:c?', 'homework-a-b-c.hand-in.json'],
+    ['a'.repeat(99), '!', `${'a'.repeat(28)}.hand-in.json`],
+  ])('for %j by %j is named %s', (title, student, name) => expect(handInFileName(title, student)).toBe(name))
+
+  it('is compared with the earlier ones', () => {
+    const duplicates = new Duplicates([submission({})])
+    const changes = [
+      { savedAt: '2026-03-03T09:30:00Z', student: file.student.normalize('NFD') },
+      { lessons: [{ ...work, runs: 'BBBB' }] },
+      { student: 'Another' },
+      { student: 'A third', lessons: [{ ...work, runs: 'CCCC' }] },
+    ]
+    expect(changes.map((change, at) => duplicates.add(submission(change, at + 1))?.type)).toEqual([
+      'file',
+      'name',
+      'recording',
+      undefined,
+    ])
+  })
+})
+
+describe('the class table', () => {
+  it.each([
+    [1, true, true, { type: 'verified' }],
+    [1, false, false, { type: 'verified' }],
+    [0.5, true, true, { type: 'edited', score: 0.5 }],
+    [0, false, true, { type: 'unverified', doubt: 'release' }],
+    [0, true, false, { type: 'unverified', doubt: 'revision' }],
+  ])(
+    'judges a replay that reaches %d, with the same release %s and revision %s',
+    (score, release, revision, verdict) => {
+      expect(verdictOf(0, 1, withVersionDoubt({ scores: [score] }, release, revision))).toEqual(verdict)
+    },
+  )
+
+  it('counts neither the answers of another revision nor a choice that does not exist', () => {
+    const others = [{ revision: 2 }, { steps: [{ ...step, prediction: 9 }] }].map((change) =>
+      submission({ lessons: [{ ...work, ...change }] }),
+    )
+    expect(tallies(classTable([submission({}), ...others], [copy]))[0]).toMatchObject({
+      counts: [0, 0, 1],
+      answered: 1,
+      right: 0,
+    })
+  })
+
+  it('ranks steps by the students who were stuck there, and counts each once', () => {
+    const easy = { ...step, hints: 0 }
+    const students = [
+      [step, { ...easy, page: 1, score: 0, usedShowMe: true }],
+      [easy, { ...easy, page: 1, mistakes: 3 }, { ...easy, page: 2 }],
+    ].map((steps) => submission({ lessons: [{ ...work, steps }] }))
+    expect(stuckSteps(classTable(students as [Submission], [copy]))).toMatchObject([
+      { column: { page: 1 }, opened: 2, stuck: 2, signs: Object.entries({ unsolved: 1, showMe: 1, mistakes: 1 }) },
+      { column: { page: 0 }, opened: 2, stuck: 1, signs: [['hints', 1]] },
+    ])
+  })
+
+  it('has the reported steps of a lesson that the teacher lacks', () => {
+    const { sections } = classTable([submission({})], [{ ...copy, lesson: undefined }])
+    expect(sections).toMatchObject([{ title: { en: 'Settings' }, pages: [0] }])
+  })
+
+  it('scores an exam with what the replay reached in place of an edited score', () => {
+    const task = { ...lesson, domain: 'storage', pages: lesson.pages.slice(0, 1) } as const
+    const one = submission({ lessons: [0, 1].map((at) => ({ ...work, task: at, seed: 7 + at })) })
+    const table = classTable(
+      [one],
+      [0, 1].map((at) => ({ ...copy, task: at, lesson: task })),
+    )
+    const verifications = new Map(one.handIn.lessons.map((each, at) => [each, { scores: [at === 0 ? 1 : 0.5] }]))
+    expect(table.rows.map((row) => summarize(table, row, verifications))).toMatchObject([
+      { examPercent: 75, edited: 1 },
+    ])
+  })
+
+  it.each([
+    ['학생 1', '학생 1'],
+    ['a, "b"', '"a, ""b"""'],
+    ['=1+1', "'=1+1"],
+    ['\t@SUM(A1)', "'@SUM(A1)"],
+    ['-2', "'-2"],
+    ['a;+1', `"a;'+1"`],
+    ['<b>a</b>', '<b>a</b>'],
+  ])('writes the name %j to the CSV as %j', (student, cell) => {
+    const [header, row] = classCsv(classTable([submission({ student })], [copy]), new Map(), () => 'Step').split('\r\n')
+    expect(header).toMatch(/^\ufeffStudent,File,/)
+    expect(row).toBe(
+      `${cell},0.json,${file.savedAt},3,1,0,0,1,1,unverified (not replayed),wrong,1,0,0,0${','.repeat(14)}`,
+    )
+  })
+})

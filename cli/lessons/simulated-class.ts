@@ -1,0 +1,92 @@
+// Generates hand-ins with the simulated learner, for the tests, the benchmark and the manual's picture.
+import { readFileSync } from 'node:fs'
+import { type HandIn, handInFormat, type LessonWork } from '../../lesson/homework/hand-in.ts'
+import { lessonWork } from '../../lesson/homework/lesson-work.ts'
+import { readLesson } from '../../lesson/read-lesson.ts'
+import type { Lesson } from '../../workers/contract/lesson.ts'
+import { SimulatedLearner } from '../../workers/lessons/simulated-learner.ts'
+import { packagePath } from '../package-path.ts'
+import { lessonsIn, readLessonDirectory } from './lesson-directory.ts'
+import { builtInLessons, nodePlatform } from './test-directory.ts'
+
+/** Each list names pages. Everywhere else the student answers correctly and follows the solution. */
+export type Habits = {
+  /** Spent on each page before anything else, which makes the recordings of a class differ. */
+  readonly readingMs?: number
+  readonly wrongAnswers?: readonly number[]
+  readonly hints?: readonly number[]
+  readonly showMe?: readonly number[]
+  /** The student first types the page's wrong solution, and then starts the page again. */
+  readonly mistakes?: readonly number[]
+  /** The student opens this page, and goes no further. */
+  readonly givesUpAt?: number | undefined
+}
+
+export function builtInLesson(id: string, seed: number): Lesson {
+  const { directory = id } = lessonsIn(builtInLessons).find((one) => one.id === id) ?? {}
+  return readLesson(id, readLessonDirectory(directory), seed)
+}
+
+export async function simulateStudent(lesson: Lesson, habits: Habits = {}): Promise<SimulatedLearner> {
+  const { readingMs = 10_000, wrongAnswers = [], hints = [], showMe = [], mistakes = [], givesUpAt } = habits
+  const learner = await SimulatedLearner.begin(lesson, nodePlatform)
+  for (const [index, page] of lesson.pages.entries()) {
+    await learner.enter(index)
+    await learner.wait(readingMs)
+    const { prediction, quizzes, verify, wrong } = page
+    const isWrong = wrongAnswers.includes(index)
+    const wrongChoice = ({ choices, answers }: NonNullable<typeof prediction>): number =>
+      choices.findIndex((_, choice) => !answers.includes(choice))
+    if (prediction)
+      await learner.dispatch({
+        type: 'predict',
+        choice: isWrong ? wrongChoice(prediction) : (prediction.answers[0] ?? 0),
+      })
+    if (hints.includes(index)) await learner.dispatch({ type: 'hint' })
+    if (mistakes.includes(index) && wrong[0]) {
+      await learner.type(wrong[0].text)
+      await learner.check(0)
+      await learner.dispatch({ type: 'retry' })
+    }
+    if (index === givesUpAt) break
+    await (showMe.includes(index) ? learner.dispatch({ type: 'show-me' }) : learner.solve(page))
+    if (verify) await learner.check(480_000)
+    for (const [at, quiz] of quizzes.entries())
+      for (const choices of isWrong ? [[wrongChoice(quiz)], quiz.answers] : [quiz.answers])
+        await learner.dispatch({ type: 'answer', quiz: `${index}.${at}`, choices })
+  }
+  return learner
+}
+
+export async function workOf(lesson: Lesson, learner: SimulatedLearner): Promise<LessonWork> {
+  const kept = [...learner.branches].map(([name, recording]) => ({ name, recording }))
+  const branches = [{ name: 'current', recording: await learner.recording() }, ...kept]
+  return lessonWork({ source: lesson.id, lesson, attempt: learner.state.attempt, branches })
+}
+
+export async function simulateWork(lesson: Lesson, habits?: Habits): Promise<LessonWork> {
+  return workOf(lesson, await simulateStudent(lesson, habits))
+}
+
+export function handInOf(student: string, lessons: readonly LessonWork[], assignment?: string): HandIn {
+  const { version: release } = JSON.parse(readFileSync(packagePath('package.json'), 'utf8')) as { version: string }
+  return { format: handInFormat, version: 1, release, student, savedAt: '2026-03-02T09:30:00Z', assignment, lessons }
+}
+
+/** The habits of a class's student, who counts from 0. */
+export function habitsOf(student: number): Habits {
+  const every = (period: number, page: number): number[] => (student % period === period - 1 ? [page] : [])
+  return {
+    readingMs: 5000 + 100 * student,
+    wrongAnswers: [...every(2, 0), ...every(5, 1)],
+    hints: every(3, 2),
+    showMe: every(6, 1),
+    mistakes: every(4, 2),
+    givesUpAt: every(10, 2)[0],
+  }
+}
+
+/** The work with every opened step reported as solved. */
+export function withEditedScore(work: LessonWork): LessonWork {
+  return { ...work, steps: work.steps.map((step) => ({ ...step, score: 1 })) }
+}

@@ -1,0 +1,72 @@
+// How the class answered, and where it got stuck. All of it is self-reported.
+import type { Quiz } from '../../workers/contract/lesson.ts'
+import { isCorrect } from '../quiz.ts'
+import { answersOf, type ClassTable, type Column } from './class-table.ts'
+import type { StepReport } from './hand-in.ts'
+
+export type Tally = {
+  readonly column: Column
+  readonly quiz: Quiz
+  /** By choice: the students whose first answer included it. */
+  readonly counts: readonly number[]
+  readonly answered: number
+  readonly right: number
+}
+
+const signs = {
+  unsolved: ({ score }) => score < 1,
+  showMe: ({ usedShowMe }) => usedShowMe,
+  hints: ({ hints }) => hints > 0,
+  retries: ({ retries }) => retries > 0,
+  mistakes: ({ mistakes }) => mistakes > 0,
+} satisfies Record<string, (step: StepReport) => boolean>
+
+export type Sign = keyof typeof signs
+
+/** Each number counts students. */
+export type StuckStep = {
+  readonly column: Column
+  readonly opened: number
+  /** Those with any of the signs. */
+  readonly stuck: number
+  readonly signs: readonly (readonly [Sign, number])[]
+}
+
+/** Predictions and quizzes, in the order of the lessons. */
+export function tallies({ columns, rows }: ClassTable): Tally[] {
+  return columns.flatMap((column, at) => {
+    const steps = rows.flatMap(({ cells }) => (cells[at] && answersOf(column, cells[at])) ?? [])
+    const tally = (quiz: Quiz, answerOf: (step: StepReport) => readonly number[]): Tally => {
+      const answers = steps.map(answerOf).filter((answer) => answer.some((choice) => choice < quiz.choices.length))
+      return {
+        column,
+        quiz,
+        counts: quiz.choices.map((_, choice) => answers.filter((answer) => answer.includes(choice)).length),
+        answered: answers.length,
+        right: answers.filter((answer) => isCorrect(quiz, answer)).length,
+      }
+    }
+    const { prediction: asked, quizzes = [] } = column.content ?? {}
+    return [
+      ...(asked ? [tally(asked, ({ prediction }) => (prediction === undefined ? [] : [prediction]))] : []),
+      ...quizzes.map((quiz, index) => tally(quiz, ({ firstAnswers }) => firstAnswers[index] ?? [])),
+    ]
+  })
+}
+
+/** The steps at which anybody got stuck, worst first. A wrong prediction is part of learning, and does not count. */
+export function stuckSteps({ columns, rows }: ClassTable): StuckStep[] {
+  const tests = Object.entries(signs) as [Sign, (step: StepReport) => boolean][]
+  return columns
+    .map((column, at) => {
+      const steps = rows.flatMap(({ cells }) => cells[at]?.step ?? [])
+      return {
+        column,
+        opened: steps.length,
+        stuck: steps.filter((step) => tests.some(([, test]) => test(step))).length,
+        signs: tests.map(([sign, test]) => [sign, steps.filter(test).length] as const).filter(([, count]) => count > 0),
+      }
+    })
+    .filter(({ stuck }) => stuck > 0)
+    .sort((a, b) => b.stuck - a.stuck)
+}

@@ -1,0 +1,82 @@
+// What a hand-in holds about one attempt.
+import type { AttemptRun, SetUpRange } from '../../workers/contract/homework.ts'
+import type { Lesson } from '../../workers/contract/lesson.ts'
+import type { Recording } from '../../workers/contract/recording.ts'
+import { type Attempt, isSolved } from '../engine/attempt.ts'
+import type { LessonWork, Part, StepReport } from './hand-in.ts'
+import { packRuns } from './packed-runs.ts'
+
+export type Branch = { readonly name: string; readonly recording: Recording }
+
+export type WorkSource = Omit<Part, 'seed'> & {
+  readonly lesson: Lesson
+  readonly attempt: Attempt
+  /** Of the attempt's session, the current one first. Empty if the session is gone. */
+  readonly branches: readonly Branch[]
+  /** The grade of an exam's task. */
+  readonly taskScore?: number | undefined
+}
+
+export function lessonWork({ source, task, lesson, attempt, branches, taskScore = 0 }: WorkSource): LessonWork {
+  const runs = attemptRuns(attempt, branches)
+  const isSameRevision = (attempt.revision ?? 1) === lesson.revision
+  const steps = openedPages(attempt).map((page): StepReport => {
+    const { verify, quizzes = [] } = lesson.pages[page] ?? {}
+    // Only the checks of an earlier revision are known, and not its questions.
+    const isDone = isSameRevision ? isSolved(lesson, attempt, page) : attempt.passed.includes(page)
+    return {
+      page,
+      score: task !== undefined && verify ? taskScore : Number(isDone),
+      prediction: attempt.predictions?.[page],
+      // Releases before 0.4.0 kept only the last answer.
+      firstAnswers: quizzes.map((_, at) => attempt.firstAnswers?.[`${page}.${at}`] ?? []),
+      hints: attempt.hints[page] ?? 0,
+      usedShowMe: attempt.shown?.includes(page) ?? false,
+      retries: attempt.retries?.[page] ?? 0,
+      mistakes: attempt.mistakes?.[page] ?? 0,
+    }
+  })
+  return {
+    source,
+    seed: attempt.seed,
+    task,
+    title: lesson.title,
+    revision: attempt.revision ?? 1,
+    steps,
+    runs: runs.length > 0 ? packRuns(runs) : undefined,
+  }
+}
+
+/** Starting a page again forgets the later set-ups, but not the answers and the help on those pages. */
+function openedPages({ entries, hints, predictions, shown = [], mistakes }: Attempt): number[] {
+  const touched = Object.keys({ ...hints, ...predictions, ...mistakes }).map(Number)
+  return [...new Set([...entries.keys(), ...shown, ...touched])].sort((a, b) => a - b)
+}
+
+/** A check may have passed in any branch: one that a comparison keeps, or one that Undo has left. A model answer is not the student's. */
+function attemptRuns({ entries, modelAnswer, passedAt }: Attempt, branches: readonly Branch[]): AttemptRun[] {
+  const own = branches.filter(({ name }) => name !== modelAnswer?.model)
+  const main = branches[0] === own[0] ? own[0] : own.find(({ name }) => name === modelAnswer?.own)
+  if (!main) return []
+  const ranges = entries.flatMap(({ from, result }): SetUpRange[] =>
+    result ? [{ from: from.inputCount, to: result.inputCount, readyAtMs: result.readyAtMs }] : [],
+  )
+  const { inputs } = main.recording
+  const isCut =
+    ranges.some(({ to }) => to > inputs.length) || (passedAt?.[ranges.length - 1]?.inputCount ?? 0) > inputs.length
+  return [main, ...own.filter((branch) => branch !== main)].map((branch) => {
+    const { checkpoint: _, base, ...recording } = branch.recording
+    const parted = recording.inputs.findIndex(
+      ({ atMs, type }, at) => atMs !== inputs[at]?.atMs || type !== inputs[at].type,
+    )
+    const shared = parted < 0 ? recording.inputs.length : parted
+    const page = branch === main ? -1 : entries.findIndex((entry) => entry.branch === branch.name)
+    const setUps = ranges.filter(({ to }, at) => to <= shared && (page < 0 || at <= page))
+    return {
+      recording,
+      setUps,
+      ...(page >= 0 && page < setUps.length && { page }),
+      ...((base !== undefined || (branch === main && isCut)) && { isInexact: true }),
+    }
+  })
+}

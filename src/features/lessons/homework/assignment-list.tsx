@@ -1,0 +1,179 @@
+// An assignment as a student sees it.
+import { Check, Send, Trash2 } from 'lucide-react'
+import { type ReactNode, useEffect, useState } from 'react'
+import type { ExamLink } from '../../../../lesson/exam-draws/exam-link.ts'
+import { type Assignment, examOfItem, isAddress, seedOfItem } from '../../../../lesson/homework/assignment.ts'
+import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
+import { Button } from '../../../ui/button.tsx'
+import { IconButton } from '../../../ui/icon-button.tsx'
+import { useCatalog } from '../catalog/catalog-store.ts'
+import { importCourse, showProblem } from '../catalog/open-source.ts'
+import { useProgress } from '../catalog/progress.ts'
+import { scoreOf, startExam, useExam } from '../exam/exam.ts'
+import { formatLabel } from '../exam/format-label.ts'
+import { useIncidentText } from '../incidents/use-incident-text.ts'
+import { startLesson } from '../player/player.ts'
+import { useLibrary } from '../sources/library.ts'
+import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { removeAssignment } from './assignment-store.ts'
+import { HandInDialog } from './hand-in-dialog.tsx'
+import { keysOfSource } from './lesson-source.ts'
+import { findAttempt, isExamOf } from './student-work.ts'
+import { useHomeworkText } from './use-homework-text.ts'
+
+export function AssignmentList({ assignment }: { readonly assignment: Assignment }): ReactNode {
+  const text = useHomeworkText()
+  const { handIn } = useLessonText().homework
+  const [isHandingIn, setIsHandingIn] = useState(false)
+  const title = assignment.title || text.untitled
+  return (
+    <section className="lesson-stack homework-assignment" aria-label={title}>
+      <header className="lesson-row">
+        <h3 className="lesson-spacer">{title}</h3>
+        <IconButton label={text.list.remove(title)} icon={<Trash2 />} onClick={() => removeAssignment(assignment)} />
+        <Button variant="primary" icon={<Send />} onClick={() => setIsHandingIn(true)}>
+          {handIn}
+        </Button>
+      </header>
+      <ol>
+        {assignment.items.map((item, index) => {
+          const link = examOfItem(item, assignment.seed)
+          return link ? (
+            <ExamItem key={item} number={index + 1} link={link} />
+          ) : (
+            <LessonItem key={item} number={index + 1} source={item} seed={seedOfItem(item, assignment.seed)} />
+          )
+        })}
+      </ol>
+      {isHandingIn && <HandInDialog assignment={assignment} onClose={() => setIsHandingIn(false)} />}
+    </section>
+  )
+}
+
+type ItemProps = {
+  readonly number: number
+  readonly title: string
+  readonly state: 'new' | 'started' | 'done'
+  readonly status: string
+  readonly note?: string | undefined
+  readonly onOpen: (() => void) | undefined
+  readonly children?: ReactNode
+}
+
+function Item({ number, title, state, status, note, onOpen, children }: ItemProps): ReactNode {
+  const text = useHomeworkText().list
+  const action = { new: text.start, started: text.continue, done: text.open }[state]
+  return (
+    <li className={`homework-item is-${state}`}>
+      <span className="lesson-number" aria-hidden="true">
+        {state === 'done' ? <Check /> : number}
+      </span>
+      <div>
+        <strong>{title}</strong>
+        {note && <small>{note}</small>}
+      </div>
+      <span>{status}</span>
+      <Button aria-label={`${action}: ${title}`} disabled={!onOpen} onClick={onOpen}>
+        {action}
+      </Button>
+      {children}
+    </li>
+  )
+}
+
+function LessonItem(props: { readonly number: number; readonly source: string; readonly seed: number }): ReactNode {
+  const { number, source, seed } = props
+  const text = useHomeworkText().list
+  const { catalog, imports: importText } = useLessonText()
+  const incidentText = useIncidentText()
+  const localize = useLocalize()
+  const { siteCards, imports } = useLibrary()
+  const allProgress = useProgress()
+  const loading = useCatalog((state) => state.loading)
+  const [keys, setKeys] = useState<readonly string[]>()
+  const [download, setDownload] = useState<'asking' | 'running'>()
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an import may add or remove a copy.
+  useEffect(() => void keysOfSource(source).then(setKeys, showProblem), [source, imports])
+  const found = findAttempt(keys ?? [], seed)
+  const key = found?.attempt.key ?? keys?.[0]
+  const progress = found && allProgress[found.attempt.key]
+  const cards = [...siteCards, ...imports.flatMap(({ sections }) => sections.flatMap(({ lessons }) => lessons))]
+  const card = cards.find((one) => one.key === key)
+  const incident = parseIncidentKey(source)
+  const title = incident
+    ? `${incidentText.name(incident.seed)} · ${incidentText.names[incident.difficulty]}`
+    : localize(card?.title ?? { en: source })
+  const url = isAddress(source) && URL.canParse(source) ? new URL(source) : undefined
+  const importAndStart = async (): Promise<void> => {
+    setDownload('running')
+    const isImported = await importCourse(source).finally(() => setDownload(undefined))
+    if (!isImported) return
+    const [imported] = await keysOfSource(source)
+    if (imported === undefined) throw new Error(`${source}: ${text.missing}`)
+    await startLesson(imported, { seed })
+  }
+  const open = (): void => {
+    if (key !== undefined) startLesson(key, { seed }).catch(showProblem)
+    else if (url?.origin === location.origin) importAndStart().catch(showProblem)
+    else setDownload('asking')
+  }
+  const isDone = progress !== undefined && progress.solved === progress.total
+  const isMissing = keys?.length === 0 && !url
+  return (
+    <Item
+      number={number}
+      title={title}
+      state={isDone ? 'done' : progress ? 'started' : 'new'}
+      status={isDone ? catalog.done : progress ? catalog.started(progress.solved, progress.total) : text.notStarted}
+      note={isMissing ? text.missing : undefined}
+      onOpen={keys && !isMissing ? open : undefined}
+    >
+      {download === 'asking' && (
+        <div className="lesson-box is-warning" role="alert">
+          <strong>{importText.confirm(url?.host ?? '')}</strong>
+          <p>{importText.confirmDetail}</p>
+          <div className="lesson-row">
+            <Button variant="primary" onClick={() => void importAndStart().catch(showProblem)}>
+              {importText.download}
+            </Button>
+            <Button onClick={() => setDownload(undefined)}>{importText.cancel}</Button>
+          </div>
+        </div>
+      )}
+      {download === 'running' && loading && (
+        <div className="lesson-box">
+          <div className="lesson-row">
+            <progress aria-label={importText.loading(loading.files)} />
+            <Button size="small" onClick={loading.cancel}>
+              {importText.cancel}
+            </Button>
+          </div>
+        </div>
+      )}
+    </Item>
+  )
+}
+
+function ExamItem({ number, link }: { readonly number: number; readonly link: ExamLink }): ReactNode {
+  const text = useHomeworkText().list
+  const lessonText = useLessonText()
+  const cards = useLibrary(({ siteCards }) => siteCards)
+  const { exam } = useExam()
+  const isOtherRunning = exam !== undefined && exam.phase !== 'finished'
+  const own = isExamOf(link, exam) ? exam : undefined
+  const isDone = own?.phase === 'finished'
+  const open = (): void => {
+    if (own || isOtherRunning) useCatalog.setState({ tab: 'exam' })
+    else startExam(cards, link, link).catch(showProblem)
+  }
+  return (
+    <Item
+      number={number}
+      title={`${lessonText.exam.title}: ${formatLabel(link, lessonText)}`}
+      state={isDone ? 'done' : own ? 'started' : 'new'}
+      status={isDone ? `${scoreOf(own).percent}%` : own ? text.inProgress : text.notStarted}
+      note={own && (isDone ? text.examKept : text.examRunning)}
+      onOpen={open}
+    />
+  )
+}

@@ -1,0 +1,51 @@
+// The assignments that a student has opened, newest first, as the queries of their links. Their progress is that of their lessons.
+import { create } from 'zustand'
+import { type Assignment, assignmentQuery, readAssignment, seedOfItem } from '../../../../lesson/homework/assignment.ts'
+import { readLocal, updateLocal, watchLocal } from '../../../state/local-json.ts'
+import { sourceOf } from './lesson-source.ts'
+
+const key = 'wheelhouse.assignments'
+
+export const useAssignments = create<{ readonly assignments: readonly Assignment[] }>(() => ({ assignments: stored() }))
+watchLocal(key, refresh)
+
+export function addAssignment(assignment: Assignment): void {
+  const query = assignmentQuery(assignment)
+  updateLocal(key, (value) => [query, ...asQueries(value).filter((one) => one !== query)])
+  refresh()
+}
+
+/** The work on its lessons stays. */
+export function removeAssignment(assignment: Assignment): void {
+  const query = assignmentQuery(assignment)
+  updateLocal(key, (value) => asQueries(value).filter((one) => one !== query))
+  refresh()
+}
+
+/** A lesson's seed in the newest assignment that has it. With `wanted`, only an assignment with that seed counts. */
+export async function assignedSeed(lesson: string, wanted: number | undefined): Promise<number | undefined> {
+  const source = await sourceOf(lesson)
+  return useAssignments
+    .getState()
+    .assignments.flatMap(({ items, seed }) => (items.includes(source) ? [seedOfItem(source, seed)] : []))
+    .find((seed) => (wanted ?? seed) === seed)
+}
+
+function refresh(): void {
+  useAssignments.setState({ assignments: stored() })
+}
+
+/** One that a later release wrote may be unreadable here. It stays stored. */
+function stored(): Assignment[] {
+  return asQueries(readLocal(key)).flatMap((query) => {
+    try {
+      return [readAssignment(query)]
+    } catch {
+      return []
+    }
+  })
+}
+
+function asQueries(value: unknown): string[] {
+  return Array.isArray(value) ? value.filter((one) => typeof one === 'string') : []
+}

@@ -1,0 +1,69 @@
+import { Check } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { stuckSteps, type Tally, tallies } from '../../../../lesson/homework/class-statistics.ts'
+import type { ClassTable } from '../../../../lesson/homework/class-table.ts'
+import { Markdown } from '../text/markdown.tsx'
+import { columnName } from './column-name.ts'
+import { useHomeworkText } from './use-homework-text.ts'
+
+const maxStuckSteps = 5
+
+export function ClassStatistics({ table }: { readonly table: ClassTable }): ReactNode {
+  const text = useHomeworkText().results
+  const stuck = stuckSteps(table).slice(0, maxStuckSteps)
+  const answered = tallies(table).filter((tally) => tally.answered > 0)
+  return (
+    <>
+      <section className="lesson-stack" aria-label={text.stuck}>
+        <h3>{text.stuck}</h3>
+        {stuck.length === 0 && <p className="catalog-note">{text.nobodyStuck}</p>}
+        <ol className="homework-bars">
+          {stuck.map(({ column, stuck: students, opened, signs }) => (
+            <li key={table.columns.indexOf(column)}>
+              <div>
+                {columnName(column)}
+                <small>{signs.map(([sign, count]) => text.signs[sign](count)).join(' · ')}</small>
+              </div>
+              <progress aria-hidden="true" value={students} max={opened} />
+              <span>{text.stuckCount(students, opened)}</span>
+            </li>
+          ))}
+        </ol>
+      </section>
+      {answered.length > 0 && (
+        <section className="lesson-stack" aria-label={text.answers}>
+          <h3>{text.answers}</h3>
+          <div className="homework-tallies">
+            {answered.map((tally, at) => (
+              <Answers key={at} tally={tally} />
+            ))}
+          </div>
+        </section>
+      )}
+    </>
+  )
+}
+
+function Answers({ tally: { column, quiz, counts, answered, right } }: { readonly tally: Tally }): ReactNode {
+  const text = useHomeworkText().results
+  return (
+    <article className="lesson-box">
+      <small>
+        {columnName(column)} · {text.right(right, answered)}
+      </small>
+      <Markdown text={quiz.question} />
+      <ul className="homework-bars">
+        {quiz.choices.map((choice, at) => (
+          <li key={at} className={quiz.answers.includes(at) ? 'is-right' : undefined}>
+            <div>
+              {quiz.answers.includes(at) && <Check role="img" aria-label={text.rightChoice} />}
+              <Markdown text={choice} isInline />
+            </div>
+            <progress aria-hidden="true" value={counts[at]} max={answered} />
+            <span>{counts[at]}</span>
+          </li>
+        ))}
+      </ul>
+    </article>
+  )
+}

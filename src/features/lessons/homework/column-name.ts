@@ -1,0 +1,17 @@
+import type { Column } from '../../../../lesson/homework/class-table.ts'
+import { lessonText, localize } from '../text/use-lesson-text.ts'
+import { homeworkText } from './use-homework-text.ts'
+
+/** The page's title. The player numbers pages in the same way. */
+export function stepName({ section, page, content }: Column): string {
+  const { results } = homeworkText()
+  if (section.task !== undefined) return results.task(section.task + 1)
+  if (content?.title) return `${page + 1}. ${localize(content.title)}`
+  return content && content.type !== 'step'
+    ? `${page + 1}. ${lessonText().player[content.type]}`
+    : results.page(page + 1)
+}
+
+export function columnName(column: Column): string {
+  return `${localize(column.section.title)} · ${stepName(column)}`
+}

@@ -1,0 +1,35 @@
+// The files in what a teacher drops or chooses. A learning management system gives a zip, or a directory for each student.
+import { checkCourseSize } from '../../../../lesson/archive.ts'
+import { unzipFiles } from '../../../../lesson/unzip.ts'
+import { listDirectory } from '../sources/local-tree.ts'
+
+export type Dropped = File | FileSystemDirectoryEntry
+export type NamedFile = { readonly name: string; readonly content: Blob }
+
+/** What an operating system leaves in a directory. */
+const ignored = /(^|\/)(\.[^/]*|Thumbs\.db|desktop\.ini)$/
+
+/** Call during the event: the browser empties the list afterward. */
+export function droppedItems({ items }: DataTransfer): Dropped[] {
+  return [...items].flatMap((item): Dropped | [] => {
+    const entry = item.webkitGetAsEntry()
+    return entry?.isDirectory ? (entry as FileSystemDirectoryEntry) : (item.getAsFile() ?? [])
+  })
+}
+
+export async function filesIn(source: Dropped): Promise<NamedFile[]> {
+  if (source instanceof File && !/\.zip$/i.test(source.name))
+    return [{ name: source.name.normalize(), content: source }]
+  const listing = source instanceof File ? await listZip(source) : await listDirectory(source)
+  if (listing.length === 0) throw new Error(`${source.name}: it has no files`)
+  return listing
+    .filter(([path]) => !ignored.test(path))
+    .map(([path, content]) => ({ name: path.normalize(), content }))
+    .sort((a, b) => a.name.localeCompare(b.name))
+}
+
+async function listZip(file: File): Promise<(readonly [string, Blob])[]> {
+  checkCourseSize(file.name, 1, file.size)
+  const files = await unzipFiles(file.name, new Uint8Array(await file.arrayBuffer()))
+  return [...files].map(([path, bytes]) => [path, new Blob([bytes as Uint8Array<ArrayBuffer>])])
+}

@@ -1,0 +1,43 @@
+// Every lesson loads this, so the dialog and its text load on demand.
+import { Send } from 'lucide-react'
+import { lazy, type ReactNode, useState } from 'react'
+import { isEmbedded } from '../../../state/lesson.ts'
+import { openOverlay } from '../../../state/workspace.ts'
+import { Button } from '../../../ui/button.tsx'
+import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
+import { useCatalog } from '../catalog/catalog-store.ts'
+import { usePlayer } from '../player/player-store.ts'
+import { useLessonText } from '../text/use-lesson-text.ts'
+import { assignedSeed } from './assignment-store.ts'
+
+const HandInDialog = lazy(async () => ({ default: (await import('./hand-in-dialog.tsx')).HandInDialog }))
+
+/** `open` hands in the open lesson, or shows the assignment that it belongs to. Render `dialog`. */
+export function useHandIn(): { readonly open: () => Promise<void>; readonly dialog: ReactNode } {
+  const [isOpen, setIsOpen] = useState(false)
+  const close = (): void => setIsOpen(false)
+  const open = async (): Promise<void> => {
+    const { key = '', seed } = usePlayer.getState().attempt ?? {}
+    if (isEmbedded() || (await assignedSeed(key, seed)) === undefined) return setIsOpen(true)
+    useCatalog.setState({ tab: 'homework' })
+    openOverlay('lessons')
+  }
+  const dialog = isOpen && (
+    <LazyBoundary onError={close}>
+      <HandInDialog assignment={undefined} onClose={close} />
+    </LazyBoundary>
+  )
+  return { open, dialog }
+}
+
+export function HandInButton(): ReactNode {
+  const { open, dialog } = useHandIn()
+  return (
+    <div className="lesson-row">
+      <Button icon={<Send />} onClick={() => void open()}>
+        {useLessonText().homework.handIn}
+      </Button>
+      {dialog}
+    </div>
+  )
+}

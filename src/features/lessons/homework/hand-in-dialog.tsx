@@ -1,0 +1,157 @@
+import { Download, Send } from 'lucide-react'
+import { type ReactNode, useEffect, useState } from 'react'
+import { type Assignment, assignmentQuery } from '../../../../lesson/homework/assignment.ts'
+import { gradedPages } from '../../../../lesson/homework/class-table.ts'
+import { cleanName } from '../../../../lesson/homework/clean-name.ts'
+import { type HandIn, handInFileName, handInFormat, handInText } from '../../../../lesson/homework/hand-in.ts'
+import { homeworkLimits } from '../../../../lesson/homework/limits.ts'
+import { readHandIn } from '../../../../lesson/homework/read-hand-in.ts'
+import { version as release } from '../../../../package.json'
+import { isEmbedded } from '../../../state/lesson.ts'
+import { readLocal, writeLocal } from '../../../state/local-json.ts'
+import { Button } from '../../../ui/button.tsx'
+import { Dialog } from '../../../ui/dialog.tsx'
+import { downloadFile } from '../../../ui/download-file.ts'
+import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { type CollectedWork, collectWork } from './student-work.ts'
+import { useHomeworkText } from './use-homework-text.ts'
+import './homework.css'
+
+type Props = { readonly assignment: Assignment | undefined; readonly onClose: () => void }
+
+const nameKey = 'wheelhouse.student-name'
+
+export function HandInDialog({ assignment, onClose }: Props): ReactNode {
+  const lessonText = useLessonText()
+  const text = useHomeworkText().handIn
+  const localize = useLocalize()
+  const [name, setName] = useState(storedName)
+  const [collected, setCollected] = useState<readonly CollectedWork[]>()
+  const [error, setError] = useState<string>()
+  const [openedAt] = useState(() => new Date().toISOString())
+  const [status, setStatus] = useState('')
+  useEffect(() => {
+    collectWork(assignment).then(setCollected, ({ message }: Error) => setError(message))
+  }, [assignment])
+  const hasHost = isEmbedded() && window.parent !== window
+  const handIn: HandIn = {
+    format: handInFormat,
+    version: 1,
+    release,
+    student: cleanName(name),
+    savedAt: openedAt,
+    assignment: assignment && assignmentQuery(assignment),
+    lessons: collected?.map(({ work }) => work) ?? [],
+  }
+  const deliver = (isToHost: boolean): void => {
+    const title = assignment?.title ?? localize(handIn.lessons[0]?.title ?? { en: '' })
+    const fileName = handInFileName(title, handIn.student)
+    const content = handInText(handIn)
+    try {
+      // A student must not learn from the teacher that the file cannot be read.
+      readHandIn(fileName, new TextEncoder().encode(content))
+    } catch (failure) {
+      return setError((failure as Error).message)
+    }
+    writeLocal(nameKey, handIn.student)
+    // Any site may embed a lesson, and a sandboxed frame cannot tell which one does.
+    if (isToHost) window.parent.postMessage({ type: handInFormat, fileName, handIn: JSON.parse(content) }, '*')
+    else downloadFile(fileName, content, 'application/json')
+    setError(undefined)
+    setStatus(isToHost ? text.sent : text.saved(fileName))
+  }
+  const isReady = handIn.lessons.length > 0
+  return (
+    <Dialog title={lessonText.homework.handIn} closeLabel={lessonText.close} onClose={onClose}>
+      <form
+        className="lesson-stack homework-hand-in"
+        onSubmit={(event) => {
+          event.preventDefault()
+          deliver(hasHost)
+        }}
+      >
+        <label className="lesson-field">
+          {text.name}
+          <input
+            className="lesson-input"
+            required
+            pattern=".*\S.*"
+            autoComplete="name"
+            maxLength={homeworkLimits.nameLength}
+            value={name}
+            onChange={({ target }) => setName(target.value)}
+          />
+        </label>
+        {collected ? <WorkList collected={collected} /> : !error && <progress aria-label={text.preparing} />}
+        <h3>{text.contains}</h3>
+        <ul className="homework-contents">
+          {text.contents.map((line) => (
+            <li key={line}>{line}</li>
+          ))}
+        </ul>
+        {isReady && <FilePreview handIn={handIn} />}
+        {error && (
+          <code className="lesson-box is-danger" role="alert">
+            {error}
+          </code>
+        )}
+        <p className="catalog-note">{hasHost ? text.embedded : text.notSent}</p>
+        <div className="lesson-row">
+          <Button type="submit" variant="primary" icon={hasHost ? <Send /> : <Download />} disabled={!isReady}>
+            {hasHost ? text.send : text.save}
+          </Button>
+          {hasHost && (
+            <Button
+              icon={<Download />}
+              disabled={!isReady}
+              onClick={({ currentTarget }) => currentTarget.form?.reportValidity() && deliver(false)}
+            >
+              {text.save}
+            </Button>
+          )}
+          <span role="status">{status}</span>
+        </div>
+      </form>
+    </Dialog>
+  )
+}
+
+function WorkList({ collected }: { readonly collected: readonly CollectedWork[] }): ReactNode {
+  const text = useHomeworkText().handIn
+  const localize = useLocalize()
+  if (collected.length === 0) return <p className="lesson-box is-warning">{text.nothing}</p>
+  return (
+    <ul className="lesson-box">
+      {collected.map(({ lesson, work: { source, task, steps, runs } }) => {
+        const pages = gradedPages(lesson, task !== undefined)
+        const scores = steps.flatMap(({ page, score }) => (pages.includes(page) ? [score] : []))
+        return (
+          <li key={task ?? source} className="lesson-row">
+            <strong className="lesson-spacer">{localize(lesson.title)}</strong>
+            {task === undefined
+              ? text.solved(scores.filter(Boolean).length, pages.length)
+              : `${Math.round(100 * (scores[0] ?? 0))}%`}
+            {runs === undefined && <small>{text.noRecording}</small>}
+          </li>
+        )
+      })}
+    </ul>
+  )
+}
+
+function FilePreview({ handIn }: { readonly handIn: HandIn }): ReactNode {
+  const text = useHomeworkText().handIn
+  const size = ({ length }: string): string => `${Math.ceil(length / 1000)} kB`
+  const lessons = handIn.lessons.map((work) => ({ ...work, runs: work.runs && text.packed(size(work.runs)) }))
+  return (
+    <details className="lesson-box">
+      <summary>{text.showFile(size(handInText(handIn)))}</summary>
+      <code className="lesson-output">{handInText({ ...handIn, lessons })}</code>
+    </details>
+  )
+}
+
+function storedName(): string {
+  const name = readLocal(nameKey)
+  return typeof name === 'string' ? name : ''
+}

@@ -1,0 +1,31 @@
+import { ClipboardList } from 'lucide-react'
+import { type ReactNode, useState } from 'react'
+import { assignmentQuery } from '../../../../lesson/homework/assignment.ts'
+import { Button } from '../../../ui/button.tsx'
+import { AssignmentForm } from './assignment-form.tsx'
+import { AssignmentList } from './assignment-list.tsx'
+import { useAssignments } from './assignment-store.ts'
+import { useHomeworkText } from './use-homework-text.ts'
+import './homework.css'
+
+export function HomeworkTab(): ReactNode {
+  const text = useHomeworkText()
+  const { assignments } = useAssignments()
+  const [isMaking, setIsMaking] = useState(false)
+  return (
+    <>
+      {assignments.map((assignment) => (
+        <AssignmentList key={assignmentQuery(assignment)} assignment={assignment} />
+      ))}
+      {isMaking || assignments.length === 0 ? (
+        <AssignmentForm />
+      ) : (
+        <div className="lesson-row">
+          <Button variant="quiet" icon={<ClipboardList />} onClick={() => setIsMaking(true)}>
+            {text.make.title}
+          </Button>
+        </div>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,211 @@
+// The hand-ins that a teacher has opened. They are students' personal data, so they are never stored.
+import { create } from 'zustand'
+import { partsOf, readAssignment } from '../../../../lesson/homework/assignment.ts'
+import { type ClassTable, classTable, groupOf, type Submission } from '../../../../lesson/homework/class-table.ts'
+import { Duplicates } from '../../../../lesson/homework/duplicates.ts'
+import type { LessonWork, Part } from '../../../../lesson/homework/hand-in.ts'
+import { homeworkLimits } from '../../../../lesson/homework/limits.ts'
+import { checkHandInSize, readHandIn } from '../../../../lesson/homework/read-hand-in.ts'
+import type { Verification } from '../../../../lesson/homework/verdict.ts'
+import { LessonError } from '../../../../lesson/lesson-files.ts'
+import { readLesson } from '../../../../lesson/read-lesson.ts'
+import { version as release } from '../../../../package.json'
+import type { Lesson } from '../../../../workers/contract/lesson.ts'
+import { openReplayWorker } from '../../../bridge/replay-worker.ts'
+import { loadFiles, loadSiteCatalog, useLibrary } from '../sources/library.ts'
+import { type Dropped, filesIn, type NamedFile } from './dropped-files.ts'
+import { keysOfSource } from './lesson-source.ts'
+import { homeworkText } from './use-homework-text.ts'
+import { type Job, runQueue } from './verify-queue.ts'
+
+type Results = {
+  readonly submissions: readonly Submission[]
+  /** One for each group, the largest first. */
+  readonly tables: readonly ClassTable[]
+  /** The group that the teacher chose. */
+  readonly group: string | undefined
+  readonly messages: readonly string[]
+  readonly verifications: ReadonlyMap<LessonWork, Verification>
+  readonly reading: { readonly done: number; readonly total: number } | undefined
+  readonly isVerifying: boolean
+}
+
+const noResults: Results = {
+  submissions: [],
+  tables: [],
+  group: undefined,
+  messages: [],
+  verifications: new Map(),
+  reading: undefined,
+  isVerifying: false,
+}
+
+export const useResults = create<Results>(() => noResults)
+
+let lastId = 0
+let verification = new AbortController()
+let reading = new AbortController()
+/** Changes of the submissions run one after another. */
+let changes: Promise<void> = Promise.resolve()
+
+useLibrary.subscribe(({ imports }, before) => {
+  if (imports !== before.imports && useResults.getState().submissions.length > 0) void change(verifyImportsAgain)
+})
+
+export function addFiles(sources: readonly Dropped[]): Promise<void> {
+  const { signal } = reading
+  return change(async () => {
+    useResults.setState({ reading: { done: 0, total: sources.length } })
+    const messages: string[] = []
+    const files: NamedFile[] = []
+    for (const source of sources)
+      await filesIn(source).then(
+        (found) => files.push(...found),
+        (error: unknown) => messages.push(messageOf(source.name, error)),
+      )
+    const submissions = await readFiles(files, messages, signal)
+    useResults.setState((before) => ({ submissions, messages: [...before.messages, ...messages] }))
+    await showTables()
+    if (!signal.aborted) startVerification()
+  })
+}
+
+export function removeSubmission(id: number): Promise<void> {
+  return change(() => {
+    useResults.setState(({ submissions }) => ({ submissions: submissions.filter((one) => one.id !== id) }))
+    return showTables()
+  })
+}
+
+export function clearResults(): Promise<void> {
+  cancel()
+  return change(async () => useResults.setState(noResults))
+}
+
+/** Keeps what has been read and verified. */
+export function cancel(): void {
+  reading.abort()
+  reading = new AbortController()
+  verification.abort()
+  useResults.setState({ isVerifying: false })
+}
+
+export function startVerification(): void {
+  if (useResults.getState().isVerifying) return
+  const own = new AbortController()
+  verification = own
+  useResults.setState({ isVerifying: true })
+  const report = ({ work }: Job, result: Verification): void =>
+    useResults.setState(({ verifications }) => ({ verifications: new Map(verifications).set(work, result) }))
+  void runQueue({ next: nextJob, report, openWorker: openReplayWorker, signal: own.signal })
+    .catch(addMessage)
+    .finally(() => verification === own && useResults.setState({ isVerifying: false }))
+}
+
+export function addMessage(error: unknown): void {
+  useResults.setState(({ messages }) => ({ messages: [...messages, (error as Error).message] }))
+}
+
+function change(task: () => Promise<void>): Promise<void> {
+  changes = changes
+    .then(task)
+    .catch(addMessage)
+    .finally(() => useResults.setState({ reading: undefined }))
+  return changes
+}
+
+/** Returns all submissions, and adds a message for each file that needs one. */
+async function readFiles(files: readonly NamedFile[], messages: string[], signal: AbortSignal): Promise<Submission[]> {
+  const text = homeworkText().results
+  const submissions = [...useResults.getState().submissions]
+  const duplicates = new Duplicates(submissions)
+  for (const [done, { name, content }] of files.entries()) {
+    if (signal.aborted) break
+    if (submissions.length === homeworkLimits.files) {
+      messages.push(`${name}: ${text.tooMany(homeworkLimits.files)}`)
+      break
+    }
+    useResults.setState({ reading: { done, total: files.length } })
+    try {
+      checkHandInSize(name, content.size)
+      const handIn = readHandIn(name, new Uint8Array(await content.arrayBuffer()))
+      const submission = { id: ++lastId, fileName: name, handIn }
+      const duplicate = duplicates.add(submission)
+      if (duplicate) messages.push(`${name}: ${text.duplicates[duplicate.type](duplicate.of.fileName)}`)
+      if (duplicate?.type !== 'file') submissions.push(submission)
+    } catch (error) {
+      messages.push(messageOf(name, error))
+    }
+  }
+  return submissions
+}
+
+/** A message may quote the file. */
+function messageOf(name: string, error: unknown): string {
+  const { message } = error as Error
+  return (error instanceof LessonError ? message : `${name}: ${message}`).slice(0, 500)
+}
+
+async function showTables(): Promise<void> {
+  await loadSiteCatalog()
+  const groups = new Map<string, [Submission, ...Submission[]]>()
+  for (const submission of useResults.getState().submissions) {
+    const group = groupOf(submission.handIn)
+    if (!groups.get(group)?.push(submission)) groups.set(group, [submission])
+  }
+  const tables: ClassTable[] = []
+  for (const submissions of groups.values()) {
+    const [{ handIn, fileName }] = submissions
+    try {
+      const parts: readonly Part[] =
+        handIn.assignment === undefined
+          ? handIn.lessons
+          : partsOf(readAssignment(handIn.assignment), useLibrary.getState().siteCards)
+      const copies = parts.map(async ({ source, seed, task }) => ({
+        source,
+        seed,
+        task,
+        lesson: await teacherCopy(source, seed),
+      }))
+      tables.push(classTable(submissions, await Promise.all(copies)))
+    } catch (error) {
+      addMessage(new Error(messageOf(fileName, error)))
+    }
+  }
+  useResults.setState({ tables: tables.sort((a, b) => b.rows.length - a.rows.length) })
+}
+
+async function teacherCopy(source: string, seed: number): Promise<Lesson | undefined> {
+  try {
+    const [key] = await keysOfSource(source)
+    return key === undefined ? undefined : readLesson(key, await loadFiles(key), seed)
+  } catch (error) {
+    const message = messageOf(source, error)
+    if (!useResults.getState().messages.includes(message)) addMessage(new Error(message))
+    return undefined
+  }
+}
+
+/** The teacher has imported a lesson that was missing, or another version of one. */
+async function verifyImportsAgain(): Promise<void> {
+  cancel()
+  const { siteCards } = useLibrary.getState()
+  const kept = [...useResults.getState().verifications].filter(([work]) =>
+    siteCards.some(({ key }) => key === work.source),
+  )
+  useResults.setState({ verifications: new Map(kept) })
+  await showTables()
+  startVerification()
+}
+
+/** From the top of the table that is shown. */
+function nextJob(): Job | undefined {
+  const { tables, group, verifications } = useResults.getState()
+  for (const { rows } of tables.toSorted((a, b) => Number(b.group === group) - Number(a.group === group)))
+    for (const { handIn } of rows) {
+      const work = handIn.lessons.find((one) => !verifications.has(one))
+      if (work)
+        return { work, isSameRelease: handIn.release === release, lesson: () => teacherCopy(work.source, work.seed) }
+    }
+  return undefined
+}

@@ -1,0 +1,132 @@
+import { Download, FolderOpen } from 'lucide-react'
+import { type ReactNode, useEffect } from 'react'
+import { classCsv } from '../../../../lesson/homework/class-csv.ts'
+import type { ClassTable } from '../../../../lesson/homework/class-table.ts'
+import { fileStem } from '../../../../lesson/homework/hand-in.ts'
+import { Button } from '../../../ui/button.tsx'
+import { downloadFile } from '../../../ui/download-file.ts'
+import { FileButton } from '../catalog/file-button.tsx'
+import { localize } from '../text/use-lesson-text.ts'
+import { ClassStatistics } from './class-statistics.tsx'
+import { columnName } from './column-name.ts'
+import { droppedItems } from './dropped-files.ts'
+import { addFiles, cancel, clearResults, startVerification, useResults } from './results-store.ts'
+import { ResultsTable } from './results-table.tsx'
+import { homeworkText, useHomeworkText } from './use-homework-text.ts'
+import './homework.css'
+
+export function ResultsTab(): ReactNode {
+  const text = useHomeworkText().results
+  const tables = useResults((results) => results.tables)
+  const group = useResults((results) => results.group)
+  const messages = useResults((results) => results.messages)
+  const table = tables.find((one) => one.group === group) ?? tables[0]
+  useEffect(() => {
+    // Before the page's own handlers, which would open a file as a run and a zip as a lesson.
+    addEventListener('drop', takeDrop, { capture: true })
+    return () => removeEventListener('drop', takeDrop, { capture: true })
+  }, [])
+  return (
+    <div className="lesson-stack homework-results">
+      <div className={table ? 'lesson-row' : 'catalog-drop'}>
+        {!table && (
+          <p>
+            <strong>{text.drop}</strong> {text.intro}
+          </p>
+        )}
+        {table && tables.length === 1 && <h3>{titleOf(table)}</h3>}
+        {table && tables.length > 1 && (
+          <select
+            className="lesson-input"
+            aria-label={text.group}
+            value={table.group}
+            onChange={({ target }) => useResults.setState({ group: target.value })}
+          >
+            {tables.map((one) => (
+              <option key={one.group} value={one.group}>
+                {text.groupName(titleOf(one), one.assignment?.seed, one.rows.length)}
+              </option>
+            ))}
+          </select>
+        )}
+        <div className="lesson-row">
+          <FileButton accept=".json,.zip" isMultiple icon={<FolderOpen />} onChoose={(files) => void addFiles(files)}>
+            {text.choose}
+          </FileButton>
+          {table && (
+            <Button icon={<Download />} onClick={() => saveCsv(table)}>
+              {text.csv}
+            </Button>
+          )}
+          {(table || messages.length > 0) && (
+            <Button variant="quiet" onClick={() => void clearResults()}>
+              {text.clear}
+            </Button>
+          )}
+        </div>
+      </div>
+      <Progress />
+      <p className="catalog-note">{text.honesty}</p>
+      {messages.length > 0 && (
+        <details className="lesson-box is-warning homework-messages" open={messages.length <= 5}>
+          <summary>
+            <span role="alert">{text.messages(messages.length)}</span>
+          </summary>
+          <ul>
+            {messages.map((message, at) => (
+              <li key={at}>{message}</li>
+            ))}
+          </ul>
+        </details>
+      )}
+      {table?.sections
+        .filter(({ lesson }) => !lesson)
+        .map(({ source, task }) => (
+          <p key={task ?? source} className="lesson-box is-warning">
+            {text.noCopy(source)}
+          </p>
+        ))}
+      {table && <ResultsTable table={table} />}
+      {table && <ClassStatistics table={table} />}
+    </div>
+  )
+}
+
+function Progress(): ReactNode {
+  const { results: text, cancel: cancelLabel } = useHomeworkText()
+  const { tables, verifications, reading, isVerifying } = useResults()
+  const rows = tables.flatMap((table) => table.rows)
+  if (!reading && rows.length === 0) return null
+  const verified = rows.filter(({ handIn }) => handIn.lessons.every((work) => verifications.has(work))).length
+  const { done, total } = reading ?? { done: verified, total: rows.length }
+  const isBusy = reading !== undefined || isVerifying
+  const label = (reading ? text.reading : text.verifying)(done, total)
+  return (
+    <div className="lesson-row homework-progress">
+      {isBusy && <progress aria-label={label} value={done} max={total} />}
+      {isBusy && <span>{label}</span>}
+      <span role="status">{!isBusy && (done < total ? text.stopped(done, total) : text.finished(total))}</span>
+      {(isBusy || done < total) && (
+        <Button size="small" onClick={isBusy ? cancel : startVerification}>
+          {isBusy ? cancelLabel : text.resume}
+        </Button>
+      )}
+    </div>
+  )
+}
+
+function takeDrop(event: DragEvent): void {
+  if (!event.dataTransfer?.types.includes('Files')) return
+  event.preventDefault()
+  event.stopPropagation()
+  void addFiles(droppedItems(event.dataTransfer))
+}
+
+function titleOf({ assignment, sections: [first] }: ClassTable): string {
+  return (assignment ? assignment.title : first && localize(first.title)) || homeworkText().untitled
+}
+
+function saveCsv(table: ClassTable): void {
+  const csv = classCsv(table, useResults.getState().verifications, columnName)
+  downloadFile(`${fileStem(titleOf(table), 'results')}.csv`, csv, 'text/csv;charset=utf-8')
+}

@@ -1,0 +1,80 @@
+// Opens a student's run as a session without an attempt, so the teacher's own lessons and progress stay as they are.
+import { Table } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { createRoot } from 'react-dom/client'
+import type { Column } from '../../../../lesson/homework/class-table.ts'
+import type { LessonWork } from '../../../../lesson/homework/hand-in.ts'
+import { unpackRuns } from '../../../../lesson/homework/packed-runs.ts'
+import { stepReplay } from '../../../../lesson/homework/step-replay.ts'
+import { pause, seek } from '../../../bridge/commands.ts'
+import { newSessionId, useSession } from '../../../state/session.ts'
+import { homeView, openView } from '../../../state/shown-view.ts'
+import { closeOverlay, openOverlay, showPanel } from '../../../state/workspace.ts'
+import { Button } from '../../../ui/button.tsx'
+import { useCatalog } from '../catalog/catalog-store.ts'
+import { abortSetUp } from '../player/player.ts'
+import { runHost } from '../player/run-host.ts'
+import { columnName } from './column-name.ts'
+import { homeworkText, useHomeworkText } from './use-homework-text.ts'
+
+/** Rejects if the file has no readable recording of the step. */
+export async function openStudentReplay(student: string, work: LessonWork, column: Column): Promise<void> {
+  const text = homeworkText().results
+  const replay = replayOf(work, column.page)
+  if (!replay) throw new Error(`${student}: ${text.noReplay}`)
+  const sessionId = newSessionId()
+  closeOverlay()
+  abortSetUp()
+  // A paused run stops where its recording ends, so nothing in it can go on to ask for a download.
+  await pause().catch(() => undefined)
+  showBarDuring(sessionId, <ReplayBar student={student} column={column} />)
+  await runHost().open(replay.recording, `${text.replayOf(student)}: ${columnName(column)}`, sessionId)
+  if (useSession.getState().id !== sessionId) return
+  showPanel('bottom', 'terminal', true)
+  openView(column.content?.view ?? homeView)
+  await seek(replay.atMs).catch(() => undefined)
+}
+
+function replayOf({ runs }: LessonWork, page: number): ReturnType<typeof stepReplay> {
+  try {
+    return runs === undefined ? undefined : stepReplay(unpackRuns(runs), page)
+  } catch {
+    return undefined
+  }
+}
+
+/** The bar has a root of its own, so that the page's first load needs no code for it. The session is deleted once it is left. */
+function showBarDuring(sessionId: string, bar: ReactNode): void {
+  const container = document.createElement('div')
+  const root = createRoot(container)
+  const unsubscribe = useSession.subscribe(({ id }, before) => {
+    if (id === before.id) return
+    if (id === sessionId) {
+      document.body.prepend(container)
+      return root.render(bar)
+    }
+    unsubscribe()
+    root.unmount()
+    container.remove()
+    void runHost().remove(sessionId)
+  })
+}
+
+function ReplayBar({ student, column }: { readonly student: string; readonly column: Column }): ReactNode {
+  const text = useHomeworkText().results
+  const back = (): void => {
+    useCatalog.setState({ tab: 'results' })
+    openOverlay('lessons')
+  }
+  return (
+    <aside className="homework-replay" aria-label={text.replayOf(student)}>
+      <div>
+        <strong>{text.replayOf(student)}</strong>
+        <small>{columnName(column)}</small>
+      </div>
+      <Button variant="primary" icon={<Table />} onClick={back}>
+        {text.back}
+      </Button>
+    </aside>
+  )
+}

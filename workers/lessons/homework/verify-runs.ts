@@ -1,0 +1,203 @@
+// Verifies a hand-in by replay. Only the learner's own inputs and their times are taken from it. The cluster boots from the teacher's
+// copy of the lesson, without the file's checkpoints or choices. A hidden script runs only if it equals the teacher's, and the teacher's
+// check runs in the place of each recorded one. Any other hidden input ends the replay, so nothing after it is verified.
+
+import { isChange } from '../../../lesson/engine/learner-inputs.ts'
+import { unpackRuns } from '../../../lesson/homework/packed-runs.ts'
+import { reaches } from '../../../lesson/homework/verdict.ts'
+import { lessonRecording } from '../../../lesson/lesson-topology.ts'
+import { readRecording } from '../../../recording/read-recording.ts'
+import type { AttemptRun, ReplayDoubt, ReplayFindings, SetUpRange } from '../../contract/homework.ts'
+import type { Lesson } from '../../contract/lesson.ts'
+import type { RecordedInput } from '../../contract/recording.ts'
+import type { Surroundings } from '../../playground/playback/timekeeper.ts'
+import { Playground } from '../../playground/playground.ts'
+import { pollPage } from '../check-page.ts'
+import { advance, maxScriptWaitMs, virtualNow } from '../hidden-script.ts'
+import { expectedSetUp, isEditorSave, isSameInput } from './expected-inputs.ts'
+
+type Platform = Omit<Surroundings, 'fail'>
+type Script = Extract<RecordedInput, { type: 'script' }>
+
+/** The other types come from the SDK and from outside clients, which a lesson's page does not have. */
+const learnerTypes: readonly RecordedInput['type'][] = [
+  'exec',
+  'stdin',
+  'interrupt',
+  'close-terminal',
+  'apply',
+  'file',
+  'download',
+  'chaos',
+  'machine',
+]
+
+export async function verifyRuns(
+  platform: Platform,
+  lesson: Lesson,
+  packedRuns: string,
+  claims: readonly number[],
+): Promise<ReplayFindings> {
+  const scores = lesson.pages.map(() => 0)
+  let runs: readonly AttemptRun[]
+  try {
+    runs = unpackRuns(packedRuns)
+  } catch {
+    return { scores, doubt: 'damaged' }
+  }
+  let doubt: ReplayDoubt | undefined
+  for (const [index, run] of runs.entries()) {
+    const isOpen = (page: number): boolean => !reaches(scores[page], claims[page] ?? 0)
+    if (index > 0 && !run.setUps.some((_, page) => isOpen(page))) continue
+    const found = await new Verifier(platform, lesson, run, claims, scores).replay()
+    // An abandoned branch may hold the set-up of pages that were set up again later.
+    if (index === 0 || run.page !== undefined) doubt ??= found
+  }
+  return { scores, doubt }
+}
+
+/** The replay of one run. It raises `scores` as the teacher's checks finish. */
+class Verifier {
+  readonly #surroundings: Surroundings
+  readonly #playground: Playground
+  readonly #lesson: Lesson
+  readonly #run: AttemptRun
+  readonly #claims: readonly number[]
+  readonly #scores: number[]
+  /** By page, for those whose set-up is complete: the time from which its check counts. */
+  readonly #sinceMs: number[] = []
+  /** The learner's inputs that succeeded in the recording, by their index in this replay. */
+  readonly #successes: number[] = []
+  #runningChecks = 0
+  #doubt: ReplayDoubt | undefined
+
+  constructor(platform: Platform, lesson: Lesson, run: AttemptRun, claims: readonly number[], scores: number[]) {
+    // A paused playground fails only inside a call, which then rejects too.
+    this.#surroundings = { ...platform, fail: () => undefined }
+    this.#playground = new Playground(this.#surroundings)
+    this.#lesson = lesson
+    this.#run = run
+    this.#claims = claims
+    this.#scores = scores
+  }
+
+  async replay(): Promise<ReplayDoubt | undefined> {
+    const { recording, setUps, isInexact } = this.#run
+    const fresh = lessonRecording(this.#lesson)
+    const isSameCluster =
+      recording.seed === fresh.seed &&
+      JSON.stringify(recording.topology) === JSON.stringify(readRecording(fresh).topology)
+    if (!isSameCluster || setUps.length > this.#lesson.pages.length) return 'scripts'
+    // Without a downloader, only the bytes in the recording can arrive.
+    await this.#playground.start(fresh, () => undefined)
+    let next = 0
+    for (const [page, range] of setUps.entries()) {
+      // Nothing comes before the first set-up.
+      const from = page === 0 ? 0 : range.from
+      if (!(await this.#play(recording.inputs.slice(next, from)))) return 'scripts'
+      if (this.#isDone) return undefined
+      if (!(await this.#setUp(page, { ...range, from }))) return 'scripts'
+      next = range.to
+    }
+    if (!(await this.#play(recording.inputs.slice(next)))) return 'scripts'
+    await advance(this.#playground, maxScriptWaitMs, () => this.#runningChecks === 0 || this.#isDone)
+    const hasFailed = this.#successes.some((index) => this.#playground.inputs[index]?.result)
+    return this.#doubt ?? (hasFailed || isInexact ? 'diverged' : undefined)
+  }
+
+  get #isDone(): boolean {
+    return this.#run.setUps.every((_, page) => reaches(this.#scores[page], this.#claims[page] ?? 0))
+  }
+
+  /** False at an input that the teacher's copy would not have produced. */
+  async #play(inputs: readonly RecordedInput[]): Promise<boolean> {
+    for (const input of inputs) {
+      await this.#playground.runUntil(input.atMs, () => this.#isDone)
+      if (this.#isDone) return true
+      if (!(await this.#perform(input))) return false
+    }
+    return true
+  }
+
+  /** False unless the range has the teacher's set-up, whole and in order, and the learner changed nothing before it had finished. */
+  async #setUp(page: number, { from, to, readyAtMs }: SetUpRange): Promise<boolean> {
+    const expected = await expectedSetUp(this.#surroundings, this.#lesson, page)
+    const { inputs } = this.#run.recording
+    let earliestMs = inputs[from - 1]?.atMs ?? 0
+    let script = { isRunning: false, untilMs: 0 }
+    const isWaiting = async (): Promise<boolean> =>
+      script.isRunning && (await virtualNow(this.#playground)) < script.untilMs
+    for (const input of inputs.slice(from, to)) {
+      await this.#playground.runUntil(input.atMs)
+      if (isSameInput(expected[0], input)) {
+        if (await isWaiting()) return false
+        expected.shift()
+        const own = { isRunning: input.type === 'script', untilMs: input.atMs + maxScriptWaitMs }
+        const { atMs: _atMs, result: _result, ...action } = input
+        void (await this.#playground.submit(action)).result.then(() => {
+          own.isRunning = false
+        })
+        script = own
+        earliestMs = input.atMs
+      } else {
+        const isEarly = expected.length > 0 || (await isWaiting())
+        if ((isEarly && (isChange(input) || input.type === 'file')) || !(await this.#perform(input))) return false
+      }
+    }
+    // A check must not run while the fault is still being made.
+    if (script.isRunning) await this.#playground.runUntil(inputs[to]?.atMs ?? readyAtMs, () => !script.isRunning)
+    if (expected.length > 0 || (await isWaiting())) return false
+    // A check counts commands and requests from this time, so it must lie between the set-up and the learner's first action.
+    const latestMs = inputs.find((input, at) => at >= to || (at >= from && isChange(input)))?.atMs ?? readyAtMs
+    this.#sinceMs.push(Math.max(earliestMs, Math.min(readyAtMs, latestMs)))
+    return true
+  }
+
+  async #perform(input: RecordedInput): Promise<boolean> {
+    if (input.type === 'script') {
+      const page = this.#checkedPage(input)
+      if (page !== undefined) return this.#startCheck(page, input)
+      if (!(await isEditorSave(this.#surroundings, this.#lesson, input))) return false
+    } else if (!learnerTypes.includes(input.type)) return false
+    const { atMs: _, result, ...action } = input
+    try {
+      await this.#playground.submit(action)
+      if (result === 0) this.#successes.push(this.#playground.inputs.length - 1)
+    } catch {
+      this.#doubt ??= 'diverged'
+    }
+    return true
+  }
+
+  /** Pages can share a check. It is then taken for the earliest whose score is still to be reached. */
+  #checkedPage({ name }: Script): number | undefined {
+    const pages = [...this.#sinceMs.keys()].filter((page) => this.#lesson.pages[page]?.verify?.name === name)
+    return pages.find((page) => !reaches(this.#scores[page], this.#claims[page] ?? 0)) ?? pages.at(-1)
+  }
+
+  /** Resolves when the check has started. It then runs beside the learner's later inputs, as the recorded one did. */
+  async #startCheck(page: number, recorded: Script): Promise<true> {
+    const playground = this.#playground
+    if (!recorded.text.endsWith(this.#lesson.pages[page]?.verify?.text ?? '')) this.#doubt ??= 'scripts'
+    const { length } = playground.inputs
+    let isOver = false
+    this.#runningChecks++
+    void pollPage(playground, this.#lesson, page, this.#sinceMs[page] ?? 0)
+      .then(
+        ({ score, isPassed, needs }) => {
+          this.#scores[page] = Math.max(this.#scores[page] ?? 0, score)
+          if (needs && !isPassed) this.#doubt ??= 'unsupported'
+        },
+        () => {
+          this.#doubt ??= 'diverged'
+        },
+      )
+      .finally(() => {
+        isOver = true
+        this.#runningChecks--
+      })
+    const hasStarted = (): boolean => isOver || playground.inputs.length > length
+    while (!hasStarted()) await this.#surroundings.pause(0)
+    return true
+  }
+}
