@@ -170,11 +170,21 @@ test('an embedded lesson sends the hand-in to its host page', async ({ page, bas
 })
 
 test("an assignment's exam is handed in with its partial credit, and verified", async ({ page, troubles: _ }) => {
-  const index = { title: 'Namespaces', details: { steps: [{ text: 'a.md', verify: 'a.sh' }] }, wheelhouse: { domain: 'storage', workers: 1 } }
-  const texts = { 'index.json': JSON.stringify(index), 'a.md': 'Create them.', 'a.sh': 'kubectl get ns a; check a "" 3\nkubectl get ns b; check b' }
+  const index = {
+    title: 'Namespaces',
+    details: { steps: [{ text: 'a.md', verify: 'a.sh' }] },
+    wheelhouse: { domain: 'storage', workers: 1 },
+  }
+  const texts = {
+    'index.json': JSON.stringify(index),
+    'a.md': 'Create them.',
+    'a.sh': 'kubectl get ns a; check a "" 3\nkubectl get ns b; check b',
+  }
   const files = new Map(Object.entries(texts).map(([path, text]) => [path, Buffer.from(text)]))
   const lessons = ['one', 'two'].map((key) => readCard(key, key, Buffer.from(texts['index.json'])))
-  await page.route('**/lessons/catalog.json', (route) => route.fulfill({ json: [{ title: { en: 'Tasks' }, description: { en: '' }, lessons }] }))
+  await page.route('**/lessons/catalog.json', (route) =>
+    route.fulfill({ json: [{ title: { en: 'Tasks' }, description: { en: '' }, lessons }] }),
+  )
   await page.route('**/lessons/*.zip', (route) => route.fulfill({ body: Buffer.from(zipFiles(files)) }))
   await page.goto(`?assignment=Final&seed=7&item=exam:cka-full:${currentDraw}`)
   await button(page, /^Start: /).click(slow)

@@ -28,6 +28,8 @@ export function Dialog(props: {
       aria-labelledby={id}
       style={props.width ? { width: props.width } : undefined}
       onCancel={(event) => {
+        // A dialog inside this one and a file picker send the event too.
+        if (event.target !== dialog.current) return
         event.preventDefault()
         props.onClose()
       }}
