@@ -38,6 +38,10 @@ test('a lesson has room for its diagram and terminal, and an editor leaves the i
   await page.setViewportSize({ width: 390, height: 750 })
   await expect(page.getByRole('heading', { name: 'Wheelhouse' })).toBeInViewport()
   await expect(page.locator('.phone-above #diagram')).toBeInViewport()
+  // The choices of a prediction take the place of the footer.
+  const lastChoice = page.locator('.lesson-prediction button').last()
+  await expect(lastChoice).toBeInViewport()
+  await lastChoice.click()
   await expect(page.locator('.lesson-footer')).toBeInViewport()
   await page.getByRole('tab', { name: 'Terminal' }).click()
   await expect(diagram(page)).toBeInViewport()

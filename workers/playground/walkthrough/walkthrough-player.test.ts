@@ -228,11 +228,11 @@ describe('walkthroughs in one cluster', () => {
 })
 
 it('reports a shutdown as a machine that is off, although it stops the kubelet first', async () => {
-  const { playground, run, wait } = await boot(topologyOf(2))
-  await run('ssh worker-1 sudo poweroff', 0)
+  const { playground, clock, wait } = await boot(topologyOf(2))
+  void playground.exec('ssh worker-1 sudo poweroff')
   const states = new Set<string>()
   for (let tenths = 0; tenths < 30; tenths++) {
-    await wait(100)
+    await playground.seek(clock.nowMs + 100)
     for (const { actual } of (await playground.walkthrough()).outages) states.add(actual)
   }
   expect([...states]).toEqual(['off'])
