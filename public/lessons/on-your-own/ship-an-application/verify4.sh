@@ -5,5 +5,5 @@ holds deployment/tickets "$container"'.lifecycle.preStop | (.sleep.seconds // ((
 check 'An old pod stays for a few seconds' '이전 파드는 몇 초 더 남아 있습니다'
 kubectl get poddisruptionbudgets -o json | jq -e '.items | length == 1 and (.[0].status | .desiredHealthy >= 1 and .desiredHealthy < .expectedPods)'
 check 'A drain may take some pods, but not all' '드레인은 파드의 일부만 내보낼 수 있습니다'
-rolled_out tickets && [ "$RECENTLY_FAILED" = 0 ]
+! same_pods deployment/tickets && rolled_out tickets && [ "$RECENTLY_FAILED" = 0 ]
 eventually 'The new pods serve every request' '새 파드가 모든 요청에 응답합니다'
