@@ -5,13 +5,11 @@ import { fileURLToPath } from 'node:url'
 import type { Plugin } from 'vite'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
-/** No code of these is bundled, but the API descriptions are extracted from them. */
-const descriptionSources = ['@kubernetes/client-node', 'cdk8s-plus-34', 'kubernetes-types']
 const licenseFile = /^(licen[cs]e|copying|notice|third-?party-?notices)/i
 
 /** `collect()` goes into the main build and each worker build; `emit` follows it in the main build. */
 export function licenses(): { collect(): Plugin; readonly emit: Plugin } {
-  const directories = new Set(descriptionSources.map((name) => join(root, 'node_modules', name)))
+  const directories = new Set<string>()
   const collect = (): Plugin => ({
     name: 'wheelhouse-collect-licenses',
     generateBundle(_, bundle) {

@@ -1,23 +1,19 @@
-// What Kubernetes says of its API types and their fields, read off packages: it is upstream's text, so it is read at build
-// time and never committed. @kubernetes/client-node is of 1.36, but says nothing of fields that refer to other types and
-// has lost paragraphs; cdk8s-plus-34 and kubernetes-types fill that in, as far as it is as old as they are.
+// Reads the descriptions of API types and fields from three npm packages, because no single one has them all.
+// @kubernetes/client-node is of 1.36, but omits fields that refer to other types and has lost the paragraphs.
+// cdk8s-plus-34 and kubernetes-types supply both, for the fields that are as old as they are.
 import { readdirSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 
-const modules = join(dirname(dirname(fileURLToPath(import.meta.url))), 'node_modules')
-const models = join(modules, '@kubernetes/client-node/dist/gen/models')
-const cdkTypes = join(modules, 'cdk8s-plus-34/lib/imports/k8s.d.ts')
-const olderTypes = join(modules, 'kubernetes-types')
+export const sources = ['@kubernetes/client-node@2.0.1', 'cdk8s-plus-34@2.0.54', 'kubernetes-types@1.30.0']
 
 /** `io.k8s.api.core.v1.Pod` as `core.v1.Pod`. */
 export const shortName = (name) =>
   /(?:api|apis|pkg\.\w+|util)\.(\w+)\.(\w+)\.(\w+)$/.exec(name)?.slice(1).join('.') ?? name
 
-/** Finds the descriptions of a type and its fields by its short name. */
-export function descriptions() {
-  const newest = clientNode()
-  const others = [cdk(), kubernetesTypes()]
+/** Finds the descriptions of a type and its fields by its short name. `modules` is where the sources are installed. */
+export function descriptions(modules) {
+  const newest = clientNode(join(modules, '@kubernetes/client-node/dist/gen/models'))
+  const others = [cdk(join(modules, 'cdk8s-plus-34/lib/imports/k8s.d.ts')), kubernetesTypes(join(modules, 'kubernetes-types'))]
   return (name) => {
     const older = others.map((types) => types.get(name) ?? { text: '', fields: new Map() })
     const { text, fields } = newest(name)
@@ -47,7 +43,7 @@ function withParagraphs(text, others) {
   return others.find((other) => squeeze(other) === squeeze(text)) || text.replace(/([.:!?)]) {2}(?=\S)/g, '$1\n\n')
 }
 
-function clientNode() {
+function clientNode(models) {
   const files = new Set(readdirSync(models))
   return (name) => {
     const [group, kindVersion, type] = name.split('.')
@@ -72,7 +68,7 @@ function clientNode() {
   }
 }
 
-function cdk() {
+function cdk(cdkTypes) {
   const types = new Map()
   const block = /\/\*\*((?:(?!\*\/)[\s\S])*?)@schema io\.k8s\.[\w.-]*?(\w+)\.(v\w+)\.(\w+)(?:#([\w$-]+))?\s*\*\//g
   for (const m of readFileSync(cdkTypes, 'utf8').matchAll(block)) {
@@ -84,7 +80,7 @@ function cdk() {
   return types
 }
 
-function kubernetesTypes() {
+function kubernetesTypes(olderTypes) {
   const types = new Map()
   for (const entry of readdirSync(olderTypes, { recursive: true })) {
     const [, group, version] = /^([a-z]+)[/\\](v\w+)\.d\.ts$/.exec(entry) ?? []

@@ -4,7 +4,6 @@ import { run } from './tools.mjs'
 
 const commands = [
   ['node', 'scripts/gen-editor-schema.mjs'],
-  ['node', 'scripts/gen-descriptions.mjs'],
   ['node', 'scripts/format-1/unpack-engine.mjs'],
   ['vite', 'build', '--logLevel', 'warn', ...process.argv.slice(2)],
 ]

@@ -1,11 +1,12 @@
 // Writes public/k8s/schema.json, which the editor completes, explains and checks manifests by: the kinds that this cluster
 // serves, and ImageDescription. Types, enums and required fields come from scripts/api-facts.json (read off a real API server),
-// descriptions from the packages @kubernetes/client-node (1.36) and cdk8s-plus-34. Does nothing when it is up to date.
+// descriptions from workers/apis/descriptions.js. Does nothing when it is up to date.
+import { descriptions } from '../workers/apis/descriptions.js'
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { descriptions, shortName as short } from './api-descriptions.mjs'
+import { shortName as short } from './api-descriptions.mjs'
 import { imageDescriptionSchema } from './image-description-schema.mjs'
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)))
@@ -83,17 +84,16 @@ const servedKinds = [
 
 const stamp = createHash('sha256')
   .update(readFileSync(fileURLToPath(import.meta.url)))
-  .update(readFileSync(join(root, 'scripts/api-descriptions.mjs')))
+  .update(readFileSync(join(root, 'workers/apis/descriptions.js')))
   .update(JSON.stringify(imageDescriptionSchema))
   .update(readFileSync(factsFile))
   .update(readFileSync(snippetsFile))
-  .update(readFileSync(join(root, 'package-lock.json')))
   .digest('hex')
 if (existsSync(outFile) && readFileSync(outFile, 'utf8').slice(0, 120).includes(stamp)) process.exit(0)
 
 const { definitions: facts, version } = JSON.parse(readFileSync(factsFile, 'utf8'))
 const factsOf = new Map(Object.entries(facts).map(([name, schema]) => [short(name), schema]))
-const explain = descriptions()
+const describe = (type, field = '') => descriptions.texts[descriptions.types[type]?.[field] ?? 0]
 const definitions = {}
 for (const name of servedKinds) define(name)
 const schema = withBareNames(editorSchema())
@@ -175,16 +175,15 @@ function define(name) {
   if (definitions[name]) return
   const fact = factsOf.get(name)
   definitions[name] = {}
-  const described = explain(name)
   const properties = {}
   for (const [field, type] of Object.entries(fact.properties ?? {})) {
     const schema = typeOf(type)
     const typeName = schema.$ref?.replace('#/definitions/', '')
-    const description = described.fields.get(field) ?? (typeName && explain(typeName).text)
+    const description = describe(name, field) || (typeName && describe(typeName))
     properties[field] = { ...(description ? { description } : {}), ...schema }
   }
   definitions[name] = {
-    ...(described.text ? { description: described.text } : {}),
+    ...(describe(name) ? { description: describe(name) } : {}),
     type: 'object',
     ...(Object.keys(properties).length > 0 ? { properties, additionalProperties: false } : {}),
     ...(fact.required ? { required: fact.required } : {}),

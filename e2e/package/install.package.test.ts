@@ -37,7 +37,7 @@ it.each([
     'dist',
     ['react', 'monaco-editor', 'pure-rand', '@marcbachmann/cel-js', '@fontsource-variable/atkinson-hyperlegible-next'],
   ],
-  ['lib', ['ws', 'yaml', '@bufbuild/protobuf', '@kubernetes/client-node']],
+  ['lib', ['ws', 'yaml', '@bufbuild/protobuf']],
 ])('ships the licenses of what %s bundles', (directory, names) => {
   const licenses = read(`node_modules/wheelhouse/${directory}/THIRD-PARTY-LICENSES.txt`)
   for (const name of names) expect(licenses).toContain(`=\n${name} `)

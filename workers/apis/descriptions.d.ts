@@ -1,5 +1,4 @@
-// What Kubernetes says of its types and fields. descriptions.js is written by scripts/gen-descriptions.mjs when the project is
-// set up: upstream's text is not committed.
+// The descriptions of Kubernetes types and fields. scripts/gen-descriptions.mjs regenerates descriptions.js.
 
 export declare const descriptions: {
   readonly texts: readonly string[]
