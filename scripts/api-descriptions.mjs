@@ -13,7 +13,10 @@ export const shortName = (name) =>
 /** Finds the descriptions of a type and its fields by its short name. `modules` is where the sources are installed. */
 export function descriptions(modules) {
   const newest = clientNode(join(modules, '@kubernetes/client-node/dist/gen/models'))
-  const others = [cdk(join(modules, 'cdk8s-plus-34/lib/imports/k8s.d.ts')), kubernetesTypes(join(modules, 'kubernetes-types'))]
+  const others = [
+    cdk(join(modules, 'cdk8s-plus-34/lib/imports/k8s.d.ts')),
+    kubernetesTypes(join(modules, 'kubernetes-types')),
+  ]
   return (name) => {
     const older = others.map((types) => types.get(name) ?? { text: '', fields: new Map() })
     const { text, fields } = newest(name)

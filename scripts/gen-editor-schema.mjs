@@ -1,11 +1,12 @@
 // Writes public/k8s/schema.json, which the editor completes, explains and checks manifests by: the kinds that this cluster
 // serves, and ImageDescription. Types, enums and required fields come from scripts/api-facts.json (read off a real API server),
 // descriptions from workers/apis/descriptions.js. Does nothing when it is up to date.
-import { descriptions } from '../workers/apis/descriptions.js'
+
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { descriptions } from '../workers/apis/descriptions.js'
 import { shortName as short } from './api-descriptions.mjs'
 import { imageDescriptionSchema } from './image-description-schema.mjs'
 

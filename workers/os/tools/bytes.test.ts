@@ -1,4 +1,5 @@
 import { gunzipSync, gzipSync } from 'node:zlib'
+import { strToU8, zipSync } from 'fflate'
 import { describe, expect, it } from 'vitest'
 import { fromUtf8, utf8Bytes } from '../../apimachinery/utf8.ts'
 import { sandbox } from './testing/sandbox.ts'
@@ -36,6 +37,14 @@ md5sum: WARNING: 1 listed file could not be read
 md5sum: WARNING: 1 computed checksum did NOT match
 [1]`)
   })
+})
+
+it('unzip rejects a file whose content does not match its CRC', async () => {
+  const zip = fromUtf8(zipSync({ note: strToU8('intact') }, { level: 0 }))
+  expect(await run('unzip', '-p a.zip', { 'a.zip': zip })).toBe('intact')
+  expect(await run('unzip', '-p a.zip', { 'a.zip': zip.replace('intact', 'broken') })).toMatch(
+    /^unzip: a.zip: note is damaged: .*\n\[2\]$/,
+  )
 })
 
 describe('gzip', () => {
