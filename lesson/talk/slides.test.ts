@@ -80,6 +80,11 @@ it.each<[string, Parameters<typeof slidesOf>, string[]]>([
     ['Read.', { quiz: predict }],
     ['problem: Read.', 'question: Which?', 'answer: Because B.'],
   ],
+  [
+    'a moment is held before the answer',
+    [exec('ls'), { predict, moment: 'failed-request' }],
+    ['question: Which?', 'change: Step | ls', 'run: Step', 'event: Step', 'answer: Because B.'],
+  ],
   ['a step without text has its title', ['', {}], ['problem: Step']],
   [
     'Korean falls back to English',

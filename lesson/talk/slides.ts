@@ -78,6 +78,7 @@ function stepSlides(page: LessonPage, localize: Localize): Draft[] {
     ...opening,
     ...unseen.map((code): Draft => ({ type: 'change', text: '', code })),
     ...(solution === undefined ? [] : [{ type: 'run', text: '' } as const]),
+    ...(solution !== undefined && page.moment ? [{ type: 'event', text: '' } as const] : []),
     ...(prediction ? answerSlides(prediction, localize) : []),
     ...page.quizzes.flatMap((quiz) => [...questionSlides(quiz, localize), ...answerSlides(quiz, localize)]),
     ...textSlides('explanation', page.explanation ? localize(page.explanation) : ''),

@@ -1,5 +1,5 @@
 import { Maximize, Pause, Play, RotateCcw, StepBack, StepForward, Sun } from 'lucide-react'
-import { type ReactNode, useEffect, useState } from 'react'
+import { type MouseEvent, type ReactNode, useEffect, useState } from 'react'
 import { type LateMessages, useLateText } from '../../i18n/late-text.ts'
 import { takeCommands, useCommandRequests } from '../../state/command-request.ts'
 import { usePreferences, useTheme } from '../../state/preferences.ts'
@@ -64,7 +64,8 @@ function Desk({ text, state, channel, markdown }: Props & { readonly text: Text;
         else if (document.activeElement instanceof HTMLInputElement) document.activeElement.blur()
       })
     const onKeyDown = (event: KeyboardEvent) => {
-      if (event.target instanceof HTMLInputElement || event.ctrlKey || event.metaKey || event.altKey) return
+      const isTyping = event.target instanceof HTMLInputElement && !/^(Page|Escape)/.test(event.key)
+      if (isTyping || event.ctrlKey || event.metaKey || event.altKey) return
       const isOnButton = event.target instanceof HTMLElement && event.target.closest('button') !== null
       const deeds: Readonly<Record<string, () => void>> = {
         '.': () => send({ type: 'step' }),
@@ -85,11 +86,7 @@ function Desk({ text, state, channel, markdown }: Props & { readonly text: Text;
     return () => document.removeEventListener('keydown', onKeyDown)
   })
   return (
-    // A clicked button must not keep the focus, or Space would press it again.
-    <main
-      className="presenter"
-      onMouseDownCapture={(event) => (event.target as Element).closest('button, summary') && event.preventDefault()}
-    >
+    <main className="presenter" onMouseDownCapture={releaseFocus}>
       <Clocks text={text} nowMs={state.nowMs} />
       {talk ? (
         <TalkNotes text={text} talk={talk} send={send} markdown={markdown} />
@@ -120,6 +117,13 @@ function Desk({ text, state, channel, markdown }: Props & { readonly text: Text;
   )
 }
 
+/** After a click on a button, Space must neither press it again nor go to the command field. */
+function releaseFocus(event: MouseEvent): void {
+  if (!(event.target as Element).closest('button, summary')) return
+  event.preventDefault()
+  document.getElementById('presenter-command')?.blur()
+}
+
 function Clocks({ text, nowMs }: { readonly text: Text; readonly nowMs: number }) {
   const [beganAt, setBeganAt] = useState(() => performance.now())
   const [elapsedMs, setElapsedMs] = useState(0)
@@ -129,6 +133,7 @@ function Clocks({ text, nowMs }: { readonly text: Text; readonly nowMs: number }
   }, [beganAt])
   return (
     <header className="presenter-clocks">
+      <h1 className="sr-only">{text.title}</h1>
       <div>
         <span>{text.elapsed}</span>
         <time>{timeText(elapsedMs, 0)}</time>

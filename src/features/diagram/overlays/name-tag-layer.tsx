@@ -5,14 +5,15 @@ import { bottom, boxStyle, center, clamp } from '../layout/geometry.ts'
 import type { Layout } from '../layout/model.ts'
 import { nameTags } from '../layout/pods/name-tags.ts'
 import { textWidth } from '../layout/text-width.ts'
-import { detailAt, zoomStep } from '../viewport/detail.ts'
+import { detailAt, useTextDemand, zoomStep } from '../viewport/detail.ts'
 import { useViewport } from '../viewport/viewport.ts'
 import './name-tag-layer.css'
 
 /** Outlines and names what is spotlit but too small to read. The cards already have these names for screen readers. */
 export function NameTagLayer({ layout }: { readonly layout: Layout }): ReactNode {
   const keys = useSpotlight((spotlight) => spotlight.keys)
-  const step = useViewport(({ zoom }) => Math.min(1, zoomStep(layout, zoom)))
+  const demand = useTextDemand()
+  const step = useViewport(({ zoom }) => Math.min(1, zoomStep(layout, zoom) / demand))
   const tags = useRows((cluster) => nameTags(layout, cluster, keys, detailAt(step)))
   return tags.map(({ machine, text, outlines, anchor, isBelow }) => {
     const halfWidth = (textWidth(text, 12) / 2 + 8) / step

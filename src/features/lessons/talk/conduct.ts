@@ -2,23 +2,27 @@
 // moment in the run's history. One loop does everything in order, so keys can come at any speed.
 import { type Slide, talkSlides } from '../../../../lesson/talk/slides.ts'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
-import { pause, play, seek, setSpeed } from '../../../bridge/commands.ts'
+import { lessonApi, pause, play, seek, setSpeed } from '../../../bridge/commands.ts'
 import { currentCluster } from '../../../state/cluster-store.ts'
 import { typeInTerminal } from '../../../state/command-request.ts'
 import { useFutures } from '../../../state/futures.ts'
+import { usePlayback } from '../../../state/playback.ts'
 import { useSession } from '../../../state/session.ts'
 import { homeView, useShownView } from '../../../state/shown-view.ts'
 import { dispatch } from '../player/driver.ts'
+import { pacePage } from '../player/moment.ts'
 import { usePlayer } from '../player/player-store.ts'
 import { isLive, reportFailure } from '../player/run-control.ts'
 import { localize } from '../text/use-lesson-text.ts'
 import { beginDetour } from './detour.ts'
 import { finishRun, logRuns, sleep, startRun, watchRun } from './page-run.ts'
 import { talkOf } from './start-talk.ts'
-import { noTalk, perform, saveTalk, type TalkStatus, useTalk } from './talk-store.ts'
+import { noTalk, perform, saveTalk, type TalkRun, type TalkStatus, useTalk } from './talk-store.ts'
 
 /** How long the cluster plays on before a page's run, in virtual time. Much longer, and it would no longer match the text. */
 const maxIdleMs = 90_000
+/** In virtual time: the replay of a moment starts this long before it, and jumps over the last part. */
+const [leadInMs, arrivalMs] = [2000, 40]
 
 /** Scripts that wait for the detour to begin. */
 const detourScripts: string[] = []
@@ -52,6 +56,8 @@ class Conductor {
   readonly #slides: readonly Slide[]
   /** The slide that the cluster last followed. */
   #shown = -1
+  /** The move that the cluster is following. */
+  #move = 0
 
   constructor(lesson: Lesson, slides: readonly Slide[]) {
     this.#lesson = lesson
@@ -62,6 +68,7 @@ class Conductor {
     while (this.isActive) {
       const { index, isDetour, moves } = useTalk.getState()
       const isCurrent = (): boolean => this.isActive && useTalk.getState().moves === moves
+      this.#move = moves
       this.#save()
       try {
         await (isDetour ? this.#detour(index, isCurrent) : this.#show(index, isCurrent))
@@ -69,7 +76,7 @@ class Conductor {
         if (this.isActive) reportFailure(error)
       }
       this.#shown = index
-      if (isCurrent()) this.#report('ready')
+      this.#report('ready')
       this.#save()
       await nextMove(isCurrent)
     }
@@ -83,19 +90,10 @@ class Conductor {
     if (!isCurrent() || slide.type === 'recap') return
     const { runs, times } = useTalk.getState()
     const run = runs[slide.page]
-    if (run && slide.type === 'run') {
-      const isForward = this.#shown < index
-      if (run.toMs !== undefined && (!isForward || this.#abandonedBranch(slide.page, run.toMs)))
-        return this.#seek(slide.page, run.toMs)
-      this.#report('running')
-      if (this.#hasStarted !== slide.page)
-        await this.#seek(slide.page, isForward ? run.fromMs : currentCluster().headMs)
-      else this.#arrange(slide.page)
-      this.#hasStarted = undefined
-      await setSpeed(run.speed)
-      if (run.toMs === undefined) return watchRun(slide.page, page, isCurrent)
-      await playUntil(run.toMs, isCurrent)
-      return isCurrent() ? this.#seek(slide.page, run.toMs) : undefined
+    if (run && slide.type === 'run') return this.#showRun(index, slide.page, run, isCurrent)
+    if (run?.momentMs !== undefined && slide.type === 'event') {
+      const { momentMs } = run
+      return this.#replay(index, slide.page, { ...run, fromMs: momentMs - leadInMs, toMs: momentMs }, isCurrent)
     }
     const isLatest = slide.page === this.#openPage()
     const startMs = usePlayer.getState().attempt?.entries[slide.page]?.result?.readyAtMs ?? 0
@@ -110,14 +108,41 @@ class Conductor {
     if (this.isActive) useTalk.setState((talk) => ({ times: { ...talk.times, [index]: leftMs } }))
   }
 
-  /** The page whose run has just been started, and is playing. */
-  #hasStarted: number | undefined
+  async #showRun(index: number, page: number, run: TalkRun, isCurrent: () => boolean): Promise<void> {
+    const { toMs } = run
+    if (toMs !== undefined) return this.#replay(index, page, { ...run, toMs }, isCurrent)
+    this.#report('running')
+    // The talk may have gone back before the run had ended.
+    if (usePlayback.getState().isPast) await this.#seek(page, run.fromMs)
+    else this.#arrange(page)
+    return watchRun(page, this.#lesson.pages[page]?.verify !== undefined, isCurrent)
+  }
+
+  /** Plays a span of history, slowly around the page's moment. Coming from a later slide, it shows only the end. */
+  async #replay(
+    index: number,
+    page: number,
+    span: TalkRun & { readonly toMs: number },
+    isCurrent: () => boolean,
+  ): Promise<void> {
+    const { fromMs, toMs, momentMs, speed } = span
+    if (this.#shown >= 0 && this.#shown < index && !this.#isAbandoned(page, toMs)) {
+      await this.#seek(page, fromMs)
+      this.#report('running')
+      await lessonApi().slowAround(momentMs === undefined ? undefined : { atMs: momentMs }, 0)
+      await setSpeed(speed)
+      await playUntil(toMs - arrivalMs, isCurrent)
+      await pause()
+      await pacePage(this.#openPage())
+      await setSpeed(usePlayer.getState().speed ?? speed)
+    }
+    if (isCurrent()) await this.#seek(page, toMs)
+  }
 
   /** Opens the pages, and runs the solutions, that come before a slide. */
   async #catchUp(index: number, isCurrent: () => boolean): Promise<void> {
     await this.#whenIdle()
     const target = this.#slides[index]?.page ?? 0
-    this.#hasStarted = undefined
     for (let at = this.#openPage(); at <= target && isCurrent(); at++) {
       const page = this.#lesson.pages[at]
       if (!page || page.type === 'finish') return
@@ -131,10 +156,7 @@ class Conductor {
       await dispatch({ type: 'start' })
       const runIndex = this.#runIndex(at)
       if (index < runIndex || !isCurrent()) continue
-      if (!useTalk.getState().runs[at]) {
-        await startRun(at)
-        this.#hasStarted = at
-      }
+      if (!useTalk.getState().runs[at]) await startRun(at)
       if (index > runIndex) await this.#finish(at)
     }
   }
@@ -170,9 +192,9 @@ class Conductor {
   /** Shows a page's view at a moment of the recorded past, or at the present if that is earlier. */
   async #seek(page: number, atMs: number): Promise<void> {
     await pause()
-    const branch = this.#abandonedBranch(page, atMs)
-    this.#arrange(page, branch ? atMs : undefined)
-    if (!branch) await seek(Math.min(atMs, currentCluster().headMs))
+    const isAbandoned = this.#isAbandoned(page, atMs)
+    this.#arrange(page, isAbandoned ? atMs : undefined)
+    if (!isAbandoned) await seek(Math.min(atMs, currentCluster().headMs))
   }
 
   #arrange(index: number, branchAtMs?: number): void {
@@ -195,7 +217,7 @@ class Conductor {
   }
 
   /** A comparison starts again before the previous page's change. From there on, that page's history is another branch. */
-  #abandonedBranch(page: number, atMs: number): boolean {
+  #isAbandoned(page: number, atMs: number): boolean {
     const name = usePlayer.getState().attempt?.entries[page]?.branch
     return useFutures.getState().others.some((branch) => branch.name === name && atMs > branch.partedAtMs)
   }
@@ -215,7 +237,7 @@ class Conductor {
   }
 
   #report(status: TalkStatus): void {
-    if (this.isActive) useTalk.setState({ status })
+    if (this.isActive && useTalk.getState().moves === this.#move) useTalk.setState({ status })
   }
 
   #save(): void {

@@ -1,5 +1,4 @@
 // Runs a page's solution through the engine's Show me, and ends the run: by waiting for it, or by running ahead.
-import type { LessonPage } from '../../../../workers/contract/lesson.ts'
 import { interrupt, keepRun, pause, play, seek } from '../../../bridge/commands.ts'
 import { onNewTerminalOutput } from '../../../bridge/terminal-output.ts'
 import { hasTypedAhead } from '../../../bridge/typed-ahead.ts'
@@ -7,12 +6,13 @@ import { currentCluster } from '../../../state/cluster-store.ts'
 import { type LoggedCommand, logOutput } from '../../../state/command-log.ts'
 import { useCommandRequests } from '../../../state/command-request.ts'
 import { usePlayback } from '../../../state/playback.ts'
+import { momentOf } from '../player/moment.ts'
 import { check, showSolution } from '../player/page-actions.ts'
 import { usePlayer } from '../player/player-store.ts'
 import { type TalkRun, useTalk } from './talk-store.ts'
 
 /** In real time. */
-export const pollMs = 80
+const pollMs = 80
 /** In virtual time, as in `lesson test`. */
 const limitMs = { command: 330_000, watch: 15_000, check: 120_000, unchecked: 15_000 }
 const watches = /^\s*watch |\s(-w|--watch|--follow|port-forward|proxy)\b|\b(logs|tail|journalctl)\s(.*\s)?-f/
@@ -38,11 +38,11 @@ export async function startRun(page: number): Promise<void> {
 }
 
 /** Lets the run play until its commands have ended and its check has passed. Without a check, it plays until the next key. */
-export async function watchRun(index: number, { verify }: LessonPage, isCurrent: () => boolean): Promise<void> {
+export async function watchRun(index: number, hasCheck: boolean, isCurrent: () => boolean): Promise<void> {
   await play()
   while (isCurrent()) {
     await sleep()
-    if (!verify || usePlayback.getState().isPast) continue
+    if (!hasCheck || usePlayback.getState().isPast) continue
     const isChecked = hasPassed(index) || !usePlayer.getState().lesson?.repeatsChecks
     if (isChecked && (await areCommandsDone(index)) && isCurrent()) return finishRun(index, true)
   }
@@ -67,11 +67,12 @@ export async function finishRun(page: number, hasCheck: boolean): Promise<void> 
   for (const patience of ['wait', limitMs.check, 'wait'] as const)
     if (hasCheck && !hasPassed(page)) await check(patience)
   await pause()
+  const momentMs = usePlayer.getState().lesson?.pages[page]?.moment && (await momentOf(page))
   const run = runOf(page)
-  if (run) changeRun(page, { ...run, toMs: currentCluster().headMs })
+  if (run) changeRun(page, { ...run, momentMs, toMs: currentCluster().headMs })
 }
 
-export function hasPassed(page: number): boolean {
+function hasPassed(page: number): boolean {
   return usePlayer.getState().attempt?.passed.includes(page) ?? false
 }
 

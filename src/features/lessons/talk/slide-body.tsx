@@ -2,9 +2,10 @@
 import { Check } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { type Slide, type SlideCode, slideLimits } from '../../../../lesson/talk/slides.ts'
-import type { Quiz } from '../../../../workers/contract/lesson.ts'
+import type { LessonPage, Quiz } from '../../../../workers/contract/lesson.ts'
 import { Caption } from '../../../explain/caption.tsx'
 import { CommandRows } from '../../../explain/command-rows.tsx'
+import { useLateText } from '../../../i18n/late-text.ts'
 import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { logRows } from '../../../state/command-log.ts'
 import { usePlayback } from '../../../state/playback.ts'
@@ -17,17 +18,24 @@ import { talkText } from './text.ts'
 /** The run's slide has little text, and room for more output. */
 const outputRows = { run: 8, later: 5 }
 
-export function SlideBody({ slide, directory }: { readonly slide: Slide; readonly directory: string }): ReactNode {
+type Props = { readonly slide: Slide; readonly lessonPage: LessonPage | undefined }
+
+export function SlideBody({ slide, lessonPage }: Props): ReactNode {
   const { type, code, quiz, page } = slide
+  const { moment, captions, text: { directory } = { directory: '' } } = lessonPage ?? {}
+  const steps = useLateText('steps')
+  const hasHappened = useTalk(({ runs }) => runs[page]?.momentMs !== undefined)
+  const event = type === 'event' && hasHappened && moment && steps?.moments[moment.type](moment.subject)
   const log = useTalk(({ runs }) => runs[page]?.log)
   const isRunning = useTalk(({ status }) => status === 'running')
   const isAuto = usePlayback(({ speed }) => speed === 'story')
-  const isNarrated = useWalkthrough(({ view }) => view.current?.isActive) && isAuto && isRunning
-  const showsOutput = !code && log && log.length > 0 && (type === 'run' || type === 'explanation')
+  const isNarrated = useWalkthrough(({ view }) => view.current?.isActive) && isAuto && isRunning && type === 'run'
+  const showsOutput = !code && log && log.length > 0 && ['run', 'event', 'explanation'].includes(type)
+  const words = <Markdown text={{ en: event || slide.text, directory }} />
   return (
     <>
       <div className="talk-text">
-        {isNarrated ? <Caption isEmbedded /> : <Markdown text={{ en: slide.text, directory }} />}
+        {isNarrated && captions?.isShown !== false ? <Caption isEmbedded idle={words} /> : words}
       </div>
       {quiz && <Choices quiz={quiz} isAnswered={type === 'answer'} />}
       {code && <Code code={code} />}

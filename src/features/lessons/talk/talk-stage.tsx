@@ -68,6 +68,7 @@ export function TalkStage({ view, terminal, runLink, onOpenPresenter }: Props): 
       data-status={status}
       data-unmet={lesson?.pages.some((_, at) => isUnmet(lesson, talk, at, { attempt })) || undefined}
     >
+      {lesson && slide?.type !== 'title' && <h1 className="sr-only">{localize(lesson.title)}</h1>}
       <div className="talk-band">
         <header>
           {label && !isDetour && <strong>{label}</strong>}
@@ -79,7 +80,7 @@ export function TalkStage({ view, terminal, runLink, onOpenPresenter }: Props): 
         <div className="talk-body">
           <div className="talk-slide" aria-live="polite" hidden={isDetour}>
             {slide?.type === 'title' && <h1>{heading}</h1>}
-            {slide && slide.text !== '' && <SlideBody slide={slide} directory={page?.text.directory ?? ''} />}
+            {slide && slide.text !== '' && <SlideBody slide={slide} lessonPage={page} />}
             {index === 0 && <p className="talk-keys">{text.keys}</p>}
             {isOutdated && attempt && <ChangedNotice lessonKey={attempt.key} />}
             {error && <p role="alert">{error}</p>}

@@ -10,6 +10,8 @@ export type TalkRun = {
   readonly fromMs: number
   /** Absent until the run has ended. */
   readonly toMs?: number
+  /** When the page's `moment` happened. */
+  readonly momentMs?: number | undefined
   readonly speed: Speed
   readonly log: readonly LoggedCommand[]
 }
@@ -71,7 +73,9 @@ export function saveTalk({ sessionId, returnId, language, index, times, runs }: 
 export function afterCommand(talk: Talk, command: TalkCommand): Talk {
   const { cover, isDetour, index, slides, moves } = talk
   if (command === 'blank' || command === 'qr-code') return { ...talk, cover: cover === command ? undefined : command }
-  if (command === 'terminal') return { ...talk, cover: undefined, isDetour: true, moves: moves + Number(!isDetour) }
+  if (command === 'terminal' && !isDetour)
+    return { ...talk, cover: undefined, isDetour: true, status: 'preparing', moves: moves + 1 }
+  if (command === 'terminal') return { ...talk, cover: undefined }
   if (cover) return { ...talk, cover: undefined }
   if (isDetour) return { ...talk, isDetour: false, status: 'returning', moves: moves + 1 }
   const moved = index + { next: 1, back: -1, return: 0 }[command]
