@@ -45,6 +45,7 @@ function excesses({ id, pages: [page] }: Lesson): Readonly<Record<string, string
   return {
     ...(/create (cluster)?role |^kind: (Cluster)?Role$/m.test(solution) && {
       'another verb': change('roles,clusterroles', '.rules[0].verbs += ["deletecollection"]'),
+      'another read verb': change('roles,clusterroles', '.rules[0].verbs += ["watch"]'),
       'another resource': change(
         'roles,clusterroles',
         '.rules += [{apiGroups: [""], resources: ["secrets"], verbs: ["watch"]}]',

@@ -10,8 +10,8 @@ check 'kernel has the severity high' 'kernel의 severity가 high입니다' 1
 k get "$SHORT" kernel
 check 'The short name works' '짧은 이름이 동작합니다' 1
 is_ours='.apiGroups == ["ops.example.com"]'
-can get && can list && holds clusterrole/view "[.rules[] | select($is_ours).verbs[]] | length > 0 and . - [\"get\", \"list\", \"watch\"] == []" && kept clusterrole/view ".rules[] | select($is_ours | not)"
-check 'The role view gains only read access to them' 'view 롤에 이 오브젝트의 읽기 권한만 추가되었습니다' 2
+can get && can list && holds clusterrole/view "[.rules[] | select($is_ours).verbs[]] | length > 0 and . - [\"get\", \"list\"] == []" && kept clusterrole/view ".rules[] | select($is_ours | not)"
+check 'The role view gains only get and list on them' 'view 롤에 이 오브젝트의 get과 list 권한만 추가되었습니다' 2
 [ "$(k get maintenancewindows kernel storage -o jsonpath='{..uid} {.items[*].spec.hours}')" = "$(cat /var/tmp/.windows)" ]
 check 'The existing objects are kept' '기존 오브젝트가 유지됩니다' 0
 unchanged deployment/billing

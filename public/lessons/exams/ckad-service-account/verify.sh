@@ -2,7 +2,7 @@ can() { k auth can-i "$@" --as="system:serviceaccount:$NS:tracker"; }
 
 [ "$(field deployment/tracker .spec.template.spec.serviceAccountName)" = tracker ] && rolled_out tracker
 check 'tracker runs with its own account' 'tracker가 전용 서비스어카운트로 실행됩니다' 2
-can list pods && can get "configmap/$MAP" && may_only "$NS:tracker" "get,list,watch pods $NS" "get configmaps $NS $MAP"
+can list pods && can get "configmap/$MAP" && may_only "$NS:tracker" "list pods $NS" "get configmaps $NS $MAP"
 check 'The account has only the required permissions' '서비스어카운트에 필요한 권한만 있습니다' 3
 may_only "$NS:default"
 check 'default has lost its permissions' 'default의 권한이 회수되었습니다' 2
