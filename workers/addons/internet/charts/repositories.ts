@@ -16,7 +16,7 @@ const charts: Readonly<Record<RepositoryName, Readonly<Record<string, Listing>>>
   argo: { 'argo-cd': [argoCd, '9.1.0/v3.2.0 8.0.0/v3.0.0 7.7.3/v2.13.0'] },
   bitnami: {
     apache: [apache, '11.4.29/2.4.65 11.2.22/2.4.62 10.9.1/2.4.58'],
-    nginx: [nginx, '22.3.3/1.29.3 21.1.23/1.29.1 18.2.5/1.27.2 15.14.0/1.25.4'],
+    nginx: [nginx, '22.3.3/1.29.3 21.1.23/1.29.1 21.0.0/1.27.2 18.2.5/1.27.2 15.14.0/1.25.4'],
     redis: [redis, '23.2.12/8.2.3 20.6.2/7.4.2'],
   },
   'ingress-nginx': { 'ingress-nginx': [ingressNginx, '4.15.1/1.15.1 4.13.3/1.13.3 4.11.3/1.11.3'] },
