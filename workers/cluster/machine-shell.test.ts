@@ -86,6 +86,16 @@ it('Ctrl-C ends what runs on the machine, and not the shell there', async () => 
   expect(await terminal.seen()).toBe('logout\nConnection to node-1 closed.\n')
 })
 
+it('lines that are typed ahead behind ssh appear after their prompts', async () => {
+  const terminal = await openTerminal()
+  terminal.run('ssh node-1')
+  await terminal.seen()
+  for (const line of ['sleep 0.2\n', 'cd /tmp\n', 'echo "a\n', 'b"\n']) terminal.type(line)
+  expect(await terminal.seen()).toBe(
+    'root@node-1:~# cd /tmp\nroot@node-1:/tmp# echo "a\n> b"\na\nb\nroot@node-1:/tmp# ',
+  )
+})
+
 it('sudo -i opens a shell of root on the laptop', async () => {
   const terminal = await openTerminal()
   terminal.run('sudo -i')

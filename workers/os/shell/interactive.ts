@@ -31,11 +31,11 @@ export async function runTyped(shell: Shell, text: string): Promise<boolean> {
   return hasExited
 }
 
-async function prompt(shell: Shell, name: 'PS1' | 'PS2'): Promise<void> {
+async function prompt(shell: Shell, name: 'PS1' | 'PS2', echo: string): Promise<void> {
   const { status } = shell
   const text = decodePrompt(shell, shell.variables.text(name) ?? '', (value) => value.replace(/[$`\\]/g, '\\$&'))
   await runToEnd(shell, async () => {
-    shell.family.terminal?.write?.(await expandDocument(shell, text), shell.process)
+    shell.family.terminal?.write?.((await expandDocument(shell, text)) + echo, shell.process)
     return 0
   })
   shell.status = status
@@ -44,8 +44,11 @@ async function prompt(shell: Shell, name: 'PS1' | 'PS2'): Promise<void> {
 /** A complete command, or what is left at the end of input. Lines are read singly, so the rest stays for the command. */
 async function readCommand(shell: Shell, input: InputBuffer): Promise<string | undefined> {
   let text = ''
+  // Like readline, show a line that was typed ahead after its prompt.
+  const isTypedAhead = input.isTerminal && input.text.includes('\n')
   do {
-    if (shell.isInteractive) await prompt(shell, text === '' ? 'PS1' : 'PS2')
+    const echo = isTypedAhead ? input.text.slice(0, input.text.indexOf('\n') + 1) : ''
+    if (shell.isInteractive) await prompt(shell, text === '' ? 'PS1' : 'PS2', echo)
     const line = await readLine(shell, input)
     if (line === undefined) return text || undefined
     text += line
