@@ -141,6 +141,22 @@ test('nano cuts, pastes, searches, replaces and asks before it exits', async ({ 
   await expect(rows).toContainText('six|one|two|six|00ne|+two|')
 })
 
+test('keys typed before an editor appears reach it, and then the shell', async ({ page, troubles: _ }) => {
+  let release = (): void => {}
+  const released = new Promise<void>((resolve) => (release = resolve))
+  await page.route(/terminal-editor.*\.js/, async (route) => {
+    await released
+    await route.continue()
+  })
+  await visit(page)
+  await openTerminal(page)
+  await keys(page, 'vi a\nione\ntwx{Backspace}o{Escape}:%s/one/1/\nyypZZ')
+  await keys(page, 'nano a\n{Control+k}zero\n{Control+x}y\n')
+  await keys(page, 'paste -sd, a\n')
+  release()
+  await expect(page.locator('.xterm-rows')).toContainText('zero,1,two')
+})
+
 test('a nano prompt takes the focus from the very first key', async ({ page, troubles: _ }) => {
   await visit(page)
   await openTerminal(page)

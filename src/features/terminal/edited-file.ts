@@ -9,6 +9,8 @@ export type Job = { readonly run: string; readonly input: string } | { readonly 
 
 export class EditedFile {
   readonly request: EditRequest
+  /** Takes the next key that was typed before the editor appeared, as the terminal's bytes. */
+  readonly takeKey: () => string | undefined
   readonly #send: (line: string) => Promise<void>
   readonly #onChange: () => void
   #writes: Write[] = []
@@ -20,7 +22,13 @@ export class EditedFile {
   /** Called when the editor's process is gone. */
   onEnd: (() => void) | undefined
 
-  constructor(request: EditRequest, send: (line: string) => Promise<void>, onChange: () => void) {
+  constructor(
+    request: EditRequest,
+    send: (line: string) => Promise<void>,
+    onChange: () => void,
+    takeKey: () => string | undefined,
+  ) {
+    this.takeKey = takeKey
     this.request = request
     this.path = request.path
     this.savedText = request.text

@@ -65,3 +65,8 @@ function openHereDocument(text: string): boolean {
     .slice(1)
     .some((line) => line.trim() === word)
 }
+
+/** Whether the line starts with vi, nano or `kubectl edit`, so that no other program reads the next keys first. */
+export function opensEditor(line: string): boolean {
+  return /^\s*(sudo\s+)?(vim?|nano|(k|kubectl)(\s+(-n|--namespace|--context)[= ]\S+)*\s+edit)(\s|$)/.test(line)
+}

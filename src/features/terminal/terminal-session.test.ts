@@ -334,3 +334,44 @@ it('Alt+. inserts the last argument, and a repeat takes that of the line before'
   t.session.type('\x1b. \x1b.')
   expect(t.shown()).toBe(`${prompt} ls a.yaml b.yaml`)
 })
+
+const editRequest = '\x1b]777;edit;00ff;{"editor":"vi","path":"a","text":"","isNew":true}\x07'
+
+it.each(['vim a', 'sudo nano a', 'k -n web edit svc a'])('keys typed after `%s` wait for the editor', (line) => {
+  let file: EditedFile | undefined
+  const t = setup([], {}, { onEdit: (opened) => (file ??= opened) })
+  t.session.type('ssh a\r')
+  t.session.output('root@a:~# ')
+  for (const data of [`${line}\r`, 'G', '\r']) t.session.type(data)
+  t.session.output(editRequest)
+  t.session.type('\x1b')
+  expect([file?.takeKey(), file?.takeKey(), file?.takeKey(), file?.takeKey()]).toEqual(['G', '\r', '\x1b', undefined])
+  expect(t.inputs).toEqual([`${line}\n`])
+})
+
+it('the shell gets the keys for an editor that did not open, unless Ctrl-C discards them', async () => {
+  const t = setup()
+  for (const data of ['k edit pod missing\r', 'ls', '\r']) t.session.type(data)
+  await t.ran[0]?.end(1)
+  await t.ran[1]?.end()
+  for (const data of ['k edit pod slow\r', 'dd', '\r', '\x03']) t.session.type(data)
+  await t.ran[2]?.end(130)
+  expect(t.ran.map(({ line }) => line)).toEqual(['k edit pod missing', 'ls', 'k edit pod slow'])
+  expect(t.interrupts()).toBe(1)
+})
+
+it('a command that only mentions an editor gets its input', () => {
+  const t = setup()
+  for (const data of ['kubectl exec -i edit -- cat\r', 'vim\r', 'x\r']) t.session.type(data)
+  expect(t.inputs).toEqual(['vim\n', 'x\n'])
+})
+
+it.each([
+  [false, `${prompt} half`],
+  [true, prompt],
+])('a reset with discardsLine %s shows "%s"', (discardsLine, shown) => {
+  const t = setup()
+  t.session.type('half')
+  t.session.reset(discardsLine)
+  expect(t.shown()).toBe(shown)
+})

@@ -6,7 +6,7 @@ import { EditedFile } from './edited-file.ts'
 import { type Key, readKeys } from './keys.ts'
 import { LineDisplay, type Prompt, plainPrompt, type Screen } from './line-display.ts'
 import { editLine, emptyLine, type LineState } from './line-editor.ts'
-import { goesOn, joinLines, takeCommands } from './shell-input.ts'
+import { goesOn, joinLines, opensEditor, takeCommands } from './shell-input.ts'
 import { type EditRequest, parseShellOutput } from './shell-messages.ts'
 
 export type Shell = {
@@ -54,6 +54,8 @@ export class TerminalSession {
   #waiting: string[] = []
   /** Kept until the next prompt after it closes, because an editor that is exiting would swallow input. */
   #file: EditedFile | undefined
+  /** Keys for an editor that is opening; undefined if none is. The shell gets those that the editor does not take. */
+  #heldKeys: string[] | undefined
   /** Input that is on the screen already, and whose `stdin` event is still to come. */
   #echoed: { readonly text: string; readonly isTyped: boolean }[] = []
   /** Output that would repeat what is on the screen: a remote shell's ^C and continuation prompts. */
@@ -101,6 +103,10 @@ export class TerminalSession {
 
   /** Bytes from the keyboard or the clipboard. */
   type(data: string): void {
+    if (this.#heldKeys && data !== '\x03') {
+      this.#heldKeys.push(data)
+      return this.#reportTypedAhead()
+    }
     for (const key of readKeys(data))
       if (!this.#file?.isOpen || (key.type === 'press' && key.name === 'interrupt')) this.#press(key)
   }
@@ -138,8 +144,13 @@ export class TerminalSession {
     }
   }
 
-  /** Clears the screen for a new worker. What is being typed is kept. */
-  reset(): void {
+  /** Clears the screen for a new worker. What is being typed is kept, unless `discardsLine` is set. */
+  reset(discardsLine = false): void {
+    if (discardsLine) {
+      this.#line = emptyLine(this.#history)
+      this.#before = ''
+    }
+    this.#heldKeys = undefined
     this.#commands = []
     this.#waiting = []
     this.#echoed = []
@@ -174,11 +185,24 @@ export class TerminalSession {
     const show = (): void => {
       if (this.#file === file) this.#events.onEdit?.(file.isOpen ? file : undefined)
     }
-    const file: EditedFile = new EditedFile(request, (line) => this.#send(line), show)
+    const file: EditedFile = new EditedFile(
+      request,
+      (line) => this.#send(line),
+      show,
+      () => this.#takeHeldKey(),
+    )
+    this.#heldKeys ??= []
     this.#file?.onEnd?.()
     this.#file = file
     this.#display.endOutput()
     show()
+  }
+
+  #takeHeldKey(): string | undefined {
+    const key = this.#heldKeys?.shift()
+    if (key === undefined) this.#heldKeys = undefined
+    this.#reportTypedAhead()
+    return key
   }
 
   #dropEditor(): void {
@@ -230,6 +254,7 @@ export class TerminalSession {
     this.#line = emptyLine(this.#history)
     this.#before = ''
     this.#waiting = []
+    this.#heldKeys = undefined
     if (this.running === undefined) return
     this.#redundantOutput = '^C\n'
     this.#shell.interrupt().catch((error: Error) => this.output(`${error.message}\n`))
@@ -241,6 +266,7 @@ export class TerminalSession {
   }
 
   #submit(text: string): void {
+    if (this.#isAtPrompt && !this.#file && opensEditor(text)) this.#heldKeys ??= []
     if (this.#file || (this.#isLoggingOut && !this.#isAtPrompt)) this.#waiting.push(text)
     else if (this.#isAtPrompt && this.#before === '' && text.trim() === 'clear') {
       this.#remember(text)
@@ -330,14 +356,17 @@ export class TerminalSession {
 
   /** Runs waiting commands while there is a prompt, then shows the line being typed. */
   #advance(): void {
+    const released = this.#isAtPrompt && !this.#file ? this.#heldKeys : undefined
+    if (released) this.#heldKeys = undefined
     while (this.#waiting.length > 0 && this.#isAtPrompt && !this.#file) this.#submit(this.#waiting.shift() ?? '')
+    for (const data of released ?? []) this.type(data)
     this.draw()
     this.#reportTypedAhead()
   }
 
   #reportTypedAhead(): void {
     const mayReturn = this.#hasLinesInFlight || (this.running !== undefined && this.#typedInput !== '')
-    this.#events.onTypedAhead?.(mayReturn || this.#waiting.length > 0)
+    this.#events.onTypedAhead?.(mayReturn || this.#waiting.length > 0 || Boolean(this.#heldKeys?.length))
   }
 
   async #complete(): Promise<void> {

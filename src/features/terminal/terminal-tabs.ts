@@ -26,7 +26,9 @@ export function startTerminals(): void {
     if (connection === before.connection || (connection.phase !== 'starting' && connection.phase !== 'restarting'))
       return
     if (connection.phase === 'starting' && connection.keepsPicture) return
-    for (const { session } of screens.values()) session.reset()
+    // Each exam task has machines of its own, so a half-typed line does not belong in the next.
+    for (const { session } of screens.values())
+      session.reset(connection.phase === 'starting' && useLesson.getState().mode === 'exam')
   })
   onTerminalOutput(route)
 }

@@ -10,6 +10,7 @@ import { CommandOutputPane } from './command-output.tsx'
 import type { EditorBuffer } from './editor-buffer.ts'
 import { openNano } from './nano.ts'
 import { QuestionLine } from './question-line.tsx'
+import { pressTypedAhead } from './typed-ahead.ts'
 import { openVim, runVimCommand } from './vim.ts'
 import './terminal-editor.css'
 
@@ -48,6 +49,10 @@ export function TerminalEditor({ file, host }: { readonly file: EditedFile; read
       return // Vim's command line may have opened in place of a command's output.
     ;(buffer.view.dom.querySelector('input') ?? buffer.view).focus()
   }, [attached, buffer, question, hasOutput, focusRequests])
+  useLayoutEffect(() => {
+    const pane = body.current?.parentElement
+    if (attached === buffer && pane) void pressTypedAhead(buffer, pane)
+  }, [attached, buffer])
   useEffect(() => {
     // Ctrl+W searches in nano and deletes a word in Vim, but a page cannot stop it from closing the browser tab.
     const confirmLeaving = (event: Event): void => {
