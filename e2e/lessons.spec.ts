@@ -472,6 +472,27 @@ test('an exam shows a task at once, opens the last one selected, and stops its c
   expect(await violationsOf(page)).toEqual([])
 })
 
+test('a half-typed line stays out of the next task, and an exam can be finished during a set-up', async ({ page }) => {
+  test.setTimeout(300_000)
+  await page.addInitScript(() => {
+    const keys = ['cka-node-reader', 'cka-helm-template']
+    const tasks = keys.map((key) => ({ key, title: { en: key }, domain: 'troubleshooting' }))
+    const exam = { seed: 1, endsAt: Date.now() + 3_600_000, phase: 'running', current: 0, tasks }
+    localStorage.setItem('wheelhouse.exam', JSON.stringify(exam))
+  })
+  await page.goto('?exam')
+  await button(page, 'Return to the exam').click()
+  await isReady(page)
+  await page.getByRole('textbox', { name: /^Terminal/ }).pressSequentially('half')
+  await expect(terminal(page)).toContainText('half')
+  await button(page, 'Task 2').click()
+  await button(page, 'Finish').click()
+  await expect(button(page, 'Finish and grade')).toBeEnabled({ timeout: 1000 })
+  await button(page, 'Finish and grade').click()
+  await expect(button(page, 'Review: cka-helm-template')).toBeVisible({ timeout: 200_000 })
+  await expect(terminal(page)).not.toContainText('half')
+})
+
 /** The solution of a built-in lesson. */
 function builtIn(id: string, seed: number): string {
   const { directory = '' } = lessonsIn('public/lessons').find((lesson) => lesson.id === id) ?? {}

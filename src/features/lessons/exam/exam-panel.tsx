@@ -116,7 +116,6 @@ function Running({ exam }: { readonly exam: Exam }): ReactNode {
 
 function ConfirmFinish({ exam, onClose }: { readonly exam: Exam; readonly onClose: () => void }): ReactNode {
   const text = useLessonText()
-  const isBusy = useExam((state) => state.isBusy)
   const count = (test: (task: Exam['tasks'][number]) => unknown): number => exam.tasks.filter(test).length
   return (
     <Dialog title={text.exam.finishQuestion} closeLabel={text.close} onClose={onClose} width={440}>
@@ -128,7 +127,7 @@ function ConfirmFinish({ exam, onClose }: { readonly exam: Exam; readonly onClos
           )}
         </p>
         <div className="lesson-row">
-          <Button variant="primary" disabled={isBusy} onClick={() => void finishExam().catch(showProblem)}>
+          <Button variant="primary" onClick={() => void finishExam().catch(showProblem)}>
             {text.exam.finishAndGrade}
           </Button>
           <Button onClick={onClose}>{text.exam.keepWorking}</Button>

@@ -138,6 +138,9 @@ export async function openTask(index: number): Promise<void> {
       opened = wanted
       await switchTo(wanted)
     }
+  }).finally(() => {
+    // The exam was finished during the switch.
+    if (useExam.getState().exam?.phase === 'grading') finishExam().catch(showProblem)
   })
 }
 
@@ -172,8 +175,8 @@ export function isOwned({ owner = tabId }: Exam): boolean {
 
 /** Ends the exam and grades each task that was opened. After a reload it continues with those that are left. */
 export function finishExam(): Promise<void> {
+  if (useExam.getState().exam?.phase === 'running') updateExam({ phase: 'grading' })
   return exclusively(async () => {
-    updateExam({ phase: 'grading' })
     const { tasks = [], current = 0 } = useExam.getState().exam ?? {}
     // The current task comes first, because its cluster is running.
     for (const index of new Set([current, ...tasks.keys()])) {

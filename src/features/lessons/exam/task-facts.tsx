@@ -41,7 +41,7 @@ function linkLabel(url: string): string {
   const [, site, ...path] = url.split(/[/#]/).filter(Boolean)
   const topic = path
     .at(-1)
-    ?.replace(/\.html$/, '')
+    ?.replace(/(\.\d)?\.html$/, '')
     .replace(/[-_]/g, ' ')
   if (!topic) return site ?? url
   return site === 'kubernetes.io' ? topic : `${site}: ${topic}`
