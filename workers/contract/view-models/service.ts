@@ -57,6 +57,8 @@ export type ServiceModel = {
   /** `None` for a headless Service. */
   readonly clusterIP: string
   readonly externalIP: string
+  /** Set if a cloud provider's load balancer has that address. `nodes` counts those that pass its health check. */
+  readonly balancer?: { readonly nodes: number }
   readonly externalName: string
   /** Each with its protocol unless that is TCP. A named target port reads `http (8080)`. */
   readonly ports: readonly { readonly nodePort: string; readonly port: string; readonly targetPort: string }[]

@@ -38,12 +38,12 @@ export function ContainerCard(props: { readonly container: ContainerModel; reado
         {restarts > 0 && <strong>{kit.restarts(restarts)}</strong>}
       </p>
       <div className="podview-details">
-        {layout.hasProbes && (
+        {layout.hasProbes && (probes.length > 0 || !omitsProbes) && (
           <div>
             {probes.map((probe) => (
               <Probe key={probe.kind} probe={probe} />
             ))}
-            {probes.length === 0 && !omitsProbes && <p className="view-note podview-line">{text.noProbes}</p>}
+            {probes.length === 0 && <p className="view-note podview-line">{text.noProbes}</p>}
           </div>
         )}
         {layout.hasUsage && (

@@ -44,6 +44,7 @@ const heights = {
   entry: 106,
   inside: 112,
   outside: 60,
+  balancer: 72,
   service: 150,
   tallService: 210,
   lowService: 122,
@@ -75,12 +76,14 @@ export function layOutService({ width, height }: Size, model: ServiceModel, targ
   const hostsHeight = isNarrow || isLow ? 0 : new Set(routes.map(({ host }) => host)).size * heights.host
   const routeRoom = available - (isLow ? 72 : heights.entry) - hostsHeight
   const maxRoutes = isNarrow ? (isList && isLow ? 2 : 3) : Math.max(1, Math.floor(routeRoom / heights.route))
+  const heightOf = ({ type }: Source): number =>
+    heights[type] + (type === 'outside' && model.balancer ? heights.balancer : 0)
   // The wires of an Ingress or Gateway fan out, and would cross those of another source.
-  let spare = arrangement === 'columns' && !hasNoProxy && active.type !== 'entry' ? available - heights[active.type] : 0
+  let spare = arrangement === 'columns' && !hasNoProxy && active.type !== 'entry' ? available - heightOf(active) : 0
   const sources = all.filter((source) => {
     if (source === active) return true
-    if (source.type === 'entry' || heights[source.type] > spare) return false
-    spare -= heights[source.type]
+    if (source.type === 'entry' || heightOf(source) > spare) return false
+    spare -= heightOf(source)
     return true
   })
 

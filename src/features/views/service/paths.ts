@@ -13,6 +13,7 @@ export const anchors = {
   /** The corner of the Service from which wires run down on a phone. */
   outlet: 'outlet',
   dns: 'dns',
+  balancer: 'balancer',
   /** All selected pods together, and the boundary at which a policy stops a request. */
   backends: 'backends',
   client: (source: Source): string => `client of ${source.anchor}`,
@@ -48,8 +49,15 @@ export function pathsOf(model: ServiceModel, layout: ServiceLayout, failing: Pic
     fromSide: isFromAbove ? 'left' : isStacked ? 'bottom' : 'top',
     to: anchors.client(active),
   }
-  const fromClient = (source: Source): Link =>
-    toService(anchors.client(source), source.type === 'outside' && !model.externalIP ? anchors.nodePort : anchors.port)
+  const fromClient = (source: Source): readonly Link[] =>
+    source.type === 'outside' && model.balancer
+      ? [toHelper(source, anchors.balancer), toService(anchors.balancer, anchors.nodePort)]
+      : [
+          toService(
+            anchors.client(source),
+            source.type === 'outside' && !model.externalIP ? anchors.nodePort : anchors.port,
+          ),
+        ]
   const toBackend = (to: string): Link =>
     isList || (isStacked && isDirect)
       ? { from: anchors.outlet, fromSide: 'bottom', to, toSide: 'left' }
@@ -84,7 +92,7 @@ export function pathsOf(model: ServiceModel, layout: ServiceLayout, failing: Pic
       to: anchors.dns,
       kind: 'idle',
     }
-    return [...lookup, isDirect ? records : { ...fromClient(source), kind: 'flow' }]
+    return [...lookup, ...(isDirect ? [records] : fromClient(source).map((link): Wire => ({ ...link, kind: 'flow' })))]
   }
   const hasRows = maxCells === undefined && model.pods.length > 0
   const hasBackend = model.addresses.length > 0 || model.externalName !== ''
@@ -122,7 +130,7 @@ export function pathsOf(model: ServiceModel, layout: ServiceLayout, failing: Pic
       if (active.type === 'inside') links.push(toHelper(active, anchors.dns))
       if (stage === 'dns') return links
       if (active.type === 'inside') links.push(fromDns)
-      if (!isDirect) links.push(fromClient(active))
+      if (!isDirect) links.push(...fromClient(active))
     }
     if (stage === 'service' || (!pod && failure)) return links
     const isAtRow = hasRows && pod && known.has(pod.uid) && failure?.cause !== 'policy'

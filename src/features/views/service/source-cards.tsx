@@ -1,4 +1,4 @@
-// The clients, with the DNS server, Ingress or Gateway that each goes through.
+// The clients, with the DNS server, load balancer, Ingress or Gateway that each goes through.
 import { Box, Globe } from 'lucide-react'
 import { Fragment, type ReactNode } from 'react'
 import type { ObjectName } from '../../../../workers/contract/view-models/object-name.ts'
@@ -23,11 +23,11 @@ type SourceProps = {
 
 export function SourceCards({ source, model, maxRoutes, problem }: SourceProps): ReactNode {
   const text = useBundledText(serviceText)
-  const { externalIP, ports } = model
+  const { externalIP, ports, balancer } = model
   const [port] = ports
   const address = externalIP ? `${externalIP}:${port?.port}` : `${text.anyNode}:${port?.nodePort}`
   return (
-    <div className={`service-source is-${source.type}`}>
+    <div className={classNames(`service-source is-${source.type}`, balancer && 'has-balancer')}>
       <div data-anchor={anchors.client(source)} className="service-client">
         {source.type === 'inside' ? <Box aria-hidden="true" /> : <Globe aria-hidden="true" />}
         <span>
@@ -35,6 +35,11 @@ export function SourceCards({ source, model, maxRoutes, problem }: SourceProps):
           {source.type === 'outside' && <span className="view-note">{address}</span>}
         </span>
       </div>
+      {source.type === 'outside' && balancer && (
+        <Card anchor={anchors.balancer} className="service-balancer" name={text.balancer}>
+          <p className="view-note">{text.outsideCluster(balancer.nodes)}</p>
+        </Card>
+      )}
       {source.type === 'inside' && <DnsCard model={model} problem={problem} />}
       {source.type === 'entry' && <EntryCard source={source} model={model} maxRoutes={maxRoutes} problem={problem} />}
     </div>

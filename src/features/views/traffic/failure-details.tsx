@@ -76,7 +76,10 @@ function placeBelowStrip(element: HTMLElement | null): void {
   }
   element.popover = 'manual'
   element.togglePopover(true)
-  element.style.left = `${strip.left + 8}px`
-  element.style.width = `${Math.min(760, strip.width - 16)}px`
-  element.style.top = `${Math.max(0, Math.min(strip.bottom, innerHeight - element.offsetHeight - 4))}px`
+  // A large pane zooms its view, and with it these lengths.
+  const zoom = element.currentCSSZoom || 1
+  const top = Math.min(strip.bottom, innerHeight - element.getBoundingClientRect().height - 4)
+  element.style.left = `${strip.left / zoom + 8}px`
+  element.style.width = `${Math.min(760, strip.width / zoom - 16)}px`
+  element.style.top = `${Math.max(0, top) / zoom}px`
 }

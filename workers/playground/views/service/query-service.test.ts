@@ -89,3 +89,13 @@ it('resolves a named target port to its number', async () => {
     kubectl expose pod named --port=80 --target-port=http; sleep 10`)
   expect((await model('named')).ports).toEqual([{ nodePort: '', port: '80', targetPort: 'http (8080)' }])
 })
+
+it("names a cloud's load balancer and the nodes that it sends to", async () => {
+  const cloud = await TestRun.start(2, 'cloud')
+  const balancer = async () =>
+    ((await cloud.api.view({ type: 'service', subject: 'web' })).content?.model as ServiceModel | undefined)?.balancer
+  await cloud.sh('kubectl create service nodeport web --tcp=80; sleep 5')
+  expect(await balancer()).toBeUndefined()
+  await cloud.sh(`kubectl patch service web -p '{"spec":{"type":"LoadBalancer"}}'; sleep 20`)
+  expect(await balancer()).toEqual({ nodes: 2 })
+}, 120_000)

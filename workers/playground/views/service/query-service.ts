@@ -48,11 +48,14 @@ export function queryService(context: ViewContext, subject: string): ViewContent
   const policies = context
     .list<NetworkPolicy>('NetworkPolicy', owner.namespace)
     .flatMap((one) => policyOf(one, selected))
+  const externalIP = service.status?.loadBalancer?.ingress?.[0]?.ip ?? ''
+  const balancer = cloudBalancers(context).find(({ address }) => address === externalIP)
   const model: ServiceModel = {
     service: owner,
     type,
     clusterIP,
-    externalIP: service.status?.loadBalancer?.ingress?.[0]?.ip ?? '',
+    externalIP,
+    ...(balancer && { balancer: { nodes: balancer.healthy.length } }),
     externalName,
     ports: ports.map((one) => {
       const { nodePort, port, targetPort = port, protocol = 'TCP' } = one
@@ -109,4 +112,12 @@ function formatPeer({ ipBlock, namespaceSelector, podSelector }: NetworkPolicyPe
   return Object.entries({ namespace: namespaceSelector, pod: podSelector })
     .flatMap(([kind, selector]) => (selector ? `${kind} ${formatLabelSelector(selector).replace('<none>', '*')}` : []))
     .join(' + ')
+}
+
+type CloudBalancer = { readonly address: string; readonly healthy: readonly string[] }
+
+/** As addons/cloud/load-balancers.ts reports them. */
+function cloudBalancers({ picture }: ViewContext): readonly CloudBalancer[] {
+  const cloud = [...picture.components.values()].find(({ name }) => name === 'cloud')
+  return (cloud?.state['loadBalancers'] ?? []) as readonly CloudBalancer[]
 }
