@@ -10,7 +10,8 @@ import { builtInLesson, habitsOf, handInOf, simulateWork } from '../lessons/simu
 import { nodePlatform } from '../lessons/test-directory.ts'
 import { cpuMsOf, type Measure } from './measure.ts'
 
-const classSize = 30
+/** Their recordings repeat under other names, and each is replayed anew. */
+const simulatedStudents = 10
 /** The table is built this often, because one time is too short to measure. */
 const tableRepeats = 20
 
@@ -18,9 +19,9 @@ export async function* measureHomework(only: string | undefined): AsyncGenerator
   if (only !== undefined && only !== 'homework') return
   const lesson = builtInLesson('first-pod', 1)
   const works: LessonWork[] = []
-  for (let student = 0; student < classSize; student++) works.push(await simulateWork(lesson, habitsOf(student)))
-  const measure = async (classes: number): Promise<{ tableMs: number; verifyMs: number }> => {
-    const files = Array.from({ length: classes }, () => works)
+  for (let student = 0; student < simulatedStudents; student++) works.push(await simulateWork(lesson, habitsOf(student)))
+  const measure = async (fileCount: number): Promise<{ tableMs: number; verifyMs: number }> => {
+    const files = Array.from({ length: fileCount / simulatedStudents }, () => works)
       .flat()
       .map((work, at) => Buffer.from(handInText(handInOf(`Student ${at}`, [work]))))
     let submissions: Submission[] = []
@@ -44,7 +45,7 @@ export async function* measureHomework(only: string | undefined): AsyncGenerator
     })
     return { tableMs: tablesMs / tableRepeats, verifyMs }
   }
-  const [small, large] = [await measure(1), await measure(10)]
+  const [small, large] = [await measure(30), await measure(300)]
   const percent = (100 * large.tableMs) / large.verifyMs
   yield { name: 'class table against verification, 300 files, CPU', value: percent, unit: '%', goal: 1 }
   const ratio = (large.tableMs + large.verifyMs) / (small.tableMs + small.verifyMs)

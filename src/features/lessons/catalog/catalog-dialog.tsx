@@ -35,6 +35,11 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
   const [filter, setFilter] = useState('')
   useEffect(() => void loadSiteCatalog().catch(showProblem), [])
   const body = useRef<HTMLDivElement>(null)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a link may select a tab that a phone has no room for.
+  useEffect(() => {
+    const selected = body.current?.closest('.catalog')?.querySelector('[role="tab"][aria-selected="true"]')
+    selected?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+  }, [tab])
   const scrollToTop = (): void => body.current?.parentElement?.scrollTo(0, 0)
   const close = (): void => {
     useCatalog.getState().loading?.cancel()

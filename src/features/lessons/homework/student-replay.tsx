@@ -9,7 +9,7 @@ import { stepReplay } from '../../../../lesson/homework/step-replay.ts'
 import { pause, seek } from '../../../bridge/commands.ts'
 import { newSessionId, useSession } from '../../../state/session.ts'
 import { homeView, openView } from '../../../state/shown-view.ts'
-import { closeOverlay, openOverlay, showPanel } from '../../../state/workspace.ts'
+import { changeWorkspace, closeOverlay, openOverlay, showPanel, useWorkspace } from '../../../state/workspace.ts'
 import { Button } from '../../../ui/button.tsx'
 import { useCatalog } from '../catalog/catalog-store.ts'
 import { abortSetUp } from '../player/player.ts'
@@ -47,15 +47,20 @@ function replayOf({ runs }: LessonWork, page: number): ReturnType<typeof stepRep
 function showBarDuring(sessionId: string, bar: ReactNode): void {
   const container = document.createElement('div')
   const root = createRoot(container)
+  let wasRightOpen = false
   const unsubscribe = useSession.subscribe(({ id }, before) => {
     if (id === before.id) return
     if (id === sessionId) {
+      // The editor has the teacher's own files, which would be taken for the student's.
+      wasRightOpen = useWorkspace.getState().isRightOpen
+      changeWorkspace({ isRightOpen: false })
       document.body.prepend(container)
       return root.render(bar)
     }
     unsubscribe()
     root.unmount()
     container.remove()
+    if (wasRightOpen) changeWorkspace({ isRightOpen: true })
     void runHost().remove(sessionId)
   })
 }
