@@ -1,4 +1,4 @@
-// Waits that double, with jitter, and start over after a quiet time. Like wait.NewExponentialBackoffManager.
+// Exponential backoff with jitter, which resets after a quiet period. Like wait.NewExponentialBackoffManager.
 import type { Host } from '../simulation/host.ts'
 
 export class BackOff {

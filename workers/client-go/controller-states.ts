@@ -1,13 +1,14 @@
-// What a program of several controllers tells of itself, for its card: who leads, and what each of them has in hand.
+// Reports the state of a controller manager to the diagram: the current leader, and each controller's queue depth and
+// active key.
 import type { Host } from '../simulation/host.ts'
 import type { WorkQueue } from './work-queue.ts'
 
-/** The card shows which keys are in hand; more often than this nobody can read it. */
+/** The minimum interval between reports. Nobody could read faster updates. */
 const statePeriodMs = 20
 
 export class ControllerStates {
   readonly #host: Host
-  /** The queue of every controller by its name; undefined while a late one has not been needed. */
+  /** Work queues by controller name. Undefined until a lazy controller has started. */
   readonly #queues = new Map<string, WorkQueue | undefined>()
   #leader = ''
   #isDue = false

@@ -1,4 +1,5 @@
-// The loop every controller runs: take a key, reconcile it, and try again later if that failed.
+// The worker loop of every controller: take a key, reconcile it, and requeue it with backoff if that fails. The work
+// queue guarantees that no two workers reconcile the same key at once.
 import { klog } from '../component-base/klog.ts'
 import type { Host } from '../simulation/host.ts'
 import { NetworkError } from '../simulation/network-error.ts'
@@ -6,17 +7,17 @@ import { ApiError, isApiError } from './rest-client.ts'
 import type { WorkQueue } from './work-queue.ts'
 
 export type ControllerOptions = {
-  /** As in the trace: `deployment`. */
+  /** The name in the trace, such as `deployment`. */
   readonly name: string
   readonly queue: WorkQueue
-  /** How many keys are in hand at once. */
+  /** The number of keys that are reconciled concurrently. */
   readonly workers: number
   reconcile(key: string): Promise<void>
-  /** Called when a key was taken or laid down, for the program's card. */
+  /** Called when a worker takes or finishes a key, to update the diagram. */
   onChange?(): void
 }
 
-/** A reason to reconcile again that is no fault: a cache that lags behind, a limit reached. */
+/** Requeues a key without logging an error, as when a cache is stale or a limit is reached. */
 export class RetryLater extends Error {}
 
 /** Starts the workers; they run until the program ends. */
@@ -48,7 +49,7 @@ async function work(host: Host, { name, queue, reconcile, onChange }: Controller
   }
 }
 
-/** Bugs of our own (TypeError and the like) end the program, so that they are seen. */
+/** Any other error, such as a TypeError, is a bug in the simulation. It crashes the program so that it is noticed. */
 export function isRetriable(error: unknown): error is Error {
   return error instanceof ApiError || error instanceof NetworkError || error instanceof RetryLater
 }

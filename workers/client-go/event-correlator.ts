@@ -1,43 +1,43 @@
-// Decides what becomes of an event: a new one, one more of a kind, or nothing because there are too many. Like
-// EventCorrelator in client-go/tools/record/events_cache.go.
+// Deduplicates, aggregates and rate-limits Events before they are sent. Like EventCorrelator in
+// client-go/tools/record/events_cache.go.
 import { inOnePiece } from '../apimachinery/in-one-piece.ts'
 import type { Host } from '../simulation/host.ts'
 
-/** What tells events apart; `object` names the object that they are about. */
+/** The fields by which events are correlated. `object` identifies the involved object. */
 export type Correlated = {
   readonly object: string
   readonly type: string
   readonly reason: string
   readonly message: string
-  /** The part of the object that it is about: repeats are of the same part. */
+  /** Events count as duplicates only if they refer to the same part of the object. */
   readonly fieldPath: string
-  /** The name under which it is stored if it is the first of its kind. */
+  /** The name to store the event under, unless it is a duplicate. */
   readonly name: string
-  /** When it happened. */
+  /** When the event occurred. */
   readonly timestamp: string
 }
 
-/** How an event is to be stored: `count` above 1 changes the one that is there. */
+/** How to store an event. A `count` above 1 means that the existing Event is patched. */
 export type Verdict = {
   readonly name: string
   readonly message: string
   readonly count: number
   readonly firstTimestamp: string
-  /** One event for many that are similar: upstream leaves out who reports it. */
+  /** The event aggregates similar ones. Upstream omits the reporting component from such events. */
   readonly isCombined: boolean
-  /** Must be told when it was stored under another name because it had gone. */
+  /** Must be called if the existing Event was gone, and was created again under another name. */
   renamed(name: string): void
 }
 
 type Logged = { name: string; readonly firstTimestamp: string; count: number }
-/** All events of one object, type and reason. Most have one text only, so the others have a map of their own. */
+/** All events with the same object, type and reason. Most have one message, so `others` is allocated on demand. */
 type Similar = {
   readonly message: string
   readonly fieldPath: string
   logged: Logged
   lastMs: number
   others: Map<string, Logged> | undefined
-  /** Distinct texts of late; from the tenth on one event stands for all that follow. */
+  /** Recent distinct messages. From the tenth on, further events are aggregated into one. */
   distinct: Set<string> | undefined
   combined: Logged | undefined
 }
@@ -57,7 +57,7 @@ export class EventCorrelator {
     this.#host = host
   }
 
-  /** Undefined when the event is one too many. */
+  /** Returns undefined if the spam filter drops the event. */
   correlate(event: Correlated): Verdict | undefined {
     const { message, logged, isCombined = false } = this.#log(event)
     if (!this.#mayPass(inOnePiece(event.object, '\n', event.type))) return undefined
@@ -73,7 +73,7 @@ export class EventCorrelator {
     }
   }
 
-  /** Counts repeats, and from the tenth text on combines what is similar. Like EventAggregate and eventObserve. */
+  /** Counts duplicates, and aggregates from the tenth distinct message on. Like EventAggregate and eventObserve. */
   #log({ object, type, reason, message, fieldPath, name, timestamp }: Correlated): {
     message: string
     logged: Logged
@@ -111,7 +111,7 @@ export class EventCorrelator {
     return { message, logged }
   }
 
-  /** Each object has a budget of 25 events of a type, refilled with one in five minutes. */
+  /** The spam filter: a token bucket per object and event type, with a burst of 25 and one token every five minutes. */
   #mayPass(object: string): boolean {
     const nowMs = this.#host.clock.nowMs()
     const budget = this.#budgets.get(object) ?? { tokens: spamBurst, atMs: nowMs }
@@ -129,7 +129,7 @@ function again(logged: Logged | undefined): Logged | undefined {
   return logged
 }
 
-/** Sets an entry as the newest of a bounded cache. */
+/** Inserts or refreshes an entry of an LRU cache. */
 function remember<T>(cache: Map<string, T>, key: string, value: T): void {
   cache.delete(key)
   cache.set(key, value)

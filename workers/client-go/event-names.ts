@@ -12,7 +12,7 @@ export class EventNames {
     this.#epochMs = Math.round(host.clock.unixMs() - host.clock.nowMs())
   }
 
-  /** No two names of one recorder are the same: what happens at one instant is told apart by single nanoseconds. */
+  /** Names are unique per recorder: events in the same instant get consecutive nanoseconds. */
   next(objectName: string): string {
     const now = BigInt(this.#epochMs) * 1_000_000n + BigInt(Math.floor(this.#host.clock.nowMs() * 1_000_000))
     this.#last = now > this.#last ? now : this.#last + 1n

@@ -1,5 +1,5 @@
-// Writes Events about objects, as most components do: repeats raise a count, many similar ones become one, and floods are
-// dropped. Like client-go/tools/record.
+// Records core/v1 Events, as most components do. Recording never blocks the caller: events are queued, correlated and
+// sent in order, and dropped if the queue is full. Like client-go/tools/record.
 
 import { interned } from '../apimachinery/interned.ts'
 import type { KubeObject } from '../apimachinery/object.ts'
@@ -12,7 +12,7 @@ import { EventCorrelator, type Verdict } from './event-correlator.ts'
 import { EventNames } from './event-names.ts'
 import { ApiError, isApiError, type RestClient } from './rest-client.ts'
 
-/** An object, or a reference to one that is not at hand (a Node, to its kubelet). */
+/** An object, or a reference if the caller does not have the object, as the kubelet does for its Node. */
 export type Regarding = KubeObject | { readonly reference: ObjectReference }
 
 type EventDraft = {
@@ -96,7 +96,9 @@ export class EventRecorder {
     }
   }
 
-  /** False when it is worth another try. An event that the API server refuses is dropped, as upstream does. */
+  /**
+   * Returns false if the request should be retried. An event that the API server rejects is dropped, as upstream does.
+   */
   async #send(draft: EventDraft, verdict: Verdict): Promise<boolean> {
     const { name, message, count } = verdict
     try {
@@ -156,7 +158,7 @@ export function referenceTo(object: Regarding, fieldPath?: string): ObjectRefere
   }
 }
 
-/** What an event is about, as text: the uid alone where there is one. */
+/** Identifies the involved object, by UID if it has one. */
 function keyOf({ kind, namespace, name, uid }: ObjectReference): string {
   return uid || `${kind}/${namespace}/${name}`
 }

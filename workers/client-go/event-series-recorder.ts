@@ -1,5 +1,5 @@
-// Writes Events in the newer style of events.k8s.io, as kube-scheduler does: with a microsecond eventTime, an action, and a
-// series for repeats. Like client-go/tools/events.
+// Records events.k8s.io Events, as kube-scheduler does: with a microsecond eventTime, an action, and a series for
+// duplicates. Like client-go/tools/events.
 import { interned } from '../apimachinery/interned.ts'
 import type { ObjectReference } from '../apis/core/types.ts'
 import { newerEvents } from '../apis/resources.ts'
@@ -36,10 +36,10 @@ export class EventSeriesRecorder {
   readonly #instance: string
   readonly #names: EventNames
   readonly #known = new Map<string, Known>()
-  /** Spares building the key for a pod that fails to schedule again and again. */
+  /** Avoids building the key for a pod that repeatedly fails to schedule. */
   #lastRepeated = new WeakMap<Regarding, Known>()
 
-  /** `controller` is `default-scheduler`, `instance` that with the machine's name: `default-scheduler-control-plane`. */
+  /** For example, `controller` is `default-scheduler` and `instance` is `default-scheduler-control-plane`. */
   constructor(host: Host, client: RestClient, controller: string, instance: string) {
     this.#host = host
     this.#client = client
@@ -88,7 +88,7 @@ export class EventSeriesRecorder {
     this.#record(fresh)
   }
 
-  /** The second one turns the event into a series; from then on it is only counted, and told now and then. */
+  /** The first duplicate starts a series and is sent at once. Later ones are counted, and sent periodically. */
   #repeat(known: Known): void {
     const { clock } = this.#host
     const isFirstRepeat = known.series === undefined
@@ -146,7 +146,7 @@ export class EventSeriesRecorder {
     }
   }
 
-  /** Forgets what has not been repeated for six minutes; a series is told a last time. Like finishSeries. */
+  /** Evicts events that have not recurred for six minutes, and sends the final count of a series. Like finishSeries. */
   #finishSeries(): void {
     this.#lastRepeated = new WeakMap()
     const endedMs = this.#host.clock.nowMs() - finishMs

@@ -1,4 +1,4 @@
-// HTTPS with texts for bodies, as curl and wget speak it: to the API server, or to anybody else.
+// An HTTPS client with text bodies, for curl and wget. It reaches both the API server and ordinary HTTP servers.
 import type { Http, HttpRequest, HttpResponse } from '../protocols/http.ts'
 import type { KubeApi, KubeApiRequest, KubeApiResponse } from '../protocols/kube-api.ts'
 import type { Host } from '../simulation/host.ts'
@@ -7,8 +7,9 @@ import { NetworkError } from '../simulation/network-error.ts'
 const methods: readonly string[] = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'] satisfies KubeApiRequest['method'][]
 
 /**
- * Resolves with the answer; what the API server sends as a stream (logs, watches) goes to `onText` piece by piece, and the
- * answer's body is empty. Who else serves HTTPS speaks plain HTTP here. Rejects with a {@link NetworkError}.
+ * Resolves with the response. A stream from the API server (logs, watches) goes to `onText` in chunks, and the response
+ * body is then empty. Other HTTPS servers use the plain `http` protocol in the simulation. Rejects with a {@link
+ * NetworkError}.
  */
 export async function askOverHttps(
   host: Host,
@@ -20,7 +21,7 @@ export async function askOverHttps(
   try {
     return await askApiServer(host, address, request, onText, timeoutMs)
   } catch (error) {
-    // It hangs up on whoever speaks another language.
+    // A server that does not speak `kube-api` resets the connection, so fall back to `http`.
     if (!(error instanceof NetworkError) || error.code !== 'reset') throw error
   }
   return host.network.call<Http>('http', address, request, timeoutMs > 0 ? { timeoutMs } : {})
@@ -82,13 +83,13 @@ function parsed(body: string): unknown {
   }
 }
 
-/** Such clients get JSON that people can read. */
+/** Indents JSON, as the API server does for curl and wget. */
 function textOf(body: unknown): string {
   if (body === undefined) return ''
   return typeof body === 'string' ? body : `${JSON.stringify(body, inOrder, 2)}\n`
 }
 
-/** What an object is comes first, and last how it does. */
+/** Orders an object's fields as the API server does: kind, apiVersion and metadata first, and status last. */
 function inOrder(_key: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || !('metadata' in value)) return value
   const { kind, apiVersion, metadata, status, ...rest } = value as Readonly<Record<string, unknown>>

@@ -1,11 +1,12 @@
-// The store of an informer: objects by key, and by the values of named indexes. Like client-go/tools/cache/thread_safe_store.go.
+// An informer's store: objects by key, with named secondary indexes. Every write keeps all indexes consistent with the
+// stored objects. Like client-go/tools/cache/thread_safe_store.go.
 import { type KubeObject, keyOf } from '../apimachinery/object.ts'
 
 /** The values under which an object is found in one index. */
 export type IndexFunction<T> = (object: T) => readonly string[]
 export type Indexers<T> = Readonly<Record<string, IndexFunction<T>>>
 
-/** Where an object is, whatever its state: indexes lead there, and need not hear of most changes. */
+/** Indexes point to an object's slot, so an update that keeps the indexed values does not have to touch them. */
 type Slot<T> = { object: T }
 type Index<T> = { readonly valuesOf: IndexFunction<T>; readonly buckets: Map<string, Set<Slot<T>>> }
 
@@ -17,7 +18,7 @@ export class Indexer<T extends KubeObject> {
     return this.#objects.size
   }
 
-  /** Adds indexes, over what is there already too. An index of the same name stays as it is. */
+  /** Adds indexes and fills them from the stored objects. An existing index of the same name is kept. */
   addIndexers(indexers: Indexers<T>): void {
     for (const [name, valuesOf] of Object.entries(indexers)) {
       if (this.#indexes.has(name)) continue
@@ -89,7 +90,7 @@ function objectsIn<T>(slots: Iterable<Slot<T>>): T[] {
   return [...slots].map(({ object }) => object)
 }
 
-/** Most changes leave an object where it is in an index. */
+/** Most updates do not change an object's indexed values. */
 function isSame(a: readonly string[], b: readonly string[]): boolean {
   return a.length === b.length && a.every((value, i) => value === b[i])
 }

@@ -1,18 +1,22 @@
-// Gives every part of a program that asks for the same resource the same informer. Like client-go/informers.
+// Shares informers within a program: there is one informer for each resource, namespace and pair of selectors. Like
+// client-go/informers.
 import type { KubeObject } from '../apimachinery/object.ts'
 import type { Resource } from '../apimachinery/resource.ts'
 import type { Host } from '../simulation/host.ts'
 import { Informer, type InformerOptions } from './informer.ts'
 import type { RestClient } from './rest-client.ts'
 
-/** After a checkpoint the API server starts again too. Backing off in this time would leave caches empty once the run has opened. */
+/**
+ * How long informers retry without backoff after a checkpoint is restored. The API server restarts then too, and
+ * backing off would leave caches empty when the run opens.
+ */
 const resumeMs = 4000
 
 export class InformerFactory {
   readonly #host: Host
   readonly #client: RestClient
   readonly #informers = new Map<string, Informer>()
-  /** From a checkpoint that was taken while no API server could be reached. */
+  /** Cache contents from a checkpoint that was taken while no API server was reachable. */
   readonly #cached: Map<string, readonly KubeObject[] | false>
   readonly #retriesQuicklyUntilMs: number
 
@@ -29,7 +33,7 @@ export class InformerFactory {
     this.#retriesQuicklyUntilMs = host.resume('resumed', () => undefined) ? host.clock.nowMs() + resumeMs : 0
   }
 
-  /** The informer of a resource; asked again with the same options (indexers aside), the same one. */
+  /** Returns the shared informer for a resource. Calls that differ only in their indexers get the same one. */
   informer<T extends KubeObject>(resource: Resource, options: InformerOptions<T> = {}): Informer<T> {
     const { namespace = '', fieldSelector = '', labelSelector = '', indexers } = options
     const key = [resource.group, resource.version, resource.plural, namespace, fieldSelector, labelSelector].join('|')
@@ -43,7 +47,7 @@ export class InformerFactory {
     return informer
   }
 
-  /** Stops the informer of a resource that is no more. */
+  /** Stops and removes the informers of a resource that is no longer served. */
   forget(resource: Resource): void {
     const prefix = `${[resource.group, resource.version, resource.plural].join('|')}|`
     for (const [key, informer] of this.#informers) {
@@ -58,7 +62,7 @@ export class InformerFactory {
     for (const [key, informer] of this.#informers) informer.start(this.#cached.get(key), this.#retriesQuicklyUntilMs)
   }
 
-  /** Resolves when all informers asked for so far have their first list. */
+  /** Resolves when all informers requested so far have synced. */
   async waitForSync(): Promise<void> {
     for (const informer of this.#informers.values()) {
       if (informer.hasSynced) continue

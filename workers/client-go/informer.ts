@@ -1,5 +1,8 @@
-// A local mirror of one resource, kept up by one list and then a watch. Like client-go's reflector and shared informer,
-// in one. Handlers are called synchronously, under the cause of the watch event. Objects are shared by reference.
+// A local cache of one resource, filled by a list and kept current by a watch. It combines client-go's reflector and
+// shared informer.
+//
+// The cache may lag behind the API server, but is updated before handlers hear of a change. Handlers run synchronously,
+// with the watch event as their trace cause. Objects are shared by reference and must not be mutated.
 
 import { type KubeList, type KubeObject, keyOf } from '../apimachinery/object.ts'
 import type { Resource } from '../apimachinery/resource.ts'
@@ -25,7 +28,7 @@ export type InformerOptions<T> = {
   readonly indexers?: Indexers<T>
 }
 
-/** What a watch came to: go on where it ended, go on after a pause, or list again. */
+/** What to do when a watch ends: resume it, resume it after a backoff, or relist. `expired` also resets the version. */
 type WatchEnd = 'resume' | 'retry' | 'relist' | 'expired'
 
 export class Informer<T extends KubeObject = KubeObject> {
@@ -42,7 +45,7 @@ export class Informer<T extends KubeObject = KubeObject> {
   #started = false
   #synced = false
   #stopped = false
-  /** Whether its watch has failed, and nothing has arrived since. */
+  /** Whether the last list or watch failed, and nothing has arrived since. */
   isStale = false
   #endWatch: (() => void) | undefined
 
@@ -55,7 +58,7 @@ export class Informer<T extends KubeObject = KubeObject> {
     if (options.indexers) this.#store.addIndexers(options.indexers)
   }
 
-  /** Whether the first list has arrived and all handlers have heard of it. */
+  /** Whether the initial list has arrived and been delivered to all handlers. */
   get hasSynced(): boolean {
     return this.#synced
   }
@@ -84,19 +87,22 @@ export class Informer<T extends KubeObject = KubeObject> {
     this.#store.addIndexers(indexers)
   }
 
-  /** Adds a handler; it hears at once of what is known already. */
+  /** Adds a handler, and calls its `onAdd` at once for each cached object. */
   addHandler(handler: EventHandler<T>): void {
     this.#handlers.push(handler)
     if (handler.onAdd) for (const object of this.#store.list()) handler.onAdd(object, true)
   }
 
-  /** Calls `run` once the first list is in. */
+  /** Calls `run` once the informer has synced. */
   whenSynced(run: () => void): void {
     if (this.#synced) run()
     else this.#onSynced.push(run)
   }
 
-  /** Starts to list and watch, until the program ends. Does nothing the second time. `cached` stands in for a list that is late. */
+  /**
+   * Lists and watches until the program ends. Further calls do nothing. If the initial list has not arrived after a
+   * second, `cached` is used in its place.
+   */
   start(cached?: readonly T[] | false, retriesQuicklyUntilMs = 0): void {
     if (this.#started) return
     this.#started = true
@@ -108,7 +114,7 @@ export class Informer<T extends KubeObject = KubeObject> {
     this.#host.spawn(() => this.#run(retriesQuicklyUntilMs))
   }
 
-  /** Watches no longer; what is known stays. For resources that are no more. */
+  /** Stops watching and keeps the cache. Used when a resource is no longer served. */
   stop(): void {
     this.#stopped = true
     this.#endWatch?.()
@@ -124,7 +130,7 @@ export class Informer<T extends KubeObject = KubeObject> {
     }
   }
 
-  /** Lists anew; false when that failed. The first list may come from the API server's cache (resourceVersion 0). */
+  /** Returns false on failure. The initial list may be served from the API server's watch cache (resourceVersion 0). */
   async #list(): Promise<boolean> {
     const { namespace = '', fieldSelector = '', labelSelector = '' } = this.#options
     const resourceVersion = this.#resourceVersion === '' ? '0' : this.#resourceVersion
@@ -246,7 +252,7 @@ export class Informer<T extends KubeObject = KubeObject> {
   }
 }
 
-/** Like the reflector: a refused connection or an overloaded server is asked again, anything else makes it list anew. */
+/** Like the reflector: retry the watch after a refused connection or a 429, and relist after any other error. */
 function afterError(error: NetworkError | ApiError): WatchEnd {
   if (error instanceof NetworkError) return error.code === 'refused' ? 'retry' : 'relist'
   if (isApiError(error, 'Expired', 'Gone')) return 'expired'

@@ -1,5 +1,7 @@
-// Lets one of several instances of a program work at a time: it holds a Lease and renews it. Like
-// client-go/tools/leaderelection. A leader that cannot renew in time must end itself: `onStoppedLeading` sees to it.
+// Elects one active instance of a program, which holds a Lease and renews it. Like client-go/tools/leaderelection.
+//
+// A candidate takes over only after it has seen the Lease unchanged for a whole lease duration. There is no fencing, so
+// a leader that misses its renew deadline must exit in `onStoppedLeading`.
 
 import type { KubeObject } from '../apimachinery/object.ts'
 import type { Lease } from '../apis/coordination/types.ts'
@@ -12,22 +14,22 @@ import { ApiError, isApiError, pathOf, type RestClient } from './rest-client.ts'
 export type LeaderElectionOptions = {
   readonly namespace: string
   readonly name: string
-  /** Who this instance is: `control-plane_2f7a…`. */
+  /** The unique ID of this instance, such as `control-plane_2f7a…`. */
   readonly identity: string
   readonly leaseDurationMs?: number
   readonly renewDeadlineMs?: number
   readonly retryPeriodMs?: number
   onStartedLeading(): void
   onStoppedLeading(): void
-  /** Called when another instance leads. */
+  /** Called when the observed leader changes. */
   onNewLeader?(identity: string): void
-  /** Called with the Lease when this instance became its holder, to write the event. */
+  /** Called when this instance acquires the Lease, so that the caller can record an Event. */
   onAcquired?(lease: KubeObject): void
 }
 
 /**
- * Resolves when leadership was lost. The client should have a timeout shorter than the renew deadline, else a request
- * that hangs costs the leadership.
+ * Resolves when leadership is lost. The client's timeout should be shorter than the renew deadline, or a single hung
+ * request loses the leadership.
  */
 export async function runLeaderElection(host: Host, client: RestClient, options: LeaderElectionOptions): Promise<void> {
   const { renewDeadlineMs = 10_000, retryPeriodMs = 2_000 } = options
@@ -56,7 +58,7 @@ class Elector {
   readonly #host: Host
   readonly #client: RestClient
   readonly #options: LeaderElectionOptions
-  /** The lease as last seen, and when it was seen to change: clocks of other machines are not trusted. */
+  /** The last observed Lease, and the local time at which it changed. Other machines' clocks are not trusted. */
   #observed: Lease | undefined
   #observedMs = 0
   #reportedLeader = ''

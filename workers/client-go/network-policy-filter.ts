@@ -35,7 +35,7 @@ export function networkPolicyFilter(
   }
   return ({ source, ip: destination, port, transport }) =>
     policyDecisions({ source, destination, port, protocol: transport.toUpperCase() }, cluster)
-      // Each node decides for its own pods.
+      // Each node enforces policies only for its own pods.
       .filter(({ pod }) => pod.spec.nodeName === nodeName)
       .map((decision) => {
         const { direction, isAllowed } = decision
@@ -54,7 +54,7 @@ function nameOf({ metadata }: Pod | NetworkPolicy): string {
   return `${metadata.namespace}/${metadata.name}`
 }
 
-/** Pods on the machine's network are the machine, and the addresses of those that have ended go to others. */
+/** Host-network pods share the node's address, and the addresses of terminated pods are reused, so skip both. */
 function addressesOf({ spec, status }: Pod): string[] {
   const isOver = status?.phase === 'Succeeded' || status?.phase === 'Failed'
   return spec.hostNetwork || isOver || !status?.podIP ? [] : [status.podIP]

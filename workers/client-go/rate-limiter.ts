@@ -1,4 +1,4 @@
-// A token bucket: so many requests a second, with a burst. Like client-go/util/flowcontrol.
+// A token bucket rate limiter with a QPS and a burst. Like client-go/util/flowcontrol.
 import type { Host } from '../simulation/host.ts'
 
 export class RateLimiter {
@@ -16,7 +16,7 @@ export class RateLimiter {
     this.#atMs = host.clock.nowMs()
   }
 
-  /** Waits until a request may be sent. First come, first served: a waiter has already taken its token. */
+  /** Waits until a request may be sent. Waiters are served in order, because each reserves its token before waiting. */
   async take(): Promise<void> {
     const nowMs = this.#host.clock.nowMs()
     this.#tokens = Math.min(this.#burst, this.#tokens + ((nowMs - this.#atMs) / 1000) * this.#qps)

@@ -1,5 +1,5 @@
-// YAML as programs read it from disk. What kubeadm writes is plain; for anything else that people put into a file, a whole
-// YAML reader is fetched.
+// Parses the YAML files that components read from disk. A small parser handles the plain YAML that kubeadm writes; the
+// full parser is loaded lazily for anything else.
 import { parsePlainYaml } from '../apimachinery/plain-yaml.ts'
 import type { Host } from '../simulation/host.ts'
 
@@ -13,7 +13,9 @@ export async function readYaml(host: Host, text: string): Promise<unknown> {
   return parse(text, { uniqueKeys: false, maxAliasCount: 10 })
 }
 
-/** JSON is YAML too, and read much faster; undefined: flow style YAML begins like this as well. */
+/**
+ * JSON is valid YAML and parses much faster. Returns undefined on failure, since flow-style YAML also starts with `{`.
+ */
 function parseJson(text: string): unknown {
   try {
     return JSON.parse(text)

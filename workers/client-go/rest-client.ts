@@ -1,4 +1,5 @@
-// A client of the API server: builds requests, limits its own rate, and turns refusals into errors. Like client-go/rest.
+// A REST client for the API server: it builds requests, rate-limits them, and turns error responses into ApiErrors.
+// Like client-go/rest.
 
 import type { Status } from '../apimachinery/meta-types.ts'
 import type { KubeList, KubeObject } from '../apimachinery/object.ts'
@@ -12,21 +13,23 @@ import type { NetworkError } from '../simulation/network-error.ts'
 import { RateLimiter } from './rate-limiter.ts'
 
 export type RestConfig = {
-  /** `192.168.1.10:6443`. */
+  /** Host and port, such as `192.168.1.10:6443`. */
   readonly server: string
-  /** `kubelet/v1.36.2 (linux/amd64)`: its first word is the field manager. */
+  /** Such as `kubelet/v1.36.2 (linux/amd64)`. The part before the first slash is the default field manager. */
   readonly userAgent: string
-  /** Headers that tell who is calling: `authorization` or `x-client-cert`. */
+  /** The headers that authenticate the caller: `authorization` or `x-client-cert`. */
   readonly identity: Readonly<Record<string, string>>
-  /** How to verify the server; undefined: not at all. */
+  /** How to verify the server's certificate. Undefined skips verification. */
   readonly handshake?: Handshake | undefined
-  /** Requests a second and burst, as client-go limits them (5 and 10); 0: no limit. */
+  /**
+   * The client-side rate limit. As in client-go, the defaults are 5 QPS and a burst of 10. A `qps` of 0 disables it.
+   */
   readonly qps?: number
   readonly burst?: number
   readonly timeoutMs?: number
 }
 
-/** The API server said no. `status` has reason, code and details. */
+/** An error response from the API server. `status` has the reason, code and details. */
 export class ApiError extends Error {
   readonly status: Status
   constructor(status: Status) {
@@ -37,7 +40,7 @@ export class ApiError extends Error {
     return this.status.reason ?? ''
   }
 
-  /** What an answer refuses. Where no Status is told, as by paths that nobody serves, the code says all there is. */
+  /** Converts an error response. If its body is not a Status, as for an unknown path, one is derived from the code. */
   static of({ status: code, body }: KubeApiResponse): ApiError {
     if (typeof body === 'object' && body !== null) return new ApiError(body as Status)
     if (code === 503)
@@ -77,7 +80,7 @@ export type DeleteRequest = {
 export type PatchType = 'json' | 'merge' | 'strategic-merge' | 'apply'
 export type WatchHandlers<T> = {
   onEvent(event: WatchEvent<T>): void
-  /** The watch is over; `error` is the network's, or the API server's refusal. */
+  /** Called when the watch ends, with the network or API error if there was one. */
   onEnd(error: NetworkError | ApiError | undefined): void
   onOpen?(): void
 }
@@ -113,7 +116,7 @@ export class RestClient {
     return this.#body('GET', pathOf(resource, namespace, name))
   }
 
-  /** The items of a list don't say what they are; the client, which knows, puts it back. */
+  /** The API server omits kind and apiVersion from list items, so the client restores them. */
   async list<T = KubeObject>(resource: Resource, namespace: string, options: ListOptions = {}): Promise<KubeList<T>> {
     const list = await this.#body<KubeList<T>>('GET', withQuery(pathOf(resource, namespace), options))
     const { apiVersion } = list
@@ -150,7 +153,7 @@ export class RestClient {
     })
   }
 
-  /** Server-side, taking over the fields that others own, as controllers do. */
+  /** Server-side apply with `force`, which takes over conflicting fields, as controllers do. */
   apply<T = KubeObject>(resource: Resource, object: KubeObject, fieldManager: string, subresource = ''): Promise<T> {
     const { namespace = '', name } = object.metadata
     const path = `${pathOf(resource, namespace, name, subresource)}?fieldManager=${fieldManager}&force=true`
@@ -234,7 +237,7 @@ export class RestClient {
     )
   }
 
-  /** Sends one request and returns the answer as it is, refusals too. Rejects only when the network fails. */
+  /** Sends one request and returns the raw response, whatever its status. Rejects only on a network error. */
   async request(
     method: KubeApiRequest['method'],
     path: string,
@@ -244,7 +247,7 @@ export class RestClient {
     const host = this.#host
     const { cause } = host
     await this.#limiter?.take()
-    // Meanwhile others may have gone on under a cause of theirs.
+    // Other tasks may have changed the current trace cause during the wait.
     const { cause: theirs } = host
     host.cause = cause
     const { timeoutMs } = this.#config
@@ -294,7 +297,7 @@ export class RestClient {
     this.#sharedHeaders.clear()
   }
 
-  /** The same headers are the same object: most requests of a client differ in nothing but path and body. */
+  /** Reuses one headers object per content type, since most requests differ only in path and body. */
   #headers(contentType: string, own: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
     const type = own['content-type'] ?? contentType
     let shared = this.#sharedHeaders.get(type)
@@ -309,7 +312,7 @@ export class RestClient {
   }
 }
 
-/** `/apis/apps/v1/namespaces/default/deployments/web/status`. */
+/** Builds a path such as `/apis/apps/v1/namespaces/default/deployments/web/status`. */
 export function pathOf(resource: Resource, namespace: string, name = '', subresource = ''): string {
   const root = resource.group === '' ? `/api/${resource.version}` : `/apis/${resource.group}/${resource.version}`
   const scope = resource.namespaced && namespace !== '' ? `/namespaces/${namespace}` : ''

@@ -3,7 +3,7 @@ import type { Service } from '../apis/core/types.ts'
 import type { EndpointSlice } from '../apis/discovery/types.ts'
 import type { ServiceBackendPort } from '../apis/networking/types.ts'
 
-/** `10.244.1.5:8080`, of pods that are ready. Empty when there is no such port. */
+/** Returns ready endpoints such as `10.244.1.5:8080`, or none if the Service has no such port. */
 export function endpointsOf(
   service: Service | undefined,
   wanted: ServiceBackendPort | undefined,

@@ -1,5 +1,7 @@
-// A queue of keys: a key that waits is not added twice, and a key in hand is given to nobody else until it is done.
-// Like client-go/util/workqueue. It keeps with each key the cause it was added under.
+// A deduplicating work queue. Like client-go/util/workqueue.
+//
+// A key is queued at most once, and is processed by at most one worker at a time. A key that is added while it is being
+// processed is queued again when the worker is done. Each key carries the trace cause under which it was added.
 import type { Timer } from '../simulation/agenda.ts'
 import type { Host, Signal } from '../simulation/host.ts'
 
@@ -22,24 +24,24 @@ export class WorkQueue {
     this.name = name
   }
 
-  /** How many keys wait to be taken. */
+  /** The number of queued keys. */
   get length(): number {
     return this.#queue.length - this.#head
   }
 
-  /** The keys in hand. */
+  /** The keys that are being processed. */
   get inHand(): ReadonlySet<string> {
     return this.#processing
   }
 
-  /** Adds a key. What made it dirty last is its cause; something that happens by itself is nobody's cause. */
+  /** Adds a key. The latest cause wins, but an add without a cause, such as a periodic one, keeps the earlier cause. */
   add(key: string): void {
     const known = this.#dirty.get(key)
     this.#dirty.set(key, this.#host.cause || known || 0)
     if (known === undefined && !this.#processing.has(key)) this.#push(key)
   }
 
-  /** Adds a key after some time; of two times the earlier counts. */
+  /** Adds a key after a delay. If the key is already waiting, the earlier deadline wins. */
   addAfter(key: string, delayMs: number): void {
     if (delayMs <= 0) return this.add(key)
     const { clock } = this.#host
@@ -55,7 +57,7 @@ export class WorkQueue {
     )
   }
 
-  /** Adds a key after 5 ms, and after twice as long each time it failed again, up to 1,000 s. */
+  /** Adds a key with exponential backoff: 5 ms, doubled for each failure, up to 1,000 s. */
   addRateLimited(key: string): void {
     const failures = this.#failures.get(key) ?? 0
     this.#failures.set(key, failures + 1)
@@ -66,12 +68,12 @@ export class WorkQueue {
     return this.#failures.get(key) ?? 0
   }
 
-  /** Forgets the failures of a key. */
+  /** Resets the backoff of a key. */
   forget(key: string): void {
     this.#failures.delete(key)
   }
 
-  /** Takes the next key, under its cause; waits for one. */
+  /** Waits for the next key, and makes its cause the current one. The caller must call `done`. */
   async get(): Promise<string> {
     while (this.length === 0) {
       const signal = this.#host.signal()
@@ -89,7 +91,7 @@ export class WorkQueue {
     return key
   }
 
-  /** Lays a key down; it is queued again if it was added meanwhile. */
+  /** Marks a key as processed. It is requeued if it was added in the meantime. */
   done(key: string): void {
     this.#processing.delete(key)
     if (this.#dirty.has(key)) this.#push(key)

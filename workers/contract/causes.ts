@@ -3,46 +3,46 @@
 import type { Target } from './target.ts'
 import type { TraceLine } from './views.ts'
 
-/** Why something happened: a chain of records, each of which led to the next. */
+/** The causal chain that led to a trace record. */
 export type Why = {
-  /** How the chain begins. `forgotten`: with records that can no longer be looked at. */
+  /** What started the chain. `forgotten`: its first records are no longer retained. */
   readonly origin: 'person' | 'fault' | 'cluster' | 'forgotten'
-  /** From the beginning to the record that was asked about. */
+  /** From the root cause to the requested record. */
   readonly steps: readonly CauseStep[]
-  /** The same on a clock, with what else the beginning set off meanwhile. */
+  /** The chain as timed spans, together with the concurrent effects of the same root cause. */
   readonly spans: readonly CauseSpan[]
-  /** The line of the reader's file that asked for it. */
+  /** The line of the user's manifest that caused it. */
   readonly manifest?: { readonly file: string; readonly line: number }
 }
 
 export type CauseStep = TraceLine & {
   readonly fact: Fact
-  /** What it is best looked at by: the message, the object, the program or the machine. */
+  /** What to select in order to inspect this step: a message, an object, a program or a machine. */
   readonly target?: Target
-  /** No message led here from the step before, but the absence of one: a dead machine says nothing. */
+  /** The link from the previous step is a missing message, as when a machine is down. */
   readonly isSilence?: boolean
-  /** Nothing led here from the step before but time: it was tried again. */
+  /** The link from the previous step is a timed retry. */
   readonly isAgain?: boolean
 }
 
-/** Something that took time: a program at work, or a message on its way. */
+/** An interval in which a program was working or a message was in flight. */
 export type CauseSpan = {
-  /** The record that it ends with, or that sent the message. */
+  /** The record that ends the span, or that sent the message. */
   readonly record: number
-  /** Id of the component at work; of a message, where it arrives. */
+  /** The ID of the working component, or of the message's receiver. */
   readonly lane: string
   readonly from?: string
   readonly startMs: number
   readonly endMs: number
   readonly text: string
-  /** Whether it is part of the chain: had it been shorter, the end would have come earlier. */
+  /** Whether the span is on the critical path: if it were shorter, the chain would have ended earlier. */
   readonly isCritical: boolean
 }
 
-/** What happened, for a sentence in the reader's language: `key` chooses it, `values` go into it. */
+/** A translatable description of an event. `key` selects the sentence, and `values` fill its placeholders. */
 export type Fact = { readonly key: FactKey; readonly values: Readonly<Record<string, string | number>> }
 export type FactKey =
-  // A person's doing.
+  // User actions.
   | 'applied'
   | 'typed'
   | 'stdin'
@@ -75,7 +75,7 @@ export type FactKey =
   | 'packet'
   | 'unheard'
   | 'message'
-  // What the API server stored.
+  // API writes.
   | 'created'
   | 'bound'
   | 'reported'
@@ -83,7 +83,7 @@ export type FactKey =
   | 'deleting'
   | 'deleted'
   | 'modified'
-  // Choices.
+  // Decisions of components.
   | 'scheduled'
   | 'unschedulable'
   | 'scale'
@@ -94,7 +94,7 @@ export type FactKey =
   | 'retry'
   | 'denied'
   | 'decision'
-  // The truth on machines.
+  // Actual state on machines.
   | 'sandbox'
   | 'pulling'
   | 'pulled'

@@ -1,4 +1,5 @@
-// The methods that the cluster worker exposes to the page. Everything in this directory is types only.
+// The methods that the cluster worker exposes to the page. This directory is the contract between the two: the page
+// imports only its types, so no simulation code runs on the main thread.
 
 import type { CauseStep, Why } from './causes.ts'
 import type { DocumentResult } from './documents.ts'
@@ -21,26 +22,32 @@ import type { Workings } from './workings.ts'
 
 /** What the worker exposes. Every promise rejects with a plain Error whose message can be shown. */
 export type ClusterApi = {
-  /** Boots a cluster, or replays a recorded run up to its last input, and begins to send frames to `onFrame`; a promise from it holds more back. */
+  /**
+   * Boots a cluster, or replays a recording up to its last input, and starts sending frames to `onFrame`. If `onFrame`
+   * returns a promise, it applies backpressure to further frames.
+   */
   start(recording: Recording, onFrame: (frame: Frame) => unknown, downloader?: Downloader): Promise<Replayed>
   play(): Promise<void>
   pause(): Promise<void>
-  /** Virtual seconds a second, 0.001 to 1000, or `story`: slow while something happens that a person caused, else fast. */
+  /**
+   * Virtual seconds per real second, from 0.001 to 1000. `story` (Auto) is slow during user-caused activity, and else
+   * fast.
+   */
   setSpeed(speed: Speed): Promise<void>
-  /** Runs to the next moment of interest (then pauses). False: none came for a long time. */
+  /** Runs to the next matching event and pauses. Returns false if none occurs within the time limit. */
   step(goal?: StepGoal): Promise<boolean>
-  /** Goes back to the moment of interest before, over what was recorded. False: there is none. */
+  /** Moves back to the previous matching event in the recorded history. Returns false if there is none. */
   stepBack(goal?: StepGoal): Promise<boolean>
   /**
-   * Goes to a moment (then pauses): to the past over what was recorded, to what has not been yet by running there as fast
-   * as can be. Resolves with where it is then: elsewhere when it was cancelled or that far back nothing is kept.
+   * Moves to a time and pauses. A past time is read from the recorded history; a later one is reached by running at
+   * full speed. Resolves with the time reached, which differs if the seek was canceled or the history is too short.
    */
   seek(atMs: number): Promise<number>
-  /** Ends a run to a later moment where it is. */
+  /** Stops a forward seek at the time that it has reached. */
   cancel(): Promise<void>
-  /** What happened when, between two moments, with how busy the cluster was in so many equal parts of that time. */
+  /** The notable events between two times, and the message rate in each of `parts` equal intervals. */
   timeline(fromMs: number, toMs: number, parts: number): Promise<TimelineView>
-  /** Applies manifests as `kubectl apply -f` does. `file` is the name they are known under. */
+  /** Applies manifests as `kubectl apply -f` does. `file` is the file name shown in messages. */
   apply(text: string, file: string, dryRun: boolean): Promise<readonly DocumentResult[]>
   /** Prepares a `kubectl get -o yaml` dump for a new cluster. The running cluster is not affected. */
   planImport(text: string): Promise<ImportPlan>
@@ -48,7 +55,9 @@ export type ClusterApi = {
   draftImageDescription(images: readonly string[]): Promise<string>
   /** The workloads with a running pod whose image the ImageDescriptions in `text` name. */
   describedWorkloads(text: string): Promise<readonly ObjectKey[]>
-  /** Puts a file of any bytes into the home folder of the laptop. Returns the error of an invalid image description in it. */
+  /**
+   * Writes a file to the laptop's home directory. Returns an error message if it holds an invalid image description.
+   */
   putFile(name: string, base64: string): Promise<string | undefined>
   /**
    * Runs a line in a terminal's shell; output comes through frames' `terminal`. Resolves with the exit code.
@@ -61,7 +70,7 @@ export type ClusterApi = {
   input(text: string, terminal?: TerminalId): Promise<void>
   /** Ends a terminal's shell and everything that runs in it. */
   closeTerminal(terminal: TerminalId): Promise<void>
-  /** What could stand at the cursor, as the shell's completion offers it. */
+  /** The shell's completions at the cursor. */
   complete(line: string, cursor: number, terminal?: TerminalId): Promise<Completion>
   chaos(fault: Fault): Promise<void>
   /** Resolves once the Node object has been changed too: with kubectl's error if that failed, or else with ''. */
@@ -70,7 +79,7 @@ export type ClusterApi = {
   columnsOf(
     plural: string,
   ): Promise<readonly { readonly name: string; readonly wideOnly: boolean; readonly numeric: boolean }[]>
-  /** Everything known about one thing, for the inspector; undefined when it is gone and forgotten. */
+  /** The inspector's data for a target. Undefined if it no longer exists and is not in the history. */
   inspect(target: Target): Promise<Inspection | undefined>
   /** What a focused view draws, at the time shown. Traffic totals leave out requests sent before `totalsSinceMs`. */
   view(name: ViewName, totalsSinceMs?: number): Promise<ViewResult>
@@ -80,9 +89,9 @@ export type ClusterApi = {
   problems(): Promise<readonly Problem[]>
   /** A machine's files, units or processes as they are now, also while the past is shown. */
   machineDetails(machine: string, query: MachineQuery): Promise<MachineDetails>
-  /** What led to a trace record, back to what a person did or what broke. */
+  /** Traces a record back to the user action or fault that caused it. */
   why(record: number): Promise<Why>
-  /** What a record says, for a sentence; undefined when it is gone. */
+  /** A translatable description of a record. Undefined if the record is no longer retained. */
   describeRecord(record: number): Promise<CauseStep | undefined>
   /** The step lists and node outages at the time shown. */
   walkthrough(): Promise<WalkthroughView>
@@ -94,8 +103,8 @@ export type ClusterApi = {
   recording(untilMs?: number, checkpoint?: 'fresh' | 'recent'): Promise<Recording>
   /** All objects and Events as they are now, for comparing two runs. */
   outcome(): Promise<RunOutcome>
-  /** Rolling hash of the trace and virtual time, for telling runs apart. */
+  /** The trace's rolling hash and the virtual time, for comparing runs. */
   fingerprint(): Promise<{ readonly hash: string; readonly records: number; readonly nowMs: number }>
-  /** Answers at once; a worker that does not answer within 2 s is hung. */
+  /** Resolves at once. A worker that does not respond within 2 s is considered hung. */
   ping(): Promise<void>
 }

@@ -3,7 +3,7 @@
 export type DocumentResult = {
   /** 0 for the first document of the file. */
   readonly document: number
-  /** Line on which it begins, from 1. */
+  /** The document's first line, counted from 1. */
   readonly line: number
   readonly kind: string
   readonly name: string
@@ -11,9 +11,9 @@ export type DocumentResult = {
   readonly outcome: 'created' | 'configured' | 'unchanged' | 'invalid' | 'failed'
   /** kubectl's line for it, or its error. */
   readonly message: string
-  /** The message of the API server that settled it; 0: it was not asked. */
+  /** The trace record of the API message that decided the outcome, or 0 if no request was sent. */
   readonly record: number
-  /** What is wrong with which line, when known. */
+  /** Errors that could be attributed to a line. */
   readonly problems: readonly { readonly line: number; readonly field: string; readonly message: string }[]
   /** Likely causes of a failure, in this document's lines. */
   readonly mistakes?: readonly Mistake[]

@@ -8,7 +8,7 @@ export type DownloadRequest = {
   readonly machine: string
   readonly program: string
   readonly isFromContainer: boolean
-  /** The simulation has an equivalent, so this is not worth a question. */
+  /** The simulation has an equivalent, so the user is not prompted. */
   readonly hasEquivalent: boolean
   /** The run has a copy, which the program gets if the download fails. */
   readonly isRefetch?: boolean

@@ -36,11 +36,11 @@ export type Fault =
   /** The traffic of runs saved by 0.1.0 and 0.2.0: to a Service (`namespace/name`) at its port on the nodes. It runs as `traffic`. */
   | {
       readonly type: 'visits'
-      /** Where they are. */
+      /** The machine that sends the requests. */
       readonly machine: string
       readonly service: string
       readonly port: number
-      /** Of the Service's load balancer: they go there, and not to the nodes. */
+      /** The Service's load balancer address. If set, requests go there instead of to the nodes. */
       readonly address?: string
       readonly perSecond: number
     }

@@ -1,33 +1,33 @@
-// What the worker sends to the page: the changes since the previous frame.
+// The state updates that the worker sends to the page. Frames are deltas, so each must be applied, in order.
 import type { NoEffect } from './no-effect.ts'
 import type { Speed } from './playback.ts'
 import type { TerminalOutput } from './terminal.ts'
 import type { BerthView, ComponentView, MachineView, MessageView, ObjectView, SandboxView, TraceLine } from './views.ts'
 
-/** Changes since the frame before. The first frame holds everything. Lists of removed things hold their ids. */
+/** The changes since the previous frame. The first frame has the full state. The `removed` lists hold IDs. */
 export type Frame = {
   /** Frames count up from 1 without gaps. */
   readonly number: number
-  /** Virtual time up to which this frame tells. */
+  /** The virtual time that this frame shows. */
   readonly nowMs: number
-  /** Virtual time that the cluster has come to: later than `nowMs` when the frame shows the past. */
+  /** The virtual time that the simulation has reached. It is later than `nowMs` while the past is shown. */
   readonly headMs: number
-  /** The oldest moment that can be looked at. */
+  /** The start of the retained history. */
   readonly recordedFromMs: number
-  /** The cluster runs to this moment as fast as can be. */
+  /** The target of a forward seek, to which the simulation runs at full speed. */
   readonly goalMs?: number
   /** While a format 1 run is being converted, the fraction that is done. */
   readonly converted?: number
-  /** Time did not pass since the frame before, but was jumped over, there or back: what was under way is gone. */
+  /** Time jumped forward or back since the previous frame, so messages that were in flight must be discarded. */
   readonly isJump?: boolean
-  /** How fast virtual time passes at present, in virtual ms a real ms; 0: paused. */
+  /** The current playback rate, in virtual ms per real ms. 0 while paused. */
   readonly rate: number
   /** Generated traffic is being sent. */
   readonly hasTraffic?: boolean
   readonly playing: boolean
   readonly speed: Speed
   readonly seed: number
-  /** Whether the cluster has come up: API server answering, all nodes Ready, kube-system running. */
+  /** Whether the cluster is up: the API server responds, all nodes are Ready, and kube-system is running. */
   readonly booted: boolean
   readonly machines: readonly MachineView[]
   readonly removedMachines: readonly string[]
@@ -39,11 +39,11 @@ export type Frame = {
   readonly removedSandboxes: readonly string[]
   readonly berths: readonly BerthView[]
   readonly removedBerths: readonly string[]
-  /** Owners that got a colour. */
+  /** Newly assigned colors, by root owner. */
   readonly colours: readonly { readonly root: string; readonly colour: number }[]
   readonly messages: readonly MessageView[]
   readonly trace: readonly TraceLine[]
-  /** Trace records that no longer can be looked at. */
+  /** The number of trace records that are no longer retained. */
   readonly traceFallenOut: number
   /** Settings that were skipped for the first time in this run. */
   readonly noEffect?: readonly NoEffect[]

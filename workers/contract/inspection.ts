@@ -20,7 +20,7 @@ export type Inspection =
         readonly atMs: number
         readonly source: string
       }[]
-      /** From the object itself up to its topmost owner. */
+      /** The ownership chain, from the object itself to its root owner. */
       readonly owners: readonly { readonly uid: string; readonly kind: string; readonly name: string }[]
       readonly history: readonly TraceLine[]
       /** The images of a pod that run as stand-ins. */
@@ -39,38 +39,38 @@ export type Inspection =
       /** `request`, `response`, `event`… */
       readonly part: string
       readonly title: string
-      /** Bodies; of other protocols the whole message. */
+      /** The request and response bodies, or the whole messages for other protocols. */
       readonly request: string
       readonly response: string
-      /** Ids of components, or `pod:` and a uid. */
+      /** Component IDs, or `pod:` followed by a UID. */
       readonly from: string
       readonly to: string
       readonly addresses: string
       readonly latencyMs: number
-      /** From sending the request until the answer has arrived. */
+      /** The time from sending the request to receiving the response. */
       readonly answeredAfterMs?: number
       readonly api?: ApiExchange
     }
 
-/** A request to the API server, with what the server knew and did about it. */
+/** A request to the API server, and how the server handled it. */
 export type ApiExchange = {
   readonly method: string
   readonly path: string
-  /** HTTP status; 0: not answered yet. */
+  /** The HTTP status, or 0 while the response is pending. */
   readonly status: number
   readonly headers: readonly (readonly [name: string, value: string])[]
   readonly user: { readonly name: string; readonly groups: readonly string[] }
-  /** By the roles as they are now. */
+  /** Evaluated against the current roles, not those at the time of the request. */
   readonly allowedBy:
     | { readonly type: 'masters' }
     | { readonly type: 'node'; readonly node: string }
     | { readonly type: 'rbac'; readonly binding: string; readonly role: string; readonly rule: string }
     | { readonly type: 'nothing' }
-  /** etcd revision that it was stored or read at; 0: none. */
+  /** The etcd revision of the write or read, or 0 if there is none. */
   readonly revision: number
-  /** Hunks of a unified diff of what was stored before and after; '' when nothing was replaced. */
+  /** A unified diff of the stored object before and after the request. '' if no object was replaced. */
   readonly diff: string
-  /** Fields that the server added to what was sent, and which part of it did. */
+  /** The fields that the server added to the request body, and the stage that added each. */
   readonly added: readonly { readonly path: string; readonly value: string; readonly by: string }[]
   /** The object, if the request applies one that exists. */
   readonly applied?: { readonly kind: string; readonly namespace: string; readonly name: string }

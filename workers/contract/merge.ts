@@ -1,45 +1,48 @@
 // The three-way merge of kubectl apply.
 
-/** What `kubectl apply` makes of an object, field by field. */
+/** The result of `kubectl apply` for each field of an object. */
 export type MergeView = {
-  /** Who merges: kubectl, with what was applied last, or the API server, by who owns which field. */
+  /**
+   * `client`: kubectl merges, using the last applied configuration. `server`: the API server does, using field
+   * ownership.
+   */
   readonly way: 'client' | 'server'
   readonly kind: string
   readonly name: string
-  /** `next`: nothing was sent; it is what applying the last file again would do. */
+  /** `next` is a preview of applying the last file again. No request was sent for it. */
   readonly outcome: 'applied' | 'dry-run' | 'refused' | 'next'
-  /** As the fields of the object know who applies. */
+  /** The field manager of the apply. */
   readonly manager: string
-  /** Fields of the status and those that name the object are left out. */
+  /** Excludes the status and the fields that identify the object. */
   readonly fields: readonly MergedField[]
 }
 
 export type MergedField = {
-  /** `spec.template.spec.containers[name="web"].image`, and the last step of it. */
+  /** A path such as `spec.template.spec.containers[name="web"].image`. `name` is its last segment. */
   readonly path: string
   readonly name: string
   readonly fate: MergeFate
-  /** Values as YAML writes them in one line; absent where there is none. */
+  /** Each value is single-line YAML, and absent if the field is unset. */
   readonly applied?: string
   readonly live?: string
   readonly wanted?: string
   readonly result?: string
-  /** Who else owned it before: `kubectl-edit`, `kubectl (scale)`. */
+  /** The other managers that owned the field before, such as `kubectl-edit` or `kubectl (scale)`. */
   readonly owners: readonly string[]
 }
 
 export type MergeFate =
-  /** In the file, and another than it was, or new. */
+  /** In the file, and new or different from the live value. */
   | 'added'
   | 'changed'
-  /** It had been applied and is not in the file any more. */
+  /** Previously applied, and no longer in the file. */
   | 'removed'
-  /** Somebody else owns it: the server refuses. */
+  /** Owned by another manager, so the server rejects the apply. */
   | 'conflict'
   /** It would have changed, but the request was rejected. */
   | 'rejected'
-  /** Not in the file, but somebody else's. */
+  /** Not in the file, and owned by another manager. */
   | 'kept'
-  /** Not in the file, and filled in by the API server. */
+  /** Not in the file, and defaulted by the API server. */
   | 'default'
   | 'same'

@@ -3,7 +3,7 @@ import type { Target } from './target.ts'
 
 export type Speed = number | 'story'
 
-/** What to step to: the arrival of a message, a choice that a program makes, a change of one thing. */
+/** The event to step to: a message delivery, a component's decision, or a change of the target. */
 export type StepGoal =
   | { readonly type: 'message' }
   | { readonly type: 'decision' }

@@ -1,4 +1,5 @@
-// Saved runs.
+// The format of saved runs. The seed, topology and inputs determine a run, so replaying them reproduces it. Recordings
+// from earlier releases must keep opening; see docs/saved-runs.md.
 
 import type { DownloadFailure } from './download.ts'
 import type { Fault } from './fault.ts'
@@ -15,7 +16,7 @@ import type { MachineChange, Topology } from './topology.ts'
  */
 export type Replayed = 'same' | 'equivalent' | 'restored' | 'different' | 'unknown'
 
-/** What a person did, and when, in virtual ms. */
+/** A user input and its virtual time. */
 export type RecordedInput = {
   readonly atMs: number
   /**
@@ -46,12 +47,12 @@ export type RecordedInput = {
   | { readonly type: 'image'; readonly name: string; readonly labels: Readonly<Record<string, string>> }
   | { readonly type: 'chaos'; readonly fault: Fault }
   | { readonly type: 'machine'; readonly change: MachineChange }
-  /** A client outside of the simulation, over `npm run serve`: its requests leave from the laptop. */
+  /** A request from an external client, through `npm run serve`. It is sent from the simulated laptop. */
   | { readonly type: 'request'; readonly id: number; readonly request: OutsideRequest }
   | { readonly type: 'upload'; readonly id: number; readonly channel: string; readonly text: string }
   | { readonly type: 'hang-up'; readonly id: number }
 )
-/** An HTTP request to the API server. Names of headers are in lower case; the body is its text, or the value it was. */
+/** An HTTP request to the API server. Header names are lowercase. The body is text or an already decoded value. */
 export type OutsideRequest = {
   readonly method: string
   readonly path: string
@@ -66,7 +67,7 @@ export type Recording = {
   readonly inputs: readonly RecordedInput[]
   /** Virtual ms up to which to run before the first frame; 0: until the cluster is up. */
   readonly untilMs: number
-  /** The trace's hash at `untilMs`, to see whether a replay comes out the same. */
+  /** The trace hash at `untilMs`, to detect a replay that diverges. */
   readonly hash?: string
   readonly choices?: readonly RecordedChoice[]
   /** The checkpoint that this run was restored from: its history begins there. */

@@ -2,14 +2,14 @@
 
 /** A change that would let a pod fit. */
 export type SchedulingFix = {
-  readonly change: /** Containers ask for no more than `to` altogether. Quantities. */
+  readonly change: /** Lower the containers' total request to `to`. `from` and `to` are quantities. */
     | { readonly type: 'smaller-request'; readonly resource: string; readonly from: string; readonly to: string }
     | { readonly type: 'toleration'; readonly key: string; readonly value: string; readonly effect: string }
     | { readonly type: 'node-label'; readonly node: string; readonly key: string; readonly value: string }
     | { readonly type: 'uncordon'; readonly node: string }
-    /** Another pod, that has devices which this one claims. */
+    /** Delete another pod that holds devices which this one claims. */
     | { readonly type: 'delete-pod'; readonly namespace: string; readonly pod: string }
-    /** Another node like `node`, with `needed` of the resource allocatable. */
+    /** Add a node like `node`, with `needed` of the resource allocatable. */
     | {
         readonly type: 'bigger-node'
         readonly node: string
@@ -17,13 +17,13 @@ export type SchedulingFix = {
         readonly needed: string
         readonly has: string
       }
-    /** The pod no longer demands it: `field` of its spec, `nodeSelector.disktype`. */
+    /** Remove a constraint from the pod's spec. `field` is a path such as `nodeSelector.disktype`. */
     | { readonly type: 'without'; readonly field: string }
-  /** Nodes that the pod would fit on then, all of them. */
+  /** All nodes on which the pod would then fit. */
   readonly nodes: readonly string[]
   /**
-   * What to type to have it, one after the other; of a pod that a controller owns, at the owner's template. None: no
-   * command does it (a machine has to be bought).
+   * The commands that make the change, in order. For a pod with a controller, they change the owner's template. Empty
+   * if no command can do it, as when a new machine is needed.
    */
   readonly commands: readonly string[]
 }
@@ -33,12 +33,12 @@ export type SchedulingView = {
   readonly chosen: string
   /** The message of FailedScheduling, or ''. */
   readonly message: string
-  /** How many nodes were looked at, and how many of them passed. */
+  /** The number of nodes evaluated. `feasible` counts those that passed all filters. */
   readonly evaluated: number
   readonly feasible: number
-  /** Pods (`namespace/name`) that were to make room. */
+  /** The pods (`namespace/name`) chosen for preemption. */
   readonly victims: readonly string[]
-  /** The filters that had a say, in the order in which a node is asked; the first refusal ends it. */
+  /** The filter plugins that ran, in order. The first one that rejects a node ends its evaluation. */
   readonly filters: readonly string[]
   readonly nodes: readonly {
     readonly name: string

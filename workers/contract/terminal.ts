@@ -19,7 +19,7 @@ export type TerminalEvent =
   | { readonly type: 'close' }
 
 export type Completion = {
-  /** Where in the line the candidates begin. */
+  /** The offset in the line at which a candidate is inserted. */
   readonly from: number
   readonly candidates: readonly { readonly text: string; readonly hint: string }[]
 }

@@ -1,18 +1,18 @@
 // The timeline and the outcome of a run.
 
-/** What one finds one's way through a run by. `what` and `values` choose a sentence in the reader's language. */
+/** A notable event on the timeline. `what` selects a translatable sentence, and `values` fill its placeholders. */
 export type Landmark = {
   readonly record: number
   readonly atMs: number
-  /** Of what lasts, when it was over; absent: it goes on, or is a moment. */
+  /** The end of an interval. Absent if it is ongoing, or if the event has no duration. */
   readonly endMs?: number
-  /** So many of the same sort at about that time, told as one; absent: one. */
+  /** The number of similar events close in time that this one represents. Default: 1. */
   readonly count?: number
   readonly lane: 'you' | 'fault' | 'rollout' | 'pod' | 'node'
   /** A recorded input's or a fault's type, `rollout`, `ready`, `unready`, `panicked`. */
   readonly what: string
   readonly values: Readonly<Record<string, string | number>>
-  /** uid of the object that it is about, or ''. */
+  /** The UID of the related object, or ''. */
   readonly about: string
 }
 
@@ -20,12 +20,15 @@ export type TimelineView = {
   readonly fromMs: number
   readonly toMs: number
   readonly landmarks: readonly Landmark[]
-  /** Messages a virtual second in each part: what a person's actions led to, and what the cluster does of its own accord. */
+  /**
+   * Messages per virtual second in each interval. `yours` were caused by the user, and `others` are background
+   * activity.
+   */
   readonly yours: readonly number[]
   readonly others: readonly number[]
 }
 
-/** How a run stands, for comparing it with another. */
+/** A summary of a run's state, for comparison with another run. */
 export type RunOutcome = {
   readonly nowMs: number
   readonly hash: string
@@ -33,10 +36,10 @@ export type RunOutcome = {
     readonly kind: string
     readonly namespace: string
     readonly name: string
-    /** Topmost owner as `Kind name`, or ''. */
+    /** The root owner as `Kind name`, or ''. */
     readonly owner: string
     readonly status: string
-    /** The object without what differs from run to run (uids, revisions, times). */
+    /** The object without the fields that differ between runs: UIDs, resource versions and timestamps. */
     readonly object: unknown
   }[]
   readonly events: readonly {
@@ -46,6 +49,6 @@ export type RunOutcome = {
     readonly message: string
     readonly count: number
   }[]
-  /** There was more than is told. */
+  /** The lists were truncated. */
   readonly isCut: boolean
 }

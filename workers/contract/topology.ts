@@ -8,7 +8,7 @@ export type MachineRole =
   | 'etcd'
   | 'load-balancer'
   | 'visitors'
-  /** The provider whose machines the nodes are. */
+  /** The cloud provider that hosts the nodes. */
   | 'cloud'
 export type MachineImage = 'debian' | 'centos-7'
 export type TopologyMachine = {

@@ -2,13 +2,13 @@
 import type { GatewayView, RouteView } from './gateway.ts'
 import type { TopologyMachine } from './topology.ts'
 
-/** The computer, not the API's Node. */
+/** A simulated machine, as opposed to its Node object. */
 export type MachineView = TopologyMachine & {
   readonly on: boolean
-  /** In which direction its network is cut. */
+  /** The direction in which the machine is partitioned from the network. */
   readonly partition: 'none' | 'both' | 'outgoing' | 'incoming'
   readonly extraLatencyMs: number
-  /** Only of a bare machine. Once it is in a cluster, `role` follows `setup.member`. */
+  /** Set only for a bare machine. Once it has joined a cluster, `role` follows `setup.member`. */
   readonly setup?: MachineSetup
 }
 
@@ -32,13 +32,13 @@ export type ComponentView = {
   readonly alive: boolean
   /** It has stopped because its machine is about to power off. */
   readonly isShutdown?: boolean
-  /** How often it was started again. */
+  /** The number of times that it has restarted. */
   readonly restarts: number
-  /** Its inner state, as it tells it: plain values, by name. */
+  /** The internal state that the program last reported, as plain values. */
   readonly state: Readonly<Record<string, unknown>>
 }
 
-/** What the API says of an object. The uid is its id. */
+/** An API object as it is stored, identified by its UID. */
 export type ObjectView = {
   readonly uid: string
   readonly apiVersion: string
@@ -47,21 +47,21 @@ export type ObjectView = {
   readonly namespace: string
   readonly name: string
   readonly resourceVersion: number
-  /** uid of the controlling owner, or ''. */
+  /** The UID of the controlling owner, or ''. */
   readonly owner: string
-  /** uid of the topmost owner, or its own: pods of one Deployment share it. */
+  /** The UID of the root owner, or the object's own. All pods of a Deployment share it. */
   readonly root: string
   readonly labels: Readonly<Record<string, string>>
   readonly createdAtMs: number
-  /** Virtual ms at which its grace period ends; undefined: not being deleted. */
+  /** The virtual time at which its grace period ends. Undefined unless it is being deleted. */
   readonly goneAtMs?: number
   /** `kubectl apply` has written it. */
   readonly isApplied?: true
   /** The trace record of its last write. */
   readonly record: number
   /**
-   * Which edition of its template it is, or wants: of workloads, of ReplicaSets, and of pods that have one of their own. A pod
-   * of another edition than its workload's is of the old.
+   * The template revision that a workload wants, or that a ReplicaSet or pod has. A pod whose revision differs from its
+   * workload's is outdated.
    */
   readonly revision?: string
   /** The cells of `kubectl get -o wide`; names of the columns come from `columnsOf`. */
@@ -90,7 +90,7 @@ export type PodView = {
   readonly restarts: number
   readonly cpuMillis: number
   readonly memoryBytes: number
-  /** Why it is not running, in one sentence of the API (a condition's or a container state's message); '' when there is nothing to say. */
+  /** Why it is not running: the message of a condition or container state, or ''. */
   readonly reason: string
 }
 
@@ -121,31 +121,31 @@ export type ServiceView = {
   readonly clusterIP: string
   readonly ports: readonly string[]
   readonly firstPort: number
-  /** Where its first port can be had on every node; 0: nowhere. */
+  /** The node port of its first port, or 0 if it has none. */
   readonly nodePort: number
-  /** Of its load balancer; '': it has none. */
+  /** The address of its load balancer, or ''. */
   readonly externalIP: string
   /** Where each port leads: `80 → 8080`, `30080 → 80 → http (8080)`. */
   readonly targets: readonly string[]
-  /** uids of the pods behind it that are ready. */
+  /** The UIDs of its ready pods. */
   readonly endpoints: readonly string[]
-  /** uids of those that are not. */
+  /** The UIDs of its pods that are not ready. */
   readonly unready: readonly string[]
-  /** How many ready addresses are behind it: pods, or others, such as the API server's. */
+  /** The number of ready addresses, including those that are not pods, such as the API server's. */
   readonly addresses: number
 }
 
 /**
- * Where a pod lies: its place in the hold of its machine, or in the anchorage ('') while it has none. A pod keeps its place
- * until it has gone from the API and from the machine; the next takes the first one free.
+ * A pod's slot in the diagram. `hold` is its machine, or '' while it is unscheduled. A pod keeps its slot until it is
+ * gone from both the API and the machine. A new pod takes the first free slot.
  */
 export type BerthView = { readonly uid: string; readonly hold: string; readonly place: number }
 
-/** The truth about a pod on a machine, from its container runtime. */
+/** The actual state of a pod on a machine, as reported by the container runtime. */
 export type SandboxView = {
   /** `machine/pod uid`. */
   readonly id: string
-  /** uid of the pod that it is shown as: a static pod's is that of its mirror pod once there is one. */
+  /** The UID of the pod that represents it. For a static pod, this is the mirror pod once that exists. */
   readonly shownAs: string
   readonly machine: string
   readonly podUid: string
@@ -153,7 +153,7 @@ export type SandboxView = {
   readonly podName: string
   /** A container of it runs a stand-in, because its image has no model. */
   readonly hasStandIn?: boolean
-  /** Image pull under way: 0 to 1; undefined: none. */
+  /** The image pull in progress, if any. `progress` goes from 0 to 1. */
   readonly pull?: {
     readonly image: string
     readonly progress: number
@@ -165,38 +165,38 @@ export type SandboxView = {
 
 export type MessageShape = 'write' | 'read' | 'answer' | 'watch' | 'raft' | 'cri' | 'packet' | 'refused'
 
-/** A message under way. It is at `(now − sentAtMs) / (arrivesAtMs − sentAtMs)` of its way. */
+/** A message in flight. Its progress is `(now − sentAtMs) / (arrivesAtMs − sentAtMs)`. */
 export type MessageView = {
   readonly id: number
   readonly exchange: number
   readonly shape: MessageShape
-  /** Ids of components (`worker-1/kubelet`), or `pod:` and a uid. */
+  /** Component IDs such as `worker-1/kubelet`, or `pod:` followed by a UID. */
   readonly from: string
   readonly to: string
   readonly sentAtMs: number
-  /** Infinity: held back by a cut link. */
+  /** Infinity while a partition blocks the message. */
   readonly arrivesAtMs: number
-  /** Of one that is held back: between which machines, and when its connection is given up at the latest. */
+  /** For a blocked message: the two machines, and the latest time at which its connection times out. */
   readonly held?: { readonly between: readonly string[]; readonly untilMs: number }
   /** `POST pods`, `watch MODIFIED Pod default/web-1`. */
   readonly label: string
-  /** uid of the object that it is about, or ''. */
+  /** The UID of the related object, or ''. */
   readonly about: string
-  /** Id of the input that set it off, or 0 for what the cluster does of its own accord. */
+  /** The ID of the input that caused it, or 0 for background activity. */
   readonly root: number
 }
 
-/** One line of the trace list. `key` and `values` choose a sentence in the reader's language. */
+/** One line of the trace list. */
 export type TraceLine = {
   readonly id: number
   readonly atMs: number
   readonly cause: number
   readonly root: number
   readonly type: 'message' | 'lost' | 'write' | 'decision' | 'runtime' | 'process' | 'machine' | 'link' | 'input'
-  /** Component that did it: `control-plane/kube-scheduler`, or a machine, or `you`. */
+  /** The actor: a component such as `control-plane/kube-scheduler`, a machine, or `you`. */
   readonly source: string
   /** What happened, in the words of the protocol: `POST /api/v1/…/pods → 201`. Not translated. */
   readonly text: string
-  /** uid of the object that it is about, or ''. */
+  /** The UID of the related object, or ''. */
   readonly about: string
 }

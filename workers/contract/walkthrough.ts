@@ -65,7 +65,7 @@ export type WalkthroughStepKey =
   | 'stranded'
   | 'node-restored'
 
-/** `key` selects a sentence in the reader's language, and `values` go into it. */
+/** `key` selects a translatable sentence, and `values` fill its placeholders. */
 export type WalkthroughStep = {
   readonly key: WalkthroughStepKey
   readonly values: Fact['values']
@@ -132,7 +132,7 @@ export type NodeOutage = {
 
 export type PodFate =
   | { readonly type: 'stays'; readonly why: 'daemon' | 'static' | 'tolerates' }
-  /** So long after the taint that has pods leave; `atMs` once the node has it. */
+  /** Evicted `afterSeconds` after the node gets a NoExecute taint. `atMs` is set once the node has the taint. */
   | { readonly type: 'leaves'; readonly afterSeconds: number; readonly atMs?: number }
-  /** Deleted; it is there until its kubelet says that it has ended. */
+  /** Terminating. The pod remains until its kubelet confirms that it has stopped. */
   | { readonly type: 'leaving' }

@@ -1,10 +1,10 @@
 // Explanations of a controller's current state.
 import type { PodFate } from './walkthrough.ts'
 
-/** How a thing comes to be as it is, reckoned by the functions of the programs that make it so. */
+/** An explanation of an object's state, computed with the controllers' own functions. */
 export type Workings = DeploymentRollout | PodwiseRollout | ServiceWorkings | NodeWorkings
 
-/** A number of pods as it is written (`25%`), what that is exactly (0.75), and the whole pods that it counts as. */
+/** A limit as written (`25%`), as an exact number of pods (0.75), and rounded to whole pods. */
 export type Bound = { readonly written: string; readonly exact: number; readonly pods: number }
 
 export type DeploymentRollout = {
@@ -22,19 +22,19 @@ export type DeploymentRollout = {
   readonly deadline?: Deadline
 }
 
-/** By when there has to be progress. */
+/** The progress deadline of a rollout. */
 export type Deadline = { readonly atMs: number; readonly seconds: number; readonly isPassed: boolean }
 
-/** A StatefulSet's or a DaemonSet's rollout, which goes from place to place. */
+/** The rollout of a StatefulSet or DaemonSet, which replaces pods by ordinal or by node. */
 export type PodwiseRollout = {
   readonly type: 'podwise'
   readonly kind: 'StatefulSet' | 'DaemonSet'
   readonly strategy: 'RollingUpdate' | 'OnDelete'
-  /** Of so many places: ordinals or nodes. */
+  /** The number of ordinals or nodes. */
   readonly replicas: number
   readonly maxUnavailable: Bound
   readonly maxSurge?: Bound
-  /** Ordinals below it keep the old template; 0: none. */
+  /** Ordinals below the partition keep the old template. */
   readonly partition: number
   /** Whether a StatefulSet's pods wait for each other. */
   readonly isOrdered: boolean
@@ -43,7 +43,7 @@ export type PodwiseRollout = {
   readonly next: RolloutStep
 }
 
-/** What its controller does next. */
+/** The controller's next action. */
 export type RolloutStep =
   | { readonly type: 'done' }
   | { readonly type: 'paused' }
@@ -52,40 +52,42 @@ export type RolloutStep =
       readonly changes: readonly { readonly name: string; readonly from: number; readonly to: number }[]
     }
   | { readonly type: 'replace'; readonly create: readonly string[]; readonly delete: readonly string[] }
-  /** Nothing, until these pods are available or gone. */
+  /** Wait until these pods are available or gone. */
   | {
       readonly type: 'wait'
       readonly until: 'available' | 'gone'
       readonly pods: readonly WaitedFor[]
     }
-  /** Nothing, until somebody deletes these pods. */
+  /** Wait until the user deletes these pods. */
   | { readonly type: 'by-hand'; readonly pods: readonly WaitedFor[] }
 
 export type WaitedFor = {
   readonly uid: string
   readonly name: string
-  /** It is ready, and counts as available from then on. */
+  /** Set for a ready pod: the time at which it counts as available. */
   readonly availableAtMs?: number
 }
 
-/** What a node's silence leads to, step by step, and when. */
+/** The consequences of a node's missed heartbeats, and their timing. */
 export type NodeWorkings = {
   readonly type: 'node'
   readonly ready: 'True' | 'False' | 'Unknown'
   readonly readySinceMs: number
-  /** When its kubelet last renewed its Lease; absent: longer ago than is remembered. */
+  /** When the kubelet last renewed its Lease. Absent if that is older than the history. */
   readonly renewedAtMs?: number
-  /** Without another renewal it counts as lost between these moments: the controller does not look all the time. */
+  /**
+   * Without another renewal, the node is marked unreachable in this interval, since the controller checks periodically.
+   */
   readonly lostFromMs?: number
   readonly lostByMs?: number
-  /** So much silence the controller puts up with, and so often it looks. */
+  /** The node monitor's grace period. `lookSeconds` is the interval between its checks. */
   readonly graceSeconds: number
   readonly lookSeconds: number
-  /** Whether a kube-controller-manager leads: nobody else looks, taints and evicts. */
+  /** Whether a kube-controller-manager is the leader. Without one, nodes are not monitored, tainted or evicted from. */
   readonly isWatched: boolean
-  /** Those that it has for its silence or its cordon, and others that a pod has to tolerate. */
+  /** The taints for its condition or cordon, and any others that a pod must tolerate. */
   readonly taints: readonly { readonly taint: string; readonly atMs?: number }[]
-  /** Why its pods are not to leave though it is lost: too many other nodes are lost too. */
+  /** Set if evictions are suspended because too many nodes are unreachable. */
   readonly heldBack?: { readonly silent: number; readonly nodes: number }
   readonly pods: readonly {
     readonly uid: string
@@ -106,18 +108,18 @@ export type ServiceWorkings = {
     readonly ready: number
     readonly notReady: number
   }[]
-  /** What kube-proxy makes of it, as `iptables-save` prints it, with the nodes that have it so. */
+  /** kube-proxy's rules in `iptables-save` format, grouped by the nodes that have the same ones. */
   readonly rules: readonly { readonly nodes: readonly string[]; readonly lines: readonly string[] }[]
 }
 
-/** Why nobody answers, and what to type against it, which was tried: '' when no command helps. */
+/** Why a Service does not respond. `fix` is a command that was checked to resolve it, or '' if there is none. */
 export type ServiceTrouble = {
   readonly fix: string
-} /** No pod has the labels; `has` is what the most similar ones have. */ & (
+} /** No pod matches the selector. `has` is the labels of the closest pods. */ & (
   | { readonly type: 'no-match'; readonly has: string }
-  /** No container has a port of that name; `has` are those that there are. */
+  /** No container has a port of that name. `has` lists the names that exist. */
   | { readonly type: 'no-port'; readonly port: string; readonly has: string }
   | { readonly type: 'none-ready' }
-  /** Containers name other ports than the one that packets are sent to. */
+  /** The containers declare ports other than the target port. */
   | { readonly type: 'other-port'; readonly port: string; readonly has: string }
 )

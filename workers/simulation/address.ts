@@ -1,10 +1,10 @@
-/** `ip:port`, taken apart. Of a `unix:` path the ip is `unix`. */
+/** A parsed `ip:port`. For a `unix:` path, `ip` is `unix`. */
 export type Address = { readonly ip: string; readonly port: number }
 
 const mostKnown = 10_000
 const known = new Map<string, Address>()
 
-/** The same few are asked about for every request, and texts that are cut anew would have to be hashed anew. */
+/** Cached, because every request parses one of a few addresses, and fresh substrings would have to be hashed again. */
 export function readAddress(text: string): Address {
   const kept = known.get(text)
   if (kept) return kept

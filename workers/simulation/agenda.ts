@@ -1,11 +1,13 @@
-// The agenda is virtual time: what is due, in order. Two entries due at the same instant fire in the order in which
-// they were scheduled, so a run depends on nothing but its seed and its inputs.
+// The event queue, which defines virtual time.
+//
+// Entries fire in order of time, and entries with the same time fire in the order in which they were scheduled. Time
+// never goes back and never depends on the wall clock, so a run depends only on its seed and its inputs.
 import { DueHeap, isBefore } from './due-heap.ts'
 
-/** A handle on something scheduled; `cancel` after it fired does nothing. */
+/** A handle on a scheduled entry. Canceling it after it has fired does nothing. */
 export type Timer = { readonly atMs: number; cancel(): void }
 
-/** What an entry does when it is due; an object in place of a function spares one where there are very many. */
+/** An entry's callback as an object, which saves a closure on hot paths. */
 export type Task = { fire(): void }
 
 class Entry implements Timer {
@@ -25,40 +27,42 @@ class Entry implements Timer {
 }
 
 /**
- * Asked between the entries of an instant that has many: the surrounding JavaScript host may see to other things until the
- * promise resolves, as long as they only look at the simulation. No program can tell.
+ * Called between the entries of a busy instant, to yield to the JavaScript event loop. Until the promise resolves,
+ * other work may run, provided that it only reads the simulation. Programs cannot observe the pause.
  */
 export type GiveWay = () => Promise<void> | undefined
 
-/** How a stretch of virtual time is run; see {@link Agenda.run}. */
+/** The options of {@link Agenda.run}. */
 export type RunOptions = {
   /** Virtual time in ms up to which to run, inclusive. */
   untilMs: number
-  /** Asked after every instant; true ends the stretch early (a slice is used up, a step is done). */
+  /** Called after every instant. Returning true stops the run early, as when a time slice or a step is finished. */
   shouldStop?: () => boolean
 }
 
 /**
- * Virtual time in ms and the entries due in it.
+ * The virtual clock, in ms, and its pending entries.
  *
- * `cause` is the trace record whose consequences are happening now. An entry remembers the cause it was scheduled
- * under, so causes survive every wait. Only one program is resumed at a time: after an entry that resumed a program
- * the agenda settles (lets all microtasks run) before the next one fires.
+ * `cause` is the trace record whose consequences are being processed. An entry keeps the cause under which it was
+ * scheduled, so causes survive every wait. Only one program is resumed at a time: after an entry resumes one, the
+ * agenda settles (drains the microtask queue) before it fires the next.
  */
 export class Agenda {
   nowMs = 0
   cause = 0
-  /** Most entries are messages, due at once: in a heap of their own they need not pass all the timers. */
+  /** Most entries are messages that are due almost at once. A separate heap saves sifting them past all the timers. */
   readonly #near = new DueHeap<Entry>()
   readonly #far = new DueHeap<Entry>()
   #order = 0
   #resumed = false
-  /** Code that was asked for, in the order of asking; each resumes who asked. */
+  /** Pending lazy loads, in request order. Each resumes its caller. */
   readonly #loads: (() => Promise<void>)[] = []
   readonly #settle: () => Promise<void>
   readonly #giveWay: GiveWay | undefined
 
-  /** `settle` resolves after all pending microtasks have run: a macrotask hop of the surrounding JavaScript host. */
+  /**
+   * `settle` must resolve after all pending microtasks have run, which takes one macrotask of the JavaScript runtime.
+   */
   constructor(settle: () => Promise<void>, giveWay?: GiveWay) {
     this.#giveWay = giveWay
     this.#settle = settle
@@ -80,7 +84,7 @@ export class Agenda {
     return entry
   }
 
-  /** Same instant, after everything already due in it. */
+  /** Schedules `fire` for the current instant, after the entries that are already due. */
   soon(fire: () => void, cause: number = this.cause): Timer {
     return this.schedule(this.nowMs, fire, cause)
   }
@@ -91,15 +95,15 @@ export class Agenda {
   }
 
   /**
-   * Brings in code that is not there yet. However long that takes, virtual time stands still and nothing else fires:
-   * whoever asked goes on, under the same cause, when all others are blocked, as if the code had always been there.
-   * Code that cannot be had ends the run: `run` rejects with the reason, and the program is not told.
+   * Loads code lazily. Virtual time stops and no entry fires until it has loaded. The caller resumes under the same
+   * cause once all other programs are blocked, so the run does not depend on how long loading takes. A failed load ends
+   * the run: `run` rejects, and the program never sees the error.
    */
   load<T>(code: () => Promise<T>): Promise<T> {
     this.#resumed = true
     const { cause } = this
     const loaded = code()
-    // Who waits for it is told by settle.
+    // Avoid an unhandled rejection. The error surfaces through `settle`.
     loaded.catch(() => {})
     return new Promise((resolve) => {
       this.#loads.push(async () => {
@@ -124,14 +128,14 @@ export class Agenda {
     }
   }
 
-  /** Fires what is due until `untilMs`; returns true when it got there, false when `shouldStop` ended it. */
+  /** Fires entries up to `untilMs`. Returns true if it got there, and false if `shouldStop` stopped it. */
   async run({ untilMs, shouldStop }: RunOptions): Promise<boolean> {
     if (this.#resumed) await this.settle()
     for (let atMs = this.nextAtMs; atMs <= untilMs; atMs = this.nextAtMs) {
       this.nowMs = atMs
       for (let fired = 1; this.#fireNext(); fired++) {
         if (this.#resumed) {
-          // As `settle`, without a promise of its own.
+          // `settle`, inlined to save a promise.
           this.#resumed = false
           await this.#settle()
           if (this.#loads.length > 0) await this.#handOverLoads()
@@ -147,7 +151,7 @@ export class Agenda {
     return true
   }
 
-  /** False when nothing is due now any more. */
+  /** Returns false if no entry is left in the current instant. */
   #fireNext(): boolean {
     const heap = this.#nextHeap()
     const entry = heap.top
@@ -161,7 +165,7 @@ export class Agenda {
     return true
   }
 
-  /** The one with the next entry on top, if there is any. */
+  /** The heap that holds the earliest entry, if there is one. */
   #nextHeap(): DueHeap<Entry> {
     const near = firstOf(this.#near)
     const far = firstOf(this.#far)
@@ -170,12 +174,12 @@ export class Agenda {
 }
 
 const nearMs = 2
-/** Nearly all instants have no more: they are spared the question whether to give way. */
+/** Nearly all instants have at most this many entries, and skip the `giveWay` call. */
 const fewEntries = 3
-/** An instant with so many goes round in circles. It no longer gives way, so that its silence shows that it hangs. */
+/** An instant with this many entries is an infinite loop. It stops yielding, so that the watchdog detects the hang. */
 const endlessEntries = 100_000
 
-/** Drops what was cancelled before it. */
+/** Returns the earliest live entry, and discards the canceled entries before it. */
 function firstOf(heap: DueHeap<Entry>): Entry | undefined {
   for (let top = heap.top; top !== undefined; top = heap.top) {
     if (top.task !== undefined) return top

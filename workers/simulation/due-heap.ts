@@ -1,7 +1,7 @@
-// What is due, the earliest on top: a 4-ary heap. The times lie side by side in a list of their own, since with the timers of
-// a thousand machines each look at an entry would be a look into memory that no cache holds.
+// The event queue's priority queue: a 4-ary min-heap ordered by time. Times are kept in a parallel array, because with
+// the timers of a thousand machines, dereferencing an entry for each comparison would miss the CPU cache.
 
-/** Of two that are due at the same time, the one with the lower `order` comes first. */
+/** `order` breaks ties between equal times, lowest first. */
 type Due = { readonly atMs: number; readonly order: number }
 
 export class DueHeap<Entry extends Due> {
@@ -16,7 +16,7 @@ export class DueHeap<Entry extends Due> {
     return this.#entries.length > 0 ? this.#entries[0] : undefined
   }
 
-  /** Entries must come in their `order`. */
+  /** Entries must be pushed in increasing `order`. */
   push(entry: Entry): void {
     const entries = this.#entries
     const times = this.#times
@@ -32,7 +32,7 @@ export class DueHeap<Entry extends Due> {
     times[at] = entry.atMs
   }
 
-  /** Takes away the top: the last entry sinks from there to its place. */
+  /** Removes the top entry, and sifts the last entry down from the root. */
   pop(): void {
     const entries = this.#entries
     const times = this.#times

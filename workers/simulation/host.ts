@@ -1,4 +1,7 @@
 // The system interface of a program: clock, network, files, RNG, kernel, processes and trace.
+//
+// A program reaches the outside world only through its host, and awaits only promises that come from it. This keeps
+// runs deterministic, and lets the simulation kill a program by never resuming it.
 
 import type { FileSystem } from '../os/fs/file-system.ts'
 import type { RecordFiles } from '../os/fs/record-files.ts'
@@ -12,8 +15,8 @@ import type { ObjectList } from './told-objects.ts'
 import type { End, ObjectRef, TraceRecord } from './trace.ts'
 
 /**
- * The shape of a protocol: one request, one response, then, on a stream, events from the server and uploads from the
- * client. Payloads travel by reference and are never copied: whoever receives one must not change it.
+ * The message types of a protocol: one request and one response, followed on a stream by events from the server and
+ * uploads from the client. Payloads are passed by reference, so a receiver must not mutate them.
  */
 export type Protocol = {
   readonly name: string
@@ -51,16 +54,19 @@ export type Host = {
   readonly processes: Processes
   readonly stdio: Stdio
   readonly trace: HostTrace
-  /** The record whose consequences this program is dealing with; a work queue puts back the cause of the item in hand. */
+  /**
+   * The ID of the trace record that caused the current work. A work queue restores the cause of each key that it hands
+   * out.
+   */
   cause: number
-  /** Runs `task` beside the program; an error in it that nobody catches ends the program as a panic would. */
+  /** Runs `task` concurrently, like a goroutine. An uncaught error in it crashes the program, as a panic would. */
   spawn(task: () => Promise<unknown>): void
   /**
-   * Brings in a part of the program that is rarely needed: `await host.load(() => import('./job-sync.ts'))`. Virtual
-   * time stands still meanwhile, so a run is the same whether the code was there or not.
+   * Lazily loads a rarely needed part of the program: `await host.load(() => import('./job-sync.ts'))`. Virtual time
+   * stops meanwhile, so a run is the same whether or not the code was already loaded.
    */
   load<T>(code: () => Promise<T>): Promise<T>
-  /** Something to wait for that other tasks of the same program can raise. */
+  /** Creates a signal with which one task of the program can wake another. */
   signal(): Signal
   /** Ends the program at once. */
   exit(code: number): never
@@ -90,7 +96,7 @@ export type MachineFacts = {
 }
 
 export type Clock = {
-  /** Virtual time in ms since the run began; not whole. */
+  /** Virtual time in fractional ms since the run began. */
   nowMs(): number
   /** The date in ms since 1970, as the machine's clock shows it. */
   unixMs(): number
@@ -99,14 +105,14 @@ export type Clock = {
   /** The date in microseconds, as leases and events write it: `2026-01-01T09:00:00.000000Z`. */
   microTimestamp(): string
   sleep(ms: number): Promise<void>
-  /** Calls `run` once, `ms` from now, with the cause of now. */
+  /** Calls `run` once after `ms`, under the current cause. */
   after(ms: number, run: () => void): Timer
-  /** Calls `run` every `ms`, first after `firstMs` (default `ms`), of the program's own accord: with no cause. */
+  /** Calls `run` every `ms`, first after `firstMs` (default `ms`). Periodic work has no trace cause. */
   every(ms: number, run: () => void, firstMs?: number): Timer
 }
 
 export type Signal = {
-  /** Resolves at the next `notify`, or at once if there was one that nobody has waited for. */
+  /** Resolves at the next `notify`, or at once if a notification is pending. */
   wait(): Promise<void>
   notify(): void
 }
@@ -124,7 +130,7 @@ export type HostNetwork = {
     request: P['request'],
     options?: CallOptions,
   ): Promise<P['response']>
-  /** Like `call`, with callbacks in place of a promise: a hot path does not have to wait for its turn. */
+  /** Like `call`, with callbacks instead of a promise, so that a hot path avoids draining the microtask queue. */
   ask<P extends Protocol>(
     protocol: P['name'],
     address: string,
@@ -133,7 +139,7 @@ export type HostNetwork = {
     failed: (error: NetworkError) => void,
     options?: CallOptions,
   ): void
-  /** Opens a stream; `handlers` are called with what comes, in order. */
+  /** Opens a stream. `handlers` are called for its messages, in order. */
   open<P extends Protocol>(
     protocol: P['name'],
     address: string,
@@ -152,7 +158,7 @@ export type CallOptions = {
 
 export type Listener = { close(): void }
 
-/** Handles one exchange; may be sync (cheap) or async. An error in it that nobody catches ends the program. */
+/** Handles one exchange. A synchronous handler is cheaper than an async one. An uncaught error crashes the program. */
 export type Server<P extends Protocol> = (exchange: ServerExchange<P>) => void | Promise<void>
 
 export type ServerExchange<P extends Protocol> = {
@@ -164,11 +170,11 @@ export type ServerExchange<P extends Protocol> = {
   respond(response: P['response']): void
   /** Sends one more event on a stream. */
   push(event: P['event']): void
-  /** Ends the stream in good order. */
+  /** Ends the stream cleanly. */
   end(): void
-  /** Calls `handler` when the client has gone. */
+  /** Calls `handler` when the client disconnects. */
   onClose(handler: () => void): void
-  /** Calls `handler` when the client wanted an answer and no more, and has it: nothing is to come. */
+  /** Calls `handler` when the client of a unary call has received the response, which ends the exchange. */
   onAnswered(handler: () => void): void
   onUpload(handler: (upload: P['upload']) => void): void
 }
@@ -176,7 +182,7 @@ export type ServerExchange<P extends Protocol> = {
 export type StreamHandlers<P extends Protocol> = {
   onResponse?(response: P['response']): void
   onEvent?(event: P['event']): void
-  /** The stream is over: in good order, or with the error that broke it. Called once. */
+  /** Called once when the stream ends, with the error if it did not end cleanly. */
   onEnd(error: NetworkError | undefined): void
 }
 
@@ -228,7 +234,7 @@ export type Kernel = {
   announce(address: string, isAnnounced: boolean): void
   /** The machine's interfaces, routes and netfilter rules. */
   readonly stack: NetworkStack
-  /** What `ps`, `ss`, `journalctl` and their like see. */
+  /** The machine as seen by tools such as `ps`, `ss` and `journalctl`. */
   readonly machine: MachineView
 }
 
@@ -238,7 +244,7 @@ export type UnitStates = Readonly<Record<string, 'running' | 'exited' | 'dead' |
 /** A machine's service manager; see os/systemd. A unit name without a suffix is a service. */
 export type Init = {
   boot(resumed?: { readonly units: UnitStates; readonly hasKernelState: boolean }): void
-  /** The power is gone. */
+  /** Called when the machine loses power. */
   halt(): void
   snapshot(): UnitStates
   reload(): void
@@ -256,7 +262,7 @@ export type MachineView = {
   readonly init: Init | undefined
   readonly disk: { readonly fs: FileSystem }
   readonly processes: Iterable<RunningProgram>
-  /** By the system and by running containers. */
+  /** Memory used by the system and by running containers. */
   readonly usedMemoryBytes: number
   readonly network: { machineAt(address: string): { readonly spec: { readonly address: string } } | undefined }
   readonly stack: NetworkStack
@@ -320,7 +326,7 @@ export type ContainerScope = {
   chargeCpu?(millis: number): void
   /** The first thing that one of its processes needed and the simulation lacks. */
   unsupported?: { readonly feature: string; readonly message: string } | undefined
-  /** Sets the container's memory use, which may bring the OOM killer. */
+  /** Sets the container's memory use, which may trigger the OOM killer. */
   chargeMemory?(bytes: number): void
 }
 
@@ -343,13 +349,13 @@ export type Processes = {
   start(executable: string, options?: StartOptions): ChildProcess
   /** Starts a program given as a function, under `name`. */
   run(name: string, program: Program, options?: StartOptions): ChildProcess
-  /** The running process of that number, if there is one: what a restarted supervisor finds of its detached children. */
+  /** Finds a running process by PID. A restarted supervisor uses this to reattach to its detached children. */
   find(pid: number): ChildProcess | undefined
   /** Whether that unit runs. */
   isActive(unit: string): boolean
 }
 
-/** Standard streams of a program: text as it comes, not lines. */
+/** The standard streams of a program. Text is passed in arbitrary chunks, not in lines. */
 export type Stdio = {
   /** See {@link StartOptions.inherited}. */
   readonly inherited?: unknown
@@ -357,31 +363,31 @@ export type Stdio = {
   stderr(text: string): void
   /** Writes the program's own error message to standard error, and records it if it comes from `notSupported`. */
   error(text: string): void
-  /** Whether a person types the input, rather than a pipe or a file bringing it. */
+  /** Whether standard input is a terminal, rather than a pipe or a file. */
   readonly isTerminal: boolean
   /** Whether standard output is a terminal. */
   readonly isOutputTerminal: boolean
   /**
-   * Calls `handler` with what arrives on standard input; undefined is its end. With `isRaw` Ctrl-C at a terminal arrives too, as
-   * the character \x03, and ends nothing.
+   * Calls `handler` with each chunk of standard input, and with undefined at EOF. With `isRaw`, Ctrl-C at a terminal
+   * arrives as the character \x03 instead of raising SIGINT.
    */
   onStdin(handler: (text: string | undefined) => void, isRaw?: boolean): void
-  /** Stops reading from a terminal, and puts back what was read too far. */
+  /** Stops reading from a terminal, and pushes back the input that was not consumed. */
   releaseStdin(unread: string): void
 }
 
-/** What requests cost: whoever asks a program for something takes some of its processor time, and waits for it. */
+/** The CPU cost of serving requests. Each request uses some of the program's CPU time, and waits for it. */
 export type Meter = {
   readonly requestMs: number
-  /** Takes so much time at once and says after how long that work is done. */
+  /** Charges `ms` of CPU time, and returns the delay until that work is finished. */
   spend(ms: number, nowMs: number): number
 }
 
 export type StartOptions = {
   readonly args?: readonly string[]
-  /** How the program was called, for whoever lists processes; default: by its name. */
+  /** `argv[0]`, as shown in process listings. Default: the program's name. */
   readonly calledAs?: string | undefined
-  /** A function where it is some work to make: few programs in containers ever look at their environment. */
+  /** Pass a function if the environment is expensive to build, since few programs in containers read it. */
   readonly env?: Readonly<Record<string, string>> | (() => Readonly<Record<string, string>>)
   /** The pod's address, for a program in a pod's network; default: the machine's. */
   readonly address?: string
@@ -400,12 +406,14 @@ export type StartOptions = {
   readonly isTerminal?: boolean
   /** Whether standard output is a terminal; default: like standard input. */
   readonly isOutputTerminal?: boolean
-  /** Called when the program begins to read its standard input: one that never does takes nothing from a shared one. */
+  /**
+   * Called when the program starts reading standard input. One that never reads consumes nothing from a shared input.
+   */
   readonly onReadStdin?: (isRaw: boolean) => void
   readonly onReleaseStdin?: (unread: string) => void
   /** Receives the `unsupported` messages of the process and its descendants. They are then not held against its container. */
   readonly onUnsupported?: ((message: string) => void) | undefined
-  /** Counts what the program's servers are asked; default: nobody does. */
+  /** Charges CPU time for each request to the program's servers. By default, requests are free. */
   readonly meter?: Meter
   /** Leaves no start or exit record in the trace. A panic is still recorded. */
   readonly quiet?: boolean
@@ -426,27 +434,27 @@ export type ChildProcess = {
   readonly alive: boolean
   /** Calls `handler` when the process has ended. */
   onExit(handler: (status: ExitStatus) => void): void
-  /** Writes to its standard input; undefined ends it. */
+  /** Writes to its standard input. Undefined means EOF. */
   stdin(text: string | undefined): void
-  /** Asks it to stop. */
+  /** Sends SIGTERM. */
   terminate(): void
   kill(): void
   signal(name: string): void
 }
 
 export type HostTrace = {
-  /** Records a choice that this program made. Returns the record's id, so that what follows can name it as its cause. */
+  /** Records a decision of this program. Returns the record's ID, for use as the cause of what follows. */
   decision(decision: string, about: ObjectRef | undefined, detail: unknown): number
   /**
    * Records that the simulation lacks `feature`. Only for a `message` in the real tool's words: `stdio.error` records those of
    * `notSupported`. A runtime passes the `names` of the container that it reports for.
    */
   unsupported(feature: string, message: string, isSkipped?: true, names?: ContainerScope['names']): void
-  /** Records what an API object became in storage. */
+  /** Records a write of an API object to storage. */
   write(entry: Omit<Extract<TraceRecord, { type: 'write' }>, 'type' | 'id' | 'atMs' | 'cause'>): number
-  /** Records what a list of a kind shows to have happened that nobody has told. */
+  /** Records the changes that a list of one kind reveals, and that the trace has not seen yet. */
   list(list: ObjectList): void
-  /** Records the truth about a pod on this machine. */
+  /** Records a change in the actual state of a pod on this machine. */
   runtime(
     pod: { readonly namespace: string; readonly name: string; readonly uid: string },
     container: string,
@@ -454,8 +462,8 @@ export type HostTrace = {
     detail?: unknown,
   ): number
   /**
-   * Reports the program's inner state for its card, replacing the one before. Call it when something has changed.
-   * A report with a `topic` has the source `machine/program/topic`, and is read only by views.
+   * Reports the program's internal state to the diagram, replacing the previous report. Call it after a change. A
+   * report with a `topic` has the source `machine/program/topic`, and is read only by views.
    */
   state(state: Readonly<Record<string, unknown>>, topic?: string): void
 }

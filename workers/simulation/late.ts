@@ -1,5 +1,5 @@
-// A part of a program that few runs need. It is fetched when it is first used and there at once from then on; each
-// running program asks for it anew, so that a run never depends on what was fetched for another.
+// A lazily loaded part of a program. It loads on first use, and is available synchronously afterwards. Each process has
+// its own instance, so a run never depends on which modules another process or run has already loaded.
 import type { Host } from './host.ts'
 
 export class Late<T> {
@@ -13,13 +13,13 @@ export class Late<T> {
     this.#code = code
   }
 
-  /** Calls `act` with the part: at once when it is there, else in the same instant, when it has come. */
+  /** Calls `act` with the part: synchronously if it is loaded, and otherwise later in the same virtual instant. */
   use(act: (part: T) => void): void {
     if (this.#part !== undefined) return act(this.#part)
     this.#host.spawn(async () => act(await this.get()))
   }
 
-  /** The part, to be awaited. */
+  /** Returns the part, or a promise of it while it is not loaded. */
   get(): T | Promise<T> {
     return this.#part ?? this.#fetch()
   }

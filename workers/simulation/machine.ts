@@ -1,4 +1,5 @@
-// A machine: power, disk, kernel state, processes and addresses. What runs at boot is up to its `init`.
+// A machine: power, disk, kernel state, processes and addresses. Its `init` decides what runs at boot. A power failure
+// ends every process without notifying its peers, and discards unsynced writes.
 
 import type { Disk } from '../os/fs/disk.ts'
 import { attempt } from '../os/fs/errno.ts'
@@ -14,7 +15,7 @@ import { Process, type Resumption } from './process.ts'
 import { ProcessHost } from './process-host.ts'
 import type { Trace } from './trace.ts'
 
-/** How big a machine is and where it stands in the network. */
+/** A machine's size and network identity. */
 export type MachineSpec = {
   readonly name: string
   readonly address: string
@@ -58,10 +59,10 @@ export class Machine {
   #nextPid = 100
   #facts: MachineFacts
   on = false
-  /** From the moment its services are told to stop until the power is off. */
+  /** True from the start of a shutdown until the power is off. */
   isShuttingDown = false
   kernel: KernelState
-  /** How far its clock is ahead of the true time, or (less than 0) behind. Whole ms. */
+  /** The offset of its clock from the true time, in whole ms. Negative if it is behind. */
   clockOffsetMs = 0
 
   constructor(
@@ -134,7 +135,7 @@ export class Machine {
     this.init?.boot(state && { units: state.units ?? {}, hasKernelState: state.kernel !== undefined })
   }
 
-  /** Cuts the power: programs end in silence and what was not synced is lost. */
+  /** Cuts the power. Processes end without closing their connections, and unsynced writes are lost. */
   powerOff(): void {
     if (!this.on) return
     this.on = false
@@ -150,7 +151,7 @@ export class Machine {
     this.network.powerChanged(this)
   }
 
-  /** Kills the running programs of that name; whoever supervises them brings them back. Returns how many there were. */
+  /** Kills all processes of that name, and returns their number. Their supervisors may restart them. */
   crash(program: string): number {
     const found = [...this.#processes].filter((process) => process.name === program)
     for (const process of found) process.kill()

@@ -1,6 +1,8 @@
-// The simulated network: exchanges (a request, its response, then perhaps a stream) between programs, over links with
-// latency, jitter, loss and cuts. It behaves as TCP does: in order, held back while a link is cut, reset by a program
-// that died, silent from a machine that is off.
+// The simulated network. It carries exchanges (a request, a response and an optional stream) between programs, over
+// links with latency, jitter, loss and partitions.
+//
+// An exchange behaves like a TCP connection. Its messages arrive in order in each direction, and are held while a link
+// is cut. The peer of a process that dies is notified, but a machine that is off sends nothing, so its peers time out.
 import { readAddress } from './address.ts'
 import type { Agenda, Task, Timer } from './agenda.ts'
 import type { CallOptions, Protocol, StreamHandlers } from './host.ts'
@@ -13,39 +15,39 @@ import { Random } from './random.ts'
 import { ServerSide } from './server-side.ts'
 import type { End, MessagePart, Trace } from './trace.ts'
 
-/** One direction between two machines, by their names, and what is wrong with it. */
+/** One direction of the link between two named machines, and its fault. */
 export type Link = readonly [from: string, to: string, fault: LinkFault | undefined]
 
-/** What is wrong with one direction of a link. */
+/** A fault on one direction of a link. */
 export type LinkFault = {
   readonly cut: boolean
   readonly extraMs: number
   readonly loss: number
-  /** Up to so much more for each message, so that messages of different exchanges overtake each other. */
+  /** The maximum random extra delay per message, which reorders messages of different exchanges. */
   readonly jitterMs?: number
-  /** The share of requests that arrive twice, of protocols whose clients may send again what was not answered. */
+  /** The fraction of requests that are delivered twice. Applies only to protocols whose clients may resend. */
   readonly duplicates?: number
 }
 
-/** Go's HTTP/2 client declares a silent connection dead after 30 s without a frame and 15 s without a ping's answer. */
+/** Go's HTTP/2 client closes a connection after 30 s without a frame plus 15 s without a reply to its ping. */
 export const connectionLostMs = 45_000
-/** client-go dials with a time-out of 30 s. */
+/** client-go's dial timeout. */
 const dialTimeoutMs = 30_000
-/** The kernel gives up on an address that answers no ARP request. */
+/** How long the kernel waits for an ARP reply. */
 const noRouteMs = 3_000
-/** What else would send a request twice, TCP drops: DNS is asked over UDP, and Raft's messages may be repeated. */
+/** The protocols that can see duplicates: DNS uses UDP, and Raft may resend messages. For the rest, TCP drops them. */
 const repeatable: ReadonlySet<string> = new Set(['dns', 'raft'])
 const mostTwinMs = 50
-/** TCP sends a lost segment again after 200 ms, then after twice as long, and so on. */
+/** TCP's initial retransmission timeout, which doubles with each attempt. */
 const retransmitMs = 200
-/** TCP asks again for a connection that nobody answers after a second, then after twice as long, and so on. */
+/** TCP's initial timeout for an unacknowledged SYN, which doubles with each attempt. */
 const firstRedialMs = 1000
 /** The protocols of applications. Their hops are recorded, so that a request can be traced. */
 const traced: ReadonlySet<string> = new Set(['dns', 'http', 'icmp', 'tcp', 'udp'])
 const maxMachinesOnPath = 8
 
 type Side = 'client' | 'server'
-/** What a message was meant to be: sent again when its link was cut. */
+/** The part of a message that is kept for retransmission while its link is cut. */
 type Parcel = Pick<Delivery, 'part' | 'payload' | 'to' | 'message'>
 
 export class Network {
@@ -99,12 +101,14 @@ export class Network {
     this.#open.delete(exchange)
   }
 
-  /** Changes one direction of the link between two machines; undefined mends it. */
+  /** Sets the fault on one direction of the link between two machines. Undefined clears it. */
   setFault(from: string, to: string, fault: LinkFault | undefined): void {
     this.setFaults([[from, to, fault]])
   }
 
-  /** Changes many links at one go, as when a machine is cut off from thousands: each exchange is looked at once. */
+  /**
+   * Sets many faults in a batch, as when a machine is cut off from thousands, to avoid scanning the exchanges per link.
+   */
   setFaults(links: readonly Link[]): void {
     const [cut, mended] = [new Set<string>(), new Set<string>()]
     for (const [from, to, fault] of links) {
@@ -130,12 +134,12 @@ export class Network {
     return this.#faults.get(linkName(from, to))
   }
 
-  /** Tells the exchanges of a machine that it went off or came back. */
+  /** Notifies a machine's exchanges that it was powered off or on. */
   powerChanged(machine: Machine): void {
     for (const exchange of [...this.#open]) exchange.powerChanged(machine)
   }
 
-  /** How long a message takes now, in ms. */
+  /** Samples the latency of one message, in ms. */
   latencyMs(from: Machine, to: Machine): number {
     if (from === to) return this.random.between(0.02, 0.06)
     const fault = this.fault(from.name, to.name)
@@ -171,7 +175,7 @@ function describe(fault: LinkFault): string {
   return parts.filter(Boolean).join(', ') || 'as before'
 }
 
-/** One request with all that follows it. Both sides hold it; the network moves its parcels. */
+/** One connection: a request and all the messages that follow it. The client and the server share this object. */
 class Exchange {
   readonly id: number
   readonly #network: Network
@@ -269,14 +273,14 @@ class Exchange {
     if (!this.#clientDone) this.#send('upload', upload, 'server')
   }
 
-  /** The client leaves: it hears no more, and the server is told. */
+  /** Closes the client's side and notifies the server. The client receives no further messages. */
   close(): void {
     if (this.#clientDone) return
     this.#finishClient()
     this.#tellServerClosed()
   }
 
-  /** The kernel of a machine whose program died closes its connections. */
+  /** When a process dies, its kernel closes its connections. */
   processDied(process: Process): void {
     if (process === this.#client && !this.#clientDone) {
       this.#finishClient()
@@ -288,7 +292,7 @@ class Exchange {
     }
   }
 
-  /** In either direction. */
+  /** Whether the exchange uses one of the links, in either direction. */
   goesOver(links: ReadonlySet<string>): boolean {
     const [client, server] = [this.#client.machine.name, this.#serverMachine?.name ?? '']
     return links.has(linkName(client, server)) || links.has(linkName(server, client))
@@ -306,13 +310,13 @@ class Exchange {
       this.#startLimit()
       return
     }
-    // The machine is back and knows nothing of the connection: whatever it is sent, it answers with a reset.
+    // The rebooted machine has no state for this connection, so it responds with a reset.
     if (machine === this.#serverMachine && !this.#clientDone) this.#send('reset', undefined, 'client')
     if (machine === this.#client.machine && !this.#serverDone) this.#tellServerClosed()
   }
 
   /**
-   * Sends again what a cut link held back. TCP does not learn that the link is back, so it arrives with the next
+   * Resends the messages that a cut link held. TCP does not learn that the link is back, so they arrive with the next
    * retransmission: a SYN after 1, 3, 7 or 15 s. A connection that times out before then stays lost.
    */
   retransmit(): void {
@@ -325,7 +329,7 @@ class Exchange {
         if (to === 'server') this.#lastAtServer = Math.max(this.#lastAtServer, this.#heldSinceMs + afterMs)
         else this.#lastAtClient = Math.max(this.#lastAtClient, this.#heldSinceMs + afterMs)
     }
-    // As they were sent: some were stopped when they left, others, sent before them, when they should have arrived.
+    // Restore the send order. Some messages were held when they were sent, and earlier ones only when they were due.
     const held = (this.#held ?? []).sort((a, b) => a.message - b.message)
     this.#held = undefined
     for (const parcel of held) this.#send(parcel.part, parcel.payload, parcel.to)
@@ -368,7 +372,7 @@ class Exchange {
     agenda.schedule(arrivesAtMs, delivery, message)
   }
 
-  /** The same request once more, as an exchange of its own whose answer nobody hears. */
+  /** Sends a duplicate of the request as a separate exchange, and ignores its response. */
   #sendTwin(): void {
     const { agenda } = this.#network
     const afterMs = this.#network.random.between(0, mostTwinMs)
@@ -381,7 +385,7 @@ class Exchange {
     })
   }
 
-  /** A message is due at the other side. */
+  /** Called when a message is due at its destination. */
   deliver(delivery: Delivery): void {
     const { message, from, destination, to } = delivery
     if (!destination.on) this.#hold(undefined, message, `${destination.name} is off`)
@@ -438,7 +442,10 @@ class Exchange {
     this.#server.enter(listening.server, new ServerSide(this))
   }
 
-  /** The request ends here. The client is refused, gets an ICMP error, or hears nothing; then only TCP tries again. */
+  /**
+   * Ends an undeliverable request. The client is refused, gets an ICMP error, or gets nothing, in which case TCP
+   * retries.
+   */
   #stop(message: number, failure: Hop): void {
     const { type, machine, values } = failure
     this.#flow?.packet.hops?.push(failure)
@@ -462,7 +469,7 @@ class Exchange {
     this.#redialMs *= 2
   }
 
-  /** For the server's side: sends, unless one of both has gone. */
+  /** Sends from the server's side, unless that side is closed. */
   sendToClient(part: MessagePart, payload: unknown): void {
     if (!this.#serverDone) this.#send(part, payload, 'client')
   }
@@ -533,7 +540,7 @@ class Exchange {
     return new NetworkError('refused', `dial ${what}: connect: connection refused`)
   }
 
-  /** Ends the client's side; `error` is undefined when the server ended the stream in good order. */
+  /** Ends the client's side. `error` is undefined if the server ended the stream cleanly. */
   #fail(error: NetworkError | undefined): void {
     if (this.#clientDone) return
     this.#finishClient()
@@ -563,7 +570,7 @@ class Exchange {
     this.#network.forget(this)
   }
 
-  /** The response of a plain call has arrived: nothing more will come. */
+  /** Ends a unary call after its response has arrived. */
   finishCall(): void {
     this.#finishClient()
     const answered = this.#serverAnswered
@@ -571,7 +578,7 @@ class Exchange {
     if (answered) this.#server?.enter(answered)
   }
 
-  /** Starts the connection's patience with a silent other side. */
+  /** Starts the timeout for an unresponsive peer. */
   #startLimit(): void {
     if (this.#limit) return
     const { agenda } = this.#network
@@ -607,7 +614,7 @@ class Exchange {
   }
 }
 
-/** A message on its way. */
+/** A message in flight. */
 class Delivery implements Task {
   readonly exchange: Exchange
   readonly message: number

@@ -1,5 +1,5 @@
-// What a program sees of its process: the parts of its host. They are made when they are first used, since there is a
-// host for every container and most programs in containers use few of them.
+// Implements `Host` for a process. Its parts are created on first use, because every container has a host and most use
+// few of them.
 
 import { ErrnoError } from '../os/fs/errno.ts'
 import { epochMs, type FileSystem } from '../os/fs/file-system.ts'
@@ -37,7 +37,7 @@ import { recordIfUnsupported, type Unsupported } from './unsupported.ts'
 
 export { epochMs }
 
-/** The second that was asked for last, as text: many objects are written in the same one and share it. */
+/** Caches the last formatted second, which many objects share as their timestamp. */
 let knownSecond = -1
 let knownText = ''
 const minuteLength = '2026-01-01T00:00:'.length
@@ -45,7 +45,7 @@ const minuteLength = '2026-01-01T00:00:'.length
 function wholeSeconds(unixMs: number): string {
   const second = Math.floor(unixMs / 1000)
   if (second !== knownSecond) {
-    // The calendar is asked once a minute.
+    // Formatting a Date is slow, so do it only once per minute.
     const isSameMinute = Math.floor(second / 60) === Math.floor(knownSecond / 60)
     const minute = (isSameMinute ? knownText : new Date(second * 1000).toISOString()).slice(0, minuteLength)
     knownSecond = second
@@ -57,7 +57,7 @@ function wholeSeconds(unixMs: number): string {
 type HostPart = 'clock' | 'network' | 'disk' | 'random' | 'kernel' | 'processes' | 'stdio' | 'trace'
 
 export class ProcessHost implements Host {
-  // Not private to the class: a shell makes hosts for its commands that inherit from its own.
+  // Not `#private`, because a shell creates hosts for its commands that have its own host as their prototype.
   readonly process: Process
   readonly made: { -readonly [part in HostPart]?: Host[part] } = {}
 
@@ -266,7 +266,7 @@ class ProcessNetwork implements HostNetwork {
     return listener
   }
 
-  /** The server with each of its requests taking the time that it costs. */
+  /** Wraps a server so that each request is charged, and waits for, its CPU time. */
   #metered(server: Server<Protocol>): Server<Protocol> {
     const process = this.#process
     const { meter } = process.options
@@ -343,7 +343,7 @@ function mayBind(process: Process, port: number): boolean {
 }
 
 const noOptions: CallOptions = {}
-/** Below this nobody notices that an answer takes its time. */
+/** A request that costs less than this is served without delay. */
 const noticeableMs = 1
 
 class ProcessDisk extends RecordFiles implements HostDisk {
@@ -421,7 +421,7 @@ class ProcessKernel implements Kernel {
 
 const nowhere = () => {}
 
-/** Its functions are handed on alone. */
+/** Returns closures instead of a class instance, because callers pass these functions around unbound. */
 function stdioOf(host: ProcessHost): Stdio {
   const { process } = host
   const {
@@ -446,7 +446,7 @@ function stdioOf(host: ProcessHost): Stdio {
   }
 }
 
-/** Waits are resumed by entries of their own, so that each goes on under the cause of its notification. */
+/** Each wakeup is a separate agenda entry, so that the waiter resumes under the cause of the notification. */
 class ProcessSignal implements Signal {
   readonly #process: Process
   #waiting: ((value: undefined) => void) | undefined

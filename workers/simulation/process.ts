@@ -1,4 +1,7 @@
-// A running program: from its start to its end, with what it holds meanwhile. A dead program never goes on.
+// A process: the lifetime of a running program, and the listeners, connections and children that it owns.
+//
+// Every callback and wakeup goes through `enter` or `resume`, which do nothing once the process is dead. A dead program
+// therefore never resumes, and its `finally` blocks do not run.
 
 import type { Disk } from '../os/fs/disk.ts'
 import type { FileSystem } from '../os/fs/file-system.ts'
@@ -56,7 +59,7 @@ export class Process implements ChildProcess {
   readonly unit: string | undefined
   options: StartOptions
   title: string | undefined
-  /** See {@link Host.resume}. `options` tell apart the programs that have run in this process. */
+  /** See {@link Host.resume}. `options` distinguishes the programs that have run in this process. */
   savers: readonly {
     readonly name: string
     readonly options: StartOptions
@@ -64,11 +67,11 @@ export class Process implements ChildProcess {
   }[] = none
   #fs: FileSystem | undefined
   readonly startedAtMs: number
-  // Many processes are the one program of a container, with one of each at most: grown by concat, which keeps no room.
+  // Most processes have at most one of each. These arrays grow by concat, which allocates no spare capacity.
   #exitHandlers: readonly ((status: ExitStatus) => void)[] = none
   #listeners: readonly { close(): void }[] = none
   #children: readonly Process[] = none
-  /** What it takes part in; most containers' programs never do. */
+  /** Its open connections. Allocated on demand, since most programs in containers have none. */
   #exchanges: Set<Connection> | undefined
   #ends: Map<string, End> | undefined
   #lastEnd: End | undefined
@@ -117,7 +120,7 @@ export class Process implements ChildProcess {
     return this.#deferred !== undefined
   }
 
-  /** This program as one end of a message; the same object for the same address. */
+  /** This process as a message endpoint. Returns the same object for the same address. */
   endAt(address: string): End {
     const last = this.#lastEnd
     if (last?.address === address) return last
@@ -173,7 +176,7 @@ export class Process implements ChildProcess {
     return typeof code === 'number' ? code : 0
   }
 
-  /** Runs a piece of the program that is no wait of its own: a handler. */
+  /** Runs a callback of the program, unless the process is dead. An uncaught error crashes the process. */
   enter(piece: () => unknown): void
   enter<T>(piece: (argument: T) => unknown, argument: T): void
   enter(piece: (argument: unknown) => unknown, argument?: unknown): void {
@@ -226,7 +229,7 @@ export class Process implements ChildProcess {
     this.#end('killed', { code: 137, signal: 'SIGKILL', message: '' })
   }
 
-  /** The power is gone: no connection is closed, nobody is told. */
+  /** Ends the process on power loss, without closing its connections or running exit handlers. */
   vanish(): void {
     this.alive = false
     for (const listener of this.#listeners) listener.close()
@@ -276,12 +279,12 @@ export class Process implements ChildProcess {
     resolve(value)
   }
 
-  // A method of its own, so that the hot callers allocate no closure.
+  // A separate method, so that the hot callers allocate no closure.
   #defer<T>(method: (piece: (value: T) => void, value: T) => void, piece: (value: T) => void, value: T): void {
     this.#deferred?.push(() => method.call(this, piece, value))
   }
 
-  /** What is closed when the program ends. */
+  /** Registers a listener to be closed when the process ends. */
   addListener(listener: { close(): void }): void {
     this.#listeners = this.#listeners.concat(listener)
   }

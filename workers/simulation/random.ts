@@ -1,5 +1,5 @@
-// Seeded dice. Every program gets a stream of its own, named after its machine and itself, so that adding a program
-// or a machine leaves the luck of all others unchanged.
+// Seeded random numbers. Every program has its own stream, keyed by machine and program name, so that adding a program
+// or a machine does not change the numbers that the others draw.
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus'
 
 /** A stream of random numbers; the same seed and name give the same stream everywhere. */
@@ -41,7 +41,7 @@ export class Random {
 
   /** `length` hexadecimal digits. */
   hex(length: number): string {
-    // Joined, as below: a container has three ids of 64 digits.
+    // Joined for the same reason as in `uuid`: every container has three 64-digit IDs.
     const parts: string[] = []
     for (let digits = 0; digits < length; digits += 8) parts.push(hex8(this.bits()))
     const text = parts.join('')
@@ -52,7 +52,7 @@ export class Random {
   uuid(): string {
     const h = this.hex(32)
     const variant = '89ab'[this.below(4)]
-    // Joined, not concatenated: engines keep the pieces of a concatenated string, and every object has a uid.
+    // Joined instead of concatenated, because engines keep a concatenated string as a rope, and every object has a UID.
     return [h.slice(0, 8), h.slice(8, 12), `4${h.slice(13, 16)}`, `${variant}${h.slice(17, 20)}`, h.slice(20)].join('-')
   }
 

@@ -1,4 +1,5 @@
-// One simulated world: its agenda, its trace, its network and its machines, all from one seed.
+// The root of a simulation. It owns the event queue, the trace, the network and the machines. The same seed and inputs
+// always produce the same trace.
 
 import { Disk } from '../os/fs/disk.ts'
 import { binaries } from '../os/fs/executable.ts'
@@ -30,7 +31,7 @@ export class Simulation {
   readonly network: Network
   readonly choices: Choices
   readonly #machines = new Map<string, Machine>()
-  /** What is wrong with all that a machine sends, and with all that it is sent. */
+  /** Faults on all outgoing and on all incoming traffic, by machine. */
   readonly #outgoing = new Map<string, LinkFault | undefined>()
   readonly #incoming = new Map<string, LinkFault | undefined>()
 
@@ -60,7 +61,7 @@ export class Simulation {
       this.choices,
     )
     this.#machines.set(spec.name, machine)
-    // A machine that is cut off or slow is so for a newcomer too.
+    // Apply the existing faults of other machines to their links with the new one.
     if (this.#outgoing.size + this.#incoming.size > 0) this.isolate(spec.name, 'both', undefined)
     return machine
   }
@@ -87,7 +88,7 @@ export class Simulation {
     return this.agenda.run(shouldStop ? { untilMs, shouldStop } : { untilMs })
   }
 
-  /** Records something a person did, and does it: all that follows has it as its cause. */
+  /** Records a user input and performs it, with that record as the cause of everything that follows. */
   input(input: string, detail: unknown, act: () => void): void {
     const before = this.agenda.cause
     this.agenda.cause = this.trace.append({ type: 'input', input, detail }, 0)
@@ -101,8 +102,8 @@ export class Simulation {
   }
 
   /**
-   * Cuts a machine off from all others or slows it, in both directions or only what it sends or receives. Undefined mends that,
-   * but not what is wrong at the other end of a link.
+   * Partitions a machine from all others, or slows its links, in one or both directions. Undefined clears this
+   * machine's fault, but keeps any fault of the machine at the other end of a link.
    */
   isolate(name: string, direction: 'both' | 'outgoing' | 'incoming', fault: LinkFault | undefined): void {
     if (direction !== 'incoming') this.#outgoing.set(name, fault)

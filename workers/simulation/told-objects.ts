@@ -1,5 +1,8 @@
-// What the trace was told of API objects. Each of several API servers hears of every change, in order, so that most come more
-// than once; and one that was cut off from etcd reads a list, which says how things are and not what has happened.
+// Deduplicates writes of API objects, so that the trace records each change once.
+//
+// Every API server sees every change, in order, so with several servers most changes are reported more than once. A
+// server that was cut off from etcd relists instead. A list shows only the current state, so the missed changes are
+// derived by comparing it with the last recorded state.
 
 export type Write = {
   readonly type: 'write'
@@ -16,31 +19,33 @@ export type ObjectList = {
   readonly group: string
   readonly kind: string
   readonly resourceVersion: number
-  /** When it was asked for: what had been told by then is no newer. */
+  /** When the list was requested. Nothing that was recorded before then can be newer than the list. */
   readonly askedAtMs: number
   readonly objects: Iterable<Omit<Write, 'type' | 'verb'>>
   readonly refOf: (object: unknown) => Write['ref']
-  /** The last state of an object that is there no more. */
+  /** Returns the final state of a deleted object. */
   readonly lastState: (object: unknown) => unknown
 }
 
-/** The part of an object's last record that is kept for as long as the object. */
+/** The part of an object's latest write record that is retained for the object's lifetime. */
 type Told = Pick<WriteRecord, 'id' | 'atMs' | 'resourceVersion' | 'object'>
 type Kind = { resourceVersion: number; toldAtMs: number; readonly objects: Map<string, Told> }
 
-/** Deleted objects that are remembered, for servers that hear of it late. */
+/** How many deleted objects are remembered, for servers that report a deletion after a delay. */
 const mostDeleted = 8192
 
 export class ToldObjects {
   readonly #kinds = new Map<string, Kind>()
   readonly #deleted = new Map<string, Told>()
 
-  /** The record that told this, or something newer, already; 0 where it is forgotten. */
+  /**
+   * The ID of the record that covers this write or a newer one. 0 if that is forgotten, and undefined for a new write.
+   */
   recordOf({ ref, resourceVersion }: Omit<Write, 'type'>): number | undefined {
     const kind = this.#kindOf(ref)
     if (resourceVersion > kind.resourceVersion) return undefined
     const told = kind.objects.get(ref.uid) ?? this.#deleted.get(ref.uid)
-    // A transaction writes many objects at one revision: each is news once.
+    // A transaction can write many objects at one revision. Each of them is recorded once.
     if (resourceVersion === kind.resourceVersion && (told?.resourceVersion ?? 0) < resourceVersion) return undefined
     return told?.id ?? 0
   }
@@ -63,7 +68,7 @@ export class ToldObjects {
     return Array.from(this.#kindOf({ group, kind }).objects.values(), ({ object }) => object)
   }
 
-  /** What a list says that was not told yet, oldest first: also that a store was put back to what it had been. */
+  /** Returns the unrecorded changes that a list implies, oldest first. This includes a rollback by an etcd restore. */
   takeIn(list: ObjectList): readonly Write[] {
     const { resourceVersion, askedAtMs } = list
     const kind = this.#kindOf(list)

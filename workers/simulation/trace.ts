@@ -1,11 +1,13 @@
-// The trace is the spine: everything that happens is a record in it, and every record names its cause, the record that
-// led to it. Programs append; only the projector, the checkers and the golden transcripts read.
+// The trace: an append-only log of everything that happens, in which each record names the record that caused it.
+//
+// Programs only append, so observing a run cannot change it. The projector, the invariant checkers and the transcripts
+// read it.
 import type { Agenda } from './agenda.ts'
 import type { Hop } from './net/packet.ts'
 import { hashText, hex8 } from './random.ts'
 import { type ObjectList, ToldObjects, type Write, type WriteRecord } from './told-objects.ts'
 
-/** One end of a message: which program on which machine, under which address. */
+/** One endpoint of a message: a program, its machine and its address. */
 export type End = {
   readonly machine: string
   /** Name of the program, or '' when nothing listens there. */
@@ -28,7 +30,7 @@ export type MessageRecord = {
   readonly from: End
   readonly to: End
   readonly sentAtMs: number
-  /** When it arrives if nothing happens to it on the way; Infinity while the link is cut. */
+  /** The scheduled arrival time. Infinity while the link is cut. */
   readonly arrivesAtMs: number
   readonly payload: unknown
   /** What the kernels did with the connection's first packet since the exchange's previous record. */
@@ -42,7 +44,7 @@ export type TraceEntry =
   | { readonly type: 'lost'; readonly message: number; readonly reason: string; readonly hops?: readonly Hop[] }
   /** The API server stored an object. `object` is the new state; of a deleted object, its last one. */
   | Write
-  /** A program chose something, and why. `decision` names it (`schedule`, `scale`, `admit`, `evict`). */
+  /** A program's decision and its reasons. `decision` is a name such as `schedule`, `scale`, `admit` or `evict`. */
   | {
       readonly type: 'decision'
       readonly source: string
@@ -50,7 +52,7 @@ export type TraceEntry =
       readonly about: ObjectRef | undefined
       readonly detail: unknown
     }
-  /** The truth on a machine about a pod's sandbox, images and containers, whatever the API says. */
+  /** A change in the actual state of a pod's sandbox, images or containers, which the API may not reflect yet. */
   | {
       readonly type: 'runtime'
       readonly machine: string
@@ -59,7 +61,7 @@ export type TraceEntry =
       readonly change: string
       readonly detail: unknown
     }
-  /** The inner state of a program, for its card; only the last one of a source counts. */
+  /** A program's internal state, for the diagram. Each report replaces the previous one from the same source. */
   | { readonly type: 'state'; readonly source: string; readonly state: Readonly<Record<string, unknown>> }
   | {
       readonly type: 'process'
@@ -79,7 +81,7 @@ export type TraceEntry =
       readonly spec: unknown
     }
   | { readonly type: 'link'; readonly from: string; readonly to: string; readonly change: string }
-  /** Something a person did: the root of a tree of consequences. */
+  /** A user input, which is the root of a causal tree. */
   | { readonly type: 'input'; readonly input: string; readonly detail: unknown }
 
 export type TraceRecord = { readonly id: number; readonly atMs: number; readonly cause: number } & TraceEntry
@@ -103,9 +105,9 @@ export class Trace {
     this.#ring = new Array<TraceRecord | undefined>(capacity)
   }
 
-  /** Appends a record caused by what is happening now and returns its id. `entry` becomes part of the trace. */
+  /** Appends a record, by default under the current cause, and returns its ID. Takes ownership of `entry`. */
   append(entry: TraceEntry, cause: number = this.#agenda.cause): number {
-    // The entry itself becomes the record: there are very many.
+    // Reuse the entry as the record, to save an allocation on this hot path.
     const record = entry as TraceEntry & { id: number; atMs: number; cause: number }
     record.id = this.#nextId
     record.atMs = this.#agenda.nowMs
@@ -113,7 +115,7 @@ export class Trace {
     return this.#keep(record)
   }
 
-  /** Appends what became of an object, unless another server has told it, or something newer: then the record is that one. */
+  /** Appends a write, unless another API server has reported it or a newer one. It then returns that record's ID. */
   write(entry: Omit<Write, 'type'>): number {
     const known = this.#told.recordOf(entry)
     if (known !== undefined) return known === 0 ? this.#agenda.cause : known
@@ -125,12 +127,12 @@ export class Trace {
     this.#tell(entry)
   }
 
-  /** Appends what a list shows to have happened to objects while nobody could tell. */
+  /** Appends the changes that a list reveals, which happened while no API server was watching. */
   list(list: ObjectList): void {
     for (const entry of this.#told.takeIn(list)) this.#tell(entry)
   }
 
-  /** A record that is made in one literal takes a third less memory. */
+  /** Builds the record in a single object literal, which takes a third less memory. */
   #tell({ verb, ref, resourceVersion, object, manager }: Omit<Write, 'type'>): number {
     const { nowMs: atMs, cause } = this.#agenda
     const id = this.#nextId
@@ -178,7 +180,9 @@ export class Trace {
     return id
   }
 
-  /** Tells listeners a program's inner state. It is not kept, not counted and not hashed: it follows from the rest. */
+  /**
+   * Sends a program's internal state to the listeners. It is derived data, so it is not retained, counted or hashed.
+   */
   state(source: string, state: Readonly<Record<string, unknown>>): void {
     if (this.#listeners.size === 0) return
     const record: TraceRecord = { type: 'state', source, state, id: 0, atMs: this.#agenda.nowMs, cause: 0 }
@@ -195,7 +199,7 @@ export class Trace {
     return this.#nextId - 1
   }
 
-  /** How many records no longer fit into the ring. */
+  /** The number of records that were evicted from the ring buffer. */
   get fallenOut(): number {
     return Math.max(0, this.count - this.#ring.length)
   }
@@ -218,7 +222,7 @@ export class Trace {
     return this.#ring[(id - 1) % this.#ring.length]
   }
 
-  /** Calls `listener` with every record from now on; returns a function that ends it. */
+  /** Calls `listener` with every new record. Returns a function that unsubscribes. */
   subscribe(listener: TraceListener): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
@@ -248,7 +252,7 @@ function mixTexts(hash: number, ...texts: readonly string[]): number {
   return mixed
 }
 
-/** The ends of messages are few and each is one object for as long as its program lives: their hashes are kept. */
+/** Caches the hashes of endpoints. There are few, and each is the same object for the life of its process. */
 const endHashes = new WeakMap<End, number>()
 
 function hashEnd(end: End): number {
@@ -259,7 +263,7 @@ function hashEnd(end: End): number {
   return hash
 }
 
-/** Folds in all of a record that tells two runs apart without walking whole objects. */
+/** Hashes the fields of a record that distinguish two runs, without traversing payloads or objects. */
 function fingerprint(record: TraceRecord, hash: number): number {
   switch (record.type) {
     case 'message': {

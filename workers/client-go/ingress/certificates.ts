@@ -1,10 +1,10 @@
-// The certificate of each host of some Ingresses, from their TLS Secrets.
+// Selects a certificate for each Ingress host from the TLS Secrets.
 import { decodeBase64 } from '../../apimachinery/base64.ts'
 import type { Secret } from '../../apis/core/types.ts'
 import type { Ingress } from '../../apis/networking/types.ts'
 import { isCertificateFor, readServerCertificate } from '../../lib/x509/server-certificate.ts'
 
-/** As PEM, by host, and what is wrong with those that are not there. */
+/** Returns PEM certificates by host, and a message for each certificate that is missing or does not match its host. */
 export function certificatesOf(
   ingresses: readonly Ingress[],
   secretOf: (name: string) => Secret | undefined,

@@ -1,10 +1,10 @@
-// Whether an Ingress is for this controller. Like store.go's GetIngressClass.
+// Decides whether an Ingress belongs to this controller. Like GetIngressClass in ingress-nginx's store.go.
 import type { Ingress, IngressClass } from '../../apis/networking/types.ts'
 
 export type ClassOptions = {
-  /** What IngressClasses call the controller: `k8s.io/ingress-nginx`. */
+  /** The `spec.controller` of its IngressClasses, such as `k8s.io/ingress-nginx`. */
   readonly controller: string
-  /** What the old annotation calls it: `nginx`. */
+  /** Its value of the deprecated class annotation, such as `nginx`. */
   readonly annotation: string
   readonly takesThoseWithout: boolean
 }

@@ -3,7 +3,7 @@ import type { Ingress, IngressServiceBackend } from '../../apis/networking/types
 
 export type Backend = {
   readonly namespace: string
-  /** The Ingress that leads there. */
+  /** The name of the Ingress that routes to this backend. */
   readonly ingress: string
   readonly service: IngressServiceBackend
 }
@@ -31,7 +31,7 @@ export function hostPatterns(host: string): string[] {
   return [host, host.replace(/^[^.]+/, '*'), '']
 }
 
-/** By elements of the path: `/foo/bar` is below `/foo`, and `/foobar` is not. */
+/** Matches whole path segments: `/foo/bar` is below `/foo`, and `/foobar` is not. */
 export function isBelow(path: string, prefix: string): boolean {
   return `${path}/`.startsWith(prefix.endsWith('/') ? prefix : `${prefix}/`)
 }
@@ -40,7 +40,7 @@ export function backendOf({ metadata }: Ingress, service: IngressServiceBackend)
   return { namespace: metadata.namespace ?? '', ingress: metadata.name, service }
 }
 
-/** Of two that were made in the same second, the one whose name is the later comes first, as upstream has it. */
+/** Sorts oldest first. Ties are broken by name in descending order, as upstream does. */
 export function byAge(a: Ingress, b: Ingress): number {
   const [left, right] = [a.metadata.creationTimestamp ?? '', b.metadata.creationTimestamp ?? '']
   if (left !== right) return left < right ? -1 : 1

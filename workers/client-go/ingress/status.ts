@@ -1,4 +1,5 @@
-// Writes into Ingresses where they can be reached. Only the leader does, and once a minute. Like internal/ingress/status.
+// Publishes the controller's addresses in the status of its Ingresses. The leader does this once a minute. Like
+// ingress-nginx's internal/ingress/status.
 import { deepEqual } from '../../apimachinery/deep-equal.ts'
 import type { Node, Pod, Service } from '../../apis/core/types.ts'
 import { ingresses } from '../../apis/networking/resources.ts'
@@ -9,7 +10,7 @@ import { NetworkError } from '../../simulation/network-error.ts'
 import { ApiError, type RestClient } from '../rest-client.ts'
 
 export type StatusOptions = {
-  /** `--publish-service`: whose addresses they are; '' for those of the nodes that the controller runs on. */
+  /** `--publish-service`: the Service whose addresses are published. With '', those of the controller's nodes are. */
   readonly publishService: string
   readonly publishAddress: string
   readonly reportsInternalIp: boolean
@@ -24,7 +25,7 @@ type Address = IngressLoadBalancerIngress
 
 export const statusIntervalMs = 60_000
 
-/** Forgives what the API server refuses: the next round tries again. */
+/** Logs API and network errors instead of throwing, because the next interval retries. */
 export async function publishStatus(host: Host, options: StatusOptions, isLeaving = false): Promise<void> {
   try {
     const others = isLeaving ? await siblings(options) : []
@@ -64,7 +65,7 @@ async function addressesOf(options: StatusOptions): Promise<Address[]> {
   return found
 }
 
-/** Where a Service is to be had, by its type. */
+/** The addresses at which a Service is reachable, depending on its type. */
 export function serviceAddresses({ spec, status }: Service): Address[] {
   const externalIps = (spec?.externalIPs ?? []).map((ip): Address => ({ ip }))
   if (spec?.type === 'ExternalName') return [{ hostname: spec.externalName }]
@@ -77,7 +78,7 @@ export function serviceAddresses({ spec, status }: Service): Address[] {
 
 const ownLabels = /^(pod-template-hash|controller-revision-hash|pod-template-generation)$/
 
-/** The pods of the controller, itself among them. */
+/** All pods of the controller, including this one. */
 async function siblings({ client, pod }: StatusOptions): Promise<readonly Pod[]> {
   const labels = Object.entries(pod.metadata.labels ?? {}).filter(([name]) => !ownLabels.test(name))
   const labelSelector = labels.map(([name, value]) => `${name}=${value}`).join(',')

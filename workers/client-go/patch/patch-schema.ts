@@ -1,11 +1,11 @@
-// How the lists of a type are merged by a strategic merge patch, read off the API's schema.
+// Looks up the patch strategy and merge key of a field in the OpenAPI schema, for strategic merge patches.
 import { completeOpenapi } from '../../apis/complete-openapi.ts'
 
-/** A type of the schema; undefined where it ends (free-form objects, maps). */
+/** A schema type. Undefined where the schema has no fields, as in free-form objects and maps. */
 export type PatchType = Readonly<Record<string, string>> | undefined
 
 export type FieldSchema = {
-  /** Of the field itself, or of the items of a list. */
+  /** The type of the field, or of its items if it is a list. */
   readonly type: PatchType
   /** Whether a list is merged; by `mergeKey`, or as a set of scalars when that is ''. */
   readonly merge: boolean
@@ -17,7 +17,7 @@ export type FieldSchema = {
 
 const unknown: FieldSchema = { type: undefined, merge: false, mergeKey: '', retainKeys: false, replace: false }
 
-/** The schema of a kind; undefined for kinds that it does not know: those get JSON merge patches. */
+/** Returns undefined for a kind without a schema, which needs a JSON merge patch instead. */
 export function patchTypeOf(apiVersion: string, kind: string): PatchType {
   const [group, version] = apiVersion.includes('/') ? apiVersion.split('/') : ['core', apiVersion]
   return typeNamed(`${(group ?? '').split('.')[0]}.${version}.${kind}`)

@@ -1,12 +1,12 @@
-// Computes strategic merge patches: what turns one object into another, list items matched by their merge keys.
-// Like apimachinery/pkg/util/strategicpatch.
+// Computes strategic merge patches, in which list items are matched by their merge keys. Like
+// apimachinery/pkg/util/strategicpatch.
 import { byBytes, isObject, type JsonObject, jsonEqual } from '../../apimachinery/json-value.ts'
 import { fieldSchema, type PatchType } from './patch-schema.ts'
 
 type DiffOptions = {
   readonly deletions: boolean
   readonly additions: boolean
-  /** The order of merged lists is told. */
+  /** Emit `$setElementOrder` directives for merged lists. */
   readonly order: boolean
   readonly retainKeys?: boolean
 }
@@ -59,7 +59,8 @@ function diffObject(
   options: DiffOptions,
 ): void {
   const schema = fieldSchema(type, key)
-  // Such a struct is sent even when it is the same: that is why a PodDisruptionBudget is `configured` each time.
+  // A struct with the replace strategy is sent even if it is unchanged. This is why `kubectl apply` always reports a
+  // PodDisruptionBudget as `configured`.
   if (schema.replace) {
     if (options.additions) patch[key] = after
     return
@@ -102,7 +103,7 @@ function sharedKeys(list: readonly unknown[], other: readonly unknown[], mergeKe
   return list.map((item) => (isObject(item) ? item[mergeKey] : item)).filter((value) => keys.has(value))
 }
 
-/** A set of scalars: what to add, and what to take out. */
+/** Diffs a list that is merged as a set of scalars. */
 function diffScalars(
   patch: Record<string, unknown>,
   key: string,

@@ -9,7 +9,7 @@ type Change = { readonly version: number; readonly path: string; readonly event:
 
 export class FakeApiServer {
   readonly requests: KubeApiRequest[] = []
-  /** Answers instead of the store when it returns a Status. */
+  /** If this returns a Status, it is sent instead of the normal response. */
   refuse: (request: KubeApiRequest) => Status | undefined = () => undefined
   #version = 100
   #compacted = 0
@@ -43,13 +43,13 @@ export class FakeApiServer {
     return this.#objects.get(path)
   }
 
-  /** Ends all watches in good order, as the server does after some minutes. */
+  /** Ends all watches cleanly, as the real server does when they time out. */
   endWatches(): void {
     for (const exchange of this.#watches.keys()) exchange.end()
     this.#watches.clear()
   }
 
-  /** Forgets history: older watches are told that their version is too old. */
+  /** Discards history, so that a watch from an older version fails with 410 Expired. */
   compact(): void {
     this.#compacted = this.#version
   }
@@ -123,7 +123,7 @@ export class FakeApiServer {
   }
 }
 
-/** Whether a path ends in a name: resources of the fake are known by their plural `s`. */
+/** Whether a path ends in an object name. The fake takes any last segment that ends in `s` for a resource. */
 function isNamed(path: string): boolean {
   return !path.endsWith('s')
 }

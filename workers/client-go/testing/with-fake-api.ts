@@ -19,7 +19,7 @@ export function withFakeApi() {
     machine,
     api,
     startServer: (): Process => machine.start('kube-apiserver', api.program),
-    /** Runs `body` as a program that stays. */
+    /** Runs `body` in a process that stays alive afterwards. */
     start: (body: (host: Host, client: RestClient) => void | Promise<void>): Process =>
       machine.start('test', async (host) => {
         const config = { server: '192.168.1.10:6443', userAgent: 'test/v1', identity: {}, qps: 0, timeoutMs: 5000 }

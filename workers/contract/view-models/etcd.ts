@@ -47,7 +47,7 @@ export type EtcdModel = {
   readonly quorum: number
   /** Voters that run and are not partitioned. */
   readonly available: number
-  /** The ID of the leader that can commit. A partitioned member may still take itself for the leader. */
+  /** The ID of the leader that can commit. A partitioned member may still consider itself the leader. */
   readonly leader?: string
   readonly keys: number
   readonly messages: readonly RaftMessageView[]

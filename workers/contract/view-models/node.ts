@@ -60,7 +60,7 @@ export type Heartbeat = {
   /** Absent if the last renewal of its Lease is older than the history. */
   readonly renewedAtMs?: number
   readonly graceSeconds: number
-  /** Whether a kube-controller-manager is there to notice silence. */
+  /** Whether a kube-controller-manager is running to notice missed heartbeats. */
   readonly isWatched: boolean
   /** When the first of its pods is evicted, once it is tainted. */
   readonly evictsAtMs?: number
@@ -68,7 +68,7 @@ export type Heartbeat = {
 
 export type NodeModel = {
   readonly machine: Pick<MachineView, 'name' | 'address' | 'role' | 'on' | 'partition'>
-  /** Absent while the machine is no Node. */
+  /** Absent while the machine is not registered as a Node. */
   readonly heartbeat?: Heartbeat
   readonly chain: readonly RuntimeLink[]
   /** Absent if the kubelet has no static pod path. */

@@ -80,7 +80,7 @@ export type WorkloadModel = {
     /** `minAvailable 1`. */
     readonly rule: string
     readonly allowed: number
-    /** The UIDs of the pods whose eviction was refused in the last seconds. */
+    /** The UIDs of the pods whose eviction was rejected in the last seconds. */
     readonly protected: readonly string[]
   }
   /** The nodes that a Deployment's pods can run on, if they are few, and one is cordoned or there is a budget. */

@@ -19,7 +19,7 @@ export function ipText(number: number): string {
   return [24, 16, 8, 0].map((shift) => (number >>> shift) & 255).join('.')
 }
 
-/** Of a CIDR or a single address. */
+/** Parses a CIDR or a single address. */
 export function ipRange(cidr: string): IpRange {
   const [ip = '', prefix = 32] = cidr.split('/')
   const number = ipNumber(ip)

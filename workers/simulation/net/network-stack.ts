@@ -256,7 +256,9 @@ export class NetworkStack implements RuleContext {
     return !modules.includes('br_netfilter') || sysctl['net.bridge.bridge-nf-call-iptables'] === '0'
   }
 
-  /** A connection needs its replies too. They must pass whoever translated it, or the client does not recognize them. */
+  /**
+   * A connection also needs a return path. Replies must pass the machine that did the NAT, or the client drops them.
+   */
   #deliver(flow: Flow, namespace: string): boolean {
     const { packet, returnTo } = flow
     flow.namespace = namespace

@@ -33,7 +33,7 @@ export class Sockets<S extends Socket<unknown>> {
     const place = typeof port === 'string' ? port : `${namespace}:${port}`
     const transport = transportOf(protocol)
     const others = this.#places.get(place) ?? []
-    // One program may tell two protocols apart on one port, as etcd does with gRPC and HTTP.
+    // One program may multiplex two protocols on one port, as etcd does with gRPC and HTTP.
     const isTaken = others.some(
       (other) =>
         transportOf(other.protocol) === transport &&

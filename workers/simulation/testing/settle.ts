@@ -1,4 +1,4 @@
-// How tests and command-line tools in Node let all microtasks run.
+// Drains the microtask queue in Node.js, for tests and command-line tools.
 export function settle(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve))
 }
