@@ -112,10 +112,10 @@ test('both windows drive the talk, a detour is undone, and the teacher’s own p
   await press(page, 't')
   await expect(page.locator('.xterm textarea')).toBeFocused()
   await page.keyboard.type('kubectl scale deployment shop --replicas=1\n')
-  await expect(talk(page).getByText('1 of 1 ready')).toBeVisible({ timeout: 60_000 })
+  await expect(talk(page).getByText('1 of 1 ready').first()).toBeVisible({ timeout: 60_000 })
   await press(page, 'PageDown')
   await expectSlide(page, question)
-  await expect(talk(page).getByText('3 of 3 ready')).toBeVisible()
+  await expect(talk(page).getByText('3 of 3 ready').first()).toBeVisible()
 
   await page.reload()
   await expect(talk(page)).toHaveAttribute('data-slide', String(question), { timeout: 60_000 })
