@@ -1,5 +1,5 @@
-// What follows when the application has applied entries or a snapshot: a leader leaves a joint configuration by itself, if
-// that was asked for.
+// Advances the applied index once the application has applied entries or a snapshot. A leader then proposes to leave a
+// joint configuration, if that has `autoLeave` set.
 import { leaveJoint } from './conf-change-payload.ts'
 import type { Snapshot } from './message.ts'
 import { propose } from './proposal.ts'
@@ -10,7 +10,7 @@ export function appliedTo(raft: Raft, index: number, bytes: number): void {
   const applied = Math.max(index, raft.log.applied)
   raft.log.appliedTo(applied, bytes)
   if (!raft.tracker.group.autoLeave || applied < raft.pendingConfIndex || raft.role !== 'StateLeader') return
-  // Dropped only while leadership is handed over: then the next leader, or the next entry that is applied, leaves it.
+  // This proposal is dropped only during a leadership transfer. The next leader, or the next applied entry, retries it.
   const refusal = propose(raft, [leaveJoint])
   const joint = describeGroup(raft.tracker.group)
   if (refusal) raft.logger.debug(`not initiating automatic transition out of joint configuration ${joint}: ${refusal}`)

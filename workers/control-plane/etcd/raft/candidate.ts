@@ -1,4 +1,4 @@
-// What messages do to a member that stands for election, or asks whether it should.
+// Message handling for candidates and pre-candidates. Like stepCandidate in raft.go.
 import { campaign } from './election.ts'
 import { onAppend, onHeartbeat, onSnapshot } from './follower.ts'
 import { hex } from './logger.ts'
@@ -13,7 +13,7 @@ export function stepCandidate(raft: Raft, message: Message): ProposalDropped | u
     case 'MsgProp':
       raft.logger.info(`${hex(raft.id)} no leader at term ${raft.term}; dropping proposal`)
       return proposalDropped
-    // Somebody else was elected in this term.
+    // Another member won the election for this term.
     case 'MsgApp':
       raft.becomeFollower(term, from)
       onAppend(raft, message)
@@ -26,7 +26,7 @@ export function stepCandidate(raft: Raft, message: Message): ProposalDropped | u
       raft.becomeFollower(term, from)
       onSnapshot(raft, message)
       break
-    // A late answer to whether it should stand counts for nothing once it does.
+    // Ignore a pre-vote response that arrives after the real election has begun.
     case 'MsgPreVoteResp':
       if (raft.role === 'StatePreCandidate') onVote(raft, message)
       break
@@ -39,7 +39,7 @@ export function stepCandidate(raft: Raft, message: Message): ProposalDropped | u
       )
       break
     default:
-      // The rest is for those who lead or follow.
+      // Other messages concern only leaders and followers.
       break
   }
   return undefined

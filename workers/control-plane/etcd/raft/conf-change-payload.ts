@@ -3,7 +3,10 @@ import type { ConfChange, ConfChangeSingle, ConfChangeV2 } from './conf-change.t
 import { varintBytes } from './entry-size.ts'
 import type { Payload } from './message.ts'
 
-/** What a leader proposes when it leaves a joint configuration by itself: nothing, so no limit can refuse it. */
+/**
+ * The entry that a leader proposes to leave a joint configuration automatically. It is empty, so no size limit drops
+ * it.
+ */
 export const leaveJoint: Payload = {
   type: 'EntryConfChangeV2',
   data: { transition: 'ConfChangeTransitionAuto', changes: [] },
@@ -17,7 +20,7 @@ export function confChangePayload(change: ConfChange | ConfChangeV2): Payload {
   return { type: 'EntryConfChangeV2', data: change, bytes: 2 + changes + contextBytes(change.context) }
 }
 
-/** The change that an entry of the log carries, if it carries one. */
+/** The configuration change in a log entry, if it has one. */
 export function confChangeOf(payload: Payload): ConfChangeV2 | undefined {
   switch (payload.type) {
     case 'EntryNormal':

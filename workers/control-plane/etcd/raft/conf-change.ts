@@ -1,4 +1,4 @@
-// Changes of who belongs to the group, as they are proposed and written into the log. Like raftpb/confchange.go.
+// The types of configuration (membership) changes, as they are proposed and logged. Like raftpb/confchange.go.
 
 export type ConfChangeType =
   | 'ConfChangeAddNode'
@@ -8,12 +8,12 @@ export type ConfChangeType =
 
 export type ConfChangeSingle = { readonly type: ConfChangeType; readonly nodeId: number }
 
-/** One change, as etcd proposes it. What `context` says is the application's business. */
+/** A single change, as etcd proposes it. `context` is opaque to Raft. */
 export type ConfChange = ConfChangeSingle & { readonly context?: string }
 
 /**
- * `Auto` takes the simple way for one change and goes through a joint configuration for several; `JointImplicit` always goes
- * through it and leaves it by itself; `JointExplicit` stays in it until an empty change is proposed.
+ * `Auto` applies a single change directly, and uses joint consensus for several. `JointImplicit` always uses joint
+ * consensus, and leaves it automatically. `JointExplicit` stays joint until an empty change is proposed.
  */
 export type ConfChangeTransition =
   | 'ConfChangeTransitionAuto'
@@ -26,7 +26,7 @@ export type ConfChangeV2 = {
   readonly context?: string
 }
 
-/** A configuration as it is kept in snapshots. While it is joint, decisions need the outgoing voters' majority too. */
+/** A configuration as stored in snapshots. While it is joint, a quorum also needs a majority of the outgoing voters. */
 export type ConfState = {
   readonly voters: readonly number[]
   readonly learners: readonly number[]

@@ -1,34 +1,36 @@
-// How a member of the group behaves: its clock's pace, its limits, and what may vary between deployments. Like raft.go Config.
+// The configuration of a Raft member: timeouts, limits and optional features. Like Config in raft.go.
 import type { Logger } from './logger.ts'
 import type { Storage } from './storage.ts'
 
 export type RaftConfig = {
   /** Greater than 0. */
   readonly id: number
-  /** Ticks without a leader after which a member campaigns; up to twice as many, as its luck has it. */
+  /** The ticks without a leader after which a member campaigns. The actual timeout is randomized, up to twice this. */
   readonly electionTick: number
-  /** Ticks between two heartbeats of a leader; fewer than `electionTick`. */
+  /** The ticks between a leader's heartbeats. Must be less than `electionTick`. */
   readonly heartbeatTick: number
   readonly storage: Storage
   readonly logger: Logger
   readonly random: { below(bound: number): number }
-  /** What the application had applied before it was restarted. */
+  /** The last applied index before a restart. */
   readonly applied?: number
-  /** Writing and applying are asked for by messages to threads of their own, and answered by messages. */
+  /** Requests storage writes and applies through messages to local threads, which respond with messages. */
   readonly asyncStorageWrites?: boolean
-  /** The bytes of entries in one append; at least one entry goes in any case. */
+  /** The maximum bytes of entries in one append. At least one entry is always sent. */
   readonly maxSizePerMessage?: number
-  /** The bytes of committed entries that may be with the application at once; those of a message, unless it is said. */
+  /** The maximum bytes of committed entries that the application may be applying. Default: `maxSizePerMessage`. */
   readonly maxCommittedSizePerReady?: number
-  /** The bytes of proposals that may wait to be committed before more are dropped. */
+  /** The maximum bytes of uncommitted proposals. Beyond it, new proposals are dropped. */
   readonly maxUncommittedSize?: number
   readonly maxInflightMessages?: number
   readonly maxInflightBytes?: number
-  /** A leader that has not heard of a quorum for a while steps down; who has heard of a leader does not vote. */
+  /**
+   * A leader steps down without recent contact with a quorum, and a member with a live leader ignores vote requests.
+   */
   readonly checkQuorum?: boolean
-  /** Ask whether an election could be won before the term is raised. */
+  /** Check that an election could be won before incrementing the term. */
   readonly preVote?: boolean
-  /** `safe` asks a quorum before a read; `lease-based` trusts the clock and `checkQuorum`. */
+  /** `safe` confirms leadership with a quorum before each read. `lease-based` relies on the clock and `checkQuorum`. */
   readonly readOnly?: 'safe' | 'lease-based'
   readonly disableProposalForwarding?: boolean
   readonly disableConfChangeValidation?: boolean
@@ -36,7 +38,7 @@ export type RaftConfig = {
   readonly stepDownOnRemoval?: boolean
 }
 
-/** With all that was left out. */
+/** A config with all defaults filled in. */
 export type WholeConfig = Required<RaftConfig>
 
 export function wholeConfig(config: RaftConfig): WholeConfig {

@@ -1,4 +1,4 @@
-// Raft's own words for what it tells and stores. Like util.go.
+// Formats messages, entries and Ready structs as etcd-io/raft prints them. Like util.go.
 import type { ConfChangeType, ConfChangeV2, ConfState } from './conf-change.ts'
 import { confChangeOf } from './conf-change-payload.ts'
 import { hex } from './logger.ts'
@@ -47,7 +47,7 @@ export function describeEntry(entry: Entry): string {
   return `${entry.term}/${entry.index} ${entry.type}${text && ` ${text}`}`
 }
 
-/** How a change is written in short. */
+/** The one-letter abbreviation of each change type. */
 const letters: Readonly<Record<ConfChangeType, string>> = {
   ConfChangeAddNode: 'v',
   ConfChangeAddLearnerNode: 'l',

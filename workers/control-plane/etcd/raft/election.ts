@@ -1,4 +1,7 @@
-// How a member stands for election, and how it votes.
+// Leader election: campaigning and voting.
+//
+// A member casts at most one vote per term, and only for a candidate whose log is at least as up to date as its own. So
+// each term has at most one leader, which has every committed entry.
 import { hex } from './logger.ts'
 import { type Message, none } from './message.ts'
 import { jointMembers } from './quorum/joint.ts'
@@ -6,7 +9,7 @@ import type { Raft } from './raft.ts'
 
 type Campaign = 'CampaignPreElection' | 'CampaignElection' | 'CampaignTransfer'
 
-/** Begins an election, unless it leads already, may not be elected, or may not know who belongs to the group. */
+/** Starts an election, unless this member is the leader, is not promotable, or has unapplied configuration changes. */
 export function hup(raft: Raft, campaignType: Campaign): void {
   const { id, term, logger } = raft
   if (raft.role === 'StateLeader') return logger.debug(`${hex(id)} ignoring MsgHup because already leader`)
@@ -19,7 +22,7 @@ export function hup(raft: Raft, campaignType: Campaign): void {
   campaign(raft, campaignType)
 }
 
-/** Its vote for itself counts once it has been stored, as everybody's does. */
+/** The candidate's vote for itself, like any other vote, counts only once it has been persisted. */
 export function campaign(raft: Raft, campaignType: Campaign): void {
   const isPreElection = campaignType === 'CampaignPreElection'
   if (isPreElection) raft.becomePreCandidate()
@@ -41,8 +44,8 @@ export function campaign(raft: Raft, campaignType: Campaign): void {
 }
 
 /**
- * Learners vote too: one that was made a voter may not know yet, and its vote may be needed. An answer has the term that was
- * asked for: before an election it is not the member's own.
+ * Learners vote too, because one may have been promoted without knowing it yet, and its vote may be needed for a
+ * quorum. A granted vote carries the request's term, which for a pre-vote is not the member's own.
  */
 export function onVoteRequest(raft: Raft, message: Message): void {
   const { type, from, term } = message

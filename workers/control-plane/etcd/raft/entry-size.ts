@@ -1,8 +1,7 @@
-// How long entries are in protocol buffers: the limits of messages, of what is in flight and of what is applied at once are
-// counted in these bytes.
+// The protobuf-encoded size of entries. The limits on message size, in-flight bytes and applied batches use this size.
 import type { Entry } from './message.ts'
 
-/** The longest run of entries from the first that fits; always the first, however long it is. */
+/** The longest prefix of `entries` that fits in `maxBytes`. It always includes the first entry. */
 export function limitSize(entries: readonly Entry[], maxBytes: number): readonly Entry[] {
   if (maxBytes === Number.POSITIVE_INFINITY) return entries
   let bytes = 0
@@ -19,14 +18,14 @@ export function encodedSize(entries: readonly Entry[]): number {
   return bytes
 }
 
-/** Of what the entries carry alone: that of a new leader's empty entry is 0. */
+/** The size of the payloads alone. A new leader's empty entry counts as 0. */
 export function payloadSize(entries: readonly Entry[]): number {
   let bytes = 0
   for (const entry of entries) bytes += entry.bytes
   return bytes
 }
 
-/** Each field has a byte before it; that an entry is a normal one is not written. */
+/** Each field has a one-byte tag. The default type, `EntryNormal`, is not encoded. */
 function encodedBytes({ type, term, index, bytes }: Entry): number {
   const payload = bytes === 0 ? 0 : 1 + varintBytes(bytes) + bytes
   return (type === 'EntryNormal' ? 0 : 2) + 1 + varintBytes(term) + 1 + varintBytes(index) + payload

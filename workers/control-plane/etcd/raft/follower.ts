@@ -1,4 +1,6 @@
-// What messages do to a member that follows: it takes over the leader's log, and passes on what only the leader can do.
+// Message handling for followers, which replicate the leader's log and forward the requests that only it can serve.
+//
+// A follower accepts entries only if the entry before them matches its own log in index and term.
 import { describeConfState } from './describe.ts'
 import { hup } from './election.ts'
 import { restoreGroup } from './group-change.ts'
@@ -36,7 +38,7 @@ export function stepFollower(raft: Raft, message: Message): ProposalDropped | un
       logger.info(
         `${hex(id)} [term ${term}] received MsgTimeoutNow from ${hex(message.from)} and starts an election to get leadership.`,
       )
-      // The leader is there and wants it: no need to ask first.
+      // The current leader requested this transfer, so skip the pre-vote.
       hup(raft, 'CampaignTransfer')
       break
     case 'MsgReadIndex':
@@ -47,7 +49,7 @@ export function stepFollower(raft: Raft, message: Message): ProposalDropped | un
       for (const { data } of message.entries) raft.readStates.push({ index: message.index, request: data })
       break
     default:
-      // The rest is for those who stand or lead.
+      // Other messages concern only candidates and leaders.
       break
   }
   return undefined
@@ -72,7 +74,7 @@ function forwardProposal(raft: Raft, message: Message): ProposalDropped | undefi
   return undefined
 }
 
-/** A lease relies on followers that stay with their leader. */
+/** Not allowed with lease-based reads, which rely on followers not voting while they have a leader. */
 function forgetLeader(raft: Raft): void {
   const { id, term, lead, logger } = raft
   if (raft.config.readOnly === 'lease-based') return logger.error('ignoring MsgForgetLeader due to ReadOnlyLeaseBased')
@@ -89,7 +91,7 @@ export function onAppend(raft: Raft, { from, index, logTerm, entries, commit }: 
   logger.debug(
     `${hex(id)} [logterm: ${log.term(index) ?? 0}, index: ${index}] rejected MsgApp [logterm: ${logTerm}, index: ${index}] from ${hex(from)}`,
   )
-  // Entries of this log with a greater term than the leader's at `index` cannot be in the leader's log up to there.
+  // Skip local entries whose term is above the leader's term at `index`. They cannot match the leader's log.
   const hint = log.findConflictByTerm(Math.min(index, log.lastIndex), logTerm)
   raft.send({ type: 'MsgAppResp', to: from, index, reject: true, rejectHint: hint.index, logTerm: hint.term })
 }
@@ -107,7 +109,7 @@ export function onSnapshot(raft: Raft, { from, snapshot }: Message): void {
   raft.acknowledge(from, isRestored ? log.lastIndex : log.committed)
 }
 
-/** Puts the snapshot in place of the log, unless all of it is there already. */
+/** Replaces the log with the snapshot. Returns false if it is not needed, as when the log already contains it. */
 function restore(raft: Raft, snapshot: Snapshot): boolean {
   const { id, log, logger } = raft
   const { index, term, confState } = snapshot

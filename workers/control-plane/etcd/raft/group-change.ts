@@ -1,11 +1,13 @@
-// What a change makes of a group: a new group with the progress of its members, or why it cannot be. One voter at a time may
-// come or go; more need a joint configuration. Like confchange/confchange.go and confchange/restore.go.
+// Computes the configuration and progress map that result from a configuration change, or rejects the change.
+//
+// The old and new quorums must overlap. A simple change may therefore add or remove only one voter, and anything more
+// needs a joint configuration. Like confchange/confchange.go and confchange/restore.go.
 import type { ConfChangeSingle, ConfState } from './conf-change.ts'
 import { emptyGroup, type Group, isJoint } from './tracker/group.ts'
 import type { Progress } from './tracker/progress.ts'
 
 export type Membership = { readonly group: Group; readonly progress: ReadonlyMap<number, Progress> }
-/** What is known of a member's log when it comes in. */
+/** Creates the initial progress of a new member. */
 export type BeginProgress = (isLearner: boolean) => Progress
 type Refusal = { readonly error: string }
 type Outcome = Membership | Refusal
@@ -20,7 +22,7 @@ export function changeSimply(from: Membership, changes: readonly ConfChangeSingl
   return draft.membership(false)
 }
 
-/** The incoming voters become the outgoing ones too; the changes are made to the incoming ones. */
+/** Copies the incoming voters to the outgoing set, and then applies the changes to the incoming set. */
 export function enterJoint(
   from: Membership,
   changes: readonly ConfChangeSingle[],
@@ -35,7 +37,7 @@ export function enterJoint(
   return draft.incoming.size === 0 ? { error: 'removed all voters' } : draft.membership(autoLeave)
 }
 
-/** The incoming voters decide alone from now on, and those that waited to become learners are. */
+/** Drops the outgoing voters, and turns the members of `learnersNext` into learners. */
 export function leaveJoint(from: Membership, begin: BeginProgress): Outcome {
   if (!isJoint(from.group)) return { error: "can't leave a non-joint config" }
   const draft = new Draft(from, begin)
@@ -43,7 +45,7 @@ export function leaveJoint(from: Membership, begin: BeginProgress): Outcome {
   return draft.membership(false)
 }
 
-/** The group that a snapshot tells of: put together by the changes that lead to it from an empty one. */
+/** Rebuilds a snapshot's configuration, by applying the changes that lead to it from an empty one. */
 export function restoreGroup(state: ConfState, begin: BeginProgress): Membership {
   const add = (nodeId: number): ConfChangeSingle => ({ type: 'ConfChangeAddNode', nodeId })
   const learn = (nodeId: number): ConfChangeSingle => ({ type: 'ConfChangeAddLearnerNode', nodeId })
@@ -56,7 +58,7 @@ export function restoreGroup(state: ConfState, begin: BeginProgress): Membership
   return changed(enterJoint(outgoing, [...state.votersOutgoing.map(remove), ...incoming], state.autoLeave, begin))
 }
 
-/** Of a change that was checked when it was proposed. */
+/** Unwraps the outcome of a change that was validated when it was proposed. Throws if it failed. */
 export function changed(outcome: Outcome): Membership {
   if ('error' in outcome) throw new Error(outcome.error)
   return outcome
@@ -85,7 +87,7 @@ class Draft {
     return { group, progress: this.#progress }
   }
 
-  /** A change whose node is 0 is one that etcd took back. */
+  /** etcd cancels a change by setting its node ID to 0. */
   apply(changes: readonly ConfChangeSingle[]): void {
     for (const { type, nodeId } of changes) {
       if (nodeId === 0) continue

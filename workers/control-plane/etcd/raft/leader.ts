@@ -1,4 +1,4 @@
-// What messages do to a leader: answers tell it how far its log has come at each member, and what it may send next.
+// Message handling for the leader. Responses update each follower's progress, which determines what is sent next.
 import { hex } from './logger.ts'
 import { type Message, none } from './message.ts'
 import { type ProposalDropped, propose } from './proposal.ts'
@@ -45,7 +45,7 @@ function stepMember(raft: Raft, message: Message, progress: Progress): void {
       onSnapshotStatus(raft, message, progress)
       break
     case 'MsgUnreachable':
-      // What was sent ahead is probably lost.
+      // The appends that were sent optimistically are probably lost.
       if (progress.state === 'StateReplicate') progress.becomeProbe()
       raft.logger.debug(
         `${hex(raft.id)} failed to send message to ${hex(message.from)} because it is unreachable [${progress}]`,
@@ -55,7 +55,7 @@ function stepMember(raft: Raft, message: Message, progress: Progress): void {
       onTransferLeader(raft, message, progress)
       break
     default:
-      // The rest is for those who stand or follow.
+      // Other messages concern only candidates and followers.
       break
   }
 }
@@ -69,11 +69,12 @@ function checkQuorum(raft: Raft): void {
 }
 
 /**
- * The logs do not agree where it probed. The follower hints at the last place where they may: its entry there has a term that
- * entries of this log must not exceed if they are to agree, so whole terms are passed over at once.
+ * Handles an append that was rejected because the logs differ at its index. The follower hints at the last index where
+ * they may match, with its term there. Leader entries with a higher term cannot match, so whole terms are skipped in
+ * one round trip.
  *
- *   leader    1 3 3 3 5 5 5 5 5    a probe at 9 is refused with the hint 6 and its term 2:
- *   follower  1 1 1 1 2 2          only at 1 is the leader's term not greater, so 1 is probed next
+ *   leader    1 3 3 3 5 5 5 5 5    A probe at index 9 is rejected with hint 6 and term 2.
+ *   follower  1 1 1 1 2 2          The leader's term is at most 2 only at index 1, so that is probed next.
  */
 function onRejected(raft: Raft, { from, index, rejectHint, logTerm }: Message, progress: Progress): void {
   const { id, log, logger } = raft
@@ -89,7 +90,7 @@ function onRejected(raft: Raft, { from, index, rejectHint, logTerm }: Message, p
 
 function onAppended(raft: Raft, { from, index }: Message, progress: Progress): void {
   const isNews = progress.maybeUpdate(index)
-  // Or what it has is known, but a probe was answered.
+  // A response that does not advance `match` still counts if it confirms a probe.
   if (!isNews && (progress.match !== index || progress.state !== 'StateProbe')) return
   resumeSending(raft, from, index, progress)
   const isOther = from !== raft.id
@@ -97,7 +98,7 @@ function onAppended(raft: Raft, { from, index }: Message, progress: Progress): v
     releasePendingReads(raft)
     broadcastAppend(raft)
   } else if (isOther && progress.canBumpCommit(raft.log.committed)) sendAppend(raft, from, progress)
-  // The answer may have made room for several messages.
+  // The response may have freed room for several in-flight messages.
   if (isOther) while (sendEntries(raft, from, progress));
   if (from === raft.leadTransferee && progress.match === raft.log.lastIndex) {
     raft.logger.info(`${hex(raft.id)} sent MsgTimeoutNow to ${hex(from)} after received MsgAppResp`)
@@ -109,7 +110,7 @@ function resumeSending(raft: Raft, from: number, index: number, progress: Progre
   if (progress.state === 'StateProbe') progress.becomeReplicate()
   else if (progress.state === 'StateReplicate') progress.inflights.freeUpTo(index)
   else if (progress.match + 1 >= raft.log.firstIndex) {
-    // Wherever the snapshot came from, and whichever it was: the log can take over from here.
+    // The follower is back within the log, whichever snapshot it applied and whoever sent it, so resume appends.
     raft.logger.debug(
       `${hex(raft.id)} recovered from needing snapshot, resumed sending replication messages to ${hex(from)} [${progress}]`,
     )
@@ -121,7 +122,7 @@ function resumeSending(raft: Raft, from: number, index: number, progress: Progre
 function onHeartbeatResponse(raft: Raft, message: Message, progress: Progress): void {
   progress.recentActive = true
   progress.isFlowPaused = false
-  // Appends may have been lost; one that is probed gets back to replication by the answer.
+  // Appends may have been lost. For a follower in StateProbe, the response to this one restores replication.
   if (progress.match < raft.log.lastIndex || progress.state === 'StateProbe') sendAppend(raft, message.from, progress)
   onHeartbeatContext(raft, message)
 }
@@ -133,11 +134,11 @@ function onSnapshotStatus(raft: Raft, { from, reject }: Message, progress: Progr
   raft.logger.debug(
     `${hex(raft.id)} snapshot ${reject ? 'failed' : 'succeeded'}, resumed sending replication messages to ${hex(from)} [${progress}]`,
   )
-  // Wait for the member's own answer, or for a heartbeat's.
+  // Stay paused until the follower responds to the snapshot or to a heartbeat.
   progress.isFlowPaused = true
 }
 
-/** Hands leadership over as soon as the other's log is complete; no proposals until then. */
+/** Transfers leadership as soon as the transferee's log has caught up. Proposals are dropped in the meantime. */
 function onTransferLeader(raft: Raft, { from: to }: Message, progress: Progress): void {
   const { id, term, logger, leadTransferee: previous } = raft
   const name = hex(id)
@@ -152,7 +153,7 @@ function onTransferLeader(raft: Raft, { from: to }: Message, progress: Progress)
   }
   if (to === id) return logger.debug(`${name} is already leader. Ignored transferring leadership to self`)
   logger.info(`${name} [term ${term}] starts to transfer leadership to ${hex(to)}`)
-  // It has the time of an election for it.
+  // The transfer must finish within one election timeout.
   raft.electionElapsed = 0
   raft.leadTransferee = to
   if (progress.match === raft.log.lastIndex) {

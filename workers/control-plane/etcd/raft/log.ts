@@ -1,4 +1,7 @@
-// The log as a whole: what the storage has and its unstable end, how far it is committed and how far it is applied. Like log.go.
+// The Raft log: stable storage followed by an unstable tail, with the committed and applied indexes. Like log.go.
+//
+// Invariant: applied <= applying <= committed <= lastIndex. The commit index never decreases, and a committed entry is
+// never overwritten.
 import { encodedSize, limitSize } from './entry-size.ts'
 import type { Logger } from './logger.ts'
 import type { Entry, Snapshot } from './message.ts'
@@ -9,13 +12,13 @@ export class Log {
   readonly unstable: Unstable
   readonly #storage: Storage
   readonly #logger: Logger
-  /** How many bytes may be with the application before it answers. */
+  /** The maximum bytes of entries that were handed to the application and are not applied yet. */
   readonly #maxApplyingBytes: number
-  /** A quorum has it. */
+  /** The highest index known to be stored on a quorum. */
   committed: number
-  /** The application has been given it. */
+  /** The highest index handed to the application. */
   #applying: number
-  /** The application has applied it. */
+  /** The highest index that the application has applied. */
   #applied: number
   #applyingBytes = 0
   #isApplyingPaused = false
@@ -50,7 +53,7 @@ export class Log {
     return this.unstable.snapshot ?? this.#storage.snapshot()
   }
 
-  /** Undefined where the log does not reach. The term of the entry before the first is known. */
+  /** Undefined outside the log. The term of the entry before `firstIndex` is still available. */
   term(index: number): number | undefined {
     const term = this.unstable.term(index)
     if (term !== undefined) return term
@@ -61,15 +64,15 @@ export class Log {
     return this.term(index) === term
   }
 
-  /** Whether a log that ends with this entry has all that could be committed here. */
+  /** Whether a log that ends with this entry is at least as up to date as this one. */
   isUpToDate(lastIndex: number, lastTerm: number): boolean {
     const ours = this.lastTerm
     return lastTerm > ours || (lastTerm === ours && lastIndex >= this.lastIndex)
   }
 
   /**
-   * Takes what a leader sent after the entry at `index` and follows its commit index. The last index that agrees with the
-   * leader's log, or undefined when the entry before does not.
+   * Appends a leader's entries after `index`, and advances the commit index. Returns the last index that matches the
+   * leader's log, or undefined if the entry at `index` does not have `term`.
    */
   maybeAppend(index: number, term: number, entries: readonly Entry[], committed: number): number | undefined {
     if (!this.matches(index, term)) return undefined
@@ -88,7 +91,7 @@ export class Log {
     this.unstable.truncateAndAppend(entries)
   }
 
-  /** The first of the entries that is not in the log; 0 when all are. */
+  /** The index of the first entry that is missing from the log or conflicts with it, or 0 if there is none. */
   #findConflict(entries: readonly Entry[]): number {
     for (const { index, term } of entries) {
       if (this.matches(index, term)) continue
@@ -102,8 +105,8 @@ export class Log {
   }
 
   /**
-   * Where this log may still agree with another of which only one entry is known: the last place up to `index` whose term is
-   * not greater. A term that is not known here is 0.
+   * The best guess at where this log matches another whose entry at `index` has `term`: the highest index up to `index`
+   * whose term is not greater. A term that is unknown here is returned as 0.
    */
   findConflictByTerm(index: number, term: number): { readonly index: number; readonly term: number } {
     for (let at = index; at > 0; at--) {
@@ -114,7 +117,9 @@ export class Log {
     return { index: 0, term: 0 }
   }
 
-  /** A quorum has the entry at `index`, but only one of the leader's own term is committed by that. */
+  /**
+   * Commits an index that a quorum has stored. Only an entry of the leader's current term may be committed this way.
+   */
   maybeCommit(index: number, term: number): boolean {
     if (index <= this.committed || term === 0 || !this.matches(index, term)) return false
     this.commitTo(index)
@@ -141,7 +146,7 @@ export class Log {
     return this.slice(from, Math.max(from, this.lastIndex + 1), maxBytes)
   }
 
-  /** The entries from `from` to before `to` that fit into `maxBytes`, at least one. */
+  /** The entries in [from, to) that fit in `maxBytes`, and at least one. Undefined if `from` has been compacted. */
   slice(from: number, to: number, maxBytes: number): readonly Entry[] | undefined {
     if (from >= to) return []
     if (from < this.firstIndex) return undefined
@@ -160,7 +165,7 @@ export class Log {
     return this.#applying < this.#maxAppliable(allowUnstable)
   }
 
-  /** What the application may apply next: nothing while a snapshot waits, which comes first. */
+  /** The next committed entries to apply. Empty while a snapshot is pending, because that must be applied first. */
   nextCommitted(allowUnstable: boolean): readonly Entry[] {
     if (!this.hasNextCommitted(allowUnstable)) return []
     const room = this.#maxApplyingBytes - this.#applyingBytes
@@ -173,7 +178,7 @@ export class Log {
     return allowUnstable ? this.committed : Math.min(this.committed, this.unstable.offset - 1)
   }
 
-  /** The application has been given entries up to `index`. It gets no more when more would be too much. */
+  /** Records that entries up to `index` were handed to the application, and pauses if the size limit is reached. */
   acceptApplying(index: number, bytes: number, allowUnstable: boolean): void {
     this.#applying = index
     this.#applyingBytes += bytes
@@ -189,7 +194,7 @@ export class Log {
     this.#isApplyingPaused = this.#applyingBytes >= this.#maxApplyingBytes
   }
 
-  /** Whether something that is committed but not applied changes the group. */
+  /** Whether a committed entry that is not applied yet is a configuration change. */
   hasUnappliedConfChange(): boolean {
     for (let from = this.#applied + 1; from <= this.committed; ) {
       const entries = this.slice(from, this.committed + 1, this.#maxApplyingBytes) ?? []

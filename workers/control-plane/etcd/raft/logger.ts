@@ -1,4 +1,4 @@
-// Where a member of the group tells what happens to it, in etcd-io/raft's words. Members are written in hexadecimal there.
+// The logger of a Raft member. Its messages match those of etcd-io/raft, which prints member IDs in hexadecimal.
 
 export type Logger = {
   debug(line: string): void

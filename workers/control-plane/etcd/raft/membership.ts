@@ -1,4 +1,5 @@
-// How a member takes over a changed group, once the change has been applied: a leader brings its log to those who came.
+// Switches a member to a new configuration. A change takes effect when its entry is applied, not when it is appended. A
+// leader then starts replicating to the new members.
 
 import { type ConfChange, type ConfChangeV2, type ConfState, entersJoint, leavesJoint } from './conf-change.ts'
 import { asV2 } from './conf-change-payload.ts'
@@ -22,7 +23,10 @@ export function applyConfChange(raft: RaftCore, change: ConfChange | ConfChangeV
   return switchTo(raft, changed(outcome))
 }
 
-/** A newcomer is probed from the end of the log, and counts as heard of, so that a leader does not step down for its sake. */
+/**
+ * A new member is probed from the end of the log. It starts as recently active, so that CheckQuorum does not make the
+ * leader step down before the member could respond.
+ */
 export function beginProgress(raft: RaftCore): BeginProgress {
   const next = Math.max(raft.log.lastIndex, 1)
   return (isLearner) => {
@@ -48,7 +52,7 @@ export function switchTo(raft: RaftCore, { group, progress }: Membership): ConfS
 
 function bringLogToAll(raft: RaftCore): void {
   const { progress, group } = raft.tracker
-  // With fewer voters, more may be committed.
+  // A smaller quorum may commit more entries.
   if (maybeCommit(raft)) broadcastAppend(raft)
   else for (const [id, one] of progress) if (id !== raft.id) sendEntries(raft, id, one)
   if (raft.leadTransferee !== none && !isVoter(group.voters, raft.leadTransferee)) raft.leadTransferee = none

@@ -1,5 +1,4 @@
-// The log as it has been written, kept in memory: what a member wrote to its disk and may read again at any time. Like
-// storage.go MemoryStorage.
+// An in-memory copy of the persisted log, from which Raft reads. Like MemoryStorage in storage.go.
 import { limitSize } from './entry-size.ts'
 import type { Entry, HardState, Snapshot } from './message.ts'
 import type { Storage } from './storage.ts'
@@ -7,9 +6,9 @@ import type { Storage } from './storage.ts'
 export class MemoryStorage implements Storage {
   #hardState: HardState | undefined
   #snapshot: Snapshot
-  /** Where the log begins: the last entry that is not there any more. */
+  /** The index and term of the last compacted entry. */
   #before: { readonly index: number; readonly term: number }
-  /** The entry at `#before.index + 1` is the first. */
+  /** The first element has the index `#before.index + 1`. */
   #entries: Entry[] = []
 
   constructor(snapshot: Snapshot = emptySnapshot) {
@@ -49,7 +48,7 @@ export class MemoryStorage implements Storage {
     this.#hardState = hardState
   }
 
-  /** Replaces the log; false when what is there is as new. */
+  /** Replaces the log with a snapshot. Returns false if the current snapshot is at least as recent. */
   applySnapshot(snapshot: Snapshot): boolean {
     if (this.#snapshot.index !== 0 && this.#snapshot.index >= snapshot.index) return false
     this.#snapshot = snapshot
@@ -58,12 +57,12 @@ export class MemoryStorage implements Storage {
     return true
   }
 
-  /** The application has taken one of what it had applied; the log stays as it is. */
+  /** Stores a snapshot that the application took of its applied state. The log is not compacted. */
   keepSnapshot(snapshot: Snapshot): void {
     this.#snapshot = snapshot
   }
 
-  /** Forgets the entries up to `index`; false when they have been forgotten already. */
+  /** Discards the entries up to `index`. Returns false if they were already compacted. */
   compact(index: number): boolean {
     if (index <= this.#before.index) return false
     const term = this.term(index)
@@ -73,7 +72,7 @@ export class MemoryStorage implements Storage {
     return true
   }
 
-  /** Writes entries; those that were written from the first of them on are replaced. */
+  /** Appends entries, and replaces any existing ones from the first new index on. */
   append(entries: readonly Entry[]): void {
     const [first, last] = [entries[0], entries.at(-1)]
     if (!first || !last || last.index < this.firstIndex()) return

@@ -1,12 +1,12 @@
-// What Raft's members tell each other, and what they agree on. Members are numbers greater than 0; 0 is nobody.
-// Everything here is passed on by reference and never changed. Like raftpb/raft.proto.
+// Raft's messages and log entries. Member IDs are positive, and 0 means none. These values are passed by reference and
+// must not be mutated. Like raftpb/raft.proto.
 import type { ConfChange, ConfChangeV2, ConfState } from './conf-change.ts'
 
-/** Nobody: there is no leader, or no vote was cast. */
+/** The ID that stands for no member: there is no leader, or no vote was cast. */
 export const none = 0
-/** Who writes the log of a member to its disk, where storage is written asynchronously. */
+/** The ID of the local thread that persists the log, with asynchronous storage writes. */
 export const appendThread = -1
-/** Who applies what is committed, where storage is written asynchronously. */
+/** The ID of the local thread that applies committed entries, with asynchronous storage writes. */
 export const applyThread = -2
 
 export type MessageType =
@@ -35,13 +35,13 @@ export type MessageType =
   | 'MsgStorageApplyResp'
   | 'MsgForgetLeader'
 
-/** What an entry carries. `bytes` is how long it would be on the wire: limits are counted with it. */
+/** The content of an entry. `bytes` is its encoded size, which counts against the size limits. */
 export type Payload =
   | { readonly type: 'EntryNormal'; readonly data: unknown; readonly bytes: number }
   | { readonly type: 'EntryConfChange'; readonly data: ConfChange; readonly bytes: number }
   | { readonly type: 'EntryConfChangeV2'; readonly data: ConfChangeV2; readonly bytes: number }
 
-/** A payload at its place in the log. One that was only proposed has no place yet: its term and index are 0. */
+/** A payload at a position in the log. A proposed entry has no position yet, so its term and index are 0. */
 export type Entry = Payload & { readonly term: number; readonly index: number }
 
 export type Snapshot = {
@@ -51,14 +51,14 @@ export type Snapshot = {
   readonly data: unknown
 }
 
-/** What a member has to have on its disk before it answers. */
+/** The state that a member must persist before it responds to messages. */
 export type HardState = { readonly term: number; readonly vote: number; readonly commit: number }
 
 export type Message = {
   readonly type: MessageType
   readonly to: number
   readonly from: number
-  /** The sender's term; 0 where none applies: in proposals and in what a member tells itself. */
+  /** The sender's term. 0 in proposals and local messages, to which no term applies. */
   readonly term: number
   /** The term of the entry at `index`. */
   readonly logTerm: number
@@ -68,20 +68,20 @@ export type Message = {
   readonly vote: number
   readonly snapshot: Snapshot | undefined
   readonly reject: boolean
-  /** Of a refused append: where the logs may still agree. */
+  /** In a rejected append: the last index at which the logs may match. */
   readonly rejectHint: number
-  /** The reads that a heartbeat confirms, or why somebody campaigns. */
+  /** In a heartbeat, the position of the reads that it confirms. In a vote request, the reason for the campaign. */
   readonly context: number | 'CampaignTransfer' | undefined
-  /** What the storage threads send once they have done their work. */
+  /** The messages that a storage thread must deliver once it has done its work. */
   readonly responses: readonly Message[]
 }
 
-/** A message that is being written; once it is sent, nobody changes it. */
+/** A message under construction. It must not be mutated once it is sent. */
 export type NewMessage = { -readonly [Field in keyof Message]: Message[Field] }
 
 const nothing: readonly never[] = []
 
-/** All messages have the same shape, and are not made by copying others: there are many. */
+/** For hot paths: it gives all messages the same object shape, without copying another object. */
 export function newMessage(type: MessageType, to: number): NewMessage {
   return {
     type,
@@ -103,7 +103,7 @@ export function newMessage(type: MessageType, to: number): NewMessage {
 
 export type Draft = Partial<Message> & Pick<Message, 'type'>
 
-/** For messages of which there are few. */
+/** A more convenient and slower constructor, for infrequent messages. */
 export function makeMessage(draft: Draft): NewMessage {
   return Object.assign(newMessage(draft.type, none), draft)
 }

@@ -1,4 +1,5 @@
-// How a leader takes proposals into its log. A change of the group waits until the one before it has been applied.
+// Appends proposals to the leader's log. At most one configuration change may be pending at a time: another one is
+// accepted only after it has been applied.
 import type { ConfChangeV2 } from './conf-change.ts'
 import { confChangeOf } from './conf-change-payload.ts'
 import { describeConfChange } from './describe.ts'
@@ -8,14 +9,14 @@ import type { Raft } from './raft.ts'
 import { broadcastAppend } from './replication.ts'
 import { describeGroup, isJoint } from './tracker/group.ts'
 
-/** Nobody will follow it up; it may be proposed again later. */
+/** The proposal was not appended. The caller may retry it later. */
 export const proposalDropped = 'raft proposal dropped'
 export type ProposalDropped = typeof proposalDropped
 
 export function propose(raft: Raft, payloads: readonly Payload[]): ProposalDropped | undefined {
   const { id, term, logger, leadTransferee } = raft
   if (payloads.length === 0) throw new Error(`${hex(id)} stepped empty MsgProp`)
-  // It may lead a group that it does not belong to any more.
+  // The leader may have been removed from the configuration.
   if (!raft.tracker.progress.has(id)) return proposalDropped
   if (leadTransferee !== none) {
     logger.debug(
@@ -28,7 +29,7 @@ export function propose(raft: Raft, payloads: readonly Payload[]): ProposalDropp
   return undefined
 }
 
-/** The payload, or an empty one in place of a change of the group that may not be made now. */
+/** Returns the payload, or an empty entry in place of a configuration change that is not allowed now. */
 function acceptable(raft: Raft, payload: Payload, at: number): Payload {
   const change = confChangeOf(payload)
   if (!change) return payload

@@ -1,6 +1,8 @@
-// A member's state and how it changes from one role to another. What a message does to it is in step.ts and the files of the
-// roles. No I/O, no clock, no luck of its own: messages and ticks go in, messages and what is to be stored come out. Like
+// The state of a Raft member and its role transitions. Message handling is in step.ts and in one file per role. Like
 // raft.go.
+//
+// This is a pure state machine without I/O, a clock or its own RNG: it takes messages and ticks, and produces messages
+// and state to persist. A vote or an append is acknowledged only after it has been persisted.
 
 import type { WholeConfig } from './config.ts'
 import { payloadSize } from './entry-size.ts'
@@ -25,9 +27,9 @@ import type { Role } from './raft-core.ts'
 import { ReadOnly } from './read-only.ts'
 import { ProgressTracker } from './tracker/tracker.ts'
 
-/** What a member knows that it need not store. */
+/** Volatile state, which does not need to be persisted. */
 export type SoftState = { readonly lead: number; readonly role: Role }
-/** A read that was asked for may show the state at `index` or later. */
+/** A read request may be served once the application has applied `index`. */
 export type ReadState = { readonly index: number; readonly request: unknown }
 
 export class Raft {
@@ -40,22 +42,22 @@ export class Raft {
   vote = none
   role: Role = 'StateFollower'
   lead = none
-  /** Who is to lead next, while leadership is handed over. */
+  /** The target of the leadership transfer in progress, or `none`. */
   leadTransferee = none
-  /** No change of the group may be proposed until the entry at this index has been applied. */
+  /** No configuration change may be proposed until the entry at this index has been applied. */
   pendingConfIndex = 0
-  /** The bytes of proposals that are not committed; it may be too small, never too large. */
+  /** The bytes of uncommitted proposals. It may be an underestimate, but never an overestimate. */
   uncommittedSize = 0
   readOnly = new ReadOnly()
-  /** Reads that came before a new leader had committed anything. */
+  /** Read requests that arrived before this leader had committed an entry in its term. */
   pendingReads: Message[] = []
   readStates: ReadState[] = []
   electionElapsed = 0
   heartbeatElapsed = 0
   randomizedElectionTimeout = 0
-  /** To be sent at once. */
+  /** Messages that may be sent immediately. */
   messages: Message[] = []
-  /** To be sent when all that is unstable now has been stored: votes, and what tells that entries are there. */
+  /** Vote and append responses, which may be sent only after the current unstable state has been persisted. */
   messagesAfterAppend: Message[] = []
 
   constructor(config: WholeConfig) {
@@ -94,7 +96,7 @@ export class Raft {
     return { term: this.term, vote: this.vote, commit: this.log.committed }
   }
 
-  /** A learner is not, nor is a member that is about to put a snapshot in place of what it has. */
+  /** Whether this member may become leader. A learner may not, nor may a member with a pending snapshot. */
   get isPromotable(): boolean {
     const progress = this.tracker.progress.get(this.id)
     return progress !== undefined && !progress.isLearner && !this.log.unstable.snapshot
@@ -104,7 +106,9 @@ export class Raft {
     this.post(makeMessage(draft))
   }
 
-  /** Messages of an election bring their own term; proposals and reads have none, as they may be forwarded. */
+  /**
+   * Queues a message. Election messages set their own term. Proposals and reads have none, since they may be forwarded.
+   */
   post(message: NewMessage): void {
     const { type, to } = message
     if (message.from === none) message.from = this.id
@@ -114,7 +118,7 @@ export class Raft {
     else this.messages.push(message)
   }
 
-  /** Tells a leader, which may be this member, that everything up to `index` is there once it has been stored. */
+  /** Acknowledges the entries up to `index` to the leader, which may be this member, once they are persisted. */
   acknowledge(to: number, index: number): void {
     const response = newMessage('MsgAppResp', to)
     response.index = index
@@ -122,8 +126,8 @@ export class Raft {
   }
 
   /**
-   * Puts payloads at the end of the log and acknowledges them to itself, once they are stored; false when too much waits to be
-   * committed. One that is empty is never refused.
+   * Appends payloads to the leader's log, and acknowledges them to itself once they are persisted. Returns false if
+   * they would exceed `maxUncommittedSize`. Empty payloads are always accepted.
    */
   append(payloads: readonly Payload[]): boolean {
     const { lastIndex } = this.log
@@ -155,7 +159,7 @@ export class Raft {
     this.logger.info(`${hex(this.id)} became candidate at term ${this.term}`)
   }
 
-  /** It asks how an election would go: neither its term nor its vote changes. */
+  /** Starts a pre-vote, which changes neither the term nor the vote. */
   becomePreCandidate(): void {
     this.tracker.resetVotes()
     this.lead = none
@@ -163,7 +167,7 @@ export class Raft {
     this.logger.info(`${hex(this.id)} became pre-candidate at term ${this.term}`)
   }
 
-  /** It begins its term with an empty entry: what was there before is committed along with it. */
+  /** A new leader appends an empty entry. Committing that also commits the entries of earlier terms. */
   becomeLeader(): void {
     this.#reset(this.term)
     this.lead = this.id
@@ -171,7 +175,8 @@ export class Raft {
     const own = this.tracker.progress.get(this.id)
     own?.becomeReplicate()
     if (own) own.recentActive = true
-    // There may be a change of the group in what is not committed: rather than look for it, wait for all of it.
+    // The uncommitted tail may hold a configuration change. Instead of scanning for one, wait until all of it is
+    // applied.
     this.pendingConfIndex = this.log.lastIndex
     this.append([{ type: 'EntryNormal', data: undefined, bytes: 0 }])
     this.logger.info(`${hex(this.id)} became leader at term ${this.term}`)

@@ -1,5 +1,7 @@
-// A member of a group as its application drives it: messages and ticks go in, what is to be stored, sent and applied comes out
-// of `ready`, and `advance` tells that it has been done. Like rawnode.go RawNode.
+// The application's interface to a Raft member. Like RawNode in rawnode.go.
+//
+// The application feeds in messages and ticks, takes what to persist, send and apply from `ready`, and calls `advance`
+// when that is done. It must persist the entries and hard state of a Ready before it sends the messages.
 import type { ConfChange, ConfChangeV2, ConfState } from './conf-change.ts'
 import { confChangePayload } from './conf-change-payload.ts'
 import { type RaftConfig, wholeConfig } from './config.ts'
@@ -25,13 +27,13 @@ import { tick } from './tick.ts'
 import type { Group } from './tracker/group.ts'
 import type { Progress } from './tracker/progress.ts'
 
-/** Why a message was not taken. */
+/** Why a message was rejected. */
 export type StepRefusal =
   | ProposalDropped
   | 'raft: cannot step raft local message'
   | 'raft: cannot step as peer not found'
 
-/** A view of the member as it is now. Only a leader knows of progress. */
+/** The member's current state. `progress` is empty unless it is the leader. */
 export type Status = {
   readonly id: number
   readonly hardState: HardState
@@ -64,7 +66,7 @@ export class RawNode {
     this.#stepOwn({ type: 'MsgHup' })
   }
 
-  /** `bytes` is how long the data would be on the wire. */
+  /** `bytes` is the encoded size of `data`. */
   propose(data: unknown, bytes: number): StepRefusal | undefined {
     return this.#proposePayload({ type: 'EntryNormal', data, bytes })
   }
@@ -80,12 +82,12 @@ export class RawNode {
     return step(this.raft, message)
   }
 
-  /** To be called when a change of the group is applied; not when the application decides against it. */
+  /** Call this when applying a configuration change, unless the application rejects the change. */
   applyConfChange(change: ConfChange | ConfChangeV2): ConfState {
     return applyConfChange(this.raft, change)
   }
 
-  /** Takes what came from another member or from a storage thread. */
+  /** Processes a message from another member or from a storage thread. */
   step(message: Message): StepRefusal | undefined {
     const { type, from } = message
     if (!isStorageThread(from)) {
@@ -95,12 +97,12 @@ export class RawNode {
     return step(this.raft, message)
   }
 
-  /** Messages to this member could not be brought to the other. */
+  /** Reports that a message could not be delivered to `member`. */
   reportUnreachable(member: number): void {
     this.#stepOwn({ type: 'MsgUnreachable', from: member })
   }
 
-  /** Whether a snapshot arrived that this member sent. */
+  /** Reports whether a snapshot was delivered to `member`. */
   reportSnapshot(member: number, hasFailed: boolean): void {
     this.#stepOwn({ type: 'MsgSnapStatus', from: member, reject: hasFailed })
   }
@@ -113,7 +115,7 @@ export class RawNode {
     this.#stepOwn({ type: 'MsgForgetLeader' })
   }
 
-  /** Asks for a read state; it comes with a later `ready`, or not at all when there is no leader. */
+  /** Requests a read state, which a later `ready` returns. Without a leader, the request is dropped silently. */
   readIndex(request: unknown): void {
     const entries = [proposedEntry({ type: 'EntryNormal', data: request, bytes: 0 })]
     this.#stepOwn({ type: 'MsgReadIndex', entries })
@@ -139,7 +141,9 @@ export class RawNode {
     )
   }
 
-  /** What is to be done. It has to be, and without asynchronous storage `advance` has to be called before the next. */
+  /**
+   * Returns the pending work, which the caller must do. With synchronous storage, call `advance` before the next one.
+   */
   ready(): Ready {
     const { raft } = this
     if (this.#stepsOnAdvance.length > 0) throw new Error('two accepted Ready structs without call to Advance')
@@ -180,7 +184,9 @@ export class RawNode {
     return ready
   }
 
-  /** What the last `ready` told has been done. With asynchronous storage, the threads' answers tell it instead. */
+  /**
+   * Reports that the last Ready has been handled. With asynchronous storage, the threads' responses do this instead.
+   */
   advance(): void {
     if (this.#isAsync) throw new Error('Advance must not be called when using AsyncStorageWrites')
     const steps = this.#stepsOnAdvance
@@ -195,7 +201,7 @@ export class RawNode {
   }
 }
 
-/** What only a member itself or its storage may say. */
+/** Messages that may come only from the member itself or from its storage threads. */
 const localTypes: ReadonlySet<MessageType> = new Set<MessageType>([
   'MsgHup',
   'MsgBeat',
@@ -208,7 +214,7 @@ const localTypes: ReadonlySet<MessageType> = new Set<MessageType>([
   'MsgStorageApplyResp',
 ])
 
-/** What is said only in answer, so by those who belong to the group. */
+/** Responses, which are accepted only from members of the configuration. */
 const responseTypes: ReadonlySet<MessageType> = new Set<MessageType>([
   'MsgAppResp',
   'MsgVoteResp',

@@ -1,17 +1,19 @@
-// Reads that show all that was committed when they were asked for. The leader tells the index that has to be applied for it:
-// after a quorum has confirmed that it leads, or at once where its lease says so.
+// Linearizable reads (ReadIndex). A read must see every entry that was committed when it was requested.
+//
+// The leader returns the index that must be applied before the read is served. It first confirms its leadership with a
+// quorum, unless reads are lease-based.
 import { type Message, none } from './message.ts'
 import type { Raft } from './raft.ts'
 import { broadcastHeartbeat } from './replication.ts'
 
 export function onReadIndex(raft: Raft, request: Message): void {
   if (raft.tracker.isSingleton) answer(raft, request, raft.log.committed)
-  // A new leader knows what is committed only after it has committed something itself.
+  // A new leader knows the true commit index only after it has committed an entry in its own term.
   else if (hasCommittedInTerm(raft)) confirm(raft, request)
   else raft.pendingReads.push(request)
 }
 
-/** The leader has committed something. */
+/** Called when the commit index advances, to start the reads that waited for the term's first commit. */
 export function releasePendingReads(raft: Raft): void {
   if (raft.pendingReads.length === 0 || !hasCommittedInTerm(raft)) return
   const requests = raft.pendingReads
@@ -19,7 +21,7 @@ export function releasePendingReads(raft: Raft): void {
   for (const request of requests) confirm(raft, request)
 }
 
-/** A heartbeat's answer confirms the reads that waited when it was sent. */
+/** A heartbeat response acknowledges the reads that were pending when the heartbeat was sent. */
 export function onHeartbeatContext(raft: Raft, { from, context }: Message): void {
   if (raft.config.readOnly !== 'safe' || typeof context !== 'number') return
   raft.readOnly.ack(from, context)

@@ -1,5 +1,5 @@
-// Reads that wait until a quorum has confirmed that this member still leads: each heartbeat carries how many reads there were
-// when it was sent, and its answer confirms them all. Like read_only.go.
+// The queue of reads that wait for a quorum to confirm this member's leadership. Each heartbeat carries the number of
+// reads requested so far, and its response acknowledges all of them. Like read_only.go.
 
 import type { Message } from './message.ts'
 import { type JointVoters, jointCommittedIndex } from './quorum/joint.ts'
@@ -11,12 +11,12 @@ export class ReadOnly {
   #confirmed = 0
   readonly #acked = new Map<number, number>()
 
-  /** `index` is what was committed when the request came: the answer has to show it. */
+  /** `index` is the commit index when the request arrived, which the read must observe. */
   add(request: Message, index: number): void {
     this.#waiting.push({ request, index })
   }
 
-  /** What a heartbeat carries to confirm all reads that wait now; nothing when none does. */
+  /** The heartbeat context that covers all pending reads. Undefined if there are none. */
   get position(): number | undefined {
     return this.#waiting.length === 0 ? undefined : this.#confirmed + this.#waiting.length
   }
@@ -25,7 +25,7 @@ export class ReadOnly {
     this.#acked.set(member, Math.max(this.#acked.get(member) ?? 0, position))
   }
 
-  /** The reads that a quorum has confirmed since it was last asked. */
+  /** Removes and returns the reads that a quorum has confirmed. */
   takeConfirmed(voters: JointVoters): readonly WaitingRead[] {
     const confirmed = jointCommittedIndex(voters, (member) => this.#acked.get(member))
     const reads = this.#waiting.splice(0, Math.max(confirmed - this.#confirmed, 0))

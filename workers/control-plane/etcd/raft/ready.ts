@@ -1,5 +1,6 @@
-// What a member has for its application to do: store, send and apply. Where storage is written asynchronously, the storing and
-// applying are messages too, and bring along what is to be answered when they are done. Like rawnode.go.
+// A Ready is the work that Raft hands to the application: state to persist, messages to send and entries to apply. With
+// asynchronous storage writes, persisting and applying are requested by messages too, which carry the responses to
+// deliver afterwards. Like rawnode.go.
 import {
   appendThread,
   applyThread,
@@ -12,20 +13,20 @@ import {
 import type { Raft, ReadState, SoftState } from './raft.ts'
 
 export type Ready = {
-  /** Undefined where nothing changed. */
+  /** This and `hardState` are undefined if they have not changed. */
   readonly softState: SoftState | undefined
   readonly hardState: HardState | undefined
   readonly readStates: readonly ReadState[]
-  /** To be stored before the messages are sent, with the hard state and the snapshot. */
+  /** Must be persisted, with the hard state and the snapshot, before the messages are sent. */
   readonly entries: readonly Entry[]
   readonly snapshot: Snapshot | undefined
   readonly committedEntries: readonly Entry[]
   readonly messages: readonly Message[]
-  /** Whether what is stored has to be durable before anything is sent. */
+  /** Whether the write must be synced to disk before any message is sent. */
   readonly mustSync: boolean
 }
 
-/** What is left to be done when this has been: the answers of a member to itself. */
+/** The self-addressed messages to process in `advance`, once this Ready has been handled. */
 export function stepsAfter(raft: Raft, ready: Ready): Message[] {
   const steps = raft.messagesAfterAppend.filter(({ to }) => to === raft.id)
   const appended = appendResponse(raft, ready)
@@ -34,7 +35,7 @@ export function stepsAfter(raft: Raft, ready: Ready): Message[] {
   return steps
 }
 
-/** The messages that ask the storage threads for what is to be done. */
+/** The messages that ask the storage threads to do the work of this Ready. */
 export function storageMessages(raft: Raft, ready: Ready): Message[] {
   const messages: Message[] = []
   const { entries, hardState, snapshot, committedEntries } = ready
@@ -43,7 +44,7 @@ export function storageMessages(raft: Raft, ready: Ready): Message[] {
     append.from = raft.id
     append.entries = entries
     append.snapshot = snapshot
-    // The answers to others come before its own: then the terms of entries are still found among the unstable ones.
+    // Its own response comes last, so that the others can still look up terms in the unstable log.
     const appended = appendResponse(raft, ready)
     append.responses = appended ? [...raft.messagesAfterAppend, appended] : raft.messagesAfterAppend
     if (hardState) Object.assign(append, hardState)
@@ -60,9 +61,9 @@ export function storageMessages(raft: Raft, ready: Ready): Message[] {
 }
 
 /**
- * Tells that all that is unstable has been stored. It has the term in which that was asked for: an answer from an earlier one is
- * not believed, since a later leader may have replaced entries that are still being written. It goes along with everything that
- * is stored while there are unstable entries, so that one that was not believed is made up for.
+ * Reports that the unstable log has been persisted. It carries the term of the request. A response from an earlier term
+ * is ignored, because a later leader may have replaced the entries while they were being written. One is attached to
+ * every storage write while there are unstable entries, so an ignored response is always followed by another.
  */
 function appendResponse(raft: Raft, { snapshot }: Ready): Message | undefined {
   const { log, id, term } = raft

@@ -1,5 +1,5 @@
-// How a leader brings its log to the others: appends as far as each may be sent to, a snapshot where the entries are gone,
-// and the commit index that follows from what they have.
+// Log replication on the leader. It sends appends as far as each follower's flow control allows, or a snapshot if the
+// entries have been compacted, and commits what a quorum has acknowledged.
 
 import { payloadSize } from './entry-size.ts'
 import { hex } from './logger.ts'
@@ -7,17 +7,17 @@ import { type Entry, newMessage } from './message.ts'
 import type { RaftCore } from './raft-core.ts'
 import type { Progress } from './tracker/progress.ts'
 
-/** Everybody gets what is new, or the commit index at least. */
+/** Sends each follower that is not paused its new entries, or at least the commit index. */
 export function broadcastAppend(raft: RaftCore): void {
   for (const [id, progress] of raft.tracker.progress) if (id !== raft.id) sendAppend(raft, id, progress)
 }
 
-/** One append, empty if there is nothing to send; false when the member may not be sent to now. */
+/** Sends one append, which is empty if there are no new entries. Returns false if nothing could be sent. */
 export function sendAppend(raft: RaftCore, to: number, progress: Progress): boolean {
   return maybeSendAppend(raft, to, progress, true)
 }
 
-/** One append if there are entries for it. */
+/** Sends one append, but only if there are entries to send. */
 export function sendEntries(raft: RaftCore, to: number, progress: Progress): boolean {
   return maybeSendAppend(raft, to, progress, false)
 }
@@ -30,7 +30,8 @@ function maybeSendAppend(raft: RaftCore, to: number, progress: Progress, evenIfE
   const index = progress.next - 1
   const logTerm = log.term(index)
   if (logTerm === undefined) return sendSnapshot(raft, to, progress)
-  // Too much in flight, and it may all be lost: an empty append is answered, and that shows how far the member got.
+  // The in-flight window is full, and all of it may be lost. The response to an empty append reveals the follower's
+  // state.
   const isThrottled = progress.state === 'StateReplicate' && progress.inflights.isFull
   const entries = isThrottled ? nothing : log.entriesFrom(progress.next, config.maxSizePerMessage)
   if (!evenIfEmpty && !entries?.length) return false
@@ -46,7 +47,7 @@ function maybeSendAppend(raft: RaftCore, to: number, progress: Progress, evenIfE
   return true
 }
 
-/** A member that was not heard of would not get it. */
+/** Skips a follower that is not recently active, since it would probably not receive the snapshot. */
 function sendSnapshot(raft: RaftCore, to: number, progress: Progress): boolean {
   const { id, log, logger } = raft
   if (!progress.recentActive) {
@@ -69,7 +70,7 @@ function sendSnapshot(raft: RaftCore, to: number, progress: Progress): boolean {
   return true
 }
 
-/** It tells no commit index that the member may not have the entry for. It confirms the reads that wait, if any do. */
+/** The commit index is capped at what each follower is known to have. Heartbeats also confirm pending reads. */
 export function broadcastHeartbeat(raft: RaftCore): void {
   const context = raft.readOnly.position
   for (const [to, progress] of raft.tracker.progress) {
@@ -80,7 +81,7 @@ export function broadcastHeartbeat(raft: RaftCore): void {
   }
 }
 
-/** Commits what a quorum has; false when that is no news. */
+/** Commits the highest index that a quorum has stored. Returns whether the commit index advanced. */
 export function maybeCommit(raft: RaftCore): boolean {
   return raft.log.maybeCommit(raft.tracker.committed(), raft.term)
 }

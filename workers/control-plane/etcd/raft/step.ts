@@ -1,5 +1,7 @@
-// What a message does to a member: first its term is compared, which may make a follower of the member or an old message of
-// the message; then the role decides. Like raft.go Step.
+// The entry point for every message. Like Step in raft.go.
+//
+// Terms are compared first: a higher term makes this member a follower, except during a pre-vote or a leader's lease,
+// and a lower term marks the message as stale. The handlers for each role therefore see only messages that are current.
 import { appliedSnapshot, appliedTo } from './applied.ts'
 import { stepCandidate } from './candidate.ts'
 import { describeVote, hup, onVoteRequest } from './election.ts'
@@ -11,7 +13,7 @@ import { type Message, none } from './message.ts'
 import type { ProposalDropped } from './proposal.ts'
 import type { Raft } from './raft.ts'
 
-/** Nothing, unless the message was a proposal that cannot be followed up. */
+/** Returns undefined, unless the message is a proposal that was dropped. */
 export function step(raft: Raft, message: Message): ProposalDropped | undefined {
   const { type, term } = message
   if (term > raft.term) {
@@ -53,7 +55,7 @@ function stepRole(raft: Raft, message: Message): ProposalDropped | undefined {
   }
 }
 
-/** Who has heard of a leader lately gives nobody a vote, unless that leader itself is handing over. */
+/** A member that has recently heard from a leader ignores vote requests, unless they are for a leadership transfer. */
 function isLeaseInForce(raft: Raft, message: Message): boolean {
   const { type, context } = message
   if ((type !== 'MsgVote' && type !== 'MsgPreVote') || context === 'CampaignTransfer') return false
@@ -64,7 +66,7 @@ function isLeaseInForce(raft: Raft, message: Message): boolean {
   return true
 }
 
-/** Asking for an election in the future raises no term, and neither does the promise of a vote in it. */
+/** A pre-vote request and a granted pre-vote carry a term that has not begun, so neither changes the local term. */
 function followHigherTerm(raft: Raft, { type, from, term, reject }: Message): void {
   if (type === 'MsgPreVote' || (type === 'MsgPreVoteResp' && !reject)) return
   raft.logger.info(
@@ -78,15 +80,15 @@ function onLowerTerm(raft: Raft, message: Message): void {
   const { type, from, term } = message
   const { id, config, logger } = raft
   if ((config.checkQuorum || config.preVote) && (type === 'MsgHeartbeat' || type === 'MsgApp')) {
-    // An old leader that would hear of no election: the answer's term makes it step down, so that this member, whose term has
-    // run ahead, is not left out forever.
+    // The sender is a stale leader that would ignore this member's vote requests. The response's higher term makes it
+    // step down, so that this member, whose term has run ahead, is not excluded forever.
     raft.send({ type: 'MsgAppResp', to: from })
   } else if (type === 'MsgPreVote') {
-    // Not to answer could leave a group without a leader while its members turn to asking first.
+    // Dropping the request could leave the cluster without a leader while its members are switching to pre-vote.
     logger.info(describeVote(raft, 'rejected', message))
     raft.send({ type: 'MsgPreVoteResp', to: from, term: raft.term, reject: true })
   } else if (type === 'MsgStorageAppendResp') {
-    // The entries may have been replaced since; a snapshot holds in any term.
+    // The entries may have been overwritten since. A snapshot is committed state, so it is valid in any term.
     if (message.index !== 0)
       logger.info(
         `${hex(id)} [term: ${raft.term}] ignored entry appends from a ${type} message with lower term [term: ${term}]`,

@@ -1,5 +1,5 @@
-// What a tick of the clock does: who has not heard of a leader for too long campaigns; a leader lets hear of itself, and looks
-// whether a quorum still does.
+// Advances Raft's logical clock. A member campaigns when its election timeout expires. The leader sends heartbeats, and
+// checks that a quorum is still active.
 import { makeMessage, none } from './message.ts'
 import type { Raft } from './raft.ts'
 import { step } from './step.ts'
@@ -23,7 +23,7 @@ function tickLeader(raft: Raft): void {
   if (raft.electionElapsed >= electionTick) {
     raft.electionElapsed = 0
     if (checkQuorum) step(raft, makeMessage({ type: 'MsgCheckQuorum', from: raft.id }))
-    // Leadership that was not handed over by now stays.
+    // Abort a leadership transfer that has not finished within an election timeout.
     if (raft.role === 'StateLeader') raft.leadTransferee = none
   }
   if (raft.role !== 'StateLeader' || raft.heartbeatElapsed < heartbeatTick) return

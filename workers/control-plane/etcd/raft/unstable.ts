@@ -1,11 +1,11 @@
-// The end of the log that is not yet known to be on the disk, and a snapshot that is not. It stays here while it is being
-// written, so that the log can be read as a whole. Like log_unstable.go.
+// The tail of the log, and any snapshot, that is not yet known to be persisted. Entries stay here until their write is
+// acknowledged, so that the whole log is always readable. Like log_unstable.go.
 import type { Logger } from './logger.ts'
 import type { Entry, Snapshot } from './message.ts'
 
 export class Unstable {
   snapshot: Snapshot | undefined
-  /** The first of the entries is, or will be, at this index; the storage may reach further, and is cut off there. */
+  /** The index of the first unstable entry. If storage extends beyond it, the next write truncates storage there. */
   offset: number
   readonly #logger: Logger
   #entries: Entry[] = []
@@ -36,7 +36,7 @@ export class Unstable {
     return this.snapshot?.index === index ? this.snapshot.term : undefined
   }
 
-  /** The entries from `from` to before `to`, all of which have to be here. */
+  /** The entries in [from, to), all of which must be unstable. */
   slice(from: number, to: number): readonly Entry[] {
     if (from < this.offset || to > this.offset + this.#entries.length)
       throw new Error(`unstable entries from ${from} to ${to} are out of bound`)
@@ -47,7 +47,7 @@ export class Unstable {
     return this.#inProgressTo < this.offset + this.#entries.length
   }
 
-  /** What has to be written next. */
+  /** The entries that are not being written yet. */
   nextEntries(): readonly Entry[] {
     return this.#entries.slice(this.#inProgressTo - this.offset)
   }
@@ -56,13 +56,13 @@ export class Unstable {
     return this.#isSnapshotInProgress ? undefined : this.snapshot
   }
 
-  /** All that is here is being written from now on. */
+  /** Marks all entries and the snapshot as being written. */
   acceptInProgress(): void {
     if (this.#entries.length > 0) this.#inProgressTo = this.offset + this.#entries.length
     if (this.snapshot) this.#isSnapshotInProgress = true
   }
 
-  /** Entries up to this one are on the disk, and nothing that is being written replaces them. */
+  /** Drops the entries up to `index`, which are persisted. No write in progress may overwrite them. */
   stableTo(index: number, term: number): void {
     const ours = this.term(index)
     if (ours === undefined) return this.#logger.info(`entry at index ${index} missing from unstable log; ignoring`)
@@ -90,7 +90,7 @@ export class Unstable {
     this.#isSnapshotInProgress = false
   }
 
-  /** Entries from the first of these on are replaced. */
+  /** Appends entries, and replaces any existing ones from the first new index on. */
   truncateAndAppend(entries: readonly Entry[]): void {
     const from = entries[0]?.index ?? this.offset + this.#entries.length
     if (from <= this.offset && this.#entries.length + this.offset !== from) {

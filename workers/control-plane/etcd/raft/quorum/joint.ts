@@ -1,5 +1,5 @@
-// Decisions while voters change: both the majority of the incoming and that of the outgoing voters have to agree. Without
-// outgoing voters it is a plain majority. Like quorum/joint.go.
+// Quorums in joint consensus: a decision needs a majority of both the incoming and the outgoing voters. Without
+// outgoing voters, this is a plain majority. Like quorum/joint.go.
 import {
   type AckedIndex,
   majorityCommittedIndex,
@@ -21,7 +21,7 @@ export function jointVoteResult({ incoming, outgoing }: JointVoters, votes: Read
   return one === 'VoteLost' || other === 'VoteLost' ? 'VoteLost' : 'VotePending'
 }
 
-/** Everybody who votes in one of the halves, in ascending order. */
+/** The voters of either set, in ascending order. */
 export function jointMembers({ incoming, outgoing }: JointVoters): readonly number[] {
   return [...new Set([...incoming, ...outgoing])].sort((a, b) => a - b)
 }

@@ -1,9 +1,9 @@
-// What a majority of a set of voters has decided. Of no voters at all, everything is decided: the empty half of a joint
-// configuration leaves the decision to the other. Like quorum/majority.go.
+// Majority quorums for votes and commit indexes. An empty set of voters agrees to everything, so the empty half of a
+// joint configuration leaves the decision to the other half. Like quorum/majority.go.
 
 export type Voters = ReadonlySet<number>
 export type VoteResult = 'VotePending' | 'VoteLost' | 'VoteWon'
-/** The index that a voter has acknowledged, if it was ever heard of. */
+/** The index that a voter has acknowledged, or undefined if it is unknown. */
 export type AckedIndex = (voter: number) => number | undefined
 
 /** The largest index that a majority has acknowledged. */

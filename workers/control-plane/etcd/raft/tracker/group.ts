@@ -1,6 +1,8 @@
-// Who belongs to the group: voters, in two halves while they change, and learners, who get the log but do not count. A voter
-// of the outgoing half that is to become a learner waits in `learnersNext` until the half is left: nobody is ever both.
-// Like tracker.go Config.
+// The cluster configuration: voters, in two sets during joint consensus, and learners, which receive the log but do not
+// count toward a quorum. Like Config in tracker.go.
+//
+// Invariant: no member is both a voter and a learner. An outgoing voter that is being demoted waits in `learnersNext`
+// until the joint configuration is left.
 import type { ConfState } from '../conf-change.ts'
 import { hex } from '../logger.ts'
 import type { JointVoters } from '../quorum/joint.ts'

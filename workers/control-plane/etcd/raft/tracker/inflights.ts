@@ -1,10 +1,10 @@
-// The appends that are on their way to one follower: each by the last index in it and its bytes. How many there may be, and
-// how many bytes in all, bounds what a leader sends ahead of the answers. Like tracker/inflights.go.
+// Flow control for one follower: a sliding window of unacknowledged appends, each with its last index and size. It
+// limits the number of messages and bytes that the leader sends ahead. Like tracker/inflights.go.
 
 export class Inflights {
   readonly #maxMessages: number
   readonly #maxBytes: number
-  /** From `#start` on they are on their way; before it they have been answered. */
+  /** The elements from `#start` on are in flight. Earlier ones have been acknowledged. */
   #indexes: number[] = []
   #sizes: number[] = []
   #start = 0
@@ -19,7 +19,7 @@ export class Inflights {
     return this.#indexes.length - this.#start
   }
 
-  /** The limit of bytes is soft: one message may cross it. */
+  /** The byte limit is soft: one message may exceed it. */
   get isFull(): boolean {
     return this.count >= this.#maxMessages || this.#bytes >= this.#maxBytes
   }
@@ -31,7 +31,7 @@ export class Inflights {
     this.#bytes += bytes
   }
 
-  /** The follower has everything up to `index`. */
+  /** Frees the appends up to `index`, which the follower has acknowledged. */
   freeUpTo(index: number): void {
     const indexes = this.#indexes
     while (this.#start < indexes.length && (indexes[this.#start] ?? 0) <= index)

@@ -1,20 +1,24 @@
-// What a leader knows about the log of one member, and how it sends to it: one probe at a time until it knows where their logs
-// agree, then ahead of the answers, or a snapshot when the entries are not there any more. Like tracker/progress.go.
+// The leader's view of one follower's log. Like tracker/progress.go. The state determines how entries are sent:
+// - StateProbe: one append at a time, until the leader finds where the logs match.
+// - StateReplicate: appends are pipelined, without waiting for responses.
+// - StateSnapshot: the entries have been compacted, so appends pause until a snapshot is delivered.
+//
+// Invariant: match < next, and match never decreases.
 import type { Inflights } from './inflights.ts'
 
 export type ProgressState = 'StateProbe' | 'StateReplicate' | 'StateSnapshot'
 
 export class Progress {
   state: ProgressState = 'StateProbe'
-  /** Up to here the logs are known to agree. */
+  /** The highest index up to which the logs are known to match. */
   match = 0
-  /** The next entry to send; those between `match` and it are on their way. Always greater than `match`. */
+  /** The next index to send. The entries between `match` and `next` are in flight. */
   next: number
-  /** The index of the snapshot that was sent, in the state for it. */
+  /** In StateSnapshot, the index of the snapshot that was sent. */
   pendingSnapshot = 0
-  /** Heard of since the leader last looked for its quorum. */
+  /** Whether the follower has responded since the leader's last quorum check. */
   recentActive = false
-  /** No append until a heartbeat is answered: a probe is on its way, or too much is in flight. */
+  /** A probe is in flight, or the window is full. Appends pause until the follower responds, as to a heartbeat. */
   isFlowPaused = false
   isLearner: boolean
   readonly inflights: Inflights
@@ -27,7 +31,7 @@ export class Progress {
     this.inflights = inflights
   }
 
-  /** For a configuration that may still be refused: only whether it is a learner changes there. */
+  /** A copy for a configuration change that may still be rejected. Such a change modifies only `isLearner`. */
   copy(): Progress {
     const copy = new Progress(this.next, this.isLearner, this.inflights)
     copy.state = this.state
@@ -43,7 +47,7 @@ export class Progress {
     return this.state === 'StateSnapshot' || this.isFlowPaused
   }
 
-  /** After a snapshot that was sent, the entries behind it are probed. */
+  /** If a snapshot was sent, probing starts after its index. */
   becomeProbe(): void {
     const pending = this.pendingSnapshot
     this.#enter('StateProbe')
@@ -70,7 +74,7 @@ export class Progress {
     this.inflights.reset()
   }
 
-  /** An append with so many entries was sent. */
+  /** Records that an append with `count` entries was sent. */
   sentEntries(count: number, bytes: number): void {
     if (this.state === 'StateReplicate') {
       if (count > 0) {
@@ -85,12 +89,14 @@ export class Progress {
     this.#sentCommit = index
   }
 
-  /** Whether telling this commit index could move the member's own: it cannot commit what it was not sent. */
+  /**
+   * Whether sending this commit index could advance the follower's, which cannot commit entries that it was not sent.
+   */
   canBumpCommit(index: number): boolean {
     return index > this.#sentCommit && this.#sentCommit < this.next - 1
   }
 
-  /** The member has everything up to `index`; false when that is no news. */
+  /** Records that the follower has acknowledged `index`. Returns false if the acknowledgment is stale. */
   maybeUpdate(index: number): boolean {
     if (index <= this.match) return false
     this.match = index
@@ -99,7 +105,9 @@ export class Progress {
     return true
   }
 
-  /** The member refused an append at `rejected` and hinted where to go on; false when the refusal is an old one. */
+  /**
+   * Moves `next` back after the follower rejected the append at `rejected`. Returns false if the rejection is stale.
+   */
   maybeDecrease(rejected: number, hint: number): boolean {
     if (this.state === 'StateReplicate') {
       if (rejected <= this.match) return false

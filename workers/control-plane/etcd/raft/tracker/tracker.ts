@@ -1,4 +1,4 @@
-// The group in force with what is known about each member's log and vote. Like tracker/tracker.go.
+// The active configuration, with each member's replication progress and vote. Like tracker/tracker.go.
 import { jointCommittedIndex, jointVoteResult } from '../quorum/joint.ts'
 import type { VoteResult } from '../quorum/majority.ts'
 import { emptyGroup, type Group } from './group.ts'
@@ -21,7 +21,7 @@ export class ProgressTracker {
     return this.#group
   }
 
-  /** By member, in ascending order. */
+  /** Keyed by member ID, in ascending order. */
   get progress(): ReadonlyMap<number, Progress> {
     return this.#progress
   }
@@ -40,20 +40,20 @@ export class ProgressTracker {
     this.#progress = new Map([...progress].sort(([a], [b]) => a - b))
   }
 
-  /** Forgets what was known about the members' logs. */
+  /** Resets every member's progress to its initial state. */
   resetProgress(next: number): void {
     const fresh = [...this.#progress].map(([id, { isLearner }]) => [id, this.newProgress(next, isLearner)] as const)
     this.#progress = new Map(fresh)
   }
 
-  /** The largest index that enough voters have. */
+  /** The highest index that a quorum has acknowledged. */
   committed(): number {
     return jointCommittedIndex(this.#group.voters, this.#matchOf)
   }
 
   readonly #matchOf = (member: number): number | undefined => this.#progress.get(member)?.match
 
-  /** Whether enough voters have been heard of recently. */
+  /** Whether a quorum of voters has been active recently. */
   isQuorumActive(): boolean {
     const active = new Map<number, boolean>()
     for (const [id, { isLearner, recentActive }] of this.#progress) if (!isLearner) active.set(id, recentActive)
@@ -64,7 +64,7 @@ export class ProgressTracker {
     this.#votes = new Map()
   }
 
-  /** A member's first vote counts. */
+  /** Only a member's first vote counts. */
   recordVote(member: number, granted: boolean): void {
     if (!this.#votes.has(member)) this.#votes.set(member, granted)
   }
