@@ -1,11 +1,11 @@
-// What /healthz, /livez and /readyz check, told one by one: to who asks for it, and when something is wrong.
-// Like apiserver/pkg/server/healthz.
+// The individual checks of /healthz, /livez and /readyz. Loaded lazily, when a client asks for details or a check
+// fails. Like apiserver/pkg/server/healthz.
 import type { RequestContext } from './endpoints/request-context.ts'
 import type { Server } from './server.ts'
 
 const text = { 'content-type': 'text/plain; charset=utf-8' }
 
-/** What is checked beside etcd and the caches: parts of the server that can't fail here. */
+/** Upstream's post-start hooks. They cannot fail here, and pass once the caches are synced. */
 const hooks = [
   'start-apiserver-admission-initializer',
   'generic-apiserver-start-informers',
@@ -39,7 +39,7 @@ const hooks = [
 ]
 const lastHooks = ['apiservice-openapi-controller', 'apiservice-openapiv3-controller']
 
-/** Answers about the whole of a root path, or about `one` check; false when there is none of that name. */
+/** Responds with all checks of a root path, or with the check named `one`. Returns false if there is no such check. */
 export function serveChecks(server: Server, context: RequestContext, root: string, one: string): boolean {
   const checks = checksOf(server, root)
   if (one !== '') return answerOne(checks.get(one), context)
@@ -66,7 +66,7 @@ function answerOne(ok: boolean | undefined, { respond }: RequestContext): boolea
   return true
 }
 
-/** What a root path looks at, and whether it is well. */
+/** The checks of a root path, and whether each passes. */
 export function checksOf({ ready, etcdReachable }: Server, root: string): ReadonlyMap<string, boolean> {
   const checks = new Map([
     ['ping', true],

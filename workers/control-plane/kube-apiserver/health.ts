@@ -1,11 +1,11 @@
-// /healthz, /livez and /readyz while all is well, and /version.
-// Like apiserver/pkg/server/healthz.
+// Serves /version, and the fast path of /healthz, /livez and /readyz for a healthy server. Like
+// apiserver/pkg/server/healthz.
 import type { RequestContext } from './endpoints/request-context.ts'
 import type { Server } from './server.ts'
 
 const text = { 'content-type': 'text/plain; charset=utf-8' }
 
-/** Whether the path was one of these. */
+/** Returns false if the path is not one of these. */
 export function serveHealth(server: Server, context: RequestContext): boolean {
   const [, root = '', ...rest] = context.info.path.split('/')
   if (root === 'version' && rest.join('') === '') {
@@ -13,7 +13,7 @@ export function serveHealth(server: Server, context: RequestContext): boolean {
     return true
   }
   if (root !== 'healthz' && root !== 'livez' && root !== 'readyz') return false
-  // Kubelets and load balancers ask every second; who asks for nothing more is told no more.
+  // Kubelets and load balancers poll every second, so respond without loading the individual checks.
   if (server.ready && server.etcdReachable && rest.length === 0 && context.info.query.size === 0) {
     context.respond(200, 'ok', text)
     return true

@@ -1,4 +1,4 @@
-// Parts of the server that few clusters need, by the code that brings them.
+// Lazily loads the parts of the server that few clusters need. Each part is keyed by its import function.
 import type { Host } from '../../simulation/host.ts'
 import { Late } from '../../simulation/late.ts'
 import { Pause } from './admission/admission.ts'
@@ -11,13 +11,15 @@ export class LateParts {
     this.#host = host
   }
 
-  /** The part, if it is there; else whoever asks is laid aside until it has come. */
+  /**
+   * Returns the part if it is loaded. Otherwise it throws `Pause`, and the request is retried once the part has loaded.
+   */
   need<T>(code: () => Promise<T>): T {
     if (this.#present.has(code)) return this.#present.get(code) as T
     throw new Pause((resume) => this.use(code, resume))
   }
 
-  /** Goes on with the part: at once, if it is there. */
+  /** Calls `goOn` with the part, synchronously if it is already loaded. */
   use<T>(code: () => Promise<T>, goOn: (part: T) => void): void {
     if (this.#present.has(code)) return goOn(this.#present.get(code) as T)
     new Late(this.#host, code).use((part) => {

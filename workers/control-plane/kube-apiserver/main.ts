@@ -1,5 +1,8 @@
-// kube-apiserver: the front door of the cluster, and etcd's only client. It authenticates, admits, validates and stores
-// objects, and tells watchers of every change. It decides nothing about what objects lead to: that is the controllers'.
+// kube-apiserver: serves the Kubernetes API, and is the only component that talks to etcd. It authenticates,
+// authorizes, admits, validates and stores objects, and streams changes to watchers. Acting on objects is left to the
+// controllers.
+//
+// It starts listening only after every watch cache has been filled.
 import { releaseOf } from '../../apimachinery/release.ts'
 import { kinds } from '../../apis/kinds.ts'
 import { securePortOf } from '../../component-base/flags.ts'

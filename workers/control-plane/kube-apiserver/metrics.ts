@@ -1,10 +1,10 @@
-// What the API server counts while it works: how often it was asked what, and how long that and etcd took. How it is told
-// is in serve-metrics.ts.
+// The API server's counters and latency histograms, for its own requests and for those to etcd. serve-metrics.ts
+// formats them.
 
 import type { EtcdRequest } from '../../protocols/etcd.ts'
 import type { RequestInfo } from './endpoints/request-info.ts'
 
-/** Upper bounds of the buckets, in seconds; whatever took longer is in the last one. */
+/** The upper bounds of the histogram buckets, in seconds. One more bucket holds anything slower. */
 export const bounds = [
   0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60,
 ] as const
@@ -52,10 +52,10 @@ export class Metrics {
   }
 }
 
-/** `pods` of `/registry/pods/default/web`. */
+/** Captures `pods` from `/registry/pods/default/web`. */
 const resourceInKey = /^\/[^/]*\/([^/]*)/
 
-/** Names of custom resources are anybody's: there may be no end of them. */
+/** Caps the number of series, since users can define any number of custom resources. */
 const most = 5_000
 
 const told: Readonly<Record<RequestInfo['verb'], string>> = {

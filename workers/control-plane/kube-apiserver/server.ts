@@ -1,4 +1,5 @@
-// The API server put together: a cache and a registry for every kind, admission, allocators, and what they share.
+// The API server's shared state: a watch cache, storage and registry for each kind, the admission chain, the authorizer
+// and the etcd client. All served versions of a kind share one storage and cache.
 
 import { releaseOf } from '../../apimachinery/release.ts'
 import type { Kind } from '../../apis/define-kind.ts'
@@ -30,11 +31,11 @@ export type ServerConfig = {
   readonly encryption: Encryption | undefined
   readonly kinds: readonly Kind[]
   readonly plugins: readonly AdmissionPlugin[]
-  /** What is special about a kind, by its plural name. */
+  /** Kind-specific hooks, by plural name. */
   readonly hooks: ReadonlyMap<string, RegistryHooks>
 }
 
-/** How often caches forget changes that are old. */
+/** How often the watch caches discard old events. */
 const forgetMs = 60_000
 
 export class Server {
@@ -59,9 +60,9 @@ export class Server {
   #kinds: readonly Kind[]
   #unready: number
   #onReady: () => void = () => {}
-  /** Undefined until somebody adds an APIService. */
+  /** Undefined until an APIService is added. */
   aggregated: AggregatedApis | undefined
-  /** Requests in hand, and those of them that write. */
+  /** The number of requests in flight. `mutating` counts the writes among them. */
   inFlight = 0
   mutating = 0
   #requests = 0
@@ -107,7 +108,7 @@ export class Server {
     if (!this.#registries.has(resourceKey(kind))) this.#registries.set(resourceKey(kind), registry)
   }
 
-  /** Of every kind that lies in etcd, the registry of the version that it lies there in. */
+  /** The registry of each stored kind, in its storage version. */
   get registriesOfStored(): readonly Registry[] {
     return [...this.#registries.values()].filter(({ kind }) => !kind.storedAs)
   }
@@ -128,8 +129,8 @@ export class Server {
   }
 
   /**
-   * Serves a kind that was not there when the server started, in all its versions, which lie in etcd as `stored`.
-   * Clients hear of it when its cache is full; then `ready` is called. Returns the function that ends it.
+   * Starts serving a kind that is added at run time, in all its versions, with `stored` as the storage version. Clients
+   * see it once its cache is filled, and `ready` is then called. Returns a function that stops serving it.
    */
   addKind(stored: Kind, versions: readonly Kind[], ready: () => void): () => void {
     const storage = this.#storageOf(stored)
@@ -156,12 +157,12 @@ export class Server {
     }
   }
 
-  /** Whether every cache holds its kind. */
+  /** Whether every watch cache has been filled. */
   get ready(): boolean {
     return this.#unready === 0
   }
 
-  /** Whether etcd answered when it was last asked. */
+  /** Whether etcd responded to the last request. */
   get etcdReachable(): boolean {
     return this.etcd.reachable
   }
@@ -175,14 +176,17 @@ export class Server {
     })
   }
 
-  /** Without a version, the one that the kind is stored in. */
+  /** Without a version, returns the registry of the storage version. */
   registry(group: string, plural: string, version?: string): Registry | undefined {
     const main = this.#registries.get(`${group}/${plural}`)
     if (version === undefined || main?.kind.version === version) return main
     return this.#versions.get(`${group}/${version}/${plural}`)
   }
 
-  /** Runs `read` when the registry's cache holds all that etcd holds now. Like a consistent read from cache. */
+  /**
+   * Runs `read` once the registry's cache has caught up with etcd's current revision. Like a consistent read from
+   * cache.
+   */
   whenConsistent(registry: Registry, read: () => void, failed: Failed): void {
     const { cache } = registry.storage
     this.etcd.call(
@@ -211,7 +215,7 @@ export class Server {
     if (!isRead) this.mutating++
   }
 
-  /** One was answered; without `info` it was not even understood. */
+  /** Counts a response. `info` is undefined if the request could not be parsed. */
   countAnswer(isRead: boolean, info: RequestInfo | undefined, code: number, tookMs: number): void {
     this.inFlight--
     if (!isRead) this.mutating--

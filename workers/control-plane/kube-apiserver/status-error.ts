@@ -1,4 +1,4 @@
-// A request that is refused: thrown anywhere on its way, answered with its Status.
+// The error that rejects a request. Any stage may throw it, and the client receives its Status.
 import type { Status } from '../../apimachinery/meta-types.ts'
 
 export class StatusError extends Error {

@@ -1,6 +1,6 @@
 // The response of /version.
 
-/** `/version`, of a server of that release. */
+/** The body of `/version` for a server of the given release. */
 export const versionOf = (gitVersion: string) => ({
   major: '1',
   minor: '36',

@@ -1,4 +1,5 @@
-// All groups, versions and resources in one answer. Like apiserver/pkg/endpoints/discovery/aggregated.
+// Aggregated discovery: all groups, versions and resources in one response. Like
+// apiserver/pkg/endpoints/discovery/aggregated.
 import type { Kind } from '../../../apis/define-kind.ts'
 import type { AggregatedApis } from '../aggregation/added-apis.ts'
 import { subresourcesOf } from '../subresources/subresources.ts'
@@ -23,7 +24,7 @@ export function aggregatedList(kinds: readonly Kind[], groups: readonly string[]
 
 function aggregatedResources(kinds: readonly Kind[], where: GroupVersion): object[] {
   const own = kindsOf(kinds, where).map((kind) => {
-    // Empty where it is the resource's own, unless that is a custom one.
+    // A built-in resource leaves its own group and version empty. A custom resource spells them out.
     const home = kind.custom ? where : { group: '', version: '' }
     const subresources = subresourcesOf(kind).map(({ name, kind: type, verbs, ...other }) => ({
       subresource: name,

@@ -1,4 +1,4 @@
-// Reads a list from the watch cache.
+// Serves lists from the watch cache. A read waits until the cache is at least as fresh as the requested version.
 import type { KubeList, KubeObject } from '../../../apimachinery/object.ts'
 import { tooLargeResourceVersionStatus } from '../../../apimachinery/status-error.ts'
 import { apiVersionOf } from '../../../apis/define-kind.ts'
@@ -8,10 +8,10 @@ import { StatusError } from '../status-error.ts'
 import type { Selection } from '../storage/selection.ts'
 import type { RequestContext } from './request-context.ts'
 
-/** How long a read waits for the cache to become as fresh as it asks for. */
+/** How long a read waits for the cache to reach the requested resourceVersion. */
 const freshnessWaitMs = 3_000
 
-/** Runs `read` when the cache is as fresh as asked for; undefined: as what etcd holds now. */
+/** Runs `read` once the cache has reached `resourceVersion`, or etcd's current revision if that is undefined. */
 export function readCache(
   server: Server,
   registry: Registry,
@@ -23,7 +23,7 @@ export function readCache(
   else whenFresh(server, registry, context, resourceVersion, read)
 }
 
-/** Everything that matches, as the cache has it. */
+/** Lists all matching objects in the cache. */
 export function listCached(registry: Registry, selection: Selection): KubeList {
   const items = candidates(registry, selection).filter((object) => selection.matches(object))
   return listOf(registry, items, registry.storage.cache.resourceVersion)
@@ -60,7 +60,7 @@ export function listOf(
   }
 }
 
-/** Runs `read` when the cache has seen `resourceVersion`; refuses when it does not come to that. */
+/** Runs `read` once the cache has reached `resourceVersion`. Fails the request if that takes too long. */
 export function whenFresh(
   server: Server,
   registry: Registry,

@@ -4,7 +4,9 @@ import { badRequestStatus } from '../../../apimachinery/status-error.ts'
 import { refuse } from '../status-error.ts'
 import type { RequestContext } from './request-context.ts'
 
-/** Namespace and name on the URL are the object's. Like EnsureObjectNamespaceMatchesRequestNamespace and checkName. */
+/**
+ * The object's namespace and name must match the URL. Like EnsureObjectNamespaceMatchesRequestNamespace and checkName.
+ */
 export function checkName({ info }: RequestContext, { metadata }: KubeObject): void {
   if (metadata.namespace && info.namespace && metadata.namespace !== info.namespace && info.resource !== 'namespaces')
     refuse(badRequestStatus('the namespace of the provided object does not match the namespace sent on the request'))

@@ -1,5 +1,5 @@
-// Turns the body of a request into an object of its kind: decoded, checked for fields that the kind does not have, with
-// defaults filled in. Like apiserver/pkg/endpoints/handlers create.go with its decoder.
+// Decodes a request body into an object of its kind, checks for unknown fields and applies defaults. Like the decoding
+// in apiserver/pkg/endpoints/handlers/create.go.
 import { invalid } from '../../../apimachinery/field-error.ts'
 import { goJson } from '../../../apimachinery/go-json.ts'
 import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
@@ -19,7 +19,7 @@ import type { FieldValidation } from './write-options.ts'
 
 const bodies = () => import('./read-body.ts')
 
-/** The object in the body. */
+/** Decodes the request's body, which is either text or an already parsed value. */
 export function decodeBody(
   server: Server,
   kind: Kind,
@@ -49,7 +49,7 @@ export function decodeBody(
   )
 }
 
-/** In what form the body is; one that the server does not read is refused. */
+/** The media type of the body. Rejects an unsupported one with 415. */
 export function mediaTypeOfBody(headers: RequestContext['request']['headers'], isCustom: boolean): string {
   const said = headers['content-type'] ?? mediaTypes.json
   if (said === mediaTypes.json) return said
@@ -60,7 +60,9 @@ export function mediaTypeOfBody(headers: RequestContext['request']['headers'], i
   return refuse(unsupportedMediaTypeStatus(message))
 }
 
-/** Decodes a value and fills in defaults. What it shares with `known`, an object of the kind, has been decoded before. */
+/**
+ * Decodes a value and applies defaults. Subtrees shared with `known`, an already decoded object, are not decoded again.
+ */
 export function decodeObject(
   kind: Kind,
   value: Readonly<Record<string, unknown>>,
@@ -111,7 +113,7 @@ function withEachOwnerOnce(object: KubeObject, context: Pick<RequestContext, 'wa
   return { ...object, metadata: { ...object.metadata, ownerReferences: [...known.values()] } }
 }
 
-/** An empty list says something here, which the decoder leaves out as it does all empty lists. */
+/** An explicitly empty `managedFields` list is significant, but the decoder drops it like any other empty list. */
 function forgetsOwners({ metadata }: Readonly<Record<string, unknown>>): boolean {
   const owners = (metadata as Readonly<Record<string, unknown>> | null | undefined)?.['managedFields']
   return Array.isArray(owners) && owners.length === 0
@@ -131,18 +133,18 @@ function decodeAs(kind: Kind, value: Readonly<Record<string, unknown>>, known: K
   return { ...decoded, value: { ...object, metadata: { ...object.metadata, managedFields } } }
 }
 
-/** What this server has handed out need not be read: to look at it would be to find out what nobody has asked for. */
+/** Entries that came from this server need no decoding, and reading them would force their lazy field sets. */
 function isOfServer(managedFields: unknown): boolean {
   return Array.isArray(managedFields) && managedFields.some((entry) => entry instanceof PendingEntry)
 }
 
-/** Of a patched object its maps are looked at one by one, and only then what is in them. */
+/** For a patched object, upstream reports the unknown fields of a map before those of its children. */
 function parentsFirst(fields: readonly string[]): readonly string[] {
   const depth = (field: string) => field.split('.').length
   return [...fields].sort((a, b) => depth(a) - depth(b))
 }
 
-/** What is no object is refused as what decides what it is does. */
+/** Rejects a body that is not an object, with the error of upstream's type detection. */
 function mapping(kind: Kind, value: unknown, text: () => string): Readonly<Record<string, unknown>> {
   const error = typeMetaError(value)
   if (error !== undefined) unrecognized(kind, error, text())
@@ -151,7 +153,7 @@ function mapping(kind: Kind, value: unknown, text: () => string): Readonly<Recor
   return fields
 }
 
-/** Why nobody can say what an object is: looked for are its version and kind, and nothing else. */
+/** The error of upstream's type detection, which reads only `apiVersion` and `kind`. Undefined if there is none. */
 export function typeMetaError(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     const type =
@@ -177,7 +179,7 @@ function unrecognized(kind: Kind, error: string, text: string): never {
 
 type NamedType = Pick<Kind, 'group' | 'version' | 'kind'>
 
-/** The small object that a subresource takes. */
+/** Decodes the request body of a subresource. */
 export function decodePart<T>(type: NamedType & Pick<Kind, 'schema'>, body: unknown): Partial<T> {
   if (typeof body === 'object' && body !== null) checkKind(type, body as Readonly<Record<string, unknown>>)
   const decoded = decode(type.schema, body)
@@ -185,7 +187,7 @@ export function decodePart<T>(type: NamedType & Pick<Kind, 'schema'>, body: unkn
   return decoded.value as Partial<T>
 }
 
-/** A custom resource says itself what it is, and is not taken for another. Like schemaCoercingDecoder. */
+/** A custom resource must state the expected apiVersion and kind. Like schemaCoercingDecoder. */
 function checkCustomKind(kind: Kind, fields: Readonly<Record<string, unknown>>, isPatched: boolean): void {
   const { apiVersion = '', kind: sentKind = '', metadata } = fields as Partial<KubeObject>
   const expected = apiVersionOf(kind)
@@ -201,7 +203,7 @@ function checkCustomKind(kind: Kind, fields: Readonly<Record<string, unknown>>, 
   if (sentKind !== kind.kind) mustBe('kind', sentKind, kind.kind)
 }
 
-/** The body may leave out what it is, but not say something else. */
+/** The body may omit apiVersion and kind, but must not state different ones. */
 export function checkKind(kind: NamedType, { apiVersion, kind: name }: Readonly<Record<string, unknown>>): void {
   const expected = apiVersionOf(kind)
   if (

@@ -1,5 +1,5 @@
-// What a deletion asks for, in its DeleteOptions or its query, checked as upstream checks it.
-// Like apimachinery/pkg/apis/meta/v1/validation ValidateDeleteOptions.
+// Parses and validates the DeleteOptions of a request. Like ValidateDeleteOptions in
+// apimachinery/pkg/apis/meta/v1/validation.
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { jsonFindings } from '../../../apimachinery/json-findings.ts'
 import type { DeleteOptions } from '../../../apimachinery/meta-types.ts'
@@ -14,7 +14,7 @@ import type { RequestContext } from './request-context.ts'
 import type { RequestInfo } from './request-info.ts'
 import { dryRunErrors } from './write-options.ts'
 
-/** From the body, or, without one, from the query. */
+/** Reads the options from the body, or from the query if there is no body. */
 export function deleteOptionsOf({ info, request }: RequestContext): DeleteOptions {
   const value = bodyValue(request)
   return checkDeleteOptions(value === undefined || value === null ? optionsOfQuery(info.query) : decodeOptions(value))
@@ -48,7 +48,9 @@ function bodyValue({ body, headers }: RequestContext['request']): unknown {
   return error === undefined ? JSON.parse(body) : fail(`couldn't get version/kind; json parse error: ${error}`)
 }
 
-/** These options are of every version, and nothing else is asked for. Mistakes here are told as the server's own. */
+/**
+ * DeleteOptions are accepted in any API version, but no other kind is. Decoding errors are reported as server errors.
+ */
 export function decodeOptions(value: unknown): DeleteOptions {
   const error = typeMetaError(value)
   if (error !== undefined) fail(error)

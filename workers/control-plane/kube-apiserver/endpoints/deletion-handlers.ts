@@ -1,4 +1,4 @@
-// The verbs that delete objects: one of them, or all that match. Fetched for the first deletion.
+// The handlers for `delete` and `deletecollection`. Loaded lazily on the first deletion.
 import type { DeleteOptions } from '../../../apimachinery/meta-types.ts'
 import { deletedStatus, methodNotAllowedStatus } from '../../../apimachinery/status-error.ts'
 import { managerOf } from '../field-manager/managed-fields.ts'
@@ -13,7 +13,9 @@ import { type RequestContext, warn } from './request-context.ts'
 import { readList } from './serve-list.ts'
 import { isNotFound, writeRequest } from './write-request.ts'
 
-/** Kinds whose deletion answers with the object, whether it is gone or not. Like ReturnDeletedObject. */
+/**
+ * Resources whose deletion returns the object instead of a Status, even once it is removed. Like ReturnDeletedObject.
+ */
 const returnDeleted: ReadonlySet<string> = new Set([
   'csidrivers',
   'csinodes',
@@ -59,7 +61,7 @@ function serveDelete(server: Server, registry: Registry, context: RequestContext
   deleteObject(registry, write, options, server.host.clock.unixMs(), answer, context.fail)
 }
 
-/** Deletes what matches, a page after the other, and answers with what there was. Like Store.DeleteCollection. */
+/** Deletes the matching objects page by page, and responds with their list. Like Store.DeleteCollection. */
 function serveDeleteCollection(
   server: Server,
   registry: Registry,
@@ -81,7 +83,7 @@ function serveDeleteCollection(
       for (const { metadata } of page) {
         const { namespace = '', name } = metadata
         const write = { ...deletionRequest(context, options), namespace, name }
-        // What is gone already is as good as deleted.
+        // An object that is already gone counts as deleted.
         const onFailure = (error: unknown) => (isNotFound(error) ? finish() : context.fail(error))
         deleteObject(registry, write, options, server.host.clock.unixMs(), finish, onFailure)
       }

@@ -1,5 +1,5 @@
-// What the server serves: its groups, versions and resources. All of it at once is told by aggregated-discovery.ts.
-// Like apiserver/pkg/endpoints/discovery.
+// Discovery of the groups, versions and resources that the server serves. The aggregated form is in
+// aggregated-discovery.ts. Like apiserver/pkg/endpoints/discovery.
 import { apiVersionOf, type Kind } from '../../../apis/define-kind.ts'
 import type { Server } from '../server.ts'
 import { storageVersionHash } from '../storage/storage-version-hash.ts'
@@ -7,7 +7,7 @@ import { subresourcesOf } from '../subresources/subresources.ts'
 import { type GroupVersion, kindsOf, versionsOf } from './group-versions.ts'
 import type { RequestContext } from './request-context.ts'
 
-/** Groups in the order in which clients are told of them; the core group comes first and is listed apart. */
+/** The order of groups in discovery. The core group is served separately, under /api. */
 const groupOrder = [
   'apiregistration.k8s.io',
   'apps',
@@ -31,10 +31,10 @@ const groupOrder = [
   'flowcontrol.apiserver.k8s.io',
 ]
 
-/** kubectl and other clients of today ask for it; what boots does not. */
+/** Loaded lazily: kubectl and other current clients request it, but no component does during boot. */
 const aggregatedForm = () => import('./aggregated-discovery.ts')
 
-/** Whether the path was one of discovery's. */
+/** Returns false if the path is not a discovery path. */
 export function serveDiscovery(server: Server, securePort: number, context: RequestContext): boolean {
   const body = bodyOf(server, securePort, context)
   if (body === undefined) return false

@@ -1,5 +1,8 @@
-// What every request passes through, in order: what does it ask for, who asks, may they, and then its handler.
-// Like apiserver/pkg/server/config.go DefaultBuildHandlerChain.
+// The handler chain that every request passes through: request info, authentication, impersonation, authorization, and
+// then the handler for its path. Like DefaultBuildHandlerChain in apiserver/pkg/server/config.go.
+//
+// No handler runs before the request is authorized, and a request gets at most one response. A stage that must wait
+// throws `Pause` and is run again later, so it has to be safe to repeat.
 
 import { internalErrorStatus, methodNotAllowedStatus, pathNotFoundStatus } from '../../../apimachinery/status-error.ts'
 import { apiVersionOf } from '../../../apis/define-kind.ts'
@@ -90,8 +93,8 @@ const negotiation = () => import('./negotiation.ts')
 const yamlPrinter = () => import('../../../apimachinery/yaml-printer.ts')
 
 /**
- * Says what is answered in the form that the client likes best. Like responsewriters.WriteObjectNegotiated. Protobuf, as
- * JSON, is told by its name and travels as a value.
+ * Encodes a response in the client's preferred media type. Like responsewriters.WriteObjectNegotiated. Protobuf, like
+ * JSON, is only named in the content type, and the body is passed as a value.
  */
 function encode(
   server: Server,
@@ -119,8 +122,8 @@ function isCustom({ kinds }: Server, body: unknown): boolean {
 const withValues = new Set(['binding', 'bindings', 'eviction', 'token'])
 
 /**
- * Clients in the simulation send values, others text. Whoever stores an object reads the text itself, to find fields that
- * come twice; of options and small requests the value is enough.
+ * Simulated clients send values, and external ones send text. This parses the text of options and small requests.
+ * Handlers that store an object parse it themselves, to detect duplicate fields.
  */
 function readable(server: Server, request: KubeApiRequest, { resource, subresource }: RequestInfo): KubeApiRequest {
   const { body, method } = request
@@ -175,7 +178,7 @@ function serveOther(server: Server, securePort: number, context: RequestContext)
 
 const versionRoot = /^\/(?:api|apis\/([^/]+))\/[^/]+\/?$/
 
-/** Where another version of a group could be, a Status is told; elsewhere nobody but Go's own server answers. */
+/** An unknown version of a built-in group gets a Status. Any other path gets the plain-text 404 of Go's HTTP server. */
 function notFound(server: Server, context: RequestContext): void {
   const { path } = context.info
   const [isVersion, group = ''] = versionRoot.exec(path) ?? []
@@ -196,7 +199,7 @@ function headersOf(
   return { ...jsonHeaders, ...more, warning: told.join('\n') }
 }
 
-/** What is no refusal is a fault of ours: the request gets a panic's answer, and the log the rest. */
+/** Any error but a StatusError is a bug. The client gets the response to a panic, and the stack goes to the log. */
 function statusOf({ host }: Server, error: unknown) {
   if (error instanceof StatusError) return error.status
   host.stdio.error(`${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`)

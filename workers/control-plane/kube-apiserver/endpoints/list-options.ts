@@ -1,15 +1,15 @@
-// What a list or a watch asks for in its query, checked as upstream checks it.
-// Like apimachinery/pkg/apis/meta/internalversion/validation.
+// Parses and validates the query parameters of a list or watch. Like
+// apimachinery/pkg/apis/meta/internalversion/validation.
 import { type FieldError, forbidden, notSupported } from '../../../apimachinery/field-error.ts'
 import { badRequestStatus, invalidStatus, plainErrorStatus } from '../../../apimachinery/status-error.ts'
 import { refuse } from '../status-error.ts'
 import { isTrue, type RequestInfo } from './request-info.ts'
 
 export type ListOptions = {
-  /** 0: all. */
+  /** 0 means no limit. */
   readonly limit: number
   readonly continue: string
-  /** Undefined: the most recent. */
+  /** Undefined means the most recent version. */
   readonly resourceVersion: number | undefined
   readonly match: 'Exact' | 'NotOlderThan' | ''
   readonly bookmarks: boolean
@@ -26,7 +26,7 @@ export function listOptionsOf({ query }: RequestInfo, isWatch: boolean): ListOpt
   if (errors.length > 0) refuse(invalidStatus({ group: 'meta.k8s.io', kind: 'ListOptions' }, '', errors))
   if (!isWatch && text('continue') !== '' && !['', '0'].includes(text('resourceVersion')))
     refuse(badRequestStatus('specifying resource version is not allowed when using continue'))
-  // Whatever the cache holds comes at once. Like computeListLimit.
+  // A list at resourceVersion 0 is served whole from the cache, and ignores the limit. Like computeListLimit.
   const isWhole = text('resourceVersion') === '0' && text('continue') === ''
   const limit = Math.max(0, numberOf(query.get('limit')))
   return {
@@ -35,7 +35,7 @@ export function listOptionsOf({ query }: RequestInfo, isWatch: boolean): ListOpt
     resourceVersion: resourceVersionOf(text('resourceVersion'), isWatch),
     match: text('resourceVersionMatch') as ListOptions['match'],
     bookmarks: isTrue(query.get('allowWatchBookmarks')),
-    // A watch from now or from anywhere begins with all that there is. Like SetListOptionsDefaults.
+    // A watch with an unset or 0 resourceVersion starts with the existing objects. Like SetListOptionsDefaults.
     sendInitialEvents: sendInitialEvents ?? (isWatch && isLegacyStart(text('resourceVersion')) ? true : undefined),
     timeoutSeconds: numberOf(query.get('timeoutSeconds')),
   }
@@ -45,12 +45,12 @@ function isLegacyStart(version: string): boolean {
   return version === '' || version === '0'
 }
 
-/** What Go says of a version that is no number. */
+/** Go's parse error for a resourceVersion that is not a number, or undefined if it is one. */
 export function versionError(text: string): string | undefined {
   return /^\d{1,15}$/.test(text) ? undefined : `strconv.ParseUint: parsing ${JSON.stringify(text)}: invalid syntax`
 }
 
-/** Undefined when absent. What is no version is an error of the client's, but for whoever gets or watches, the server's. */
+/** Returns undefined if it is unset. An invalid version is a 400 for a list, but a server error for a get or watch. */
 export function resourceVersionOf(text: string, isPlainError: boolean): number | undefined {
   if (text === '') return undefined
   const wrong = versionError(text)

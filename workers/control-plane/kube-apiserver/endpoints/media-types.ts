@@ -1,4 +1,4 @@
-// The forms in which the API server reads and writes objects.
+// The media types in which the API server reads and writes objects.
 
 export type Encoding = 'json' | 'yaml' | 'protobuf'
 
@@ -8,7 +8,7 @@ export const mediaTypes: Readonly<Record<Encoding, string>> = {
   protobuf: 'application/vnd.kubernetes.protobuf',
 }
 
-/** Whether a client takes plain JSON, and nothing else rather. */
+/** Whether the Accept header asks for nothing but plain JSON, so that negotiation can be skipped. */
 export function takesJson(accept: string | undefined): boolean {
   return accept === undefined || accept === '' || accept === mediaTypes.json || accept === '*/*'
 }

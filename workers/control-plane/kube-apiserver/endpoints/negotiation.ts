@@ -1,6 +1,7 @@
-// What kind of answer a client accepts: JSON, YAML or protobuf, of the object itself, as a Table, or with the metadata alone.
-// Fetched for the first client that asks for more than JSON: programs do not. CBOR is not among the forms, as by default.
-// Like apiserver/pkg/endpoints/handlers/negotiation and response.go.
+// Content negotiation. A response is JSON, YAML or protobuf, and holds the object, a Table or only metadata. CBOR is
+// not served, as in upstream's default. Like apiserver/pkg/endpoints/handlers/negotiation and response.go.
+//
+// Loaded lazily for the first client that asks for more than plain JSON, which components never do.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { badRequestStatus, notAcceptableStatus } from '../../../apimachinery/status-error.ts'
 import { apiVersionOf, type Column, type Kind } from '../../../apis/define-kind.ts'
@@ -11,11 +12,11 @@ import type { RequestContext } from './request-context.ts'
 
 type IncludeObject = 'None' | 'Metadata' | 'Object'
 
-/** What has to be known of a kind in order to show its objects in another form. */
+/** The parts of a kind that are needed to convert its objects to another representation. */
 export type ShownKind = Pick<Kind, 'group' | 'version' | 'kind' | 'schema' | 'columns'> &
   Partial<Pick<Kind, 'custom' | 'innerMetadata' | 'rowConditions' | 'rowOrder'>>
 
-/** How the client wants to see objects of a kind. */
+/** The representation that the request's Accept header selects. */
 export function acceptedRepresentation(
   kind: ShownKind,
   { request, info }: RequestContext,
@@ -30,7 +31,7 @@ export function acceptedRepresentation(
   return table(kind, form.version, includeObjectOf(info.query.get('includeObject')), nowMs)
 }
 
-/** The form of an answer; undefined: what the client accepts is none of them. */
+/** The encoding of the response. Undefined if the client accepts none that is supported. */
 export function acceptedEncoding(accept: string | undefined, isCustom: boolean): Encoding | undefined {
   return acceptedType(accept, isCustom)?.encoding
 }
@@ -38,7 +39,7 @@ export function acceptedEncoding(accept: string | undefined, isCustom: boolean):
 const types = Object.values(mediaTypes)
 
 function formOf(accept: string | undefined, verb: string, isCustom: boolean): MediaType {
-  // Custom resources are not served by go-restful, which looks at the types first.
+  // go-restful checks the media types first, but it does not serve custom resources.
   if (accept && !isCustom && !isServedType(accept)) {
     const streams = verb === 'list' || verb === 'watch' ? streamTypes : []
     const message = `406: Not Acceptable\n\nAvailable representations: ${[...types, ...streams].join(', ')}`
@@ -50,7 +51,10 @@ function formOf(accept: string | undefined, verb: string, isCustom: boolean): Me
   return refuse(notAcceptableStatus(`only the following media types are accepted: ${served.join(', ')}`))
 }
 
-/** Metadata of a list is asked for as a list. Like asPartialObjectMetadata and asPartialObjectMetadataList. */
+/**
+ * A list needs PartialObjectMetadataList, and a single object PartialObjectMetadata. Like asPartialObjectMetadata and
+ * asPartialObjectMetadataList.
+ */
 function checkIsList(kind: ShownKind, verb: string, wantsList: boolean): void {
   const isList = verb === 'list' || verb === 'deletecollection'
   if (verb === 'watch' || isList === wantsList) return
@@ -126,12 +130,12 @@ function definitionOf({ name, type, format = '', description = '', priority = 0 
 
 type MediaType = {
   readonly encoding: Encoding
-  /** What the object is to be made into. */
+  /** The kind to convert the object to, from the `as` parameter. */
   readonly as: Convertible | undefined
   readonly version: string
 }
 
-/** YAML has no end of an object that a stream could go on after. */
+/** YAML cannot be streamed, because it has no framing between objects. */
 const streamTypes = [`${mediaTypes.json};stream=watch`, `${mediaTypes.protobuf};stream=watch`]
 
 type Clause = {
@@ -142,7 +146,7 @@ type Clause = {
 
 const plainJson: MediaType = { encoding: 'json', as: undefined, version: '' }
 
-/** What the client likes best of all there is; undefined: nothing. Custom resources have no form in protobuf. */
+/** The client's most preferred supported type, or undefined. Custom resources have no protobuf encoding. */
 function acceptedType(accept: string | undefined, isCustom: boolean): MediaType | undefined {
   if (accept === undefined || accept === '' || accept === mediaTypes.json) return plainJson
   for (const clause of clausesOf(accept))
@@ -154,7 +158,7 @@ function acceptedType(accept: string | undefined, isCustom: boolean): MediaType 
   return undefined
 }
 
-/** Whether any of the types is one that is served at all, whatever its parameters. Like go-restful's matchesAccept. */
+/** Whether any accepted media type is served, ignoring its parameters. Like go-restful's matchesAccept. */
 function isServedType(accept: string): boolean {
   const served = Object.values(mediaTypes)
   const types = accept.split(',').map((part) => part.split(';', 1)[0]?.trim() ?? '')
@@ -176,14 +180,14 @@ function acceptedClause({ parameters }: Clause, encoding: Encoding): MediaType |
   if (!['as', 'g', 'v'].some((name) => parameters.has(name))) return { ...plainJson, encoding }
   if (!convertible.includes(as) || group !== 'meta.k8s.io' || (version !== 'v1' && version !== 'v1beta1'))
     return undefined
-  // A Table has no form in protobuf.
+  // A Table has no protobuf encoding.
   return as === 'Table' && encoding === 'protobuf' ? undefined : { encoding, as: as as Convertible, version }
 }
 
 /** The clauses of an Accept header, the best first. Like goautoneg. */
 function clausesOf(accept: string): Clause[] {
   const clauses = accept.split(',').map(clauseOf)
-  // What goautoneg compares by is no order; so how it sorts matters: Go inserts one after the other.
+  // goautoneg's comparison is not a consistent order, so the result depends on the algorithm. Go uses insertion sort.
   const sorted: Clause[] = []
   for (const clause of clauses) {
     let at = sorted.length

@@ -1,5 +1,5 @@
-// What is wrong with patches: operations with odd fields, and patches that leave no object of the kind. Fetched when needed.
-// Like apiserver/pkg/endpoints/handlers/patch.go.
+// Errors for invalid patches: operations with unknown fields, and results that are not an object of the kind. Loaded
+// lazily. Like apiserver/pkg/endpoints/handlers/patch.go.
 import { invalid } from '../../../apimachinery/field-error.ts'
 import { goFormat } from '../../../apimachinery/go-format.ts'
 import { patchedJson } from '../../../apimachinery/go-object-json.ts'
@@ -12,7 +12,7 @@ import { refuse } from '../status-error.ts'
 
 const operationFields = ['op', 'path', 'from', 'value']
 
-/** What a strict decoder finds in the operations of a JSON patch that none of them has. */
+/** The strict decoding errors for unknown fields in the operations of a JSON patch. */
 export function unknownFields(operations: unknown): string[] {
   return (Array.isArray(operations) ? operations : []).flatMap((operation: unknown, index) => {
     checkOperation(operation)
@@ -21,7 +21,7 @@ export function unknownFields(operations: unknown): string[] {
   })
 }
 
-/** The strict decoder is the first who looks into an operation. */
+/** Upstream's strict decoder is the first to read an operation, so type errors use its wording. */
 function checkOperation(operation: unknown): void {
   if (operation === null) return
   const wrong = (type: string, into: string) =>
@@ -34,7 +34,7 @@ function checkOperation(operation: unknown): void {
       wrong(jsonTypeOf(fields[name]), `struct field jsonPatchOp.${name} of type string`)
 }
 
-/** A patch can leave something that is no object at all. */
+/** Rejects a patch whose result is not an object. */
 export function refusePatched(patched: unknown): never {
   const text = JSON.stringify(patched)
   const type = jsonTypeOf(patched)
@@ -46,7 +46,7 @@ export function refusePatched(patched: unknown): never {
   return refuse(invalidStatus({ group: '', kind: '' }, '', [invalid('patch', text, reason)]))
 }
 
-/** All of the object is told; of a strategic merge patch, what it `sent`. */
+/** The error quotes the whole patched object, or for a strategic merge patch, the patch that was `sent`. */
 export function refusePatch(
   kind: Pick<Kind, 'schema'>,
   sent: unknown,
@@ -55,7 +55,7 @@ export function refusePatch(
   reason: string | undefined,
 ): never {
   const told = sent === undefined ? patchedJson(openapi, kind.schema, patched, existing) : goFormat(sent)
-  // What nobody has a reason for lacks its kind.
+  // An undefined reason means that the object has no kind.
   const why = reason ?? `Object 'Kind' is missing in '${told}'`
   const cause = invalid('patch', told, sent === undefined ? why : (conversionErrorIn(kind, patched) ?? why))
   return refuse(invalidStatus({ group: '', kind: '' }, '', [cause]))

@@ -1,5 +1,5 @@
-// Patches: JSON patch, merge patch and strategic merge patch, applied to an object as it is at the moment of the write.
-// Like apiserver/pkg/endpoints/handlers/patch.go.
+// JSON patch, merge patch and strategic merge patch. A patch is applied to the object as it is at the time of the
+// write, and applied again if the write conflicts. Like apiserver/pkg/endpoints/handlers/patch.go.
 import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
 import { applyMergePatch } from '../../../apimachinery/merge-patch.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
@@ -25,7 +25,7 @@ import type { FieldValidation } from './write-options.ts'
 const noStrategicMerge =
   'the body of the request was in an unknown format - accepted media types include: application/json-patch+json, application/merge-patch+json, application/apply-patch+yaml'
 
-/** Makes the next state of an object out of the present one. Throws a StatusError. */
+/** Computes the patched object from the existing one. Throws a StatusError. */
 export type Patcher = (existing: KubeObject) => KubeObject
 
 type Plain = Readonly<Record<string, unknown>>
@@ -44,7 +44,7 @@ export function patcherOf(server: Server, kind: Kind, context: RequestContext, v
 
 const strategicMerge = 'application/strategic-merge-patch+json'
 
-/** What a strict decoder finds in the patch itself. */
+/** The strict decoding errors in the patch itself. */
 function findingsIn(server: Server, { request }: RequestContext): readonly string[] {
   const { body } = request
   const isJsonPatch = mediaTypeOf(request) === 'application/json-patch+json'
@@ -60,14 +60,14 @@ function mediaTypeOf({ headers }: RequestContext['request']): string {
   return (headers['content-type'] ?? '').split(';', 1)[0]?.trim() ?? ''
 }
 
-/** Nobody has said how lists of custom resources are merged. */
+/** Custom resources have no patch strategies, so they do not support strategic merge patch. */
 export function checkPatchType(kind: Pick<Kind, 'custom'>, { request }: RequestContext): void {
   if (kind.custom && mediaTypeOf(request) === strategicMerge) refuse(unsupportedMediaTypeStatus(noStrategicMerge))
 }
 
 const jsonPatch = () => import('../../../apimachinery/json-patch.ts')
 
-/** How the body changes a value of the type `schema`. */
+/** Returns a function that applies the request's patch to a value of the type `schema`. */
 export function patchOf(
   server: Server,
   kind: Pick<Kind, 'schema' | 'custom'>,
@@ -96,7 +96,7 @@ export function patchOf(
   }
 }
 
-/** The type of the object is known by the URL: such a patch may say another, and nobody looks. */
+/** The URL determines the object's type, so a strategic merge patch's apiVersion and kind are ignored. */
 function withoutType(patch: Plain): Plain {
   const isIgnored = ([key, value]: readonly [string, unknown]) =>
     (key === 'apiVersion' || key === 'kind') && (typeof value === 'string' || value === null)
@@ -135,7 +135,7 @@ function reading<T>(run: () => T): T {
   }
 }
 
-/** What does not decode after the patch is told with all of it; of a strategic merge patch, with the patch. */
+/** Decodes the result of a patch. An error quotes the whole object, or the patch if it is a strategic merge patch. */
 function decodePatched(
   server: Server,
   kind: Kind,
@@ -159,13 +159,13 @@ function decodePatched(
     return decodeObject(kind, patched, context, validation, existing, told)
   } catch (error) {
     if (!(error instanceof StatusError) || error.status.reason === 'Invalid') throw error
-    // Of a custom resource, the metadata is what is said to be wrong only when it was sent as it is.
+    // Drop a custom resource's `metadata:` prefix, which upstream reports only for objects that were sent whole.
     const reason = /cannot be handled as a [A-Za-z]+: (?:metadata: .*(?=json: ))?(.*)$/s.exec(error.message)?.[1]
     return refusePatch(server, kind, context, existing, patched, reason ?? error.message)
   }
 }
 
-/** An object of no version has no fields that anybody knows, its name neither. */
+/** Without an apiVersion there is no schema, so every field is unknown, including the metadata. */
 function fieldsWithoutVersion(patched: Plain): readonly string[] {
   const fields = Object.keys(patched).filter((name) => name !== 'apiVersion' && name !== 'kind')
   return fields.sort()

@@ -4,9 +4,12 @@ import type { KubeList, KubeObject } from '../../../apimachinery/object.ts'
 export type Representation = {
   object(object: KubeObject): unknown
   list(list: KubeList): unknown
-  /** One object of a watch; `isFirst` until one was sent. A modification also has the `previous` state. */
+  /**
+   * The object of a watch event. `isFirst` is true until one has been sent. A modification also has the `previous`
+   * state.
+   */
   watched(object: KubeObject, isFirst: boolean, previous?: KubeObject): unknown
-  /** Whether objects go out just as they are. */
+  /** Whether objects are sent unchanged. */
   readonly isPlain: boolean
 }
 
@@ -17,7 +20,7 @@ export const plain: Representation = {
   isPlain: true,
 }
 
-/** The items of a list don't say what they are: the list does. */
+/** List items omit apiVersion and kind, which the list itself states. */
 function withoutType({ apiVersion: _apiVersion, kind: _kind, ...rest }: KubeObject): KubeObject {
   return rest
 }

@@ -1,18 +1,18 @@
-// Bodies that came as text: their value, and what a strict decoder finds in them that the value does not show.
-// Like apimachinery/pkg/runtime/serializer/json Decode and unmarshal.
+// Parses request bodies that arrive as text, and collects the strict decoding errors, such as duplicate fields, that
+// the parsed value no longer shows. Like Decode and unmarshal in apimachinery/pkg/runtime/serializer/json.
 import { inOrderOfText, jsonFindings } from '../../../apimachinery/json-findings.ts'
 import { badRequestStatus } from '../../../apimachinery/status-error.ts'
 import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
 import { unknownField } from '../../../apis/decode.ts'
 import { refuse } from '../status-error.ts'
 
-/** In a strict decoder's words, given the fields that the kind does not have. */
+/** Returns all strict decoding errors, given the fields that are unknown to the kind. */
 export type Findings = (unknownFields: readonly string[]) => readonly string[]
 export type ReadBody = { readonly value: unknown; readonly findings: Findings }
 
 const shownBytes = 30
 
-/** The value in a JSON text. `kind` is what should be in it; of a custom kind all keys count, known or not. */
+/** Parses JSON. `kind` is the expected kind. For a custom resource, duplicates count even within unknown fields. */
 export function readJson(text: string, kind: string, isCustom: boolean): ReadBody {
   const { error, duplicates } = jsonFindings(text)
   if (error !== undefined) {
@@ -23,7 +23,7 @@ export function readJson(text: string, kind: string, isCustom: boolean): ReadBod
   return { value, findings: (unknown) => findingsOf(text, duplicates, unknown, isCustom) }
 }
 
-/** The value in the first document of a YAML text. */
+/** Parses the first document of a YAML text. */
 export function readYaml(text: string, kind: string): ReadBody {
   const { value, error, duplicates } = readYamlText(text)
   if (error !== undefined) return refuse(badRequestStatus(unrecognized(kind, error, text)))
@@ -38,9 +38,9 @@ export type YamlText = {
   readonly duplicates: readonly string[]
 }
 
-/** The first document of a text, whatever it holds. */
+/** Parses the first document of a text, without checking its type. */
 export function readYamlText(text: string): YamlText {
-  // JSON is YAML too, but quicker to read.
+  // JSON is valid YAML, and faster to parse.
   if (/^[[{]/.test(text)) {
     const { error, duplicates } = jsonFindings(text)
     if (error === undefined && duplicates.length === 0)
@@ -68,7 +68,7 @@ function findingsOf(
   unknown: readonly string[],
   isCustom: boolean,
 ): readonly string[] {
-  // A custom resource is read as a map first, and only then held against its schema.
+  // A custom resource is first decoded as a map, and only then checked against its schema.
   if (isCustom) return [...duplicates.map(duplicateField), ...unknown.map(unknownField)]
   const twice = new Set(duplicates.filter((path) => !unknown.some((field) => isWithin(path, field))))
   if (twice.size === 0) return unknown.map(unknownField)
@@ -76,7 +76,7 @@ function findingsOf(
   return all.map((path) => (twice.has(path) ? duplicateField(path) : unknownField(path)))
 }
 
-/** The decoder does not look into what it does not know. */
+/** The decoder does not descend into unknown fields. */
 function isWithin(path: string, field: string): boolean {
   return path === field || path.startsWith(`${field}.`) || path.startsWith(`${field}[`)
 }
@@ -85,7 +85,7 @@ function unrecognized(kind: string, error: string, text: string): string {
   return `the object provided is unrecognized (must be of type ${kind}): ${error} (${summary(text)})`
 }
 
-/** Like summarizeData: what may be JSON as it is, anything else in hexadecimal. */
+/** Like summarizeData: text that looks like JSON is shown as it is, and anything else in hexadecimal. */
 function summary(text: string): string {
   if (text === '') return '<empty>'
   let [size, shown, bytes] = [0, '', '']

@@ -1,5 +1,5 @@
-// Paths beside resources that may only be read. Like the web services in apiserver/pkg/server/routes and
-// pkg/endpoints/discovery; what is served beside those, health and metrics for one, answers to any method.
+// The non-resource paths that accept only GET. Like the web services in apiserver/pkg/server/routes and
+// pkg/endpoints/discovery. Other paths, such as health and metrics, accept any method.
 import type { Server } from '../server.ts'
 
 const readOnly = /^\/(version|api(\/v1)?|\.well-known\/openid-configuration|openid\/v1\/jwks)\/?$/

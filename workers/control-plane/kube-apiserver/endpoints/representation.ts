@@ -1,5 +1,5 @@
-// How an answer is shown: as JSON objects, or as the Accept header asks for it (negotiation.ts).
-// Like apiserver/pkg/endpoints/handlers/response.go.
+// Selects the representation of a response: plain JSON objects, or what the Accept header asks for (see
+// negotiation.ts). Like apiserver/pkg/endpoints/handlers/response.go.
 import { type Conversion, conversionOf, type Kind } from '../../../apis/define-kind.ts'
 import type { Server } from '../server.ts'
 import { takesJson } from './media-types.ts'
@@ -16,13 +16,15 @@ export function representationOf(server: Server, kind: Kind, context: RequestCon
   return context.shownLater?.(inVersion) ?? inVersion
 }
 
-/** How the client wants objects that are in the version it asked for. */
+/** The representation for objects that are already in the requested API version. */
 export function acceptedForm(server: Server, kind: ShownKind, context: RequestContext): Representation {
   if (takesJson(context.request.headers['accept'])) return plain
   return server.parts.need(negotiation).acceptedRepresentation(kind, context, () => server.host.clock.unixMs())
 }
 
-/** Objects are shown in the version that was asked for. Lists of a custom kind say it of each, and always how they go on. */
+/**
+ * Converts objects to the requested version. A custom resource list keeps each item's type, and always has `continue`.
+ */
 function converted(shown: Representation, { fromStorage }: Conversion, isCustom: boolean): Representation {
   return {
     object: (object) => shown.object(fromStorage(object)),

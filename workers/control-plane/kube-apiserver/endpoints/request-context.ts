@@ -1,4 +1,4 @@
-// One request on its way through the handler chain, with what the stages before have found out about it.
+// The context of a request in the handler chain, with what earlier stages have determined about it.
 import type { KubeList } from '../../../apimachinery/object.ts'
 import type { KubeApi, KubeApiRequest } from '../../../protocols/kube-api.ts'
 import type { ServerExchange } from '../../../simulation/host.ts'
@@ -17,32 +17,34 @@ export type RequestContext = {
   readonly request: KubeApiRequest
   readonly info: RequestInfo
   readonly user: User
-  /** What goes into Warning headers. */
+  /** The texts of the response's Warning headers. */
   readonly warnings: string[]
   readonly exchange: ServerExchange<KubeApi>
   /** Present for the requests of users. */
   readonly report?: ReportStep | undefined
-  /** Where objects cannot be shown at once: makes stand-ins, which `respond` and the exchange wait for. */
+  /**
+   * Set if objects cannot be converted synchronously. It returns placeholders, which `respond` and the exchange await.
+   */
   readonly shownLater?: (shown: Representation) => Representation
   /** Applies a selector that storage cannot evaluate. */
   readonly filterList?: (list: KubeList, done: (list: KubeList) => void) => void
-  /** Answers. Warnings go with it. */
+  /** Sends the response, with any warnings. */
   respond(status: number, body: unknown, headers?: Readonly<Record<string, string>>): void
-  /** Answers with what was thrown. */
+  /** Sends an error response for a thrown value. */
   fail(error: unknown): void
 }
 
-/** Together warnings are no longer than this, or else each is cut, and those that come after are left out. */
+/** The limit on the total length of warnings. Beyond it, each is truncated and later ones are dropped. */
 const mostLetters = 4 * 1024
 const mostLettersOfOne = 256
 
-/** Adds a line to the Warning headers, once. Like the recorder of apiserver/pkg/endpoints/filters/warning.go. */
+/** Adds a Warning header, unless it is a duplicate. Like the recorder in apiserver/pkg/endpoints/filters/warning.go. */
 export function warn({ warnings }: Pick<RequestContext, 'warnings'>, text: string): void {
   if (text === '' || (areTooLong(warnings) && lettersOf(warnings, mostLettersOfOne) >= mostLetters)) return
   if (!warnings.includes(text)) warnings.push(text)
 }
 
-/** The warnings as the client gets them. */
+/** The warnings to send, truncated if they exceed the limit. */
 export function toldWarnings(warnings: readonly string[]): readonly string[] {
   return areTooLong(warnings) ? warnings.map((text) => text.slice(0, mostLettersOfOne)) : warnings
 }
@@ -55,7 +57,7 @@ function lettersOf(warnings: readonly string[], mostOfOne: number): number {
   return warnings.reduce((sum, text) => sum + Math.min(text.length, mostOfOne), 0)
 }
 
-/** Adds what a strict decoder found; of a YAML text line by line. Like addStrictDecodingWarnings. */
+/** Adds strict decoding errors as warnings, one per line for YAML errors. Like addStrictDecodingWarnings. */
 export function warnOf(context: Pick<RequestContext, 'warnings'>, findings: readonly string[]): void {
   for (const one of findings) {
     const lines = /^(?:error converting YAML to JSON: )?yaml: unmarshal errors:\n(.*)$/s.exec(one)?.[1]

@@ -1,11 +1,12 @@
-// What a request asks for, read off its method and path. Like apiserver/pkg/endpoints/request/requestinfo.go.
+// Parses the verb, resource, namespace and name of a request from its method and path. Like
+// apiserver/pkg/endpoints/request/requestinfo.go.
 import { badRequestStatus } from '../../../apimachinery/status-error.ts'
 import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
 import { refuse } from '../status-error.ts'
 
 type Verb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection'
 
-/** Query parameters; the first of a name wins, as url.Values.Get has it. */
+/** Query parameters. The first value of a name wins, as in url.Values.Get. */
 type Query = ReadonlyMap<string, string>
 
 export type RequestInfo = {
@@ -17,11 +18,11 @@ export type RequestInfo = {
   readonly group: string
   readonly version: string
   readonly namespace: string
-  /** `pods`; '' when the path is no resource's. */
+  /** Such as `pods`, or '' for a non-resource path. */
   readonly resource: string
   readonly subresource: string
   readonly name: string
-  /** What follows the subresource: `proxy/…`. */
+  /** The path segments after the subresource, as for `proxy/…`. */
   readonly rest: readonly string[]
 }
 
@@ -29,10 +30,10 @@ const verbs = { GET: 'get', POST: 'create', PUT: 'update', PATCH: 'patch', DELET
 const namespaceSubresources: ReadonlySet<string> = new Set(['status', 'finalize'])
 const noQuery: Query = new Map()
 
-/** HEAD, OPTIONS and whatever else comes over HTTP mean nothing for resources. */
+/** Resources do not support HEAD, OPTIONS or any other method that has no verb. */
 export const isServedMethod = (method: string): boolean => Object.hasOwn(verbs, method)
 
-/** What was read before: a cluster asks for the same over and over. */
+/** Caches parsed requests, since components repeat the same ones. */
 const known = new Map<string, RequestInfo>()
 const mostKnown = 2048
 const longestKnown = 256
@@ -59,7 +60,7 @@ function readInfo(method: KubeApiRequest['method'], target: string): RequestInfo
   if ((!groupless && parts[0] !== 'apis') || parts.length <= first)
     return { ...none, subresource: '', name: '', rest: [] }
   const [group, version] = groupless ? ['', parts[1] ?? ''] : [parts[1] ?? '', parts[2] ?? '']
-  // The old form of a watch, `/api/v1/watch/pods`.
+  // The deprecated watch path, such as `/api/v1/watch/pods`.
   const isWatch = parts[first] === 'watch' && verb === 'get' && parts.length > first + 1
   const { namespace, where } = scopeOf(parts.slice(isWatch ? first + 1 : first))
   const [resource = '', name = '', subresource = '', ...rest] = where
@@ -78,7 +79,7 @@ function readInfo(method: KubeApiRequest['method'], target: string): RequestInfo
   }
 }
 
-/** `namespaces/x/pods/…` lies in x; `namespaces/x` and its own subresources are about x itself. */
+/** `namespaces/x/pods/…` is a resource in x. `namespaces/x` and its subresources refer to the Namespace itself. */
 function scopeOf(parts: readonly string[]): { namespace: string; where: readonly string[] } {
   if (parts[0] !== 'namespaces' || parts.length < 2) return { namespace: '', where: parts }
   const namespace = parts[1] ?? ''
@@ -92,7 +93,7 @@ function collectionVerb(verb: Verb, name: string, query: Query): Verb {
   return verb === 'delete' ? 'deletecollection' : verb
 }
 
-/** How Go clients write a boolean parameter: `watch`, `watch=1` and `watch=true` are true. */
+/** Parses a boolean query parameter: `watch`, `watch=1` and `watch=true` are all true. */
 export function isTrue(value: string | undefined): boolean {
   return value !== undefined && value !== 'false' && value !== '0'
 }

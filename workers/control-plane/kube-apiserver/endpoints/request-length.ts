@@ -1,14 +1,14 @@
 // Estimates the length of a request body, which travels as a value and not as text.
 import { ListCache } from '../../../apimachinery/list-diff.ts'
 
-/** What stands around a text or a number: quotes, a comma. */
+/** The JSON overhead per value: two quotes and a comma. */
 const marks = 3
 /** Deeper values count as long, which bounds the recursion. */
 const maxDepth = 200
 
 const listLengths = new ListCache<number>()
 
-/** Whether the texts in a value, with the marks around them, come to more than `most` characters. */
+/** Whether the estimated JSON length of a value exceeds `most` characters. */
 export function isLongerThan(most: number, value: unknown): boolean {
   return lengthOf(value, most, 0) > most
 }

@@ -1,4 +1,5 @@
-// From a resource's path to who serves it: its verbs, or one of its subresources.
+// Routes a resource request to the handler of its verb or subresource, after lazily loading the parts of the kind that
+// it needs.
 import { forbiddenStatus, methodNotAllowedStatus, pathNotFoundStatus } from '../../../apimachinery/status-error.ts'
 import { hasOldAnnotations, openOldAnnotationRules } from '../../../apis/core/pod/old-annotations.ts'
 import type { CustomType } from '../../../apis/define-kind.ts'
@@ -33,7 +34,7 @@ export function serveResource(server: Server, context: RequestContext): void {
 const webhookConversion = () => import('../custom-resources/webhook-conversion.ts')
 const virtualResources = () => import('../registry/virtual-resources.ts')
 
-/** Another server may not know yet of a kind that was just defined: creations of it wait. Like crdHandler.serveResource. */
+/** Creates are delayed for a new CRD, which other API servers may not know yet. Like crdHandler.serveResource. */
 const youngMs = 2_000
 
 function serveNewCustom(server: Server, registry: Registry, context: RequestContext, serve: SubresourceHandler): void {
@@ -55,14 +56,14 @@ function serveNewCustom(server: Server, registry: Registry, context: RequestCont
   clock.after(youngMs, proceed)
 }
 
-/** Verbs on many objects that need nothing of a kind but its names, until there are any that have to be changed. */
+/** Collection verbs that need only a kind's names, at least until there are objects to modify. */
 const plainVerbs = ['list', 'watch', 'deletecollection']
 
-/** Whether a request needs nothing of a kind but its names: it is about whole objects, whatever is in them. */
+/** Whether the request treats objects as opaque, so that the kind's lazy code does not have to be loaded. */
 function isPlain({ info, request }: RequestContext): boolean {
   if (info.subresource !== '' || request.headers['accept']?.includes('as=Table')) return false
   if (info.verb === 'get') return true
-  // At their end comes an empty object of the kind.
+  // The initial events end with a bookmark, which is an empty object of the kind.
   if (info.query.has('sendInitialEvents')) return false
   return plainVerbs.includes(info.verb) && info.name === '' && !info.query.get('fieldSelector')
 }
@@ -71,7 +72,7 @@ function isUpdate({ info }: RequestContext): boolean {
   return info.subresource === '' && (info.verb === 'update' || info.verb === 'patch')
 }
 
-/** `POST …/bindings`: the old way to bind a pod; its name is in the body. */
+/** `POST …/bindings`: the legacy way to bind a pod, with its name in the body. */
 function serveBindings(server: Server, context: RequestContext): void {
   const pods = server.registry('', 'pods')
   if (!pods || context.info.name !== '') refuse(pathNotFoundStatus())

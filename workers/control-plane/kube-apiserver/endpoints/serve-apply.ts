@@ -1,5 +1,5 @@
-// PATCH with an apply configuration: read, applied to what is there or created, stored like any update.
-// Like apiserver/pkg/endpoints/handlers/patch.go applyPatcher.
+// Server-side apply: merges an apply configuration into the live object, or creates the object, and stores the result
+// like any other write. Like applyPatcher in apiserver/pkg/endpoints/handlers/patch.go.
 import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { badRequestStatus, conflictStatus, plainErrorStatus } from '../../../apimachinery/status-error.ts'
@@ -47,7 +47,7 @@ export function serveApply(
       const detail = `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`
       refuse(conflictStatus(kind, write.name, detail))
     }
-    // A version says nothing of what is not there.
+    // A resourceVersion is meaningless for an object that does not exist.
     const { resourceVersion: _resourceVersion, ...metadata } = object.metadata
     const done = (created: KubeObject) => context.respond(201, shown.object(created))
     registry.create(write, { ...object, metadata }, done, context.fail)
@@ -68,7 +68,7 @@ export function serveApply(
   )
 }
 
-/** How an apply configuration in the body changes the scale of an object. */
+/** Returns a function that applies the request's configuration to an object's scale subresource. */
 export function scaleApplier(
   server: Server,
   kind: Kind,
@@ -85,7 +85,7 @@ export function scaleApplier(
   }
 }
 
-/** What the merged configuration is as an object of the kind. */
+/** Decodes the merged configuration as an object of the kind. */
 function decodeApplied(kind: Kind, context: RequestContext, object: Configuration, config: Configuration): KubeObject {
   try {
     return decodeObject(kind, object, context, 'Ignore')

@@ -1,5 +1,7 @@
-// Lists, and reads of single objects, as clients may ask for them: consistent, from the cache, in pages, at a revision.
-// Like apiserver/pkg/endpoints/handlers/get.go and storage/cacher GetList.
+// The handlers for `get` and `list`. Like apiserver/pkg/endpoints/handlers/get.go and GetList in storage/cacher.
+//
+// A read without a resourceVersion is consistent with etcd. One with a resourceVersion may be served from the cache,
+// but is never older than that version.
 import type { KubeList, KubeObject } from '../../../apimachinery/object.ts'
 import { notFoundStatus } from '../../../apimachinery/status-error.ts'
 import type { Registry } from '../registry/registry.ts'
@@ -27,7 +29,7 @@ export function serveList(server: Server, registry: Registry, context: RequestCo
   readList(server, registry, context, (list) => context.respond(200, shown.list(list)))
 }
 
-/** What the request asks for, be it to see it or to delete it. */
+/** Reads the objects that the request selects, for a list or a deletecollection. */
 export function readList(
   server: Server,
   registry: Registry,

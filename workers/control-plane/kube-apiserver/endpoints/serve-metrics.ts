@@ -1,5 +1,5 @@
-// /metrics: what the API server has counted, in Prometheus' text. Times are virtual.
-// Like apiserver/pkg/endpoints/metrics and apiserver/pkg/storage/etcd3/metrics; only what is really counted is told.
+// Serves /metrics in the Prometheus text format. Durations are in virtual time, and only metrics that are really
+// measured are exposed. Like apiserver/pkg/endpoints/metrics and apiserver/pkg/storage/etcd3/metrics.
 import { featureGateMetrics } from '../../../component-base/feature-gates.ts'
 import { bounds, type Histogram } from '../metrics.ts'
 import type { Server } from '../server.ts'
@@ -93,7 +93,7 @@ function sumOf(a: Histogram, b: Histogram): Histogram {
   return { count: a.count + b.count, sumMs: a.sumMs + b.sumMs, buckets }
 }
 
-/** What lies in etcd under another name than the resource's. */
+/** Resources whose etcd key prefix differs from their name. */
 const renamed: Readonly<Record<string, string>> = { minions: 'nodes' }
 
 function etcdLabels(key: string): Labels {

@@ -1,3 +1,5 @@
+// Serves the informational paths: the root index, metrics, OIDC discovery, /flagz and /statusz. Loaded lazily.
+
 import { checksOf } from '../health-checks.ts'
 import type { Server } from '../server.ts'
 import { groupVersionsOf } from './discovery.ts'
@@ -9,7 +11,7 @@ const plain = { 'content-type': 'text/plain; charset=utf-8' }
 const metricsType = { 'content-type': 'text/plain; version=0.0.4; charset=utf-8; escaping=underscores' }
 const cached = { 'cache-control': 'public, max-age=3600' }
 
-/** Whether the path was one of these. */
+/** Returns false if the path is not one of these. */
 export function servePath(server: Server, securePort: number, { info, respond }: RequestContext): boolean {
   const address = `${server.flags.string('advertise-address') || server.host.address}:${securePort}`
   switch (info.path) {
@@ -75,7 +77,7 @@ function openidConfiguration(server: Server, address: string): object {
   }
 }
 
-/** Unlike Kubernetes: the number is no product of primes, for tokens here bear no signature that anybody could check. */
+/** Unlike Kubernetes: the modulus is not a product of primes, because simulated tokens have no verifiable signature. */
 function keySet({ credentials }: Server): object {
   return {
     keys: credentials.tokens.publicKeys.map(({ kid, n }) => ({

@@ -1,5 +1,8 @@
-// A watch: first what the client has missed, then every change as it comes, bookmarks between, and an end after a while.
-// Like apiserver/pkg/endpoints/handlers/watch.go and storage/cacher Watch.
+// The handler for `watch`. It sends the initial state or the missed events, then live events and bookmarks until it
+// times out. Like apiserver/pkg/endpoints/handlers/watch.go and Watch in storage/cacher.
+//
+// Events arrive in resourceVersion order, without gaps. If the cache no longer has the requested history, the watch
+// fails with 410 Expired and the client must relist.
 import type { ObjectMeta } from '../../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { expiredStatus } from '../../../apimachinery/status-error.ts'
@@ -16,11 +19,13 @@ import { type ListOptions, listOptionsOf } from './list-options.ts'
 import type { Representation } from './plain-representation.ts'
 import type { RequestContext } from './request-context.ts'
 
-/** --min-request-timeout: a watch without a time of its own ends after once to twice this long. */
+/** --min-request-timeout: a watch without its own timeout ends after one to two times this. */
 const minTimeoutMs = 1_800_000
-/** Counted for each watch from its start, so that not all of them are told in one instant. Like bookmarkFrequency. */
+/** Each watch has its own timer, so that bookmarks are not all sent in one instant. Like bookmarkFrequency. */
 const bookmarkMs = 60_000
-/** Whoever has asked for what there is hears once more, soon after it, how far the kind is. Like nextBookmarkTime. */
+/**
+ * A watch that requested initial events gets its first periodic bookmark this soon after them. Like nextBookmarkTime.
+ */
 const firstBookmarkMs = 1_000
 /** The last bookmark is due this long before the timeout, so a shorter watch gets no periodic one. */
 const lastBookmarkSeconds = 2
@@ -32,7 +37,7 @@ export function serveWatch(server: Server, registry: Registry, context: RequestC
   const start = () => {
     if (!context.exchange.closed) new Watch(server, registry, context, shown, options, selection).start()
   }
-  // Only a watch from "now" or "at least then" has to wait for the cache; any other goes on from where the client is.
+  // Wait for the cache only if the watch needs a current or minimum version. Others resume from the client's version.
   if (resourceVersion === undefined) return server.whenConsistent(registry, start, (error) => context.fail(error))
   if (options.sendInitialEvents !== true) return start()
   if (resourceVersion > registry.storage.cache.resourceVersion) server.requestProgress(registry)
@@ -84,7 +89,7 @@ class Watch {
     this.#follow(resourceVersion)
   }
 
-  /** What there is, as if it had just been added; then, if asked for, a bookmark that says so. */
+  /** Sends the existing objects as ADDED events, and then the initial-events-end bookmark if bookmarks are allowed. */
   #sendInitial(sendInitialEvents: boolean | undefined): void {
     const { cache } = this.#registry.storage
     if (sendInitialEvents === false) return
@@ -146,7 +151,7 @@ class Watch {
     if (resourceVersion > this.#bookmarked) this.#bookmark(resourceVersion)
   }
 
-  /** An object that comes to match is added for this client, one that no longer does is deleted. */
+  /** An object that starts to match the selector is sent as ADDED, and one that stops matching as DELETED. */
   #onEvent(event: CacheEvent): void {
     if (this.#selection.isEverything) {
       // Past events come from all namespaces; only live ones are routed by namespace.
@@ -177,7 +182,7 @@ class Watch {
     this.#sent = true
   }
 
-  /** An object of the kind in which nothing is set but the version. */
+  /** A bookmark is an empty object of the kind with only its resourceVersion set. */
   #bookmark(resourceVersion: number, annotations?: Readonly<Record<string, string>>): void {
     const { kind } = this.#registry.storage
     this.#bookmarked = resourceVersion

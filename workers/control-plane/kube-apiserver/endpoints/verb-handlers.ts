@@ -1,4 +1,5 @@
-// The verbs on objects: from the request to the registry and back. Like apiserver/pkg/endpoints/handlers.
+// Dispatches a request by verb, and implements `create`, `update` and `patch`: decode the body, call the registry, and
+// respond. Like apiserver/pkg/endpoints/handlers.
 
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { methodNotAllowedStatus } from '../../../apimachinery/status-error.ts'
@@ -20,14 +21,14 @@ import { isNotFound, writeRequest } from './write-request.ts'
 
 const loadApply = () => import('./serve-apply.ts')
 
-/** What is told to all who still use a kind. */
+/** Deprecation warnings, by schema name. */
 const deprecations: Readonly<Record<string, string>> = {
   'core.v1.Endpoints': 'v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice',
 }
 
 const deletions = () => import('./deletion-handlers.ts')
 
-/** Serves the request's verb on the objects themselves. */
+/** Serves a request for a resource itself, as opposed to a subresource. */
 export function serveVerb(server: Server, registry: Registry, context: RequestContext): void {
   warn(context, deprecations[registry.kind.schema] ?? '')
   const shown = representationOf(server, registry.kind, context)
@@ -86,7 +87,7 @@ export function serveUpdate(
     },
     (updated) => context.respond(200, shown.object(updated.object)),
     (error) => {
-      // Some kinds are made by the first update of them. Like AllowCreateOnUpdate.
+      // For some kinds, an update creates a missing object. Like AllowCreateOnUpdate.
       const creates = strategy.allowCreateOnUpdate === true && isNotFound(error) && !object.metadata.resourceVersion
       if (!creates) return context.fail(error)
       registry.create(write, object, (created) => context.respond(201, shown.object(created)), context.fail)

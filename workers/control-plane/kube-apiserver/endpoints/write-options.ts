@@ -1,5 +1,4 @@
-// What a write asks for in its query, checked as upstream checks it.
-// Like apimachinery/pkg/apis/meta/v1/validation.
+// Parses and validates the query parameters of a write. Like apimachinery/pkg/apis/meta/v1/validation.
 import {
   type FieldError,
   forbidden,
@@ -47,12 +46,12 @@ export function writeOptionsOf(
   }
 }
 
-/** Whether the body is a configuration to be applied. */
+/** Whether the request is a server-side apply. */
 export function isApply({ headers }: Pick<RequestContext['request'], 'headers'>): boolean {
   return headers['content-type']?.startsWith('application/apply-patch+yaml') === true
 }
 
-/** Names are short and can be shown. Like ValidateFieldManager. */
+/** A field manager's name must be short and printable. Like ValidateFieldManager. */
 function managerErrors(manager: string): FieldError[] {
   const errors: FieldError[] = []
   if (manager.length > longestManager) errors.push(tooLong('fieldManager', longestManager))

@@ -1,4 +1,4 @@
-// What all write handlers share.
+// Builds the `WriteRequest` that every write handler passes to the registry.
 import type { WriteRequest } from '../registry/registry.ts'
 import { mostBytes } from '../storage/storage.ts'
 import type { RequestContext } from './request-context.ts'
@@ -16,7 +16,8 @@ export function writeRequest(
 ): WriteRequest {
   const { namespace, subresource, resource } = context.info
   const { manager, dryRun } = options
-  // What is sent about an object's parts is short. Escaped, a text may be several times as long.
+  // Subresource bodies are small. The threshold is a quarter of the limit, because escaping can multiply a text's
+  // length.
   const isLong = subresource === '' && isLongerThan(mostBytes / 4, context.request.body)
   return {
     context,

@@ -1,11 +1,11 @@
-// Who has which cluster IP and which node port. Known from the Services there are; nothing else is stored.
-// Like pkg/registry/core/service/ipallocator and portallocator.
+// Allocators for cluster IPs and node ports. An allocator never hands out a value that is in use. Its state is not
+// persisted, but rebuilt from the existing Services. Like pkg/registry/core/service/ipallocator and portallocator.
 
 import { ipv4Range, ipv4ToNumber, numberToIpv4 } from '../../../lib/ip.ts'
 import type { Host } from '../../../simulation/host.ts'
 import type { Random } from '../../../simulation/random.ts'
 
-/** Numbers of a range, each given out once. The lower part is left to those who ask for a certain one, while it lasts. */
+/** Allocates numbers from a range. The lower band is kept for explicit requests, until the upper band is exhausted. */
 class NumberAllocator {
   readonly first: number
   readonly size: number
@@ -24,7 +24,7 @@ class NumberAllocator {
     return number >= this.first && number < this.first + this.size
   }
 
-  /** Whether it was free. */
+  /** Returns false if the number is already allocated. */
   take(number: number): boolean {
     if (this.#taken.has(number)) return false
     this.#taken.add(number)
@@ -67,7 +67,7 @@ export class ClusterIpAllocator {
     const range = ipv4Range(cidr)
     if (!range) throw new Error(`invalid CIDR address: ${cidr}`)
     const { base, size } = range
-    // The network's own address is never given out, nor its broadcast address.
+    // The network address and the broadcast address are never allocated.
     const usable = Math.max(1, size - 2)
     const dynamicFrom = Math.min(Math.max(16, Math.floor(size / 16)), 256)
     this.#numbers = new NumberAllocator(

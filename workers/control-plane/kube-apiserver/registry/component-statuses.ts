@@ -1,5 +1,5 @@
-// What `kubectl get componentstatuses` shows: the other parts of the control plane are asked how they are.
-// Like pkg/registry/core/componentstatus.
+// Serves `kubectl get componentstatuses` by probing the other control plane components. Like
+// pkg/registry/core/componentstatus.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { plainErrorStatus } from '../../../apimachinery/status-error.ts'
 import type { ComponentStatus } from '../../../apis/core/types.ts'
@@ -15,7 +15,7 @@ import { selectionOf } from '../storage/selection.ts'
 const ports = { 'controller-manager': 10257, scheduler: 10259 }
 const patienceMs = 20_000
 
-/** What one says of itself; undefined: it is well. */
+/** A component's error message, or undefined if it is healthy. */
 type Complaint = string | undefined
 
 export function serveComponentStatuses(server: Server, kind: Kind, context: RequestContext): void {

@@ -1,5 +1,5 @@
-// How objects go away: at once, after a grace period, or when the last finalizer is gone. Like Store.Delete and
-// rest.BeforeDelete.
+// Object deletion. An object is removed only when its grace period is zero and it has no finalizers. Until then it is
+// marked with a deletionTimestamp. Like Store.Delete and rest.BeforeDelete.
 
 import type { DeleteOptions, ObjectMeta } from '../../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
@@ -54,7 +54,7 @@ export function deleteObject(
     write,
     (marked) => {
       if (!graceless || write.dryRun) return finish(marked)
-      // Marked with no grace at all: it goes now, unless somebody else was faster.
+      // The grace period is zero, so remove the object now, unless another request already has.
       const remove = (existing: KubeObject | undefined): Change =>
         existing ? { type: 'remove', object: existing } : refuse(notFoundStatus(kind, write.name))
       storage.update(key, remove, write, finish, (error) => {
@@ -71,7 +71,7 @@ export function deleteObject(
 
 type Plan =
   | { readonly type: 'remove' }
-  /** It is going already; nothing to change. */
+  /** The object is already being deleted, and nothing changes. */
   | { readonly type: 'pending' }
   | { readonly type: 'mark'; readonly meta: Partial<ObjectMeta>; readonly thenRemove: boolean }
 
@@ -100,7 +100,9 @@ function planDeletion(kind: Kind, existing: KubeObject, options: DeleteOptions, 
   }
 }
 
-/** How the grace period changes; undefined when this kind has none, or the object's is over. */
+/**
+ * The new grace period fields. Undefined if the kind has no graceful deletion, or the object's grace period is zero.
+ */
 function planGrace(
   kind: Kind,
   existing: KubeObject,
@@ -112,7 +114,7 @@ function planGrace(
     options.gracePeriodSeconds !== undefined && options.gracePeriodSeconds < 0 ? 1 : options.gracePeriodSeconds
   if (!kind.strategy.gracePeriodSeconds) return undefined
   if (deletionTimestamp !== undefined) {
-    // Marked with none and still there: whoever was to take it away in the second step was cut short.
+    // The object is marked with no grace period but still exists, so an earlier request failed before removing it.
     if (deletionGracePeriodSeconds === undefined || deletionGracePeriodSeconds === 0) return undefined
     // A grace period can only be shortened.
     if (asked === undefined || asked >= deletionGracePeriodSeconds) return 'pending'

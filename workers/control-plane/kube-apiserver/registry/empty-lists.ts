@@ -1,4 +1,4 @@
-// Lists that are stored as null when they are empty, although whoever sent them owns them.
+// Tracks empty lists that are stored as null, so that the manager that sent them still owns them.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { typeSchema } from '../../../apimachinery/schema.ts'
 import type { Kind } from '../../../apis/define-kind.ts'
@@ -12,7 +12,10 @@ type Path = readonly string[]
 
 const bodies = () => import('../endpoints/read-body.ts')
 
-/** The object's own fields in which the body has such lists, with them; undefined: there are none. Protobuf knows none. */
+/**
+ * The top-level fields in which the body has such lists, with the lists restored. Undefined if there are none, as
+ * always with protobuf, which cannot represent an empty list.
+ */
 export function listsSentEmpty(
   server: Server,
   { schema }: Kind,
@@ -37,11 +40,11 @@ function withEmptyList(object: Plain, [name = '', ...rest]: Path): Plain {
   return { ...object, [name]: rest.length === 0 ? [] : withEmptyList(object[name] as Plain, rest) }
 }
 
-/** As deep as `spec.devices.requests`. */
+/** Deep enough for `spec.devices.requests`. */
 const deepest = 3
 const known = new Map<string, readonly Path[]>()
 
-/** Where a type has lists that are there even when nobody has set them. */
+/** The paths of a type's lists that are serialized even when they are unset. */
 function listsWrittenAlways(type: string): readonly Path[] {
   let paths = known.get(type)
   if (paths === undefined) known.set(type, (paths = listsIn(type, 1)))

@@ -1,5 +1,6 @@
-// An IPAddress for the cluster IP of every Service. Like pkg/registry/core/service/ipallocator and its repair controller.
-// Unlike Kubernetes, where making the object is what takes the address: here it follows its Service by a moment.
+// Maintains an IPAddress object for the cluster IP of every Service. Like pkg/registry/core/service/ipallocator and its
+// repair controller. Unlike Kubernetes, where creating the IPAddress allocates the address, here it is created just
+// after its Service.
 import { type KubeObject, keyOf } from '../../../apimachinery/object.ts'
 import type { Service } from '../../../apis/core/types.ts'
 import type { IPAddress } from '../../../apis/networking/types.ts'
@@ -30,7 +31,7 @@ function follow({ host: { clock } }: Server, registry: Registry, services: Watch
     const address = registry.storage.peek(ip) as IPAddress | undefined
     if (address ? !isStale(address, service) : !service) return
     writing.add(ip)
-    // What fails, as when another server was quicker, is left to the next repair.
+    // A failure, such as losing a race with another API server, is left to the next repair.
     const failed = () => writing.delete(ip)
     const done = () => {
       writing.delete(ip)
@@ -68,7 +69,7 @@ function heldBy(service: KubeObject | undefined): readonly string[] {
   return ipsOf((service as Service | undefined)?.spec)
 }
 
-/** Those that others have made are left alone. */
+/** IPAddresses with another manager are never stale. */
 function isStale({ metadata, spec: { parentRef } }: IPAddress, service: KubeObject | undefined): boolean {
   if (metadata.labels?.[managedBy] !== labels[managedBy] || metadata.deletionTimestamp) return false
   return !service || keyOf(service) !== `${parentRef?.namespace}/${parentRef?.name}`

@@ -1,5 +1,5 @@
-// A namespace first becomes Terminating and goes only when the namespace controller has emptied it.
-// Like pkg/registry/core/namespace/storage Delete.
+// Deleting a Namespace marks it Terminating. It is removed only after the namespace controller has emptied it and
+// cleared `spec.finalizers`. Like Delete in pkg/registry/core/namespace/storage.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { formatTime } from '../../../apimachinery/time.ts'
 import type { Namespace } from '../../../apis/core/types.ts'

@@ -1,5 +1,8 @@
-// The operations on one kind, each in the order that upstream has: creation, update, deletion with grace and finalizers.
-// Like apiserver/pkg/registry/generic/registry/store.go and registry/rest.
+// The generic registry: creates and updates the objects of one kind. Deletion is in deletion.ts. Like
+// apiserver/pkg/registry/generic/registry/store.go and registry/rest.
+//
+// Every write takes upstream's steps in order: mutating admission, the kind's strategy, validation, validating
+// admission, and storage. Whatever a hook allocates for a write is released if the write fails or is a dry run.
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import { type FieldError, firstErrors, invalid } from '../../../apimachinery/field-error.ts'
 import type { DeleteOptions, ObjectMeta } from '../../../apimachinery/meta-types.ts'
@@ -31,7 +34,7 @@ import { refuse, StatusError } from '../status-error.ts'
 import { type Change, type Failed, preconditionConflict, type Storage, type Updated } from '../storage/storage.ts'
 import { chooseSuffix, chooseUid, isCurrentVersion } from './object-choices.ts'
 
-/** What a request says about how to write. */
+/** The target and options of a write. */
 export type WriteRequest = {
   readonly context: Pick<RequestContext, 'user' | 'warnings'>
   readonly namespace: string
@@ -39,22 +42,22 @@ export type WriteRequest = {
   readonly subresource: string
   readonly manager: string
   readonly dryRun: boolean
-  /** The request's body was a long one: etcd may not take what is in it. */
+  /** The body is large enough that the object may exceed etcd's request size limit. */
   readonly isLong?: boolean
-  /** What is sent says itself who owns its fields: they need not be found out. */
+  /** The object already has its final managedFields, as after an apply, so they are not computed. */
   readonly ownersAreGiven?: boolean
   /** Fields of a new object that were sent as empty lists and are stored as null. */
   readonly sentEmpty?: object | undefined
 }
 
-/** What else happens when an object of a kind is stored, such as allocating addresses. */
+/** Kind-specific side effects of a write, such as allocating addresses. */
 export type RegistryHooks = {
   /** Completes the object before it is validated. Like BeginCreate and BeginUpdate. */
   begin?(object: KubeObject, old: KubeObject | undefined): Begun
   afterDelete?(object: KubeObject): void
-  /** Whether an object on its way out may go with this update. */
+  /** Whether this update may remove an object that is being deleted. */
   mayRemove?(object: KubeObject): boolean
-  /** A deletion of its own kind; undefined for the usual one. */
+  /** Overrides deletion for this kind. Undefined selects the default behavior. */
   planDeletion?(object: KubeObject, options: DeleteOptions, nowMs: number): Change | undefined
 }
 
@@ -62,7 +65,7 @@ export type RegistryHooks = {
 type Begun = { readonly object: KubeObject; revert(): void; finish(): void }
 
 const mostNameAttempts = 8
-/** How often, and how far apart, a creation is tried for which something is still missing. */
+/** How many times a create is tried while something that it depends on is missing, and the delay between tries. */
 const mostWaits = 10
 const waitMs = 100
 
@@ -73,7 +76,7 @@ export class Registry {
   readonly #host: Host
   readonly #admission: AdmissionChain
 
-  /** `kind` is another one than the storage's for a version that objects are not stored in. */
+  /** `kind` differs from the storage's kind when this registry serves a version other than the storage version. */
   constructor(
     host: Host,
     storage: Storage,
@@ -88,7 +91,7 @@ export class Registry {
     this.#admission = admission
   }
 
-  /** The same objects, as another kind has them. */
+  /** A registry that serves the same stored objects as another kind. */
   as(kind: Kind): Registry {
     return new Registry(this.#host, this.storage, this.#admission, this.hooks, kind)
   }
@@ -153,7 +156,7 @@ export class Registry {
     return this.#attributes(write, 'CREATE', this.#admission.admit(asked, object), undefined, name)
   }
 
-  /** Who owns what once it is written: of what the client sent, not of what admission adds. */
+  /** The managedFields after the write. The manager owns what the client sent, and not what admission added. */
   #ownersAfter(write: WriteRequest, old: KubeObject | undefined, sent: KubeObject): ManagedFields | undefined {
     if (write.ownersAreGiven) return sent.metadata.managedFields
     return updatedManagedFields(this.kind, this.#managedBy(write), old, sent)
@@ -177,7 +180,10 @@ export class Registry {
     )
   }
 
-  /** What only the server sets: a new object has a uid and a birthday. Like rest.FillObjectMetaSystemFields. */
+  /**
+   * Sets the server-owned fields of a new object, such as its UID and creation time. Like
+   * rest.FillObjectMetaSystemFields.
+   */
   #newMeta({ namespace }: WriteRequest, sent: KubeObject): ObjectMeta {
     const { metadata } = sent
     const { plural } = this.kind
@@ -196,8 +202,8 @@ export class Registry {
   }
 
   /**
-   * Changes an object. `next` makes the new state from the old one; `strategy` is the kind's own, or a subresource's.
-   * Like Store.Update.
+   * Updates an object. `next` computes the new state from the existing one, and may be called more than once.
+   * `strategy` is the kind's or a subresource's. Like Store.Update.
    */
   update(
     write: WriteRequest,
@@ -244,7 +250,7 @@ export class Registry {
     sent: KubeObject,
   ): Attributes & { readonly object: KubeObject } {
     this.#checkVersion(write, strategy, old, sent)
-    // A patch shares what it leaves alone: most of them leave all of the metadata alone.
+    // A patched object shares its unchanged subtrees, and most patches do not touch the metadata.
     const isUntouched = sent.metadata === old.metadata
     const object = isUntouched ? sent : { ...sent, metadata: this.#keptMeta(old.metadata, sent.metadata) }
     const admitted = this.#admission.admit(this.#attributes(write, 'UPDATE', object, old), object)
@@ -261,7 +267,7 @@ export class Registry {
   ): KubeObject {
     const prepared = strategy.prepareForUpdate?.(object, existing, () => this.#host.clock.timestamp()) ?? object
     if (isSameObject(prepared, existing) && this.#keepsOwners(write, existing, sent)) return existing
-    // Strategies look at the metadata once more, so what is wrong with it is told more than once.
+    // Strategies validate the metadata again, so a metadata error is reported more than once.
     const { metadata } = existing
     const errors = firstErrors(() => [
       ...(prepared.metadata === metadata ? [] : this.#metaErrors(prepared.metadata, metadata)),
@@ -281,7 +287,7 @@ export class Registry {
     ]
   }
 
-  /** Whether a write that leaves the object as it is leaves its fields to whom they belong, too. */
+  /** Whether a write that leaves the object unchanged also leaves its managedFields unchanged. */
   #keepsOwners(write: WriteRequest, existing: KubeObject, sent: KubeObject): boolean {
     const owners = write.ownersAreGiven
       ? sent.metadata.managedFields
@@ -289,14 +295,14 @@ export class Registry {
     return sameOwners(owners, existing.metadata.managedFields)
   }
 
-  /** An object that is sent whole must be the one that is there. Like defaultUpdatedObjectInfo.Preconditions. */
+  /** A UID in the request body must match the existing object. Like defaultUpdatedObjectInfo.Preconditions. */
   checkUid({ namespace, name }: WriteRequest, existing: KubeObject, { metadata: { uid } }: KubeObject): void {
     if (!uid || uid === existing.metadata.uid) return
     const message = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${existing.metadata.uid}`
     throw preconditionConflict(this.kind, name, this.storage.pathOf(this.keyOf(namespace, name)), message)
   }
 
-  /** The state that the client has seen must be the present one, if it says which it has seen. */
+  /** Optimistic concurrency: if the client sends a resourceVersion, it must be the current one. */
   #checkVersion(write: WriteRequest, strategy: Strategy<KubeObject>, existing: KubeObject, sent: KubeObject): void {
     const { resourceVersion } = sent.metadata
     if (!resourceVersion || resourceVersion === '0') {
@@ -310,7 +316,7 @@ export class Registry {
       refuse(conflictStatus(this.kind, write.name, optimisticLockMessage))
   }
 
-  /** What an update cannot change. Like rest.BeforeUpdate. */
+  /** Preserves the metadata that an update cannot change. Like rest.BeforeUpdate. */
   #keptMeta(old: ObjectMeta, sent: ObjectMeta): ObjectMeta {
     const { deletionTimestamp, deletionGracePeriodSeconds } = old
     const {
@@ -331,12 +337,15 @@ export class Registry {
         ? {}
         : { deletionGracePeriodSeconds }),
       ...(old.managedFields === undefined ? {} : { managedFields: old.managedFields }),
-      // Validation wants to see one; what is stored bears none.
+      // Validation requires a resourceVersion. It is removed again before the object is stored.
       ...(old.resourceVersion === undefined ? {} : { resourceVersion: old.resourceVersion }),
     }
   }
 
-  /** An object on its way out goes once nobody holds it back. Like ShouldDeleteDuringUpdate. */
+  /**
+   * An object that is being deleted is removed by the update that clears its last finalizer. Like
+   * ShouldDeleteDuringUpdate.
+   */
   #goesNow(object: KubeObject, existing: KubeObject): boolean {
     const { deletionTimestamp, deletionGracePeriodSeconds = 0 } = existing.metadata
     if (deletionTimestamp === undefined || deletionGracePeriodSeconds > 0) return false
@@ -357,19 +366,19 @@ export class Registry {
     return { operation, kind: this.kind, namespace, name, isUnnamed, subresource, object, old, context, dryRun }
   }
 
-  /** Lets admission refuse what is done to the object through a subresource. */
+  /** Runs validating admission for an operation on a subresource. */
   validateConnect(write: WriteRequest, operation: 'CREATE' | 'CONNECT', payload: Payload): void {
     this.#admission.validate({ ...this.#attributes(write, operation, undefined, undefined), payload })
   }
 
-  /** Lets admission refuse a deletion. */
+  /** Runs validating admission for a deletion. */
   validateDelete(write: WriteRequest, existing: KubeObject): void {
     this.#admission.validate(this.#attributes(write, 'DELETE', undefined, existing))
   }
 }
 
 function withOwners(object: KubeObject, managedFields: ManagedFields | undefined): KubeObject {
-  // What etcd stores bears no resourceVersion: it gets one by being stored.
+  // Stored values have no resourceVersion. It is derived from the etcd revision of the write.
   return { ...object, metadata: { ...object.metadata, managedFields, resourceVersion: undefined } }
 }
 
@@ -408,7 +417,7 @@ export function checkNamespace(kind: Kind, namespace: string, metadata: ObjectMe
   refuse(badRequestStatus('the namespace of the provided object does not match the namespace sent on the request'))
 }
 
-/** Whether an update changes nothing but what every update changes: the bookkeeping of who changed what. */
+/** Whether two objects are equal apart from managedFields and resourceVersion. */
 function isSameObject(a: KubeObject, b: KubeObject): boolean {
   return sameBut(a, b, isMetadata) && (a.metadata === b.metadata || sameBut(a.metadata, b.metadata, isBookkeeping))
 }

@@ -1,5 +1,8 @@
-// Gives Services their cluster IPs and node ports when they are stored, and takes them back when they go.
-// Like pkg/registry/core/service/storage alloc.go.
+// Allocates a Service's cluster IP and node ports when it is written, and releases them when it is deleted. Like
+// pkg/registry/core/service/storage/alloc.go.
+//
+// Allocation is transactional: new values are rolled back if the write fails, and old ones are released only after it
+// succeeds.
 import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
 import { type KubeObject, keyOf } from '../../../apimachinery/object.ts'
 import { internalErrorStatus } from '../../../apimachinery/status-error.ts'
@@ -11,7 +14,7 @@ import type { ClusterIpAllocator, NodePortAllocator } from './allocators.ts'
 import type { RegistryHooks } from './registry.ts'
 import { type Ledger, needsIp, needsPorts, nodePortsOf, refuseFields } from './service-needs.ts'
 
-/** Gives what few Services need, or lays the write aside until it has come. */
+/** Returns lazily loaded code, or pauses the write until it has loaded. */
 type Need = <T>(code: () => Promise<T>) => T
 
 export function serviceHooks(ips: ClusterIpAllocator, ports: NodePortAllocator, need: Need): RegistryHooks {
@@ -42,8 +45,8 @@ export function serviceHooks(ips: ClusterIpAllocator, ports: NodePortAllocator, 
 }
 
 /**
- * Notes what Services hold that were there before the server started, and what other servers give out.
- * Unlike Kubernetes, which stores what is taken: two servers may give the same away in the time that a change travels.
+ * Keeps the allocators in sync with existing Services and with other servers' allocations. Unlike Kubernetes, which
+ * stores its allocations, two servers may allocate the same value before they see each other's write.
  */
 export function followServices(server: Server, ips: ClusterIpAllocator, ports: NodePortAllocator): void {
   const cache = server.registry('', 'services')?.storage.cache
@@ -84,7 +87,7 @@ function allocate(
   ledger: Ledger,
   need: Need,
 ): Service {
-  // One that is sent without a spec is refused later on, in words of its own.
+  // A Service without a spec is rejected later, by validation.
   const { spec = {} } = service as Partial<Service>
   if (!old && !needsPorts(spec)) return { ...service, spec: allocateIp(service, spec, undefined, ips, ledger) }
   const { allocatePorts, carriedOver } = need(serviceChanges)
@@ -118,7 +121,7 @@ function allocateIp(
   if (wanted === 'None') return { ...spec, clusterIP: 'None', clusterIPs: ['None'], ...families }
   if (wanted !== '' && before.includes(wanted))
     return { ...spec, clusterIP: wanted, clusterIPs: spec.clusterIPs?.length ? spec.clusterIPs : [wanted], ...families }
-  // An address can't be exchanged for another one: that is for validation to refuse.
+  // The cluster IP is immutable. Leave it to validation to reject the change.
   if (wanted !== '' && before.length > 0)
     return { ...spec, clusterIPs: spec.clusterIPs?.length ? spec.clusterIPs : [wanted], ...families }
   const ip = wanted === '' ? takeAnyIp(service, ips) : takeIp(service, wanted, ips)

@@ -1,5 +1,6 @@
-// What a Service keeps and loses when it changes, and its node ports. Fetched for the first Service that has such.
-// Like pkg/registry/core/service/storage alloc.go and pkg/registry/core/service/strategy.go.
+// Carries allocated values over a Service update, drops fields that its new type does not use, and allocates node
+// ports. Loaded lazily on first use. Like pkg/registry/core/service/storage/alloc.go and
+// pkg/registry/core/service/strategy.go.
 
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import { invalid } from '../../../apimachinery/field-error.ts'
@@ -10,12 +11,12 @@ import { refuse } from '../status-error.ts'
 import type { NodePortAllocator } from './allocators.ts'
 import { type Ledger, needsIp, needsPorts, nodePortsOf, refuseFields } from './service-needs.ts'
 
-/** What an update leaves out and the Service has already, without what it had only because of what it was. */
+/** Fills in allocated values that the update omits, and drops those that only the old type needed. */
 export function carriedOver(spec: ServiceSpec, old: ServiceSpec | undefined): ServiceSpec {
   return old ? withoutUnneeded(withKept(withOneAddress(spec, old), old), old) : spec
 }
 
-/** The address is there twice: the field that was changed wins. Like NormalizeClusterIPs. */
+/** Reconciles `clusterIP` with `clusterIPs`: the field that was changed wins. Like NormalizeClusterIPs. */
 function withOneAddress(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
   const { clusterIP, clusterIPs = [] } = spec
   const [first, ...others] = clusterIPs
@@ -72,7 +73,7 @@ function withoutUnneeded(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
   return old.type === 'LoadBalancer' && spec.type !== 'LoadBalancer' ? withoutBalancer(rest, old) : rest
 }
 
-/** Without what only a Service with an address has, as far as the update leaves it as it was. */
+/** Drops the fields that apply only to a Service with a cluster IP, unless the update changed them. */
 function withoutAddress(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
   const { clusterIP, clusterIPs, ipFamilies, ipFamilyPolicy, internalTrafficPolicy, ...others } = spec
   return {

@@ -4,7 +4,7 @@ import { invalidStatus } from '../../../apimachinery/status-error.ts'
 import type { Service, ServiceSpec } from '../../../apis/core/types.ts'
 import { refuse } from '../status-error.ts'
 
-/** What was taken for a change, and what it no longer needs. */
+/** The pending allocations of a write. `undo` runs if it fails, and `release` if it succeeds. */
 export type Ledger = { readonly undo: (() => void)[]; readonly release: (() => void)[] }
 
 export function refuseFields(service: Service, errors: readonly FieldError[]): never {

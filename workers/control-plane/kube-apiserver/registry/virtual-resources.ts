@@ -1,4 +1,4 @@
-// Resources that are answers, not objects.
+// Serves the resources that are computed for each request, and never stored.
 import {
   methodNotAllowedStatus,
   methodNotSupportedStatus,
@@ -8,13 +8,13 @@ import type { RequestContext } from '../endpoints/request-context.ts'
 import type { Server } from '../server.ts'
 import { refuse } from '../status-error.ts'
 
-/** What is not stored: reviews of tokens and of who may do what, and how the parts of the control plane are. */
+/** These are token and access reviews, and component statuses. */
 export function serveVirtual(server: Server, context: RequestContext): void {
   const { group, version, resource, verb, name, namespace } = context.info
   const kind = server.kinds.find((one) => one.isVirtual && one.plural === resource && one.group === group)
   const isCreated = kind?.verbs.includes('create') === true
   const isBuiltIn = server.kinds.some((one) => !one.custom && one.group === group)
-  // As if it were the path of nothing at all.
+  // An unknown group gets the same 404 as any unknown path.
   if (!kind && !isBuiltIn)
     return context.respond(404, '404 page not found\n', { 'content-type': 'text/plain; charset=utf-8' })
   if (!kind || kind.version !== version || (isCreated && name !== '') || kind.namespaced !== (namespace !== ''))

@@ -1,19 +1,19 @@
-// Who watches a kind, filed so that a change is told only to those whom it may concern: by the value of the kind's
-// watchIndex, by name, by namespace, and those who want everything.
+// The watchers of one kind, indexed so that an event goes only to those that it may match: by the value of the kind's
+// watchIndex, by name or by namespace. Watchers without such a filter receive every event.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { WatchEvent } from '../../../protocols/kube-api.ts'
 
-/** A change of one object. Of a deletion, `object` is its last state under the deletion's resourceVersion. */
+/** A change of one object. For a deletion, `object` is its last state with the deletion's resourceVersion. */
 export type CacheEvent = {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED'
   readonly object: KubeObject
   readonly previous: KubeObject | undefined
   readonly resourceVersion: number
   readonly atMs: number
-  /** The values of the kind's watchIndex, now and before. */
+  /** The value of the kind's watchIndex after the change, and in `previousIndexValue` before it. */
   readonly indexValue: string | undefined
   readonly previousIndexValue: string | undefined
-  /** What watchers that see all of it are sent: one value for all of them. */
+  /** The watch event, shared by all watchers that need no filtering or conversion. */
   readonly wire: WatchEvent<KubeObject>
 }
 
@@ -25,7 +25,7 @@ export type CacheWatcher = {
   /** Only the object of this name. */
   readonly name: string | undefined
   onEvent(event: CacheEvent): void
-  /** The cache lost its thread: the client must list anew. */
+  /** The cache was replaced and events may have been missed, so the client must relist. */
   onReset(): void
 }
 
@@ -37,7 +37,7 @@ export class CacheWatchers {
   readonly #byName: Filed = new Map()
   readonly #byIndexValue: Filed = new Map()
 
-  /** Returns the function that takes the watcher away. */
+  /** Returns a function that removes the watcher. */
   add(watcher: CacheWatcher): () => void {
     const { namespace, name, indexValue } = watcher
     if (indexValue !== undefined) return file(this.#byIndexValue, indexValue, watcher)

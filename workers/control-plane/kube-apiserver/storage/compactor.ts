@@ -1,5 +1,5 @@
-// Has etcd forget history: every five minutes, all that is older than five minutes. A key in etcd tells the servers
-// which of them does it. Like apiserver/pkg/storage/etcd3/compact.go.
+// Compacts etcd's history: at each interval (five minutes by default), up to the revision of the previous interval. API
+// servers coordinate through a key in etcd, so that only one compacts. Like apiserver/pkg/storage/etcd3/compact.go.
 
 import type { Host } from '../../../simulation/host.ts'
 import type { EtcdClient } from './etcd-client.ts'

@@ -1,10 +1,12 @@
-// The place where the next page of a list begins. Like apiserver/pkg/storage/continue.go.
+// Encodes and decodes the continue tokens of paginated lists. Like apiserver/pkg/storage/continue.go.
 import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
 import { jsonFindings } from '../../../apimachinery/json-findings.ts'
 import { badRequestStatus } from '../../../apimachinery/status-error.ts'
 import { refuse } from '../status-error.ts'
 
-/** `after` is the last key of this page, relative to the list's namespace; revision -1 goes on with what is there now. */
+/**
+ * `after` is the page's last key, relative to the list's namespace. A revision of -1 continues at the latest revision.
+ */
 export function continueToken(revision: number, after: string): string {
   const token = `{"v":"meta.k8s.io/v1","rv":${revision},"start":${JSON.stringify(`/${after}\0`)}}`
   return encodeBase64(token).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')

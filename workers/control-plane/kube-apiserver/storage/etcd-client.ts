@@ -1,6 +1,7 @@
-// The API server's connections to the members of etcd, in turn: nobody else in the cluster has one. Like clientv3 with its
-// retries: what could not be sent is tried again; what was sent and not answered may have happened, so that only reads are
-// asked again.
+// The API server's etcd client, which uses the members in round-robin order. No other component connects to etcd.
+//
+// Retries follow clientv3. A request that was never sent is always retried. One that was sent without a response may
+// have taken effect, so it is retried only if it is a read.
 
 import { failConfig } from '../../../component-base/run.ts'
 import type { Flags } from '../../../lib/flags/pflag.ts'
@@ -25,15 +26,15 @@ export type EtcdAnswer<T extends EtcdRequest['type']> = {
   readonly result: Result<T> | EtcdError
 }
 
-/** How long a request waits for an etcd that is down, as the API server's own requests do. */
+/** How long a request waits for an unavailable etcd. It equals the API server's request timeout. */
 const patienceMs = 60_000
 const dialTimeoutMs = 20_000
 const retryMs = 250
-/** A read that no member can answer now is asked again so soon. */
+/** The delay before retrying a read that a member could not serve, or trying another member. */
 const rereadMs = 25
-/** A member that could not be reached is left alone for so long, while there are others. */
+/** How long an unreachable member is skipped, if there are others. */
 const shunMs = 1000
-/** etcd counts as well while it answers within this time. Like --etcd-healthcheck-timeout. */
+/** etcd counts as healthy while it responds within this time. Like --etcd-healthcheck-timeout. */
 const healthMs = 2000
 
 export class EtcdClient {
@@ -41,11 +42,11 @@ export class EtcdClient {
   readonly #addresses: readonly string[]
   readonly #connections: EtcdConnections
   readonly #metrics: Metrics
-  /** Until when members are left alone that could not be reached. */
+  /** For each unreachable member, the time until which it is skipped. */
   readonly #shunned = new Map<string, number>()
   #turn = 0
   #isWell = true
-  /** Since when etcd owes an answer; undefined: it owes none. */
+  /** When the client started waiting for a response. Undefined if it is not waiting. */
   #owesSinceMs: number | undefined
 
   constructor(host: Host, flags: Flags, metrics: Metrics) {
@@ -87,7 +88,7 @@ export class EtcdClient {
     else this.#connections.connect(address, () => this.#ask(address, request, answered, failed), failed)
   }
 
-  /** Whether etcd answered when it was last asked, and in time. */
+  /** Whether etcd responded to the last request, and no response is overdue. */
   get reachable(): boolean {
     return this.#isWell && (this.#owesSinceMs === undefined || this.#host.clock.nowMs() - this.#owesSinceMs < healthMs)
   }
@@ -102,7 +103,7 @@ export class EtcdClient {
     return this.#addresses[this.#turn++ % count] ?? ''
   }
 
-  /** `failed` gets an error when etcd could not be reached in time, or went away with the request in hand. */
+  /** `failed` is called if etcd cannot be reached before the deadline, or if the connection breaks during a write. */
   call<R extends EtcdRequest>(
     request: R,
     done: (answer: EtcdAnswer<R['type']>) => void,

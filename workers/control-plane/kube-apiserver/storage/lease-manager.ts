@@ -1,5 +1,5 @@
-// etcd leases for objects that go away by themselves (events). One lease serves all objects of a minute, or a thousand
-// of them. Like apiserver/pkg/storage/etcd3/lease_manager.go.
+// etcd leases for objects with a TTL, such as Events. A lease is reused for up to a minute or a thousand objects. Like
+// apiserver/pkg/storage/etcd3/lease_manager.go.
 import type { Host } from '../../../simulation/host.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
 import type { EtcdClient } from './etcd-client.ts'
@@ -44,7 +44,7 @@ export class LeaseManager {
 
   #grant(ttlSeconds: number): void {
     this.#etcd.call(
-      // The lease lives a little longer, so that the last object that joins it lives its time out.
+      // Extend the TTL by the reuse period, so that the last object to attach still gets its full TTL.
       { type: 'lease-grant', ttlSeconds: ttlSeconds + reuseSeconds, id: 0 },
       ({ result }) => {
         if (result.type === 'error') return this.#answer((one) => one.failed(new NetworkError('reset', result.message)))

@@ -1,5 +1,5 @@
-// Lists in pages, and lists as they were at a revision. Fetched for the first client that asks for one: programs take all
-// at once. Like storage/cacher GetList and storage/etcd3 GetList.
+// Paginated lists, and lists at an exact revision. All pages of a list are read at the same revision. Loaded lazily,
+// because components do not paginate. Like GetList in storage/cacher and storage/etcd3.
 import type { KubeList, KubeObject } from '../../../apimachinery/object.ts'
 import { expiredStatus } from '../../../apimachinery/status-error.ts'
 import { listCached, listOf, readCache } from '../endpoints/cached-list.ts'
@@ -30,10 +30,10 @@ export function servePage(
       context.fail(isExpired ? tooOldToContinue(after) : error)
     })
   }
-  // Pages of a version are pages of that very version, said or not.
+  // A paginated list with a resourceVersion implies an exact match.
   if ((match === 'Exact' || (match === '' && limit > 0)) && resourceVersion !== undefined) {
     const where = { revision: resourceVersion, after: '' }
-    // What is yet to come is waited for, and not taken for too old.
+    // Wait for a revision that has not been reached, instead of reporting it as too old.
     return readCache(server, registry, context, resourceVersion, () =>
       listAt(registry, selection, where, limit, answer, context.fail),
     )
@@ -41,7 +41,7 @@ export function servePage(
   readCache(server, registry, context, resourceVersion, () => answer(firstPage(registry, selection, limit)))
 }
 
-/** As the cache has it. */
+/** Serves the first page from the watch cache. */
 function firstPage(registry: Registry, selection: Selection, limit: number): KubeList {
   const { cache } = registry.storage
   if (limit === 0 || selection.name !== undefined || selection.indexValue !== undefined)
@@ -74,7 +74,7 @@ function countOf(registry: Registry, { namespace }: Selection): number {
   return count
 }
 
-/** A list as it was at a revision, from etcd. */
+/** Reads a list from etcd at a revision. */
 function listAt(
   registry: Registry,
   selection: Selection,
@@ -83,7 +83,7 @@ function listAt(
   done: (list: KubeList) => void,
   failed: (error: unknown) => void,
 ): void {
-  // With a selector nobody knows how many keys make a page.
+  // With a selector, the number of keys that fill a page is unknown, so read all of them.
   const range = { ...where, namespace: selection.namespace, limit: selection.isEverything ? limit : 0 }
   registry.storage.listAt(
     range,
@@ -105,7 +105,7 @@ function relativeKey({ namespace }: Selection, key: string): string {
   return namespace === '' ? key : key.slice(namespace.length + 1)
 }
 
-/** The pages that were promised are compacted: the rest can only be had as it is now. */
+/** The list's revision has been compacted, so the remaining pages are available only at the latest revision. */
 function tooOldToContinue(after: string): StatusError {
   const message =
     'The provided continue parameter is too old to display a consistent list result. You can start a new list without the continue parameter, or use the continue token in this response to retrieve the remainder of the results. Continuing with the provided token results in an inconsistent list - objects that were created, modified, or deleted between the time the first chunk was returned and now may show up in the list.'

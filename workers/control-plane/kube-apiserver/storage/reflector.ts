@@ -1,5 +1,6 @@
-// Fills a kind's cache from etcd: a list, then a watch from there. When etcd goes away it takes up the watch where it
-// broke off; when that history is compacted it lists anew. Like cacher's reflector.
+// Keeps a kind's watch cache in sync with etcd: it lists, and then watches from the next revision. A broken watch
+// resumes after the last revision seen, so no event is missed. If that revision has been compacted, it relists. Like
+// the cacher's reflector.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Etcd, EtcdWatchResponse } from '../../../protocols/etcd.ts'
 import type { ClientStream, Host } from '../../../simulation/host.ts'
@@ -30,7 +31,7 @@ export class Reflector {
     this.#end = `${this.#prefix.slice(0, -1)}0`
   }
 
-  /** Ends it: all watchers of the cache are sent away, and it is not filled any more. */
+  /** Stops updating the cache, empties it, and ends all its watches. */
   stop(): void {
     this.#stopped = true
     this.#watch?.close()
@@ -69,7 +70,7 @@ export class Reflector {
     )
   }
 
-  /** Asks etcd to tell its revision, so that the cache knows how fresh it is. */
+  /** Requests a progress notification from etcd, which advances the cache's resourceVersion. */
   requestProgress(): void {
     this.#watch?.upload({ type: 'progress-request' })
   }

@@ -1,4 +1,4 @@
-// Which objects of a kind a list or a watch wants: by namespace, labels and fields.
+// The objects that a list or watch selects, by namespace, labels and fields.
 import {
   type FieldSelector,
   matchesFieldSelector,
@@ -14,13 +14,13 @@ import { refuse } from '../status-error.ts'
 
 export type Selection = {
   readonly namespace: string
-  /** The one name that is wanted. */
+  /** Set if the selector requires a single name. */
   readonly name: string | undefined
-  /** The one value of the kind's watchIndex that is wanted. */
+  /** Set if the selector requires a single value of the kind's watchIndex. */
   readonly indexValue: string | undefined
-  /** Whether nothing else than `indexValue` is asked for. */
+  /** Whether `indexValue` is the only condition. */
   readonly isIndexOnly: boolean
-  /** Whether every object of the namespace is wanted. */
+  /** Whether there is no label or field selector. */
   readonly isEverything: boolean
   matches(object: KubeObject): boolean
 }
@@ -74,7 +74,7 @@ function isSelectable(kind: Kind, field: string): boolean {
   return Object.hasOwn(kind.selectableFields?.(nobody) ?? {}, field)
 }
 
-/** An object without anything in it, to ask a kind which of its fields can be selected. */
+/** An empty object, used to find out which fields of a kind are selectable. */
 const nobody: KubeObject = { metadata: { name: '' } }
 
 function unknownField(kind: Kind, field: string): string {

@@ -1,4 +1,5 @@
-// What discovery tells of how a resource is stored: when it changes, so has the version. Like discovery.StorageVersionHash.
+// The hash by which discovery clients detect that a resource's storage version has changed. Like
+// discovery.StorageVersionHash.
 
 import type { Kind } from '../../../apis/define-kind.ts'
 import { sha256 } from '../../../lib/hash.ts'
@@ -16,7 +17,7 @@ export function storageVersionHash({ group, version, kind }: Pick<Kind, 'group' 
   return hash
 }
 
-/** Base64 of eight bytes in hexadecimal. */
+/** Encodes eight bytes, given in hexadecimal, as base64. */
 function base64(hex: string): string {
   const bits = [...hex].map((digit) => Number.parseInt(digit, 16).toString(2).padStart(4, '0')).join('')
   const digits = bits.padEnd(66, '0').match(/.{6}/g) ?? []

@@ -1,5 +1,8 @@
-// Objects of one kind in etcd: reads, and writes on condition that nobody else changed the object meanwhile; if somebody
-// did, the change is made again on what is there now. Like apiserver/pkg/storage/etcd3/store.go.
+// Stores the objects of one kind in etcd. Like apiserver/pkg/storage/etcd3/store.go.
+//
+// Every write is a transaction that is conditional on the key's revision, so no concurrent update is lost. On a
+// conflict, the change is recomputed from the current object. An object's resourceVersion is the revision of its last
+// write.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import {
   alreadyExistsStatus,
@@ -22,7 +25,7 @@ import type { LeaseManager } from './lease-manager.ts'
 import { encryptionPrefix, storedObject, type Transformer } from './stored-value.ts'
 import { type WatchCache, withResourceVersion } from './watch-cache.ts'
 
-/** What an update makes of an object: its next state, its removal, or nothing new. */
+/** The outcome of an update: store a new state, remove the object, or change nothing. */
 export type Change =
   | { readonly type: 'put'; readonly object: KubeObject }
   | { readonly type: 'remove'; readonly object: KubeObject }
@@ -30,15 +33,17 @@ export type Change =
 
 export type Failed = (error: unknown) => void
 
-/** Who writes, and whether it is for real. */
+/** The field manager of a write, and whether it is a dry run. */
 export type WriteOptions = {
   readonly manager: string
   readonly dryRun: boolean
-  /** The request's body was a long one: etcd may not take it. */
+  /** The body is large enough that the object may exceed etcd's request size limit. */
   readonly isLong?: boolean
 }
 
-/** Of which namespace ('': all), as of when (0: now), after which key ('': the first), and how many (0: all). */
+/**
+ * The defaults are '' for all namespaces, revision 0 for the latest, `after` '' for the first key, and limit 0 for all.
+ */
 export type ListRange = {
   readonly namespace: string
   readonly revision: number
@@ -46,7 +51,7 @@ export type ListRange = {
   readonly limit: number
 }
 
-/** `count` is how many there would be without a limit. */
+/** `count` is the number of keys in the range, ignoring the limit. */
 export type Listed = {
   readonly objects: readonly (readonly [key: string, object: KubeObject])[]
   readonly count: number
@@ -66,7 +71,7 @@ export class Storage {
   readonly #leases: LeaseManager
   readonly #own = new OwnWrites()
   readonly #transformer: () => Transformer
-  /** Of the keys whose values are encrypted. */
+  /** The encryption prefix of each key whose value is encrypted. */
   readonly #prefixes = new Map<string, string>()
   /** Why a key's value cannot be decrypted. */
   readonly #unreadable = new Map<string, StatusError>()
@@ -80,13 +85,13 @@ export class Storage {
     this.#leases = leases
   }
 
-  /** The object as this server knows it: at least as new as its own last answer about it. */
+  /** The locally known object, without asking etcd. It is at least as new as this server's last write of it. */
   peek(key: string): KubeObject | undefined {
     const own = this.#own.latest(key)
     return own === undefined ? this.cache.get(key) : own.object
   }
 
-  /** The object as it is in etcd now. */
+  /** Reads the current object from etcd. */
   get(key: string, done: (object: KubeObject | undefined) => void, failed: Failed): void {
     this.#etcd.call(
       { type: 'range', key: this.pathOf(key) },
@@ -143,8 +148,8 @@ export class Storage {
   }
 
   /**
-   * Changes an object by `change`, which gets it as it is (undefined: there is none) and may throw. It is called with
-   * what the cache has, and again with what etcd has if that was out of date. Like GuaranteedUpdate.
+   * Updates an object with `change`, which receives the existing object, or undefined, and may throw. It is first
+   * called with the cached object, and again with etcd's if that was stale. Like GuaranteedUpdate.
    */
   update(
     key: string,
@@ -167,7 +172,8 @@ export class Storage {
   ): void {
     const again = (current: KubeObject | undefined) =>
       this.#tryUpdate(key, current, true, change, options, done, failed)
-    // What comes of an old state may not come of the present one; if that is the same, nobody has to find out again.
+    // A result that is not written, such as an error, may stem from a stale cache. Check etcd, and recompute only if it
+    // differs.
     const whenCurrent = (answer: () => void) => {
       if (isCurrent) return answer()
       const sameOrAgain = (current: KubeObject | undefined) =>
@@ -180,7 +186,7 @@ export class Storage {
     } catch (error) {
       return whenCurrent(() => failed(error))
     }
-    // An update that changes nothing still rewrites the object with the current key.
+    // An update that changes nothing still rewrites the object with the current encryption key.
     if (changed.type === 'nothing' && existing && this.#transformer().isStale(this.#prefixes.get(key) ?? ''))
       changed = { type: 'put', object: existing }
     if (changed.type === 'nothing')
@@ -210,8 +216,10 @@ export class Storage {
   }
 
   /**
-   * Writes on condition. `finished` gets the stored object, or (undefined, what is there instead, 0); for a deletion
-   * that was done (undefined, undefined, its revision).
+   * Runs a conditional write. `finished` receives:
+   * - (stored, undefined, 0) after a put;
+   * - (undefined, undefined, revision) after a deletion;
+   * - (undefined, the current value if any, 0) if the condition failed.
    */
   #commit(
     key: string,
@@ -222,7 +230,7 @@ export class Storage {
     failed: Failed,
     finished: (stored: KubeObject | undefined, current: KeyValue | undefined, deletedAt: number) => void,
   ): void {
-    // Nobody counts the bytes of what is small.
+    // Serializing is expensive, so only objects from large requests are measured.
     if (isLong && JSON.stringify(value ?? null).length > mostBytes)
       return failed(new StatusError(plainErrorStatus('etcdserver: request is too large')))
     const encoded = value && this.#transformer().toStorage(value)
@@ -254,7 +262,10 @@ export class Storage {
     )
   }
 
-  /** Takes in a whole list of etcd, asked for at `askedAtMs`, and tells the trace what it shows to have changed. */
+  /**
+   * Replaces the cache with a list that was requested at `askedAtMs`, and records the changes that it reveals in the
+   * trace.
+   */
   replace(objects: readonly (readonly [string, KubeObject])[], resourceVersion: number, askedAtMs: number): void {
     const { group, kind } = this.kind
     this.#host.trace.list({
@@ -275,7 +286,7 @@ export class Storage {
     this.cache.replace(objects, resourceVersion)
   }
 
-  /** Takes in what etcd says has happened to a key, tells the trace, and then whoever watches. */
+  /** Applies an etcd watch event to the cache, records it in the trace, and then dispatches it to watchers. */
   applyEvent(key: string, kv: KeyValue, deleted: boolean): void {
     const { cache } = this
     const own = this.#own.take(key, deleted ? undefined : kv.value, kv.modRevision)
@@ -296,7 +307,7 @@ export class Storage {
     this.#host.cause = before
   }
 
-  /** Decodes the latest value of a key, and notes how it is encrypted. Undefined: it is no object, or unreadable. */
+  /** Decodes a key's latest value, and notes its encryption. Returns undefined if it is unreadable or not an object. */
   decode(key: string, value: unknown): KubeObject | undefined {
     const prefix = encryptionPrefix(value)
     const plain = value === undefined ? value : this.#transformer().fromStorage(value)
@@ -308,7 +319,7 @@ export class Storage {
     return storedObject(plain)
   }
 
-  /** Before the cache is filled anew. */
+  /** Call before the cache is refilled. */
   forgetEncodings(): void {
     this.#prefixes.clear()
     this.#unreadable.clear()
@@ -319,7 +330,7 @@ export class Storage {
     for (const [key, error] of this.#unreadable) if (namespace === '' || key.startsWith(`${namespace}/`)) throw error
   }
 
-  /** `/registry/pods/default/web`. */
+  /** The etcd key, such as `/registry/pods/default/web`. */
   pathOf(key: string): string {
     return `${this.kind.storagePrefix}/${key}`
   }
@@ -348,7 +359,7 @@ export class Storage {
     return new StatusError(notFoundStatus(this.kind, key.slice(key.indexOf('/') + 1)))
   }
 
-  /** Like genericregistry.Store Create: of an object that is on its way out the message says so. */
+  /** As in genericregistry.Store.Create, the message says so if the existing object is being deleted. */
   #alreadyExists(existing: KubeObject): StatusError {
     const status = alreadyExistsStatus(this.kind, existing.metadata.name)
     if (existing.metadata.deletionTimestamp === undefined) return new StatusError(status)
@@ -356,14 +367,16 @@ export class Storage {
   }
 }
 
-/** What etcd refuses for reasons of its own is passed on in its words. */
+/**
+ * Converts an etcd error to a Status. A compacted revision becomes 410 Expired, and other errors keep etcd's message.
+ */
 export function etcdFailure(error: EtcdError): StatusError {
   if (error.code === 'OutOfRange')
     return new StatusError(expiredStatus('The resourceVersion for the provided list is too old.'))
   return new StatusError(plainErrorStatus(error.message))
 }
 
-/** Runs a callback; what it throws fails the request and no more. */
+/** Wraps a callback so that an exception fails the request instead of crashing the server. */
 function attempt<A extends readonly unknown[]>(failed: Failed, run: (...args: A) => void): (...args: A) => void {
   return (...args) => {
     try {
@@ -386,7 +399,7 @@ function internalError(message: string): StatusError {
   return new StatusError(internalErrorStatus(message))
 }
 
-/** The object was another one, or another state of it, than the precondition asks for. */
+/** The conflict error for an object whose UID or resourceVersion does not match a precondition. */
 export function preconditionConflict(
   kind: Pick<Kind, 'group' | 'plural'>,
   name: string,

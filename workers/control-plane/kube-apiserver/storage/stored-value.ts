@@ -1,5 +1,6 @@
-// What etcd holds under a key of the API server. Somebody with etcdctl may have put a text there: JSON of an object is one.
-// Unlike upstream: what is no object is not there for lists and watches, where upstream's cache would end and begin again.
+// The values that the API server stores in etcd. A value is normally an object, but text written with etcdctl is
+// accepted if it is an object's JSON. Unlike upstream, whose cache would fail and restart, lists and watches skip a
+// value that is not an object.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 
 /** Encrypts values on their way to etcd. Like storage/value.Transformer. */
@@ -23,7 +24,7 @@ export const identity: Transformer = {
   isStale: (prefix) => prefix !== '',
 }
 
-/** Undefined: it is no object. */
+/** Returns undefined if the value is not an API object. */
 export function storedObject(value: unknown): KubeObject | undefined {
   const object = typeof value === 'string' ? parsed(value) : value
   const { metadata } = (object ?? {}) as { readonly metadata?: { readonly name?: unknown } | null }

@@ -1,11 +1,14 @@
-// All objects of one kind as etcd last told them, with the latest changes, and those who watch them. Lists and watches
-// are served from here, so that a hundred watchers cost etcd one. Like apiserver/pkg/storage/cacher.
+// The watch cache of one kind: all its objects, a window of recent events, and its watchers. Lists and watches are
+// served from here, so any number of client watches costs etcd only one. Like apiserver/pkg/storage/cacher.
+//
+// Invariant: the objects are etcd's state as of `resourceVersion`, and the window holds every event after `#complete`,
+// in order.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { SortedTree } from '../../../apimachinery/sorted-tree.ts'
 import type { Kind } from '../../../apis/define-kind.ts'
 import { type CacheEvent, type CacheWatcher, CacheWatchers } from './cache-watchers.ts'
 
-/** Changes are kept for this long, and a hundred of them at least. */
+/** How long events are retained. The window keeps at least `fewestEvents`, however old they are. */
 const freshMs = 75_000
 const fewestEvents = 100
 const mostEvents = 102_400
@@ -13,12 +16,12 @@ const mostEvents = 102_400
 export class WatchCache {
   readonly kind: Kind
   readonly #nowMs: () => number
-  /** By namespace/name, or name of a cluster-scoped kind. */
+  /** Keyed by `namespace/name`, or by name for a cluster-scoped kind. */
   #objects = new Map<string, KubeObject>()
   #keys = new SortedTree<true>()
   readonly #byIndex = new Map<string, Map<string, KubeObject>>()
   #events: CacheEvent[] = []
-  /** The revision before the first event that is still kept. */
+  /** The oldest revision from which a watch can resume. */
   #complete = 0
   #resourceVersion = 0
   readonly #watchers = new CacheWatchers()
@@ -42,7 +45,7 @@ export class WatchCache {
     return this.#objects.get(key)
   }
 
-  /** Objects in the order of their keys, from after `after`; of one namespace, or of all when it is ''. */
+  /** Visits objects in key order, starting after `after`, until `found` returns false. A namespace of '' means all. */
   visit(namespace: string, after: string, found: (object: KubeObject, key: string) => boolean): void {
     const low = after !== '' ? after : namespace === '' ? '' : `${namespace}/`
     const high = namespace === '' ? undefined : `${namespace}0`
@@ -55,12 +58,12 @@ export class WatchCache {
     return found.sort(([a], [b]) => (a < b ? -1 : 1))
   }
 
-  /** The same, without their keys and in no order. */
+  /** Like `withIndexValue`, but unordered and without keys. */
   indexed(value: string): Iterable<KubeObject> {
     return this.#byIndex.get(value)?.values() ?? []
   }
 
-  /** Replaces everything by what a list of etcd said; all watchers have to start again. */
+  /** Replaces the contents with a list from etcd, and resets all watchers. */
   replace(objects: Iterable<readonly [string, KubeObject]>, resourceVersion: number): void {
     this.#objects = new Map(objects)
     this.#keys = new SortedTree()
@@ -75,7 +78,7 @@ export class WatchCache {
     this.#advance(resourceVersion)
   }
 
-  /** Takes in a change: `object` is undefined when the key was deleted. Returns undefined when it was not there. */
+  /** Applies a change. `object` is undefined for a deletion. Returns undefined if the deleted key was not cached. */
   apply(key: string, object: KubeObject | undefined, resourceVersion: number): CacheEvent | undefined {
     const previous = this.#objects.get(key)
     const event = this.#eventOf(object, previous, resourceVersion)
@@ -92,18 +95,21 @@ export class WatchCache {
     return event
   }
 
-  /** Tells a change that was taken in to whom it may concern. */
+  /** Sends an applied event to the matching watchers, and advances the resourceVersion. */
   dispatch(event: CacheEvent): void {
     this.#watchers.tell(event)
     this.#advance(event.resourceVersion)
   }
 
-  /** etcd is at this revision, and nothing of this kind happened until then. */
+  /** Advances to a revision up to which no object of this kind has changed. */
   progress(resourceVersion: number): void {
     if (resourceVersion > this.#resourceVersion) this.#advance(resourceVersion)
   }
 
-  /** Calls `run` once the cache has seen `resourceVersion`: at once if it has. Returns what gives up waiting. */
+  /**
+   * Calls `run` once the cache has reached `resourceVersion`, at once if it has. Returns a function that cancels the
+   * wait.
+   */
   whenFresh(resourceVersion: number, run: () => void): () => void {
     if (resourceVersion <= this.#resourceVersion) {
       run()
@@ -116,7 +122,7 @@ export class WatchCache {
     }
   }
 
-  /** Changes after `resourceVersion`, or how old the oldest one is that is still known. */
+  /** The events after `resourceVersion`, or the oldest resumable revision if some of them have been discarded. */
   eventsSince(resourceVersion: number): readonly CacheEvent[] | { readonly oldest: number } {
     if (resourceVersion < this.#complete) return { oldest: this.#complete }
     let low = 0
@@ -129,7 +135,7 @@ export class WatchCache {
     return this.#events.slice(low)
   }
 
-  /** Returns the function that ends it. */
+  /** Returns a function that removes the watcher. */
   addWatcher(watcher: CacheWatcher): () => void {
     return this.#watchers.add(watcher)
   }
@@ -155,7 +161,7 @@ export class WatchCache {
     return watchIndex === undefined ? undefined : this.kind.selectableFields?.(object)[watchIndex]
   }
 
-  /** Files an object under the value that it has now, and no longer under the one that it had. */
+  /** Moves an object from its old index value to its new one. */
   #index(key: string, old: string | undefined, value: string | undefined, object: KubeObject | undefined): void {
     if (old !== undefined && old !== value) {
       const objects = this.#byIndex.get(old)
@@ -168,7 +174,9 @@ export class WatchCache {
     objects.set(key, object)
   }
 
-  /** Forgets the older half once all of it is old, so that no change costs more than another. */
+  /**
+   * Adds an event, and discards the older half of the window once all of that has expired, for amortized constant cost.
+   */
   #keep(event: CacheEvent): void {
     const events = this.#events
     events.push(event)
@@ -178,7 +186,7 @@ export class WatchCache {
     if (isOld || events.length > mostEvents) this.#forgetFirst(middle)
   }
 
-  /** Forgets all that is old. */
+  /** Discards expired events. */
   forgetOld(): void {
     const oldMs = this.#nowMs() - freshMs
     const most = this.#events.length - fewestEvents
@@ -202,7 +210,10 @@ export class WatchCache {
   }
 }
 
-/** The object as it is at a revision. etcd's values bear none: it is known only once they are stored. */
+/**
+ * Returns a copy with the resourceVersion set. Stored values have none, since the revision is known only after the
+ * write.
+ */
 export function withResourceVersion(object: KubeObject, resourceVersion: number): KubeObject {
   return { ...object, metadata: { ...object.metadata, resourceVersion: String(resourceVersion) } }
 }
