@@ -1,4 +1,7 @@
-// One look at one Deployment: which step comes next, and the writes that make it. Like pkg/controller/deployment/sync.go.
+// One sync of one Deployment: it chooses the next step of the rollout, and makes the writes for it. Like
+// pkg/controller/deployment/sync.go.
+//
+// A sync takes one step, derived from the observed ReplicaSets alone. Their changes trigger the next sync.
 
 import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
 import type { Deployment, DeploymentStatus, ReplicaSet } from '../../../../apis/apps/types.ts'
@@ -47,13 +50,13 @@ export type DeploymentTools = {
   readonly client: RestClient
   readonly recorder: EventRecorder
   podsOf(replicaSetUid: string): readonly Pod[]
-  /** Told of every version of the Deployment and its ReplicaSets that is written. */
+  /** Called with every written version of the Deployment and its ReplicaSets. */
   wrote(object: Deployment | ReplicaSet): void
 }
 
 export class DeploymentSync {
   readonly #tools: DeploymentTools
-  /** As stored by the last write of this look. */
+  /** Includes the changes that this sync has written. */
   #deployment: Deployment
   /** Sorted by age. */
   #replicaSets: ReplicaSet[]
@@ -64,7 +67,7 @@ export class DeploymentSync {
     this.#replicaSets = [...owned].sort(byAge)
   }
 
-  /** Resolves with the ms after which to look again whether the rollout is stuck. */
+  /** Resolves with the delay in ms after which to check the progress deadline, if one is pending. */
   async run(): Promise<number | undefined> {
     if (this.#deployment.metadata.deletionTimestamp !== undefined) return this.#syncStatusOnly()
     await this.#notePause()
@@ -93,7 +96,7 @@ export class DeploymentSync {
     return this.#syncRolloutStatus()
   }
 
-  /** First the new ReplicaSet goes up; when there is no room, old ones go down. */
+  /** Scales the new ReplicaSet up first. If `maxSurge` leaves no room, scales the old ones down. */
   async #planRollout(newest: ReplicaSet): Promise<readonly Scale[]> {
     const to = newReplicaSetSize(this.#deployment, this.#old, replicasOf(newest))
     if (to !== replicasOf(newest)) return [{ replicaSet: newest, to }]
@@ -122,7 +125,7 @@ export class DeploymentSync {
     )
   }
 
-  /** Like sync: scales what is there and touches no template. */
+  /** Like `sync`: scales the existing ReplicaSets without starting a rollout. */
   async #scaleOnly(): Promise<undefined> {
     await this.#syncRevision()
     const { planScaling } = await this.#tools.host.load(() => import('./scaling-plan.ts'))
@@ -131,7 +134,7 @@ export class DeploymentSync {
     return this.#syncStatusOnly()
   }
 
-  /** Whether somebody changed `replicas` since the ReplicaSets were last sized. */
+  /** Whether `replicas` has changed since the ReplicaSets were last scaled. */
   #isScaling(): boolean {
     const replicas = replicasOf(this.#deployment)
     return this.#replicaSets.some((replicaSet) => {
@@ -140,7 +143,9 @@ export class DeploymentSync {
     })
   }
 
-  /** Says in the condition Progressing that the rollout was paused or resumed, so that the pause counts for no deadline. */
+  /**
+   * Records a pause or resume in the Progressing condition, so that paused time does not count against the deadline.
+   */
   async #notePause(): Promise<void> {
     if (!hasProgressDeadline(this.#deployment)) return
     const current = conditionOf(this.#deployment.status, 'Progressing')
@@ -187,7 +192,7 @@ export class DeploymentSync {
     await this.#writeRevision(annotations[revisionAnnotation] ?? '', found)
   }
 
-  /** Creates the ReplicaSet of the current template, as big as the rollout allows at once. */
+  /** Creates the ReplicaSet for the current template, with as many replicas as the strategy allows now. */
   async #createNewReplicaSet(): Promise<ReplicaSet> {
     const deployment = this.#deployment
     const revision = nextRevision(this.#old)
@@ -254,7 +259,7 @@ export class DeploymentSync {
     }
   }
 
-  /** The ReplicaSet of that name: ours, not in the cache yet, or another one by a collision of hashes. */
+  /** Handles AlreadyExists. The ReplicaSet is either ours and not cached yet, or the result of a hash collision. */
   async #existing(draft: ReplicaSet, conflict: Error): Promise<ReplicaSet> {
     const { namespace = '', name } = draft.metadata
     const found = await this.#tools.client.get<ReplicaSet>(replicaSets, namespace, name)
@@ -276,7 +281,7 @@ export class DeploymentSync {
     this.#event('Warning', reason, message)
   }
 
-  /** Writes the revision, and a condition if there is one to tell, in one go. */
+  /** Writes the revision annotation, and the condition if there is one, in a single update. */
   async #writeRevision(revision: string, condition: NewCondition | undefined): Promise<void> {
     const { metadata, status } = this.#deployment
     if (metadata.annotations?.[revisionAnnotation] === revision && !condition) return
@@ -288,9 +293,9 @@ export class DeploymentSync {
     )
   }
 
-  // ---- sizes
+  // ---- scaling
 
-  /** Gives ReplicaSets their new sizes. Like scaleReplicaSet. As upstream, the status of this look still counts by the old ones. */
+  /** Scales ReplicaSets. Like scaleReplicaSet. As upstream, this sync still computes its status from the old sizes. */
   async #apply(scales: readonly Scale[]): Promise<void> {
     const desired = String(replicasOf(this.#deployment))
     const max = String(replicasOf(this.#deployment) + fenceposts(this.#deployment).maxSurge)
@@ -317,7 +322,7 @@ export class DeploymentSync {
     }
   }
 
-  /** Deletes the oldest ReplicaSets that nobody will roll back to. */
+  /** Deletes the oldest ReplicaSets beyond `revisionHistoryLimit`, if they have no pods. */
   async #cleanUp(): Promise<void> {
     const limit = this.#deployment.spec.revisionHistoryLimit
     if (limit === undefined || limit === 2147483647) return
@@ -364,7 +369,8 @@ export class DeploymentSync {
     const { metadata } = this.#deployment
     const next: Deployment = { ...this.#deployment, metadata: { ...metadata, annotations }, status }
     this.#tools.wrote(await this.#tools.client.updateStatus<Deployment>(deployments, next))
-    // As upstream, the version is the one that was looked at: a second status in the same sync conflicts, and is told in the next.
+    // As upstream, keep the old resourceVersion. A second status write in this sync conflicts, and the next sync makes
+    // it.
     this.#deployment = next
   }
 

@@ -1,5 +1,8 @@
-// The Deployment controller: rolls a template out over ReplicaSets, one revision each. Like
-// pkg/controller/deployment/deployment_controller.go. Rollbacks are kubectl's: it writes an old template back.
+// The Deployment controller: rolls out a pod template by scaling ReplicaSets, one per revision. Like
+// pkg/controller/deployment/deployment_controller.go.
+//
+// It does not sync a Deployment until its caches show its own earlier writes, so no step is taken twice. There is no
+// rollback logic: kubectl rolls back by writing an old template to the Deployment.
 import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
 import { matchesLabelSelector } from '../../../../apimachinery/label-selector.ts'
 import { controllerOf, keyOf, splitKey } from '../../../../apimachinery/object.ts'
@@ -36,7 +39,7 @@ class DeploymentController {
   readonly #replicaSets: Informer<ReplicaSet>
   readonly #pods: Informer<Pod>
   readonly #written = new WrittenVersions()
-  /** ReplicaSets created here that the cache does not show yet, by the Deployment's key. */
+  /** ReplicaSets that this controller created and that are not cached yet, by Deployment key. */
   readonly #created = new Map<string, string>()
 
   constructor(context: ControllerContext) {
@@ -78,7 +81,7 @@ class DeploymentController {
     this.#pods.addHandler({ onDelete: (pod) => this.#podDeleted(pod) })
   }
 
-  /** Looks at a Deployment and its ReplicaSets, takes the next step of its rollout, and writes its status. */
+  /** Claims a Deployment's ReplicaSets, takes the next step of its rollout, and writes its status. */
   async reconcileDeployment(key: string): Promise<void> {
     const deployment = this.#deployments.get(key)
     if (!deployment || this.#isBehind(key, deployment)) return
@@ -101,12 +104,12 @@ class DeploymentController {
     )
     const recheckMs = await sync.run()
     if (recheckMs === undefined) return
-    // A deadline that is about to pass is looked at again soon, and ever later as long as nothing changes.
+    // If the deadline is less than a second away or has passed, check again in a second.
     if (recheckMs === 0) this.queue.addAfter(key, 1000)
     else this.queue.addAfter(key, recheckMs)
   }
 
-  /** Whether the caches do not show yet what was written here; the event that they wait for queues the Deployment. */
+  /** Whether the caches lag behind this controller's writes. The missing watch event will requeue the Deployment. */
   #isBehind(key: string, deployment: Deployment): boolean {
     const created = this.#created.get(key)
     if (created !== undefined && !this.#replicaSets.get(created)) return true
@@ -161,7 +164,7 @@ class DeploymentController {
     return this.#deployments.get(key)?.metadata.uid === owner.uid ? key : undefined
   }
 
-  /** A Deployment that recreates goes on when its last old pod has gone. */
+  /** A Recreate Deployment continues once its last old pod is gone. */
   #podDeleted(pod: Pod): void {
     const owner = controllerOf(pod)
     if (owner?.kind !== 'ReplicaSet') return

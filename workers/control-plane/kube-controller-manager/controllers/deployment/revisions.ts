@@ -21,7 +21,7 @@ const notInherited = new Set([
 
 const maxHistoryLength = 2000
 
-/** The number in an annotation; undefined when there is none. */
+/** The integer value of an annotation, or undefined if it is missing or not an integer. */
 export function annotationNumber(object: Deployment | ReplicaSet, name: string): number | undefined {
   const text = object.metadata.annotations?.[name]
   return text !== undefined && /^-?\d+$/.test(text) ? Number(text) : undefined
@@ -41,7 +41,7 @@ function parseRevision(text = ''): bigint {
   return /^\d{1,19}$/.test(text) ? BigInt(text) : 0n
 }
 
-/** The ReplicaSet with the Deployment's own template; of several, the oldest. `replicaSets` are sorted by age. */
+/** The oldest ReplicaSet whose template matches the Deployment's. `replicaSets` must be sorted by age. */
 export function findNewReplicaSet(deployment: Deployment, replicaSets: readonly ReplicaSet[]): ReplicaSet | undefined {
   return replicaSets.find(
     ({ spec }) => spec.template && deepEqual(withoutHash(spec.template), withoutHash(deployment.spec.template)),
@@ -55,7 +55,9 @@ function withoutHash(template: PodTemplateSpec): PodTemplateSpec {
   return { ...template, metadata: { ...template.metadata, labels: others } }
 }
 
-/** The annotations of the new ReplicaSet: the Deployment's own, and its revision. The same object if nothing changes. */
+/**
+ * The new ReplicaSet's annotations: the Deployment's, plus the revision. Returns the same object if nothing changes.
+ */
 export function newReplicaSetAnnotations(
   deployment: Deployment,
   annotations: Readonly<Record<string, string>>,
@@ -72,7 +74,7 @@ export function newReplicaSetAnnotations(
   return deepEqual(annotations, next) ? annotations : next
 }
 
-/** The revisions that a ReplicaSet had before, the oldest dropped when the list gets too long. */
+/** Appends to a ReplicaSet's revision history, and drops the oldest entries if it gets too long. */
 function withRevision(annotations: Readonly<Record<string, string>>, revision: string): string {
   const history = annotations[revisionHistoryAnnotation] ?? ''
   if (history === '') return revision

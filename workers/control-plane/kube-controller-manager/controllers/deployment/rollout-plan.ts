@@ -1,10 +1,10 @@
-// How many pods the new ReplicaSet of a Deployment gets: pure. What becomes of the old ones is in scaling-plan.ts.
-// Like pkg/controller/deployment/rolling.go and util.
+// Pure functions that size a Deployment's new ReplicaSet. Scaling up never takes the total of all ReplicaSets above
+// replicas + maxSurge. scaling-plan.ts sizes the old ones. Like pkg/controller/deployment/rolling.go and util.
 import type { Deployment, ReplicaSet } from '../../../../apis/apps/types.ts'
 import { scaledValue } from '../../int-or-percent.ts'
 import { parseTime } from '../../pod-state.ts'
 
-/** A ReplicaSet and the size it shall have. */
+/** A ReplicaSet and its target size. */
 export type Scale = { readonly replicaSet: ReplicaSet; readonly to: number }
 
 export function replicasOf(object: Deployment | ReplicaSet): number {
@@ -16,8 +16,9 @@ export function isRollingUpdate(deployment: Deployment): boolean {
 }
 
 /**
- * How far a rolling update may go above and below the wanted number. Percentages of surge are rounded up, of
- * unavailability down; both zero would stand still, so one pod may be missing then. Like ResolveFenceposts.
+ * Resolves `maxSurge` and `maxUnavailable` to numbers of pods. Surge rounds up and unavailability down: 25% of 10
+ * replicas gives 3 and 2. If both are zero, the rollout could not progress, so `maxUnavailable` becomes 1. Like
+ * ResolveFenceposts.
  */
 export function fenceposts(deployment: Deployment): { maxSurge: number; maxUnavailable: number } {
   if (!isRollingUpdate(deployment)) return { maxSurge: 0, maxUnavailable: 0 }
@@ -29,7 +30,7 @@ export function fenceposts(deployment: Deployment): { maxSurge: number; maxUnava
   return { maxSurge, maxUnavailable: Math.min(maxUnavailable, replicas) }
 }
 
-/** The size of the new ReplicaSet: as far up as the surge allows. Like NewRSNewReplicas. */
+/** The size of the new ReplicaSet: as large as `maxSurge` allows, up to `replicas`. Like NewRSNewReplicas. */
 export function newReplicaSetSize(deployment: Deployment, old: readonly ReplicaSet[], current: number): number {
   const replicas = replicasOf(deployment)
   if (!isRollingUpdate(deployment) || current > replicas) return replicas
@@ -41,7 +42,7 @@ export function sumReplicas(all: readonly ReplicaSet[]): number {
   return all.reduce((sum, replicaSet) => sum + replicasOf(replicaSet), 0)
 }
 
-/** The oldest first. */
+/** Sorts oldest first, and then by name. */
 export function byAge(a: ReplicaSet, b: ReplicaSet): number {
   const difference = parseTime(a.metadata.creationTimestamp) - parseTime(b.metadata.creationTimestamp)
   return difference || (a.metadata.name < b.metadata.name ? -1 : 1)

@@ -1,12 +1,16 @@
-// How the sizes of a Deployment's ReplicaSets change once there are several: plans without effects. Fetched then.
-// Like pkg/controller/deployment/rolling.go and sync.go.
+// Pure functions that plan the scaling of a Deployment's existing ReplicaSets. A rolling update never scales down so
+// far that fewer than replicas - maxUnavailable pods stay available. Loaded lazily, on the first update or change of
+// scale. Like pkg/controller/deployment/rolling.go and sync.go.
 import type { Deployment, ReplicaSet } from '../../../../apis/apps/types.ts'
 import { annotationNumber, desiredReplicasAnnotation, maxReplicasAnnotation } from './revisions.ts'
 import { byAge, fenceposts, isRollingUpdate, replicasOf, type Scale, sumReplicas } from './rollout-plan.ts'
 
 /**
- * What the next step of a rolling update does when there is no room for more new pods: old ones go down, their broken pods
- * first, as far as enough pods stay available. Like reconcileOldReplicaSets.
+ * Scales old ReplicaSets down when there is no room for more new pods, starting with their unavailable pods. Like
+ * reconcileOldReplicaSets.
+ *
+ * Example: with 10 replicas and a maxUnavailable of 2, 8 pods must stay available. If the old ReplicaSet has 10 pods,
+ * and the new one has 3 that are not available yet, 13 - 8 - 3 = 2 old pods can be removed.
  */
 export function planScaleDown(deployment: Deployment, newest: ReplicaSet, old: readonly ReplicaSet[]): Scale[] {
   const active = old.filter((replicaSet) => replicasOf(replicaSet) > 0).sort(byAge)
@@ -23,7 +27,7 @@ export function planScaleDown(deployment: Deployment, newest: ReplicaSet, old: r
     .filter(({ replicaSet, to }) => to !== replicasOf(replicaSet))
 }
 
-/** Pods that are not available hold nothing up: they go first. Like cleanupUnhealthyReplicas. */
+/** Removes unavailable pods first, since that does not reduce availability. Like cleanupUnhealthyReplicas. */
 function takeUnhealthy(sizes: Map<ReplicaSet, number>, mayGo: number): void {
   let left = mayGo
   for (const [replicaSet, size] of sizes) {
@@ -44,8 +48,11 @@ function takeAvailable(sizes: Map<ReplicaSet, number>, mayGo: number): void {
 }
 
 /**
- * The Deployment was scaled, maybe in the middle of a rollout: spreads the difference over its ReplicaSets in proportion
+ * Handles a change of `replicas`. During a rolling update, the difference is spread over the ReplicaSets in proportion
  * to their sizes. Like DeploymentController.scale.
+ *
+ * Example: with a maxSurge of 3, scaling from 10 to 15 raises the allowed total from 13 to 18. ReplicaSets of 8 and 5
+ * pods grow by 18/13, to 11 and 7.
  */
 export function planScaling(
   deployment: Deployment,
@@ -77,7 +84,7 @@ function proportional(deployment: Deployment, active: readonly ReplicaSet[]): Sc
   const replicas = replicasOf(deployment)
   const allowed = replicas > 0 ? replicas + fenceposts(deployment).maxSurge : 0
   const toAdd = allowed - sumReplicas(active)
-  // The biggest first; of equals the newer one goes up first, the older one down first.
+  // Largest first. Among equals, the newer one is scaled up first, and the older one is scaled down first.
   const ordered = active.toSorted(
     (a, b) => replicasOf(b) - replicasOf(a) || (toAdd > 0 ? byAge(b, a) : toAdd < 0 ? byAge(a, b) : 0),
   )

@@ -15,7 +15,7 @@ export type NewCondition = Pick<DeploymentCondition, 'type' | 'status'> & {
   readonly message: string
 }
 
-/** Sets a condition, at the end of the list. The same status and reason again change nothing. */
+/** Sets a condition and moves it to the end of the list. Does nothing if its status and reason are unchanged. */
 export function withCondition(
   conditions: readonly DeploymentCondition[],
   { type, status, reason, message }: NewCondition,
@@ -45,7 +45,7 @@ export function hasProgressDeadline(deployment: Deployment): boolean {
   return deadline !== undefined && deadline !== 2147483647
 }
 
-/** What is counted, with the condition Available. Like calculateStatus. */
+/** The replica counts and the Available condition. Like calculateStatus. */
 export function countedStatus(
   deployment: Deployment,
   newest: ReplicaSet | undefined,
@@ -87,7 +87,7 @@ export function countedStatus(
   })
 }
 
-/** Leaves out zeros, as the API does; terminatingReplicas alone tells zero from unknown. */
+/** Omits zero counts, as the API does. Only `terminatingReplicas` distinguishes zero from unknown. */
 function compact(status: DeploymentStatus): DeploymentStatus {
   const entries = Object.entries(status).filter(
     ([name, value]) =>
@@ -124,7 +124,7 @@ function hasTimedOut(deployment: Deployment, status: DeploymentStatus, nowMs: nu
   return parseTime(condition.lastUpdateTime) + (deployment.spec.progressDeadlineSeconds ?? 0) * 1000 < nowMs
 }
 
-/** The status in the middle of a rollout: with Progressing and ReplicaFailure. Like syncRolloutStatus. */
+/** The status during a rollout, which adds the Progressing and ReplicaFailure conditions. Like syncRolloutStatus. */
 export function rolloutStatus(
   deployment: Deployment,
   newest: ReplicaSet | undefined,
@@ -144,7 +144,8 @@ export function rolloutStatus(
     if (isComplete(deployment, counted))
       conditions = set('True', 'NewReplicaSetAvailable', `${what} has successfully progressed.`)
     else if (hasProgressed(deployment.status, counted)) {
-      // Progress is told by a new lastUpdateTime, though status and reason may be the ones of before.
+      // Progress must refresh lastUpdateTime even if the status and reason are unchanged, so remove the condition
+      // first.
       const updated = set(
         'True',
         'ReplicaSetUpdated',
@@ -163,7 +164,7 @@ function keepTransition(condition: DeploymentCondition, current: DeploymentCondi
   return condition.type === 'Progressing' ? { ...condition, lastTransitionTime: current.lastTransitionTime } : condition
 }
 
-/** A ReplicaSet that cannot create its pods makes its failure the Deployment's. */
+/** Copies a ReplicaSet's ReplicaFailure condition to the Deployment. */
 function withFailure(
   conditions: readonly DeploymentCondition[],
   newest: ReplicaSet | undefined,
@@ -178,7 +179,7 @@ function withFailure(
   return withCondition(conditions, { type: 'ReplicaFailure', status, reason, message }, timestamp)
 }
 
-/** In how many ms to look again whether the rollout is stuck; undefined when there is nothing to wait for. */
+/** The delay in ms until the progress deadline should be checked. Undefined if no deadline is pending. */
 export function recheckAfterMs(deployment: Deployment, status: DeploymentStatus, nowMs: number): number | undefined {
   const current = conditionOf(deployment.status, 'Progressing')
   if (!hasProgressDeadline(deployment) || !current) return undefined

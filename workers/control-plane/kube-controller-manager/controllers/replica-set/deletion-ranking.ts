@@ -1,4 +1,5 @@
-// Which pods of a ReplicaSet go first when there are too many. Like ActivePodsWithRanks in pkg/controller/controller_utils.go.
+// Ranks a ReplicaSet's pods for deletion when it scales down. Like ActivePodsWithRanks in
+// pkg/controller/controller_utils.go.
 
 import { isPodReady } from '../../../../apis/core/pod/conditions.ts'
 import type { Pod } from '../../../../apis/core/types.ts'
@@ -9,9 +10,15 @@ const deletionCost = 'controller.kubernetes.io/pod-deletion-cost'
 const phaseOrder: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Running: 2 }
 
 /**
- * The `count` pods to delete: not scheduled before scheduled, Pending before Running, not ready before ready, cheap before
- * dear, crowded nodes before others, ready for a short time before a long one, often restarted before seldom, young
- * before old. `related` are the pods of all ReplicaSets of the same owner: they tell how crowded a node is.
+ * The `count` pods to delete. The criteria, in order:
+ * 1. Unscheduled before scheduled.
+ * 2. Pending before Unknown before Running.
+ * 3. Not ready before ready.
+ * 4. Lower deletion cost first.
+ * 5. More `related` pods on the same node first. These are the pods of all ReplicaSets with the same owner.
+ * 6. Ready for a shorter time first.
+ * 7. More restarts first.
+ * 8. Newer first.
  */
 export function podsToDelete(pods: readonly Pod[], related: readonly Pod[], count: number, nowMs: number): Pod[] {
   if (count >= pods.length) return [...pods]
@@ -37,7 +44,7 @@ export function recordedVictims({ choices }: Host, owner: string, pods: readonly
 
 type Standing = ReturnType<typeof standingOf>
 
-/** All that is compared, read once: a sort looks at each of thousands of pods many times. */
+/** Precomputes the sort keys, because a sort compares each of thousands of pods many times. */
 function standingOf(pod: Pod, neighbours: number) {
   return {
     pod,
@@ -69,8 +76,8 @@ function compare(a: Standing, b: Standing, nowMs: number): number {
 }
 
 /**
- * Ages are compared by their order of magnitude (powers of two of nanoseconds), so that scaling down does not always hit
- * the newest ones of a rollout; within one order of magnitude the uid decides, which is as good as chance.
+ * Compares ages on a logarithmic scale (powers of two of nanoseconds), so that scaling down does not always remove the
+ * newest pods of a rollout. Within one bucket the UID decides, which is effectively random.
  */
 function compareAges(
   a: number | undefined,
@@ -87,7 +94,7 @@ function magnitude(ageMs: number): number {
   return ageMs > 0 ? Math.floor(Math.log2(ageMs * 1e6)) : -1
 }
 
-/** The most restarts of any of a pod's containers: of regular ones, and of sidecars. */
+/** The highest restart count among a pod's regular containers, and among its sidecars. */
 function maxRestarts(pod: Pod): { regular: number; sidecar: number } {
   const most = (counts: readonly number[]) => counts.reduce((max, count) => Math.max(max, count), 0)
   const sidecars = new Set(

@@ -1,4 +1,8 @@
-// The ReplicaSet controller: keeps the wanted number of pods alive. Like pkg/controller/replicaset/replica_set.go.
+// The ReplicaSet controller: creates or deletes pods until the number of active pods equals `replicas`. Like
+// pkg/controller/replicaset/replica_set.go.
+//
+// It tracks its creations and deletions as expectations, and does not scale again until the pod cache shows them or
+// they expire. Otherwise a stale cache would make it create or delete the same pods twice.
 import type { LabelSelector } from '../../../../apimachinery/meta-types.ts'
 import { controllerOf, keyOf } from '../../../../apimachinery/object.ts'
 import type { Resource } from '../../../../apimachinery/resource.ts'
@@ -20,16 +24,16 @@ import { inParallel, slowStart } from '../../slow-start.ts'
 import { WrittenVersions } from '../../written-versions.ts'
 import { isStatusCurrent, replicaSetStatus } from './status.ts'
 
-/** At most so many pods are created or deleted in one go. */
+/** The maximum number of pods that one sync creates or deletes. */
 const burstReplicas = 500
 
-/** What keeps a number of pods: ReplicaSets, and ReplicationControllers, which are the same under an older name. */
+/** Adapts the controller to ReplicaSets or to ReplicationControllers, their equivalent predecessor. */
 export type ReplicaKeeper = {
   readonly kind: string
   readonly resource: Resource
-  /** As on the program's card: `replicaset`. */
+  /** The name shown in the diagram, such as `replicaset`. */
   readonly name: string
-  /** Whose events these are: `replicaset-controller`. */
+  /** The source of its Events, such as `replicaset-controller`. */
   readonly component: string
   readonly serviceAccount: string
   selectorOf(keeper: ReplicaSet): LabelSelector | undefined
@@ -105,7 +109,7 @@ class ReplicaSetController {
     })
   }
 
-  /** Compares the pods that a ReplicaSet has with those it wants, makes up the difference, and writes its status. */
+  /** Claims a ReplicaSet's pods, creates or deletes pods to match `replicas`, and writes its status. */
   async reconcileReplicaSet(key: string): Promise<void> {
     const replicaSet = this.#replicaSets.get(key)
     if (!replicaSet) return this.#expectations.forget(key)

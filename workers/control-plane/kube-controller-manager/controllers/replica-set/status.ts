@@ -9,7 +9,7 @@ import { isPodAvailable } from '../../pod-state.ts'
 export type ReplicaSetFacts = {
   readonly active: readonly Pod[]
   readonly terminating: number
-  /** Why the right number of pods could not be reached. */
+  /** The error from creating or deleting pods in this sync. */
   readonly error: Error | undefined
   readonly nowMs: number
   readonly timestamp: string
