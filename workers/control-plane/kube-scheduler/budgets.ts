@@ -1,4 +1,5 @@
-// Disruption budgets, which preemption heeds as far as it can: watched from the first time on that somebody could make way.
+// The PodDisruptionBudgets that preemption respects on a best-effort basis. Their informer starts when preemption first
+// becomes possible.
 import type { PodDisruptionBudget } from '../../apis/policy/types.ts'
 import { podDisruptionBudgets } from '../../apis/resources.ts'
 import type { Informer } from '../../client-go/informer.ts'
@@ -20,7 +21,7 @@ export class Budgets {
     return this.#informer?.list() ?? []
   }
 
-  /** Calls `run` when the budgets are known. */
+  /** Calls `run` once the budgets have synced. */
   whenKnown(run: () => void): void {
     this.#informer ??= this.#informers.informer<PodDisruptionBudget>(podDisruptionBudgets)
     this.#informer.whenSynced(run)

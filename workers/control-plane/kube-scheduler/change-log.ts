@@ -1,13 +1,13 @@
-// Which nodes changed, in order, for those who keep sums over all of them.
+// A bounded log of changed nodes, from which aggregates over all nodes are updated incrementally.
 
-/** More than these are not remembered: who is further behind counts anew. */
+/** The log's capacity. A consumer that falls further behind must recount. */
 const mostRemembered = 4096
 
 export class ChangeLog<Node> {
   #nodes: Node[] = []
   #begin = 0
 
-  /** Where the log ends now. */
+  /** The position of the end of the log. */
   get position(): number {
     return this.#begin + this.#nodes.length
   }

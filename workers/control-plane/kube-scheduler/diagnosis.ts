@@ -1,24 +1,24 @@
-// What a scheduling cycle found out about the nodes that will not do. Like framework.Diagnosis.
+// Why a scheduling cycle rejected nodes. Like framework.Diagnosis.
 import type { Rejection } from './framework.ts'
 
 export class Diagnosis {
-  /** Why each node that was looked at will not do, in the order they were looked at. */
+  /** The rejection of each node that failed a filter, in evaluation order. */
   readonly rejections = new Map<string, Rejection>()
-  /** What stands for nodes that were not looked at. */
+  /** The rejection that applies to nodes that were not evaluated. */
   absent: Rejection | undefined
-  /** A plugin found that no node will do, without looking at any. */
+  /** Set if a plugin rejected the pod for all nodes, before any was evaluated. */
   preFilter: Rejection | undefined
-  /** The plugins that nodes were asked through, in order. */
+  /** The filter plugins that applied to the pod, in order. */
   readonly asked: string[] = []
-  /** What preemption had to say. */
+  /** The result of preemption. */
   postFilterMessage = ''
 
-  /** The rejection that stands for a node. */
+  /** The rejection that applies to a node. */
   of(nodeName: string): Rejection | undefined {
     return this.rejections.get(nodeName) ?? this.absent ?? this.preFilter
   }
 
-  /** The plugins whose no it was: events that may change their mind bring the pod back. */
+  /** The plugins that rejected the pod. Their queueing hints decide which events requeue it. */
   get plugins(): ReadonlySet<string> {
     const names = new Set<string>()
     if (this.preFilter) names.add(this.preFilter.plugin)

@@ -1,5 +1,5 @@
-// How many pods of a sort each domain of a topology has (each zone, each node …), kept while pods come and go: only nodes that
-// have changed since are looked at again.
+// Counts matching pods per topology domain, such as a zone or a node. The counts are updated incrementally, by
+// recounting only the nodes that have changed.
 
 import type { NodeInfo } from './node-info.ts'
 import type { NodeList } from './node-list.ts'
@@ -13,13 +13,13 @@ export class DomainCounts {
   readonly #matching: (node: NodeInfo) => number
   #pods = new Map<string, number>()
   readonly #nodes = new Map<string, number>()
-  /** What was last counted of each node, by its index. */
+  /** The last count of each node, by node index. */
   #counted: (Counted | undefined)[] = []
   #listVersion = -1
   #position = 0
   #least = Number.NaN
 
-  /** Of the nodes that have all of `keys`. */
+  /** Counts only on nodes that have all the labels in `keys`. */
   constructor(cache: NodeList, topologyKey: string, keys: readonly string[], matching: (node: NodeInfo) => number) {
     this.#cache = cache
     this.#topologyKey = topologyKey
@@ -27,13 +27,13 @@ export class DomainCounts {
     this.#matching = matching
   }
 
-  /** By domain; must not be changed. */
+  /** The counts by domain. Callers must not mutate the map. */
   get pods(): ReadonlyMap<string, number> {
     this.#refresh()
     return this.#pods
   }
 
-  /** The fewest pods that a domain has; Infinity without any domain. */
+  /** The lowest count of any domain, or Infinity if there is none. */
   get least(): number {
     this.#refresh()
     if (Number.isNaN(this.#least)) this.#least = leastOf(this.#pods)
@@ -80,7 +80,7 @@ export function leastOf(pods: ReadonlyMap<string, number>): number {
   return least
 }
 
-/** More questions than these are not kept; the one asked longest ago makes room. */
+/** The capacity of the LRU cache of counts. */
 const mostKept = 64
 
 export class AllDomainCounts {

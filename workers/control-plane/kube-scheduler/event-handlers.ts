@@ -1,4 +1,5 @@
-// Keeps node cache and queue up with the API, and tells the queue what happened. Like pkg/scheduler/eventhandlers.go.
+// Informer handlers that update the node cache and the scheduling queue, and requeue the pods that a cluster event may
+// help. Like pkg/scheduler/eventhandlers.go.
 import { deepEqual } from '../../apimachinery/deep-equal.ts'
 import { keyOf } from '../../apimachinery/object.ts'
 import type { Node, Pod } from '../../apis/core/types.ts'
@@ -17,13 +18,13 @@ export type Sinks = {
   readonly cache: NodeCache
   readonly queue: SchedulingQueue
   readonly nominator: Nominator
-  /** Whether pods that name this scheduler are ours to schedule. */
+  /** Whether this scheduler has a profile of that name. */
   isOurs(schedulerName: string): boolean
   /** Called when the queue may have changed. */
   wake(): void
 }
 
-/** Pods that have ended hold nothing and are not seen at all. */
+/** Terminated pods use no resources, so the scheduler does not watch them. */
 export const podSelector = 'status.phase!=Succeeded,status.phase!=Failed'
 
 export function addEventHandlers(host: Host, informers: InformerFactory, sinks: Sinks): void {
@@ -96,7 +97,7 @@ function removePod(host: Host, sinks: Sinks, pod: Pod): void {
   tell(host, sinks, { type: 'pod-deleted', pod })
 }
 
-/** The generation rises with every change of the spec. */
+/** Whether only the status changed. The generation increases with every change of the spec. */
 function isSameButStatus(old: Pod, pod: Pod): boolean {
   const [before, after] = [old.metadata, pod.metadata]
   const sameSpec = old.spec === pod.spec || (before.generation !== undefined && before.generation === after.generation)

@@ -1,5 +1,6 @@
-// What follows when a pod finds no node: why, in an event and in its condition, and the eviction of less important pods.
-// Fetched when that first happens. Like handleSchedulingFailure in pkg/scheduler/schedule_one.go and framework/preemption.
+// Handles a pod that could not be scheduled: it requeues the pod, reports the reason in an Event and a condition, and
+// preempts lower-priority pods. Loaded lazily on the first failure. Like handleSchedulingFailure in
+// pkg/scheduler/schedule_one.go and framework/preemption.
 import type { Pod, PodCondition } from '../../apis/core/types.ts'
 import { pods } from '../../apis/resources.ts'
 import { isApiError } from '../../client-go/rest-client.ts'
@@ -22,16 +23,16 @@ const claims = 'DynamicResources'
 
 type Explained = Outcome & { readonly searchedCount?: number | undefined }
 
-/** What handling a failure needs, shared by the pods that fail alike. */
+/** An explained failure, shared by equivalent pods. */
 type Failure = { readonly outcome: Explained; readonly verdict: Verdict; readonly plugins: ReadonlySet<string> }
 
-/** Says why no node will do, and whether one would if less important pods made way. */
+/** Adds the FailedScheduling message, and the result of a preemption attempt, to an outcome. */
 export function explained(scheduler: Scheduler, pod: PodInfo, outcome: Outcome): Explained {
   const { diagnosis, filters } = outcome
   const nodeCount = scheduler.cache.list.length
   if (nodeCount === 0) return { ...outcome, message: noNodes, nominatedNode: '' }
   if (filters === undefined && diagnosis.preFilter?.plugin !== claims) {
-    // The cycle state that other post filters ask for was never written.
+    // Upstream's PostFilter plugins fail with this error, because their cycle state was never written.
     diagnosis.postFilterMessage = 'not found'
     return { ...outcome, message: fitErrorMessage(diagnosis, nodeCount) }
   }
@@ -50,7 +51,7 @@ export function explained(scheduler: Scheduler, pod: PodInfo, outcome: Outcome):
   }
 }
 
-/** What DynamicResources says: claims that nobody uses may have their devices in the wrong place. */
+/** The PostFilter message of DynamicResources. An unused claim may hold devices on a node where the pod cannot run. */
 function aboutClaims({ cache }: Scheduler, pod: PodInfo): string {
   const { devices } = cache.lookups
   if (!devices?.isTurnOf(pod)) return 'no new claims to deallocate'
@@ -69,7 +70,7 @@ export class FailedScheduling {
     this.#wake = wake
   }
 
-  /** The pod was not bound: it is tried again. */
+  /** Releases the assumed pod after its binding failed, and retries it. */
   handleBindingError(queued: QueuedPod, message: string): void {
     const { cache, queue } = this.#options
     cache.forget(queued.uid)
@@ -77,7 +78,7 @@ export class FailedScheduling {
     this.requeueAfterError(queued, message)
   }
 
-  /** A plugin could not tell, or not do, what it was to. */
+  /** Retries a pod after a plugin error. */
   requeueAfterError(queued: QueuedPod, message: string): void {
     const { info } = queued
     const current = this.#waitingPod(info)
@@ -86,7 +87,7 @@ export class FailedScheduling {
     this.#wake()
   }
 
-  /** No node fits: the pod waits, and if less important pods can make room for it, they go. */
+  /** Marks a pod that fits no node as unschedulable, and evicts lower-priority pods if that makes room for it. */
   handle(queued: QueuedPod, failed: Outcome): void {
     const { queue, cache, nominator, schedulerFor, budgets } = this.#options
     const { info } = queued
@@ -121,14 +122,14 @@ export class FailedScheduling {
     return failure
   }
 
-  /** The pod as it is now, if it still waits for a node. */
+  /** The current version of the pod, if it is still unscheduled. */
   #waitingPod(info: PodInfo): PodInfo | undefined {
     const pod = this.#options.currentPod(info.key)
     if (!pod || pod.metadata.uid !== info.uid || pod.spec.nodeName) return undefined
     return pod === info.pod ? info : podInfo(pod)
   }
 
-  /** Tells in an event and in the pod's condition why it has no node. */
+  /** Reports the failure in an Event and in the pod's PodScheduled condition. */
   #report(info: PodInfo, reason: string, message: string, nominatedNode: string | undefined): void {
     const { client, recorderFor } = this.#options
     const { pod } = info
@@ -151,7 +152,7 @@ export class FailedScheduling {
     })
   }
 
-  /** Removes the victims; the pod that they made room for queues again when they go. */
+  /** Evicts the victims. Their deletion requeues the preemptor. */
   async #evict(info: PodInfo, { node, victims }: Preemption): Promise<void> {
     const { nominator, preempting, queue } = this.#options
     const decision = this.#host.cause
@@ -192,7 +193,7 @@ export class FailedScheduling {
     recorderFor(info).event(victim.pod, undefined, 'Normal', 'Preempted', 'Preempting', note)
   }
 
-  /** Less important pods that were promised the node have to look for another one. */
+  /** Clears the nomination of a lower-priority pod, which must now find another node. */
   async #clearNomination(other: PodInfo): Promise<void> {
     this.#options.nominator.remove(other.uid)
     const patch = { metadata: { uid: other.uid }, status: { nominatedNodeName: null } }
@@ -205,7 +206,7 @@ function couldPreempt({ pod, priority }: PodInfo, cache: NodeCache): boolean {
   return cache.list.some((node) => node.lowestPriority < priority)
 }
 
-/** The change to the pod's status, or undefined when it says so already. */
+/** The patch for the pod's status, or undefined if it is already up to date. */
 function statusPatch(pod: Pod, condition: PodCondition, nominatedNode: string | undefined, timestamp: string): unknown {
   const known = pod.status?.conditions?.find(({ type }) => type === condition.type)
   const same =
@@ -218,7 +219,7 @@ function statusPatch(pod: Pod, condition: PodCondition, nominatedNode: string | 
   const lastTransitionTime = known?.status === condition.status ? (known.lastTransitionTime ?? timestamp) : timestamp
   const types = (pod.status?.conditions ?? []).map(({ type }) => ({ type }))
   const changed = {
-    // The order of a whole diff: a condition that is new comes last.
+    // As in a computed two-way patch, the order lists all conditions, with a new one last.
     '$setElementOrder/conditions': known ? types : [...types, { type: condition.type }],
     conditions: [{ ...condition, lastProbeTime: null, lastTransitionTime }],
   }

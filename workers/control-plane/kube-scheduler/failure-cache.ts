@@ -12,7 +12,7 @@ const maxEntries = 64
 export class FailureCache<Outcome> {
   readonly #state: State
   readonly #outcomes = new Map<string, Outcome>()
-  /** Replicas come one after another, and a new string would have to be hashed again. */
+  /** Replicas arrive consecutively, and a new key string would have to be hashed again. */
   #lastKey: { readonly parts: readonly unknown[]; readonly key: string } = { parts: [], key: '' }
   #position = -1
   #listVersion = -1
@@ -39,7 +39,7 @@ export class FailureCache<Outcome> {
     return this.#isCurrent() && this.#state.nominator.isEmpty && [...this.#outcomes.values()].includes(outcome)
   }
 
-  /** Empties the cache if it is not. */
+  /** Clears the cache if it is out of date. */
   #isCurrent(): boolean {
     const { cache, nextStartNode } = this.#state
     const { changes, listVersion } = cache

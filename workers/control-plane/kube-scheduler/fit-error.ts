@@ -1,4 +1,4 @@
-// Why a pod fits nowhere, in the words of FailedScheduling. Like framework.FitError.
+// Formats the message of a FailedScheduling event. Like framework.FitError.
 import type { Diagnosis } from './diagnosis.ts'
 
 /** `0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient cpu. …` */

@@ -1,38 +1,40 @@
-// The scheduling framework: what a plugin may say about a pod, and in which order plugins are asked.
-// A cycle is synchronous, so plugins read the node cache itself instead of a snapshot of it.
+// The types and helpers of the scheduling framework: filters, scorers and the cluster events that requeue pods.
+//
+// A scheduling cycle is synchronous, so the node cache cannot change during it. Unlike Kubernetes, plugins therefore
+// read the cache directly instead of a snapshot.
 
 import type { Node, Pod } from '../../apis/core/types.ts'
 import type { NodeInfo } from './node-info.ts'
 import type { PodInfo } from './pod-info.ts'
 
-/** Why a pod may not run on a node. Preemption cannot help where it is unresolvable. */
+/** Why a pod cannot run on a node. Preemption cannot help if the code is `UnschedulableAndUnresolvable`. */
 export type Rejection = {
   readonly plugin: string
   readonly code: 'Unschedulable' | 'UnschedulableAndUnresolvable'
   readonly reasons: readonly string[]
 }
 
-/** What a filter plugin has to say about the pod in hand; it lives for one cycle. */
+/** A filter plugin's state and check for one pod, valid for one cycle. */
 export type NodeFilter = {
   /**
-   * All that the answer for a node depends on beside the node itself. With it, answers are remembered while the node
-   * stays as it is; without it the answer depends on other nodes too.
+   * A cache key for everything that the result depends on, apart from the node itself. Results are reused until the
+   * node changes. Omit it if the result also depends on other nodes.
    */
   readonly question?: string
-  /** The only nodes that may do; undefined: any. */
+  /** Restricts the candidates to these nodes. Undefined allows all. */
   readonly nodeNames?: ReadonlySet<string>
   check(node: NodeInfo): Rejection | undefined
-  /** As if `pod` were on the node, or gone from it, for those who count pods across nodes. */
+  /** Update the state as if `pod` were added to or removed from the node, for plugins that count pods across nodes. */
   addPod?(pod: PodInfo, node: NodeInfo): void
   removePod?(pod: PodInfo, node: NodeInfo): void
 }
 
-/** What a score plugin has to say about the pod in hand; it lives for one cycle. */
+/** A score plugin's state and scoring function for one pod, valid for one cycle. */
 export type NodeScorer = {
-  /** As for a filter. */
+  /** A cache key, as in `NodeFilter`. */
   readonly question?: string
   score(node: NodeInfo): number
-  /** Brings scores in place to 0..100. */
+  /** Scales the scores in place to the range 0 to 100. */
   normalize?(scores: number[], nodes: readonly NodeInfo[]): void
 }
 
@@ -42,16 +44,16 @@ export type ClusterEvent =
   | { readonly type: 'node-changed'; readonly node: Node; readonly old: Node; readonly changed: NodeChange }
   | { readonly type: 'node-deleted'; readonly node: Node }
   | { readonly type: 'pod-assigned'; readonly pod: Pod }
-  /** Labels or spec of a pod on a node, or of the waiting pod itself, are different. */
+  /** The labels or spec of a scheduled pod, or of the pending pod itself, changed. */
   | { readonly type: 'pod-changed'; readonly pod: Pod; readonly old: Pod }
-  /** Also a pod that has ended: it holds nothing any more. */
+  /** Includes a pod that has terminated, and so released its resources. */
   | { readonly type: 'pod-deleted'; readonly pod: Pod }
-  /** A claim, a volume or a storage class. */
+  /** A PersistentVolumeClaim, PersistentVolume or StorageClass changed. */
   | { readonly type: 'storage-changed' }
-  /** A claim of devices, a class or a slice: whom it could help is known where they are. */
+  /** A ResourceClaim, DeviceClass or ResourceSlice changed. The devices module decides which pods that helps. */
   | { readonly type: 'devices-changed'; helps(pod: PodInfo): boolean }
 
-/** What of a node is different: only this can matter to a pod. */
+/** Which of the node's fields that affect scheduling have changed. */
 export type NodeChange = {
   readonly labels: boolean
   readonly taints: boolean
@@ -59,7 +61,7 @@ export type NodeChange = {
   readonly allocatable: boolean
 }
 
-/** A plugin could not do its part: the pod is tried again. `step`: `PreBind plugin "VolumeBinding"`. */
+/** A plugin failed, and the pod is retried. `step` is a text such as `PreBind plugin "VolumeBinding"`. */
 export class PluginError extends Error {
   constructor(step: string, message: string) {
     super(`running ${step}: ${message}`)
@@ -72,12 +74,12 @@ export function isRejection(outcome: NodeFilter | Rejection | undefined): outcom
   return outcome !== undefined && 'code' in outcome
 }
 
-/** A hint for plugins that look at the waiting pod's own spec. */
+/** A queueing hint for plugins that depend on the pending pod's own spec. */
 export function isOwnChange({ pod: changed }: { readonly pod: Pod }, pod: PodInfo): boolean {
   return changed.metadata.uid === pod.uid
 }
 
-/** Asks the filters in order; the first rejection counts. */
+/** Runs the filters in order, and returns the first rejection. */
 export function runFilters(filters: readonly NodeFilter[], node: NodeInfo): Rejection | undefined {
   for (const filter of filters) {
     const rejection = filter.check(node)

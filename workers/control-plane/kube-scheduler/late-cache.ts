@@ -1,4 +1,5 @@
-// What few pods need of the scheduler, with caches of its own: fetched, and the caches filled, when the first such pod comes.
+// A lazily loaded part of the scheduler with its own informers. It is loaded, and its informers are synced, when the
+// first pod needs it.
 import type { InformerFactory } from '../../client-go/informer-factory.ts'
 import type { Host } from '../../simulation/host.ts'
 
@@ -20,7 +21,7 @@ export class LateCache<T> {
     return this.#part
   }
 
-  /** Calls `run` when pods that need it can be scheduled. */
+  /** Calls `run` once the part is loaded and its informers have synced. */
   whenReady(run: () => void): void {
     if (this.#waiting.push(run) > 1) return
     this.#host.spawn(async () => {

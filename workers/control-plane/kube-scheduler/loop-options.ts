@@ -1,3 +1,5 @@
+// The dependencies of the scheduling loop and its failure handler.
+
 import type { Pod } from '../../apis/core/types.ts'
 import type { EventSeriesRecorder } from '../../client-go/event-series-recorder.ts'
 import type { RestClient } from '../../client-go/rest-client.ts'
@@ -12,20 +14,20 @@ import type { SchedulingQueue } from './scheduling-queue.ts'
 import type { VolumeBinder } from './volume-binder.ts'
 
 export type LoopOptions = {
-  /** How the pod is scheduled, by its `schedulerName`. */
+  /** The scheduler for the profile that the pod's `schedulerName` selects. */
   schedulerFor(pod: PodInfo): Scheduler
   readonly cache: NodeCache
   readonly nominator: Nominator
   readonly queue: SchedulingQueue
   readonly client: RestClient
   recorderFor(pod: PodInfo): EventSeriesRecorder
-  /** UIDs of pods whose victims are being evicted: they do not queue meanwhile. */
+  /** The UIDs of pods whose victims are being evicted. They are gated in the meantime. */
   readonly preempting: Set<string>
   /** For preemption. */
   readonly budgets: Budgets
-  /** For pods with claims of volumes, and of devices. */
+  /** Loaded for the first pod with volume claims, and with device claims, respectively. */
   readonly volumes: LateCache<VolumeBinder>
   readonly devices: LateCache<Devices>
-  /** The pod as the informer has it. */
+  /** The pod in the informer's cache. */
   currentPod(key: string): Pod | undefined
 }

@@ -1,4 +1,5 @@
-// kube-scheduler: finds a node for every pod that has none. It chooses and binds; it starts nothing and moves nothing.
+// kube-scheduler: assigns a node to every pod that has none, by creating a Binding. It never starts a pod or moves one
+// to another node. An instance schedules only after its caches have synced, and only while it is the leader.
 
 import { releaseOf } from '../../apimachinery/release.ts'
 import type { ReplicaSet } from '../../apis/apps/types.ts'
@@ -36,7 +37,7 @@ import type { VolumeBinder } from './volume-binder.ts'
 
 const flushBackoffMs = 1000
 const flushUnschedulableMs = 30_000
-/** Half of the deadline for renewing the lease. */
+/** Half of the Lease's renew deadline. */
 const leaseTimeoutMs = 5000
 
 const implemented = flagTable(`${controllerFlags} config kube-api-burst:int=100 kube-api-qps:float=50
@@ -132,7 +133,7 @@ async function readSettings(host: Host, flags: Flags): Promise<Settings> {
 
 type Way = { readonly scheduler: Scheduler; readonly recorder: EventSeriesRecorder }
 
-/** How the pods of each profile are scheduled, and in whose name that is told. Profiles take turns at the nodes together. */
+/** Creates a scheduler and an event recorder for each profile. The profiles share the round-robin start node. */
 function waysOf(
   host: Host,
   profiles: readonly Profile[],
@@ -167,7 +168,7 @@ function waysOf(
   return { of, has: (schedulerName) => ways.has(schedulerName) }
 }
 
-/** Resolves when the lease is lost: then another instance may be scheduling, and this one must end. */
+/** Resolves when the Lease is lost. Another instance may then be scheduling, so this one must exit. */
 function lead(host: Host, client: RestClient, loop: SchedulingLoop, { lease }: Settings): Promise<void> {
   const identity = `${host.machine.name}_${host.random.uuid()}`
   const recorder = new EventRecorder(host, client, defaultSchedulerName)
@@ -180,7 +181,7 @@ function lead(host: Host, client: RestClient, loop: SchedulingLoop, { lease }: S
   })
 }
 
-/** What plugins look up beside pods and nodes. */
+/** The objects other than pods and nodes that plugins read. */
 function lookupsOf(
   informers: InformerFactory,
   volumes: LateCache<VolumeBinder>,

@@ -1,5 +1,7 @@
-// All nodes and the pods on them, kept up to date event by event, with pods that are assumed to be bound soon.
-// Like pkg/scheduler/backend/cache.
+// The scheduler's cache of nodes and their pods, updated by informer events. Like pkg/scheduler/backend/cache.
+//
+// A pod counts on its node from the moment it is assumed, before the binding is stored, so later cycles cannot give its
+// resources away. Each pod counts on exactly one node.
 import type { Node, Pod } from '../../apis/core/types.ts'
 import { ChangeLog } from './change-log.ts'
 import type { DeviceFilter } from './devices/device-filter.ts'
@@ -12,17 +14,17 @@ import type { VolumeFilter } from './volume-filter.ts'
 
 type PodState = { readonly info: PodInfo; readonly nodeName: string; readonly assumed: boolean }
 
-/** Objects beside pods and nodes that plugins ask for. */
+/** The objects other than pods and nodes that plugins read. */
 export type ClusterLookups = {
   namespaceLabels(namespace: string): Readonly<Record<string, string>>
-  /** Selectors of the Services and the controller that the pod belongs to, as one; undefined: it belongs to none. */
+  /** The combined selector of the pod's Services and controller. Undefined if it has neither. */
   defaultSpreadSelector(pod: PodInfo): SpreadSelector | undefined
   /** Undefined until the first pod has a claim. */
   readonly volumes?: VolumeFilter | undefined
   readonly devices?: DeviceFilter | undefined
 }
 
-/** `key` is the selector in text: counts of matching pods are remembered under it. */
+/** `key` is the selector as text, under which counts of matching pods are cached. */
 export type SpreadSelector = {
   readonly key: string
   matches(labels: Readonly<Record<string, string>>): boolean
@@ -33,14 +35,14 @@ export class NodeCache {
   readonly #nodes = new Map<string, NodeInfo>()
   readonly #tree = new NodeTree()
   readonly #pods = new Map<string, PodState>()
-  /** On how many nodes each image is, and its size as the first of them told it. */
+  /** For each image, the number of nodes that have it, and the size that the first of them reported. */
   readonly #images = new Map<string, { readonly sizeBytes: number; nodes: number }>()
   /** Nodes with pods that have pod affinity or anti-affinity of any sort. */
   readonly nodesWithAffinity = new Set<NodeInfo>()
   readonly memos = new NodeMemos()
   readonly changes = new ChangeLog<NodeInfo>()
   readonly domains = new AllDomainCounts()
-  /** Rises when nodes come, go or change places. */
+  /** Increases when a node is added, removed or moved to another zone. */
   listVersion = 0
   #list: readonly NodeInfo[] | undefined
   #nodesKnown = 0
@@ -49,7 +51,7 @@ export class NodeCache {
     this.lookups = lookups
   }
 
-  /** Every known node; zones take turns, so that the first nodes looked at are spread over them. */
+  /** All nodes, interleaved by zone, so that a partial search covers all zones. */
   get list(): readonly NodeInfo[] {
     this.#list ??= this.#tree.list().map((name) => this.#nodes.get(name) as NodeInfo)
     return this.#list
@@ -92,28 +94,28 @@ export class NodeCache {
     return this.#pods.get(uid)?.assumed === true
   }
 
-  /** Counts the pod on the node although the API does not say so yet. */
+  /** Counts the pod on the node before its binding is stored. */
   assume(info: PodInfo, nodeName: string): void {
     this.#put({ info, nodeName, assumed: true })
   }
 
-  /** Gives up an assumption: the pod could not be bound. */
+  /** Removes an assumed pod whose binding failed. */
   forget(uid: string): void {
     if (this.isAssumed(uid)) this.removePod(uid)
   }
 
-  /** Takes what the API says of a bound pod: confirms an assumption, or corrects it. */
+  /** Stores a bound pod from the API, which confirms or corrects an assumed one. */
   setPod(info: PodInfo): void {
     this.#put({ info, nodeName: info.pod.spec.nodeName ?? '', assumed: false })
   }
 
-  /** Takes over a pod of which nothing but the status changed. */
+  /** Updates a pod of which only the status has changed. */
   refreshPod(uid: string, pod: Pod): void {
     const state = this.#pods.get(uid)
     if (!state) return
     const wasTerminating = isTerminating(state.info)
     state.info.pod = pod
-    // A pod on its way out no longer counts as a neighbour.
+    // A terminating pod no longer counts for topology spread.
     if (isTerminating(state.info) !== wasTerminating) this.#nodes.get(state.nodeName)?.touch()
   }
 

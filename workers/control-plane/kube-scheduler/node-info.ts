@@ -1,25 +1,27 @@
-// A node with the pods on it, summed up so that a filter compares numbers. Like framework.NodeInfo.
+// A node and its pods, with their requests summed so that filters only compare numbers. Like framework.NodeInfo.
+//
+// Every change gives the node a new generation, which invalidates the results cached for it.
 import type { Node, Taint } from '../../apis/core/types.ts'
 import type { ChangeLog } from './change-log.ts'
 import type { PodInfo } from './pod-info.ts'
 import { nodeResources, type Resources } from './resources.ts'
 
-/** Two states of nodes never have the same generation. */
+/** Generations are unique across all nodes. */
 let lastGeneration = 0
 
 export class NodeInfo {
   readonly name: string
-  /** The node's place among all nodes that the cache ever knew; a copy for what-if questions has none. */
+  /** A unique index among all nodes that the cache has seen. Undefined for a clone. */
   readonly index: number | undefined
-  /** Undefined while pods are known on a node that is not. */
+  /** Undefined if the cache has pods for this node, but not the Node itself. */
   node: Node | undefined
   labels: Readonly<Record<string, string>> = {}
-  /** Taints that keep pods away. */
+  /** NoSchedule and NoExecute taints. */
   hardTaints: readonly Taint[] = []
   softTaints: readonly Taint[] = []
   unschedulable = false
   allocatable: Resources & { readonly pods: number } = nodeResources(undefined)
-  /** Size by name of the images on the node. */
+  /** The sizes of the node's images, by name. */
   images: ReadonlyMap<string, number> = new Map()
   readonly pods = new Map<string, PodInfo>()
   readonly podsWithAffinity = new Set<PodInfo>()
@@ -31,11 +33,11 @@ export class NodeInfo {
   readonly scalars = new Map<string, number>()
   nonZeroMilliCpu = 0
   nonZeroMemory = 0
-  /** Of its pods: only who is more important can preempt here. */
+  /** The lowest priority of its pods. Only a pod with a higher one can preempt here. */
   lowestPriority = Number.POSITIVE_INFINITY
-  /** Rises with every change of the node or its pods. */
+  /** Increases with every change of the node or its pods. */
   generation = ++lastGeneration
-  /** Where changes are noted. */
+  /** The log to which changes are reported. */
   readonly #changes: ChangeLog<NodeInfo> | undefined
 
   constructor(name: string, index: number | undefined, changes?: ChangeLog<NodeInfo>) {
@@ -88,13 +90,13 @@ export class NodeInfo {
     return lowest
   }
 
-  /** Makes what was found out about the node count no more. */
+  /** Invalidates the results cached for this node. */
   touch(): void {
     this.generation = ++lastGeneration
     this.#changes?.add(this)
   }
 
-  /** A copy for what-if questions. */
+  /** A copy for simulating changes, as preemption does. */
   clone(): NodeInfo {
     const copy = new NodeInfo(this.name, undefined)
     if (this.node) copy.setNode(this.node)

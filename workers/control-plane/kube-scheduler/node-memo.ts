@@ -1,4 +1,5 @@
-// What a look at a node found, kept while the node stays as it is: pods of one template ask the same of every node.
+// Caches filter and score results per node until the node's generation changes. Pods of one template evaluate the same
+// function on every node, so they share the results.
 import type { NodeInfo } from './node-info.ts'
 
 export class NodeMemo<T> {
@@ -6,7 +7,7 @@ export class NodeMemo<T> {
   readonly #generations: number[] = []
   readonly #found: T[] = []
 
-  /** What `find` says of the node, or said when it was last asked and the node was the same. */
+  /** Returns the cached result if the node is unchanged, and otherwise calls `find`. */
   of(node: NodeInfo, find: (node: NodeInfo) => T): T {
     const { index, generation } = node
     if (index === undefined) return find(node)
@@ -22,13 +23,13 @@ export class NodeMemo<T> {
   }
 }
 
-/** More questions than these are not remembered at a time; the one asked longest ago makes room. */
+/** The capacity of the LRU cache of memos. */
 const mostMemos = 64
 
 export class NodeMemos {
   readonly #memos = new Map<string, NodeMemo<unknown>>()
 
-  /** The memo for a question. The text of a question stands for always the same type of answer. */
+  /** The memo for a cache key. A key must always be used with the same result type. */
   of<T>(question: string): NodeMemo<T> {
     const known = this.#memos.get(question) ?? new NodeMemo<unknown>()
     this.#memos.delete(question)
@@ -40,7 +41,7 @@ export class NodeMemos {
 
 const texts = new WeakMap<object, string>()
 
-/** A part of a pod's spec as part of a question. */
+/** Serializes a part of a pod's spec for use in a cache key. */
 export function asText(part: object | undefined): string {
   if (part === undefined) return ''
   let text = texts.get(part)

@@ -1,4 +1,4 @@
-// The order in which nodes are looked at: zones take turns. Like pkg/scheduler/backend/cache/node_tree.go.
+// Orders nodes for evaluation, round-robin across zones. Like pkg/scheduler/backend/cache/node_tree.go.
 import type { Node } from '../../apis/core/types.ts'
 
 export class NodeTree {
@@ -41,7 +41,7 @@ export class NodeTree {
   }
 }
 
-/** Region and zone as one word; '' for a node with neither. Like GetZoneKey. */
+/** The region and zone as one key, or '' if the node has neither. Like GetZoneKey. */
 function zoneOf(node: Node): string {
   const labels = node.metadata.labels ?? {}
   const region = labels['topology.kubernetes.io/region'] ?? ''

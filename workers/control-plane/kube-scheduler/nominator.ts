@@ -1,5 +1,5 @@
-// Pods that preemption made room for: they have a claim on their node while their victims go. Like the nominator of
-// pkg/scheduler/backend/queue.
+// Tracks the pods that preemption has nominated to a node. While the victims terminate, the freed room is reserved
+// against pods of equal or lower priority. Like the nominator in pkg/scheduler/backend/queue.
 import type { PodInfo } from './pod-info.ts'
 
 export class Nominator {

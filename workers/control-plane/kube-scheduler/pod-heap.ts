@@ -1,4 +1,4 @@
-// A binary heap whose items can be taken out of the middle: the queues' order. Like pkg/scheduler/backend/heap.
+// A binary heap for the scheduling queues, with lookup and removal by pod UID. Like pkg/scheduler/backend/heap.
 
 /** Holds its own position, so that sifting needs no map lookups. */
 type Slot<T> = { readonly item: T; at: number }

@@ -1,4 +1,5 @@
-// A pod with everything the scheduler would otherwise work out again for every node: sums, ports, affinity terms.
+// A pod with the values that plugins would otherwise recompute for every node: total requests, host ports and parsed
+// affinity terms.
 import { fromLabelSelector, matchesSelector, type Selector } from '../../apimachinery/label-selector.ts'
 import { keyOf } from '../../apimachinery/object.ts'
 import { type RequiredNodeAffinity, requiredNodeAffinity } from '../../apis/core/node-selector.ts'
@@ -27,12 +28,12 @@ export type PodInfo = {
 
 export type HostPort = { readonly ip: string; readonly protocol: string; readonly port: number }
 
-/** A term of pod affinity: which pods, and within which topology. */
+/** A parsed pod affinity term: a pod selector and a topology key. */
 export type AffinityTerm = {
   readonly topologyKey: string
   readonly selector: Selector | undefined
   readonly namespaces: readonly string[]
-  /** Namespaces by their labels; undefined: none beside those named. */
+  /** Selects further namespaces by label. If undefined, only `namespaces` apply. */
   readonly namespaceSelector: Selector | undefined
 }
 type WeightedTerm = { readonly weight: number; readonly term: AffinityTerm }
@@ -65,7 +66,7 @@ export function podInfo(pod: Pod): PodInfo {
   }
 }
 
-/** Whether `term` means a pod with these labels in that namespace. */
+/** Whether `term` matches a pod with these labels in that namespace. */
 export function matchesAffinityTerm(
   term: AffinityTerm,
   namespace: string,
@@ -93,7 +94,7 @@ function affinityTerm(term: PodAffinityTerm, pod: Pod): AffinityTerm {
   }
 }
 
-/** Ports of the node that the pod's containers take. */
+/** The host ports of the pod's containers and sidecars. */
 export function hostPorts(spec: PodSpec): HostPort[] {
   const sidecars = (spec.initContainers ?? []).filter((container) => container.restartPolicy === 'Always')
   const found: HostPort[] = []

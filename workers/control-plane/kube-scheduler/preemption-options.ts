@@ -1,6 +1,6 @@
-// How far the search for pods to be removed goes.
+// Limits on the search for preemption candidates.
 export type PreemptionOptions = {
-  /** How many candidates are worked out at least, if there are as many, and at least what share of the nodes. */
+  /** The search looks for at least this many candidate nodes, or `candidatePercentage` of the nodes if that is more. */
   readonly leastCandidates: number
   readonly candidatePercentage: number
 }

@@ -1,5 +1,6 @@
-// Makes room for an important pod by removing less important ones: which node, and whom? Pure: the caller evicts.
-// Like plugins/defaultpreemption and framework/preemption.
+// Chooses a node, and the lower-priority pods to evict from it, so that a pod fits. Only pods of strictly lower
+// priority are victims, and PodDisruptionBudgets are respected where possible. The caller does the eviction. Like
+// plugins/defaultpreemption and framework/preemption.
 
 import { fromLabelSelector, matchesSelector } from '../../apimachinery/label-selector.ts'
 import type { PodDisruptionBudget } from '../../apis/policy/types.ts'
@@ -13,10 +14,10 @@ import type { Preemption, Scheduler } from './schedule-one.ts'
 
 type Result = {
   readonly preemption: Preemption | undefined
-  /** Why not. */
+  /** Why preemption is not possible. */
   readonly message: string
   readonly nominatedNode: string | undefined
-  /** Among how many nodes the search drew its start. */
+  /** The number of nodes from which the search drew its random start. */
   readonly searchedCount?: number
 }
 
@@ -49,7 +50,7 @@ export function preempt(
     Math.max(Math.trunc((nodes.length * candidatePercentage) / 100), leastCandidates),
   )
   const offset = nodes.length > 0 ? random.below(nodes.length) : 0
-  // One that keeps to all budgets is worth a longer search.
+  // Keep searching until some candidate violates no PodDisruptionBudget.
   const isEnough = () => candidates.length >= wanted && candidates.some(({ violations }) => violations === 0)
   for (let i = 0; i < nodes.length && !isEnough(); i++) {
     const node = nodes[(offset + i) % nodes.length] as NodeInfo
@@ -85,8 +86,8 @@ function wasPreempted({ pod }: PodInfo): boolean {
 }
 
 /**
- * Removes all less important pods, then puts back as many as the pod leaves room for: first those whose budgets allow no
- * more disruption, and of these, as of the others, the most important first.
+ * Removes all lower-priority pods, and then puts back as many as still leave room for the pod. Those whose eviction
+ * would violate a PodDisruptionBudget are tried first, and within each group the most important first.
  */
 function selectVictims(
   scheduler: Scheduler,
@@ -127,7 +128,7 @@ function selectVictims(
   return rejection ?? { node: original.name, victims: byImportance(victims), violations }
 }
 
-/** Those whose eviction, one after the other, their budgets would no longer allow. Like filterPodsWithPDBViolation. */
+/** The pods whose eviction, in this order, would exceed a PodDisruptionBudget. Like filterPodsWithPDBViolation. */
 function violating(pods: readonly PodInfo[], budgets: readonly PodDisruptionBudget[]): Set<PodInfo> {
   const left = budgets.map(({ status }) => status?.disruptionsAllowed ?? 0)
   const found = new Set<PodInfo>()
@@ -144,7 +145,7 @@ function violating(pods: readonly PodInfo[], budgets: readonly PodDisruptionBudg
   return found
 }
 
-/** Nominated pods of at least the same priority keep their claim. */
+/** Runs the filters with room reserved for nominated pods of equal or higher priority. */
 function checkWithNominated(
   { nominator }: Scheduler,
   pod: PodInfo,
@@ -164,7 +165,7 @@ function checkWithNominated(
   return rejection ?? (ahead.length > 0 ? runFilters(filters, node) : undefined)
 }
 
-/** Like pickOneNodeForPreemption: the least harm, judged by one measure after the other until one node is left. */
+/** Like pickOneNodeForPreemption: applies each criterion in turn, keeping the best candidates, until one is left. */
 function pickCandidate(candidates: readonly Preemption[]): Preemption {
   let left = candidates
   for (const harm of harms) {
@@ -180,7 +181,7 @@ const harms: readonly ((candidate: Preemption) => number)[] = [
   ({ victims }) => victims[0]?.priority ?? 0,
   ({ victims }) => victims.reduce((sum, { priority }) => sum + priority + 2 ** 31, 0),
   ({ victims }) => victims.length,
-  // The later the most important ones started, the less is lost.
+  // Prefer the node whose highest-priority victims started last, since they lose the least work.
   ({ victims }) => {
     const highest = victims[0]?.priority
     const starts = victims.filter(({ priority }) => priority === highest).map(startedAtMs)
@@ -189,16 +190,16 @@ const harms: readonly ((candidate: Preemption) => number)[] = [
 ]
 
 /**
- * The most important first: by priority, then by age. Upstream asks anew for the time of a pod that has not started
- * whenever it compares it, so that of two such pods the one that comes first is the younger: they end up the other way round.
- * Like util.MoreImportantPod under Go's insertion sort.
+ * Sorts by descending priority, and then by start time. Upstream reads the clock on every comparison of a pod that has
+ * not started, so of two such pods the first counts as younger, and their order is reversed. Like util.MoreImportantPod
+ * under Go's insertion sort.
  */
 function byImportance(pods: readonly PodInfo[]): PodInfo[] {
   return pods.toReversed().sort((a, b) => {
     if (a.priority !== b.priority) return b.priority - a.priority
     const [startedA, startedB] = [startedAtMs(a), startedAtMs(b)]
     if (startedA !== startedB) return startedA - startedB
-    // Those that started in the same second stay as they were.
+    // Pods that started in the same second keep their order.
     return a.pod.status?.startTime === undefined ? 0 : pods.indexOf(a) - pods.indexOf(b)
   })
 }

@@ -1,18 +1,19 @@
-// How pods that name a scheduler are scheduled. There is one profile unless a configuration says otherwise.
+// A scheduling profile: the plugins and settings for pods with one `schedulerName`. Without a configuration file, there
+// is only the default profile.
 import type { Plugin } from './plugin.ts'
 import { plugins } from './plugins/registry.ts'
 import { defaultPreemptionOptions, type PreemptionOptions } from './preemption-options.ts'
 
 export type Profile = {
-  /** The pods it is for: those with this `spec.schedulerName`. */
+  /** The profile applies to pods with this `spec.schedulerName`. */
   readonly schedulerName: string
-  /** In the order in which they are asked. */
+  /** In the order in which they run. */
   readonly plugins: readonly Plugin[]
-  /** After how many feasible nodes, in percent, the search may end; 0: by the number of nodes. */
+  /** The search stops once this percentage of the nodes is found feasible. With 0, it adapts to the cluster's size. */
   readonly percentageOfNodesToScore: number
-  /** Undefined: less important pods never make way. */
+  /** Undefined disables preemption. */
   readonly preemption: PreemptionOptions | undefined
-  /** Whether DynamicResources has a say when no node fits. */
+  /** Whether the PostFilter of DynamicResources is enabled. */
   readonly deallocatesClaims: boolean
   readonly volumeBindTimeoutMs: number
 }

@@ -1,4 +1,5 @@
-// What pods ask for and nodes offer, as plain numbers: summed once a pod, then only added and compared.
+// Pod requests and node allocatable resources as plain numbers. Quantities are parsed and summed once per pod, and
+// afterwards only added and compared.
 import { integerValue, milliValue } from '../../apimachinery/quantity.ts'
 import type { Container, Pod, PodSpec, PodStatus } from '../../apis/core/types.ts'
 
@@ -13,7 +14,7 @@ export type Resources = {
 type ResourceList = Readonly<Record<string, string>> | undefined
 type Sums = Map<string, number>
 
-/** What a container counts for in scoring when it asks for nothing, so that not all such pods go to one node. */
+/** The requests that scoring assumes for a container without any, so that such pods do not all go to one node. */
 const nonZeroMilliCpu = 100
 const nonZeroMemory = 200 * 1024 * 1024
 
@@ -22,7 +23,7 @@ export function podRequests(spec: PodSpec): Resources {
   return toResources(podSums(spec, containerSums))
 }
 
-/** What a pod takes of its node, and the same with a minimum for containers that ask for no CPU or memory. */
+/** A pod's requests. `nonZeroRequests` substitutes the defaults for containers without a CPU or memory request. */
 export function takenByPod(pod: Pod): { readonly requests: Resources; readonly nonZeroRequests: Resources } {
   const { spec, status } = pod
   const ofContainer =
@@ -33,12 +34,12 @@ export function takenByPod(pod: Pod): { readonly requests: Resources; readonly n
   return { requests, nonZeroRequests: isSame ? requests : nonZero }
 }
 
-/** Its spec is not as it was at first. */
+/** Whether the spec has changed since the pod was created. */
 function mayBeResized({ metadata }: Pod): boolean {
   return (metadata.generation ?? 1) > 1
 }
 
-/** Whether the node gave the pod more or less since; nothing but CPU and memory changes. */
+/** Whether the pod's effective requests have changed. Only CPU and memory can be resized. */
 export function wasResized(old: Pod, pod: Pod): boolean {
   if (!mayBeResized(pod)) return false
   const [before, after] = [takenByPod(old).requests, takenByPod(pod).requests]
@@ -59,7 +60,9 @@ function podSums(spec: PodSpec, ofContainer: (container: Container) => Sums): Su
   return sums
 }
 
-/** Init containers run one after the other, beside the sidecars started before them; sidecars also count for good. */
+/**
+ * The peak during initialization: each init container runs alongside the sidecars before it. Adds sidecars to `sums`.
+ */
 function initSums(containers: readonly Container[], sums: Sums, ofContainer: (container: Container) => Sums): Sums {
   const most: Sums = new Map()
   const sidecars: Sums = new Map()
@@ -81,7 +84,9 @@ function containerSums(container: Container): Sums {
   return sumsOf(container.resources?.requests)
 }
 
-/** While a container is resized, the more of what it has and is to have; of what its node does not have, nothing. */
+/**
+ * During a resize, the maximum of the desired, allocated and actual requests. An infeasible desired value is ignored.
+ */
 function resizedSums(container: Container, status: PodStatus): Sums {
   const { containerStatuses = [], initContainerStatuses = [], conditions = [] } = status
   const told = [...containerStatuses, ...initContainerStatuses].find(({ name }) => name === container.name)
@@ -100,7 +105,7 @@ function withMinimum(asked: Sums): Sums {
   return sums
 }
 
-/** Amounts by list: objects never change and containers of one template share theirs. */
+/** Caches parsed resource lists. They are immutable, and shared by the containers of one template. */
 const known = new WeakMap<object, Sums>()
 const none: Sums = new Map()
 

@@ -1,5 +1,8 @@
-// One scheduling cycle: which node shall this pod run on? Synchronous and pure, but for the dice and the place where the
-// last search ended. Binding, events and queues are the caller's. Like pkg/scheduler/schedule_one.go schedulingCycle.
+// One scheduling cycle: filter the nodes, score the feasible ones and choose the best. Like schedulingCycle in
+// pkg/scheduler/schedule_one.go.
+//
+// The cycle is synchronous and makes no API calls. Apart from caches, it changes only the RNG, the recorded choices and
+// the start node of the next search. The caller handles binding, Events and queues.
 import type { PodDisruptionBudget } from '../../apis/policy/types.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Random } from '../../simulation/random.ts'
@@ -16,16 +19,16 @@ import type { Profile } from './profile.ts'
 
 export type Scheduler = {
   readonly plugins: readonly Plugin[]
-  /** Where and how the plugins were configured otherwise than by default; answers that nodes gave are kept apart by it. */
+  /** Set for a profile other than the default. Cached filter results are kept per profile. */
   readonly profile?: Profile
   readonly cache: NodeCache
   readonly nominator: Nominator
   readonly random: Random
   /** Absent in a dry run. */
   readonly choices?: Host['choices']
-  /** What preemption must heed, as far as it can; absent: there are none. */
+  /** The PodDisruptionBudgets that preemption respects where possible. Absent means none. */
   readonly budgets?: () => readonly PodDisruptionBudget[]
-  /** Where the next search begins, so that all nodes have their turn. */
+  /** Where the next search starts, so that all nodes get evaluated over time. */
   nextStartNode: number
   /** Absent until the first failure, and in a dry run. */
   failures?: FailureCache<Outcome>
@@ -34,12 +37,12 @@ export type Scheduler = {
 type PluginScores = {
   readonly plugin: string
   readonly weight: number
-  /** By feasible node. */
+  /** Indexed like the feasible nodes. */
   readonly raw: readonly number[]
   readonly normalized: readonly number[]
 }
 
-/** All that a cycle found out. */
+/** The result of a scheduling cycle. */
 export type Outcome = {
   /** The node chosen, or ''. */
   readonly node: string
@@ -47,17 +50,17 @@ export type Outcome = {
   readonly scores: readonly PluginScores[]
   readonly totals: readonly number[]
   readonly diagnosis: Diagnosis
-  /** The filters that no node passed; undefined when one did, or when none was looked at. */
+  /** The filters that rejected every node. Undefined if a node passed, or if none was evaluated. */
   readonly filters: readonly NodeFilter[] | undefined
   /** The text of FailedScheduling; '' when a node was found, and until the failure is explained (failed-scheduling.ts). */
   readonly message: string
-  /** Pods to be removed so that this one fits later. */
+  /** The preemption that would make room for the pod. */
   readonly preemption: Preemption | undefined
   /** The node to nominate: '' clears a nomination, undefined leaves it as it is. */
   readonly nominatedNode: string | undefined
 }
 
-/** Below this many nodes all are looked at. */
+/** The minimum number of feasible nodes to find. In a smaller cluster, all nodes are evaluated. */
 const leastNodesToFind = 100
 const leastPercentageToFind = 5
 
@@ -96,7 +99,7 @@ function recordedNode(
   return find(choices?.choose('node', subject, best.name, (name) => find(name) !== undefined)) ?? best
 }
 
-/** Asks every plugin once about the pod; undefined when one says that no node will do. */
+/** Prepares each plugin's filter for the pod. Returns undefined if a plugin rejects the pod for all nodes. */
 function preFilter({ plugins, cache }: Scheduler, pod: PodInfo, diagnosis: Diagnosis): NodeFilter[] | undefined {
   const filters: NodeFilter[] = []
   for (const plugin of plugins) {
@@ -145,12 +148,12 @@ function findNodes(
   return feasible
 }
 
-/** Without scores the first node will do. */
+/** Without score plugins, the first feasible node is enough. */
 function hasScoring({ plugins }: Scheduler): boolean {
   return plugins.some(({ score }) => score !== undefined)
 }
 
-/** Like numFeasibleNodesToFind: of many nodes some will do, the fewer percent the more there are. */
+/** Like numFeasibleNodesToFind. The percentage falls as the cluster grows: 42% of 1,000 nodes, and 10% of 5,000. */
 export function feasibleNodesToFind(nodeCount: number, configured = 0): number {
   if (nodeCount < leastNodesToFind) return nodeCount
   const byCount = Math.max(50 - Math.trunc(nodeCount / 125), leastPercentageToFind)
@@ -158,7 +161,7 @@ export function feasibleNodesToFind(nodeCount: number, configured = 0): number {
   return Math.max(Math.trunc((nodeCount * percentage) / 100), leastNodesToFind)
 }
 
-/** What is to be asked of every node. The filters that look at nothing but the node come first, and are remembered. */
+/** Builds the check for a node. The results of the leading filters that depend only on the node are cached. */
 function nodeCheck(
   { cache, nominator, profile }: Scheduler,
   pod: PodInfo,
@@ -175,7 +178,9 @@ function nodeCheck(
   return (node) => checkCrowded(nominator.ahead(node.name, pod), filters, node) ?? ask(node)
 }
 
-/** Pods nominated to the node are counted as there, and then as not there: neither must be in the way. */
+/**
+ * Runs the filters as if the nominated pods were on the node. The caller also runs them without, and both must pass.
+ */
 function checkCrowded(
   ahead: readonly PodInfo[],
   filters: readonly NodeFilter[],
@@ -219,7 +224,7 @@ function scoreWith(
   return { plugin: name, weight, raw, normalized }
 }
 
-/** The index of the highest total; equals have the same chance. */
+/** The index of the highest total. Ties are broken uniformly at random. */
 function pickHighest(totals: readonly number[], random: Random): number {
   let best = 0
   let equals = 1
@@ -251,6 +256,6 @@ function chosen(
 export type Preemption = {
   readonly node: string
   readonly victims: readonly PodInfo[]
-  /** How many of the victims go against what their budgets allow. */
+  /** The number of victims whose eviction violates a PodDisruptionBudget. */
   readonly violations: number
 }

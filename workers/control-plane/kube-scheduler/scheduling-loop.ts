@@ -1,5 +1,8 @@
-// Takes one pod after the other from the queue, has a node chosen for it and binds it; what follows when there is none is
-// in failed-scheduling.ts. Like pkg/scheduler/schedule_one.go ScheduleOne.
+// The scheduler's main loop: it pops a pod, runs a scheduling cycle, and binds the pod to the chosen node. Failures go
+// to failed-scheduling.ts. Like ScheduleOne in pkg/scheduler/schedule_one.go.
+//
+// Cycles run one at a time, and bindings concurrently. A pod is assumed in the cache before the next cycle starts, and
+// forgotten if its binding fails.
 
 import { sameJson } from '../../apimachinery/deep-equal.ts'
 import { claimsOf } from '../../apis/core/pod/volume-claims.ts'
@@ -16,7 +19,7 @@ import type { QueuedPod } from './scheduling-queue.ts'
 import { recordVerdict, verdictOf } from './verdict.ts'
 import { needsVolumes } from './volumes.ts'
 
-/** What a cycle costs in time; upstream manages about as many pods a second. */
+/** The virtual duration of a cycle, which gives about the throughput of upstream. */
 const cycleMs = 1
 
 export class SchedulingLoop {
@@ -37,13 +40,13 @@ export class SchedulingLoop {
     })
   }
 
-  /** Begins to schedule: this instance leads. */
+  /** Starts scheduling. Called when this instance becomes the leader. */
   lead(): void {
     this.#leading = true
     this.wake()
   }
 
-  /** Must be called when the queue may have something to give. */
+  /** Must be called whenever the queue may have gained a pod. */
   wake(): void {
     if (this.#busy || !this.#leading) return this.#tellState()
     if (!this.#options.queue.hasNext) return this.#tellState()
@@ -90,7 +93,10 @@ export class SchedulingLoop {
     }
   }
 
-  /** Binds in the background; the next pod is scheduled as if that had succeeded. */
+  /**
+   * Assumes the pod on the node and binds it asynchronously, so the next cycle proceeds as if the binding had
+   * succeeded.
+   */
   #bind(queued: QueuedPod, node: string): void {
     const { cache, nominator, client, recorderFor, devices } = this.#options
     const { info } = queued
@@ -127,7 +133,7 @@ export class SchedulingLoop {
     })
   }
 
-  /** Volumes that wait for a consumer are bound, or made, before the pod is. */
+  /** Binds or provisions WaitForFirstConsumer volumes before the pod is bound. */
   async #bindVolumes(pod: PodInfo, node: string): Promise<void> {
     const { volumes, cache, schedulerFor } = this.#options
     const info = cache.get(node)

@@ -1,5 +1,9 @@
-// Pods that wait for a node: active (to be tried now), in back-off (soon), unschedulable (when something changes).
-// Like pkg/scheduler/backend/queue. Time comes in as an argument, so the queue itself waits for nothing.
+// The scheduling queue. Like pkg/scheduler/backend/queue. A pending pod is in at most one of three queues:
+// - active: ready to be scheduled, in priority order;
+// - backoff: waiting for its retry delay;
+// - unschedulable: waiting for a cluster event that may help it, or for a gate to open.
+//
+// The current time is always an argument, so the queue has no timers of its own.
 import type { ClusterEvent, Rejection } from './framework.ts'
 import { concerns, mayHelp, type Plugin } from './plugin.ts'
 import { PodHeap } from './pod-heap.ts'
@@ -8,48 +12,48 @@ import type { PodInfo } from './pod-info.ts'
 export type QueuedPod = {
   readonly uid: string
   info: PodInfo
-  /** When it was put into the queue it is in. */
+  /** When it entered its current queue. */
   enteredMs: number
-  /** Order of entry, for pods that entered at the same time. */
+  /** A sequence number that orders pods with the same `enteredMs`. */
   entered: number
-  /** Attempts that found no node, and errors in a row. Both lengthen the back-off. */
+  /** The number of attempts that found no node, and of consecutive errors. Each lengthens its backoff. */
   unschedulableCount: number
   errorCount: number
   backoffEndsMs: number
-  /** Plugins that said no: their hints decide which events bring the pod back. */
+  /** The plugins that rejected it. Their hints decide which events requeue it. */
   rejectedBy: ReadonlySet<string>
-  /** A plugin that keeps the pod from queueing at all. */
+  /** The rejection that keeps it out of the active queue, if it is gated. */
   gate: Rejection | undefined
   /** The trace record that put the pod into its queue. */
   cause: number
 }
 
-/** How long pods wait that found no node: longer from try to try, up to the most. */
+/** The initial and maximum delay of the exponential backoff between attempts. */
 export type Backoff = { readonly initialMs: number; readonly mostMs: number }
 export const defaultBackoff: Backoff = { initialMs: 1000, mostMs: 10_000 }
-/** What the queue has to know of a profile. */
+/** The part of a profile that the queue needs. */
 type QueueProfile = { readonly schedulerName: string; readonly plugins: readonly Plugin[] }
-/** Pods nothing has happened for are tried again after this long. */
+/** An unschedulable pod is retried after this long, even without a helpful event. */
 const flushAfterMs = 5 * 60_000
 
 export class SchedulingQueue {
-  /** By the name of the scheduler whose profile they belong to, then by their own. */
+  /** Plugins by scheduler name, and then by plugin name. */
   readonly #profiles: ReadonlyMap<string, ReadonlyMap<string, Plugin>>
   readonly #names: readonly string[]
   readonly #fallback: ReadonlyMap<string, Plugin>
   readonly #backoffTimes: Backoff
   readonly #active = new PodHeap<QueuedPod>(isMoreUrgent)
   readonly #backoff = new PodHeap<QueuedPod>(endsEarlier)
-  /** Pods in back-off after an error: unlike the others they sit it out even when there is nothing else to do. */
+  /** Pods in backoff after an error. Unlike the others, they wait it out even if the active queue is empty. */
   readonly #errorBackoff = new PodHeap<QueuedPod>(endsEarlier)
   readonly #unschedulable = new Map<string, QueuedPod>()
-  /** Unschedulable pods by the plugins that rejected them, '' for none; so that an event asks only those it may help. */
+  /** Unschedulable pods by rejecting plugin ('' for none), so that an event checks only the pods that it may help. */
   readonly #rejected = new Map<string, Set<QueuedPod>>()
   #entered = 0
-  /** What plugins keep pods from queueing for, where that is only known once the program runs. */
+  /** Gates by plugin name, for plugins that register theirs only at run time. */
   readonly gates = new Map<string, (pod: PodInfo) => Rejection | undefined>()
 
-  /** Pods with another scheduler than these are taken as the first one's. */
+  /** A pod with an unknown scheduler name gets the first profile. */
   constructor(profiles: readonly QueueProfile[], backoff = defaultBackoff) {
     const byName = (plugins: readonly Plugin[]) => new Map(plugins.map((plugin) => [plugin.name, plugin]))
     this.#profiles = new Map(profiles.map(({ schedulerName, plugins }) => [schedulerName, byName(plugins)]))
@@ -66,12 +70,12 @@ export class SchedulingQueue {
     }
   }
 
-  /** Whether `next` has something to give. */
+  /** Whether `next` would return a pod. */
   get hasNext(): boolean {
     return this.#active.size > 0 || this.#backoff.size > 0
   }
 
-  /** A new pod, or one that waits already and is to be tried again. */
+  /** Adds a new pod, or requeues one that is already pending. */
   add(info: PodInfo, nowMs: number, cause: number): void {
     const known = this.#take(info.uid)
     const queued: QueuedPod = known ?? {
@@ -91,7 +95,7 @@ export class SchedulingQueue {
     this.#enqueue(queued, nowMs)
   }
 
-  /** A waiting pod that the API changed: it moves only when the change could help. */
+  /** Updates a pending pod. An unschedulable one is requeued only if the change could help it. */
   update(info: PodInfo, event: ClusterEvent, nowMs: number, cause: number): void {
     const waiting = this.#waiting(info.uid)
     if (waiting) {
@@ -104,7 +108,7 @@ export class SchedulingQueue {
     if (queued.gate || this.#isHelped(queued, event)) this.#requeue(queued, nowMs, cause)
   }
 
-  /** Takes over what changed of a waiting pod without trying it again. */
+  /** Updates a pending pod without requeuing it. */
   refresh(info: PodInfo): void {
     const waiting = this.#waiting(info.uid) ?? this.#unschedulable.get(info.uid)
     if (waiting) waiting.info = info
@@ -114,7 +118,7 @@ export class SchedulingQueue {
     this.#take(uid)
   }
 
-  /** The most urgent pod; when none is active, one whose back-off is not over yet: there is nothing better to do. */
+  /** Pops the first active pod. If there is none, it pops a pod from backoff early, since the scheduler is idle. */
   next(): QueuedPod | undefined {
     return this.#active.pop() ?? this.#backoff.pop()
   }
@@ -134,7 +138,7 @@ export class SchedulingQueue {
     }
   }
 
-  /** Puts back a pod whose cycle failed for no fault of the pod: it is tried again after a back-off. */
+  /** Puts back a pod whose cycle ended in an error. It is retried after a backoff. */
   addAfterError(queued: QueuedPod, nowMs: number): void {
     queued.errorCount++
     queued.rejectedBy = new Set()
@@ -143,7 +147,7 @@ export class SchedulingQueue {
     this.#errorBackoff.push(queued)
   }
 
-  /** Something happened: pods it may help go back to the queue. */
+  /** Requeues the unschedulable pods that an event may help. */
   moveFor(event: ClusterEvent, nowMs: number, cause: number): void {
     for (const queued of [...(this.#rejected.get('') ?? [])]) this.#requeue(queued, nowMs, cause)
     for (const name of this.#names)
@@ -153,13 +157,13 @@ export class SchedulingQueue {
       }
   }
 
-  /** What a plugin keeps pods from queueing for may be there now. */
+  /** Rechecks the pods that a plugin has gated. */
   openGates(plugin: string, nowMs: number, cause: number): void {
     for (const queued of [...this.#unschedulable.values()])
       if (queued.gate?.plugin === plugin) this.#requeue(queued, nowMs, cause)
   }
 
-  /** Brings one pod back whatever its plugins say. */
+  /** Requeues an unschedulable pod, regardless of its plugins' hints. */
   activate(uid: string, nowMs: number, cause: number): void {
     const queued = this.#unschedulable.get(uid)
     if (queued) this.#requeue(queued, nowMs, cause)
@@ -171,13 +175,13 @@ export class SchedulingQueue {
       while (heap.first && heap.first.backoffEndsMs <= nowMs) this.#activate(heap.pop() as QueuedPod, nowMs)
   }
 
-  /** Pods that have waited too long are tried again for good measure. */
+  /** Requeues pods that have been unschedulable for too long, in case an event was missed. */
   flushUnschedulable(nowMs: number): void {
     for (const queued of this.#unschedulable.values())
       if (!queued.gate && nowMs - queued.enteredMs > flushAfterMs) this.#requeue(queued, nowMs, 0)
   }
 
-  /** Whether a plugin of that name looks at such events at all. */
+  /** Whether the plugin of that name, in any profile, has a hint for this type of event. */
   #concerns(name: string, event: ClusterEvent): boolean {
     for (const plugins of this.#profiles.values()) {
       const plugin = plugins.get(name)
@@ -208,14 +212,14 @@ export class SchedulingQueue {
     })
   }
 
-  /** Takes a pod out of the unschedulable ones: into back-off as long as that lasts, else to the active ones. */
+  /** Moves an unschedulable pod to the backoff queue, or to the active queue if its backoff has expired. */
   #requeue(queued: QueuedPod, nowMs: number, cause: number): void {
     queued.cause = cause
     this.#leaveUnschedulable(queued)
     this.#enqueue(queued, nowMs)
   }
 
-  /** Makes a pod wait for its turn unless a plugin keeps it from queueing. */
+  /** Queues a pod, or keeps it with the unschedulable pods if a plugin gates it. */
   #enqueue(queued: QueuedPod, nowMs: number): void {
     queued.gate = undefined
     for (const plugin of this.#pluginsOf(queued.info).values())

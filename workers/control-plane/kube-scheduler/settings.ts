@@ -1,14 +1,14 @@
-// What kube-scheduler was started with. Unless it is given a configuration, flags say all there is to say.
+// The settings of kube-scheduler. They come from flags, unless `--config` is given.
 import { type LeaseSettings, leaseSettings } from '../../client-go/controller-options.ts'
 import type { Flags } from '../../lib/flags/pflag.ts'
 import { defaultProfile, type Profile } from './profile.ts'
 import { type Backoff, defaultBackoff } from './scheduling-queue.ts'
 
 export type Settings = {
-  /** At least one; the first is told of in what is not a single pod's business. */
+  /** At least one. The first is the default for anything that is not specific to a pod. */
   readonly profiles: readonly Profile[]
   readonly backoff: Backoff
-  /** '' for that of a pod's service account. */
+  /** '' selects the in-cluster configuration. */
   readonly kubeconfig: string
   readonly qps: number
   readonly burst: number

@@ -1,4 +1,5 @@
-// Which pods belong together by default: those of the same Services and the same controller. Like plugins/helper/spread.go.
+// The default selector for topology spread, which combines those of a pod's Services and controller. Like
+// plugins/helper/spread.go.
 import {
   formatSelector,
   fromLabelSelector,

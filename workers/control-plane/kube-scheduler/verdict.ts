@@ -1,11 +1,11 @@
-// What a scheduling cycle found out, as the trace shows it: every node with its rejection or its scores.
+// Records the result of a scheduling cycle in the trace, with each node's rejection or scores.
 import type { Host } from '../../simulation/host.ts'
 import type { Rejection } from './framework.ts'
 import type { NodeCache } from './node-cache.ts'
 import type { PodInfo } from './pod-info.ts'
 import type { Outcome } from './schedule-one.ts'
 
-/** The page's view of a verdict; `nodes` is worked out when somebody looks. */
+/** A scheduling decision as the page shows it. `nodes` is computed on access. */
 export type Verdict = {
   readonly chosen: string
   readonly message: string
@@ -29,17 +29,17 @@ type NodeVerdict = {
   }[]
 }
 
-/** More nodes than these are not told one by one: of those that passed, the best. */
+/** The maximum number of nodes to record. Of the feasible ones, those with the highest scores are kept. */
 const mostPassed = 30
 const mostRejected = 40
 
-/** Tells the trace what was decided of a pod; returns the record's id. */
+/** Records the decision in the trace, and returns the record's ID. */
 export function recordVerdict(host: Host, { pod, namespace, uid }: PodInfo, verdict: Verdict): number {
   const about = { group: '', kind: 'Pod', namespace, name: pod.metadata.name, uid }
   return host.trace.decision('schedule', about, verdict)
 }
 
-/** Keeps bare numbers, packed: many verdicts are kept and few are ever looked at. */
+/** Packs the scores into a typed array, because many decisions are retained and few are ever viewed. */
 export function verdictOf(outcome: Outcome, cache: NodeCache): Verdict {
   const { node, message, feasible, diagnosis, preemption } = outcome
   const told = toldIndexes(outcome)
@@ -75,7 +75,7 @@ export function verdictOf(outcome: Outcome, cache: NodeCache): Verdict {
   }
 }
 
-/** A row for each node told of: its total, then raw and normalized score of each plugin. */
+/** One row per recorded node: its total, and then each plugin's raw and normalized score. */
 function packed({ scores, totals }: Outcome, told: readonly number[]): Int32Array {
   const numbers = new Int32Array(told.length * (scores.length * 2 + 1))
   let at = 0
@@ -93,7 +93,7 @@ function refusal(name: string, rejectedBy: string, reasons: readonly string[]): 
   return { name, rejectedBy, reasons, total: 0, scores: [] }
 }
 
-/** Indexes of the feasible nodes to tell of, the best first; the chosen one is always among them. */
+/** The indexes of the feasible nodes to record: all, or the best if there are too many. Includes the chosen node. */
 function toldIndexes({ feasible, totals, node }: Outcome): number[] {
   if (feasible.length <= mostPassed) return [...feasible.keys()]
   const told: number[] = []
@@ -109,7 +109,7 @@ function toldIndexes({ feasible, totals, node }: Outcome): number[] {
   return told
 }
 
-/** Apart from the verdict, which would otherwise keep the list of all feasible nodes alive. */
+/** A separate function, so that the result's closure does not retain the list of all feasible nodes. */
 function namesOf({ feasible }: Outcome, told: readonly number[]): string[] {
   return told.map((i) => feasible[i]?.name ?? '')
 }

@@ -1,5 +1,5 @@
-// Gives pods their volumes on the node that was chosen: those that are there, or new ones.
-// Like PreBind of pkg/scheduler/framework/plugins/volumebinding.
+// Binds a pod's claims to existing volumes on the chosen node, or triggers provisioning there. Like PreBind in
+// pkg/scheduler/framework/plugins/volumebinding.
 
 import { claimsOf } from '../../apis/core/pod/volume-claims.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../apis/core/types.ts'
@@ -27,9 +27,9 @@ export class VolumeBinder {
   readonly #host: Host
   readonly #client: RestClient
   readonly #claims: Informer<PersistentVolumeClaim>
-  /** Which nodes a pod's volumes allow. */
+  /** The volume filters, backed by this binder's caches. */
   readonly view: VolumeFilter
-  /** Volumes that were given to claims of pods and do not say so yet: name to the claim's key. */
+  /** Volumes that are assumed for a claim, but whose claimRef is not cached yet. Maps volume names to claim keys. */
   readonly #assumed = new Map<string, string>()
   readonly #waiting = new Set<Signal>()
 
@@ -65,7 +65,7 @@ export class VolumeBinder {
     })
   }
 
-  /** Gives the pod its volumes on the node, or has them made there; resolves when all are bound. Like PreBind. */
+  /** Binds or provisions the pod's volumes on the node, and resolves when all claims are bound. Like PreBind. */
   async bind(pod: Pod, node: NodeInfo, timeoutMs = bindTimeoutMs): Promise<void> {
     const unbound = claimsOf(pod)
       .map((one) => this.#claims.get(`${pod.metadata.namespace}/${one}`))
@@ -131,7 +131,7 @@ export class VolumeBinder {
     }
   }
 
-  /** Throws when whoever makes the volume has given up: then another node may do. */
+  /** Throws if the provisioner has given up by removing the selected node, so that another node can be tried. */
   #isSettled({ metadata }: PersistentVolumeClaim, asked: Set<string>): boolean {
     const key = `${metadata.namespace}/${metadata.name}`
     const claim = this.#claims.get(key)

@@ -1,5 +1,5 @@
-// Where a pod's disks are taken, in another zone, or one too many for the node. Reads only. Like
-// pkg/scheduler/framework/plugins/volumerestrictions, volumezone and nodevolumelimits/csi.go.
+// Read-only filters for volume conflicts, zones and attach limits. Like volumerestrictions, volumezone and
+// nodevolumelimits/csi.go in pkg/scheduler/framework/plugins.
 
 import { claimsOf } from '../../apis/core/pod/volume-claims.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '../../apis/core/types.ts'
@@ -33,7 +33,7 @@ const tooManyVolumes: Rejection = {
   reasons: ['node(s) exceed max volume count'],
 }
 
-/** Disks that only one may have, and claims that only one pod may have. Undefined: the pod has neither. */
+/** The filter for exclusive disks and ReadWriteOncePod claims. Undefined if the pod has neither. */
 export function restrictionsOf({ pod, namespace }: PodInfo, storage: Storage, cache: NodeList): NodeFilter | undefined {
   const disks = (pod.spec.volumes ?? []).filter(isExclusiveDisk)
   const claims = claimsOf(pod)
@@ -60,7 +60,7 @@ export function restrictionsOf({ pod, namespace }: PodInfo, storage: Storage, ca
   }
 }
 
-/** Two may share a disk as long as both only read; of Amazon's not even then. */
+/** Two pods may share a disk if both mount it read-only, except for an AWS EBS volume. */
 function collide(a: Volume, b: Volume): boolean {
   const reads = (one?: { readonly readOnly?: boolean | undefined }) => one?.readOnly === true
   const { gcePersistentDisk: gce, awsElasticBlockStore: aws, iscsi, rbd } = a
@@ -78,7 +78,7 @@ const zoneKeys: Readonly<Record<string, string>> = {
   'failure-domain.beta.kubernetes.io/region': 'topology.kubernetes.io/region',
 }
 
-/** Bound volumes with labels of zones are reached from there only. Nodes that are in no zone are left alone. */
+/** A bound volume with zone or region labels is usable only there. Nodes without such labels always pass. */
 export function zonesOf({ pod, namespace }: PodInfo, storage: Storage): NodeFilter | undefined {
   const wanted: { readonly key: string; readonly values: readonly string[] }[] = []
   for (const volume of boundVolumes(pod, namespace, storage))
@@ -95,7 +95,7 @@ export function zonesOf({ pod, namespace }: PodInfo, storage: Storage): NodeFilt
   }
 }
 
-/** As many volumes of a driver as the node's CSINode allows, each counted once however many pods share it. */
+/** Enforces the CSINode's limit per driver. A volume that several pods share counts once. */
 export function limitsOf(pod: PodInfo, storage: Storage): NodeFilter | undefined {
   const own = csiVolumes(pod, storage)
   if (own.size === 0) return undefined
@@ -115,7 +115,7 @@ function exceeds(node: NodeInfo, own: ReadonlyMap<string, string>, storage: Stor
   })
 }
 
-/** Drivers by volume: those that are there, and those that will be made for claims. */
+/** The CSI driver of each of the pod's volumes, including those that have yet to be provisioned. */
 function csiVolumes({ pod, namespace }: PodInfo, storage: Storage): ReadonlyMap<string, string> {
   const found = new Map<string, string>()
   for (const name of claimsOf(pod)) {
@@ -142,7 +142,7 @@ function volumeOf({ spec }: PersistentVolumeClaim, storage: Storage): Persistent
   return spec.volumeName ? storage.volume(spec.volumeName) : undefined
 }
 
-/** What is known of the cluster's storage. */
+/** Read access to the cached storage objects. */
 export type Storage = {
   /** By `namespace/name`. */
   claim(key: string): PersistentVolumeClaim | undefined
@@ -150,6 +150,6 @@ export type Storage = {
   volumes(): readonly PersistentVolume[]
   storageClass(name: string): StorageClass | undefined
   csiNode(name: string): CSINode | undefined
-  /** Whether the volume was given to a claim and does not say so yet. */
+  /** Whether the volume is assumed for a claim, but its claimRef is not cached yet. */
   isAssumed(volume: string): boolean
 }

@@ -1,5 +1,5 @@
-// Where the volumes of a pod allow it to run: the nodes that bound volumes reach, and those where volumes for the others can
-// be had. Reads only. Like pkg/scheduler/framework/plugins/volumebinding.
+// A read-only filter for a pod's claims. A node passes if it can reach the bound volumes, and if each unbound claim can
+// be bound or provisioned there. Like pkg/scheduler/framework/plugins/volumebinding.
 
 import { matchesLabelSelector } from '../../apimachinery/label-selector.ts'
 import { integerValue } from '../../apimachinery/quantity.ts'
@@ -43,7 +43,7 @@ export class VolumeFilter {
     return limitsOf(pod, this.storage)
   }
 
-  /** What nodes the claims of a pod allow; a rejection when they allow none. */
+  /** The filter for the pod's claims, or a rejection if no node can satisfy them. */
   filter({ pod }: PodInfo): NodeFilter | Rejection | undefined {
     const bound: PersistentVolume[] = []
     const delayed: PersistentVolumeClaim[] = []
@@ -98,7 +98,7 @@ export class VolumeFilter {
     return this.storage.storageClass(spec.storageClassName ?? '')
   }
 
-  /** The smallest volume on the node that suits the claim and is nobody's. */
+  /** The smallest available volume that matches the claim and is reachable from the node. */
   match(claim: PersistentVolumeClaim, node: NodeInfo, taken: ReadonlySet<string>): PersistentVolume | undefined {
     const size = ({ spec }: PersistentVolume) => integerValue(spec.capacity?.['storage'])
     const { storageClassName, accessModes = [], selector, resources, volumeMode = 'Filesystem' } = claim.spec

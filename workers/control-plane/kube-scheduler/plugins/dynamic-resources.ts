@@ -1,5 +1,5 @@
-// Lets a pod run only where the devices that it claims can be had. Like plugins/dynamicresources; what that takes is in
-// devices/, which is fetched for the first pod with claims.
+// Filters nodes by whether the pod's device claims can be allocated there. Like plugins/dynamicresources. The
+// allocation is in devices/, which is loaded lazily for the first pod with claims.
 import type { Plugin } from '../plugin.ts'
 
 export const dynamicResources: Plugin = {

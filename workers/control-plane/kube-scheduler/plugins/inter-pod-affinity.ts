@@ -1,4 +1,5 @@
-// Keeps pods together or apart, as their affinity and that of the pods already there demands. Like plugins/interpodaffinity.
+// Filters and scores nodes by the pod affinity and anti-affinity of both the incoming pod and the existing pods. Like
+// plugins/interpodaffinity.
 import { isOwnChange, maxNodeScore, type NodeFilter, type NodeScorer, type Rejection } from '../framework.ts'
 import type { NodeCache } from '../node-cache.ts'
 import type { NodeInfo } from '../node-info.ts'
@@ -24,9 +25,9 @@ const existingAntiAffinity: Rejection = {
 }
 
 export type AffinityOptions = {
-  /** What a required affinity of a pod already there counts for when the new pod is what it wants beside it. */
+  /** The score weight of an existing pod's required affinity term that matches the incoming pod. */
   readonly hardPodAffinityWeight: number
-  /** Scores only pods that have wishes of their own. */
+  /** Skips scoring for a pod without preferred terms of its own. */
   readonly ignorePreferredTermsOfExistingPods: boolean
 }
 
@@ -59,14 +60,14 @@ export function interPodAffinityWith(options: AffinityOptions): Plugin {
 }
 
 /**
- * Whether a pod that has found its place is what the waiting one wants beside it. A namespaceSelector that does not select
- * all namespaces selects none here, as upstream: who waits for such a pod is only tried again for another reason.
+ * Whether a scheduled pod matches the pending pod's required affinity. As upstream, a non-empty namespaceSelector
+ * matches nothing here, so a pod that waits on one is requeued only by other events.
  */
 function isWanted(other: PodInfo, { requiredAffinity: terms }: PodInfo): boolean {
   return terms.length > 0 && terms.every((term) => matches(term, other, noLabels))
 }
 
-/** Whether one of two pods keeps the other away. */
+/** Whether either pod's required anti-affinity matches the other. */
 function isUnwanted(other: PodInfo, pod: PodInfo): boolean {
   return (
     pod.requiredAntiAffinity.some((term) => matches(term, other, noLabels)) ||
@@ -82,10 +83,10 @@ function matches(term: AffinityTerm, pod: PodInfo, namespaceLabels: NamespaceLab
   return matchesAffinityTerm(term, pod.namespace, pod.labels, namespaceLabels)
 }
 
-/** How many pods (or terms) speak for or against each value of each topology key. */
+/** Counts or weights, by topology key and value. */
 class TopologyCounts {
   readonly #counts = new Map<string, Map<string, number>>()
-  /** Where those for and those against are equal, somebody has still spoken. */
+  /** Keeps entries whose weights cancel out, since a term still matched there. */
   readonly #keepsZeros: boolean
 
   constructor(keepsZeros: boolean) {
@@ -124,7 +125,7 @@ class AffinityFilter implements NodeFilter {
   readonly #affinity = new TopologyCounts(false)
   /** Pods that match an anti-affinity term of the new pod. */
   readonly #antiAffinity = new TopologyCounts(false)
-  /** Anti-affinity terms of pods already there that match the new pod. */
+  /** Anti-affinity terms of existing pods that match the new pod. */
   readonly #existing = new TopologyCounts(false)
   readonly hasSay: boolean
 
@@ -178,7 +179,7 @@ class AffinityFilter implements NodeFilter {
       if (node.labels[topologyKey] === undefined) return false
       if (this.#affinity.of(topologyKey, node) <= 0) found = false
     }
-    // The first of a group that wants to be together finds nobody yet, and may go anywhere.
+    // The first pod of a group with affinity to itself has no match yet, and may go anywhere.
     return found || (this.#affinity.isEmpty && this.#matchesAll(this.#pod))
   }
 
@@ -213,7 +214,9 @@ function affinityScorer(
   }
 }
 
-/** What the new pod wishes of one already there, and the other way round. */
+/**
+ * Adds the weights of the new pod's terms that match an existing pod, and of that pod's terms that match the new one.
+ */
 function countWishes(
   pod: PodInfo,
   other: PodInfo,
@@ -232,7 +235,7 @@ function countWishes(
   for (const { term, weight } of other.preferredAntiAffinity) count(term, pod, -weight)
 }
 
-/** The lowest becomes 0, the highest 100. */
+/** Scales the scores linearly, so that the lowest is 0 and the highest 100. */
 function spreadOut(scores: number[]): void {
   let [lowest, highest] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]
   for (const score of scores) {

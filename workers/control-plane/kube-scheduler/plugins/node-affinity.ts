@@ -1,5 +1,5 @@
-// Holds pods to the nodes that nodeSelector and node affinity ask for, and prefers those they would like.
-// Like plugins/nodeaffinity.
+// Filters nodes by nodeSelector and required node affinity, and scores them by preferred node affinity. Like
+// plugins/nodeaffinity.
 
 import {
   matchesRequired,
@@ -35,7 +35,7 @@ const enforced: Rejection = {
 
 export const nodeAffinity: Plugin = nodeAffinityWith(undefined)
 
-/** `added` holds for every pod, beside its own. */
+/** `added` applies to every pod, in addition to its own affinity. */
 export function nodeAffinityWith(added: NodeAffinity | undefined): Plugin {
   const addedRequired = added ? requiredNodeAffinity({ containers: [], affinity: { nodeAffinity: added } }) : undefined
   const addedPreferred = added?.preferredDuringSchedulingIgnoredDuringExecution ?? []
@@ -95,8 +95,8 @@ function suits(
 }
 
 /**
- * The nodes that the terms name, as a DaemonSet's pods do; undefined when a term names none and so any node may do.
- * Spares looking at all the other nodes.
+ * The nodes that the terms select by name, as for a DaemonSet's pods, so that no others need to be evaluated. Undefined
+ * if some term does not restrict the name.
  */
 function namedNodes(terms: readonly NodeSelectorTerm[] | undefined): Set<string> | undefined {
   if (!terms || terms.length === 0) return undefined

@@ -1,4 +1,4 @@
-// Lets a pod that names its node run nowhere else. Like plugins/nodename.
+// Restricts a pod with `spec.nodeName` to that node. Like plugins/nodename.
 import type { NodeFilter, Rejection } from '../framework.ts'
 import type { Plugin } from '../plugin.ts'
 

@@ -1,4 +1,4 @@
-// Lets no two pods have the same port of a node. Like plugins/nodeports.
+// Rejects nodes on which one of the pod's host ports is in use. Like plugins/nodeports.
 import type { NodeFilter, Rejection } from '../framework.ts'
 import type { NodeInfo } from '../node-info.ts'
 import { asText } from '../node-memo.ts'

@@ -1,11 +1,11 @@
-// Prefers nodes whose resources the pod would use up evenly: CPU and memory, unless others are configured.
-// Like plugins/noderesources balanced_allocation.go.
+// Prefers nodes whose resource utilization would stay balanced, by default between CPU and memory. Like
+// plugins/noderesources/balanced_allocation.go.
 import { maxNodeScore } from '../framework.ts'
 import type { NodeInfo } from '../node-info.ts'
 import type { Plugin } from '../plugin.ts'
 import type { PodInfo } from '../pod-info.ts'
 
-/** How much of a resource is asked for and there; `text` tells choices of resources apart. */
+/** The requested, used and allocatable amounts of the resources to balance. `text` identifies them in cache keys. */
 export type BalancedResources = {
   readonly text: string
   readonly wanted: (pod: PodInfo) => readonly number[]
@@ -29,7 +29,7 @@ export function balancedAllocationOf({ text, wanted, used, has }: BalancedResour
     weight: 1,
     score(pod) {
       const amounts = wanted(pod)
-      // All pods without requests would go to one node.
+      // Skip pods without requests, which would otherwise all go to the same node.
       if (amounts.every((amount) => amount === 0)) return undefined
       return {
         question: text === '' ? amounts.join(' ') : `${text} ${amounts.join(' ')}`,
@@ -44,7 +44,7 @@ export function balancedAllocationOf({ text, wanted, used, has }: BalancedResour
   }
 }
 
-/** 100 when all are used to the same degree, less the further apart they are. */
+/** 100 if all resources have the same utilization, and lower as their standard deviation grows. */
 function balance(used: readonly number[], has: readonly number[]): number {
   let [sum, count] = [0, 0]
   const shares: number[] = []

@@ -1,5 +1,5 @@
-// Lets a pod run only where what is left suffices, and prefers nodes with much left (or as it is configured).
-// Like plugins/noderesources fit.go and least_allocated.go.
+// Rejects nodes without enough free resources for the pod, and by default prefers the least allocated ones. Like fit.go
+// and least_allocated.go in plugins/noderesources.
 import { memoize } from '../../../apimachinery/memoize.ts'
 import type { Node, Pod } from '../../../apis/core/types.ts'
 import { isOwnChange, maxNodeScore, type NodeFilter, type Rejection } from '../framework.ts'
@@ -11,9 +11,9 @@ import { nodeResources, type Resources, takenByPod } from '../resources.ts'
 const name = 'NodeResourcesFit'
 
 export type FitOptions = {
-  /** Extended resources that the filter does not look at. */
+  /** Extended resources that the filter ignores. */
   readonly isIgnored?: (resource: string) => boolean
-  /** How nodes are scored; by default those with much left are preferred. `text` tells the strategies apart. */
+  /** The scoring strategy, by default LeastAllocated. `text` identifies it in cache keys. */
   readonly strategy?: { readonly text: string; readonly score: (pod: PodInfo, node: NodeInfo) => number }
 }
 
@@ -60,7 +60,9 @@ function check(wanted: Resources, node: NodeInfo): Rejection | undefined {
   return explain(wanted, node)
 }
 
-/** What is short, and whether the node could never have it. */
+/**
+ * Lists the insufficient resources. The rejection is unresolvable if a request exceeds the node's allocatable amount.
+ */
 function explain(wanted: Resources, node: NodeInfo): Rejection | undefined {
   const { allocatable } = node
   const reasons: string[] = []

@@ -1,4 +1,4 @@
-// Lets no node have more volumes of a driver than its CSINode says. Like plugins/nodevolumelimits.
+// Enforces the limit on volumes per driver that a node's CSINode states. Like plugins/nodevolumelimits.
 import type { Plugin } from '../plugin.ts'
 
 export const nodeVolumeLimits: Plugin = {

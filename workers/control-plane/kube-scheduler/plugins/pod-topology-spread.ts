@@ -1,5 +1,6 @@
-// Spreads pods of a kind over zones, nodes or any other topology: as a rule, or as a wish. Pods without constraints of
-// their own are spread over nodes and zones by the selector of their Services and controller. Like plugins/podtopologyspread.
+// Spreads matching pods over topology domains, such as zones or nodes, as a requirement or a preference. A pod without
+// constraints is spread over nodes and zones by the selectors of its Services and controller. Like
+// plugins/podtopologyspread.
 import { formatSelector, fromLabelSelector, matchesSelector } from '../../../apimachinery/label-selector.ts'
 import { matchesRequired } from '../../../apis/core/node-selector.ts'
 import type { Node, Pod, TopologySpreadConstraint } from '../../../apis/core/types.ts'
@@ -32,7 +33,7 @@ type Constraint = {
   readonly maxSkew: number
   readonly minDomains: number
   readonly selector: SpreadSelector
-  /** How many pods on a node match; those that are terminating are gone already. */
+  /** The number of matching pods on a node, excluding terminating ones. */
   readonly matching: (node: NodeInfo) => number
   readonly honorAffinity: boolean
   readonly honorTaints: boolean
@@ -40,7 +41,7 @@ type Constraint = {
 
 export const podTopologySpread: Plugin = podTopologySpreadWith(undefined)
 
-/** `defaults` hold for pods without constraints of their own; undefined: those that Kubernetes has itself. */
+/** `defaults` apply to pods without constraints. Undefined selects Kubernetes' system defaults. */
 export function podTopologySpreadWith(defaults: readonly TopologySpreadConstraint[] | undefined): Plugin {
   return {
     name,
@@ -70,7 +71,7 @@ export function podTopologySpreadWith(defaults: readonly TopologySpreadConstrain
   }
 }
 
-/** The labels by which a pod that must be spread tells domains apart. */
+/** The topology keys of the pod's DoNotSchedule constraints. */
 function keysOf({ pod }: PodInfo, defaults: readonly TopologySpreadConstraint[] = []): string[] {
   const own = pod.spec.topologySpreadConstraints ?? []
   const constraints = own.length > 0 ? own : defaults
@@ -81,11 +82,11 @@ function hasKeys({ metadata }: Node, keys: readonly string[]): boolean {
   return keys.every((key) => metadata.labels?.[key] !== undefined)
 }
 
-/** For each of its constraints, whether the waiting pod's count of a domain changes with the other pod. */
+/** For each required constraint of the pending pod, whether it counts the other pod. */
 function isCounted({ metadata: { namespace, labels } }: Pod, pod: PodInfo): boolean[] {
   if (namespace !== pod.namespace) return []
   const own = pod.pod.spec.topologySpreadConstraints ?? []
-  // What a pod without constraints of its own is spread by follows from its Services: any neighbour may count.
+  // Default constraints derive their selector from Services, so any pod in the namespace may count.
   if (own.length === 0) return [true]
   return own
     .filter(({ whenUnsatisfiable }) => whenUnsatisfiable === 'DoNotSchedule')
@@ -142,7 +143,7 @@ function hasAllKeys(constraints: readonly Constraint[], node: NodeInfo): boolean
   return constraints.every(({ topologyKey }) => node.labels[topologyKey] !== undefined)
 }
 
-/** What each domain has, of nodes with all the labels that matter; shared by all pods that ask the same where possible. */
+/** The pod count of each domain, over the nodes that have all topology keys. Shared between pods where possible. */
 function domainsOf(
   constraint: Constraint,
   keys: readonly string[],
@@ -166,10 +167,12 @@ function domainsOf(
 class SpreadFilter implements NodeFilter {
   readonly #pod: PodInfo
   readonly #constraints: readonly Constraint[]
-  /** For each constraint, how many matching pods each domain has. A copy of our own once somebody was added or removed. */
+  /**
+   * For each constraint, the matching pods per domain. The shared map is copied on the first `addPod` or `removePod`.
+   */
   readonly #counts: ReadonlyMap<string, number>[]
   readonly #own: (Map<string, number> | undefined)[]
-  /** Worked out again when it is NaN. */
+  /** The lowest count for each constraint. NaN means that it must be recomputed. */
   readonly #least: number[]
   readonly #selfMatches: readonly number[]
 
@@ -233,7 +236,7 @@ function spreadScorer(
   const own = defaults !== undefined || (pod.pod.spec.topologySpreadConstraints ?? []).length > 0
   const constraints = own ? constraintsOf(pod, 'ScheduleAnyway', cache, defaults) : systemConstraints(pod, cache)
   if (constraints.length === 0) return undefined
-  // Constraints of the pod's own leave out nodes that lack one of the labels; Kubernetes' own do not.
+  // Explicit constraints ignore nodes that lack one of the topology keys. The system defaults do not.
   const ignored = new Set(own ? feasible.filter((node) => !hasAllKeys(constraints, node)) : [])
   const domains = constraints.map(({ topologyKey }) => domainsIn(topologyKey, feasible, ignored))
   const keys = own ? constraints.map(({ topologyKey }) => topologyKey) : []
@@ -266,7 +269,7 @@ function spreadScorer(
 
 const none: ReadonlyMap<string, number> = new Map()
 
-/** The domains that the feasible nodes are in. Nodes themselves are counted one by one, as they score. */
+/** The domains of the feasible nodes. Empty for the hostname key, whose pods are counted while each node is scored. */
 function domainsIn(topologyKey: string, feasible: readonly NodeInfo[], ignored: ReadonlySet<NodeInfo>): Set<string> {
   const domains = new Set<string>()
   if (topologyKey === hostname) return domains
@@ -275,7 +278,7 @@ function domainsIn(topologyKey: string, feasible: readonly NodeInfo[], ignored: 
   return domains
 }
 
-/** What everything that belongs to a Service or a controller is spread by. */
+/** The system default constraints, for a pod that belongs to a Service or a controller. */
 function systemConstraints(pod: PodInfo, cache: NodeCache): Constraint[] {
   const common = deducedConstraint(pod, cache)
   if (!common) return []
@@ -285,7 +288,7 @@ function systemConstraints(pod: PodInfo, cache: NodeCache): Constraint[] {
   ]
 }
 
-/** Constraints of the configuration, for the pods that belong together with this one. */
+/** The configured default constraints, with the selector derived from the pod's Services and controller. */
 function listedConstraints(
   defaults: readonly TopologySpreadConstraint[],
   pod: PodInfo,
@@ -312,7 +315,7 @@ function deducedConstraint(pod: PodInfo, cache: NodeCache): Omit<Constraint, 'to
   return { minDomains: 1, selector, matching, honorAffinity: true, honorTaints: false }
 }
 
-/** Few matching pods make a high score. */
+/** Normalizes the scores so that fewer matching pods score higher. */
 function preferFewest(scores: number[], nodes: readonly NodeInfo[], ignored: ReadonlySet<NodeInfo>): void {
   let [lowest, highest] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]
   for (let i = 0; i < scores.length; i++) {

@@ -1,4 +1,4 @@
-// The plugins of the default profile, in the order in which they are asked. Like apis/config/v1/default_plugins.go.
+// The plugins of the default profile, in the order in which they run. Like apis/config/v1/default_plugins.go.
 import type { Plugin } from '../plugin.ts'
 import { dynamicResources } from './dynamic-resources.ts'
 import { imageLocality } from './image-locality.ts'

@@ -1,5 +1,5 @@
-// Holds pods to the nodes that their volumes can be on. Like plugins/volumebinding; the claims themselves are
-// volume-binder.ts's business.
+// Restricts a pod to the nodes on which its volumes are available or can be provisioned. Like plugins/volumebinding.
+// volume-binder.ts binds the claims.
 
 import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
 import type { NodeFilter, Rejection } from '../framework.ts'

@@ -1,5 +1,5 @@
-// Keeps pods off disks and claims that another pod has to itself. Like plugins/volumerestrictions; what that takes is
-// volume-conflicts.ts's business.
+// Rejects nodes on which the pod would conflict with another pod's exclusive disk or claim. Like
+// plugins/volumerestrictions. The checks are in volume-conflicts.ts.
 
 import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
 import type { Plugin } from '../plugin.ts'

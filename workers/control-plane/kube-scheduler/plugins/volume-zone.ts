@@ -1,4 +1,4 @@
-// Holds pods to the zones that their volumes are in. Like plugins/volumezone.
+// Restricts a pod to the zones of its volumes. Like plugins/volumezone.
 import type { Plugin } from '../plugin.ts'
 
 export const volumeZone: Plugin = {
