@@ -1,4 +1,5 @@
-// Whether a node takes a pod: does it fit, does it want to be here. Pure. Like pkg/kubelet/lifecycle/predicate.go.
+// Kubelet admission: pure checks of a pod's resources, node affinity, host ports and tolerations against the node. Like
+// pkg/kubelet/lifecycle/predicate.go.
 
 import { integerValue, milliValue } from '../../../apimachinery/quantity.ts'
 import { isNative } from '../../../apis/core/resource-amounts.ts'
@@ -7,7 +8,7 @@ import { matchesNodeSelectorTerms } from './node-affinity.ts'
 
 export type Rejection = { readonly reason: string; readonly message: string }
 
-/** `others`: the pods that are already admitted and not over. Undefined: the pod may come in. */
+/** `others` are the admitted pods that have not terminated. Returns undefined if the pod is admitted. */
 export function rejectionOf(
   pod: Pod,
   others: readonly Pod[],
@@ -50,7 +51,9 @@ export function rejectionOf(
   return undefined
 }
 
-/** What a pod asks for, unless it says so itself: the sum of its containers and sidecars, or more if an init container wants it. */
+/**
+ * The pod-level request if set. Otherwise the sum of containers and sidecars, or the init containers' peak if higher.
+ */
 export function requestOf({ spec }: Pod, name: string, amountOf: (text: string | undefined) => number): number {
   const of = (container: Container) =>
     amountOf(container.resources?.requests?.[name] ?? container.resources?.limits?.[name])

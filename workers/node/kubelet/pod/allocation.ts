@@ -1,18 +1,18 @@
-// What of a pod's resources is given, beside what its spec asks for. Pure.
+// Pure helpers for in-place resize, which track the resources allocated to a pod separately from those in its spec.
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import type { Container, Pod, ResourceRequirements } from '../../../apis/core/types.ts'
 
 export type Allocations = ReadonlyMap<string, ResourceRequirements>
 
-/** How a change of a pod's resources goes. */
+/** The state of an in-place resize. */
 export type Resize = {
-  /** The node does not give what is asked for. */
+  /** Set if the node has not allocated the requested resources. */
   readonly pending?: { readonly reason: string; readonly message: string } | undefined
-  /** It does, and the containers do not have it yet: what they have. */
+  /** Set if they are allocated but not yet applied: the resources that the containers still have. */
   readonly actual?: Allocations | undefined
 }
 
-/** The containers whose resources differ, and what they were. */
+/** The previous resources of each container whose resources have changed. */
 export function changedResources(before: Pod, after: Pod): Allocations {
   const changed = new Map<string, ResourceRequirements>()
   if (before.spec === after.spec) return changed
@@ -22,7 +22,7 @@ export function changedResources(before: Pod, after: Pod): Allocations {
   return changed
 }
 
-/** The pod with the resources that it has been given. */
+/** The pod with its allocated resources in place of those in the spec. */
 export function withResources(pod: Pod, given: Allocations): Pod {
   if (given.size === 0) return pod
   const of = (one: Container) => (given.has(one.name) ? { ...one, resources: given.get(one.name) } : one)
@@ -35,7 +35,7 @@ export function withResources(pod: Pod, given: Allocations): Pod {
   return { ...pod, spec }
 }
 
-/** A kubelet that begins anew finds in the status what was given, where that is not what is asked for. */
+/** After a kubelet restart, recovers the allocated resources of a pod with a pending resize from its status. */
 export function givenBefore({ status }: Pod): Allocations {
   if (!status?.conditions?.some(({ type }) => type === 'PodResizePending')) return new Map()
   const told = [...(status.containerStatuses ?? []), ...(status.initContainerStatuses ?? [])]

@@ -1,4 +1,5 @@
-// What the runtime is told of a container, from the pod's spec. Like kuberuntime generateContainerConfig.
+// Builds the CRI configuration of containers and sandboxes from a pod's spec. Like generateContainerConfig in
+// kuberuntime.
 import { interned } from '../../../apimachinery/interned.ts'
 import { integerValue, milliValue } from '../../../apimachinery/quantity.ts'
 import { podQosClass } from '../../../apis/core/pod/qos-class.ts'
@@ -21,7 +22,7 @@ export function containerConfig(
   image: string,
   attempt: number,
   env: readonly EnvEntry[],
-  /** The container whose processes this one is to see. */
+  /** The container whose PID namespace this one joins. */
   targetId?: string,
 ): ContainerConfig {
   const expanded = (texts: readonly string[] | undefined) => {
@@ -79,7 +80,7 @@ function capabilitiesOf({ securityContext }: Container): Pick<ContainerConfig, '
   return add.length + drop.length === 0 ? {} : { capabilities: { add, drop } }
 }
 
-/** Of profiles only those of the node make a difference: the runtime's own forbid nothing that programs do here. */
+/** Only Localhost profiles are passed on. The runtime's default profiles forbid nothing that simulated programs do. */
 function profilesOf({ spec }: Pod, { securityContext }: Container): Pick<ContainerConfig, 'profiles'> {
   const { appArmorProfile, seccompProfile } = { ...spec.securityContext, ...securityContext }
   const appArmor = appArmorProfile?.localhostProfile
@@ -111,7 +112,7 @@ function valuesOf(env: readonly EnvEntry[]): Record<string, string> {
 
 const noAnnotations = {}
 
-/** The sandbox of a pod: its names, its network, how it looks names up. */
+/** The CRI configuration of a pod's sandbox: its hostname, network and DNS settings. */
 export function sandboxConfig(host: Host, pod: Pod, attempt: number, config: KubeletConfig): PodSandboxConfig {
   const { name, uid = '', namespace = '', labels = {}, annotations = noAnnotations } = pod.metadata
   const { hostNetwork = false, hostname, hostnameOverride, subdomain, setHostnameAsFQDN } = pod.spec
@@ -184,7 +185,7 @@ function unique(texts: readonly string[]): readonly string[] {
 const noDns: PodSandboxConfig['dns'] = { servers: [], searches: [], options: [] }
 const clusterDnsByNamespace = new WeakMap<KubeletConfig, Map<string, PodSandboxConfig['dns']>>()
 
-/** All pods of a namespace look names up alike. */
+/** Cached, since all pods of a namespace share their cluster DNS settings. */
 function clusterDnsOf(namespace: string, config: KubeletConfig): PodSandboxConfig['dns'] {
   const known = clusterDnsByNamespace.get(config) ?? new Map<string, PodSandboxConfig['dns']>()
   clusterDnsByNamespace.set(config, known)

@@ -1,5 +1,5 @@
-// The environment of a container: ConfigMaps and Secrets, the pod's own fields, plain values, and the Services there are.
-// Like pkg/kubelet/kubelet_pods.go makeEnvironmentVariables.
+// Builds a container's environment from ConfigMaps, Secrets, the downward API, literal values and Service variables.
+// Like makeEnvironmentVariables in pkg/kubelet/kubelet_pods.go.
 
 import { decodeBase64 } from '../../../apimachinery/base64.ts'
 import { notSupported } from '../../../apimachinery/not-supported.ts'
@@ -97,7 +97,7 @@ async function variableValue(
 
 type Data = Readonly<Record<string, string>>
 
-/** Undefined when there is none and there need not be one. */
+/** Returns undefined if the ConfigMap is optional and does not exist. */
 async function configMapData(
   { objects }: EnvironmentSources,
   pod: Pod,

@@ -1,13 +1,13 @@
-// Whether a container that has ended is started again. Pure. Like kubecontainer.ShouldContainerBeRestarted.
+// Pure functions that decide whether an exited container is restarted. Like kubecontainer.ShouldContainerBeRestarted.
 import type { Container, Pod } from '../../../apis/core/types.ts'
 import type { Container as RuntimeContainer } from '../../../protocols/cri.ts'
 
-/** An init container that goes on running beside the others. */
+/** A sidecar is an init container that keeps running alongside the regular containers. */
 export function isSidecar(container: Container): boolean {
   return container.restartPolicy === 'Always'
 }
 
-/** `run` is the container's last run. One that never ran, or was created only, is to be started. */
+/** `run` is the container's latest instance. A container that has never run, or was only created, should be started. */
 export function shouldRestart(pod: Pod, container: Container, run: RuntimeContainer | undefined): boolean {
   if (pod.metadata.deletionTimestamp !== undefined) return false
   if (run === undefined) return true
@@ -31,7 +31,7 @@ export function restartsAfter(pod: Pod, container: Container, exitCode: number):
   }
 }
 
-/** restartPolicyRules: the first rule whose exit codes fit decides. */
+/** Applies `restartPolicyRules`: the first rule that matches the exit code decides. */
 function ruleFor(container: Container, exitCode: number): boolean | undefined {
   for (const { action, exitCodes } of container.restartPolicyRules ?? []) {
     const has = exitCodes?.values?.includes(exitCode) ?? false

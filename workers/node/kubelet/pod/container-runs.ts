@@ -1,10 +1,10 @@
-// The containers of a pod's spec with what the runtime has of them.
+// Matches the containers in a pod's spec with their instances in the runtime.
 import type { Container, Pod } from '../../../apis/core/types.ts'
 import type { Container as RuntimeContainer } from '../../../protocols/cri.ts'
 import { findContainer } from '../find-container.ts'
 import type { PodRuntime } from './pod-runtime.ts'
 
-/** Every run that belongs to a container of the spec. */
+/** Every runtime container that belongs to a container of the spec, paired with that container. */
 export function containerRuns(pod: Pod, { sandboxes }: PodRuntime): [Container, RuntimeContainer][] {
   const pairs: [Container, RuntimeContainer][] = []
   for (const { containers } of sandboxes)

@@ -1,5 +1,5 @@
-// Starts one container: pulls its image, works out its configuration, creates it, starts it and runs its postStart hook.
-// Like kuberuntime startContainer, with the back-off of containers that keep crashing.
+// Starts one container: pulls its image, builds its configuration, creates it, starts it and runs its postStart hook.
+// It also applies CrashLoopBackOff. Like startContainer in kuberuntime.
 import type { Container, Pod } from '../../../apis/core/types.ts'
 import type { ContainerConfig, PodSandboxConfig, Container as RuntimeContainer } from '../../../protocols/cri.ts'
 import type { Host } from '../../../simulation/host.ts'
@@ -21,16 +21,16 @@ export type StartRequest = {
   readonly pod: Pod
   readonly container: Container
   readonly sandbox: { readonly id: string; readonly config: PodSandboxConfig; readonly ip: string }
-  /** The last run that had ended when the pod was looked at: not one that was killed for this start. */
+  /** The latest instance that had exited when the sync began. This excludes one that this sync killed. */
   readonly lastEnded: RuntimeContainer | undefined
   readonly attempt: number
-  /** For an ephemeral container: the one that it is aimed at. */
+  /** The ID of an ephemeral container's target. */
   readonly targetId?: string
   isCancelled(): boolean
   onStarted(containerId: string): void
 }
 
-/** MaxContainerBackOff, and where it begins. */
+/** The initial backoff, and MaxContainerBackOff. */
 const initialBackOffMs = 10_000
 const maxBackOffMs = 300_000
 
@@ -63,7 +63,7 @@ export class ContainerStarter {
     this.#sources = sources
   }
 
-  /** Undefined when the container runs, or why it does not. */
+  /** Returns why the container is waiting, or undefined if it was started or the start was canceled. */
   async start(request: StartRequest): Promise<WaitingReason | undefined> {
     const { pod, container, sandbox, lastEnded, isCancelled } = request
     const waiting = this.#backingOff(pod, container, lastEnded)
@@ -99,7 +99,7 @@ export class ContainerStarter {
     return this.#run(request, containerId)
   }
 
-  /** Follows the running stand-ins of a pod, which a kubelet before this one may have started. */
+  /** Tracks a pod's running stand-ins, which may have been started before the kubelet restarted. */
   adoptStandIns(pod: Pod, current: PodRuntime): void {
     for (const container of pod.spec.containers) {
       const run = latestRun(current, container.name)
@@ -115,7 +115,7 @@ export class ContainerStarter {
     return this.#standIns
   }
 
-  /** Forgets how often the containers of a pod have crashed. */
+  /** Clears the backoff and other state of a pod's containers. */
   forget(uid: string): void {
     this.#backOff.forget(`${uid}_`)
     this.#images.forget(uid)
@@ -155,7 +155,7 @@ export class ContainerStarter {
     return { reason: 'PostStartHookError', message: failure }
   }
 
-  /** Undefined: the runtime has stopped to answer, and maybe the hook has failed for that. */
+  /** Returns undefined if the runtime does not respond, which may also be why the hook failed. */
   async #runOf(containerId: string): Promise<RuntimeContainer | undefined> {
     try {
       return (await this.#cri.call<'ContainerStatus'>({ type: 'ContainerStatus', containerId })).container
@@ -214,7 +214,7 @@ function mayNotBeRoot({ spec }: Pod, container: Container): boolean {
   return container.securityContext?.runAsNonRoot ?? spec.securityContext?.runAsNonRoot ?? false
 }
 
-/** `10s`, `1m20s`, `5m0s`. */
+/** Formats a duration as Go does: `10s`, `1m20s`, `5m0s`. */
 function goSeconds(ms: number): string {
   const seconds = Math.round(ms / 1000)
   return seconds < 60 ? `${seconds}s` : `${Math.floor(seconds / 60)}m${seconds % 60}s`

@@ -1,4 +1,4 @@
-// Critical pods are never evicted, and displace others when the node is full. Like pkg/kubelet/preemption.
+// Critical pods are never evicted, and preempt other pods when the node is full. Like pkg/kubelet/preemption.
 import type { Pod } from '../../../apis/core/types.ts'
 import { isStaticPod } from './static-pods.ts'
 
@@ -9,7 +9,7 @@ export function isCritical({ metadata, spec }: Pod): boolean {
   return isStaticPod({ metadata }) || (spec.priority ?? 0) >= systemCriticalPriority
 }
 
-/** The pods that have to go, sparing the better QoS classes. Undefined if evicting all of them would not be enough. */
+/** The pods to evict, sparing the higher QoS classes. Undefined if evicting all of them would not be enough. */
 export function podsToPreempt(
   running: readonly Pod[],
   fitsBeside: (others: readonly Pod[]) => boolean,

@@ -19,7 +19,7 @@ export function fileValue({ fs }: Host, pod: Pod, { volumeName, path, key, optio
   return found.value || optional ? found : { problem: `environment variable key "${key}" not found in file "${file}"` }
 }
 
-/** The value, or what is wrong with a line before it. An empty value counts as missing. */
+/** Returns the value, or the first syntax error before it. An empty value counts as missing. */
 export function envFileValue(text: string, key: string): Result {
   const entry = /[ \t]*(?:#.*|([^=\n]*)=(?:[ \t].*|'([^']*)'(.*)|(.*))|(.*))(?:\n|$)/gy
   for (const match of text.replaceAll('\r\n', '\n').matchAll(entry)) {

@@ -1,4 +1,4 @@
-// `$(NAME)` in commands and values; `$$(NAME)` stands for itself. Like third_party/forked/golang/expansion.
+// Expands `$(NAME)` in commands and values. `$$(NAME)` is an escaped literal. Like third_party/forked/golang/expansion.
 
 export function expand(text: string, values: Readonly<Record<string, string>>): string {
   if (!text.includes('$')) return text

@@ -1,4 +1,4 @@
-// postStart and preStop: a command in the container, a request to it, or a sleep. Like pkg/kubelet/lifecycle/handlers.go.
+// Runs postStart and preStop hooks: exec, httpGet or sleep. Like pkg/kubelet/lifecycle/handlers.go.
 import type { Container, HTTPGetAction, LifecycleHandler, Pod } from '../../../apis/core/types.ts'
 import type { Container as RuntimeContainer } from '../../../protocols/cri.ts'
 import type { Host } from '../../../simulation/host.ts'
@@ -7,7 +7,7 @@ import { type CriClient, CriError } from '../cri-client.ts'
 import { type Get, getRequest, targetOf } from '../prober/http-get.ts'
 import { podText } from './pod-events.ts'
 
-/** Undefined when the hook did its work, or why it did not. */
+/** Returns an error message, or undefined if the hook succeeded. */
 export async function runHook(
   host: Host,
   cri: CriClient,
@@ -35,7 +35,7 @@ export async function runHook(
   return 'Cannot run handler: invalid handler'
 }
 
-/** Any answer will do. */
+/** Any HTTP response counts as success. */
 async function request(
   host: Host,
   container: Container,

@@ -1,4 +1,4 @@
-// Says in the kubelet's log why it runs no pod from a file. Like pkg/kubelet/config/common.go tryDecodeSinglePod.
+// Logs why a static pod manifest is invalid. Like tryDecodeSinglePod in pkg/kubelet/config/common.go.
 
 import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
 import { decode } from '../../../apis/decode.ts'

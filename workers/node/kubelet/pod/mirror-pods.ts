@@ -1,5 +1,5 @@
-// Shows static pods in the API: one mirror pod for each, made anew when it differs or somebody deleted it.
-// Like pkg/kubelet/pod/mirror_client.go.
+// Keeps one mirror pod in the API for each static pod, and recreates it if it is outdated or deleted. A mirror pod is
+// only a view: changing it never affects the static pod. Like pkg/kubelet/pod/mirror_client.go.
 import { keyOf } from '../../../apimachinery/object.ts'
 import type { Node, Pod } from '../../../apis/core/types.ts'
 import { pods } from '../../../apis/resources.ts'
@@ -30,7 +30,7 @@ export class MirrorPods {
     this.#mirrorOf = mirrorOf
   }
 
-  /** The static pods there are now. */
+  /** Sets the current static pods. */
   want(staticPods: readonly Pod[]): void {
     const before = new Set(this.#wanted.keys())
     this.#wanted.clear()
@@ -73,7 +73,8 @@ export class MirrorPods {
       if (wanted) await this.#client.create(pods, wanted.metadata.namespace ?? '', this.#mirrorFor(wanted))
       return true
     } catch (error) {
-      // What was to be deleted is gone already. What was to be made finds no namespace yet, and is tried again.
+      // NotFound from a deletion is a success. From a creation, it means that the namespace does not exist yet, so
+      // retry.
       if (isApiError(error, 'AlreadyExists') || (isApiError(error, 'NotFound') && !wanted)) return true
       if (isApiError(error) || error instanceof NetworkError) return false
       throw error

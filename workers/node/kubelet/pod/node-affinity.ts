@@ -1,7 +1,7 @@
-// Whether a node fits the terms of a node affinity. Pure. Like component-helpers/scheduling/corev1/nodeaffinity.
+// Matches a node against node affinity terms. Like component-helpers/scheduling/corev1/nodeaffinity.
 import type { Node, NodeSelectorRequirement, NodeSelectorTerm } from '../../../apis/core/types.ts'
 
-/** Terms are alternatives; a term without requirements fits nothing. */
+/** Terms are ORed. A term without requirements matches nothing. */
 export function matchesNodeSelectorTerms(terms: readonly NodeSelectorTerm[], node: Node): boolean {
   const labels = node.metadata.labels ?? {}
   return terms.some(({ matchExpressions = [], matchFields = [] }) => {

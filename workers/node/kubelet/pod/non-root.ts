@@ -1,10 +1,10 @@
-// What a kubelet checks of a container that must not run as root, once it has the image. Like kuberuntime verifyRunAsNonRoot.
+// Verifies `runAsNonRoot` once the image has been pulled. Like verifyRunAsNonRoot in kuberuntime.
 import type { Container, Pod } from '../../../apis/core/types.ts'
 import type { Image } from '../../../protocols/cri.ts'
 import { ConfigError } from './container-environment.ts'
 import { podText } from './pod-events.ts'
 
-/** Throws a {@link ConfigError} when it would, or when nobody can tell. */
+/** Throws a {@link ConfigError} if the container would run as root, or if that cannot be determined. */
 export function verifyNonRoot(pod: Pod, container: Container, image: Image | undefined): void {
   const user = container.securityContext?.runAsUser ?? pod.spec.securityContext?.runAsUser
   const who = `(pod: ${JSON.stringify(podText(pod))}, container: ${container.name})`

@@ -1,5 +1,5 @@
-// What has to be done to bring a pod from what the runtime has to what its spec wants. A plan, no effects.
-// Like pkg/kubelet/kuberuntime computePodActions.
+// Computes the actions that bring a pod from its runtime state to its spec. This is a pure function, and the pod worker
+// executes the plan. Like computePodActions in pkg/kubelet/kuberuntime.
 import type { Container, Pod } from '../../../apis/core/types.ts'
 import type { Container as RuntimeContainer } from '../../../protocols/cri.ts'
 import { isSidecar, shouldRestart } from './container-restart.ts'
@@ -13,17 +13,17 @@ export type ContainerKill = {
 }
 
 export type PodActions = {
-  /** Everything that runs is to be stopped, and the sandbox with it. */
+  /** Stop all containers and the sandbox. */
   readonly killPod: boolean
-  /** The number of the sandbox to make, or undefined: the one there is will do. */
+  /** The attempt number of the sandbox to create, or undefined if none is needed. */
   readonly createSandbox: number | undefined
   readonly kill: readonly ContainerKill[]
-  /** In order: ephemeral containers, which wait for nobody; init containers, one at a time; the others. */
+  /** In start order: ephemeral containers, which wait for nothing; the next init container; regular containers. */
   readonly start: readonly Container[]
 }
 
 export type ProbeVerdicts = {
-  /** Which probe has given the container up, if one has. */
+  /** The probe that has reached its failure threshold for this container, if any. */
   failedProbe(containerId: string): 'liveness' | 'startup' | undefined
   isStarted(container: Container, containerId: string): boolean
 }
@@ -34,7 +34,9 @@ export function podActions(pod: Pod, runtime: PodRuntime, verdicts: ProbeVerdict
   return readySandbox(runtime) ? inSandbox(pod, runtime, verdicts) : withoutSandbox(pod, runtime)
 }
 
-/** There is no sandbox, or it is dead: all begins anew, except what has done its work for good. */
+/**
+ * Without a ready sandbox, the pod starts over, except for containers that have finished and are not to be restarted.
+ */
 function withoutSandbox(pod: Pod, runtime: PodRuntime): PodActions {
   const newest = runtime.sandboxes[0]?.sandbox
   const attempt = newest ? newest.config.metadata.attempt + 1 : 0
@@ -74,15 +76,15 @@ function inSandbox(pod: Pod, runtime: PodRuntime, verdicts: ProbeVerdicts): PodA
 }
 
 type InitActions = {
-  /** The containers proper may run. */
+  /** Initialization is complete, so the regular containers may run. */
   readonly done: boolean
-  /** An init container failed for good. */
+  /** An init container failed, and will not be restarted. */
   readonly failed: boolean
   readonly kill: readonly ContainerKill[]
   readonly start: readonly Container[]
 }
 
-/** Init containers run one after the other; a sidecar only has to have started, and is brought back whenever it ends. */
+/** Init containers run in sequence. A sidecar only has to have started, and is restarted whenever it exits. */
 function initActions(pod: Pod, current: PodRuntime, verdicts: ProbeVerdicts): InitActions {
   const kill: ContainerKill[] = []
   const start: Container[] = []
@@ -115,7 +117,7 @@ function killReason(container: Container, run: RuntimeContainer, verdicts: Probe
   return { run, because: probe, message: `Container ${container.name} failed ${probe} probe, will be restarted` }
 }
 
-/** A container that a probe had killed did not end well. */
+/** A container that is killed for a failed probe counts as failed, so OnFailure restarts it too. */
 function restartsAfterKill(pod: Pod, container: Container): boolean {
   return isSidecar(container) || pod.spec.restartPolicy !== 'Never'
 }

@@ -14,7 +14,7 @@ export class PodEvents {
     this.#recorder = recorder
   }
 
-  /** `container` '' : about the pod as a whole. */
+  /** With '' as `container`, the Event is about the whole pod. */
   normal(pod: Pod, container: string, reason: string, message: string): void {
     this.#recorder.event(pod, 'Normal', reason, message, fieldPathOf(pod, container))
   }
@@ -30,7 +30,7 @@ export class PodEvents {
   }
 }
 
-/** There are few names of containers, and many events about each. */
+/** Caches field paths, since there are few container names and many Events for each. */
 const fieldPaths = new Map<string, { readonly fieldPath: string }>()
 const maxFieldPaths = 1_000
 

@@ -1,5 +1,5 @@
-// Ends containers in good order: says so, runs preStop, asks them to stop, and kills what does not within the grace
-// period. Fetched for the first that has to end. Like kuberuntime killContainer and killPodWithSyncResult.
+// Stops containers gracefully: it records an Event, runs preStop, sends SIGTERM, and kills what is left after the grace
+// period. Loaded lazily on first use. Like killContainer and killPodWithSyncResult in kuberuntime.
 import type { Container, Pod } from '../../../apis/core/types.ts'
 import type { Container as RuntimeContainer } from '../../../protocols/cri.ts'
 import type { Host } from '../../../simulation/host.ts'
@@ -27,7 +27,7 @@ export class PodKiller {
     this.#nodeAddress = nodeAddress
   }
 
-  /** Ends one container. `graceSeconds` overrides the pod's own. */
+  /** Stops one container. `graceSeconds` overrides the pod's grace period. */
   async killContainer(pod: Pod, run: RuntimeContainer, message: string, graceSeconds: number): Promise<void> {
     const { name } = run.config.metadata
     this.#events.normal(pod, name, 'Killing', message)
@@ -45,7 +45,7 @@ export class PodKiller {
     await this.#act(() => this.#cri.act({ type: 'StopContainer', containerId: run.id, timeoutSeconds: left }))
   }
 
-  /** Ends all containers of a pod, sidecars last and in reverse order, and then its sandboxes. */
+  /** Stops all containers of a pod, sidecars last and in reverse order, and then its sandboxes. */
   async killPod(pod: Pod, runtime: PodRuntime, graceSeconds: number): Promise<void> {
     const running = runningContainers(runtime)
     const startedMs = this.#host.clock.nowMs()
@@ -73,7 +73,7 @@ export class PodKiller {
         await this.#act(() => this.#cri.act({ type: 'StopPodSandbox', sandboxId: sandbox.id }))
   }
 
-  /** Takes what is left of a pod out of the runtime. */
+  /** Removes a pod's sandboxes, and their containers, from the runtime. */
   async removeSandboxes({ sandboxes }: PodRuntime): Promise<void> {
     for (const { sandbox } of sandboxes)
       await this.#act(() => this.#cri.act({ type: 'RemovePodSandbox', sandboxId: sandbox.id }))
@@ -94,7 +94,7 @@ export class PodKiller {
     if (failure !== undefined) this.#events.warning(pod, container.name, 'FailedPreStopHook', 'PreStopHook failed')
   }
 
-  /** What the runtime cannot do now it will be asked again: whoever waits for the end of containers hears of it. */
+  /** Ignores runtime errors. The caller sees that the containers have not stopped, and tries again. */
   async #act(act: () => Promise<void>): Promise<void> {
     try {
       await act()

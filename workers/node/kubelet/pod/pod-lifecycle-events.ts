@@ -1,16 +1,19 @@
-// Hears from the runtime what happens to containers and keeps the kubelet's picture of every pod. Like pkg/kubelet/pleg.
-// Unlike Kubernetes, nothing is polled: whoever hears of an end waits until the time of the next look. After the stream
-// broke everything is listed anew.
+// The pod lifecycle event generator (PLEG): caches the runtime state of every pod, and reports changes. Like
+// pkg/kubelet/pleg.
+//
+// Unlike Kubernetes, it follows an event stream instead of polling. To keep upstream's timing, callers delay their
+// reaction to an exit until the next relist would be due. If the stream breaks, the cache is unhealthy until everything
+// has been listed again.
 import { klog } from '../../../component-base/klog.ts'
 import type { Container, CriEvent, PodSandbox } from '../../../protocols/cri.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { type CriClient, CriError } from '../cri-client.ts'
 import { emptyRuntime, type PodRuntime, type SandboxRuntime } from './pod-runtime.ts'
 
-/** How often a kubelet looks at its runtime. Like genericPlegRelistPeriod. */
+/** Upstream's relist interval. Like genericPlegRelistPeriod. */
 const lookMs = 1_000
 const reconnectMs = 1_000
-/** How long the runtime may be silent before the node says so. */
+/** How long the runtime may be unreachable before the node reports it. */
 const runtimeDownMs = 30_000
 
 export class PodLifecycleEvents {
@@ -23,7 +26,7 @@ export class PodLifecycleEvents {
   #healthy = false
   #lostAtMs: number | undefined
 
-  /** `onChange` is called with a pod's uid, `onConnected` whenever the picture is whole again. */
+  /** `onChange` is called with a pod's UID, and `onConnected` whenever the cache has been refilled. */
   constructor(host: Host, cri: CriClient, onChange: (uid: string, hasEnded: boolean) => void, onConnected: () => void) {
     this.#host = host
     this.#cri = cri
@@ -32,18 +35,18 @@ export class PodLifecycleEvents {
     this.#firstLookMs = host.clock.nowMs() + host.random.below(lookMs)
   }
 
-  /** In how many ms the runtime is looked at next. */
+  /** The time in ms until the next relist would be due. */
   get nextLookMs(): number {
     const sinceMs = this.#host.clock.nowMs() - this.#firstLookMs + lookMs
     return lookMs - (sinceMs % lookMs)
   }
 
-  /** Whether the runtime answers and the picture is whole. */
+  /** Whether the runtime is connected and the cache is complete. */
   get healthy(): boolean {
     return this.#healthy
   }
 
-  /** What the node says of its runtime; undefined: all is well, or has not been amiss for long. */
+  /** The runtime error for the node's status. Undefined if it is healthy, or has been down only briefly. */
   get problem(): string | undefined {
     if (this.#healthy) return undefined
     if (this.#lostAtMs === undefined) return 'container runtime status check may not have completed yet'

@@ -1,5 +1,9 @@
-// All pods of the node, from the API and from disk: admits new ones, gives each a worker, and takes down what nobody
-// wants any more. Like kubelet.go's sync loop with HandlePodAdditions, -Updates, -Removes and -Cleanups.
+// Manages the node's pods, both from the API and static ones. It admits new pods, gives each a worker, and removes
+// orphans from the runtime. Like the sync loop in kubelet.go, with HandlePodAdditions, -Updates, -Removes and
+// -Cleanups.
+//
+// A pod UID has at most one worker. Orphans are removed only after the first list from the API server, so a restarted
+// kubelet does not kill pods that it has not heard of yet.
 import { keyOf } from '../../../apimachinery/object.ts'
 import type { Node, Pod } from '../../../apis/core/types.ts'
 import { rejectedStatus } from '../status/pod-status.ts'
@@ -16,7 +20,7 @@ export type PodManagerOptions = {
   node(): Node | undefined
   allocatable(): Readonly<Record<string, string>>
   pressureRejection(pod: Pod): Rejection | undefined
-  /** A pod's object is gone from the API, and everything of it from the node. */
+  /** Called when a pod is gone from both the API and the node. */
   onGone(uid: string): void
 }
 
@@ -25,11 +29,11 @@ const housekeepingMs = 2000
 export class PodManager {
   readonly #options: PodManagerOptions
   readonly #workers = new Map<string, PodWorker>()
-  /** The API's pods of this node by uid, mirror pods among them. */
+  /** This node's pods in the API by UID, including mirror pods. */
   readonly #apiPods = new Map<string, Pod>()
   readonly #mirrorUids = new Map<string, string>()
   readonly #rejected = new Set<string>()
-  /** Pods that ask for more than they are given. */
+  /** Pods with a pending resize. */
   readonly #resizing = new Map<string, ResizeProblem>()
   /** Static pods whose manifest was removed. If it returns, their final status must not reach the new mirror pod. */
   readonly #stopping = new Set<string>()
@@ -51,7 +55,7 @@ export class PodManager {
     return [...[...this.#workers.values()].map(({ pod }) => pod), ...finished.map(([, pod]) => pod)]
   }
 
-  /** The object in the API that stands for a pod of this node. */
+  /** The API object of a pod on this node. For a static pod, this is its mirror pod. */
   apiPodOf(uid: string): Pod | undefined {
     return this.#apiPods.get(uid) ?? this.#apiPods.get(this.#mirrorUids.get(uid) ?? '')
   }
@@ -69,7 +73,7 @@ export class PodManager {
     this.#workers.get(uid)?.wake()
   }
 
-  /** What has ended by itself is found when the runtime is looked at next; what a worker has done it knows at once. */
+  /** A spontaneous exit is noticed at the next relist. A change that the worker caused is noticed at once. */
   runtimeChanged(uid: string, hasEnded: boolean): void {
     const { host, runtime } = this.#options.tools()
     const worker = this.#workers.get(uid)
@@ -132,7 +136,7 @@ export class PodManager {
       return mirrors.sync(keyOf(pod))
     }
     const worker = this.#workers.get(uid)
-    // Deleted by force: the object is gone before the containers are.
+    // After a force deletion, the object is gone before its containers have stopped.
     if (worker && worker.stage !== 'finished') {
       const grace = pod.metadata.deletionGracePeriodSeconds ?? 1
       worker.update({ ...pod, metadata: { ...pod.metadata, deletionTimestamp: pod.metadata.deletionTimestamp ?? '' } })
@@ -143,14 +147,14 @@ export class PodManager {
     }
   }
 
-  /** The first list is in: what runs here but is wanted by nobody can now be told. */
+  /** Called after the first list from the API server, when orphans can be identified. */
   apiReady(): void {
     this.#apiSynced = true
     this.#options.mirrors.syncAll()
     this.removeOrphans()
   }
 
-  /** Takes down pods that only the runtime still knows. */
+  /** Stops and removes pods that exist only in the runtime. */
   removeOrphans(): void {
     const { runtime, killer, host } = this.#options.tools()
     if (!this.#apiSynced || !runtime.healthy) return
@@ -169,7 +173,7 @@ export class PodManager {
     }
   }
 
-  /** A worker has done its work. */
+  /** Called when a worker has finished. */
   finished(worker: PodWorker): void {
     this.#workers.delete(worker.uid)
     this.#retryResizes()
@@ -180,7 +184,7 @@ export class PodManager {
     } else if (!this.#apiPods.has(worker.uid)) this.#options.onGone(worker.uid)
   }
 
-  /** Other resources are given to a pod only where there are any. */
+  /** Keeps the pod's allocated resources until the node has admitted a resize. */
   #update(worker: PodWorker, pod: Pod): void {
     const given = changedResources(worker.pod, pod)
     const isNew = worker.pod.metadata.generation !== pod.metadata.generation
@@ -208,7 +212,7 @@ export class PodManager {
     })
   }
 
-  /** What had no room may have some now. */
+  /** Retries deferred resizes, since resources may have been freed. */
   #retryResizes(): void {
     for (const [uid, { reason }] of this.#resizing) {
       const worker = this.#workers.get(uid)
@@ -230,12 +234,12 @@ export class PodManager {
     })
   }
 
-  /** `otherwise`: why it may not come in although it fits. */
+  /** Admits or rejects a pod. `otherwise` is a rejection that applies even if the pod fits. */
   #judge(pod: Pod, isStatic: boolean, otherwise: Rejection | undefined): void {
     const { tools, pressureRejection } = this.#options
     const uid = pod.metadata.uid ?? ''
     const { host, statuses, events, runtime } = tools()
-    // What ran here before the kubelet was restarted has been let in already.
+    // A pod that ran here before the kubelet restarted has already been admitted.
     const isKnown = runtime.get(uid).sandboxes.length > 0 || (pod.status?.containerStatuses?.length ?? 0) > 0
     if (this.#rejected.has(uid)) return
     const rejection = isKnown ? undefined : (pressureRejection(pod) ?? otherwise ?? this.#makeRoom(pod))
@@ -264,7 +268,7 @@ export class PodManager {
     if (given.size > 0) this.#resize(worker)
   }
 
-  /** Undefined if the pod fits, if necessary after it has displaced others. */
+  /** Returns undefined if the pod fits. A critical pod preempts others if necessary. */
   #makeRoom(pod: Pod): Rejection | undefined {
     const { node, allocatable } = this.#options
     const check = (others: readonly Pod[]) => rejectionOf(pod, others, node(), allocatable())
@@ -280,7 +284,7 @@ export class PodManager {
     return undefined
   }
 
-  /** A pod that never got a worker, or whose worker is long done, may go at once. */
+  /** A terminated pod without a worker can be deleted at once. */
   #release(pod: Pod): void {
     const { statuses } = this.#options.tools()
     const uid = pod.metadata.uid ?? ''
@@ -302,7 +306,7 @@ export class PodManager {
     return status?.phase === 'Failed' || status?.phase === 'Succeeded'
   }
 
-  /** A static pod waits until the one of the same name before it is gone. */
+  /** A static pod waits until its predecessor of the same name is gone. */
   #nameTaken(pod: Pod): boolean {
     for (const worker of this.#workers.values()) if (keyOf(worker.pod) === keyOf(pod)) return true
     return false

@@ -1,5 +1,5 @@
-// Resources of a running pod that somebody changes: whether the node can give them, and what is told of it.
-// Like pkg/kubelet/allocation/allocation_manager.go and events.PodResizeStartedMsg.
+// In-place pod resize: decides whether the node can allocate the new resources, applies them and records Events. Like
+// pkg/kubelet/allocation/allocation_manager.go and events.PodResizeStartedMsg.
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import { integerValue, milliValue } from '../../../apimachinery/quantity.ts'
 import type { Container, Pod, ResourceRequirements } from '../../../apis/core/types.ts'
@@ -15,7 +15,7 @@ import { latestRun, type PodRuntime } from './pod-runtime.ts'
 
 export type ResizeProblem = { readonly reason: 'Deferred' | 'Infeasible'; readonly message: string }
 
-/** Why the node does not give a pod what it wants now; `others` are the pods it has besides. */
+/** Why the node cannot allocate the requested resources now. `others` are its other admitted pods. */
 function resizeProblem(
   wanted: Pod,
   others: readonly Pod[],
@@ -59,7 +59,7 @@ function scalable({ limits, requests }: ResourceRequirements): ResourceRequireme
   return { limits: of(limits), requests: of(requests) }
 }
 
-/** Whether a container has to be begun anew for what changes of its resources. */
+/** Whether the container's `resizePolicy` requires a restart for this change. */
 function resizeNeedsRestart({ resizePolicy = [], resources: after = {} }: Container, before: ResourceRequirements) {
   return resizePolicy.some(
     ({ resourceName: name, restartPolicy }) =>
@@ -68,14 +68,14 @@ function resizeNeedsRestart({ resizePolicy = [], resources: after = {} }: Contai
   )
 }
 
-/** What a decision needs of a worker. */
+/** The part of a pod worker that a resize needs. */
 type Resizable = {
   readonly pod: Pod
   readonly isStatic: boolean
   resize(resize: Resize, pod?: Pod): void
 }
 
-/** Gives the pod what it wants, or tells why not. `before`: what it was told the last time. */
+/** Allocates the requested resources, or reports why not. `before` is the previously reported problem. */
 export function decideResize(
   worker: Resizable,
   wanted: Pod,
@@ -97,7 +97,7 @@ export function decideResize(
   return problem
 }
 
-/** Brings the containers that run to what the pod has been given. */
+/** Applies the allocated resources to the running containers. */
 export async function giveResources(
   pod: Pod,
   current: PodRuntime,
@@ -115,7 +115,7 @@ export async function giveResources(
   events.normal(pod, '', 'ResizeCompleted', resizeText('completed', pod))
 }
 
-/** A container that has ended meanwhile gets its limits when it begins again. */
+/** Ignores runtime errors. A container that has exited in the meantime gets the new limits when it restarts. */
 async function update(cri: CriClient, containerId: string, { spec }: Pod, container: Container): Promise<void> {
   const memoryLimitBytes = integerValue(limitOf(spec, container, 'memory'))
   const cpuLimitMillis = milliValue(limitOf(spec, container, 'cpu'))

@@ -1,4 +1,4 @@
-// What a pod asks for as a whole, as its status tells it. Pure. Like component-helpers/resource AggregateContainerRequests.
+// Computes the pod-level resources for a pod's status. Like AggregateContainerRequests in component-helpers/resource.
 import { addQuantities, compareQuantities, formatQuantity, parseQuantity } from '../../../apimachinery/quantity.ts'
 import type { Container, PodSpec, PodStatus } from '../../../apis/core/types.ts'
 
@@ -10,7 +10,7 @@ const none: Told = { resources: {} }
 
 export function podResources(spec: PodSpec): Told {
   const { containers, initContainers, resources } = spec
-  // The pods of one owner have containers of their own, for each mounts another token, but share what these ask for.
+  // Replicas have distinct container objects, since each mounts its own token, but share `resources`, so cache by that.
   const alone = containers.length === 1 && !initContainers && !resources ? containers[0]?.resources : undefined
   const source = alone ?? (resources ? spec : containers)
   const found = known.get(source)
@@ -36,7 +36,7 @@ function compute({ containers, initContainers = [], resources }: PodSpec): Told 
   }
 }
 
-/** The sum of the containers and sidecars, or what the neediest init container takes. */
+/** The sum over containers and sidecars, or the largest init container's amount if that is higher. */
 function aggregate(containers: readonly Container[], init: readonly Container[], kind: 'requests' | 'limits'): Amounts {
   const sidecars = init.filter((one) => one.restartPolicy === 'Always')
   const all = [...sidecars, ...containers].map((one) => one.resources?.[kind] ?? {})

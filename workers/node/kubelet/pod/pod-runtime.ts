@@ -1,4 +1,4 @@
-// What the runtime has of a pod: its sandboxes and their containers, as the kubelet last heard.
+// The kubelet's cached view of a pod in the runtime: its sandboxes and their containers.
 import type { Container, PodSandbox } from '../../../protocols/cri.ts'
 
 export type SandboxRuntime = { readonly sandbox: PodSandbox; readonly containers: readonly Container[] }
@@ -8,7 +8,7 @@ export type PodRuntime = { readonly sandboxes: readonly SandboxRuntime[] }
 
 export const emptyRuntime: PodRuntime = { sandboxes: [] }
 
-/** The labels and annotations by which the kubelet knows its containers again after a restart. */
+/** The labels and annotations by which the kubelet identifies its containers after a restart. */
 export const runtimeLabels = {
   podName: 'io.kubernetes.pod.name',
   podNamespace: 'io.kubernetes.pod.namespace',
@@ -24,7 +24,7 @@ export function readySandbox({ sandboxes }: PodRuntime): PodSandbox | undefined 
   return newest?.state === 'SANDBOX_READY' ? newest : undefined
 }
 
-/** The runs of a container, newest first. */
+/** All instances (runs) of a container, newest first. */
 export function runsOf({ sandboxes }: PodRuntime, name: string): Container[] {
   const runs: Container[] = []
   for (const { containers } of sandboxes)
@@ -32,7 +32,7 @@ export function runsOf({ sandboxes }: PodRuntime, name: string): Container[] {
   return runs.length < 2 ? runs : runs.sort((a, b) => b.config.metadata.attempt - a.config.metadata.attempt)
 }
 
-/** The last run of a container. */
+/** The latest instance of a container. */
 export function latestRun(runtime: PodRuntime, name: string): Container | undefined {
   let latest: Container | undefined
   for (const { containers } of runtime.sandboxes)

@@ -1,5 +1,10 @@
-// Looks after one pod: brings the runtime to what the spec wants, whenever either changes, one sync at a time; and at the
-// end takes the pod down. Like pkg/kubelet/pod_workers.go with kubelet.go SyncPod and SyncTerminatingPod.
+// The worker of one pod. It reconciles the runtime with the pod's spec whenever either changes, and finally tears the
+// pod down. Like pkg/kubelet/pod_workers.go, with SyncPod and SyncTerminatingPod of kubelet.go.
+//
+// Invariants:
+// - At most one sync runs at a time. Wakeups during a sync cause one more.
+// - The stage only moves forward: syncing, terminating, terminated, finished.
+// - No sync starts until the runtime cache shows the sandboxes and containers that the previous one started.
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import type { Container, Pod, PodStatus } from '../../../apis/core/types.ts'
 import type { PodSandboxConfig, Container as RuntimeContainer } from '../../../protocols/cri.ts'
@@ -26,7 +31,7 @@ import type { PodKiller } from './pod-killer.ts'
 import type { PodLifecycleEvents } from './pod-lifecycle-events.ts'
 import { latestRun, type PodRuntime, readySandbox, runsOf } from './pod-runtime.ts'
 
-/** What a worker works with; one for all pods of a node. */
+/** The dependencies of a worker, shared by all pods of a node. */
 export type PodTools = {
   readonly host: Host
   readonly config: KubeletConfig
@@ -39,28 +44,28 @@ export type PodTools = {
   readonly killer: Late<PodKiller>
   readonly resizer: Late<typeof import('./pod-resize.ts')>
   readonly starter: ContainerStarter
-  /** For pods that claim some. */
+  /** Loaded for the first pod with resource claims. */
   readonly devices: Late<DynamicResources>
-  /** Of a pod that names a RuntimeClass. */
+  /** Resolves the handler of the pod's RuntimeClass. */
   runtimeHandler(pod: Pod): Promise<string>
   networkReady(): boolean
-  /** The pod has ended on this node and its worker with it. */
+  /** Called when the pod is gone from this node and its worker has finished. */
   onFinished(worker: PodWorker): void
-  /** A sync begins (1) or ends (-1). */
+  /** Called with 1 when a sync starts, and with -1 when it ends. */
   onActivity(change: 1 | -1): void
 }
 
 type StartSandbox = { readonly id: string; readonly config: PodSandboxConfig; readonly ip: string }
 type Stage = 'syncing' | 'terminating' | 'terminated' | 'finished'
 
-/** Of the many pods whose containers all start. */
+/** Shared by the many pods whose containers all start. */
 const noReasons: ReadonlyMap<string, WaitingReason> = new Map()
-/** Until what has failed is tried again. Like backOffPeriod. */
+/** The delay before a failed sync is retried. Like backOffPeriod. */
 const errorRetryMs = 10_000
-/** Whose turn has come is looked up once a second. Like the sync loop's ticker. */
+/** Upstream checks for due pods once a second. Like the sync loop's ticker. */
 const syncTickMs = 1_000
 const networkRetryMs = 1_000
-/** Volumes are taken away by a loop of their own; what waits for that looks again after this long. Like podAttachAndMountRetryInterval. */
+/** Upstream unmounts in a separate reconciler loop, and polls for the result. Like podAttachAndMountRetryInterval. */
 const reconcileVolumesMs = 100
 const unmountMs = 300
 const noSandbox: WaitingReason = { reason: 'CreatePodSandboxError', message: '' }
@@ -72,19 +77,19 @@ export class PodWorker {
   readonly isStatic: boolean
   readonly #tools: PodTools
   #reasons: ReadonlyMap<string, WaitingReason> = noReasons
-  /** Sandboxes and runs that this worker started and has not heard of yet. */
+  /** The IDs of sandboxes and containers that this worker started, and that the runtime cache does not show yet. */
   #expected: readonly string[] = []
   #pod: Pod
   #resize: Resize = {}
   #stage: Stage = 'syncing'
   #graceSeconds: number | undefined
-  /** The last status is told and the volumes are gone. */
+  /** Whether the final status has been reported and the volumes are unmounted. */
   #cleaned = false
   #busy = false
   #again = false
   #retry: Timer | undefined
   #deadline: Timer | undefined
-  /** Wakes whatever the sync in hand waits for when the pod is to be taken down. */
+  /** Interrupts the current sync's wait when the pod starts terminating. */
   #interrupt: (() => void) | undefined
 
   constructor(tools: PodTools, pod: Pod, isStatic: boolean) {
@@ -106,18 +111,18 @@ export class PodWorker {
     return this.#stage
   }
 
-  /** Whether something of the pod may still run. Like CouldHaveRunningContainers. */
+  /** Whether the pod may still have running containers. Like CouldHaveRunningContainers. */
   get mayRun(): boolean {
     return this.#stage === 'syncing' || this.#stage === 'terminating'
   }
 
-  /** Begins to look after the pod. */
+  /** Starts the first sync. */
   start(): void {
     this.update(this.#pod)
     this.wake()
   }
 
-  /** The pod's object has changed. What is only a new status, most likely our own, needs no sync. */
+  /** Takes a new version of the pod. A change of only the status, usually the kubelet's own, triggers no sync. */
   update(pod: Pod): void {
     const before = this.#pod
     this.#pod = pod
@@ -128,7 +133,7 @@ export class PodWorker {
     this.wake()
   }
 
-  /** Somebody wants other resources for the pod, which the node gives it or not. */
+  /** Sets the state of an in-place resize, whether it was admitted or is pending. */
   resize(resize: Resize, pod = this.#pod): void {
     this.#pod = pod
     this.#resize = resize
@@ -136,7 +141,7 @@ export class PodWorker {
     this.wake()
   }
 
-  /** Takes the pod down; a shorter grace period later counts. */
+  /** Starts terminating the pod. A later call can shorten the grace period, but not extend it. */
   terminate(graceSeconds?: number): void {
     if (graceSeconds !== undefined)
       this.#graceSeconds = Math.min(this.#graceSeconds ?? Number.POSITIVE_INFINITY, Math.max(graceSeconds, 1))
@@ -170,7 +175,7 @@ export class PodWorker {
     this.terminate(graceSeconds)
   }
 
-  /** Something that matters to the pod has changed: it is synced now, or once more after the sync in hand. */
+  /** Syncs the pod now, or once more after the sync in progress. */
   wake(): void {
     if (this.#stage === 'finished') return
     if (this.#busy) {
@@ -195,7 +200,7 @@ export class PodWorker {
     this.#tools.onActivity(-1)
   }
 
-  /** Stages move on while a sync waits, which the compiler cannot see. */
+  /** The stage can change during an await. Reading it through a method defeats TypeScript's narrowing. */
   #currentStage(): Stage {
     return this.#stage
   }
@@ -222,7 +227,7 @@ export class PodWorker {
     this.#tools.starter.adoptStandIns(pod, current)
     const status = this.#tellStatus(current, false)
     if (status.phase === 'Succeeded' || status.phase === 'Failed') {
-      // What comes next is decided on a newer picture of the runtime.
+      // Upstream continues only after the next relist has refreshed its runtime state.
       await host.clock.sleep(runtime.nextLookMs)
       return this.terminate()
     }
@@ -239,11 +244,11 @@ export class PodWorker {
     const failures = await this.#act(pod, runtime.get(this.uid), config)
     if (failures.length === 0 || this.#currentStage() !== 'syncing') return
     this.#retryAfter(this.#retryMs(failures) * (1 + 0.5 * host.random.unit()) + host.random.below(syncTickMs))
-    // Only after what went well is the runtime looked at at once.
+    // Upstream refreshes its runtime state at once only after a successful sync, so wait for the next relist.
     await host.clock.sleep(runtime.nextLookMs)
   }
 
-  /** What keeps crashing is seen to when its wait is over, though not much later than all pods are. Like completeWork. */
+  /** Retries when the earliest backoff ends, but no later than the regular sync interval. Like completeWork. */
   #retryMs(failures: readonly WaitingReason[]): number {
     const { host, config } = this.#tools
     const ends = failures.flatMap(({ untilMs }) => (untilMs === undefined ? [] : [untilMs]))
@@ -251,7 +256,7 @@ export class PodWorker {
     return Math.min(Math.max(0, Math.min(...ends) - host.clock.unixMs()), config.syncFrequencyMs)
   }
 
-  /** Carries out the plan; what of it failed. */
+  /** Computes and executes the pod's actions, and returns the failures. */
   async #act(pod: Pod, current: PodRuntime, config: KubeletConfig): Promise<readonly WaitingReason[]> {
     const { killer, prober } = this.#tools
     const plan = podActions(pod, current, prober)
@@ -342,7 +347,7 @@ export class PodWorker {
     const told = this.#tools.statuses.get(this.uid)
     const all = [...(told?.containerStatuses ?? []), ...(told?.initContainerStatuses ?? [])]
     const before = all.find((one) => one.name === container.name)
-    // Of a container that was lost the status counts the restart already.
+    // The status of a lost container already includes this restart.
     if (before?.state?.terminated?.reason === 'ContainerStatusUnknown') return before.restartCount
     return before?.lastState?.terminated || before?.state?.terminated ? before.restartCount + 1 : 0
   }
@@ -382,7 +387,7 @@ export class PodWorker {
     this.#tools.events.warning(pod, '', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${why}`)
   }
 
-  /** The one condition that is told before any container has started. */
+  /** Sets PodReadyToStartContainers, the one condition that is reported before any container has started. */
   #tellSandboxReady(): void {
     const { statuses, host } = this.#tools
     const status = statuses.get(this.uid)
@@ -414,7 +419,10 @@ export class PodWorker {
     this.#again = true
   }
 
-  /** Like SyncTerminatedPod: nothing runs any more; the rest is taken away and the last status told. */
+  /**
+   * Like SyncTerminatedPod: once nothing runs, unmounts the volumes, reports the final status and removes the
+   * sandboxes.
+   */
   async #cleanUp(): Promise<void> {
     const { host, runtime, volumes, statuses, killer } = this.#tools
     const current = runtime.get(this.uid)
@@ -431,7 +439,7 @@ export class PodWorker {
       statuses.set(this.uid, terminatedStatus(this.#pod, status))
     }
     const isGoing = this.isStatic || this.#pod.metadata.deletionTimestamp !== undefined
-    // An evicted pod gives its disk space back at once.
+    // An evicted pod frees its disk space at once.
     if (isGoing || statuses.get(this.uid)?.reason === 'Evicted') await (await killer.get()).removeSandboxes(current)
     if (!isGoing) return
     this.#stage = 'finished'
@@ -439,7 +447,7 @@ export class PodWorker {
     this.#tools.onFinished(this)
   }
 
-  /** Why a container could not be started the last time, if it could not. */
+  /** Records why a container failed to start, or clears the reason. */
   #noteReason({ name }: Container, reason: WaitingReason | undefined): void {
     if (reason === undefined && !this.#reasons.has(name)) return
     const reasons = new Map(this.#reasons)
@@ -467,7 +475,7 @@ export class PodWorker {
     return status
   }
 
-  /** activeDeadlineSeconds: the pod fails when its time is over. */
+  /** Fails the pod when `activeDeadlineSeconds` expires. */
   #watchDeadline(pod: Pod, status: PodStatus): void {
     const { activeDeadlineSeconds: seconds } = pod.spec
     if (seconds === undefined || this.#deadline || !status.startTime) return
@@ -494,7 +502,7 @@ export class PodWorker {
     return probe?.terminationGracePeriodSeconds ?? this.#grace(pod)
   }
 
-  /** Waits for `task`, or until the pod is to be taken down. */
+  /** Waits until `task` finishes or the pod starts terminating. */
   async #interruptible(task: () => Promise<void>): Promise<void> {
     const { host } = this.#tools
     const done = host.signal()
@@ -512,7 +520,7 @@ export class PodWorker {
     this.#retry = this.#tools.host.clock.after(delayMs, () => this.wake())
   }
 
-  /** Acting on a picture that is older than one's own deeds would do them twice. */
+  /** Drops the expected IDs that the cache now shows. Syncing from a cache without them would start them twice. */
   #noteExpected(): void {
     if (this.#expected.length === 0) return
     const { runtime } = this.#tools

@@ -1,4 +1,4 @@
-// Which handler of the container runtime a pod's RuntimeClass names. Like pkg/kubelet/runtimeclass.
+// Resolves a pod's RuntimeClass to a handler of the container runtime. Like pkg/kubelet/runtimeclass.
 import type { Resource } from '../../../apimachinery/resource.ts'
 import type { Pod } from '../../../apis/core/types.ts'
 import type { RuntimeClass } from '../../../apis/node/types.ts'

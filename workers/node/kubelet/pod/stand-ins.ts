@@ -1,5 +1,5 @@
-// Unlike Kubernetes: tells a container whose image has no model what its pod and the pod's Services expect of it, and
-// reports the guesses of its stand-in as Events.
+// Unlike Kubernetes: configures the stand-in for an image without a model with what its pod and the pod's Services
+// expect, and reports the stand-in's guesses as Events.
 import type { Container, Pod, Service } from '../../../apis/core/types.ts'
 import type { Informer } from '../../../client-go/informer.ts'
 import { behaviorPrefix, readBehavior } from '../../../lib/stand-in-behavior.ts'

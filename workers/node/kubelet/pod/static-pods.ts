@@ -1,4 +1,4 @@
-// Pods that a machine runs by itself, from manifests on its disk: they need no API server. Like pkg/kubelet/config/file.go.
+// Reads static pods from manifests on the node's disk. They run without an API server. Like pkg/kubelet/config/file.go.
 import { keyOf } from '../../../apimachinery/object.ts'
 import type { Pod } from '../../../apis/core/types.ts'
 import { readYaml } from '../../../client-go/read-yaml.ts'
@@ -44,7 +44,7 @@ export async function watchStaticPods(
   await read()
 }
 
-/** Undefined when the manifest is none. */
+/** Returns undefined if the content is not a valid Pod manifest. */
 export async function podFrom(
   host: Host,
   content: unknown,
@@ -104,7 +104,7 @@ async function readManifest(host: Host, content: unknown): Promise<Pod | undefin
   return value as Pod
 }
 
-/** 32 hexadecimal digits, as the hash of a manifest has. */
+/** 32 hexadecimal digits, like upstream's MD5 hash of a manifest. */
 function md5Like(text: string): string {
   return [1, 2, 3, 4].map((part) => hashText(`${part}${text}`).toString(16).padStart(8, '0')).join('')
 }

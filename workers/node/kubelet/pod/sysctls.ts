@@ -1,12 +1,12 @@
-// Kernel parameters that a pod may ask for: those that touch no other pod, and what the node's configuration lets pass.
-// Like pkg/kubelet/sysctl.
+// The sysctls that a pod may set: the safe ones, which affect no other pod, and those that the kubelet's configuration
+// allows. Like pkg/kubelet/sysctl.
 import type { Pod } from '../../../apis/core/types.ts'
 import type { Rejection } from './admission.ts'
 
 const safe =
   /^(kernel\.shm_rmid_forced|net\.ipv4\.(ip_local_(port_range|reserved_ports)|ip_unprivileged_port_start|ping_group_range|tcp_(syncookies|fin_timeout|[rw]mem|keepalive_(time|intvl|probes))))$/
 
-/** `allowed`: names, or beginnings as `kernel.msg*`. */
+/** `allowed` has names, or prefix patterns such as `kernel.msg*`. */
 export function sysctlRejection({ spec }: Pod, allowed: readonly string[]): Rejection | undefined {
   const isAllowed = (name: string) =>
     safe.test(name) ||
