@@ -1,11 +1,11 @@
-// How busy the cluster was, over the whole run: messages that a person's action led to, and those of the cluster's own
-// accord, in stretches of equal length. The stretches grow with the run, so that there are never more than so many.
+// Counts messages over the whole run in equal time buckets, separately for user-caused and background activity. The
+// bucket width doubles as the run grows, so the number of buckets stays fixed.
 import type { TraceRecord } from '../simulation/trace.ts'
 
 const most = 2_048
 
 export class Activity {
-  /** How much virtual time a stretch has. */
+  /** The width of a bucket in virtual time. */
   stretchMs = 250
   #yours = new Uint32Array(most)
   #others = new Uint32Array(most)
@@ -18,7 +18,7 @@ export class Activity {
     counts[at] = (counts[at] ?? 0) + 1
   }
 
-  /** Messages a virtual second in `count` equal parts of the time from `fromMs` to `toMs`. */
+  /** Messages per virtual second, in `count` equal intervals from `fromMs` to `toMs`. */
   between(fromMs: number, toMs: number, count: number): { readonly yours: number[]; readonly others: number[] } {
     const partMs = (toMs - fromMs) / count
     const rates = (counts: Uint32Array) =>

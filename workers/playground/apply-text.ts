@@ -1,4 +1,4 @@
-// The editor's Apply: its text lands as a file on the laptop, and kubectl applies it.
+// The editor's Apply: writes the text to a file on the laptop, and runs kubectl apply on it.
 
 import { applyManifest } from '../clients/kubectl/apply-manifest.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -21,7 +21,7 @@ export function applyText(
   return outcome
 }
 
-/** A name without folders, so that no file lands outside of the home folder. */
+/** Strips directories from the name, so that no file is written outside the home directory. */
 function baseName(file: string): string {
   const name = file.split('/').at(-1) ?? ''
   return /^[\w.-]{1,200}$/.test(name) && !/^\.+$/.test(name) ? name : 'manifest.yaml'

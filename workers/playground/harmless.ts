@@ -1,6 +1,6 @@
 import type { Fault } from '../contract/fault.ts'
 
-/** What is asked for among the faults, but breaks nothing. */
+/** Whether this is one of the `Fault` types that break nothing. */
 export function isHarmless({ type }: Pick<Fault, 'type'>): boolean {
   return type === 'cordon' || type === 'visits' || type === 'traffic'
 }

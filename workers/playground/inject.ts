@@ -1,4 +1,4 @@
-// Breaks things on purpose, or mends them. A cordon is no fault: it goes through the API, as kubectl does it.
+// Injects and clears faults. A cordon is not a real fault, so it goes through the API with kubectl.
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Fault } from '../contract/fault.ts'
 import type { Outcome } from './outcome.ts'
@@ -19,7 +19,7 @@ export function inject(cluster: Cluster, fault: Fault): Outcome<void> {
         return fault.running ? machine.init?.start(fault.unit) : machine.init?.stop(fault.unit)
       case 'partition': {
         const { direction, cut } = fault
-        // Mended as a whole first: a cut in one direction replaces the one before.
+        // Clear both directions first, because a one-way partition replaces the previous one.
         simulation.isolate(machine.name, 'both', undefined)
         if (cut) simulation.isolate(machine.name, direction, { cut: true, extraMs: 0, loss: 0 })
         return

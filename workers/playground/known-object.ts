@@ -1,13 +1,13 @@
 import type { KubeObject } from '../apimachinery/object.ts'
 
-/** The newest state of an object, with what is known about it beside the object itself. */
+/** The latest state of an object, with metadata from the trace. */
 export type KnownObject = {
   readonly object: KubeObject
-  /** Of its last write. */
+  /** The trace record of its last write. */
   readonly record: number
   readonly atMs: number
   readonly group: string
   readonly resourceVersion: number
-  /** uid of the topmost owner, or its own. */
+  /** The UID of the root owner, or the object's own. */
   readonly root: string
 }

@@ -1,5 +1,5 @@
-// The user's laptop: what it runs, and what a person, or a client outside of the cluster, does with it. In one chunk that is
-// loaded apart from the cluster.
+// The user's laptop, which performs every input, from the user or from an external client. Live inputs and replayed
+// ones take the same path. It is a separate chunk, loaded apart from the cluster.
 
 // Every input passes through the laptop, so no user's pod can precede the checks.
 import { trafficOfVisits } from './traffic/legacy-visits.ts'
@@ -26,7 +26,7 @@ import type { SavedFlow } from './saved/saved-state.ts'
 import { Terminal } from './terminal.ts'
 import type { TrafficGenerator } from './traffic/traffic-generator.ts'
 
-/** The outcome of what is done at once. */
+/** The outcome of an input that completes immediately. */
 const atOnce: Outcome<void> = { result: Promise.resolve() }
 
 export class Laptop {
@@ -38,7 +38,7 @@ export class Laptop {
   readonly #createTerminal: (id: TerminalId) => Terminal
   #stopExpiringImages: (() => void) | undefined
 
-  /** Installs what it runs and switches its terminal on. */
+  /** Installs the client programs and starts the first terminal. */
   constructor(
     cluster: Cluster,
     names: CompletionSource,
@@ -80,7 +80,7 @@ export class Laptop {
     return terminal
   }
 
-  /** Does what was asked for, now or again in a replay. */
+  /** Performs an input, whether it is live or replayed. */
   perform(input: Input, handlers?: OutsideHandlers): Outcome<unknown> {
     // A machine forgets its watchers when it loses power, so this one is renewed.
     this.#stopExpiringImages?.()

@@ -1,4 +1,4 @@
-/** What comes of an input: known at once, or when virtual time has brought it about. */
+/** The result of an input, which resolves at once or after some virtual time. */
 export type Outcome<T> = { readonly result: Promise<T> }
 
 /** An outcome and the function that settles it. */

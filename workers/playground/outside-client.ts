@@ -1,5 +1,5 @@
-// A client outside of the simulation, such as a real kubectl over `npm run serve`, as the simulation sees it: a program on
-// the laptop whose requests travel to the API server like all others. It knows nothing of HTTP.
+// Represents an external client, such as a real kubectl through `npm run serve`, inside the simulation. It is a program
+// on the laptop whose requests travel to the API server like any others. HTTP is handled outside it.
 import type { OutsideRequest } from '../contract/recording.ts'
 import type { KubeApi, KubeApiRequest, KubeApiResponse, StreamChunk, WatchEvent } from '../protocols/kube-api.ts'
 import type { ClientStream, Host } from '../simulation/host.ts'
@@ -10,11 +10,11 @@ import type { Input } from './recorder.ts'
 
 export type OutsideInput = Extract<Input, { readonly id: number }>
 
-/** Who hears of a request: nobody, when it is replayed. */
+/** The callbacks for a request. A replayed request has none. */
 export type OutsideHandlers = {
   onResponse(response: KubeApiResponse): void
   onEvent(event: WatchEvent | StreamChunk): void
-  /** The exchange is over; `error` says why, if not in good order. */
+  /** Called when the exchange ends, with the error if it did not end cleanly. */
   onEnd(error: Pick<NetworkError, 'message'> | undefined): void
 }
 
@@ -27,7 +27,7 @@ export class OutsideClient {
   readonly #streams = new Map<number, ClientStream<KubeApi>>()
   #process: Process | undefined
   #host: Host | undefined
-  /** What is to be sent as soon as the program runs. */
+  /** Requests that wait for the program to start. */
   #waiting: ((host: Host) => void)[] = []
 
   /** `server` is the API server's address, `ip:port`. */
@@ -83,7 +83,7 @@ export class OutsideClient {
     this.#simulation.input(input, detail, act)
   }
 
-  /** Starts the program when it is first needed, and again when the laptop was off in between. */
+  /** Starts the program on first use, and again after the laptop was powered off. */
   #start(): boolean {
     if (this.#process?.alive) return true
     const laptop = this.#simulation.machine('laptop')
@@ -100,7 +100,7 @@ export class OutsideClient {
   }
 }
 
-/** Whether more than one answer can come: a watch, a log, a session. */
+/** Whether the response is a stream: a watch, logs, exec, attach or port-forward. */
 export function isStream(path: string): boolean {
   const [plain = '', query = ''] = path.split('?')
   return /(^|&)watch=(true|1)/.test(query) || /\/(log|exec|attach|portforward)$|\/watch\//.test(plain)

@@ -1,5 +1,8 @@
-// The cluster as the page uses it: runs it at a pace, hands it what a person does, records that, and tells in frames
-// what changed. Inputs are taken in only between two instants, so that a replay finds them at the same place.
+// Implements the page's `ClusterApi`: it runs the cluster at the chosen speed, records and performs the user's inputs,
+// and reports changes in frames.
+//
+// Inputs are performed only between two instants, so a replay performs them at the same point. Queries never change the
+// run.
 
 import { expandHistory } from '../../recording/history-expansion.ts'
 import { Cluster } from '../cluster/cluster.ts'
@@ -43,7 +46,7 @@ export class Playground implements ClusterApi {
   readonly #surroundings: Surroundings
   #speed: Speed = 1
   #isPlaying = false
-  /** Settled when there is a cluster to speak of. */
+  /** Settles once the cluster exists. */
   readonly #begun = pendingOutcome<void>()
   #cluster: Cluster | undefined
   #projector: Projector | undefined
@@ -60,7 +63,7 @@ export class Playground implements ClusterApi {
   }
 
   async start(recording: Recording, onFrame: (frame: Frame) => unknown, downloader?: Downloader): Promise<Replayed> {
-    // Made at once, so that the machines are drawn and calls can queue while the run opens.
+    // Created at once, so that the machines are drawn and calls can queue while the run opens.
     let unused: Cluster | undefined = this.#createCluster(recording, 0)
     this.#projector = new Projector(unused.simulation.trace, recording.topology)
     const pace = { speed: this.#speed, playing: this.#isPlaying }
@@ -71,7 +74,7 @@ export class Playground implements ClusterApi {
     // The laptop's programs are a third of the code: they are loaded while the cluster boots.
     const laptop = import('./laptop.ts')
     const reporter = import('../cluster/explain/report-machines.ts')
-    // Its file has what the first workload needs too: see build/chunk-groups.ts.
+    // Its chunk also has what the first workload needs: see build/chunk-groups.ts.
     if (recording.inputs.length > 0) import('./walkthrough/walkthrough-player.ts').catch(() => undefined)
     const driver: RunDriver = {
       createCluster: (startMs) => {
@@ -295,7 +298,7 @@ export class Playground implements ClusterApi {
     return this.#player
   }
 
-  /** Holds every input that was sent before it was asked for. */
+  /** Includes every input that was sent before this call. */
   async recording(untilMs?: number, checkpoint: 'fresh' | 'recent' = 'fresh'): Promise<Recording> {
     await this.#begun.outcome.result
     const { time } = this.#running()
@@ -356,7 +359,7 @@ export class Playground implements ClusterApi {
     return { cluster, projector, time }
   }
 
-  /** Does what a person did, between two instants, and resolves with what came of it. */
+  /** Performs a user input between two instants, and resolves with its result. */
   async #act(input: Input): Promise<unknown> {
     return (await this.submit(input)).result
   }
@@ -383,11 +386,11 @@ export class Playground implements ClusterApi {
       const { cluster } = this.#opened()
       const handle = this.#opened().submit(input, handlers)
       try {
-        // All that is due at this instant belongs to it, as in a replay.
+        // Finish everything that is due in this instant, as a replay does.
         await cluster.simulation.agenda.settle()
         await cluster.simulation.run(time.headMs)
       } catch (error) {
-        // A run that ended, for want of code that could not be had, say, is over for good: the next one begins anew.
+        // An error here, such as a failed lazy load, is fatal to the run. A new one has to be started.
         this.#surroundings.fail(error)
         throw error
       }
@@ -402,7 +405,7 @@ export class Playground implements ClusterApi {
   }
 }
 
-/** What completion knows without asking the API server: the names that the picture shows. */
+/** The names that completion offers, taken from the view state instead of the API server. */
 function namesIn(projector: Projector): CompletionSource {
   return {
     names: (plural, namespace) => {

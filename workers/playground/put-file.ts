@@ -1,4 +1,4 @@
-// A file from the reader's own disk lands in the home folder of the laptop, whatever bytes it has. A name that ends with a
+// Writes a file from the user's own disk to the laptop's home directory, whatever its content. A name that ends with a
 // slash is a directory, and its bytes are a zip archive.
 import { decodeBase64 } from '../apimachinery/base64.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -11,7 +11,7 @@ export function putFile(
   const laptop = simulation.machine('laptop')
   const text = decodeBase64(base64)
   if (!laptop || text === undefined) throw new Error('there is no laptop, or no file')
-  // Names of other folders end up at home, too.
+  // Drop any directories from the name, so that the file is always written to the home directory.
   const plain =
     name
       .replace(/\/$/, '')

@@ -1,4 +1,4 @@
-// What a request to the API server asks for, read from its method and path, as the page tells it.
+// Parses the verb, resource and name of an API request from its method and path, for display.
 import type { KubeApiRequest } from '../protocols/kube-api.ts'
 
 export type Asked = {

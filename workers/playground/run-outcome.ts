@@ -1,4 +1,5 @@
-// How a run stands: its objects without what differs from run to run, and its Events, for comparing two runs.
+// Summarizes a run for comparison with another: its Events, and its objects without the fields that differ between any
+// two runs.
 import type { KubeObject } from '../apimachinery/object.ts'
 import type { RunOutcome } from '../contract/timeline.ts'
 import type { Simulation } from '../simulation/simulation.ts'
@@ -7,7 +8,7 @@ import type { Projector } from './projection/projector.ts'
 
 const mostObjects = 3_000
 const mostEvents = 3_000
-/** Kinds that say nothing of their own: they follow from others, or are the machinery's. */
+/** Kinds that are derived from others, or are internal bookkeeping. */
 const leftOut = new Set(['Event', 'EndpointSlice', 'Endpoints', 'ControllerRevision', 'Lease'])
 /** Fields that differ between any two runs, whatever happens in them. */
 const incidental =
@@ -54,7 +55,7 @@ export function outcomeOf({ agenda, trace }: Simulation, projector: Projector): 
   }
 }
 
-/** What is read of a long list is its start: the cluster's own workings come after what was applied to it. */
+/** Puts the user's objects before the cluster's own, since only the start of a long list is read. */
 function appliedFirst(objects: readonly KnownObject[]): readonly KnownObject[] {
   const isOfCluster = ({ object: { metadata } }: KnownObject) =>
     metadata.namespace === undefined || /^(kube|local-path)-/.test(metadata.namespace)
@@ -67,7 +68,7 @@ function ownerOf({ root, object }: KnownObject, objects: ReadonlyMap<string, Kno
   return owner ? `${owner.kind ?? ''} ${owner.metadata.name}` : ''
 }
 
-/** What `kubectl get` says of it in one word: the STATUS or READY column. */
+/** The STATUS or READY column of `kubectl get`. */
 function statusOf({ object, group }: KnownObject, projector: Projector): string {
   const columns = projector.kinds.of(group, object.kind ?? '')?.columns ?? []
   const column = columns.find(({ name }) => name === 'Status') ?? columns.find(({ name }) => name === 'Ready')

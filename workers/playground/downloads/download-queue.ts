@@ -1,4 +1,5 @@
-// Collects the simulated internet's requests for real files. Whoever moves virtual time stops after an instant that has one.
+// Collects the simulated internet's requests for real files. The code that advances virtual time stops after any
+// instant that queued one.
 import type { Downloader, DownloadRequest } from '../../contract/download.ts'
 import type { Trace } from '../../simulation/trace.ts'
 import type { DownloadGate, InputLog } from './download-gate.ts'

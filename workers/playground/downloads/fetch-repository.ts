@@ -1,4 +1,4 @@
-// Answers `git clone` of a public GitHub repository with the files of one commit.
+// Serves `git clone` of a public GitHub repository with the files of one commit.
 import { strFromU8 } from 'fflate'
 import { folderLimits, isSkippable } from '../../../download/skipped-files.ts'
 import type { Clone } from '../../../download/url-policy.ts'
@@ -10,7 +10,7 @@ import { fromUtf8 } from '../../apimachinery/utf8.ts'
 import type { Downloader, DownloadResult } from '../../contract/download.ts'
 import { packSnapshot } from '../../protocols/git-snapshot.ts'
 
-/** A larger repository is cloned without its pictures, because the run has to store it. */
+/** A larger repository is cloned without its image files, because the run has to store it. */
 const maxCompleteBytes = 1_500_000
 
 /** Ends the clone with the result of the request that failed. */

@@ -3,10 +3,10 @@ import type { Lease } from '../../apis/coordination/types.ts'
 import type { KubeApiResponse } from '../../protocols/kube-api.ts'
 import type { History } from '../playback/history.ts'
 
-/** So many records are looked through: some hours of a small cluster. */
+/** The maximum number of records to scan, which covers some hours of a small cluster. */
 const mostRecords = 250_000
 
-/** The Lease called `namespace/name` as it was at `atMs`; undefined: its last renewal is forgotten. */
+/** The Lease `namespace/name` as it was at `atMs`. Undefined if its last renewal is older than the history. */
 export function lastLease(history: History, atMs: number, name: string): Lease | undefined {
   let seen = 0
   for (const record of history.backwards(atMs)) {

@@ -1,25 +1,29 @@
-// What was, for as far back as memory allows: stretches of trace records, each with the picture at its beginning. The
-// picture at any time in between is had by taking in the records up to it. The oldest stretch goes when there is too much.
+// The retained history of a run: segments of trace records, each with a snapshot of the view state at its start.
+//
+// The view state at any retained time equals a snapshot with the following records applied. When the memory budget is
+// exceeded, the oldest segment is dropped.
 import type { MessageRecord, TraceRecord } from '../../simulation/trace.ts'
 import { Changes } from '../projection/changes.ts'
 import { Picture } from '../projection/picture.ts'
 
 type Stretch = {
-  /** When the last record before it was made. */
+  /** The time of the last record before this segment. */
   readonly fromMs: number
-  /** Before its first record. */
+  /** The view state before the segment's first record. */
   readonly picture: Picture
   readonly records: TraceRecord[]
   weight: number
 }
 
-/** A stretch has at least so many records; more when the picture is large, so that copies are no more than the records. */
+/**
+ * The minimum number of records per segment. A large view state raises it, so that snapshots never outweigh records.
+ */
 const shortestStretch = 2_000
-/** An old version of an object weighs as much as so many messages. */
+/** The memory cost of a write, which retains an old object version, relative to that of a message. */
 const writeWeight = 6
-/** How much is kept: some two and a half idle hours of a small cluster, 100 MB. */
+/** The memory budget: about 100 MB, or two and a half hours of a small idle cluster. */
 const defaultWeight = 300_000
-/** How many records back a message can be under way still. */
+/** How many records to scan back for messages in flight. */
 const longestUnderWay = 5_000
 
 export class History {
@@ -39,7 +43,7 @@ export class History {
     return this.#stretches[0]?.fromMs ?? 0
   }
 
-  /** Takes in the next record; `before` is the picture without it. */
+  /** Appends a record. `before` is the view state without it. */
   add(record: TraceRecord, before: Picture): void {
     if (record.type === 'write' && record.ref.kind === 'Lease') return
     let stretch = this.#stretches.at(-1) as Stretch
@@ -55,7 +59,9 @@ export class History {
     this.#lastMs = record.atMs
   }
 
-  /** The picture when everything up to and with `atMs` had happened. A new one, to go on from with `between`. */
+  /**
+   * A new view state with all records up to and including `atMs` applied. It can be advanced with those of `between`.
+   */
   at(atMs: number): Picture {
     const stretch = this.#stretches.findLast(({ fromMs }) => fromMs <= atMs) ?? (this.#stretches[0] as Stretch)
     const picture = new Picture(stretch.picture)
@@ -67,7 +73,7 @@ export class History {
     return picture
   }
 
-  /** Records later than `afterMs`, up to and with `untilMs`. */
+  /** The records after `afterMs`, up to and including `untilMs`. */
   *between(afterMs: number, untilMs: number): Generator<TraceRecord> {
     for (const { records } of this.#stretches) {
       if ((records.at(-1)?.atMs ?? afterMs) <= afterMs) continue
@@ -79,7 +85,7 @@ export class History {
     }
   }
 
-  /** Records up to and with `untilMs`, newest first. */
+  /** The records up to and including `untilMs`, newest first. */
   *backwards(untilMs: number): Generator<TraceRecord> {
     for (let at = this.#stretches.length - 1; at >= 0; at--) {
       const { records } = this.#stretches[at] as Stretch
@@ -90,7 +96,7 @@ export class History {
     }
   }
 
-  /** Messages that were sent by `atMs` and had not arrived, oldest first. */
+  /** The messages in flight at `atMs`, oldest first. */
   underWayAt(atMs: number): (TraceRecord & MessageRecord)[] {
     const found: (TraceRecord & MessageRecord)[] = []
     let seen = 0

@@ -1,5 +1,5 @@
-// What one finds one's way through a run by: what a person did, what broke, rollouts, and pods and nodes that became ready
-// or ceased to be. Beside that, how busy the cluster was. Bounded; it outlives the records themselves.
+// The notable events on the timeline: user actions, faults, rollouts, and readiness changes of pods and nodes. It also
+// counts message activity. The list is bounded, and outlives the trace records.
 import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
 import type { Fault } from '../../contract/fault.ts'
 import type { Landmark } from '../../contract/timeline.ts'
@@ -9,12 +9,12 @@ import { isHarmless } from '../harmless.ts'
 import { isComponent, isOneShot } from '../projection/end-names.ts'
 
 const most = 4_000
-/** More than these are not told one by one. */
+/** With more landmarks than this in a range, similar ones are merged. */
 const mostTold = 500
 
 type Write = Extract<TraceRecord, { type: 'write' }>
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }
-/** What all workloads that are rolled out say of themselves. */
+/** The status fields that show the progress of a Deployment, StatefulSet or DaemonSet. */
 type Status = {
   readonly observedGeneration?: number
   readonly replicas?: number
@@ -28,11 +28,11 @@ type Status = {
 export class Landmarks {
   readonly activity = new Activity()
   #marks: Mutable<Landmark>[] = []
-  /** By uid: of pods and nodes, whether they were ready when last seen; rollouts that are not over. */
+  /** By UID: the last readiness of each pod and node, and below, the rollouts in progress. */
   readonly #ready = new Map<string, boolean>()
   readonly #rollouts = new Map<string, Mutable<Landmark>>()
 
-  /** Oldest first. Of very many, those of one sort within one of `parts` equal parts of the time are told as one. */
+  /** Oldest first. If there are too many, those of one type in each of `parts` equal intervals are merged. */
   between(fromMs: number, toMs: number, parts: number): readonly Landmark[] {
     const marks = this.#marks.filter(({ atMs, endMs = atMs }) => atMs <= toMs && endMs >= fromMs)
     if (marks.length <= mostTold) return marks
@@ -82,7 +82,7 @@ export class Landmarks {
     } else if (input === 'apply') this.#add(record, 'you', 'apply', { file: (detail as { file?: string }).file ?? '' })
     else if (input === 'machine') this.#add(record, 'you', 'machine', detail as Record<string, string>)
     else if (input === 'exec') this.#add(record, 'you', 'exec', { line: String(detail) })
-    // Requests of a client outside: what changes something, not what merely looks.
+    // Of an external client's requests, only writes are notable.
     else if (input === 'request' && !/^(GET|HEAD|OPTIONS) /.test(String(detail)))
       this.#add(record, 'you', 'request', { path: String(detail) })
   }
@@ -104,7 +104,7 @@ export class Landmarks {
     const before = this.#ready.get(uid)
     if (before === ready || (before === undefined && !ready)) return
     this.#ready.set(uid, ready)
-    // A pod that is deleted ceases to be ready as a matter of course, and the pods of the system are not the tale.
+    // Skip system pods, and terminating pods, which are expected to become unready.
     if (kind === 'Pod' && namespace === 'kube-system') return
     if (kind === 'Pod' && !ready && (record.object as KubeObject).metadata.deletionTimestamp) return
     this.#add(record, kind === 'Pod' ? 'pod' : 'node', ready ? 'ready' : 'unready', { namespace, name })

@@ -1,12 +1,11 @@
-// The moments that time is stepped by, in what was recorded: when messages arrive, when programs choose, when one thing
-// changes.
+// Finds the events to step to in the recorded history: message deliveries, decisions, and changes of a target.
 import type { StepGoal } from '../../contract/playback.ts'
 import type { Target } from '../../contract/target.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import { isComponent } from '../projection/end-names.ts'
 import type { History } from './history.ts'
 
-/** When a record is a moment of the sort; undefined: it is none. */
+/** The time at which a record matches the goal, or undefined if it does not. */
 export function momentOf(record: TraceRecord, goal: StepGoal): number | undefined {
   switch (goal.type) {
     case 'message':
@@ -24,7 +23,7 @@ export function momentOf(record: TraceRecord, goal: StepGoal): number | undefine
   }
 }
 
-/** The first moment later than `afterMs` that was recorded. */
+/** The time of the first recorded match after `afterMs`. */
 export function nextMoment(history: History, afterMs: number, goal: StepGoal): number | undefined {
   let next = Number.POSITIVE_INFINITY
   for (const record of history.underWayAt(afterMs)) next = Math.min(next, momentOf(record, goal) ?? next)
@@ -36,10 +35,10 @@ export function nextMoment(history: History, afterMs: number, goal: StepGoal): n
   return Number.isFinite(next) ? next : undefined
 }
 
-/** No message is under way for longer than this, but on links that were slowed down a great deal. */
+/** The maximum time that a message is in flight, except on a heavily slowed link. */
 const longestWayMs = 60_000
 
-/** The last moment before `beforeMs` that was recorded. */
+/** The time of the last recorded match before `beforeMs`. */
 export function momentBefore(history: History, beforeMs: number, goal: StepGoal): number | undefined {
   let last = Number.NEGATIVE_INFINITY
   for (const record of history.backwards(beforeMs)) {

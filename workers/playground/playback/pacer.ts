@@ -1,22 +1,22 @@
-// Wall clock to virtual time: how far to run in each slice of real time. It decides only when things are shown, never
-// what happens: the trace is the same at every pace.
+// Maps wall-clock time to virtual time: it decides how far to run in each slice of real time. It affects only when
+// things are shown, so the trace is the same at every speed.
 import type { Speed } from '../../contract/playback.ts'
 
 /**
- * What the pacer must know of the tale in progress: the newest message that goes back to a person's action, how long it
- * is under way in virtual time, and how long it should be seen.
+ * The latest user-caused message, for which Auto speed slows down: its arrival, its latency in virtual time, and how
+ * long it should be visible in real time.
  */
 export type Tale = { readonly arrivesAtMs: number; readonly tookMs: number; readonly screenMs: number }
 
-/** Virtual ms a real ms in the quiet stretches of a story. */
+/** Virtual ms per real ms at Auto speed, between user-caused messages. */
 const storyQuietRate = 12
 /** The same while requests are sent: an outage of ten seconds must be long enough to see. */
 const trafficQuietRate = 3
-/** Virtual ms without a message of the tale after which it is over: from then on time passes as it does. */
+/** After this much virtual time without a user-caused message, Auto speed returns to real time. */
 const storyOverMs = 120_000
 /**
- * After a pause of the browser, at most this much real time is caught up: timers of a tab in the background fire once a
- * second, which must not slow it down, and a computer that slept for a night must not have to run a night.
+ * The most real time that is caught up after a delay. Timers in a background tab fire once a second, which must not
+ * slow the run, but a computer that slept all night must not have to simulate the night.
  */
 const maxCatchUpMs = 1_000
 
@@ -42,12 +42,12 @@ export class Pacer {
   #limitMs: number | undefined
   #lastWallMs = 0
 
-  /** Begins counting real time anew: after a pause, or at the start. */
+  /** Restarts the wall-clock measurement, at the start and after a pause. */
   reset(wallMs: number): void {
     this.#lastWallMs = wallMs
   }
 
-  /** Virtual time to have reached at real time `wallMs`. */
+  /** The virtual time to reach by real time `wallMs`. */
   target(nowMs: number, wallMs: number, tale: Tale): number {
     const elapsedMs = Math.min(Math.max(0, wallMs - this.#lastWallMs), maxCatchUpMs)
     this.#lastWallMs = wallMs
@@ -62,7 +62,7 @@ export class Pacer {
     return this.speed === 'story' && nowMs < tale.arrivesAtMs ? Math.min(target, tale.arrivesAtMs) : target
   }
 
-  /** Virtual ms a real ms just now. */
+  /** The current rate, in virtual ms per real ms. */
   rate(nowMs: number, tale: Tale): number {
     const distanceMs = nowMs - (this.momentMs ?? Number.POSITIVE_INFINITY)
     const slowRate = Math.max(Math.abs(distanceMs) / momentScaleMs, slowestRates[distanceMs < 0 ? 'before' : 'after'])

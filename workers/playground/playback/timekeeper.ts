@@ -1,6 +1,8 @@
-// All that moves virtual time: playing at a pace, stepping, running ahead, and going back over what was recorded. It
-// decides when things are run and shown, never what happens. Looking at the past moves nothing: the cluster stands
-// still meanwhile.
+// Advances virtual time: playing, stepping, seeking forward and replaying the recorded history. It decides when things
+// are run and shown, never what happens.
+//
+// Operations that move time or act on the cluster run one at a time, through `inTurn`. While the past is shown, the
+// simulation stands still.
 import type { Cluster } from '../../cluster/cluster.ts'
 import type { Frame } from '../../contract/frame.ts'
 import type { Speed, StepGoal } from '../../contract/playback.ts'
@@ -9,7 +11,7 @@ import type { DownloadQueue } from '../downloads/download-queue.ts'
 import type { Projector } from '../projection/projector.ts'
 import { Pacer } from './pacer.ts'
 
-/** What the surrounding JavaScript host lends: real time, and a way to let other work in. */
+/** What the JavaScript runtime provides: the wall clock, and ways to yield to its event loop. */
 export type Surroundings = {
   /** Resolves after all pending microtasks have run, as soon as possible. */
   settle(): Promise<void>
@@ -17,13 +19,13 @@ export type Surroundings = {
   nowMs(): number
   /** Resolves after about `ms` of real time, and after waiting messages have been handled. */
   pause(ms: number): Promise<void>
-  /** The cluster cannot go on: whoever has it open is to be told. */
+  /** Reports a fatal error to the owner of the cluster. */
   fail(error: unknown): void
   /** Called with each new cluster before it is powered on, for hosts that read its trace or clock. */
   onCluster?(cluster: Cluster): void
 }
 
-/** A slice of work ends after this much real time, so that the worker stays answerable. */
+/** A slice of work ends after this much real time, so that the worker stays responsive. */
 const sliceMs = 8
 const frameMs = 16
 /**
@@ -34,15 +36,15 @@ const quietFrameMs = { realTime: 250, faster: 100 }
 const gapGrowth = 1.05
 /** The effects of an action have short pauses, which must not slow the frames. */
 const graceFrames = 30
-/** A cluster that cannot keep its pace works for so many slices before it tells a frame, and does not rest. */
+/** A simulation that falls behind runs at most this many slices back to back before it sends a frame. */
 const mostSlicesPerFrame = 4
-/** The clock is not looked at after each instant, most of which are over sooner than that is. */
+/** The wall clock is read only once in this many instants, since most instants take less time than reading it. */
 const instantsPerLook = 16
-/** How often it is told how far a run in haste has come. */
+/** The interval between progress frames while running at full speed. */
 const hasteFrameMs = 200
-/** A step gives up when for this long, in virtual time, no message arrived, or what else it waits for did not come. */
+/** A step gives up if its goal is not reached within this much virtual time. */
 const stepLimitMs = { message: 60_000, decision: 600_000, change: 600_000 }
-/** Frames that the page has not taken in yet: a page that sleeps is not buried under them. */
+/** The maximum number of unacknowledged frames during playback, so that a suspended page is not flooded. */
 const mostUnseen = 6
 
 export class Timekeeper {
@@ -55,7 +57,7 @@ export class Timekeeper {
   readonly #onFrame: (frame: Frame) => unknown
   readonly #terminal: TerminalOutput[] = []
   #playing = false
-  /** The moment of the past that is shown; undefined: now. */
+  /** The past time that is shown, or undefined for the present. */
   #pastMs: number | undefined
   #goalMs: number | undefined
   /** While a format 1 run is converted: how far it is, and when that was last reported, in real time. */
@@ -69,7 +71,7 @@ export class Timekeeper {
   #wake: (() => void) | undefined
   /** In real time. */
   #gaveWayAtMs = 0
-  /** Everything that moves virtual time or acts on the cluster goes through here, one after the other. */
+  /** The tail of the queue that serializes everything that moves virtual time or acts on the cluster. */
   #turn: Promise<unknown> = Promise.resolve()
 
   constructor(
@@ -204,7 +206,7 @@ export class Timekeeper {
         this.#toLive()
         if (atMs > this.headMs) await this.runAhead(atMs)
         this.pacer.reset(this.#surroundings.nowMs())
-        // Paused meanwhile: that holds.
+        // Stay paused if the user paused during the seek.
         this.#playing = wasPlaying && this.#playing
       }
       this.sendFrame()
@@ -212,7 +214,7 @@ export class Timekeeper {
     })
   }
 
-  /** Runs on as fast as can be, telling how far it has come. */
+  /** Runs at full speed, with progress frames. */
   async runAhead(untilMs: number): Promise<void> {
     this.#goalMs = untilMs
     this.#isCancelled = false
@@ -238,7 +240,7 @@ export class Timekeeper {
     }
   }
 
-  /** False: it was used up before `untilMs`, or before `isDone`. */
+  /** Runs one slice. Returns false if its time ran out before `untilMs` or `isDone`. */
   async #slice(untilMs: number, isDone: () => boolean): Promise<boolean> {
     if (this.downloads?.isDue) {
       this.sendFrame()
@@ -252,7 +254,9 @@ export class Timekeeper {
     return (await this.#cluster.simulation.run(untilMs, () => isDone() || isUsedUp())) || isDone()
   }
 
-  /** Slices end between instants; one that is long, as when a thousand machines are switched on, lets the page's questions in. */
+  /**
+   * Slices end only between instants. A long instant, as when a thousand machines boot, yields here to serve the page.
+   */
   giveWay(): Promise<void> | undefined {
     const nowMs = this.#surroundings.nowMs()
     if (nowMs - this.#gaveWayAtMs < sliceMs) return undefined
@@ -260,7 +264,7 @@ export class Timekeeper {
     return this.#surroundings.pause(0)
   }
 
-  /** Plays for ever, whenever it is to be played. */
+  /** The playback loop, which never ends. It waits while playback is paused. */
   async loop(): Promise<void> {
     this.pacer.reset(this.#surroundings.nowMs())
     for (;;) {
@@ -297,7 +301,7 @@ export class Timekeeper {
     }
   }
 
-  /** Lets the past go on; where it reaches the present, the present is shown. */
+  /** Advances through the recorded past, and switches to the live view on reaching the present. */
   #goOn(fromMs: number, untilMs: number, isDone?: () => boolean): void {
     const reachedMs = this.#projector.goOn(fromMs, untilMs, isDone)
     const isOver = reachedMs >= this.headMs
@@ -369,7 +373,7 @@ export class Timekeeper {
     this.#gapMs = this.#quietFrames > graceFrames ? Math.min(longestMs, this.#gapMs * gapGrowth) : frameMs
     if (this.#gapMs === frameMs) this.#wake?.()
     this.#isJump = false
-    // The page answers each frame when it has taken it in.
+    // The page acknowledges each frame once it has applied it.
     Promise.resolve(this.#onFrame(frame)).then(
       () => {
         this.#unseen -= 1

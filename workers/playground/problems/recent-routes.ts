@@ -1,4 +1,5 @@
-// The connections of the last minute, grouped by who asked whom. They are the evidence for faults that no object shows.
+// The connections of the last minute, grouped by client and target. They are the evidence for faults that no object
+// shows.
 import type { Hop } from '../../simulation/net/packet.ts'
 import type { End } from '../../simulation/trace.ts'
 import type { ViewContext } from '../views/view-context.ts'

@@ -1,12 +1,12 @@
-// Where pods lie on the picture: which place each has in the hold of its machine, or in the anchorage ('') while it has
-// none. A pod keeps its place until it has gone from the API and from the machine; who comes next takes the first free one.
+// Assigns each pod a slot in the diagram, on its machine or, under '', among the unscheduled pods. A pod keeps its slot
+// until it is gone from both the API and the machine. A new pod takes the first free slot.
 
 export type Berth = { readonly hold: string; readonly place: number }
 
 type Hold = {
-  /** Place i holds the pod of that uid, or '' when it is free. */
+  /** The UID of the pod in each slot, or '' for a free slot. */
   readonly places: string[]
-  /** No place before this one is free. */
+  /** No slot before this index is free. */
   free: number
 }
 
@@ -32,7 +32,7 @@ export class Berths {
     return this.#berths.entries()
   }
 
-  /** uids of the pods in a hold, with '' where a place is free. */
+  /** The UIDs of the pods on a machine by slot, with '' for a free slot. */
   in(hold: string): readonly string[] {
     return this.#holds.get(hold)?.places ?? []
   }

@@ -1,5 +1,5 @@
-// What the page does not know yet: the names of what changed since it was last told, and the messages and lines that came
-// up meanwhile.
+// The changes that the page has not received yet: the keys of what changed since the last frame, and the new messages
+// and trace lines.
 import type { MessageRecord, TraceRecord } from '../../simulation/trace.ts'
 import type { KnownObject } from '../known-object.ts'
 
@@ -21,7 +21,7 @@ export class Changes {
   }
 }
 
-/** Events would drown everything else; the inspector and kubectl show them. */
+/** Events are left out of frames, because there are too many. The inspector and kubectl show them. */
 export function isTold({ object }: KnownObject): boolean {
   return object.kind !== 'Event'
 }

@@ -23,7 +23,7 @@ export function isComponent(program: string): boolean {
   return components.has(program)
 }
 
-/** Clients are started anew for every command, visitors for every Service: that is no restart. */
+/** Clients start for every command, and visitors for every Service, so that does not count as a restart. */
 export function isOneShot(program: string): boolean {
   return program === 'kubectl' || program === 'kubeadm' || program === 'visitors'
 }
@@ -32,7 +32,9 @@ export class EndNames {
   readonly #podByAddress = new Map<string, string>()
   readonly #podNames = new Map<string, string>()
 
-  /** Learns the addresses of pods from their sandboxes. That of a machine is not one pod's: several share its network. */
+  /**
+   * Learns pod addresses from their sandboxes. Host-network pods are skipped, since they share the machine's address.
+   */
   seeRuntime({ change, detail, pod }: Extract<TraceRecord, { type: 'runtime' }>): void {
     if (change !== 'sandbox-ready' || typeof detail !== 'object' || detail === null || !('ip' in detail)) return
     const isOwn = !('hostNetwork' in detail && detail.hostNetwork)
@@ -50,7 +52,7 @@ export class EndNames {
     return pod ? `pod:${pod}` : program === '' ? machine : `${machine}/${program}`
   }
 
-  /** For people to read. */
+  /** A human-readable name. */
   said(end: End): string {
     const name = this.of(end)
     return this.#podNames.get(name) ?? name

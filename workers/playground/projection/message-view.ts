@@ -30,9 +30,9 @@ function holdOf({ from, to, sentAtMs }: MessageRecord): NonNullable<MessageView[
   return { between: [from.machine, to.machine], untilMs: sentAtMs + connectionLostMs }
 }
 
-/** How long a message of a story should be seen, in ms: what changes something long, questions and answers briefly. */
+/** How long Auto speed shows a message, in real ms. Writes are shown longest, and reads and responses briefly. */
 export function screenMsOf(record: MessageRecord): number {
-  // Events are for reading, not for watching: nothing waits for them.
+  // Playback does not slow down for Events, which are read instead of watched.
   if (
     record.protocol === 'kube-api' &&
     /\/events(\/|\?|$)/.test((record.payload as { path?: string } | undefined)?.path ?? '')
@@ -76,7 +76,7 @@ function isWrite(protocol: string, payload: unknown): boolean {
   return (payload as KubeApiRequest).method !== 'GET'
 }
 
-/** What a message says, in the words of its protocol: `POST /api/v1/namespaces/default/pods`, `ADDED Pod default/web-1`. */
+/** A label in the terms of the protocol: `POST /api/v1/namespaces/default/pods`, `ADDED Pod default/web-1`. */
 export function labelOf({ protocol, part, payload }: MessageRecord): string {
   if (part === 'end') return 'end of stream'
   if (part === 'reset') return 'connection reset'
@@ -106,17 +106,17 @@ export function labelOf({ protocol, part, payload }: MessageRecord): string {
   }
 }
 
-/** What a leader says all the time, and what it is answered: worth a look, but no news. */
+/** Whether this is a Raft heartbeat or its response, which are routine. */
 function isHeartbeat({ protocol, part, payload }: MessageRecord): boolean {
   return protocol === 'raft' && part === 'upload' && (payload as RaftMessage).type.startsWith('MsgHeartbeat')
 }
 
-/** Whether somebody asks for votes or gives one. */
+/** Whether this is a Raft vote request or response. */
 export function isBallot({ protocol, part, payload }: MessageRecord): boolean {
   return protocol === 'raft' && part === 'upload' && (payload as RaftMessage).type.includes('Vote')
 }
 
-/** In the words of etcd's Raft: `MsgApp term 2, 3 entries up to 120`. */
+/** In the terms of etcd's Raft: `MsgApp term 2, 3 entries up to 120`. */
 function raftLabel(part: MessageRecord['part'], payload: unknown): string {
   if (part === 'response') return (payload as RaftResponse).type
   if (part !== 'upload') return (payload as RaftRequest).type

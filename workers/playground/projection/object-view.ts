@@ -1,4 +1,4 @@
-// What the page is told of an API object: its names, its table row, and for pods, nodes and Services how to draw them.
+// Converts an API object to its view for the page: its names, its table row, and how to draw a pod, node or Service.
 import { at, stringAt } from '../../apimachinery/json-value.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import { controllerOf } from '../../apimachinery/object.ts'
@@ -12,10 +12,10 @@ import { viewGatewayObject } from './gateway-view.ts'
 import type { ServiceEndpoints } from './service-endpoints.ts'
 import type { ShownKind, ShownKinds } from './shown-kinds.ts'
 
-/** Chains of owners are short; a longer one is a mistake (or a joke) in somebody's ownerReferences. */
+/** Bounds the walk up the owner chain, since ownerReferences can form a cycle. */
 const maxOwners = 8
 
-/** Follows from what is known of the object alone, not from when it is asked for: ages are the page's to reckon. */
+/** Depends only on the stored object and not on the current time, so the page computes ages itself. */
 export function viewObject(known: KnownObject, kinds: ShownKinds, endpoints: ServiceEndpoints): ObjectView {
   const { object } = known
   const { metadata } = object
@@ -57,7 +57,7 @@ function isApplied({ metadata: { annotations, managedFields = [] } }: KubeObject
 
 type Cell = string | number | boolean | null
 
-/** None as long as nobody needed what it takes to show objects of this kind; see {@link Projector.tellAgain}. */
+/** Empty until the kind's columns have been loaded; see {@link Projector.tellAgain}. */
 function cellsOf(kind: ShownKind | undefined, object: KubeObject, unixMs: number): Map<string, Cell> {
   return new Map((kind?.columns ?? []).map((column) => [column.name, column.cell(object, unixMs)]))
 }
@@ -68,7 +68,7 @@ function deletion({ metadata }: KubeObject): { goneAtMs?: number } {
   return goneAtMs === undefined ? {} : { goneAtMs }
 }
 
-/** Deployments and ReplicaSets count theirs, StatefulSets name them by a hash, DaemonSets go by their template's generation. */
+/** Deployments and ReplicaSets use a revision number, StatefulSets a hash, and DaemonSets the template generation. */
 function revision({ kind, metadata, ...object }: KubeObject): { revision?: string } {
   const { annotations, labels } = metadata
   const found = {
@@ -113,7 +113,7 @@ function virtualMs(timestamp: string | undefined): number | undefined {
   return timestamp === undefined ? undefined : Date.parse(timestamp) - epochMs
 }
 
-/** uid of the topmost owner, or its own. */
+/** The UID of the root owner, or the object's own. */
 export function rootOf(object: KubeObject, objects: ReadonlyMap<string, KnownObject>): string {
   let uid = object.metadata.uid ?? ''
   let owner = controllerOf(object)?.uid
@@ -200,7 +200,7 @@ function viewService({ spec, status }: Service, behind: ReturnType<ServiceEndpoi
   }
 }
 
-/** A port of the pods by its name has its number after it, once there are pods and as long as they agree. */
+/** A named target port is followed by its number, if there are pods and they all agree on it. */
 function targetOf({ name = '', port, nodePort, targetPort = port }: ServicePort, resolved: readonly string[]): string {
   const numbers = resolved.flatMap((each) => (each.startsWith(`${name} `) ? [each.slice(name.length + 1)] : []))
   const number = typeof targetPort === 'string' && numbers.length === 1 ? ` (${numbers[0]})` : ''

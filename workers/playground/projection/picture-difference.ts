@@ -1,7 +1,7 @@
 import { type Changes, isTold } from './changes.ts'
 import type { Picture } from './picture.ts'
 
-/** Notes in what another picture differs, however far apart in time the two are. */
+/** Adds to `changes` everything that differs between two view states, however far apart in time they are. */
 export function addDifference(changes: Changes, before: Picture, after: Picture): void {
   addDifferent(before.machines, after.machines, changes.machines)
   addDifferent(before.components, after.components, changes.components)

@@ -1,5 +1,5 @@
-// What the page shows of one moment: a pure fold over the trace, record by record, so that it is the same however that
-// moment was reached. It neither knows the page nor remembers how things were before.
+// The view state: what the page shows at one moment. It is a pure fold over the trace, so it is the same whether that
+// moment was played, stepped or scrubbed to. It knows nothing of the page, and keeps no history.
 
 import { type KubeObject, keyOf } from '../../apimachinery/object.ts'
 import type { Node, Pod } from '../../apis/core/types.ts'
@@ -17,7 +17,7 @@ import { rootOf } from './object-view.ts'
 import { nextSandbox } from './sandbox-view.ts'
 import { ServiceEndpoints } from './service-endpoints.ts'
 
-/** Owners are told apart by colour; after so many the colours begin anew. */
+/** The number of owner colors, after which they repeat. */
 const colourCount = 11
 const maxVerdicts = 2_000
 const maxManifests = 500
@@ -46,7 +46,7 @@ export class Picture {
   /** The roles that bare machines have while they are in no cluster. */
   readonly #intendedRoles: Map<string, MachineRole>
   readonly berths: Berths
-  /** Colours of topmost owners, by uid, in order of appearance. */
+  /** The colors of root owners by UID, assigned in order of appearance. */
   readonly colours: Map<string, number>
 
   constructor(from?: Picture) {
@@ -67,7 +67,7 @@ export class Picture {
     this.colours = new Map(from?.colours)
   }
 
-  /** All machines, before anybody has switched them on. */
+  /** The initial state, with all machines powered off. */
   static of(topology: Topology): Picture {
     const picture = new Picture()
     for (const machine of topology.machines)
@@ -75,13 +75,13 @@ export class Picture {
     return picture
   }
 
-  /** How much a copy of it holds. */
+  /** The number of entries that a copy holds. */
   get size(): number {
     const { machines, components, objects, sandboxes, berths } = this
     return machines.size + components.size + objects.size + sandboxes.size + 2 * berths.size
   }
 
-  /** Takes in the next record, and notes what changed by it. */
+  /** Applies the next record, and adds what it changed to `changes`. */
   see(record: TraceRecord, changes: Changes): void {
     switch (record.type) {
       case 'write':
@@ -111,7 +111,7 @@ export class Picture {
 
   #seeWrite(record: Write, changes: Changes): void {
     const { uid, kind } = record.ref
-    // Leases would drown everything else; kubectl shows them.
+    // Leases change too often to be kept. kubectl shows them.
     if (kind === 'Lease') return
     const object = record.object as KubeObject
     const isGone = record.verb === 'deleted'
@@ -144,7 +144,7 @@ export class Picture {
   #placePod(pod: Pod, uid: string, isGone: boolean, changes: Changes): void {
     const berth = this.berths.of(uid)
     if (isGone) {
-      // What still runs on the machine keeps its place: the API has forgotten it, the machine has not.
+      // A pod that is gone from the API keeps its slot while it still runs on the machine.
       if (berth && !(berth.hold !== '' && this.sandboxes.has(`${berth.hold}/${uid}`))) this.#leave(uid, changes)
       return
     }
@@ -172,7 +172,7 @@ export class Picture {
     changes.berths.add(uid)
   }
 
-  /** A mirror pod that comes to be takes over what already runs under its name. */
+  /** A new mirror pod takes over the sandbox that already runs under its name. */
   #adoptStaticPod(pod: Pod, podUid: string, machine: string, changes: Changes): void {
     if (machine === '' || !this.#isOwnedByNode(pod, machine)) return
     for (const uid of this.berths.in(machine)) {
@@ -185,7 +185,9 @@ export class Picture {
     }
   }
 
-  /** The API knows a static pod by a mirror pod with a uid of its own, owned by the Node: the same name on the same machine. */
+  /**
+   * Finds a static pod's mirror pod, which has the same name and machine, a UID of its own, and the Node as its owner.
+   */
   #mirrorPodOf(machine: string, podName: string, namespace: string): string | undefined {
     return this.berths.in(machine).find((uid) => {
       const object = this.objects.get(uid)?.object

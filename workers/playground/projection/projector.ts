@@ -1,5 +1,7 @@
-// Tells the page in frames what it does not know yet. It folds the trace into the picture of now, keeps what was, and
-// shows either of the two.
+// Folds the trace into the live view state, keeps the history, and produces the changes for each frame.
+//
+// The page sees either the live state or a past one. Switching between them sends their difference, so applying every
+// frame always leaves the page with the state that is shown.
 
 import type { Frame } from '../../contract/frame.ts'
 import type { NoEffect } from '../../contract/no-effect.ts'
@@ -23,7 +25,7 @@ import { addDifference } from './picture-difference.ts'
 import { type ShownKind, ShownKinds } from './shown-kinds.ts'
 import { traceLine } from './trace-line.ts'
 
-/** What a frame can carry at most; of more, the newest are shown. */
+/** The limits per frame. Beyond them, only the newest are sent. */
 const maxMessages = 400
 const maxTraceLines = 300
 const hurriedRenewalMs = 30_000
@@ -63,13 +65,13 @@ export class Projector {
   readonly #roots = new RecordRoots()
   readonly #controlPlane: string
   readonly #live: Picture
-  /** What the page looks at: the live picture, or one of the past. */
+  /** The view state that the page sees: the live one, or a past one. */
   #shown: Picture
   readonly #changes = new Changes()
-  /** When the newest messages arrive; pruned whenever it has doubled. */
+  /** The arrival times of recent messages. Pruned whenever the list has doubled. */
   #arrivals: number[] = []
   #mostArrivals = maxMessages
-  /** The newest message that a person set off. */
+  /** The latest user-caused message. */
   #tale: Tale = noTale
   /** The inputs whose messages Auto speed does not slow down for, each until a virtual time. */
   readonly #hurried = new Map<number, number>()
@@ -85,7 +87,7 @@ export class Projector {
     trace.subscribe((record) => this.#see(record))
   }
 
-  /** When the next message that goes back to a person's action arrives, and how long it is under way. */
+  /** The arrival time and latency of the latest user-caused message. */
   get tale(): Tale {
     return this.#tale
   }
@@ -95,7 +97,7 @@ export class Projector {
     this.#hurried.set(root, untilMs)
   }
 
-  /** When the messages now under way arrive. */
+  /** The arrival times of the messages in flight. */
   arrivalsAfter(nowMs: number): number[] {
     return this.#arrivals.filter((atMs) => atMs > nowMs)
   }
@@ -109,7 +111,7 @@ export class Projector {
     return this.#shown.objects
   }
 
-  /** The objects of now, whatever is shown. */
+  /** The live objects, even while the past is shown. */
   get live(): ReadonlyMap<string, KnownObject> {
     return this.#live.objects
   }
@@ -131,7 +133,7 @@ export class Projector {
     return `${this.#controlPlane}/kube-apiserver`
   }
 
-  /** The record that led to this one, also when it did so by its silence; 0: none. */
+  /** A record's cause, or else its inferred cause, or 0. */
   causeOf({ id, cause }: TraceRecord): number {
     return cause || this.#inferredCauses.causeOf(id)
   }
@@ -144,29 +146,29 @@ export class Projector {
     return traceLine(record, this.#roots.of(record.id), this.names)
   }
 
-  /** Tells all objects of a kind with the next frame, now that they can be shown in a table. */
+  /** Resends all objects of a kind in the next frame, after its table columns have been loaded. */
   tellAgain({ group, kind }: ShownKind): void {
     for (const [uid, known] of this.#shown.objects)
       if (known.object.kind === kind && known.group === group && isTold(known)) this.#changes.objects.add(uid)
   }
 
-  /** Shows a moment of the past from now on. */
+  /** Switches to the view state at a past time. */
   showPast(atMs: number): void {
     this.#show(this.history.at(atMs))
     this.#tale = noTale
   }
 
-  /** Time was jumped over: only what is under way then is to be told of messages. */
+  /** After a jump in time, sends only the messages that are in flight at `atMs`. */
   tellUnderWay(atMs: number): void {
     this.#changes.messages = this.history.underWayAt(atMs)
   }
 
-  /** Time runs far too fast for messages to be seen. */
+  /** Drops the pending messages, when time runs too fast for them to be seen. */
   tellNoMessages(): void {
     this.#changes.messages = []
   }
 
-  /** Lets the past that is shown go on up to a later moment, or to the end of one at which it `isDone`; says where it is. */
+  /** Advances the shown past to `untilMs`, or to the end of the instant in which `isDone`. Returns the time reached. */
   goOn(afterMs: number, untilMs: number, isDone: () => boolean = () => false): number {
     let doneMs = Number.POSITIVE_INFINITY
     for (const record of this.history.between(afterMs, untilMs)) {
@@ -178,7 +180,7 @@ export class Projector {
     return untilMs
   }
 
-  /** Shows now again. */
+  /** Switches back to the live view state. */
   showLive(): void {
     if (this.#shown !== this.#live) this.#show(this.#live)
   }
@@ -265,7 +267,7 @@ export class Projector {
   #addMessage(record: TraceRecord & MessageRecord, root: number): void {
     const changes = this.#changes
     changes.messages.push(record)
-    // Faster than a page can show: let go of the older half at once, so that nothing piles up between two frames.
+    // Drop the older half, so that messages do not pile up between frames when they outpace the page.
     if (changes.messages.length > 2 * maxMessages) changes.messages = changes.messages.slice(-maxMessages)
     if (!Number.isFinite(record.arrivesAtMs)) return
     this.#addArrival(record)
@@ -274,7 +276,7 @@ export class Projector {
     const { sentAtMs, arrivesAtMs } = record
     if (sentAtMs >= (this.#hurried.get(root) ?? 0))
       this.#tale = { arrivesAtMs, tookMs: arrivesAtMs - sentAtMs, screenMs }
-    // One that has already arrived keeps time fast. Each new one ends a frame, so it is renewed only now and then.
+    // A message that has already arrived keeps time fast. Each new one ends a frame, so renew it only occasionally.
     else if (sentAtMs - this.#tale.arrivesAtMs > hurriedRenewalMs) this.#tale = { ...noTale, arrivesAtMs: sentAtMs }
   }
 
@@ -291,7 +293,7 @@ export class Projector {
   }
 }
 
-/** What there is of the changed things, and the names of those that there no longer are. */
+/** Splits the changed keys into the views of those that exist and the keys of those that were removed. */
 function namesOf<There extends string, Gone extends string, Known, View>(
   there: There,
   gone: Gone,

@@ -1,4 +1,4 @@
-// What a machine's container runtime makes of a pod: its sandbox after each of the runtime's records.
+// Folds the container runtime's records into the view of a pod's sandbox.
 import type { SandboxView } from '../../contract/views.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 

@@ -1,26 +1,26 @@
-// What is behind each Service, and what of it is ready, by the EndpointSlices.
+// The endpoints of each Service and their readiness, derived from EndpointSlices.
 import { type KubeObject, keyOf } from '../../apimachinery/object.ts'
 import type { Endpoint, EndpointSlice } from '../../apis/discovery/types.ts'
 
 type Behind = {
-  /** uids of pods that are ready, and of those that are not. */
+  /** The UIDs of the ready pods, and below, of the unready ones. */
   readonly pods: readonly string[]
   readonly unready: readonly string[]
-  /** Those that are ready. */
+  /** The ready addresses. */
   readonly addresses: readonly string[]
-  /** As `name 8080`: where the Service's port of that name leads. */
+  /** The target of each Service port, as `name 8080`. */
   readonly ports: readonly string[]
 }
 
 export class ServiceEndpoints {
-  /** Per Service (`namespace/name`): its slices' uids and what is behind each. */
+  /** By Service (`namespace/name`), and then by slice UID. */
   readonly slices: Map<string, ReadonlyMap<string, Behind>>
 
   constructor(from?: ServiceEndpoints) {
     this.slices = new Map(from?.slices)
   }
 
-  /** Takes in a slice and returns the Service that it belongs to as `namespace/name`, or ''. */
+  /** Applies a change of a slice, and returns its Service as `namespace/name`, or ''. */
   see(object: KubeObject, deleted: boolean): string {
     const slice = object as EndpointSlice
     const { namespace = '', labels, uid = '' } = slice.metadata

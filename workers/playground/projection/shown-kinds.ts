@@ -1,5 +1,5 @@
-// The kinds of what the page shows: those that every cluster serves, and those that its CustomResourceDefinitions define.
-// What it takes to show a kind in a table is fetched when somebody looks at that table.
+// The kinds that the page can show: the built-in ones, and those of CustomResourceDefinitions. A kind's table columns
+// are loaded lazily, when its table is first shown.
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { CustomResourceDefinition } from '../../apis/apiextensions/types.ts'
 import type { Column } from '../../apis/define-kind.ts'
@@ -10,7 +10,7 @@ export type ShownKind = {
   readonly kind: string
   /** As `kubectl get` takes it: `pods`, or `ships.harbour.example.com`. */
   readonly plural: string
-  /** Undefined until `open` was called, for kinds that are fetched late. */
+  /** For a lazily loaded kind, undefined until `open` has been called. */
   readonly columns: readonly Column<KubeObject>[] | undefined
   open(): Promise<void>
 }
@@ -18,11 +18,11 @@ export type ShownKind = {
 export class ShownKinds {
   readonly #byName = new Map<string, ShownKind>()
   readonly #byPlural = new Map<string, ShownKind>()
-  /** Makes the columns of a definition; undefined until one was opened. */
+  /** Builds the columns of a CRD. Undefined until one has been opened. */
   #customColumns: typeof import('../../apis/apiextensions/custom-columns.ts').customColumns | undefined
 
   constructor() {
-    // Some are another form of what is stored as one of the others.
+    // Skip kinds that are only another version of a stored kind.
     for (const kind of kinds.filter(({ storedAs }) => storedAs === undefined)) {
       this.#add({
         group: kind.group,
@@ -38,7 +38,7 @@ export class ShownKinds {
     }
   }
 
-  /** Takes in a definition, or what became of it. */
+  /** Adds or updates the kind of a CRD. */
   define({ metadata, spec }: CustomResourceDefinition): void {
     const printed = spec.versions.find(({ storage }) => storage)?.additionalPrinterColumns
     const isShown = this.#byPlural.get(metadata.name)?.columns !== undefined
@@ -68,7 +68,7 @@ export class ShownKinds {
 
   #add(kind: ShownKind): void {
     this.#byName.set(`${kind.group}/${kind.kind}`, kind)
-    // Of two kinds with the same plural the first is meant, as by kubectl.
+    // If two kinds have the same plural, the first wins, as in kubectl.
     if (!this.#byPlural.has(kind.plural) || kind.plural.includes('.')) this.#byPlural.set(kind.plural, kind)
   }
 }

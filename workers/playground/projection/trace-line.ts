@@ -68,7 +68,7 @@ function describe(record: Exclude<TraceRecord, { type: 'state' }>, names: EndNam
 function summary(detail: unknown): string {
   if (typeof detail === 'string') return detail === '' ? '' : `: ${detail}`
   if (typeof detail !== 'object' || detail === null) return ''
-  // What is worked out when it is read, as a verdict's nodes are, is left alone.
+  // Skip getters, such as the `nodes` of a scheduling decision, so that they are not evaluated.
   const parts = Object.entries(Object.getOwnPropertyDescriptors(detail))
     .filter(([, { value }]) => (typeof value === 'string' && value !== '') || typeof value === 'number')
     .slice(0, 5)

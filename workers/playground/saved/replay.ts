@@ -74,7 +74,10 @@ export class Replay {
     this.run.cluster.simulation.choices.reuse([])
   }
 
-  /** If the cluster came up later than its first input, all inputs are late by as much and keep their distances. */
+  /**
+   * If the cluster came up after the time of its first input, all inputs are delayed by as much, and keep their
+   * spacing.
+   */
   #delayOf({ inputs }: Recording): number {
     const { inputCount, atMs } = this.#start
     return Math.max(0, atMs - (inputs[inputCount]?.atMs ?? atMs))

@@ -3,7 +3,7 @@ import type { Trace, TraceRecord } from '../../../simulation/trace.ts'
 
 export class CauseArchive {
   readonly #trace: Pick<Trace, 'find'>
-  /** Ids rise, so that a record is found by halving: nearly all are kept and never asked for. */
+  /** Ordered by ID for binary search. There is no index, because nearly all records are stored and never looked up. */
   readonly #ring: TraceRecord[] = []
   readonly #capacity: number
   #count = 0
@@ -13,7 +13,7 @@ export class CauseArchive {
     this.#capacity = capacity
   }
 
-  /** Takes in a record that a person's action, or something broken, led to. */
+  /** Stores a record that a user action or a fault caused. */
   keep(record: TraceRecord): void {
     this.#ring[this.#count++ % this.#capacity] = record
   }
@@ -22,7 +22,7 @@ export class CauseArchive {
     return this.#trace.find(id) ?? this.#findKept(id)
   }
 
-  /** What is kept, oldest first. */
+  /** The stored records, oldest first. */
   *records(): Generator<TraceRecord> {
     for (let at = this.#count - this.#ring.length; at < this.#count; at++) yield this.#at(at)
   }

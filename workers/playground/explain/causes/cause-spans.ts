@@ -9,9 +9,9 @@ const maxSpans = 400
 type Message = TraceRecord & MessageRecord
 
 /**
- * The chain as work and transit, and around it the other exchanges that the same beginning set off in the meantime:
+ * The chain as spans of work and transit, followed by the concurrent exchanges of the same root cause:
  *
- *     kube-apiserver  ▇▇──▇▇▇▇──   work, and a message on its way
+ *     kube-apiserver  ▇▇──▇▇▇▇──   work, and a message in flight
  *     etcd                ▇▇
  */
 export function spansOf(chain: readonly TraceRecord[], projector: Projector): readonly CauseSpan[] {
@@ -36,7 +36,7 @@ export function spansOf(chain: readonly TraceRecord[], projector: Projector): re
   return [...spans, ...concurrentSpans(chain, isOnChain, projector)]
 }
 
-/** Exchanges of the same root that are no part of the chain, nearest to its end first. */
+/** The latest exchanges that have the same root, but are not part of the chain. */
 function concurrentSpans(
   chain: readonly TraceRecord[],
   isOnChain: ReadonlySet<number>,
@@ -79,7 +79,7 @@ function transit(record: Message, projector: Projector, isCritical: boolean): Ca
   }
 }
 
-/** Who was at work before this record was written. */
+/** The component that was working just before this record. */
 function laneOf(record: TraceRecord, projector: Projector): string {
   if (record.type === 'message') return projector.names.of(record.from)
   if (record.type === 'decision') return record.source

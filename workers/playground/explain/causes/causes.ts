@@ -15,7 +15,7 @@ const maxChainLength = 500
 
 type Message = TraceRecord & MessageRecord
 
-/** `inputs` are what people did, to find the text of a file that was applied. */
+/** `inputs` are the user's recorded inputs, which hold the text of applied files. */
 export function explainCauses(id: number, projector: Projector, inputs: readonly Input[]): Why {
   const chain: TraceRecord[] = []
   for (let at = id; at !== 0 && chain.length < maxChainLength; ) {
@@ -34,7 +34,9 @@ export function explainCauses(id: number, projector: Projector, inputs: readonly
   }
 }
 
-/** Whether the scheduler finds no node for a pod again because something else has changed: that is not why there is none. */
+/**
+ * Whether this is a failed scheduling retry that another object's change triggered. That change is not why it failed.
+ */
 function isNewAttempt(record: TraceRecord, projector: Projector): boolean {
   if (record.type !== 'decision' || factOf(record, projector.names).key !== 'unschedulable') return false
   let before = projector.archive.find(projector.causeOf(record))
@@ -43,8 +45,8 @@ function isNewAttempt(record: TraceRecord, projector: Projector): boolean {
 }
 
 /**
- * What a program decides again, as the scheduler about a pod that found no node, it decides because the object is there: the
- * record that made it, or 0.
+ * A repeated decision, such as a scheduling retry, is attributed to the creation of its object. Returns that record or
+ * 0.
  */
 function originOfObject(record: TraceRecord, projector: Projector): number {
   if (record.type !== 'decision' || record.about === undefined) return 0
@@ -89,7 +91,7 @@ function stepOf(record: TraceRecord, projector: Projector, before: readonly Trac
   }
 }
 
-/** The request to the API server that came last before a write. */
+/** The last API request before a write. */
 function requestBehind(before: readonly TraceRecord[]): KubeApiRequest | undefined {
   for (let i = before.length - 1; i >= 0; i--) {
     const record = before[i]
@@ -108,12 +110,12 @@ function targetOf(record: TraceRecord, source: string, about: string, projector:
   return undefined
 }
 
-/** Where in the file that was applied the chain begins. */
+/** The line of the applied file at which the chain begins. */
 function manifestLine(chain: readonly TraceRecord[], inputs: readonly Input[]): Why['manifest'] {
   const [first] = chain
   if (first?.type !== 'input' || first.input !== 'apply') return undefined
   const { file } = first.detail as { file: string }
-  // kubectl looks about before it writes: its last request of the chain is the one that did it.
+  // kubectl reads before it writes, so its last request in the chain is the write.
   const request = chain.findLast(
     (record): record is Message =>
       record.type === 'message' &&

@@ -13,7 +13,7 @@ import { parseRequestPath } from '../../request-path.ts'
 
 type Values = Record<string, string | number>
 
-/** `request` is the request that a write goes back to, when it is known. */
+/** For a write, `request` is the API request that caused it, if that is known. */
 export function factOf(record: TraceRecord, names: EndNames, request?: KubeApiRequest): Fact {
   switch (record.type) {
     case 'message':
@@ -50,7 +50,7 @@ function fact(key: FactKey, values: Values): Fact {
   return { key, values }
 }
 
-// ------------------------------------------------------------------------------------------------ a person's doing
+// ---------------------------------------------------------------------------------------------------- user actions
 
 function ofInput(input: string, detail: unknown): Fact {
   switch (input) {
@@ -100,7 +100,9 @@ function ofFault(fault: Readonly<Record<string, unknown>>): Fact {
 
 // -------------------------------------------------------------------------------------------------------- messages
 
-/** Where nothing listens, no program has a name. The protocol says which one was meant, or else the port does. */
+/**
+ * An endpoint without a listener has no program name. The protocol identifies the intended one, or else the port does.
+ */
 function nameOfEnd(end: End, { protocol, part }: MessageRecord, names: EndNames): string {
   const name = names.said(end)
   if (name !== end.machine || (part !== 'refused' && part !== 'reset')) return name
@@ -250,7 +252,7 @@ function refValues(ref: ObjectRef | undefined): Values {
   return ref ? { kind: ref.kind, namespace: ref.namespace, name: ref.name } : {}
 }
 
-/** The plain values of a detail; lists of text as one text. */
+/** The scalar fields of a detail, with short lists joined into strings. */
 function plain(detail: unknown): Values {
   const values: Values = {}
   if (typeof detail !== 'object' || detail === null) return values

@@ -5,20 +5,20 @@ import type { TraceRecord } from '../../../simulation/trace.ts'
 const maxEntries = 10_000
 
 export class InferredCauses {
-  /** The newest thing that could make a machine fall silent, by its name. */
+  /** By machine name: the latest record that could explain missing heartbeats. */
   readonly #broken = new Map<string, number>()
-  /** The newest verdict that a node is silent, and its newest taint, by its name. */
+  /** By node name: the latest decision that it is unreachable, and below, its latest taint. */
   readonly #silent = new Map<string, number>()
   readonly #tainted = new Map<string, number>()
 
   readonly #causes = new Map<number, number>()
 
-  /** The record that led to this one without a message; 0: none. */
+  /** The inferred cause of a record, or 0. */
   causeOf(record: number): number {
     return this.#causes.get(record) ?? 0
   }
 
-  /** Takes in the next record, and returns its cause as `causeOf` does. */
+  /** Processes the next record, and returns its inferred cause. */
   see(record: TraceRecord): number {
     const cause = this.#find(record)
     if (cause !== 0) remember(this.#causes, record.id, cause)

@@ -1,5 +1,5 @@
-// Finds the line of a manifest that asked for something: the document that a request came from, and in it the field that
-// the last record of a chain is about, when that is known.
+// Finds the manifest line behind a causal chain: the document that a request came from and, if known, the field that
+// the chain's last record concerns.
 import { readManifests } from '../../../clients/kubectl/resource/manifest-reader.ts'
 import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
 import type { TraceRecord } from '../../../simulation/trace.ts'
@@ -24,13 +24,13 @@ export function findInManifest(
   return field === '' ? document.line : document.lineOf(field)
 }
 
-/** `Deployment` asks for `deployments`, `NetworkPolicy` for `networkpolicies`. */
+/** Matches a kind to its plural: `Deployment` to `deployments`, and `NetworkPolicy` to `networkpolicies`. */
 function isOfResource(kind: string, resource: string): boolean {
   const lower = kind.toLowerCase()
   return [`${lower}s`, `${lower}es`, `${lower.replace(/y$/, '')}ies`].includes(resource)
 }
 
-/** The field that a refusal of the scheduler, or a failed pull, is about. */
+/** The field that a scheduling failure or a failed image pull concerns. */
 function fieldOf(end: TraceRecord | undefined, spec: string): string {
   const said = JSON.stringify(end?.type === 'decision' ? end.detail : end?.type === 'write' ? statusOf(end.object) : '')
   if (/Insufficient (cpu|memory)/.test(said)) return `${spec}.containers[0].resources.requests`

@@ -13,7 +13,7 @@ export class RecordRoots {
     this.#mask = (1 << bits) - 1
   }
 
-  /** Notes a new record and returns its root: the id of an input, or 0 for what the cluster does of its own accord. */
+  /** Adds a record and returns its root: the ID of an input, or 0 for background activity. */
   add(record: TraceRecord, cause: number = record.cause): number {
     const root = record.type === 'input' ? record.id : this.of(cause)
     this.#ids[record.id & this.#mask] = record.id

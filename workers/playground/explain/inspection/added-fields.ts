@@ -47,7 +47,7 @@ function walk(sent: unknown, stored: unknown, path: string, found: AddedField[])
       walk(Object.hasOwn(sent, name) ? sent[name] : undefined, value, path === '' ? name : `${path}.${name}`, found)
 }
 
-/** The item of the same name that was sent, or that stood at the same place. */
+/** The sent item with the same name or, for an unnamed item, at the same index. */
 function partner(sent: readonly unknown[], item: unknown, index: number): unknown {
   if (!isObject(item) || typeof item['name'] !== 'string') return sent[index]
   return sent.find((one) => isObject(one) && one['name'] === item['name'])

@@ -13,7 +13,7 @@ import { inspectMessage } from './message-inspection.ts'
 import { standInImages } from './stand-in-images.ts'
 
 const maxLines = 60
-/** So far back is looked for them. */
+/** The maximum number of records to scan for those lines. */
 const maxRecords = 20_000
 const maxEvents = 100
 
@@ -84,7 +84,7 @@ function inspectObject(
   }
 }
 
-/** As kubectl shows it: who owns which field is asked for apart. */
+/** Hides managedFields, as kubectl does by default. */
 function withoutManagedFields(object: KubeObject): KubeObject {
   const { managedFields: _managedFields, ...metadata } = object.metadata
   return { ...object, metadata }
@@ -127,7 +127,7 @@ function ownersOf(object: KubeObject, objects: ReadonlyMap<string, KnownObject>)
   return owners
 }
 
-/** The newest lines that `isWanted`, oldest first. */
+/** The latest lines that pass `isWanted`, oldest first. */
 function recent(projector: Projector, atMs: number, isWanted: (line: TraceLine) => boolean): TraceLine[] {
   const lines: TraceLine[] = []
   let seen = 0

@@ -21,9 +21,9 @@ type Message = TraceRecord & MessageRecord
 type Write = Extract<TraceRecord, { type: 'write' }> & { readonly id: number }
 type Opened = Extract<Inspection, { type: 'message' }>
 
-/** Bodies longer than that are cut: a list of a thousand pods is no reading matter. */
+/** Longer bodies, such as a list of a thousand pods, are truncated. */
 const maxBodyText = 20_000
-/** How many records after a request are looked at for what it led to. */
+/** How many records after a request are searched for its effects. */
 const maxLookahead = 4000
 const maxChainLength = 8
 
@@ -37,7 +37,7 @@ export function inspectMessage(
   const all = [...records]
   const parts = all.filter((one): one is Message => one.type === 'message' && one.exchange === record.exchange)
   const request = parts.find(({ part }) => part === 'request') ?? (record.part === 'request' ? record : undefined)
-  // Of a stream, the message asked about; of a plain exchange, its answer.
+  // For a stream, show the selected message. For a unary call, show its response.
   const answer = record.part === 'request' ? parts.find(({ part }) => part !== 'request') : record
   const isApi = record.protocol === 'kube-api' && request !== undefined
   return {
@@ -93,14 +93,14 @@ function apiPart(
   }
 }
 
-/** What the request led the API server to store: the write whose causes go back to it. */
+/** The write that the request caused. */
 function writeOf(request: Message, all: readonly TraceRecord[]): Write | undefined {
   const start = all.findIndex(({ id }) => id >= request.id)
   const led = new Set([request.id])
   for (const record of all.slice(start, start + maxLookahead)) {
     if (!led.has(record.cause)) continue
     if (record.type === 'write') return record
-    // Only etcd stands between a request and its write: what the news of it leads to is another story.
+    // Follow only etcd messages, which are all that lies between a request and its write. Later effects do not count.
     if (record.type === 'message' && record.protocol === 'etcd' && led.size < maxChainLength) led.add(record.id)
   }
   return undefined
@@ -145,7 +145,7 @@ function subjectIn(claims: string): string | undefined {
 
 const wanted = ['accept', 'content-type', 'user-agent', 'impersonate-user', 'if-match']
 
-/** Without secrets: of a token only that there is one. */
+/** The relevant headers, with any token redacted. */
 function headersThatMatter(headers: Readonly<Record<string, string>>): readonly (readonly [string, string])[] {
   const shown = wanted.flatMap((name): [string, string][] => (headers[name] ? [[name, headers[name]]] : []))
   if (headers['authorization'] === undefined) return shown
@@ -165,7 +165,7 @@ function revisionIn(answer: Message | undefined): number {
   return Number(body?.metadata?.resourceVersion ?? 0) || 0
 }
 
-/** Who owns which field fills pages and is asked for apart. */
+/** Omits managedFields, which would fill pages. */
 function bare(object: KubeObject): KubeObject {
   const { managedFields: _, ...metadata } = object.metadata
   return { ...object, metadata }

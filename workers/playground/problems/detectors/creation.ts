@@ -1,4 +1,4 @@
-// Workloads whose pods the API server refuses to create: a quota, an admission rule or a webhook.
+// Workloads whose pods the API server rejects because of a quota, an admission rule or a webhook.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Workload } from '../../views/workload/workload.ts'
 import type { App } from '../apps.ts'

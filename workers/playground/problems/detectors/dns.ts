@@ -1,4 +1,4 @@
-// Cluster DNS that cannot answer, and names that an application keeps asking for in vain.
+// Cluster DNS that does not respond, and names that an application keeps failing to resolve.
 
 import { stringAt } from '../../../apimachinery/json-value.ts'
 import { isPodReady } from '../../../apis/core/pod/conditions.ts'

@@ -11,7 +11,7 @@ type Cause = Pick<Finding, 'cause' | 'title'> & Partial<Finding>
 
 /** Volumes bind, and old pods leave, within this time. */
 const graceMs = 5000
-/** Trying changes is costly, and a pod is written again when the scheduler's verdict changes. */
+/** Trying changes is costly, so they are cached. A pod is written again when the scheduler's result changes. */
 const fixesOfPods = new WeakMap<Pod, readonly SchedulingFix[]>()
 
 export function* schedulingProblems(survey: Survey): Iterable<Finding> {

@@ -16,7 +16,7 @@ export function queryService(context: ViewContext, subject: string): ViewContent
   const service: Service = found ?? { kind: 'Service', metadata: { name, namespace: wantedNamespace }, spec: {} }
   const owner = nameOf(service)
   const entries = entriesOf(context, owner)
-  // A rule that names a missing Service is worth a picture.
+  // Show the view for a missing Service too, if a rule names it.
   if (!found && entries.length === 0) return undefined
 
   const { type = '', clusterIP = '', externalName = '', ports = [] } = service.spec

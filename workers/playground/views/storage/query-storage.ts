@@ -31,7 +31,7 @@ export function queryStorage(context: ViewContext, subject: string): ViewContent
       claimRef?.name === name && claimRef.namespace === namespace && (!claim || claimRef.uid === claim.metadata.uid),
   )
   const pods = context.list<Pod>('Pod', namespace).filter((pod) => claimsOf(pod).includes(name))
-  // The picture outlives the claim, to show what its deletion left.
+  // The view outlives the claim, to show what its deletion left.
   if (!claim && !volume && pods.length === 0) return undefined
 
   const classed = claim ?? volume

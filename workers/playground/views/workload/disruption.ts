@@ -51,7 +51,7 @@ function isReserved({ spec }: Node): boolean {
   )
 }
 
-/** The names of the pods whose eviction was refused in the last seconds. */
+/** The names of the pods whose eviction was rejected in the last seconds. */
 function refusedEvictions(context: ViewContext, namespace: string): readonly string[] {
   const exchanges = new Set<number>()
   const names: string[] = []
