@@ -1,4 +1,4 @@
-// What admission plugins may ask the server that they run in.
+// Implements the interface through which admission plugins read from the API server that they run in.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Kind } from '../../../apis/define-kind.ts'
 import { apiVersionOf } from '../../../apis/define-kind.ts'
@@ -19,7 +19,7 @@ type Server = Registries & {
 
 export function admissionLookup(server: Server): Omit<Lookup, 'answer'> {
   const { host } = server
-  /** Of the few kinds that are asked for with every write. */
+  /** Memoizes the caches of the few kinds that every write checks. */
   const caches = new Map<string, WatchCache>()
   return {
     host,

@@ -1,5 +1,5 @@
-// The admission plugins, in the order in which they are asked. Adding one is one file in admission/ and one line here.
-// Like pkg/kubeapiserver/options/plugins.go.
+// The default admission plugins, in the order in which they run. A new plugin is one file in admission/ and one line
+// here. Like pkg/kubeapiserver/options/plugins.go.
 
 import { type AdmissionPlugin, latePlugin } from './admission.ts'
 import {
@@ -69,7 +69,7 @@ export const admissionPlugins: readonly AdmissionPlugin[] = [
     })),
     mayReinvoke: true,
   },
-  // Once more: policies and webhooks may have added such fields.
+  // Runs again, because policies and webhooks may have added such fields.
   rarePodFields,
   latePlugin(
     'ValidatingAdmissionPolicy',

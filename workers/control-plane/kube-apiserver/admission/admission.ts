@@ -1,5 +1,8 @@
-// Admission: plugins that may change what is written, or refuse it, before it is validated and stored.
-// Like apiserver/pkg/admission. The plugins stand in admission-plugins.ts.
+// The admission chain. Mutating plugins run before an object is validated, and validating plugins before it is stored.
+// Any plugin can reject the write. Like apiserver/pkg/admission. admission-plugins.ts lists the plugins.
+//
+// A plugin that must wait throws `Pause`. The chain keeps the mutations and responses so far, so a resumed write does
+// not call a webhook twice, unless the stored object has changed in the meantime.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Kind } from '../../../apis/define-kind.ts'
 import type { PolicyRule } from '../../../apis/rbac/types.ts'
@@ -11,14 +14,14 @@ export type Operation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT'
 
 export type Payload = { readonly apiVersion: string; readonly kind: string; readonly [field: string]: unknown }
 
-/** What is about to happen. `object` is undefined for a deletion, `old` for a creation. */
+/** The operation under admission. `object` is undefined for a deletion, and `old` for a creation. */
 export type Attributes = {
   readonly operation: Operation
   readonly kind: Kind
   readonly subresource: string
   readonly namespace: string
   readonly name: string
-  /** `name` is only what it will begin with: names are generated when no plugin changes the object any more. */
+  /** `name` is only the generateName prefix, because upstream generates the name after mutating admission. */
   readonly isUnnamed?: boolean
   readonly object: KubeObject | undefined
   readonly old: KubeObject | undefined
@@ -26,33 +29,33 @@ export type Attributes = {
   readonly payload?: Payload
   readonly dryRun: boolean
   readonly context: Pick<RequestContext, 'user' | 'warnings' | 'report'>
-  /** All plugins have been asked, and one of those that anybody may bring along has changed the object. */
+  /** Set during reinvocation, which follows a first pass in which a webhook or policy changed the object. */
   readonly isSecondRound?: boolean
 }
 
-/** What plugins may look up: objects by kind, namespace and name, as this server knows them. */
+/** What plugins can read from the server. Objects come from its caches. */
 export type Lookup = {
   readonly host: Host
   get(plural: string, group: string, namespace: string, name: string): KubeObject | undefined
   list(plural: string, group: string, namespace: string): KubeObject[]
-  /** Whether there are objects of a kind at all. */
+  /** Whether any object of a kind exists. */
   any(plural: string, group: string): boolean
-  /** A kind as objects name it: (`apps/v1`, `Deployment`). */
+  /** Finds a kind by apiVersion and kind, such as (`apps/v1`, `Deployment`). */
   kindOf(apiVersion: string, kind: string): Kind | undefined
   /** Five random letters for a generated name. */
   suffix(subject: string): string
-  /** Whether the user may do something beside what is being done. */
+  /** Whether the user is authorized for an additional action. */
   may(context: Attributes['context'], request: AccessRequest): boolean
   /** The rules of roles that apply to the user in a namespace. */
   rulesFor(context: Attributes['context'], namespace: string): readonly PolicyRule[]
-  /** A part of a plugin that is fetched when it is first needed. */
+  /** Returns a lazily loaded part of a plugin, or pauses the write until it has loaded. */
   late<T>(code: () => Promise<T>): T
   /**
-   * For a plugin that has to ask somebody: what `ask` was answered. The write is laid aside until then, and its plugin
-   * called anew; `key` says which of its questions it is.
+   * Returns the response to an asynchronous call. The first time, it starts `ask` and pauses the write, and the plugin
+   * is called again once the response has arrived. `key` identifies the call.
    */
   answer<T>(attributes: Attributes, key: string, ask: (answered: (answer: T) => void) => void): T
-  /** Changes an object's status; undefined from `change` leaves it as it is. `done` gets whether that worked. */
+  /** Updates an object's status, unless `change` returns undefined. `done` receives the error, if any. */
   writeStatus(
     plural: string,
     group: string,
@@ -62,7 +65,7 @@ export type Lookup = {
   ): void
 }
 
-/** What else a user would have to be allowed: `approve signers`. */
+/** An additional permission to check, such as `approve` on `signers`. */
 export type AccessRequest = {
   readonly verb: string
   readonly group: string
@@ -70,14 +73,14 @@ export type AccessRequest = {
   readonly subresource?: string
   readonly namespace?: string
   readonly name?: string
-  /** Instead of a resource. */
+  /** Set for a non-resource request. */
   readonly path?: string
 }
 
-/** Refused for now: what is missing may be about to be made, so the request is tried again before it fails. */
+/** A temporary rejection: a missing object may be about to be created, so the request is retried before it fails. */
 export class NotYet extends StatusError {}
 
-/** Thrown on the way: the write waits, and goes on where it was once `resume` is called. */
+/** Thrown by a stage that must wait. The catcher passes `until` a function that resumes the request. */
 export class Pause extends Error {
   readonly until: (resume: () => void) => void
   constructor(until: (resume: () => void) => void) {
@@ -88,18 +91,18 @@ export class Pause extends Error {
 
 export type AdmissionPlugin = {
   readonly name: string
-  /** When it changes the object, all plugins are asked once more. */
+  /** If this plugin changes the object, all plugins run a second time. */
   readonly mayReinvoke?: boolean
-  /** Returns what the object becomes; throws a StatusError to refuse. */
+  /** Returns the mutated object. Throws a StatusError to reject the write. */
   admit?(attributes: Attributes, object: KubeObject, lookup: Lookup): KubeObject
-  /** Throws a StatusError to refuse. Called for deletions too. */
+  /** Throws a StatusError to reject the write. Also called for deletions. */
   validate?(attributes: Attributes, lookup: Lookup): void
 }
 
 type Steps = Omit<AdmissionPlugin, 'name'>
 type Concerns = (attributes: Attributes, lookup: Lookup) => boolean
 
-/** A plugin that is asked only about what `concerns` it. */
+/** A plugin that runs only for the writes that `concerns` selects. */
 function pluginFor(name: string, concerns: Concerns, { admit, validate }: Steps): AdmissionPlugin {
   return {
     name,
@@ -115,7 +118,7 @@ function pluginFor(name: string, concerns: Concerns, { admit, validate }: Steps)
   }
 }
 
-/** A plugin whose code is fetched when something first concerns it, which `concerns` says without it. */
+/** A plugin whose code is loaded lazily, for the first write that `concerns` selects. */
 export function latePlugin(
   name: string,
   steps: readonly ('admit' | 'validate')[],
@@ -132,10 +135,10 @@ export function latePlugin(
   })
 }
 
-/** How far a write had come when it was laid aside. */
+/** The progress of a paused write. */
 type Progress = {
   readonly old: KubeObject | undefined
-  /** How many plugins have let it pass and what they made of it. */
+  /** How many mutating calls have finished. `object` is their result. */
   readonly admitted: number
   readonly object: KubeObject | undefined
   readonly answers: ReadonlyMap<string, unknown>
@@ -145,7 +148,7 @@ export class AdmissionChain {
   readonly #plugins: readonly AdmissionPlugin[]
   readonly #lookup: Lookup
   readonly #progress = new WeakMap<Attributes['context'], Map<string, Progress>>()
-  /** What the last write became: between admission and validation no other comes. */
+  /** The result of the last `admit`. No other write runs between that call and its `validate`. */
   #last: KubeObject | undefined
 
   constructor(plugins: readonly AdmissionPlugin[], lookup: Omit<Lookup, 'answer'>) {
@@ -153,7 +156,9 @@ export class AdmissionChain {
     this.#lookup = { ...lookup, answer: (attributes, key, ask) => this.#answer(attributes, key, ask) }
   }
 
-  /** Lets every plugin change the object in turn; a second time if one that may reinvoke them has. Like reinvoker.Admit. */
+  /**
+   * Runs the mutating plugins in order, and again if one with `mayReinvoke` changed the object. Like reinvoker.Admit.
+   */
   admit(attributes: Attributes, object: KubeObject): KubeObject {
     const before = this.#progressOf(attributes)
     const count = this.#plugins.length

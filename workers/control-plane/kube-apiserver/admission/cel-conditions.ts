@@ -1,5 +1,5 @@
-// CEL of webhooks and policies at work: what they see of a request, and what an expression makes of it.
-// Like apiserver/pkg/admission/plugin/cel.
+// Evaluates the CEL expressions of webhooks and policies, and builds the variables that they see. Like
+// apiserver/pkg/admission/plugin/cel.
 import type { ParseResult } from '@marcbachmann/cel-js'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { MatchCondition } from '../../../apis/admissionregistration/types.ts'
@@ -17,7 +17,7 @@ const names = ['object', 'oldObject', 'request', 'namespaceObject', 'authorizer'
 const programs = new Map<string, ParseResult | string>()
 const mostPrograms = 1000
 
-/** What an expression comes to, or what went wrong. */
+/** The value of an expression, or its compilation or evaluation error. */
 export function evaluate(expression: string, values: Values): Outcome {
   const program = programs.get(expression) ?? compile(expression)
   if (typeof program === 'string') return { error: `compilation failed: ${program}` }
@@ -45,7 +45,7 @@ function compile(expression: string): ParseResult | string {
   return program
 }
 
-/** What every expression sees. */
+/** The variables that every expression sees. */
 export function valuesOf(attributes: Attributes, lookup: Lookup): Values {
   const { kind, object, old, namespace } = attributes
   const isNamespaced = kind.namespaced && namespace !== ''
@@ -100,12 +100,12 @@ export function requestOf(attributes: Attributes) {
   }
 }
 
-/** The object with what it is: nobody else says so. */
+/** The object with its apiVersion and kind, which it may lack. */
 export function typed(object: KubeObject | undefined, { kind }: Attributes): KubeObject | null {
   return object ? { ...object, apiVersion: apiVersionOf(kind), kind: kind.kind } : null
 }
 
-/** JSON as CEL has it: whole numbers are integers, and what is undefined is not there. */
+/** Converts JSON to CEL values: whole numbers become integers, and undefined fields are omitted. */
 export function toCel(value: unknown): unknown {
   if (typeof value === 'number') return Number.isSafeInteger(value) ? BigInt(value) : value
   if (Array.isArray(value)) return value.map(toCel)
@@ -114,7 +114,7 @@ export function toCel(value: unknown): unknown {
   return Object.fromEntries(entries)
 }
 
-/** Whether all conditions hold; a condition that fails to say so fails the request or is passed over. */
+/** Whether all match conditions hold. A false condition takes precedence over an error, which the caller handles. */
 export function meets(
   conditions: readonly MatchCondition[] | undefined,
   values: Values,

@@ -1,5 +1,5 @@
-// Who may approve and sign certificates of a signer, and which subject no request may have.
-// Like plugin/pkg/admission/certificates/{approval,signing,subjectrestriction}.
+// Checks that a user may approve or sign for a signer, and rejects client certificate requests for system:masters. Like
+// plugin/pkg/admission/certificates/{approval,signing,subjectrestriction}.
 
 import { decodeBase64 } from '../../../apimachinery/base64.ts'
 import { sameJson } from '../../../apimachinery/deep-equal.ts'

@@ -1,4 +1,5 @@
-// Which writes the plugins are for whose code is fetched when it is first needed: most clusters never need it.
+// Predicates that select the writes to which each lazily loaded admission plugin applies. They run without the plugin's
+// code, which most clusters never load.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Node, Pod } from '../../../apis/core/types.ts'
 import type { RoleRef } from '../../../apis/rbac/types.ts'
@@ -6,8 +7,8 @@ import { nodeOf } from '../authorization/node-authorizer.ts'
 import type { Attributes, Lookup } from './admission.ts'
 
 /**
- * No plugin upstream: the registries of roles and bindings look whether somebody hands out more than he has. Whoever has
- * been trusted with the verbs `escalate` and `bind` may.
+ * Upstream checks for privilege escalation in the RBAC registries, not in a plugin. Users with the `escalate` or `bind`
+ * verb are exempt.
  */
 export function concernsEscalation(attributes: Attributes, lookup: Lookup): boolean {
   const { kind, operation, namespace, context, object } = attributes
@@ -32,24 +33,24 @@ export function concernsCertificates({ kind }: Attributes): boolean {
   return kind.group === 'certificates.k8s.io' && kind.plural === 'certificatesigningrequests'
 }
 
-/** LimitRanger: pods are looked at when they are made, for later their containers stay as they are. */
+/** LimitRanger checks pods only on creation, because their containers do not change afterwards. */
 export function concernsLimits({ kind, operation, subresource, object }: Attributes, lookup: Lookup): boolean {
   if (kind.group !== '' || subresource !== '' || operation === 'DELETE' || !lookup.any('limitranges', '')) return false
   if (kind.plural === 'pods') return operation === 'CREATE'
   return kind.plural === 'persistentvolumeclaims' && object?.metadata.deletionTimestamp === undefined
 }
 
-/** Webhooks and policies: whether there is any. */
+/** Whether any webhook configuration or policy binding of this resource exists. */
 export function isConfigured(plural: string): (attributes: Attributes, lookup: Lookup) => boolean {
   return (_, lookup) => lookup.any(plural, 'admissionregistration.k8s.io')
 }
 
-/** What has to do with storage: claims, volumes and VolumeAttributesClasses. */
+/** Writes of PersistentVolumeClaims, PersistentVolumes and VolumeAttributesClasses. */
 export function concernsClaims({ kind, operation }: Attributes): boolean {
   return /^(persistentvolume|volumeattr)/.test(kind.plural) && operation !== 'DELETE'
 }
 
-/** Claims of devices, and their templates. */
+/** Creations of ResourceClaims and their templates. */
 export function concernsDevices({ kind, operation }: Attributes): boolean {
   return kind.plural.startsWith('resourceclaim') && operation === 'CREATE'
 }
@@ -62,7 +63,7 @@ export function concernsIngresses({ kind, operation }: Attributes): boolean {
   return kind.plural === 'ingresses' && operation === 'CREATE'
 }
 
-/** RuntimeClass: pods that name one, or what only one can give. */
+/** RuntimeClass: new pods with a `runtimeClassName` or an `overhead`. */
 export function concernsRuntime({ kind, operation, object }: Attributes): boolean {
   if (kind.group !== '' || kind.plural !== 'pods' || operation !== 'CREATE') return false
   const { runtimeClassName, overhead } = (object as Pod | undefined)?.spec ?? {}
@@ -71,7 +72,7 @@ export function concernsRuntime({ kind, operation, object }: Attributes): boolea
 
 const growing: ReadonlySet<string> = new Set(['services', 'persistentvolumeclaims'])
 
-/** ResourceQuota: creations, and updates of what can grow. Like the evaluators' Handles. */
+/** ResourceQuota: creations, and updates of objects whose usage can grow. Like the evaluators' Handles. */
 export function concernsQuota({ kind, operation, subresource }: Attributes, lookup: Lookup): boolean {
   if (!kind.namespaced || subresource !== '' || !lookup.any('resourcequotas', '')) return false
   if (operation === 'CREATE') return true
@@ -80,7 +81,7 @@ export function concernsQuota({ kind, operation, subresource }: Attributes, look
 
 export const podSecurityPrefix = 'pod-security.kubernetes.io/'
 
-/** Where the pod template is, in all that has one. */
+/** The path to the pod template in each resource that has one. */
 export const templates: Readonly<Record<string, readonly string[]>> = {
   '/pods': [],
   '/podtemplates': ['template'],
@@ -97,7 +98,7 @@ export const podMakers: ReadonlySet<string> = new Set(Object.keys(templates).map
 
 const otherPodSubresources: ReadonlySet<string> = new Set(['', 'ephemeralcontainers', 'resize'])
 
-/** PodSecurity: whether a write has to do with any level at all. */
+/** PodSecurity: whether any security level applies to a write. */
 export function concernsPodSecurity(attributes: Attributes, lookup: Lookup, hasDefaults = false): boolean {
   const { kind, operation, subresource, object, old, namespace } = attributes
   if (operation === 'DELETE' || !object) return false
@@ -117,8 +118,8 @@ function hasLabels({ metadata: { labels } }: KubeObject): boolean {
 }
 
 /**
- * NodeRestriction: whether what a kubelet writes has to be looked at closely. What they write all the time is not: how
- * their own node and pods are, their own lease, and pods that refer to nothing.
+ * NodeRestriction: whether a kubelet's write needs the full check. Its routine writes do not: the status of its own
+ * node and pods, its own Lease, and mirror pods without references.
  */
 export function concernsNodes(attributes: Attributes, lookup: Lookup): boolean {
   const node = nodeOf(attributes.context.user)
@@ -160,7 +161,7 @@ function isUsual(
   }
 }
 
-/** What every kubelet says of its node when it registers. */
+/** The labels that every kubelet sets when it registers its node. */
 const ownLabels: ReadonlySet<string> = new Set([
   'beta.kubernetes.io/arch',
   'beta.kubernetes.io/os',

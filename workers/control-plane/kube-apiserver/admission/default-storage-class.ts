@@ -18,7 +18,7 @@ export const plugin: Omit<AdmissionPlugin, 'name'> = {
   },
 }
 
-/** Of those that bear a mark, the youngest; of equals the first by name. */
+/** The newest class with a default annotation. Ties are broken by name. */
 export function newestDefault(classes: readonly KubeObject[], annotations: readonly string[]): KubeObject | undefined {
   const marked = classes.filter(({ metadata }) => annotations.some((mark) => metadata.annotations?.[mark] === 'true'))
   const ageOf = ({ metadata }: KubeObject) => Date.parse(metadata.creationTimestamp ?? '')

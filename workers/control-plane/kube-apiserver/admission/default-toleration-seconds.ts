@@ -1,5 +1,5 @@
-// Pods stay for five minutes on a node that is not ready or can't be reached, unless they say otherwise.
-// Like plugin/pkg/admission/defaulttolerationseconds.
+// Adds five-minute tolerations for the not-ready and unreachable taints to pods that have none. Like
+// plugin/pkg/admission/defaulttolerationseconds.
 import { joined } from '../../../apimachinery/share.ts'
 import type { Pod, Toleration } from '../../../apis/core/types.ts'
 import type { AdmissionPlugin } from './admission.ts'

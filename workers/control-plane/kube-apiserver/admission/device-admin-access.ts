@@ -1,5 +1,5 @@
-// Who may look at devices that others use: claims, and templates of claims, in namespaces that an admin has labelled so.
-// No plugin upstream, but a check of the kinds' strategies: pkg/registry/resource AuthorizedForAdmin.
+// Allows claims and claim templates with `adminAccess` only in namespaces that are labeled for it. Upstream checks this
+// in the kinds' strategies, not in a plugin: see AuthorizedForAdmin in pkg/registry/resource.
 import { forbidden } from '../../../apimachinery/field-error.ts'
 import { invalidStatus } from '../../../apimachinery/status-error.ts'
 import type { ResourceClaim, ResourceClaimTemplate } from '../../../apis/resource/types.ts'

@@ -1,5 +1,5 @@
-// LimitRanges: what containers get that ask for nothing, and how much or little may be asked for.
-// Like plugin/pkg/admission/limitranger.
+// Applies LimitRanges: sets default requests and limits on containers, and enforces minimums, maximums and ratios. Like
+// plugin/pkg/admission/limitranger.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { compareQuantities, formatQuantity, type Quantity } from '../../../apimachinery/quantity.ts'
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'

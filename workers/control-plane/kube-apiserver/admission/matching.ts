@@ -1,10 +1,11 @@
-// Whether a webhook or a policy is for a request. Like apiserver/pkg/admission/plugin/{webhook/predicates,policy/matching}.
+// Decides whether a webhook or a policy matches a request. Like
+// apiserver/pkg/admission/plugin/{webhook/predicates,policy/matching}.
 import { matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
 import type { LabelSelector } from '../../../apimachinery/meta-types.ts'
 import type { MatchResources, NamedRuleWithOperations } from '../../../apis/admissionregistration/types.ts'
 import type { Attributes, Lookup } from './admission.ts'
 
-/** These are never looked at, so that nobody can lock himself out. */
+/** Admission configuration is exempt, so that a bad webhook or policy can always be removed. */
 export function isExempt({ kind }: Attributes): boolean {
   return kind.group === 'admissionregistration.k8s.io'
 }
@@ -42,7 +43,7 @@ export function matchesSelectors(selectors: Selectors, attributes: Attributes, l
   return [object, old].some((one) => one !== undefined && matches(selectors.objectSelector, one.metadata.labels))
 }
 
-/** Nothing selects everything here. */
+/** An empty or missing selector matches everything. */
 function matches(selector: LabelSelector | undefined, labels: Readonly<Record<string, string>> | undefined): boolean {
   if (!selector || (!selector.matchLabels && !selector.matchExpressions?.length)) return true
   return matchesLabelSelector(selector, labels)

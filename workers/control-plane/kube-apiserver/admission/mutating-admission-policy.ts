@@ -1,6 +1,6 @@
-// MutatingAdmissionPolicies: changes written in CEL that are made to what is written, where a binding says so.
-// Like apiserver/pkg/admission/plugin/policy/mutating. Unlike Kubernetes: what an expression builds is not checked against the
-// object's types before it is laid over the object.
+// Applies the CEL mutations of MutatingAdmissionPolicies to the writes that their bindings match. Like
+// apiserver/pkg/admission/plugin/policy/mutating. Unlike Kubernetes: an expression's result is not type-checked before
+// it is merged into the object.
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import { applyJsonPatch } from '../../../apimachinery/json-patch.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
@@ -98,13 +98,13 @@ function applied(mutation: Mutation, { kind }: Attributes, object: KubeObject, v
   return merge(mergeTypeOfKind(kind), object, value) as KubeObject
 }
 
-/** Like ApplyStructuredMergeDiff: what an object is called cannot be changed. */
+/** Like ApplyStructuredMergeDiff: a mutation cannot change the object's type, name or namespace. */
 function checkUntouched(name: 'apiVersion' | 'kind' | 'metadata', value: KubeObject): void {
   const found = name === 'metadata' ? (value.metadata?.name ?? value.metadata?.namespace) : value[name]
   if (found !== undefined) throw new Error(`invalid ApplyConfiguration: may not mutate ${name}`)
 }
 
-/** A value of CEL as JSON has it. */
+/** Converts a CEL value to JSON. */
 function fromCel(value: unknown): unknown {
   if (typeof value === 'bigint') return Number(value)
   if (Array.isArray(value)) return value.map(fromCel)

@@ -1,5 +1,5 @@
-// Nothing is made in a namespace that is not there or is going away, and some namespaces stay for ever.
-// Like apiserver/pkg/admission/plugin/namespace/lifecycle.
+// Rejects creations in a missing or terminating namespace, and protects the system namespaces from deletion. Like
+// apiserver/pkg/admission/plugin/namespace/lifecycle.
 import { forbiddenStatus, notFoundStatus } from '../../../apimachinery/status-error.ts'
 import type { Namespace } from '../../../apis/core/types.ts'
 import { refuse } from '../status-error.ts'
@@ -15,7 +15,7 @@ export const namespaceLifecycle: AdmissionPlugin = {
     return object
   },
   validate: (attributes, lookup) => {
-    // Creations and updates were checked before they were changed.
+    // Creations and updates were already checked in the mutating phase.
     if (attributes.object === undefined) check(attributes, lookup)
   },
 }

@@ -1,5 +1,5 @@
-// What kubelets write: about their own node and its pods only. Whether they may write there at all is the Node
-// authorizer's to say. Like plugin/pkg/admission/noderestriction.
+// Limits a kubelet's writes to its own node and that node's pods. The Node authorizer decides which resources it may
+// write at all. Like plugin/pkg/admission/noderestriction.
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { forbiddenStatus, notFoundStatus } from '../../../apimachinery/status-error.ts'
@@ -93,7 +93,7 @@ function checkPod(attributes: Attributes, pod: Pod | undefined, node: string, lo
   }
 }
 
-/** Kubelets make pods for no other reason than to show the static ones, and those refer to nothing. */
+/** A kubelet may create only mirror pods, which must not reference other API objects. */
 function checkMirrorPod(attributes: Attributes, { metadata, spec }: Pod, node: string, lookup: Lookup): void {
   const shown = JSON.stringify(node)
   const refused = (detail: string) => forbid(attributes, `node ${shown} ${detail}`)
@@ -149,7 +149,7 @@ const kubeletLabels: ReadonlySet<string> = new Set([
   'topology.kubernetes.io/zone',
 ])
 
-/** A node can't take a role by itself, nor what is kept for the admin. */
+/** A kubelet may not give its node a role label, or one that is reserved for administrators. */
 function isForbiddenLabel(key: string): boolean {
   const domain = key.includes('/') ? (key.split('/')[0] ?? '') : ''
   const isIn = (...names: string[]) => names.some((name) => domain === name || domain.endsWith(`.${name}`))

@@ -1,10 +1,10 @@
-// CEL that builds typed objects, `Object.spec{replicas: 3}` or `JSONPatch{op: "add", …}`, as CEL that builds maps, which is
-// all that the interpreter has: types are left out and names of fields become texts. Pure.
+// Rewrites CEL object constructors, such as `Object.spec{replicas: 3}` or `JSONPatch{op: "add", …}`, as map literals,
+// because the interpreter supports only those. Type names are dropped, and field names become strings.
 
 /** `Object{spec: Object.spec{replicas: 3}}` as `{"spec": {"replicas": 3}}`. */
 export function objectExpression(expression: string): string {
   const out: string[] = []
-  /** Of each open bracket, whether names of fields stand in it. */
+  /** For each open bracket, whether it contains field names. */
   const open: boolean[] = []
   let isNameNext = false
   for (const [token] of expression.matchAll(tokens)) {
@@ -16,7 +16,7 @@ export function objectExpression(expression: string): string {
     }
     if (isNameNext && name.test(token)) out.push(JSON.stringify(token))
     else out.push(token)
-    // The name of an optional field comes behind its mark.
+    // The name of an optional field follows its `?`.
     if (token === '?' || /^\s+$/.test(token)) continue
     if (token === '{' || token === '(' || token === '[') open.push(false)
     else if (token === '}' || token === ')' || token === ']') open.pop()
@@ -25,7 +25,7 @@ export function objectExpression(expression: string): string {
   return out.join('').replaceAll('jsonpatch.escapeKey(', 'jsonpatchEscapeKey(')
 }
 
-/** Texts as a whole, the head of a typed object, names, blanks, and whatever else by the character. */
+/** String literals, the head of an object constructor, identifiers, whitespace, and any other single character. */
 const tokens = new RegExp(
   [
     String.raw`[rR]?"""[\s\S]*?"""|[rR]?'''[\s\S]*?'''`,

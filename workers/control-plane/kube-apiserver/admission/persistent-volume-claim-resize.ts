@@ -1,4 +1,5 @@
-// Claims grow only if their storage class says that its volumes can. Like plugin/pkg/admission/storage/persistentvolume/resize.
+// Allows a claim to grow only if its StorageClass allows volume expansion. Like
+// plugin/pkg/admission/storage/persistentvolume/resize.
 import { parseQuantity } from '../../../apimachinery/quantity.ts'
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import type { PersistentVolumeClaim } from '../../../apis/core/types.ts'

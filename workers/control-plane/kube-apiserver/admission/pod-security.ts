@@ -1,5 +1,5 @@
-// Pod Security: what pods of a namespace may be, as its labels say: enforced for pods, warned of for whatever makes pods.
-// Like pod-security-admission/admission. Unlike Kubernetes: there is no audit log to tell of violations.
+// Pod Security admission: enforces a namespace's level for pods, and warns about workloads that would violate it. Like
+// pod-security-admission/admission. Unlike Kubernetes: violations are not written to the audit log.
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
 import { controllerOf, type KubeObject } from '../../../apimachinery/object.ts'
@@ -16,7 +16,7 @@ type Rule = { readonly level: Level; readonly version: string }
 type Policy = { readonly enforce: Rule; readonly warn: Rule; readonly errors: readonly FieldError[] }
 
 const levels: readonly Level[] = ['privileged', 'baseline', 'restricted']
-/** Of Kubernetes itself: later versions are like it. */
+/** The simulated Kubernetes minor version. Later policy versions are treated as this one. */
 const latestMinor = 36
 const mostPodsToCheck = 3000
 
@@ -56,7 +56,7 @@ function tellWarnings({ context }: Attributes, pod: Pod, { warn: rule }: Policy)
   if (found.length > 0) warn(context, `would violate PodSecurity "${textOf(rule)}": ${describe(found)}`)
 }
 
-/** Nothing else that may change in a pod matters. Like isSignificantPodUpdate. */
+/** Only image changes are significant in a pod update. Like isSignificantPodUpdate. */
 function changesImages({ spec }: Pod, { spec: old }: Pod): boolean {
   const imagesOf = (of: Pod['spec']) => [
     (of?.containers ?? []).map(({ image }) => image),
@@ -79,7 +79,7 @@ function validateNamespace(attributes: Attributes, lookup: Lookup, defaults: Lab
   for (const text of existingViolations(name, now, lookup)) warn(context, text)
 }
 
-/** What is wrong with the pods that are there. Like EvaluatePodsInNamespace. */
+/** Warnings about the existing pods that violate a new level. Like EvaluatePodsInNamespace. */
 function existingViolations(namespace: string, rule: Rule, lookup: Lookup): string[] {
   const pods = oneOfEachFirst(lookup.list('pods', '', namespace))
   const checked = pods.slice(0, mostPodsToCheck)
@@ -117,7 +117,7 @@ function oneOfEachFirst(pods: readonly KubeObject[]): readonly KubeObject[] {
   return [...first, ...more]
 }
 
-/** Like api.PolicyToEvaluate. What is wrong is enforced as `restricted`, and warned of not at all. */
+/** Like api.PolicyToEvaluate. An invalid level counts as `restricted` for enforce, and as `privileged` for warn. */
 function policyOf(labels: Labels, defaults: Labels): Policy {
   const errors: FieldError[] = []
   const wrong = (key: string, detail: string) => {

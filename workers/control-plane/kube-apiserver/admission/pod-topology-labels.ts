@@ -1,5 +1,5 @@
-// A pod bears the zone and the region of its node, whatever it said itself: from the start if it names its node, else
-// from its binding on. Like plugin/pkg/admission/podtopologylabels.
+// Copies the zone and region labels of a pod's node to the pod, overwriting its own. This happens on creation if the
+// pod names its node, and otherwise on binding. Like plugin/pkg/admission/podtopologylabels.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Pod } from '../../../apis/core/types.ts'
 import type { AdmissionPlugin } from './admission.ts'

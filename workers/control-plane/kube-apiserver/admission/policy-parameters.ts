@@ -1,12 +1,11 @@
-// What the expressions of a policy see beside the request: the parameters that its binding names, and its variables.
-// Like apiserver/pkg/admission/plugin/policy/generic.
+// The `params` and `variables` of a policy's expressions. Like apiserver/pkg/admission/plugin/policy/generic.
 import { matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { ParamKind, ParamRef, Variable } from '../../../apis/admissionregistration/types.ts'
 import type { Attributes, Lookup } from './admission.ts'
 import { evaluate, type Values } from './cel-conditions.ts'
 
-/** Each is worked out when it is first used, and may use those before it. */
+/** Each variable is evaluated on first use, and may refer to earlier ones. */
 export function variablesOf(variables: readonly Variable[], values: Values): object {
   const known = {}
   for (const { name, expression } of variables)
@@ -23,7 +22,7 @@ export function variablesOf(variables: readonly Variable[], values: Values): obj
   return known
 }
 
-/** The parameters to go by, one after the other; a text says why there are none. */
+/** The parameter objects to evaluate the policy with, or an error message. */
 export function paramsOf(
   paramKind: ParamKind | undefined,
   paramRef: ParamRef | undefined,

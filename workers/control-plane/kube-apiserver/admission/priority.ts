@@ -1,5 +1,5 @@
-// A pod's priority is what its PriorityClass says, and never what the pod itself says.
-// Like plugin/pkg/admission/priority.
+// Sets a pod's priority from its PriorityClass, and rejects a pod that specifies a different one. Like
+// plugin/pkg/admission/priority.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { joined } from '../../../apimachinery/share.ts'
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
@@ -53,7 +53,7 @@ function admitNew({ kind, name }: Attributes, pod: Pod, lookup: Lookup): Pod {
   return { ...pod, spec: joined(spec ?? {}, named) } as Pod
 }
 
-/** An update that leaves the priority out keeps what there is. */
+/** An update that omits the priority keeps the existing one. */
 function keep(pod: Pod, old: Pod | undefined): Pod {
   if (!pod.spec || !old?.spec || pod.spec.priority !== undefined || old.spec.priority === undefined) return pod
   return { ...pod, spec: { ...pod.spec, priority: old.spec.priority } }
@@ -68,7 +68,7 @@ function priorityOf(className: string, lookup: Lookup): Priority | undefined {
   return found && fromClass(found)
 }
 
-/** The lowest of them, should there be several. */
+/** If several classes are the global default, the lowest wins. */
 function defaultClass(lookup: Lookup): PriorityClass | undefined {
   const classes = lookup.list('priorityclasses', group, '') as unknown as PriorityClass[]
   return classes.filter((one) => one.globalDefault === true).sort((a, b) => (a.value ?? 0) - (b.value ?? 0))[0]

@@ -1,5 +1,5 @@
-// No plugin upstream: brings in the rules of fields that few pods have, before a pod or a template with one is validated,
-// and fills in the defaults that come with these rules.
+// Not an upstream plugin: lazily loads the validation rules of rarely used pod fields before a pod or template with
+// such a field is validated, and applies their defaults.
 import { hasRareFields, openRareFieldRules } from '../../../apis/core/pod/rare-fields.ts'
 import type { Pod, PodSpec } from '../../../apis/core/types.ts'
 import type { AdmissionPlugin } from './admission.ts'

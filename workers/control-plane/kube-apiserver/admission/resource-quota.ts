@@ -1,5 +1,5 @@
-// ResourceQuotas: what is made is charged to every quota that it counts for before it is stored, and refused when one of
-// them would be exceeded. The controller gives back what has gone. Like apiserver/pkg/admission/plugin/resourcequota.
+// Charges a write to every matching ResourceQuota before it is stored, and rejects it if one would be exceeded. The
+// quota controller releases the usage of deleted objects. Like apiserver/pkg/admission/plugin/resourcequota.
 import type { Status } from '../../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { addQuantities, compareQuantities, formatQuantity, type Quantity } from '../../../apimachinery/quantity.ts'
@@ -10,7 +10,7 @@ import type { Pod, ResourceQuota } from '../../../apis/core/types.ts'
 import { refuse, StatusError } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 
-/** How often a charge is tried when quotas change meanwhile. */
+/** The maximum number of attempts when quotas change concurrently. */
 const mostAttempts = 4
 
 export const plugin: Omit<AdmissionPlugin, 'name'> = {
@@ -24,7 +24,7 @@ export const plugin: Omit<AdmissionPlugin, 'name'> = {
   },
 }
 
-/** Writes that wait to be charged, by namespace: one at a time, so that they don't get in each other's way. */
+/** Pending charges by namespace. They run one at a time, to avoid conflicts. */
 const queues = new WeakMap<Lookup, Map<string, Waiter[]>>()
 
 type Waiter = {
@@ -55,7 +55,7 @@ function chargeFirst(queue: Waiter[], lookup: Lookup): void {
 
 type Charge = { readonly quota: ResourceQuota; readonly used: Readonly<Record<string, string>> }
 
-/** What the quotas would be at afterwards; refuses what is too much. Like CheckRequest. */
+/** Computes each quota's new usage, and rejects a write that exceeds one. Like CheckRequest. */
 function planCharges(attributes: Attributes, lookup: Lookup): Charge[] {
   const { kind, object, old } = attributes
   const interesting = interestingQuotas(attributes, lookup)
@@ -78,7 +78,7 @@ function interestingQuotas({ kind, object, namespace }: Attributes, lookup: Look
   return (quotas as unknown as ResourceQuota[]).filter((quota) => quotaMatches(quota, kind, object))
 }
 
-/** Who is charged for CPU or memory has to say how much. */
+/** A quota on CPU or memory requires every container to specify that resource. */
 function checkConstraints({ kind, name }: Attributes, object: KubeObject, quota: ResourceQuota): void {
   const refused = (detail: string) => refuse(forbiddenStatus(kind, name, detail))
   const names = concernedNames(kind, Object.keys(quota.status?.hard ?? {}))
@@ -146,7 +146,7 @@ function withoutZeros(amounts: Amounts): Amounts {
   return new Map([...amounts].filter(([, { units }]) => units !== 0n))
 }
 
-/** What was charged to one quota stays charged until it is counted again, should another one refuse. */
+/** If a later quota rejects the write, earlier charges remain until the controller recounts. */
 function chargeOne(waiter: Waiter, lookup: Lookup, done: (refusal: Status | undefined) => void): void {
   const { attributes, attempt } = waiter
   let planned: readonly Charge[]

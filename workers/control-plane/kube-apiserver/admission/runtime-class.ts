@@ -1,5 +1,4 @@
-// A pod that names a RuntimeClass takes over what it says of overhead and of the nodes that have it.
-// Like plugin/pkg/admission/runtimeclass.
+// Applies the overhead, node selector and tolerations of a pod's RuntimeClass. Like plugin/pkg/admission/runtimeclass.
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'

@@ -9,7 +9,7 @@ import { type AdmissionPlugin, type Attributes, type Lookup, NotYet } from './ad
 
 const mirrorAnnotation = 'kubernetes.io/config.mirror'
 const tokenPath = '/var/run/secrets/kubernetes.io/serviceaccount'
-/** A little more than an hour, by which the kubelet knows the tokens that this plugin asks for. */
+/** Slightly more than an hour. Upstream uses this value to recognize the tokens that this plugin requests. */
 const tokenSeconds = 3607
 
 export const serviceAccount: AdmissionPlugin = {
@@ -33,7 +33,7 @@ export const serviceAccount: AdmissionPlugin = {
   },
 }
 
-/** The account may be about to be made: upstream looks ten times, a tenth of a second apart, for the default one. */
+/** The default account may be about to be created, so upstream retries ten times, 100 ms apart. */
 function accountOf({ namespace, name: pod, kind }: Attributes, name: string, lookup: Lookup): ServiceAccount {
   const account = lookup.get('serviceaccounts', '', namespace, name) as ServiceAccount | undefined
   if (account) return account
@@ -57,7 +57,7 @@ function withToken(spec: PodSpec, fallbackName: string): PodSpec {
     const mount = { name: volume, readOnly: true, mountPath: tokenPath }
     return withFields(container, { volumeMounts: (container.volumeMounts ?? []).concat(mount) })
   }
-  // A pod without containers is found out later, when it is validated.
+  // A pod without containers is rejected later, by validation.
   const containers = (spec.containers ?? []).map(mounted)
   const initContainers = spec.initContainers?.map(mounted)
   if (!used) return spec
@@ -68,7 +68,7 @@ function withToken(spec: PodSpec, fallbackName: string): PodSpec {
   })
 }
 
-/** A volume that this plugin made before, as of a pod that is created from another one. */
+/** A volume that this plugin added earlier, as in a pod that was copied from another. */
 function hasToken({ name, projected }: Volume): boolean {
   return name.startsWith('kube-api-access-') && projected !== undefined
 }
@@ -88,7 +88,7 @@ function tokenVolume(name: string): Volume {
   return { name, projected: tokenProjection }
 }
 
-/** A static pod knows nothing of the API: it can't use what lives there. */
+/** A static pod runs without the API server, so its mirror pod may not reference API objects. */
 function checkMirrorPod({ kind, name }: Attributes, pod: Pod): void {
   const wrong = (detail: string) => refuse(forbiddenStatus(kind, name, detail))
   if (pod.spec?.serviceAccountName) wrong('a mirror pod may not reference service accounts')

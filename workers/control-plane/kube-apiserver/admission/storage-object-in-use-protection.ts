@@ -1,5 +1,5 @@
-// Claims, volumes and VolumeAttributesClasses stay until nobody uses them: the controllers take the finalizers away.
-// Like plugin/pkg/admission/storage/storageobjectinuseprotection.
+// Adds the finalizers that keep claims, volumes and VolumeAttributesClasses while they are in use. Controllers remove
+// them. Like plugin/pkg/admission/storage/storageobjectinuseprotection.
 import type { AdmissionPlugin } from './admission.ts'
 
 /** By group and plural. */

@@ -1,5 +1,5 @@
-// A new node is tainted as not ready: nothing is scheduled on it before its kubelet says that it is.
-// Like plugin/pkg/admission/nodetaint.
+// Taints a new node as not ready, so that nothing is scheduled on it until its kubelet reports Ready. Like
+// plugin/pkg/admission/nodetaint.
 import type { Node } from '../../../apis/core/types.ts'
 import type { AdmissionPlugin } from './admission.ts'
 

@@ -1,5 +1,5 @@
-// ValidatingAdmissionPolicies: rules in CEL that writes have to fulfil, where a binding says that they hold.
-// Like apiserver/pkg/admission/plugin/policy/validating. Unlike Kubernetes: there is no audit log to write to.
+// Enforces the CEL rules of ValidatingAdmissionPolicies on the writes that their bindings match. Like
+// apiserver/pkg/admission/plugin/policy/validating. Unlike Kubernetes: the Audit action has no effect.
 
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import type {

@@ -1,6 +1,5 @@
-// Webhooks: servers in the cluster (or elsewhere) that change or refuse what is written. They are asked over the network;
-// when nobody answers, their failure policy says what becomes of the write.
-// Like apiserver/pkg/admission/plugin/webhook. Unlike Kubernetes: certificates are not looked at.
+// Calls mutating and validating admission webhooks over the simulated network. If a call fails, the webhook's failure
+// policy decides whether the write is rejected. Like apiserver/pkg/admission/plugin/webhook.
 import { decodeBase64 } from '../../../apimachinery/base64.ts'
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import { applyJsonPatch } from '../../../apimachinery/json-patch.ts'
@@ -35,10 +34,10 @@ type Review = {
 const group = 'admissionregistration.k8s.io'
 const defaultSeconds = 10
 
-/** What each webhook left behind when it was asked, by the request. */
+/** By request: the object as each webhook left it. */
 const outputs = new WeakMap<Attributes['context'], Map<string, KubeObject>>()
 
-/** One after the other, each on what those before have made of the object. */
+/** Mutating webhooks run in sequence, each on the result of the previous one. */
 export const mutating: Omit<AdmissionPlugin, 'name'> = {
   admit: (attributes, object, lookup) => {
     if (isExempt(attributes)) return object
@@ -66,7 +65,7 @@ export const mutating: Omit<AdmissionPlugin, 'name'> = {
   },
 }
 
-/** All at once: the first that says no is told of. */
+/** Validating webhooks run in parallel. The first rejection in their order is reported. */
 export const validating: Omit<AdmissionPlugin, 'name'> = {
   validate: (attributes, lookup) => {
     if (isExempt(attributes)) return
@@ -87,7 +86,7 @@ export const validating: Omit<AdmissionPlugin, 'name'> = {
   },
 }
 
-/** In the second round those are asked that want to be, of what is not as they left it any more. */
+/** A webhook with `IfNeeded` is reinvoked if the object has changed since its last call. */
 function isAskedAgain(hook: MutatingWebhook, left: KubeObject | undefined, object: KubeObject): boolean {
   return hook.reinvocationPolicy === 'IfNeeded' && left !== undefined && !sameJson(left, object)
 }
@@ -116,12 +115,12 @@ function call(hook: Hook, attributes: Attributes, lookup: Lookup, answered: (ans
   callWebhook(hook.clientConfig, hook.timeoutSeconds ?? defaultSeconds, review, lookup, answered)
 }
 
-/** One review of one write has one name. */
+/** The UID of a review is derived from the object and the operation, so it is stable for one write. */
 function uidOf({ object, old, operation }: Attributes): string {
   return `${(object ?? old)?.metadata.uid ?? ''}-${operation.toLowerCase()}`
 }
 
-/** What the webhook said, if it lets the write pass; undefined when it may be passed over. */
+/** Returns the response if it allows the write, and undefined if a failure is ignored. Otherwise it throws. */
 function verdictOf(hook: Hook, { context }: Attributes, answer: Answer): Review['response'] {
   const ignored = hook.failurePolicy === 'Ignore'
   const failed = (why: string): undefined => {

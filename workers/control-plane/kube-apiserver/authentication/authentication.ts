@@ -1,5 +1,7 @@
-// Who is asking: a client certificate's subject, the bearer of a token, or nobody we know; and for whom, if the one who
-// asks may speak for others. Like apiserver/pkg/authentication/request. Users are kept: the same one is the same value.
+// Authenticates a request by client certificate or bearer token, or as anonymous, and applies impersonation. Like
+// apiserver/pkg/authentication/request.
+//
+// Users are cached, so the same credentials give the same object, by which RBAC caches its decisions.
 
 import { unauthorizedStatus } from '../../../apimachinery/status-error.ts'
 import { klog } from '../../../component-base/klog.ts'
@@ -15,13 +17,13 @@ const anonymous: User = { name: 'system:anonymous', groups: ['system:unauthentic
 const known = 'system:authenticated'
 const mostKept = 10_000
 
-/** Tokens that were read before, and what they say; whether they are still good is looked at each time. */
+/** Parsed tokens. Their validity is still checked on every request. */
 const tokens = new Map<string, { readonly claims: TokenClaims; readonly user: User }>()
 
 const bootstrapTokens = () => import('./bootstrap-token.ts')
 const impersonation = () => import('./impersonation.ts')
 
-/** The user whose rights count: the one who asks, or the one that he speaks for. */
+/** The user to authorize: the caller, or the user that the caller impersonates. */
 export function actingUser(server: Server, user: User, request: KubeApiRequest): User {
   for (const name in request.headers)
     if (name.startsWith('impersonate-')) return server.parts.need(impersonation).impersonate(server, user, request)
@@ -48,7 +50,7 @@ function unauthorized({ host }: Server, err: string): never {
   return refuse(unauthorizedStatus())
 }
 
-/** The bearer of a token that is good for one of the audiences. */
+/** The user of a token that is valid for one of the audiences. */
 export function userOfToken(server: Server, token: string, audiences: readonly string[]): User | undefined {
   if (/^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(token) && server.flags.bool('enable-bootstrap-token-auth'))
     return server.parts.need(bootstrapTokens).userOfBootstrapToken(server, token)
@@ -73,7 +75,7 @@ function read(token: string): { readonly claims: TokenClaims; readonly user: Use
   return entry
 }
 
-/** A token ends with its time, its account, and what it is bound to. Like serviceaccount.validator. */
+/** A token is valid until it expires, or its account or bound object is deleted. Like serviceaccount.validator. */
 function isGood(server: Server, { expiresAtMs, namespace, serviceAccount, uid, bound }: TokenClaims): boolean {
   if (expiresAtMs <= server.host.clock.unixMs()) return false
   const uidOf = (plural: string, name: string) => {

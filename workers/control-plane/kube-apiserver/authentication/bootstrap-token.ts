@@ -1,5 +1,5 @@
-// Bootstrap tokens: secrets of kube-system by which a node, or whoever has one, can join.
-// Like plugin/pkg/auth/authenticator/token/bootstrap.
+// Authenticates bootstrap tokens, which are Secrets in kube-system and let a node join the cluster. Like
+// plugin/pkg/auth/authenticator/token/bootstrap.
 import { decodeBase64 } from '../../../apimachinery/base64.ts'
 import type { Secret } from '../../../apis/core/types.ts'
 import type { User } from '../endpoints/request-context.ts'

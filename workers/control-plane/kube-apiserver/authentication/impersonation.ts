@@ -1,5 +1,5 @@
-// Speaking for others: who asks must be allowed to impersonate the user, and each group, uid and extra that is named.
-// Like apiserver/pkg/endpoints/filters/impersonation.
+// Impersonation. The caller must be allowed to impersonate the user and each given group, UID and extra. Like
+// apiserver/pkg/endpoints/filters/impersonation.
 import { goQuote } from '../../../apimachinery/go-string.ts'
 import { badRequestStatus } from '../../../apimachinery/status-error.ts'
 import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
@@ -14,7 +14,7 @@ const accountPrefix = 'system:serviceaccount:'
 const authenticated = 'system:authenticated'
 const unauthenticated = 'system:unauthenticated'
 
-/** Users spoken for before, by who spoke and how. */
+/** Caches impersonated users, by caller and headers. */
 const kept = new WeakMap<User, Map<string, User>>()
 const mostKept = 1000
 
@@ -72,7 +72,7 @@ function check(server: Server, user: User, name: string, groups: readonly string
   if (uid !== '') need(own, 'uids', uid)
 }
 
-/** Whoever is spoken for is somebody, unless it is nobody who is spoken for. */
+/** An impersonated user is in system:authenticated, unless it is the anonymous user. */
 function groupsOf(name: string, groups: readonly string[]): readonly string[] {
   const [namespace, account] = name.startsWith(accountPrefix) ? name.slice(accountPrefix.length).split(':') : []
   const own =

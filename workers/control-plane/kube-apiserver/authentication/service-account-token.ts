@@ -11,7 +11,7 @@ export type TokenClaims = {
   readonly uid: string
   readonly audiences: readonly string[]
   readonly expiresAtMs: number
-  /** What the token is good for only as long as it is there. */
+  /** The objects that must still exist for the token to be valid. */
   readonly bound: readonly { readonly plural: string; readonly name: string; readonly uid: string }[]
   readonly extra: Readonly<Record<string, readonly string[]>>
 }
@@ -64,12 +64,12 @@ export type BoundTo =
       readonly kind: string
       readonly name: string
       readonly uid: string
-      /** Where a pod runs, as far as that is known. */
+      /** The pod's node, if it is known. */
       readonly node?: Ref | undefined
     }
   | undefined
 
-/** Makes a token that is good until `expiresAtMs`. */
+/** Issues a token that is valid until `expiresAtMs`. */
 export function makeToken(
   settings: TokenSettings,
   account: { readonly namespace: string; readonly name: string; readonly uid: string },
@@ -98,7 +98,7 @@ export function makeToken(
   return [settings.signingHeader, base64Url(JSON.stringify(payload)), id.replaceAll('-', '')].join('.')
 }
 
-/** What a token says; undefined when it is none of ours. */
+/** Parses a token's claims. Returns undefined if it is not a service account token. */
 export function readToken(token: string): TokenClaims | undefined {
   const parts = token.split('.')
   if (parts.length !== 3) return undefined

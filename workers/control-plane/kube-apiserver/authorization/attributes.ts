@@ -1,16 +1,16 @@
-// What is asked of an authorizer: who wants to do what. Like apiserver/pkg/authorization/authorizer Attributes.
+// The input of an authorizer: who wants to do what. Like Attributes in apiserver/pkg/authorization/authorizer.
 import type { User } from '../endpoints/request-context.ts'
 
 export type Attributes = {
   readonly user: User
   readonly isResource: boolean
-  /** As in rules: `get`, `deletecollection`; of a path that is no resource's the HTTP method in lower case. */
+  /** As in RBAC rules, such as `get` or `deletecollection`. For a non-resource path, the lowercase HTTP method. */
   readonly verb: string
   readonly group: string
   readonly resource: string
   readonly subresource: string
   readonly namespace: string
-  /** '' when all objects are meant. */
+  /** '' for a collection. */
   readonly name: string
   readonly path: string
   /** Field selector of a list or watch, as it was sent. */

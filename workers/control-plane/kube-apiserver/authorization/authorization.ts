@@ -1,4 +1,5 @@
-// Whether the user may do this. Like apiserver/pkg/endpoints/filters/authorization.go.
+// The authorization stage of the handler chain. A request is denied unless an authorizer allows it. Like
+// apiserver/pkg/endpoints/filters/authorization.go.
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import type { User } from '../endpoints/request-context.ts'
 import type { RequestInfo } from '../endpoints/request-info.ts'
@@ -8,12 +9,14 @@ import type { Attributes } from './attributes.ts'
 
 const denials = () => import('./denials.ts')
 
-/** Refuses what is forbidden. */
+/** Throws a Forbidden error unless the user is authorized for the request. */
 export function authorize(server: Server, user: User, info: RequestInfo, method: string): void {
   demand(server, attributesOf(user, info, method))
 }
 
-/** Refuses what no authorizer allows, and tells the trace. Like responsewriters.Forbidden. */
+/**
+ * Throws a Forbidden error, and records it in the trace, unless an authorizer allows. Like responsewriters.Forbidden.
+ */
 export function demand(server: Server, attributes: Attributes): void {
   if (server.authorizer.allows(attributes)) return
   const { describe, reasonToRefuse } = server.parts.need(denials)
@@ -43,7 +46,7 @@ function attributesOf(user: User, info: RequestInfo, method: string): Attributes
   }
 }
 
-/** A list of what has one name is about that object. */
+/** A list that selects a single name is authorized as a request for that object. */
 function nameIn(fieldSelector: string): string {
   return /(?:^|,)metadata\.name==?([^,=]+)(?:,|$)/.exec(fieldSelector)?.[1] ?? ''
 }

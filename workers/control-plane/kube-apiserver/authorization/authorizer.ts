@@ -33,7 +33,7 @@ export class Authorizer {
     return this.allowsUnasked(attributes) || (this.#usesRbac && this.rbac.allows(attributes))
   }
 
-  /** Without a look at roles: the powerful, and nodes in what is theirs. */
+  /** Whether the request is allowed without RBAC: by AlwaysAllow, for system:masters, or by the Node authorizer. */
   allowsUnasked(attributes: Attributes): boolean {
     return (
       this.allowsAll || attributes.user.groups.includes('system:masters') || this.#node?.allows(attributes) === true

@@ -28,7 +28,7 @@ const verbsByLetter: Readonly<Record<string, string>> = {
   w: 'watch',
 }
 
-/** Roles that are put together from others; the label by which each finds its parts bears its name. */
+/** The aggregated roles. Each selects its parts by a label that contains its name. */
 const aggregated: ReadonlySet<string> = new Set(['admin', 'edit', 'view'])
 const partOf: Readonly<Record<string, string>> = { edit: 'admin', view: 'edit' }
 const aggregationPrefix = 'system:aggregate-to-'
@@ -42,7 +42,7 @@ export function bootstrapPolicy(): { readonly roles: readonly AnyRole[]; readonl
   return { roles, bindings: [...ofControllers, ...bindingsTable.split('\n').map(parseBinding)] }
 }
 
-/** What nodes may do, whichever they are. Like bootstrappolicy.NodeRules. */
+/** The rules that apply to every node. Like bootstrappolicy.NodeRules. */
 export function nodeRules(): readonly PolicyRule[] {
   return parseRoles().find(({ metadata }) => metadata.name === 'system:node')?.rules ?? []
 }
@@ -79,7 +79,7 @@ function roleOf(name: string, rules: readonly PolicyRule[]): AnyRole {
   }
 }
 
-/** The aggregated roles as the aggregation controller leaves them: it finds nothing left to do. */
+/** Fills in the aggregated roles, so that the aggregation controller has nothing to do. */
 function withAggregated(roles: readonly AnyRole[]): AnyRole[] {
   const rulesOf = (name: string): readonly PolicyRule[] =>
     roles

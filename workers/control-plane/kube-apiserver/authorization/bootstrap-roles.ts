@@ -1,7 +1,6 @@
-// Writes the default roles and bindings when the server starts, as far as they are missing. They are known to be right:
-// they go straight to storage, so that a cluster boots without what it takes to check them.
-// Unlike Kubernetes: those of a kind have one resourceVersion.
-// Like pkg/registry/rbac/rest PostStartHook.
+// Creates the missing default roles and bindings when the server starts. They are known to be valid, so they go
+// straight to storage, and boot does not load their validation code. Unlike Kubernetes: all of one kind share a
+// resourceVersion. Like the PostStartHook in pkg/registry/rbac/rest.
 
 import type { ManagedFieldsEntry } from '../../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
@@ -29,7 +28,7 @@ export function writeBootstrapRoles(server: Server): void {
   }
 }
 
-/** All of a kind in one transaction: a hundred of them would be a tenth of a cluster's boot. */
+/** Uses one transaction per kind, because a hundred separate writes would take a tenth of a cluster's boot. */
 function writeMissing(server: Server, registry: Registry, objects: readonly KubeObject[]): void {
   const { host } = server
   const { storage, kind } = registry
@@ -54,7 +53,7 @@ function writeMissing(server: Server, registry: Registry, objects: readonly Kube
       failure: [],
     },
     ({ result }) => {
-      // Another server has begun to write them: what then is still missing is written when this one starts again.
+      // If another server has begun to write them, anything still missing is written when this one restarts.
       if (result.type === 'error')
         klog(host, 'E', 'storage_rbac.go:187', `unable to initialize ${kind.plural}: ${result.message}`)
     },
@@ -62,7 +61,7 @@ function writeMissing(server: Server, registry: Registry, objects: readonly Kube
   )
 }
 
-/** The rules of a role that is put together from others are the aggregation controller's. */
+/** The rules of an aggregated role are owned by the aggregation controller. */
 function ownersOf(kind: Kind, object: KubeObject, time: string): readonly ManagedFieldsEntry[] {
   const isAggregated = 'aggregationRule' in object
   const own: KubeObject & { readonly rules?: unknown } = isAggregated ? { ...object, rules: undefined } : object

@@ -1,4 +1,4 @@
-// Why somebody may not do something, in upstream's words. Like plugin/pkg/auth/authorizer/node and
+// The messages for denied requests, in upstream's words. Like plugin/pkg/auth/authorizer/node and
 // apiserver/pkg/endpoints/handlers/responsewriters.
 import type { Server } from '../server.ts'
 import type { Attributes } from './attributes.ts'
@@ -22,7 +22,7 @@ export function describe({
   return `${who} cannot ${verb} resource ${JSON.stringify(what)} in API group ${JSON.stringify(group)} ${where}`
 }
 
-/** All reasons there are, each authorizer's on a line. */
+/** Each authorizer's reason for the denial, one per line. */
 export function reasonToRefuse(server: Server, attributes: Attributes): string {
   const { errors } = server.authorizer.rbac.rulesFor(attributes.user, attributes.namespace)
   const ofRoles = errors.length === 0 ? '' : `RBAC: ${aggregate(errors)}`
@@ -38,7 +38,7 @@ export function reasonToRefuse(server: Server, attributes: Attributes): string {
     .join('\n')
 }
 
-/** What the Node authorizer has against it; '' when that is not about nodes, or needs no words. */
+/** The Node authorizer's reason, or '' if the user is not a node or there is no specific reason. */
 function nodeReason(attributes: Attributes): string {
   const node = nodeOf(attributes.user)
   if (node === undefined || !attributes.isResource) return ''

@@ -1,4 +1,5 @@
-// Nobody hands out more than he has: who writes a role must hold all of its rules, and who binds one, too. Like pkg/registry/rbac/{clusterrole,rolebinding}/policybased.
+// Prevents privilege escalation: a user who writes or binds a role must already hold all of its permissions. Like
+// pkg/registry/rbac/{clusterrole,rolebinding}/policybased.
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { forbiddenStatus, notFoundStatus } from '../../../apimachinery/status-error.ts'
@@ -54,7 +55,7 @@ function confirm({ kind, name, namespace, context }: Attributes, rules: readonly
   refuse(forbiddenStatus(kind, name, detail))
 }
 
-/** The single rights among the wanted ones that no rule covers. Like validation.Covers. */
+/** The individual wanted permissions that no held rule covers. Like validation.Covers. */
 function missingRights(held: readonly PolicyRule[], wanted: readonly PolicyRule[]): PolicyRule[] {
   return wanted.flatMap(singleRights).filter((right) => !held.some((rule) => covers(rule, right)))
 }
@@ -90,14 +91,14 @@ function hasOrAll(values: readonly string[] | undefined, value: string): boolean
   return values?.includes('*') === true || values?.includes(value) === true
 }
 
-/** A star covers all, and a star with a subresource that of all. */
+/** `*` covers every resource, and `*` followed by a subresource covers that subresource of every resource. */
 function coversResource(resources: readonly string[], resource: string): boolean {
   if (resources.includes('*') || resources.includes(resource)) return true
   const slash = resource.indexOf('/')
   return slash >= 0 && resources.includes(`*${resource.slice(slash)}`)
 }
 
-/** The verbs of one resource together. Like validation.CompactRules. */
+/** Merges the verbs of rules for the same resource. Like validation.CompactRules. */
 function compact(rights: readonly PolicyRule[]): PolicyRule[] {
   const together = new Map<string, PolicyRule>()
   for (const right of rights) {

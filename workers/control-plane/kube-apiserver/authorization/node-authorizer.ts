@@ -1,6 +1,8 @@
-// What kubelets may do: their own Node, Lease and pods, and what those pods refer to. What is in their writes is looked at
-// by the NodeRestriction admission plugin. Like plugin/pkg/auth/authorizer/node, which keeps a graph; here the pods of a
-// node, of which there are about a hundred, are asked. Why something is refused is told by node-denials.ts.
+// The Node authorizer: a kubelet may access its own Node, Lease and pods, and the objects that those pods reference.
+// The NodeRestriction admission plugin checks the content of its writes, and denials.ts words the errors.
+//
+// Like plugin/pkg/auth/authorizer/node, which keeps a graph. This scans the node's pods instead, of which there are
+// about a hundred.
 
 import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
 import type { PersistentVolumeClaim, Pod } from '../../../apis/core/types.ts'
@@ -11,7 +13,7 @@ import { nodeRules } from './bootstrap-policy.ts'
 import { refersToConfigMap, refersToSecret } from './pod-references.ts'
 import { judge } from './rbac.ts'
 
-/** The node that a user is the kubelet of. Like nodeidentifier. */
+/** The name of the node if the user is a kubelet. Like nodeidentifier. */
 export function nodeOf({ name, groups }: User): string | undefined {
   if (!name.startsWith('system:node:') || !groups.includes('system:nodes')) return undefined
   return name.slice('system:node:'.length)
@@ -23,7 +25,7 @@ const changes: ReadonlySet<string> = new Set(['update', 'patch'])
 export class NodeAuthorizer {
   readonly #server: Registries
   readonly #rules = nodeRules()
-  /** What the rules say about all nodes alike. */
+  /** Caches the decisions of the rules that are the same for all nodes. */
   readonly #known = new Map<string, boolean>()
 
   constructor(server: Registries) {
@@ -129,7 +131,7 @@ export class NodeAuthorizer {
   }
 }
 
-/** What a node has one of, under its own name. A creation has no name yet. */
+/** For resources of which a node has one, under its own name. A create request has no name yet. */
 function isOwn(verb: string, name: string, node: string): boolean {
   return verb === 'create' || ((verb === 'get' || verb === 'delete' || changes.has(verb)) && name === node)
 }

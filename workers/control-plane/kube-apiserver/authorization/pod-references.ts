@@ -1,4 +1,4 @@
-// What a pod refers to, for whoever must be allowed to read it. Like pkg/api/v1/pod/util.go.
+// Finds the objects that a pod references, which its kubelet must be allowed to read. Like pkg/api/v1/pod/util.go.
 import type { Pod, Volume } from '../../../apis/core/types.ts'
 
 function containersOf({ spec }: Pod) {

@@ -1,5 +1,6 @@
-// Role-based access control: what roles say, through their bindings, about a user. Decisions are kept until a role or a
-// binding changes, so that a request costs one look. Like plugin/pkg/auth/authorizer/rbac and pkg/registry/rbac/validation.
+// Role-based access control: resolves a user's bindings to rules, and matches requests against them. Decisions are
+// cached, and the cache is cleared whenever a role or binding changes. Like plugin/pkg/auth/authorizer/rbac and
+// pkg/registry/rbac/validation.
 import type {
   ClusterRole,
   ClusterRoleBinding,
@@ -14,10 +15,10 @@ import type { Attributes } from './attributes.ts'
 import { rbacGroup } from './bootstrap-policy.ts'
 import { coversButForNames } from './rules.ts'
 
-/** For all objects, for none, or for those of these names. */
+/** Allowed for all objects, for none, or only for those with these names. */
 type Verdict = boolean | ReadonlySet<string>
 
-/** The rules that apply to a user in a namespace, and what was wrong with finding them. */
+/** The rules that apply to a user in a namespace, and any errors in resolving them. */
 export type ResolvedRules = { readonly rules: readonly PolicyRule[]; readonly errors: readonly string[] }
 
 type Bound = readonly [ClusterRoleBinding | RoleBinding, Subject, string]
@@ -88,7 +89,7 @@ export class Rbac {
     return { rules, errors }
   }
 
-  /** The bindings that apply to a user, by which of their subjects, and in which namespace ('': everywhere). */
+  /** The bindings that apply to a user, each with its matching subject and its namespace ('' for cluster-wide). */
   bindingsOf(user: User, namespace: string): Bound[] {
     const bound = (where: string) => (binding: ClusterRoleBinding | RoleBinding) => {
       const subject = binding.subjects?.find((one) => appliesTo(user, one, where, binding.metadata.name))
@@ -118,7 +119,7 @@ export class Rbac {
   }
 }
 
-/** What rules say about a request, whichever object it names. */
+/** Matches rules against a request, independently of the object's name. */
 export function judge(rules: readonly PolicyRule[], attributes: Attributes): Verdict {
   const names = new Set<string>()
   for (const rule of rules) {

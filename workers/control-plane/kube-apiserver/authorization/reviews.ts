@@ -1,5 +1,5 @@
-// Questions about users and what they may do: nothing is stored, the answer is in the status.
-// Like pkg/registry/authorization and pkg/registry/authentication.
+// Serves token, access and rules reviews. Nothing is stored, and the result is in the response's status. Like
+// pkg/registry/authorization and pkg/registry/authentication.
 import type { ObjectMeta } from '../../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { badRequestStatus, invalidStatus, notAcceptableStatus } from '../../../apimachinery/status-error.ts'
@@ -29,7 +29,7 @@ type Answer = {
   readonly spec?: unknown
   readonly status: unknown
   readonly metadata?: object
-  /** It is no more what was sent. */
+  /** The response is a new object, and not the one that was sent. */
   readonly isNew?: boolean
 }
 
@@ -50,7 +50,7 @@ export function serveReview(server: Server, kind: Kind, context: RequestContext)
   if (kind.plural === 'selfsubjectrulesreviews' && !(review as unknown as SelfSubjectRulesReview).spec?.namespace)
     refuse(badRequestStatus('no namespace on request'))
   const errors = kind.strategy.validate(review)
-  // Once read, a review does not say any more of which kind it is.
+  // Upstream's decoded review has no kind, so the error has none either.
   if (errors.length > 0) refuse(invalidStatus({ group: kind.group, kind: '' }, metadata.name ?? '', errors))
   const answer = answerTo(server, kind, context.user, review)
   const by = { manager: options.manager, subresource: '', time: server.host.clock.timestamp() }

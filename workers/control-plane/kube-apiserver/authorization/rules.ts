@@ -2,7 +2,7 @@
 import type { PolicyRule } from '../../../apis/rbac/types.ts'
 import type { Attributes } from './attributes.ts'
 
-/** Whether the rule covers the request, whatever it says about names. */
+/** Whether the rule covers the request, ignoring `resourceNames`. */
 export function coversButForNames(rule: PolicyRule, attributes: Attributes): boolean {
   if (!hasOrAll(rule.verbs, attributes.verb)) return false
   if (!attributes.isResource) return (rule.nonResourceURLs ?? []).some((path) => matchesPath(path, attributes.path))
