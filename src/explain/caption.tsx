@@ -1,7 +1,6 @@
-import { CircleHelp, Snail, X } from 'lucide-react'
+import { CircleHelp } from 'lucide-react'
 import { lazy, type ReactNode, useEffect, useState } from 'react'
 import type { CauseStep } from '../../workers/contract/causes.ts'
-import type { Moment } from '../../workers/contract/moment.ts'
 import { followWalkthrough } from '../bridge/walkthrough.ts'
 import { useLateText } from '../i18n/late-text.ts'
 import { useIsOmitted, useLesson } from '../state/lesson.ts'
@@ -14,8 +13,6 @@ import { sentenceOf } from '../state/telling.ts'
 import { useTour } from '../state/tour.ts'
 import { useWalkthrough } from '../state/walkthrough.ts'
 import { showPanel } from '../state/workspace.ts'
-import { Button } from '../ui/button.tsx'
-import { focusIfLost } from '../ui/focus-if-lost.ts'
 import { IconButton } from '../ui/icon-button.tsx'
 import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { SkipWait } from './node-outage.tsx'
@@ -24,6 +21,9 @@ import { StepPacing } from './step-pacing.tsx'
 import './caption.css'
 
 const GlossaryText = lazy(async () => ({ default: (await import('./glossary-text.tsx')).GlossaryText }))
+
+const MomentCaption = lazy(async () => ({ default: (await import('./moment-caption.tsx')).MomentCaption }))
+const TourEnd = lazy(async () => ({ default: (await import('./tour-end.tsx')).TourEnd }))
 
 const freshMs = 9000
 
@@ -53,10 +53,19 @@ export function Caption({ isEmbedded = false, idle = null, sinceMs = 0, onFirstL
     ({ view }) => view.lists.find(({ id }) => id > (tourListId ?? id))?.id === current?.id,
   )
   const isFinished = current?.isDone === true && !current.isActive
-  if (moment && isSlowed) return <MomentCaption moment={moment} />
+  if (moment && isSlowed)
+    return (
+      <LazyBoundary fallback={idle}>
+        <MomentCaption moment={moment} />
+      </LazyBoundary>
+    )
   if (captions?.isShown === false) return idle
   if (onFirstLesson && mode === 'none' && endsTour && isFinished && outages.length === 0)
-    return <TourEnd onFirstLesson={onFirstLesson} />
+    return (
+      <LazyBoundary fallback={idle}>
+        <TourEnd onFirstLesson={onFirstLesson} />
+      </LazyBoundary>
+    )
   if (event && event.atMs >= sinceMs && (!current?.isActive || isByMessage) && !isWaitingForNext)
     return <EventCaption event={event} isEmbedded={isEmbedded} />
   // A lesson has its own Next, and its own way to see a step again.
@@ -110,39 +119,6 @@ function StepCaption(props: { readonly isEmbedded: boolean; readonly isWaitingFo
       {outage && <SkipWait outage={outage} />}
       {step && current?.isActive && <StepPacing sentence={sentence()} isEmbedded={isEmbedded} />}
       {(current || isWaitingForNext) && !isLesson && <StepButtons isEmbedded={isEmbedded} />}
-    </section>
-  )
-}
-
-function MomentCaption({ moment: { type, subject } }: { readonly moment: Moment }): ReactNode {
-  const text = useLateText('steps')
-  if (!text) return null
-  return (
-    <section className="caption" aria-label={text.caption}>
-      <Snail className="caption-icon" aria-hidden="true" />
-      <p className="caption-text">
-        <strong>{text.slowMotion}</strong> · {text.moments[type](subject)}
-      </p>
-    </section>
-  )
-}
-
-/** After the walkthrough that the tour's last stop has started. */
-function TourEnd({ onFirstLesson }: { readonly onFirstLesson: () => void }): ReactNode {
-  const text = useLateText('tour')
-  if (!text) return null
-  return (
-    <section className="caption" aria-label={text.title}>
-      <p className="caption-text">{text.followed}</p>
-      <Button variant="primary" ref={focusIfLost} onClick={onFirstLesson}>
-        {text.welcome.lesson}
-      </Button>
-      <IconButton
-        size="small"
-        label={text.leave}
-        icon={<X />}
-        onClick={() => useTour.setState({ lastListId: undefined })}
-      />
     </section>
   )
 }

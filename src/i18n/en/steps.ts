@@ -1,5 +1,4 @@
 import type { Fact } from '../../../workers/contract/causes.ts'
-import type { MomentType } from '../../../workers/contract/moment.ts'
 import type { WalkthroughStepKey } from '../../../workers/contract/walkthrough.ts'
 import { plainError } from './errors.ts'
 import { hopSteps } from './hop-steps.ts'
@@ -202,16 +201,6 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
   ),
 }
 
-const moments: Readonly<Record<MomentType, (subject: string) => string>> = {
-  start: (container) => `The container ${container} starts.`,
-  exit: (container) => `The container ${container} exits.`,
-  event: (reason) => `The cluster reports the event ${reason}.`,
-  deleted: (kind) => `A ${kind} is deleted.`,
-  leader: () => 'A member wins the election, and begins a new term.',
-  'blocked-eviction': () => 'The API server refuses an eviction that would break the budget.',
-  'failed-request': () => 'The first request fails.',
-}
-
 export const steps = {
   sentences,
   withoutTaints: {
@@ -219,8 +208,6 @@ export const steps = {
       `${v['node']} may come back, so the cluster waits before it gives up on the pods there.`,
     evict: (v: Fact['values']) => `The wait is over: the cluster gives up on ${v['name']}, and marks it Terminating.`,
   },
-  slowMotion: 'Slow motion',
-  moments,
   kinds: {
     pod: 'Follow one pod',
     rollout: 'Rolling update',

@@ -201,16 +201,6 @@ export const steps: typeof english = {
     taint: (v) => josa`${v['node']}가 돌아올 수도 있으므로 클러스터는 그곳의 파드를 바로 포기하지 않고 기다립니다.`,
     evict: (v) => josa`기다리는 시간이 끝났습니다. 클러스터가 ${v['name']}를 포기하고 Terminating으로 표시합니다.`,
   },
-  slowMotion: '느리게 재생',
-  moments: {
-    start: (container) => `${container} 컨테이너가 시작됩니다.`,
-    exit: (container) => `${container} 컨테이너가 종료됩니다.`,
-    event: (reason) => `클러스터가 ${reason} 이벤트를 보고합니다.`,
-    deleted: (kind) => josa`${kindName(kind)}가 삭제됩니다.`,
-    leader: () => '한 멤버가 선거에서 이겨 새 텀을 시작합니다.',
-    'blocked-eviction': () => 'API 서버가 버짓을 어기는 축출을 거부합니다.',
-    'failed-request': () => '첫 요청이 실패합니다.',
-  },
   kinds: {
     pod: '파드 하나 따라가기',
     rollout: '롤링 업데이트',

@@ -5,7 +5,7 @@ import { type Slide, type SlideCode, slideLimits } from '../../../../lesson/talk
 import type { LessonPage, Quiz } from '../../../../workers/contract/lesson.ts'
 import { Caption } from '../../../explain/caption.tsx'
 import { CommandRows } from '../../../explain/command-rows.tsx'
-import { useLateText } from '../../../i18n/late-text.ts'
+import { momentText } from '../../../explain/moment-caption.tsx'
 import { useBundledText } from '../../../i18n/use-bundled-text.ts'
 import { logRows } from '../../../state/command-log.ts'
 import { usePlayback } from '../../../state/playback.ts'
@@ -23,9 +23,9 @@ type Props = { readonly slide: Slide; readonly lessonPage: LessonPage | undefine
 export function SlideBody({ slide, lessonPage }: Props): ReactNode {
   const { type, code, quiz, page } = slide
   const { moment, captions, text: { directory } = { directory: '' } } = lessonPage ?? {}
-  const steps = useLateText('steps')
+  const steps = useBundledText(momentText)
   const hasHappened = useTalk(({ runs }) => runs[page]?.momentMs !== undefined)
-  const event = type === 'event' && hasHappened && moment && steps?.moments[moment.type](moment.subject)
+  const event = type === 'event' && hasHappened && moment && steps.moments[moment.type](moment.subject)
   const log = useTalk(({ runs }) => runs[page]?.log)
   const isRunning = useTalk(({ status }) => status === 'running')
   const isAuto = usePlayback(({ speed }) => speed === 'story')

@@ -1,0 +1,27 @@
+import { X } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { useLateText } from '../i18n/late-text.ts'
+import { useTour } from '../state/tour.ts'
+import { Button } from '../ui/button.tsx'
+import { focusIfLost } from '../ui/focus-if-lost.ts'
+import { IconButton } from '../ui/icon-button.tsx'
+
+/** After the walkthrough that the tour's last stop has started. */
+export function TourEnd({ onFirstLesson }: { readonly onFirstLesson: () => void }): ReactNode {
+  const text = useLateText('tour')
+  if (!text) return null
+  return (
+    <section className="caption" aria-label={text.title}>
+      <p className="caption-text">{text.followed}</p>
+      <Button variant="primary" ref={focusIfLost} onClick={onFirstLesson}>
+        {text.welcome.lesson}
+      </Button>
+      <IconButton
+        size="small"
+        label={text.leave}
+        icon={<X />}
+        onClick={() => useTour.setState({ lastListId: undefined })}
+      />
+    </section>
+  )
+}
