@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest'
+import { readLesson } from '../../lesson/read-lesson.ts'
+import { SimulatedLearner } from '../../workers/lessons/simulated-learner.ts'
+import { testLesson } from '../../workers/lessons/test-lesson.ts'
+import { nodePlatform } from './test-directory.ts'
+
+const solution = 'kubectl run web --image=nginx'
+const verify = `kubectl get pod web; check Exists
+[ "$(kubectl get pod web -o jsonpath='{..ready}')" = true ]; eventually Runs`
+
+function lessonWith(step: object, script = verify) {
+  const index = {
+    title: 'Web',
+    details: { steps: [{ text: 'a.md', verify: 'a.sh' }], finish: { text: 'a.md' } },
+    wheelhouse: { revision: 1, workers: 1, steps: [{ solution, ...step }] },
+  }
+  const files = Object.entries({ 'index.json': JSON.stringify(index), 'a.md': 'Run web.', 'a.sh': script })
+  return readLesson('web', new Map(files.map(([name, text]) => [name, new TextEncoder().encode(text)])), 1)
+}
+
+it('ends each derived mistake in a reason, an open goal or a pass', async () => {
+  expect(await testLesson(lessonWith({}), nodePlatform)).toMatchObject({
+    problems: [],
+    warnings: [],
+    mistakes: [
+      { kind: 'image', outcome: 'reason' },
+      { kind: 'name', outcome: 'open goal' },
+      { kind: 'twice', outcome: 'pass' },
+    ],
+  })
+})
+
+it('warns about a problem or a wait of the solution that the step does not expect', async () => {
+  const script = `kubectl get pod web; check Exists
+kubectl get pod web --no-headers | grep -Eq ' [2-9]m[0-9s]*$'; eventually Ages`
+  const warnings = async (step: object) =>
+    (await testLesson(lessonWith({ solution: `${solution}:none`, ...step }, script), nodePlatform, 'authored')).warnings
+  expect(await warnings({})).toEqual([expect.stringContaining('image-pull')])
+  expect(await warnings({ expect: { problems: 'image-pull' } })).toEqual([expect.stringContaining('overdue')])
+  expect(await warnings({ expect: { problems: 'image-pull', seconds: 200 } })).toEqual([])
+})
+
+it('ends a skipped wait at the reason, and opens the step again when Undo removes its solution', async () => {
+  const learner = await SimulatedLearner.begin(lessonWith({}), nodePlatform)
+  await learner.enter(0)
+  await learner.type(`${solution}:none`)
+  await learner.check('wait')
+  expect(learner.state.obstacles[0]).toMatchObject({ type: 'problem', problems: [{ cause: 'image-pull' }] })
+  expect(
+    (learner.inputs.at(-1)?.atMs ?? 0) - (learner.inputs.find(({ type }) => type === 'exec')?.atMs ?? 0),
+  ).toBeLessThan(30_000)
+
+  await learner.dispatch({ type: 'show-me' })
+  expect((await learner.check('wait')).isPassed).toBe(true)
+  await learner.enter(1)
+  const inputCount = learner.inputs.findLastIndex(({ type }) => type === 'exec')
+  await learner.reopenAt({ inputCount, atMs: learner.inputs[inputCount]?.atMs ?? 0 })
+  expect(learner.state.attempt).toMatchObject({ page: 0, passed: [] })
+})

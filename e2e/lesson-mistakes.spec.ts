@@ -1,0 +1,33 @@
+import { exec, expect, test } from './visit.ts'
+
+test('a mistyped image is named, and the step can be tried again', async ({ page, troubles: _ }) => {
+  await page.goto('?lesson=first-pod&seed=1')
+  const status = page.locator('.lesson-status')
+  await page.locator('.lesson-prediction button').first().click({ timeout: 90_000 })
+  await page.locator('.xterm').first().click()
+  await page.keyboard.type('kubectl run shop --image=example/shpo:1\n')
+  await expect(status).toContainText('The image example/shpo:1 cannot be pulled.', { timeout: 90_000 })
+  await expect(status.locator('.is-waiting')).toHaveCount(0)
+  await status.getByRole('button', { name: 'Try this step again' }).click()
+  await expect(status).not.toContainText('shpo')
+  await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', { timeout: 90_000 })
+  expect(await exec(page, 'kubectl run shop --image=example/shop:1')).toBe(0)
+  await expect(status).toContainText('The check passed.', { timeout: 90_000 })
+})
+
+test('a rejected Apply is explained, and trying again keeps the edit', async ({ page, troubles: _ }) => {
+  await page.goto('?lesson=rolling-update&seed=1')
+  const status = page.locator('.lesson-status')
+  await page.locator('.lesson-prediction button').first().click({ timeout: 90_000 })
+  await page.locator('.lesson-file .view-line').last().click()
+  await page.keyboard.press('ControlOrMeta+End')
+  await page.keyboard.press('Enter')
+  await page.keyboard.press('Shift+Home')
+  await page.keyboard.type('replicsa: 3')
+  await page.locator('.lesson-file').getByRole('button', { name: 'Apply', exact: true }).click()
+  await expect(status).toContainText(/was rejected[\s\S]*replicsa/, { timeout: 60_000 })
+  await status.getByRole('button', { name: 'Try this step again' }).click()
+  await expect(status).not.toContainText('was rejected')
+  await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', { timeout: 90_000 })
+  await expect.poll(() => exec(page, 'grep -q replicsa shop.yaml'), { timeout: 30_000 }).toBe(0)
+})
