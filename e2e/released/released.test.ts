@@ -1,7 +1,7 @@
 // What release 0.1.0 (de8cba8) stored has to open whole. Never regenerate these files.
 import { beforeAll, describe, expect, it } from 'vitest'
 import { settle } from '../../cli/settle.ts'
-import { readSessionFile } from '../../src/features/sessions/session-file.ts'
+import { readSessionFile } from '../../src/features/sessions/read-session-file.ts'
 import { unpackRun } from '../../src/features/share/run-link.ts'
 import type { Recording } from '../../workers/contract/recording.ts'
 import { convert } from '../../workers/playground/saved/format-1/convert.ts'

@@ -1,6 +1,5 @@
-import { NotARecording } from '../bridge/read-recording.ts'
+import { NotARecording } from '../../recording/fields.ts'
 import { openRun } from '../features/sessions/open-run.ts'
-import { readSessionFile } from '../features/sessions/session-file.ts'
 import { setRunNotice } from '../state/session.ts'
 import { takeDroppedChart } from './dropped-chart.ts'
 
@@ -30,6 +29,7 @@ export function listenToDrops(): void {
 }
 
 async function openFile(file: File): Promise<void> {
+  const { readSessionFile } = await import('../features/sessions/read-session-file.ts')
   try {
     await openRun(readSessionFile(await file.text(), file.name), 'file')
   } catch (error) {

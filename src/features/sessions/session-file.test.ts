@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { defaultRecording } from '../../app/default-recording.ts'
 import { NotARecording } from '../../bridge/read-recording.ts'
-import { readSessionFile, writeSessionFile } from './session-file.ts'
+import { readSessionFile } from './read-session-file.ts'
+import { writeSessionFile } from './session-file.ts'
 
 const recording = {
   ...defaultRecording('?seed=3'),

@@ -1,7 +1,6 @@
 // Sessions in IndexedDB: heads for the list, and the runs themselves apart from them. What is read back is checked like
 // anything from outside: an older version may have written it.
 import type { Recording } from '../../../workers/contract/recording.ts'
-import { readRecording } from '../../bridge/read-recording.ts'
 import type { Future, SavedFutures } from '../../state/futures.ts'
 import { readDraft, updateStoredDraft } from '../../state/lesson-drafts.ts'
 import { type PageView, readPageView } from '../../state/page-view.ts'
@@ -86,6 +85,8 @@ export async function listSessions(): Promise<readonly SessionHead[]> {
 export async function loadSession(id: string): Promise<Session | undefined> {
   const db = await database()
   if (!db) return undefined
+  // A first visit opens no session. If this code cannot be loaded, the session is not unreadable, so the error is passed on.
+  const { readRecording } = await import('../../bridge/read-recording.ts')
   try {
     const transaction = db.transaction([heads, runs])
     const [head, run] = await Promise.all([
@@ -99,7 +100,7 @@ export async function loadSession(id: string): Promise<Session | undefined> {
         head: known,
         recording: readRecording(recording),
         view: readPageView(view),
-        futures: readFutures(futures),
+        futures: readFutures(futures, readRecording),
       }
     )
   } catch {
@@ -152,13 +153,13 @@ function answer<T>(request: IDBRequest<T>): Promise<T> {
 }
 
 /** Those that can be read; none when an older version has kept none. */
-function readFutures(value: unknown): SavedFutures {
+function readFutures(value: unknown, readRecording: (value: unknown) => Recording): SavedFutures {
   const { others, current } = (value ?? {}) as { others?: unknown; current?: unknown }
-  const known = Array.isArray(others) ? others.flatMap((one: unknown) => readFuture(one) ?? []) : []
+  const known = Array.isArray(others) ? others.flatMap((one: unknown) => readFuture(one, readRecording) ?? []) : []
   return { others: known, current: isName(current) ? current : 'A' }
 }
 
-function readFuture(value: unknown): Future | undefined {
+function readFuture(value: unknown, readRecording: (value: unknown) => Recording): Future | undefined {
   const { name, recording, partedAtMs } = (value ?? {}) as Readonly<Record<string, unknown>>
   if (!isName(name) || typeof partedAtMs !== 'number' || !(partedAtMs >= 0)) return undefined
   return { name, recording: readRecording(recording), partedAtMs }
