@@ -5,16 +5,7 @@ import { isDiagnosis } from '../lesson-kind.ts'
 import type { Attempt } from './attempt.ts'
 import { waitsForCluster } from './condition-states.ts'
 import { hasActed, isChange, isOwnChange } from './learner-inputs.ts'
-import type { Run } from './protocol.ts'
-
-export type Obstacle = {
-  /** `problem`: the learner has caused one that the page does not expect. `overdue`: the check has waited for too long. */
-  readonly type: 'problem' | 'overdue'
-  /** The reasons to show. There are none where finding them is the task. */
-  readonly problems: readonly Problem[]
-  /** If Show me has not helped: the page to repeat, because this one may lack what that should have left. */
-  readonly earlierPage: number | undefined
-}
+import type { Obstacle, Run } from './protocol.ts'
 
 export const defaultWaitMs = 90_000
 /** A right repair may leave its problem in place for this long. */

@@ -1,12 +1,21 @@
 // What passes between the engine and a driver.
 import type { CheckResult, Lesson, SetUpResult } from '../../workers/contract/lesson.ts'
 import type { Speed } from '../../workers/contract/playback.ts'
+import type { Problem } from '../../workers/contract/problems.ts'
 import type { RecordedInput } from '../../workers/contract/recording.ts'
 import type { Attempt, Mark } from './attempt.ts'
-import type { Obstacle } from './obstacle.ts'
 
 /** What the engine may know of the cluster. */
 export type Run = { readonly inputs: readonly RecordedInput[]; readonly nowMs: number }
+
+export type Obstacle = {
+  /** `problem`: the learner has caused one that the page does not expect. `overdue`: the check has waited for too long. */
+  readonly type: 'problem' | 'overdue'
+  /** The reasons to show. There are none where finding them is the task. */
+  readonly problems: readonly Problem[]
+  /** If Show me has not helped: the page to repeat, because this one may lack what that should have left. */
+  readonly earlierPage: number | undefined
+}
 
 /** Only `attempt` survives a reload. */
 export type LessonState = {

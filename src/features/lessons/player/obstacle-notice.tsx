@@ -1,6 +1,6 @@
 import { History, RotateCcw } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { Obstacle } from '../../../../lesson/engine/obstacle.ts'
+import type { Obstacle } from '../../../../lesson/engine/protocol.ts'
 import type { Localized } from '../../../../workers/contract/lesson.ts'
 import type { Problem } from '../../../../workers/contract/problems.ts'
 import { Button } from '../../../ui/button.tsx'
