@@ -1,5 +1,5 @@
-// What a write has changed of an object, told in each version that somebody owns fields in: what one version has a field
-// for can be a list's element in another. Like structured-merge-diff/merge/update.go.
+// Computes the fields that a write changed, in each API version in which a manager owns fields. A field in one version
+// can be a list element in another. Like structured-merge-diff/merge/update.go.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { compare, type Difference } from '../../../apimachinery/structured-merge/compare.ts'
 import type { FieldSet } from '../../../apimachinery/structured-merge/field-set.ts'
@@ -8,10 +8,10 @@ import { apiVersionOf, conversionOf, type Kind } from '../../../apis/define-kind
 import { kinds } from '../../../apis/kinds.ts'
 import { openapi } from '../../../apis/openapi.ts'
 
-/** The change as who owns fields in `apiVersion` sees it. */
+/** The change as seen by a manager whose fields are in `apiVersion`. */
 export type ChangeIn = (apiVersion: string | undefined) => Difference
 
-/** Leaves out what is `ignored`. */
+/** Omits the `ignored` fields. */
 export function changesOf(kind: Kind, ignored: FieldSet, before: object, after: object): ChangeIn {
   const differenceIn = (one: Kind, from: object, to: object): Difference => {
     const { changed, removed } = compare(mergeTypeOfKind(one), from, to)
@@ -30,7 +30,7 @@ export function mergeTypeOfKind(kind: Kind): MergeType {
   return kind.custom?.mergeType ?? mergeTypeOf(openapi, kind.schema)
 }
 
-/** The same objects in another version, if anybody has opened that. */
+/** The kind for another version of the same objects, if its code has been loaded. */
 function versionOf(kind: Kind, apiVersion: string | undefined): Kind | undefined {
   const stored = kind.storedAs ?? kind
   return kinds.find(

@@ -1,5 +1,6 @@
-// Who owns which fields of an object: told by comparing what was with what is written. The sets of fields are shared
-// between objects that are written alike. Like apimachinery/pkg/util/managedfields.
+// Tracks field ownership (managedFields) by comparing the live object with the written one. A manager that changes a
+// field takes it from all others. Objects that are written alike share their field sets. Like
+// apimachinery/pkg/util/managedfields.
 import { interned } from '../../../apimachinery/interned.ts'
 import type { ManagedFieldsEntry } from '../../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
@@ -33,7 +34,7 @@ export type ManagedBy = {
   readonly time: string
 }
 
-/** What nobody owns: the server sets it, or it is the object's name. Like stripMetaManager. */
+/** The fields that no manager owns, because they identify the object or the server sets them. Like stripMetaManager. */
 const serverOwned = setOf([
   ['apiVersion'],
   ['kind'],
@@ -49,12 +50,12 @@ const serverOwned = setOf([
   ].map((field) => ['metadata', field]),
 ])
 
-/** What the endpoint of a kind itself leaves to nobody beside `status`. Like GetResetFields of the strategies. */
+/** The fields besides `status` that a kind's main endpoint ignores. Like the strategies' GetResetFields. */
 const keptByObject: Readonly<Record<string, readonly (readonly string[])[]>> = {
   'certificates.v1.CertificateSigningRequest': [['spec']],
 }
 
-/** What the status endpoint of a kind leaves alone beside `spec`. Like GetResetFields of the strategies. */
+/** The fields besides `spec` that a kind's status endpoint ignores. Like the strategies' GetResetFields. */
 const keptByStatus: Readonly<Record<string, readonly (readonly string[])[]>> = {
   'apiextensions.v1.CustomResourceDefinition': [['metadata']],
   'apps.v1.Deployment': [['metadata', 'labels']],
@@ -64,13 +65,13 @@ const keptByStatus: Readonly<Record<string, readonly (readonly string[])[]>> = {
   ],
 }
 
-/** Entries of old updates beyond this many are merged. */
+/** Beyond this many Update entries, the oldest are merged. */
 const mostUpdaters = 10
 const bucketManager = 'ancient-changes'
 
 /**
- * The entries after `by` has made `sent` of `live` (undefined: there was none). Of the writes that come by thousands it
- * is left to who reads the entries to find out what was set. Like FieldManager.Update.
+ * The entries after `by` has changed `live` (undefined for a creation) into `sent`. For common, high-volume writes, the
+ * field sets are computed lazily, when the entries are read. Like FieldManager.Update.
  */
 export function updatedManagedFields(
   kind: Kind,
@@ -83,7 +84,7 @@ export function updatedManagedFields(
   return pendingEntries(kind, by, entries, live, sent) ?? comparedEntries(kind, by, entries, live ?? emptyStruct, sent)
 }
 
-/** The same, found out at once. */
+/** Like `updatedManagedFields`, but always computed eagerly. */
 export function comparedManagedFields(
   kind: Kind,
   by: ManagedBy,
@@ -95,7 +96,7 @@ export function comparedManagedFields(
   return comparedEntries(kind, by, entries, live, sent)
 }
 
-/** Undefined: it takes a closer look. */
+/** The lazy fast path. Returns undefined if the write needs a full comparison. */
 function pendingEntries(
   kind: Kind,
   by: ManagedBy,
@@ -122,9 +123,9 @@ function pendingEntries(
   if (before === undefined && others.length >= mostUpdaters) return undefined
   const last = others.at(-1)
   const stepped = steppedEntry(owner, by.time, before, step)
-  // It is kept with the object: what is pushed to has room for more, and takes it.
+  // The array is stored with the object, so use concat: push would allocate spare capacity.
   const updated = others.concat(stepped)
-  // Who writes now nearly always comes last.
+  // The newest entry nearly always sorts last.
   return last === undefined || compareEntries(last, stepped) <= 0 ? updated : sortedEntries(updated)
 }
 
@@ -146,15 +147,15 @@ function comparedEntries(
 }
 
 /**
- * The entries that the request brings along if they can be read, else those that there are; undefined: forget them, as an
- * empty list asks for, or an empty entry.
+ * The entries to start from: the request's if they are valid, and otherwise the existing ones. Undefined if the request
+ * resets them with an empty list or an empty entry.
  */
 function entriesBefore(live: KubeObject | undefined, sent: KubeObject, subresource: string): ManagedFields | undefined {
   const known = live?.metadata.managedFields
   const asked = sent.metadata.managedFields
   if (subresource !== '' || asked === undefined || asked === known) return known ?? []
   const isReset = asked.length === 0 || (asked.length === 1 && Object.keys(asked[0] ?? {}).length === 0)
-  // What is created has nothing to forget.
+  // A new object has nothing to reset.
   if (isReset) return live === undefined ? [] : undefined
   return asked.every(isReadable) ? asked : (known ?? [])
 }
@@ -175,7 +176,7 @@ export function ownEntry(kind: Kind, { manager, subresource, time }: ManagedBy):
   }
 }
 
-/** Takes what has changed from all others and gives it to `own`; nobody owns what was removed. */
+/** Moves the changed fields from all other managers to `own`. Removed fields are dropped from every entry. */
 export function bookChange(entries: ManagedFields, own: ManagedFieldsEntry, changeIn: ChangeIn): ManagedFieldsEntry[] {
   const kept: ManagedFieldsEntry[] = []
   const ownChange = changeIn(own.apiVersion)
@@ -192,7 +193,7 @@ export function bookChange(entries: ManagedFields, own: ManagedFieldsEntry, chan
   return kept
 }
 
-/** Who applies is the same in every version. Like BuildManagerIdentifier. */
+/** An Apply entry is identified without its API version. Like BuildManagerIdentifier. */
 export function isSameOwner(a: ManagedFieldsEntry, b: ManagedFieldsEntry): boolean {
   return (
     a.manager === b.manager &&
@@ -202,7 +203,7 @@ export function isSameOwner(a: ManagedFieldsEntry, b: ManagedFieldsEntry): boole
   )
 }
 
-/** What is always the same of writes through an endpoint of a kind. */
+/** The precomputed data for writes through one endpoint of a kind. */
 class KnownEndpoint implements Endpoint {
   readonly type: MapType
   readonly ignored: FieldSet
@@ -220,7 +221,7 @@ class KnownEndpoint implements Endpoint {
     this.ignoredFields = new Set([...type.fields.keys()].filter((name) => this.ignored.child(`f:${name}`).isMember))
   }
 
-  /** An entry of the manager's without fields. */
+  /** A template entry for the manager, without fields. */
   owner(manager: string): ManagedFieldsEntry {
     let owner = this.#owners.get(manager)
     if (owner === undefined) {
@@ -250,7 +251,7 @@ function endpointOf(kind: Kind, subresource: string): KnownEndpoint | undefined 
   return made
 }
 
-/** What a write through an endpoint does not change whatever it says, and what nobody owns. */
+/** The fields that an endpoint never changes, and those that no manager owns. */
 export function ignoredSet(kind: Kind, subresource: string): FieldSet {
   return serverOwned.union(setOf(resetFields(kind, subresource)))
 }
@@ -322,12 +323,12 @@ function compareText(a = '', b = ''): number {
   return a < b ? -1 : a > b ? 1 : 0
 }
 
-/** The owner as one text. Like BuildManagerIdentifier. */
+/** The entry's manager as a string key. Like BuildManagerIdentifier. */
 export function identifier({ manager, operation, apiVersion, subresource }: ManagedFieldsEntry): string {
   return JSON.stringify({ manager, operation, apiVersion: operation === 'Apply' ? undefined : apiVersion, subresource })
 }
 
-/** Whether two lists of entries are the same but for when. Like IgnoreManagedFieldsTimestampsTransformer. */
+/** Whether two lists of entries are equal apart from timestamps. Like IgnoreManagedFieldsTimestampsTransformer. */
 export function sameOwners(a: ManagedFields | undefined, b: ManagedFields | undefined): boolean {
   if (a === b) return true
   if (a === undefined || b === undefined || a.length !== b.length) return false
@@ -337,11 +338,11 @@ export function sameOwners(a: ManagedFields | undefined, b: ManagedFields | unde
   })
 }
 
-/** Names of clients that have asked before: every object keeps some of them. */
+/** Interns manager names by user agent, because every object retains some of them. */
 const managers = new Map<string, string>()
 const mostManagers = 10_000
 
-/** The manager that a request names, or the first word of its client's name. Like managerOrUserAgent. */
+/** The request's `fieldManager`, or else its user agent up to the first slash. Like managerOrUserAgent. */
 export function managerOf(fieldManager: string | undefined, userAgent: string | undefined): string {
   if (fieldManager) return fieldManager
   const agent = userAgent ?? 'unknown'

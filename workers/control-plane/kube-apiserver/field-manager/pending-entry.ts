@@ -1,5 +1,5 @@
-// An entry of managedFields whose fields are found out when somebody reads them: nearly nobody does, and thousands of pods
-// and events are written a minute. It keeps a few of the states that it was written by, and no more than that.
+// A managedFields entry whose field set is computed when it is first read. Thousands of pods and Events are written per
+// minute, and their entries are rarely read. An entry retains at most `mostSteps` pending writes.
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import type { ManagedFieldsEntry } from '../../../apimachinery/meta-types.ts'
 import { compare, type Difference } from '../../../apimachinery/structured-merge/compare.ts'
@@ -19,30 +19,35 @@ import {
 
 type Plain = Readonly<Record<string, unknown>>
 
-/** What writes through an endpoint of a kind may set. */
+/** The fields that writes through one endpoint of a kind may set. */
 export type Endpoint = {
   readonly type: MapType
-  /** What the endpoint does not change, and what nobody owns; and those of the object's own fields that are all in it. */
+  /**
+   * The fields that the endpoint ignores or that nobody owns. `ignoredFields` names the wholly ignored top-level
+   * fields.
+   */
   readonly ignored: FieldSet
   readonly ignoredFields: ReadonlySet<string>
-  /** New objects of late, no two alike: pods and events are made alike by the thousand, and share their step. */
+  /** Recent distinct creations. Pods and Events are created alike by the thousand, and share their step. */
   readonly creations: Step[]
 }
 
-/** One write: of the object's field `field`, or ('') of all of a new object. */
+/** One write: of the top-level `field`, or of a whole new object if that is ''. */
 export type Step = {
   readonly endpoint: Endpoint
   readonly field: string
   readonly before: Plain
   readonly after: Plain
-  /** What it takes, once somebody has asked. */
+  /** The changed and removed fields, once they have been computed. */
   difference?: Difference
-  /** Of a creation: the entries of the last object that was created with it. */
+  /** For a creation: the entries of the last object that used this step. */
   entries?: readonly [PendingEntry]
 }
 
 const mostCreations = 8
-/** With one more, all that were before are looked at. Enough for the statuses of a pod that starts and is deleted. */
+/**
+ * One more step forces all earlier ones to be computed. This covers the status updates of a pod from start to deletion.
+ */
 const mostSteps = 10
 
 export class PendingEntry implements ManagedFieldsEntry {
@@ -51,14 +56,14 @@ export class PendingEntry implements ManagedFieldsEntry {
   readonly apiVersion: string | undefined
   readonly time: string | undefined
   readonly fieldsType: string | undefined
-  /** The set as JSON: an own property, as in every other entry. */
+  /** The field set as JSON. It is an own property, as in an ordinary entry. */
   declare readonly fieldsV1: FieldsV1
   declare readonly subresource?: string
   #before: FieldSet | PendingEntry
   #step: Step | undefined
   readonly #steps: number
 
-  /** An entry of `owner` with the fields that `before` has, if it is given, and those that the step takes. */
+  /** An entry of `owner` with the fields of `before`, if given, and those that the step changes. */
   constructor(owner: ManagedFieldsEntry, time: string, before: ManagedFieldsEntry | undefined, step: Step) {
     this.manager = owner.manager
     this.operation = owner.operation
@@ -77,7 +82,7 @@ export class PendingEntry implements ManagedFieldsEntry {
     }
   }
 
-  /** How many steps it still has to look at. */
+  /** The number of steps that have not been computed yet. */
   get steps(): number {
     return this.#step === undefined ? 0 : this.#steps
   }
@@ -93,7 +98,7 @@ export class PendingEntry implements ManagedFieldsEntry {
     return set
   }
 
-  /** Whether something of the object's field may be in the set. */
+  /** Whether the set may contain anything under this top-level field. */
   mayOwn(field: string): boolean {
     const step = this.#step
     if (step !== undefined) {
@@ -119,7 +124,7 @@ const readFields: PropertyDescriptor & ThisType<PendingEntry> = {
   },
 }
 
-/** The owner's entry after a step of one of the object's fields, of which nobody else owns anything. */
+/** The owner's entry after a write to one top-level field, under which no other manager owns anything. */
 export function steppedEntry(
   owner: ManagedFieldsEntry,
   time: string,
@@ -131,7 +136,7 @@ export function steppedEntry(
   return new PendingEntry(owner, time, before, step)
 }
 
-/** Whether the step sets but plain fields that are in the set already: leases are renewed for ever. */
+/** Whether the step changes only leaf fields that the set already has, as the endless renewals of a Lease do. */
 function isCovered(set: FieldSet, { endpoint, field, before, after }: Step): boolean {
   const type = endpoint.type.fields.get(field)?.type
   for (const name in after) {
@@ -157,7 +162,7 @@ export function mayOwn(entry: ManagedFieldsEntry, field: string): boolean {
   return entry instanceof PendingEntry ? entry.mayOwn(field) : fieldsOf(entry).children.has(`f:${field}`)
 }
 
-/** A new object, when it is plain to see that it says something that can be owned. */
+/** The step for a new object, if a cheap check shows that it sets a field that can be owned. */
 export function creationStep(endpoint: Endpoint, sent: Plain): Step | undefined {
   const { type, ignoredFields, creations } = endpoint
   const known = creations.find(({ after }) => isMadeAlike(after, sent))
@@ -185,7 +190,7 @@ export function creationEntries(owner: ManagedFieldsEntry, time: string, step: S
   return step.entries
 }
 
-/** A write that changes something in one field of the object and nothing else, when that is plain to see. */
+/** The step for an update, if a cheap check shows that it changes exactly one top-level field. */
 export function updateStep(endpoint: Endpoint, live: Plain, sent: Plain): Step | undefined {
   let field = ''
   for (const name in sent) {
@@ -201,7 +206,7 @@ export function updateStep(endpoint: Endpoint, live: Plain, sent: Plain): Step |
   return isPlainChange(of, before, after) ? { endpoint, field, before, after } : undefined
 }
 
-/** Whether a write of one value over another has clearly set something; false: it may have. */
+/** Whether the write certainly sets something. False means unknown. */
 function isPlainChange(type: MergeType | undefined, before: unknown, after: unknown): boolean {
   if (before === after || type === undefined || !isSomething(after)) return false
   if (isLeaf(type)) return before === undefined || !sameJson(before, after)
@@ -215,7 +220,7 @@ function isPlainChange(type: MergeType | undefined, before: unknown, after: unkn
   return before === undefined || (Array.isArray(before) && someElementChanges(type, before, after))
 }
 
-/** Elements are compared as long as they come in the same order. */
+/** Compares elements only while both lists have the same order. */
 function someElementChanges(type: ListType, before: readonly unknown[], after: readonly unknown[]): boolean {
   for (let i = 0; i < after.length && i < before.length; i++) {
     const [left, right] = [before[i], after[i]]
@@ -226,7 +231,7 @@ function someElementChanges(type: ListType, before: readonly unknown[], after: r
   return false
 }
 
-/** What no field holds that nobody has filled in. */
+/** Whether a value is non-zero, and so cannot come from an unset field. */
 function isSomething(value: unknown): boolean {
   if (typeof value !== 'object') return Boolean(value)
   return value !== null && (!Array.isArray(value) || value.length > 0)

@@ -1,6 +1,8 @@
-// Server-side apply: a configuration laid over an object, by who owns its fields. What is in somebody else's hands is a
-// conflict unless it is the same or taken by force; what the applier does not say any more goes if nobody else owns it.
-// Like apimachinery/pkg/util/managedfields FieldManager.Apply.
+// Server-side apply: merges a configuration into an object by field ownership. Like FieldManager.Apply in
+// apimachinery/pkg/util/managedfields.
+//
+// Changing a field that another manager owns is a conflict, unless the apply is forced. A field that the applier no
+// longer lists is removed, unless another manager owns it.
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import { goJson } from '../../../apimachinery/go-json.ts'
 import type { ManagedFieldsEntry } from '../../../apimachinery/meta-types.ts'
@@ -31,17 +33,17 @@ import { fieldsOf } from './pending-entry.ts'
 export type Configuration = Readonly<Record<string, unknown>>
 
 export type Applied = {
-  /** Merged, not yet decoded or defaulted; undefined: the object is what it was. */
+  /** The merged object, not yet decoded or defaulted. Undefined if it is unchanged. */
   readonly object: Configuration | undefined
   readonly managedFields: ManagedFields | undefined
 }
 
 const lastAppliedAnnotation = 'kubectl.kubernetes.io/last-applied-configuration'
 const maxAnnotationBytes = 256 * 1024
-/** Owns what was there before anybody has applied anything. */
+/** The manager that owns the fields that existed before the first apply. */
 const beforeFirstApply = 'before-first-apply'
 
-/** Applies `config` to `live` (undefined: there is none). Throws a StatusError. */
+/** Applies `config` to `live`, which is undefined for a new object. Throws a StatusError. */
 export function applyConfiguration(
   kind: Kind,
   by: ManagedBy,
@@ -53,7 +55,7 @@ export function applyConfiguration(
   const application = { kind, by, live, config, type: mergeTypeOfKind(kind), entries: entriesOf(kind, by, live) }
   let result = attempt(application, force)
   if (result.conflicts.length > 0 && by.manager === 'kubectl' && live) {
-    // Who has used `kubectl apply` may go over to the server's way of it without a conflict with themselves.
+    // Users of client-side `kubectl apply` can switch to server-side apply without conflicting with their own fields.
     const allowed = ownedByLastApplied(application.type, kind, live)
     const conflicts = result.conflicts.filter(({ path }) => !allowed.has(path))
     result = conflicts.length === 0 ? attempt(application, true) : { ...result, conflicts }
@@ -127,7 +129,7 @@ function withoutManagedFields(object: KubeObject): KubeObject {
   return { ...object, metadata }
 }
 
-/** Who owns what now; when nobody does, all of it is from before the first apply. Like skipNonAppliedManager. */
+/** The current entries. If there are none, `before-first-apply` owns all fields. Like skipNonAppliedManager. */
 function entriesOf(kind: Kind, by: ManagedBy, live: KubeObject | undefined): ManagedFields {
   const entries = live?.metadata.managedFields ?? []
   for (const [i, entry] of entries.entries()) checkEntry(entry, i)
@@ -220,7 +222,7 @@ function describeOwner({ manager = '', operation, apiVersion, subresource }: Man
 
 // ---- kubectl's annotation
 
-/** What the annotation of client-side apply says and the object still has. Like lastAppliedManager. */
+/** The fields in the last-applied annotation whose values the object still has. Like lastAppliedManager. */
 function ownedByLastApplied(type: MergeType, kind: Kind, live: KubeObject): FieldSet {
   const config = readLastApplied(live)
   if (config === undefined || config['apiVersion'] !== apiVersionOf(kind)) return emptySet
@@ -238,7 +240,7 @@ function readLastApplied({ metadata }: KubeObject): Configuration | undefined {
   }
 }
 
-/** An annotation that is there stays true to what was applied. Like lastAppliedUpdater. */
+/** Keeps an existing last-applied annotation in sync with the applied configuration. Like lastAppliedUpdater. */
 function withLastApplied(result: Applied, live: KubeObject | undefined, config: Configuration): Applied {
   const object = result.object ?? live
   const metadata = object?.metadata as KubeObject['metadata'] | undefined

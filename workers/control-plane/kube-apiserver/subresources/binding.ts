@@ -1,5 +1,5 @@
-// `pods/binding`: the scheduler says on which node a pod shall run. That it does is the kubelet's to see to.
-// Like pkg/registry/core/pod/storage BindingREST.
+// `pods/binding`: assigns a pod to a node, whose kubelet then runs it. A pod can be bound only once. Like BindingREST
+// in pkg/registry/core/pod/storage.
 
 import { type FieldError, formatFieldError, notSupported, required } from '../../../apimachinery/field-error.ts'
 import { interned } from '../../../apimachinery/interned.ts'

@@ -1,4 +1,4 @@
-// What a pod's disruption budget says of its eviction. Like checkAndDecrement of
+// Checks an eviction against the pod's PodDisruptionBudget, and decrements the budget. Like checkAndDecrement in
 // pkg/registry/core/pod/storage/eviction.go.
 import { matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
 import type { Condition, Status } from '../../../apimachinery/meta-types.ts'
@@ -19,9 +19,9 @@ const refusal = "Cannot evict pod as it would violate the pod's disruption budge
 type Guard = {
   readonly budgets: Registry
   readonly budget: PodDisruptionBudget
-  /** The pod counts for nothing now: it may go without taking from the budget. */
+  /** The pod is unhealthy, and may be evicted without using the budget. */
   readonly isSpared: boolean
-  /** The state of the pod that this was said about. */
+  /** The resourceVersion of the pod for which this was decided. */
   readonly version: string | undefined
 }
 
@@ -30,7 +30,7 @@ export function isGuarded({ metadata, status }: Pod): boolean {
   return !isOver && status?.phase !== 'Pending' && metadata.deletionTimestamp === undefined
 }
 
-/** Refuses when there is more than one. */
+/** The pod's budget. Rejects the eviction if more than one matches. */
 export function budgetOf(server: Server, pod: Pod): Guard | undefined {
   const budgets = server.registry(group, plural)
   if (budgets === undefined) return undefined
@@ -70,7 +70,7 @@ type Withdrawal = {
   readonly write: WriteRequest
 }
 
-/** Takes one disruption from the budget, or refuses. */
+/** Takes one disruption from the budget, or rejects the eviction. */
 export function takeFromBudget(
   server: Server,
   { budgets, budget, pod, write }: Withdrawal,

@@ -1,5 +1,4 @@
-// `pods/eviction`: a deletion that asks the pod's disruption budget first.
-// Like pkg/registry/core/pod/storage/eviction.go.
+// `pods/eviction`: deletes a pod if its PodDisruptionBudget allows it. Like pkg/registry/core/pod/storage/eviction.go.
 import type { DeleteOptions } from '../../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { badRequestStatus, methodNotAllowedStatus, notFoundStatus } from '../../../apimachinery/status-error.ts'
@@ -38,7 +37,7 @@ export function serveEviction(server: Server, pods: Registry, context: RequestCo
   pods.validateConnect(write, 'CREATE', { ...eviction, apiVersion: 'policy/v1', kind: 'Eviction' })
   const pod = pods.storage.cache.get(pods.keyOf(info.namespace, name)) as Pod | undefined
   if (pod === undefined) refuse(notFoundStatus(pods.kind, name))
-  // What is over, or has not begun, disrupts nobody.
+  // Evicting a pending, terminated or terminating pod is no disruption.
   if (!isGuarded(pod)) return remove(server, pods, context, write, options)
   const budget = budgetOf(server, pod)
   if (budget === undefined) return markAndRemove(server, pods, context, write, options)
@@ -48,13 +47,13 @@ export function serveEviction(server: Server, pods: Registry, context: RequestCo
   takeFromBudget(server, { ...budget, pod, write }, goOn, context.fail)
 }
 
-/** The pod may have become ready since: then it counts again. */
+/** Adds a version precondition, because a pod that has become ready since the check counts against the budget again. */
 function withVersion(options: DeleteOptions, resourceVersion: string | undefined): DeleteOptions {
   if (resourceVersion === undefined || options.preconditions?.resourceVersion !== undefined) return options
   return { ...options, preconditions: { ...options.preconditions, resourceVersion } }
 }
 
-/** Says in the pod's status why it goes, and deletes it. Nobody is booked for what the server does by itself. */
+/** Adds the DisruptionTarget condition and deletes the pod. No field manager is recorded for this write. */
 function markAndRemove(
   server: Server,
   pods: Registry,

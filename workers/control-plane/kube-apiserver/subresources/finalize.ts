@@ -1,5 +1,5 @@
-// `namespaces/finalize`: the namespace controller takes off its finalizer here, once nothing is left in the namespace.
-// Like pkg/registry/core/namespace/storage FinalizeREST.
+// `namespaces/finalize`: the namespace controller removes its finalizer here once the namespace is empty. Like
+// FinalizeREST in pkg/registry/core/namespace/storage.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { methodNotAllowedStatus } from '../../../apimachinery/status-error.ts'
 import { namespaceFinalizeStrategy } from '../../../apis/core/namespace/kind.ts'

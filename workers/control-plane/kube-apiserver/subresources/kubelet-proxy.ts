@@ -1,5 +1,5 @@
-// `pods/log`, `pods/exec`, `pods/attach` and `pods/portforward`: the API server passes them on to the kubelet of the pod's
-// node, and what comes back to the client. Like pkg/registry/core/pod/strategy.go LogLocation and streamLocation.
+// `pods/log`, `pods/exec`, `pods/attach` and `pods/portforward`: proxies these streams between the client and the
+// kubelet of the pod's node. Like LogLocation and streamLocation in pkg/registry/core/pod/strategy.go.
 
 import { type FieldError, forbidden, invalid } from '../../../apimachinery/field-error.ts'
 import type { Status } from '../../../apimachinery/meta-types.ts'
@@ -29,7 +29,7 @@ export function serveLog(server: Server, pods: Registry, context: RequestContext
   const errors = logOptionErrors(context.info.query)
   if (errors.length > 0) refuse(invalidStatus({ group: '', kind: 'PodLogOptions' }, pod.metadata.name, errors))
   if (!pod.spec?.nodeName) {
-    // Nothing is logged yet, and nobody waits for it.
+    // An unscheduled pod has no logs, and the request does not wait for them.
     context.respond(204, '', { 'content-type': 'text/plain' })
     return context.exchange.end()
   }
@@ -99,7 +99,7 @@ function serveStream(server: Server, pods: Registry, context: RequestContext, ac
   proxy(server, context, pod, path, (_, error) => `error dialing backend: ${error.message}`)
 }
 
-/** One connection to one port of the pod: `ports` says which. */
+/** Forwards one connection to the pod's port in the `ports` parameter. */
 export function servePortForward(server: Server, pods: Registry, context: RequestContext): void {
   const { verb, query } = context.info
   if (verb !== 'create' && verb !== 'get') refuse(methodNotAllowedStatus())
@@ -120,7 +120,7 @@ function admit(pods: Registry, context: RequestContext, kind: string, options: o
   })
 }
 
-/** Opens a stream to the kubelet and copies both ways until one side has enough. */
+/** Opens a stream to the kubelet, and copies in both directions until either side closes. */
 function proxy(
   server: Server,
   context: RequestContext,
@@ -178,7 +178,7 @@ function podOf(pods: Registry, { info }: RequestContext): Pod {
   return pod ?? refuse(notFoundStatus(pods.kind, info.name))
 }
 
-/** The container that is asked for, or the only one. Like podutil and validateContainer in LogLocation. */
+/** The requested container, or the only one. Like podutil and validateContainer in LogLocation. */
 function containerOf(pod: Pod, { info }: RequestContext): string {
   const asked = info.query.get('container') ?? ''
   const names = (containers: readonly Container[] | undefined) => (containers ?? []).map(({ name }) => name)
@@ -198,7 +198,7 @@ function containerOf(pod: Pod, { info }: RequestContext): string {
   return refuse(badRequestStatus(`a container name must be specified for pod ${name}, ${choice}`))
 }
 
-/** Where the node says that its kubelet listens. */
+/** The pod's Node, whose status has the kubelet's address. */
 function nodeOfPod(server: Server, pod: Pod): Node {
   const name = pod.spec?.nodeName ?? ''
   const node = server.registry('', 'nodes')?.storage.peek(name) as Node | undefined

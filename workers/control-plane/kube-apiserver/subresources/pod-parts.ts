@@ -1,4 +1,4 @@
-// `ephemeralcontainers` and `resize` of pods: parts of a running pod that may change, each by rules of its own.
+// `pods/ephemeralcontainers` and `pods/resize`: the mutable parts of a running pod, each with its own update strategy.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { methodNotAllowedStatus } from '../../../apimachinery/status-error.ts'
 import { ephemeralContainersStrategy } from '../../../apis/core/pod/ephemeral-containers.ts'

@@ -1,5 +1,5 @@
-// Requests passed on to a Pod, to one of a Service's endpoints or to a node's kubelet, and their answers as they come.
-// Like registry/core/{pod,service,node}/rest and ResourceLocation, with apimachinery/pkg/util/proxy.
+// Proxies requests to a pod, a Service's endpoint or a node's kubelet, and relays the responses. Like
+// registry/core/{pod,service,node}/rest and ResourceLocation, with apimachinery/pkg/util/proxy.
 
 import { badRequestStatus, notFoundStatus, type plainErrorStatus } from '../../../apimachinery/status-error.ts'
 import type { Node, Pod, Service } from '../../../apis/core/types.ts'
@@ -11,7 +11,7 @@ import type { Server } from '../server.ts'
 import { refuse, StatusError } from '../status-error.ts'
 import { endpointOfNode, openKubeletStream } from './kubelet-client.ts'
 
-/** `https:web:http`: a scheme and a port are not needed. Like utilnet.SplitSchemeNamePort. */
+/** Parsed from `https:web:http`, in which the scheme and the port are optional. Like utilnet.SplitSchemeNamePort. */
 type Target = { readonly name: string; readonly port: string }
 
 export function servePodProxy(server: Server, pods: Registry, context: RequestContext): void {
@@ -63,7 +63,7 @@ export function serveNodeProxy(server: Server, nodes: Registry, context: Request
   exchange.onClose(() => stream.close())
 }
 
-/** Speaks HTTP with a workload. */
+/** Forwards the request to a workload over HTTP. */
 function pass(server: Server, context: RequestContext, address: string): void {
   const { request } = context
   const { body } = request
@@ -104,7 +104,7 @@ function rewriteLinks({ status, headers, body }: HttpResponse, prefix: string): 
   return { status, headers: others, body: page }
 }
 
-/** Requests of this kind may take long, but not for ever. */
+/** The timeout of a proxied request. */
 const patienceMs = 60_000
 
 function unreachable(error: Error): StatusError {

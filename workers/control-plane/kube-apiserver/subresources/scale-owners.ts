@@ -1,5 +1,5 @@
-// Server-side apply of `scale`: what owns the replicas of an object owns those of its scale, and the other way round.
-// Like apimachinery/pkg/util/managedfields/scalehandler.go.
+// Server-side apply for `scale`: maps the ownership of `spec.replicas` between an object and its Scale. Like
+// apimachinery/pkg/util/managedfields/scalehandler.go.
 import type { ManagedFieldsEntry } from '../../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { plainErrorStatus } from '../../../apimachinery/status-error.ts'
@@ -12,7 +12,7 @@ import { refuse } from '../status-error.ts'
 
 export type AppliedScale = { readonly scale: Configuration; readonly managedFields: ManagedFields | undefined }
 
-/** As much of a kind as applying takes. */
+/** The parts of a kind that apply needs. */
 const scaleKind = {
   group: 'autoscaling',
   version: 'v1',
@@ -23,7 +23,7 @@ const scaleKind = {
 
 const replicas = readFieldSet({ 'f:spec': { 'f:replicas': {} } }) ?? emptySet
 
-/** Applies `config` to `scale`, the scale of `object`; also tells who owns what of the object then. */
+/** Applies `config` to `scale`, the Scale of `object`, and also returns the object's new managedFields. */
 export function applyToScale(
   kind: Kind,
   by: ManagedBy,
@@ -45,8 +45,8 @@ export function applyToScale(
 }
 
 /**
- * The server that custom resources have knows no type but theirs: it can tell conflicts about a scale, but cannot apply one.
- * Like crdConversionTypeConverter and crConverter.
+ * Upstream's server for custom resources knows only their own type, so it can report conflicts on a Scale but cannot
+ * apply one. Like crdConversionTypeConverter and crConverter.
  */
 function refuseConversion(what: string, namespace: string, name: string): never {
   const version = apiVersionOf(scaleKind)
@@ -59,7 +59,7 @@ function ownsReplicas(entry: ManagedFieldsEntry): boolean {
   return !fieldsOf(entry).intersection(replicas).isEmpty
 }
 
-/** Who has owned the replicas and does not any more loses them; who is new has an entry of its own. */
+/** Removes `spec.replicas` from the managers that lost it, and adds an entry for each new owner. */
 function entriesOfObject(kind: Kind, entries: ManagedFields, ofScale: ManagedFields): ManagedFields | undefined {
   const left = ofScale.filter(ownsReplicas)
   const kept: ManagedFieldsEntry[] = []

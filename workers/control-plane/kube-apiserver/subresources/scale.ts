@@ -1,5 +1,5 @@
-// `scale`: how many replicas there are and shall be, in one form for every kind that has replicas.
-// Like pkg/registry/apps/deployment/storage ScaleREST.
+// `scale`: the desired and current replicas, in one format for every scalable kind. Like ScaleREST in
+// pkg/registry/apps/deployment/storage.
 import { invalid } from '../../../apimachinery/field-error.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import {
@@ -50,7 +50,7 @@ const columns: readonly Column<KubeObject & ScaleObject>[] = [
   ageColumn,
 ]
 const shownKind = { group: 'autoscaling', version: 'v1', kind: 'Scale', schema, columns } as ShownKind
-/** As much of a kind as reading a body takes. */
+/** The parts of a kind that decoding a body needs. */
 const readKind = { ...shownKind, defaults: (scale: KubeObject) => scale } as Kind
 
 export function serveScale(server: Server, registry: Registry, context: RequestContext): void {
@@ -99,7 +99,7 @@ function applyScale(
   })
 }
 
-/** The scale that is asked for, and who owns what of the object then, if that is known. */
+/** The requested Scale, and the object's new managedFields if they are already known. */
 type Wanted = {
   readonly scale: ScaleObject
   readonly owners?: { readonly managedFields: ManagedFields | undefined }
@@ -124,7 +124,7 @@ function serveGetScale(
   )
 }
 
-/** A custom resource that does not say how many it wants has no scale until somebody sets it. */
+/** A custom resource without its replicas field has no Scale until one is set. */
 function missingReplicas(object: KubeObject, { path }: Scale<KubeObject>): string | undefined {
   const at = (value: unknown, name: string) => (value as Readonly<Record<string, unknown>> | undefined)?.[name]
   if (path === undefined || path.reduce<unknown>(at, object) !== undefined) return undefined
@@ -177,16 +177,13 @@ function scaleOf(object: KubeObject, scale: Scale<KubeObject>): ScaleObject & Ku
     kind: 'Scale',
     apiVersion: 'autoscaling/v1',
     metadata: { name, namespace, uid, resourceVersion, creationTimestamp },
-    // None is left out, as Go writes it.
+    // Zero is omitted, as in Go's JSON encoding.
     spec: scale.replicas(object) === 0 ? {} : { replicas: scale.replicas(object) },
     status: { replicas: scale.statusReplicas(object), ...(selector === '' ? {} : { selector }) },
   }
 }
 
-/**
- * The entries after `manager` has changed the replicas. When, is not kept: like ScaleHandler, which has no time for whom it
- * has not known before.
- */
+/** The entries after `manager` has changed the replicas. As in ScaleHandler, a new entry has no timestamp. */
 function scaledManagedFields(
   kind: Kind,
   scale: Scale<KubeObject>,

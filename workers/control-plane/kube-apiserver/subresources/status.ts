@@ -1,5 +1,5 @@
-// `status`: what controllers and kubelets report, apart from what users want. Its strategy keeps everything else. And
-// `approval` of certificate requests, which is a part of their status that has a right of its own.
+// `status`: the observed state that controllers and kubelets report. Its strategy ignores changes to the rest of the
+// object. Also serves `approval`, the part of a certificate request's status that needs a separate permission.
 import { methodNotAllowedStatus, pathNotFoundStatus } from '../../../apimachinery/status-error.ts'
 import type { Kind } from '../../../apis/define-kind.ts'
 import { representationOf } from '../endpoints/representation.ts'

@@ -1,4 +1,4 @@
-// The parts of objects that have endpoints of their own. Adding one is one file in subresources/ and one line here.
+// The catalog of subresources. A new one is one file in subresources/ and one line here.
 import { notFoundStatus, pathNotFoundStatus } from '../../../apimachinery/status-error.ts'
 import type { Kind } from '../../../apis/define-kind.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
@@ -12,7 +12,7 @@ import { serveToken } from './token.ts'
 
 export type SubresourceHandler = (server: Server, registry: Registry, context: RequestContext) => void
 
-/** An endpoint as discovery tells it. */
+/** A subresource's discovery information and handler. */
 export type Subresource = {
   readonly name: string
   readonly kind: string
@@ -24,7 +24,7 @@ export type Subresource = {
 
 const readWrite = ['get', 'patch', 'update']
 
-/** A handler that is fetched for the first request. */
+/** A handler whose code is loaded lazily, on the first request. */
 function late<T>(code: () => Promise<T>, pick: (part: T) => SubresourceHandler): SubresourceHandler {
   return (server, registry, context) => pick(server.parts.need(code))(server, registry, context)
 }
@@ -100,7 +100,7 @@ const special: Readonly<Record<string, readonly Subresource[]>> = {
 
 const known = new WeakMap<Kind, readonly Subresource[]>()
 
-/** The subresources of a kind, sorted by name; of a custom one the status comes first. */
+/** The subresources of a kind, sorted by name. For a custom resource, `status` comes first. */
 export function subresourcesOf(kind: Kind): readonly Subresource[] {
   const found = known.get(kind) ?? findSubresources(kind)
   known.set(kind, found)

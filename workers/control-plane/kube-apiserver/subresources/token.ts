@@ -1,5 +1,5 @@
-// `serviceaccounts/token`: a token for an account, good for a while and for as long as the pod it is bound to is there.
-// Like pkg/registry/core/serviceaccount/storage/token.go.
+// `serviceaccounts/token`: issues a token that is valid until it expires or its bound object is deleted. Like
+// pkg/registry/core/serviceaccount/storage/token.go.
 import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
 import { type KubeObject, parseApiVersion } from '../../../apimachinery/object.ts'
 import {
@@ -27,7 +27,7 @@ import { refuse } from '../status-error.ts'
 const defaultSeconds = 3600
 const leastSeconds = 600
 const mostSeconds = 2 ** 32
-/** Tokens of pods are good for a year at most whatever they ask; they are renewed long before. */
+/** A pod's token with this duration is extended to a year. The kubelet renews it long before. */
 const podTokenSeconds = 3607
 const extendedSeconds = 365 * 24 * 3600
 
@@ -89,7 +89,7 @@ function validate(seconds: number): FieldError[] {
   return []
 }
 
-/** What it takes to say who has set which field of a request. */
+/** The parts of a kind that field management needs. */
 const tokenRequest = {
   group: 'authentication.k8s.io',
   version: 'v1',
@@ -100,7 +100,7 @@ const tokenRequest = {
 
 const boundResources: Readonly<Record<string, string>> = { Pod: 'pods', Secret: 'secrets', Node: 'nodes' }
 
-/** What the token is bound to must be there, and be the one that is meant. */
+/** The bound object must exist, and have the given UID. */
 function boundObject(server: Server, namespace: string, ref: BoundObjectReference | undefined): BoundTo {
   if (!ref) return undefined
   const { apiVersion = '', kind = '', name = '', uid } = ref
