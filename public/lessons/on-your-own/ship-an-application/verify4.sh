@@ -1,3 +1,6 @@
+image=$(field deployment/tickets '..image')
+[[ -n $image && $image != *example/tickets:1 ]]
+mistake 'The image must stay `example/tickets:1`.' '이미지는 `example/tickets:1` 그대로여야 합니다.'
 container='.spec.template.spec.containers[0]'
 holds deployment/tickets "$container"' | (.readinessProbe // .startupProbe) | . != null and (.httpGet != null or .tcpSocket != null or (.initialDelaySeconds // 0) >= 9)'
 check 'A new pod waits until it can answer' '새 파드는 응답할 수 있을 때까지 기다립니다'
